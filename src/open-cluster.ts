@@ -180,9 +180,9 @@ export async function openStores(
 function withListeners(store: SecretStore, options: ClusterOptions): SecretStore {
   return {
     ...store,
-    async read(references, waiting) {
+    async read(references, readOptions) {
       for (const { text } of references) options.onVisible?.(text);
-      const lookups = await store.read(references, waiting);
+      const lookups = await store.read(references, readOptions);
       for (const lookup of lookups) {
         if (lookup.kind === "found") options.onResolved?.(lookup.value);
       }
@@ -264,7 +264,8 @@ async function connect(cluster: Cluster, nodes: readonly Node[], options: Cluste
 
 async function readKubeconfig(talos: TalosConnection, nodes: readonly Node[], { onSecret, signal }: ClusterOptions) {
   const text = await fromControlPlane("a kubeconfig", nodes, (node) => talos.kubeconfig(node, { signal }), signal);
-  for (const [, key = ""] of text.matchAll(/(?:client-key-data|token):\s*(\S{20,})/g)) onSecret?.(key);
+  const credentialPattern = /(?:client-key-data|token):\s*(\S{20,})/g;
+  for (const [, credential = ""] of text.matchAll(credentialPattern)) onSecret?.(credential);
   return text;
 }
 

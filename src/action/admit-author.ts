@@ -1,4 +1,4 @@
-/** The admit phase runs on a hosted runner without secrets. It decides whether a comment or a live diff gets a self-hosted job. */
+/** The admit phase decides, on a hosted runner without secrets, whether a comment or diff gets a self-hosted job. */
 
 import { readDefaultBranch } from "../adapters/github/commits.ts";
 import { readRole } from "../adapters/github/people.ts";
@@ -22,11 +22,12 @@ async function isAdmitted(task: Task, payload: Fields, repository: JobRepository
   if (!mayBeStranger(payload)) return true;
   await requireCallsToSpare(repository);
 
-  // A comment event identifies its author as a collaborator, unless the author is a private organization member. Anyone
-  // can open a pull request from one of our branches, and that event doesn't say who has access.
-  const mayHaveRole = task.kind === "branch" || fieldsOf(fieldsOf(payload["repository"])["owner"])["type"] !== "User";
+  // In a personal repository, a comment event shows any role, so `mayBeStranger` has ruled that out. The role is
+  // hidden for a private organization member, and in the event of a branch, from which anyone can open a pull request.
+  const ownerType = fieldsOf(fieldsOf(payload["repository"])["owner"])["type"];
+  const mayHaveRole = task.kind === "branch" || ownerType !== "User";
   const author = task.kind === "command" ? task.event.author : task.actor;
-  return (mayHaveRole && (await hasRole(author, repository))) || isNamed(author, repository);
+  return (mayHaveRole && (await hasRole(author, repository))) || isListedInPermissions(author, repository);
 }
 
 /** Checks whether the user's role is higher than `read`, which everyone has in a public repository. */
@@ -36,12 +37,13 @@ async function hasRole(author: Identity, { github, signal }: JobRepository): Pro
 }
 
 /** Checks whether a permission rule lists the person. For most strangers, one GraphQL call rules that out. */
-async function isNamed(author: Identity, { github, settingsPath, settingsAt, signal }: JobRepository) {
+async function isListedInPermissions(author: Identity, { github, settingsPath, settingsAt, signal }: JobRepository) {
   const login = author.login.toLowerCase();
   const file = await queryFile(github, `HEAD:${settingsPath}`, { signal });
-  if (file !== undefined && !file?.text?.toLowerCase().includes(login)) return false;
+  const hasQuerySucceeded = file !== undefined;
+  if (hasQuerySucceeded && !file?.text?.toLowerCase().includes(login)) return false;
 
   const { clusters } = await settingsAt((await readDefaultBranch(github, { signal })).sha);
-  const named = clusters.flatMap(({ permissions }) => permissions).flatMap(({ users = [] }) => users);
-  return named.some((user) => user.toLowerCase() === login);
+  const listedUsers = clusters.flatMap(({ permissions }) => permissions).flatMap(({ users = [] }) => users);
+  return listedUsers.some((user) => user.toLowerCase() === login);
 }

@@ -20,6 +20,9 @@ import { diffCluster } from "./plan-phase/diff-cluster.ts";
 
 type Result = Omit<ReadinessCheck, "subject">;
 
+/** Matches the credentials of a secret store, such as `SOPS_AGE_KEY`. */
+const storeCredential = /^(SOPS|OP|AKEYLESS)_/;
+
 /** Checks that this runner can render a cluster's configs, reach its nodes and API servers, and store its backup. */
 export async function checkReadiness(
   cluster: Cluster,
@@ -27,26 +30,28 @@ export async function checkReadiness(
   job: Job,
   { isRepeat }: Pick<UnverifiedSetup, "isRepeat">,
 ): Promise<ClusterReadiness> {
-  const unset = listUnset(cluster, job);
+  const unset = listUnsetSecrets(cluster, job);
   if (!job.connector.hasTalosconfig) return { name: cluster.name, checks: checkSecrets(["TALOSCONFIG", ...unset]) };
 
-  const open = (ask: (nodes: readonly Node[], access: ReadAccess) => Promise<Result>) =>
-    withNodes(cluster, branch, job, ask);
+  const checkNodes = (check: (nodes: readonly Node[], access: ReadAccess) => Promise<Result>) =>
+    withNodes(cluster, branch, job, check);
   const configs = await attempt(hasConfigs(cluster) ? "Configs" : "Versions", () => renderNodes(cluster, branch, job));
   const checks = [
     configs,
-    await attempt("Talos API", () => open((nodes, access) => reachNodes(cluster, nodes, access, job.repository))),
-    await attempt("Kubernetes API", () => open((nodes, access) => reachApiServers(nodes, access, job.repository))),
+    await attempt("Talos API", () => checkNodes((nodes, access) => reachNodes(cluster, nodes, access, job.repository))),
+    await attempt("Kubernetes API", () =>
+      checkNodes((nodes, access) => reachApiServers(nodes, access, job.repository)),
+    ),
   ];
 
   // A runner may have other access to a secret store, so only report missing store credentials if a config fails.
-  const secrets = checkSecrets(hasPassed(configs) ? unset.filter((name) => !/^(SOPS|OP|AKEYLESS)_/.test(name)) : unset);
-  checks.unshift(...secrets);
+  const missingSecrets = hasPassed(configs) ? unset.filter((name) => !storeCredential.test(name)) : unset;
+  checks.unshift(...checkSecrets(missingSecrets));
 
   // Each push repeats the checks until they pass, and a snapshot for each would fill the store.
-  const waits = isRepeat && !checks.every(hasPassed);
+  const postponesBackup = isRepeat && !checks.every(hasPassed);
   if (hasBackups(cluster))
-    checks.push(waits ? waitingBackup : await attempt("Backup", () => storeBackup(cluster, branch, job)));
+    checks.push(postponesBackup ? waitingBackup : await attempt("Backup", () => storeBackup(cluster, branch, job)));
   return { name: cluster.name, checks, otherRunner: cluster.runner, otherEnvironment: reviewedEnvironment(cluster) };
 }
 
@@ -76,12 +81,12 @@ async function renderNodes(
   return { summary: `${countOf(nodes, problems, "node")} rendered successfully`, problems };
 }
 
-/** Opens the cluster and runs `ask` on its nodes. Skips nodes without a role or address, which `renderNodes` reports. */
+/** Opens the cluster and checks its nodes. Skips nodes without a role or address, which `renderNodes` reports. */
 function withNodes(
   cluster: Cluster,
   { sha }: DefaultBranch,
   { connector, repository }: Job,
-  ask: (nodes: readonly Node[], access: ReadAccess) => Promise<Result>,
+  check: (nodes: readonly Node[], access: ReadAccess) => Promise<Result>,
 ): Promise<Result> {
   const files = repository.filesAt(sha);
   return connector.withCluster(cluster, files, async ({ access, factory }) => {
@@ -89,7 +94,7 @@ function withNodes(
       cluster,
       await openRenderContext(files, { signal: repository.signal, factory }),
     );
-    return ask(
+    return check(
       identified.flatMap((node) => ("error" in node ? [] : [node])),
       access,
     );
@@ -102,18 +107,18 @@ async function reachNodes(
   access: ReadAccess,
   abortable: Abortable,
 ): Promise<Result> {
-  const ask = async (node: Node) => {
+  const probe = async (node: Node) => {
     const reading = await access.liveNodes.read(node, abortable);
     if (reading.kind === "read") return [];
 
     const { kind, message, hint } = reading.problem;
     return { node: node.name, message, hint: kind === "unreachable" || kind === "timeout" ? networkHint(50000) : hint };
   };
-  const silent = (await pMap(nodes, ask, { concurrency: 16 })).flat();
+  const unreachable = (await pMap(nodes, probe, { concurrency: 16 })).flat();
 
   const { excluded, mayBeOff } = findOptionalWorkers(cluster, nodes);
-  const problems = silent.filter(({ node }) => !excluded.includes(node) && !mayBeOff.includes(node));
-  return { summary: `${countOf(nodes, silent, "node")} responded`, problems };
+  const problems = unreachable.filter(({ node }) => !excluded.includes(node) && !mayBeOff.includes(node));
+  return { summary: `${countOf(nodes, unreachable, "node")} responded`, problems };
 }
 
 async function reachApiServers(
@@ -122,17 +127,19 @@ async function reachApiServers(
   abortable: Abortable,
 ): Promise<Result> {
   const servers = nodes.filter(({ role }) => role === "controlplane");
-  const answers = await Promise.all(servers.map((node) => kubernetes.isServing(node, abortable)));
+  const isServing = await Promise.all(servers.map((node) => kubernetes.isServing(node, abortable)));
 
   const problems = servers
-    .filter((_, index) => !answers[index])
+    .filter((_, index) => !isServing[index])
     .map(({ name }) => ({ node: name, message: "The API server is unreachable", hint: networkHint(6443) }));
   return { summary: `${countOf(servers, problems, "API server")} responded`, problems };
 }
 
 function networkHint(port: number): string {
-  const way = isHostedRunner() ? "the tunnel step succeeded and its access rules allow" : "the runner can reach";
-  return `Check that each node is running, and that ${way} port ${port}.`;
+  const requirement = isHostedRunner()
+    ? "the tunnel step succeeded and its access rules allow"
+    : "the runner can reach";
+  return `Check that each node is running, and that ${requirement} port ${port}.`;
 }
 
 function countOf(all: readonly unknown[], failed: readonly unknown[], noun: string): string {
@@ -140,7 +147,7 @@ function countOf(all: readonly unknown[], failed: readonly unknown[], noun: stri
 }
 
 /** Lists the job's missing secrets. `SOPS_AGE_KEY` is required only if the workflow defines it, even as empty. */
-function listUnset(cluster: Cluster, { inputs }: Job): readonly string[] {
+function listUnsetSecrets(cluster: Cluster, { inputs }: Job): readonly string[] {
   const values: NodeJS.ProcessEnv = { ...process.env, TEAM_TOKEN: inputs.teamToken };
   const names = [...("SOPS_AGE_KEY" in values ? ["SOPS_AGE_KEY"] : []), ...credentialsOf(cluster)];
   return names.filter((name) => !values[name]);

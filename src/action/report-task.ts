@@ -15,10 +15,14 @@ export async function reportTask(task: Task, failures: readonly SafeText[], job:
   if (topic === undefined) return;
 
   // If Issues are disabled, the failed run itself serves as the notice.
-  const unposted = publisher.problems.flatMap(({ code, message }) => (code === "issues_disabled" ? message : []));
-  const isTold = (failure: string) =>
-    unposted.includes(failure) || [...publisher.called].some((cluster) => failure.startsWith(`${cluster}: `));
-  if (failures.length > 0 && failures.every(isTold)) return markReported("task");
+  const issuesDisabledErrors = publisher.problems.flatMap(({ code, message }) =>
+    code === "issues_disabled" ? message : [],
+  );
+  // `planMerges` and present-diff.ts start a cluster's failure with its name, as in `prod: …`.
+  const isAlreadyReported = (failure: string) =>
+    issuesDisabledErrors.includes(failure) ||
+    [...publisher.called].some((cluster) => failure.startsWith(`${cluster}: `));
+  if (failures.length > 0 && failures.every(isAlreadyReported)) return markReported("task");
 
   const notice = describeTask({ topic, cluster: inputs.cluster, url: publisher.links.runUrl }, failures);
   const clusters = await findClusters(inputs.cluster, job);

@@ -1,4 +1,4 @@
-/** Protects the API rate limit. In a public repository, anyone can start a run, and all runs share 1,000 calls an hour. */
+/** Protects the API rate limit. In a public repository, anyone can start runs, which all share 1,000 calls an hour. */
 
 import { hasCallsToSpare } from "../adapters/github/rate-limit.ts";
 import { UserError } from "../shared/errors.ts";

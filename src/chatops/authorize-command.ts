@@ -26,9 +26,10 @@ export function authorizeCommand(
   { person, rules }: Rights,
 ): PermissionDecision {
   const selectors = selectorsOf(command);
-  const byDefault = "nodes" in command ? cluster.nodes : [];
-  const nodes = selectors.length === 0 ? byDefault : selectNodes(cluster.name, cluster.nodes, selectors);
+  const defaultNodes = "nodes" in command ? cluster.nodes : [];
+  const nodes = selectors.length === 0 ? defaultNodes : selectNodes(cluster.name, cluster.nodes, selectors);
 
+  // A role that differs from the default branch becomes undefined, which `decidePermission` treats as both roles.
   const trustedRoles = new Map(cluster.defaultBranchNodes.map(({ name, role }) => [name, role]));
   const nodeRoles = nodes.map(({ name, role }) => (trustedRoles.get(name) === role ? role : undefined));
   return decidePermission(command, person, rules, nodeRoles);
@@ -67,6 +68,7 @@ function isWriter(role: RepositoryRole | "none"): boolean {
   return role === "write" || role === "maintain" || role === "admin";
 }
 
+/** Checks whether the user may run at least one command. `help` is allowed for exactly those users. */
 function mayRunAnything({ person, rules }: Rights): boolean {
   return decidePermission({ name: "help" }, person, rules, []).kind === "allowed";
 }

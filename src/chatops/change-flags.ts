@@ -19,31 +19,35 @@ type Flag = readonly [Word, ...Word[]];
 
 /**
  * Returns the command with changed flags. List flags are extended, and other flags are overwritten.
+ * It formats the command, edits the words and parses them again, so that the parser validates the result.
+ *
  *
  * @returns undefined if the result isn't a valid command, such as `upgrade-k8s` with `--now`
  */
 export function changeFlags(command: Command, { add = "", remove = "" }: FlagChange): Command | undefined {
+  // `@<commit>` is added back at the end, because `splitFlags` would take it for a value of the last flag.
   const line = formatCommand({ ...command, commit: undefined, planId: undefined });
   const spec = findCommandOfLine(line);
   const specOf = ([name]: Flag) => (spec ? flagsOf(spec) : []).find((flag) => `--${flag.name}` === name.text);
 
-  const { start, flags: given } = splitFlags(line);
+  const { start, flags: existing } = splitFlags(line);
   const added = splitFlags(add).flags;
   const removed = splitFlags(remove).flags;
 
   const isRemoved = (flag: Flag) => removed.some((other) => other.every(({ text }, at) => text === flag[at]?.text));
   const isReplaced = (flag: Flag) => !isRepeatable(specOf(flag)) && added.some((other) => isSameName(flag, other));
-  const kept = given.filter((flag) => !isRemoved(flag) && !isReplaced(flag));
-  const flags = [...kept, ...added.map((flag) => withEarlierWorkers(flag, specOf(flag), given))];
+  const kept = existing.filter((flag) => !isRemoved(flag) && !isReplaced(flag));
+  const flags = [...kept, ...added.map((flag) => mergeExcludedWorkers(flag, specOf(flag), existing))];
 
+  // Drop the flags that depend on a flag that is gone, such as `--for` without `--mode try`.
   const texts = flags.map(textOf);
-  const isNeeded = (flag: Flag) => {
+  const hasPrerequisite = (flag: Flag) => {
     const condition = specOf(flag)?.onlyWith;
     return condition === undefined || texts.includes(`--${condition.flag} ${condition.value}`);
   };
   const unique = flags.filter((flag, index) => texts.indexOf(textOf(flag)) === index);
 
-  const parsed = parseWords([...start, ...unique.filter(isNeeded).flat()]);
+  const parsed = parseWords([...start, ...unique.filter(hasPrerequisite).flat()]);
   return parsed.kind === "problem" ? undefined : { ...parsed.command, commit: command.commit, planId: command.planId };
 }
 
@@ -63,9 +67,9 @@ function isRepeatable(spec: FlagSpec | undefined): boolean {
 }
 
 /** Merges the existing `--exclude` list into a new `--exclude`, which can't be repeated. Other flags are unchanged. */
-function withEarlierWorkers(flag: Flag, spec: FlagSpec | undefined, given: readonly Flag[]): Flag {
+function mergeExcludedWorkers(flag: Flag, spec: FlagSpec | undefined, existing: readonly Flag[]): Flag {
   const [name, value] = flag;
-  const earlier = given.find((other) => isSameName(flag, other))?.[1];
+  const earlier = existing.find((other) => isSameName(flag, other))?.[1];
   if (spec?.value.kind !== "workers" || earlier === undefined || value === undefined) return flag;
   return [name, { ...value, text: `${earlier.text},${value.text}` }];
 }

@@ -15,7 +15,7 @@ export interface ArgumentSpec<Field extends PropertyKey = string> {
 }
 
 export type FlagValue =
-  /** A flag without a value, which sets its field to `sets`. The default is the opposite, or undefined if `optional`. */
+  /** A flag without a value. It sets its field to `sets`. The default is the opposite, or undefined if `optional`. */
   | { readonly kind: "switch"; readonly sets: boolean; readonly optional?: true }
   | { readonly kind: "choice"; readonly choices: readonly string[]; readonly fallback?: string }
   /** A comma-separated list. */

@@ -1,4 +1,4 @@
-/** All commands. The parser, help, permissions, CLI, shell completion and docs/reference/commands.md come from this table. */
+/** All commands. The parser, help, permissions, CLI, completion and docs/reference/commands.md come from this table. */
 
 import type { Command, CommandName, CredentialCommand, Risk } from "./command.ts";
 import type { CommandSpec, CommandTable, FlagSpec } from "./command-spec.ts";

@@ -35,14 +35,16 @@ export function decidePermission(
   nodeRoles: readonly (Role | undefined)[],
 ): PermissionDecision {
   const subject = { name: command.name, risk: riskOf(command) };
-  if (subject.risk === "none") return decideOpen(person, rules);
-  if (!isRuled(subject)) return needsRequest(subject.name);
+  if (subject.risk === "none") return decideRiskFreeCommand(person, rules);
+  if (!isRuled(subject)) return denyApprovalCommand(subject.name);
 
-  const decisions = rolesToCheck(subject.name, nodeRoles).map((role) => decideFor(subject, person, rules, role));
+  const decisions = rolesToCheck(subject.name, nodeRoles).map((role) =>
+    decideForNodeRole(subject, person, rules, role),
+  );
   return decisions.find(({ kind }) => kind === "denied") ?? decisions[0] ?? noRuleMatches(subject.name);
 }
 
-function needsRequest(name: CommandName): PermissionDecision {
+function denyApprovalCommand(name: CommandName): PermissionDecision {
   const reason = `${name} needs permission for the requested command`;
   return { kind: "denied", rule: undefined, reason };
 }
@@ -63,13 +65,14 @@ export function rolesToCheck(
   return [...new Set(nodeRoles.flatMap((role) => (role === undefined ? bothRoles : [role])))];
 }
 
+/** A command that the permission rules apply to. */
 export interface RuledCommand {
   readonly name: CommandName;
   readonly risk: RuledRisk;
 }
 
 /** Decides for one node role, by the first rule that matches. */
-function decideFor(
+function decideForNodeRole(
   subject: RuledCommand,
   person: Person,
   rules: readonly ResolvedRule[],
@@ -77,15 +80,17 @@ function decideFor(
 ): PermissionDecision {
   // Permission for `join` covers only empty disks. Overwriting a disk also requires permission for `replace`.
   if (subject.name === "join" && subject.risk === "destroy") {
-    const join = decideFor({ name: "join", risk: "change" }, person, rules, nodeRole);
-    return join.kind === "denied" ? join : decideFor({ name: "replace", risk: "destroy" }, person, rules, nodeRole);
+    const join = decideForNodeRole({ name: "join", risk: "change" }, person, rules, nodeRole);
+    return join.kind === "denied"
+      ? join
+      : decideForNodeRole({ name: "replace", risk: "destroy" }, person, rules, nodeRole);
   }
 
   const index = rules.findIndex((rule) => ruleMatches(rule, subject, nodeRole));
   const rule = rules[index];
   if (rule === undefined) return noRuleMatches(subject.name);
 
-  const what = rule.nodes === undefined ? subject.name : `${subject.name} on ${nodeNames[rule.nodes]}`;
+  const what = rule.nodes === undefined ? subject.name : `${subject.name} on ${nodeRoleLabels[rule.nodes]}`;
   const missing = unmetCondition(rule, person);
   const position = index + 1;
   if (missing !== undefined) {
@@ -95,10 +100,12 @@ function decideFor(
   if (subject.name === "sync") {
     // The commands that a sync includes must be allowed too. A rule that explicitly lists `sync` overrides denials from
     // later rules, but not from earlier ones.
-    const isOverridden = (part: PermissionDecision) =>
-      rule.commands?.includes("sync") && (part.rule ?? Infinity) > index;
+    const isOverridden = (part: PermissionDecision) => {
+      const isFromEarlierRule = part.rule !== undefined && part.rule < position;
+      return rule.commands?.includes("sync") && !isFromEarlierRule;
+    };
     const denied = partsOfSync(nodeRole)
-      .map(([name, role]) => decideFor({ ...subject, name }, person, rules, role))
+      .map(([name, role]) => decideForNodeRole({ ...subject, name }, person, rules, role))
       .find((part) => part.kind === "denied" && !isOverridden(part));
     if (denied) return { ...denied, reason: `sync includes apply, upgrade and upgrade-k8s. ${denied.reason}` };
   }
@@ -116,7 +123,7 @@ function partsOfSync(role: Role | undefined): readonly (readonly [CommandName, R
   return [["apply", role], ["upgrade", role], ...kubernetes.map((nodeRole) => ["upgrade-k8s", nodeRole] as const)];
 }
 
-const nodeNames = { controlplane: "control plane nodes", worker: "workers" };
+const nodeRoleLabels = { controlplane: "control plane nodes", worker: "workers" };
 
 function noRuleMatches(name: CommandName): PermissionDecision {
   return { kind: "denied", rule: undefined, reason: `No permission rule matches ${name}` };
@@ -150,21 +157,21 @@ function minRoleOf({ role, users, userIds, teams }: ResolvedRule, person: Person
 /** Returns why a rule denies a user, as the end of a sentence. Returns undefined if the rule allows the user. */
 function unmetCondition(rule: ResolvedRule, person: Person): string | undefined {
   const { users, userIds = [], teams } = rule;
-  const namesPeople = users !== undefined || teams !== undefined;
+  const listsUsersOrTeams = users !== undefined || teams !== undefined;
   const minRole = minRoleOf(rule, person) ?? "none";
   if (ranks[person.role] < ranks[minRole]) {
     return `requires the role ${minRole}. Your role is ${person.role}`;
   }
 
-  const isNamed = userIds.includes(person.id) || (teams ?? []).some((team) => person.teams.includes(team));
-  return !namesPeople || isNamed ? undefined : "doesn't list you or your teams";
+  const isListed = userIds.includes(person.id) || (teams ?? []).some((team) => person.teams.includes(team));
+  return !listsUsersOrTeams || isListed ? undefined : "doesn't list you or your teams";
 }
 
 /** Allows a command such as `help` to anyone who may run some other command. */
-function decideOpen(person: Person, rules: readonly ResolvedRule[]): PermissionDecision {
+function decideRiskFreeCommand(person: Person, rules: readonly ResolvedRule[]): PermissionDecision {
   const allowed = commandTable
     .filter(isRuled)
-    .flatMap((entry) => [undefined, ...bothRoles].map((role) => decideFor(entry, person, rules, role)))
+    .flatMap((entry) => [undefined, ...bothRoles].map((role) => decideForNodeRole(entry, person, rules, role)))
     .find(({ kind }) => kind === "allowed");
   if (allowed === undefined) {
     return { kind: "denied", rule: undefined, reason: "No permission rule allows you to run any command" };

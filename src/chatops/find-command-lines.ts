@@ -1,4 +1,9 @@
-/** Finds the commands in a comment's Markdown. */
+/**
+ * Finds the commands in a comment's Markdown.
+ *
+ * Only text that a reader sees as the author's own prose may run. The comment is therefore rendered to HTML, as close
+ * to GitHub's rendering as possible, and searched afterwards: `> /talos reboot all` is a quote, not a command.
+ */
 import MarkdownIt, { type StateCore } from "markdown-it";
 import footnote from "markdown-it-footnote";
 import { type DefaultTreeAdapterTypes, parseFragment } from "parse5";
@@ -40,8 +45,8 @@ function plainDashes(line: string): string {
 
 /** The most HTML tags to parse. Anyone can comment, and parsing nested HTML takes quadratic time. */
 const maxTags = 1_000;
-const prose = new Set(["b", "div", "em", "i", "ol", "p", "span", "strong", "ul"]);
-const formula = /\$\$[^$]*\$\$/g;
+const proseTags = new Set(["b", "div", "em", "i", "ol", "p", "span", "strong", "ul"]);
+const mathBlock = /\$\$[^$]*\$\$/g;
 
 // Emphasis would take the asterisks out of globs. Tables would win over fences and HTML blocks, unlike on GitHub.
 const markdown = new MarkdownIt({ html: true }).use(footnote).disable(["emphasis", "footnote_inline", "table"]);
@@ -60,10 +65,10 @@ export function visibleCommentText(comment: string): string {
   const html = markdown.render(comment);
   if (html.split("<").length > maxTags) return "";
 
-  const text = parseFragment(html).childNodes.map(textOf).join("").replace(formula, quote);
+  const text = parseFragment(html).childNodes.map(textOf).join("").replace(mathBlock, toInlineCode);
   const lines = text.split("\n");
-  const last = lines.findIndex(hasUnparsedTag);
-  return last === -1 ? text : lines.slice(0, last + 1).join("\n");
+  const lastVisibleLine = lines.findIndex(hasUnparsedTag);
+  return lastVisibleLine === -1 ? text : lines.slice(0, lastVisibleLine + 1).join("\n");
 }
 
 /**
@@ -77,7 +82,8 @@ function quoteContinuations({ src, tokens }: StateCore): void {
     const followsContainer = /(blockquote|footnote_reference|list)_close/.test(tokens[index - 1]?.type ?? "");
     if (type !== "paragraph_open" || !followsContainer || !map) continue;
 
-    const followsBlankLine = !/[^ \t]/.test(lines[map[0] - 1] ?? "");
+    const [firstLineIndex] = map;
+    const followsBlankLine = !/[^ \t]/.test(lines[firstLineIndex - 1] ?? "");
     if (followsBlankLine) continue;
 
     const inline = tokens[index + 1];
@@ -99,9 +105,9 @@ function textOf(node: DefaultTreeAdapterTypes.ChildNode): string {
 
   const text = node.childNodes.map(textOf).join("");
   // Apart from a list's first number, any attribute might hide the element.
-  if (node.attrs.some(({ name }) => name !== "start")) return quote(text);
+  if (node.attrs.some(({ name }) => name !== "start")) return toInlineCode(text);
   if (node.tagName === "li") return `- ${text.trimStart()}`;
-  return prose.has(node.tagName) ? text : quote(text);
+  return proseTags.has(node.tagName) ? text : toInlineCode(text);
 }
 
 /**
@@ -113,6 +119,6 @@ function hasUnparsedTag(line: string): boolean {
   return /<[!?a-z]/i.test(line.replace(/`[^`]*`/g, ""));
 }
 
-function quote(text: string): string {
+function toInlineCode(text: string): string {
   return `\`${text.replaceAll("\n", " ")}\``;
 }

@@ -21,11 +21,12 @@ export function guessCommand(word: string, commands: readonly KnownCommand[]): s
   const isPlausible = (name: string) =>
     name.startsWith(typed) || isTypoOf(typed, name) || spellsSubcommand(typed, name);
   const candidates = commands.flatMap((command) =>
-    [command.name, ...(command.aliases ?? [])].filter(isPlausible).map((name) => ({ name, reach: reachOf(command) })),
+    [command.name, ...(command.aliases ?? [])].filter(isPlausible).map((name) => ({ name, impact: impactOf(command) })),
   );
 
-  const least = Math.min(reaches.cluster, ...candidates.map(({ reach }) => reach));
-  const names = candidates.filter(({ reach }) => reach === least).map(({ name }) => name);
+  // Capping at `impacts.cluster` is what excludes the destructive commands.
+  const leastImpact = Math.min(impacts.cluster, ...candidates.map(({ impact }) => impact));
+  const names = candidates.filter(({ impact }) => impact === leastImpact).map(({ name }) => name);
   return nearestName(typed, names) ?? names.find((name) => spellsSubcommand(typed, name));
 }
 
@@ -39,19 +40,19 @@ function isTypoOf(typed: string, name: string): boolean {
   return [name, firstWord].some((meant) => editDistance(typed, meant, maxEdits + 1) <= maxEdits);
 }
 
-/** Checks whether the text starts with a subcommand: `defrag`, `defragment` and `etcd defragment` match `etcd defrag`. */
+/** Checks whether the text starts with a subcommand. Both `defragment` and `etcd defragment` match `etcd defrag`. */
 function spellsSubcommand(typed: string, name: string): boolean {
   const [, subcommand] = name.split(" ");
   return subcommand !== undefined && (typed.startsWith(name) || typed.startsWith(subcommand));
 }
 
 /** What a command can affect, from the least to the most dangerous. */
-const reaches = { nothing: 0, nodes: 1, cluster: 2, data: 3 } as const;
+const impacts = { nothing: 0, nodes: 1, cluster: 2, data: 3 } as const;
 
-function reachOf({ name, risk = "read", changesAllNodes, installsMachines }: KnownCommand): number {
-  if (risk === "destroy" || installsMachines) return reaches.data;
-  if (changesAllNodes || name === "sync") return reaches.cluster;
+function impactOf({ name, risk = "read", changesAllNodes, installsMachines }: KnownCommand): number {
+  if (risk === "destroy" || installsMachines) return impacts.data;
+  if (changesAllNodes || name === "sync") return impacts.cluster;
   // A snapshot needs approval, because it holds secrets, but it changes no node.
   const changesNothing = risk === "read" || risk === "none" || name === "etcd snapshot";
-  return changesNothing ? reaches.nothing : reaches.nodes;
+  return changesNothing ? impacts.nothing : impacts.nodes;
 }

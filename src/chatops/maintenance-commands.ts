@@ -92,9 +92,8 @@ const confirmCluster = {
   description: "type the cluster's name to confirm",
 } as const satisfies FlagSpec;
 
-const everywhere: readonly CommandSource[] = ["comment", "label", "cli", "dispatch"];
-/** The sources in which a user types the whole command, which excludes labels. */
-const typed: readonly CommandSource[] = ["comment", "cli", "dispatch"];
+const allSources: readonly CommandSource[] = ["comment", "label", "cli", "dispatch"];
+const sourcesExceptLabels: readonly CommandSource[] = ["comment", "cli", "dispatch"];
 
 export const maintenanceCommands: Pick<CommandTable, OperationCommand["name"]> = {
   sync: {
@@ -102,7 +101,7 @@ export const maintenanceCommands: Pick<CommandTable, OperationCommand["name"]> =
     aliases: [],
     risk: "change",
     usesCommit: true,
-    sources: everywhere,
+    sources: allSources,
     args: [{ ...nodes, required: false, description: `${nodes.description} (default: all)` }],
     flags: [
       {
@@ -138,7 +137,7 @@ export const maintenanceCommands: Pick<CommandTable, OperationCommand["name"]> =
     aliases: [],
     risk: "change",
     usesCommit: true,
-    sources: everywhere,
+    sources: allSources,
     args: [nodes],
     flags: [
       {
@@ -176,7 +175,7 @@ export const maintenanceCommands: Pick<CommandTable, OperationCommand["name"]> =
     aliases: [],
     risk: "change",
     usesCommit: true,
-    sources: everywhere,
+    sources: allSources,
     args: [nodes],
     flags: [rebootMode, ...drainFlags, exclude, dryRun, acceptDowntime, allow, withoutLock],
     summary: "drain and reboot nodes",
@@ -188,7 +187,7 @@ export const maintenanceCommands: Pick<CommandTable, OperationCommand["name"]> =
     aliases: [],
     risk: "change",
     usesCommit: true,
-    sources: everywhere,
+    sources: allSources,
     args: [nodes],
     flags: [
       {
@@ -232,7 +231,7 @@ export const maintenanceCommands: Pick<CommandTable, OperationCommand["name"]> =
     risk: "change",
     usesCommit: true,
     changesAllNodes: true,
-    sources: typed,
+    sources: sourcesExceptLabels,
     args: [
       {
         field: "version",
@@ -255,7 +254,7 @@ export const maintenanceCommands: Pick<CommandTable, OperationCommand["name"]> =
     aliases: [],
     risk: "change",
     usesCommit: true,
-    sources: everywhere,
+    sources: allSources,
     args: [node],
     flags: [...drainFlags, exclude, dryRun, acceptDowntime, allow, withoutLock],
     summary: "roll a node back to its previous Talos version",
@@ -268,7 +267,7 @@ export const maintenanceCommands: Pick<CommandTable, OperationCommand["name"]> =
     risk: "change",
     usesCommit: true,
     resumesByRerun: "always",
-    sources: everywhere,
+    sources: allSources,
     args: [],
     flags: [dryRun],
     summary: "take a snapshot of etcd",
@@ -280,7 +279,7 @@ export const maintenanceCommands: Pick<CommandTable, OperationCommand["name"]> =
     aliases: [],
     risk: "change",
     usesCommit: true,
-    sources: everywhere,
+    sources: allSources,
     args: [],
     flags: [
       dryRun,
@@ -299,7 +298,7 @@ export const maintenanceCommands: Pick<CommandTable, OperationCommand["name"]> =
     changesAllNodes: true,
     installsMachines: true,
     resumesByRerun: "always",
-    sources: typed,
+    sources: sourcesExceptLabels,
     args: [
       { field: "stages", kind: "stages", required: false, description: `${stageNames.join(", ")} (default: all)` },
     ],
@@ -320,7 +319,7 @@ export const maintenanceCommands: Pick<CommandTable, OperationCommand["name"]> =
     usesCommit: true,
     installsMachines: true,
     isRecovery: true,
-    sources: everywhere,
+    sources: allSources,
     args: [node],
     flags: [{ ...confirm, description: "repeat the node's name to allow a disk that has partitions" }, dryRun, allow],
     summary: "add a new or wiped machine to the cluster",
@@ -338,7 +337,7 @@ export const maintenanceCommands: Pick<CommandTable, OperationCommand["name"]> =
     usesCommit: true,
     installsMachines: true,
     isRecovery: true,
-    sources: typed,
+    sources: sourcesExceptLabels,
     args: [node],
     flags: [confirm, dryRun, allow],
     summary: "replace a dead node with a new machine",
@@ -357,7 +356,7 @@ export const maintenanceCommands: Pick<CommandTable, OperationCommand["name"]> =
     installsMachines: true,
     isRecovery: true,
     resumesByRerun: "until-etcd-runs",
-    sources: typed,
+    sources: sourcesExceptLabels,
     args: [
       {
         field: "snapshot",
@@ -380,7 +379,7 @@ export const maintenanceCommands: Pick<CommandTable, OperationCommand["name"]> =
     aliases: [],
     risk: "destroy",
     usesCommit: true,
-    sources: typed,
+    sources: sourcesExceptLabels,
     args: [node],
     flags: [
       {
@@ -425,7 +424,7 @@ export const maintenanceCommands: Pick<CommandTable, OperationCommand["name"]> =
     changesAllNodes: true,
     isRecovery: true,
     resumesByRerun: "always",
-    sources: typed,
+    sources: sourcesExceptLabels,
     args: [],
     flags: [confirmCluster, dryRun],
     summary: "wipe all nodes",
@@ -441,7 +440,7 @@ export const maintenanceCommands: Pick<CommandTable, OperationCommand["name"]> =
     aliases: [],
     risk: "destroy",
     usesCommit: true,
-    sources: typed,
+    sources: sourcesExceptLabels,
     args: [node],
     flags: [
       {

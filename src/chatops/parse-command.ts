@@ -46,12 +46,13 @@ function readCommand(all: readonly Word[]): ValidCommand {
   const [first, second] = words;
   if (first === undefined) return { kind: "command", command: { name: "help" }, selectors: [] };
 
-  const recipe = adviseOnRecipe(words.map(({ text }) => text));
-  if (recipe !== undefined) throw recipeName(first, second, recipe);
+  // Recipes are checked first, because some start with one of our commands, such as `bootstrap k8s`.
+  const recipeHint = adviseOnRecipe(words.map(({ text }) => text));
+  if (recipeHint !== undefined) throw justRecipeError(first, second, recipeHint);
 
   const subcommand = second && findCommand(`${first.text} ${second.text}`);
   const spec = subcommand ?? findCommand(first.text);
-  if (spec === undefined) throw unknownCommand(first, second);
+  if (spec === undefined) throw unknownCommandError(first, second);
 
   const rest = words.slice(subcommand ? 2 : 1);
   const nameSpan = spanOf(first, subcommand && second);
@@ -67,12 +68,12 @@ export function adviseOnRecipe(words: readonly string[]): string | undefined {
   return `Run \`${line}\`.`;
 }
 
-function recipeName(first: Word, second: Word | undefined, hint: string): ParseError {
+function justRecipeError(first: Word, second: Word | undefined, hint: string): ParseError {
   const span = spanOf(first, findCommand(first.text) && second);
   return new ParseError("command_unknown", "This is a just recipe, not a command", span, { hint });
 }
 
-function unknownCommand(first: Word, second: Word | undefined): ParseError {
+function unknownCommandError(first: Word, second: Word | undefined): ParseError {
   const group = commandTable.filter(({ name }) => name.startsWith(`${first.text} `));
   if (group.length > 0) {
     const names = group.map(({ name }) => name);
@@ -107,6 +108,7 @@ function readFields(spec: CommandSpec, words: readonly Word[], nameSpan: Span): 
   return checkConfirmation(command as DestroyCommand, selectors, span);
 }
 
+/** Reads `@3f9a1c2` as a commit, or `@plan-5e1d07c3a9b4` as a plan ID. */
 function readCommit(
   { name, usesCommit }: CommandSpec,
   [word, second]: readonly Word[],
@@ -129,10 +131,12 @@ function readCommit(
  */
 function requireOneCluster({ risk }: CommandSpec, { cluster }: Command, selectors: readonly PlacedSelector[]): void {
   const qualified = selectors.filter(({ selector }) => selector.includes("/"));
-  const expected = cluster ?? (risk === "read" ? undefined : qualified[0]?.selector.split("/")[0]);
-  const other = expected && qualified.find(({ selector }) => !selector.startsWith(`${expected}/`));
-  if (!other) return;
-  throw new ParseError("flag_conflict", "This is a different cluster", other, { hint: "Use one command per cluster." });
+  const expectedCluster = cluster ?? (risk === "read" ? undefined : qualified[0]?.selector.split("/")[0]);
+  const conflicting = expectedCluster && qualified.find(({ selector }) => !selector.startsWith(`${expectedCluster}/`));
+  if (!conflicting) return;
+  throw new ParseError("flag_conflict", "This is a different cluster", conflicting, {
+    hint: "Use one command per cluster.",
+  });
 }
 
 /** Compares `--confirm` with the node's name. A dry run may omit it. */
@@ -140,11 +144,13 @@ function checkConfirmation(command: DestroyCommand, selectors: readonly PlacedSe
   if (!("node" in command)) return checkClusterConfirmation(command, span);
 
   const { name, node, confirm, dryRun } = command;
-  const bare = node.slice(node.indexOf("/") + 1);
-  const isConfirmed = confirm === node || confirm === bare;
+  const nameWithoutCluster = node.slice(node.indexOf("/") + 1);
+  const isConfirmed = confirm === node || confirm === nameWithoutCluster;
   if (isConfirmed || (confirm === undefined && dryRun)) return { kind: "command", command, selectors };
   if (confirm !== undefined) {
-    throw new ParseError("confirmation_wrong", "--confirm doesn't match the node's name", span, { nearest: bare });
+    throw new ParseError("confirmation_wrong", "--confirm doesn't match the node's name", span, {
+      nearest: nameWithoutCluster,
+    });
   }
 
   const message = `${name} must be confirmed with the node's name`;
@@ -182,17 +188,17 @@ interface Arguments {
 function readArguments({ args: [spec], name }: CommandSpec, all: readonly Word[], nameSpan: Span): Arguments {
   const words = spec?.kind === "nodes" ? all.flatMap(splitAtCommas) : all;
   const [first, second] = words;
-  if (first === undefined && spec?.required) throw missing(name, spec, nameSpan);
+  if (first === undefined && spec?.required) throw missingArgumentError(name, spec, nameSpan);
   if (spec?.kind === "nodes") return readSelectors(spec, words);
   if (spec?.kind === "stages") return { fields: { [spec.field]: readStages(words) }, selectors: [] };
   if (first === undefined) return { fields: {}, selectors: [] };
-  if (spec === undefined) throw surplus(`${name} takes no arguments`, first);
+  if (spec === undefined) throw surplusArgumentError(`${name} takes no arguments`, first);
   if (spec.kind === "command") {
     return { fields: { [spec.field]: readTopic(words, spanOf(first, words.at(-1))) }, selectors: [] };
   }
 
   const value = valueReaders[spec.kind](first);
-  if (second !== undefined) throw surplus(`${name} takes one ${spec.kind}`, second);
+  if (second !== undefined) throw surplusArgumentError(`${name} takes one ${spec.kind}`, second);
 
   const selectors = spec.kind === "node" ? [{ selector: value, ...spanOf(first) }] : [];
   return { fields: { [spec.field]: value }, selectors };
@@ -226,13 +232,13 @@ function readTopic(words: readonly Word[], span: Span): CommandName {
   throw new ParseError("command_unknown", "Unknown command", span, { nearest });
 }
 
-function missing(name: string, { kind, description }: ArgumentSpec, span: Span): ParseError {
+function missingArgumentError(name: string, { kind, description }: ArgumentSpec, span: Span): ParseError {
   const what = kind === "nodes" ? "nodes" : `a ${kind}`;
   return new ParseError("argument_missing", `${name} needs ${what}`, span, {
     hint: `Specify ${what}: ${description}.`,
   });
 }
 
-function surplus(message: string, word: Word): ParseError {
+function surplusArgumentError(message: string, word: Word): ParseError {
   return new ParseError("argument_surplus", message, word, { hint: "Put text with spaces in quotes." });
 }

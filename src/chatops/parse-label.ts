@@ -23,7 +23,8 @@ export function parseLabel(label: string): ParsedCommand | undefined {
   const spec = commandTable.find((candidate) => labelNames([candidate]).includes(typed));
   if (spec === undefined) return suggestCommand(typed, name, rest);
 
-  const parsed = parseWords([...spec.name.split(" ").map((text) => ({ ...name, text })), ...restWords(spec, rest)]);
+  const nameWords = spec.name.split(" ").map((text) => ({ ...name, text }));
+  const parsed = parseWords([...nameWords, ...restWords(spec, rest)]);
   if (!spec.sources.includes("label")) return suggestComment(spec, parsed, name);
   if (parsed.kind !== "problem" || parsed.problem.code !== "argument_missing") return parsed;
   return { kind: "problem", problem: { ...parsed.problem, hint: `Write it as ${labelForm(spec)}.` } };

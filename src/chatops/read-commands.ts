@@ -16,7 +16,7 @@ const oneNode = {
   description: "a node's name, or <cluster>/<node>",
 } as const satisfies ArgumentSpec;
 
-const everywhere: readonly CommandSource[] = ["comment", "label", "cli", "dispatch"];
+const allSources: readonly CommandSource[] = ["comment", "label", "cli", "dispatch"];
 
 export const readCommands: Pick<CommandTable, ReadCommand["name"]> = {
   help: {
@@ -48,7 +48,7 @@ export const readCommands: Pick<CommandTable, ReadCommand["name"]> = {
     aliases: [],
     risk: "read",
     usesCommit: true,
-    sources: everywhere,
+    sources: allSources,
     args: [someNodes],
     flags: [],
     summary: "show the version and state of nodes",
@@ -63,7 +63,7 @@ export const readCommands: Pick<CommandTable, ReadCommand["name"]> = {
     aliases: [],
     risk: "read",
     usesCommit: true,
-    sources: everywhere,
+    sources: allSources,
     args: [],
     flags: [],
     summary: "check whether the cluster is ready for changes",
@@ -75,7 +75,7 @@ export const readCommands: Pick<CommandTable, ReadCommand["name"]> = {
     aliases: [],
     risk: "read",
     usesCommit: false,
-    sources: everywhere,
+    sources: allSources,
     args: [someNodes],
     flags: [],
     summary: "list past operations",
@@ -90,7 +90,7 @@ export const readCommands: Pick<CommandTable, ReadCommand["name"]> = {
     aliases: ["plan"],
     risk: "read",
     usesCommit: true,
-    sources: everywhere,
+    sources: allSources,
     args: [someNodes],
     flags: [],
     summary: "compare the desired config with the live nodes",
@@ -129,7 +129,7 @@ export const readCommands: Pick<CommandTable, ReadCommand["name"]> = {
     aliases: [],
     risk: "read",
     usesCommit: true,
-    sources: everywhere,
+    sources: allSources,
     args: [],
     flags: [],
     summary: "show etcd's members, leader, alarms and lag",
@@ -141,7 +141,7 @@ export const readCommands: Pick<CommandTable, ReadCommand["name"]> = {
     aliases: ["snapshots"],
     risk: "read",
     usesCommit: false,
-    sources: everywhere,
+    sources: allSources,
     args: [],
     flags: [],
     summary: "list the saved etcd snapshots",
@@ -153,7 +153,7 @@ export const readCommands: Pick<CommandTable, ReadCommand["name"]> = {
     aliases: [],
     risk: "read",
     usesCommit: true,
-    sources: everywhere,
+    sources: allSources,
     args: [{ ...oneNode, required: false, description: `${oneNode.description} (default: all nodes)` }],
     flags: [
       {

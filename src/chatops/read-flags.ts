@@ -11,7 +11,7 @@ import type { Word } from "./split-words.ts";
 
 export type CommandFields = Readonly<Record<string, unknown>>;
 
-interface GivenFlag {
+interface ParsedFlag {
   readonly spec: FlagSpec;
   readonly name: Span;
   /** The flag's value, or the flag itself for a switch. */
@@ -24,7 +24,7 @@ interface GivenFlag {
  * @throws ParseError if a flag is unknown, repeated or malformed
  */
 export function sortWords(command: CommandSpec, words: readonly Word[]) {
-  const flags: GivenFlag[] = [];
+  const flags: ParsedFlag[] = [];
   const args: Word[] = [];
   const commits: Word[] = [];
   const rest = [...words];
@@ -53,20 +53,24 @@ function isFlag({ text, quoted }: Word): boolean {
 }
 
 /** Reads one flag. Removes the flag's value from `rest` if it is a separate word. */
-function takeFlag(word: Word, rest: Word[], known: readonly FlagSpec[]): GivenFlag {
+function takeFlag(word: Word, rest: Word[], specs: readonly FlagSpec[]): ParsedFlag {
   const { text, offset, length } = word;
-  const equals = text.indexOf("=");
-  const typed = (equals === -1 ? text : text.slice(0, equals)).replace(/^-+/, "");
-  const name = { offset, length: equals === -1 ? length : equals };
-  const spec = known.find((flag) => flag.name === typed);
-  if (spec === undefined || !text.startsWith("--")) throw unknownFlag(typed, name, known);
+  const equalsIndex = text.indexOf("=");
+  const typed = (equalsIndex === -1 ? text : text.slice(0, equalsIndex)).replace(/^-+/, "");
+  const name = { offset, length: equalsIndex === -1 ? length : equalsIndex };
+  const spec = specs.find((flag) => flag.name === typed);
+  if (spec === undefined || !text.startsWith("--")) throw unknownFlag(typed, name, specs);
   if (spec.value.kind === "switch") {
-    if (equals !== -1) throw new ParseError("value_invalid", `--${spec.name} takes no value`, word);
+    if (equalsIndex !== -1) throw new ParseError("value_invalid", `--${spec.name} takes no value`, word);
     return { spec, name, value: word };
   }
 
-  const inline = { text: text.slice(equals + 1), offset: offset + equals + 1, length: length - equals - 1 };
-  const value = equals === -1 ? rest.shift() : { ...inline, quoted: true };
+  const inline = {
+    text: text.slice(equalsIndex + 1),
+    offset: offset + equalsIndex + 1,
+    length: length - equalsIndex - 1,
+  };
+  const value = equalsIndex === -1 ? rest.shift() : { ...inline, quoted: true };
   if (value !== undefined && !isFlag(value)) return { spec, name, value };
 
   throw new ParseError("value_missing", `--${spec.name} needs a value`, name, {
@@ -74,8 +78,8 @@ function takeFlag(word: Word, rest: Word[], known: readonly FlagSpec[]): GivenFl
   });
 }
 
-function unknownFlag(typed: string, span: Span, known: readonly FlagSpec[]): ParseError {
-  const names = known.map(({ name }) => name);
+function unknownFlag(typed: string, span: Span, specs: readonly FlagSpec[]): ParseError {
+  const names = specs.map(({ name }) => name);
   const nearest = nearestName(typed, names);
   const advice = nearest ? { nearest: `--${nearest}` } : { hint: `Use one of --${names.join(", --")}.` };
   return new ParseError("flag_unknown", "Unknown flag for this command", span, advice);
@@ -93,25 +97,27 @@ const writeFlags: WriteFlags = {
  *
  * @throws ParseError `value_invalid`
  */
-export function readFlags({ flags }: CommandSpec, given: readonly GivenFlag[]): CommandFields {
-  const fields: Record<string, unknown> = flags.some(({ field }) => field === "dryRun") ? { ...writeFlags } : {};
+export function readFlags({ flags }: CommandSpec, parsedFlags: readonly ParsedFlag[]): CommandFields {
+  const isOperation = flags.some(({ field }) => field === "dryRun");
+  const fields: Record<string, unknown> = isOperation ? { ...writeFlags } : {};
   for (const { field, value } of flags) {
     if (value.kind === "switch" && !value.optional) fields[field] = !value.sets;
     else if ("fallback" in value) fields[field] = value.fallback;
   }
 
-  for (const flag of given) fields[flag.spec.field] = addValue(flag, fields[flag.spec.field]);
+  for (const flag of parsedFlags) fields[flag.spec.field] = addValue(flag, fields[flag.spec.field]);
   return fields;
 }
 
-function addValue({ spec, value }: GivenFlag, earlier: unknown): unknown {
+/** Reads a flag's value. `--allow` and the drain selectors extend the earlier value, and other flags replace it. */
+function addValue({ spec, value }: ParsedFlag, earlier: unknown): unknown {
   if (!Array.isArray(earlier)) return readFlagValue(value, spec.value);
   if (spec.value.kind === "risks")
     return readFlagValue({ ...value, text: [...earlier, value.text].join() }, spec.value);
 
   // A comma within a selector means "and", so several selectors can't be joined.
-  const read = readFlagValue(value, spec.value);
-  return spec.value.kind === "selector" ? [earlier, read].flat() : read;
+  const newValue = readFlagValue(value, spec.value);
+  return spec.value.kind === "selector" ? [earlier, newValue].flat() : newValue;
 }
 
 /**
@@ -119,9 +125,13 @@ function addValue({ spec, value }: GivenFlag, earlier: unknown): unknown {
  *
  * @throws ParseError `flag_conflict`
  */
-export function requireCompatibleFlags(command: CommandSpec, given: readonly GivenFlag[], fields: CommandFields): void {
-  for (const { spec, name } of given) {
-    if (given.some((other) => other.spec.name === spec.excludes)) {
+export function requireCompatibleFlags(
+  command: CommandSpec,
+  parsedFlags: readonly ParsedFlag[],
+  fields: CommandFields,
+): void {
+  for (const { spec, name } of parsedFlags) {
+    if (parsedFlags.some((other) => other.spec.name === spec.excludes)) {
       throw new ParseError("flag_conflict", `--${spec.name} and --${spec.excludes} can't be used together`, name);
     }
 

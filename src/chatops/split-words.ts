@@ -8,7 +8,7 @@ export interface Word extends Span {
 }
 
 /** The accepted closing quotes for each opening quote. Phones insert curly quotes. */
-const closing: Readonly<Record<string, string>> = { '"': '"', "'": "'", "“": '”"“', "‘": "’'‘" };
+const closingQuotesByOpening: Readonly<Record<string, string>> = { '"': '"', "'": "'", "“": '”"“', "‘": "’'‘" };
 
 /** Splits at white space. A quote opens only at the start of a word or after its first `=`, so `don't` is one word. */
 export function splitWords(line: string): readonly Word[] {
@@ -25,22 +25,22 @@ export function splitWords(line: string): readonly Word[] {
 
 /** Reads the word that begins with `token`. A quote, at its start or after `name=`, can extend it past spaces. */
 function readWord(line: string, token: string, offset: number): Word {
-  const start = closing[token.charAt(0)] ? 0 : token.indexOf("=") + 1;
-  const ends = closing[token.charAt(start)];
-  if (ends === undefined) return { text: token, offset, length: token.length, quoted: false };
+  const quoteIndex = closingQuotesByOpening[token.charAt(0)] ? 0 : token.indexOf("=") + 1;
+  const closingQuotes = closingQuotesByOpening[token.charAt(quoteIndex)];
+  if (closingQuotes === undefined) return { text: token, offset, length: token.length, quoted: false };
 
-  const { text, end } = readQuoted(line, offset + start, ends);
+  const { text, end } = readQuoted(line, offset + quoteIndex, closingQuotes);
   if (/\S/.test(line.charAt(end))) {
     throw new ParseError("quote_open", "A space must follow the closing quote", { offset: end - 1, length: 1 });
   }
-  return { text: token.slice(0, start) + text, offset, length: end - offset, quoted: start === 0 };
+  return { text: token.slice(0, quoteIndex) + text, offset, length: end - offset, quoted: quoteIndex === 0 };
 }
 
-function readQuoted(line: string, start: number, ends: string): { text: string; end: number } {
+function readQuoted(line: string, start: number, closingQuotes: string): { text: string; end: number } {
   let text = "";
   for (let position = start + 1; position < line.length; position++) {
     const character = line.charAt(position);
-    if (ends.includes(character)) return { text, end: position + 1 };
+    if (closingQuotes.includes(character)) return { text, end: position + 1 };
     if (character === "\\") position++;
     text += line.charAt(position);
   }

@@ -57,10 +57,11 @@ export function translateRecipe([name = "", ...rest]: readonly string[]): Transl
   const recipe = isInsecure ? (["join"] as const) : nodeRecipes.get(name);
   if (recipe === undefined) return undefined;
 
-  const [ours, ...flags] = recipe;
-  const node = first === "" || first.startsWith("-") ? ["<node>"] : [];
-  const given = rest.filter((word) => !(isInsecure && word === "--insecure"));
-  return command(ours, ...node, ...given, ...(given.some((word) => word.startsWith("--mode")) ? [] : flags));
+  const [commandName, ...recipeFlags] = recipe;
+  const nodePlaceholder = first === "" || first.startsWith("-") ? ["<node>"] : [];
+  const userWords = rest.filter((word) => !(isInsecure && word === "--insecure"));
+  const hasOwnMode = userWords.some((word) => word.startsWith("--mode"));
+  return command(commandName, ...nodePlaceholder, ...userWords, ...(hasOwnMode ? [] : recipeFlags));
 }
 
 function translateStages(words: readonly string[]): Translation | undefined {

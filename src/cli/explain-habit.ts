@@ -60,7 +60,7 @@ export function explainCommand(name: string): string | undefined {
   return lookUp(commands, name);
 }
 
-/** Returns the hint for an option that the command doesn't have. The word may include a value: `-ojson`, `--nodes=a`. */
+/** Returns the hint for an option that the command doesn't have. The word may have a value: `-ojson`, `--nodes=a`. */
 export function explainOption(word: string, command: CliCommandSpec | undefined): string | undefined {
   const option = /^(--[^=]+|-.)/.exec(word)?.[0] ?? word;
   const isOwnSwitch = command?.options?.some(({ flags }) => flags.split(", ").includes(option));

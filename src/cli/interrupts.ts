@@ -25,32 +25,33 @@ export function listenForInterrupts(
   process: { on(signal: SignalName, listener: () => void): unknown },
   exit: (code: number) => void,
 ): Interrupts {
-  const all = new AbortController();
-  let stop: AbortController | undefined;
+  const immediateStop = new AbortController();
+  // Exists only after an operation has called `deferInterrupt`.
+  let gracefulStop: AbortController | undefined;
   let wasInterrupted = false;
   let code: number | undefined;
 
   const interrupt = (name: SignalName) => {
     code = signalCodes[name];
-    if (stop !== undefined && !wasInterrupted) stop.abort();
-    else if (all.signal.aborted) exit(code);
-    else all.abort();
+    if (gracefulStop !== undefined && !wasInterrupted) gracefulStop.abort();
+    else if (immediateStop.signal.aborted) exit(code);
+    else immediateStop.abort();
     wasInterrupted = true;
   };
   for (const name of ["SIGINT", "SIGTERM"] as const) process.on(name, () => interrupt(name));
 
   return {
-    signal: all.signal,
+    signal: immediateStop.signal,
     deferInterrupt() {
-      stop ??= new AbortController();
-      return stop.signal;
+      gracefulStop ??= new AbortController();
+      return gracefulStop.signal;
     },
     crash(cause) {
       code = 1;
-      (stop ?? all).abort(new UnhandledError("Internal error", { cause }));
+      (gracefulStop ?? immediateStop).abort(new UnhandledError("Internal error", { cause }));
     },
     get isDeferred() {
-      return stop !== undefined;
+      return gracefulStop !== undefined;
     },
     get code() {
       return code;

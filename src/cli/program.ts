@@ -22,11 +22,11 @@ export type Invocation =
  *
  * @throws UserError `input_invalid`, with the nearest known command or option
  */
-export function readCommandLine(given: readonly string[], columns: number): Invocation {
-  const nameIndex = findName(given);
-  if (given.slice(0, nameIndex).some(isVersionFlag)) return { kind: "help", text: `${packageJson.version}\n` };
-  refuseRecipe(given, nameIndex);
-  const argv = joinName(given, nameIndex);
+export function readCommandLine(rawArgs: readonly string[], columns: number): Invocation {
+  const nameIndex = findCommandIndex(rawArgs);
+  if (rawArgs.slice(0, nameIndex).some(isVersionFlag)) return { kind: "help", text: `${packageJson.version}\n` };
+  refuseRecipe(rawArgs, nameIndex);
+  const argv = joinName(rawArgs, nameIndex);
   refuseUnknownName(argv[nameIndex]);
 
   let invocation: Invocation | undefined;
@@ -57,7 +57,7 @@ export function readCommandLine(given: readonly string[], columns: number): Invo
   return invocation ?? { kind: "usage", text: program.helpInformation() };
 }
 
-const takesValue = new Set([
+const optionsWithValue = new Set([
   ...globalOptions.filter(({ flags }) => flags.includes("<")).map(({ flags }) => flags.split(" ")[0]),
   ...leadingOptions,
 ]);
@@ -67,10 +67,10 @@ const versionOption = new Option("-V, --version", "print the version");
 const isVersionFlag = (word: string) => word === "-V" || word === "--version";
 
 /** Finds the index of the command's name, after global options and `help`. */
-function findName(argv: readonly string[]): number {
+function findCommandIndex(argv: readonly string[]): number {
   for (let index = 0; index < argv.length; index++) {
     const word = argv[index] ?? "";
-    if (takesValue.has(word)) index++;
+    if (optionsWithValue.has(word)) index++;
     else if (!word.startsWith("-") && word !== "help") return index;
   }
   return argv.length;
@@ -83,7 +83,7 @@ function joinName(argv: readonly string[], nameIndex: number): readonly string[]
 
   const second = argv[nameIndex + 1] ?? "";
   const name = `${argv[nameIndex]} ${second.startsWith("-") ? "" : second}`;
-  if (!group.includes(name)) throw unknownCommand(name.trim(), name.endsWith(" ") ? group[0] : guess(name));
+  if (!group.includes(name)) throw unknownCommand(name.trim(), name.endsWith(" ") ? group[0] : nearestCommand(name));
   return [...argv.slice(0, nameIndex), name, ...argv.slice(nameIndex + 2)];
 }
 
@@ -103,7 +103,7 @@ function refuseUnknownName(name: string | undefined): void {
   if (name === undefined || findSpec(name)) return;
 
   const chatCommand = findChatCommand(name);
-  if (chatCommand === undefined) throw unknownCommand(name, guess(name));
+  if (chatCommand === undefined) throw unknownCommand(name, nearestCommand(name));
   if (chatCommand.sources.includes("cli")) throw unknownCommand(name, chatCommand.name);
   throw usageError(`Unknown command '${name}'`, onlyInComments(chatCommand));
 }
@@ -116,7 +116,7 @@ function unknownCommand(name: string, nearest: string | undefined): UserError {
   return usageError(`Unknown command '${name}'`, explainCommand(name) ?? suggest(nearest));
 }
 
-function guess(name: string): string | undefined {
+function nearestCommand(name: string): string | undefined {
   return guessCommand(
     name,
     cliCommandTable.map((spec) => ({ ...findChatCommand(spec.name), ...spec })),

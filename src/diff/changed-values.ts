@@ -31,13 +31,14 @@ const hashOf = (side: "old" | "new", id: string, value: string) =>
  * Adds the hashes of an operation's changes to the hashes of an earlier, failed operation. Reverts are skipped.
  *
  * A value set by the failed operation only becomes a valid revert target if all changing nodes had that value.
- * Otherwise a revert would spread the value to more nodes.
+ * Otherwise a revert would spread the value to more nodes. For example, the failed operation left one node at 5 and
+ * another at 110, and the next operation sets both to 200. Going from 200 to 110 is then a revert, but to 5 isn't.
  */
 export function withChanges(failed: ChangedValues, changes: readonly ValueChange[]): ChangedValues {
-  const forward = changes.filter((change) => change.from !== change.to && !isRevert(change, failed));
-  const added = forward.flatMap(({ id, from, to }) => {
+  const nonReverts = changes.filter((change) => change.from !== change.to && !isRevert(change, failed));
+  const added = nonReverts.flatMap(({ id, from, to }) => {
     const wouldSpread =
-      hasFailedValue({ id, from }, failed) && forward.some((one) => one.id === id && one.from !== from);
+      hasFailedValue({ id, from }, failed) && nonReverts.some((one) => one.id === id && one.from !== from);
     return [...(wouldSpread ? [] : [hashOf("old", id, from)]), hashOf("new", id, to)];
   });
   return [...new Set([...failed, ...added])].slice(0, maxHashes);
@@ -111,19 +112,20 @@ export function revertedConfig(
   if (changes.every(({ reverts }) => reverts)) return desired;
 
   // Ignore images: versions change in separate rounds, so any config may be combined with either version.
-  const staying = fields.filter(({ reverts, path }) => !reverts && path.at(-1) !== "image");
-  if (staying.some((field) => hasFailedValue(field, failed))) return undefined;
+  const unrevertedFields = fields.filter(({ reverts, path }) => !reverts && path.at(-1) !== "image");
+  if (unrevertedFields.some((field) => hasFailedValue(field, failed))) return undefined;
 
   const byKey = ({ documents }: MachineConfig) => new Map(documents.map((one) => [resolvedKey(one), one]));
   const [before, after] = [byKey(live), byKey(desired)];
   const documents = [...new Map([...before, ...after])].flatMap(([key, document]) => {
-    const own = changes.filter((change) => resolvedKey(change.document) === key);
-    const root = takeReverts(before.get(key)?.root, after.get(key)?.root, own);
+    const documentChanges = changes.filter((change) => resolvedKey(change.document) === key);
+    const root = takeReverts(before.get(key)?.root, after.get(key)?.root, documentChanges);
     return root?.kind === "map" ? { ...document, root } : [];
   });
   return { documents };
 }
 
+/** Captures the repository and tag of `"registry.k8s.io/kube-proxy:v1.34.3"`. The quotes come from `canonicalText`. */
 const componentImage = /^(.*\/kube(?:let|-[a-z-]+)):(v[\w.-]+)"$/;
 
 /** Converts a new tag of a component's image to a Kubernetes version change, as `upgrade-k8s` records it. */

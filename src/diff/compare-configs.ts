@@ -85,7 +85,7 @@ function orderNode(node: ConfigNode, model: ConfigNode | undefined): ConfigNode 
  * the field table is treated as free-form YAML, so that none of its changes are hidden.
  */
 export function normaliseDocument(document: ConfigDocument): MapNode {
-  return normaliseMap(withoutUnusedImage(document), findField(document.id.kind) ?? freeYaml);
+  return normalizeMap(withoutUnusedImage(document), findField(document.id.kind) ?? freeYaml);
 }
 
 const officialProxy = /^registry\.k8s\.io\/kube-proxy:v1\.\d\d\.\d\d?$/;
@@ -99,37 +99,37 @@ function withoutUnusedImage(document: ConfigDocument): MapNode {
   if (!isProxyDisabled(config)) return document.root;
 
   const { node, path } = imagePlace(config, "kube-proxy");
-  return node && officialProxy.test(textOf(node)) ? without(document.root, path.join(".")) : document.root;
+  return node && officialProxy.test(revealScalar(node)) ? without(document.root, path.join(".")) : document.root;
 }
 
 const freeYaml: Field = { kind: "any" };
 
-const normalised = new SubtreeCache<ConfigNode>();
+const normalizedSubtrees = new SubtreeCache<ConfigNode>();
 
-function normaliseMap(map: MapNode, field: Field): MapNode {
+function normalizeMap(map: MapNode, field: Field): MapNode {
   return mapChildren(map, (value, key) => {
     const child = childField(field, key) ?? freeYaml;
-    const normal = normalise(value, child);
+    const normal = normalize(value, child);
     const isUnset = field.kind === "object" && (isNull(value) || equalsAbsent(normal, child));
     return isUnset ? undefined : normal;
   });
 }
 
-function normalise(node: ConfigNode, field: Field): ConfigNode {
-  if (node.kind === "scalar") return field.kind === "any" ? normaliseFree(node) : normaliseTyped(node, field);
-  return normalised.get(node, field, () =>
-    node.kind === "map" ? normaliseMap(node, field) : normaliseList(node, field),
+function normalize(node: ConfigNode, field: Field): ConfigNode {
+  if (node.kind === "scalar") return field.kind === "any" ? normalizeFreeForm(node) : normalizeTyped(node, field);
+  return normalizedSubtrees.get(node, field, () =>
+    node.kind === "map" ? normalizeMap(node, field) : normalizeList(node, field),
   );
 }
 
-function normaliseList(list: ListNode, field: Field): ListNode {
+function normalizeList(list: ListNode, field: Field): ListNode {
   return mapChildren(list, (item) =>
-    field.kind === "list" && isNull(item) ? undefined : normalise(item, childField(field, 0) ?? freeYaml),
+    field.kind === "list" && isNull(item) ? undefined : normalize(item, childField(field, 0) ?? freeYaml),
   );
 }
 
 /** Normalizes a free-form YAML scalar. Go follows YAML 1.1 here: `0644` is 420, and a date is a timestamp. */
-function normaliseFree(node: ScalarNode): ScalarNode {
+function normalizeFreeForm(node: ScalarNode): ScalarNode {
   if (node.value instanceof Secret) return { ...node, quoted: !isPlainSecret(node.value.reveal(), node) };
   if (node.quoted) return { ...node, quoted: needsQuotes(node.text) };
   if (typeof node.value === "bigint") return node;
@@ -141,10 +141,11 @@ function normaliseFree(node: ScalarNode): ScalarNode {
   return /^\d{4}-\d\d-\d\d$/.test(node.text) ? { ...node, value: timestamp, text: timestamp } : node;
 }
 
-function normaliseTyped(node: ScalarNode, field: Field): ScalarNode {
+function normalizeTyped(node: ScalarNode, field: Field): ScalarNode {
   const { value } = node;
-  const text = value === null ? zeroSpelling(field) : canonicalSpelling(textOf(node), field);
-  if (text === node.text && !node.quoted && value === typedValue(text, field)) return node;
+  const text = value === null ? zeroSpelling(field) : canonicalSpelling(revealScalar(node), field);
+  const isAlreadyNormal = text === node.text && !node.quoted && value === typedValue(text, field);
+  if (isAlreadyNormal) return node;
   if (!(value instanceof Secret)) return { ...node, value: typedValue(text, field), text, quoted: false };
   return { ...node, value: new Secret(text, value.references, value.revealPieces()), quoted: false };
 }
@@ -156,12 +157,13 @@ function typedValue(text: string, { kind }: Field): ScalarNode["value"] {
   return isNumeric && text !== "" && Number.isSafeInteger(Number(text)) ? Number(text) : text;
 }
 
+/** Checks whether Talos treats a value like an omitted field. For a Go pointer, even `false` or `{}` counts as set. */
 function equalsAbsent(node: ConfigNode, field: Field): boolean {
   if (field.kind === "any" || (field.pointer && !field.offByDefault)) return false;
-  if (node.kind === "scalar") return textOf(node) === zeroSpelling(field) || textOf(node) === "";
+  if (node.kind === "scalar") return revealScalar(node) === zeroSpelling(field) || revealScalar(node) === "";
   return isEmpty(node);
 }
 
-function textOf({ value, text }: ScalarNode): string {
+function revealScalar({ value, text }: ScalarNode): string {
   return value instanceof Secret ? value.reveal() : text;
 }

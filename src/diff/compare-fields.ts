@@ -32,6 +32,7 @@ export interface ComparedField {
   readonly part: "talos" | "kubernetes" | "config";
   /** The wanted value can have several parts (such as a list or free text), and more than a version differs. */
   readonly isCompound?: boolean;
+  /** The desired value, with its secrets resolved. */
   readonly wanted: string;
   /** Like `wanted`, but with references in place of secrets from a store, so only a commit can change this value. */
   readonly written: string;
@@ -83,13 +84,13 @@ export function versionChange(of: "Talos" | Component, version: string, hash: Ke
  * 72 bits are enough, because nobody can search for a collision without the key.
  */
 function createFieldHasher(hash: KeyedHash) {
-  const known = new Map<string, string>();
-  const short = (text: string) =>
-    once(known, text, () => Buffer.from(hash("field", text), "hex").toString("base64", 0, 9));
+  const cache = new Map<string, string>();
+  const shortHash = (text: string) =>
+    once(cache, text, () => Buffer.from(hash("field", text), "hex").toString("base64", 0, 9));
 
   return (field: ComparedField): ComparedField => {
-    const id = short(field.id);
-    const hashValue = (value: string) => (value === unset ? unset : short(`${id} ${value}`));
+    const id = shortHash(field.id);
+    const hashValue = (value: string) => (value === unset ? unset : shortHash(`${id} ${value}`));
     const live = [...new Set(field.live)].map(hashValue);
     return { ...field, id, wanted: hashValue(field.wanted), written: hashValue(field.written), live };
   };
@@ -139,7 +140,7 @@ function talosFields(desired: DesiredState, live: LiveNode): readonly ComparedFi
   ];
 }
 
-const imageParts = new Map<string, ComparedField["part"]>([
+const partByImageField = new Map<string, ComparedField["part"]>([
   ["machine.install.image", "talos"],
   ["UnattendedInstallConfig installer.image", "talos"],
   ...Object.values(componentPlaces)
@@ -153,38 +154,48 @@ function findGuesses(desired: MachineConfig, live: MachineConfig): readonly Conf
   return desired.documents.filter((one) => !pairs.has(one) && hasProposal(one.root.entries.get("name")));
 }
 
+/** @param configs the node's active config, followed by its config on disk if the two differ */
 function configFields(
   { documents }: MachineConfig,
   configs: readonly MachineConfig[],
   guesses: readonly ConfigDocument[],
 ): readonly ComparedField[] {
-  const leaves = leavesOf(documents, (one) =>
+  // A guess gets an id that no live field has, so a right guess looks the same as a wrong one.
+  const desiredLeaves = leavesOf(documents, (one) =>
     guesses.includes(one) ? `guess ${documentKey(one.id)}` : resolvedKey(one),
   );
-  const running = configs.map((config) => leavesOf(config.documents, resolvedKey));
+  const liveLeaves = configs.map((config) => leavesOf(config.documents, resolvedKey));
   const textOf = (leaf: Leaf | undefined) => (leaf ? canonicalText(leaf.value) : unset);
 
-  const fields = [...new Map([...running, leaves].flatMap((side) => [...side]))].map(([id, { name, value }]) => {
-    const wanted = textOf(leaves.get(id));
-    const live = running.map((side) => textOf(side.get(id)));
+  // The desired leaves come last, so `value` is the desired value whenever there is one.
+  const allLeaves = new Map([...liveLeaves, desiredLeaves].flatMap((side) => [...side]));
+  const fields = [...allLeaves].map(([id, { name, value }]) => {
+    const wanted = textOf(desiredLeaves.get(id));
+    const live = liveLeaves.map((side) => textOf(side.get(id)));
     const field = {
       id,
       name,
-      part: imageParts.get(name) ?? "config",
+      part: partByImageField.get(name) ?? "config",
       wanted,
       live,
-      written: wanted && writtenText(value),
+      written: wanted === unset ? unset : writtenText(value),
     };
     return { ...field, isCompound: wanted !== unset && isCompound(value, field) };
   });
-  return [...fields, ...documents.filter((one) => !guesses.includes(one)).flatMap((one) => secretName(one, configs))];
+  return [
+    ...fields,
+    ...documents.filter((one) => !guesses.includes(one)).flatMap((one) => secretNameField(one, configs)),
+  ];
 }
 
 function isCompound(value: ConfigNode, { part, wanted, live }: ComparedField): boolean {
   if (value.kind !== "scalar" || value.value instanceof Secret) return true;
 
+  if (part === "config") return /\W/.test(value.text);
+
+  // The other parts are images, quoted by `canonicalText`: `"registry.k8s.io/kube-proxy:v1.34.3"`.
   const withoutTag = (image: string) => image.replace(/:v[\d.]+"$/, "");
-  return part === "config" ? /\W/.test(value.text) : live.some((image) => withoutTag(image) !== withoutTag(wanted));
+  return live.some((image) => withoutTag(image) !== withoutTag(wanted));
 }
 
 /**
@@ -195,7 +206,7 @@ function isCompound(value: ConfigNode, { part, wanted, live }: ComparedField): b
  * contains only the reference. The field therefore differs from the node without a commit, and the sync requires
  * confirmation.
  */
-function secretName(document: ConfigDocument, configs: readonly MachineConfig[]): readonly ComparedField[] {
+function secretNameField(document: ConfigDocument, configs: readonly MachineConfig[]): readonly ComparedField[] {
   const name = scalarAt(document.root, "name");
   if (!(name?.value instanceof Secret) || !name.value.references.some(isFromStore)) return [];
 

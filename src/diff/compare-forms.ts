@@ -50,15 +50,16 @@ export function compareForms(
   const moved = countMoved(documents);
   if (moved.out + moved.back > 0) return { moved, differences: compareSettings(desired, live) };
 
-  const switched = formPairs.filter((pair) =>
+  const affectedPairs = formPairs.filter((pair) =>
     documents.some(
-      ({ id, kind }) => kind !== "changed" && [...pair.kinds, ...(pair.needs ?? [])].includes(id.kind ?? ""),
+      ({ id, kind }) => kind !== "changed" && [...pair.kinds, ...(pair.affectedByKinds ?? [])].includes(id.kind ?? ""),
     ),
   );
-  if (switched.length === 0) return { moved, differences: [] };
+  if (affectedPairs.length === 0) return { moved, differences: [] };
 
-  const isSurprise = ({ id, isImplicit }: Difference) => isImplicit && switched.some((pair) => owns(pair, id));
-  return { moved, differences: compareSettings(desired, live).filter(isSurprise) };
+  const isChangedDefault = ({ id, isImplicit }: Difference) =>
+    isImplicit && affectedPairs.some((pair) => includesKind(pair, id));
+  return { moved, differences: compareSettings(desired, live).filter(isChangedDefault) };
 }
 
 /** Lists all differences between the effective settings of two configs. */
@@ -81,12 +82,13 @@ export function withoutPureMoves(documents: readonly DocumentDiff[]): readonly D
   const [desired, live] = [sideOf(documents, "desired"), sideOf(documents, "live")];
   const differences = compareSettings(desired, live).filter(({ kind }) => kind !== "version");
   const removed = back === 0 ? [] : documents.filter(({ kind }) => kind === "removed");
-  const changed = formPairs.filter((pair) =>
-    [...differences, ...(pair.needsBootToMoveBack ? removed : [])].some(({ id }) => owns(pair, id)),
+  const changedPairs = formPairs.filter((pair) =>
+    [...differences, ...(pair.needsBootToMoveBack ? removed : [])].some(({ id }) => includesKind(pair, id)),
   );
-  const sharesField = (pair: FormPair) => changed.some(({ fields }) => fields.some((one) => pair.fields.includes(one)));
-  const pure = pairsFor(desired, live).filter((pair) => !changed.includes(pair) && !sharesField(pair));
-  return compareConfigs(effectiveConfig(desired, pure), effectiveConfig(live, pure));
+  const sharesField = (pair: FormPair) =>
+    changedPairs.some(({ fields }) => fields.some((one) => pair.fields.includes(one)));
+  const purePairs = pairsFor(desired, live).filter((pair) => !changedPairs.includes(pair) && !sharesField(pair));
+  return compareConfigs(effectiveConfig(desired, purePairs), effectiveConfig(live, purePairs));
 }
 
 /** Returns the source lines of the desired documents whose effective settings are unchanged. */
@@ -101,7 +103,7 @@ export function listKeptLines(desired: MachineConfig, live: MachineConfig): Read
   return new Set(kept.flatMap(({ origin }) => (origin === undefined || changedLines.has(origin) ? [] : origin)));
 }
 
-const owns = ({ kinds }: FormPair, { kind }: DocumentId) => kinds.includes(kind ?? "");
+const includesKind = ({ kinds }: FormPair, { kind }: DocumentId) => kinds.includes(kind ?? "");
 
 /** Counts the fields that are removed from the root document while their own documents grow, and the reverse. */
 function countMoved(documents: readonly DocumentDiff[]): FormChange["moved"] {
@@ -110,7 +112,9 @@ function countMoved(documents: readonly DocumentDiff[]): FormChange["moved"] {
 
   const count = (inRoot: Change["kind"], inDocument: Change["kind"]) => {
     const others = documents.filter(({ changes }) => changes.some(({ kind }) => kind === inDocument));
-    const fields = formPairs.filter((pair) => others.some(({ id }) => owns(pair, id))).flatMap((pair) => pair.fields);
+    const fields = formPairs
+      .filter((pair) => others.some(({ id }) => includesKind(pair, id)))
+      .flatMap((pair) => pair.fields);
     if (fields.length === 0) return 0;
 
     const tests = root.changes.filter(({ kind }) => kind === inRoot).map((change) => touchedBy(root, change));
@@ -121,10 +125,10 @@ function countMoved(documents: readonly DocumentDiff[]): FormChange["moved"] {
 
 function listDifferences({ id, changes }: DocumentDiff): readonly Difference[] {
   // Enabling or disabling a component adds or removes all of its settings, so report only `enabled`.
-  const turned = changes.filter(({ path }) => path.join() === "enabled");
-  const differences = (turned.length > 0 ? turned : changes)
+  const toggles = changes.filter(({ path }) => path.join() === "enabled");
+  const differences = (toggles.length > 0 ? toggles : changes)
     .flatMap((change) => splitByKey(id, change))
-    .map((change) => describe(id, change));
+    .map((change) => toDifference(id, change));
   // The items of a list are one setting.
   return [...new Map(differences.map((one) => [JSON.stringify(one.path), one])).values()];
 }
@@ -133,21 +137,19 @@ function listDifferences({ id, changes }: DocumentDiff): readonly Difference[] {
 function splitByKey(id: DocumentId, change: Change): readonly Change[] {
   const { kind, path, desired, live } = change;
   const map = desired ?? live;
-  if (
-    kind === "changed" ||
-    path.length === 0 ||
-    map?.kind !== "map" ||
-    settingOf(id, [...path, ""]).length <= path.length
-  ) {
-    return [change];
-  }
+  if (kind === "changed" || path.length === 0 || map?.kind !== "map") return [change];
+
+  const pathOfAnyEntry = [...path, ""];
+  const isSingleSetting = settingPath(id, pathOfAnyEntry).length <= path.length;
+  if (isSingleSetting) return [change];
+
   return [...map.entries].flatMap(([key, child]) =>
     splitByKey(id, { kind, path: [...path, key], [kind === "added" ? "desired" : "live"]: child }),
   );
 }
 
 /** Truncates a path at the first list, or at the first value whose keys must not be shown. */
-function settingOf({ kind }: DocumentId, path: ConfigPath): ConfigPath {
+function settingPath({ kind }: DocumentId, path: ConfigPath): ConfigPath {
   let field = findField(kind);
   for (const [depth, step] of path.entries()) {
     if (typeof step === "number" || field?.shown === "opaque" || field?.shown === "secret") return path.slice(0, depth);
@@ -156,9 +158,9 @@ function settingOf({ kind }: DocumentId, path: ConfigPath): ConfigPath {
   return path;
 }
 
-function describe(id: DocumentId, change: Change): Difference {
+function toDifference(id: DocumentId, change: Change): Difference {
   const { desired, live } = change;
-  const path = settingOf(id, change.path);
+  const path = settingPath(id, change.path);
   const isImplicit = isDefault(desired ?? live) || desired?.origin?.basis === "default";
   // Omit the origin: sets are sorted by value, so an item's line would reveal how the item compares with a secret.
   if (path.length < change.path.length) return { kind: "different", id, path, isImplicit };
@@ -177,11 +179,9 @@ function classify(id: DocumentId, { kind, path, desired, live }: Change): Differ
   if (kind === "added") return path.length === 0 && isDefault(desired) ? "turned-on" : "new";
   if (kind === "removed") return path.length === 0 && isDefault(live) ? "turned-off" : "lost";
 
-  const switches: Readonly<Record<string, Difference["kind"]>> = {
-    "false true": "turned-on",
-    "true false": "turned-off",
-  };
-  return switches[`${textOf(live)} ${textOf(desired)}`] ?? "different";
+  const [before, after] = [textOf(live), textOf(desired)];
+  if (before === "false" && after === "true") return "turned-on";
+  return before === "true" && after === "false" ? "turned-off" : "different";
 }
 
 /**
@@ -189,15 +189,14 @@ function classify(id: DocumentId, { kind, path, desired, live }: Change): Differ
  * This includes switching between an unset image and the default repository.
  */
 function isNewVersion({ kind = "" }: DocumentId, path: ConfigPath, desired: string, live: string): boolean {
-  if (!/^(Kube(let|APIServer|ControllerManager|Scheduler|Proxy)|UnattendedInstall)Config$/.test(kind)) return false;
-
-  if (!/^(installer\.)?image$/.test(path.join("."))) return false;
+  if (!kindWithVersion.test(kind) || !["image", "installer.image"].includes(path.join("."))) return false;
 
   const [after, before] = [splitImage(desired), splitImage(live)];
   if (desired === "" || live === "") return defaultImage.test(after.rest + before.rest);
   return after.version !== before.version && after.rest === before.rest;
 }
 
+const kindWithVersion = /^(Kube(let|APIServer|ControllerManager|Scheduler|Proxy)|UnattendedInstall)Config$/;
 const defaultImage = /^(ghcr\.io\/siderolabs\/kubelet|registry\.k8s\.io\/kube-[a-z-]+)$/;
 
 /** Splits an image into its version and the rest. A digest after a version is dropped, and `-fat` stays in `rest`. */

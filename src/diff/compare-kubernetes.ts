@@ -53,6 +53,9 @@ export function componentsOf({ node, config }: Pick<DesiredNode, "node" | "confi
   return components.filter((component) => component !== "kube-proxy" || !isProxyDisabled(config));
 }
 
+/** The version at the start of a tag, such as `v1.34.3` in `v1.34.3-fat`, or `1.35.0-rc.1`. */
+const leadingVersion = /^v?\d+\.\d+\.\d+(-(alpha|beta|rc)\.\d+)?(?![.\d])/;
+
 /**
  * Reads the version in an image's tag, or `unknown` if it has none that can be shown.
  *
@@ -61,8 +64,8 @@ export function componentsOf({ node, config }: Pick<DesiredNode, "node" | "confi
 export function readVersion(image: ScalarNode | undefined): string | undefined {
   if (image === undefined) return undefined;
 
-  const tag = image.value instanceof Secret ? tagAround(image.value) : versionOf(image.text);
-  return /^v?\d+\.\d+\.\d+(-(alpha|beta|rc)\.\d+)?(?![.\d])/.exec(tag ?? "")?.[0] ?? "unknown";
+  const tag = image.value instanceof Secret ? tagOfSecretImage(image.value) : versionOf(image.text);
+  return leadingVersion.exec(tag ?? "")?.[0] ?? "unknown";
 }
 
 /**
@@ -72,16 +75,26 @@ export function readVersion(image: ScalarNode | undefined): string | undefined {
  * `<A>`. It doesn't read `kubelet:v1.34.<A>`, because a pull request could print the first digits of any secret that
  * way. Nor does it parse the resolved image, because success or failure would tell which characters the secret has.
  */
-function tagAround(image: Secret): string | undefined {
+function tagOfSecretImage(image: Secret): string | undefined {
   const pieces = image.revealPieces();
-  const written = pieces.map(({ text, reference }) => (reference ? "\0" : text)).join("");
-  const name = written.replace(/@.*/s, "");
-  const secrets = pieces.filter(({ reference }) => reference).slice(0, name.split("\0").length - 1);
-  const last = secrets.at(-1)?.text;
+  // In the masked text, `\0` stands for each secret.
+  const masked = pieces.map(({ text, reference }) => (reference ? "\0" : text)).join("");
+  const withoutDigest = masked.replace(/@.*/s, "");
+  const secretCount = withoutDigest.split("\0").length - 1;
+  const lastSecret = pieces.filter(({ reference }) => reference)[secretCount - 1]?.text;
 
-  if (name.endsWith("\0") && !name.includes(":")) return /:([^:@]+)(@|$)/.exec(last?.split("/").at(-1) ?? "")?.[1];
-  const [, prefix] = /:(v?)\0$/.exec(name) ?? [];
-  return prefix === undefined ? /:([^:\0]+)$/.exec(name)?.[1] : prefix + last;
+  // `<A>`: the secret has both the name and the tag.
+  if (withoutDigest.endsWith("\0") && !withoutDigest.includes(":")) {
+    const nameAndTag = lastSecret?.split("/").at(-1) ?? "";
+    return /:([^:@]+)(@|$)/.exec(nameAndTag)?.[1];
+  }
+
+  // `kubelet:<A>` or `kubelet:v<A>`: the secret is the version.
+  const [, prefix] = /:(v?)\0$/.exec(withoutDigest) ?? [];
+  if (prefix !== undefined) return prefix + lastSecret;
+
+  // `<A>/kubelet:v1.34.3`: the tag has no secret.
+  return /:([^:\0]+)$/.exec(withoutDigest)?.[1];
 }
 
 /** Returns one note for each distinct version change. Any change other than an upgrade is a warning. */

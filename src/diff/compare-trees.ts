@@ -18,7 +18,7 @@ const comparisons = new SubtreeCache<readonly Change[]>();
 function findChanges(desired: ConfigNode, live: ConfigNode, path: ConfigPath): readonly Change[] {
   if (desired.kind === "map" && live.kind === "map") return compareMaps(desired, live, path);
   if (desired.kind === "list" && live.kind === "list") return compareLists(desired, live, path);
-  return canonicalText(desired) === canonicalText(live) ? [] : [{ ...added(desired, path), kind: "changed", live }];
+  return canonicalText(desired) === canonicalText(live) ? [] : [{ ...addition(desired, path), kind: "changed", live }];
 }
 
 /**
@@ -26,10 +26,12 @@ function findChanges(desired: ConfigNode, live: ConfigNode, path: ConfigPath): r
  * @param secrets with `values`, the text contains the secrets. With `names`, their references replace them.
  */
 export function canonicalText(node: ConfigNode, secrets: "values" | "names" = "values"): string {
-  return secrets === "names" ? namedTexts.get(node, secrets, () => writeText(node, secrets)) : writeText(node, secrets);
+  return secrets === "names"
+    ? textsWithReferences.get(node, secrets, () => writeText(node, secrets))
+    : writeText(node, secrets);
 }
 
-const namedTexts = new SubtreeCache<string>();
+const textsWithReferences = new SubtreeCache<string>();
 
 function writeText(node: ConfigNode, secrets: "values" | "names"): string {
   if (node.kind === "scalar") return JSON.stringify(secrets === "names" ? withoutSecret(node) : plainValue(node));
@@ -68,7 +70,7 @@ function compareMaps(desired: MapNode, live: MapNode, path: ConfigPath): readonl
   for (const [key, value] of desired.entries) {
     const other = live.entries.get(key);
     const below = [...path, key];
-    if (other === undefined) changes.push(added(value, below));
+    if (other === undefined) changes.push(addition(value, below));
     else changes.push(...compareTrees(value, other, below));
   }
 
@@ -86,22 +88,27 @@ function compareLists(desired: ListNode, live: ListNode, path: ConfigPath): read
   const desiredKeys = desired.items.map((item) => (hasProposal(item) ? "proposed" : canonicalText(item)));
   const liveKeys = live.items.map((item) => canonicalText(item));
   const ranges = pairRanges(desired, live, [desiredKeys, liveKeys]);
-  return ranges.flatMap(({ desiredStart, liveStart, inserted, deleted }) => [
-    ...inserted.flatMap((item, offset) => {
-      const old = deleted[offset];
+  return ranges.flatMap(({ desiredStart, liveStart, desiredItems, liveItems }) => [
+    ...desiredItems.flatMap((item, offset) => {
+      const old = liveItems[offset];
       const below = [...path, desiredStart + offset];
-      return old === undefined ? [added(item, below)] : compareTrees(item, old, below);
+      return old === undefined ? [addition(item, below)] : compareTrees(item, old, below);
     }),
-    ...deleted
+    ...liveItems
       .map((item, offset): Change => ({ kind: "removed", path: [...path, liveStart + offset], live: item }))
-      .slice(inserted.length),
+      .slice(desiredItems.length),
   ]);
 }
 
 /** Lists with more edits are paired entirely by position, because `diffArrays` is quadratic in the edits. */
 const maxEditLength = 1000;
 
-/** Splits both lists into pairs of ranges: the runs of equal keys, and what lies between them. */
+/**
+ * Splits both lists into pairs of ranges: the runs of equal keys, and what lies between them.
+ *
+ * Desired `a x c` and live `a b b c` give `a` with `a`, `x` with `b b`, and `c` with `c`, plus some empty pairs.
+ * @param keys the keys of the desired items, then of the live items. So `diffArrays` calls a live-only run `added`.
+ */
 function pairRanges(desired: ListNode, live: ListNode, keys: [string[], string[]]) {
   let desiredStart = 0;
   let liveStart = 0;
@@ -110,8 +117,8 @@ function pairRanges(desired: ListNode, live: ListNode, keys: [string[], string[]
   const rangeUpTo = (desiredStop?: number, liveStop?: number) => ({
     desiredStart,
     liveStart,
-    inserted: desired.items.slice(desiredStart, desiredStop),
-    deleted: live.items.slice(liveStart, liveStop),
+    desiredItems: desired.items.slice(desiredStart, desiredStop),
+    liveItems: live.items.slice(liveStart, liveStop),
   });
 
   const ranges = [];
@@ -120,6 +127,7 @@ function pairRanges(desired: ListNode, live: ListNode, keys: [string[], string[]
     if (!part.removed) liveEnd += part.count;
     if (part.added || part.removed) continue;
 
+    // This part is an equal run. Add the differing items before the run, and then the run itself.
     ranges.push(rangeUpTo(desiredEnd - part.count, liveEnd - part.count));
     desiredStart = desiredEnd - part.count;
     liveStart = liveEnd - part.count;
@@ -131,6 +139,6 @@ function pairRanges(desired: ListNode, live: ListNode, keys: [string[], string[]
   return [...ranges, rangeUpTo()];
 }
 
-function added(desired: ConfigNode, path: ConfigPath): Change {
+function addition(desired: ConfigNode, path: ConfigPath): Change {
   return { kind: "added", path, desired, origin: desired.origin };
 }

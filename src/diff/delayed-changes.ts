@@ -33,17 +33,23 @@ export function findDelays(
 
 function delaysOf(document: DocumentDiff, change: Change, rules: readonly DelayRule[]): readonly Delay[] {
   const touchesAny = touchedBy(document, change);
-  const applies = ({ fields, unlessNew }: DelayRule) => {
-    // Removing a volume's document takes effect immediately, just like adding one.
-    if (unlessNew === "document") return document.kind === "changed";
-    const isInField = fields.some((field) => change.path.includes(field.replace(/.*\./, "")));
-    if (unlessNew === "parent") return change.kind !== "added" || isInField;
-    return unlessNew !== "value" || change.kind !== "added";
-  };
-  return rules.filter(applies).flatMap(({ waitsFor, fields, key, reason }) => {
+  const applicableRules = rules.filter((rule) => !isExemptAsNew(rule, document, change));
+  return applicableRules.flatMap(({ waitsFor, fields, key, reason }) => {
     const touches = key === undefined ? touchesAny : touchedBy(document, change, key);
     return fields.filter(touches).map((field) => ({ waitsFor, field, reason, change }));
   });
+}
+
+/** Checks whether a rule's `unlessNew` exempts the change, which then takes effect immediately. */
+function isExemptAsNew({ fields, unlessNew }: DelayRule, document: DocumentDiff, change: Change): boolean {
+  // Removing a volume's document takes effect immediately, just like adding one.
+  if (unlessNew === "document") return document.kind !== "changed";
+  if (change.kind !== "added") return false;
+  if (unlessNew !== "parent") return unlessNew === "value";
+
+  // A new parent is added as a whole, so the path ends above the field: at `modules[0]`, not `modules[0].parameters`.
+  const lastKeys = fields.map((field) => field.replace(/.*\./, ""));
+  return !lastKeys.some((key) => change.path.includes(key));
 }
 
 /** Returns the changed documents as they are on one side of a diff. */

@@ -37,6 +37,7 @@ function isReadBy(version: string | undefined, { id }: Difference): boolean {
   return since === undefined || (version !== undefined && hasFeature(version, since));
 }
 
+/** The notes are sorted in the order of these keys. */
 const verbs: Readonly<Record<Difference["kind"], string>> = {
   lost: "Lost",
   "turned-off": "Turned off",
@@ -52,10 +53,11 @@ function describeDifference(difference: Difference): Note {
   const isFromNode = kind === "lost" || kind === "turned-off";
   // A whole document is only `turned-off` if it consists of defaults, so its name doesn't come from the node.
   const name = kind === "turned-off" && path.length === 0 ? undefined : id.name;
+  const value = kind === "new" || kind === "different" ? showValue(difference) : "";
   return {
     code: settingCode,
     severity: "warning",
-    message: `${verbs[kind]}: ${nameSetting(difference)}${kind === "new" || kind === "different" ? showValue(difference) : ""}`,
+    message: `${verbs[kind]}: ${nameSetting(difference)}${value}`,
     location: origin,
     subject: isFromNode ? { kind: "live-setting", name } : undefined,
   };
@@ -63,6 +65,7 @@ function describeDifference(difference: Difference): Note {
 
 /** Names a setting as its document would have it, such as `KubeletConfig config.maxPods`. */
 export function nameSetting({ id: { kind = "", name }, path }: Pick<Difference, "id" | "path">): string {
+  // A behavior that has no document, such as default DHCP, has a description as its kind.
   if (kind.includes(" ")) return kind;
 
   const field = path.join() === "enabled" ? "" : formatPath(path);
@@ -76,36 +79,39 @@ function showValue({ id: { kind, name }, path, value }: Difference): string {
   if (value === undefined) return "";
 
   const place = path.reduce(placeBelow, documentPlace({ apiVersion: "v1alpha1", kind, name }));
-  if (value.kind === "scalar") return isPlain(value, place) ? ` is \`${value.text}\`` : "";
+  if (value.kind === "scalar") return isSafeToShow(value, place) ? ` is \`${value.text}\`` : "";
 
   const values = [...childrenOf(value)].flatMap(([key, child]) => {
     const below = placeBelow(place, key);
-    const isShown = child.kind === "scalar" && child.origin !== byDefault && isPlain(child, below);
-    return isShown && place.field?.kind === "object" && below.field && key !== "name"
-      ? `\`${key}: ${child.text}\``
-      : [];
+    const isShown = child.kind === "scalar" && child.origin !== byDefault && isSafeToShow(child, below);
+    const isSetting = place.field?.kind === "object" && below.field !== undefined && key !== "name";
+    return isShown && isSetting ? `\`${key}: ${child.text}\`` : [];
   });
-  return values.length === 0
-    ? ""
-    : ` with ${values.slice(0, maxValues).join(", ")}${values.length > maxValues ? " and more" : ""}`;
+  if (values.length === 0) return "";
+  return ` with ${values.slice(0, maxValues).join(", ")}${values.length > maxValues ? " and more" : ""}`;
 }
 
+/** A boolean, a taint's effect, a quantity such as `10GiB` or `80%`, or a duration such as `1h30m`. */
 const plainValue = /^(true|false|(Prefer)?NoSchedule|NoExecute|\d{1,10}([KMGT]i?B?|%)?|(\d{1,5}(h|ms|m|s)){1,3})$/;
 
 /** Checks whether a value is safe to show in a note: a non-secret boolean, number, duration or enum value. */
-function isPlain({ text, value }: ScalarNode, { class: shown, key, field }: Place): boolean {
-  if (value instanceof Secret || (shown !== undefined && shown !== "arguments") || namesSecret(key)) return false;
+function isSafeToShow({ text, value }: ScalarNode, { class: visibility, key, field }: Place): boolean {
+  if (value instanceof Secret || (visibility !== undefined && visibility !== "arguments") || namesSecret(key))
+    return false;
   return field?.kind === "enum" ? field.values.includes(text) : plainValue.test(text);
 }
 
-function describeMove({ moved, differences }: FormChange, count: number, documents: readonly DocumentDiff[]) {
+function describeMove({ moved, differences }: FormChange, changedSettings: number, documents: readonly DocumentDiff[]) {
   const fields = (length: number, place: string) =>
     length === 0 ? [] : `${plural(length, "field")} ${length === 1 ? "moves" : "move"} ${place}`;
   const moves = [fields(moved.out, "to documents"), fields(moved.back, "back to v1alpha1")].flat();
   if (moves.length === 0) return [];
 
-  const nothing = differences.length === 0 ? "nothing else changes" : "nothing else changes but versions";
-  const rest = count === 0 ? nothing : `${plural(count, "setting")} ${count === 1 ? "changes" : "change"}`;
+  const noOtherChange = differences.length === 0 ? "nothing else changes" : "nothing else changes but versions";
+  const rest =
+    changedSettings === 0
+      ? noOtherChange
+      : `${plural(changedSettings, "setting")} ${changedSettings === 1 ? "changes" : "change"}`;
   const message = `${moves.join(", ")}; ${rest}`;
   return [{ code: "fields_moved", severity: "info", message, hint: probeHint(documents) } satisfies Note];
 }

@@ -47,7 +47,8 @@ export function describeInactive(
   { role, version, planned = [], isOffline }: InactiveOptions,
 ): readonly InactiveNote[] {
   const delays = findDelays(withoutPureMoves(documents), version);
-  // Only control plane nodes apply manifests.
+  // Only control plane nodes apply manifests, because that needs a local etcd.
+  // See Talos v1.13.9, internal/app/machined/pkg/controllers/k8s/manifest_apply.go.
   const ignored = role === "worker" ? [...planned, "manifests"] : planned;
 
   return [...hints].flatMap(([trigger, hint]): readonly InactiveNote[] => {

@@ -52,11 +52,9 @@ export function planIdOf(
 ): string | undefined {
   if (configs.length === 0) return undefined;
   const nodes = configs.toSorted((a, b) => (a.name < b.name ? -1 : 1));
-  const places = nodes.map(({ desired, live }) => [desired?.node.address, sha256(live?.persistentConfig ?? "")]);
-  return digestPlan({ revision: proposal, command: "", nodes, more: { others: [places, others].join() } }).value.slice(
-    0,
-    12,
-  );
+  const targets = nodes.map(({ desired, live }) => [desired?.node.address, sha256(live?.persistentConfig ?? "")]);
+  const digest = digestPlan({ revision: proposal, command: "", nodes, more: { others: [targets, others].join() } });
+  return digest.value.slice(0, 12);
 }
 
 /** Adds parts, given by name and text, to the parts of a digest. */
@@ -84,7 +82,7 @@ function nodeParts({ name, desired, live }: NodeConfigs, revision: string): read
 
 /** Lists the desired versions as comparable strings, for a node that has no config in Git. */
 export function listVersions(desired: DesiredState | undefined): readonly string[] {
-  return Object.entries(desired?.versions ?? {}).map(([name, given]) => `${name} ${given?.version}`);
+  return Object.entries(desired?.versions ?? {}).map(([name, setting]) => `${name} ${setting?.version}`);
 }
 
 /**

@@ -27,18 +27,18 @@ export interface EffectOptions {
 /** Looks up the effect of each change. Unknown fields are assumed to be from a newer Talos, and can't be verified. */
 export function expectEffects(documents: readonly DocumentDiff[], options: EffectOptions): ExpectedEffects {
   const { version, platform, awaitsImage } = options;
-  const isAvailable = (name: EffectName) => {
+  const isVerifiable = (name: EffectName) => {
     const { needsImage, needsMachine } = effectTable[name];
     return name !== "none" && !(needsImage && awaitsImage) && !(needsMachine && platform === "container");
   };
 
-  const names = [...new Set(listRows(documents, version).map(({ name }) => name))];
+  const names = [...new Set(listEffects(documents, version).map(({ name }) => name))];
   const unused = listUnusedFields(documents, options);
-  const unverified = listRows(withoutPureMoves(documents), version).filter(
-    ({ name, field, isInactive }) => !isAvailable(name) && !isInactive && !unused.includes(field),
+  const unverified = listEffects(withoutPureMoves(documents), version).filter(
+    ({ name, field, isInactive }) => !isVerifiable(name) && !isInactive && !unused.includes(field),
   );
   return {
-    names: names.filter(isAvailable),
+    names: names.filter(isVerifiable),
     tolerated: awaitsImage ? names.flatMap((name) => effectTable[name].needsImage ?? []) : [],
     unverified: [...new Set(unverified.map(({ field }) => field))],
   };
@@ -50,18 +50,18 @@ function listUnusedFields(documents: readonly DocumentDiff[], { role }: EffectOp
   return role === "worker" || staysDisabled ? ["cluster.proxy", "KubeProxyConfig"] : [];
 }
 
-function listRows(documents: readonly DocumentDiff[], version: string) {
+function listEffects(documents: readonly DocumentDiff[], version: string) {
   // These changes get their own warning from `describeInactive`.
   const inactive = findDelays(documents, version).filter(({ waitsFor }) => waitsFor !== "reboot");
   return documents.flatMap((document) =>
     document.changes.flatMap((change) => {
       const isInactive = inactive.some((delay) => delay.change === change);
-      return findRows(touchedBy(document, change)).map((row) => ({ ...row, isInactive }));
+      return findEffects(touchedBy(document, change)).map((row) => ({ ...row, isInactive }));
     }),
   );
 }
 
-function findRows(touches: (field: string) => boolean): readonly { name: EffectName; field: string }[] {
+function findEffects(touches: (field: string) => boolean): readonly { name: EffectName; field: string }[] {
   const rows = effectNames.flatMap((name) =>
     effectTable[name].fields.filter(touches).map((field) => ({ name, field })),
   );

@@ -18,18 +18,18 @@ export function readFirewall(config: MachineConfig): (connection: IncomingConnec
   // The firewall trusts KubeSpan's link, which carries all traffic between the nodes.
   if (hasValue(config, "true", "machine.network.kubespan.enabled")) return () => true;
 
-  const blocks = hasValue(config, "block", "NetworkDefaultActionConfig:ingress");
+  const blocksByDefault = hasValue(config, "block", "NetworkDefaultActionConfig:ingress");
   const rules = valuesAt(config, "NetworkRuleConfig:").map(readRule);
 
   return ({ source, protocol, port }) => {
     const forPort = rules.filter(
       (rule) => rule.protocol === protocol && rule.ports.some(([low = 0, high = low]) => low <= port && port <= high),
     );
-    const includes = (subnets: readonly string[]) => subnets.some((subnet) => isInPrefix(source, subnet));
-    const lists = ({ subnets, exceptions }: Rule) => includes(subnets) && !includes(exceptions);
+    const containSource = (subnets: readonly string[]) => subnets.some((subnet) => isInPrefix(source, subnet));
+    const allowsSource = ({ subnets, exceptions }: Rule) => containSource(subnets) && !containSource(exceptions);
 
     // With `block`, a rule accepts the sources that it lists. Otherwise it drops all others.
-    return blocks ? forPort.some(lists) : forPort.every(lists);
+    return blocksByDefault ? forPort.some(allowsSource) : forPort.every(allowsSource);
   };
 }
 

@@ -40,6 +40,7 @@ const listedRules: readonly RestartRule[] = [
     fields: ["cluster.controllerManager", "KubeControllerManagerConfig"],
   },
   // Talos writes these fields into flags.
+  // See Talos v1.14.0-rc.1, internal/app/machined/pkg/controllers/k8s/control_plane_final.go.
   {
     restarts: ["kube-controller-manager"],
     fields: ["podSubnets", "nodeCIDRMaskSizeIPv4", "nodeCIDRMaskSizeIPv6"].map((key) => `KubeNetworkConfig.${key}`),

@@ -18,7 +18,10 @@ export interface BootFacts extends Pick<TalosSystem, "entry"> {
   readonly install?: InstallRecord;
 }
 
-/** Returns the install that ran during the current boot, if any. A second install would delete the running system. */
+/**
+ * Returns the install that ran during the current boot and awaits a reboot. A second install would delete the running
+ * system. An `at-once` install (before Talos 1.13) is never pending, because it includes the reboot.
+ */
 export function pendingInstall({ install, bootId }: BootFacts): InstallRecord | undefined {
   return install?.bootId === bootId && install?.state !== "at-once" ? install : undefined;
 }
@@ -50,10 +53,12 @@ export function describePending(node: string, { state, version }: InstallRecord)
  *
  * The boot entry can be stale after kexec, whereas version and schematic come from what runs. So the entry counts
  * only if the node's last install may have kept its version and schematic.
+ * Talos infers the entry from EFI variables. See Talos v1.13.9,
+ * internal/app/machined/pkg/controllers/runtime/booted_entry.go.
  */
 export function runsSystem(facts: TalosSystem & BootFacts, system: TalosSystem): boolean {
-  const needsEntry = facts.install === undefined || mayLookAlike(facts.install, facts.install.previous);
-  const isOtherEntry = needsEntry && differ(facts.entry, system.entry);
+  const needsEntry = facts.install === undefined || mayShareReleaseAndSchematic(facts.install, facts.install.previous);
+  const isOtherEntry = needsEntry && areKnownToDiffer(facts.entry, system.entry);
   return !isOtherEntry && facts.version === system.version && facts.schematicId === system.schematicId;
 }
 
@@ -74,8 +79,9 @@ export function revertsUpgrade(facts: TalosSystem & BootFacts, version: string):
   return previous !== undefined && releaseOf(previous.version) === releaseOf(version);
 }
 
-function mayLookAlike(a: TalosSystem, b: TalosSystem): boolean {
-  return releaseOf(a.version) === releaseOf(b.version) && !differ(a.schematicId, b.schematicId);
+function mayShareReleaseAndSchematic(a: TalosSystem, b: TalosSystem): boolean {
+  return releaseOf(a.version) === releaseOf(b.version) && !areKnownToDiffer(a.schematicId, b.schematicId);
 }
 
-const differ = (a: string | undefined, b: string | undefined) => a !== undefined && b !== undefined && a !== b;
+const areKnownToDiffer = (a: string | undefined, b: string | undefined) =>
+  a !== undefined && b !== undefined && a !== b;

@@ -31,6 +31,11 @@ export function hasProposal(node: ConfigNode | undefined): boolean {
   return node !== undefined && scalarsOf(node).some(({ isProposed }) => isProposed);
 }
 
+/** Checks whether a secret reference takes its value from the repository, so that a pull request controls the value. */
+export function resolvesFromGit(reference: string): boolean {
+  return /^(ref\+)?(sops|echo|file):/.test(reference);
+}
+
 interface Matching<Item> {
   /** Items match only within their group. */
   groupOf(item: Item): string | undefined;

@@ -50,5 +50,8 @@ function isEncrypted({ desired }: Change): boolean {
  */
 function overlaps({ path }: Change, { path: other }: Change): boolean {
   const fork = path.findIndex((step, index) => typeof step === "number" || step !== other[index]);
-  return typeof path[fork] !== "string" || fork >= other.length || String(other[fork]).includes("://");
+  const isPrefixOrInList = typeof path[fork] !== "string";
+  const isBelowOther = fork >= other.length;
+  const forksAtReference = String(other[fork]).includes("://");
+  return isPrefixOrInList || isBelowOther || forksAtReference;
 }

@@ -12,14 +12,14 @@ export function noteAbsent(diff: NodeDiff, { excluded, mayBeOff }: OptionalWorke
 
   const { name } = diff.node;
   const problem = diff.kind === "unreachable" ? diff.problem.kind : undefined;
-  const noted = (message: string): NodeDiff => ({
+  const withNote = (message: string): NodeDiff => ({
     ...diff,
     notes: [...diff.notes, { code: absentCode, severity: "info", message }],
   });
 
-  if (excluded.includes(name)) return noted("Sync skips this worker: it is in `operations.exclude`");
-  if (problem === "maintenance") return noted("Sync skips a new worker until you add it with `join`");
-  const isSilent = problem === "unreachable" || problem === "timeout";
-  if (!isSilent || !mayBeOff.includes(name)) return diff;
-  return noted("Sync skips this worker while it is offline: it is in `operations.mayBeOff`");
+  if (excluded.includes(name)) return withNote("Sync skips this worker: it is in `operations.exclude`");
+  if (problem === "maintenance") return withNote("Sync skips a new worker until you add it with `join`");
+  const isUnreachable = problem === "unreachable" || problem === "timeout";
+  if (!isUnreachable || !mayBeOff.includes(name)) return diff;
+  return withNote("Sync skips this worker while it is offline: it is in `operations.mayBeOff`");
 }

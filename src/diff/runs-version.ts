@@ -22,12 +22,15 @@ export function runsVersion(
   const isCustomBuild = target.image !== undefined && isCustomInstaller(target.image);
   if (!isCustomBuild || releaseOf(node.version) !== release) return false;
 
-  const namesBuild = !release.endsWith(target.version);
-  if (!namesBuild) return true;
+  const hasBuildSuffix = !release.endsWith(target.version);
+  if (!hasBuildSuffix) return true;
 
-  // Only the record tells two builds of one release apart, unless the node still reports the old build's name or entry.
+  // A `started` install has an unknown result.
   const { install, bootId, version, entry } = node;
   if (install === undefined || install.state === "started" || !isInstallOf(install, target)) return false;
   if (entry !== undefined && entry === install.previous.entry) return false;
-  return install.bootId !== bootId && (version === release || version !== install.previous.version);
+
+  const hasRebooted = install.bootId !== bootId;
+  const reportsOldBuild = version !== release && version === install.previous.version;
+  return hasRebooted && !reportsOldBuild;
 }

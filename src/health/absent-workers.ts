@@ -22,21 +22,23 @@ export interface Absence {
  */
 export function isOff(observed: ObservedNode, observation: ClusterObservation): boolean {
   const { reading } = observed;
-  const isSilent = reading.kind === "problem" && ["unreachable", "timeout"].includes(reading.problem.kind);
-  if (!isSilent) return false;
+  const isUnreachable = reading.kind === "problem" && ["unreachable", "timeout"].includes(reading.problem.kind);
+  if (!isUnreachable) return false;
   if (observation.kubernetes.kind === "problem") return isApiDown(observation);
 
-  const known = findKubernetesNode(observed, observation.kubernetes);
-  return known === undefined || !(known.ready || hasOurCordon(known));
+  const kubernetesNode = findKubernetesNode(observed, observation.kubernetes);
+  return kubernetesNode === undefined || !(kubernetesNode.ready || hasOurCordon(kubernetesNode));
 }
 
 /** Checks that an operation has cordoned the Node. `kubectl uncordon` leaves only the annotation behind. */
 export const hasOurCordon = ({ cordon, unschedulable }: KubernetesNode) => cordon !== undefined && unschedulable;
 
-/** Checks for a worker in maintenance mode that has no Node. A worker with a Node isn't new, but has lost its config. */
+/**
+ * Checks for a worker in maintenance mode that has no Node. A worker with a Node isn't new, but has lost its config.
+ */
 export function isNewWorker(observed: ObservedNode, { kubernetes }: ClusterObservation): boolean {
-  const isBare = observed.node.role === "worker" && observed.reading.kind === "maintenance";
-  return isBare && kubernetes.kind === "read" && findKubernetesNode(observed, kubernetes) === undefined;
+  const isUnconfiguredWorker = observed.node.role === "worker" && observed.reading.kind === "maintenance";
+  return isUnconfiguredWorker && kubernetes.kind === "read" && findKubernetesNode(observed, kubernetes) === undefined;
 }
 
 /** Drops the absent workers from a list of observed nodes. */
@@ -69,10 +71,10 @@ export function withoutNodes(kubernetes: KubernetesReading, dropped: readonly Ku
   if (kubernetes.kind === "problem") return kubernetes;
 
   const names = new Set(dropped.map(({ name }) => name));
-  const holdsProxy = dropped.some(({ ready }) => !ready);
+  const blocksProxyRollout = dropped.some(({ ready }) => !ready);
   const nodes = kubernetes.facts.nodes.filter(({ name }) => !names.has(name));
   const pods = kubernetes.facts.pods.filter(
-    (pod) => !names.has(pod.node ?? "") && !(holdsProxy && componentOf(pod) === "kube-proxy"),
+    (pod) => !names.has(pod.node ?? "") && !(blocksProxyRollout && componentOf(pod) === "kube-proxy"),
   );
   return { kind: "read", facts: { ...kubernetes.facts, nodes, pods } };
 }

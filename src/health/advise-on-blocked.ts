@@ -17,9 +17,10 @@ export function adviseOnBlocked(blocked: readonly KubernetesPod[], node: Drained
   const isGuarded = (pod: KubernetesPod) => hasGuardedData(pod, node.budgets);
   const exclusions = new Set(blocked.flatMap((pod) => findHoldingExclusions(pod, node)));
   if (exclusions.size > 0) {
-    const [deletions, kept] = ["--drain-delete", "--drain-exclude"].map((flag) => toFlags(flag, exclusions));
+    const deleteFlags = toFlags("--drain-delete", exclusions);
+    const excludeFlags = toFlags("--drain-exclude", exclusions);
     const excluded = node.pods.filter((pod) => matchesAny([...exclusions], pod));
-    const flags = excluded.some(isGuarded) ? `without ${kept}` : `${deletions} without ${kept}`;
+    const flags = excluded.some(isGuarded) ? `without ${excludeFlags}` : `${deleteFlags} without ${excludeFlags}`;
     return (
       "Stop excluding pods that use a volume, because the budget stays until their volumes are detached. " +
       `Remove them from \`operations.drainExclude\` if they are there, and run \`<command> ${flags}\`.`
@@ -41,8 +42,8 @@ export function findHoldingExclusions(guarded: KubernetesPod, { pods, exclude = 
 }
 
 function adviseOnCause(pod: KubernetesPod, budgets: readonly DisruptionBudget[]): string {
-  const [budget, second] = budgets.filter((candidate) => covers(candidate, pod));
-  if (second !== undefined)
+  const [budget, secondBudget] = budgets.filter((candidate) => covers(candidate, pod));
+  if (secondBudget !== undefined)
     return "Make sure that only one budget selects the pod, because Kubernetes can't evict a pod with several.";
 
   const operator = findBudgetOperator(pod);
@@ -72,13 +73,12 @@ const changingLabel = /(hash|image|controller-uid)$/;
 /** Returns a label selector for the pod, from its budgets or else its own labels. Empty if there are no labels. */
 function selectorOf(pod: KubernetesPod, budgets: readonly DisruptionBudget[]): string {
   const ofBudgets = budgets.filter((budget) => covers(budget, pod)).map(({ selector }) => selector.matchLabels);
-  const selectors = [Object.assign({}, ...ofBudgets), pod.labels].map((labels) =>
-    Object.entries(labels)
-      .filter(([key]) => !changingLabel.test(key))
-      .map(([key, value]) => `${key}=${value}`)
-      .join(),
-  );
-  return selectors.find((selector) => selector !== "") ?? "";
+  return formatSelector(Object.assign({}, ...ofBudgets)) || formatSelector(pod.labels);
+}
+
+function formatSelector(labels: KubernetesPod["labels"]): string {
+  const stableLabels = Object.entries(labels).filter(([key]) => !changingLabel.test(key));
+  return stableLabels.map(([key, value]) => `${key}=${value}`).join();
 }
 
 function toFlags(flag: string, selectors: ReadonlySet<string>): string {

@@ -22,8 +22,8 @@ export function isApiDown({ nodes, kubernetes }: ClusterObservation): boolean {
  */
 export function isRunnerCutOff({ nodes, kubernetes }: ClusterObservation, changed?: Node): boolean {
   const controlPlanes = nodes.filter(({ node }) => node.role === "controlplane");
-  const isAllSilent = kubernetes.kind === "problem" && nodes.every(({ reading }) => reading.kind === "problem");
-  return isAllSilent && (controlPlanes.length > 1 || changed?.role === "worker");
+  const isAllUnreachable = kubernetes.kind === "problem" && nodes.every(({ reading }) => reading.kind === "problem");
+  return isAllUnreachable && (controlPlanes.length > 1 || changed?.role === "worker");
 }
 
 /** Checks that the node definitely has no working API server. A pod in an unknown state might still be working. */

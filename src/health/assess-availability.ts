@@ -40,22 +40,23 @@ export function assessAvailability(
   if (voters === 0 || observation.kubernetes.kind !== "read") return { kind: "unknown" };
 
   const faultsOf = (observed: ObservedNode) => whyNoPods(observed, observation.kubernetes);
+  // A node that is only cordoned still works, but isn't usable for new pods.
   const works = (observed: ObservedNode) => faultsOf(observed).every(({ type }) => type === "Schedulable");
-  const takesPods = (observed: ObservedNode) => faultsOf(observed).length === 0;
+  const isUsable = (observed: ObservedNode) => faultsOf(observed).length === 0;
   // The scheduler doesn't see all the faults that we do, so a faulty node can still get pods.
-  const getsPods = (observed: ObservedNode) => {
-    const known = findKubernetesNode(observed, observation.kubernetes);
-    return known?.ready === true && !known.unschedulable;
+  const isSchedulable = (observed: ObservedNode) => {
+    const kubernetesNode = findKubernetesNode(observed, observation.kubernetes);
+    return kubernetesNode?.ready === true && !kubernetesNode.unschedulable;
   };
 
   const nodes = observation.nodes.filter((observed) => works(observed) || !optional.includes(observed.node.name));
   const workers = nodes.filter(({ node }) => node.role === "worker");
-  const hosts = workers.length > 0 ? workers : nodes;
-  const usable = hosts.filter(takesPods).length;
-  if (usable * 2 < hosts.length) return { kind: "lacks-nodes", usable, total: hosts.length };
+  const workloadNodes = workers.length > 0 ? workers : nodes;
+  const usable = workloadNodes.filter(isUsable).length;
+  if (usable * 2 < workloadNodes.length) return { kind: "lacks-nodes", usable, total: workloadNodes.length };
 
-  const inUse = nodes.find((observed) => harmed.includes(observed.node.name) && getsPods(observed));
-  if (inUse !== undefined) return { kind: "harmed", node: inUse.node.name };
+  const faultyNodeInUse = nodes.find((observed) => harmed.includes(observed.node.name) && isSchedulable(observed));
+  if (faultyNodeInUse !== undefined) return { kind: "harmed", node: faultyNodeInUse.node.name };
   if (missingApps > 0) return { kind: "lacks-apps", count: missingApps };
 
   const isAtQuorum = healthy < voters && healthy === quorum;

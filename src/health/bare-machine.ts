@@ -40,7 +40,10 @@ export interface BareMachine {
   readonly isContainer: boolean;
   /** The disks, in the order in which Talos tests them against a selector. */
   readonly disks: readonly MachineDisk[];
-  /** The device that Talos is already installed on. Talos then ignores the config's install section. */
+  /**
+   * The device that Talos is already installed on. Talos then ignores the config's install section.
+   * See Talos v1.13.9, internal/app/machined/pkg/runtime/v1alpha1/v1alpha1_sequencer.go.
+   */
   readonly systemDisk: string | undefined;
 }
 

@@ -3,6 +3,7 @@ import { matchesLabels } from "./kubernetes-objects.ts";
 import type { DisruptionBudget, KubernetesFacts, KubernetesPod } from "./observation.ts";
 
 export interface BudgetOperator {
+  /** Checks whether this operator manages the pod's budget. */
   readonly guards: (pod: KubernetesPod) => boolean;
   /** Checks whether the operator will allow the eviction, although the budget allows no disruption now. */
   readonly willLift: (pod: KubernetesPod, budget: DisruptionBudget, cluster: KubernetesFacts) => boolean;

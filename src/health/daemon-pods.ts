@@ -31,18 +31,15 @@ export function findFailedDaemons(
 ): readonly KubernetesPod[] {
   if (pods.every(works)) return [];
 
-  const failed = [...Map.groupBy(pods.filter(isDaemon), workloadOf).values()].filter((own) => !own.some(works));
-  return failed.flatMap((own) => own.sort(causesFirst).slice(0, 1)).sort(causesFirst);
+  const podsByDaemonSet = Map.groupBy(pods.filter(isDaemon), workloadOf);
+  const failedGroups = [...podsByDaemonSet.values()].filter((group) => !group.some(works));
+  return failedGroups.flatMap((group) => group.sort(causesFirst).slice(0, 1)).sort(causesFirst);
 }
 
 /** Sorts failing pods with likely root causes first. A host-network pod can't be failing because of the pod network. */
 export function causesFirst(one: KubernetesPod, other: KubernetesPod): number {
-  const signs = [
-    isNetworkAgent,
-    ({ trouble }: KubernetesPod) => trouble,
-    ({ hostNetwork }: KubernetesPod) => hostNetwork,
-  ];
-  return signs.map((has) => Number(!has(one)) - Number(!has(other))).find((order) => order !== 0) ?? 0;
+  const prefer = (test: (pod: KubernetesPod) => unknown) => Number(!test(one)) - Number(!test(other));
+  return prefer(isNetworkAgent) || prefer(({ trouble }) => trouble) || prefer(({ hostNetwork }) => hostNetwork);
 }
 
 /** Completes "The node is unhealthy: …" for a DaemonSet such as `kube-system/cilium`. */

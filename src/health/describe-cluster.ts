@@ -77,9 +77,11 @@ function describeNode(
   const kubernetesNode = findKubernetesNode(observed, kubernetes);
   const mismatch = mismatches.find(({ finding }) => finding.node === node.name);
 
-  const conditions = nodeConditions(observed, kubernetes, [...findings, ...asRefusal(mismatch)]);
+  const conditions = nodeConditions(observed, kubernetes, [...findings, ...errorIfBreaksBoot(mismatch)]);
   const faults = faultsIn(conditions);
   const { primary, all } = nodeState(observed, faults, { kubernetesNode, target });
+  // If the node's schematic counts as the desired one, report the same ID twice, so that no drift is shown.
+  const runsDesiredSchematic = target?.schematicId && facts && runsSchematic(facts, target);
 
   return {
     name: node.name,
@@ -94,8 +96,7 @@ function describeNode(
     role: node.role,
     address: node.address,
     desiredVersion: target?.version,
-    desiredSchematicId:
-      target?.schematicId && facts && runsSchematic(facts, target) ? facts.schematicId : target?.schematicId,
+    desiredSchematicId: runsDesiredSchematic ? facts.schematicId : target?.schematicId,
     kubernetesVersion: kubernetesNode?.kubeletVersion,
     etcd: node.role === "controlplane" ? etcdRole(node.name, members, nodes) : undefined,
     version: facts?.version,
@@ -106,7 +107,7 @@ function describeNode(
 }
 
 /** Returns an error if a mismatch would break the next boot. Others, like a missing label, leave the node healthy. */
-function asRefusal(report: MismatchReport | undefined): readonly GateFinding[] {
+function errorIfBreaksBoot(report: MismatchReport | undefined): readonly GateFinding[] {
   return report && breaksBoot(report.mismatches) ? [{ ...report.finding, severity: "error" }] : [];
 }
 
@@ -151,8 +152,8 @@ function describeEtcd({ nodes }: ClusterObservation, members: readonly EtcdMembe
   const newest = newestRaftIndex(sources);
   const alarms = sources.flatMap(({ facts }) => facts.alarms ?? []);
   const votes = countVotes(members);
-  const isListed = sources.some(({ facts }) => facts.members !== undefined);
-  const voters = isListed ? votes.voters : nodes.filter(({ node }) => node.role === "controlplane").length;
+  const hasMemberList = sources.some(({ facts }) => facts.members !== undefined);
+  const voters = hasMemberList ? votes.voters : nodes.filter(({ node }) => node.role === "controlplane").length;
 
   return {
     members: members.map(({ id, hostname, node, facts, isLearner, problem }) => ({

@@ -57,11 +57,11 @@ export function etcdMembers(nodes: readonly ObservedNode[]): readonly EtcdMember
     };
   });
 
-  const place = ({ node }: EtcdMemberView) => {
+  const sortPosition = ({ node }: EtcdMemberView) => {
     const index = controlPlanes.findIndex((observed) => observed.node.name === node?.name);
     return index === -1 ? controlPlanes.length : index;
   };
-  return views.sort((a, b) => place(a) - place(b));
+  return views.sort((a, b) => sortPosition(a) - sortPosition(b));
 }
 
 /** Joins the member lists of all sources. Without a member list, only the members that gave their status are known. */

@@ -30,12 +30,12 @@ export function findEtcdOutage(nodes: readonly ObservedNode[]): GateFinding | un
   if (sources.some(({ facts }) => facts.members !== undefined)) return findSplit(sources);
 
   const controlPlanes = nodes.filter(({ node }) => node.role === "controlplane");
-  const code = nameOutage(controlPlanes, sources);
+  const code = classifyOutage(controlPlanes, sources);
   const evidence = controlPlanes.map((observed) => `${observed.node.name}: ${whyUnhealthy(observed)}`);
   return { code, severity: "error", ...outages[code], evidence };
 }
 
-function nameOutage(controlPlanes: readonly ObservedNode[], sources: readonly EtcdSource[]): keyof typeof outages {
+function classifyOutage(controlPlanes: readonly ObservedNode[], sources: readonly EtcdSource[]): keyof typeof outages {
   if (awaitsBootstrap(controlPlanes)) return "etcd_not_bootstrapped";
   if (sources.some(({ facts }) => hasLeader(facts))) return "etcd_unreadable";
 
@@ -69,9 +69,9 @@ function awaitsBootstrap(controlPlanes: readonly ObservedNode[]): boolean {
  */
 function findSplit(sources: readonly EtcdSource[]): GateFinding | undefined {
   const withLeader = sources.filter(({ facts }) => hasLeader(facts));
-  const excludes = ({ facts: one }: EtcdSource, { facts: other }: EtcdSource) =>
+  const isSeparateFrom = ({ facts: one }: EtcdSource, { facts: other }: EtcdSource) =>
     one.leaderId !== other.leaderId && one.members?.every(({ id }) => id !== other.memberId);
-  if (!withLeader.some((one) => withLeader.some((other) => excludes(one, other)))) return undefined;
+  if (!withLeader.some((one) => withLeader.some((other) => isSeparateFrom(one, other)))) return undefined;
 
   const clusters = [...Map.groupBy(withLeader, ({ facts }) => facts.leaderId).values()];
   return {

@@ -8,11 +8,11 @@ export const pinEtcdHint =
 
 /** Checks whether the default etcd of an older Talos may be unable to start on the node. */
 export function isEtcdTooOld(talosVersion: string, { version, etcd, services }: NodeFacts): boolean {
-  const older = defaultEtcd(talosVersion);
-  if (older >= defaultEtcd(version)) return false;
+  const targetEtcdMinor = defaultEtcd(talosVersion);
+  if (targetEtcdMinor >= defaultEtcd(version)) return false;
 
-  const stored = /^3\.(\d+)\./.exec(etcd?.storageVersion ?? "")?.[1];
-  if (stored !== undefined) return Number(stored) > older;
+  const storageMinor = /^3\.(\d+)\./.exec(etcd?.storageVersion ?? "")?.[1];
+  if (storageMinor !== undefined) return Number(storageMinor) > targetEtcdMinor;
   // The data format is unknown, so assume the worst, unless the member has already failed and has nothing to lose.
   return services.some(({ id, healthy }) => id === "etcd" && healthy);
 }

@@ -32,10 +32,10 @@ const indexes = new WeakMap<readonly KubernetesNode[], NodeIndex>();
 
 function indexOf(nodes: readonly KubernetesNode[]): NodeIndex {
   const index = indexes.get(nodes) ?? {
-    byName: new Map(nodes.map((known) => [known.name, known])),
+    byName: new Map(nodes.map((node) => [node.name, node])),
     // If two Nodes have the same address, the first one counts.
     byAddress: new Map(
-      nodes.toReversed().flatMap((known) => known.addresses.map((address) => [normalizeAddress(address), known])),
+      nodes.toReversed().flatMap((node) => node.addresses.map((address) => [normalizeAddress(address), node])),
     ),
   };
   indexes.set(nodes, index);

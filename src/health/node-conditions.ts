@@ -123,7 +123,9 @@ const essentialServices = ["apid", "containerd", "cri", "etcd", "kubelet", "mach
  */
 const maxFailedStarts = 3;
 
-/** Returns a condition for each unhealthy service. A nonessential service only counts as `down` if Talos isn't ready. */
+/**
+ * Returns a condition for each unhealthy service. A nonessential service only counts as `down` if Talos isn't ready.
+ */
 function serviceConditions({ services, ready }: NodeFacts): readonly Condition[] {
   const unhealthy = services.filter(({ healthy, state }) => !healthy && state !== "Finished" && state !== "Skipped");
   return unhealthy.map(({ id, state, failedStarts = 0 }) => {
@@ -159,12 +161,12 @@ function kubernetesConditions(
     return [{ ...kubernetesSilent, type: "NodeReady", isUnknown: true }];
   }
 
-  const known = findKubernetesNode(observed, kubernetes);
+  const kubernetesNode = findKubernetesNode(observed, kubernetes);
   // A kubelet with `skipNodeRegistration` has no name.
-  if (known === undefined && facts.kubernetesName === undefined) return [];
-  if (!known?.ready) {
-    const detail = known
-      ? `Kubernetes node ${known.name} is not Ready`
+  if (kubernetesNode === undefined && facts.kubernetesName === undefined) return [];
+  if (!kubernetesNode?.ready) {
+    const detail = kubernetesNode
+      ? `Kubernetes node ${kubernetesNode.name} is not Ready`
       : `Kubernetes has no node ${facts.kubernetesName}`;
     return [failing("NodeReady", "its Kubernetes node is not Ready", { kind: "node", evidence: [detail] })];
   }
@@ -193,17 +195,19 @@ function readinessConditions({ ready, unmetConditions }: NodeFacts): readonly Co
 
 /** Lists the faults that affect a node's pods even though its Node can still be Ready. */
 function hostConditions(observed: ObservedNode, kubernetes: KubernetesReading): readonly Condition[] {
-  const known = findKubernetesNode(observed, kubernetes);
-  if (known === undefined) return [];
+  const kubernetesNode = findKubernetesNode(observed, kubernetes);
+  if (kubernetesNode === undefined) return [];
 
   // Skip a Node that isn't Ready, because Kubernetes marks all of its pods as not ready.
-  const daemons = known.ready ? findFailedDaemons(podsOn(known.name, kubernetes)) : [];
+  const daemons = kubernetesNode.ready ? findFailedDaemons(podsOn(kubernetesNode.name, kubernetes)) : [];
   return [
     ...daemons.map((pod) =>
       failing(isNetworkAgent(pod) ? "PodNetworkReady" : "DaemonSetsReady", describeDaemon(workloadOf(pod)), { pod }),
     ),
-    ...(known.pressure ? [failing("ResourcesAvailable", `it reports ${known.pressure.join(" and ")}`)] : []),
-    ...(known.unschedulable ? [failing("Schedulable", "it is cordoned")] : []),
+    ...(kubernetesNode.pressure
+      ? [failing("ResourcesAvailable", `it reports ${kubernetesNode.pressure.join(" and ")}`)]
+      : []),
+    ...(kubernetesNode.unschedulable ? [failing("Schedulable", "it is cordoned")] : []),
   ];
 }
 

@@ -76,9 +76,9 @@ export function nodeState(
   });
 
   const isRunning = reading.kind === "read" && phase === undefined;
-  const reached = isRunning && target ? reachedState(reading.facts, target) : undefined;
-  if (faults.length === 0 && reached === "running-target") states.push("ready");
-  if (reached !== undefined) states.push(reached);
+  const versionState = isRunning && target ? compareWithTarget(reading.facts, target) : undefined;
+  if (faults.length === 0 && versionState === "running-target") states.push("ready");
+  if (versionState !== undefined) states.push(versionState);
 
   const [primary = "ready", ...others] = new Set(states);
   return { primary, all: [primary, ...others] };
@@ -94,14 +94,15 @@ function phaseOf(reading: NodeReading): LiveState | undefined {
   return stage === "running" ? undefined : "booting";
 }
 
-function reachedState(facts: NodeFacts, target: NodeTarget): LiveState {
+function compareWithTarget(facts: NodeFacts, target: NodeTarget): LiveState {
   const { version, image } = target;
   if (version !== undefined && !runsVersion(facts, { version, image })) return "running-old";
   return runsSchematic(facts, target) ? "running-target" : "running-target-wrong-schematic";
 }
 
 /** Checks that the node runs the target's version and schematic. Fields that the target omits are ignored. */
-export const runsTarget = (facts: NodeFacts, target: NodeTarget) => reachedState(facts, target) === "running-target";
+export const runsTarget = (facts: NodeFacts, target: NodeTarget) =>
+  compareWithTarget(facts, target) === "running-target";
 
 /** Checks whether the node is running and ready. While it boots, it can look as if it had no config. */
 export function isSettled(reading: ObservedNode["reading"]): boolean {

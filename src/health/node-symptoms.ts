@@ -5,22 +5,22 @@ import type { KubernetesPod } from "./observation.ts";
 /** One thing that is wrong with a node. */
 export interface Symptom {
   readonly kind:
-    | "ability"
-    | "backing-off"
-    | "check"
-    | "controller"
-    | "crash"
-    | "effect"
-    | "elsewhere"
-    | "identity"
-    | "kubernetes-silent"
-    | "locked-out"
-    | "machine"
-    | "node"
-    | "service"
-    | "silent"
-    | "static-pod"
-    | "system";
+    | "ability" // A probe that passed before the change fails now.
+    | "backing-off" // A failed Talos controller hasn't tried the new config yet.
+    | "check" // A check from the settings fails.
+    | "controller" // A Talos controller fails.
+    | "crash" // The node rebooted unexpectedly.
+    | "effect" // What runs on the node differs from its config.
+    | "elsewhere" // Something fails, but the cause may not be on this node.
+    | "identity" // The Node's name or the etcd member ID has changed.
+    | "kubernetes-silent" // The Kubernetes API is unreachable.
+    | "locked-out" // The node refuses new connections from the runner.
+    | "machine" // Any other problem, such as Talos not being ready.
+    | "node" // The Kubernetes Node isn't Ready.
+    | "service" // A Talos service is unhealthy.
+    | "silent" // The node is unreachable.
+    | "static-pod" // A control plane pod is unhealthy.
+    | "system"; // The node booted the wrong Talos version or schematic.
   /** The service or static pod. */
   readonly name?: string;
   /** Completes "The node is unhealthy: …". */

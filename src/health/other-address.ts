@@ -3,7 +3,7 @@ import type { Problem } from "../shared/errors.ts";
 import { hasAddress } from "./kubernetes-objects.ts";
 import type { KubernetesNode, ObservedNode } from "./observation.ts";
 
-const silences: readonly NodeProblem["kind"][] = ["unreachable", "rebooting", "timeout"];
+const unreachableKinds: readonly NodeProblem["kind"][] = ["unreachable", "rebooting", "timeout"];
 
 /**
  * Describes a node that is unreachable at its address but Ready in Kubernetes at another, which DHCP can cause.
@@ -12,14 +12,16 @@ const silences: readonly NodeProblem["kind"][] = ["unreachable", "rebooting", "t
  */
 export function describeOtherAddress(
   { node, reading }: ObservedNode,
-  known: KubernetesNode | undefined,
+  kubernetesNode: KubernetesNode | undefined,
 ): Problem | undefined {
-  if (reading.kind !== "problem" || !silences.includes(reading.problem.kind)) return undefined;
+  if (reading.kind !== "problem" || !unreachableKinds.includes(reading.problem.kind)) return undefined;
 
   const { name, address } = node;
-  const other = known?.addresses.find((one) => one.includes(":") === address.includes(":"));
+  const isSameIpFamily = (candidate: string) => candidate.includes(":") === address.includes(":");
+  const other = kubernetesNode?.addresses.find(isSameIpFamily);
   const isIpAddress = /^[\d.]+$|:/.test(address);
-  if (!isIpAddress || other === undefined || !known?.ready || hasAddress(known, address)) return undefined;
+  if (!isIpAddress || other === undefined || !kubernetesNode?.ready || hasAddress(kubernetesNode, address))
+    return undefined;
 
   return {
     message: `${name} is unreachable at ${address}, but is Ready in Kubernetes at ${other}`,

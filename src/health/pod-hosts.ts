@@ -24,21 +24,21 @@ function tolerates({ tolerations = [] }: KubernetesPod, taint: Taint): boolean {
 
 /** Checks whether the pod could be scheduled on this node now, and would work there. */
 function canHost(observed: ObservedNode, { kubernetes }: ClusterObservation, pod?: KubernetesPod): boolean {
-  const known = findKubernetesNode(observed, kubernetes);
-  return known !== undefined && admits(known, pod) && whyNoPods(observed, kubernetes).length === 0;
+  const kubernetesNode = findKubernetesNode(observed, kubernetes);
+  return kubernetesNode !== undefined && admits(kubernetesNode, pod) && whyNoPods(observed, kubernetes).length === 0;
 }
 
 /** Checks whether any node but the named one could take the pod now. A Node that isn't in the settings counts too. */
 export function hasOtherHost(name: string, observation: ClusterObservation, pod?: KubernetesPod): boolean {
   if (observation.nodes.some((other) => other.node.name !== name && canHost(other, observation, pod))) return true;
-  return findUnlistedNodes(observation).some((known) => known.ready && !known.unschedulable && admits(known, pod));
+  return findUnlistedNodes(observation).some((node) => node.ready && !node.unschedulable && admits(node, pod));
 }
 
 /** Checks whether the next runner could start on a node other than `name`, which hosts the current runner's pod. */
 export function canRunnerMove(name: string, observation: ClusterObservation, runner: PodName | undefined): boolean {
   const pods = observation.kubernetes.kind === "read" ? observation.kubernetes.facts.pods : [];
-  const own = runner && pods.find((pod) => podTitle(pod) === podTitle(runner));
-  return hasOtherHost(name, observation, own);
+  const runnerPod = runner && pods.find((pod) => podTitle(pod) === podTitle(runner));
+  return hasOtherHost(name, observation, runnerPod);
 }
 
 /** Lists the Kubernetes nodes that aren't in the settings. */

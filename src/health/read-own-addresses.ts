@@ -23,10 +23,10 @@ export async function readOwnAddresses(
 ): Promise<readonly string[]> {
   const resources = await nodes.resources(node, kind, abortable);
   const list = (id: string) => specSchema.safeParse(resources.find((one) => one.id === id)?.spec).data?.addresses ?? [];
-  const mayMove = (prefix: string) =>
+  const isVirtualIp = (prefix: string) =>
     isSingleHost(prefix) && list("routed").includes(prefix) && !list("default").includes(prefix);
 
-  const own = list("current-no-k8s").filter((prefix) => !mayMove(prefix));
+  const own = list("current-no-k8s").filter((prefix) => !isVirtualIp(prefix));
   return own.slice(0, maxAddresses).map((prefix) => prefix.replace(/\/\d+$/, ""));
 }
 

@@ -10,7 +10,9 @@ import type { ClusterObservation, ObservedNode } from "./observation.ts";
 import { publicTokens } from "./observe-cluster.ts";
 import type { Abortable } from "./probes.ts";
 
-/** Redacts each node's unmet conditions using its live config. If the config can't be read, the reasons are withheld. */
+/**
+ * Redacts each node's unmet conditions using its live config. If the config can't be read, the reasons are withheld.
+ */
 export async function withRedactedReasons(
   observation: ClusterObservation,
   { liveNodes, redactor }: { readonly liveNodes: LiveNodes; readonly redactor: Redactor },
@@ -20,11 +22,11 @@ export async function withRedactedReasons(
     const { node, reading } = observed;
     if (reading.kind !== "read" || reading.facts.unmetConditions.length === 0) return observed;
 
-    const own = await learnConfig(node, liveNodes, abortable).catch(ignoreUserError);
-    for (const token of publicTokens(observation)) own?.allow(token);
+    const nodeRedactor = await learnConfig(node, liveNodes, abortable).catch(ignoreUserError);
+    for (const token of publicTokens(observation)) nodeRedactor?.allow(token);
     const unmetConditions = reading.facts.unmetConditions.map(({ name, reason }) => ({
       name,
-      reason: own?.liveText(redactor.liveText(reason)) ?? "details withheld",
+      reason: nodeRedactor?.liveText(redactor.liveText(reason)) ?? "details withheld",
     }));
     return { node, reading: { ...reading, facts: { ...reading.facts, unmetConditions } } };
   };

@@ -69,7 +69,9 @@ export function tolerateForRepair(
     // The other tool may be waiting for the very node that needs the repair.
     if (code === "upgrader_at_work" || code === "upgrader_unreadable") return true;
     if (etcdOutageCodes.has(code)) return isSoleMemberDown(observation);
-    return unhealthyCodes.has(code) && (unhealthy.includes(node) || !changing.includes(node));
+    // A finding about no node has the name "", which is in neither list.
+    const isUnavailableTarget = changing.includes(node) && !unhealthy.includes(node);
+    return unhealthyCodes.has(code) && !isUnavailableTarget;
   };
   return findings.map((finding) => (isTolerated(finding) ? { ...asWarning(finding), isAwaited: undefined } : finding));
 }
@@ -92,7 +94,9 @@ export function tolerateForRevert(
   return findings.map((finding) => (isTolerated(finding) ? asWarning(finding) : finding));
 }
 
-/** Checks that etcd has failed on the only control plane node. There is no quorum to lose then, and no snapshot to take. */
+/**
+ * Checks that etcd has failed on the only control plane node. There is no quorum to lose then, and no snapshot to take.
+ */
 export function isSoleMemberDown(observation: ClusterObservation): boolean {
   const [only, ...others] = observation.nodes.filter(({ node }) => node.role === "controlplane");
   if (only === undefined || others.length > 0 || etcdSources([only]).length > 0) return false;

@@ -73,15 +73,15 @@ export async function prepareResume(
 ): Promise<OperationPlan> {
   if (record.cluster !== request.cluster.name) throw nothingToContinue();
 
-  const { plan, digest, refusal } = await planRest(record, request, ports, abortable);
+  const { plan, digest, refusal } = await planRemainingWork(record, request, ports, abortable);
   if (isFromSnapshot(record, plan)) throw restoredSince(record);
 
   const blocking = blockingErrors(plan, record);
   if (refusal !== undefined && blocking.length === 0) {
-    const isUnknown = refusal.code === "unreachable";
+    const isUnreachable = refusal.code === "unreachable";
     throw new UserError(refusal.message, {
-      code: isUnknown ? "unreachable" : "plan_changed",
-      hint: isUnknown ? refusal.hint : `Check \`status\`, then run \`${record.command}\`.`,
+      code: isUnreachable ? "unreachable" : "plan_changed",
+      hint: isUnreachable ? refusal.hint : `Check \`status\`, then run \`${record.command}\`.`,
     });
   }
 
@@ -92,8 +92,8 @@ export async function prepareResume(
   const isBooting = ({ phase, attempt }: NodeRecord) =>
     phase.kind === "changing" && bootSecondsLeft(attempt?.disruption, limits, ports.clock.now()) > 0;
   const booting = record.nodes.filter(isBooting).map(({ name }) => name);
-  const shown = summarizeBoot(findings, plan.prepared.observation, { booting, absent: plan.intent.absent });
-  const { prepared } = replaceFindings(plan, shown);
+  const shownFindings = summarizeBoot(findings, plan.prepared.observation, { booting, absent: plan.intent.absent });
+  const { prepared } = replaceFindings(plan, shownFindings);
 
   for (const hash of [digest.value, ...Object.values(digest.parts)]) prepared.redactor.allow(hash);
   const safe = { ...prepared.safe, digest: digest.value, digestParts: digest.parts };
@@ -158,8 +158,9 @@ function restoredSince({ id, command }: OperationRecord): UserError {
  *
  * A snapshot taken during an operation contains that operation's journal, even if the operation finished long ago.
  */
-function isFromSnapshot({ raftIndexAtStart = 0 }: OperationRecord, plan: ExecutablePlan): boolean {
-  return (leaderIndex(plan.prepared.observation.nodes) ?? Infinity) < raftIndexAtStart;
+function isFromSnapshot({ raftIndexAtStart }: OperationRecord, plan: ExecutablePlan): boolean {
+  const raftIndex = leaderIndex(plan.prepared.observation.nodes);
+  return raftIndex !== undefined && raftIndexAtStart !== undefined && raftIndex < raftIndexAtStart;
 }
 
 /** Reads the journal to resume, without acquiring the lock. */
@@ -196,11 +197,12 @@ async function reopen(
   ports: OperatePorts,
   options: OperateOptions,
 ): Promise<{ readonly context: OperationContext; readonly refusal: Reason | undefined }> {
+  // `found` was read without the lock, so another process may have changed the journal since.
   const record = held.previous;
   if (record === undefined || record.id !== found.id || stateOf(record) !== stateOf(found)) throw nothingToContinue();
 
   const { approval } = request;
-  const { spec, plan, digest, refusal } = await planRest(record, request, ports, options);
+  const { spec, plan, digest, refusal } = await planRemainingWork(record, request, ports, options);
 
   const { id, startedAt } = record;
   // A handover inherits the latest approval.
@@ -210,7 +212,12 @@ async function reopen(
 }
 
 /** Plans the recorded command at its original commit, and compares that with the first plan. */
-async function planRest(record: OperationRecord, request: ContinueRequest, ports: ResumePorts, options: Abortable) {
+async function planRemainingWork(
+  record: OperationRecord,
+  request: ContinueRequest,
+  ports: ResumePorts,
+  options: Abortable,
+) {
   const files = await request.openFiles(record.revision);
   const spec: OperationSpec = {
     cluster: await clusterAt(request.cluster, files, { signal: options.signal }),
@@ -243,13 +250,13 @@ function compareWithFirst({ intent, prepared }: ExecutablePlan, record: Operatio
   const missing = intent.traits.omitsUnreadableNodes ? record.nodes.find(isMissing) : undefined;
   const parts = changedSince(record, prepared.digest);
 
-  const silent = prepared.observation.nodes.flatMap(({ node, reading }) =>
+  const unreachable = prepared.observation.nodes.flatMap(({ node, reading }) =>
     reading.kind === "problem" ? node.name : [],
   );
-  const unknown = silent.find((name) => name === missing?.name || parts.includes(`live/${name}`));
-  if (unknown !== undefined) {
+  const unreachableCause = unreachable.find((name) => name === missing?.name || parts.includes(`live/${name}`));
+  if (unreachableCause !== undefined) {
     const hint = "Run `continue` when the node is reachable again.";
-    return { code: "unreachable", message: `Cannot resume: ${unknown} is unreachable`, hint };
+    return { code: "unreachable", message: `Cannot resume: ${unreachableCause} is unreachable`, hint };
   }
   return missing === undefined ? planChanged(parts) : unplanned(missing.name);
 }
@@ -266,13 +273,15 @@ async function awaitNodes(
   { access, clock, factory }: ResumePorts,
   { signal }: Abortable,
 ): Promise<void> {
-  const open = nodes.filter((entry) => !isFinished(entry) && entry.attempt?.hasChanged);
-  const started = new Map(open.map((entry) => [entry.name, entry]));
-  if (started.size === 0 || definitionOf(command).traits.nodesMayStayDown) return;
+  const interrupted = nodes.filter((entry) => !isFinished(entry) && entry.attempt?.hasChanged);
+  const entryByName = new Map(interrupted.map((entry) => [entry.name, entry]));
+  if (entryByName.size === 0 || definitionOf(command).traits.nodesMayStayDown) return;
 
   const revision = await openRevision(cluster, files, { factory }, signal);
   const options = { probe: access.nodes, limits: cluster.operations, clock, signal };
-  await Promise.all(revision.nodes.filter(isNode).map((node) => awaitSettled(node, started.get(node.name), options)));
+  await Promise.all(
+    revision.nodes.filter(isNode).map((node) => awaitSettled(node, entryByName.get(node.name), options)),
+  );
 }
 
 function heldBy(name: string): UserError {

@@ -1,4 +1,8 @@
-/** Runs an operation: acquires the lock, plans again, compares with the approved plan, and executes the plan. */
+/**
+ * The two entry points of an operation, which may run hours apart and in different processes:
+ * 1. `prepareOperation` makes the plan that a user approves. The approval holds a *digest* of the plan's inputs.
+ * 2. `operate` acquires the lock and plans again. It executes the new plan only if the digest still matches.
+ */
 
 import { createHash } from "node:crypto";
 import type { Command } from "../chatops/command.ts";
@@ -40,25 +44,29 @@ export async function prepareOperation(
   ports: PreparePorts,
   { signal }: { readonly signal: AbortSignal },
 ): Promise<OperationPlan> {
+  // An unapproved pull request must not choose which registries the runner contacts.
   const access = { ...ports.access, registry: beforeApproval(ports.access.registry, spec) };
-  const limited = { ...ports, access };
+  const unapprovedPorts = { ...ports, access };
   const command: Command = spec.command;
   const isReviewed = spec.isReviewed || command.planId !== undefined;
-  const { prepared } = await prepare(definitionOf(spec.command), { ...spec, isReviewed }, limited, { signal });
-  const plan = await withWorkaround(prepared, spec, limited, { signal });
-  return withId({ ...plan, findings: withoutUselessOffers(plan.findings) }, spec);
+  const { prepared } = await prepare(definitionOf(spec.command), { ...spec, isReviewed }, unapprovedPorts, { signal });
+  const plan = await withWorkaround(prepared, spec, unapprovedPorts, { signal });
+  return withPlanId({ ...plan, findings: withoutUselessOffers(plan.findings) }, spec);
 }
 
-/** Adds the plan's ID, and an error if the command refers to a different plan ID. */
-function withId(plan: OperationPlan, spec: OperationSpec): OperationPlan {
+/**
+ * Adds the plan's ID, and an error if the command refers to a different plan ID.
+ * A report can suggest a command that includes this ID, so that the command only runs the plan that the user has read.
+ */
+function withPlanId(plan: OperationPlan, spec: OperationSpec): OperationPlan {
   const command: Command = spec.command;
   // A suggested command can add a consent that changes the action on an object, so the ID only covers object names.
-  const others = [
+  const extraIdParts = [
     plan.digest.parts[jobsPart],
     plan.objects?.map(objectTitle).sort(),
     ...(plan.handChanges ?? []).map(({ id }) => id),
   ];
-  const id = planIdOf(plan.configs, others, spec.defaultBranch && spec.files.revision);
+  const id = planIdOf(plan.configs, extraIdParts, spec.defaultBranch && spec.files.revision);
   if (id !== undefined) plan.redactor.allow(id);
   if (command.planId === undefined || command.planId === id) return { ...plan, id };
 
@@ -78,19 +86,14 @@ function withId(plan: OperationPlan, spec: OperationSpec): OperationPlan {
  * @param approval undefined if none is required
  */
 export async function operate(
-  given: OperationSpec,
+  request: OperationSpec,
   ports: OperatePorts,
   approval: ApprovedPlan | undefined,
   options: OperateOptions,
 ): Promise<OperationResult> {
   // The digest covers the live configs, so an approved plan already accounts for every manual change.
-  const spec = { ...given, isReviewed: approval !== undefined };
-  let { lock, plan } = await lockAndPlan(spec, ports, options);
-  // The Kubernetes API may only be restarting, so wait and try again before a repair proceeds without the lock.
-  if (lock.kind === "unreachable" && repairsApi(plan)) {
-    await awaitLock(spec, plan.prepared.observation, ports, options);
-    ({ lock, plan } = await lockAndPlan(spec, ports, options));
-  }
+  const spec = { ...request, isReviewed: approval !== undefined };
+  const { lock, plan } = await lockAndPlanWithRetry(spec, ports, options);
 
   const startedAt = ports.clock.now();
   const id = operationId(spec.command.name, startedAt, ports.holder.identity);
@@ -99,16 +102,27 @@ export async function operate(
   const context = await releaseOnError(held, () =>
     openOperation({ id, spec, plan, ports, options, startedAt, hasQueued }),
   );
-  if ((lock.kind === "refused" && !passesPersonLock(plan)) || (lock.kind === "unreachable" && !repairsApi(plan))) {
-    return refuse(context, reasonOf(lock.error, options.signal));
-  }
+  // Two plans may start anyway: `etcd defrag` when a full etcd can't release a manual lock, and a repair of the API.
+  const isLockRefused = lock.kind === "refused" && !passesPersonLock(plan);
+  const isLockUnreachable = lock.kind === "unreachable" && !repairsApi(plan);
+  if (isLockRefused || isLockUnreachable) return refuse(context, reasonOf(lock.error, options.signal));
 
-  const changed = approval === undefined ? [] : changedParts(approval, plan.prepared.digest);
-  return executePlan(context, held, planChanged(changed));
+  const refusal = approval && planChanged(changedParts(approval, plan.prepared.digest));
+  // `executePlan` releases the lock, even after a refusal. Without a refusal, it still checks the plan's errors.
+  return executePlan(context, held, refusal);
+}
+
+/** Tries once more before a repair proceeds without the lock, because the Kubernetes API may only be restarting. */
+async function lockAndPlanWithRetry(spec: OperationSpec, ports: OperatePorts, options: OperateOptions) {
+  const { lock, plan } = await lockAndPlan(spec, ports, options);
+  if (lock.kind !== "unreachable" || !repairsApi(plan)) return { lock, plan };
+
+  await awaitLock(spec, plan.prepared.observation, ports, options);
+  return lockAndPlan(spec, ports, options);
 }
 
 /**
- * Tries to acquire the lock, then plans.
+ * Tries to acquire the lock, then plans. It plans even without the lock, because the plan decides whether it needs one.
  *
  * The order matters: a plan made while another operation runs is out of date when that one ends.
  */
@@ -119,8 +133,12 @@ async function lockAndPlan(spec: OperationSpec, ports: OperatePorts, options: Op
 
   return releaseOnError(lock.held, async () => {
     await reportEarlierAbort(ports, options);
-    const found = { kind: "free", record: lock.held.previous } as const;
-    return { lock, plan: await prepareWithRetries(definition, spec, ports, { signal: options.signal, lock: found }) };
+    // The gates must see the lock as we found it. Our own hold would hide an unfinished operation from them.
+    const lockBefore = { kind: "free", record: lock.held.previous } as const;
+    return {
+      lock,
+      plan: await prepareWithRetries(definition, spec, ports, { signal: options.signal, lock: lockBefore }),
+    };
   });
 }
 

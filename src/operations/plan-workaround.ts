@@ -29,26 +29,28 @@ export async function withWorkaround(
   ports: PreparePorts,
   abortable: Abortable,
 ): Promise<OperationPlan> {
-  const away = findAway(plan);
+  const unreachable = listUnreachableControlPlanes(plan);
   const errors = errorsOf(plan.findings);
   const first = errors.find(({ code }) => causedCodes.includes(code));
   const needsOnlyConsent = errors.every(({ consent }) => consent);
-  if (away.length === 0 || first === undefined || needsOnlyConsent) return plan;
+  if (unreachable.length === 0 || first === undefined || needsOnlyConsent) return plan;
 
   const command = applyToOthers(plan);
   const steps = command && (await findSteps({ ...spec, command }, plan, ports, abortable).catch(ignoreUserError));
   if (steps === undefined) return plan;
 
-  const caution = `Make sure that this config didn't break ${away.join(", ")}, because it could break the other nodes too.`;
+  const caution = `Make sure that this config didn't break ${unreachable.join(", ")}, because it could break the other nodes too.`;
   const hint = `${caution} To change them without a reboot, run ${steps}.`;
-  const others = plan.findings.filter((finding) => finding !== first).map(withoutDeadEnd);
-  const lead = withoutDeadEnd(first);
+  const others = plan.findings.filter((finding) => finding !== first).map(withoutFutileHint);
+  const lead = withoutFutileHint(first);
   return { ...plan, findings: [{ ...lead, hint: [hint, lead.hint].filter(Boolean).join(" ") }, ...others] };
 }
 
-function findAway({ observation }: OperationPlan): readonly string[] {
-  const away = observation.nodes.filter(({ node, reading }) => node.role === "controlplane" && reading.kind !== "read");
-  return away.map(({ node }) => node.name);
+function listUnreachableControlPlanes({ observation }: OperationPlan): readonly string[] {
+  const unreachable = observation.nodes.filter(
+    ({ node, reading }) => node.role === "controlplane" && reading.kind !== "read",
+  );
+  return unreachable.map(({ node }) => node.name);
 }
 
 /** Builds the `apply` for the command's nodes whose config changes without a reboot. */
@@ -89,13 +91,13 @@ async function findSteps(
   ports: PreparePorts,
   { signal }: Abortable,
 ): Promise<string | undefined> {
-  const found = await readLock(observation, ports.access, { signal });
-  const isIdle = found.kind === "free" || (found.kind === "operation" && found.expired);
+  const currentLock = await readLock(observation, ports.access, { signal });
+  const isIdle = currentLock.kind === "free" || (currentLock.kind === "operation" && currentLock.expired);
   if (!isIdle) return undefined;
 
   const lock = {
-    ...found,
-    record: found.record && transitionStatus(found.record, { kind: "discard", by: spec.requester }),
+    ...currentLock,
+    record: currentLock.record && transitionStatus(currentLock.record, { kind: "discard", by: spec.requester }),
   };
   const trial = { ...spec, commandText: formatCommand(spec.command), diff: undefined };
   const plan = await prepare(applyOperation, trial, ports, { signal, lock });
@@ -104,12 +106,12 @@ async function findSteps(
 
   const allow = [...new Set([...(spec.command.allow ?? []), ...errors.flatMap(({ consent }) => consent ?? [])])].sort();
   const line = `\`${formatCommand({ ...spec.command, allow: allow.length > 0 ? allow : undefined })}\``;
-  const needsAbort = errorsOf(gateUnfinished(plan, found.record)).length > 0;
+  const needsAbort = errorsOf(gateUnfinished(plan, currentLock.record)).length > 0;
   return needsAbort ? `\`abort\` to discard the unfinished operation, and then ${line}` : line;
 }
 
 /** Removes a hint to retry with a consent or after `abort`, because the retry would be refused too. */
-function withoutDeadEnd(finding: GateFinding): GateFinding {
+function withoutFutileHint(finding: GateFinding): GateFinding {
   const { severity, code, consent } = finding;
   const isDeadEnd = severity === "error" && (consent === "unhealthy-nodes" || code === "operation_unfinished");
   return isDeadEnd ? { ...finding, consent: undefined, hint: undefined } : finding;

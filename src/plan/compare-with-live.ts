@@ -1,4 +1,9 @@
-/** Renders and reads the nodes in parallel, resolves the secrets, then compares each node. */
+/**
+ * Renders and reads the nodes in parallel, resolves the secrets, then compares each node.
+ *
+ * `request.defaultBranch` is set if the files aren't trusted, as in a pull request. Their configs are then *proposed*.
+ * The lists `nodes`, `readings`, `built` and `desired` are matched by index, so none may be filtered or sorted.
+ */
 
 import pMap from "p-map";
 import type { Cluster, Node } from "../desired/cluster/cluster.ts";
@@ -43,28 +48,31 @@ export async function compareWithLive(
   const firstRendered = Promise.withResolvers<void>();
   const building = desireStates(cluster, nodes, context, desireOptions(ports, nodes.length, firstRendered.resolve));
   // If no node renders, don't contact nodes or stores.
-  const isNeeded = await Promise.race([
+  const hasRenderedNode = await Promise.race([
     firstRendered.promise.then(() => true),
     building.then((built) => built.some(isBuilt)),
   ]);
-  const followsNodes = followsRunningVersion(request);
-  if (!isNeeded && !followsNodes) return (await building).map((result) => compareLiveNode(result, undefined, redactor));
+  const usesRunningVersion = followsRunningVersion(request);
+  if (!hasRenderedNode && !usesRunningVersion)
+    return (await building).map((result) => compareLiveNode(result, undefined, redactor));
 
   const access = openAccess();
   try {
-    const [forGit, readings, base] = await Promise.all([
+    const [builtForGitVersion, readings, base] = await Promise.all([
       building,
       access.then(({ liveNodes }) => readLiveNodes(nodes, liveNodes, ports, context.signal)),
       access.then(({ stores }) => learnDefaultBranch(request, stores, ports, redactor, context.signal)),
     ]);
 
     const trusted = request.defaultBranch && base;
-    const built = followsNodes
-      ? await desireForRunning(request, { cluster, nodes, context }, forGit, readings)
-      : forGit;
+    const built = usesRunningVersion
+      ? await desireForRunning(request, { cluster, nodes, context }, builtForGitVersion, readings)
+      : builtForGitVersion;
     const { stores, liveNodes } = await access;
     const marked = request.defaultBranch ? markProposals(built, trusted?.built ?? []) : built;
     const resolved = await resolveDesired(marked, stores, context.signal);
+
+    // The diff has to recognize the cluster's keys, and only control plane configs have them all.
     const others = trusted?.built ?? (await renderControlPlane(built, context, cluster));
     const readingOf = async (node: Node) =>
       readings[nodes.findIndex(({ name }) => name === node.name)] ?? liveNodes.read(node, context);
@@ -72,6 +80,8 @@ export async function compareWithLive(
     const withImages = resolved.map((result, index) => withImage(result, readings[index], cluster));
     const desired = withKeys(withImages, { others, live, isProposed: request.defaultBranch !== undefined });
 
+    // Sources must come from `built`, which still has references where `desired` has the secret values.
+    // They must be added before `compareLiveNode` lets the redactor learn the live configs.
     const source = request.defaultBranch ? "proposed" : "trusted";
     for (const config of configsOf(built)) redactor.addSource(markReferences(config, stores), source);
     redactor.addVisible([...built, ...desired].flatMap(renderedTexts));
@@ -84,7 +94,7 @@ export async function compareWithLive(
       .map((result, index) => compareLiveNode(result, readings[index], redactor, schematics[index]))
       .map(({ diff, configs }) => ({ diff: noteAbsent(diff, optional), configs }));
     const compared = await dropStandingNotes(withAllNotes, {
-      heads: byName(forGit),
+      heads: byName(builtForGitVersion),
       bases: base && byName(base.built),
       isStepFromBase: request.marksPending === true || request.beforePush !== undefined,
     });
@@ -172,17 +182,17 @@ async function withPending(
   }
 
   const [headOf, baseOf] = [byName(heads), byName(bases)];
-  const sides = compared.map(({ diff, configs }) => {
+  const marked = compared.map(({ diff, configs }) => {
     const [head, base] = [headOf.get(configs.name), baseOf.get(configs.name)];
     return { diff: head && base ? markPending(diff, head, base) : diff, configs };
   });
   const { cluster } = request;
-  if (cluster.onMerge !== "sync" || isBranchApproval(cluster)) return sides;
+  if (cluster.onMerge !== "sync" || isBranchApproval(cluster)) return marked;
 
   // Resolve the default branch's secrets separately, because a pull request can change them, as in a SOPS file.
   const { files, signal } = trusted.context;
   const resolved = byName((await resolveDesired(bases, storesAt(files, stores), signal).catch(ignoreUserError)) ?? []);
-  return sides.map(({ diff, configs }) => {
+  return marked.map(({ diff, configs }) => {
     const base = [...resolved.values()].find(({ node }) => node.address === configs.desired?.node.address);
     return {
       diff,

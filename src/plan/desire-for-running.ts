@@ -46,8 +46,8 @@ export function desireForRunning(
     const problemAfterUpgrade = problemOf(forGit);
     if (problemAfterUpgrade && !problemNow) return withNote(forNode, invalidAfterUpgrade(problemAfterUpgrade));
     if (problemNow && !problemAfterUpgrade) {
-      const shown = /^diff\b/.test(command) ? forGit : forNode;
-      return isNewerMinor(version) ? shown : withNote(shown, needsUpgrade(version));
+      const result = /^diff\b/.test(command) ? forGit : forNode;
+      return isNewerMinor(version) ? result : withNote(result, needsUpgrade(version));
     }
     return forNode;
   };

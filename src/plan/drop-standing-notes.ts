@@ -36,6 +36,7 @@ export function dropStandingNotes(
 
   const findStanding = async (node: Compared): Promise<readonly Note[]> => {
     const rendered = heads.get(node.configs.name)?.notes ?? [];
+    // Without a base, any warning may be old.
     const inBase = bases ? (bases.get(node.configs.name)?.notes ?? []) : rendered;
     const candidates = rendered.filter((note) => isOldWarning(note, inBase));
     if (candidates.length === 0 || isPatch || (bases && isStepFromBase)) return candidates;
@@ -82,14 +83,13 @@ function isPatchUpdate(diffs: readonly NodeDiff[]): boolean {
     ...changed.flatMap(({ kubernetes = [] }) => kubernetes),
   ];
 
-  return (
-    steps.length > 0 &&
-    steps.every(({ live = "", desired = "" }) => minorsBetween(live, desired) === 0) &&
-    images.every(({ upgrade }) => upgrade === "version") &&
-    changed.every(({ documents }) =>
-      documents.every(({ id, changes }) => changes.every((change) => isVersionImage(id.kind, change))),
-    )
-  );
+  const arePatchSteps =
+    steps.length > 0 && steps.every(({ live = "", desired = "" }) => minorsBetween(live, desired) === 0);
+  const keepsSchematics = images.every(({ upgrade }) => upgrade === "version");
+  if (!arePatchSteps || !keepsSchematics) return false;
+
+  const documents = changed.flatMap((diff) => diff.documents);
+  return documents.every(({ id, changes }) => changes.every((change) => isVersionImage(id.kind, change)));
 }
 
 /** The sections and documents whose `image` has the version of Talos or Kubernetes. */

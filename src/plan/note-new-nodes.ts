@@ -18,10 +18,10 @@ export async function noteNewNodes(
   if (base === undefined || cluster.detected) return [];
 
   const isListed = (node: NodeEntry) => cluster.nodes.some((listed) => fileNameOf(listed) === fileNameOf(node));
-  const isSilent = ({ name }: NodeEntry) =>
+  const isUnreachable = ({ name }: NodeEntry) =>
     diffs.some((diff) => diff.kind === "unreachable" && diff.node.name === name);
   const { nodes } = cluster.findsNodes ? cluster : await discoverNodes(cluster.config, files, options);
-  const withoutDiff = nodes.filter((node) => !isListed(node) || isSilent(node));
+  const withoutDiff = nodes.filter((node) => !isListed(node) || isUnreachable(node));
   const added = await keepNewNodes(withoutDiff, cluster.config, base, options);
   return added.map((node) => ({
     code: "node_added",

@@ -36,17 +36,18 @@ export async function noteUnusedFiles(
 
     const kind = talosFileKind(file, text);
     const hasVersion = findNewVersions(file, "", text).length > 0;
-    const old = hasVersion ? await defaultBranch?.read(file, { signal }).catch(ignoreUserError) : text;
-    const change = { head: { path: file, text, kind }, base: { path: file, text: old ?? "", kind } };
-    const upgrades = await noteUpgrades([change], { cluster, nodes: built, files, read, signal });
-    if (read.has(file)) return upgrades;
-    if (kind === "tuppr") return [...versionsOf(change).flatMap(noteVersionChange), ...upgrades];
+    // The base is only needed to compare versions, so don't read it for a file without any.
+    const baseText = hasVersion ? await defaultBranch?.read(file, { signal }).catch(ignoreUserError) : text;
+    const change = { head: { path: file, text, kind }, base: { path: file, text: baseText ?? "", kind } };
+    const versionNotes = await noteUpgrades([change], { cluster, nodes: built, files, read, signal });
+    if (read.has(file)) return versionNotes;
+    if (kind === "tuppr") return [...versionsOf(change).flatMap(noteVersionChange), ...versionNotes];
 
-    const isExplained = upgrades.length > 0 && differsOnlyInVersions(change.base.text, text);
-    if (kind === undefined || isExplained) return upgrades;
+    const isExplained = versionNotes.length > 0 && differsOnlyInVersions(change.base.text, text);
+    if (kind === undefined || isExplained) return versionNotes;
 
     return [
-      ...upgrades,
+      ...versionNotes,
       { code: "file_unused", severity: "warning", ...(hasConfigs(cluster) ? unused : leftToOwner), location: { file } },
     ];
   };

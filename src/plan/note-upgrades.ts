@@ -29,25 +29,26 @@ function noteChangedTuppr({ head, base }: FileChange, built: BuiltCluster): read
   const versions = findNewVersions(path, base?.text ?? "", text);
 
   // Skip a new object that only specifies the nodes' current version, as most new objects do.
-  const isNews = ({ product, from, to }: NewVersion) => from || listVersions(product, nodes).some((one) => one !== to);
-  return versions.filter(isNews).flatMap((version) => [noteTuppr(version), ...checkSupport(version, nodes)]);
+  const isWorthNoting = ({ product, from, to }: NewVersion) =>
+    from || listVersions(product, nodes).some((one) => one !== to);
+  return versions.filter(isWorthNoting).flatMap((version) => [noteTuppr(version), ...checkSupport(version, nodes)]);
 }
 
 /** Warns if the configs change to a version that differs from the version in tuppr's object. */
 async function noteUnchangedTuppr({ cluster, files, nodes, diffs = [], signal }: BuiltCluster) {
-  const isRaised = (product: Product) =>
+  const changesVersionOf = (product: Product) =>
     diffs.some((diff) =>
       product === "Talos"
         ? "image" in diff && diff.image?.upgrade.startsWith("version")
         : "notes" in diff && diff.notes.some(({ code }) => code === "kubernetes_change"),
     );
-  if (!isRaised("Talos") && !isRaised("Kubernetes")) return [];
+  if (!changesVersionOf("Talos") && !changesVersionOf("Kubernetes")) return [];
 
   const { texts } = await findPrograms(files, signal);
   return findTupprFiles(texts)
     .filter((file) => ownerOf(cluster, file) === "own")
     .flatMap((file) => findNewVersions(file, "", texts.get(file) ?? ""))
-    .filter(({ product }) => isRaised(product))
+    .filter(({ product }) => changesVersionOf(product))
     .flatMap((version) => compareWithTuppr(version, nodes));
 }
 

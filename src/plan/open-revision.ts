@@ -39,17 +39,17 @@ export async function openOffline(
   { factory }: PlanPorts,
   signal: AbortSignal,
 ): Promise<Revision> {
-  const open = async (templateSettings: string | undefined): Promise<RenderContext> => {
+  const openContext = async (templateSettings: string | undefined): Promise<RenderContext> => {
     const options = { signal, factory: cluster.detected ? undefined : factory, templateSettings };
     return { ...(await openRenderContext(files, options)), allowsPlaceholders: true };
   };
 
   let context: RenderContext;
   try {
-    context = await open(cluster.detected?.templateSettings);
+    context = await openContext(cluster.detected?.templateSettings);
   } catch (error) {
     if (!isAboutFiles(error)) throw error;
-    return { cluster, context: await open(""), nodes: cluster.nodes.map(({ name }) => ({ name, error })) };
+    return { cluster, context: await openContext(""), nodes: cluster.nodes.map(({ name }) => ({ name, error })) };
   }
 
   const error = new UserError("Its recipe combines different files than those of the other nodes", {
@@ -83,8 +83,8 @@ export function withoutUploads(
       desireStates(base.cluster, base.nodes, base.context, { concurrency: concurrencyOf(ports) }),
     );
     const schematics = (await rendering).flatMap(builtOf).map(({ schematic }) => schematic);
-    const known = schematics.find((schematic) => schematic?.text === text);
-    if (known !== undefined) return known.id;
+    const onDefaultBranch = schematics.find((schematic) => schematic?.text === text);
+    if (onDefaultBranch !== undefined) return onDefaultBranch.id;
 
     throw new UserError("Cannot compute the id of the new schematic without sending it to the Image Factory", {
       code: "schematic_invalid",
@@ -97,14 +97,14 @@ export function withoutUploads(
 /**
  * Limits a revision to the nodes that the selectors match.
  *
- * @param known the nodes that selectors can match. In an offline plan, those of both revisions.
+ * @param candidates the nodes that selectors can match. In an offline plan, those of both revisions.
  */
 export function chooseNodes(
   revision: Revision,
   { cluster, selectors }: PlanRequest,
-  known: readonly IdentifiedNode[],
+  candidates: readonly IdentifiedNode[],
 ): Revision {
-  const chosen = new Set(selectNodes(cluster.name, known, selectors).map(({ name }) => name));
+  const chosen = new Set(selectNodes(cluster.name, candidates, selectors).map(({ name }) => name));
   return { ...revision, nodes: revision.nodes.filter(({ name }) => chosen.has(name)) };
 }
 

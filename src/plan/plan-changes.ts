@@ -55,8 +55,8 @@ export async function planChanges(
 
   // The node count of a live diff can be trusted, because forks don't get live diffs.
   if (base === undefined) ports.allowNodes?.(cluster.nodes.length);
-  const open = base === undefined ? openRevision : openOffline;
-  const head = await open(cluster, files, withoutUploads(ports, request), signal);
+  const openHead = base === undefined ? openRevision : openOffline;
+  const head = await openHead(cluster, files, withoutUploads(ports, request), signal);
   redactor.addVisible([cluster.name, command, ...head.nodes.map(({ name }) => name)]);
 
   const planning = { request, head, ports, redactor, reads };
@@ -81,8 +81,8 @@ export async function planChanges(
 
   // Keep notes that only quote Git visible, because redacting them would confirm a guessed secret.
   const notes = [...plan.nodes, ...(plan.files ?? [])].flatMap((diff) => ("notes" in diff ? diff.notes : []));
-  const quoting = notes.filter(({ code, subject }) => code === grantCode || (code === settingCode && !subject));
-  redactor.addVisible([...new Set(quoting.map(({ message }) => message))]);
+  const quotingOnlyGit = notes.filter(({ code, subject }) => code === grantCode || (code === settingCode && !subject));
+  redactor.addVisible([...new Set(quotingOnlyGit.map(({ message }) => message))]);
 
   // An offline plan's configs may hold placeholders, so they don't leave this function.
   return { plan, safe: redactor.plan(plan), configs: base === undefined ? configs : [], redactor };
@@ -145,14 +145,10 @@ function readOptionalWorkers({ cluster }: PlanRequest, { nodes }: Revision) {
 
 async function compareOffline(planning: Planning, base: RepositoryFiles): Promise<Comparison> {
   const { request, head, reads } = planning;
-  const {
-    compared = [],
-    notes,
-    uncompared = 0,
-    placeholders,
-  }: Partial<BaseComparison> & Pick<Comparison, "notes"> = hasConfigs(request.cluster)
+  const comparison: Partial<BaseComparison> & Pick<Comparison, "notes"> = hasConfigs(request.cluster)
     ? await compareConfigs(planning, base)
     : { notes: await compareVersions(request.cluster, { head: head.context.files, base }, head.context.signal) };
+  const { compared = [], notes, uncompared = 0, placeholders } = comparison;
 
   const coverage = { ...coverageOf(compared, reads), isPartial: uncompared > 0, placeholders };
   const byFile = await compareByFile(request, coverage, head.context);

@@ -87,12 +87,14 @@ export function completeCommand(text: string, subject: HintSubject, reader: Read
   const lacksCluster = takesCluster(spec) && !line.includes(" --cluster ") && !(command && clusterNamedBy(command));
   const cluster = lacksCluster ? clusterToName(subject) : undefined;
   const scoped = cluster === undefined ? line : `${line} --cluster ${cluster}`;
-  const isComment = text !== line || reader.kind === "comment" || !spec.sources.includes("cli");
+  const hasCommentPrefix = text !== line;
+  const isComment = hasCommentPrefix || reader.kind === "comment" || !spec.sources.includes("cli");
   if (isComment && spec.sources.includes("comment")) return `/talos ${scoped}`;
 
   const options = reader.kind === "terminal" ? reader.options : [];
   // The CLI uses the working tree, and takes no `@<commit>`.
-  const words = splitWords(scoped).filter(({ text, quoted }) => quoted || !/^@(?!plan-)/.test(text));
+  const isCommitPin = (word: string) => word.startsWith("@") && !word.startsWith("@plan-");
+  const words = splitWords(scoped).filter(({ text, quoted }) => quoted || !isCommitPin(text));
   return shellLine([...words.map(({ text }) => text), ...options]);
 }
 
@@ -158,9 +160,12 @@ function clusterNamedBy(command: Command): string | undefined {
   return command.cluster ?? qualified?.split("/")[0];
 }
 
+/** Matches a word that needs no quotes, such as `--mode=auto`, or a placeholder, such as `<node>`. */
+const bareWord = /^([\w@%+:,./-][\w@%+=:,./-]*|<[a-z]+>)$/;
+
 /** Writes a call of the CLI for bash and zsh. A placeholder stays bare, because the reader replaces it. */
 export function shellLine(words: readonly string[]): string {
-  const quoted = words.map((word) => (/^([\w@%+:,./-][\w@%+=:,./-]*|<[a-z]+>)$/.test(word) ? word : shellQuote(word)));
+  const quoted = words.map((word) => (bareWord.test(word) ? word : shellQuote(word)));
   return ["talos-chatops", ...quoted].join(" ");
 }
 

@@ -26,7 +26,7 @@ export interface JournalContext {
 export interface JournalSummary {
   /** `waiting` means that the operation resumes automatically, and `stopped` that it requires `continue`. */
   readonly kind: "running" | "waiting" | "stopped";
-  /** Plain text without a period, to follow the command and a colon: `scheduled, starts Saturday 02:00 (Europe/Berlin)`. */
+  /** Plain text without a period, to follow the command: `scheduled, starts Saturday 02:00 (Europe/Berlin)`. */
   readonly text: string;
 }
 
@@ -40,15 +40,15 @@ export function describeJournal(record: OperationRecord, context: JournalContext
   if (context.isRunning) return { kind: "running", text: `running${onNodes(record, "changing", "reverting")}` };
 
   const { status } = record;
-  const openNodes = onNodes(record, "changing", "failed", "reverting");
+  const onUnfinishedNodes = onNodes(record, "changing", "failed", "reverting");
   switch (status.kind) {
     case "discarded":
       return { kind: "stopped", text: `aborted by ${status.by}` };
     case "cancelled":
-      return { kind: "stopped", text: `stopped${openNodes}` };
+      return { kind: "stopped", text: `stopped${onUnfinishedNodes}` };
     case "running":
     case "recovering":
-      return describeLoss(`interrupted${openNodes}`, record, context);
+      return describeInterruption(`interrupted${onUnfinishedNodes}`, record, context);
     case "handed-over": {
       const isExpected = record.approval !== undefined && context.now - status.at < nextRunMs;
       return { kind: isExpected ? "waiting" : "stopped", text: "waiting for another runner" };
@@ -56,7 +56,7 @@ export function describeJournal(record: OperationRecord, context: JournalContext
     case "paused":
       return describePause(record, context);
     default:
-      return { kind: "stopped", text: `${status.kind}${openNodes}` };
+      return { kind: "stopped", text: `${status.kind}${onUnfinishedNodes}` };
   }
 }
 
@@ -66,14 +66,15 @@ function onNodes({ nodes }: OperationRecord, ...phases: readonly NodePhase["kind
 }
 
 /** Describes an interrupted operation. A node that was left cordoned requires action before the next scheduled run. */
-function describeLoss(text: string, record: OperationRecord, { cluster, now }: JournalContext): JournalSummary {
-  const goesOn = resumesByItself(record, cluster, now) && !isLostAgain(record) && !record.nodes.some(wasCordoned);
-  return goesOn
+function describeInterruption(text: string, record: OperationRecord, { cluster, now }: JournalContext): JournalSummary {
+  const willResume =
+    resumesAutomatically(record, cluster, now) && !isLostAgain(record) && !record.nodes.some(wasCordoned);
+  return willResume
     ? { kind: "waiting", text: `${text}, continues with the next scheduled run` }
     : { kind: "stopped", text };
 }
 
-function resumesByItself(record: OperationRecord, cluster: JournalContext["cluster"], at: number): boolean {
+function resumesAutomatically(record: OperationRecord, cluster: JournalContext["cluster"], at: number): boolean {
   const isApproved = record.approval !== undefined && at <= expiryOf(record.approval);
   return isApproved && isScheduled(record) && usesSyncWorkflow(cluster);
 }
@@ -83,7 +84,7 @@ function describePause(record: OperationRecord, { cluster, now }: JournalContext
 
   const pausedFor = pauseReasonOf(record) ?? "";
   const window = pausedFor === "outside_window" ? nextWindow(cluster.windows, now) : undefined;
-  if (!resumesByItself(record, cluster, window?.opensAt ?? now)) {
+  if (!resumesAutomatically(record, cluster, window?.opensAt ?? now)) {
     return { kind: "stopped", text: window ? `paused, the next window opens ${openingText(window)}` : "paused" };
   }
 

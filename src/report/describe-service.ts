@@ -7,17 +7,20 @@ import { plural } from "../shared/plain-text.ts";
 export const notObserved = "The cluster's health wasn't checked. If your apps are working, this isn't urgent.";
 
 /** Describes the cluster's availability. With `needsPerson`, also says whether the required action is urgent. */
-export function describeService(service: Availability, { needsPerson }: { readonly needsPerson: boolean }): string {
-  if (service.kind !== "serves") return `${describeTrouble(service)}${needsPerson ? " This is urgent." : ""}`;
+export function describeService(
+  availability: Availability,
+  { needsPerson }: { readonly needsPerson: boolean },
+): string {
+  if (availability.kind !== "serves") return `${describeTrouble(availability)}${needsPerson ? " This is urgent." : ""}`;
 
-  const { working, total, isAtQuorum } = service;
+  const { working, total, isAtQuorum } = availability;
   const state = `The cluster is ${needsPerson ? "still " : ""}available (${working} of ${plural(total, "node")} ready)`;
   const urgency = needsPerson ? "so this isn't urgent." : "and no action is required.";
   return `${state}, ${urgency}${isAtQuorum ? " Don't reboot another control plane node until etcd has recovered." : ""}`;
 }
 
-function describeTrouble(service: Exclude<Availability, { readonly kind: "serves" }>): string {
-  switch (service.kind) {
+function describeTrouble(availability: Exclude<Availability, { readonly kind: "serves" }>): string {
+  switch (availability.kind) {
     case "unknown":
       return "The cluster may be down: this run couldn't confirm that it is available.";
     case "api-down":
@@ -25,12 +28,12 @@ function describeTrouble(service: Exclude<Availability, { readonly kind: "serves
     case "no-quorum":
       return "The cluster may be down: too few etcd members are healthy for a quorum.";
     case "lacks-nodes":
-      return `Your apps may be down: ${service.usable} of ${plural(service.total, "node")} can run them.`;
+      return `Your apps may be down: ${availability.usable} of ${plural(availability.total, "node")} can run them.`;
     case "harmed":
-      return `Your apps may be down: ${service.node} still has the faulty change and is accepting pods.`;
+      return `Your apps may be down: ${availability.node} still has the faulty change and is accepting pods.`;
     case "lacks-apps":
-      return `The nodes are ready, but ${plural(service.count, "app")} didn't recover after a drain.`;
+      return `The nodes are ready, but ${plural(availability.count, "app")} didn't recover after a drain.`;
     default:
-      return service satisfies never;
+      return availability satisfies never;
   }
 }

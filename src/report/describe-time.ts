@@ -18,7 +18,7 @@ export function describeTime({ estimate, runCount }: { readonly estimate?: TimeE
   return [time, split].filter(Boolean).join(" ") || undefined;
 }
 
-/** Writes Unix milliseconds as `Sat 3 Jan, 02:05 (Europe/Berlin)`, in the time zone of the cluster's first window, or else in UTC. */
+/** Writes Unix milliseconds as `Sat 3 Jan, 02:05 (Europe/Berlin)`, in the first window's time zone or else UTC. */
 export function timeText(at: number, { windows }: Pick<Cluster, "windows">): string {
   if (Number.isNaN(at)) return "an unknown day";
 

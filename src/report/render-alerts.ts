@@ -1,4 +1,4 @@
-/** The alerts at the top of a plan: changes that grant access, changed effective settings, and Talos release changes. */
+/** The alerts at the top of a plan: access grants, changed effective settings, and Talos release changes. */
 
 import { grantCode } from "../diff/dangers/find-grants.ts";
 import { releaseCode } from "../diff/dangers/release-notes.ts";

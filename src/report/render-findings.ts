@@ -24,7 +24,7 @@ export function isPlanLine({ severity }: Pick<GateFinding, "severity">): boolean
   return severity === "info";
 }
 
-/** Splits findings by their place in a plan: `lead` at the top, informational `lines` below the table, and the `rest`. */
+/** Splits findings by place in a plan: `lead` at the top, informational `lines` below the table, and the `rest`. */
 export function splitLead(findings: Findings): Readonly<Record<"lead" | "rest" | "lines", Findings>> {
   return {
     lead: findings.filter(isUpgraderConflict),
@@ -36,27 +36,30 @@ export function splitLead(findings: Findings): Readonly<Record<"lead" | "rest" |
 /** Renders an alert or a paragraph per finding. If many findings share a code, all but the first are collapsed. */
 export function composeFindings(findings: Findings): readonly Piece[] {
   const byCode = Map.groupBy(listShown(findings), ({ code, severity }) => `${severity} ${code}`);
-  const crowds = [...byCode.values()].filter(isLarge);
-  const folded = new Set(crowds.flatMap((crowd) => crowd.slice(1)));
+  const largeGroups = [...byCode.values()].filter(isLarge);
+  const folded = new Set(largeGroups.flatMap((group) => group.slice(1)));
 
-  const open = listShown(findings).filter((finding) => !folded.has(finding));
-  return groupAlike(open).flatMap(({ finding, others }) => {
-    const crowd = crowds.find(([first]) => first === finding) ?? [];
-    return [composeFinding(finding, others), ...foldFindings(finding, crowd.slice(1))];
+  const expanded = listShown(findings).filter((finding) => !folded.has(finding));
+  return groupAlike(expanded).flatMap(({ finding, others }) => {
+    const group = largeGroups.find(([first]) => first === finding) ?? [];
+    return [composeFinding(finding, others), ...foldFindings(finding, group.slice(1))];
   });
 }
 
 /** Lists findings briefly. Those that differ only in their node share a line. */
-function foldFindings(shown: Safe<GateFinding>, findings: Findings): readonly Piece[] {
+function foldFindings(expanded: Safe<GateFinding>, findings: Findings): readonly Piece[] {
   const items = groupAlike(findings).flatMap(({ finding: { message, evidence, hint }, others }) => {
-    const details = [...shortLines(evidence, 12).map(escapeMarkdown), hint === shown.hint ? "" : hintText(hint ?? "")];
+    const details = [
+      ...shortLines(evidence, 12).map(escapeMarkdown),
+      hint === expanded.hint ? "" : hintText(hint ?? ""),
+    ];
     const sameFor = Map.groupBy(others, (_, index) => Math.floor(index / namesPerItem));
     return [
       [escapeMarkdown(message), ...details].filter(Boolean).join("<br>"),
       ...[...sameFor.values()].map((names) => `Also affects ${listNames(names, codeSpan)}`),
     ];
   });
-  return foldedList(`${findings.length} more of <code>${htmlText(shown.code)}</code>`, items, "errors and warnings");
+  return foldedList(`${findings.length} more of <code>${htmlText(expanded.code)}</code>`, items, "errors and warnings");
 }
 
 /** The most node names in one list item. An item is never split, so it must fit in a comment. */
@@ -68,23 +71,24 @@ const namesPerItem = 200;
  * `others` lists the affected nodes other than the finding's own node.
  */
 function groupAlike(findings: Findings) {
+  // The index gives a finding its own group. Splitting at the node's name makes "m01 is off" equal to "m02 is off".
   const groups = Map.groupBy(findings, ({ node, code, severity, message, evidence, hint = "" }, index) => {
     if (node === undefined) return index;
     return JSON.stringify([code, severity, [message, hint, ...evidence].map((text) => text.split(node))]);
   });
 
-  const shown = new Map<Safe<GateFinding>, readonly string[]>();
+  const otherNodesByFinding = new Map<Safe<GateFinding>, readonly string[]>();
   for (const group of groups.values()) {
     const [first, ...rest] = group;
     if (first && (isLarge(group) || isAbsence(first)))
-      shown.set(
+      otherNodesByFinding.set(
         first,
         rest.flatMap(({ node }) => node ?? []),
       );
-    else for (const finding of group) shown.set(finding, []);
+    else for (const finding of group) otherNodesByFinding.set(finding, []);
   }
   return findings.flatMap((finding) => {
-    const others = shown.get(finding);
+    const others = otherNodesByFinding.get(finding);
     return others ? [{ finding, others }] : [];
   });
 }

@@ -17,6 +17,7 @@ interface Meaning {
   readonly sign?: string;
 }
 
+/** The keys are stored in hidden markers on the dashboard (see status-line.ts), which later jobs read back. */
 const meanings = {
   unhealthy: { phrase: "", event: "failed" },
   failed: { phrase: "failed", event: "failed" },
@@ -64,7 +65,7 @@ export function needsPerson({ event }: Pick<Meaning, "event">): boolean {
 }
 
 /** For each kind of difference from Git, the other statuses during which the difference requires no action. */
-const answers: Partial<Record<Status, readonly Status[]>> = {
+const excusedBy: Partial<Record<Status, readonly Status[]>> = {
   abandoned: ["running"],
   drifted: ["running"],
   behind: ["running", "waits", "aborted", "locked"],
@@ -77,12 +78,13 @@ export type Verdict<Item> =
 /** Decides from all of a cluster's statuses whether action is required, and picks the first item as the reason. */
 export function judgeCluster<Item extends { readonly status: Status }>(items: readonly Item[]): Verdict<Item> {
   const find = (...wanted: readonly Status[]) => items.find(({ status }) => wanted.includes(status));
-  const need = items.find(({ status }) => needsPerson(statuses[status]) && !find(...(answers[status] ?? [])));
-  if (need) return { kind: "needs-you", reason: need };
+  const isExcused = (status: Status) => find(...(excusedBy[status] ?? [])) !== undefined;
+  const actionItem = items.find(({ status }) => needsPerson(statuses[status]) && !isExcused(status));
+  if (actionItem) return { kind: "needs-you", reason: actionItem };
 
-  const doubt = find("unknown");
-  if (doubt) return { kind: "unknown", reason: doubt };
+  const unknownItem = find("unknown");
+  if (unknownItem) return { kind: "unknown", reason: unknownItem };
 
-  const decision = find("aborted", "locked", "trial");
-  return decision ? { kind: "decided", reason: decision } : { kind: "fine" };
+  const userDecision = find("aborted", "locked", "trial");
+  return userDecision ? { kind: "decided", reason: userDecision } : { kind: "fine" };
 }

@@ -50,6 +50,7 @@ export function pendingOperation(
   const isRunning = lock.kind === "operation" && !lock.expired;
   const { kind, text } = describeJournal(record, { cluster, now, isRunning });
   if (kind === "running") return { record, text, state: kind };
+  // `isStuck` comes before `waiting`: an operation that has waited too long requires action, even if it is retried.
   if (record.status.kind === "discarded") return { record, text, state: "ended" };
   if (isStuck(record)) return { record, text, state: "stuck" };
   if (kind === "waiting")
@@ -67,7 +68,7 @@ export function endsWithMatch({ push, lock }: SyncState): boolean {
 /** Returns the journal, whoever holds the lock. */
 export const journalOf = (lock: LockState) => (lock.kind === "person" ? lock.suspended : lock.record);
 
-/** Checks whether an operation has failed, was interrupted, has waited too long, or was stopped in the middle of a node. */
+/** Checks whether an operation failed, was interrupted, waited too long, or was stopped in the middle of a node. */
 export function isStuck(record: OperationRecord): boolean {
   const byStatus: Record<OperationStatus["kind"], boolean> = {
     failed: true,

@@ -24,6 +24,7 @@ export const implicit = (number: number, content: Uint8Array): Buffer => tlv(0x8
 export function integer(bytes: Uint8Array): Buffer {
   const start = bytes.findIndex((byte) => byte !== 0);
   const trimmed = start === -1 ? Buffer.from([0]) : bytes.subarray(start);
+  // DER integers are signed, so a set top bit needs a leading zero.
   return (trimmed[0] ?? 0) >= 0x80 ? tlv(0x02, Buffer.from([0]), trimmed) : tlv(0x02, trimmed);
 }
 
@@ -50,10 +51,11 @@ export interface Element {
 export function readElements(bytes: Buffer = Buffer.alloc(0)): readonly Element[] {
   const elements: Element[] = [];
   for (let at = 0; at + 1 < bytes.length; ) {
-    const first = bytes[at + 1] ?? 0;
-    const count = first < 0x80 ? 0 : first & 0x7f;
-    const start = at + 2 + count;
-    const end = start + (count === 0 ? first : bytes.readUIntBE(at + 2, count));
+    // A byte below 0x80 is the length. Otherwise it counts the bytes that hold the length: `82 01 00` is 256.
+    const lengthByte = bytes[at + 1] ?? 0;
+    const extraLengthBytes = lengthByte < 0x80 ? 0 : lengthByte & 0x7f;
+    const start = at + 2 + extraLengthBytes;
+    const end = start + (extraLengthBytes === 0 ? lengthByte : bytes.readUIntBE(at + 2, extraLengthBytes));
     elements.push({ tag: bytes[at] ?? 0, content: bytes.subarray(start, end), whole: bytes.subarray(at, end) });
     at = end;
   }

@@ -195,7 +195,9 @@ export function ignoreUserError(error: unknown): undefined {
   if (!(error instanceof UserError)) throw error;
 }
 
-/** Returns a `catch` handler that turns a `UserError` with one of the codes into undefined, and throws any other error. */
+/**
+ * Returns a `catch` handler that turns a `UserError` with one of the codes into undefined, and throws any other error.
+ */
 export function ignoreCodes(...codes: readonly ErrorCode[]): (error: unknown) => undefined {
   return (error) => {
     if (!(error instanceof UserError) || !codes.includes(error.code)) throw error;

@@ -13,7 +13,9 @@ export function memoize<Result>(compute: (text: string) => Result): (text: strin
 
   return (text) => {
     const result = results.get(text) ?? compute(text);
-    if (!results.delete(text)) totalLength += text.length;
+    // A Map keeps insertion order, so deleting and setting the entry marks it as the most recently used.
+    const wasCached = results.delete(text);
+    if (!wasCached) totalLength += text.length;
     results.set(text, result);
 
     for (const oldest of results.keys()) {

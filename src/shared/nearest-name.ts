@@ -27,6 +27,7 @@ export function nearestName(word: string, candidates: readonly string[]): string
 export function editDistance(from: string, to: string, limit: number): number {
   if (Math.abs(from.length - to.length) >= limit) return limit;
 
+  // A cell is the distance between the first `row` letters of `from` and the first `column` letters of `to`.
   let beforePrevious: number[] = [];
   let previous = Array.from({ length: to.length + 1 }, (_, index) => index);
   for (let row = 1; row <= from.length; row++) {
@@ -34,14 +35,11 @@ export function editDistance(from: string, to: string, limit: number): number {
     for (let column = 1; column <= to.length; column++) {
       const same = from[row - 1] === to[column - 1];
       const swapped = row > 1 && column > 1 && from[row - 1] === to[column - 2] && from[row - 2] === to[column - 1];
-      current.push(
-        Math.min(
-          at(previous, column) + 1,
-          at(current, column - 1) + 1,
-          at(previous, column - 1) + (same ? 0 : 1),
-          swapped ? at(beforePrevious, column - 2) + 1 : Number.POSITIVE_INFINITY,
-        ),
-      );
+      const deletion = at(previous, column) + 1;
+      const insertion = at(current, column - 1) + 1;
+      const substitution = at(previous, column - 1) + (same ? 0 : 1);
+      const transposition = swapped ? at(beforePrevious, column - 2) + 1 : Number.POSITIVE_INFINITY;
+      current.push(Math.min(deletion, insertion, substitution, transposition));
     }
     [beforePrevious, previous] = [previous, current];
   }

@@ -91,6 +91,7 @@ export async function fetchRetrying(url: URL | string, init: RequestInit, option
   }
 }
 
+/** Sends one attempt. Returns undefined if it has failed and should be retried. */
 async function fetchOnce(
   url: URL | string,
   init: RequestInit,

@@ -3,11 +3,11 @@ export function visibleText(text: string): string {
   return text
     .replaceAll("\r\n", "\n")
     .toWellFormed()
-    .replace(hidden, (character) => `\\u{${character.codePointAt(0)?.toString(16)}}`);
+    .replace(invisibleCharacters, (character) => `\\u{${character.codePointAt(0)?.toString(16)}}`);
 }
 
 // Cc (without \n and \t), Cf, line and paragraph separators, fillers that render as nothing.
-const hidden = /[\p{Cf}\u2028\u2029\u115f\u1160\u3164\uffa0]|(?![\n\t])\p{Cc}/gu;
+const invisibleCharacters = /[\p{Cf}\u2028\u2029\u115f\u1160\u3164\uffa0]|(?![\n\t])\p{Cc}/gu;
 
 /**
  * Escapes text for a GitHub Actions log, so that it can't inject workflow commands.
@@ -66,31 +66,31 @@ export function durationText(ms: number): string {
   const seconds = Math.max(ms > 0 ? 1 : 0, Math.round(ms / 1000));
   if (seconds < 60) return `${seconds} s`;
   const minutes = Math.floor(seconds / 60);
-  if (minutes < 60) return both(minutes, "min", seconds % 60, "s");
-  return both(Math.floor(minutes / 60), "h", minutes % 60, "min");
+  if (minutes < 60) return inTwoUnits(minutes, "min", seconds % 60, "s");
+  return inTwoUnits(Math.floor(minutes / 60), "h", minutes % 60, "min");
 }
 
-function both(greater: number, unit: string, rest: number, restUnit: string): string {
+function inTwoUnits(greater: number, unit: string, rest: number, restUnit: string): string {
   return rest === 0 ? `${greater} ${unit}` : `${greater} ${unit} ${rest} ${restUnit}`;
 }
 
 /** How many characters `underlineWord` shows before the word and in total, so that the line fits on a phone. */
-const around = { before: 40, total: 100 };
+const excerptLength = { before: 40, total: 100 };
 
 /** Returns the line, with `^^^^` below one word. Needs a monospace font. */
 export function underlineWord(line: string, { offset, length }: { offset: number; length: number }): string {
-  const start = offset > around.total - around.before ? offset - around.before : 0;
-  const cut = line.slice(start, start + around.total);
-  const before = `${start > 0 ? "…" : ""}${shown(line.slice(start, offset))}`;
-  const word = shown(line.slice(offset, Math.min(offset + length, start + around.total)));
-  const after = shown(cut.slice(offset + length - start));
-  const more = start + around.total < line.length ? "…" : "";
+  const start = offset > excerptLength.total - excerptLength.before ? offset - excerptLength.before : 0;
+  const excerpt = line.slice(start, start + excerptLength.total);
+  const before = `${start > 0 ? "…" : ""}${visibleOnOneLine(line.slice(start, offset))}`;
+  const word = visibleOnOneLine(line.slice(offset, Math.min(offset + length, start + excerptLength.total)));
+  const after = visibleOnOneLine(excerpt.slice(offset + length - start));
+  const ellipsis = start + excerptLength.total < line.length ? "…" : "";
 
   const mark = " ".repeat([...before].length) + "^".repeat(Math.max(1, [...word].length));
-  return [`${before}${word}${after}${more}`.trimEnd(), mark].join("\n");
+  return [`${before}${word}${after}${ellipsis}`.trimEnd(), mark].join("\n");
 }
 
-function shown(text: string): string {
+function visibleOnOneLine(text: string): string {
   return visibleText(text).replace(/[\n\t]/g, " ");
 }
 

@@ -1,5 +1,5 @@
 /**
- * Prepares Node.js for the CLI or the bot. If `engines` in package.json excludes this version, it prints an error instead.
+ * Prepares Node.js for the CLI or the bot. Prints an error if `engines` in package.json excludes this version.
  *
  * @returns whether the program can start
  */

@@ -10,6 +10,7 @@ const outagePatterns = [
 /** Checks whether a program's error output describes an outage. */
 export function reportsOutage(errorText: string): boolean {
   // References and quoted names are chosen by the user, and may contain a word such as "timeout".
-  const text = errorText.replaceAll(/\b\w+:\/\/[^\s"']+|["'][\w/.-]+["']/g, "");
+  const urlOrQuotedName = /\b\w+:\/\/[^\s"']+|["'][\w/.-]+["']/g;
+  const text = errorText.replaceAll(urlOrQuotedName, "");
   return outagePatterns.some((pattern) => pattern.test(text));
 }

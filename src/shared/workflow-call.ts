@@ -1,4 +1,7 @@
-/** GitHub's rules for a workflow that calls another: https://docs.github.com/actions/reference/workflows-and-actions/reusing-workflow-configurations */
+/**
+ * GitHub's rules for a workflow that calls another:
+ * https://docs.github.com/actions/reference/workflows-and-actions/reusing-workflow-configurations
+ */
 
 /** A workflow's token permissions, such as `{ contents: "read" }`. */
 export type Permissions = Readonly<Record<string, string>>;

@@ -33,7 +33,7 @@ interface FeatureRow<Name extends string = Feature> {
  * Releases that we can't manage, but that a repository can still pin as the version contract of a generated config.
  * See Talos v1.13.9, pkg/machinery/config/contract.go.
  */
-const earlierForms = [
+const earlierContracts = [
   {
     minor: 4,
     features: {
@@ -272,15 +272,15 @@ type FeaturesOf<Row> = Row extends { readonly features: infer ByPatch }
   : never;
 
 /** Something that Talos does from a certain release on. */
-export type Feature = FeaturesOf<(typeof earlierForms | typeof table)[number]>;
+export type Feature = FeaturesOf<(typeof earlierContracts | typeof table)[number]>;
 
 /** The supported releases, oldest first. */
 export const releases: readonly Release[] = table;
 
-const rows: readonly FeatureRow[] = [...earlierForms, ...releases];
+const rows: readonly FeatureRow[] = [...earlierContracts, ...releases];
 
 /** The versions that introduce each feature, oldest first. */
-const starts = Map.groupBy(
+const introductions = Map.groupBy(
   rows.flatMap(({ minor, features }) =>
     Object.entries(features).flatMap(([patch, names]) =>
       names.map((name) => ({ name, minor, version: patch === "0" ? `1.${minor}` : `1.${minor}.${patch}` })),
@@ -301,7 +301,7 @@ export function hasFeature(version: string, feature: Feature): boolean {
  */
 export function firstWith(feature: Feature, version = ""): string {
   const minor = parseTalosVersion(version)?.minor ?? 0;
-  const found = starts.get(feature) ?? [];
+  const found = introductions.get(feature) ?? [];
   const start = found.find((start) => start.minor >= minor) ?? found.at(-1);
   if (start === undefined) throw new Error(`No release has the feature ${feature}`);
   return start.version;

@@ -1,6 +1,6 @@
 import * as z from "zod/mini";
 import { checkpointKeys } from "../../src/adapters/kubernetes/lock/checkpoint-store.ts";
-import { abortSchema, annotations, personSchema } from "../../src/adapters/kubernetes/lock/lease.ts";
+import { abortSchema, leaseAnnotationKeys, personSchema } from "../../src/adapters/kubernetes/lock/lease.ts";
 import { packedSchema, signatureSchema } from "../../src/adapters/kubernetes/lock/signed-journal.ts";
 import { signedSchema } from "../../src/adapters/kubernetes/lock/signed-state.ts";
 import { installSchema } from "../../src/diff/install-schema.ts";
@@ -33,7 +33,7 @@ const schemas = {
 export function listStoredFields(): readonly string[] {
   return [
     ...Object.entries(formatVersions).map(([format, version]) => `format ${format}: ${version}`),
-    ...[annotations, checkpointKeys].flatMap(Object.values).map((name) => `annotation ${name}`),
+    ...[leaseAnnotationKeys, checkpointKeys].flatMap(Object.values).map((name) => `annotation ${name}`),
     ...Object.entries(schemas).flatMap(([name, schema]) =>
       listFields(name, z.toJSONSchema(schema, { io: "input", unrepresentable: "any" })),
     ),

@@ -1,6 +1,6 @@
 /**
  * The ID in `/talos approve <ID>` has 32 hex digits. The first 8 identify the plan's comment. The other 24 are an HMAC
- * that only a job with the talosconfig can compute, so the ID proves that a plan job offered this plan for this request.
+ * that only a job with the talosconfig can compute, which proves that a plan job offered this plan for this request.
  */
 
 import { createHash, createHmac } from "node:crypto";

@@ -1,5 +1,7 @@
 /**
  * Provides the reports for the `after` setting, which delays a cluster's sync until earlier clusters have the commit.
+ * For example, prod has `after: [staging]`. The report on staging is `held` until staging has the commit, `soaking`
+ * while staging has to stay healthy for prod's soak time, and then `confirmed`.
  *
  * A job either creates a report or takes it from an earlier job's outputs. Those outputs are trusted, because only the
  * run's own workflow can set them, and the workflow comes from the default branch.
@@ -26,18 +28,23 @@ export function givenReports(reports: readonly FleetReport[] = []): ReadReport {
 }
 
 /**
- * Creates a `ReadReport` that inspects the clusters in `own`. Reports are cached unless the cluster is still soaking.
+ * Creates a `ReadReport` that inspects `ownClusters`. Reports are cached unless the cluster is still soaking.
  *
  * @param others provides the reports for all other clusters
  */
-export function openReports(own: readonly Cluster[], sha: string, job: Access, others = givenReports()): ReadReport {
-  const known = new Map<string, FleetReport>();
+export function openReports(
+  ownClusters: readonly Cluster[],
+  sha: string,
+  job: Access,
+  others = givenReports(),
+): ReadReport {
+  const cache = new Map<string, FleetReport>();
   const readReport: ReadReport = async (name, soakMs) => {
-    const cluster = own.find((one) => one.name === name);
+    const cluster = ownClusters.find((one) => one.name === name);
     if (cluster === undefined) return others(name, soakMs);
 
-    const report = known.get(name) ?? (await makeReport({ cluster, sha, readReport }, soakMs, job));
-    if (report.kind !== "soaking") known.set(name, report);
+    const report = cache.get(name) ?? (await makeReport({ cluster, sha, readReport }, soakMs, job));
+    if (report.kind !== "soaking") cache.set(name, report);
     return report;
   };
   return readReport;
@@ -63,11 +70,11 @@ async function makeReport(
 
 /** Returns the cluster's report if a later cluster may have a pending merge, and undefined otherwise. */
 export async function reportForOthers(cluster: Cluster, head: BranchHead, readReport: ReadReport, job: Access) {
-  const soaks: number[] = [];
+  const soakTimesMs: number[] = [];
   for (const later of clustersAfter(cluster, head.settings.clusters)) {
-    if (await mayWait(later, head, job)) soaks.push((later.soakSeconds ?? 0) * 1000);
+    if (await mayHavePendingMerge(later, head, job)) soakTimesMs.push((later.soakSeconds ?? 0) * 1000);
   }
-  return soaks.length === 0 ? undefined : readReport(cluster.name, Math.min(...soaks));
+  return soakTimesMs.length === 0 ? undefined : readReport(cluster.name, Math.min(...soakTimesMs));
 }
 
 /**
@@ -75,12 +82,13 @@ export async function reportForOthers(cluster: Cluster, head: BranchHead, readRe
  *
  * The job can't read that cluster's state, so it relies on check runs. A forged check run can only withhold a report.
  */
-async function mayWait(cluster: Cluster, head: BranchHead, job: Access): Promise<boolean> {
+async function mayHavePendingMerge(cluster: Cluster, head: BranchHead, job: Access): Promise<boolean> {
   const history = openMergeHistory(cluster, job.repository, job.publisher);
   const branch = { cluster, history, sha: head.sha };
   const push = await findPush(branch);
   if (push === undefined || (await seemsOpen(push, branch))) return true;
 
-  for (const later of clustersAfter(cluster, head.settings.clusters)) if (await mayWait(later, head, job)) return true;
+  for (const later of clustersAfter(cluster, head.settings.clusters))
+    if (await mayHavePendingMerge(later, head, job)) return true;
   return false;
 }

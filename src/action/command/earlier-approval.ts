@@ -31,10 +31,9 @@ export interface ResumeSubject {
 }
 
 /**
- * Verifies that the operation's approval covers the rest of it. The caller checks the permission of the person who
- * resumes it, and the engine compares the nodes with the approved plan.
+ * Returns why the rest of an operation needs a new approval, or undefined if the earlier approval still covers it.
  *
- * @returns why the rest needs a new approval, or undefined if it needs none
+ * The caller checks the permission of the user who resumes, and the engine compares the nodes with the approved plan.
  */
 export async function verifyEarlierApproval(
   subject: ResumeSubject,
@@ -42,12 +41,12 @@ export async function verifyEarlierApproval(
 ): Promise<string | undefined> {
   const { record } = subject;
   const isNextRun = context.event.handOver !== undefined;
-  const stopped = isNextRun ? undefined : whyNotResumable(subject);
-  if (stopped !== undefined) return stopped;
+  const notResumableReason = isNextRun ? undefined : whyNotResumable(subject);
+  if (notResumableReason !== undefined) return notResumableReason;
   if (record.approval === undefined) return "The operation wasn't approved on GitHub";
 
-  const ended = await findApprovalEnd(record.approval, subject, context);
-  return ended ?? (isNextRun ? verifyNextRun(record, context) : verifyCommit(subject, context));
+  const invalidReason = await whyApprovalInvalid(record.approval, subject, context);
+  return invalidReason ?? (isNextRun ? whyNotNextRun(record, context) : whyCommitOutdated(subject, context));
 }
 
 /** Builds the error for a run that the earlier approval doesn't cover. */
@@ -69,12 +68,12 @@ function whyNotResumable({ record, command }: ResumeSubject): string | undefined
 }
 
 /** Returns why the approval can't be used, regardless of who resumes. Undefined if the approval is still valid. */
-async function findApprovalEnd(approval: JournalApproval, subject: ResumeSubject, context: CommandContext) {
+async function whyApprovalInvalid(approval: JournalApproval, subject: ResumeSubject, context: CommandContext) {
   const { state, command, cluster, lock } = subject;
 
   // Only the sync workflow has the reports of the clusters under `after`.
-  const earlier = isFromGit(approval) && cluster.after?.join(", ");
-  if (earlier) return `Merges are synced to ${cluster.name} only after ${earlier}`;
+  const earlierClusters = isFromGit(approval) && cluster.after?.join(", ");
+  if (earlierClusters) return `Merges are synced to ${cluster.name} only after ${earlierClusters}`;
 
   const { handled } = await lock.readMerges(context.repository);
   const rights = () => context.rightsOf(approval.requester, cluster);
@@ -99,7 +98,7 @@ export const notNextRun = "The operation didn't start this run";
  * The creation time is used because the run may have waited for a runner. Any user with write access can start such a
  * run from a workflow, but at that moment the run only does what was about to happen anyway.
  */
-async function verifyNextRun(record: OperationRecord, { event, repository }: CommandContext) {
+async function whyNotNextRun(record: OperationRecord, { event, repository }: CommandContext) {
   const run = await readRun(repository.github, Number(repository.run.id), repository);
   const startedAtPause = run !== undefined && Date.parse(run.createdAt) <= pauseTimeOf(record) + maxDispatchMs;
   // Closing the pull request stops the run, so the run must not be able to pick a different pull request.
@@ -108,11 +107,12 @@ async function verifyNextRun(record: OperationRecord, { event, repository }: Com
 }
 
 /** Returns a reason to refuse if the pull request was closed, or Git no longer matches the operation's commit. */
-async function verifyCommit({ record, command, cluster }: ResumeSubject, { repository, target }: CommandContext) {
+async function whyCommitOutdated({ record, command, cluster }: ResumeSubject, { repository, target }: CommandContext) {
   const { github, signal } = repository;
   const number = record.approval?.pullRequest;
   const pull = number === undefined ? undefined : await readThread(github, number, { signal });
-  if (pull && !pull.open && !pull.defaultSince) return `Pull request ${number} was closed`;
+  const isClosedUnmerged = pull && !pull.open && !pull.defaultSince;
+  if (isClosedUnmerged) return `Pull request ${number} was closed`;
 
   const usesPullRequest = pull?.open && !installsMachines(command);
   if (usesPullRequest && pull.headSha !== record.revision) return `Pull request ${number} has new commits`;

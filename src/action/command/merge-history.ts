@@ -86,7 +86,10 @@ export function openMergeHistory(
       return reviews.map(({ by, at }) => ({ by, at: Date.parse(at) }));
     },
     async listPushers({ headRef: branch, headSha: sha }) {
-      const pushers = (await listPushers(github, { branch, sha }, { signal })) ?? [null];
+      const pushers = await listPushers(github, { branch, sha }, { signal });
+      // `undefined` stands for an unknown pusher. An incomplete history has at least one.
+      if (pushers === undefined) return [undefined];
+
       // Any user with write access can push with a workflow's token, so such a pusher counts as unknown.
       return pushers.map((pusher) => (pusher && pusher.login !== actionsLogin ? pusher : undefined));
     },

@@ -46,7 +46,7 @@ export function requestOf({ id, pullRequest, approval }: CommandEvent): PlannedO
   return { id, pullRequest, planCommentId: approval?.planCommentId };
 }
 
-/** The size above which `parts` is omitted. Escaping multiplies it by 6, and job outputs are limited to 1 MB of UTF-16. */
+/** `parts` is omitted above this size. Escaping multiplies it by 6, and job outputs are limited to 1 MB of UTF-16. */
 const maxJsonLength = 60_000;
 
 /**
@@ -71,6 +71,10 @@ function escapeAll(json: string): string {
   return json.replace(/./gs, (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, "0")}`);
 }
 
+function unescapeAll(escaped: string): string {
+  return JSON.parse(`"${escaped}"`);
+}
+
 /**
  * Parses the input `reports`: outputs of `encodeReport`, separated by white space.
  *
@@ -78,7 +82,7 @@ function escapeAll(json: string): string {
  */
 export function parseReports(text: string): readonly FleetReport[] {
   try {
-    return (text.match(/\S+/g) ?? []).map((word) => reportSchema.parse(JSON.parse(JSON.parse(`"${word}"`))));
+    return (text.match(/\S+/g) ?? []).map((word) => reportSchema.parse(JSON.parse(unescapeAll(word))));
   } catch {
     throw new UserError("The input reports isn't a list of reports", {
       code: "input_invalid",

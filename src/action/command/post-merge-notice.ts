@@ -61,20 +61,23 @@ export async function postMergeNotice(post: Post, repository: JobRepository, pub
     return;
   }
 
-  const earlierProblems = publisher.problems.length;
+  const earlierProblemCount = publisher.problems.length;
   const number = to.pull?.number ?? (await publisher.post(() => openThread(cluster, repository, publisher)));
   const place = number === undefined ? undefined : mergeNoticePlace(number, cluster);
-  const known = plan && { ...beforeChanges(plan, cluster), findings: plan.findings };
-  const call = callPerson(notice, { ...context, pullRequest: number }, known);
-  const isNews = call && (place ? await makeRoom(place, mergeHeading(notice, context), publisher) : !isRepeat);
+  const clusterState = plan && { ...beforeChanges(plan, cluster), findings: plan.findings };
+  const notification = callPerson(notice, { ...context, pullRequest: number }, clusterState);
+
+  // Compare with the earlier comment before `writeNotice` overwrites it. Without a comment, the check decides.
+  let isNewState = !isRepeat;
+  if (notification && place) isNewState = await deleteOutdatedNotice(place, mergeHeading(notice, context), publisher);
 
   await writeNotice(place, post, context, publisher);
-  if (isNews) await publisher.notify(call, [cluster]);
-  if (call) publisher.called.add(cluster.name);
+  if (notification && isNewState) await publisher.notify(notification, [cluster]);
+  if (notification) publisher.called.add(cluster.name);
 
   // Throw only for an approval request: a failed sync must get its outcome, or it would be retried. If Issues are
   // disabled, a later run couldn't post either.
-  const problem = publisher.problems.slice(earlierProblems).findLast(({ code }) => code !== "issues_disabled");
+  const problem = publisher.problems.slice(earlierProblemCount).findLast(({ code }) => code !== "issues_disabled");
   if (kind === "asked" && problem) throw problem;
 }
 
@@ -104,7 +107,9 @@ async function showOnCommit({ cluster, to, notice }: Post, context: MergeNoticeC
   const state = needsPerson(notice) ? "blocked" : "delayed";
   const reason = "reason" in notice ? `${hintText(context.redactor.text(notice.reason ?? ""))}. ` : "";
   const summary = `${reason}See ${link("the run", links.runUrl)}.`;
-  return (await post((github, abortable) => showRemark(github, { cluster, sha, state, summary }, abortable))) === false;
+  const wasUpdated = await post((github, abortable) => showRemark(github, { cluster, sha, state, summary }, abortable));
+  // A failed post returns undefined, which doesn't count as a repeat.
+  return wasUpdated === false;
 }
 
 async function writeNotice(
@@ -116,7 +121,9 @@ async function writeNotice(
   const { to, notice, plan } = post;
   if (plan === undefined || notice.kind === "unchanged" || notice.kind === "partial") {
     const text = renderMergeNotice(notice, context);
-    return void (await (place ? publisher.comment(place, [text]) : writeSummary(text)));
+    if (place) await publisher.comment(place, [text]);
+    else await writeSummary(text);
+    return;
   }
 
   const { redactor } = plan;
@@ -126,15 +133,15 @@ async function writeNotice(
   await writeSummary((await publishPlan(view, { place, redactor }, publisher)).summary);
 }
 
-/** Finds or opens the issue for a direct push's notice: the dashboard, or else an issue that the next success closes. */
+/** Finds or opens the issue for a direct push's notice: the dashboard, or an issue that the next success closes. */
 async function openThread(cluster: Cluster, repository: JobRepository, publisher: Publisher): Promise<number> {
   const { github } = repository;
   if (cluster.dashboard) return (await openDashboard(github, dashboardOf(cluster, {}, publisher), repository)).number;
 
   const title = `Action required: sync of ${cluster.name}`;
   const problem = problemOf({ topic: "operation", cluster: cluster.name, title }, [cluster]);
-  const [known] = await listOwnIssues(github, problem.key, repository);
-  if (known) return known.number;
+  const [existingIssue] = await listOwnIssues(github, problem.key, repository);
+  if (existingIssue) return existingIssue.number;
 
   const body = "See the plan below. To run a command, comment on this issue.";
   return (await publishStickyIssue(github, { ...problem, body }, repository)).number ?? 0;
@@ -145,7 +152,7 @@ async function openThread(cluster: Cluster, repository: JobRepository, publisher
  *
  * @returns false if the pull request shows this state already
  */
-async function makeRoom(place: CommentPlace, heading: string, { post }: Publisher): Promise<boolean> {
+async function deleteOutdatedNotice(place: CommentPlace, heading: string, { post }: Publisher): Promise<boolean> {
   const earlier = await post((github, abortable) => listOwnComments(github, place, abortable));
   if (earlier?.some(({ body }) => body.includes(heading))) return false;
 

@@ -1,4 +1,15 @@
-/** Reads a cluster's pending operation and pending push. The only cluster credential needed is the talosconfig. */
+/**
+ * Reads what a cluster is waiting for, for the dashboard and the drift check. The only cluster credential needed is the
+ * talosconfig. Never use the result to authorize a sync, because any writer can forge a check run.
+ *
+ * Three sources are combined:
+ * - The cluster lock has the journal (the record of an unfinished operation) and the time of the last abort.
+ * - The stored merge state says which push to the default branch was handled last.
+ * - The push's sync check on GitHub shows what became of the push.
+ *
+ * For example, #12 is merged, and its check says that the sync requires approval. The push is pending in the state
+ * `asks`. While the journal of a later `/talos sync` exists, only that operation is reported.
+ */
 
 import { syncsAll } from "../../chatops/command-table.ts";
 import type { Cluster, Node } from "../../desired/cluster/cluster.ts";
@@ -12,6 +23,7 @@ import { checkedSha, type Pushes, type StoredBranch } from "../../operations/on-
 import type { LockState } from "../../operations/ports/cluster-lock.ts";
 import { suspendedSince } from "../../operations/rules/suspension.ts";
 import { expiryOf, isAborted } from "../../operations/state/approval.ts";
+import type { Push } from "../../operations/state/merge-schema.ts";
 import type { OperationRecord } from "../../operations/state/operation-record.ts";
 import { isStopped } from "../../operations/state/operation-status.ts";
 import { definitionOf } from "../../operations/table.ts";
@@ -44,50 +56,71 @@ export async function readBranchState(branch: StoredBranch, now: number): Promis
   if (lock === undefined || pushes?.stored === undefined) return { lock };
 
   const { applied } = pushes.stored;
-  if (hasAbort(branch, lock, pushes)) return { lock, applied, isAborted: true };
-  return { lock, applied, push: await readPush(branch, { ...pushes, lock, now }).catch(ignoreUserError) };
+  if (isAbortInEffect(branch, lock, pushes)) return { lock, applied, isAborted: true };
+  return { lock, applied, push: await readPendingPush(branch, pushes, lock, now).catch(ignoreUserError) };
 }
 
 /**
  * Checks whether an abort is still in effect. With `onMerge: sync`, that means automatic sync is suspended. Otherwise,
  * an abort only covers one commit, because the next commit requires a manual step anyway.
  */
-function hasAbort({ cluster, sha }: StoredBranch, lock: LockState, { stored, recent: [push] }: Pushes): boolean {
+function isAbortInEffect({ cluster, sha }: StoredBranch, lock: LockState, { stored, recent }: Pushes): boolean {
   if (cluster.onMerge === "sync") return suspendedSince(stored?.applied, lock.abortedAt) !== undefined;
 
-  const record = journalOf(lock);
-  if (record === undefined)
-    return push !== undefined && isAborted(push.at, lock.abortedAt) && stored?.handled?.refusedAt === push.at;
+  const journal = journalOf(lock);
+  if (journal === undefined) {
+    const [latestPush] = recent;
+    return latestPush !== undefined && isAborted(latestPush.at, lock.abortedAt) && endedUnsynced(latestPush, stored);
+  }
 
-  const appliesHead = record.revision === sha && definitionOf(recordedCommand(record)).traits.setsParts !== undefined;
-  return appliesHead && isStopped(record) && isAborted(record.startedAt, lock.abortedAt);
+  const appliesHead = journal.revision === sha && appliesDesiredState(journal);
+  return appliesHead && isStopped(journal) && isAborted(journal.startedAt, lock.abortedAt);
+}
+
+/** Checks whether a push's sync required approval, failed or was stopped. `refusedAt` is that push's own timestamp. */
+function endedUnsynced(push: Push, stored: Pushes["stored"]): boolean {
+  return stored?.handled?.refusedAt === push.at;
+}
+
+/** Checks whether the command applies configs or versions from Git, as `sync` does and `reboot` doesn't. */
+function appliesDesiredState(journal: OperationRecord): boolean {
+  return definitionOf(recordedCommand(journal)).traits.setsParts !== undefined;
 }
 
 /** Returns the latest push and its state, if its sync is waiting, is blocked, requires approval or has failed. */
-async function readPush(
+async function readPendingPush(
   { cluster, history }: StoredBranch,
-  { open, recent: [push], stored, lock, now }: Pushes & { readonly lock: LockState; readonly now: number },
+  { open: unfinishedPush, recent, stored }: Pushes,
+  lock: LockState,
+  now: number,
 ): Promise<PendingPush | undefined> {
+  const [push] = recent;
   if (push === undefined || isAborted(push.at, lock.abortedAt)) return undefined;
 
   const subject = { name: nameOf(push), sha: checkedSha(push) };
-  const record = journalOf(lock);
+  const journal = journalOf(lock);
   // GitHub deletes old checks. Without this fallback, the operation that the push superseded would look resumable.
-  const wasRefused = record !== undefined && stored?.handled?.refusedAt === push.at;
-  const shown = (await history.readShown(push)) ?? (wasRefused ? { state: "asked", at: push.at } : undefined);
-  if (shown && record && isAnswer(record, shown.at)) return undefined;
-  if (shown?.state === "asked") return { ...subject, state: "asks" };
-  if (shown?.state === "failed") return { ...subject, state: "failed" };
+  const fallbackCheck = journal && endedUnsynced(push, stored) ? { state: "asked", at: push.at } : undefined;
+  const check = (await history.readShown(push)) ?? fallbackCheck;
+
+  // A later sync of all nodes makes the check obsolete, whatever state the check shows.
+  if (check && journal && isFullSyncApprovedAfter(journal, check.at)) return undefined;
+
+  // These outcomes are final but still require action, so they must come before the test of `unfinishedPush`.
+  if (check?.state === "asked") return { ...subject, state: "asks" };
+  if (check?.state === "failed") return { ...subject, state: "failed" };
+  if (unfinishedPush === undefined) return undefined;
 
   // Once the push's operation has started, the journal has the more accurate state.
-  if (open === undefined || isFor(record?.approval, push)) return undefined;
-  if (shown?.state === "blocked") return { ...subject, state: "blocked" };
+  if (isFor(journal?.approval, push)) return undefined;
+  if (check?.state === "blocked") return { ...subject, state: "blocked" };
 
-  const expiresAt = expiryOf({ kind: isBranchApproval(cluster) ? "branch" : "merge", at: push.at });
-  return cluster.onMerge === "sync" && now <= expiresAt ? { ...subject, state: "waits" } : undefined;
+  // A push or merge counts as the approval of its own sync, but only for a limited time.
+  const approvalExpiresAt = expiryOf({ kind: isBranchApproval(cluster) ? "branch" : "merge", at: push.at });
+  const startsAutomatically = cluster.onMerge === "sync" && now <= approvalExpiresAt;
+  return startsAutomatically ? { ...subject, state: "waits" } : undefined;
 }
 
-/** Checks whether a sync of all nodes was approved after the push's check was posted, such as by a later `continue`. */
-function isAnswer(record: OperationRecord, shownAt: number): boolean {
-  return (record.approval?.at ?? 0) > shownAt && syncsAll(recordedCommand(record));
+function isFullSyncApprovedAfter(journal: OperationRecord, time: number): boolean {
+  return journal.approval !== undefined && journal.approval.at > time && syncsAll(recordedCommand(journal));
 }

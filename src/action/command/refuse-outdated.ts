@@ -36,6 +36,7 @@ export async function refuseOutdated(
   );
 }
 
+/** `sha` is the commit to apply, and `settingsSha` is the head of the default branch. */
 type Commits = Pick<Target, "sha" | "settingsSha" | "pullRequest">;
 
 /** Lists the cluster's files that have changed on the default branch, unless the pull request has the same content. */
@@ -82,8 +83,8 @@ async function compareWithDefaultBranch(cluster: Cluster, settingsSha: string, r
  * Templates can read files outside the watched folders, so the configs are rendered to record which files they read.
  */
 async function findSources(cluster: Cluster, sha: string, { filesAt, settingsPath, signal }: JobRepository) {
-  const used = new Map<string, string | undefined>();
-  const files = recordReads(filesAt(sha), used);
+  const readFiles = new Map<string, string | undefined>();
+  const files = recordReads(filesAt(sha), readFiles);
 
   try {
     const current = await clusterAt(cluster, files, { signal });
@@ -93,5 +94,5 @@ async function findSources(cluster: Cluster, sha: string, { filesAt, settingsPat
     // A broken default branch must not block the pull request that fixes it.
     if (!isAboutFiles(error)) throw error;
   }
-  return { watched: await watchedPaths(cluster, files, settingsPath), read: [...used.keys()] };
+  return { watched: await watchedPaths(cluster, files, settingsPath), read: [...readFiles.keys()] };
 }

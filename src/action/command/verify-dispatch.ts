@@ -33,7 +33,7 @@ export async function verifyDispatch(request: UserRequest, repository: JobReposi
 }
 
 /**
- * Finds an earlier run that was started for the same request. Returns undefined only if it is certain that there is none.
+ * Finds an earlier run that was started for the same request. Returns undefined only if there certainly is none.
  *
  * @throws UserError `request_unknown` if an earlier run can't be ruled out, `rerun_refused`, `ref_refused`
  */
@@ -74,7 +74,7 @@ async function requireBotWorkflow(repository: JobRepository): Promise<string> {
 /**
  * Returns the number of a run that was deleted or isn't listed yet, and that could be newer than the request.
  *
- * For example, run 12 needs to see runs 11 and 10 if run 10 is the latest one from before the request. GitHub numbers the
+ * For example, run 12 needs to see runs 11 and 10 if run 10 is the last one before the request. GitHub numbers the
  * runs of a workflow consecutively: https://docs.github.com/en/actions/reference/workflows-and-actions/variables
  */
 function findGap(runs: readonly WorkflowRun[], current: WorkflowRun, request: UserRequest): number | undefined {

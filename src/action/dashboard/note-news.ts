@@ -14,18 +14,18 @@ import { composeTold } from "../../report/dashboard/render-dashboard.ts";
 import type { Job } from "../job/open-job.ts";
 import { describeError } from "../job/outputs.ts";
 
-type Noting = Pick<Job, "publisher">;
+type PublishingJob = Pick<Job, "publisher">;
 
 /** Records the result of a live diff between all nodes and the default branch. */
-export function noteDiff(cluster: Cluster, comparison: GitComparison, job: Noting): void {
-  note(cluster, { git: composeGit(comparison, sectionContext(cluster, job)) }, job);
+export function noteDiff(cluster: Cluster, comparison: GitComparison, job: PublishingJob): void {
+  addSections(cluster, { git: composeGit(comparison, sectionContext(cluster, job)) }, job);
 }
 
 /** Records why the live diff failed. */
-export function noteFailedDiff(cluster: Cluster, error: unknown, job: Noting): void {
+export function noteFailedDiff(cluster: Cluster, error: unknown, job: PublishingJob): void {
   const { redactor } = job.publisher;
   const reason = redactor.text(describeError(error, redactor).message);
-  note(
+  addSections(
     cluster,
     { git: composeUnread("unknown", "The last drift check failed.", reason, sectionContext(cluster, job)) },
     job,
@@ -33,22 +33,22 @@ export function noteFailedDiff(cluster: Cluster, error: unknown, job: Noting): v
 }
 
 /** Records which unreachable nodes users were already notified about, to avoid a second notification. */
-export function noteTold(cluster: Cluster, nodes: readonly string[], job: Noting): void {
-  note(cluster, { told: composeTold(nodes) }, job);
+export function noteTold(cluster: Cluster, nodes: readonly string[], job: PublishingJob): void {
+  addSections(cluster, { told: composeTold(nodes) }, job);
 }
 
-export function noteSnapshot(cluster: Cluster, snapshot: KeptSnapshot, job: Noting): void {
-  note(
+export function noteSnapshot(cluster: Cluster, snapshot: KeptSnapshot, job: PublishingJob): void {
+  addSections(
     cluster,
     { snapshot: composeSnapshot(job.publisher.redactor.data(snapshot), sectionContext(cluster, job)) },
     job,
   );
 }
 
-function note({ name }: Cluster, sections: Sections, { publisher: { news } }: Noting): void {
+function addSections({ name }: Cluster, sections: Sections, { publisher: { news } }: PublishingJob): void {
   news.set(name, { ...news.get(name), ...sections });
 }
 
-export function sectionContext(cluster: Cluster, { publisher }: Noting): SectionContext {
+export function sectionContext(cluster: Cluster, { publisher }: PublishingJob): SectionContext {
   return { ...publisher.links, cluster, isPublished: publisher.isPublished, now: Date.now() };
 }

@@ -36,15 +36,15 @@ export async function readSections(cluster: Cluster, sha: string, job: Job): Pro
     return composeAccess({ ...certificate, isDue: isDueForRenewal(certificate) }, context.now);
   };
 
-  const explain = (status: Status, lead: string) => (error: unknown) => {
+  const fallbackSection = (status: Status, lead: string) => (error: unknown) => {
     if (!(error instanceof UserError)) throw error;
     publisher.log.info(`Cannot read data for the dashboard: ${error.message}`);
     return composeUnread(status, lead, redactor.text(error.message), context);
   };
   const [nodes, operations, talosconfig] = await Promise.all([
-    readNodes().catch(explain("unhealthy", "The nodes can't be read.")),
-    readOperations().catch(explain("unknown", "The history can't be read.")),
-    readAccess().catch(explain("unknown", "The talosconfig can't be read.")),
+    readNodes().catch(fallbackSection("unhealthy", "The nodes can't be read.")),
+    readOperations().catch(fallbackSection("unknown", "The history can't be read.")),
+    readAccess().catch(fallbackSection("unknown", "The talosconfig can't be read.")),
   ]);
   return { nodes, operations, talosconfig };
 }

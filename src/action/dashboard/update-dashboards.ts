@@ -33,7 +33,7 @@ export function updateReviews(clusterName: string, job: Job): Promise<void> {
 /**
  * Shows an operation's ending at once, in place of the sections that may say that the operation is running.
  *
- * It doesn't read the cluster, because a cancelled job has no time for that, and the job `close` has no access. Any other
+ * It doesn't read the cluster, because a cancelled job has no time, and the job `close` has no access. Any other
  * job calls `updateDashboards` before it exits, so an ending that requires no action can wait for that.
  */
 export async function showEndingOnDashboard(ending: Ending, cluster: Cluster, job: Job): Promise<void> {
@@ -41,7 +41,7 @@ export async function showEndingOnDashboard(ending: Ending, cluster: Cluster, jo
   const canWait = !requiresAction(ending) && !repository.signal.aborted;
   if (!cluster.dashboard || ending.state === "refused" || canWait) return;
 
-  const sections = onlyClean(composeEnding(ending, sectionContext(cluster, job)), job);
+  const sections = withoutLeakedSecrets(composeEnding(ending, sectionContext(cluster, job)), job);
   await publisher.postProgress(async (github, abortable) => {
     if (!runsOn(await readDefaultBranch(github, abortable), job)) return;
     await updateDashboard(github, dashboardOf(cluster, sections, publisher), abortable);
@@ -61,7 +61,7 @@ async function update(
 
     const { clusters } = await repository.settingsAt(sha);
     for (const cluster of clusters.filter((one) => one.dashboard && names.includes(one.name))) {
-      const sections = onlyClean(await read(cluster, { name, sha }), job);
+      const sections = withoutLeakedSecrets(await read(cluster, { name, sha }), job);
       await updateDashboard(github, dashboardOf(cluster, sections, publisher), { signal });
     }
   } catch (error) {
@@ -76,7 +76,7 @@ async function update(
 /** Checks whether the run is on this branch. Another branch's workflow may have another cluster's credentials. */
 const runsOn = ({ name }: Branch, { repository }: Job) => repository.run.ref === `refs/heads/${name}`;
 
-function onlyClean(sections: Sections, { publisher }: Job): Sections {
+function withoutLeakedSecrets(sections: Sections, { publisher }: Job): Sections {
   const entries = Object.entries(sections).filter(([, text]) => text !== undefined);
   return Object.fromEntries(entries.map(([name, text]) => [name, publisher.isClean([text]) ? text : redactionFailed]));
 }

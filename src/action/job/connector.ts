@@ -60,10 +60,10 @@ export function createConnector(
   { log, signal, openArtifacts, workflow, isPublished, outlastsOutages }: ConnectorOptions,
 ): Connector {
   const talosconfig = locateTalosconfig(inputs.talosconfig, environment);
-  const used = new Set<string>();
+  const openedClusters = new Set<string>();
   const optionsFor = (cluster: Cluster): ClusterOptions => {
     if (talosconfig === undefined) throw talosconfigMissing(cluster);
-    used.add(cluster.name);
+    openedClusters.add(cluster.name);
     return {
       talosconfig,
       environment: withoutRunnerVariables(environment),
@@ -110,13 +110,14 @@ export function createConnector(
 
     const { openNotifier } = await import("../../open-cluster.ts");
     const sendFromOutside = async () => (await openNotifier(cluster, { environment })).send(notice, retry);
-    if (!cluster.notifications?.some(({ address }) => "service" in address)) return sendFromOutside();
+    const hasInClusterTarget = cluster.notifications?.some(({ address }) => "service" in address);
+    if (!hasInClusterTarget) return sendFromOutside();
     return withCluster(cluster, files, (ports) => ports.notifier.send(notice, retry)).catch(sendFromOutside);
   };
 
   return {
     hasTalosconfig: talosconfig !== undefined,
-    opened: used,
+    opened: openedClusters,
     optionsFor,
     withCluster,
     async notify(notice, clusters, files) {
@@ -130,8 +131,12 @@ export function createConnector(
 /** Removes each shared notification URL from all clusters but the first, and drops clusters with no target left. */
 function withDistinctTargets(clusters: readonly Cluster[]): readonly Cluster[] {
   const seen = new Set<string>();
-  const isFirst = ({ address }: NotificationTarget) =>
-    !("secret" in address) || (!seen.has(address.secret) && seen.add(address.secret));
+  const isFirst = ({ address }: NotificationTarget) => {
+    if (!("secret" in address)) return true;
+    if (seen.has(address.secret)) return false;
+    seen.add(address.secret);
+    return true;
+  };
   return clusters
     .map((cluster) => ({ ...cluster, notifications: cluster.notifications?.filter(isFirst) ?? [] }))
     .filter(({ notifications }) => notifications.length > 0);
@@ -152,7 +157,7 @@ export function temporaryFolder(): string {
 
 function locateTalosconfig(input: string | undefined, { TALOSCONFIG, TALOS_HOME, HOME }: NodeJS.ProcessEnv) {
   if (input !== undefined) {
-    const isContent = /^\{|\n/.test(input);
+    const isContent = input.startsWith("{") || input.includes("\n");
     return isContent ? { text: input } : { path: input };
   }
 

@@ -31,8 +31,9 @@ export function listenForCancel(log: RunLog): Cancel {
   let timer: NodeJS.Timeout | undefined;
 
   const cancel = () => {
-    if (isCancelled || !isGraceful) abort.abort();
-    if (isCancelled) return;
+    // A second signal ends the grace period.
+    if (isCancelled) return abort.abort();
+    if (!isGraceful) abort.abort();
     isCancelled = true;
 
     if (isGraceful) log.info("Cancelled: stopping after the current nodes");

@@ -68,14 +68,14 @@ export function openJob({ context, environment }: Runner, options: PublisherOpti
   });
   const notify: Publisher["notify"] = (notice, clusters) =>
     connector.notify(notice, clusters, repository.filesAt(run.sha));
-  const whomToCall: Publisher["whomToCall"] = async (involved = []) =>
-    involved.some(isPerson) ? involved.filter(isPerson) : [await findCaretaker(context, github)];
+  const usersToMention: Publisher["whomToCall"] = async (involved = []) =>
+    involved.some(isPerson) ? involved.filter(isPerson) : [await findMaintainer(context, github)];
 
   return {
     inputs,
     repository,
     connector,
-    publisher: createPublisher(github, links, { ...options, whomToCall, isPublished, notify }),
+    publisher: createPublisher(github, links, { ...options, whomToCall: usersToMention, isPublished, notify }),
   };
 }
 
@@ -84,7 +84,7 @@ export function openJob({ context, environment }: Runner, options: PublisherOpti
  *
  * A scheduled run's actor is whoever last changed the schedule. Mentioning an organization notifies nobody.
  */
-async function findCaretaker({ actor, payload, ref, repo }: Runner["context"], github: GitHub): Promise<string> {
+async function findMaintainer({ actor, payload, ref, repo }: Runner["context"], github: GitHub): Promise<string> {
   if (actor && isPerson(actor)) return actor;
   if (payload.repository?.owner?.["type"] === "User") return repo.owner;
 
@@ -96,12 +96,13 @@ function redactCredentials({ token, teamToken, talosconfig = "" }: Inputs, log: 
   for (const redactor of [log.redactor, log.credentials]) redactor.learnValue(token);
   if (teamToken !== undefined) log.addSecret(teamToken);
 
-  // The runner knows the talosconfig as a secret, but not the keys in it.
+  // The runner knows the talosconfig as a secret, but not the base64 values in it, such as `key: LS0tLS1CRUdJTi…`.
   const keys = talosconfig.matchAll(/\b(?:ca|crt|key)["']?:\s*["']?([A-Za-z0-9+/=]{20,})/g);
   for (const [, key = ""] of keys) log.addSecret(key);
 }
 
 function readCurrentRun({ context, environment }: Runner): CurrentRun {
+  // For example, `acme/home/.github/workflows/talos.yaml@refs/heads/main` gives `talos.yaml`.
   const workflow = /\/\.github\/workflows\/([^/@]+)@/.exec(environment["GITHUB_WORKFLOW_REF"] ?? "")?.[1];
   const { GITHUB_ACTION_REPOSITORY: source, GITHUB_ACTION_REF: commit } = environment;
 
@@ -112,7 +113,7 @@ function readCurrentRun({ context, environment }: Runner): CurrentRun {
     sha: context.sha,
     workflow,
     workflowVersion: environment[versionVariable],
-    // A full commit id looks like a secret, and would be redacted.
+    // Shorten a full commit id to 12 digits, because it looks like a secret and would be redacted.
     action: source && commit ? `${source}@${commit.replace(/^([0-9a-f]{12})[0-9a-f]{28}$/, "$1")}` : undefined,
   };
 }

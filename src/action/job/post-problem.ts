@@ -48,8 +48,8 @@ export function postProblem({ cluster, ...problem }: Problem, publisher: Pick<Pu
 }
 
 /** Describes a cluster's dashboard with these new sections. */
-export function dashboardOf(cluster: Cluster, news: Sections, { links }: Pick<Publisher, "links">): Dashboard {
+export function dashboardOf(cluster: Cluster, newSections: Sections, { links }: Pick<Publisher, "links">): Dashboard {
   const render: Dashboard["render"] = (earlier, problems) =>
-    renderDashboard(cluster, { ...news, problems: composeProblems(problems) }, earlier, links);
+    renderDashboard(cluster, { ...newSections, problems: composeProblems(problems) }, earlier, links);
   return { cluster: cluster.name, title: dashboardTitle(cluster), render };
 }

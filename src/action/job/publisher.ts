@@ -1,4 +1,4 @@
-/** Shows results on GitHub. A failed post is collected for the end of the step, and doesn't stop other posts or an operation. */
+/** Shows results on GitHub. A failed post is reported at the end of the step, and stops no other post or operation. */
 
 import { setFailed } from "@actions/core";
 import { reactToComment } from "../../adapters/github/comments.ts";
@@ -37,7 +37,7 @@ export interface Publisher {
   whomToCall(involved?: readonly string[]): Promise<readonly string[]>;
   /** Sends a notice to the clusters' `notifications`. A failure is a warning. */
   notify(notice: Notice, clusters: readonly Cluster[]): Promise<void>;
-  /** Runs a write to GitHub. After a `UserError` or a timeout of `signal`, records the problem and returns undefined. */
+  /** Writes to GitHub. After a `UserError` or a timeout of `signal`, records the problem and returns undefined. */
   post<T>(write: (github: GitHub, abortable: Abortable) => Promise<T>, signal?: AbortSignal): Promise<T | undefined>;
   /** Posts an update that a later post replaces. It never rejects: any failure is only a warning. */
   postProgress(write: (github: GitHub, abortable: Abortable) => Promise<unknown>): Promise<void>;
@@ -46,7 +46,7 @@ export interface Publisher {
   react(commentId: number | undefined, content: "eyes" | "rocket" | "+1" | "-1", signal?: AbortSignal): Promise<void>;
   /** Returns a timeout signal for posts that must be made even in the last seconds of a cancelled run. */
   finalSignal(): AbortSignal;
-  /** Checks that the texts contain none of the run's credentials or the plan's keys. Call this right before publishing. */
+  /** Checks that the texts contain none of the run's credentials or the plan's keys. Call before publishing. */
   isClean(texts: readonly string[], planRedactor?: Redactor): boolean;
   /** Fails the step if there is a failure or a failed post. */
   conclude(failures: readonly string[]): void;
@@ -153,8 +153,10 @@ export function createPublisher(
       if (!isClean) log.warn("A result is omitted because its secrets couldn't be redacted. Please report this.");
       return isClean;
     },
-    conclude(given) {
-      const reasons = [...given, ...problems.map(({ message }) => message)].map((reason) => redactor.text(reason));
+    conclude(stepFailures) {
+      const reasons = [...stepFailures, ...problems.map(({ message }) => message)].map((reason) =>
+        redactor.text(reason),
+      );
       failures.push(...reasons);
       if (reasons.length > 0) setFailed(visibleText(reasons.join("\n")));
     },

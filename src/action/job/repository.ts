@@ -77,9 +77,9 @@ export interface Selection {
   readonly clusters: readonly Cluster[];
   /** The settings have several clusters, so a command has to name one. */
   readonly hasOthers?: boolean;
-  /** The default branch has no settings. Detected or proposed settings are unreviewed, so they get no secrets or nodes. */
+  /** The default branch has no settings. Detected or proposed settings are unreviewed, and get no secrets or nodes. */
   readonly isDetected?: boolean;
-  /** The clusters detected at the base commit, keyed by their names in `clusters`. Set only if there are no settings. */
+  /** The clusters detected at the base commit, keyed by their names in `clusters`. Set only without settings. */
   readonly baseClusters?: ReadonlyMap<string, Cluster>;
 }
 

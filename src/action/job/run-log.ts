@@ -31,9 +31,9 @@ export function createRunLog(write: (text: string) => void): RunLog {
   const redactor = createRedactor();
   const registered = new Set<string>();
   const info = (message: string) => write(disableCommands(visibleText(redactor.text(message))));
-  const mask = (value: string, isWorthIt: (part: string) => boolean) => {
+  const mask = (value: string, shouldMask: (part: string) => boolean) => {
     for (const part of [value, ...value.split(/\r?\n/)].map((line) => line.trim())) {
-      if (!isWorthIt(part) || registered.has(part)) continue;
+      if (!shouldMask(part) || registered.has(part)) continue;
       registered.add(part);
       setSecret(part);
     }
@@ -58,9 +58,12 @@ export function createRunLog(write: (text: string) => void): RunLog {
   };
 }
 
+/** Matches `::` at the start of a line, as in `  ::error::text`, or the older syntax `##[error]` anywhere. */
+const workflowCommand = /^[^\S\n\r\u2028\u2029]*::|##\[/m;
+
 /** Wraps a message in `stop-commands` if the runner could read it as a workflow command. */
 function disableCommands(message: string): string {
-  if (!/^[^\S\n\r\u2028\u2029]*::|##\[/m.test(message)) return `${message}\n`;
+  if (!workflowCommand.test(message)) return `${message}\n`;
   const resume = randomUUID();
   return `::stop-commands::${resume}\n${message}\n::${resume}::\n`;
 }

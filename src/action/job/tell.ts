@@ -42,20 +42,26 @@ export interface Message {
  */
 export async function tell(message: Message, publisher: Publisher): Promise<boolean> {
   const notice = withoutSecrets(message.notice, publisher);
-  const post = (github: GitHub, abortable: Abortable) =>
-    postNotice({ ...message, notice }, github, publisher, abortable);
-  const posted = needsPerson(notice)
-    ? await publisher.post(post, publisher.finalSignal())
-    : { isNew: true, url: undefined };
-  if (posted === undefined) await writeSummary(renderNotice(notice, { people: [] }));
-  if (needsPerson(notice) && posted?.isNew !== false && notice.cluster) publisher.called.add(notice.cluster);
-  const isNew = posted?.isNew;
+  const { audience, clusters } = message;
+  if (!needsPerson(notice)) {
+    await publisher.notify({ ...notice, threadUrl: threadOf(audience, publisher), isRepeat: false }, clusters);
+    await resolveProblem(problemOf(notice, clusters), renderNotice(notice, { people: [] }), publisher);
+    return true;
+  }
 
-  const threadUrl = posted?.url ?? threadOf(message.audience, publisher);
-  await publisher.notify({ ...notice, threadUrl, isRepeat: isNew === false }, message.clusters);
-  if (!needsPerson(notice))
-    await resolve(problemOf(notice, message.clusters), renderNotice(notice, { people: [] }), publisher);
-  return isNew !== undefined;
+  // Post first, because the notification needs the post's URL, and only GitHub knows whether the incident is new.
+  const posted = await publisher.post(
+    (github, abortable) => postNotice({ ...message, notice }, github, publisher, abortable),
+    publisher.finalSignal(),
+  );
+  if (posted === undefined) await writeSummary(renderNotice(notice, { people: [] }));
+
+  const isRepeat = posted?.isNew === false;
+  if (!isRepeat && notice.cluster) publisher.called.add(notice.cluster);
+
+  const threadUrl = posted?.url ?? threadOf(audience, publisher);
+  await publisher.notify({ ...notice, threadUrl, isRepeat }, clusters);
+  return posted !== undefined;
 }
 
 /** Links to the place where the audience can comment. GitHub redirects from an issue's URL to a pull request. */
@@ -92,13 +98,21 @@ async function postNotice(
   return { isNew: action !== "untouched", url };
 }
 
-/** Resolves the notice about a cluster's last operation. `farewell` is the closing message. */
-export function endOperationProblem(cluster: Cluster, farewell: string, publisher: Publisher): Promise<void> {
-  return resolve(problemOf({ topic: "operation", cluster: cluster.name, title: "" }, [cluster]), farewell, publisher);
+/** Resolves the notice about a cluster's last operation. */
+export function endOperationProblem(cluster: Cluster, closingMessage: string, publisher: Publisher): Promise<void> {
+  return resolveProblem(
+    problemOf({ topic: "operation", cluster: cluster.name, title: "" }, [cluster]),
+    closingMessage,
+    publisher,
+  );
 }
 
 /** Resolves a problem. A `UserError` is only logged, so that a successful job doesn't fail over an open notice. */
-async function resolve(problem: ReturnType<typeof problemOf>, farewell: string, publisher: Publisher): Promise<void> {
+async function resolveProblem(
+  problem: ReturnType<typeof problemOf>,
+  farewell: string,
+  publisher: Publisher,
+): Promise<void> {
   const post = postProblem({ ...problem, body: undefined, farewell }, publisher);
   const close = (github: GitHub, abortable: Abortable) =>
     post(github, abortable).catch((error: unknown) => {

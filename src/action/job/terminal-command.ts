@@ -3,7 +3,7 @@ import type { CurrentRun } from "./repository.ts";
 /**
  * Returns a CLI command that runs the same version as this action, also on a machine where it isn't installed.
  *
- * It clones the action's repository, because each commit there has the built CLI. So it needs no release and no npm package.
+ * It clones the action's repository, because each commit there has the built CLI. No release is needed.
  */
 export function terminalCommand({ action }: Pick<CurrentRun, "action">, line: string): string {
   if (!action) return `talos-chatops ${line}`;

@@ -16,17 +16,18 @@ export async function concludeMerge(
   { cluster, command, context }: VerifiedOperation,
   { connector, publisher, repository }: Job,
 ): Promise<void> {
-  const sync = origin && origin.kind !== "command" ? origin : undefined;
+  // Either `continue` has resumed the push's own sync, or a separate `sync` command may have applied the same changes.
+  const pushApproval = origin && origin.kind !== "command" ? origin : undefined;
   const mayHaveSynced =
     progress?.state === "succeeded" && /^sync\b/.test(progress.command) && cluster.onMerge !== "plan";
-  if (progress === undefined || !(sync || mayHaveSynced)) return;
+  if (progress === undefined || !(pushApproval || mayHaveSynced)) return;
 
   await publisher.post(async () => {
     const history = openMergeHistory(cluster, repository, publisher);
     const { settingsSha: sha, isMerged } = await context.target();
     const branch = { cluster, history, sha, readReport: givenReports(), signal: repository.signal };
     await withMergeContext(branch, connector, async (opened) => {
-      if (sync) await concludeSync({ origin: sync, resumes: progress.id }, progress, opened);
+      if (pushApproval) await concludeSync({ origin: pushApproval, resumes: progress.id }, progress, opened);
       else await concludeCommand(opened).catch(ignoreUserError);
     });
 

@@ -1,4 +1,4 @@
-/** Determines a paused operation's outlook: whether it resumes automatically, on `continue`, or after a new approval. */
+/** Finds a paused operation's outlook: whether it resumes automatically, on `continue`, or after a new approval. */
 
 import { riskOf } from "../../chatops/command-table.ts";
 import { type Cluster, usesSyncWorkflow } from "../../desired/cluster/cluster.ts";
@@ -27,7 +27,7 @@ export async function findOutlook(
   return record && isWaiting(record) ? outlookOf(record, cluster) : undefined;
 }
 
-/** Computes the outlook for a journal that just paused. Must agree with the sync workflow and `verifyEarlierApproval`. */
+/** Computes the outlook for a newly paused journal. Must agree with the sync workflow and `whyNeedsNewApproval`. */
 export function outlookOf(
   record: Pick<OperationRecord, "command" | "approval">,
   cluster: Pick<Cluster, "onMerge" | "windows">,

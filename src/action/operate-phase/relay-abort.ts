@@ -79,7 +79,7 @@ export async function refuseCommentedAbort(cluster: Cluster, context: CommandCon
   const hasReadAll = await readAborts(inbox, { cluster, context }, repository.signal);
 
   const abort = await findPermitted(inbox, { cluster, context }, repository.signal);
-  if (abort !== undefined) throw aborted(`${abort.author.login} aborted it`);
+  if (abort !== undefined) throw abortedError(`${abort.author.login} aborted it`);
 
   const hasCheckedAll = [...inbox.waiting.values()].every(({ author }) => inbox.denied.has(author.id));
   if (hasReadAll && hasCheckedAll) return;
@@ -101,7 +101,7 @@ export async function refuseRecordedAbort(abortedAt: number | undefined, context
 
   const approvedAt = await readEarliestApproval(context);
   if (approvedAt !== undefined && isAborted(approvedAt, abortedAt)) {
-    throw aborted(`an abort was requested at ${new Date(abortedAt).toISOString()}, after the plan`);
+    throw abortedError(`an abort was requested at ${new Date(abortedAt).toISOString()}, after the plan`);
   }
 }
 
@@ -118,7 +118,7 @@ async function readEarliestApproval({ event, repository }: CommandContext): Prom
   return plannedAt === undefined ? readRequestTime(event, repository) : plannedAt + 1_000;
 }
 
-function aborted(reason: string): UserError {
+function abortedError(reason: string): UserError {
   return new UserError(`Command not run: ${reason}`, { code: "cancelled", hint: retryHint });
 }
 
@@ -155,12 +155,13 @@ async function readAborts(inbox: Inbox, { cluster, context }: AbortScope, signal
 }
 
 async function findFirstCursor(relay: Relay, signal: AbortSignal): Promise<CommentCursor> {
-  const since = relay.paused ? findGapStart(relay.paused) : await readStart(relay, signal);
+  const since = relay.paused ? findUnreadSince(relay.paused) : await readStart(relay, signal);
   return { since, lastId: 0 };
 }
 
 /** Returns the time since which no job has read comments, in ISO 8601. Aborts from before the approval don't count. */
-function findGapStart(paused: NonNullable<Relay["paused"]>): string {
+function findUnreadSince(paused: NonNullable<Relay["paused"]>): string {
+  // The previous job's last successful poll may have been a while before its pause.
   const lastReadAt = pauseTimeOf(paused) - 4 * pollEveryMs;
   return new Date(Math.max(lastReadAt, paused.approval?.at ?? 0)).toISOString();
 }
@@ -186,20 +187,22 @@ function findAbort(body: string, cluster: Cluster): Command | undefined {
  * Possible strangers are looked up last, and stay in the inbox if there are many and the API rate limit is low.
  */
 async function findPermitted({ waiting, denied }: Inbox, { cluster, context }: AbortScope, signal: AbortSignal) {
-  const named = cluster.permissions.flatMap(({ users = [] }) => users).map((login) => login.toLowerCase());
-  const isKnown = ({ author, isAssociated }: Abort) => isAssociated || named.includes(author.login.toLowerCase());
+  const listedLogins = cluster.permissions.flatMap(({ users = [] }) => users).map((login) => login.toLowerCase());
+  const isKnownUser = ({ author, isAssociated }: Abort) =>
+    isAssociated || listedLogins.includes(author.login.toLowerCase());
 
-  for (const abort of [...waiting.values()].toSorted((a, b) => Number(isKnown(b)) - Number(isKnown(a)))) {
+  const knownUsersFirst = [...waiting.values()].toSorted((a, b) => Number(isKnownUser(b)) - Number(isKnownUser(a)));
+  for (const abort of knownUsersFirst) {
     if (denied.has(abort.author.id)) continue;
 
-    const mayBeFlood = !isKnown(abort) && denied.size >= maxFreeLookups;
+    const mayBeFlood = !isKnownUser(abort) && denied.size >= maxFreeLookups;
     if (mayBeFlood && !(await hasCallsToSpare(context.repository.github, { signal }))) break;
 
     // Use a new context, because a context caches failed lookups.
     const { author, command } = abort;
     const rights = await openCommand({ author, lines: [] }, context.repository).rightsOf(author, cluster);
     const isAllowed = authorizeCommand(command, cluster, rights).kind === "allowed";
-    if (isAllowed && (await isInPlace(abort, { cluster, context }, signal))) return abort;
+    if (isAllowed && (await isForThisCluster(abort, { cluster, context }, signal))) return abort;
 
     waiting.delete(keyOf(abort));
     if (!isAllowed) denied.add(author.id);
@@ -210,7 +213,7 @@ async function findPermitted({ waiting, denied }: Inbox, { cluster, context }: A
 const keyOf = ({ author, issue }: Pick<Abort, "author" | "issue">) => `${author.id} ${issue}`;
 
 /** Checks that an abort's thread applies to this cluster. On another cluster's dashboard, it must name this cluster. */
-async function isInPlace({ command, issue }: Abort, { cluster, context }: AbortScope, signal: AbortSignal) {
+async function isForThisCluster({ command, issue }: Abort, { cluster, context }: AbortScope, signal: AbortSignal) {
   if (issue === undefined) return true;
   return isIssueFor(
     context.repository.github,

@@ -48,21 +48,24 @@ export async function reportEnding<Written extends { readonly commentUrl?: strin
 
   const origin = { reader: inComment, url: publisher.links.runUrl };
   const notice = describeEnding(ending, origin, await context.readAftermath?.());
-  const incident = pauseOf(ending, context) ?? incidentOf(repository, number);
+  const incident = pauseIncidentOf(ending, context) ?? incidentOf(repository, number);
   const message = { audience, incident, clusters: cluster ? [cluster] : [], detailsUrl: written.commentUrl };
 
+  // The first mark stops this job from also reporting a refusal. The second stops the job `close` from reporting, so
+  // it is only set if the notice was delivered.
   publisher.concluded.add(number);
-  if (notice === undefined || (await tell({ ...message, notice }, publisher))) markReported(number);
+  const isDelivered = notice === undefined || (await tell({ ...message, notice }, publisher));
+  if (isDelivered) markReported(number);
   if (cluster) await showEndingOnDashboard(ending, cluster, job);
   return written;
 }
 
-/** Returns the incident key for a pause. Scheduled runs retry, so the key only changes with the reason or the progress. */
-function pauseOf(ending: Ending, { isContinued }: EndingContext): string | undefined {
+/** Returns a pause's incident key. Scheduled runs retry, so the key only changes with the reason or the progress. */
+function pauseIncidentOf(ending: Ending, { isContinued }: EndingContext): string | undefined {
   if (ending.state !== "paused" || !("id" in ending) || isContinued) return undefined;
 
-  const left = ending.nodes.filter(({ state }) => state !== "done" && state !== "unchanged");
-  return `${ending.id} ${ending.reason?.code} ${left.length}`;
+  const remainingNodes = ending.nodes.filter(({ state }) => state !== "done" && state !== "unchanged");
+  return `${ending.id} ${ending.reason?.code} ${remainingNodes.length}`;
 }
 
 /**

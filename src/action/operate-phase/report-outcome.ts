@@ -146,8 +146,8 @@ export async function reportRefusal(
  */
 export function writeOperateOutputs(outcome: OperateOutcome, { conclude, redactor }: Publisher): void {
   const { state, error, progress, json } = outcome;
-  const shown = error && completeHints(redactor.error(error), {}, inComment);
-  writeOutputs({ outcome: state, result: json ?? shortJson({ state, error: shown }) });
+  const safeError = error && completeHints(redactor.error(error), {}, inComment);
+  writeOutputs({ outcome: state, result: json ?? shortJson({ state, error: safeError }) });
 
   if (isAbort(outcome)) return;
 

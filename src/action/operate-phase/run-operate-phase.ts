@@ -1,4 +1,11 @@
-/** The operate phase: verifies one planned operation again, executes it, and reports the outcome. */
+/**
+ * The operate phase: verifies one planned operation again, executes it, and reports the outcome.
+ *
+ * An operation records its progress and approval in a journal in the cluster. `continue` resumes that journal for:
+ * - a user, under the journal's approval (`keepsApproval`) or a new one
+ * - a handover (`event.handOver`), where the previous job started this run, for example at its time limit
+ * - the sync workflow (`verified.resumes`), which has verified the approval and calls `executeCommand` directly
+ */
 
 import { syncsAll } from "../../chatops/command-table.ts";
 import type { SecretScope } from "../../diff/redaction/secret-scope.ts";
@@ -176,16 +183,17 @@ async function executeOperation(
   const { publisher } = job;
   const { lock } = opened.write;
   const holder = holderOf(verified, publisher.links.runUrl);
-  const { record, continued, tookOverNode } = describeResumed(lockState, verified);
-  const approved = withEarlierApproval(verified, continued);
+  const { record, approvedJournal, tookOverNode } = describeResumed(lockState, verified);
+  const approved = withEarlierApproval(verified, approvedJournal);
+  // This must precede `execute`, which takes the lock: it also tells the post step to release that lock.
   const display = showProgress(approved, holder, publisher);
-  let shown: Promise<void> | undefined;
+  let dashboardUpdate: Promise<void> | undefined;
   const ports: OperatePorts = {
     ...opened,
     holder,
     onOperation(progress) {
       display.update(progress);
-      if (hasSteps(progress)) shown ??= updateDashboards(job);
+      if (hasSteps(progress)) dashboardUpdate ??= updateDashboards(job);
     },
     onReplace: (record) => showReplaced(record, verified, publisher),
     ...(await nextRunPorts(approved, {
@@ -199,39 +207,39 @@ async function executeOperation(
   const execute = (announced: OperatePorts) =>
     lockState === undefined ? start(verified, announced, options) : resume(lockState, verified, announced, options);
 
-  const ended = new AbortController();
-  const paused = isBetweenJobs(continued) ? continued : undefined;
+  const stopRelay = new AbortController();
+  const paused = isBetweenJobs(approvedJournal) ? approvedJournal : undefined;
   const relay = { cluster, context, publisher, lock, paused };
-  const relaying = relayAbort(relay, { clock: opened.clock, signal: ended.signal });
+  const relaying = relayAbort(relay, { clock: opened.clock, signal: stopRelay.signal });
 
   try {
-    const result = await announceOperation(ports, announcerOf(approved, continued, opened, publisher), execute);
+    const result = await announceOperation(ports, announcerOf(approved, approvedJournal, opened, publisher), execute);
     if (result.snapshot) noteSnapshot(cluster, result.snapshot, job);
     const outlook = await findOutlook(result.progress, lock, cluster);
     const ending = {
-      ...endingContextOf(result.progress, approved, continued),
+      ...endingContextOf(result.progress, approved, approvedJournal),
       readAftermath: () => readAftermath(result, { ...opened, cluster, reader: inComment, signal: options.stop }),
     };
     const writeComment = () => reportResult({ ...result, outlook }, verified, display, publisher);
     const outcome = await reportEnding(result.progress, ending, job, writeComment);
-    return { ...outcome, origin: continued?.approval };
+    return { ...outcome, origin: approvedJournal?.approval };
   } catch (thrown) {
     const error = scope.redactError(thrown);
-    const last = display.fail(error, options.signal.aborted ? "cancelled" : "failed");
-    if (last === undefined) throw error;
+    const lastProgress = display.fail(error, options.signal.aborted ? "cancelled" : "failed");
+    if (lastProgress === undefined) throw error;
 
-    await reportEnding(last, endingContextOf(last, approved, continued), job, async () => {
-      await display.finish(last);
+    await reportEnding(lastProgress, endingContextOf(lastProgress, approved, approvedJournal), job, async () => {
+      await display.finish(lastProgress);
       return { commentUrl: display.url() };
     });
     // Once an operation has started, an error must not be reported as "nothing was changed".
     if (!(error instanceof UserError)) throw error;
 
     publisher.log.failure(error);
-    return { state: last.state, error };
+    return { state: lastProgress.state, error };
   } finally {
-    ended.abort();
-    await Promise.all([relaying, shown]);
+    stopRelay.abort();
+    await Promise.all([relaying, dashboardUpdate]);
   }
 }
 
@@ -259,12 +267,12 @@ async function showReplaced(
 
 function announcerOf(
   { cluster, context, approvedBy }: VerifiedOperation,
-  continued: OperationRecord | undefined,
+  approvedJournal: OperationRecord | undefined,
   { audit, notifier }: ClusterPorts,
   publisher: Publisher,
 ): Announcer {
   const { author, handOver } = context.event;
-  const requester = (handOver && continued?.requester) || author.login;
+  const requester = (handOver && approvedJournal?.requester) || author.login;
   const origin = { reader: inComment, url: publisher.links.runUrl, threadUrl: threadOf(context.event, publisher) };
   return { ...origin, cluster, audit, notifier, requester, approvedBy, warn: publisher.log.warn };
 }
@@ -272,20 +280,20 @@ function announcerOf(
 /**
  * Decides who is told about an operation's ending.
  *
- * @param continued the journal, if the operation was resumed under its earlier approval
+ * @param approvedJournal the journal, if the operation was resumed under its earlier approval
  */
 function endingContextOf(
   { state }: SafeProgress,
   approved: VerifiedOperation,
-  continued: OperationRecord | undefined,
+  approvedJournal: OperationRecord | undefined,
 ): EndingContext {
   const { cluster, command, context, operation, approvedBy, runAgain } = approved;
   // The sync workflow knows whether a later run tries again, and tells the merged pull request if none does.
   const isCommentOnly = runAgain !== undefined && state === "refused";
 
-  const own = audienceOfCommand(context.event, approvedBy);
-  const earlier = continued?.approval ? [continued.approval.requester.login] : [];
-  const audience = { ...own, people: [...earlier, ...own.people] };
+  const commandAudience = audienceOfCommand(context.event, approvedBy);
+  const originalRequester = approvedJournal?.approval ? [approvedJournal.approval.requester.login] : [];
+  const audience = { ...commandAudience, people: [...originalRequester, ...commandAudience.people] };
   const isContinued = command.name === "continue" && !runAgain && !context.event.handOver;
   return { number: operation.number, audience, cluster, isContinued, isCommentOnly };
 }
@@ -298,16 +306,20 @@ async function unlock(lock: ClusterLock, state: LockState, { digest, number }: P
   return { state: "succeeded" } as const;
 }
 
-/** Returns the journal that `continue` resumes as `record`, and also as `continued` if its approval is reused. */
+/** Returns the journal that `continue` resumes as `record`, and also as `approvedJournal` if its approval is reused. */
 function describeResumed(state: LockState | undefined, verified: VerifiedOperation) {
   const record = state?.kind === "person" ? undefined : state?.record;
-  const continued = verified.resumes !== undefined || keepsApproval(verified) ? record : undefined;
-  return { record, continued, tookOverNode: continued?.status.kind === "handed-over" };
+  const reusesApproval = verified.resumes !== undefined || keepsApproval(verified);
+  const approvedJournal = reusesApproval ? record : undefined;
+  return { record, approvedJournal, tookOverNode: approvedJournal?.status.kind === "handed-over" };
 }
 
 /** Switches a resumed operation to the approvers and the pull request of its original approval, if that is reused. */
-function withEarlierApproval(verified: VerifiedOperation, continued: OperationRecord | undefined): VerifiedOperation {
-  const approval = continued?.approval;
+function withEarlierApproval(
+  verified: VerifiedOperation,
+  approvedJournal: OperationRecord | undefined,
+): VerifiedOperation {
+  const approval = approvedJournal?.approval;
   if (approval === undefined) return verified;
 
   const { approvedBy, pullRequest } = approval;
@@ -360,7 +372,7 @@ async function commandPorts(verified: VerifiedOperation, record: OperationRecord
   return {
     ...approvalPort(verified, record),
     onEarlierAbort: (abortedAt: number) => refuseRecordedAbort(abortedAt, verified.context),
-    ...(await newerMergePort(verified, publisher)),
+    ...(await pauseForNewerMergePort(verified, publisher)),
   };
 }
 
@@ -386,7 +398,7 @@ function approvalPort(verified: VerifiedOperation, resumed: OperationRecord | un
 }
 
 /** Lets a sync of the default branch pause for a newer merge. */
-async function newerMergePort(
+async function pauseForNewerMergePort(
   { cluster, command, context, operation }: VerifiedOperation,
   publisher: Publisher,
 ): Promise<Pick<OperatePorts, "reasonToPause">> {

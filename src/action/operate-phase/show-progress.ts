@@ -47,7 +47,7 @@ export function showProgress(verified: VerifiedOperation, holder: LockHolder, pu
   const { context, operation } = verified;
   const approvedBy = verified.approvedBy.map((login) => redactor.text(login));
   const planKey = verified.command.name === "continue" ? undefined : commandPlace(context, operation.number)?.key;
-  const held = {
+  const cleanupState = {
     cluster: operation.cluster,
     identity: holder.identity,
     number: operation.number,
@@ -55,7 +55,7 @@ export function showProgress(verified: VerifiedOperation, holder: LockHolder, pu
     planKey,
   };
 
-  const comment = openProgressComment(held, publisher);
+  const comment = openProgressComment(cleanupState, publisher);
   let nextRun: DispatchedRun | undefined;
   const render = (progress: SafeProgress, extras?: Partial<ProgressContext>, planRedactor?: Redactor) => {
     const text = renderProgress(progress, {
@@ -76,13 +76,14 @@ export function showProgress(verified: VerifiedOperation, holder: LockHolder, pu
     const text = render(progress, extras, planRedactor);
     await comment.finish(id, text);
 
+    // Clear the state last, so that the post step still finishes the comment if this step is killed while writing.
     saveHeld(undefined);
     removeProgress(id);
     return text;
   };
 
   // From here on, this job may hold the lock.
-  saveHeld(held);
+  saveHeld(cleanupState);
   return {
     finish,
     async amend(progress, extras, planRedactor) {
@@ -95,7 +96,7 @@ export function showProgress(verified: VerifiedOperation, holder: LockHolder, pu
     },
     update(progress) {
       for (const event of progressEvents(latest, progress)) log.info(event);
-      if (latest === undefined) saveHeld({ ...held, operation: progress.id });
+      if (latest === undefined) saveHeld({ ...cleanupState, operation: progress.id });
       latest = progress;
       comment.update(progress.id, () => render(progress));
       saveProgress(progress);

@@ -38,12 +38,14 @@ export async function syncMerges(job: Job, cancel: Cancel, triesLeft = 2): Promi
   const cluster = chooseCluster(settings, { name: planned.cluster });
   const history = openMergeHistory(cluster, repository, publisher);
   const branch = { cluster, sha, history, readReport: givenReports(planned.reports), signal: repository.signal };
+
+  // A sync is approved either by a review of this job's environment, or by the merge itself.
   const isReviewed = planned.environment !== "";
-  const verifyAt = (sha: string) =>
+  const verifyReviewAt = (sha: string) =>
     withMergeContext({ ...branch, sha }, connector, (opened) => verifyReview(planned, opened, repository));
   const decision = isReviewed ? undefined : await withMergeContext(branch, connector, followMerges);
-  const due = decision?.kind === "execute" ? decision.sync : undefined;
-  const sync = isReviewed ? await verifyAt(sha) : due;
+  const automaticSync = decision?.kind === "execute" ? decision.sync : undefined;
+  const sync = isReviewed ? await verifyReviewAt(sha) : automaticSync;
   if (sync === undefined) {
     publisher.log.info("Nothing to do: the sync is no longer due");
     // Any new commit makes the reports stale, but a commit to unrelated files doesn't trigger a run.
@@ -62,7 +64,7 @@ export async function syncMerges(job: Job, cancel: Cancel, triesLeft = 2): Promi
     ports: { ...syncPorts(sync, branch), ...(isReviewed && { onEarlierAbort }) },
     runAgain: () => runAgain(repository),
     // Only a reviewed sync queues for the lock.
-    verifyAgain: async () => verifyAt((await readBranch(repository)).sha).then(refuseIfAborted),
+    verifyAgain: async () => verifyReviewAt((await readBranch(repository)).sha).then(refuseIfAborted),
   };
   cancel.enableGracePeriod();
 
@@ -70,18 +72,19 @@ export async function syncMerges(job: Job, cancel: Cancel, triesLeft = 2): Promi
     .then(() => executeCommand(verified, job, cancel))
     .catch(toRefusal);
   const { state, progress, error } = outcome;
-  const end = progress ?? { state, nodes: [], reason: error };
+  const ending = progress ?? { state, nodes: [], reason: error };
   // A transient error or another run can interfere between the decision and the start. Deciding again handles both.
-  const isHiccup = state === "refused" && !isReviewed && end.reason !== undefined && isTransient(end.reason);
-  if (isHiccup && !error?.isOutage && triesLeft > 0) return syncMerges(job, cancel, triesLeft - 1);
+  const isTransientRefusal =
+    state === "refused" && !isReviewed && ending.reason !== undefined && isTransient(ending.reason);
+  if (isTransientRefusal && !error?.isOutage && triesLeft > 0) return syncMerges(job, cancel, triesLeft - 1);
 
   writeOperateOutputs(outcome, publisher);
   try {
-    const needsAnotherRun = await withMergeContext(branch, connector, (opened) => concludeSync(sync, end, opened));
+    const needsAnotherRun = await withMergeContext(branch, connector, (opened) => concludeSync(sync, ending, opened));
     if (state === "refused") markReported(planned.number);
 
-    const releasesOthers = state === "succeeded" && clustersAfter(cluster, settings.clusters).length > 0;
-    if (needsAnotherRun || releasesOthers) await runAgain(repository);
+    const unblocksLaterClusters = state === "succeeded" && clustersAfter(cluster, settings.clusters).length > 0;
+    if (needsAnotherRun || unblocksLaterClusters) await runAgain(repository);
   } catch (thrown) {
     if (!isOutage(thrown) || state === "refused") throw thrown;
     publisher.log.warn(`${thrown.message}. The next scheduled run will record the outcome.`);

@@ -39,20 +39,21 @@ export function throttleUpdates(
   const { clock, intervalMs, sustainedMs, burst, refreshMs } = options;
   const finished = new AbortController();
   let current: (() => string) | undefined;
-  let isNew = false;
+  let hasUnwrittenText = false;
   let writing: Promise<void> | undefined;
 
   const keepWriting = async () => {
     let writtenAt = Number.NEGATIVE_INFINITY;
-    // When the writes so far would have ended at the sustained pace.
-    let paidAt = Number.NEGATIVE_INFINITY;
+    // A token bucket: each write uses `sustainedMs` of a budget of `burst * sustainedMs`, which refills in real time.
+    let budgetRefilledAt = Number.NEGATIVE_INFINITY;
 
     while (!finished.signal.aborted && current !== undefined) {
-      const isDue = isNew || clock.now() - writtenAt >= refreshMs;
-      if (isDue && paidAt - clock.now() < burst * sustainedMs) {
-        isNew = false;
+      const isDue = hasUnwrittenText || clock.now() - writtenAt >= refreshMs;
+      const hasBudget = () => budgetRefilledAt - clock.now() < burst * sustainedMs;
+      if (isDue && hasBudget()) {
+        hasUnwrittenText = false;
         writtenAt = clock.now();
-        paidAt = Math.max(paidAt, writtenAt) + sustainedMs;
+        budgetRefilledAt = Math.max(budgetRefilledAt, writtenAt) + sustainedMs;
         await write(current);
       }
       await clock.sleep(intervalMs, finished.signal).catch(() => undefined);
@@ -62,7 +63,7 @@ export function throttleUpdates(
   return {
     update(text) {
       current = text;
-      isNew = true;
+      hasUnwrittenText = true;
       writing ??= keepWriting();
     },
     async stop() {

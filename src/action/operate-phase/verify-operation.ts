@@ -1,4 +1,4 @@
-/** The operate phase doesn't trust its inputs. It reads the comment, the permissions, the commit and the approval again. */
+/** The operate phase doesn't trust its inputs. It reads the comment, permissions, commit and approval again. */
 
 import type { DispatchedRun } from "../../adapters/github/dispatch-workflow.ts";
 import type { Command, Risk } from "../../chatops/command.ts";
@@ -45,25 +45,26 @@ export interface VerifiedOperation {
 /**
  * Checks a planned operation against GitHub: the run, comment, permission, commit and approval.
  *
- * @param open must return a new context each time, so that `verifyAgain` reads fresh data
+ * @param openContext must return a new context each time, so that `verifyAgain` reads fresh data
  * @throws UserError with a code that says what changed since the plan
  */
 export async function verifyOperation(
   operation: PlannedOperation,
-  open: () => CommandContext,
+  openContext: () => CommandContext,
 ): Promise<VerifiedOperation> {
-  const opened = open();
-  const { event, repository } = opened;
-  const requested = await opened.target();
-  verifyRun(repository.run, requested.defaultBranch);
-  refuseFork(requested);
+  const eventContext = openContext();
+  const { event, repository } = eventContext;
+  const requestedTarget = await eventContext.target();
+  verifyRun(repository.run, requestedTarget.defaultBranch);
+  refuseFork(requestedTarget);
   const command = await verifyCommand(event, operation, repository);
 
-  const context = opened.forCommand(command);
+  // The two targets differ only for an install, which uses the default branch instead of the requested commit.
+  const context = eventContext.forCommand(command);
   const target = await context.target();
   const cluster = await context.clusterOf(command);
   await requirePermission(command, cluster, context);
-  requireNamedCommit(command, requested);
+  requireNamedCommit(command, requestedTarget);
 
   const risk = command.name === "continue" ? assumedRisk(operation, cluster) : riskOf(command);
   const policy = requireSamePolicy({ operation, command, context }, cluster, risk);
@@ -77,7 +78,7 @@ export async function verifyOperation(
   await refuseCommentedAbort(cluster, context);
 
   const verifyAgain = async () => {
-    await verifyOperation(operation, open);
+    await verifyOperation(operation, openContext);
   };
   return { operation, context, command, cluster, approvedBy, verifyAgain };
 }
@@ -132,6 +133,7 @@ function assumedRisk({ environment }: PlannedOperation, cluster: Cluster): Risk 
 /** Returns the current approval policy, and checks that the cluster and environment are the planned ones. */
 function requireSamePolicy(subject: Subject, cluster: Cluster, risk: Risk): ApprovalPolicy {
   const { operation, context } = subject;
+  // Skipping the policy is only safe because `verifyResume` checks the journal's approval under the same condition.
   const policy: ApprovalPolicy = keepsApproval(subject) ? { kind: "none" } : choosePolicy(cluster, risk, context.event);
   if (cluster.name === operation.cluster && environmentOf(policy) === operation.environment) return policy;
   throw planChangedError("the cluster's settings have changed since the plan");

@@ -1,4 +1,4 @@
-/** The post step of a diff that was cancelled, or has exceeded its limit. */
+/** The post step of a diff that was cancelled, or has exceeded its resource limit (an overrun). */
 
 import { beginCheckRun, findRunningCheck, finishCheckRun } from "../../adapters/github/check-run.ts";
 import { readOpenDiff } from "../job/open-diff.ts";

@@ -29,7 +29,7 @@ import type { Publisher } from "../job/publisher.ts";
 import { type CommandResult, scheduled } from "./command-result.ts";
 import { type DecisionCommand, findPendingPlans, type PendingPlan, planLifetimeHours } from "./pending-plans.ts";
 
-/** Adds the `/talos approve` line to a plan's job summary. A plan whose comment couldn't be posted can't be approved. */
+/** Adds the `/talos approve` line to a plan's job summary. A plan whose comment wasn't posted can't be approved. */
 export async function offerPlan(
   { summary, commentId: planCommentId }: { readonly summary: string; readonly commentId: number | undefined },
   plan: Pick<OfferedPlan, "cluster" | "digest">,
@@ -43,7 +43,7 @@ export async function offerPlan(
 }
 
 /**
- * Finds the request that `/talos approve` refers to. The caller plans that request again, which ends in `acceptApproval`.
+ * Finds the request that `/talos approve` refers to. The caller plans it again, which ends in `acceptApproval`.
  *
  * @throws UserError `nothing_to_decide`, `already_decided`, `self_approval`, `permission_denied`, `comment_changed`
  */

@@ -80,6 +80,7 @@ async function showDiffs(task: DiffTask, job: Job): Promise<void> {
     const selection = await repository.select(target, inputs.selectors, options);
     if (isDrift) for (const cluster of selection.clusters) await announceExpiry(cluster, job);
     diffs = await diffClusters(selection, placesOf, job);
+    // The comment without a cluster's name only exists if an earlier run couldn't plan any cluster.
     const oldFailure = placesOf().comment;
     if (oldFailure) await publisher.post((github, abortable) => removeStickyComment(github, oldFailure, abortable));
   } catch (error) {
@@ -104,9 +105,8 @@ async function screenTask(task: DiffTask, job: Job): Promise<Screening> {
 
   const { github, signal } = job.repository;
   const { branch = "", sha: headSha, onDefaultBranch } = task;
-  const [pull] = onDefaultBranch
-    ? []
-    : ((await listBranchPulls(github, branch, { signal }).catch(ignoreUserError)) ?? []);
+  const pulls = onDefaultBranch ? [] : await listBranchPulls(github, branch, { signal }).catch(ignoreUserError);
+  const pull = pulls?.[0];
   if (pull !== undefined) {
     job.publisher.log.info(`Nothing to do: this branch's diff is posted on #${pull.number}`);
     return { kind: "answered" };
@@ -119,9 +119,9 @@ async function screenTask(task: DiffTask, job: Job): Promise<Screening> {
   }
 
   // GitHub's comparison omits commits that a force push removed, so a force push needs a full diff with a warning.
-  const isPlain =
+  const keepsHistory =
     !onDefaultBranch || (await readMergeBase(github, { base: baseSha, head: headSha }, { signal })) === baseSha;
-  return isPlain ? screenChanges({ baseSha, headSha }, job) : { kind: "needs-diff" };
+  return keepsHistory ? screenChanges({ baseSha, headSha }, job) : { kind: "needs-diff" };
 }
 
 /** Posts the diff of each open pull request from the branch, at the head that GitHub reports now. */
@@ -138,8 +138,8 @@ export async function diffCommand(selection: Selection, job: Job): Promise<Comma
   const { selectors, target } = selection;
   const placesOf = (cluster: string): DiffPlaces => {
     const places = defaultPlaces(target, cluster, { check: job.inputs.check, comment: true, isDrift: false });
-    const isWhole = !target.isMerged && selectors.every((selector) => selector === "all");
-    if (isWhole) return { ...places, keepsCheck: target.pullRequest === undefined };
+    const isFullPlan = !target.isMerged && selectors.every((selector) => selector === "all");
+    if (isFullPlan) return { ...places, keepsCheck: target.pullRequest === undefined };
 
     // Use a separate key, so that this diff doesn't replace the diff of all nodes.
     const key = `diff ${cluster} ${selectors.toSorted().join(" ")}`;
@@ -202,19 +202,24 @@ async function openDiffs(selection: Selection, job: Job) {
     try {
       const request = { ...selection, cluster, changedPaths, seeksDrift: places.seeksDrift === true, onStarted };
       const result = await diffCluster(request, repository, connector, publisher.log);
-      const base = publisher.redactor.data(noteOtherBase(selection.target.otherBase, result.safe.mode));
-      const forced = noteForcePush(selection.target, result, publisher.log);
-      const noted = { ...result.safe, notes: [...base, ...forced, ...result.safe.notes, ...notes] };
-      const safe = completeHints(noted, aboutCluster(cluster), inComment);
+      const baseNotes = publisher.redactor.data(noteOtherBase(selection.target.otherBase, result.safe.mode));
+      const forcePushNotes = noteForcePush(selection.target, result, publisher.log);
+      const planWithNotes = {
+        ...result.safe,
+        notes: [...baseNotes, ...forcePushNotes, ...result.safe.notes, ...notes],
+      };
+      const safe = completeHints(planWithNotes, aboutCluster(cluster), inComment);
 
       const isPlanComment = places.comment?.key === `plan ${cluster.name}`;
       const review = isPlanComment ? await prepareReview(result, request, job) : {};
-      const shown = presentDiff({ ...result, safe, review }, inputs, publisher);
-      if (cluster.onMerge !== "sync" || isBranchApproval(cluster) || !isPlanComment) return shown;
+      const renderedDiff = presentDiff({ ...result, safe, review }, inputs, publisher);
+      const mergeApprovesPlan = cluster.onMerge === "sync" && !isBranchApproval(cluster);
+      if (!mergeApprovesPlan || !isPlanComment) return renderedDiff;
 
+      // The receipt is a signed list of the changes that reviewers saw, which limits what the merge approves.
       const { addReceipt, readMergedJobs } = await import("./add-receipt.ts");
       const jobs = await readMergedJobs(cluster.jobs ?? [], request, repository.signal);
-      return addReceipt(shown, selection.target, jobs, review.forecast?.writeIds);
+      return addReceipt(renderedDiff, selection.target, jobs, review.forecast?.writeIds);
     } catch (error) {
       repository.signal.throwIfAborted();
       return presentFailure(error, publisher, cluster.name);

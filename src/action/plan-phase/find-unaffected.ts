@@ -34,7 +34,7 @@ interface Choice {
 }
 
 /** The paths that the build tried to read or list, whether or not they exist. */
-interface Used {
+interface AccessedPaths {
   readonly files: Set<string>;
   readonly folders: Set<string>;
   /** A GitHub request failed. The build treats that like an invalid file and stops, so the sets are incomplete. */
@@ -80,20 +80,15 @@ export async function findUnaffected(
     // Look at the changed files first. Their content often settles the question without another API call.
     if (await hasTalosFile({ used: new Set(), mayMissScript: editsCommands })) return undefined;
 
-    const used: Used = { files: new Set(), folders: new Set(), isCutShort: false };
+    const used: AccessedPaths = { files: new Set(), folders: new Set(), isCutShort: false };
     const hasSettings = settings !== undefined;
-    const build: Build | undefined = await (hasSettings ? buildFromSettings : buildDetected)(
-      changes,
-      used,
-      choice,
-      signal,
-    );
+    const buildConfigs = hasSettings ? buildFromSettings : buildDetected;
+    const build: Build | undefined = await buildConfigs(changes, used, choice, signal);
     if (build === undefined || used.isCutShort) return undefined;
 
-    const isListed = (path: string) =>
-      before.includes(path) !== after.includes(path) && [...used.folders].some((folder) => isBelow(folder, path));
-    if (paths.some((path) => used.files.has(path) || (isListed(path) && !path.endsWith(".md")))) return undefined;
+    if (paths.some((path) => affectsBuild(path, changes, used))) return undefined;
 
+    // Look at the changed files again, now with the inputs and variables that the build couldn't evaluate.
     const unevaluated = await findUnevaluated(changes, build, signal);
     const variables = [...(build.placeholders ?? []), ...unevaluated.variables];
     if (await hasTalosFile({ ...unevaluated, used: used.files, variables })) return undefined;
@@ -107,23 +102,39 @@ export async function findUnaffected(
   }
 }
 
+/** Checks whether the build read a changed file, or listed a folder that has gained or lost the file. */
+function affectsBuild(path: string, { before, after }: Changes, used: AccessedPaths): boolean {
+  if (used.files.has(path)) return true;
+
+  const isAddedOrRemoved = before.includes(path) !== after.includes(path);
+  return isAddedOrRemoved && [...used.folders].some((folder) => isBelow(folder, path)) && !path.endsWith(".md");
+}
+
 /** Checks whether a path is in a folder, at any depth. `""` is the root. */
 export function isBelow(folder: string, path: string): boolean {
   return folder === "" || path.startsWith(`${folder}/`);
 }
 
-async function buildFromSettings({ base, head, settings }: Changes, used: Used, choice: Choice, signal: AbortSignal) {
+async function buildFromSettings(
+  { base, head, settings }: Changes,
+  used: AccessedPaths,
+  choice: Choice,
+  signal: AbortSignal,
+) {
   const { settingsPath: path, cluster: name, selectors } = choice;
-  const watched = watch(head, used);
+  const watched = recordAccess(head, used);
   const files: RepositoryFiles = { ...watched, read: async (file) => (file === path ? settings : watched.read(file)) };
 
-  const read = await readSettings(files, { path, signal }).catch(ignoreUserError);
-  if (read === undefined) return { clusters: [], isComplete: false };
-  return buildClusters(chooseClusters(read, { name, selectors }), { base, head: watched }, choice, signal);
+  const parsedSettings = await readSettings(files, { path, signal }).catch(ignoreUserError);
+  if (parsedSettings === undefined) return { clusters: [], isComplete: false };
+  return buildClusters(chooseClusters(parsedSettings, { name, selectors }), { base, head: watched }, choice, signal);
 }
 
-/** Builds the detected clusters. Detection reads nearly every file, so its results are compared instead of its reads. */
-async function buildDetected(changes: Changes, used: Used, choice: Choice, signal: AbortSignal) {
+/**
+ * Builds the detected clusters, or returns undefined if the changes need a diff.
+ * Detection reads nearly every file, so its results are compared instead of its reads.
+ */
+async function buildDetected(changes: Changes, used: AccessedPaths, choice: Choice, signal: AbortSignal) {
   const { base, head } = changes;
   const { settingsPath: path, cluster: name, selectors } = choice;
   const { detectClusters } = await import("../../desired/settings/detect-clusters.ts");
@@ -144,7 +155,7 @@ async function buildDetected(changes: Changes, used: Used, choice: Choice, signa
   if (withNodes.length === 0) return { clusters: [], isComplete: false };
   return buildClusters(
     chooseClusters({ path, clusters: withNodes }, { name, selectors }),
-    { base, head: watch(head, used) },
+    { base, head: recordAccess(head, used) },
     choice,
     signal,
   );
@@ -177,7 +188,7 @@ async function buildClusters(
 }
 
 /** Wraps `files` so that every read and listing is recorded in `used`. */
-function watch(files: RepositoryFiles, used: Used): RepositoryFiles {
+function recordAccess(files: RepositoryFiles, used: AccessedPaths): RepositoryFiles {
   const noteFailure = (error: unknown): never => {
     if (error instanceof UserError && error.code === "github_failed") used.isCutShort = true;
     throw error;

@@ -23,7 +23,7 @@ export async function followUp(cluster: Cluster, matchesGit: boolean, job: Job):
       cluster,
       repository.filesAt(repository.run.sha),
       async ({ write: { lock }, audit, clock }) => {
-        await act(await reviewLastOperation({ lock, audit, clock }, repository), { cluster, matchesGit }, job);
+        await updateNotice(await reviewLastOperation({ lock, audit, clock }, repository), { cluster, matchesGit }, job);
       },
     );
   } catch (error) {
@@ -32,7 +32,7 @@ export async function followUp(cluster: Cluster, matchesGit: boolean, job: Job):
   }
 }
 
-async function act(
+async function updateNotice(
   review: Review,
   { cluster, matchesGit }: { cluster: Cluster; matchesGit: boolean },
   { publisher }: Job,

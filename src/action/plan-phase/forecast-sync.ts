@@ -52,9 +52,10 @@ export async function forecastSync(
   );
   // A merge can't approve an incomplete plan, which only matters if the cluster requires approval.
   const mustAsk = blockers.length > 0 && cluster.approvals.change !== "none";
+  // What merging will do: `sync` starts automatically, `ask` requires confirmation, and `plan` starts nothing.
   let onMerge = cluster.onMerge === "sync" && mustAsk ? "ask" : cluster.onMerge;
   if (target.otherBase !== undefined) onMerge = "plan";
-  const known = {
+  const baseForecast = {
     command: commandText,
     onMerge,
     approver: describeApprover(cluster),
@@ -63,7 +64,7 @@ export async function forecastSync(
     after: cluster.after,
     soakSeconds: cluster.soakSeconds,
   };
-  if (blockers.length > 0) return diff.redactor.data(known);
+  if (blockers.length > 0) return diff.redactor.data(baseForecast);
 
   const canReuseDiff = !followsRunningVersion({ cluster, files, selectors, command: diff.plan.command });
   const defaultBranch = job.repository.filesAt(target.settingsSha);
@@ -84,7 +85,7 @@ export async function forecastSync(
   if (onMerge === "sync" && planned.asksBecause) onMerge = "ask";
   // A merge can't give the consent that `--allow` gives, so such a sync requires a command.
   const needsConsent = planned.command !== undefined && planned.command !== commandText;
-  return diff.redactor.data({ ...known, ...planned, onMerge: needsConsent ? "plan" : onMerge });
+  return diff.redactor.data({ ...baseForecast, ...planned, onMerge: needsConsent ? "plan" : onMerge });
 }
 
 function describeApprover({ approvals, environment = "the environment" }: Cluster): string | undefined {
@@ -101,16 +102,16 @@ async function planSync(
   const abortable = { signal: AbortSignal.any([repository.signal, AbortSignal.timeout(timeoutMs)]) };
   try {
     return await connector.withCluster(spec.cluster, spec.files, async ({ write: { lock }, ...ports }) => {
-      const first = await prepareOperation(spec, { ...ports, isUnattended }, abortable);
+      const initialPlan = await prepareOperation(spec, { ...ports, isUnattended }, abortable);
       // Without Kubernetes, the lock can't be read. The gates report that.
-      const state = first.observation.kubernetes.kind === "read" ? await lock.read(abortable) : undefined;
+      const state = initialPlan.observation.kubernetes.kind === "read" ? await lock.read(abortable) : undefined;
       const stored = state && spec.cluster.onMerge === "sync" ? await lock.readMerges(abortable) : undefined;
-      const asksBecause = stored && whyAsks(first, stored, state?.abortedAt);
+      const asksBecause = stored && whyNeedsConfirmation(initialPlan, stored, state?.abortedAt);
 
       // A manual sync's plan only differs from the automatic sync's plan if a gate found an obstacle.
-      const needsCommand = asksBecause !== undefined || commandFor(first, spec) !== spec.commandText;
-      const mayDiffer = isUnattended && needsCommand && first.findings.some(obstacleOf);
-      const plan = mayDiffer ? await prepareOperation(spec, ports, abortable) : first;
+      const needsCommand = asksBecause !== undefined || commandFor(initialPlan, spec) !== spec.commandText;
+      const mayDiffer = isUnattended && needsCommand && initialPlan.findings.some(obstacleOf);
+      const plan = mayDiffer ? await prepareOperation(spec, ports, abortable) : initialPlan;
       return { command: commandFor(plan, spec), asksBecause, ...describePlan(plan, state) };
     });
   } catch (error) {
@@ -125,15 +126,19 @@ const isDelay = (finding: GateFinding) => finding.isAwaited === true && !isBlock
 
 /** Returns the sync command with the consent flags that it requires. Findings that only delay the sync need none. */
 function commandFor(plan: OperationPlan, { commandText }: OperationSpec): string {
-  const consenting = withConsents(
+  const commandWithConsents = withConsents(
     commandText,
     plan.findings.filter((finding) => !isDelay(finding)),
   );
-  return consenting === commandText ? consenting : withPlanId(consenting, plan);
+  return commandWithConsents === commandText ? commandWithConsents : withPlanId(commandWithConsents, plan);
 }
 
 /** Returns why the automatic sync would require confirmation, or undefined if it wouldn't. */
-function whyAsks(plan: OperationPlan, { applied }: MergeState, abortedAt: number | undefined): string | undefined {
+function whyNeedsConfirmation(
+  plan: OperationPlan,
+  { applied }: MergeState,
+  abortedAt: number | undefined,
+): string | undefined {
   if (suspendedSince(applied, abortedAt) !== undefined) return "Automatic sync has been suspended since the last abort";
   return whyPlanAsks(plan, compareStates(plan, applied).conflicts);
 }

@@ -5,6 +5,9 @@
  * For example, talos-m01 didn't come back from an upgrade, and the owner was notified. That explains why talos-m01 is
  * unreachable and why the other nodes run the old version. It doesn't explain a sysctl that someone set on talos-m02,
  * or an unreachable talos-m03.
+ *
+ * A trial is an unmerged pull request that was applied to a node. A conflict is a difference that an automatic sync
+ * doesn't overwrite, such as a trial or a manual change.
  */
 
 import type { NodeConfigs } from "../../diff/digest-plan.ts";
@@ -44,41 +47,45 @@ export function compareWithRecord(
 }
 
 /** Lists the reasons for which these nodes differ. A node can have several. */
-export function explainDifferences(nodes: readonly string[], known: Explanations): readonly Difference[] {
+export function explainDifferences(nodes: readonly string[], explanations: Explanations): readonly Difference[] {
   return nodes.flatMap((node) => {
-    const conflicts = known.conflicts.filter((conflict) => conflict.node === node);
+    const conflicts = explanations.conflicts.filter((conflict) => conflict.node === node);
     const trials = conflicts.flatMap(({ trial }): readonly Difference[] => {
-      const status = trial && known.pulls.get(trial.pullRequest);
+      const status = trial && explanations.pulls.get(trial.pullRequest);
       return status ? [{ node, status, trial }] : [];
     });
 
-    const isOnlyTrial =
-      known.changes.get(node) === "trial" && trials.length === conflicts.filter(({ trial }) => trial).length;
-    return isOnlyTrial ? trials : [...trials, explainRest(node, conflicts, known)];
+    // The trial of a pull request that has since been merged isn't in `pulls`, and so explains nothing.
+    const areAllTrialsUnmerged = trials.length === conflicts.filter(({ trial }) => trial).length;
+    const isOnlyTrial = explanations.changes.get(node) === "trial" && areAllTrialsUnmerged;
+    return isOnlyTrial ? trials : [...trials, explainRest(node, conflicts, explanations)];
   });
 }
 
 /** Classifies a difference that no trial explains. `isNews` means that users should be notified. */
-function explainRest(node: string, conflicts: readonly Conflict[], known: Explanations): Difference {
-  const { push, isAborted } = known;
-  const record = unfinishedOf(known);
+function explainRest(node: string, conflicts: readonly Conflict[], explanations: Explanations): Difference {
+  const { push, isAborted } = explanations;
+  const record = unfinishedOf(explanations);
   const appliesGit = record && definitionOf(recordedCommand(record)).traits.setsParts;
   const isPlanned = appliesGit !== undefined && record?.nodes.some(({ name }) => name === node);
 
   // A command applies everything in its plan, even a new secret or a value that overwrites a manual change.
   const isCommanded = isPlanned && ["command", "review"].includes(record?.approval?.kind ?? "");
-  const isForeign = ({ cause, id }: Conflict) =>
-    cause === "by_hand" ? !record?.overriddenManualChanges.includes(id) : cause === "not_from_git" && !isCommanded;
-  if (conflicts.some(isForeign)) return { node, status: "drifted", isNews: true };
-  if (known.upgraded?.includes(node)) return { node, status: "upgraded", isNews: false };
+  const isDrift = ({ cause, id }: Conflict) => {
+    if (cause === "by_hand") return !record?.overriddenManualChanges.includes(id);
+    return cause === "not_from_git" && !isCommanded;
+  };
+  if (conflicts.some(isDrift)) return { node, status: "drifted", isNews: true };
+  if (explanations.upgraded?.includes(node)) return { node, status: "upgraded", isNews: false };
 
-  const startsByItself = push?.state === "waits" && conflicts.length === 0;
-  return { node, status: "behind", isNews: !(isPlanned || isAborted || push?.state === "failed" || startsByItself) };
+  const syncsAutomatically = push?.state === "waits" && conflicts.length === 0;
+  const isExplained = isPlanned || isAborted || push?.state === "failed" || syncsAutomatically;
+  return { node, status: "behind", isNews: !isExplained };
 }
 
 /** Returns the unreachable nodes whose outage isn't explained by an unfinished operation. */
-export function findUnexplainedSilence(nodes: readonly string[], known: Pick<Explanations, "operation">) {
-  const record = unfinishedOf(known);
+export function findUnexplainedSilence(nodes: readonly string[], explanations: Pick<Explanations, "operation">) {
+  const record = unfinishedOf(explanations);
   const unsettled = record ? listUnsettled(record) : [];
   return nodes.filter((name) => !unsettled.includes(name));
 }

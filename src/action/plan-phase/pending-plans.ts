@@ -42,6 +42,7 @@ export async function findPendingPlans(command: DecisionCommand, context: Comman
     .filter((comment) => isAuthor(identity, comment.author) && awaitsApprovalComment(comment.body))
     .filter((plan) => refersTo(command, plan))
     .flatMap((plan) => {
+      // `commandPlace` builds this key: `request <request ID> <position>`.
       const [topic, requestId, position] = markedKey(plan.body)?.split(" ") ?? [];
       if (topic !== "request" || requestId === undefined) return [];
 

@@ -30,13 +30,13 @@ export async function planMerges(job: Job): Promise<boolean> {
   const failures: string[] = [];
 
   let startsSync = false;
-  for (const cluster of inOrder(clusters.filter(usesSyncWorkflow))) {
+  for (const cluster of inRolloutOrder(clusters.filter(usesSyncWorkflow))) {
     try {
       const { operation, isNew = false } = (await planCluster(cluster, sha, readReport, job)) ?? {};
       startsSync ||= isNew;
       const place = { number: operations.length + 1, cluster: cluster.name, runner: cluster.runner };
       if (operation) operations.push({ ...operation, ...place });
-      await serveLaterClusters(cluster, { sha, settings }, readReport, job);
+      await reportToLaterClusters(cluster, { sha, settings }, readReport, job);
     } catch (error) {
       if (!(error instanceof UserError)) throw error;
       publisher.log.failure(error);
@@ -53,7 +53,7 @@ export async function planMerges(job: Job): Promise<boolean> {
 }
 
 /** Sorts each cluster after the clusters in its `after`, whose merges may only need their outcome recorded. */
-function inOrder(clusters: readonly Cluster[]): readonly Cluster[] {
+function inRolloutOrder(clusters: readonly Cluster[]): readonly Cluster[] {
   const withEarlier = (cluster: Cluster): readonly Cluster[] => [
     ...clusters.filter(({ name }) => cluster.after?.includes(name)).flatMap(withEarlier),
     cluster,
@@ -62,17 +62,24 @@ function inOrder(clusters: readonly Cluster[]): readonly Cluster[] {
 }
 
 /** Outputs the cluster's report if later clusters' jobs need it. Otherwise, only starts the soak time, if any. */
-async function serveLaterClusters(cluster: Cluster, head: BranchHead, readReport: ReadReport, job: Job): Promise<void> {
+async function reportToLaterClusters(
+  cluster: Cluster,
+  head: BranchHead,
+  readReport: ReadReport,
+  job: Job,
+): Promise<void> {
   const hasOwnJob = job.inputs.cluster !== undefined;
   const report = hasOwnJob ? await reportForOthers(cluster, head, readReport, job) : undefined;
   if (report) return writeOutputs({ report: encodeReport(report) });
 
   const hasSoak = clustersAfter(cluster, head.settings.clusters).some(({ soakSeconds }) => soakSeconds);
+  // Reading the report starts the soak, the time that a cluster must stay healthy. An infinite soak is never confirmed.
   if (hasSoak) await readReport(cluster.name, Number.POSITIVE_INFINITY);
 }
 
 /** Returns the sync to schedule for a cluster: an approved one, or one that waits for a review. */
 async function planCluster(cluster: Cluster, sha: string, read: ReadReport, { connector, publisher, repository }: Job) {
+  // Keep the reports that the decision uses, because the operate job may be unable to reach those clusters.
   const reports: FleetReport[] = [];
   const readReport: ReadReport = async (name, soakMs) => {
     const report = await read(name, soakMs);

@@ -23,7 +23,7 @@ export interface DiffPlaces {
   readonly seeksDrift?: boolean;
 }
 
-const failed: CheckResult = { conclusion: "failure", title: "Failed", summary: "See the run.", annotations: [] };
+const failedCheck: CheckResult = { conclusion: "failure", title: "Failed", summary: "See the run.", annotations: [] };
 
 /**
  * Computes a diff, and shows it in each of the given places.
@@ -36,14 +36,15 @@ export async function publishDiff(
   { github, signal }: JobRepository,
   publisher: Publisher,
 ): Promise<ClusterDiff> {
+  // If this step is killed, the post step finishes whatever was saved last. `{}` leaves it nothing to finish.
   saveOpenDiff(places);
-  let started: Promise<CheckRun | undefined> | undefined;
-  const start = () => {
-    if (started !== undefined) return;
+  let checkRun: Promise<CheckRun | undefined> | undefined;
+  const startCheckOnce = () => {
+    if (checkRun !== undefined) return;
 
     const { runUrl } = publisher.links;
     const check = places.check && { ...places.check, detailsUrl: runUrl, externalId: runUrl };
-    started = publisher.post(async () => {
+    checkRun = publisher.post(async () => {
       if (check && places.keepsCheck && (await hasCheckToKeep(github, check, places, signal))) return undefined;
 
       const run = check && (await beginCheckRun(github, check, { signal }));
@@ -51,23 +52,24 @@ export async function publishDiff(
       return run;
     });
     // Prefetch our identity for the comment. Errors of both calls are handled where the calls are awaited.
-    void Promise.allSettled([started, readIdentity(github, { signal })]);
+    void Promise.allSettled([checkRun, readIdentity(github, { signal })]);
   };
 
-  const finish = async (result: CheckResult) => {
-    const check = await started;
+  const finishCheck = async (result: CheckResult) => {
+    const check = await checkRun;
     if (check) await publisher.post(() => finishCheckRun(github, check, result, { signal }));
     saveOpenDiff({});
   };
 
   try {
-    const diff = await compute(start);
-    start();
+    const diff = await compute(startCheckOnce);
+    // `compute` may have ended without calling `onStarted`.
+    startCheckOnce();
     if (await needsComment(diff, places, publisher)) await publisher.comment(places.comment, diff.comment);
-    await finish(diff.check);
+    await finishCheck(diff.check);
     return diff;
   } catch (error) {
-    await finish(failed).catch(() => undefined);
+    await finishCheck(failedCheck).catch(() => undefined);
     throw error;
   }
 }
@@ -105,5 +107,6 @@ async function needsComment(
   if (safe.mode !== "offline" || saysMoreThanGit(safe)) return true;
 
   const earlier = await post((github, abortable) => listOwnComments(github, comment, abortable));
-  return earlier?.length !== 0;
+  // If the lookup has failed, assume that there is an earlier comment.
+  return earlier === undefined || earlier.length > 0;
 }

@@ -39,56 +39,61 @@ type PlannedDiff = Extract<ClusterDiff, { readonly kind: "planned" }>;
 
 /** Shows the diff on the dashboard, resolves problems that no longer exist, and reports unexplained differences. */
 export async function reportDrift(diff: ClusterDiff, comparison: Comparison, job: Job): Promise<void> {
-  const { cluster, callsPerson } = comparison;
+  const { cluster } = comparison;
   const { publisher } = job;
-  if (callsPerson && diff.failure) await excuseFailure(comparison, job).catch(ignoreUserError);
+  if (comparison.callsPerson && diff.failure) await suppressKnownFailure(comparison, job).catch(ignoreUserError);
   if (diff.kind === "failed") return noteFailedDiff(cluster, diff.error, job);
 
   const { safe } = diff.result;
   if (safe.mode === "offline") return;
 
   const differing = namesOf(safe.nodes.filter(hasDrifted));
-  const silent = namesOf(safe.nodes.filter(isMissing));
-  const needsReasons = differing.length > 0 || (callsPerson && silent.length > 0);
-  const known =
-    (needsReasons && (await readExplanations(diff, comparison, job).catch(ignoreUserError))) || nothingKnown;
-  const differences = explainDifferences(differing, known);
+  const unreachable = namesOf(safe.nodes.filter(isMissing));
+  const needsReasons = differing.length > 0 || (comparison.callsPerson && unreachable.length > 0);
+  const explanations =
+    (needsReasons && (await readExplanations(diff, comparison, job).catch(ignoreUserError))) || noExplanations;
+  const differences = explainDifferences(differing, explanations);
   if (diff.showsDetails) noteDiff(cluster, { plan: safe, drift: diff.drift, differences }, job);
 
   // Ignore errors, because some jobs aren't allowed to write issues and checks.
-  await endProblems(safe.nodes, comparison, job).catch(ignoreUserError);
+  await resolveProblems(safe.nodes, comparison, job).catch(ignoreUserError);
 
-  const told = await listTold(namesOf(safe.nodes.filter(mayBeSilent)), cluster, job);
-  const untold = silent.filter((name) => !told.includes(name));
-  if (callsPerson) {
-    await reportSilence(findUnexplainedSilence(untold, known), comparison, job);
-    await reportNews(differences, { ...diff, push: known.push }, cluster, job);
+  const alreadyNotified = await listNotifiedNodes(namesOf(safe.nodes.filter(mayBeUnreachable)), cluster, job);
+  const newlyUnreachable = unreachable.filter((name) => !alreadyNotified.includes(name));
+  if (comparison.callsPerson) {
+    await reportUnreachable(findUnexplainedSilence(newlyUnreachable, explanations), comparison, job);
+    await reportNewDrift(differences, { ...diff, push: explanations.push }, cluster, job);
   }
 
-  // The notice of a failed or blocked sync also lists the unreachable nodes.
-  const hasCalled = publisher.called.has(cluster.name) && publisher.problems.length === 0;
-  noteTold(cluster, hasCalled ? [...told, ...untold] : told, job);
+  // Test this after the reports above. The notice of a failed or blocked sync counts too, as it lists the same nodes.
+  const hasNotified = publisher.called.has(cluster.name) && publisher.problems.length === 0;
+  noteTold(cluster, hasNotified ? [...alreadyNotified, ...newlyUnreachable] : alreadyNotified, job);
 }
 
-const nothingKnown: Explanations = { conflicts: [], changes: new Map(), pulls: new Map() };
+const noExplanations: Explanations = { conflicts: [], changes: new Map(), pulls: new Map() };
 
 const namesOf = (nodes: readonly SafeNodeDiff[]) => nodes.map(({ name }) => name);
 
 /** Checks whether a node may be unreachable. A node whose config doesn't render may not have been contacted. */
-const mayBeSilent = (node: SafeNodeDiff) => isMissing(node) || node.kind === "invalid";
+const mayBeUnreachable = (node: SafeNodeDiff) => isMissing(node) || node.kind === "invalid";
 
-async function endProblems(nodes: readonly SafeNodeDiff[], comparison: Comparison, job: Job): Promise<void> {
+async function resolveProblems(nodes: readonly SafeNodeDiff[], comparison: Comparison, job: Job): Promise<void> {
   const { cluster } = comparison;
   const { publisher, repository } = job;
-  if (!nodes.some(mayBeSilent)) await tellOfSilence([], cluster, undefined, job);
+  if (!nodes.some(mayBeUnreachable)) await updateUnreachableNotice([], cluster, undefined, job);
 
-  const end = { ...driftProblem(cluster), nodes: namesOf(nodes.filter((node) => !isMatch(node))), body: undefined };
-  await postProblem(end, publisher)(repository.github, repository);
-  if (nodes.every(isSettled)) await settlePush(comparison, job);
+  // Without a body, the problem is resolved, unless it is about one of the `nodes` that still don't match.
+  const resolution = {
+    ...driftProblem(cluster),
+    nodes: namesOf(nodes.filter((node) => !isMatch(node))),
+    body: undefined,
+  };
+  await postProblem(resolution, publisher)(repository.github, repository);
+  if (nodes.every(isSettled)) await resolvePushCheck(comparison, job);
 }
 
 /** Suppresses the failure notice if a blocked push, such as a broken template, has already notified a user. */
-async function excuseFailure({ cluster, sha }: Comparison, job: Job): Promise<void> {
+async function suppressKnownFailure({ cluster, sha }: Comparison, job: Job): Promise<void> {
   const { push } = await readSyncState(cluster, sha, job);
   if (push?.state === "blocked") job.publisher.called.add(cluster.name);
 }
@@ -99,11 +104,15 @@ async function excuseFailure({ cluster, sha }: Comparison, job: Job): Promise<vo
  * The dashboard stores this list, because the journal is unavailable when the only control plane node is down, and no
  * longer applies after `abort`.
  */
-async function listTold(silent: readonly string[], cluster: Cluster, { repository }: Job): Promise<readonly string[]> {
-  if (silent.length === 0 || !cluster.dashboard) return [];
+async function listNotifiedNodes(
+  unreachable: readonly string[],
+  cluster: Cluster,
+  { repository }: Job,
+): Promise<readonly string[]> {
+  if (unreachable.length === 0 || !cluster.dashboard) return [];
 
   const body = await readDashboard(repository.github, cluster.name, repository).catch(ignoreUserError);
-  return silent.filter((name) => isTold(name, body ?? ""));
+  return unreachable.filter((name) => isTold(name, body ?? ""));
 }
 
 function driftProblem(cluster: Cluster) {
@@ -116,7 +125,7 @@ function driftProblem(cluster: Cluster) {
 }
 
 /** Marks the check of a failed or unapproved push as resolved, regardless of how its change reached the nodes. */
-async function settlePush({ cluster, sha }: Comparison, job: Job): Promise<void> {
+async function resolvePushCheck({ cluster, sha }: Comparison, job: Job): Promise<void> {
   const { publisher, repository } = job;
   if (cluster.onMerge === "plan") return;
 
@@ -128,7 +137,7 @@ async function settlePush({ cluster, sha }: Comparison, job: Job): Promise<void>
   await showRemark(repository.github, { cluster, sha: push.sha, state: "resolved", summary }, repository);
 }
 
-async function reportNews(
+async function reportNewDrift(
   differences: readonly Difference[],
   { issue, push }: Pick<PlannedDiff, "issue"> & Pick<Explanations, "push">,
   cluster: Cluster,
@@ -136,19 +145,21 @@ async function reportNews(
 ): Promise<void> {
   if (differences.length === 0) return;
 
-  const news = differences.filter((one) => ("trial" in one ? one.status === "abandoned" : one.isNews));
-  const differing = [...new Set(news.map(({ node }) => node))];
+  // A trial is an unmerged pull request that was applied to nodes. It becomes drift when the pull request is closed.
+  const newDifferences = differences.filter((one) => ("trial" in one ? one.status === "abandoned" : one.isNews));
+  const differing = [...new Set(newDifferences.map(({ node }) => node))];
   if (differing.length === 0)
     return publisher.log.info(
       "No new drift: all differences from Git are explained by a sync, a user's decision or a reported failure",
     );
 
   const stuckPush = push?.state === "asks" || push?.state === "blocked" ? push.name : undefined;
-  const abandoned = groupDifferences(news).flatMap(({ first, nodes }) =>
+  const abandoned = groupDifferences(newDifferences).flatMap(({ first, nodes }) =>
     "trial" in first ? { ...first.trial, nodes } : [],
   );
   const requesters = abandoned.map(({ requester }) => requester);
-  const people = stuckPush && requesters.length === 0 ? [] : await publisher.whomToCall(requesters);
+  const wasNotifiedByPush = stuckPush && requesters.length === 0;
+  const people = wasNotifiedByPush ? [] : await publisher.whomToCall(requesters);
   const report = { nodes: differing, abandoned, people, stuckPush, diff: publisher.isPublished ? undefined : issue };
   const incident = abandoned.map(({ pullRequest }) => pullRequest).join() || undefined;
   const body = renderDrift(report, { ...aboutCluster(cluster), ...publisher.links });
@@ -165,18 +176,21 @@ async function readExplanations(
   job: Job,
 ): Promise<Explanations> {
   const { repository } = job;
-  const known = compareWithRecord(result.configs, await readSyncState(cluster, sha, job), { cluster, now: Date.now() });
+  const explanations = compareWithRecord(result.configs, await readSyncState(cluster, sha, job), {
+    cluster,
+    now: Date.now(),
+  });
 
   const pulls = new Map<number, "trial" | "abandoned">();
-  for (const number of new Set(known.conflicts.flatMap(({ trial }) => trial?.pullRequest ?? []))) {
+  for (const number of new Set(explanations.conflicts.flatMap(({ trial }) => trial?.pullRequest ?? []))) {
     const { open, defaultSince } = await readThread(repository.github, number, repository);
     if (!defaultSince) pulls.set(number, open ? "trial" : "abandoned");
   }
-  return { ...known, pulls, upgraded: namesOf(result.safe.nodes.filter(lacksOnlyInstaller)) };
+  return { ...explanations, pulls, upgraded: namesOf(result.safe.nodes.filter(lacksOnlyInstaller)) };
 }
 
-/** Reports unreachable nodes. Plans a sync first, because only that plan shows whether the cluster is still available. */
-async function reportSilence(nodes: readonly string[], { cluster, sha }: Comparison, job: Job): Promise<void> {
+/** Reports unreachable nodes. Plans a sync first, because only that plan shows whether the cluster is available. */
+async function reportUnreachable(nodes: readonly string[], { cluster, sha }: Comparison, job: Job): Promise<void> {
   const { connector, publisher, repository } = job;
   if (nodes.length === 0) return;
 
@@ -185,18 +199,22 @@ async function reportSilence(nodes: readonly string[], { cluster, sha }: Compari
   const plan = await withMergeContext(branch, connector, planSync).catch(ignoreUserError);
   // The notice must describe one observation, and a node may have recovered since the diff.
   const unreachable = plan ? listUnreachable(plan) : nodes;
-  const stillSilent = nodes.filter((name) => unreachable.includes(name));
-  if (stillSilent.length > 0)
-    await tellOfSilence(stillSilent, cluster, plan && beforeChanges(plan, cluster).service, job);
+  const stillUnreachable = nodes.filter((name) => unreachable.includes(name));
+  if (stillUnreachable.length > 0)
+    await updateUnreachableNotice(stillUnreachable, cluster, plan && beforeChanges(plan, cluster).service, job);
 }
 
-async function tellOfSilence(
+/** Posts the notice about unreachable nodes, or resolves it if `nodes` is empty. */
+async function updateUnreachableNotice(
   nodes: readonly string[],
   cluster: Cluster,
-  service: Availability | undefined,
+  availability: Availability | undefined,
   { publisher }: Job,
 ) {
-  const notice = { ...describeSilence(nodes, cluster, service ?? { kind: "unknown" }), url: publisher.links.runUrl };
+  const notice = {
+    ...describeSilence(nodes, cluster, availability ?? { kind: "unknown" }),
+    url: publisher.links.runUrl,
+  };
   const incident = shortList(nodes, 10);
   await tell({ notice, audience: { people: [] }, incident, clusters: [cluster] }, publisher);
 }

@@ -68,7 +68,11 @@ function isOfflinePlan({ fork }: ChangedCommits, { connector, inputs }: Job): bo
 
 const inCommit = (sha: string) => (path: string) => `${sha}:${path}`;
 
-/** Opens both commits while fetching only the head's tree. The files that differ come from the overview. */
+/**
+ * Opens both commits while fetching only the head's tree. The files that differ come from the overview.
+ *
+ * `before` and `after` list the changed files that exist in each commit, so a file only in `after` was added.
+ */
 function openSides(
   { before, after, mergeBase, headSha }: Pick<Changes, "before" | "after"> & Record<"mergeBase" | "headSha", string>,
   { texts }: Overview,

@@ -27,9 +27,11 @@ export async function checkWorkflow({ publisher, repository }: Job): Promise<voi
 
   const schedule = workflows.filter(({ uses }) => uses.some(isOurs)).flatMap(({ schedules }) => schedules);
   const { clusters } = await repository.settingsAt(sha);
+  const hasOldVersion = managed.some(({ version }) => version !== undefined && version < workflowVersion);
+  const syncsOnTime = fitsSettings(schedule, clusters) && listBrokenCalls(workflows).length === 0;
   const reasons = [
-    ...(workflows.some(({ version = workflowVersion }) => version < workflowVersion) ? [newerAction] : []),
-    ...(fitsSettings(schedule, clusters) && listBrokenCalls(workflows).length === 0 ? [] : [lateSync]),
+    ...(hasOldVersion ? [newerAction] : []),
+    ...(syncsOnTime ? [] : [lateSync]),
     ...noteUnwatchedFiles(managed, clusters).map(() => movedFiles),
   ];
   const paragraphs = [

@@ -1,4 +1,4 @@
-/** At the end of a job, makes sure that a waiting sync gets a run in its maintenance window. That never fails the job. */
+/** At the end of a job, ensures that a waiting sync gets a run in its maintenance window. That never fails the job. */
 
 import { readDefaultBranch } from "../../adapters/github/commits.ts";
 import { dispatchWorkflow } from "../../adapters/github/dispatch-workflow.ts";

@@ -9,7 +9,7 @@ type Windows = Pick<Cluster, "windows">;
 /** The longest wait for a window. The extra hour is needed because the schedule uses whole hours, and windows don't. */
 export const maxWaitMs = (leadHours + 1) * 3_600_000;
 
-/** The longest wait on a GitHub-hosted runner. Private repositories pay per minute, and public ones shouldn't waste it. */
+/** The longest wait on a hosted runner. Private repositories pay per minute, and public ones shouldn't waste it. */
 export const maxHostedWaitMs = 4 * 3_600_000;
 
 const retryEveryMs = 30 * 60_000;
@@ -27,14 +27,16 @@ export function nextStart(
   now: number,
   limitMs = maxWaitMs,
 ): number | undefined {
-  const earliestOf = (clusters: readonly Windows[]) => Math.min(...clusters.map((one) => nextChance(one, now)));
+  const earliestOf = (clusters: readonly Windows[]) => Math.min(...clusters.map((one) => nextAttemptAt(one, now)));
   return earliestOf(waiting) - now <= limitMs ? earliestOf(all) : undefined;
 }
 
-function nextChance({ windows }: Windows, now: number): number {
+/** Returns when to try a cluster's sync next. A cluster without windows needs no timed run, and gets Infinity. */
+function nextAttemptAt({ windows }: Windows, now: number): number {
   if (windows.length === 0) return Number.POSITIVE_INFINITY;
 
   const retryAt = (Math.floor(now / retryEveryMs) + 1) * retryEveryMs;
+  // `nextWindow` is undefined while a window is open, so `retryAt` is used only if one is open both now and then.
   const opening = nextWindow(windows, now) ?? nextWindow(windows, retryAt);
   return opening?.opensAt ?? retryAt;
 }

@@ -41,12 +41,14 @@ export async function runWaitPhase({ inputs, publisher, repository }: Job, clock
   publisher.log.info(endings[end]);
   if (end === "replaced" || run.workflow === undefined) return;
 
-  const next = { until: end === "yielded" ? inputs.until : "" };
-  await dispatchWorkflow(github, { workflow: run.workflow, ref: run.ref, inputs: next }, { signal });
+  // A run with an empty `until` syncs instead of waiting.
+  const nextInputs = { until: end === "yielded" ? inputs.until : "" };
+  await dispatchWorkflow(github, { workflow: run.workflow, ref: run.ref, inputs: nextInputs }, { signal });
 }
 
 function parseUntil(text: string, now: number): number {
   const until = Date.parse(text);
+  // An invalid date is NaN, which fails this comparison too.
   if (until - now <= maxWaitMs) return until;
 
   throw new UserError("The input until isn't a time within the next few hours", {

@@ -32,29 +32,29 @@ const maxDelayMs = 5 * 60_000;
 export async function waitPolitely(wait: Wait, { clock, signal, listJobs }: WaitPorts): Promise<WaitEnd> {
   const startedAt = clock.now();
   let queuedAtStart: readonly ActiveJob[] | undefined;
-  let own: ActiveJob | undefined;
+  let ownJob: ActiveJob | undefined;
 
   for (;;) {
     const { jobs = [], calls } = (await listJobs()) ?? {};
     const queued = jobs.filter(({ isQueued, labels }) => isQueued && isSelfHosted(labels));
     queuedAtStart ??= queued;
-    own ??= jobs.find(({ runId, name }) => runId === wait.runId && name === "wait");
+    ownJob ??= jobs.find(({ runId, name }) => runId === wait.runId && name === "wait");
 
     const now = clock.now();
     if (now >= wait.until) return "due";
-    if (jobs.some((job) => isSameJob(job, own) && job.runId > wait.runId)) return "replaced";
+    if (jobs.some((job) => isSameWorkflowJob(job, ownJob) && job.runId > wait.runId)) return "replaced";
 
-    const start = { startedAt, queuedAtStart, own };
-    const isNeeded = queued.some((job) => !isSameJob(job, own) && now >= yieldTimeFor(job, start));
-    if (isNeeded || now >= wait.endsAt) return "yielded";
+    const start = { startedAt, queuedAtStart, own: ownJob };
+    const isRunnerNeeded = queued.some((job) => !isSameWorkflowJob(job, ownJob) && now >= yieldTimeFor(job, start));
+    if (isRunnerNeeded || now >= wait.endsAt) return "yielded";
 
     const pauseMs = calls === undefined ? pauseAfterErrorMs : calls * pausePerCallMs;
     await clock.sleep(Math.min(pauseMs, wait.until - now), signal);
   }
 }
 
-function isSameJob(job: ActiveJob, own: ActiveJob | undefined): boolean {
-  return job.name === own?.name && job.source === own.source;
+function isSameWorkflowJob(job: ActiveJob, ownJob: ActiveJob | undefined): boolean {
+  return job.name === ownJob?.name && job.source === ownJob.source;
 }
 
 interface Start {

@@ -17,7 +17,10 @@ export interface DiffLimit {
 
 interface LimitOptions {
   readonly signal: AbortSignal;
-  /** Reports `diff_too_large`. Must be synchronous, because it interrupts the work and the process exits right after. */
+  /**
+   * Reports `diff_too_large`.
+   * Must be synchronous, because it interrupts the work and the process exits right after.
+   */
   readonly report: (error: UserError) => void;
 }
 
@@ -27,16 +30,16 @@ const cancelSignals = ["SIGINT", "SIGTERM"] as const;
 
 /** Creates the limit for this process's diffs, which must not run concurrently. */
 export function createDiffLimit({ signal, report }: LimitOptions): DiffLimit {
-  const nodes = sharedNumber();
+  const nodeCount = sharedNumber();
   return {
-    allowNodes: (count) => void Atomics.add(nodes, 0, count),
+    allowNodes: (count) => void Atomics.add(nodeCount, 0, count),
     async run(work) {
       // Let pending signals be handled first. They would be lost when their listeners are removed.
       await setImmediate();
       signal.throwIfAborted();
 
       const restoreListeners = removeCancelListeners();
-      const stopWatchdog = startWatchdog(nodes, report);
+      const stopWatchdog = startWatchdog(nodeCount, report);
       try {
         return await work();
       } finally {
@@ -64,12 +67,15 @@ function removeCancelListeners(): () => void {
   };
 }
 
-const exitFunction = "talosChatopsExitDiff";
+const exitFunctionName = "talosChatopsExitDiff";
 
 /**
  * The watchdog thread's code. It uses the inspector, without opening a port, to run `exit` on the main thread even in
  * the middle of a loop or regular expression. The inspector can't interrupt native code, so the watchdog kills the
  * process after two more seconds of CPU time.
+ *
+ * `nodes` and `isOver` are numbers shared with the main thread. `goesOn` sleeps for 100 ms, and returns false once the
+ * work has ended. The compiler doesn't check this script, so keep its names in sync with `workerData` below.
  */
 const watchdogScript = `
 const { isOver, nodes, start, basicLimit, limitPerNode } = require("node:worker_threads").workerData;
@@ -87,7 +93,7 @@ while (!exceeded && goesOn()) {
 if (exceeded) {
   const session = new (require("node:inspector").Session)();
   session.connectToMainThread();
-  session.post("Runtime.evaluate", { expression: "globalThis.${exitFunction}?.('" + exceeded + "')" });
+  session.post("Runtime.evaluate", { expression: "globalThis.${exitFunctionName}?.('" + exceeded + "')" });
 
   const lastSecond = usedSeconds() + 2;
   while (goesOn()) {
@@ -99,7 +105,7 @@ if (exceeded) {
 }`;
 
 function startWatchdog(nodes: Int32Array, report: LimitOptions["report"]): () => void {
-  Reflect.set(globalThis, exitFunction, (exceeded: string) => exit(exceeded, report));
+  Reflect.set(globalThis, exitFunctionName, (exceeded: string) => exit(exceeded, report));
 
   const isOver = sharedNumber();
   const { user, system } = process.cpuUsage();
@@ -108,7 +114,7 @@ function startWatchdog(nodes: Int32Array, report: LimitOptions["report"]): () =>
   new Worker(watchdogScript, { eval: true, workerData, env: {}, execArgv: [] }).unref();
 
   return () => {
-    Reflect.deleteProperty(globalThis, exitFunction);
+    Reflect.deleteProperty(globalThis, exitFunctionName);
     Atomics.store(isOver, 0, 1);
     Atomics.notify(isOver, 0);
   };

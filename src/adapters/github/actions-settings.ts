@@ -19,7 +19,7 @@ export interface Runners {
   readonly complete: boolean;
 }
 
-interface Listed {
+interface ApiRunner {
   readonly name: string;
   readonly status: string;
   readonly labels: readonly { readonly name: string }[];
@@ -27,7 +27,10 @@ interface Listed {
   readonly version?: string | null;
 }
 
-/** Lists the runners of the repository and its organization. Needs `administration: read`, which no workflow token has. */
+/**
+ * Lists the runners of the repository and its organization.
+ * Needs `administration: read`, which no workflow token has.
+ */
 export async function listRunners(github: GitHub, options: GitHubCallOptions): Promise<Lookup<Runners>> {
   const { rest, repo, request } = await openApi(github, options);
   const repositoryCall = rest.actions.listSelfHostedRunnersForRepo({ ...repo, per_page: 100 });
@@ -43,7 +46,7 @@ export async function listRunners(github: GitHub, options: GitHubCallOptions): P
   return { kind: "found", value: { runners: [...repository.value, ...organization.value], complete: true } };
 }
 
-function toRunner({ name, status, labels, ephemeral, version }: Listed): RegisteredRunner {
+function toRunner({ name, status, labels, ephemeral, version }: ApiRunner): RegisteredRunner {
   return {
     name,
     online: status === "online",

@@ -20,7 +20,10 @@ export interface ActiveJobs {
   readonly calls: number;
 }
 
-/** How many runs to inspect per status, at one call each. Runs can await a review for weeks, rarely with a queued job. */
+/**
+ * How many runs to inspect per status, at one call each.
+ * Runs can await a review for weeks, rarely with a queued job.
+ */
 const latestRuns = [
   { status: "queued", per_page: 10 },
   { status: "in_progress", per_page: 10 },

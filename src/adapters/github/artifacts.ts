@@ -59,13 +59,13 @@ async function* download(github: GitHub, id: number, abortable: Abortable): Asyn
   const request = { ...repo.request, redirect: "manual" } as const;
   const call = rest.actions.downloadArtifact({ ...repo, request, artifact_id: id, archive_format: "zip" });
   const found = await awaitApi(call.catch(ignoreStatus(404, 410)), "download the artifact", "actions: read");
-  if (found === undefined) throw gone();
+  if (found === undefined) throw artifactGoneError();
 
   const { body } = await fetchContent(found.headers.location ?? "", abortable);
   try {
     yield* body ?? [];
   } catch (error) {
-    throw failed("download", describeFailure(error, transferTimeoutMs), true);
+    throw artifactError("download", describeFailure(error, transferTimeoutMs), { isOutage: true });
   }
 }
 
@@ -84,17 +84,19 @@ async function upload(path: string, { signal }: Abortable): Promise<number> {
   const send = () => client.uploadArtifact(basename(path), [path], dirname(path), { skipArchive: true });
   const { id } = await untilAborted(send, signal).catch((error: unknown) => {
     signal.throwIfAborted();
-    throw isOverQuota(error) ? full() : uploadFailed(describeUploadError(error));
+    throw isOverQuota(error) ? quotaExceededError() : uploadFailed(describeUploadError(error));
   });
 
-  if (!id) throw failed("upload", "GitHub didn't accept it");
+  if (!id) throw artifactError("upload", "GitHub didn't accept it");
   return id;
 }
 
 /** Classifies a failed upload by its text, because the package's errors have no status. */
 function uploadFailed(reason: string): UserError {
-  const error = failed("upload", reason, !/\b40[0134]\b|GHES|env variable/.test(reason));
-  return /\b409\b/.test(reason) ? new NameTakenError(error.message, error) : error;
+  const isPermanent = /\b40[0134]\b|GHES|env variable/.test(reason);
+  const isNameConflict = /\b409\b/.test(reason);
+  const error = artifactError("upload", reason, { isOutage: !isPermanent });
+  return isNameConflict ? new NameTakenError(error.message, error) : error;
 }
 
 /** Detects a quota error by its message, because the package wraps its `UsageError` in a plain error. */
@@ -106,7 +108,7 @@ function isOverQuota(error: unknown): boolean {
  * Creates the error for an exhausted quota. Deleting artifacts doesn't reduce the usage that has already accrued.
  * See https://docs.github.com/billing/concepts/product-billing/github-actions.
  */
-function full(): StoreFullError {
+function quotaExceededError(): StoreFullError {
   return new StoreFullError(
     "Cannot upload the snapshot's artifact: the account's storage quota is used up",
     "To continue now, replace `snapshots.artifact` with `s3`, or remove it to run without backups. " +
@@ -125,22 +127,19 @@ function describeUploadError(error: unknown): string {
 async function fetchContent(url: string, { signal }: Abortable): Promise<Response> {
   const response = await fetchRetrying(url, {}, { signal, timeoutMs: transferTimeoutMs }).catch((error: unknown) => {
     signal.throwIfAborted();
-    throw failed("download", describeFailure(error, transferTimeoutMs), true);
+    throw artifactError("download", describeFailure(error, transferTimeoutMs), { isOutage: true });
   });
-  if (response.status === 404) throw gone();
+  if (response.status === 404) throw artifactGoneError();
   if (response.ok) return response;
 
   const body = await readText(response, 65_536).catch(() => undefined);
-  throw failed(
-    "download",
-    describeResponse("GET from the artifact storage", response.status, body),
-    isOutageStatus(response.status),
-  );
+  const reason = describeResponse("GET from the artifact storage", response.status, body);
+  throw artifactError("download", reason, { isOutage: isOutageStatus(response.status) });
 }
 
-const gone = () => new UnreadableFileError(failed("download", "it has expired or was deleted"));
+const artifactGoneError = () => new UnreadableFileError(artifactError("download", "it has expired or was deleted"));
 
-function failed(action: string, reason: string, isOutage = false): UserError {
+function artifactError(action: string, reason: string, { isOutage = false } = {}): UserError {
   return new UserError(`Cannot ${action} the snapshot's artifact: ${reason}`, {
     code: "snapshot_store_failed",
     isOutage,

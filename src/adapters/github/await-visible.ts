@@ -1,4 +1,7 @@
-/** Waits out GitHub's replication lag. A read can miss a write that GitHub has already confirmed or sent an event for. */
+/**
+ * Waits out GitHub's replication lag.
+ * A read can miss a write that GitHub has already confirmed or sent an event for.
+ */
 
 import { setTimeout } from "node:timers/promises";
 import { failureStatus } from "./github-error.ts";
@@ -11,6 +14,7 @@ const pausesSeconds = [0.25, 0.75, 1, 2];
 /** After this time, we assume that every read shows a write. */
 export const maxLagMs = 1000 * pausesSeconds.reduce((sum, pause) => sum + pause);
 
+/** `secondMs` is the length of a second, which tests shorten. */
 type Connection = { readonly secondMs?: number };
 type CallOptions = { readonly signal: AbortSignal | undefined };
 

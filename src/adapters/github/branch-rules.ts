@@ -32,39 +32,36 @@ export const rulesetName = "talos-chatops: the default branch";
 
 const roleIds = { write: 4, admin: 5 };
 
-/**
- * Reads whether code owners have to approve changes to their files, and approve again after each push.
- *
- * @param without the ID of a ruleset to leave out
- */
+/** Reads whether code owners have to approve changes to their files, and approve again after each push. */
 export async function readBranchRules(
   github: GitHub,
   branch: string,
   options: GitHubCallOptions,
-  without?: number,
+  ignoredRulesetId?: number,
 ): Promise<BranchRules> {
   const { rest, repo, paginate } = await openApi(github, options);
   const call = paginate(rest.repos.getBranchRules, { ...repo, branch, per_page: 100 });
   const rules = await awaitApi(call.catch(ignorePlanLimit), `read the rules of ${branch}`);
   if (rules === undefined) return { kind: "unavailable" };
 
-  const counted = rules.filter(({ ruleset_id: id }) => without === undefined || id !== without);
-  const reviews = counted.flatMap((rule) => (rule.type === "pull_request" ? [rule] : []));
-  const reviewsAll = reviews.some(({ parameters }) => requiresAnyReview(parameters));
-  for (const { parameters, ruleset_id: id = 0 } of reviews) {
+  const counted = rules.filter(({ ruleset_id: id }) => ignoredRulesetId === undefined || id !== ignoredRulesetId);
+  const pullRequestRules = counted.flatMap((rule) => (rule.type === "pull_request" ? [rule] : []));
+  const reviewsAll = pullRequestRules.some(({ parameters }) => requiresAnyReview(parameters));
+  for (const { parameters, ruleset_id: id = 0 } of pullRequestRules) {
     if (!parameters?.require_code_owner_review || !parameters.dismiss_stale_reviews_on_push) continue;
 
     const exempt = await readExemptions(github, id, options);
-    if (!exempt?.includes(`RepositoryRole ${roleIds.write}`)) return { kind: "reviewed", exempt, reviewsAll };
+    const canWritersBypass = exempt?.includes(`RepositoryRole ${roleIds.write}`);
+    if (!canWritersBypass) return { kind: "reviewed", exempt, reviewsAll };
   }
 
   const classic = await readClassicProtection(github, branch, options);
   if (classic.kind !== "open") return classic;
 
-  const reviewsOwned = reviews.some(({ parameters }) => parameters?.require_code_owner_review);
+  const reviewsOwned = pullRequestRules.some(({ parameters }) => parameters?.require_code_owner_review);
   return {
     ...classic,
-    hasRuleset: reviews.length > 0,
+    hasRuleset: pullRequestRules.length > 0,
     reviewsAll: reviewsAll || classic.reviewsAll,
     reviewsOwned: reviewsOwned || classic.reviewsOwned,
   };
@@ -92,7 +89,7 @@ async function readClassicProtection(github: GitHub, branch: string, options: Gi
     "the dismissal of stale approvals": review?.dismiss_stale_reviews,
     "a ban on force pushes": !forcePushes?.enabled,
   };
-  const lacking = Object.entries(guarantees).flatMap(([name, isGiven]) => (isGiven ? [] : [name]));
+  const lacking = Object.entries(guarantees).flatMap(([name, isEnforced]) => (isEnforced ? [] : [name]));
   const reviewsAll = requiresAnyReview(review);
   if (lacking.length > 0)
     return { kind: "open", classic: lacking, reviewsAll, reviewsOwned: review?.require_code_owner_reviews };
@@ -120,6 +117,7 @@ function ignorePlanLimit(error: unknown): undefined {
   if (failureStatus(error) !== 403 || !String(error).includes("Upgrade to GitHub")) throw error;
 }
 
+/** Lists who besides admins can bypass a ruleset, such as `Team 42`. Returns undefined if the token can't see that. */
 async function readExemptions(github: GitHub, id: number, options: GitHubCallOptions) {
   const { rest, repo } = await openApi(github, options);
   const call = rest.repos.getRepoRuleset({ ...repo, ruleset_id: id });

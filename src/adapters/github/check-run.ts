@@ -61,8 +61,8 @@ export async function finishCheckRun(
   do {
     const annotations = remaining.splice(0, annotationsPerRequest);
     const output = { title, summary, text, annotations };
-    const end = remaining.length === 0 && { conclusion, status: "completed" as const };
-    const call = onceFound(() => rest.checks.update({ ...repo, check_run_id: id, ...end, output }));
+    const completion = remaining.length === 0 && { conclusion, status: "completed" as const };
+    const call = onceFound(() => rest.checks.update({ ...repo, check_run_id: id, ...completion, output }));
     await awaitApi(call, "finish the check run", "checks: write");
   } while (remaining.length > 0);
 }
@@ -131,7 +131,10 @@ async function createAll(github: GitHub, inputs: readonly object[], options: Git
   return (await call?.catch(() => options.signal?.throwIfAborted())) !== undefined;
 }
 
-/** Lists all the commit's finished check runs with this name, from any App, newest first. `at` is in Unix milliseconds. */
+/**
+ * Lists all the commit's finished check runs with this name, from any App, newest first.
+ * `at` is in Unix milliseconds.
+ */
 export async function listCheckRuns(github: GitHub, place: CheckPlace, options: GitHubCallOptions) {
   return (await readCheckRuns(github, place, options))
     .toSorted((a, b) => b.id - a.id)

@@ -19,7 +19,7 @@ const maxBatchBytes = 4 * 1024 * 1024;
 /** The largest file that GitHub's GraphQL API returns in full. */
 const maxTextBytes = 512_000;
 
-const noConfig = /\.(png|jpe?g|gif|svg|webp|ico|pdf|mp4|woff2?|ttf|zip|t?gz|xz|zst|iso|bin)$/i;
+const binaryFilePattern = /\.(png|jpe?g|gif|svg|webp|ico|pdf|mp4|woff2?|ttf|zip|t?gz|xz|zst|iso|bin)$/i;
 
 /** Chooses the files for one call: `file`, then other requested files, then those most likely to be needed next. */
 export function chooseBatch(file: TreeEntry, candidates: Candidates): readonly TreeEntry[] {
@@ -37,10 +37,12 @@ export function chooseBatch(file: TreeEntry, candidates: Candidates): readonly T
   return [...batch.values()];
 }
 
-/** Ranks files for prefetching: siblings of `file`, likely config files, then by closeness to `file` and to the root. */
+/**
+ * Ranks files for prefetching: siblings of `file`, likely config files, then by closeness to `file` and to the root.
+ */
 function rankAround(file: TreeEntry, { others, fillsUp }: Candidates): readonly TreeEntry[] {
   const texts = others.filter(
-    ({ kind, path, bytes }) => kind === "file" && bytes <= maxTextBytes && !noConfig.test(path),
+    ({ kind, path, bytes }) => kind === "file" && bytes <= maxTextBytes && !binaryFilePattern.test(path),
   );
   const folder = posix.dirname(file.path);
 

@@ -33,8 +33,10 @@ export async function protectEnvironment(
   });
 
   const { data } = await awaitApi(call, `protect the environment ${name}`, "administration: write");
-  const kept = (data.protection_rules ?? []).flatMap((rule) => ("reviewers" in rule && rule.reviewers) || []);
-  return kept.flatMap(({ reviewer }) => reviewer?.id ?? []);
+  const acceptedReviewers = (data.protection_rules ?? []).flatMap(
+    (rule) => ("reviewers" in rule && rule.reviewers) || [],
+  );
+  return acceptedReviewers.flatMap(({ reviewer }) => reviewer?.id ?? []);
 }
 
 /** Lets a branch use the environment. */
@@ -67,13 +69,16 @@ export async function listEnvironmentSecrets(github: GitHub, environment: string
   return lookUp(call, `list the secrets of ${environment}`, ({ secrets }) => secrets.map(({ name }) => name));
 }
 
-/** Lists the secrets that every branch gets, from the repository and its organization. A workflow gets at most 100 of each. */
+/**
+ * Lists the secrets that every branch gets, from the repository and its organization.
+ * A workflow gets at most 100 of each.
+ */
 export async function listSecretNames(github: GitHub, options: GitHubCallOptions) {
   const { rest, repo } = await openApi(github, options);
   const page = { ...repo, per_page: 100 };
   return lookUp(rest.actions.listRepoSecrets(page), "list the secrets", async ({ secrets }) => {
-    const isShared = (await rest.repos.get(repo)).data.owner.type === "Organization";
-    const shared = isShared ? (await rest.actions.listRepoOrganizationSecrets(page)).data.secrets : [];
+    const isInOrganization = (await rest.repos.get(repo)).data.owner.type === "Organization";
+    const shared = isInOrganization ? (await rest.actions.listRepoOrganizationSecrets(page)).data.secrets : [];
     return [...secrets, ...shared].map(({ name }) => name);
   });
 }

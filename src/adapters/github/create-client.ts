@@ -18,7 +18,7 @@ const maxPauseSeconds = 120;
 const maxLimitRetries = 2;
 /** The retries during an outage. The plugin waits n² seconds before retry n, which adds up to 204 seconds. */
 const outageRetries = 8;
-const definiteStatuses = [400, 401, 403, 404, 405, 409, 410, 422, 451];
+const nonRetryableStatuses = [400, 401, 403, 404, 405, 409, 410, 422, 451];
 
 /** Creates an Octokit client with timeouts, retries and rate limit handling. */
 export function createClient(connection: GitHubConnection): RepositoryClient {
@@ -62,7 +62,8 @@ export function limitRetries({ hook }: Pick<Octokit, "hook">): void {
       return response;
     } catch (error) {
       if (signal.aborted) throw abortError();
-      isDown = isUnavailable(error) && (isDown || request["retryCount"] > outageRetries);
+      const hasUsedAllRetries = request["retryCount"] > outageRetries;
+      isDown = isUnavailable(error) && (isDown || hasUsedAllRetries);
       throw error;
     }
   });
@@ -76,13 +77,17 @@ export function createPlainClient(connection: GitHubConnection): Octokit {
 /** Returns Octokit's options for a client that has the plugins `retry` and `throttling`. */
 export function clientOptions(connection: GitHubConnection) {
   const { apiUrl, log, retryUnitMs = 1000, paced = true, outlastsOutages } = connection;
-  const pause = (kind: string) => (seconds: number, _options: unknown, _octokit: unknown, retryCount: number) => {
-    const wait = outlastsOutages
-      ? seconds <= outageSeconds && retryCount * Math.max(seconds, 1) < outageSeconds
-      : seconds <= maxPauseSeconds && retryCount < maxLimitRetries;
-    log.warn(`GitHub's ${kind} rate limit is exceeded: ${wait ? `waiting ${seconds} s` : `${seconds} s is too long`}`);
-    return wait;
-  };
+  const rateLimitHandler =
+    (kind: string) => (seconds: number, _options: unknown, _octokit: unknown, retryCount: number) => {
+      // An operation's job waits for about `outageSeconds` in total. Others wait at most `maxLimitRetries` times.
+      const shouldWait = outlastsOutages
+        ? seconds <= outageSeconds && retryCount * Math.max(seconds, 1) < outageSeconds
+        : seconds <= maxPauseSeconds && retryCount < maxLimitRetries;
+      log.warn(
+        `GitHub's ${kind} rate limit is exceeded: ${shouldWait ? `waiting ${seconds} s` : `${seconds} s is too long`}`,
+      );
+      return shouldWait;
+    };
 
   return {
     baseUrl: apiUrl.replace(/\/+$/, ""),
@@ -92,14 +97,14 @@ export function clientOptions(connection: GitHubConnection) {
     request: { fetch: fetchWithin(requestTimeoutMs) },
     retry: {
       retryAfterBaseValue: retryUnitMs,
-      ...(outlastsOutages && { retries: outageRetries, doNotRetry: definiteStatuses }),
+      ...(outlastsOutages && { retries: outageRetries, doNotRetry: nonRetryableStatuses }),
     },
     throttle: {
       enabled: paced,
       id: apiUrl,
       ...limitWrites(1000),
-      onRateLimit: pause("primary"),
-      onSecondaryRateLimit: pause("secondary"),
+      onRateLimit: rateLimitHandler("primary"),
+      onSecondaryRateLimit: rateLimitHandler("secondary"),
     },
   };
 }

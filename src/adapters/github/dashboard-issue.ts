@@ -31,57 +31,58 @@ interface OpenIssue {
 const keyOf = ({ cluster }: Pick<Dashboard, "cluster">) => `dashboard ${cluster}`;
 
 /** Updates the dashboard's body, and opens a new issue if none is open. */
-export async function updateDashboard(github: GitHub, wanted: Dashboard, options: GitHubCallOptions): Promise<void> {
+export async function updateDashboard(github: GitHub, dashboard: Dashboard, options: GitHubCallOptions): Promise<void> {
   const { rest, repo, onceFound } = await openApi(github, options);
-  const { number, body: earlier } = await openDashboard(github, wanted, options);
+  const { number, body: previousBody } = await openDashboard(github, dashboard, options);
   const comments = await listComments(github, number, options);
   // Skip the drift comment, whose key has the cluster's name. The Git section knows better whether action is required.
-  const isProblem = (key = "") => key.startsWith("problem ") && key !== `problem ${wanted.cluster}`;
+  const isProblem = (key = "") => key.startsWith("problem ") && key !== `problem ${dashboard.cluster}`;
   const problems = comments.filter(({ body }) => isProblem(markedKey(body)));
-  const body = `${issueMarker(keyOf(wanted))}\n${wanted.render(earlier, problems)}`;
-  if (body === earlier) return;
+  const body = `${issueMarker(keyOf(dashboard))}\n${dashboard.render(previousBody, problems)}`;
+  if (body === previousBody) return;
 
-  const call = onceFound(() => rest.issues.update({ ...repo, issue_number: number, title: wanted.title, body }));
+  const call = onceFound(() => rest.issues.update({ ...repo, issue_number: number, title: dashboard.title, body }));
   await awaitApi(call, "update the dashboard", "issues: write");
 }
 
 /** The issues that this process has opened, by key. GitHub may not list a new issue yet. */
-const opened = new WeakMap<GitHub, Map<string, OpenIssue>>();
+const createdIssues = new WeakMap<GitHub, Map<string, OpenIssue>>();
 
 /** Finds the issue, or opens a new one. */
-export function openDashboard(github: GitHub, wanted: Dashboard, options: GitHubCallOptions): Promise<OpenIssue> {
-  return awaitApi(findOrOpen(github, wanted, options), "open the dashboard", "issues: write");
+export function openDashboard(github: GitHub, dashboard: Dashboard, options: GitHubCallOptions): Promise<OpenIssue> {
+  return awaitApi(findOrOpen(github, dashboard, options), "open the dashboard", "issues: write");
 }
 
 /** The comment count at which a dashboard is replaced. GitHub allows 2,500, so spam could block our comments. */
 const maxComments = 2400;
 
-async function findOrOpen(github: GitHub, wanted: Dashboard, options: GitHubCallOptions): Promise<OpenIssue> {
+async function findOrOpen(github: GitHub, dashboard: Dashboard, options: GitHubCallOptions): Promise<OpenIssue> {
   const { rest, repo } = await openApi(github, options);
-  const issues = await listOwnIssues(github, keyOf(wanted), options);
+  const issues = await listOwnIssues(github, keyOf(dashboard), options);
   const oldest = issues.find(({ comments }) => comments < maxComments);
 
   // Close the other dashboards, which are either full or duplicates from concurrent runs.
   for (const { number } of issues.filter((issue) => issue !== oldest)) {
     await rest.issues.update({ ...repo, issue_number: number, state: "closed", state_reason: "not_planned" });
   }
-  if (oldest === undefined) return opened.get(github)?.get(keyOf(wanted)) ?? create(github, wanted, options);
+  if (oldest === undefined)
+    return createdIssues.get(github)?.get(keyOf(dashboard)) ?? create(github, dashboard, options);
   return { number: oldest.number, body: oldest.body ?? "" };
 }
 
-async function create(github: GitHub, wanted: Dashboard, options: GitHubCallOptions): Promise<OpenIssue> {
-  const body = `${issueMarker(keyOf(wanted))}\n${wanted.render("", [])}`;
-  const { number } = await createIssue(github, { title: wanted.title, body }, options);
+async function create(github: GitHub, dashboard: Dashboard, options: GitHubCallOptions): Promise<OpenIssue> {
+  const body = `${issueMarker(keyOf(dashboard))}\n${dashboard.render("", [])}`;
+  const { number } = await createIssue(github, { title: dashboard.title, body }, options);
 
   const issue = { number, body };
-  opened.set(github, new Map(opened.get(github)).set(keyOf(wanted), issue));
+  createdIssues.set(github, new Map(createdIssues.get(github)).set(keyOf(dashboard), issue));
   return issue;
 }
 
 /** Returns the number of the cluster's dashboard, or undefined if none is open. */
 export async function findDashboard(github: GitHub, cluster: string, options: GitHubCallOptions) {
   const [oldest] = await listOwnIssues(github, keyOf({ cluster }), options);
-  return oldest?.number ?? opened.get(github)?.get(keyOf({ cluster }))?.number;
+  return oldest?.number ?? createdIssues.get(github)?.get(keyOf({ cluster }))?.number;
 }
 
 /** Returns the body of the cluster's dashboard, or "" if none is open. */
@@ -101,7 +102,8 @@ export async function isIssueFor(
   if (issue === undefined || !takesCommands(issue)) return false;
 
   const [marker = ""] = (issue.body ?? "").split(/\r?\n/);
-  return cluster === undefined || !marker.includes(" dashboard%20") || marker === issueMarker(keyOf({ cluster }));
+  const isDashboard = marker.includes(" dashboard%20"); // the start of `keyOf`, percent-encoded
+  return cluster === undefined || !isDashboard || marker === issueMarker(keyOf({ cluster }));
 }
 
 /** Posts, updates or resolves the comment for an ongoing problem. A new incident or node gets a new comment. */
@@ -112,24 +114,30 @@ export async function publishProblem(
 ): Promise<PublishedIssue> {
   const { key, body, incident = "", farewell } = problem;
   const target = { number, key: `problem ${key}` };
-  const [earlier] = await listOwnComments(github, target, options);
+  const [existing] = await listOwnComments(github, target, options);
+  // A problem without a body is resolved.
   if (body === undefined) {
-    if (earlier === undefined || mayLast(problem, earlier.body)) return { action: "untouched", number };
+    if (existing === undefined || mayLast(problem, existing.body)) return { action: "untouched", number };
 
-    const fold = (text: string) =>
+    const markResolved = (text: string) =>
       `✅ ${farewell}\n\n<details><summary>Previous content</summary>\n\n${text}\n\n</details>`;
-    return { action: (await retireStickyComment(github, target, fold, options)) ? "closed" : "untouched", number };
+    return {
+      action: (await retireStickyComment(github, target, markResolved, options)) ? "closed" : "untouched",
+      number,
+    };
   }
 
   const marker = issueMarker(incident);
-  const isKnown = earlier?.body.includes(marker) === true && !hasSpread(problem, earlier.body);
-  if (isKnown && incident !== "") return { action: "untouched", number, url: earlier?.url };
+  const isAlreadyReported = existing?.body.includes(marker) === true && !hasSpread(problem, existing.body);
+  // An incident is reported once. A problem without an incident ID keeps its comment up to date.
+  if (isAlreadyReported && incident !== "") return { action: "untouched", number, url: existing?.url };
 
-  if (earlier && !isKnown) await retireStickyComment(github, target, (text) => text, options);
+  // Take the key off the old comment first, so that a new one is posted. An edit would notify nobody.
+  if (existing && !isAlreadyReported) await retireStickyComment(github, target, (text) => text, options);
   const { url } = await publishStickyComment(
     github,
     { ...target, parts: [`${marker}\n${nodesMarker(problem)}${body}`] },
     options,
   );
-  return { action: isKnown ? "updated" : "opened", number, url };
+  return { action: isAlreadyReported ? "updated" : "opened", number, url };
 }

@@ -9,6 +9,11 @@ export const requestTimeoutMs = 30_000;
 /** JWTs and GitHub tokens: https://github.blog/engineering/behind-githubs-new-authentication-token-formats/ */
 export const tokenPattern = /\bgh[a-z]_[\w.-]{16,}|\bgithub_pat_\w{16,}|\beyJ[\w-]{8,}\.[\w-]{8,}\.[\w-]{8,}/g;
 
+/** Matches `//user:password@` in a URL. */
+const urlLoginPattern = /\/\/[^\s/]+@/g;
+/** Matches a URL's query, such as `?sig=…`. */
+const urlQueryPattern = /\?[\w-]+=\S+/g;
+
 const maxQuoteLength = 300;
 
 /**
@@ -41,15 +46,15 @@ export function describeResponse(call: string, status: number, body: unknown): s
 }
 
 /**
- * Turns a server's message into one short line without tokens, URL credentials, control characters or workflow commands.
+ * Turns a server's message into one short line without credentials, control characters or workflow commands.
  *
- * The line is cut between words, because a redactor wouldn't recognize half of a secret. Reports still have to escape Markdown.
+ * The line is cut between words, because a redactor wouldn't recognize half of a secret. Markdown isn't escaped.
  */
 export function quoteMessage(message: string): string {
   const line = singleLine(message.slice(0, 10_000))
     .replace(tokenPattern, "***")
-    .replace(/\/\/[^\s/]+@/g, "//***@")
-    .replace(/\?[\w-]+=\S+/g, "?***");
+    .replace(urlLoginPattern, "//***@")
+    .replace(urlQueryPattern, "?***");
   if (line.length <= maxQuoteLength) return logText(line).replace(/\.$/, "");
   return `${logText(line.slice(0, line.lastIndexOf(" ", maxQuoteLength) + 1))}…`;
 }
@@ -61,7 +66,8 @@ export function quoteMessage(message: string): string {
  * whole path.
  */
 function pathOf(url: string): string {
-  const path = url.replace(/^\w+:\/\/[^/]*|\?.*/g, "");
+  const originOrQuery = /^\w+:\/\/[^/]*|\?.*/g;
+  const path = url.replace(originOrQuery, "");
   return quoteMessage(path.replace(/(?<=\/app-manifests\/)[^/]+/, "{code}").replace(/[0-9a-f]{40,}/g, "{sha}"));
 }
 

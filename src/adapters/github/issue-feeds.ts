@@ -66,7 +66,8 @@ async function pollFeed<Item extends FeedItem>(readPage: ReadPage<Item>, query: 
   if (first === undefined) return { items: [], cursor: { etag, lastId } };
 
   const items = [...first.data];
-  for (let page = 1; isNew(items[page * pageSize - 1]); page++) {
+  const lastItemOf = (page: number) => items[page * pageSize - 1]; // undefined if the page isn't full
+  for (let page = 1; isNew(lastItemOf(page)); page++) {
     items.push(...(await readPage({ page: page + 1, per_page: pageSize, headers: {} })).data);
   }
 

@@ -6,7 +6,7 @@ const burst = 20;
 /**
  * Returns the options with which Octokit's throttling plugin allows a burst of writes, and then one per second.
  *
- * By default the plugin waits up to three seconds between any two writes, although GitHub only limits writes per minute.
+ * By default the plugin waits up to three seconds between writes, although GitHub only limits writes per minute.
  * https://docs.github.com/en/rest/using-the-rest-api/rate-limits-for-the-rest-api#about-secondary-rate-limits
  * @param secondMs tests use less than 1,000 to wait less
  */
@@ -24,7 +24,9 @@ function createTokenBuckets(refillMs: number): Bottleneck.Group {
   const takeToken = async (id: string) => {
     const now = Date.now();
     const last = buckets.get(id) ?? { tokens: burst, at: now };
-    const tokens = Math.min(burst, last.tokens + Math.max(0, now - last.at) / refillMs) - 1;
+    const refilled = Math.max(0, now - last.at) / refillMs;
+    // A negative balance queues the writes: at -3, this write waits for three refills.
+    const tokens = Math.min(burst, last.tokens + refilled) - 1;
     buckets.set(id, { tokens, at: now });
     if (tokens < 0) await new Promise((resolve) => setTimeout(resolve, -tokens * refillMs));
   };

@@ -33,24 +33,26 @@ const maxFolders = 500;
 
 /** Opens the tree of a commit. If it is too large for one call, its folders are listed when they are needed. */
 export function openTree(github: GitHub, revision: string): Tree {
-  const known = new Map<string, TreeEntry>();
-  const unlisted = new Map([["", revision]]);
+  const entriesByPath = new Map<string, TreeEntry>();
+  // Maps each folder that still has to be listed to its SHA. Paths end with a slash, and "" is the root.
+  const pendingFolders = new Map([["", revision]]);
   let listedFolders = 0;
 
   const listFolder = async (folder: string, sha: string, options: GitHubCallOptions) => {
     const { entries, isDeep } = await listOnce(github, sha, options);
-    if (!unlisted.delete(folder)) return;
+    // A concurrent call may have added this folder's entries in the meantime.
+    if (!pendingFolders.delete(folder)) return;
 
     listedFolders += 1;
     for (const entry of entries) {
       const path = `${folder}${entry.path}`;
-      known.set(path, { ...entry, path });
-      if (!isDeep && entry.kind === "directory") unlisted.set(`${path}/`, entry.sha);
+      entriesByPath.set(path, { ...entry, path });
+      if (!isDeep && entry.kind === "directory") pendingFolders.set(`${path}/`, entry.sha);
     }
   };
 
   const listAll = async (isNeeded: (folder: string) => boolean, options: GitHubCallOptions): Promise<void> => {
-    const needed = [...unlisted].filter(([folder]) => isNeeded(folder));
+    const needed = [...pendingFolders].filter(([folder]) => isNeeded(folder));
     if (needed.length === 0) return;
     if (listedFolders + needed.length > maxFolders) throw tooManyFolders();
 
@@ -61,16 +63,16 @@ export function openTree(github: GitHub, revision: string): Tree {
   return {
     async find(path, options) {
       await listAll((folder) => path.startsWith(folder), options);
-      return known.get(path);
+      return entriesByPath.get(path);
     },
     async below(directory, options) {
       const prefix = directory === "" ? "" : `${directory}/`;
       await listAll((folder) => prefix.startsWith(folder) || folder.startsWith(prefix), options);
-      return [...known.values()]
+      return [...entriesByPath.values()]
         .filter(({ path }) => path.startsWith(prefix))
         .sort((a, b) => (a.path < b.path ? -1 : 1));
     },
-    known: () => [...known.values()],
+    known: () => [...entriesByPath.values()],
   };
 }
 

@@ -19,11 +19,13 @@ interface Search extends Head {
   warn(message: string): void;
 }
 
+/** The start time of a search that has covered all pushes. */
+const beginningOfHistory = 0;
+
 /**
  * Yields the pushes that changed the paths, newest first, out of the branch's last 50 pushes.
  *
- * @returns how far back the search went in Unix milliseconds, 0 if it covered all pushes, or undefined if GitHub's data
- * is lagging
+ * @returns how far back the search went in Unix milliseconds, or undefined if GitHub's data is lagging
  */
 export async function* listPushes(
   github: GitHub,
@@ -33,20 +35,29 @@ export async function* listPushes(
   const isHead = ({ sha }: Activity) => sha === search.sha;
   const read = () => readActivity(github, search.name, options);
   const latest = await awaitVisible(github, read, (found) => found.length === 0 || found.some(isHead), options);
-  if (latest.length === 0) return 0;
-  if (!latest.some(isHead)) return void search.warn("GitHub doesn't list the push of the default branch's head yet");
+  if (latest.length === 0) return beginningOfHistory;
+  if (!latest.some(isHead)) {
+    search.warn("GitHub doesn't list the push of the default branch's head yet");
+    return undefined;
+  }
 
   const pushes = latest.slice(latest.findIndex(isHead));
   const commits = pushes.flatMap(({ sha, before }) => (before === undefined ? [sha] : [sha, before]));
-  const contents = await readContents(github, [...new Set(commits)], search.paths, options);
+  const fingerprints = await readContents(github, [...new Set(commits)], search.paths, options);
   for (const { kind, ...push } of pushes) {
-    if (contents.get(push.sha) === contents.get(push.before ?? "")) continue;
+    const fingerprintBefore = push.before === undefined ? undefined : fingerprints.get(push.before);
+    if (fingerprints.get(push.sha) === fingerprintBefore) continue;
 
     const found = isMerge(kind) ? await withPullRequest(github, push, options) : push;
-    if (!found) return void search.warn("GitHub lists no pull request for a merge yet. Start this workflow again.");
+    if (!found) {
+      search.warn("GitHub lists no pull request for a merge yet. Start this workflow again.");
+      return undefined;
+    }
     yield found;
   }
-  return latest[pageSize - 1]?.at ?? 0;
+
+  const oldestOfFullPage = latest[pageSize - 1];
+  return oldestOfFullPage?.at ?? beginningOfHistory;
 }
 
 const pageSize = 50;
@@ -66,14 +77,16 @@ async function readActivity(github: GitHub, branch: string, options: GitHubCallO
     .map(({ id, before, after: sha, actor, timestamp, activity_type: type }) => ({
       id,
       sha,
-      before: /^0+$/.test(before) ? undefined : before,
+      before: /^0+$/.test(before) ? undefined : before, // all zeros if this push created the branch
       by: { login: actor?.login ?? "ghost", id: actor?.id ?? 0 },
       at: Date.parse(timestamp),
       kind: type,
     }));
 }
 
-/** Adds the pull request to a merge, and takes the merging user from it, because a merge queue pushes in its own name. */
+/**
+ * Adds the pull request to a merge, and takes the merging user from it, because a merge queue pushes in its own name.
+ */
 async function withPullRequest(github: GitHub, push: Push, options: GitHubCallOptions): Promise<Push | undefined> {
   const find = () => findMergedPull(github, push.sha, options);
   const number = await awaitVisible(github, find, (found) => found !== undefined, options);
@@ -95,11 +108,11 @@ async function withPullRequest(github: GitHub, push: Push, options: GitHubCallOp
 const mergedPulls = new WeakMap<GitHub, Map<string, number | undefined>>();
 
 async function findMergedPull(github: GitHub, sha: string, options: GitHubCallOptions) {
-  const known = mergedPulls.get(github) ?? new Map<string, number | undefined>();
-  mergedPulls.set(github, known);
+  const cache = mergedPulls.get(github) ?? new Map<string, number | undefined>();
+  mergedPulls.set(github, cache);
 
-  known.set(sha, known.get(sha) ?? (await readMergedPull(github, sha, options))?.number);
-  return known.get(sha);
+  cache.set(sha, cache.get(sha) ?? (await readMergedPull(github, sha, options))?.number);
+  return cache.get(sha);
 }
 
 async function readMergedPull(github: GitHub, sha: string, options: GitHubCallOptions) {

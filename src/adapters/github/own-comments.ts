@@ -11,7 +11,10 @@ export interface OwnComment {
   readonly part: number;
 }
 
-/** Returns the hidden marker that identifies our comment. A marker only counts on the first line, from our own account. */
+/**
+ * Returns the hidden marker that identifies our comment: `<!-- talos-chatops plan%20main 1 -->` for part 1 of the key
+ * `plan main`. A marker only counts on the first line, from our own account.
+ */
 export function commentMarker(key: string, part: number): string {
   return `${markerStart(key)}${part} -->`;
 }
@@ -73,12 +76,12 @@ export interface CommentIdentity {
 // The account behind a workflow's own token. A person's login can't contain brackets.
 export const actionsLogin = "github-actions[bot]";
 
-const known = new WeakMap<GitHub, Promise<CommentIdentity>>();
+const identityCache = new WeakMap<GitHub, Promise<CommentIdentity>>();
 
 /** Reads and caches the account that the token belongs to. Falls back to `github-actions[bot]`. */
 export function readIdentity(github: GitHub, { signal }: GitHubCallOptions): Promise<CommentIdentity> {
   // All callers share the request, so one caller's timeout must not abort it.
-  const read = () => once(known, github, () => queryViewer(github));
+  const read = () => once(identityCache, github, () => queryViewer(github));
   return signal === undefined ? read() : untilAborted(read, signal);
 }
 
@@ -90,7 +93,7 @@ async function queryViewer(github: GitHub): Promise<CommentIdentity> {
   const { graphql } = await github.octokit();
   const call = graphql("{ viewer { login databaseId } }", { request: { retries: 1 } });
   const answer = await call.catch((error: unknown) => {
-    if (isUnavailable(error)) known.delete(github);
+    if (isUnavailable(error)) identityCache.delete(github);
   });
   return parseViewer(answer) ?? { login: actionsLogin };
 }

@@ -23,7 +23,10 @@ export async function queryRepository<Fields>(
   }
 }
 
-/** Queries fields that have no REST fallback. It retries during an outage, and throws if any part of the query fails. */
+/**
+ * Queries fields that have no REST fallback.
+ * It retries during an outage, and throws if any part of the query fails.
+ */
 export async function sendRepositoryQuery<Fields>(
   github: GitHub,
   fields: readonly string[],
@@ -33,6 +36,7 @@ export async function sendRepositoryQuery<Fields>(
     return await sendQuery<Fields>(github, fields, options);
   } catch (error) {
     if (!github.outlastsOutages || !isUnavailable(error)) throw error;
+    // Unlike `github.query`, Octokit's own `graphql` retries.
     const { graphql } = await github.octokit();
     return sendQuery<Fields>({ ...github, query: graphql }, fields, options);
   }

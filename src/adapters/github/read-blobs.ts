@@ -12,7 +12,8 @@ import type { Tree, TreeEntry } from "./list-tree.ts";
 import { exactText, type QueriedBlob, queryRepository } from "./query-repository.ts";
 
 /** One connection's cache of files, by blob ID. Two commits of a repository share most blobs. */
-interface Blobs {
+interface BlobCache {
+  /** The result of `readBlob` for each file that a caller has requested. */
   readonly texts: Map<string, Promise<string>>;
   /** The results of the bulk calls. A value is undefined if GitHub didn't return the file's exact content. */
   readonly fetched: Map<string, string | undefined>;
@@ -24,13 +25,13 @@ interface Blobs {
   failures: number;
 }
 
-const connections = new WeakMap<GitHub, Blobs>();
+const caches = new WeakMap<GitHub, BlobCache>();
 
 /** The files per call, indexed by the number of failed calls. GitHub aborts a query after 10 seconds. */
 const batchSizes = [500, 100];
 
 /** Prefetching stops after this many bytes. */
-const maxAheadBytes = 32 * 1024 * 1024;
+const maxPrefetchBytes = 32 * 1024 * 1024;
 
 /**
  * Reads a file's text, and prefetches other files of the tree that may be needed next.
@@ -39,7 +40,7 @@ const maxAheadBytes = 32 * 1024 * 1024;
  */
 export function readBlob(github: GitHub, file: TreeEntry, tree: Tree, options: GitHubCallOptions): Promise<string> {
   const blobs = blobsOf(github);
-  const read = async () => (await readInBulk(github, file, tree, options)) ?? readAlone(github, file, options);
+  const read = async () => (await readInBulk(github, file, tree, options)) ?? readThroughRest(github, file, options);
 
   const text = blobs.texts.get(file.sha) ?? read();
   blobs.texts.set(file.sha, text);
@@ -50,8 +51,8 @@ export function readBlob(github: GitHub, file: TreeEntry, tree: Tree, options: G
 
 const isAboutContent = (error: unknown) => error instanceof UserError && error.code === "config_invalid";
 
-function blobsOf(github: GitHub): Blobs {
-  const blobs = connections.get(github) ?? {
+function blobsOf(github: GitHub): BlobCache {
+  const blobs = caches.get(github) ?? {
     texts: new Map(),
     fetched: new Map(),
     waiting: new Set(),
@@ -59,17 +60,18 @@ function blobsOf(github: GitHub): Blobs {
     fetchedBytes: 0,
     failures: 0,
   };
-  connections.set(github, blobs);
+  caches.set(github, blobs);
   return blobs;
 }
 
+/** Reads a file as part of a GraphQL batch. Returns undefined if the file must be read through REST instead. */
 async function readInBulk(github: GitHub, file: TreeEntry, tree: Tree, options: GitHubCallOptions) {
   const blobs = blobsOf(github);
   if (github.query === undefined) return undefined;
 
   if (!blobs.fetched.has(file.sha)) {
     blobs.waiting.add(file);
-    const done = blobs.turn.then(() => fetchWith(github, file, tree, options));
+    const done = blobs.turn.then(() => fetchBatchWith(github, file, tree, options));
     blobs.turn = done.catch(() => undefined);
     await done.finally(() => blobs.waiting.delete(file));
   }
@@ -77,13 +79,13 @@ async function readInBulk(github: GitHub, file: TreeEntry, tree: Tree, options: 
 }
 
 /** Fetches a batch that includes `file`. Does nothing if the file is cached or bulk calls have failed twice. */
-async function fetchWith(github: GitHub, file: TreeEntry, tree: Tree, options: GitHubCallOptions): Promise<void> {
+async function fetchBatchWith(github: GitHub, file: TreeEntry, tree: Tree, options: GitHubCallOptions): Promise<void> {
   const blobs = blobsOf(github);
   const size = batchSizes[blobs.failures];
   if (size === undefined || blobs.fetched.has(file.sha)) return;
 
   const isNew = ({ sha }: TreeEntry) => !blobs.fetched.has(sha);
-  const others = blobs.fetchedBytes < maxAheadBytes ? tree.known().filter(isNew) : [];
+  const others = blobs.fetchedBytes < maxPrefetchBytes ? tree.known().filter(isNew) : [];
   const waiting = [...blobs.waiting].filter(isNew);
   // The first batch is often the only one. Later ones mostly fetch what another commit has changed.
   const batch = chooseBatch(file, { waiting, others, size, fillsUp: blobs.fetched.size === 0 });
@@ -92,7 +94,7 @@ async function fetchWith(github: GitHub, file: TreeEntry, tree: Tree, options: G
   const answer = await queryRepository<Readonly<Record<string, QueriedBlob>>>(github, fields, options);
   if (answer === undefined) {
     blobs.failures += 1;
-    return fetchWith(github, file, tree, options);
+    return fetchBatchWith(github, file, tree, options);
   }
 
   for (const [index, { sha, bytes }] of batch.entries()) {
@@ -101,7 +103,7 @@ async function fetchWith(github: GitHub, file: TreeEntry, tree: Tree, options: G
   }
 }
 
-async function readAlone(github: GitHub, { path, sha }: TreeEntry, options: GitHubCallOptions): Promise<string> {
+async function readThroughRest(github: GitHub, { path, sha }: TreeEntry, options: GitHubCallOptions): Promise<string> {
   const { rest, repo } = await openApi(github, options);
   const { data } = await awaitApi(rest.git.getBlob({ ...repo, file_sha: sha }), `read ${path}`, "contents: read");
   try {

@@ -9,6 +9,7 @@ export async function readContents(
   paths: readonly string[],
   options: GitHubCallOptions,
 ): Promise<ReadonlyMap<string, string>> {
+  // One GraphQL alias for each pair: `c2p0` is the Git object ID of the first path in the third commit.
   const fields = commits.flatMap((sha, row) =>
     paths.map((path, column) => {
       const expression = JSON.stringify(`${sha}:${path === "." ? "" : path}`);
@@ -21,6 +22,6 @@ export async function readContents(
     "contents: read",
   );
 
-  const contentOf = (row: number) => paths.map((_, column) => answer[`c${row}p${column}`]?.oid).join();
-  return new Map(commits.map((sha, row) => [sha, contentOf(row)]));
+  const fingerprintOf = (row: number) => paths.map((_, column) => answer[`c${row}p${column}`]?.oid).join();
+  return new Map(commits.map((sha, row) => [sha, fingerprintOf(row)]));
 }

@@ -52,7 +52,9 @@ export async function readOverview(
 
   const { totalCount, nodes } = answer.pullRequest?.comments ?? { totalCount: 0, nodes: [] };
   const settings = exactText(answer.settings);
-  if (nodes.length < totalCount || (answer.settings !== null && settings === undefined)) return undefined;
+  const lacksComments = nodes.length < totalCount;
+  const hasUnreadableSettings = answer.settings !== null && settings === undefined;
+  if (lacksComments || hasUnreadableSettings) return undefined;
 
   const texts = new Map<string, string>();
   for (const [index, file] of files.entries()) {

@@ -11,7 +11,7 @@ type RequestFields = Omit<UserRequest, "id">;
 /**
  * Reads the comment or label event with this request ID.
  *
- * @returns undefined if it doesn't exist, was withdrawn, was created by a bot or an App, or is on an issue that takes no
+ * @returns undefined if it doesn't exist, was withdrawn, is from a bot or an App, or is on an issue that takes no
  * commands
  */
 export async function readRequest(
@@ -74,7 +74,7 @@ const editQuery = "query ($id: ID!) { node(id: $id) { ... on IssueComment { last
 /**
  * Checks that a comment has never been edited.
  *
- * The REST API only has `created_at` and `updated_at` in whole seconds, so it hides an edit in the comment's first second.
+ * The REST API only has `created_at` and `updated_at` in whole seconds, so it hides an edit in the first second.
  * https://docs.github.com/en/graphql/reference/objects#issuecomment
  */
 export async function isOriginalComment(github: GitHub, nodeId: string, { signal }: GitHubCallOptions) {

@@ -59,14 +59,14 @@ export function readWorkflow(path: string, text: string): Workflow | undefined {
   const document = parseDocument(text, { prettyErrors: false, logLevel: "silent" });
   if (document.errors.length > 0) return undefined;
 
-  const root = toMap(safely(() => document.toJS({ maxAliasCount: 50 })));
-  const named = Object.entries(toMap(root["jobs"])).map(([name, job]) => ({ name, job: toMap(job) }));
-  const jobs = named.map(({ job }) => job);
+  const root = toMap(undefinedOnError(() => document.toJS({ maxAliasCount: 50 })));
+  const namedJobs = Object.entries(toMap(root["jobs"])).map(([name, job]) => ({ name, job: toMap(job) }));
+  const jobs = namedJobs.map(({ job }) => job);
   if (jobs.length === 0) return undefined;
 
   const on = root["on"];
-  const ours = jobs.filter((job) => usesOf(job).some(isOurs));
-  const nodeJobs = ours.filter((job) => "talosconfig" in inputsOf(job));
+  const ourJobs = jobs.filter((job) => usesOf(job).some(isOurs));
+  const nodeJobs = ourJobs.filter((job) => "talosconfig" in inputsOf(job));
   const version = toMap(root["env"])[versionVariable];
   return {
     path,
@@ -75,21 +75,21 @@ export function readWorkflow(path: string, text: string): Workflow | undefined {
     version: version === undefined ? undefined : Number(version),
     isOffline: jobs.every(isOffline),
     triggers: triggersOf(on),
-    pathFilters: ours.length === 0 ? [] : pathFiltersOf(on),
+    pathFilters: ourJobs.length === 0 ? [] : pathFiltersOf(on),
     schedules: [toMap(on)["schedule"] ?? []].flat().map(scheduleEntryOf),
     dispatchInputs: Object.keys(toMap(toMap(toMap(on)["workflow_dispatch"])["inputs"])),
     runName: textOf(root["run-name"]),
     uses: jobs.flatMap(usesOf),
-    tasks: new Map(named.flatMap(({ name, job }) => (ours.includes(job) ? [[name, taskOf(job)] as const] : []))),
-    labels: ours.map(labelsOf).filter(({ length }) => length > 0),
+    tasks: new Map(namedJobs.flatMap(({ name, job }) => (ourJobs.includes(job) ? [[name, taskOf(job)] as const] : []))),
+    labels: ourJobs.map(labelsOf).filter(({ length }) => length > 0),
     nodeRunner: nodeJobs.map((job) => labelsOf(job).at(-1)).find(Boolean),
-    environments: [...new Set(ours.flatMap(environmentOf))],
+    environments: [...new Set(ourJobs.flatMap(environmentOf))],
     secrets: JSON.stringify(jobs).match(/(?<=\bsecrets\.)\w+/g) ?? [],
     setsPermissions: "permissions" in root,
     permissions: widest([root, ...jobs].map(permissionsOf)),
-    call: ours.length === 0 ? undefined : callOf(toMap(toMap(root["jobs"])[callingJob])),
+    call: ourJobs.length === 0 ? undefined : callOf(toMap(toMap(root["jobs"])[callingJob])),
     usesTailscale: nodeJobs.flatMap(stepsOf).some(({ id }) => id === tunnelStep),
-    shortJobs: named.filter(({ job }) => endsEarly(job)).map(({ name }) => name),
+    shortJobs: namedJobs.filter(({ job }) => hasShortTimeout(job)).map(({ name }) => name),
   };
 }
 
@@ -169,7 +169,7 @@ function readNames(value: unknown): readonly string[] {
 /** The default of both a job's `timeout-minutes` and the action's input of that name. */
 const defaultMinutes = 360;
 
-function endsEarly(job: Fields): boolean {
+function hasShortTimeout(job: Fields): boolean {
   const minutesOf = (fields: Fields) => Number(fields["timeout-minutes"] ?? defaultMinutes);
   return inputsOf(job)["phase"] === "operate" && minutesOf(job) < minutesOf(inputsOf(job));
 }
@@ -194,7 +194,7 @@ function textOf(value: unknown): string {
   return typeof value === "string" ? value : "";
 }
 
-function safely(read: () => unknown): unknown {
+function undefinedOnError(read: () => unknown): unknown {
   try {
     return read();
   } catch {

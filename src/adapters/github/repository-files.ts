@@ -36,10 +36,10 @@ export function openRepositoryFiles(
       const entry = await tree.find(path, { signal });
       if (entry === undefined || entry.kind === "directory") return undefined;
 
-      refuseOddFile(path, entry, limits);
+      requireSmallRegularFile(path, entry, limits);
       if (!requested.has(entry.sha)) requestedBytes += entry.bytes;
       requested.add(entry.sha);
-      refuseTooMuch(requested.size, requestedBytes, limits);
+      requireWithinTotals(requested.size, requestedBytes, limits);
 
       return readBlob(github, entry, tree, { signal });
     },
@@ -74,7 +74,7 @@ export async function listFileIds(
   return ids;
 }
 
-function refuseOddFile(path: string, entry: TreeEntry, { maxBytes }: FileLimits): void {
+function requireSmallRegularFile(path: string, entry: TreeEntry, { maxBytes }: FileLimits): void {
   if (entry.kind === "symlink" || entry.kind === "submodule") {
     throw new UserError(`Cannot read ${path}: it is a ${entry.kind === "symlink" ? "symbolic link" : "submodule"}`, {
       code: "file_missing",
@@ -91,7 +91,7 @@ function refuseOddFile(path: string, entry: TreeEntry, { maxBytes }: FileLimits)
   }
 }
 
-function refuseTooMuch(files: number, bytes: number, { maxFiles, maxBytes }: FileLimits): void {
+function requireWithinTotals(files: number, bytes: number, { maxFiles, maxBytes }: FileLimits): void {
   const maxTotal = maxBytes * maxLargeFiles;
   if (files <= maxFiles && bytes <= maxTotal) return;
 

@@ -30,7 +30,10 @@ export async function listRunsSince(
   }
 }
 
-/** Checks whether a GitHub App started the run. A workflow's own token doesn't count, because every writer can use it. */
+/**
+ * Checks whether a GitHub App started the run.
+ * A workflow's own token doesn't count, because every writer can use it.
+ */
 export function isStartedByApp({ event, actor }: WorkflowRun): boolean {
   return event === "workflow_dispatch" && actor?.isBot === true && actor.login !== actionsLogin;
 }

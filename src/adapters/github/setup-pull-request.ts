@@ -1,8 +1,14 @@
-/** The pull request with the files that `setup`, `migrate` or `uninstall` changes. No local branch or file is touched. */
+/**
+ * The pull request with the files that `setup`, `migrate` or `uninstall` changes.
+ * No local branch or file is touched.
+ */
 import { type GitHub, type GitHubCallOptions, openApi } from "./connect-github.ts";
 import { awaitApi } from "./github-error.ts";
 
-/** A command's open pull request. Its commit is deliberately left out, because anyone with write access can push to it. */
+/**
+ * A command's open pull request.
+ * Its commit is deliberately left out, because anyone with write access can push to it.
+ */
 export interface OpenProposal {
   readonly number: number;
   readonly branch: string;

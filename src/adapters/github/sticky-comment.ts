@@ -39,7 +39,8 @@ export async function publishStickyComment(
   const created: OwnComment[] = [];
   for (const body of missing) created.push(await createOnce(github, comment, body, options));
 
-  const current = missing.length === 0 ? before : await listWith(github, comment, created, options);
+  const current = missing.length === 0 ? before : await listIncluding(github, comment, created, options);
+  // The list is sorted oldest first, so concurrent runs keep the same comment for each part.
   const kept = bodies.map((_, index) => current.find(({ part }) => part === index + 1));
   const surplus = current.filter((posted) => !kept.includes(posted));
   const stale = kept.flatMap((posted, index) => {
@@ -83,11 +84,13 @@ export async function retireStickyComment(
 ): Promise<boolean> {
   const comments = await listOwnComments(github, target, options);
   for (const { id, body } of comments) {
-    const retired = `${commentMarker("retired", 1)}\n${edit(body.replace(/^.*\r?\n/, ""))}`;
+    const retired = `${commentMarker("retired", 1)}\n${edit(withoutMarkerLine(body))}`;
     await awaitApi(update(github, { ...target, id }, retired, options), "update the comment", "issues: write");
   }
   return comments.length > 0;
 }
+
+const withoutMarkerLine = (body: string): string => body.replace(/^.*\r?\n/, "");
 
 /**
  * Replaces the text below a comment's marker.
@@ -132,7 +135,7 @@ async function createOnce(
  *
  * Waits until GitHub lists the new comments, because only then does the list include every older duplicate.
  */
-async function listWith(
+async function listIncluding(
   github: GitHub,
   target: CommentTarget,
   created: readonly OwnComment[],
@@ -148,6 +151,7 @@ async function listWith(
 /** The IDs of comments whose edit failed during an outage, by connection. GitHub may still apply such an edit later. */
 const unconfirmedEdits = new WeakMap<GitHub, Set<number>>();
 
+/** Edits a comment. The first attempt has no automatic retries, so that we notice if its outcome is unknown. */
 async function update(
   github: GitHub,
   { number, id }: Record<"number" | "id", number>,
@@ -213,12 +217,13 @@ export interface LiveComment {
  * @param formerKey an existing comment with this key is reused, and gets the target's key
  */
 export function openLiveComment(github: GitHub, target: CommentTarget, formerKey?: string): LiveComment {
-  let known: OwnComment | undefined;
+  let current: OwnComment | undefined;
   const find = async (key: string, options: GitHubCallOptions) =>
     (await listOwnComments(github, { ...target, key }, options)).find(({ part }) => part === 1);
 
   const compose = (edit: (found: string) => string) =>
-    `${commentMarker(target.key, 1)}\n${edit(known?.body.replace(/^.*\r?\n/, "") ?? "")}`;
+    `${commentMarker(target.key, 1)}\n${edit(withoutMarkerLine(current?.body ?? ""))}`;
+  /** Returns undefined if the comment was deleted. */
   const replace = ({ id }: OwnComment, body: string, options: GitHubCallOptions) =>
     awaitApi(
       update(github, { ...target, id }, body, options).catch(ignoreStatus(404)),
@@ -228,25 +233,26 @@ export function openLiveComment(github: GitHub, target: CommentTarget, formerKey
 
   return {
     get url() {
-      return known?.url;
+      return current?.url;
     },
     async write(edit, options) {
-      if (formerKey !== undefined) known ??= await find(formerKey, options);
-      known ??= await find(target.key, options);
+      if (formerKey !== undefined) current ??= await find(formerKey, options);
+      current ??= await find(target.key, options);
 
       const body = compose(edit);
-      if (known !== undefined && options.isFinal && unconfirmedEdits.get(github)?.has(known.id)) {
-        known = await repost(github, { ...target, old: known }, body, options);
+      if (current !== undefined && options.isFinal && unconfirmedEdits.get(github)?.has(current.id)) {
+        current = await repost(github, { ...target, old: current }, body, options);
         return;
       }
-      if (known !== undefined && (await replace(known, body, options))) return;
+      if (current !== undefined && (await replace(current, body, options))) return;
 
       // The first lookup may have been stale, so check for an older comment after posting, and keep only the older one.
       const created = await createOnce(github, target, body, options);
-      known = (await listWith(github, target, [created], options)).find(({ part }) => part === 1) ?? created;
-      if (known.id === created.id) return;
+      current = (await listIncluding(github, target, [created], options)).find(({ part }) => part === 1) ?? created;
+      if (current.id === created.id) return;
 
-      await replace(known, compose(edit), options);
+      // Compose again, because `edit` must now get the older comment's text.
+      await replace(current, compose(edit), options);
       await remove(github, created, options);
     },
   };

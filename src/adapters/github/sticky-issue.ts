@@ -35,33 +35,34 @@ export interface PublishedIssue {
 /** Opens, updates or closes the issue with this key, so that it is open while there is a `body`. */
 export function publishStickyIssue(
   github: GitHub,
-  wanted: StickyIssue,
+  problem: StickyIssue,
   options: GitHubCallOptions,
 ): Promise<PublishedIssue> {
-  return awaitApi(publish(github, wanted, options), "update an issue", "issues: write");
+  return awaitApi(publish(github, problem, options), "update an issue", "issues: write");
 }
 
-async function publish(github: GitHub, wanted: StickyIssue, options: GitHubCallOptions): Promise<PublishedIssue> {
+async function publish(github: GitHub, problem: StickyIssue, options: GitHubCallOptions): Promise<PublishedIssue> {
   const { rest, repo } = await openApi(github, options);
-  const [issue] = await listOwnIssues(github, wanted.key, options);
-  if (wanted.body === undefined)
-    return issue && !mayLast(wanted, issue.body)
-      ? close(github, issue.number, wanted, options)
-      : { action: "untouched" };
+  const [issue] = await listOwnIssues(github, problem.key, options);
+  if (problem.body === undefined) {
+    if (issue === undefined || mayLast(problem, issue.body)) return { action: "untouched" };
+    return close(github, issue.number, problem, options);
+  }
 
-  const markers = [wanted.key, wanted.incident]
+  // The key's marker must be the first line, where `listOwnIssues` looks for it.
+  const markers = [problem.key, problem.incident]
     .flatMap((key) => (key === undefined ? [] : `${issueMarker(key)}\n`))
     .join("");
-  const text = { title: wanted.title, body: markers + nodesMarker(wanted) + wanted.body };
+  const text = { title: problem.title, body: markers + nodesMarker(problem) + problem.body };
   if (issue === undefined) return { action: "opened", ...(await createIssue(github, text, options)) };
 
   const { number, html_url: url } = issue;
-  const isSame = issue.body === text.body && issue.title === text.title;
-  const isKnown = wanted.incident !== undefined && issue.body?.replaceAll("\r\n", "\n").startsWith(markers);
-  if (isSame || isKnown) return { action: "untouched", number, url };
+  const isUnchanged = issue.body === text.body && issue.title === text.title;
+  const isSameIncident = problem.incident !== undefined && issue.body?.replaceAll("\r\n", "\n").startsWith(markers);
+  if (isUnchanged || isSameIncident) return { action: "untouched", number, url };
 
   // Post a comment too, because GitHub sends no notification for an edit.
-  if (wanted.incident || hasSpread(wanted, issue.body)) await comment(github, number, wanted.body, options);
+  if (problem.incident || hasSpread(problem, issue.body)) await comment(github, number, problem.body, options);
   await rest.issues.update({ ...repo, issue_number: number, ...text });
   return { action: "updated", number, url };
 }
@@ -133,7 +134,7 @@ async function comment(github: GitHub, number: number, body: string, options: Gi
 /** Returns the node names for the marker: at most 50, to leave room for the text in a large cluster. */
 const listedNodes = ({ nodes = [] }: StickyIssue) => nodes.slice(0, 50).map(encodeURIComponent);
 
-const nodesIn = (text?: string | null) => /^<!-- nodes (.*) -->/m.exec(text ?? "")?.[1]?.split(" ") ?? [];
+const parseNodesMarker = (text?: string | null) => /^<!-- nodes (.*) -->/m.exec(text ?? "")?.[1]?.split(" ") ?? [];
 
 /** Returns the hidden line that lists a problem's nodes, if it has any. */
 export function nodesMarker(problem: StickyIssue): string {
@@ -142,10 +143,10 @@ export function nodesMarker(problem: StickyIssue): string {
 
 /** Checks whether the problem affects a node that the earlier text doesn't list. */
 export function hasSpread(problem: StickyIssue, earlier?: string | null): boolean {
-  return listedNodes(problem).some((node) => !nodesIn(earlier).includes(node));
+  return listedNodes(problem).some((node) => !parseNodesMarker(earlier).includes(node));
 }
 
 /** Checks whether the earlier text lists a node that may still have the problem. */
 export function mayLast({ nodes = [] }: StickyIssue, earlier?: string | null): boolean {
-  return nodes.some((node) => nodesIn(earlier).includes(encodeURIComponent(node)));
+  return nodes.some((node) => parseNodesMarker(earlier).includes(encodeURIComponent(node)));
 }

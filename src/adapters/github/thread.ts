@@ -31,14 +31,14 @@ function fromPullRequest({ merged, ...pull }: PullRequest): Thread {
 async function readIssue(github: GitHub, number: number, options: GitHubCallOptions): Promise<Thread | undefined> {
   const { rest, repo } = await openApi(github, options);
   // 410 means that the issue was deleted. An operation that started there must still be able to resume.
-  const call = rest.issues.get({ ...repo, issue_number: number }).then(
+  const isIssue = rest.issues.get({ ...repo, issue_number: number }).then(
     ({ data }) => !data.pull_request,
     (error: unknown) => {
       if (failureStatus(error) === 410) return true;
       return ignoreStatus(404)(error);
     },
   );
-  if (!(await awaitApi(call, `read issue ${number}`, "issues: read"))) return undefined;
+  if (!(await awaitApi(isIssue, `read issue ${number}`, "issues: read"))) return undefined;
 
   const { name, sha } = await readDefaultBranch(github, options);
   const head = { headRef: name, headSha: sha, baseSha: sha };

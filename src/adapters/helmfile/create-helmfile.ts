@@ -11,13 +11,16 @@ import { spawnHelmfile } from "./spawn-helmfile.ts";
 
 type Environment = Readonly<Record<string, string | undefined>>;
 
-/** The variables that helm needs to download charts. Others, such as HELM_KUBEAPISERVER, could select another cluster. */
-const inherited =
+/**
+ * The variables that helm needs to download charts.
+ * Others, such as HELM_KUBEAPISERVER, could select another cluster.
+ */
+const inheritedVariables =
   /^(PATH|HOME|SYSTEMROOT|(HTTPS?|NO)_PROXY|SSL_CERT_(FILE|DIR)|(HELM|XDG)_(CACHE|CONFIG|DATA)_HOME|HELM_(PLUGINS|REGISTRY_CONFIG))$/i;
 
 /** Creates the calls that run helmfile, on a temporary copy of its inputs and with a filtered environment. */
 export function createHelmfile(environment: Environment): Helmfile & { readonly version: HelmVersions } {
-  const env = Object.fromEntries(Object.entries(environment).filter(([name]) => inherited.test(name)));
+  const env = Object.fromEntries(Object.entries(environment).filter(([name]) => inheritedVariables.test(name)));
   const cwd = environment["RUNNER_TEMP"] || tmpdir();
 
   const run = async (action: string, args: readonly string[], call: HelmfileCall) => {

@@ -82,19 +82,21 @@ async function followLog(input: Readable, { cwd, onLine }: SpawnOptions): Promis
   for await (const raw of createInterface({ input })) {
     // Hide keys and long lines entirely. The redactor recognizes neither one line of a key nor a truncated secret.
     if (/BEGIN [A-Z0-9 ]*PRIVATE KEY/.test(raw)) isInKey = true;
-    const shown = showLine(raw, isInKey);
+    const safeLine = hideUnsafeLine(raw, isInKey);
     if (/END [A-Z0-9 ]*PRIVATE KEY/.test(raw)) isInKey = false;
 
-    const line = stripVTControlCharacters(shown).replaceAll(`${cwd}/`, "").trim();
+    const line = stripVTControlCharacters(safeLine).replaceAll(`${cwd}/`, "").trim();
     if (line === "") continue;
     onLine(line);
 
+    // Helm reports `Error: …`, and helmfile reports `in ./helmfile.yaml: …`.
     if (/^error\b.*: /i.test(line)) causes.helm = line.replace(/^error: /i, "");
     if (/^in \S+: /.test(line)) causes.helmfile = line;
     release ??= failedRelease(line, causes.last);
     causes.last = line;
   }
 
+  // If helmfile's line ends with a colon, complete it with the log's last line.
   const cause = causes.helm || causes.helmfile.replace(/:$/, () => `: ${causes.last}`) || causes.last;
   return release === undefined ? cause : `release ${release}: ${cause}`;
 }
@@ -109,7 +111,7 @@ function failedRelease(line: string, previous: string): string | undefined {
   return /^in \S+: \[release "([^"]+)"/.exec(line)?.[1];
 }
 
-function showLine(line: string, isInKey: boolean): string {
+function hideUnsafeLine(line: string, isInKey: boolean): string {
   if (isInKey) return "(private key not shown)";
   if (line.length > maxLineLength) return "(long line not shown)";
   return line;

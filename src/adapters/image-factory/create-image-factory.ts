@@ -66,7 +66,7 @@ export function createImageFactory(options: ImageFactoryOptions): ImageFactory {
 }
 
 async function submit(base: URL, schematic: string, request: RetryOptions): Promise<string> {
-  const { status, text } = await post(base, schematic, request).catch((error: unknown) => {
+  const { status, text } = await postSchematic(base, schematic, request).catch((error: unknown) => {
     if (request.signal.aborted) throw error;
     throw submitFailed(base, describeFailure(error, request.timeoutMs), { cause: error });
   });
@@ -84,7 +84,7 @@ async function submit(base: URL, schematic: string, request: RetryOptions): Prom
   return id;
 }
 
-async function post(base: URL, schematic: string, request: RetryOptions) {
+async function postSchematic(base: URL, schematic: string, request: RetryOptions) {
   const url = schematicsUrl(base);
   const headers = { "content-type": "application/yaml" };
   const response = await fetchRetrying(url, { method: "POST", body: schematic, headers, redirect: "error" }, request);
@@ -111,7 +111,7 @@ async function readSchematic(base: URL, id: string, request: RetryOptions): Prom
       cause,
     });
 
-  const { status, text } = await get(base, id, request).catch((error: unknown) => {
+  const { status, text } = await getSchematic(base, id, request).catch((error: unknown) => {
     if (request.signal.aborted) throw error;
     throw failed(describeFailure(error, request.timeoutMs), { cause: error });
   });
@@ -122,14 +122,14 @@ async function readSchematic(base: URL, id: string, request: RetryOptions): Prom
   return text;
 }
 
-async function get(base: URL, id: string, request: RetryOptions) {
+async function getSchematic(base: URL, id: string, request: RetryOptions) {
   const url = `${schematicsUrl(base)}/${encodeURIComponent(id)}`;
   const response = await fetchRetrying(url, { method: "GET", redirect: "error" }, request);
   return { status: response.status, text: await readText(response, maxBytes) };
 }
 
 /** Splits an image reference of the form `host/name:tag@digest`. The tag and the digest are optional. */
-const pattern =
+const imageReferencePattern =
   /^(?<host>[^/\s]+)\/(?<name>[a-z0-9][a-z0-9._/-]*?)(?::(?<tag>\w[\w.-]{0,127}))?(?:@(?<digest>[a-z0-9]+:[0-9a-f]{32,128}))?$/;
 
 const maxRedirects = 3;
@@ -166,8 +166,7 @@ const manifestSchema = z.object({
 
 /**
  * Lists the architectures of an image.
- * An index lists its platforms, with `unknown` for attestations. A single-platform image has its platform in its
- * config.
+ * An index lists its platforms, with `unknown` for attestations. A single-platform image has it in its config.
  */
 async function readArchitectures(query: ImageQuery): Promise<readonly string[]> {
   const { manifests = [], config } = manifestSchema.safeParse(await readJson(query)).data ?? {};
@@ -197,7 +196,7 @@ async function parseBody(response: Response, query: ImageQuery): Promise<unknown
  */
 async function callRegistry(method: ImageLookup["method"], query: ImageQuery, path?: string): Promise<Response> {
   const { factory, reference } = query;
-  const { host, name, tag, digest } = pattern.exec(reference)?.groups ?? {};
+  const { host, name, tag, digest } = imageReferencePattern.exec(reference)?.groups ?? {};
   if (host === undefined || name === undefined) throw checkFailed(reference, "it isn't a full image reference");
 
   const lookup = { ...query, name, method };
@@ -205,16 +204,17 @@ async function callRegistry(method: ImageLookup["method"], query: ImageQuery, pa
   const manifest = `manifests/${digest ?? tag ?? "latest"}`;
   const url = requireAllowedUrl(`${scheme}//${host}/v2/${name}/${path ?? manifest}`, lookup);
 
-  const first = await follow(url, lookup);
+  const first = await sendFollowingRedirects(url, lookup);
   if (first.status !== 401) return first;
-  return follow(url, lookup, await getToken(first, lookup));
+  return sendFollowingRedirects(url, lookup, await getToken(first, lookup));
 }
 
 /** Follows redirects manually, to check each address. */
-async function follow(url: URL, lookup: ImageLookup, token?: string): Promise<Response> {
+async function sendFollowingRedirects(url: URL, lookup: ImageLookup, token?: string): Promise<Response> {
   let target = url;
   for (let redirects = 0; redirects <= maxRedirects; redirects++) {
     const headers: Record<string, string> = { accept: manifestTypes };
+    // Never pass the token on to another host.
     if (token !== undefined && target.host === url.host) headers["authorization"] = `Bearer ${token}`;
     const response = await send(target, { method: lookup.method, redirect: "manual", headers }, lookup);
 

@@ -77,7 +77,8 @@ async function requestRest(part: FileHandle, download: Download): Promise<Respon
   const { size } = await part.stat();
   const etag = await readFile(`${path}.etag`, "utf8").catch(() => "");
 
-  if (size > 0 && etag.startsWith('"')) {
+  const isStrongEtag = etag.startsWith('"'); // a weak one, `W/"…"`, doesn't promise identical bytes
+  if (size > 0 && isStrongEtag) {
     const rest = await get(url, { range: `bytes=${size}-` }, download);
     const [, first, last, total] = /^bytes (\d+)-(\d+)\/(\d+)$/.exec(rest.headers.get("content-range") ?? "") ?? [];
     const isRest = rest.status === 206 && Number(first) === size && Number(last) + 1 === Number(total);
@@ -91,6 +92,7 @@ async function requestRest(part: FileHandle, download: Download): Promise<Respon
     throw failed(download, `the factory responded with ${whole.status}`, hint);
   }
 
+  // Truncate first, so that a crash can't leave the old bytes with the new ETag.
   await part.truncate();
   await writeFile(`${path}.etag`, whole.headers.get("etag") ?? "");
   return whole;

@@ -14,7 +14,10 @@ const programs = [
 
 const limits = { timeout: 120_000, maxBuffer: 32 * 1024 * 1024 };
 
-/** Creates the function that builds a kustomization. That function returns undefined if neither program is installed. */
+/**
+ * Creates the function that builds a kustomization.
+ * That function returns undefined if neither program is installed.
+ */
 export function createKustomize(environment: Readonly<Record<string, string | undefined>>): Kustomize {
   const { PATH, HOME, SYSTEMROOT, RUNNER_TEMP } = environment;
   return async (folder, inputs, { signal }) => {

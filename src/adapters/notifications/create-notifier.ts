@@ -23,7 +23,7 @@ export function createNotifier(
   { name, notifications = [] }: Pick<Cluster, "name" | "notifications">,
   options: NotifierOptions,
 ): Notifier {
-  const silencing = notifications.filter(({ silence }) => silence.length > 0);
+  const targetsWithSilences = notifications.filter(({ silence }) => silence.length > 0);
 
   return {
     send(notice, retry) {
@@ -31,21 +31,22 @@ export function createNotifier(
       return deliver(targets, (target, abortable) => send(notice, target, options, abortable), retry);
     },
     holdSilences: (seconds) =>
-      deliver(silencing, async (target, abortable) => {
+      deliver(targetsWithSilences, async (target, abortable) => {
         const silences = { cluster: name, matchers: target.silence, seconds };
-        await holdSilences(await reach(target, options, abortable), silences, abortable);
+        await holdSilences(await connectToReplicas(target, options, abortable), silences, abortable);
       }),
     endSilences: () =>
-      deliver(silencing, async (target, abortable) => {
-        await callEach(await reach(target, options, abortable), (call) => endSilences(call, name, abortable));
+      deliver(targetsWithSilences, async (target, abortable) => {
+        await callEach(await connectToReplicas(target, options, abortable), (call) =>
+          endSilences(call, name, abortable),
+        );
       }),
   };
 }
 
 /**
  * Tells whether a target should receive a notice.
- * Alertmanager is stateful, so it gets the events that start or end a problem. Other targets get what a user should
- * read.
+ * Alertmanager is stateful, so it gets the events that start or end a problem. Others get what a user should read.
  */
 function wants({ type, also }: NotificationTarget, { event, isRepeat }: Notice): boolean {
   if (type === "alertmanager") return event !== "started" && event !== "blocked";
@@ -55,7 +56,7 @@ function wants({ type, also }: NotificationTarget, { event, isRepeat }: Notice):
 
 async function send(notice: Notice, target: NotificationTarget, options: NotifierOptions, abortable: Abortable) {
   const { type } = target;
-  await callEach(await reach(target, options, abortable), async (call) => {
+  await callEach(await connectToReplicas(target, options, abortable), async (call) => {
     if (type === "alertmanager") return postAlerts(call, notice, abortable);
     requireSuccess(await call(formatMessage(type, notice), abortable));
   });
@@ -70,7 +71,7 @@ async function callEach(replicas: readonly CallService[], work: (call: CallServi
   for (const result of results) if (result.status === "rejected") throw result.reason;
 }
 
-async function reach({ address }: NotificationTarget, options: NotifierOptions, abortable: Abortable) {
+async function connectToReplicas({ address }: NotificationTarget, options: NotifierOptions, abortable: Abortable) {
   if ("secret" in address) return [callUrl(readSecretUrl(address.secret, options.environment))];
   if (options.reachService === undefined) throw deliveryFailed("the cluster can't be reached");
   return options.reachService(address.service, alertmanagerPort, abortable);

@@ -43,10 +43,10 @@ const defaultVariables = [
  */
 export function createCommandStore(options: CommandStoreOptions): SecretStore {
   const [program, ...programArguments] = options.command;
-  if (program === undefined || !isTrusted(program, options.root)) throw untrusted(options.scheme, program);
+  if (program === undefined || !isTrusted(program, options.root)) throw untrustedProgramError(options.scheme, program);
 
   const { root, trustedFiles, maxBytes = defaultMaxBytes } = options;
-  const named = trustedFiles?.filter((file) => programArguments.some((argument) => argument.includes(file)));
+  const filesToCopy = trustedFiles?.filter((file) => programArguments.some((argument) => argument.includes(file)));
 
   const run: Run = async (input, signal) => {
     const runIn = (directory: string) =>
@@ -57,7 +57,7 @@ export function createCommandStore(options: CommandStoreOptions): SecretStore {
         directory,
         maxBytes,
       });
-    const result = await (named === undefined ? runIn(root) : withOnlyFiles(root, named, runIn));
+    const result = await (filesToCopy === undefined ? runIn(root) : withOnlyFiles(root, filesToCopy, runIn));
     if (result.kind === "missing") throw programMissing(options.scheme, program);
     if (result.kind === "outage") throw serviceUnavailable(options.scheme, program);
     return result;
@@ -79,7 +79,7 @@ function isTrusted(program: string, root: string): boolean {
   return isAbsolute(program) && !isInside(root, program);
 }
 
-function untrusted(scheme: string, program: string | undefined): UserError {
+function untrustedProgramError(scheme: string, program: string | undefined): UserError {
   const reason = `${program || "an empty name"} isn't a program outside the repository`;
   const hint = "Use a program on the PATH, or an absolute path.";
   return new UserError(`Cannot use secrets.commands.${scheme}: ${reason}`, { code: "settings_invalid", hint });
@@ -106,6 +106,7 @@ function programMissing(scheme: string, program: string): UserError {
 
 /** Builds the program's environment, without the job's tokens and without repository folders in PATH. */
 function environmentOf({ scheme, root, environment, variables }: CommandStoreOptions): Record<string, string> {
+  // Also pass the store's own variables: `OP_*` for the scheme `op`, and `VAULT_*` for `ref+vault`.
   const storeName = scheme.replace(/^ref\+/, "").toUpperCase();
   const prefix = `${storeName.replace(/[^A-Z0-9]/g, "_")}_`;
   const allowed = new Set([...defaultVariables, ...variables]);
@@ -123,9 +124,9 @@ async function readAll(
   references: readonly SecretReference[],
   read: (batch: readonly SecretReference[]) => Promise<Reading>,
 ): Promise<readonly SecretLookup[]> {
-  const all = await read(references);
-  if (all.kind === "done") return all.lookups;
-  if (references.length === 1) throw programFailed(options, all.reason);
+  const batchReading = await read(references);
+  if (batchReading.kind === "done") return batchReading.lookups;
+  if (references.length === 1) throw programFailed(options, batchReading.reason);
 
   // One unknown reference fails the whole call. Read them one by one to find it.
   const lookups: SecretLookup[] = [];
@@ -139,7 +140,7 @@ async function readAll(
   }
 
   if (lookups.some(({ kind }) => kind === "found")) return lookups;
-  throw programFailed(options, all.reason);
+  throw programFailed(options, batchReading.reason);
 }
 
 function whereItRan({ trustedFiles, command }: CommandStoreOptions): string {

@@ -32,14 +32,20 @@ function exchangeWithVals(references: readonly SecretReference[]): Exchange {
   };
 }
 
-/** Writes one reference per line, between boundary lines. The boundaries are random, so no value can imitate them. */
+/**
+ * Writes one reference per line, between boundary lines. The boundaries are random, so no value can imitate them.
+ *
+ *     talos-chatops-<random>-0
+ *     op://vault/item/field      <- the program replaces this with the value, which may have several lines
+ *     talos-chatops-<random>-1
+ */
 function exchangeLines(references: readonly SecretReference[]): Exchange {
   const boundary = `talos-chatops-${randomBytes(16).toString("hex")}`;
   const lines = references.flatMap(({ text }, index) => [`${boundary}-${index}`, formatReference(text)]);
 
   return {
     request: `${[...lines, `${boundary}-${references.length}`].join("\n")}\n`,
-    read: (output) => cutOut(output, references, boundary) ?? readDocument(output, references),
+    read: (output) => readBetweenBoundaries(output, references, boundary) ?? readDocument(output, references),
   };
 }
 
@@ -49,7 +55,7 @@ function formatReference(text: string): string {
 }
 
 /** Extracts the values between the boundary lines. Returns undefined if a boundary is missing. */
-function cutOut(
+function readBetweenBoundaries(
   output: string,
   references: readonly SecretReference[],
   boundary: string,
@@ -57,21 +63,21 @@ function cutOut(
   const values: SecretLookup[] = [];
   let rest = `\n${output}\n`;
   for (const [index, { text }] of references.entries()) {
-    const after = cutAt(rest, `${boundary}-${index}`)?.after;
+    const after = splitAtLine(rest, `${boundary}-${index}`)?.after;
     if (after === undefined) return undefined;
-    const end = cutAt(after, `${boundary}-${index + 1}`);
+    const end = splitAtLine(after, `${boundary}-${index + 1}`);
     if (end === undefined) return undefined;
 
-    const isUntouched = [text, formatReference(text)].includes(end.before.trim());
-    if (isUntouched) values.push(missing("the program didn't resolve it"));
-    else values.push({ kind: "found", value: end.before.slice(1) });
+    const isUnresolved = [text, formatReference(text)].includes(end.before.trim());
+    if (isUnresolved) values.push(missing("the program didn't resolve it"));
+    else values.push({ kind: "found", value: end.before.slice("\n".length) });
     rest = after;
   }
   return values;
 }
 
 /** Splits the text at a line. `after` starts with that line's line break. */
-function cutAt(text: string, line: string): { before: string; after: string } | undefined {
+function splitAtLine(text: string, line: string): { before: string; after: string } | undefined {
   const match = new RegExp(`\\r?\\n${line}\\r?(?=\\n)`).exec(text);
   if (match === null) return undefined;
   return { before: text.slice(0, match.index), after: text.slice(match.index + match[0].length) };

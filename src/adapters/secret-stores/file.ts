@@ -59,7 +59,10 @@ async function readName(root: string, name: string): Promise<SecretLookup> {
   return (await readInside(root, name)) ?? (await readInside(root, `${name}.json`)) ?? missing("there is no such file");
 }
 
-/** Reads a file below `root`. Returns undefined if it is missing or a folder: `talos/` can exist next to `talos.json`. */
+/**
+ * Reads a file below `root`.
+ * Returns undefined if it is missing or a folder: `talos/` can exist next to `talos.json`.
+ */
 async function readInside(root: string, name: string): Promise<SecretLookup | undefined> {
   try {
     const file = await realpath(resolve(root, name));

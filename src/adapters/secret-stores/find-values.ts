@@ -13,17 +13,17 @@ export async function findValues(
   references: readonly SecretReference[],
   readNames: ReadNames,
 ): Promise<readonly SecretLookup[]> {
-  const whole = await readNames(unique(references.map(({ path }) => path)));
+  const byFullPath = await readNames(unique(references.map(({ path }) => path)));
 
   const parentNames = references.flatMap(({ path }) => {
-    if (whole.get(path)?.kind === "found") return [];
+    if (byFullPath.get(path)?.kind === "found") return [];
     const parts = splitPath(path);
     return parts === undefined ? [] : [parts.parent];
   });
   const parents = parentNames.length === 0 ? new Map<string, SecretLookup>() : await readNames(unique(parentNames));
 
   return references.map(({ path }) => {
-    const value = whole.get(path);
+    const value = byFullPath.get(path);
     if (value?.kind === "found") return value;
 
     const parts = splitPath(path);

@@ -36,14 +36,14 @@ async function lookUp(session: Session, { path }: SecretReference): Promise<Secr
   const parts = path.split("/");
   const [vaultName, itemName] = parts;
   const fieldName = parts.at(-1);
-  const isWhole = vaultName && itemName && fieldName && parts.every((part) => part !== "");
-  if (!isWhole || parts.length < 3 || parts.length > 4) {
+  const hasNoEmptyPart = vaultName && itemName && fieldName && parts.every((part) => part !== "");
+  if (!hasNoEmptyPart || parts.length < 3 || parts.length > 4) {
     return missing("it is not of the form op://vault/item/field or op://vault/item/section/field");
   }
 
-  const vault = await session.vault(vaultName);
-  if (typeof vault !== "string") return vault;
-  const item = await session.item(vault, itemName);
+  const vaultId = await session.vault(vaultName);
+  if (typeof vaultId !== "string") return vaultId;
+  const item = await session.item(vaultId, itemName);
   if (item.kind !== "item") return item;
 
   const section = parts.length === 4 ? parts[2] : undefined;
@@ -66,6 +66,7 @@ class Session {
     this.signal = signal;
   }
 
+  /** Returns the vault's ID, or the reason why it can't be found. */
   async vault(name: string): Promise<string | SecretLookup> {
     this.vaults ??= this.getList("/v1/vaults");
     const found = (await this.vaults).filter((vault) => isNamed(vault, "name", name));
@@ -76,9 +77,9 @@ class Session {
 
   item(vault: string, name: string): Promise<Item> {
     const key = `${vault}/${name.toLowerCase()}`;
-    const known = this.items.get(key) ?? this.readItem(vault, name);
-    this.items.set(key, known);
-    return known;
+    const item = this.items.get(key) ?? this.readItem(vault, name);
+    this.items.set(key, item);
+    return item;
   }
 
   private async readItem(vault: string, name: string): Promise<Item> {

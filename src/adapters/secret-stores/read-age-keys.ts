@@ -7,12 +7,14 @@ const configFolders = [".config", "Library/Application Support"];
 
 /** Reads the keys that SOPS would use, as the text of one key file. */
 export async function readAgeKeys(environment: Readonly<Record<string, string | undefined>>): Promise<string> {
-  const { SOPS_AGE_KEY: text, SOPS_AGE_KEY_FILE: file, XDG_CONFIG_HOME: configHome, HOME: home } = environment;
+  const { SOPS_AGE_KEY: inlineKey, SOPS_AGE_KEY_FILE: file, XDG_CONFIG_HOME: configHome, HOME: home } = environment;
   const folders = configHome ? [configHome] : configFolders.flatMap((folder) => (home ? join(home, folder) : []));
   const readDefault = (folder: string) => readFile(join(folder, "sops/age/keys.txt"), "utf8").catch(() => "");
   const defaultKeys = await Promise.all(folders.map(readDefault));
-  const fileKeys = file && (await readFile(file, "utf8").catch((error) => (text ? "" : refuse(error))));
-  return [text, fileKeys, ...defaultKeys].join("\n");
+
+  // An unreadable key file is only an error if there is no inline key.
+  const fileKeys = file && (await readFile(file, "utf8").catch((error) => (inlineKey ? "" : refuse(error))));
+  return [inlineKey, fileKeys, ...defaultKeys].join("\n");
 }
 
 /** Throws for an unreadable key file. Doesn't name the path: the variable may hold the key itself by mistake. */

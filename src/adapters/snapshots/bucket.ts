@@ -39,13 +39,13 @@ export function openBucket(settings: BucketSettings, environment: Environment): 
 
 async function list(bucket: Bucket, abortable: Abortable): Promise<readonly StoredFile[]> {
   const action = "list the snapshots in";
-  const objects = await call(
+  const objects = await callS3(
     bucket,
     action,
     (s3) => s3.listObjects("/", bucket.prefix, 0, { delimiter: "/" }),
     abortable,
   );
-  if (objects === null) throw failed(bucket, action, "the bucket doesn't exist");
+  if (objects === null) throw bucketError(bucket, action, "the bucket doesn't exist");
 
   return objects.map(({ Key: key, Size: bytes }) => ({
     name: key.slice(bucket.prefix.length),
@@ -53,7 +53,7 @@ async function list(bucket: Bucket, abortable: Abortable): Promise<readonly Stor
     bytes,
     read: (reading) => read(bucket, key, reading),
     async remove(removing) {
-      await call(bucket, "delete a snapshot in", (s3) => s3.deleteObject(key), removing);
+      await callS3(bucket, "delete a snapshot in", (s3) => s3.deleteObject(key), removing);
     },
   }));
 }
@@ -62,23 +62,23 @@ async function upload(bucket: Bucket, path: string, abortable: Abortable): Promi
   const action = "upload the snapshot to";
   const name = basename(path);
   const content = await openAsBlob(path);
-  await call(bucket, action, (s3) => s3.putAnyObject(bucket.prefix + name, content), abortable);
+  await callS3(bucket, action, (s3) => s3.putAnyObject(bucket.prefix + name, content), abortable);
 
   // S3 can respond with 200 to a multipart upload that failed.
   const stored = (await list(bucket, abortable)).find((file) => file.name === name);
-  if (stored?.bytes !== content.size) throw failed(bucket, action, "the bucket doesn't list the complete file");
+  if (stored?.bytes !== content.size) throw bucketError(bucket, action, "the bucket doesn't list the complete file");
   return stored.location;
 }
 
 async function* read(bucket: Bucket, key: string, abortable: Abortable): AsyncGenerator<Uint8Array> {
   const action = "download the snapshot from";
-  const unreadable = (reason: string) => new UnreadableFileError(failed(bucket, action, reason));
+  const unreadable = (reason: string) => new UnreadableFileError(bucketError(bucket, action, reason));
   const download = (s3: S3mini) =>
     s3.getObjectResponse(key).catch((error: unknown) => {
       throw isRefusal(error) ? unreadable(explain(error)) : error;
     });
 
-  const response = await call(bucket, action, download, abortable);
+  const response = await callS3(bucket, action, download, abortable);
   if (!response?.body) throw unreadable("it was deleted");
 
   try {
@@ -86,7 +86,7 @@ async function* read(bucket: Bucket, key: string, abortable: Abortable): AsyncGe
   } catch (error) {
     throw isUndecodable(error)
       ? unreadable("its encoding is invalid")
-      : failed(bucket, action, explain(error), isUnavailable(error));
+      : bucketError(bucket, action, explain(error), isUnavailable(error));
   }
 }
 
@@ -104,7 +104,7 @@ function isUndecodable(error: unknown): boolean {
   return error instanceof Error && /^(Z_|ERR__ERROR_|ZSTD_)/.test(systemErrorCode(error.cause));
 }
 
-async function call<T>(bucket: Bucket, action: string, send: (s3: S3mini) => Promise<T>, { signal }: Abortable) {
+async function callS3<T>(bucket: Bucket, action: string, send: (s3: S3mini) => Promise<T>, { signal }: Abortable) {
   const { url: endpoint, region = "us-east-1" } = bucket;
   const { accessKeyId, secretAccessKey } = await requireAccessKey(bucket, action);
 
@@ -118,7 +118,7 @@ async function call<T>(bucket: Bucket, action: string, send: (s3: S3mini) => Pro
     // The client would read a login page as an empty list.
     const isList = response.ok && String(url).includes("list-type=");
     if (!isList || (await response.clone().text()).includes("ListBucketResult")) return response;
-    throw failed(bucket, action, "this isn't the URL of a bucket");
+    throw bucketError(bucket, action, "this isn't the URL of a bucket");
   };
 
   try {
@@ -129,7 +129,7 @@ async function call<T>(bucket: Bucket, action: string, send: (s3: S3mini) => Pro
   } catch (error) {
     signal.throwIfAborted();
     if (isFull(error)) throw new StoreFullError(`Cannot ${action} ${bucket.location}: the bucket is full`);
-    throw error instanceof UserError ? error : failed(bucket, action, explain(error), isUnavailable(error));
+    throw error instanceof UserError ? error : bucketError(bucket, action, explain(error), isUnavailable(error));
   }
 }
 
@@ -150,7 +150,7 @@ function isFull(error: unknown): boolean {
 export async function requireAccessKey(bucket: Pick<Bucket, "environment" | "location">, action: string) {
   const accessKeyId = bucket.environment["S3_ACCESS_KEY_ID"]?.trim();
   const secretAccessKey = bucket.environment["S3_SECRET_ACCESS_KEY"]?.trim();
-  if (!accessKeyId || !secretAccessKey) throw failed(bucket, action, "no access key is set");
+  if (!accessKeyId || !secretAccessKey) throw bucketError(bucket, action, "no access key is set");
   return { accessKeyId, secretAccessKey };
 }
 
@@ -161,7 +161,12 @@ function explain(error: unknown): string {
   return code ?? describeFailure(error, transferTimeoutMs);
 }
 
-function failed({ location }: Pick<Bucket, "location">, action: string, reason: string, isOutage = false): UserError {
+function bucketError(
+  { location }: Pick<Bucket, "location">,
+  action: string,
+  reason: string,
+  isOutage = false,
+): UserError {
   return new UserError(`Cannot ${action} ${location}: ${reason}`, {
     code: "snapshot_store_failed",
     isOutage,

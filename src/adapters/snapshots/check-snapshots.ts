@@ -25,15 +25,15 @@ export function createSnapshotChecks(
 
   return {
     async whyNotSaved() {
-      const unsafe = await problemOf(refuseUnencrypted(cluster, options));
-      if (unsafe !== undefined || s3 === undefined) return unsafe;
+      const encryptionProblem = await problemOf(refuseUnencrypted(cluster, options));
+      if (encryptionProblem !== undefined || s3 === undefined) return encryptionProblem;
 
       const { requireAccessKey } = await import("./bucket.ts");
       return problemOf(requireAccessKey({ environment, location: s3.url }, "save a snapshot in"), hasAllSecrets);
     },
     async whyNotRestored({ name, encrypted }, abortable) {
-      const noKey = encrypted ? await problemOf(readIdentities(name, environment), hasAllSecrets) : undefined;
-      return noKey ?? problemOf(source.fetch(name, abortable));
+      const keyProblem = encrypted ? await problemOf(readIdentities(name, environment), hasAllSecrets) : undefined;
+      return keyProblem ?? problemOf(source.fetch(name, abortable));
     },
   };
 }
@@ -50,6 +50,7 @@ export async function refuseUnencrypted({ name, snapshots }: SnapshotCluster, { 
   });
 }
 
+/** Returns the check's UserError as a problem. A missing secret isn't certain if a later job may have that secret. */
 async function problemOf(check: Promise<unknown>, isCertain = true): Promise<SnapshotProblem | undefined> {
   try {
     await check;

@@ -14,13 +14,14 @@ type Check = (stored: SnapshotFile) => Promise<boolean>;
  * The snapshot that a restore takes of the broken cluster is never chosen.
  */
 export async function findDailySnapshots(signed: readonly SnapshotFile[], isUsable: Check) {
-  const candidates = signed.filter(({ snapshot }) => !isBeforeRestore(snapshot.name)).toReversed();
+  const oldestFirst = signed.filter(({ snapshot }) => !isBeforeRestore(snapshot.name)).toReversed();
   const daily: SnapshotFile[] = [];
-  for (const [index, stored] of candidates.entries()) {
-    if (dayOf(stored) === dayOf(daily[0])) continue;
+  for (const [index, stored] of oldestFirst.entries()) {
+    const isDayCovered = dayOf(stored) === dayOf(daily[0]);
+    if (isDayCovered) continue;
 
     // The check can download the file, so it is skipped if the day has no alternative.
-    const isLastOfDay = dayOf(stored) !== dayOf(candidates[index + 1]);
+    const isLastOfDay = dayOf(stored) !== dayOf(oldestFirst[index + 1]);
     if (isLastOfDay || (await isUsable(stored))) daily.unshift(stored);
   }
   return daily;

@@ -9,21 +9,25 @@ import { listLoneSignatures, listSigned, type SnapshotFile, type SnapshotPlace }
 type Retention = NonNullable<SnapshotSettings["keep"]>;
 
 const dayMs = 86_400_000;
-/** The default for `keep.last`. With only `days`, the first snapshot after a long outage would delete all earlier ones. */
+/**
+ * The default for `keep.last`.
+ * With only `days`, the first snapshot after a long outage would delete all earlier ones.
+ */
 const defaultLast = 7;
 /** The minimum for `keep.last`, because all of today's snapshots may come from an empty or broken cluster. */
 const minLast = 2;
 
 /** Deletes the snapshots that have expired. A failure is only a warning, because the new snapshot is safe. */
 export async function deleteOld(
-  saved: string,
+  newSnapshotName: string,
   keep: Retention,
   { retry, ...place }: SnapshotPlace & { readonly retry: Retry },
   abortable: Abortable,
 ) {
   let deleted = 0;
   const deleteExpired = async () => {
-    for (const { file, signatures } of await findExpired(saved, keep, place, abortable)) {
+    for (const { file, signatures } of await findExpired(newSnapshotName, keep, place, abortable)) {
+      // Delete the snapshot first. Without its signature, a leftover snapshot would never be deleted.
       for (const stored of [file, ...signatures]) await stored.remove(abortable);
       deleted += 1;
     }
@@ -43,19 +47,20 @@ export async function deleteOld(
 /**
  * Lists the signed snapshots that have expired, oldest first.
  *
- * The newest snapshot stays, as do the first snapshots of the `last` most recent days, and all that are at most `days` old.
+ * The newest snapshot stays, as do all that are at most `days` old, and the first of each of the `last` latest days.
  * Days without a snapshot don't count. With `last: 2` and snapshots from Monday at 02:00 and 15:00 and from Friday at
  * 02:00, 18:00 and 19:00, only those from 15:00 and 18:00 expire.
  */
 async function findExpired(
-  saved: string,
+  newSnapshotName: string,
   { last = defaultLast, days = 0 }: Retention,
   place: SnapshotPlace,
   abortable: Abortable,
 ) {
-  const signed = await listSigned(saved, place, abortable);
+  const signed = await listSigned(newSnapshotName, place, abortable);
   const [newest] = signed;
-  if (newest?.snapshot.name !== saved) return [];
+  // Delete nothing unless the store lists the new snapshot with a valid signature.
+  if (newest?.snapshot.name !== newSnapshotName) return [];
 
   const timeOf = ({ snapshot }: SnapshotFile) => Date.parse(snapshot.takenAt ?? "");
   const isRecent = (stored: SnapshotFile) => timeOf(newest) - timeOf(stored) <= days * dayMs;

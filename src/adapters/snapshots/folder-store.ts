@@ -22,7 +22,10 @@ export interface FolderStoreOptions {
 }
 
 interface FolderStore {
-  /** Saves a snapshot. `file` describes what was written, because in a shared folder the file could be replaced later. */
+  /**
+   * Saves a snapshot.
+   * `file` describes what was written, because in a shared folder the file could be replaced later.
+   */
   keep(request: SnapshotRequest, abortable: Abortable): Promise<KeptSnapshot & { readonly file: FileFacts }>;
 }
 

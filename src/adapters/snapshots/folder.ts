@@ -9,7 +9,7 @@ export function openFolder(directory: string): Destination {
   return {
     location: directory,
     async list() {
-      const entries = (await readdir(directory, { withFileTypes: true }).catch(unlessMissing(directory))) ?? [];
+      const entries = (await readdir(directory, { withFileTypes: true }).catch(throwUnlessMissing(directory))) ?? [];
       const files = await Promise.all(entries.map((entry) => findEntry(directory, entry)));
       return files.filter((file) => file !== undefined);
     },
@@ -24,7 +24,7 @@ function findEntry(directory: string, entry: Dirent): Promise<StoredFile | undef
 
 /** Returns the file at this path, or undefined if there is no regular file. */
 export async function findFile(path: string): Promise<StoredFile | undefined> {
-  const status = await stat(path).catch(unlessMissing(path));
+  const status = await stat(path).catch(throwUnlessMissing(path));
   if (!status?.isFile()) return undefined;
 
   return {
@@ -49,7 +49,7 @@ function readError(path: string, cause: unknown): unknown {
   return isAboutFile && error instanceof UserError ? new UnreadableFileError(error) : error;
 }
 
-const unlessMissing =
+const throwUnlessMissing =
   (path: string) =>
   (error: unknown): undefined => {
     if (systemErrorCode(error) !== "ENOENT") throw diskError(`read ${path}`, error);

@@ -13,17 +13,23 @@ import { isBeforeRestore } from "./parse-file-name.ts";
  * delete: others share the store, and GitHub accumulates usage over a month. The deleted snapshots' signatures are left
  * as a marker, which `deleteOld` removes.
  *
- * @param refused the name of the snapshot that didn't fit
+ * @param newSnapshotName the snapshot that didn't fit
  */
-export async function freeSpace(full: StoreFullError, refused: string, place: SnapshotPlace, abortable: Abortable) {
-  const sentences = [full.message];
+export async function freeSpace(
+  storeFullError: StoreFullError,
+  newSnapshotName: string,
+  place: SnapshotPlace,
+  abortable: Abortable,
+) {
+  const sentences = [storeFullError.message];
   let deleted = 0;
   try {
     const hasFreedSpace = (await listLoneSignatures(place, abortable)).length > 0;
     if (hasFreedSpace)
       sentences.push("Old snapshots were already deleted since the last backup, so the remaining ones are kept");
 
-    for (const { file } of hasFreedSpace ? [] : await findExpendable(refused, place, abortable)) {
+    const expendable = hasFreedSpace ? [] : await findExpendable(newSnapshotName, place, abortable);
+    for (const { file } of expendable) {
       await file.remove(abortable);
       deleted += 1;
     }
@@ -33,7 +39,7 @@ export async function freeSpace(full: StoreFullError, refused: string, place: Sn
   }
 
   if (deleted > 0) sentences.push(`Deleted ${plural(deleted, "old snapshot")} to make room`);
-  return new UserError(sentences.join(". "), { code: full.code, hint: full.hint });
+  return new UserError(sentences.join(". "), { code: storeFullError.code, hint: storeFullError.hint });
 }
 
 /**
@@ -41,13 +47,13 @@ export async function freeSpace(full: StoreFullError, refused: string, place: Sn
  *
  * These are the snapshots that aren't the first of their day or, if there are none, the older half of the days.
  */
-async function findExpendable(refused: string, place: SnapshotPlace, abortable: Abortable) {
-  const signed = await listSigned(refused, place, abortable);
+async function findExpendable(newSnapshotName: string, place: SnapshotPlace, abortable: Abortable) {
+  const signed = await listSigned(newSnapshotName, place, abortable);
   const candidates = await listOlderThanRestorable(signed, abortable);
   const daily = await findDailySnapshots(signed, (stored) => isIntact(stored, abortable));
 
-  const additional = candidates.filter((stored) => !daily.includes(stored));
-  if (additional.length > 0) return additional;
+  const notFirstOfDay = candidates.filter((stored) => !daily.includes(stored));
+  if (notFirstOfDay.length > 0) return notFirstOfDay;
 
   const olderDays = daily.slice(Math.ceil(daily.length / 2));
   return candidates.filter((stored) => olderDays.includes(stored));
@@ -55,6 +61,7 @@ async function findExpendable(refused: string, place: SnapshotPlace, abortable: 
 
 /** Lists the snapshots before the newest one that `restore latest` would accept, oldest first. */
 async function listOlderThanRestorable(signed: readonly SnapshotFile[], abortable: Abortable) {
+  // `signed` is sorted newest first. Don't download the oldest snapshot, because nothing is older.
   for (const [index, stored] of signed.slice(0, -1).entries()) {
     if (isBeforeRestore(stored.snapshot.name)) continue;
     if (await isIntact(stored, abortable)) return signed.slice(index + 1).toReversed();

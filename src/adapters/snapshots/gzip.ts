@@ -17,12 +17,13 @@ export async function* gzip(chunks: Chunks): Chunks {
   const block = Buffer.allocUnsafe(blockBytes);
   let used = 0;
   for await (const chunk of chunks) {
-    for (let taken = 0; taken < chunk.length; ) {
-      const part = chunk.subarray(taken, taken + blockBytes - used);
+    for (let offset = 0; offset < chunk.length; ) {
+      const part = chunk.subarray(offset, offset + blockBytes - used);
       block.set(part, used);
-      taken += part.length;
+      offset += part.length;
       used = (used + part.length) % blockBytes;
-      if (used === 0) yield await gzipBlock(block, { chunkSize });
+      const isBlockFull = used === 0;
+      if (isBlockFull) yield await gzipBlock(block, { chunkSize });
     }
   }
   yield await gzipBlock(block.subarray(0, used), { chunkSize });
@@ -38,14 +39,14 @@ export async function* gunzipIfCompressed(chunks: Chunks): Chunks {
   const first = await iterator.next();
   if (first.done) return;
 
-  async function* all() {
+  async function* withFirstChunk() {
     yield first.value;
     yield* { [Symbol.asyncIterator]: () => iterator };
   }
 
   try {
     const isCompressed = first.value[0] === 0x1f && first.value[1] === 0x8b;
-    yield* isCompressed ? transform(all(), createGunzip({ chunkSize })) : all();
+    yield* isCompressed ? transform(withFirstChunk(), createGunzip({ chunkSize })) : withFirstChunk();
   } finally {
     await iterator.return?.();
   }

@@ -48,13 +48,13 @@ export async function listLoneSignatures({ cluster, destination, signer }: Snaps
   const files = await destination.list(abortable);
   const names = new Set(files.map(({ name }) => name));
 
-  const lone: StoredFile[] = [];
+  const orphaned: StoredFile[] = [];
   for (const file of files) {
     const snapshotName = basename(file.name, signatureSuffix);
     if (names.has(snapshotName) || parseFileName(snapshotName)?.cluster !== cluster) continue;
-    if (await isOwnSignature(file, signer, abortable)) lone.push(file);
+    if (await isOwnSignature(file, signer, abortable)) orphaned.push(file);
   }
-  return lone;
+  return orphaned;
 }
 
 /** Describes a snapshot file, and verifies its signature. `neighbors` are the files to search for the signature. */

@@ -58,17 +58,18 @@ export async function openSnapshots(
 
       const { retry = (call) => call() } = request;
       const retention = request.keepsOld ? undefined : keep;
-      const onStoreError = async (error: unknown): Promise<never> => {
+      const freeSpaceAndRethrow = async (error: unknown): Promise<never> => {
         if (retention && error instanceof StoreFullError) throw await freeSpace(error, request.name, place, abortable);
         throw error;
       };
 
       // If the runner's own disk is full, deleting backups wouldn't help.
       const writing = writeSigned(request, { directory, recipients }, place.signer, abortable);
-      const local = await (isTemporary ? writing : writing.catch(onStoreError));
+      const local = await (isTemporary ? writing : writing.catch(freeSpaceAndRethrow));
       if (isTemporary && !destination.upload) return { ...local, temporary: true };
 
-      const location = await upload(local.location, destination, retry, abortable).catch(onStoreError);
+      // Delete old snapshots only after the new one is stored.
+      const location = await upload(local.location, destination, retry, abortable).catch(freeSpaceAndRethrow);
       const deletion = retention && (await deleteOld(request.name, retention, { ...place, retry }, abortable));
       return { ...local, location, ...deletion };
     },

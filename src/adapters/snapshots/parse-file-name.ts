@@ -1,3 +1,4 @@
+/** Matches `<cluster>-<UTC time>[-before-restore].db[.gz][.age]`. The first group is the name without extensions. */
 const pattern = /^((.+)-(\d{4})(\d\d)(\d\d)T(\d\d)(\d\d)(\d\d)Z(?:-before-restore)?)\.db(?:\.gz)?(?:\.age)?$/;
 
 /** Reads a name such as `main-20261123T084026Z.db.gz.age`. Returns undefined for any other form. */

@@ -1,4 +1,7 @@
-/** Signs a snapshot's name, size and content. The signature is a separate file, so that talosctl can read the snapshot. */
+/**
+ * Signs a snapshot's name, size and content.
+ * The signature is a separate file, so that talosctl can read the snapshot.
+ */
 import { createHash } from "node:crypto";
 import { basename } from "node:path";
 import type { Abortable } from "../../health/probes.ts";
@@ -18,7 +21,10 @@ export interface FileFacts extends Pick<StoredFile, "name" | "bytes"> {
   readonly hash: string;
 }
 
-/** Returns the signature file's text, which includes the hash and size so that it can be verified without the snapshot. */
+/**
+ * Returns the signature file's text: `<hash> <signature> <bytes> <format version>`.
+ * With the hash and size, the signature can be verified without the snapshot.
+ */
 export function signSnapshot(file: FileFacts, signer: ClusterSigner): string {
   return `${file.hash} ${signer.sign(statementOf(file, currentVersion))} ${file.bytes} ${currentVersion}\n`;
 }
@@ -76,6 +82,7 @@ export async function hashFile(file: StoredFile, abortable: Abortable): Promise<
   return hash.digest("hex");
 }
 
+/** Reads a signature file. An oversized file becomes "", which fails verification. */
 async function readSignature(file: StoredFile, abortable: Abortable): Promise<string> {
   let text = "";
   for await (const chunk of file.read(abortable)) {

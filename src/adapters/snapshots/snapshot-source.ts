@@ -31,7 +31,7 @@ export function createSnapshotSource(options: SnapshotSourceOptions): SnapshotSo
     },
     async find(name, abortable) {
       const found = await find(name, options, abortable);
-      return withHash(found, await hashFile(found.file, abortable));
+      return requireSignedHash(found, await hashFile(found.file, abortable));
     },
     fetch: async (name, abortable) => verify(await find(name, options, abortable), options.environment, abortable),
   };
@@ -69,7 +69,8 @@ async function findLatest(place: SnapshotPlace, abortable: Abortable): Promise<S
 }
 
 async function findLocal(path: string, { currentFolder, signer }: SnapshotSourceOptions, abortable: Abortable) {
-  if (currentFolder === undefined || !/[./]/.test(path)) return undefined;
+  const looksLikePath = /[./]/.test(path);
+  if (currentFolder === undefined || !looksLikePath) return undefined;
   const file = await findFile(resolve(currentFolder, path));
   // The name of a stored snapshot has no slash.
   if (file === undefined && path.includes("/")) throw notAFile(path);
@@ -101,7 +102,7 @@ async function findNamed(name: string, { destination, signer }: SnapshotPlace, a
   });
 }
 
-function withHash({ snapshot, signedHash }: SnapshotFile, fileHash: string) {
+function requireSignedHash({ snapshot, signedHash }: SnapshotFile, fileHash: string) {
   if (snapshot.signed && fileHash !== signedHash) throw invalid(snapshot.name, "it has changed since it was signed");
   return { ...snapshot, fileHash };
 }
@@ -111,7 +112,7 @@ async function verify(found: SnapshotFile, environment: Environment, abortable: 
   const { snapshot, file } = found;
   const { name, encrypted } = snapshot;
   const identities = encrypted ? await readIdentities(name, environment) : [];
-  let sha256 = "";
+  let firstReadSha256 = "";
 
   async function* plaintextOf(stored: AsyncIterable<Uint8Array>, { signal }: Abortable) {
     const check = createSnapshotCheck();
@@ -129,17 +130,17 @@ async function verify(found: SnapshotFile, environment: Environment, abortable: 
     const checked = check.finish();
     if (checked.state === "truncated") throw invalid(name, "it is truncated, or has no checksum");
     if (checked.state === "damaged") throw invalid(name, "its checksum doesn't match");
-    sha256 ||= checked.sha256;
-    if (checked.sha256 !== sha256) throw invalid(name, "it was replaced after it was verified");
+    firstReadSha256 ||= checked.sha256;
+    if (checked.sha256 !== firstReadSha256) throw invalid(name, "it was replaced after it was verified");
   }
 
-  const hash = createHash("sha256");
-  for await (const _ of plaintextOf(hashed(file.read(abortable), hash), abortable)) {
+  const storedFileHash = createHash("sha256");
+  for await (const _ of plaintextOf(hashed(file.read(abortable), storedFileHash), abortable)) {
     // Reading to the end runs the checks and fills both hashes.
   }
 
   const chunks = (reading: Abortable) => plaintextOf(file.read(reading), reading);
-  return { ...withHash(found, hash.digest("hex")), sha256, chunks };
+  return { ...requireSignedHash(found, storedFileHash.digest("hex")), sha256: firstReadSha256, chunks };
 }
 
 async function* hashed(chunks: AsyncIterable<Uint8Array>, hash: Hash) {

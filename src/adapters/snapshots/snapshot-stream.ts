@@ -2,7 +2,7 @@ import { createHash } from "node:crypto";
 import type { FileHandle } from "node:fs/promises";
 
 const pageBytes = 512;
-const tailBytes = 32;
+const checksumBytes = 32;
 
 export interface SnapshotCheck {
   update(bytes: Uint8Array): void;
@@ -22,30 +22,30 @@ export interface CheckedSnapshot {
  */
 export function createSnapshotCheck(): SnapshotCheck {
   const hash = createHash("sha256");
-  let held = Buffer.alloc(0);
+  let trailingBytes = Buffer.alloc(0);
   let length = 0;
 
   return {
     update(bytes) {
       length += bytes.length;
-      if (bytes.length >= tailBytes) {
-        hash.update(held).update(bytes.subarray(0, -tailBytes));
-        held = Buffer.from(bytes.subarray(-tailBytes));
+      if (bytes.length >= checksumBytes) {
+        hash.update(trailingBytes).update(bytes.subarray(0, -checksumBytes));
+        trailingBytes = Buffer.from(bytes.subarray(-checksumBytes));
         return;
       }
 
-      const joined = Buffer.concat([held, bytes]);
-      const split = Math.max(0, joined.length - tailBytes);
+      const joined = Buffer.concat([trailingBytes, bytes]);
+      const split = Math.max(0, joined.length - checksumBytes);
       hash.update(joined.subarray(0, split));
-      held = joined.subarray(split);
+      trailingBytes = joined.subarray(split);
     },
     finish() {
       const digest = hash.digest();
       const facts = { bytes: length, sha256: digest.toString("hex") };
 
-      const hasValidLength = length > tailBytes && length % pageBytes === tailBytes;
+      const hasValidLength = length > checksumBytes && length % pageBytes === checksumBytes;
       if (!hasValidLength) return { ...facts, state: "truncated" };
-      return { ...facts, state: digest.equals(held) ? "complete" : "damaged" };
+      return { ...facts, state: digest.equals(trailingBytes) ? "complete" : "damaged" };
     },
   };
 }
@@ -83,12 +83,12 @@ export function createBufferedWriter(file: FileHandle): BufferedWriter {
       hash.update(bytes);
       total += bytes.length;
 
-      for (let taken = 0; taken < bytes.length; ) {
+      for (let offset = 0; offset < bytes.length; ) {
         if (used === filling.length) await swap();
-        const taking = Math.min(filling.length - used, bytes.length - taken);
-        filling.set(bytes.subarray(taken, taken + taking), used);
-        used += taking;
-        taken += taking;
+        const length = Math.min(filling.length - used, bytes.length - offset);
+        filling.set(bytes.subarray(offset, offset + length), used);
+        used += length;
+        offset += length;
       }
     },
     async finish() {

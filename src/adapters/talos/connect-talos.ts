@@ -60,13 +60,14 @@ export async function connectTalos(options: TalosOptions): Promise<TalosConnecti
   const initial = await load();
 
   let credential: Credential = readCredential(initial, { now: now() });
-  let keys = initial;
+  let signingKeys = initial;
   let isFirstDial = true;
   const currentSecureContext = async () => {
     if (!isFirstDial) {
       const latest = await load();
+      // This throws for an unusable certificate, so the signer never switches to its key.
       credential = readCredential(latest, { now: now() });
-      keys = latest;
+      signingKeys = latest;
     }
     isFirstDial = false;
     return credential.secureContext;
@@ -74,7 +75,7 @@ export async function connectTalos(options: TalosOptions): Promise<TalosConnecti
 
   const route = { proxyUrl: initial.proxyUrl, environment };
   const endpoints = initial.endpoints.map((text) => withProxy(parseEndpoint(text), route));
-  const open = async () => {
+  const loadAndOpenNodes = async () => {
     const [first] = endpoints;
     const ahead = first && first.proxy === undefined ? dialAhead(first) : undefined;
     // Let the connection start before loading the gRPC code blocks the event loop.
@@ -90,10 +91,11 @@ export async function connectTalos(options: TalosOptions): Promise<TalosConnecti
     });
   };
 
-  let opened: Promise<OpenNodes> | undefined;
+  // Each method below only forwards its call, after loading the implementation on first use.
+  let openedNodes: Promise<OpenNodes> | undefined;
   const nodes = () => {
-    opened ??= open();
-    return opened;
+    openedNodes ??= loadAndOpenNodes();
+    return openedNodes;
   };
   const control = async () => (await nodes()).control();
 
@@ -110,7 +112,7 @@ export async function connectTalos(options: TalosOptions): Promise<TalosConnecti
     endpoints: labels,
     route,
     certificate: credential.certificate,
-    signer: createSigner(() => keys),
+    signer: createSigner(() => signingKeys),
     liveNodes: { read: async (node, abortable) => (await nodes()).read(node, abortable) },
     nodes: {
       get access() {
@@ -169,7 +171,7 @@ export async function connectTalos(options: TalosOptions): Promise<TalosConnecti
         abortable,
       ),
     close: () => {
-      opened?.then(({ close }) => close()).catch(() => undefined);
+      openedNodes?.then(({ close }) => close()).catch(() => undefined);
     },
   };
 }
@@ -183,7 +185,9 @@ function callHeaders({ cluster }: TalosContext): Record<string, string> {
   return { runtime: "Talos", context: cluster };
 }
 
-/** Chooses a machine's endpoint for maintenance mode: from the settings, the talosconfig, or else the node's address. */
+/**
+ * Chooses a machine's endpoint for maintenance mode: from the settings, the talosconfig, or else the node's address.
+ */
 function maintenanceEndpoint(
   { name, address }: Node,
   addresses: NonNullable<Cluster["maintenanceAddresses"]>,

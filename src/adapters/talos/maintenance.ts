@@ -49,13 +49,14 @@ export async function inspectMachine(node: Node, options: MachineOptions): Promi
  */
 export async function applyFirstConfig(node: Node, { config, fingerprint }: FirstConfig, options: MachineOptions) {
   const { endpoint, limits, signal } = options;
-  const cannot = `Cannot send the config of ${node.name}: ${endpoint.label}`;
+  const messagePrefix = `Cannot send the config of ${node.name}: ${endpoint.label}`;
   const socket = await dialUnverified(endpoint, limits.dialMs);
-  if (typeof socket === "string") throw new UserError(`${cannot} ${socket}`, { code: "unreachable" });
+  if (typeof socket === "string") throw new UserError(`${messagePrefix} ${socket}`, { code: "unreachable" });
 
   try {
+    // The config contains the cluster's secrets, so check the fingerprint first, and send over this same socket.
     if (fingerprintOf(socket) !== fingerprint) {
-      throw new UserError(`${cannot} has rebooted, or isn't the machine in the plan`, {
+      throw new UserError(`${messagePrefix} has rebooted, or isn't the machine in the plan`, {
         code: "plan_changed",
         hint: "Run `<command>`, and compare the new fingerprint with the machine's console.",
       });

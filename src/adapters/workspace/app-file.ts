@@ -18,7 +18,8 @@ export function appFileOf(environment: Variables, repository: string, role: "bot
 export async function listBotFiles(environment: Variables): Promise<readonly string[]> {
   const folder = configFolder(environment);
   const paths = (await readdir(folder, { recursive: true }).catch(ignoreMissing)) ?? [];
-  return paths.filter((path) => path.split(/[\\/]/)[2] === "bot.env").map((path) => join(folder, path));
+  const isBotFile = (path: string) => path.split(/[\\/]/)[2] === "bot.env"; // <owner>/<repository>/bot.env
+  return paths.filter(isBotFile).map((path) => join(folder, path));
 }
 
 /** Reads the variables in a file, or returns undefined if it doesn't exist. */

@@ -6,17 +6,17 @@ import type { RunnerPlace } from "../../operations/engine/planning/operation-spe
  * Tries the usual variable names of the downward API and of Actions Runner Controller.
  */
 export function findRunnerPlace(environment: NodeJS.ProcessEnv): RunnerPlace {
-  const first = (...names: readonly string[]) => names.map((name) => environment[name]).find((value) => value);
-  const inCluster = first("KUBERNETES_SERVICE_HOST") !== undefined;
+  const firstVariable = (...names: readonly string[]) => names.map((name) => environment[name]).find((value) => value);
+  const inCluster = firstVariable("KUBERNETES_SERVICE_HOST") !== undefined;
 
   // Only trust NODE inside a cluster. npm sets NODE to a path, and in a shell it often holds the node to change.
-  const fallback = inCluster && !first("NODE")?.includes("/") && first("NODE");
-  const node = first("TALOS_CHATOPS_NODE", "NODE_NAME", "K8S_NODE_NAME", "KUBERNETES_NODE_NAME") ?? fallback;
+  const fallback = inCluster && !firstVariable("NODE")?.includes("/") && firstVariable("NODE");
+  const node = firstVariable("TALOS_CHATOPS_NODE", "NODE_NAME", "K8S_NODE_NAME", "KUBERNETES_NODE_NAME") ?? fallback;
   const place = node ? { inCluster, node } : { inCluster };
   if (!inCluster) return place;
 
-  const name = first("ACTIONS_RUNNER_POD_NAME", "POD_NAME", "HOSTNAME");
-  const namespace = first("POD_NAMESPACE") ?? readNamespace();
+  const name = firstVariable("ACTIONS_RUNNER_POD_NAME", "POD_NAME", "HOSTNAME");
+  const namespace = firstVariable("POD_NAMESPACE") ?? readNamespace();
   return name && namespace ? { ...place, pod: { namespace, name } } : place;
 }
 

@@ -80,10 +80,15 @@ export async function withoutIgnored(folder: string, files: RepositoryFiles): Pr
   };
 }
 
+/** Captures the mode, ID and path in `100644 blob <id>\t<path>\0`. */
+const treeEntryPattern = /(\d+) \w+ (\w+)\t([^\0]+)/g;
+const symlinkMode = "120000";
+const submoduleMode = "160000";
+
 /** Parses the `git ls-tree` entries below `prefix`, with relative paths. A submodule counts as a link. */
 function parseTree(listed: string, prefix: string) {
-  return [...listed.matchAll(/(\d+) \w+ (\w+)\t([^\0]+)/g)].flatMap(([, mode = "", id = "", path = ""]) => {
-    const isLink = mode === "120000" || mode === "160000";
+  return [...listed.matchAll(treeEntryPattern)].flatMap(([, mode = "", id = "", path = ""]) => {
+    const isLink = mode === symlinkMode || mode === submoduleMode;
     return path.startsWith(prefix) ? [{ path: path.slice(prefix.length), id, isLink }] : [];
   });
 }
@@ -178,7 +183,7 @@ export async function openDefaultBranches(folder: string): Promise<readonly Repo
   if (!isInRepository(folder)) return undefined;
 
   const name = await guessDefaultBranch(folder);
-  if (!(await isOnlyCandidate(folder, name))) return [];
+  if (!(await isCertainlyDefault(folder, name))) return [];
 
   const current = await runGit(folder, ["symbolic-ref", "--quiet", "HEAD"]);
   if (current?.trim() === `refs/heads/${name}`) return undefined;
@@ -192,7 +197,7 @@ export async function openDefaultBranches(folder: string): Promise<readonly Repo
  *
  * Otherwise the name is only a guess, because anyone with write access could have pushed a branch called `main`.
  */
-async function isOnlyCandidate(folder: string, name: string): Promise<boolean> {
+async function isCertainlyDefault(folder: string, name: string): Promise<boolean> {
   const listed = await runGit(folder, ["for-each-ref", "--format=%(refname)", remoteRefs]);
   if (listed === undefined) throw cannotList("the branches of origin");
 

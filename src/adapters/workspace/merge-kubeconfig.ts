@@ -21,7 +21,7 @@ const schema = z.object({ kind: z.literal("Config"), clusters: entries, users: e
 type Kubeconfig = z.infer<typeof schema>;
 type Kind = "cluster" | "user" | "context";
 
-const authority = "certificate-authority-data";
+const caField = "certificate-authority-data";
 
 /**
  * Reads the user's kubeconfig. A missing file counts as an empty kubeconfig.
@@ -51,18 +51,19 @@ export async function mergeKubeconfig(path: string, issued: string, name: string
   const { clusters, users } = schema.parse(parseDocument(issued).toJS());
   const cluster = clusters?.[0]?.cluster;
   const user = users?.[0]?.user;
-  const clusterName = chooseName(content, name, cluster?.[authority]);
+  const clusterName = chooseName(content, name, cluster?.[caField]);
   const context = `admin@${clusterName}`;
 
-  const put = (kind: Kind, name: string, value: unknown) => {
+  // Edits go to `document`, which keeps the user's comments. `content` still describes the file before the merge.
+  const upsert = (kind: Kind, name: string, value: unknown) => {
     const list = content[`${kind}s`] ?? [];
     const index = list.findIndex((entry) => entry.name === name);
     if (list.length === 0) document.set(`${kind}s`, document.createNode([]));
     document.setIn([`${kind}s`, index === -1 ? list.length : index], document.createNode({ name, [kind]: value }));
   };
-  put("cluster", clusterName, { ...find(content, "cluster", clusterName), ...cluster });
-  put("user", context, user);
-  put("context", context, { ...find(content, "context", context), cluster: clusterName, user: context });
+  upsert("cluster", clusterName, { ...find(content, "cluster", clusterName), ...cluster });
+  upsert("user", context, user);
+  upsert("context", context, { ...find(content, "context", context), cluster: clusterName, user: context });
   document.set("current-context", context);
 
   const isCurrent =
@@ -78,17 +79,16 @@ function find(content: Kubeconfig, kind: Kind, name: string) {
 
 /**
  * Chooses the cluster's name in the kubeconfig.
- * Many clusters are called `main`, so a name that a cluster with another CA uses gets a suffix: `main-1`, as in
- * talosctl.
+ * Many clusters are called `main`, so a name that a cluster with another CA uses gets a suffix: `main-1`.
  */
 function chooseName(content: Kubeconfig, base: string, issuedAuthority: unknown): string {
   for (let number = 0; ; number++) {
     const name = number === 0 ? base : `${base}-${number}`;
-    const taken =
+    const existingEntry =
       find(content, "cluster", name) ??
       find(content, "user", `admin@${name}`) ??
       find(content, "context", `admin@${name}`);
-    if (taken === undefined || taken[authority] === issuedAuthority) return name;
+    if (existingEntry === undefined || existingEntry[caField] === issuedAuthority) return name;
   }
 }
 

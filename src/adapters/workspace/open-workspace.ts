@@ -11,7 +11,7 @@ export interface WorkspaceOptions {
 
 const defaultMaxBytes = 4 * 1024 * 1024;
 const maxListed = 100_000;
-const skipped = new Set([".git", "node_modules"]);
+const skippedFolders = new Set([".git", "node_modules"]);
 
 /** Reads the text files in a folder. Paths can't escape it, through either `..` or a link. */
 export async function openWorkspace(folder: string, options: WorkspaceOptions = {}): Promise<RepositoryFiles> {
@@ -40,7 +40,7 @@ async function readText(
   signal: AbortSignal | undefined,
 ): Promise<string | undefined> {
   signal?.throwIfAborted();
-  const file = await realpath(inside(root, path)).catch(ignoreMissing);
+  const file = await realpath(resolveInside(root, path)).catch(ignoreMissing);
   if (file === undefined) return undefined;
 
   if (!isInside(root, file)) throw refused(path, "it links to a file outside the folder");
@@ -63,13 +63,13 @@ function decode(path: string, bytes: Uint8Array): string {
 
 async function listFiles(root: string, directory: string, { signal, links }: ListOptions): Promise<readonly string[]> {
   const found: string[] = [];
-  const folders = [inside(root, directory)];
+  const folders = [resolveInside(root, directory)];
 
   for (let folder = folders.pop(); folder !== undefined; folder = folders.pop()) {
     signal?.throwIfAborted();
     for (const entry of await readFolder(root, folder)) {
       const path = join(folder, entry.name);
-      if (entry.isDirectory() && !skipped.has(entry.name)) folders.push(path);
+      if (entry.isDirectory() && !skippedFolders.has(entry.name)) folders.push(path);
 
       const name = relative(root, path).split(sep).join("/");
       const isFile = entry.isFile() || (entry.isSymbolicLink() && (await isFileInside(root, path)));
@@ -94,7 +94,7 @@ async function isFileInside(root: string, path: string): Promise<boolean> {
   return file !== undefined && isInside(root, file) && (await stat(file)).isFile();
 }
 
-function inside(root: string, path: string): string {
+function resolveInside(root: string, path: string): string {
   const file = resolve(root, path);
   if (isAbsolute(path) || !isInside(root, file)) throw refused(path, "it is outside the folder");
   return file;

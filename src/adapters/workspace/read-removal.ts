@@ -2,6 +2,9 @@ import type { Removal } from "../../desired/cluster/repository-files.ts";
 import { UserError } from "../../shared/errors.ts";
 import { isInRepository, runGit } from "./git.ts";
 
+/** Matches an entry of `git diff --name-status -z`: `R100\0<from>\0<path>\0` for a rename, or else `A\0<path>\0`. */
+const nameStatusPattern = /(?:R\d+\0(?<from>[^\0]+)|(?<status>\w+))\0(?<path>[^\0]+)\0/g;
+
 /**
  * Lists the files that were renamed or added since the files matching `glob` were removed.
  *
@@ -19,15 +22,16 @@ export async function readRemoval(root: string, glob: string): Promise<Removal |
     });
   }
 
-  const isInHead = await git("diff", "--cached", "--name-only", "--diff-filter=D");
-  const revision = isInHead ? "HEAD" : await git("log", "-1", "--diff-filter=D", "--no-show-signature", "--format=%H^");
+  // Find the last commit that had the files: HEAD if their removal is only staged, or else the removal's parent.
+  const stagedDeletions = await git("diff", "--cached", "--name-only", "--diff-filter=D");
+  const revision = stagedDeletions
+    ? "HEAD"
+    : await git("log", "-1", "--diff-filter=D", "--no-show-signature", "--format=%H^");
   const listed =
     revision && (await runGit(root, ["diff", "--cached", "--relative", "--name-status", "-zM", revision, "--"]));
   if (!listed) return undefined;
 
-  const changes = [...listed.matchAll(/(?:R\d+\0(?<from>[^\0]+)|(?<status>\w+))\0(?<path>[^\0]+)\0/g)].map(
-    ({ groups = {} }) => groups,
-  );
+  const changes = [...listed.matchAll(nameStatusPattern)].map(({ groups = {} }) => groups);
   return {
     renames: new Map(changes.flatMap(({ from, path = "" }) => (from ? [[from, path]] : []))),
     added: changes.flatMap(({ from, status, path = "" }) => (from || status === "A" ? path : [])),

@@ -33,8 +33,8 @@ export async function onlyTracked(root: string, files: RepositoryFiles): Promise
   return {
     revision: files.revision,
     list: async (directory, options) => (await files.list(directory, options)).filter((path) => index.has(path)),
-    async read(given) {
-      const path = posix.normalize(given);
+    async read(requestedPath) {
+      const path = posix.normalize(requestedPath);
       const text = await readEntry(path);
       // A link's content is the path of its target.
       if (text && index.get(path)?.isLink) return readEntry(posix.join(path, "..", text));
@@ -52,6 +52,7 @@ async function readIndex(root: string): Promise<ReadonlyMap<string, IndexEntry>>
     });
   }
 
+  // Each entry is `<mode> <blob ID> <stage>\t<path>\0`.
   const entries = [...listed.matchAll(/(\d+) (\w+) \d\t([^\0]+)/g)];
   return new Map(entries.map(([, mode, blob = "", path = ""]) => [path, { isLink: mode === "120000", blob }]));
 }

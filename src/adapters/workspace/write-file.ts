@@ -19,6 +19,7 @@ export async function writeFileAtomically(
   await writeFile(temporary, content, { flag: "wx", mode: options.mode ?? 0o644, flush: true });
 
   try {
+    // Unlike `rename`, `link` fails if the target exists.
     if (options.replace) await rename(temporary, path);
     else await link(temporary, path);
     return true;

@@ -38,7 +38,7 @@ interface PolledEvent {
 
 interface WatchedRepository extends InstalledRepository {
   readonly cursors: Record<"comments" | "labels", FeedCursor>;
-  /** The events that may contain commands, by ID. They are kept until they expire, so that a failed one can be retried. */
+  /** The events that may contain commands, by ID. They are kept until they expire, so that failures can be retried. */
   readonly events: Map<string, PolledEvent>;
 }
 
@@ -70,12 +70,12 @@ export async function pollRepositories(options: PollOptions): Promise<void> {
   }
 }
 
-async function refreshRepositories(known: readonly WatchedRepository[], { listRepositories, log }: PollOptions) {
+async function refreshRepositories(previous: readonly WatchedRepository[], { listRepositories, log }: PollOptions) {
   const installed = await listRepositories();
   if (installed.length === 0) log.warn("the App isn't installed on any repository");
 
   return installed.map((repository): WatchedRepository => {
-    const watched = known.find(({ name }) => name === repository.name);
+    const watched = previous.find(({ name }) => name === repository.name);
     if (watched !== undefined) return { ...watched, ...repository };
 
     log.info("polling a repository", { repository: repository.name });
@@ -139,6 +139,7 @@ function enqueue(event: PolledEvent, { github, installationId }: WatchedReposito
   const repository = { name: github.at.repo, owner: { login: github.at.owner } };
   const payload = { ...event.payload, repository, installation: { id: installationId } };
   const bytes = Buffer.byteLength(JSON.stringify(payload));
+  // If the queue is full, undo `admit`, or the next poll would skip the event as a duplicate.
   if (!queue.offer({ id, name, payload, bytes, lane: laneOf(id, payload), receivedAt: clock.now() }))
     journal.forget(id);
 }

@@ -22,11 +22,11 @@ export async function createProbot(options: BotOptions, clientOptions: ProbotOpt
   const { log, metrics, secondMs } = clientOptions;
   const throttle = createThrottle({ log, secondMs });
   // This must be a function. Probot's own defaults would override an object.
-  const Octokit = ProbotOctokit.defaults((given: ClientOptions) => ({
-    ...given,
+  const Octokit = ProbotOctokit.defaults((probotDefaults: ClientOptions) => ({
+    ...probotDefaults,
     userAgent: `talos-chatops-bot/${packageJson.version}`,
-    throttle: { ...throttle, id: throttleId(given) },
-    retry: { ...given.retry, retryAfterBaseValue: secondMs },
+    throttle: { ...throttle, id: throttleId(probotDefaults) },
+    retry: { ...probotDefaults.retry, retryAfterBaseValue: secondMs },
   }));
 
   const [secret = ""] = options.webhookSecrets;

@@ -13,17 +13,17 @@ const maxRetries = 2;
 
 /** Builds the options for Octokit's throttling plugin. */
 export function createThrottle({ log, secondMs }: ThrottleOptions) {
-  const pause = (kind: string) => (seconds: number, options: unknown, _octokit: unknown, retryCount: number) => {
-    const wait = seconds <= maxPauseSeconds && retryCount < maxRetries;
-    log.warn("GitHub rate limit reached", { kind, seconds, waited: wait, ...routeOf(options) });
-    return wait;
+  const onLimit = (kind: string) => (seconds: number, options: unknown, _octokit: unknown, retryCount: number) => {
+    const shouldRetry = seconds <= maxPauseSeconds && retryCount < maxRetries;
+    log.warn("GitHub rate limit reached", { kind, seconds, waited: shouldRetry, ...routeOf(options) });
+    return shouldRetry;
   };
 
   return {
     enabled: true,
     ...limitWrites(secondMs),
-    onRateLimit: pause("primary"),
-    onSecondaryRateLimit: pause("secondary"),
+    onRateLimit: onLimit("primary"),
+    onSecondaryRateLimit: onLimit("secondary"),
     retryAfterBaseValue: secondMs,
   };
 }

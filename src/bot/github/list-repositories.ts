@@ -22,11 +22,9 @@ export async function listRepositories(
   for (const { id: installationId } of installations.filter((installation) => !installation.suspended_at)) {
     const octokit = await probot.auth(installationId);
     const call = octokit.paginate("GET /installation/repositories", query);
+    const installed = await awaitApi(call, "list the App's repositories");
 
-    for (const { full_name: name, name: repo, owner, archived } of await awaitApi(
-      call,
-      "list the App's repositories",
-    )) {
+    for (const { full_name: name, name: repo, owner, archived } of installed) {
       const github = { octokit: async () => octokit, at: { owner: owner.login, repo } };
       if (!archived) repositories.push({ name, installationId, github });
     }

@@ -13,23 +13,24 @@ const maxTotalBytes = 16 * 2 ** 20;
  */
 export function limitClients(server: Server): void {
   /** The bytes of each connection's unfinished body. The connection with the latest request comes last. */
-  const open = new Map<Socket, number>();
+  const pendingBytes = new Map<Socket, number>();
   let totalBytes = 0;
 
   const forget = (socket: Socket) => {
-    totalBytes -= open.get(socket) ?? 0;
-    open.delete(socket);
+    totalBytes -= pendingBytes.get(socket) ?? 0;
+    pendingBytes.delete(socket);
   };
 
-  const renew = (socket: Socket) => {
+  const resetAsNewest = (socket: Socket) => {
     forget(socket);
-    if (!socket.destroyed) open.set(socket, 0);
+    if (!socket.destroyed) pendingBytes.set(socket, 0);
   };
 
-  const makeRoom = () => {
-    for (const [socket, bytes] of open) {
-      const hasTooMany = open.size > maxConnections;
+  const evictOldest = () => {
+    for (const [socket, bytes] of pendingBytes) {
+      const hasTooMany = pendingBytes.size > maxConnections;
       if (!hasTooMany && totalBytes <= maxTotalBytes) return;
+      // Only the memory limit is exceeded, and closing an idle connection would free nothing.
       if (!hasTooMany && bytes === 0) continue;
 
       forget(socket);
@@ -37,24 +38,24 @@ export function limitClients(server: Server): void {
     }
   };
 
-  const count = (socket: Socket, { length }: Buffer) => {
-    const bytes = open.get(socket);
+  const countChunk = (socket: Socket, { length }: Buffer) => {
+    const bytes = pendingBytes.get(socket);
     if (bytes === undefined) return;
 
-    open.set(socket, bytes + length);
+    pendingBytes.set(socket, bytes + length);
     totalBytes += length;
-    makeRoom();
+    evictOldest();
   };
 
   server.on("connection", (socket) => {
     socket.once("close", () => forget(socket));
-    renew(socket);
-    makeRoom();
+    resetAsNewest(socket);
+    evictOldest();
   });
 
   server.on("request", (request) => {
     const { socket } = request;
-    renew(socket);
-    request.on("data", (chunk) => count(socket, chunk)).once("end", () => renew(socket));
+    resetAsNewest(socket);
+    request.on("data", (chunk) => countChunk(socket, chunk)).once("end", () => resetAsNewest(socket));
   });
 }

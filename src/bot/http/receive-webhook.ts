@@ -27,21 +27,21 @@ export async function receiveWebhook(request: IncomingMessage, options: WebhookO
   const { secrets, isStopping } = options;
   if (isStopping()) return refuse("stopping", 503, "stopping");
 
-  const wrong = findWrongRequest(request);
-  if (wrong !== undefined) return wrong;
+  const refusal = checkMethodAndType(request);
+  if (refusal !== undefined) return refusal;
 
-  const named = readHeaders(request.headers);
-  if ("answer" in named) return named;
+  const headers = readHeaders(request.headers);
+  if ("answer" in headers) return headers;
 
   return withBody(request, (body) => {
-    const isSigned = hasSignature(body, named.signature, secrets);
-    return isSigned ? admit(named, body, options) : refuse("unsigned", 401, "signature_wrong");
+    const isSigned = hasSignature(body, headers.signature, secrets);
+    return isSigned ? admit(headers, body, options) : refuse("unsigned", 401, "signature_wrong");
   });
 }
 
 /** Queues a delivery whose signature is valid, unless it is unwanted or a duplicate. */
 function admit(
-  { id, event }: NamedDelivery,
+  { id, event }: DeliveryHeaders,
   body: Buffer,
   { queue, journal, isWanted, now }: WebhookOptions,
 ): ReceivedWebhook {
@@ -60,20 +60,20 @@ function admit(
   return { ...refuse("full", 503, "queue_full"), event };
 }
 
-interface NamedDelivery {
+interface DeliveryHeaders {
   readonly id: string;
   readonly event: string;
   readonly signature: string;
 }
 
-function findWrongRequest({ method, headers }: IncomingMessage): ReceivedWebhook | undefined {
+function checkMethodAndType({ method, headers }: IncomingMessage): ReceivedWebhook | undefined {
   if (method !== "POST") return refuse("invalid", 405, "method_wrong", { allow: "POST" });
   const [type = ""] = (headers["content-type"] ?? "").split(";");
   if (type.trim().toLowerCase() === "application/json") return undefined;
   return refuse("invalid", 415, "content_type_wrong");
 }
 
-function readHeaders(headers: IncomingHttpHeaders): NamedDelivery | ReceivedWebhook {
+function readHeaders(headers: IncomingHttpHeaders): DeliveryHeaders | ReceivedWebhook {
   const id = String(headers["x-github-delivery"] ?? "");
   const event = String(headers["x-github-event"] ?? "");
   if (!/^[\dA-Za-z-]{1,64}$/.test(id) || !/^[a-z_]{1,64}$/.test(event)) {
@@ -114,8 +114,10 @@ function refuse(
 
 /** Checks the body's signature. Tries every secret, so that timing doesn't reveal which one matched. */
 function hasSignature(body: Buffer, signature: string, secrets: readonly string[]): boolean {
-  const given = Buffer.from(signature.slice("sha256=".length), "hex");
-  const matches = secrets.map((secret) => timingSafeEqual(createHmac("sha256", secret).update(body).digest(), given));
+  const receivedDigest = Buffer.from(signature.slice("sha256=".length), "hex");
+  const matches = secrets.map((secret) =>
+    timingSafeEqual(createHmac("sha256", secret).update(body).digest(), receivedDigest),
+  );
   return matches.includes(true);
 }
 
@@ -135,7 +137,8 @@ async function withBody(request: IncomingMessage, use: (body: Buffer) => Receive
   if (Number(request.headers["content-length"] ?? 0) > maxBodyBytes) return tooLarge;
 
   const body = new ArrayBuffer(0, { maxByteLength: maxBodyBytes });
-  const { promise, resolve } = Promise.withResolvers<ReceivedWebhook | undefined>();
+  // Resolves to undefined for a complete body. The first event wins, so `close` after `end` has no effect.
+  const { promise: refusal, resolve } = Promise.withResolvers<ReceivedWebhook | undefined>();
   const add = (chunk: Buffer) => {
     const start = body.byteLength;
     if (start + chunk.length > maxBodyBytes) return resolve(tooLarge);
@@ -148,7 +151,7 @@ async function withBody(request: IncomingMessage, use: (body: Buffer) => Receive
   request.on("end", () => resolve(undefined));
   request.on("close", () => resolve(refuse("invalid", 400, "incomplete")));
   try {
-    return (await promise) ?? use(Buffer.from(body));
+    return (await refusal) ?? use(Buffer.from(body));
   } finally {
     request.off("data", add);
     // Frees the memory now, instead of at the next garbage collection.

@@ -4,14 +4,14 @@ import { UserError } from "../../shared/errors.ts";
 /**
  * Merges an environment file with the process's variables, which take precedence.
  *
- * @param given the file's path (default: the file that `setup` wrote, if the process has no `APP_ID`)
+ * @param explicitPath the file's path (default: the file that `setup` wrote, if the process has no `APP_ID`)
  * @throws UserError `input_invalid` if the file is missing, or `setup` wrote several files
  */
 export async function findVariables(
   environment: NodeJS.ProcessEnv,
-  given: string | undefined,
+  explicitPath: string | undefined,
 ): Promise<NodeJS.ProcessEnv> {
-  const path = given ?? (environment["APP_ID"] ? undefined : await findOnlyFile(environment));
+  const path = explicitPath ?? (environment["APP_ID"] ? undefined : await findOnlyFile(environment));
   if (path === undefined) return environment;
 
   const saved = await readAppFile(path);

@@ -12,9 +12,9 @@ export type ReadOptions =
 
 /** Validates the bot's environment variables, and returns the options or all problems. Empty ones count as unset. */
 export function readOptions(environment: NodeJS.ProcessEnv, readFile: (path: string) => string): ReadOptions {
-  const given = Object.fromEntries(optionTable.map(({ name }) => [name, environment[name]?.trim() || undefined]));
-  const result = schema.safeParse(given);
-  const key = readPrivateKey(given["PRIVATE_KEY"], given["PRIVATE_KEY_PATH"], readFile);
+  const variables = Object.fromEntries(optionTable.map(({ name }) => [name, environment[name]?.trim() || undefined]));
+  const result = schema.safeParse(variables);
+  const key = readPrivateKey(variables["PRIVATE_KEY"], variables["PRIVATE_KEY_PATH"], readFile);
   if (!result.success || key.kind === "problem") {
     const problems = (result.error?.issues ?? []).map((issue) => toProblem(String(issue.path[0]), issue.message));
     if (key.kind === "problem") problems.push(toProblem(...key.problem));
@@ -57,6 +57,9 @@ const secret = text.check((context) => {
   if (problem !== undefined) context.issues.push({ code: "custom", message: problem, input: context.value });
 });
 
+/** Matches `.github/talos-chatops.yaml`, but no absolute path and none with `..`. */
+const relativeYamlPath = /^(?!\/)(?!.*\.\.)\S+\.ya?ml$/;
+
 const schema = z.object({
   APP_ID: wholeNumber(1, Number.MAX_SAFE_INTEGER),
   WEBHOOK_SECRET: z.optional(secret),
@@ -65,10 +68,10 @@ const schema = z.object({
   HOST: z._default(matching(/^[\w.:%-]+$/, "is not a valid listen address"), "127.0.0.1"),
   PORT: z._default(wholeNumber(0, 65_535), 3000),
   GHE_HOST: z.optional(matching(/^[A-Za-z0-9.-]+(:\d{1,5})?$/, "is not a host name")),
-  GITHUB_API_URL: z.optional(text.check(z.refine(isAddress, { error: "is not a secure URL" }))),
+  GITHUB_API_URL: z.optional(text.check(z.refine(isSecureApiUrl, { error: "is not a secure URL" }))),
   LOG_LEVEL: z._default(z.enum(logLevels, "is not a log level"), "info"),
   SETTINGS_PATH: z._default(
-    matching(/^(?!\/)(?!.*\.\.)\S+\.ya?ml$/, "is not the path of a YAML file in a repository"),
+    matching(relativeYamlPath, "is not the path of a YAML file in a repository"),
     ".github/talos-chatops.yaml",
   ),
 }) satisfies z.ZodMiniType<unknown, Partial<Record<OptionName, unknown>>>;
@@ -135,7 +138,7 @@ interface ServerAddresses {
  *
  * Tokens are sent there, so plain HTTP is allowed only on loopback.
  */
-function isAddress(url: string): boolean {
+function isSecureApiUrl(url: string): boolean {
   if (!URL.canParse(url)) return false;
 
   const { protocol, hostname, username, search, hash } = new URL(url);

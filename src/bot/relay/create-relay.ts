@@ -74,11 +74,13 @@ export function createRelay(services: RelayServices): Relay {
     }
     if (sender.bot !== undefined && sender.bot.appId !== repo.appId) return "other_app";
 
+    // The announcement is only what a payload claims. It could be forged, so read the request from GitHub.
     const request = await readRequest(repo.github, id, repo);
-    if (request === undefined || !isAsAnnounced(request, announcement)) return "ignored";
+    if (request === undefined || !matchesAnnouncement(request, announcement)) return "ignored";
     if (ageMs(request, clock) > maxRequestAgeMs) return "expired";
 
     const outcome = await respond(repo, request, { ...sender, rate: limitRate(repo.url, request) }, services);
+    // Mark the request only after `respond` has succeeded, so that a failure is retried.
     handled.set(id, true);
     return outcome;
   }
@@ -99,7 +101,7 @@ async function findRequestId(repo: BotRepository, announcement: Announcement): P
   return event && formatRequestId({ kind: "label", id: event.id });
 }
 
-function isAsAnnounced(request: UserRequest, { sender, number }: Announcement): boolean {
+function matchesAnnouncement(request: UserRequest, { sender, number }: Announcement): boolean {
   return request.author.id === sender.id && request.number === number && parseRequest(request).length > 0;
 }
 

@@ -38,7 +38,8 @@ export function decideRequest(
   const answers = parseRequest(request).map((line) =>
     answerLine(line, sender, redactor).map((answer) => ({ line: line.text, answer })),
   );
-  if (answers.every(({ length }) => length > 0)) return { kind: "reply", answers: answers.flat() };
+  const hasAnsweredEveryLine = answers.every(({ length }) => length > 0);
+  if (hasAnsweredEveryLine) return { kind: "reply", answers: answers.flat() };
 
   if (settings instanceof UserError) return refuse(settings);
   if (settings.bot === undefined) return refuse(botNotConfigured(settings.path));
@@ -65,6 +66,7 @@ function answerLine({ text, parsed }: RequestLine, sender: SenderAccess, redacto
   if (unknownNode !== undefined) return [explainProblem(text, unknownNode, redactor)];
   if (parsed.kind === "command") return [];
 
+  // What remains is a destructive command without a matching `--confirm`.
   const message = redactor.text(describeDestruction(parsed.command).join(" "));
   return [explainProblem(text, parsed.problem, redactor), { kind: "said", message }];
 }

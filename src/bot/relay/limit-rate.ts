@@ -2,7 +2,7 @@ import { LruMap } from "toad-cache";
 import { parseRequest, type UserRequest } from "../../chatops/request.ts";
 import { UserError } from "../../shared/errors.ts";
 
-/** A rate limit's verdict. `reaches` is refused with a reply, and `beyond` silently, so a script can't cause a flood. */
+/** A rate limit's verdict. `reaches` is refused with a reply, and `beyond` silently, to prevent a flood. */
 export type RateVerdict = "within" | "reaches" | "beyond";
 
 export type RateLimit = (repositoryUrl: string, request: UserRequest) => RateVerdict;

@@ -34,7 +34,7 @@ export async function readAccess(
   ]);
 
   const people = connectPeople(repo.github);
-  // A fork must not define nodes.
+  // A fork must not define nodes. A merged pull request or an issue (`defaultSince`) uses the default branch too.
   const nodesSha = pull.fork || pull.defaultSince ? sha : pull.headSha;
   const [role, settings] = await Promise.all([
     people.role(sender, repo),
@@ -46,7 +46,11 @@ export async function readAccess(
   }
 
   // Several clusters may name the same users and teams.
-  const cached = { role: async () => role, userId: once(people.userId), isTeamMember: once(people.isTeamMember) };
+  const cached = {
+    role: async () => role,
+    userId: memoizeByName(people.userId),
+    isTeamMember: memoizeByName(people.isTeamMember),
+  };
   const rightsIn = async ({ name, permissions }: Cluster) =>
     [name, await resolvePermissions(permissions, sender, cached, repo)] as const;
   const rights = new Map(await Promise.all(settings.clusters.map(rightsIn)));
@@ -59,7 +63,7 @@ function keepSettingsError(error: unknown): UserError {
   throw error;
 }
 
-function once<Rest extends unknown[], T>(read: (name: string, ...rest: Rest) => Promise<T>): typeof read {
+function memoizeByName<Rest extends unknown[], T>(read: (name: string, ...rest: Rest) => Promise<T>): typeof read {
   const results = new Map<string, Promise<T>>();
   return (name, ...rest) => {
     const result = results.get(name) ?? read(name, ...rest);

@@ -43,7 +43,7 @@ export function readCommentPayload(payload: unknown): Announcement | undefined {
   return { kind: "comment", id: comment.id, number: issue.number, sender: comment.user };
 }
 
-/** Reads a `pull_request.labeled` payload. Returns undefined unless a person has added a label that resembles a command. */
+/** Reads a `pull_request.labeled` payload. Returns undefined unless a user added a label that resembles a command. */
 export function readLabelPayload(payload: unknown): Announcement | undefined {
   const { data } = labelPayload.safeParse(payload);
   if (data === undefined || parseLabel(data.label.name) === undefined) return undefined;

@@ -59,8 +59,10 @@ async function checkRun(watch: Watch, clock: Clock): Promise<"completed" | "open
   if (job?.id !== watch.queued?.jobId) watch.queued = job && { jobId: job.id, since: clock.now() };
 
   const isOverdue = watch.queued !== undefined && clock.now() - watch.queued.since >= runnerWaitMs;
+  // After a restart, the job may have been queued for longer than this process knows, so keep any earlier notice.
   const mayBeOverdue = job !== undefined && watch.hasNotice === undefined;
-  if (isOverdue || !mayBeOverdue) await updateNotice(watch, isOverdue ? job : undefined);
+  if (isOverdue) await updateNotice(watch, job);
+  else if (!mayBeOverdue) await updateNotice(watch, undefined);
   if (jobs.some(({ status }) => status !== "completed")) return "open";
 
   // Between two jobs, all listed jobs are complete too.
@@ -78,7 +80,7 @@ function isFailedPlanJob(job: RunJob): boolean {
   return isPlanJob(job) && (job.conclusion === "failure" || (job.hasRunner && job.conclusion !== "success"));
 }
 
-/** Links to the failed run, unless a comment already does so. GitHub notifies nobody about a run that an App started. */
+/** Links to the failed run, unless a comment already does. GitHub notifies nobody about a run that an App started. */
 async function reportPlanFailure({ repo, request }: Watch, runId: number): Promise<void> {
   const { id, number, createdAt: since } = request;
   const path = `/actions/runs/${runId}`;

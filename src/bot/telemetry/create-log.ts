@@ -56,19 +56,18 @@ function wrap(logger: Pick<Logger<never>, "child" | "debug" | "error" | "info" |
 
 /** Redacts the secrets in their common encodings, and anything that looks like a token. */
 function createLineRedactor(secrets: readonly string[]): (line: string) => string {
-  const known = [...new Set(secrets.flatMap(formsOf))].toSorted((a, b) => b.length - a.length);
-  const pattern = new RegExp(
-    [...known.map((form) => form.replace(/[^\w\s]/g, "\\$&")), tokenPattern.source].join("|"),
-    "g",
-  );
+  // The first alternative that matches wins, so a shorter form would leave the rest of a longer one visible.
+  const longestFirst = [...new Set(secrets.flatMap(formsOf))].toSorted((a, b) => b.length - a.length);
+  const escapeRegExp = (text: string) => text.replace(/[^\w\s]/g, "\\$&");
+  const pattern = new RegExp([...longestFirst.map(escapeRegExp), tokenPattern.source].join("|"), "g");
   return (line) => line.replace(pattern, "***");
 }
 
-const shortestPart = 16;
+const minKeyLineLength = 16;
 
 /** Lists the encodings in which a secret could appear in a log line. Each line of a private key is a secret too. */
 function formsOf(secret: string): readonly string[] {
-  const lines = secret.split("\n").filter((line) => line.length >= shortestPart && !line.startsWith("-----"));
+  const lines = secret.split("\n").filter((line) => line.length >= minKeyLineLength && !line.startsWith("-----"));
   return [secret, ...lines].flatMap((text) => {
     const bytes = Buffer.from(text);
     const plain = [text, bytes.toString("base64"), bytes.toString("base64url"), bytes.toString("hex")];

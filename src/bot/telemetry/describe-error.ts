@@ -22,7 +22,7 @@ const maxFrames = 12;
 /**
  * Converts an error and its causes to fields for the log.
  *
- * Only a `UserError`, a `ProxyError` or a failed GitHub request is logged with a message. Other messages may contain secrets.
+ * Only a `UserError`, a `ProxyError` or a failed GitHub request is logged with a message. Others may contain secrets.
  */
 export function describeError(error: unknown, redactor: Pick<Redactor, "text">, depth = 0): DescribedError {
   if (!(error instanceof Error)) return { kind: typeof error };

@@ -92,10 +92,14 @@ function firstWords(commands: readonly CompletedCommand[]): ReadonlyMap<string, 
   return words;
 }
 
+/**
+ * Builds the bash script. Its loop finds the command typed so far (`name`), skipping flags and their values.
+ * The three `case` blocks then offer a flag's choices, else files as a flag's value, else commands and arguments.
+ */
 function bashScript(commands: readonly CompletedCommand[]): string {
   const groups = groupsOf(commands);
   const flags = commands.flatMap(({ name, flags }) => flags.map((flag) => ({ ...flag, command: name })));
-  const withValue = new Set(flags.filter((flag) => flag.takesValue).map((flag) => flag.name));
+  const flagsWithValue = new Set(flags.filter((flag) => flag.takesValue).map((flag) => flag.name));
   const offer = (words: Iterable<string>) => `COMPREPLY=($(compgen -W '${[...words].join(" ")}' -- "$current"))`;
 
   return [
@@ -109,7 +113,7 @@ function bashScript(commands: readonly CompletedCommand[]): string {
     "  for ((index = 1; index < COMP_CWORD; index++)); do",
     `    word=\${COMP_WORDS[index]}`,
     '    case "$word" in',
-    `      ${[...withValue].join("|")}) ((index++)) ;;`,
+    `      ${[...flagsWithValue].join("|")}) ((index++)) ;;`,
     "      -*) ;;",
     `      *) if [[ -z $name ]]; then name=$word; elif [[ " ${[...groups.keys()].join(" ")} " == *" $name "* ]]; then name="$name $word"; fi ;;`,
     "    esac",
@@ -120,7 +124,7 @@ function bashScript(commands: readonly CompletedCommand[]): string {
       .map((flag) => `    '${flag.command} ${flag.name}') ${offer(flag.choices)}; return ;;`),
     "  esac",
     '  case "$before" in',
-    `    ${[...withValue].join("|")}) COMPREPLY=($(compgen -f -- "$current")); return ;;`,
+    `    ${[...flagsWithValue].join("|")}) COMPREPLY=($(compgen -f -- "$current")); return ;;`,
     "  esac",
     '  case "$name" in',
     `    ''|help) ${offer(firstWords(commands).keys())} ;;`,
@@ -198,10 +202,10 @@ function zshPositional({ words, takesNodes }: CompletedCommand): string {
 
 function fishScript(commands: readonly CompletedCommand[]): string {
   const firsts = firstWords(commands);
-  const none = `not __fish_seen_subcommand_from ${[...firsts.keys()].join(" ")}`;
+  const noCommandYet = `not __fish_seen_subcommand_from ${[...firsts.keys()].join(" ")}`;
   const offer = (when: string, word: string) => `complete -c talos-chatops -f -n ${fishQuote(when)} -a ${word}`;
   return [
-    ...[...firsts].map(([first, summary]) => `${offer(none, first)} -d ${fishQuote(summary)}`),
+    ...[...firsts].map(([first, summary]) => `${offer(noCommandYet, first)} -d ${fishQuote(summary)}`),
     ...[...groupsOf(commands)].flatMap(([first, seconds]) => {
       const when = `__fish_seen_subcommand_from ${first}; and not __fish_seen_subcommand_from ${seconds.join(" ")}`;
       return seconds.map((second) => offer(when, second));

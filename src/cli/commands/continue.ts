@@ -42,8 +42,8 @@ export async function runContinue(call: CommandCall): Promise<ExitCode> {
 
     await confirmRecord(call, record);
     const approval = { digest: prepared.digest.value, parts: prepared.digest.parts };
-    return executeWithProgress(call, session, (shown, signals) =>
-      continueOperation({ ...spec, approval }, shown, signals),
+    return executeWithProgress(call, session, (portsWithProgress, signals) =>
+      continueOperation({ ...spec, approval }, portsWithProgress, signals),
     );
   });
 }

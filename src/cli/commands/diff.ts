@@ -102,22 +102,22 @@ function exitCode(plan: SafePlan): ExitCode {
 
 /** Opens the base and head revisions to compare. Returns undefined without `--base`. */
 async function openRevisions(call: CommandCall, { root, files }: Repository): Promise<Revisions | undefined> {
-  const given = call.options.text("base");
-  if (given === undefined) return undefined;
+  const baseOption = call.options.text("base");
+  if (baseOption === undefined) return undefined;
 
-  const folder = resolve(call.directory, given);
+  const folder = resolve(call.directory, baseOption);
   const isFolder = (await stat(folder).catch(() => undefined))?.isDirectory();
   // If a branch and a folder have the same name, the branch wins. Write ./name for the folder.
-  if (isFolder && (isAbsolute(given) || given.startsWith(".")))
+  if (isFolder && (isAbsolute(baseOption) || baseOption.startsWith(".")))
     return { base: await openWorkspace(folder), head: files };
 
-  const revision = await openMergeBase(root, given).catch((error: unknown) => {
+  const revision = await openMergeBase(root, baseOption).catch((error: unknown) => {
     if (isFolder && error instanceof UserError) return undefined;
     throw error;
   });
   if (revision !== undefined) return { base: revision, head: await withoutIgnored(root, files) };
   if (isFolder) return { base: await openWorkspace(folder), head: files };
-  throw new UserError(`Cannot compare with ${JSON.stringify(given)}: it is neither a Git revision nor a folder`, {
+  throw new UserError(`Cannot compare with ${JSON.stringify(baseOption)}: it is neither a Git revision nor a folder`, {
     code: "input_invalid",
     hint: "In a shallow clone, fetch the revision first.",
   });

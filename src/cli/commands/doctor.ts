@@ -46,6 +46,7 @@ export async function examine(
   const { signal, output } = call;
   output.progress("checking the App");
   const app = await examineApp(clients, { signal });
+  // The App is examined first, because its installation token is the fallback if the user has no token.
   const github = clients.github ?? app.github;
 
   output.progress("checking the settings");
@@ -64,35 +65,36 @@ export async function examine(
   const isRelevant = ({ code }: Finding) => !(isDiffsOnly && code === "environment_unnamed");
   const usesNoBot = settings && !settings.bot && !call.environment["APP_ID"];
   const needsNodes = settings && !isDiffsOnly;
+
   const examineCluster = (cluster: Cluster) => tryCheck("talosconfig", () => examineTalos(call, cluster, repository));
-  const examineTargets = (cluster: Cluster) =>
+  const examineNotificationTargets = (cluster: Cluster) =>
     tryCheck("settings", () => examineNotifications(call, cluster, repository));
   // Prefer the local settings, because users test a notification target before they merge it.
-  const notified = needsNodes ? (local.settings ?? settings) : undefined;
+  const notificationSettings = needsNodes ? (local.settings ?? settings) : undefined;
   // Skip the backup check for a proposed commit, whose settings haven't produced a backup yet.
-  const backedUp = remote?.settings && needsNodes && !proposed ? chooseClusters(call, remote.settings) : [];
+  const backupClusters = remote?.settings && needsNodes && !proposed ? chooseClusters(call, remote.settings) : [];
   // Check Renovate's rules on GitHub, where Renovate reads them. The working tree doesn't have the rules that `setup`
   // just proposed.
-  const published = remote?.files ?? repository.files;
+  const renovateFiles = remote?.files ?? repository.files;
 
   const found = await Promise.all([
     (remote?.findings ?? local.findings).filter(isRelevant),
-    needsNodes ? examineUpgraders(call, repository, published) : [],
+    needsNodes ? examineUpgraders(call, repository, renovateFiles) : [],
     repositoryFindings,
     needsNodes ? tryCheck("runners", () => checkRunnerAccess(repository.files, signal)) : [],
     usesNoBot ? [] : app.findings(settings?.bot?.appId),
     ...(needsNodes ? chooseClusters(call, settings).map(examineCluster) : []),
-    ...(notified ? chooseClusters(call, notified).map(examineTargets) : []),
-    ...(github ? backedUp.map((cluster) => examineBackups(call, cluster, { repository, github })) : []),
+    ...(notificationSettings ? chooseClusters(call, notificationSettings).map(examineNotificationTargets) : []),
+    ...(github ? backupClusters.map((cluster) => examineBackups(call, cluster, { repository, github })) : []),
     github ? [] : [githubSkipped(clients)],
   ]);
   return found.flat().toSorted((left, right) => areas.indexOf(left.area) - areas.indexOf(right.area));
 }
 
-function examineUpgraders({ signal }: CommandCall, { files }: Repository, published: Repository["files"]) {
+function examineUpgraders({ signal }: CommandCall, { files }: Repository, renovateFiles: Repository["files"]) {
   const { warning } = findingsOf("settings");
   return tryCheck("settings", async () => {
-    const rules = await checkRules(published, { signal });
+    const rules = await checkRules(renovateFiles, { signal });
     const notes = [...(await findUpgraders(files, signal, rules)), ...rules.notes];
     return notes.map(({ code, message, hint }) => warning(code, message, hint));
   });

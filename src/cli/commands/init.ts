@@ -78,8 +78,8 @@ export async function run(call: CommandCall): Promise<ExitCode> {
   for (const question of questions) output.say(`todo: ${logText(question)}`);
 
   const renders = clusters.some(hasConfigs);
-  if (old === undefined && !renders) output.say(describeStart(settings));
-  output.say(describeEnd({ complete, renders }));
+  if (old === undefined && !renders) output.say(describeVersionsOnly(settings));
+  output.say(describeNextStep({ complete, renders }));
   return 0;
 }
 
@@ -105,8 +105,13 @@ async function findSettings(
   const survey = await surveyRepository(context, readLive, workTree);
   return updateSettings({ path, text: old }, survey, {
     force: call.options.flag("force"),
-    readRemoval: (missing) => readRemoval(root, missing.replace(/\{\w+\}/g, "*").replace("?", "")),
+    readRemoval: (missingPath) => readRemoval(root, toGlob(missingPath)),
   });
+}
+
+/** Converts a path from the settings to a glob: `nodes/{node}.yaml?` (optional) becomes `nodes/*.yaml`. */
+function toGlob(path: string): string {
+  return path.replace(/\{\w+\}/g, "*").replace("?", "");
 }
 
 /**
@@ -158,13 +163,13 @@ function describeNewFile({ path, text }: Start["newFiles"][number], isDryRun: bo
   return `${lead}. setup asks whether Renovate should update it.\n${logText(text)}`;
 }
 
-function describeEnd({ complete, renders }: Readonly<Record<"complete" | "renders", boolean>>): string {
+function describeNextStep({ complete, renders }: Readonly<Record<"complete" | "renders", boolean>>): string {
   if (!complete) return "The setup isn't complete. Fix the problems above, then run: talos-chatops validate";
   return `${renders ? "Every node renders." : "The settings are complete."} Next: talos-chatops diff`;
 }
 
 /** Explains which commands work when only versions are managed, and how to add the configs. */
-function describeStart({ alternative }: FoundSettings): string {
+function describeVersionsOnly({ alternative }: FoundSettings): string {
   const works = "With versions only, you can use diff, status, upgrade, upgrade-k8s, sync, reboot and etcd snapshot.";
   const next =
     "apply and new nodes need the configs. For talosctl gen config, use the setting config.generate: see docs/guides/layouts.md#add-configs.";

@@ -26,17 +26,20 @@ export function run(call: CommandCall): Promise<ExitCode> {
 }
 
 /**
- * Opens the local kubeconfig: `given`, the first path in `$KUBECONFIG`, or `~/.kube/config`, in that order.
+ * Opens the local kubeconfig: `explicitPath`, the first path in `$KUBECONFIG`, or `~/.kube/config`, in that order.
  *
  * The file is validated immediately, so that a problem is reported before any machine is changed.
  */
 export async function openKubeconfigFile(
   { directory, environment }: CommandCall,
-  given: string | undefined,
+  explicitPath: string | undefined,
   { cluster, ports }: ClusterSession,
 ): Promise<KubeconfigFile> {
   const { KUBECONFIG = "", HOME = homedir() } = environment;
-  const path = resolve(directory, given ?? KUBECONFIG.split(delimiter).find(Boolean) ?? join(HOME, ".kube", "config"));
+  const path = resolve(
+    directory,
+    explicitPath ?? KUBECONFIG.split(delimiter).find(Boolean) ?? join(HOME, ".kube", "config"),
+  );
   await readKubeconfigFile(path);
 
   return {

@@ -38,7 +38,11 @@ interface Destination extends Repository {
   save(writes: Conversion["writes"], summary: string): Promise<string | undefined>;
 }
 
-/** Migrates the configs. Returns 1 if the conversion or its proof fails, and 2 if a live node differs. */
+/**
+ * Migrates the configs. `prove` verifies the conversion by comparing each node's config before and after.
+ *
+ * @returns 1 if the conversion or its verification fails, and 2 if a live node differs
+ */
 export async function run(call: CommandCall): Promise<ExitCode> {
   const { options, output, signal } = call;
   const destination = await openDestination(call);
@@ -46,18 +50,20 @@ export async function run(call: CommandCall): Promise<ExitCode> {
 
   const conversion = await remarks.attempt({}, () => convert(call, destination, remarks));
   const nodes = conversion ? await prove(conversion, destination.files, remarks, signal) : [];
-  const proven = remarks.hasErrors ? undefined : conversion;
-  const comparesLive = proven && !options.flag("offline");
-  const live = comparesLive ? await compareLive(call, destination, proven, remarks) : undefined;
+  // Both steps record their failures in `remarks`, so this check must come after them.
+  const verifiedConversion = remarks.hasErrors ? undefined : conversion;
+  const comparesLive = verifiedConversion && !options.flag("offline");
+  const live = comparesLive ? await compareLive(call, destination, verifiedConversion, remarks) : undefined;
 
-  const files = [...(proven?.writes.keys() ?? [])].sort();
+  const files = [...(verifiedConversion?.writes.keys() ?? [])].sort();
   const notes = remarks.all;
-  const nextSteps = proven?.nextSteps ?? [];
+  const nextSteps = verifiedConversion?.nextSteps ?? [];
   const proof = nodes.flatMap(describeNode);
   const summary = formatSummary(proof, notes, nextSteps);
 
   const written = files.length > 0 && !options.flag("check");
-  const pullRequest = proven && written ? await destination.save(proven.writes, summary) : undefined;
+  const pullRequest =
+    verifiedConversion && written ? await destination.save(verifiedConversion.writes, summary) : undefined;
 
   if (output.json) {
     output.writeJson({
@@ -79,7 +85,7 @@ export async function run(call: CommandCall): Promise<ExitCode> {
     output.write(`${logText(blocks.map((lines) => lines.join("\n")).join("\n\n"))}\n`);
   }
 
-  if (proven === undefined) return 1;
+  if (verifiedConversion === undefined) return 1;
   return live?.nodes.some(({ kind }) => kind === "changed") ? 2 : 0;
 }
 
@@ -144,14 +150,14 @@ async function convert(call: CommandCall, { root, files }: Repository, remarks: 
     });
 
   const settings = await readSettings(files, { path: settingsPath(call, root) }).catch(ignoreUserError);
-  const known = settings?.clusters.find(({ config }) => config.talhelper === file)?.config;
+  const configuredSources = settings?.clusters.find(({ config }) => config.talhelper === file)?.config;
   const secretFile = options.text("secretFile");
   const envFiles = options.list("envFile").map(fromRoot);
   return convertTalhelper(
     {
       file,
-      envFiles: envFiles.length > 0 ? envFiles : known?.envFiles,
-      secretFile: secretFile ? fromRoot(secretFile) : known?.secretsBundle,
+      envFiles: envFiles.length > 0 ? envFiles : configuredSources?.envFiles,
+      secretFile: secretFile ? fromRoot(secretFile) : configuredSources?.secretsBundle,
       settingsPath: settingsPath(call, root),
       signal: call.signal,
       readAgeKeys: () => readAgeKeys(environment),
@@ -192,21 +198,21 @@ function describeNode({ name, result, explained, accepted }: NodeProof): readonl
 
 /** Writes the files to the working tree. If one file fails, the earlier ones are restored. */
 async function writeAll({ root, files }: Repository, writes: Conversion["writes"]): Promise<undefined> {
-  const put = async (path: string, text: string | undefined) => {
+  const writeOrDelete = async (path: string, text: string | undefined) => {
     const file = join(root, path);
     const mode = (await stat(file).catch(() => undefined))?.mode ?? 0o644;
     if (text === undefined) await rm(file);
     else await writeFileAtomically(file, text, { replace: true, mode });
   };
 
-  const replaced = new Map<string, string | undefined>();
+  const originalTexts = new Map<string, string | undefined>();
   for (const [path, text] of writes) {
     try {
       const old = await files.read(path);
-      await put(path, text);
-      replaced.set(path, old);
+      await writeOrDelete(path, text);
+      originalTexts.set(path, old);
     } catch (cause) {
-      for (const entry of replaced) await put(...entry);
+      for (const entry of originalTexts) await writeOrDelete(...entry);
       throw new UserError(`Cannot write ${path} (${systemErrorCode(cause)}). No file was changed`, {
         code: "input_invalid",
         hint: "Check that you can create its folder and write to it.",

@@ -17,27 +17,27 @@ import { type ClusterSession, requesterOf, withCluster } from "../terminal/with-
 
 /** Plans an operation, shows the plan, and executes it after the user confirms. */
 export async function runOperation(call: CommandCall, name: OperationCommand["name"]): Promise<ExitCode> {
-  const given = readCommand(call, name);
-  requireName(call, given);
-  return withCluster(call, given, (session) => planAndExecute(call, given, session), definitionOf({ name }).traits);
+  const parsed = readCommand(call, name);
+  requireConfirmFlag(call, parsed);
+  return withCluster(call, parsed, (session) => planAndExecute(call, parsed, session), definitionOf({ name }).traits);
 }
 
 /** Throws if a destructive command has `--yes`, but no matching `--confirm`. */
-function requireName({ options }: CommandCall, given: GivenCommand): void {
-  if (given.kind !== "unconfirmed" || !options.flag("yes")) return;
-  throw new UserError(`Nothing was changed: ${given.problem.message}`, {
+function requireConfirmFlag({ options }: CommandCall, parsed: GivenCommand): void {
+  if (parsed.kind !== "unconfirmed" || !options.flag("yes")) return;
+  throw new UserError(`Nothing was changed: ${parsed.problem.message}`, {
     code: "confirmation_missing",
-    hint: `Add --confirm ${nameToConfirm(given.command, given.command.cluster ?? "<cluster>")}. --yes is not enough for a destructive command.`,
+    hint: `Add --confirm ${nameToConfirm(parsed.command, parsed.command.cluster ?? "<cluster>")}. --yes is not enough for a destructive command.`,
   });
 }
 
-async function planAndExecute(call: CommandCall, given: GivenCommand, session: ClusterSession): Promise<ExitCode> {
+async function planAndExecute(call: CommandCall, parsed: GivenCommand, session: ClusterSession): Promise<ExitCode> {
   const { output, signal } = call;
   const { cluster, repository, isChanged } = session;
-  const command = given.command as OperationCommand; // runOperation() only accepts operation names
+  const command = parsed.command as OperationCommand; // runOperation() only accepts operation names
   const ports = { ...session.ports, ...(await kubeconfigPort(call, command, session)) };
   const requester = requesterOf(call);
-  const commandText = formatCommand({ ...given.command, planId: undefined });
+  const commandText = formatCommand({ ...parsed.command, planId: undefined });
   const spec = {
     cluster,
     files: repository.files,
@@ -59,9 +59,11 @@ async function planAndExecute(call: CommandCall, given: GivenCommand, session: C
     return hasWork(plan) ? 2 : 0;
   }
 
-  await confirmCommand(call, given, cluster.name);
+  await confirmCommand(call, parsed, cluster.name);
   const approval = { digest: prepared.digest.value, parts: prepared.digest.parts };
-  return executeWithProgress(call, { ...session, ports }, (shown, signals) => operate(spec, shown, approval, signals));
+  return executeWithProgress(call, { ...session, ports }, (portsWithProgress, signals) =>
+    operate(spec, portsWithProgress, approval, signals),
+  );
 }
 
 /** Opens the local kubeconfig if the command is a bootstrap that includes that stage. */
@@ -74,9 +76,10 @@ async function kubeconfigPort(call: CommandCall, command: OperationCommand, sess
   return { kubeconfigFile: await openKubeconfigFile(call, call.options.text("kubeconfig"), session) };
 }
 
-async function confirmCommand(call: CommandCall, given: GivenCommand, cluster: string): Promise<void> {
+async function confirmCommand(call: CommandCall, parsed: GivenCommand, cluster: string): Promise<void> {
+  // `requireConfirmFlag` has already refused --yes for a destructive command without --confirm.
   if (call.options.flag("yes")) return;
 
-  const question = given.kind === "unconfirmed" ? { name: nameToConfirm(given.command, cluster) } : {};
+  const question = parsed.kind === "unconfirmed" ? { name: nameToConfirm(parsed.command, cluster) } : {};
   await confirm(call, question);
 }

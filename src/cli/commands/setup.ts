@@ -34,7 +34,7 @@ export async function run(call: CommandCall): Promise<ExitCode> {
 }
 
 /** Matches the codes of `doctor` findings to hide, because a question or step has already covered them. */
-const saidAlready =
+const alreadyReportedCode =
   /^(runner_(privileged|missing)|other_upgrader|installer_retired|oidc_unknown|backup_deletable|secret_unset|notification_untested|bot_unknown)$/;
 
 /** Runs `doctor` as if the pull request were merged, and prints the problems and the next steps. */
@@ -49,22 +49,29 @@ async function checkSetup(
   // Reopen the clients, because a step may have saved a new App's key.
   const clients = await openGitHub(call, local.root);
   const examined = await examine(call, await openRepository(call), clients, proposed?.sha);
-  const isSaid = ({ code }: Finding) => saidAlready.test(code);
+  const isAlreadyReported = ({ code }: Finding) => alreadyReportedCode.test(code);
   const verified = await Promise.all(steps.map(({ verify }) => verify?.() ?? []));
-  const findings = [...verified.flat(), ...examined.filter((finding) => finding.severity !== "ok" && !isSaid(finding))];
+  const findings = [
+    ...verified.flat(),
+    ...examined.filter((finding) => finding.severity !== "ok" && !isAlreadyReported(finding)),
+  ];
 
   const problems = findings.filter(({ severity }) => severity !== "ok");
   if (!output.json)
     output.write(formatResult(findings, proposed ? "doctor (as if the pull request were merged)" : "doctor", call));
 
-  const fix = problems.length > 0 && { title: "Resolve the problems that doctor found (see above)", manual: "" };
+  // `manual` holds a step's instructions, and is empty if the title is enough.
+  const fixProblems = problems.length > 0 && {
+    title: "Resolve the problems that doctor found (see above)",
+    manual: "",
+  };
   const merge = proposed && {
     title: `Merge ${proposed.url}`,
     manual: checksRunner ? "The first workflow run then comments on whether the runner is ready." : "",
   };
   const confirmBot = access && settings.bot && { title: "Confirm that the bot is running", manual: howToConfirmBot };
-  const last = [fix, start && { ...start, manual: "" }, merge, confirmBot].filter((step) => !!step);
-  report(call, [...steps, ...last, ...afterMerge], { pullRequest: proposed?.url, findings, start });
+  const finalSteps = [fixProblems, start && { ...start, manual: "" }, merge, confirmBot].filter((step) => !!step);
+  report(call, [...steps, ...finalSteps, ...afterMerge], { pullRequest: proposed?.url, findings, start });
   return problems.some(({ severity }) => severity === "error") ? 1 : 0;
 }
 

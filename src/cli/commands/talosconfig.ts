@@ -28,8 +28,8 @@ export async function run(call: CommandCall): Promise<ExitCode> {
   );
   const summary = `a talosconfig for ${roles.join(", ")}, valid until ${expiresAt}`;
 
-  const given = options.text("output");
-  if (given === "-") {
+  const outputOption = options.text("output");
+  if (outputOption === "-") {
     output.write(text);
     output.say(`Issued ${summary}`);
     return 0;
@@ -37,7 +37,7 @@ export async function run(call: CommandCall): Promise<ExitCode> {
 
   // The default is outside the repository, so that it can't be committed by mistake.
   const name = [cluster.name, ...roles.map((role) => role.split(":").at(-1))].join("-");
-  const path = resolve(directory, given ?? join(environment["HOME"] ?? homedir(), ".talos", name));
+  const path = resolve(directory, outputOption ?? join(environment["HOME"] ?? homedir(), ".talos", name));
   await save(path, text, options.flag("force"));
 
   if (output.json) output.writeJson({ path, roles, expiresAt });

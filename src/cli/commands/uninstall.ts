@@ -40,7 +40,7 @@ async function uninstall(call: CommandCall, state: UninstallState, plan: Uninsta
   }
 
   const pullRequest = plan.proposal()?.url;
-  const left = [...todo, ...planMerge(call, pullRequest)];
+  const nextSteps = [...todo, ...planMerge(call, pullRequest)];
   if (output.json)
     output.writeJson({
       version: 1,
@@ -48,10 +48,10 @@ async function uninstall(call: CommandCall, state: UninstallState, plan: Uninsta
       changes,
       kept,
       unread,
-      todo: left,
+      todo: nextSteps,
       pullRequest,
     });
-  else output.write(formatSteps(call, "Next steps:", left));
+  else output.write(formatSteps(call, "Next steps:", nextSteps));
   return unread.length > 0 ? 2 : 0;
 }
 

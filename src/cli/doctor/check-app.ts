@@ -15,12 +15,15 @@ export const howToConfirmBot = "Comment `/talos help` on a pull request. A runni
 export const botUnknown = unknown("bot_unknown", "Cannot determine whether the bot is running", howToConfirmBot);
 
 /** Checks that the App has the ID from the settings, and exactly the permissions that the bot needs. */
-export function* checkApp(app: App, settingsApp: number | undefined, account: Account): Findings {
-  if (settingsApp !== undefined && settingsApp !== app.id) {
-    const message = `The settings specify App ${settingsApp}, but the key belongs to App ${app.id} (${app.slug}), so the bot ignores this repository`;
+export function* checkApp(app: App, configuredAppId: number | undefined, account: Account): Findings {
+  if (configuredAppId !== undefined && configuredAppId !== app.id) {
+    const message = `The settings specify App ${configuredAppId}, but the key belongs to App ${app.id} (${app.slug}), so the bot ignores this repository`;
     yield error("app_mismatch", message, `Set \`bot.appId\` to ${app.id} on the default branch, or use the other key.`);
   }
-  yield* orElse(checkPermissions(app, account), ok("app_ok", `${app.slug} has the permissions that it needs`));
+  yield* problemsOrSuccess(
+    checkPermissions(app, account),
+    ok("app_ok", `${app.slug} has the permissions that it needs`),
+  );
 }
 
 function* checkPermissions({ permissions, settingsUrl }: App, account: Account): Findings {
@@ -86,7 +89,7 @@ export function checkWebhook(webhook: Webhook, app: App): Findings {
   }
 
   const secure = ok("webhook_ok", `The webhook to ${url.host} is configured with HTTPS, a secret and the bot's events`);
-  return orElse(webhookProblems(webhook, url, app), secure);
+  return problemsOrSuccess(webhookProblems(webhook, url, app), secure);
 }
 
 function* webhookProblems({ hasSecret, sendsJson, verifiesTls }: Webhook, { protocol, host }: URL, app: App): Findings {
@@ -107,7 +110,7 @@ function* webhookProblems({ hasSecret, sendsJson, verifiesTls }: Webhook, { prot
   }
 }
 
-function orElse(problems: Findings, success: Finding): Findings {
+function problemsOrSuccess(problems: Findings, success: Finding): Findings {
   const list = [...problems];
   return list.length === 0 ? [success] : list;
 }

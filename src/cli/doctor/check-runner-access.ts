@@ -7,19 +7,21 @@ import { type Finding, findingsOf } from "./finding.ts";
 
 type Manifest = readonly [path: string, text: string];
 
-const runner = /\bgithubConfigUrl:|^kind: *(RunnerDeployment|RunnerSet)\b/m;
+/** Matches the Helm values of a runner scale set, or a RunnerDeployment or RunnerSet. */
+const runnerManifest = /\bgithubConfigUrl:|^kind: *(RunnerDeployment|RunnerSet)\b/m;
 const mountedTalosconfig = /\/var\/run\/secrets\/talos\.dev|talosconfig|\.talos\b/i;
-const clusterAdmin = /^roleRef:(.|\n )*\bname: *["']?cluster-admin\b/m;
+/** Matches `name: cluster-admin` inside a `roleRef:` block. */
+const clusterAdminBinding = /^roleRef:(.|\n )*\bname: *["']?cluster-admin\b/m;
 
 /** Warns about runners that have a talosconfig or the cluster-admin role, because any branch can use a runner. */
 export async function checkRunnerAccess(files: RepositoryFiles, signal: AbortSignal): Promise<readonly Finding[]> {
   const manifests = await readManifests(files, signal);
-  const bindings = manifests.filter(([, text]) => clusterAdmin.test(text));
+  const bindings = manifests.filter(([, text]) => clusterAdminBinding.test(text));
 
   return manifests.flatMap(([path, text]) => {
-    if (!runner.test(text)) return [];
+    if (!runnerManifest.test(text)) return [];
 
-    const binding = bindings.find((each) => binds(each, [path, text]));
+    const binding = bindings.find((each) => bindsRunner(each, [path, text]));
     const grants = [mountedTalosconfig.test(text) && "a talosconfig", binding && `cluster-admin (${binding[0]})`];
     if (!grants.some(Boolean)) return [];
 
@@ -42,11 +44,17 @@ export async function readManifests(files: RepositoryFiles, signal: AbortSignal)
  *
  * Any binding in the runner's folder counts too, because the ServiceAccount's name is often an alias or a template.
  */
-function binds([bindingPath, binding]: Manifest, [path, text]: Manifest): boolean {
-  const [, given = ""] = /\bserviceAccountName: *["']?(\*?[\w.-]+)/.exec(text) ?? [];
-  const words = text.split(/[\s"',]+/);
-  const account = given.startsWith("*") ? words[words.indexOf(given.replace("*", "&")) + 1] : given;
-
+function bindsRunner([bindingPath, binding]: Manifest, [path, text]: Manifest): boolean {
+  const account = serviceAccountOf(text);
   const isNamed = account && binding.split(/[\s"',}]+/).includes(account);
   return Boolean(isNamed) || posix.dirname(bindingPath) === posix.dirname(path);
+}
+
+/** Reads `serviceAccountName`, or "" if unset. The alias `*app` resolves to the word after the anchor `&app`. */
+function serviceAccountOf(text: string): string | undefined {
+  const [, nameOrAlias = ""] = /\bserviceAccountName: *["']?(\*?[\w.-]+)/.exec(text) ?? [];
+  if (!nameOrAlias.startsWith("*")) return nameOrAlias;
+
+  const words = text.split(/[\s"',]+/);
+  return words[words.indexOf(nameOrAlias.replace("*", "&")) + 1];
 }

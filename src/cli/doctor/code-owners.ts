@@ -14,21 +14,23 @@ export interface OwnerRule {
 }
 
 /** The possible locations of CODEOWNERS. GitHub uses the first file that exists. */
-const places = [".github/CODEOWNERS", "CODEOWNERS", "docs/CODEOWNERS"] as const;
+const locations = [".github/CODEOWNERS", "CODEOWNERS", "docs/CODEOWNERS"] as const;
 
 /** Reads the CODEOWNERS file that GitHub uses. `paths` lists that file and the locations that take precedence. */
 export async function readCodeOwners(files: RepositoryFiles, options: Abortable) {
-  for (const [index, path] of places.entries()) {
+  for (const [index, path] of locations.entries()) {
     const text = await files.read(path, options);
-    if (text !== undefined) return { path, text, paths: places.slice(0, index + 1) };
+    if (text !== undefined) return { path, text, paths: locations.slice(0, index + 1) };
   }
-  return { path: places[0], text: "", paths: [] };
+  return { path: locations[0], text: "", paths: [] };
 }
 
 /** Parses the rules. A line that GitHub has rejected becomes a rule without owners. */
 export function parseOwnerRules(text: string, rejectedLines: readonly number[]): readonly OwnerRule[] {
   return text.split("\n").flatMap((source, index) => {
-    const [pattern, ...names] = source.replace(/(^|\s)#.*/, "").match(/(\\ |\S)+/g) ?? [];
+    const withoutComment = source.replace(/(^|\s)#.*/, "");
+    // Split at whitespace, except for an escaped space, as in `my\ docs/ @ann`.
+    const [pattern, ...names] = withoutComment.match(/(\\ |\S)+/g) ?? [];
     const owners = rejectedLines.includes(index + 1) ? [] : names.map((name) => name.replace(/^@/, "").toLowerCase());
     return pattern === undefined ? [] : [{ line: index + 1, pattern, owners }];
   });
@@ -49,33 +51,39 @@ export function ownersOf(path: string, rules: readonly OwnerRule[]): readonly (r
 
 /** Checks whether a pattern matches a file, or everything in a folder. */
 export function covers(pattern: string, path: string): boolean {
-  const steps = stepsOf(pattern).map((step) => (step === "**" ? "(/[^/]+)*" : `/${toRegExp(step)}`));
-  // Unlike in .gitignore, `docs/*` doesn't match files in subfolders of `docs`.
-  const below = pattern.endsWith("/*") ? "" : `(/.+)${pattern.endsWith("/") ? "" : "?"}`;
-  const expression = new RegExp(`^${steps.join("")}${below}$`);
+  const segments = segmentsOf(pattern).map((segment) => (segment === "**" ? "(/[^/]+)*" : `/${toRegExp(segment)}`));
+  const expression = new RegExp(`^${segments.join("")}${descendantsRegExp(pattern)}$`);
 
   // Test a folder with imaginary files named \0, a name that only `*` can match.
   const samples = path.endsWith("/") ? [`${path}\0`, `${path}\0/\0`] : [path];
   return samples.every((sample) => expression.test(`/${sample}`.replace("//", "/")));
 }
 
+/** Returns the regex source for the rest of a path after the pattern. `docs` is a file or folder, `docs/` a folder. */
+function descendantsRegExp(pattern: string): string {
+  // Unlike in .gitignore, `docs/*` doesn't match files in subfolders of `docs`.
+  if (pattern.endsWith("/*")) return "";
+  return pattern.endsWith("/") ? "(/.+)" : "(/.+)?";
+}
+
 /** Checks whether a pattern could match any file inside a folder. */
 function reachesInto(pattern: string, folder: string): boolean {
   const names = folder.split("/").filter(Boolean);
-  for (const [index, step] of stepsOf(pattern).slice(0, names.length).entries()) {
-    if (step === "**") return true;
-    if (!new RegExp(`^${toRegExp(step)}$`).test(names[index] ?? "")) return false;
+  for (const [index, segment] of segmentsOf(pattern).slice(0, names.length).entries()) {
+    if (segment === "**") return true;
+    if (!new RegExp(`^${toRegExp(segment)}$`).test(names[index] ?? "")) return false;
   }
   return true;
 }
 
 /** Splits a pattern into path segments. Without a `/` before its last character, a pattern matches at any depth. */
-function stepsOf(pattern: string): readonly string[] {
-  const steps = pattern.split("/").filter(Boolean);
-  return pattern.slice(0, -1).includes("/") ? steps : ["**", ...steps];
+function segmentsOf(pattern: string): readonly string[] {
+  const segments = pattern.split("/").filter(Boolean);
+  return pattern.slice(0, -1).includes("/") ? segments : ["**", ...segments];
 }
 
-function toRegExp(step: string): string {
-  const escaped = step.replaceAll("\\", "").replace(/[.+^${}()|[\]]/g, "\\$&");
+/** Converts one glob segment to regex source. `?` must not match the imaginary file name \0 that `covers` uses. */
+function toRegExp(segment: string): string {
+  const escaped = segment.replaceAll("\\", "").replace(/[.+^${}()|[\]]/g, "\\$&");
   return escaped.replaceAll("?", "[^/\0]").replace(/\*+/g, "[^/]*");
 }

@@ -6,7 +6,7 @@ import { type Finding, findingsOf, tryCheck } from "./finding.ts";
 import type { GitHubClients } from "./open-github.ts";
 
 export interface ExaminedApp {
-  readonly findings: (settingsApp: number | undefined) => Promise<readonly Finding[]>;
+  readonly findings: (configuredAppId: number | undefined) => Promise<readonly Finding[]>;
   /** A client with an installation token, if the App is installed. */
   readonly github: GitHub | undefined;
 }
@@ -23,28 +23,34 @@ export async function examineApp(
   if (github === undefined) {
     const hint = "If you use the bot, set APP_ID and PRIVATE_KEY_PATH to its values.";
     const skipped = findingsOf("app").unknown("app_skipped", "The App was not checked: there is no private key", hint);
-    return { findings: async (settingsApp) => (settingsApp ? [skipped, botUnknown] : [skipped]), github: undefined };
+    return {
+      findings: async (configuredAppId) => (configuredAppId ? [skipped, botUnknown] : [skipped]),
+      github: undefined,
+    };
   }
 
-  let installed: GitHub | undefined;
+  let installationClient: GitHub | undefined;
   let isOrganization = false;
   const installationFindings = await tryCheck("app", async () => {
     if (repository === undefined) return [];
     const found = await readInstallation(github, { signal });
     isOrganization = found.kind === "found" && !found.value.isPersonal;
     if (found.kind === "found" && !found.value.suspended) {
-      installed = byToken(await createReadingToken(github, found.value, { signal }));
+      installationClient = byToken(await createReadingToken(github, found.value, { signal }));
     }
     return checkInstallation(found, await readApp(github, { signal }), repository);
   });
 
-  const findings = async (settingsApp: number | undefined) => {
+  const findings = async (configuredAppId: number | undefined) => {
     if (installationFindings.some(({ code }) => code === "github_failed")) return installationFindings;
     const appFindings = await tryCheck("app", async () => {
       const [state, webhook] = await Promise.all([readApp(github, { signal }), readWebhook(github, { signal })]);
-      return [...checkApp(state, settingsApp, { isOrganization }), ...(webhook ? checkWebhook(webhook, state) : [])];
+      return [
+        ...checkApp(state, configuredAppId, { isOrganization }),
+        ...(webhook ? checkWebhook(webhook, state) : []),
+      ];
     });
     return [...installationFindings, ...appFindings, botUnknown];
   };
-  return { findings, github: installed };
+  return { findings, github: installationClient };
 }

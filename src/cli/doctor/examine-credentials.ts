@@ -53,9 +53,9 @@ export const mergersAreAdmins = ok(
 
 /** Describes which pushes and merges the branch rule blocks. */
 export function describeStops(branch: string, { reviewsAll }: { readonly reviewsAll: boolean }): string {
-  const stops = `The rule blocks direct pushes to the branch ${branch}`;
-  if (reviewsAll) return `${stops} and all of Renovate's automerge, because every pull request needs a review`;
-  return `${stops}, so Renovate needs automergeType "pr" instead of "branch". Pull requests require a review only if they change a file that has a code owner`;
+  const blocksPushes = `The rule blocks direct pushes to the branch ${branch}`;
+  if (reviewsAll) return `${blocksPushes} and all of Renovate's automerge, because every pull request needs a review`;
+  return `${blocksPushes}, so Renovate needs automergeType "pr" instead of "branch". Pull requests require a review only if they change a file that has a code owner`;
 }
 
 /** Checks that the branch rules and environments protect the credentials, and that the required secrets exist. */
@@ -68,28 +68,29 @@ export async function examineCredentials(github: GitHub, subject: Subject, optio
     return [
       report("writers_are_admins", writersAreAdmins.message, writersAreAdmins.hint),
       mergersAreAdmins,
-      ...checkUnset(await listSecretNames(github, options), "the repository", subject),
+      ...checkMissingSecrets(await listSecretNames(github, options), "the repository", subject),
       ...checkOidc(subject, defaultBranch, []),
     ];
   }
 
-  const ours = subject.workflows.filter(({ uses }) => uses.some(isOurs));
-  const named = ours.flatMap(({ environments }) => environments);
-  const unreviewed = new Set(named.length > 0 ? named : [secretsEnvironment]);
+  const ourWorkflows = subject.workflows.filter(({ uses }) => uses.some(isOurs));
+  const jobEnvironments = ourWorkflows.flatMap(({ environments }) => environments);
+  const unreviewedEnvironments = new Set(jobEnvironments.length > 0 ? jobEnvironments : [secretsEnvironment]);
   const findings = [
     ...(await examineBranch(github, rules, subject, options)),
     mergersAreAdmins,
-    checkExposed(await listSecretNames(github, options), ours),
+    checkExposedSecrets(await listSecretNames(github, options), ourWorkflows),
   ];
 
-  for (const name of unreviewed) findings.push(...(await examineEnvironment(github, name, subject, options)));
+  for (const name of unreviewedEnvironments)
+    findings.push(...(await examineEnvironment(github, name, subject, options)));
 
-  const reviewed = clusters.flatMap((cluster) => reviewedEnvironment(cluster) ?? []);
-  for (const name of new Set([...unreviewed, ...reviewed])) {
+  const reviewedEnvironments = clusters.flatMap((cluster) => reviewedEnvironment(cluster) ?? []);
+  for (const name of new Set([...unreviewedEnvironments, ...reviewedEnvironments])) {
     const listed = await listEnvironmentSecrets(github, name, options);
-    findings.push(...checkTalosconfig(listed, name), ...checkUnset(listed, name, subject));
+    findings.push(...checkTalosconfig(listed, name), ...checkMissingSecrets(listed, name, subject));
   }
-  return [...findings, ...checkOidc(subject, defaultBranch, [...unreviewed])];
+  return [...findings, ...checkOidc(subject, defaultBranch, [...unreviewedEnvironments])];
 }
 
 async function examineBranch(
@@ -101,18 +102,18 @@ async function examineBranch(
   const { defaultBranch: branch, files } = subject;
   const reviews = await readReviews(github, subject, options);
   if (!needsSecondPerson(subject, reviews)) {
-    const open = rules.kind === "open" ? [pushersAreAdmins(branch)] : [];
-    return [...open, ...(await checkBotMerges(rules, subject, options))];
+    const unprotectedFindings = rules.kind === "open" ? [pushersAreAdmins(branch)] : [];
+    return [...unprotectedFindings, ...(await checkBotMerges(rules, subject, options))];
   }
-  if (rules.kind === "open") return [explainOpenBranch(rules, branch)];
+  if (rules.kind === "open") return [explainUnprotectedBranch(rules, branch)];
 
   const ownership = await readOwnership(github, { settings: subject, files, reviews }, options);
-  const stops = describeStops(branch, { reviewsAll: rules.reviewsAll || ownsEverything(ownership) });
+  const ruleEffects = describeStops(branch, { reviewsAll: rules.reviewsAll || ownsEverything(ownership) });
   const bots = await checkBotMerges(rules, subject, options);
-  return [checkExempt(rules, branch), ok("rule_stops", stops), ...checkOwners(ownership), ...bots];
+  return [checkBypassList(rules, branch), ok("rule_stops", ruleEffects), ...checkOwners(ownership), ...bots];
 }
 
-function checkExempt(rules: Extract<BranchRules, { kind: "reviewed" }>, branch: string): Finding {
+function checkBypassList(rules: Extract<BranchRules, { kind: "reviewed" }>, branch: string): Finding {
   const page = "Check the bypass list in Settings, Rules, Rulesets, or in Settings, Branches.";
   if (rules.exempt === undefined)
     return unknown("exempt_unknown", `The token can't see who may bypass the review on the branch ${branch}`, page);
@@ -127,7 +128,7 @@ function checkExempt(rules: Extract<BranchRules, { kind: "reviewed" }>, branch: 
   return ok("branch_protected", `Only admins can skip the review by code owners on the branch ${branch}`);
 }
 
-function explainOpenBranch({ classic }: Extract<BranchRules, { kind: "open" }>, branch: string): Finding {
+function explainUnprotectedBranch({ classic }: Extract<BranchRules, { kind: "open" }>, branch: string): Finding {
   const risk = `so anyone with write access can add a workflow to the branch ${branch} that reads the credentials`;
   if (classic !== undefined && classic !== "unknown") {
     const message = `The branch protection is missing ${classic.join(", ")}, ${risk}`;
@@ -135,11 +136,11 @@ function explainOpenBranch({ classic }: Extract<BranchRules, { kind: "open" }>, 
   }
 
   const message = `No ruleset requires a review by code owners and dismisses stale approvals, ${risk}`;
-  const unread = `${runSetup} If you rely on classic branch protection, use an admin's token: this one can't read it.`;
-  return error("branch_unprotected", message, classic === "unknown" ? unread : runSetup);
+  const hintIfUnreadable = `${runSetup} If you rely on classic branch protection, use an admin's token: this one can't read it.`;
+  return error("branch_unprotected", message, classic === "unknown" ? hintIfUnreadable : runSetup);
 }
 
-function checkExposed(listed: Lookup<readonly string[]>, workflows: readonly Workflow[]): Finding {
+function checkExposedSecrets(listed: Lookup<readonly string[]>, workflows: readonly Workflow[]): Finding {
   if (listed.kind !== "found")
     return unknown(
       "secrets_unknown",
@@ -177,12 +178,16 @@ function* checkTalosconfig(listed: Lookup<readonly string[]>, environment: strin
 }
 
 /** Warns about missing secrets. This isn't an error, because a runner may have other access to a secret store. */
-function* checkUnset(listed: Lookup<readonly string[]>, place: string, { clusters, workflows }: Subject): Findings {
+function* checkMissingSecrets(
+  listed: Lookup<readonly string[]>,
+  place: string,
+  { clusters, workflows }: Subject,
+): Findings {
   if (listed.kind !== "found") return;
 
-  const passed = workflows.filter(({ uses }) => uses.some(isOurs)).flatMap(({ secrets }) => secrets);
+  const usedByWorkflows = workflows.filter(({ uses }) => uses.some(isOurs)).flatMap(({ secrets }) => secrets);
   const needed = new Set(["SOPS_AGE_KEY", ...clusters.flatMap(credentialsOf)]);
-  const unset = [...needed].filter((name) => passed.includes(name) && !listed.value.includes(name));
+  const unset = [...needed].filter((name) => usedByWorkflows.includes(name) && !listed.value.includes(name));
   if (unset.length > 0)
     yield warning(
       "secret_unset",

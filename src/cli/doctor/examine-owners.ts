@@ -45,11 +45,11 @@ export function needsApproval({ clusters }: Settings): boolean {
  * An environment that couldn't be read is assumed to require a second user.
  */
 export function needsSecondPerson({ clusters }: Settings, reviews: Reviews): boolean {
-  const isOwnReview = (review?: Review) => review && !review.preventsSelfReview && isOnePerson(review.reviewers);
+  const isSelfReview = (review?: Review) => review && !review.preventsSelfReview && isOnePerson(review.reviewers);
   return clusters.some((cluster) => {
     const methods = Object.values(cluster.approvals);
     if (methods.includes("comment")) return true;
-    return methods.includes("environment") && !isOwnReview(reviews.get(cluster.environment ?? ""));
+    return methods.includes("environment") && !isSelfReview(reviews.get(cluster.environment ?? ""));
   });
 }
 
@@ -130,13 +130,14 @@ export function* checkOwners(ownership: Ownership): Findings {
   }
 
   // GitHub requires no review if the author is the only owner of the changed files. This is undocumented.
-  const [alone] = needed.flatMap((each) => ownersOf(each, rules)).find(isOnePerson) ?? [];
-  if (alone !== undefined) {
-    const message = `${alone} is the only code owner of some files, so anyone with write access can push to a pull request by ${alone} and merge it without a review`;
+  const [soleOwner] = needed.flatMap((each) => ownersOf(each, rules)).find(isOnePerson) ?? [];
+  if (soleOwner !== undefined) {
+    const message = `${soleOwner} is the only code owner of some files, so anyone with write access can push to a pull request by ${soleOwner} and merge it without a review`;
     yield warning("owner_alone", message, `Add a second owner in ${path}.`);
   }
 }
 
+/** Checks for exactly one user. A name with a slash is a team. */
 function isOnePerson(owners: readonly string[]): boolean {
   return new Set(owners).size === 1 && !owners.join().includes("/");
 }

@@ -57,8 +57,8 @@ export async function openGitHub(
 
 /** Reads the App's ID and key from the environment, else from the file that `setup` wrote for the repository. */
 async function readAppKey({ environment }: CommandCall, repository: string | undefined) {
-  const given = await readAppCredentials(environment);
-  if (given !== undefined || repository === undefined) return given;
+  const fromEnvironment = await readAppCredentials(environment);
+  if (fromEnvironment !== undefined || repository === undefined) return fromEnvironment;
   return readAppCredentials((await readAppFile(appFileOf(environment, repository, "bot"))) ?? {});
 }
 
@@ -68,7 +68,7 @@ async function readAppKey({ environment }: CommandCall, repository: string | und
  * The token goes only to github.com or GITHUB_API_URL, never to the Git remote's host.
  */
 async function findRepository({ options, environment }: CommandCall, root: string) {
-  const given = options.text("repository");
+  const repositoryOption = options.text("repository");
   const apiUrl = environment["GITHUB_API_URL"] || publicApi;
   if (!isSafe(apiUrl)) {
     throw new UserError("Cannot connect to GitHub: GITHUB_API_URL isn't an https URL", {
@@ -76,20 +76,21 @@ async function findRepository({ options, environment }: CommandCall, root: strin
       hint: "Use a URL such as https://github.example.com/api/v3.",
     });
   }
-  if (given !== undefined && !/^[\w.-]+\/[\w.-]+$/.test(given)) {
-    throw new UserError(`Invalid repository name ${JSON.stringify(given)}`, {
+  if (repositoryOption !== undefined && !/^[\w.-]+\/[\w.-]+$/.test(repositoryOption)) {
+    throw new UserError(`Invalid repository name ${JSON.stringify(repositoryOption)}`, {
       code: "input_invalid",
       hint: "Write it as owner/name, such as acme/home-ops.",
     });
   }
-  if (given !== undefined) return { repository: given, apiUrl };
+  if (repositoryOption !== undefined) return { repository: repositoryOption, apiUrl };
 
   const remote = await readRemote(root);
   if (remote === undefined) return { repository: undefined, apiUrl };
 
   const { hostname } = new URL(apiUrl);
-  const isKnown = remote.host === "github.com" || hostname === remote.host || hostname.endsWith(`.${remote.host}`);
-  return { repository: isKnown ? remote.repository : undefined, apiUrl };
+  const isGitHubRemote =
+    remote.host === "github.com" || hostname === remote.host || hostname.endsWith(`.${remote.host}`);
+  return { repository: isGitHubRemote ? remote.repository : undefined, apiUrl };
 }
 
 /** Checks whether a token may be sent to the URL. Plain HTTP is allowed only on loopback. */

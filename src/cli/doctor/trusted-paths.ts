@@ -24,11 +24,11 @@ export async function trustedPaths(
   options: Abortable,
 ): Promise<readonly string[]> {
   const tracked = await files.list("", options);
-  const used = new Map<string, string | undefined>();
-  const found = [".github"];
+  const textsRead = new Map<string, string | undefined>();
+  const configuredPaths = [".github"];
   for (const cluster of clusters) {
-    await readConfigs(cluster, recordReads(files, used), options).catch(ignoreBrokenFile);
-    found.push(
+    await readConfigs(cluster, recordReads(files, textsRead), options).catch(ignoreBrokenFile);
+    configuredPaths.push(
       ...(await watchedPaths(cluster, files, settingsPath)),
       ...bootstrapFolders(cluster),
       ...(cluster.bootstrap?.crds ?? []),
@@ -38,9 +38,9 @@ export async function trustedPaths(
     );
   }
 
-  const referenced = [...used.values()].flatMap((text = "") => namedByReferences(text));
-  const known = { tracked, read: [...used.keys(), ...alsoTrusted] };
-  const paths = [...found, ...known.read, ...referenced].flatMap((path) => markFolder(path, known));
+  const referenced = [...textsRead.values()].flatMap((text = "") => namedByReferences(text));
+  const knownFiles = { tracked, read: [...textsRead.keys(), ...alsoTrusted] };
+  const paths = [...configuredPaths, ...knownFiles.read, ...referenced].flatMap((path) => markFolder(path, knownFiles));
   if (paths.includes("/")) return ["/"];
 
   const isInFolder = (path: string) =>
@@ -78,13 +78,17 @@ function namedBySecretStores({ secrets }: Cluster, tracked: readonly string[]): 
  */
 function namedByReferences(text: string): readonly string[] {
   const paths = text.match(/(?<=ref\+(sops|file):\/\/)[^\s"'#?+]+/g) ?? [];
-  return paths.map((path) => (/[{$%]/.test(path) ? posix.dirname(path.replace(/[{$%].*/, "any")) : path));
+  const fromFirstVariable = /[{$%].*/;
+  return paths.map((path) =>
+    fromFirstVariable.test(path) ? posix.dirname(path.replace(fromFirstVariable, "any")) : path,
+  );
 }
 
 /** Adds the final `/` to a folder, and drops a path outside the repository. */
-function markFolder(given: string, { tracked, read }: Record<"tracked" | "read", readonly string[]>) {
-  const path = posix.join(given, ".").replace(/\/$/, "");
-  if (/^(\/|\.\.(\/|$))/.test(path)) return [];
+function markFolder(rawPath: string, { tracked, read }: Record<"tracked" | "read", readonly string[]>) {
+  const path = posix.join(rawPath, ".").replace(/\/$/, "");
+  const isOutsideRepository = /^(\/|\.\.(\/|$))/.test(path);
+  if (isOutsideRepository) return [];
   if (path === ".") return ["/"];
   if (tracked.some((file) => file.startsWith(`${path}/`))) return [`${path}/`];
 

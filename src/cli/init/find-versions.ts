@@ -33,7 +33,7 @@ export interface VersionMention {
  * can also choose the disk image of the VMs, so that a new value makes Terraform replace them.
  */
 export function findVersions(texts: Texts): readonly VersionMention[] {
-  const ofTuppr = findTupprFiles(texts);
+  const tupprFiles = findTupprFiles(texts);
   const builders = findBuilders(texts);
   const mayCreateMachines = (file: string, text: string) =>
     provisioningFile.test(file) || playbook.test(text) || builders.some(({ isInput }) => isInput(file));
@@ -41,9 +41,10 @@ export function findVersions(texts: Texts): readonly VersionMention[] {
   const mentions = [...texts].flatMap(([file, text]) => {
     if (!maySetVersion(file) || isForOthers(file)) return [];
 
+    // `findNewVersions` compares two texts, so an empty old text makes it return every version.
     // Append the word "talos" to a `.tfvars` file, which may set a version without mentioning Talos.
     const found = findNewVersions(file, "", file.endsWith(".tfvars") ? `${text}\n# talos` : text);
-    const values = found.length === 0 || ofTuppr.includes(file) ? [] : readValues(file, text);
+    const values = found.length === 0 || tupprFiles.includes(file) ? [] : readValues(file, text);
     const owner = ownerOf(file, text);
     return found.map(({ product, to, location }): VersionMention => {
       const version = `v${to}`;

@@ -17,12 +17,13 @@ interface CheckList {
  * Ceph has a warning, and the KubernetesUpgrade's `HEALTH_OK` check would block those reboots.
  */
 export function mergeChecks(lists: readonly CheckList[]) {
-  const ofTalos = lists.filter(({ kind }) => kind === "TalosUpgrade").flatMap(({ checks }) => checks);
+  const talosChecks = lists.filter(({ kind }) => kind === "TalosUpgrade").flatMap(({ checks }) => checks);
   const isOverruled = (check: HealthCheck) =>
-    !hasCheck(ofTalos, check) && ofTalos.some((other) => hasSameObjects(check, other));
+    !hasCheck(talosChecks, check) && talosChecks.some((other) => hasSameObjects(check, other));
 
   const kept = lists.flatMap(({ checks }) => checks).filter((check) => !isOverruled(check));
-  const longestFirst = kept.toSorted((a, b) => secondsOf(b) - secondsOf(a));
+  // Of duplicate checks, keep the one with the longest timeout.
+  const longestFirst = kept.toSorted((a, b) => timeoutSeconds(b) - timeoutSeconds(a));
   const checks = longestFirst.filter((check, index) => !hasCheck(longestFirst.slice(0, index), check));
 
   const files = new Set(
@@ -61,5 +62,5 @@ function hasSameObjects(check: HealthCheck, other: HealthCheck): boolean {
   return fields.every((field) => isDeepStrictEqual(check[field], other[field]));
 }
 
-const secondsOf = ({ timeout = "" }: HealthCheck) => durationSeconds(timeout) ?? 0;
+const timeoutSeconds = ({ timeout = "" }: HealthCheck) => durationSeconds(timeout) ?? 0;
 const listKinds = (checks: readonly HealthCheck[]) => [...new Set(checks.map(({ kind }) => kind))].join(", ");

@@ -11,8 +11,11 @@ import { renovateComments } from "./versions-file.ts";
 /** Checks by its path whether a file configures Renovate. */
 export const isRenovateConfig = (path: string) => /(^|\/)\.?renovate(rc|[^.]*\.json[5c]?)$/.test(path);
 
-/** Matches a Renovate annotation or custom manager for Talos. Grouping rules don't look up releases. */
-const lookup =
+/**
+ * Matches a Renovate annotation (`# renovate: … depName=ghcr.io/siderolabs/installer`) or a custom manager
+ * (`depNameTemplate: "siderolabs/talos"`), and captures `installer` or `talos`. Grouping rules don't look up releases.
+ */
+const renovateLookup =
   /(?:renovate:.{0,200}?[= ]|NameTemplate["']?: *["'])(?:ghcr\.io\/)?siderolabs\/(installer|talos)(?![\w-])/g;
 const taggedImage = /^[^#\n]*ghcr\.io\/siderolabs\/installer:v\d/m;
 
@@ -20,13 +23,13 @@ const taggedImage = /^[^#\n]*ghcr\.io\/siderolabs\/installer:v\d/m;
 export function noteRetiredInstaller(texts: Texts): readonly Note[] {
   const filesWith = (matches: (text: string) => boolean) =>
     [...texts].flatMap(([file, text]) => (matches(text) ? file : []));
-  const following = (name: string) =>
-    filesWith((text) => [...text.matchAll(lookup)].some(([, found]) => found === name));
+  const filesTracking = (name: string) =>
+    filesWith((text) => [...text.matchAll(renovateLookup)].some(([, found]) => found === name));
 
-  const annotated = following("installer");
+  const annotated = filesTracking("installer");
   if (annotated.length > 0) return [warn(annotated, `Track the GitHub releases instead: ${renovateComments.Talos}`)];
 
-  const hasOnlyTags = [...texts.keys()].some(isRenovateConfig) && following("talos").length === 0;
+  const hasOnlyTags = [...texts.keys()].some(isRenovateConfig) && filesTracking("talos").length === 0;
   const tagged = hasOnlyTags ? filesWith((text) => taggedImage.test(text)) : [];
   if (tagged.length === 0) return [];
   return [warn(tagged, `Use an installer from factory.talos.dev, below this comment: ${renovateComments.Talos}`)];

@@ -150,7 +150,7 @@ function findReference(command: string, texts: Texts, { resources }: AppsLayout)
   return secrets.map((document) => readField(document, key)).find(isReference);
 }
 
-/** Reads the first indented `field: word`, or returns `?`. The document may be a template, so it isn't parsed as YAML. */
+/** Reads the first indented `field: word`, or returns `?`. The document may be a template, so it isn't parsed. */
 function readField(document: string, field: string): string {
   const optionalQuote = `["']?`;
   const word = String.raw`(?<word>[^\s"']+)`;

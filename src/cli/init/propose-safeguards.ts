@@ -32,7 +32,7 @@ export function withSafeguards(proposal: Proposal, texts: Texts): Proposal {
   const remarks = [...proposal.remarks];
   if (powercycleFile) remarks.push(`The reboot mode was imported from ${powercycleFile}.`);
   remarks.push(...merged.remarks, ...ceph.remarks);
-  for (const upgrade of upgrades) remarks.push(...listLosses(upgrade).map((loss) => `Not imported: ${loss}`));
+  for (const upgrade of upgrades) remarks.push(...describeNotImported(upgrade).map((loss) => `Not imported: ${loss}`));
 
   return {
     ...proposal,
@@ -54,7 +54,8 @@ function readUpgrades(file: string, text: string): readonly Upgrade[] {
 /** Parses YAML documents into plain data. Returns an empty list for a template or invalid YAML. */
 function parsePlain(text: string) {
   const { documents } = parseWithMergeKeys(text);
-  if (/\{[{%]/.test(withoutComments(text)) || documents.some(({ errors }) => errors.length > 0)) return [];
+  const isTemplate = /\{[{%]/.test(withoutComments(text));
+  if (isTemplate || documents.some(({ errors }) => errors.length > 0)) return [];
 
   try {
     return documents.map((document) => document.toJS());
@@ -134,11 +135,11 @@ const counterparts = new Map([
 ]);
 
 /** Describes each part of a tuppr object that isn't imported. */
-function listLosses({ file, spec }: Upgrade): readonly string[] {
+function describeNotImported({ file, spec }: Upgrade): readonly string[] {
   if (spec === undefined) return [`${file}, which isn't a plain tuppr object. Copy its health checks to checks.`];
 
   const checks = dataListAt(spec, "healthChecks").flatMap((entry, index) =>
-    listCheckLosses(entry, `health check ${index + 1} in ${file}`),
+    describeCheckNotImported(entry, `health check ${index + 1} in ${file}`),
   );
   const fields = entriesAt(spec)
     .flatMap(([key, value]) => {
@@ -155,7 +156,7 @@ function listLosses({ file, spec }: Upgrade): readonly string[] {
   return [...checks, ...fields];
 }
 
-function listCheckLosses(entry: InlineValue, name: string): readonly string[] {
+function describeCheckNotImported(entry: InlineValue, name: string): readonly string[] {
   if (parseCheck(entry) === undefined) return [`${name}. Rewrite it under checks.`];
 
   const isSkipped = entriesAt(entry).some(([field, value]) => field === skipField && value === true);

@@ -1,4 +1,8 @@
-/** Generates a first settings file from the contents of a repository. */
+/**
+ * Generates a first settings file from the contents of a repository.
+ *
+ * A draft is the proposed settings of one detected cluster, before we know whether its configs can be built.
+ */
 
 import pMap from "p-map";
 import type { Node } from "../../desired/cluster/cluster.ts";
@@ -75,14 +79,14 @@ export async function proposeSettings(
   const withConfigs =
     drafts.length === 0 ? undefined : { text: formatSettings(renameMain(drafts, [repositoryName])), newFiles: [] };
 
-  const tried = await pMap(drafts, (draft) => tryDraft(draft, context));
-  const hasConfigs = tried.some(({ isBuilt }) => isBuilt);
+  const draftResults = await pMap(drafts, (draft) => tryDraft(draft, context));
+  const hasConfigs = draftResults.some(({ isBuilt }) => isBuilt);
   if (hasConfigs && withConfigs) return { ...withConfigs, hasConfigs };
 
   // With several clusters, we can't tell which cluster the talosconfig is for.
   const live = drafts.length > 1 ? undefined : await readLive();
 
-  const clusters = tried.length > 0 ? tried : [{ name: "main", folder: "", nodes: [], isBuilt: false }];
+  const clusters = draftResults.length > 0 ? draftResults : [{ name: "main", folder: "", nodes: [], isBuilt: false }];
   const proposals = await pMap(clusters, (cluster) => proposeVersionsFor({ ...cluster, live }, clusters, survey));
   // Without a draft, the nodes come from the talosconfig, whose context is named after the cluster.
   const otherNames = [drafts.length === 0 ? live?.context : undefined, repositoryName];
@@ -102,12 +106,12 @@ export async function proposeSettings(
 /** Proposes versions-only settings for one cluster, based on the files that belong to that cluster. */
 export async function proposeVersionsFor(
   cluster: Omit<KnownCluster, "mentions" | "newFile">,
-  clusters: readonly Place[],
+  clusters: readonly ClusterLocation[],
   { context, paths, texts, workTree }: Survey,
 ): Promise<VersionsProposal> {
   const withVersions = paths.filter((path) => texts.has(path) || isVariablesFile(path));
-  const own = textsOf(cluster, clusters, await readTexts(context, withVersions));
-  const mentions = findVersions(own);
+  const clusterTexts = textsOf(cluster, clusters, await readTexts(context, withVersions));
+  const mentions = findVersions(clusterTexts);
 
   const keptFiles = Object.values(cluster.kept ?? {}).map((source) => source !== "unset" && source?.file);
   const names = [...(clusters.length === 1 ? ["talos/versions.yaml"] : []), `talos/${cluster.name}-versions.yaml`];
@@ -115,7 +119,7 @@ export async function proposeVersionsFor(
   const newFile = (await findFreePath(unused, mentions, workTree)) ?? `talos/${cluster.name}-upgrade-versions.yaml`;
 
   const { proposal, ...rest } = proposeVersions({ ...cluster, newFile, mentions });
-  return { ...rest, proposal: withSafeguards(proposal, own) };
+  return { ...rest, proposal: withSafeguards(proposal, clusterTexts) };
 }
 
 /**
@@ -154,8 +158,8 @@ const isVariablesFile = (path: string) => /\.(tfvars|envrc|ini)$/.test(path) && 
 async function proposeDrafts(texts: Texts, context: RenderContext): Promise<readonly Proposal[]> {
   const proposals = await proposeClusters(texts, context);
   return pMap(proposals, async (proposal) => {
-    const asked = await askForAddresses(proposal, context);
-    return withBootstrap(withSafeguards(asked, textsOf(proposal, proposals, texts)), texts, context);
+    const withAddressTodo = await askForAddresses(proposal, context);
+    return withBootstrap(withSafeguards(withAddressTodo, textsOf(proposal, proposals, texts)), texts, context);
   });
 }
 
@@ -173,16 +177,16 @@ async function tryDraft({ name, folder, ...draft }: Proposal, context: RenderCon
   return { name, folder, isBuilt, nodes: nodes.length === identified.length ? nodes : [] };
 }
 
-type Place = Pick<Proposal, "name" | "folder">;
+type ClusterLocation = Pick<Proposal, "name" | "folder">;
 
 /** Selects the files that are nearest to this cluster. In a tie, a file belongs to both clusters. */
-function textsOf(proposal: Place, all: readonly Place[], texts: Texts): Texts {
+function textsOf(proposal: ClusterLocation, all: readonly ClusterLocation[], texts: Texts): Texts {
   const isOwn = (file: string) => all.every((other) => nearness(other, file) <= nearness(proposal, file));
   return new Map([...texts].filter(([file]) => isOwn(file)));
 }
 
 /** Counts the leading folders that a file shares with a cluster. Infinity if a folder has the cluster's name. */
-function nearness(proposal: Place, file: string): number {
+function nearness(proposal: ClusterLocation, file: string): number {
   const folders = file.split("/");
   if (folders.includes(proposal.name)) return Infinity;
 

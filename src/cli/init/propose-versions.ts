@@ -33,17 +33,17 @@ export interface VersionsProposal {
 }
 
 /** Proposes a source for each version: the only suitable key in the repository, or else a new file. */
-export function proposeVersions(given: KnownCluster): VersionsProposal {
-  const known = isOtherCluster(given) ? { ...given, live: undefined } : given;
-  const { name, folder, live, newFile: path } = known;
-  const [talos, kubernetes] = [chooseSource("Talos", known), chooseSource("Kubernetes", known)];
-  const nodes = known.nodes.length > 0 ? known.nodes : (live?.nodes ?? []);
+export function proposeVersions(input: KnownCluster): VersionsProposal {
+  const cluster = isOtherCluster(input) ? { ...input, live: undefined } : input;
+  const { name, folder, live, newFile: path } = cluster;
+  const [talos, kubernetes] = [chooseSource("Talos", cluster), chooseSource("Kubernetes", cluster)];
+  const nodes = cluster.nodes.length > 0 ? cluster.nodes : (live?.nodes ?? []);
 
   const remarks = [
     "With `versions`, only upgrades are managed, and each node keeps its current config. See docs/guides/layouts.md.",
   ];
-  if (live?.nodes === nodes)
-    remarks.push(`The nodes were discovered through the context ${live.context} in your talosconfig.`);
+  const usesLiveNodes = live?.nodes === nodes;
+  if (usesLiveNodes) remarks.push(`The nodes were discovered through the context ${live.context} in your talosconfig.`);
   remarks.push(...[talos, kubernetes].flatMap(({ remark }) => remark ?? []));
 
   const todo = [...(nodes.length === 0 ? [askForNodes] : []), ...[talos, kubernetes].flatMap(({ todo }) => todo ?? [])];
@@ -86,8 +86,9 @@ function chooseSource(product: Product, { mentions: all, live, newFile, kept }: 
   const running = live?.versions[product];
 
   // When updating settings, don't switch to another key, because the existing settings didn't choose that key.
-  const only = kept === undefined ? findOnlyKey(mentions) : undefined;
-  if (only?.source !== undefined) return { source: only.source, todo: doubtSource(only, mentions, running) };
+  const onlyKey = kept === undefined ? findOnlyKey(mentions) : undefined;
+  if (onlyKey?.source !== undefined)
+    return { source: onlyKey.source, todo: versionMismatchTodo(onlyKey, mentions, running) };
 
   const key = `${product.toLowerCase()}Version`;
   const others = shortList([...new Set(mentions.map(({ file }) => file))], 3);
@@ -117,16 +118,16 @@ function findOnlyKey(mentions: readonly VersionMention[]): VersionMention | unde
  *
  * Many versions in a repository were only used to create the machines.
  */
-function doubtSource(chosen: VersionMention, mentions: readonly VersionMention[], running: string | undefined) {
+function versionMismatchTodo(chosen: VersionMention, mentions: readonly VersionMention[], running: string | undefined) {
   if (chosen.version === running) return undefined;
 
   const check = `Check that ${chosen.file} has the ${chosen.product} version that the nodes should run.`;
   if (running !== undefined) return `${check} The file specifies ${chosen.version}, but the nodes run ${running}.`;
 
-  const rivals = mentions.filter(({ version }) => version !== chosen.version);
-  return chosen.owner !== "other" || rivals.length === 0
+  const otherVersions = mentions.filter(({ version }) => version !== chosen.version);
+  return chosen.owner !== "other" || otherVersions.length === 0
     ? undefined
-    : `${check} The repository also contains ${listMentions(rivals)}.`;
+    : `${check} The repository also contains ${listMentions(otherVersions)}.`;
 }
 
 function listMentions(mentions: readonly VersionMention[]): string {

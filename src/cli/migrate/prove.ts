@@ -78,16 +78,17 @@ export async function prove(
     }
 
     const { config, notes } = after.desired;
-    const [now, old] = [byCiphertext(config), byCiphertext(before.config)];
-    const differences = compareSettings(now, old).length === 0 ? [] : describeDifferences(now, old);
+    const [newConfig, oldConfig] = [withoutSopsFileNames(config), withoutSopsFileNames(before.config)];
+    const differences =
+      compareSettings(newConfig, oldConfig).length === 0 ? [] : describeDifferences(newConfig, oldConfig);
     const errors = notes.filter(isError);
-    const obstacles = errors.length > 0 ? errors : await checkUpgrade(config, cluster);
+    const upgradeBlockers = errors.length > 0 ? errors : await checkUpgrade(config, cluster);
     const secretNotes = notes.filter(({ code }) => code.endsWith("_secret"));
-    for (const note of [...differences, ...obstacles, ...secretNotes]) remarks.add(note);
+    for (const note of [...differences, ...upgradeBlockers, ...secretNotes]) remarks.add(note);
 
-    const isIdentical = before.explained.length === 0 && compareConfigs(now, old).length === 0;
+    const isIdentical = before.explained.length === 0 && compareConfigs(newConfig, oldConfig).length === 0;
     const result = resultOf(differences, errors, isIdentical);
-    proofs.push({ name, result, explained: before.explained, accepted: obstacles.length === 0 });
+    proofs.push({ name, result, explained: before.explained, accepted: upgradeBlockers.length === 0 });
   }
   return proofs;
 }
@@ -119,10 +120,12 @@ function describeDifferences(after: MachineConfig, before: MachineConfig): reado
  *
  * Each reference still contains a hash of the encrypted value.
  */
-function byCiphertext({ documents }: MachineConfig): MachineConfig {
-  const file = /(?<=ref\+sops:\/\/)[^?+]*(?=\?version=)/g;
+function withoutSopsFileNames({ documents }: MachineConfig): MachineConfig {
+  const sopsFileName = /(?<=ref\+sops:\/\/)[^?+]*(?=\?version=)/g;
   const roots = documents.map(({ root }) =>
-    mapScalars(root, (node) => (node.text.includes("ref+sops") ? withText(node, node.text.replace(file, "")) : node)),
+    mapScalars(root, (node) =>
+      node.text.includes("ref+sops") ? withText(node, node.text.replace(sopsFileName, "")) : node,
+    ),
   );
   return { documents: roots.flatMap((root) => (root.kind === "map" ? { id: documentId(root), root } : [])) };
 }

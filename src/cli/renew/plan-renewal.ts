@@ -61,17 +61,19 @@ export async function planRenewal(call: CommandCall, state: SetupState): Promise
  * Missing secrets are left to `setup`, which protects the environment before it creates a secret.
  */
 async function planSecret(call: CommandCall, state: SetupState, settings: Settings, renewals: readonly Renewal[]) {
+  // A place is an environment or the repository. If the token can't list its secrets, `existing` is undefined, and the
+  // place is in neither list. It stays in `toReplace`, which makes that step manual.
   const places = await listPlaces(call, state, settings);
-  const lacking = places.filter(({ existing }) => existing?.includes(secretName) === false);
-  const writable = places.filter(({ existing }) => existing?.includes(secretName));
-  const exposures = await findExposures(call, state, settings, writable);
-  const holding = places.filter((place) => !lacking.includes(place) && !exposures.has(place.environment));
+  const withoutSecret = places.filter(({ existing }) => existing?.includes(secretName) === false);
+  const withSecret = places.filter(({ existing }) => existing?.includes(secretName));
+  const exposures = await findExposures(call, state, settings, withSecret);
+  const toReplace = places.filter((place) => !withoutSecret.includes(place) && !exposures.has(place.environment));
 
   const steps = [...exposures.values()].map((exposure) =>
     planGuarding({ ...exposure, hint: `${exposure.hint} Then run renew again.` }),
   );
-  if (holding.length > 0) {
-    const { where, store } = describeSecret(call, state, secretName, holding);
+  if (toReplace.length > 0) {
+    const { where, store } = describeSecret(call, state, secretName, toReplace);
     const value = formatContexts(renewals.map(({ cluster, issued }) => [cluster, issued.entry]));
     steps.push({
       title: `Replace the secret ${secretName} in ${where}`,
@@ -81,8 +83,8 @@ async function planSecret(call: CommandCall, state: SetupState, settings: Settin
       apply: store && (() => store(value)),
     });
   }
-  if (lacking.length > 0) {
-    const { where } = describeSecret(call, state, secretName, lacking);
+  if (withoutSecret.length > 0) {
+    const { where } = describeSecret(call, state, secretName, withoutSecret);
     steps.push({ title: `Create the secret ${secretName} in ${where}`, manual: "Run talos-chatops setup." });
   }
   return steps;

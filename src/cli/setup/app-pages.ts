@@ -11,38 +11,37 @@ export function startPage(form: {
   readonly target: string;
 }): string {
   const rows = form.kind.permissions.map(
-    ({ name, access, why }) => `<tr><td><code>${name}</code></td><td>${access}</td><td>${text(why)}</td></tr>`,
+    ({ name, access, why }) => `<tr><td><code>${name}</code></td><td>${access}</td><td>${escapeHtml(why)}</td></tr>`,
   );
   return page(
     `Create the ${form.kind.role}'s GitHub App`,
-    `<p>GitHub will ask you to name the App and to create it on <b>${text(form.target)}</b>, and then to install it.
+    `<p>GitHub will ask you to name the App and to create it on <b>${escapeHtml(form.target)}</b>, and then to install it.
 Its private key is saved on this machine, and never shown. Afterwards, go back to your terminal.</p>
 <table><tr><th>permission</th><th>access</th><th>why</th></tr>${rows.join("")}</table>
 <p>Events: ${form.manifest.default_events?.map((name) => `<code>${name}</code>`).join(", ") || "none"}.</p>
-<form action="${text(form.action)}" method="post">
-<input type="hidden" name="manifest" value="${text(JSON.stringify(form.manifest))}">
+<form action="${escapeHtml(form.action)}" method="post">
+<input type="hidden" name="manifest" value="${escapeHtml(JSON.stringify(form.manifest))}">
 <button type="submit">Create the App on GitHub</button></form>`,
   );
 }
 
 /** Renders an error page. */
 export function refusedPage(reason: string): string {
-  return page("Setup failed", `<p>${text(reason)}</p>`);
+  return page("Setup failed", `<p>${escapeHtml(reason)}</p>`);
 }
 
 function page(title: string, body: string): string {
   const style =
     "body{font:16px/1.5 system-ui,sans-serif;max-width:46rem;margin:3rem auto;padding:0 1rem;color-scheme:light dark}table{border-collapse:collapse}td,th{text-align:left;padding:.2rem .8rem .2rem 0;vertical-align:top}button{font:inherit;padding:.5rem 1rem}";
   return `<!doctype html>
-<html lang="en"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width"><title>${text(title)}</title>
-<style>${style}</style></head><body><h1>${text(title)}</h1>
+<html lang="en"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width"><title>${escapeHtml(title)}</title>
+<style>${style}</style></head><body><h1>${escapeHtml(title)}</h1>
 ${body}
 </body></html>
 `;
 }
 
-/** Escapes text for HTML content and attributes. */
-function text(plain: string): string {
+function escapeHtml(plain: string): string {
   const entities: Readonly<Record<string, string>> = {
     "&": "&amp;",
     "<": "&lt;",

@@ -15,9 +15,9 @@ export const minLast = 2;
  * Each cluster keeps one snapshot per day, plus its newest snapshot. One more must fit, because a new snapshot is
  * stored before an old snapshot is deleted.
  */
-export function lastWithinQuota(clusters: number): number | undefined {
-  const besideNew = artifactQuotaMB / snapshotMB - 1;
-  const days = Math.floor(besideNew / clusters) - 1;
+export function lastWithinQuota(clusterCount: number): number | undefined {
+  const storableSnapshots = artifactQuotaMB / snapshotMB - 1;
+  const days = Math.floor(storableSnapshots / clusterCount) - 1;
   return days < minLast ? undefined : days;
 }
 

@@ -52,14 +52,14 @@ export async function chooseRunner(dialog: Dialog, known: KnownRunners) {
       ["none", "No cluster access. Pull requests only show offline diffs."],
     ],
     label: "Runner",
-    preset: presetRunner(dialog, known),
+    defaultAnswer: defaultRunnerAnswer(dialog, known),
     parse: (text) => (/^(tailscale|none)$/i.test(text) ? text.toLowerCase() : /^\w[\w.-]*$/.exec(text)?.[0]),
     hint: "Use a single runner label (such as talos), tailscale or none.",
   });
   return answer === "none" ? undefined : answer;
 }
 
-function presetRunner(dialog: Dialog, { scaleSets, composeLabel }: KnownRunners): string {
+function defaultRunnerAnswer(dialog: Dialog, { scaleSets, composeLabel }: KnownRunners): string {
   const { call, state } = dialog;
   if (state.workflows.some(({ usesTailscale }) => usesTailscale)) return "tailscale";
   if (hasRunner(state)) return currentLabel(state);
@@ -76,7 +76,7 @@ function presetRunner(dialog: Dialog, { scaleSets, composeLabel }: KnownRunners)
 export const you = "me";
 
 /** Chooses who approves a cluster's changes. */
-export function chooseApprovers(dialog: Dialog, cluster: string, preset: string): Promise<Approvers> {
+export function chooseApprovers(dialog: Dialog, cluster: string, defaultAnswer: string): Promise<Approvers> {
   return choose(dialog, {
     flag: "reviewers",
     cluster,
@@ -88,7 +88,7 @@ export function chooseApprovers(dialog: Dialog, cluster: string, preset: string)
       ["comment", "A second user approves with a comment (works in private repositories)."],
     ],
     label: "Reviewers",
-    preset,
+    defaultAnswer,
     parse: parseApprovers,
     hint: "Use none, me, comment, or one to six logins or teams, such as ann,acme/platform.",
   });
@@ -105,7 +105,7 @@ function parseApprovers(text: string): Approvers | undefined {
 const mergeAnswers = { sync: "yes", ask: "ask", plan: "no" } as const;
 
 /** Chooses the automatic sync mode. Accepts both the menu's answers and the values of `onMerge`. */
-export function chooseOnMerge(dialog: Dialog, branch: string, preset: Cluster["onMerge"]) {
+export function chooseOnMerge(dialog: Dialog, branch: string, defaultAnswer: Cluster["onMerge"]) {
   return choose(dialog, {
     flag: "on-merge",
     question: `Should changes on the ${branch} branch be applied to the nodes automatically?`,
@@ -115,7 +115,7 @@ export function chooseOnMerge(dialog: Dialog, branch: string, preset: Cluster["o
       ["no", "Change nodes only when you run a command."],
     ],
     label: "Automatic sync",
-    preset: mergeAnswers[preset],
+    defaultAnswer: mergeAnswers[defaultAnswer],
     parse: (text) =>
       (["sync", "ask", "plan"] as const).find((value) => [value, mergeAnswers[value]].some((word) => word === text)),
     hint: "Use yes, ask or no.",
@@ -134,7 +134,7 @@ export function chooseWindows(dialog: Dialog) {
       ["sat,sun 02:00-05:00 UTC", "On specific days, in a specific time zone."],
     ],
     label: "Maintenance window",
-    preset: "any",
+    defaultAnswer: "any",
     parse: (text) => (text === "any" ? [] : parseWindow(text, timeZone)),
     hint: "Use any, or days, hours and a time zone such as sat,sun 02:00-05:00 Europe/Berlin.",
   });
@@ -151,7 +151,7 @@ export async function chooseDowntime(dialog: Dialog, cluster: string): Promise<b
       ["no", "Each reboot requires a manual command."],
     ],
     label: "Downtime",
-    preset: "no",
+    defaultAnswer: "no",
     parse: (text) => (["yes", "no"].includes(text) ? text === "yes" : undefined),
     hint: "Use yes or no.",
   });
@@ -161,7 +161,7 @@ const renovateAnswers = ["merge", "propose", "none"] as const;
 export type RenovateAnswer = (typeof renovateAnswers)[number];
 
 /** Chooses what Renovate does with new versions. */
-export function chooseRenovate(dialog: Dialog, preset: RenovateAnswer): Promise<RenovateAnswer> {
+export function chooseRenovate(dialog: Dialog, defaultAnswer: RenovateAnswer): Promise<RenovateAnswer> {
   return choose(dialog, {
     flag: "renovate",
     question: "How should Renovate update Talos and Kubernetes?",
@@ -171,7 +171,7 @@ export function chooseRenovate(dialog: Dialog, preset: RenovateAnswer): Promise<
       ["none", "Don't add Renovate rules."],
     ],
     label: "Renovate",
-    preset,
+    defaultAnswer,
     parse: (text) => renovateAnswers.find((answer) => answer === text),
     hint: "Use merge, propose or none.",
   });
@@ -189,14 +189,14 @@ export function choosePhone(dialog: Dialog): Promise<string> {
       ["none", "GitHub notifications only."],
     ],
     label: "Notifications",
-    preset: "none",
+    defaultAnswer: "none",
     parse: (text) => /^(ntfy|discord|slack|none)$/.exec(text)?.[0],
     hint: "Use ntfy, discord, slack or none.",
   });
 }
 
 /** Chooses the backups for clusters without any: a bucket URL, `artifact` or `none`. */
-export function chooseBackups(dialog: Dialog, preset: "artifact" | "none"): Promise<string> {
+export function chooseBackups(dialog: Dialog, defaultAnswer: "artifact" | "none"): Promise<string> {
   return choose(dialog, {
     flag: "backups",
     question: "Where should nightly etcd backups be stored?",
@@ -206,17 +206,17 @@ export function chooseBackups(dialog: Dialog, preset: "artifact" | "none"): Prom
       ["none", "Don't keep backups."],
     ],
     label: "Backups",
-    preset,
+    defaultAnswer,
     parse: (text) => /^(artifact|none|https?:\/\/[\w.:[\]-]+(\/[\w.-]+)?\/?)$/.exec(text)?.[0],
     hint: "Use a bucket URL such as https://s3.example.com/backups, artifact or none.",
   });
 }
 
 /** Reads `--bot` without prompting. Returns an App ID, `new` to register an App, or undefined for no bot. */
-export async function chooseBot(dialog: Dialog, preset: number | undefined) {
+export async function chooseBot(dialog: Dialog, currentAppId: number | undefined) {
   const answer = await choose(dialog, {
     flag: "bot",
-    preset: String(preset ?? "none"),
+    defaultAnswer: String(currentAppId ?? "none"),
     parse: (text) => /^(new|none|[1-9]\d{0,14})$/.exec(text)?.[0],
     hint: "Use new, the ID of your App, or none.",
   });
@@ -224,7 +224,7 @@ export async function chooseBot(dialog: Dialog, preset: number | undefined) {
   return answer === "new" ? answer : Number(answer);
 }
 
-/** One question. `preset` is the default answer, and `parse` returns undefined for an invalid answer. */
+/** One question. `parse` returns undefined for an invalid answer. */
 interface Choice<Value> {
   readonly flag: string;
   /** The cluster's name, if each cluster has its own answer. */
@@ -233,7 +233,7 @@ interface Choice<Value> {
   readonly question?: string;
   readonly menu?: readonly (readonly [answer: string, meaning: string])[];
   readonly label?: string;
-  readonly preset: string;
+  readonly defaultAnswer: string;
   readonly hint: string;
   parse(text: string): Value | undefined;
 }
@@ -247,26 +247,27 @@ async function choose<Value>({ call, state: { answers } }: Dialog, choice: Choic
   const { flag, cluster = "", question, label, hint, parse } = choice;
   const { options, output } = call;
   const key = `${flag} ${cluster}`.trim();
-  const preset = answers.get(key) ?? choice.preset;
-  const given = readFlag(flag, call);
-  if (given !== undefined) answers.set(`--${flag}`, given);
+  const defaultAnswer = answers.get(key) ?? choice.defaultAnswer;
+  const flagValue = readFlag(flag, call);
+  if (flagValue !== undefined) answers.set(`--${flag}`, flagValue);
 
-  const asks = question !== undefined && given === undefined && !options.flag("yes") && canAsk(call);
-  if (asks) output.say(formatMenu(choice));
+  const shouldPrompt = question !== undefined && flagValue === undefined && !options.flag("yes") && canAsk(call);
+  if (shouldPrompt) output.say(formatMenu(choice));
 
   for (;;) {
-    let text = given ?? preset;
-    if (asks) {
-      const answer = await ask(call, `${label} [${preset}]: `);
-      text = answer.trim() || preset;
+    let text = flagValue ?? defaultAnswer;
+    if (shouldPrompt) {
+      const answer = await ask(call, `${label} [${defaultAnswer}]: `);
+      text = answer.trim() || defaultAnswer;
     }
 
     const value = parse(text);
     if (value !== undefined) {
-      if (given !== undefined || text !== preset) answers.set(key, text);
+      if (flagValue !== undefined || text !== defaultAnswer) answers.set(key, text);
       return value;
     }
-    if (!asks) throw new UserError(`Invalid --${flag} ${JSON.stringify(text)}`, { code: "input_invalid", hint });
+    if (!shouldPrompt)
+      throw new UserError(`Invalid --${flag} ${JSON.stringify(text)}`, { code: "input_invalid", hint });
     output.say(hint);
   }
 }

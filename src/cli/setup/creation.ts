@@ -9,3 +9,8 @@ export type Creation = `${"environment" | "file" | "label" | "ruleset" | "secret
 export function secretCreation(name: string, environment: string | undefined): Creation {
   return environment === undefined ? `secret ${name}` : `secret ${name} in ${environment}`;
 }
+
+/** Returns `talos` for the receipt lines `environment talos` and `secret NAME in talos`, and otherwise undefined. */
+export function environmentOfCreation(line: string): string | undefined {
+  return /^(?:environment|secret \w+ in) (.+)$/.exec(line)?.[1];
+}

@@ -72,8 +72,8 @@ function describeBackups(clusters: readonly Cluster[], state: SetupState): reado
 
 /** Describes who can take over the cluster. Risks that the user can fix are listed under "Next steps" instead. */
 function listRisks(state: SetupState, { settings }: SetupPlan, { reviews }: NodeAccess): readonly Row[] {
-  const isOpen = !needsSecondPerson(settings, reviews) || settings.clusters.some(isBranchApproval);
-  const access = isOpen ? `push or merge to ${state.defaultBranch}` : "merge Kubernetes manifests";
+  const pushersAreAdmins = !needsSecondPerson(settings, reviews) || settings.clusters.some(isBranchApproval);
+  const access = pushersAreAdmins ? `push or merge to ${state.defaultBranch}` : "merge Kubernetes manifests";
   const bypass = needsApproval(settings) ? "bypass approval and " : "";
   const admins: Row = [
     "Security",

@@ -59,6 +59,7 @@ export async function editSettings(
     if (approvers.kind === "reviewers") reviewers.set(cluster.name, approvers.names);
   }
   await editContexts(editing);
+  // `editWindows` and `editDowntime` read the new `onMerge` from `document`. `clusters` keeps the old settings.
   await editOnMerge(editing);
   await editWindows(editing);
   await editDowntime(editing, nodes);
@@ -74,8 +75,8 @@ async function findApprovers({ name, approvals, environment }: Cluster, { call, 
   if (approvals.change !== "environment") return approvals.change;
 
   // Until the first pull request is merged, the settings don't name the environment that `setup` has created.
-  const named = environment ?? environmentFor(name);
-  const found = state.remote && (await readEnvironmentRules(state.remote.github, named, call));
+  const environmentName = environment ?? environmentFor(name);
+  const found = state.remote && (await readEnvironmentRules(state.remote.github, environmentName, call));
   if (found?.kind === "found" && found.value.reviewers.length > 0) return found.value.reviewers.join();
 
   const isChosen = hasRunner(state) || document.hasIn(["clusters", name, "approvals"]);
@@ -126,8 +127,8 @@ async function editOnMerge({ call, state, clusters, document }: Editing): Promis
 }
 
 /** Lists the clusters that a question applies to: all if its flag was passed, and otherwise the undecided ones. */
-function clustersFor(flag: string, editing: Editing, isOpen: (cluster: Cluster) => boolean) {
-  return hasFlag(flag, editing) ? editing.clusters : editing.clusters.filter(isOpen);
+function clustersFor(flag: string, editing: Editing, isUndecided: (cluster: Cluster) => boolean) {
+  return hasFlag(flag, editing) ? editing.clusters : editing.clusters.filter(isUndecided);
 }
 
 function syncsUnattended({ name }: Cluster, document: Document): boolean {
@@ -136,11 +137,11 @@ function syncsUnattended({ name }: Cluster, document: Document): boolean {
 
 async function editWindows(editing: Editing): Promise<void> {
   const { document } = editing;
-  const asked = clustersFor("window", editing, (one) => syncsUnattended(one, document) && one.windows.length === 0);
-  if (asked.length === 0) return;
+  const affected = clustersFor("window", editing, (one) => syncsUnattended(one, document) && one.windows.length === 0);
+  if (affected.length === 0) return;
 
   const chosen = await chooseWindows(editing);
-  for (const { name } of asked) {
+  for (const { name } of affected) {
     if (chosen.length === 0) document.deleteIn(["clusters", name, "windows"]);
     else setKey(document, [name, "windows"], chosen);
   }
@@ -148,9 +149,9 @@ async function editWindows(editing: Editing): Promise<void> {
 
 async function editDowntime(editing: Editing, nodes: SetupLayout["nodes"]): Promise<void> {
   const { document } = editing;
-  const asked = clustersFor("downtime", editing, (one) => syncsUnattended(one, document) && !one.acceptDowntime);
+  const affected = clustersFor("downtime", editing, (one) => syncsUnattended(one, document) && !one.acceptDowntime);
 
-  for (const { name, acceptDowntime = false } of asked) {
+  for (const { name, acceptDowntime = false } of affected) {
     if (nodes.get(name)?.filter(({ node }) => node.role === "controlplane").length !== 1) continue;
 
     const chosen = await chooseDowntime(editing, name);
@@ -161,11 +162,11 @@ async function editDowntime(editing: Editing, nodes: SetupLayout["nodes"]): Prom
 /** Adds the chosen notification target, and keeps the existing targets. */
 async function editNotifications(editing: Editing): Promise<void> {
   const { document } = editing;
-  const asked = clustersFor("phone", editing, ({ notifications = [] }) => notifications.length === 0);
-  const type = asked.length > 0 ? await choosePhone(editing) : "none";
+  const affected = clustersFor("phone", editing, ({ notifications = [] }) => notifications.length === 0);
+  const type = affected.length > 0 ? await choosePhone(editing) : "none";
   if (type === "none") return;
 
-  for (const { name } of asked) {
+  for (const { name } of affected) {
     const targets: readonly { type: string }[] = document.toJS().clusters[name].notifications ?? [];
     if (targets.some((target) => target.type === type)) continue;
 
@@ -177,22 +178,24 @@ async function editNotifications(editing: Editing): Promise<void> {
 
 /** Configures backups for the clusters that have none. Returns the encryption key if a recipient was added. */
 async function editSnapshots({ call, state, clusters, document }: Editing): Promise<SnapshotKey | undefined> {
-  const lacking = clusters.filter((cluster) => !hasBackups(cluster));
+  const withoutBackups = clusters.filter((cluster) => !hasBackups(cluster));
   const hasQuota = !state.remote?.branch.isPublic;
-  const fitting = lastWithinQuota(lacking.length + clusters.filter(({ snapshots }) => snapshots.artifact).length);
-  const preset = hasRunner(state) || (hasQuota && fitting === undefined) ? "none" : "artifact";
-  const place = lacking.length > 0 ? await chooseBackups({ call, state }, preset) : "none";
-  const last = hasQuota && place === "artifact" ? (fitting ?? minLast) : 7;
+  const daysWithinQuota = lastWithinQuota(
+    withoutBackups.length + clusters.filter(({ snapshots }) => snapshots.artifact).length,
+  );
+  const defaultAnswer = hasRunner(state) || (hasQuota && daysWithinQuota === undefined) ? "none" : "artifact";
+  const storage = withoutBackups.length > 0 ? await chooseBackups({ call, state }, defaultAnswer) : "none";
+  const retentionDays = hasQuota && storage === "artifact" ? (daysWithinQuota ?? minLast) : 7;
 
-  const added = place === "none" ? [] : lacking;
-  for (const { name, snapshots } of added) {
-    if (place === "artifact") setKey(document, [name, "snapshots", "artifact"], true);
-    else setKey(document, [name, "snapshots", "s3"], bucketAt(place));
-    if (snapshots.keep === undefined) setKey(document, [name, "snapshots", "keep"], { last });
+  const withNewBackups = storage === "none" ? [] : withoutBackups;
+  for (const { name, snapshots } of withNewBackups) {
+    if (storage === "artifact") setKey(document, [name, "snapshots", "artifact"], true);
+    else setKey(document, [name, "snapshots", "s3"], bucketAt(storage));
+    if (snapshots.keep === undefined) setKey(document, [name, "snapshots", "keep"], { last: retentionDays });
   }
 
   // In a public repository, even the temporary snapshot before a reboot must be encrypted.
-  const encrypted = state.remote?.branch.isPublic === false ? added : clusters;
+  const encrypted = state.remote?.branch.isPublic === false ? withNewBackups : clusters;
   const keyless = encrypted.filter(({ snapshots }) => snapshots.recipients.length === 0);
   if (keyless.length === 0) return undefined;
 

@@ -34,33 +34,38 @@ export const packageRoot = findUpward(import.meta.dirname, "package.json") ?? im
 
 /** Finds the copy of talos-chatops to pin the workflows to: `--action`, else the default source. */
 export async function findAction(call: CommandCall, state: SetupState): Promise<ActionSource> {
-  const given = call.options.text("action");
-  if (given === undefined) return chooseAction(await runningSource(), usedSource(state), state.remote?.github, call);
+  const actionOption = call.options.text("action");
+  if (actionOption === undefined)
+    return chooseAction(await runningSource(), pinnedSource(state), state.remote?.github, call);
 
-  const source = parseSource(given);
-  if (source === undefined) throw unusable(`invalid --action ${JSON.stringify(given)}`);
+  const source = parseSource(actionOption);
+  if (source === undefined) throw cannotPinError(`invalid --action ${JSON.stringify(actionOption)}`);
   return lookUp(source, state.remote?.github, call);
 }
 
 /**
  * Chooses the running CLI's version, unless the workflows use another owner's fork or a newer commit.
  *
- * @param used the workflows' current pin, which Renovate may have updated
+ * @param pinned the workflows' current pin, which Renovate may have updated
  */
 export async function chooseAction(
   running: NamedSource | undefined,
-  used: NamedSource | undefined,
+  pinned: NamedSource | undefined,
   github: GitHub | undefined,
   options: GitHubCallOptions,
 ): Promise<ActionSource> {
-  if (used && used.owner !== running?.owner) return lookUp(used, github, options);
-  if (running === undefined) throw unusable("this copy of talos-chatops isn't on GitHub");
+  if (pinned && pinned.owner !== running?.owner) return lookUp(pinned, github, options);
+  if (running === undefined) throw cannotPinError("this copy of talos-chatops isn't on GitHub");
 
-  const own = await lookUp(running, github, options);
-  if (!github || !used || !isCommit(used.ref)) return own;
+  const runningAction = await lookUp(running, github, options);
+  if (!github || !pinned || !isCommit(pinned.ref)) return runningAction;
 
-  const isBehind = await isAncestor(repositoryOf(own, github), { commit: own.commit, of: used.ref }, options);
-  return isBehind ? lookUp(used, github, options) : own;
+  const isBehind = await isAncestor(
+    repositoryOf(runningAction, github),
+    { commit: runningAction.commit, of: pinned.ref },
+    options,
+  );
+  return isBehind ? lookUp(pinned, github, options) : runningAction;
 }
 
 /** Resolves a ref to a full commit ID, and chooses the tag or branch to track for updates. */
@@ -69,7 +74,7 @@ async function lookUp(source: NamedSource, github: GitHub | undefined, options: 
   const name = `${owner}/talos-chatops@${ref}`;
   if (github === undefined) {
     if (isCommit(ref)) return { owner, commit: ref, follows: follows ?? "main" };
-    throw unusable(
+    throw cannotPinError(
       `there is no token to look up ${name}`,
       "Run gh auth login, or pass --action with a full commit id.",
     );
@@ -77,8 +82,9 @@ async function lookUp(source: NamedSource, github: GitHub | undefined, options: 
 
   // Require a public commit, because a private action only runs in its owner's repositories that were given access.
   const found = await findPublicCommit(repositoryOf(source, github), ref, options);
-  if (found === undefined) throw unusable(`${name} doesn't exist or isn't public`);
-  if (!found.sha.startsWith(ref)) return { owner, commit: found.sha, follows: ref };
+  if (found === undefined) throw cannotPinError(`${name} doesn't exist or isn't public`);
+  const isTagOrBranch = !found.sha.startsWith(ref);
+  if (isTagOrBranch) return { owner, commit: found.sha, follows: ref };
 
   const release = await findPublicCommit(repositoryOf(source, github), releaseTag, options);
   const fallback = release?.sha === found.sha ? releaseTag : found.defaultBranch;
@@ -93,11 +99,11 @@ function isCommit(ref: string): boolean {
   return /^[0-9a-f]{40}$/.test(ref);
 }
 
-/** Returns the first pin in the workflows. */
-function usedSource({ workflows }: SetupState): NamedSource | undefined {
+/** Returns the first pin in the workflows. In `acme/talos-chatops@<commit> # v1.0.0`, `follows` is `v1.0.0`. */
+function pinnedSource({ workflows }: SetupState): NamedSource | undefined {
   const [source] = workflows.flatMap(({ uses }) => uses.flatMap((name) => parseSource(name) ?? []));
-  const after = workflows.map(({ text }) => text.split(`@${source?.ref}`)[1]).find(Boolean) ?? "";
-  return source && { ...source, follows: /^["']? +# *(\S+)/.exec(after)?.[1] };
+  const textAfterPin = workflows.map(({ text }) => text.split(`@${source?.ref}`)[1]).find(Boolean) ?? "";
+  return source && { ...source, follows: /^["']? +# *(\S+)/.exec(textAfterPin)?.[1] };
 }
 
 async function runningSource(): Promise<NamedSource | undefined> {
@@ -111,7 +117,7 @@ function parseSource(text: string): NamedSource | undefined {
   return owner && ref && owner !== ownerPlaceholder ? { owner, ref } : undefined;
 }
 
-function unusable(
+function cannotPinError(
   reason: string,
   hint = "Push talos-chatops to a public repository of that name. Then pass it like this: --action acme/talos-chatops@main.",
 ): UserError {

@@ -18,8 +18,12 @@ export interface BotPlan {
 const pendingAppId = 999_999_999;
 
 /** Plans the remaining setup of the bot's App. `--bot new` reuses an App that an earlier run registered. */
-export async function planBot(call: CommandCall, state: SetupState, preset: number | undefined): Promise<BotPlan> {
-  const chosen = await chooseBot({ call, state }, preset);
+export async function planBot(
+  call: CommandCall,
+  state: SetupState,
+  currentAppId: number | undefined,
+): Promise<BotPlan> {
+  const chosen = await chooseBot({ call, state }, currentAppId);
   const webhookUrl = readWebhookUrl(call);
   if (chosen !== "new" && !(await hasKey(call, state, chosen))) {
     if (webhookUrl === undefined) return { appId: chosen };
@@ -40,10 +44,10 @@ export async function planBot(call: CommandCall, state: SetupState, preset: numb
 
 /** Reads `--bot-url`, and adds the default webhook path if it has no path. */
 function readWebhookUrl({ options }: CommandCall): string | undefined {
-  const given = options.text("botUrl");
-  if (given === undefined) return undefined;
+  const botUrl = options.text("botUrl");
+  if (botUrl === undefined) return undefined;
 
-  const url = URL.parse(given);
+  const url = URL.parse(botUrl);
   if (url === null || url.protocol !== "https:" || url.username !== "") {
     throw new UserError("Invalid --bot-url: it isn't an HTTPS URL", {
       code: "input_invalid",

@@ -18,16 +18,17 @@ export async function planEnabling(call: CommandCall, { remote, files }: SetupSt
   const { github, branch } = remote;
   const disabled = await listDisabledWorkflows(github, call);
   const steps: SetupStep[] = [];
-  let isReturning = false;
+  let restoresDeletedWorkflow = false;
 
   for (const path of paths) {
     if (disabled.kind === "found" && disabled.value.includes(path)) {
       steps.push({ title: `Enable the workflow ${path}`, manual, apply: () => enableWorkflow(github, path, call) });
     } else if ((await files.read(path, call)) === undefined) {
-      isReturning ||= (await findCommitBeforeDeletion(github, { sha: branch.sha, path }, call)) !== undefined;
+      restoresDeletedWorkflow ||=
+        (await findCommitBeforeDeletion(github, { sha: branch.sha, path }, call)) !== undefined;
     }
   }
-  return isReturning ? [...steps, afterMerge] : steps;
+  return restoresDeletedWorkflow ? [...steps, afterMerge] : steps;
 }
 
 const afterMerge: SetupStep = {

@@ -54,34 +54,41 @@ async function planEnvironment(call: CommandCall, state: SetupState, name: strin
   const { remote, defaultBranch } = state;
   const isReviewed = name !== secretsEnvironment;
   const manual = "Open Settings, Environments.";
-  const create = {
+  const createStep = {
     title: `Create the environment ${name}${isReviewed ? " with required reviewers" : ""}`,
     manual,
   };
-  const limit = { title: `Restrict ${name} to the branch ${defaultBranch}`, manual };
+  const restrictStep = { title: `Restrict ${name} to the branch ${defaultBranch}`, manual };
 
   const found = remote && (await readEnvironmentRules(remote.github, name, call));
   if (remote === undefined || found?.kind === "forbidden") {
-    return { steps: [create, limit], review: reviewBy(chosen ?? [you], remote?.login), branches: [defaultBranch] };
+    return {
+      steps: [createStep, restrictStep],
+      review: reviewBy(chosen ?? [you], remote?.login),
+      branches: [defaultBranch],
+    };
   }
 
   const rules: Rules = found?.kind === "found" ? found.value : unprotected;
   const review = isReviewed ? chooseReview(rules, chosen, remote.login) : rules;
-  const isOpen = typeof rules.branches === "string";
+  // `branches` is a list of patterns, or else "all" or "protected".
+  const hasNoBranchList = typeof rules.branches === "string";
   const creates = found?.kind === "missing" ? [`environment ${name}` as const] : [];
   const steps: SetupStep[] = [];
-  if (review !== rules) {
-    const title = found?.kind === "missing" ? create.title : `Set the reviewers of the environment ${name}`;
+  const changesReviewers = review !== rules;
+  if (changesReviewers) {
+    const title = found?.kind === "missing" ? createStep.title : `Set the reviewers of the environment ${name}`;
     steps.push({ title, manual, creates, ...(await planReviewers(call, remote, name, review)) });
-  } else if (isOpen) {
+  } else if (hasNoBranchList) {
     const protection = { name, reviewers: [], preventsSelfReview: false };
-    steps.push({ ...create, creates, apply: () => protectEnvironment(remote.github, protection, call) });
+    steps.push({ ...createStep, creates, apply: () => protectEnvironment(remote.github, protection, call) });
   }
 
   // Don't replace branch rules that a user has configured.
-  const addsLimit = isOpen ? rules.reviewers.length === 0 : rules.branches.length === 0;
-  if (addsLimit) steps.push({ ...limit, apply: () => allowBranch(remote.github, name, defaultBranch, call) });
-  return { steps, review, branches: addsLimit ? [defaultBranch] : rules.branches };
+  const restrictsBranch = hasNoBranchList ? rules.reviewers.length === 0 : rules.branches.length === 0;
+  if (restrictsBranch)
+    steps.push({ ...restrictStep, apply: () => allowBranch(remote.github, name, defaultBranch, call) });
+  return { steps, review, branches: restrictsBranch ? [defaultBranch] : rules.branches };
 }
 
 /**
@@ -96,8 +103,8 @@ function chooseReview(current: Review, chosen: readonly string[] | undefined, lo
       .map((name) => name.toLowerCase())
       .sort()
       .join();
-  const stays = chosen === undefined ? current.reviewers.length > 0 : keyOf(current) === keyOf(desired);
-  return stays ? current : desired;
+  const keepsCurrent = chosen === undefined ? current.reviewers.length > 0 : keyOf(current) === keyOf(desired);
+  return keepsCurrent ? current : desired;
 }
 
 /** Builds the review rule for a list of names. Self-review is allowed only if the user is the only reviewer. */
@@ -113,13 +120,13 @@ async function planReviewers(call: CommandCall, remote: RemoteState, name: strin
 
   const apply = async () => {
     const protection = { name, reviewers, preventsSelfReview };
-    const kept = await protectEnvironment(remote.github, protection, call).catch((error: unknown) => {
+    const acceptedIds = await protectEnvironment(remote.github, protection, call).catch((error: unknown) => {
       const needsEnterprise =
         !remote.branch.isPublic && error instanceof UserError && failureStatus(error.cause) === 422;
       throw needsEnterprise ? reviewersUnavailable(name, failureReason(error.cause)) : error;
     });
 
-    const dropped = names.filter((_, index) => !kept.some((id) => id === reviewers[index]?.id));
+    const dropped = names.filter((_, index) => !acceptedIds.some((id) => id === reviewers[index]?.id));
     if (dropped.length > 0) throw reviewersDropped(name, dropped.join(", "));
   };
   return { details: [`${rule} Admins can't bypass the review.`], apply };

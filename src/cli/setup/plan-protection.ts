@@ -40,22 +40,25 @@ export async function planProtection(
   const manual = "See docs/guides/action.md#3-protect-the-default-branch.";
   if (remote === undefined) return { steps: [{ title, manual }], files: [], isReviewed: true };
 
-  const found = await readOwnership(remote.github, { ...subject, files }, call);
-  const addsFirstRule = !found.needed.includes("/") && (await hadNoRule(call, remote, found));
-  const ownership = addsFirstRule ? withoutCatchAll(found) : found;
+  const currentOwnership = await readOwnership(remote.github, { ...subject, files }, call);
+  // `needed` lists the paths that need a code owner, and "/" is the whole repository.
+  const addsFirstRule = !currentOwnership.needed.includes("/") && (await hadNoRule(call, remote, currentOwnership));
+  const ownership = addsFirstRule ? withoutCatchAll(currentOwnership) : currentOwnership;
   const text = withOwners(ownership, await chooseOwners(call, remote, ownership));
 
   const details = [
-    `${describeStops(defaultBranch, { reviewsAll: found.needed.includes("/") || ownsEverything(ownership) })}.`,
-    `Renovate can't automerge changes to these paths: ${found.needed.join(", ")}`,
-    `Admins can bypass the rule. Until you merge ${found.path}, anyone with write access can still merge a workflow that reads the secrets.`,
+    `${describeStops(defaultBranch, { reviewsAll: currentOwnership.needed.includes("/") || ownsEverything(ownership) })}.`,
+    `Renovate can't automerge changes to these paths: ${currentOwnership.needed.join(", ")}`,
+    `Admins can bypass the rule. Until you merge ${currentOwnership.path}, anyone with write access can still merge a workflow that reads the secrets.`,
   ];
-  if (ownership.text !== found.text)
-    details.push(`The catch-all rule in ${found.path} will be commented out, because it would block all automerge.`);
+  if (ownership.text !== currentOwnership.text)
+    details.push(
+      `The catch-all rule in ${currentOwnership.path} will be commented out, because it would block all automerge.`,
+    );
 
   const creates = [`ruleset ${rulesetName}` as const];
   const step = { title, details, manual, creates, apply: () => protectDefaultBranch(remote.github, call) };
-  return { steps: isProtected ? [] : [step], files: [[found.path, text]], isReviewed: true };
+  return { steps: isProtected ? [] : [step], files: [[currentOwnership.path, text]], isReviewed: true };
 }
 
 /** Undoes the changes that `setup` made to CODEOWNERS. Returns undefined if no line is left. */
@@ -110,8 +113,9 @@ async function chooseOwners(call: CommandCall, { github, login }: RemoteState, {
 
 /** Returns the CODEOWNERS text. Appends all needed paths if any has no owner, or an owner who may not approve. */
 function withOwners({ text, rules, needed, outsiders }: Ownership, owners: readonly string[]): string {
-  const isWeak = (names: readonly string[]) => names.length === 0 || names.some((name) => outsiders.includes(name));
-  if (!needed.some((path) => ownersOf(path, rules).some(isWeak))) return text;
+  const hasUnsafeOwners = (names: readonly string[]) =>
+    names.length === 0 || names.some((name) => outsiders.includes(name));
+  if (!needed.some((path) => ownersOf(path, rules).some(hasUnsafeOwners))) return text;
 
   const added = needed.map((path) => [toPattern(path), ...owners.map((name) => `@${name}`)].join(" ") + addedMark);
   const kept = text.split("\n").filter((line) => line !== heading && !added.includes(line));

@@ -161,15 +161,15 @@ function planSecret(
   if (!store) return step;
 
   const value = values[name];
-  const left = { ...step, manual: `Set $${name} and run setup again, or open ${page}.` };
-  if (value === undefined) return left;
+  const manualStep = { ...step, manual: `Set $${name} and run setup again, or open ${page}.` };
+  if (value === undefined) return manualStep;
   if (result?.kind === "fails") {
     const finding = findingsOf("credentials").error(
       "secret_store_failed",
       `${name} wasn't stored. ${result.reason}`,
       result.hint,
     );
-    return { ...left, verify: async () => [finding] };
+    return { ...manualStep, verify: async () => [finding] };
   }
 
   const facts = [

@@ -60,7 +60,7 @@ export async function findSetupLayout(call: CommandCall, { files, local }: Setup
   const [question] = clusters.flatMap(({ config }) => config.todo ?? []);
   if (existing === undefined && question !== undefined) {
     output.say(logLine(question));
-    throw incomplete();
+    throw incompleteSettingsError();
   }
 
   const used = new Map<string, string | undefined>();
@@ -85,11 +85,11 @@ export async function findSetupLayout(call: CommandCall, { files, local }: Setup
     clusters.some(hasConfigs) && [...used.values()].some((file = "") => /ENC\[AES256_GCM,|ref\+sops:/.test(file));
 
   // Also watch other files with versions, so that a pull request's plan can say that they don't affect the nodes.
-  const others = clusters.every(hasConfigs)
+  const versionFiles = clusters.every(hasConfigs)
     ? []
     : await listVersionFiles(await onlyTracked(local.root, local.files), call);
   const patterns = [...toPatterns([...used.keys()].sort())];
-  const uncovered = others.filter((path) => !patterns.some((pattern) => posix.matchesGlob(path, pattern)));
+  const uncovered = versionFiles.filter((path) => !patterns.some((pattern) => posix.matchesGlob(path, pattern)));
   return { ...settings, clusters, nodes, used, usesSops, paths: [...patterns, ...uncovered, defaultSettingsPath] };
 }
 
@@ -128,7 +128,7 @@ function explainFailure({ nodes }: ValidationFinding): UserError {
   const isInSettings = errors.some(({ code, location }) =>
     location ? location.file === defaultSettingsPath : code === "settings_invalid",
   );
-  if (isInSettings) return incomplete();
+  if (isInSettings) return incompleteSettingsError();
 
   const places = new Set(errors.flatMap(({ location }) => (location ? formatLocation(location) : [])));
   return new UserError(`Nothing was changed: found errors in ${shortList([...places], 3) || "the machine configs"}`, {
@@ -137,14 +137,18 @@ function explainFailure({ nodes }: ValidationFinding): UserError {
   });
 }
 
-function incomplete(): UserError {
+function incompleteSettingsError(): UserError {
   return new UserError("Nothing was changed: the detected settings are incomplete", {
     code: "layout_unknown",
     hint: `Run talos-chatops init and complete ${defaultSettingsPath}. Then run setup again.`,
   });
 }
 
-/** Widens paths to patterns for whole folders, so that the file of a new node counts too. */
+/**
+ * Widens paths to patterns for whole folders, so that the file of a new node counts too.
+ *
+ * `talos/base.yaml` and `talos/nodes/a.yaml` become `talos/**`. In the root, `a.yaml` becomes `*.yaml`.
+ */
 function toPatterns(paths: readonly string[]): ReadonlySet<string> {
   const folders = paths.map(posix.dirname).toSorted((a, b) => a.length - b.length);
   return new Set(

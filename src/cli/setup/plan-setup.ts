@@ -72,7 +72,7 @@ export interface TakeBackPlan extends ProtectionPlan {
 }
 
 /** Plans to remove the unneeded resources in the receipt. Implemented in `uninstall/`, which has the removal rules. */
-type PlanTakeBack = (
+type PlanUnneededRemoval = (
   call: CommandCall,
   state: SetupState,
   receipt: readonly string[],
@@ -80,33 +80,37 @@ type PlanTakeBack = (
 ) => Promise<TakeBackPlan>;
 
 /** Asks the questions, and compares the repository with what the answers need. */
-export async function planSetup(call: CommandCall, state: SetupState, planTakeBack: PlanTakeBack): Promise<SetupPlan> {
+export async function planSetup(
+  call: CommandCall,
+  state: SetupState,
+  planUnneededRemoval: PlanUnneededRemoval,
+): Promise<SetupPlan> {
   const action = await findAction(call, state);
-  const found = await findSetupLayout(call, state);
-  const runner = await findRunner(call, state, found);
-  const edited = runner && (await editSettings(call, state, found));
-  const { text } = edited ?? found;
+  const initialLayout = await findSetupLayout(call, state);
+  // Without a runner, the workflows only show diffs, and `edited`, `renovate` and `access` are undefined too.
+  const runner = await findRunner(call, state, initialLayout);
+  const edited = runner && (await editSettings(call, state, initialLayout));
+  const { text } = edited ?? initialLayout;
   const settings = await readSettings(withSettings(text, state.local.files));
-  const layout = { ...found, clusters: settings.clusters };
+  const layout = { ...initialLayout, clusters: settings.clusters };
   const renovate = runner && (await planRenovate(call, state, layout));
 
   const values = { settings, action, runner, paths: layout.paths, secrets: neededSecrets(layout, runner) };
   const workflows = await planWorkflows(call, state, values);
   const access = runner && edited && (await planAccess(call, state, { runner, edited, settings, layout, renovate }));
-  const known = state.remote && (await readReceipt(call, state.remote));
+
+  // The receipt lists the resources that earlier runs created. It is undefined if it can't be read.
+  const receipt = state.remote && (await readReceipt(call, state.remote));
   const desired = access && { settings, reviews: access.reviews };
-  const current = await readNeeds(state, found, desired);
+  const current = await readNeeds(state, initialLayout, desired);
   const created = listCreated(access?.steps ?? []);
-  const unneeded = await planTakeBack(call, state, known ?? [], { current, desired, settings, created });
+  const unneeded = await planUnneededRemoval(call, state, receipt ?? [], { current, desired, settings, created });
 
   const newFiles = layout.newFiles.map((file) => [file.path, file.text] as const);
   const others = [access, renovate, unneeded].flatMap((plan) => plan?.files ?? []);
   const files = new Map([[defaultSettingsPath, text], ...newFiles, ...others, ...workflows]);
-  const kept = [...workflows].flatMap(([path, text]) => (text === undefined ? [] : path));
-  // `findUnverifiedSetup` finds the pull request by a change to one of these files.
-  const watched = [defaultSettingsPath, choosePath(state, "commands", settings)];
-  const isChanged = async (path: string) => files.has(path) && files.get(path) !== (await state.files.read(path, call));
-  const checksRunner = access !== undefined && (await Promise.all(watched.map(isChanged))).includes(true);
+  const keptWorkflows = [...workflows].flatMap(([path, text]) => (text === undefined ? [] : path));
+  const checksRunner = access !== undefined && (await triggersRunnerCheck(call, state, settings, files));
   const effects = describeMerge({
     checksRunner,
     clusters: access ? settings.clusters : [],
@@ -115,24 +119,36 @@ export async function planSetup(call: CommandCall, state: SetupState, planTakeBa
     warnings: access?.warnings ?? [],
   });
   const proposed = await planFiles(call, state, files, { complete: edited?.bot?.complete, effects });
+
   const steps = [
     ...(access?.steps ?? []),
     // The order matters: add protections before proposing workflows, and remove protections only afterward.
     ...proposed.steps,
-    ...(await planEnabling(call, state, kept)),
+    ...(await planEnabling(call, state, keptWorkflows)),
     ...unneeded.steps,
     ...(renovate?.steps ?? []),
   ];
-  const all = withReceipt(call, state, steps, { known, removed: unneeded.removed });
   return {
     ...proposed,
     action,
     settings,
     access,
     checksRunner,
-    steps: all,
+    steps: withReceipt(call, state, steps, { receipt, removed: unneeded.removed }),
     afterMerge: planSecondRun(proposed, unneeded),
   };
+}
+
+/** Checks whether the pull request changes one of the files by which `findUnverifiedSetup` finds it after the merge. */
+async function triggersRunnerCheck(
+  call: CommandCall,
+  state: SetupState,
+  settings: Settings,
+  files: ReadonlyMap<string, string | undefined>,
+): Promise<boolean> {
+  const watched = [defaultSettingsPath, choosePath(state, "commands", settings)];
+  const isChanged = async (path: string) => files.has(path) && files.get(path) !== (await state.files.read(path, call));
+  return (await Promise.all(watched.map(isChanged))).includes(true);
 }
 
 /** Reads what the default branch needs before the merge. Uses the new reviewers, which take effect immediately. */
@@ -172,6 +188,7 @@ async function planAccess(
   const key = snapshotKey?.steps ?? [];
   const upgraders = await findUpgraders(state.local.files, call.signal, renovate);
   const needs = planRunnerNeeds(layout.clusters, state);
+  // The environments must be restricted to the default branch before they get secrets.
   const steps = [...repository.steps, ...secrets, ...needs, ...key, ...apps.steps];
   const warnings = [...upgraders, ...(await noteHostNames(runner, settings.clusters, call, state))];
   const risks = [

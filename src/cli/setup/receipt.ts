@@ -39,17 +39,17 @@ export function listCreated(steps: readonly SetupStep[]): readonly string[] {
  *
  * New lines are written before all other steps, and lines in `removed` are deleted last, so that an interruption never
  * leaves a resource unlisted.
- * @param known the receipt's current lines, or undefined if the token can't read them
+ * @param receipt the current lines, or undefined if the token can't read them
  */
 export function withReceipt(
   call: CommandCall,
   { remote }: SetupState,
   steps: readonly SetupStep[],
-  { known, removed }: { readonly known: readonly string[] | undefined; readonly removed: readonly string[] },
+  { receipt, removed }: { readonly receipt: readonly string[] | undefined; readonly removed: readonly string[] },
 ): readonly SetupStep[] {
   const created = listCreated(steps);
   if (remote === undefined) return steps;
-  if (known === undefined) {
+  if (receipt === undefined) {
     const note = "note: The token can't read variables, so uninstall won't know what setup creates now.";
     if (created.length > 0) call.output.say(note);
     return steps;
@@ -60,11 +60,11 @@ export function withReceipt(
     manual: "This step is optional.",
     apply: () => writeReceipt(call, remote, lines),
   });
-  const all = [...known, ...created.filter((line) => !known.includes(line))];
-  const note = write(`Set the variable ${receiptVariable}, which tells uninstall what setup created`, all);
-  const forget = write(
+  const all = [...receipt, ...created.filter((line) => !receipt.includes(line))];
+  const addLines = write(`Set the variable ${receiptVariable}, which tells uninstall what setup created`, all);
+  const removeLines = write(
     `Update the variable ${receiptVariable}`,
     all.filter((line) => !removed.includes(line)),
   );
-  return [...(all.length > known.length ? [note] : []), ...steps, ...(removed.length > 0 ? [forget] : [])];
+  return [...(all.length > receipt.length ? [addLines] : []), ...steps, ...(removed.length > 0 ? [removeLines] : [])];
 }

@@ -89,7 +89,8 @@ function serve(server: Server, serving: Serving): Promise<RegisteredApp> {
       if ("html" in answer) return send(response, answer);
 
       hasReceivedCode = true;
-      finish(serving, answer.code).then(
+      // Settle only after the response is sent, because `registerApp` then closes all connections.
+      exchangeCode(serving, answer.code).then(
         (app) => {
           response.setHeader("location", installUrl(app.url, serving.home));
           send(response, { status: 303, html: "" });
@@ -118,21 +119,21 @@ function answerRequest(
   const refused = (status: number, reason: string) => ({ status, html: refusedPage(reason) });
   const url = URL.parse(request.url ?? "/", "http://localhost");
   const { pathname = "", searchParams = new URLSearchParams() } = url ?? {};
-  const isKnown = pathname === "/" || pathname === "/created";
-  if (request.method !== "GET" || !isOurHost(request, serving.port) || !isKnown) {
+  const isKnownPath = pathname === "/" || pathname === "/created";
+  if (request.method !== "GET" || !isOurHost(request, serving.port) || !isKnownPath) {
     return refused(404, "There is nothing here.");
   }
   if (pathname === "/") return { status: 200, html: startPage(serving.form) };
 
   const code = searchParams.get("code") ?? "";
-  if (!isSame(searchParams.get("state") ?? "", serving.state) || !/^[\w-]{1,200}$/.test(code)) {
+  if (!equalsInConstantTime(searchParams.get("state") ?? "", serving.state) || !/^[\w-]{1,200}$/.test(code)) {
     return refused(400, "This link doesn't belong to the current setup. Start again.");
   }
   return hasReceivedCode ? refused(409, "The App was already created.") : { code };
 }
 
 /** Exchanges GitHub's code for the App's credentials, and saves them. */
-async function finish({ apiUrl, webhookUrl, save, say, signal }: Serving, code: string): Promise<RegisteredApp> {
+async function exchangeCode({ apiUrl, webhookUrl, save, say, signal }: Serving, code: string): Promise<RegisteredApp> {
   const log = { warn: say };
   const { webhookSecret = "", ...created } = await convertManifest({ apiUrl, log }, code, { signal });
 
@@ -157,7 +158,7 @@ function isOurHost({ headers }: IncomingMessage, port: number): boolean {
   return [`localhost:${port}`, `127.0.0.1:${port}`].includes(headers.host ?? "");
 }
 
-function isSame(given: string, wanted: string): boolean {
+function equalsInConstantTime(given: string, wanted: string): boolean {
   const [left, right] = [Buffer.from(given), Buffer.from(wanted)];
   return left.length === right.length && timingSafeEqual(left, right);
 }

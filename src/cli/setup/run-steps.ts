@@ -34,7 +34,7 @@ export function formatSteps(
   if (steps.length === 0) return "";
 
   const indent = "     ";
-  const blocks = joinAlike(steps).flatMap(({ title, details = [], manual, command, apply }, index) => {
+  const blocks = combineSimilarSteps(steps).flatMap(({ title, details = [], manual, command, apply }, index) => {
     const lines = [
       `${String(index + 1).padStart(3)}. ${logLine(title)}`,
       ...(apply ? details : [...details, manual]).filter(Boolean).map((line) => `${indent}${logLine(line)}`),
@@ -47,7 +47,8 @@ export function formatSteps(
 }
 
 /** Combines the automatic steps that have the same `brief` lead into one item, for display only. */
-function joinAlike(steps: readonly SetupStep[]): readonly SetupStep[] {
+function combineSimilarSteps(steps: readonly SetupStep[]): readonly SetupStep[] {
+  // Any other step is its own key, so it stays alone and keeps its position.
   const groups = Map.groupBy(steps, (step) => (step.apply && step.brief?.[0]) ?? step);
   return [...groups].flatMap(([lead, group]) => {
     if (typeof lead !== "string") return group;
@@ -72,5 +73,5 @@ export async function applySteps(call: CommandCall, command: string, steps: read
       throw error;
     }
   }
-  call.output.say(`Completed ${plural(joinAlike(steps).length, "step")}.`);
+  call.output.say(`Completed ${plural(combineSimilarSteps(steps).length, "step")}.`);
 }

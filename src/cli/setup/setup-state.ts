@@ -51,7 +51,7 @@ export interface RemoteState {
 /** Reads what is already set up. Throws outside a Git repository, and for `--cluster` or another settings path. */
 export async function readSetupState(call: CommandCall, name: SetupState["command"] | "renew"): Promise<SetupState> {
   const local = await openRepository(call);
-  requireUsualPlaces(call, name, local);
+  requireGitRootAndDefaultSettings(call, name, local);
   // `renew` changes no files, so it has no pull request of its own.
   const command = name === "renew" ? "setup" : name;
 
@@ -63,7 +63,8 @@ export async function readSetupState(call: CommandCall, name: SetupState["comman
   const workflows = all.filter(({ uses }) => uses.some(isOurs));
   const otherWorkflows = all.filter((workflow) => !workflows.includes(workflow)).map(({ path }) => path);
   const defaultBranch = remote?.branch.name ?? (await guessDefaultBranch(local.root));
-  const saved =
+  // Empty if there is nothing to restore. Undefined if an open pull request's answers can't be restored.
+  const savedAnswers =
     remote?.proposal && command === "setup" ? await readAnswers(remote.proposal, { local, files }) : new Map();
   return {
     command,
@@ -74,8 +75,8 @@ export async function readSetupState(call: CommandCall, name: SetupState["comman
     files,
     workflows,
     otherWorkflows,
-    answers: saved ?? new Map(),
-    losesAnswers: !saved,
+    answers: savedAnswers ?? new Map(),
+    losesAnswers: !savedAnswers,
   };
 }
 
@@ -94,7 +95,7 @@ export async function readSavedApp(
   return readAppFile(appFileOf(environment, clients.repository, role));
 }
 
-function requireUsualPlaces(call: CommandCall, command: string, { root }: Repository): void {
+function requireGitRootAndDefaultSettings(call: CommandCall, command: string, { root }: Repository): void {
   if (!existsSync(join(root, ".git"))) {
     const hint = `Run ${command} in a clone of the repository with your machine configs.`;
     throw new UserError(`Cannot run ${command} in ${root}: it isn't the root of a Git repository`, {
@@ -117,7 +118,7 @@ async function readRemote(github: GitHub, command: SetupState["command"], call: 
   return { github, login, branch, rules, proposal };
 }
 
-/** Creates a listener that prints each distinct 403 once. `setup` tolerates many of them by leaving a step to the user. */
+/** Creates a listener that prints each distinct 403 once. `setup` tolerates many by leaving a step to the user. */
 function noteRefusals({ output }: CommandCall) {
   const noted = new Set<string>();
   return (description: string, status: number | undefined) => {

@@ -40,6 +40,7 @@ export function whyUnguarded(place: SecretPlace, branch: BranchGuard): Exposure 
   }
 
   const { name, branches } = place;
+  // `branches` is a list of patterns, or else "all" or "protected".
   if (typeof branches === "string" || branches.some((pattern) => pattern !== branch.name)) {
     return {
       reason: `branches other than ${branch.name} can use the environment ${name}`,
@@ -66,11 +67,11 @@ export async function readPlace(call: CommandCall, { github }: RemoteState, name
 export async function readBranchGuard(
   call: CommandCall,
   { github, branch, rules }: RemoteState,
-  { settings: given, files }: { readonly settings: Settings | undefined } & Pick<SetupState, "files">,
+  { settings: existingSettings, files }: { readonly settings: Settings | undefined } & Pick<SetupState, "files">,
 ): Promise<BranchGuard> {
-  const settings = given ?? { path: defaultSettingsPath, clusters: [] };
+  const settings = existingSettings ?? { path: defaultSettingsPath, clusters: [] };
   const reviews = await readReviews(github, settings, call);
-  const trustsWriters = given !== undefined && !needsSecondPerson(settings, reviews);
+  const trustsWriters = existingSettings !== undefined && !needsSecondPerson(settings, reviews);
   const ownership = rules.kind === "reviewed" && (await readOwnership(github, { settings, files, reviews }, call));
   return { name: branch.name, trustsWriters, isReviewed: ownership && listUnowned(ownership).length === 0 };
 }

@@ -43,7 +43,7 @@ export async function checkCluster(
     ...(await strayFiles(cluster, repository)),
     ...(cluster.jobs ?? []).flatMap(checkJob),
   ];
-  return { cluster: cluster.name, nodes: built.map((node) => withMoreNotes(node, cluster)), notes };
+  return { cluster: cluster.name, nodes: built.map((node) => withStoreAndBootWarnings(node, cluster)), notes };
 }
 
 /**
@@ -51,7 +51,7 @@ export async function checkCluster(
  *
  * Rendering doesn't add these, because the offline diff works without stores and only warns about new boot risks.
  */
-function withMoreNotes(node: DesiredResult, { secrets }: Cluster): DesiredResult {
+function withStoreAndBootWarnings(node: DesiredResult, { secrets }: Cluster): DesiredResult {
   if (node.kind === "failed") return node;
 
   const { config, notes } = node.desired;

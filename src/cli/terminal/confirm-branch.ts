@@ -28,16 +28,19 @@ export async function confirmBranch(
   { runsHelmfile = false } = {},
 ): Promise<Repository> {
   const { root, files } = repository;
-  const used = await listSensitive(cluster, files);
-  const isHarmless = used.length === 0 && !runsHelmfile;
+  const sensitiveSettings = await listSensitive(cluster, files);
+  const isHarmless = sensitiveSettings.length === 0 && !runsHelmfile;
   if (isHarmless || call.options.flag("trustBranch")) return repository;
 
   const branches = await openDefaultBranches(root);
+  // Undefined means that the default branch itself is checked out, or that this is no Git repository.
   if (branches === undefined) return repository;
   if (branches.length === 0) call.output.say("The default branch is unknown. Run `git remote set-head origin --auto`.");
 
-  const trusted = await Promise.all(branches.map((branch) => listTrusted(branch, settingsPath(call, root), cluster)));
-  const risks = used.filter((line) => !trusted.flat().includes(line));
+  const trustedSettings = await Promise.all(
+    branches.map((branch) => listTrusted(branch, settingsPath(call, root), cluster)),
+  );
+  const risks = sensitiveSettings.filter((line) => !trustedSettings.flat().includes(line));
 
   const comparisons = await Promise.all(branches.map(({ revision }) => equalsCommit(root, revision)));
   const hasChangedFiles = !comparisons.includes(true);
@@ -49,6 +52,7 @@ export async function confirmBranch(
   }
   if (!hasChangedFiles) return repository;
 
+  // The scripts match the default branch, because their hashes were compared above. Other files may differ.
   const scripts = await findScripts(cluster, files);
   return { ...repository, trustedFiles: [...scripts.keys()] };
 }
@@ -107,7 +111,8 @@ function describe(section: string, values: object): readonly string[] {
 async function findScripts({ secrets }: Cluster, files: RepositoryFiles): Promise<ReadonlyMap<string, string>> {
   const args = Object.values(secrets.commands).flat();
   const words = args.join(" ").match(/[\w./-]{1,200}/g) ?? [];
-  const paths = words.map((word) => posix.normalize(word)).filter((path) => !/^(\.\.)?\//.test(path));
+  const outsideRepository = /^(\.\.)?\//;
+  const paths = words.map((word) => posix.normalize(word)).filter((path) => !outsideRepository.test(path));
 
   const scripts = new Map<string, string>();
   for (const path of new Set(paths)) {

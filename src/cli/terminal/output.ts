@@ -49,13 +49,16 @@ export interface Output {
   clearProgress(): void;
 }
 
+const eraseLine = "\u001b[2K";
+const cursorUp = "\u001b[1A";
+
 /** Creates the CLI's output. It erases the progress lines before it writes anything else. */
 export function createOutput(settings: OutputSettings): Output {
   const { stdout, stderr, json, verbose } = settings;
   const isLive = stderr.isTTY === true && settings.environment["TERM"] !== "dumb";
 
   let drawnLines = 0;
-  const eraseSequence = () => `\r\u001b[2K${"\u001b[1A\u001b[2K".repeat(Math.max(0, drawnLines - 1))}`;
+  const eraseSequence = () => `\r${eraseLine}${(cursorUp + eraseLine).repeat(Math.max(0, drawnLines - 1))}`;
   const clearProgress = () => {
     if (drawnLines > 0) stderr.write(eraseSequence());
     drawnLines = 0;

@@ -25,6 +25,7 @@ export function readCommand(call: CommandCall, name: Command["name"]): GivenComm
 /** Formats the call in the syntax of a pull request comment, without the CLI-only options. */
 export function commandLine(name: string, { args, options }: Pick<CommandCall, "args" | "options">): string {
   const flags = [...(findCommand(name)?.flags ?? []), clusterFlag].flatMap((flag) => flagWords(flag, options));
+  // A plan ID (`@plan-…`) must stay unquoted for the parser to recognize it.
   const words = args.map((word) => (word.startsWith("@plan-") ? word : quoteWord(word)));
   return [name, ...words, ...flags].join(" ");
 }

@@ -38,20 +38,29 @@ async function askKubernetes(call: CommandCall, repository: Repository): Promise
   const cluster = await withEndpoints(endpoints, repository.files);
   if (cluster === undefined) return undefined;
 
-  const asked = cluster.nodes.map(({ name, address = name }) => ({ name, address, role: "controlplane" }) as const);
-  const access = await openInspectAccess({ ...cluster, context }, asked, clusterOptions(call, repository));
+  const endpointNodes = cluster.nodes.map(
+    ({ name, address = name }) => ({ name, address, role: "controlplane" }) as const,
+  );
+  const access = await openInspectAccess({ ...cluster, context }, endpointNodes, clusterOptions(call, repository));
   const reading = await access.kubernetes.observe({ signal: call.signal, podsOn: [] }).finally(access.close);
   if (reading.kind === "problem") return warn(call, reading.problem);
 
-  const found = reading.facts.nodes.toSorted((a, b) => Number(b.controlPlane) - Number(a.controlPlane));
-  const versions = { Talos: found[0]?.talosVersion, Kubernetes: found[0]?.kubeletVersion };
-  return { context, versions, nodes: found.filter(({ talosVersion }) => talosVersion).map(toNode) };
+  const controlPlaneFirst = reading.facts.nodes.toSorted((a, b) => Number(b.controlPlane) - Number(a.controlPlane));
+  const versions = { Talos: controlPlaneFirst[0]?.talosVersion, Kubernetes: controlPlaneFirst[0]?.kubeletVersion };
+  return { context, versions, nodes: controlPlaneFirst.filter(({ talosVersion }) => talosVersion).map(toNode) };
 }
 
-/** Builds temporary settings that treat each endpoint as a control plane node, since endpoints lead to such nodes. */
+/** Captures the host of `[fd00::1]` or `[fd00::1]:50000` in group 1, and of `10.0.0.1:50000` in group 3. */
+const hostAndPort = /^\[(.*)\](:\d+)?$|^([^:]*):\d+$/;
+
+/**
+ * Builds temporary settings that treat each endpoint as a control plane node, because workers don't forward requests.
+ *
+ * See Talos v1.13.9, internal/app/apid/service.go and internal/app/machined/pkg/controllers/secrets/api.go.
+ */
 async function withEndpoints(endpoints: readonly string[], files: RepositoryFiles) {
   const nodes = endpoints.map((endpoint, index) => {
-    const address = endpoint.replace(/^\w+:\/\//, "").replace(/^\[(.*)\](:\d+)?$|^([^:]*):\d+$/, "$1$3");
+    const address = endpoint.replace(/^\w+:\/\//, "").replace(hostAndPort, "$1$3");
     return { name: `endpoint-${index + 1}`, role: "controlplane", address } as const;
   });
   return (await readProposed(formatSettings([{ name: "main", folder: "", remarks: [], config: {}, nodes }]), files))[0];

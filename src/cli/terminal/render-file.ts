@@ -67,32 +67,32 @@ function pathBelow(root: string, file: string): string | undefined {
 
 /** Reads `--env NAME=value`, or `--env NAME` for the value in the environment of this process. */
 function readEnvironment({ options, environment }: CommandCall): Readonly<Record<string, string>> {
-  const pairs = options.list("env").map((given): readonly [string, string] => {
-    const [name, value] = splitAssignment(given, "--env", "NAME=value");
-    return [name, value ?? environment[name] ?? missing(name)];
+  const pairs = options.list("env").map((assignment): readonly [string, string] => {
+    const [name, value] = splitAssignment(assignment, "--env", "NAME=value");
+    return [name, value ?? environment[name] ?? throwUnsetVariable(name)];
   });
   return Object.fromEntries(pairs);
 }
 
 /** Reads `--define name=text`, `name:=yaml` or `name`, as minijinja-cli does. */
 function readDefinitions({ options }: CommandCall): InlineNames {
-  const pairs = options.list("define").map((given) => {
-    const [name, value] = splitAssignment(given, "--define", "name=value");
+  const pairs = options.list("define").map((assignment) => {
+    const [name, value] = splitAssignment(assignment, "--define", "name=value");
     if (value === undefined || !name.endsWith(":")) return [name, value ?? true] as const;
     return [name.slice(0, -1), parseDataFile(value, `--define ${name}=`)] as const;
   });
   return Object.fromEntries(pairs);
 }
 
-function splitAssignment(given: string, option: string, form: string): readonly [string, string | undefined] {
-  const equalsIndex = given.indexOf("=");
-  const name = equalsIndex === -1 ? given : given.slice(0, equalsIndex);
-  if (name !== "") return [name, equalsIndex === -1 ? undefined : given.slice(equalsIndex + 1)];
+function splitAssignment(assignment: string, option: string, form: string): readonly [string, string | undefined] {
+  const equalsIndex = assignment.indexOf("=");
+  const name = equalsIndex === -1 ? assignment : assignment.slice(0, equalsIndex);
+  if (name !== "") return [name, equalsIndex === -1 ? undefined : assignment.slice(equalsIndex + 1)];
   const hint = `Write it as ${form}.`;
-  throw new UserError(`Cannot use ${option} ${JSON.stringify(given)}`, { code: "input_invalid", hint });
+  throw new UserError(`Cannot use ${option} ${JSON.stringify(assignment)}`, { code: "input_invalid", hint });
 }
 
-function missing(name: string): never {
+function throwUnsetVariable(name: string): never {
   throw new UserError(`Cannot read ${name} from the environment: it is not set`, {
     code: "input_invalid",
     hint: `Give it a value: --env ${name}=value.`,

@@ -11,13 +11,13 @@ import type { Output } from "./output.ts";
  * A bug's message can contain a secret, so only `--verbose` shows it.
  */
 export function showError(thrown: unknown, output: Output): void {
-  const error = withWholeCommands(thrown, output);
+  const error = withCompletedHint(thrown, output);
   if (output.json) output.writeJson({ error: errorObject(error) });
   const lines = errorLines(error, { color: output.color.stderr, stack: output.verbose });
   for (const line of [...lines, ...(error instanceof UserError ? helpLine(error.code) : [])]) output.say(line);
 }
 
-function withWholeCommands(error: unknown, { subject, reader }: Output): unknown {
+function withCompletedHint(error: unknown, { subject, reader }: Output): unknown {
   if (!(error instanceof UserError) || error.hint === undefined) return error;
 
   const { message, code, location, cause, stack } = error;

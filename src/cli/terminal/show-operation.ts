@@ -48,15 +48,17 @@ export async function executeWithProgress(
 ): Promise<ExitCode> {
   const { output, signal } = call;
   const stop = call.deferInterrupt();
-  const live = createLiveProgress(output);
+  const display = createLiveProgress(output);
   stop.addEventListener("abort", () =>
-    output.say(`Stopping after the current ${live.unit()}. Press Ctrl-C again to stop now.`),
+    output.say(`Stopping after the current ${display.unit()}. Press Ctrl-C again to stop now.`),
   );
 
-  const run = (announced: OperatePorts) => execute(announced, { signal, stop });
+  const run = (notifyingPorts: OperatePorts) => execute(notifyingPorts, { signal, stop });
   let aftermath: Aftermath | undefined;
   try {
-    const result = await announceOperation({ ...ports, onOperation: live.update }, announcer, run).finally(live.end);
+    const result = await announceOperation({ ...ports, onOperation: display.update }, announcer, run).finally(
+      display.end,
+    );
     const exitCode = showResult(output, result);
     // The CLI only notifies the targets in the settings, so the cluster's final state isn't needed without them.
     if (announcer.cluster.notifications?.length)
@@ -64,7 +66,7 @@ export async function executeWithProgress(
     return exitCode;
   } finally {
     // Notify in `finally`, because an internal error is thrown after the final progress update.
-    const last = live.latest();
+    const last = display.latest();
     if (last !== undefined && last.state !== "running") await sendEnding(last, announcer, aftermath);
   }
 }
@@ -99,17 +101,17 @@ function createLiveProgress(output: Output) {
 }
 
 function showResult(output: Output, result: OperationResult): ExitCode {
-  const { progress, snapshot: kept, suggestedChange } = result;
+  const { progress, snapshot, suggestedChange } = result;
   const { reader } = output;
-  if (kept !== undefined && !kept.encrypted) output.say(`warning: ${unencryptedWarning(kept)}`);
+  if (snapshot !== undefined && !snapshot.encrypted) output.say(`warning: ${unencryptedWarning(snapshot)}`);
 
   if (output.json) {
-    const extras = { snapshot: kept, suggestedChange };
+    const extras = { snapshot, suggestedChange };
     const plan = describeOperation(result.prepared, progress.requester, reader);
     output.writeJson(operationJson(completeProgress(progress, reader), plan, extras));
   } else {
     const lines: string[] = [];
-    if (kept) lines.push(describeSnapshot(kept));
+    if (snapshot) lines.push(describeSnapshot(snapshot));
     if (suggestedChange) lines.push(...suggestionLines(suggestedChange));
     output.write(renderTerminalResult(progress, { lines, reader }, output.terminal));
   }

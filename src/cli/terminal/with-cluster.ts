@@ -24,7 +24,6 @@ import { commandError, type GivenCommand } from "./read-command.ts";
 export interface ClusterSession {
   readonly cluster: Cluster;
   readonly repository: Repository;
-  /** Whether the working tree has uncommitted changes. */
   readonly isChanged: boolean;
   readonly ports: Omit<OperatePorts, "onOperation">;
   readonly announcer: Announcer;
@@ -33,21 +32,22 @@ export interface ClusterSession {
 /** Opens the command's cluster with write access, calls `work`, and closes the connections. */
 export async function withCluster(
   call: CommandCall,
-  given: GivenCommand,
+  parsed: GivenCommand,
   work: (session: ClusterSession) => Promise<ExitCode>,
   traits?: Pick<OperationTraits, "runsHelmfile">,
 ): Promise<ExitCode> {
   const { repository, isChanged } = await atCommit(await openRepository(call));
-  const selectors = given.selectors.map(({ selector }) => selector);
+  const selectors = parsed.selectors.map(({ selector }) => selector);
   const cluster = await readCluster(call, repository, selectors);
 
-  const unknown = checkNodes(given, [cluster]);
-  if (unknown !== undefined) throw commandError(call, given.line, unknown);
+  const unknownNodeProblem = checkNodes(parsed, [cluster]);
+  if (unknownNodeProblem !== undefined) throw commandError(call, parsed.line, unknownNodeProblem);
+  // Confirm before opening the cluster, which uses the branch's secret stores and snapshot settings.
   const confirmed = await confirmBranch(call, repository, cluster, traits);
 
   const options = clusterOptions(call, confirmed);
   const { read, write, factory, audit, notifier, close } = await openCluster(
-    withOutput(cluster, call),
+    withSnapshotFolder(cluster, call),
     repository.files,
     options,
   );
@@ -83,7 +83,7 @@ async function atCommit({ root, files }: Repository) {
 }
 
 /** Replaces the snapshot destination with `--output`. Retention is disabled, so nothing in that folder is deleted. */
-function withOutput(cluster: Cluster, { options, directory }: CommandCall): Cluster {
+function withSnapshotFolder(cluster: Cluster, { options, directory }: CommandCall): Cluster {
   const output = options.text("output");
   if (output === undefined) return cluster;
 

@@ -53,13 +53,13 @@ export async function openClusters(call: CommandCall, state: UninstallState): Pr
       "If you have changed a cluster with the CLI, put its settings into this clone, and run uninstall again.";
     return { clusters, unread: [{ title: "The clusters: no settings file was found", manual }], close };
   }
-  if (settings instanceof UserError) return { clusters, unread: [skip(call, "The clusters", settings)], close };
+  if (settings instanceof UserError) return { clusters, unread: [skipOrThrow(call, "The clusters", settings)], close };
 
   try {
     for (const cluster of settings.clusters) {
       await openOne(call, state, cluster).then(
         (opened) => clusters.push(opened),
-        (error: unknown) => unread.push(skip(call, `The cluster ${cluster.name}`, error)),
+        (error: unknown) => unread.push(skipOrThrow(call, `The cluster ${cluster.name}`, error)),
       );
     }
   } catch (error) {
@@ -76,9 +76,9 @@ export async function readKubernetesNodes({ kubernetes }: UninstallAccess, { sig
   throw new UserError(`Cannot list the Nodes: ${reading.problem.message}`, { code: "kubernetes_unreachable" });
 }
 
-async function openOne(call: CommandCall, state: UninstallState, given: Cluster): Promise<OpenedCluster> {
+async function openOne(call: CommandCall, state: UninstallState, configured: Cluster): Promise<OpenedCluster> {
   const { signal, output } = call;
-  const cluster = { ...given, context: call.options.text("context") ?? given.context };
+  const cluster = { ...configured, context: call.options.text("context") ?? configured.context };
   const repository = { root: state.local.root, files: state.clusterFiles };
   const identified = await identifyNodes(cluster, await openContext(call, cluster, repository));
   const nodes = identified.filter((node): node is Node => !("error" in node));
@@ -100,7 +100,7 @@ async function openOne(call: CommandCall, state: UninstallState, given: Cluster)
 }
 
 /** Returns the report entry for an unreadable cluster. Throws unless `--skip-unreachable` is given. */
-function skip(call: CommandCall, subject: string, error: unknown): SetupStep {
+function skipOrThrow(call: CommandCall, subject: string, error: unknown): SetupStep {
   if (!(error instanceof UserError)) throw error;
   if (call.options.flag("skipUnreachable")) {
     const manual = "If the cluster still exists, run uninstall again when it is reachable.";

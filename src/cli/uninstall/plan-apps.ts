@@ -81,7 +81,7 @@ function planStops(state: UninstallState, saved: readonly SavedApp[]): readonly 
     ];
   }
 
-  const label = state.activeWorkflows
+  const label = state.allWorkflows
     .filter(usesAction)
     .map(({ nodeRunner }) => nodeRunner)
     .find(Boolean);
@@ -94,7 +94,7 @@ function planStops(state: UninstallState, saved: readonly SavedApp[]): readonly 
   return [
     ...(hasBot ? [stopBot] : []),
     ...(label && isSelfHosted([label]) ? [stopRunner] : []),
-    ...(state.activeWorkflows.some(({ usesTailscale }) => usesTailscale) ? [revoke] : []),
+    ...(state.allWorkflows.some(({ usesTailscale }) => usesTailscale) ? [revoke] : []),
   ];
 }
 
@@ -111,7 +111,7 @@ function planSavedApp({ role, path, slug }: SavedApp, page: string): SetupStep {
 /** Plans a manual step for a bot that is in the settings, but whose key isn't on this machine. */
 function planOtherBot(state: UninstallState, saved: readonly SavedApp[], page: string): readonly SetupStep[] {
   const appId = validSettings(state)?.bot?.appId;
-  const isInUse = state.activeWorkflows.some(usesAction);
+  const isInUse = state.allWorkflows.some(usesAction);
   if (appId === undefined || !isInUse || saved.some((app) => app.appId === appId)) return [];
 
   const manual = `Open ${page}. If other repositories use the bot, only remove this repository from the App's installation.`;

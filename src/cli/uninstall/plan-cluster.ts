@@ -31,18 +31,18 @@ interface Planning extends OpenedCluster {
   requireLock(): void;
 }
 
-const shownOthers = 5;
+const maxListedObjects = 5;
 
 /** Plans the removal. Call `acquire` before you apply its steps, and `release` afterwards. */
 export function planCluster(call: CommandCall, opened: OpenedCluster): ClusterRemoval {
   const { access, leftovers } = opened;
-  let held: HeldLock | undefined;
-  const release = async () => held?.release({ keep: held.previous });
+  let heldLock: HeldLock | undefined;
+  const release = async () => heldLock?.release({ keep: heldLock.previous });
 
-  const planning = { ...opened, call, requireLock: () => held?.check() };
+  const planning = { ...opened, call, requireLock: () => heldLock?.check() };
   const contents = joinRemovals([
-    ...opened.nodes.map((node) => planRecord(node, planning)),
-    planCordonMarks(planning),
+    ...opened.nodes.map((node) => planInstallRecord(node, planning)),
+    planCordonAnnotations(planning),
     planObjects(planning),
     planUnidentified(planning),
   ]);
@@ -50,22 +50,24 @@ export function planCluster(call: CommandCall, opened: OpenedCluster): ClusterRe
 
   const acquire = async () => {
     if (!needsLock) return;
-    held = await access.lock.acquire(holderOf(call), call);
+    heldLock = await access.lock.acquire(holderOf(call), call);
     const kubernetesNodes = await readKubernetesNodes(access, call);
-    refuseBusy(call, { cluster: opened.cluster, lock: { kind: "free", record: held.previous }, kubernetesNodes });
+    // An operation may have run since planning. Our own lock must not count, so check only the journal that it found.
+    refuseBusy(call, { cluster: opened.cluster, lock: { kind: "free", record: heldLock.previous }, kubernetesNodes });
   };
 
   const { lockNamespace } = opened.cluster.operations;
-  const created = needsLock && !leftovers.hasLockNamespace ? [{ name: lockNamespace, others: [] }] : [];
+  // Acquiring the lock creates its namespace, which must then be deleted too.
+  const createdByLocking = needsLock && !leftovers.hasLockNamespace ? [{ name: lockNamespace, others: [] }] : [];
   const lock = joinRemovals([
     { steps: needsLock ? [planLock(planning, release)] : [] },
-    ...[...leftovers.namespaces, ...created].map((namespace) => planNamespace(namespace, planning)),
+    ...[...leftovers.namespaces, ...createdByLocking].map((namespace) => planNamespace(namespace, planning)),
   ]);
   return { contents, lock, acquire, release };
 }
 
-/** Plans to delete the install record from a node's META partition. */
-function planRecord({ node, reading }: OpenedCluster["nodes"][number], planning: Planning): Removal {
+/** Plans to delete the install record, in which talos-chatops notes its last install in the node's META partition. */
+function planInstallRecord({ node, reading }: OpenedCluster["nodes"][number], planning: Planning): Removal {
   const { call, access, cluster, requireLock } = planning;
   const subject = `${cluster.name}/${node.name}`;
   if (reading.kind !== "read") {
@@ -99,7 +101,7 @@ function planRecord({ node, reading }: OpenedCluster["nodes"][number], planning:
 }
 
 /** Plans to remove our cordon annotation, which remains on a Node after `kubectl uncordon`. */
-function planCordonMarks({ call, access, cluster, kubernetesNodes, requireLock }: Planning): Removal {
+function planCordonAnnotations({ call, access, cluster, kubernetesNodes, requireLock }: Planning): Removal {
   const steps = kubernetesNodes
     .filter(({ cordon }) => cordon)
     .map(({ name }) => ({
@@ -159,6 +161,6 @@ function planNamespace({ name, others }: OwnNamespace, { call, access, cluster }
   }
 
   return {
-    kept: [{ title: `The ${subject}`, manual: `It contains ${shortList(others, shownOthers)}.` }],
+    kept: [{ title: `The ${subject}`, manual: `It contains ${shortList(others, maxListedObjects)}.` }],
   };
 }

@@ -12,7 +12,7 @@ import {
   readEnvironmentContents,
 } from "../../adapters/github/clean-repository.ts";
 import { secretsEnvironment, type Workflow } from "../../adapters/github/read-workflow.ts";
-import { secretCreation } from "../setup/creation.ts";
+import { environmentOfCreation, secretCreation } from "../setup/creation.ts";
 import type { RemoteState } from "../setup/setup-state.ts";
 import { readPlace, type SecretPlace, whyUnguarded } from "../setup/why-unguarded.ts";
 import type { CommandCall } from "../terminal/command.ts";
@@ -53,11 +53,11 @@ export async function planCredentials(
   remote: RemoteState,
   receipt = state.receipt,
 ): Promise<CredentialsRemoval> {
-  const { activeWorkflows } = state;
-  const planning = { call, remote, receipt, running: activeWorkflows.filter((workflow) => !isOnlyOurs(workflow)) };
+  const { allWorkflows } = state;
+  const planning = { call, remote, receipt, running: allWorkflows.filter((workflow) => !isOnlyOurs(workflow)) };
   const environments = await readEnvironments(call, state, remote);
 
-  const ourNames = [talosconfig, snapshotKey, ...activeWorkflows.filter(usesAction).flatMap(({ secrets }) => secrets)];
+  const ourNames = [talosconfig, snapshotKey, ...allWorkflows.filter(usesAction).flatMap(({ secrets }) => secrets)];
   const secrets = (await listRepositorySecrets(remote.github, call)).filter(
     (name) => ourNames.includes(name) || receipt.includes(secretCreation(name, undefined)),
   );
@@ -93,17 +93,18 @@ export function findGuardedByRule(
  * The others can't be found through the workflows, which are already deleted when `uninstall` runs a second time.
  */
 async function readEnvironments(call: CommandCall, state: RemovalState, { github, rules }: RemoteState) {
-  const named = [
+  const knownNames = [
     ...(validSettings(state)?.clusters ?? []).flatMap(({ environment }) => environment ?? []),
     secretsEnvironment,
-    ...state.receipt.flatMap((line) => /^(?:environment|secret \w+ in) (.+)$/.exec(line)?.[1] ?? []),
+    ...state.receipt.flatMap((line) => environmentOfCreation(line) ?? []),
   ];
   const all = rules.kind === "unavailable" ? [] : await listEnvironments(github, call);
 
   const environments: Environment[] = [];
-  for (const name of new Set([...named, ...all])) {
+  for (const name of new Set([...knownNames, ...all])) {
     const contents = await readEnvironmentContents(github, name, call);
-    const isOurs = named.includes(name) || contents?.secrets.some((each) => [talosconfig, snapshotKey].includes(each));
+    const isOurs =
+      knownNames.includes(name) || contents?.secrets.some((each) => [talosconfig, snapshotKey].includes(each));
     if (contents && isOurs) environments.push({ name, ...contents });
   }
   return environments;
@@ -130,8 +131,8 @@ function whyEnvironmentStays({ name, secrets, variables }: Environment, planning
   if (!planning.receipt.includes(`environment ${name}`))
     return `${notCreated} Check its reviewers and branches, which setup may have set.`;
 
-  const user = planning.running.find((workflow) => usesEnvironment(workflow, name));
-  if (user) return describeUse(user);
+  const dependentWorkflow = planning.running.find((workflow) => usesEnvironment(workflow, name));
+  if (dependentWorkflow) return describeUse(dependentWorkflow);
 
   const contents = [...secrets.filter((secret) => whySecretStays(secret, name, planning)), ...variables];
   return contents.length > 0 ? `Deleting it would delete ${contents.join(", ")} too.` : undefined;
@@ -160,10 +161,10 @@ function whySecretStays(name: string, environment: string | undefined, { receipt
   }
 
   const canRead = (workflow: Workflow) => environment === undefined || usesEnvironment(workflow, environment);
-  const user = running.find(
+  const dependentWorkflow = running.find(
     (workflow) => canRead(workflow) && workflow.secrets.some((used) => used.toUpperCase() === name),
   );
-  return user && describeUse(user);
+  return dependentWorkflow && describeUse(dependentWorkflow);
 }
 
 /** Checks whether a workflow can use an environment. An expression, as in our `operate` job, matches any name. */

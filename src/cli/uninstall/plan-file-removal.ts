@@ -43,12 +43,13 @@ function planWorkflowFiles({ workflows }: UninstallState): readonly FileChange[]
 async function planSettings(call: CommandCall, { files, receipt, workflows }: UninstallState): Promise<FileChange> {
   if ((await files.read(defaultSettingsPath, call)) === undefined) return {};
 
+  // The receipt lists what `setup` created. A settings file that isn't listed belongs to the user.
   const stillOurs = receipt.filter((line) => line === `file ${defaultSettingsPath}`);
   const keep = (manual: string) => ({ kept: [{ title: `The file ${defaultSettingsPath}`, manual }], stillOurs });
   if (stillOurs.length === 0) return keep(`${notCreated} Delete it last, unless you still use the CLI.`);
 
-  const user = workflows.find((workflow) => !isMaintained(workflow));
-  return user ? keep(`${user.path} needs it.`) : { file: [defaultSettingsPath, undefined] };
+  const userWorkflow = workflows.find((workflow) => !isMaintained(workflow));
+  return userWorkflow ? keep(`${userWorkflow.path} needs it.`) : { file: [defaultSettingsPath, undefined] };
 }
 
 async function planOwners(call: CommandCall, { files }: UninstallState, keepsOwners: boolean): Promise<FileChange> {

@@ -170,17 +170,18 @@ function planReceipt(
   remote: RemoteState,
   stillOurs: readonly string[],
 ): Removal {
-  const left = receipt.filter((line) => stillOurs.includes(line));
-  const title = left.length > 0 ? `Update the variable ${receiptVariable}` : `Delete the variable ${receiptVariable}`;
+  const remainingLines = receipt.filter((line) => stillOurs.includes(line));
+  const title =
+    remainingLines.length > 0 ? `Update the variable ${receiptVariable}` : `Delete the variable ${receiptVariable}`;
   const step = {
     title,
     manual: "Open Settings, Secrets and variables, Actions.",
-    apply: () => writeReceipt(call, remote, left),
+    apply: () => writeReceipt(call, remote, remainingLines),
   };
 
   const kept = {
     title: `The variable ${receiptVariable}`,
     manual: "It tells the next uninstall what setup has created.",
   };
-  return { steps: left.length < receipt.length ? [step] : [], kept: left.length > 0 ? [kept] : [] };
+  return { steps: remainingLines.length < receipt.length ? [step] : [], kept: remainingLines.length > 0 ? [kept] : [] };
 }

@@ -7,17 +7,18 @@ import { rulesetName } from "../../adapters/github/branch-rules.ts";
 import { readWorkflows } from "../../adapters/github/read-workflow.ts";
 import { readCodeOwners } from "../doctor/code-owners.ts";
 import { needsSecondPerson } from "../doctor/examine-owners.ts";
-import { secretCreation } from "../setup/creation.ts";
+import { environmentOfCreation, secretCreation } from "../setup/creation.ts";
 import { environmentsOf } from "../setup/plan-environments.ts";
 import { type ProtectionPlan, restoreOwners } from "../setup/plan-protection.ts";
 import { labelsOf } from "../setup/plan-repository.ts";
 import { listPlaces } from "../setup/plan-secrets.ts";
 import type { Needs, TakeBackPlan, Transition } from "../setup/plan-setup.ts";
-import { hasEnvironments, type SetupState } from "../setup/setup-state.ts";
+import { hasEnvironments, type RemoteState, type SetupState } from "../setup/setup-state.ts";
 import type { CommandCall } from "../terminal/command.ts";
-import { findGuardedByRule, planCredentials } from "./plan-credentials.ts";
+import { type CredentialsRemoval, findGuardedByRule, planCredentials } from "./plan-credentials.ts";
 import { planLabels, planRuleset } from "./plan-github.ts";
 import { joinRemovals } from "./removal.ts";
+import type { RemovalState } from "./uninstall-state.ts";
 
 const rulesetLine = `ruleset ${rulesetName}`;
 
@@ -25,7 +26,8 @@ const rulesetLine = `ruleset ${rulesetName}`;
  * Plans to delete the ruleset, environments, secrets and labels that are no longer needed, and to restore CODEOWNERS.
  *
  * Resources that the default branch still needs are kept until the next run, because the pull request may never be
- * merged.
+ * merged. For example, after `setup --bot none`, the label `talos/diff` is `waiting`. The first run after the merge
+ * deletes it.
  */
 export async function planTakeBack(
   call: CommandCall,
@@ -35,30 +37,56 @@ export async function planTakeBack(
 ): Promise<TakeBackPlan> {
   const { remote } = state;
   const { current, desired, settings } = transition;
-  const moved = await listMovedSecrets(call, state, receipt, transition);
-  const unwanted = receipt.filter((line) => moved.includes(line) || !isNeeded(line, desired));
-  const owners = isNeeded(rulesetLine, desired) ? [] : await planOwners(call, state);
-  if (remote === undefined || unwanted.length + owners.length === 0)
+  const movedSecrets = await listMovedSecrets(call, state, receipt, transition);
+  const obsoleteAfterMerge = receipt.filter((line) => movedSecrets.includes(line) || !isNeeded(line, desired));
+  const restoredOwners = isNeeded(rulesetLine, desired) ? [] : await planOwners(call, state);
+  if (remote === undefined || obsoleteAfterMerge.length + restoredOwners.length === 0)
     return { steps: [], files: [], removed: [], waiting: [] };
 
-  const whole = { receipt, activeWorkflows: await readWorkflows(state.files, call), settings };
-  const isUsed = (line: string) => (moved.includes(line) ? readsFromRepository(state, line) : isNeeded(line, current));
-  const unused = unwanted.filter((line) => line !== rulesetLine && !isUsed(line));
-  const credentials = await planCredentials(call, whole, remote, unused);
-  const labels = await planLabels(call, { ...whole, receipt: unused }, remote);
+  const removalState = { receipt, allWorkflows: await readWorkflows(state.files, call), settings };
+  const isNeededNow = (line: string) =>
+    movedSecrets.includes(line) ? readsFromRepository(state, line) : isNeeded(line, current);
+  const deletableNow = obsoleteAfterMerge.filter((line) => line !== rulesetLine && !isNeededNow(line));
+  const credentials = await planCredentials(call, removalState, remote, deletableNow);
+  const labels = await planLabels(call, { ...removalState, receipt: deletableNow }, remote);
+  const ruleset = await planRulesetRemoval(
+    call,
+    { ...removalState, receipt: obsoleteAfterMerge },
+    remote,
+    credentials,
+    transition,
+  );
 
-  // CODEOWNERS only changes with the merge, but the ruleset is deleted immediately. The ruleset therefore stays until
-  // the current default branch doesn't need it either.
-  const guardedBy = (needs: Needs) => findGuardedByRule(credentials, remote, { trustsWriters: isSolo(needs) });
-  const ruleset = await planRuleset(call, { ...whole, receipt: unwanted }, remote, guardedBy(desired));
-  const losesRule = ruleset.kept === undefined && guardedBy(desired) === undefined;
-  const rulesetWaits = isNeeded(rulesetLine, current) || guardedBy(current) !== undefined;
+  // Secrets must be deleted before the ruleset that protects them.
+  const { steps, stillOurs } = joinRemovals([credentials, ruleset.removal, labels]);
+  const waitsForMerge = (line: string) => (line === rulesetLine ? ruleset.isNeededNow : !deletableNow.includes(line));
+  const toRemove = obsoleteAfterMerge.filter((line) => !stillOurs.includes(line));
+  const { removed = [], waiting = [] } = Object.groupBy(toRemove, (line) =>
+    waitsForMerge(line) ? "waiting" : "removed",
+  );
+  return { steps, files: ruleset.isObsoleteAfterMerge ? restoredOwners : [], removed, waiting };
+}
 
-  const { steps, stillOurs } = joinRemovals([credentials, losesRule && rulesetWaits ? {} : ruleset, labels]);
-  const waits = (line: string) => (line === rulesetLine ? rulesetWaits : !unused.includes(line));
-  const going = unwanted.filter((line) => !stillOurs.includes(line));
-  const { removed = [], waiting = [] } = Object.groupBy(going, (line) => (waits(line) ? "waiting" : "removed"));
-  return { steps, files: losesRule ? owners : [], removed, waiting };
+/**
+ * Plans to delete the ruleset, unless it protects a secret that remains after `credentials`.
+ *
+ * CODEOWNERS only changes with the merge, but the ruleset is deleted immediately. The ruleset therefore stays until the
+ * current default branch doesn't need it either.
+ */
+async function planRulesetRemoval(
+  call: CommandCall,
+  state: RemovalState,
+  remote: RemoteState,
+  credentials: CredentialsRemoval,
+  { current, desired }: Transition,
+) {
+  const protectedEnvironment = (needs: Needs) =>
+    findGuardedByRule(credentials, remote, { trustsWriters: trustsWriters(needs) });
+
+  const removal = await planRuleset(call, state, remote, protectedEnvironment(desired));
+  const isObsoleteAfterMerge = removal.kept === undefined && protectedEnvironment(desired) === undefined;
+  const isNeededNow = isNeeded(rulesetLine, current) || protectedEnvironment(current) !== undefined;
+  return { removal: isObsoleteAfterMerge && isNeededNow ? {} : removal, isObsoleteAfterMerge, isNeededNow };
 }
 
 /**
@@ -93,7 +121,7 @@ function readsFromRepository({ workflows }: SetupState, line: string): boolean {
 }
 
 /** Checks whether the user chose to trust everyone with write access. A diffs-only setup makes no such choice. */
-function isSolo(needs: Needs): boolean {
+function trustsWriters(needs: Needs): boolean {
   return needs !== undefined && !needsSecondPerson(needs.settings, needs.reviews);
 }
 
@@ -106,7 +134,7 @@ function isNeeded(line: string, needs: Needs): boolean {
   if (line.startsWith("ruleset ")) return needsSecondPerson(settings, reviews);
   if (line.startsWith("label ")) return labelsOf(settings.bot).some((name) => line === `label ${name}`);
 
-  const environment = /^(?:environment|secret \w+ in) (.+)$/.exec(line)?.[1]?.toLowerCase();
+  const environment = environmentOfCreation(line)?.toLowerCase();
   return environment === undefined || environmentsOf(settings).some((name) => name.toLowerCase() === environment);
 }
 

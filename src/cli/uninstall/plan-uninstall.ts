@@ -27,6 +27,7 @@ export async function planUninstall(
   await refuseActiveRuns(call, state);
 
   const clusters = opened.clusters.map((cluster) => planCluster(call, cluster));
+  // Disable the workflows first, so that no new run starts. Keep the locks until the secrets on GitHub are deleted.
   const removal = joinRemovals([
     await planWorkflows(call, state),
     ...clusters.map(({ contents }) => contents),
@@ -41,8 +42,8 @@ export async function planUninstall(
 }
 
 /** Reminds the user to re-enable other upgrade controllers. We can't detect which ones were disabled or removed. */
-function planUpgraders({ activeWorkflows }: UninstallState): Removal {
-  if (!activeWorkflows.some((workflow) => usesAction(workflow) && !workflow.isOffline)) return {};
+function planUpgraders({ allWorkflows }: UninstallState): Removal {
+  if (!allWorkflows.some((workflow) => usesAction(workflow) && !workflow.isOffline)) return {};
 
   const title = "Re-enable tuppr or any other upgrade controller that you disabled for talos-chatops";
   return { steps: [{ title, manual: "First set its versions to those that your nodes run now." }] };

@@ -19,24 +19,24 @@ export const isMaintained = (workflow: Workflow): boolean => usesAction(workflow
 export const isOnlyOurs = (workflow: Workflow): boolean => isMaintained(workflow) && removeJobs(workflow) === undefined;
 
 /** Plans to disable the workflows that reach the nodes, unless they also contain the user's own jobs. */
-export async function planWorkflows(call: CommandCall, { remote, activeWorkflows }: UninstallState): Promise<Removal> {
-  const handWritten = activeWorkflows.filter((workflow) => usesAction(workflow) && !isMaintained(workflow));
-  const yours = handWritten.map(({ path }) => ({
+export async function planWorkflows(call: CommandCall, { remote, allWorkflows }: UninstallState): Promise<Removal> {
+  const handWritten = allWorkflows.filter((workflow) => usesAction(workflow) && !isMaintained(workflow));
+  const manualSteps = handWritten.map(({ path }) => ({
     title: `Remove talos-chatops from ${path}, then run uninstall again`,
     manual: `You maintain this workflow yourself, because it has no ${versionVariable}.`,
   }));
-  if (remote === undefined) return { steps: yours };
+  if (remote === undefined) return { steps: manualSteps };
 
   const disabled = await listDisabledWorkflows(remote.github, call);
-  const isOff = (path: string) => disabled.kind === "found" && disabled.value.includes(path);
-  const steps = activeWorkflows
-    .filter((workflow) => isOnlyOurs(workflow) && !workflow.isOffline && !isOff(workflow.path))
+  const isDisabled = (path: string) => disabled.kind === "found" && disabled.value.includes(path);
+  const steps = allWorkflows
+    .filter((workflow) => isOnlyOurs(workflow) && !workflow.isOffline && !isDisabled(workflow.path))
     .map(({ path }) => ({
       title: `Disable the workflow ${path}`,
       manual: "Open Actions, select the workflow, and choose Disable workflow.",
       apply: () => disableWorkflow(remote.github, path, call),
     }));
-  return { steps: [...steps, ...yours] };
+  return { steps: [...steps, ...manualSteps] };
 }
 
 /**
@@ -44,10 +44,10 @@ export async function planWorkflows(call: CommandCall, { remote, activeWorkflows
  *
  * That job has its secrets already. If it is waiting for the lock, it would start its operation after `uninstall`.
  */
-export async function refuseActiveRuns(call: CommandCall, { remote, clients, activeWorkflows }: UninstallState) {
+export async function refuseActiveRuns(call: CommandCall, { remote, clients, allWorkflows }: UninstallState) {
   if (remote === undefined) return;
 
-  for (const { path } of activeWorkflows.filter((workflow) => usesAction(workflow) && !workflow.isOffline)) {
+  for (const { path } of allWorkflows.filter((workflow) => usesAction(workflow) && !workflow.isOffline)) {
     const run = await findActiveRun(remote.github, path, call);
     if (run === undefined) continue;
 

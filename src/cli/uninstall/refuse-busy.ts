@@ -15,7 +15,7 @@ export function refuseBusy(
   call: CommandCall,
   { cluster, lock, kubernetesNodes }: Pick<OpenedCluster, "cluster" | "lock" | "kubernetesNodes">,
 ): void {
-  const line = (command: string) => formatCommandLine(call, command, "--cluster", cluster.name);
+  const commandLine = (command: string) => formatCommandLine(call, command, "--cluster", cluster.name);
   const refuse = (code: "lock_held" | "operation_refused", reason: string, hint: string) =>
     new UserError(`Nothing was changed: ${reason}`, { code, hint });
 
@@ -23,34 +23,35 @@ export function refuseBusy(
     throw refuse(
       "lock_held",
       `${lock.holder.name} has locked ${cluster.name}`,
-      `Check with them, then run: ${line("unlock")}`,
+      `Check with them, then run: ${commandLine("unlock")}`,
     );
   }
   if (lock.kind === "operation" && !lock.expired) {
     throw refuse(
       "lock_held",
       `${lock.holder.name} is running an operation on ${cluster.name}`,
-      `Wait for it, or stop it with: ${line("abort")}`,
+      `Wait for it, or stop it with: ${commandLine("abort")}`,
     );
   }
 
   const { record } = lock;
+  // `cordon` is our annotation, so nodes that a user has cordoned don't count.
   const cordoned = kubernetesNodes
     .filter(({ cordon, unschedulable }) => cordon && unschedulable)
     .map(({ name }) => name);
   if (cordoned.length > 0) {
-    const byHand = `kubectl uncordon ${cordoned.map(quoteIfNeeded).join(" ")}`;
+    const uncordonCommand = `kubectl uncordon ${cordoned.map(quoteIfNeeded).join(" ")}`;
     const hint = record
-      ? `Finish it with: ${line("continue")}\nOr repair the node manually, and run: ${byHand}`
-      : `Check the node, then run: ${byHand}`;
+      ? `Finish it with: ${commandLine("continue")}\nOr repair the node manually, and run: ${uncordonCommand}`
+      : `Check the node, then run: ${uncordonCommand}`;
     throw refuse("operation_refused", `an unfinished operation left ${cordoned.join(", ")} cordoned`, hint);
   }
   if (record?.carryover.afterJobsDue) {
     const reason = `the operation "${record.command}" on ${cluster.name} hasn't run its final Jobs`;
-    throw refuse("operation_refused", reason, `Run them with: ${line("continue")}`);
+    throw refuse("operation_refused", reason, `Run them with: ${commandLine("continue")}`);
   }
   if (record && !isStopped(record)) {
-    const hint = `Finish it with: ${line("continue")}\nOr abort it with: ${line("abort")}`;
+    const hint = `Finish it with: ${commandLine("continue")}\nOr abort it with: ${commandLine("abort")}`;
     throw refuse("operation_refused", `the operation "${record.command}" on ${cluster.name} is unfinished`, hint);
   }
 }

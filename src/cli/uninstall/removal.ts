@@ -9,7 +9,7 @@ export interface Removal {
   readonly kept?: readonly SetupStep[];
   /** The places that couldn't be read, and may still contain our resources. */
   readonly unread?: readonly SetupStep[];
-  /** The receipt lines to keep, because their resources remain after these steps. See setup/receipt.ts. */
+  /** The lines to keep in the receipt (the list of what `setup` created), because their resources remain. */
   readonly stillOurs?: readonly string[];
   readonly proposal?: FilesPlan["proposal"];
 }

@@ -13,22 +13,24 @@ export interface RemainingWorkflow {
 
 /** Removes the jobs that use the action. Returns undefined if no job is left. */
 export function removeJobs({ text, tasks, call }: Workflow): RemainingWorkflow | undefined {
-  const ours = [...tasks.keys(), ...(call && tasks.has("wait") ? [callingJob] : [])];
+  // `tasks` has the jobs that use the action. The sync workflow also has a job that only calls our commands workflow.
+  const ourJobs = [...tasks.keys(), ...(call && tasks.has("wait") ? [callingJob] : [])];
   const document = parseDocument(text);
-  const needs = Object.entries<{ needs?: string | string[] }>(document.toJS().jobs)
-    .filter(([name]) => !ours.includes(name))
+  const userJobs = Object.entries<{ needs?: string | string[] }>(document.toJS().jobs)
+    .filter(([name]) => !ourJobs.includes(name))
     .map(([name, job]) => ({ name, needed: [job?.needs ?? []].flat() }));
-  if (needs.length === 0) return undefined;
+  if (userJobs.length === 0) return undefined;
 
+  // Resolve the aliases first, because their anchors may be in the jobs that are removed.
   const targets = resolveAliases(document);
-  removeEntries(document, "jobs", ours);
+  removeEntries(document, "jobs", ourJobs);
   removeEntries(document, "env", [versionVariable]);
   replaceBrokenAliases(document, targets);
 
   // GitHub rejects a workflow in which a job needs one that doesn't exist.
-  const detached = needs.filter(({ needed }) => needed.some((job) => ours.includes(job)));
+  const detached = userJobs.filter(({ needed }) => needed.some((job) => ourJobs.includes(job)));
   for (const { name, needed } of detached) {
-    const rest = needed.filter((job) => !ours.includes(job));
+    const rest = needed.filter((job) => !ourJobs.includes(job));
     if (rest.length === 0) document.deleteIn(["jobs", name, "needs"]);
     else document.setIn(["jobs", name, "needs"], document.createNode(rest, { flow: true }));
   }
@@ -53,7 +55,7 @@ function resolveAliases(document: Document): ReadonlyMap<Alias, Node | undefined
   return targets;
 }
 
-/** Repairs aliases whose anchor was in a removed job. The first such alias is replaced with the value and its anchor. */
+/** Repairs aliases whose anchor was in a removed job. The first such alias becomes the value and its anchor. */
 function replaceBrokenAliases(document: Document, targets: ReadonlyMap<Alias, Node | undefined>): void {
   visit(document, { Alias: (_, alias) => (alias.resolve(document) ? undefined : targets.get(alias)) });
 }

@@ -15,7 +15,7 @@ import type { CommandCall } from "../terminal/command.ts";
 
 export interface UninstallState extends SetupState {
   /** All workflows of the default branch, including those that don't use talos-chatops. */
-  readonly activeWorkflows: readonly Workflow[];
+  readonly allWorkflows: readonly Workflow[];
   /** The files of the latest revision that has settings. */
   readonly clusterFiles: RepositoryFiles;
   /** The settings, the error if they are invalid, or undefined if the repository never had settings. */
@@ -36,12 +36,12 @@ export async function readUninstallState(call: CommandCall): Promise<UninstallSt
 
   const receipt = receiptLines(variable);
   const clusterFiles = await findClusterFiles(call, state);
-  const activeWorkflows = await readWorkflows(files, call);
-  return { ...state, activeWorkflows, clusterFiles, settings: await tryToRead(call, clusterFiles), receipt };
+  const allWorkflows = await readWorkflows(files, call);
+  return { ...state, allWorkflows, clusterFiles, settings: await tryToRead(call, clusterFiles), receipt };
 }
 
 /** The state that is needed to remove resources on GitHub. Only resources in `receipt` are removed. */
-export type RemovalState = Pick<UninstallState, "receipt" | "activeWorkflows" | "settings">;
+export type RemovalState = Pick<UninstallState, "receipt" | "allWorkflows" | "settings">;
 
 /** Returns the settings if they are valid. */
 export function validSettings({ settings }: RemovalState): Settings | undefined {

@@ -48,11 +48,11 @@ export function parseExpression(text: string): ParsedExpression {
     const { valid, type, error } = expression.check();
     if (!valid) return invalid(text, error);
     if (type !== "bool" && type !== "dyn") return { kind: "invalid", reason: `returns a ${type}, not true or false` };
-    if (nestedMacros(expression.ast) > maxNestedMacros) {
+    if (macroDepth(expression.ast) > maxNestedMacros) {
       return { kind: "invalid", reason: `has more than ${maxNestedMacros} nested macros` };
     }
 
-    const reads = { paths: pathsOf(expression.ast), words: new Set(text.match(/\w+/g)) };
+    const reads = { paths: listFieldPaths(expression.ast), words: new Set(text.match(/\w+/g)) };
     return { kind: "expression", evaluate: (object) => evaluate(expression, object, reads) };
   } catch (error) {
     return invalid(text, error);
@@ -100,7 +100,7 @@ function evaluate(expression: Expression, object: unknown, { paths, words }: Rea
 }
 
 /** The CEL error codes whose messages are safe to show. Other messages may quote values from the object. */
-const quotesNoValue = new Set([
+const safeErrorCodes = new Set([
   "index_out_of_bounds",
   "no_matching_overload",
   "no_such_key",
@@ -111,7 +111,7 @@ const quotesNoValue = new Set([
 function describeFailure(error: unknown): string {
   if (error instanceof RangeError) return "the object is nested too deeply";
   if (!(error instanceof EvaluationError) && !(error instanceof CelTypeError)) throw error;
-  return quotesNoValue.has(error.code) ? lowerFirst(error.summary) : error.code.replaceAll("_", " ");
+  return safeErrorCodes.has(error.code) ? lowerFirst(error.summary) : error.code.replaceAll("_", " ");
 }
 
 /** Converts whole numbers to bigint, recursively. CEL has a separate integer type, and JSON doesn't. */
@@ -134,8 +134,9 @@ function readField(
   let value: unknown = context;
   for (const step of path) value = isRecord(value) && Object.hasOwn(value, step) ? value[step] : undefined;
   const described = describeValue(value);
-  const isCounted = typeof value === "object" && /^a (list|map) of /.test(described);
-  return { path: path.join("."), value: described, content: isCounted ? describeContent(value, words) : undefined };
+  // This pattern must match the wording of `describeValue` and `describeList`.
+  const isOnlyCount = typeof value === "object" && /^a (list|map) of /.test(described);
+  return { path: path.join("."), value: described, content: isOnlyCount ? describeContent(value, words) : undefined };
 }
 
 /** Serializes a value as JSON. List items keep only the fields in `words`, which drops noise such as probe times. */
@@ -168,28 +169,28 @@ function describeList(list: readonly unknown[]): string {
 }
 
 /** Lists the field paths that the expression reads, each once. */
-function pathsOf(node: ASTNode): readonly (readonly string[])[] {
-  const path = pathOf(node);
+function listFieldPaths(node: ASTNode): readonly (readonly string[])[] {
+  const path = asFieldPath(node);
   if (path !== undefined) return path.length > 1 ? [path] : [];
 
-  const paths = childNodes(node.args).flatMap(pathsOf);
+  const paths = childNodes(node.args).flatMap(listFieldPaths);
   const byText = new Map(paths.map((steps) => [steps.join("."), steps]));
   return [...byText.values()];
 }
 
-function pathOf(node: ASTNode): readonly string[] | undefined {
+function asFieldPath(node: ASTNode): readonly string[] | undefined {
   if (node.op === "id") return variables.some((name) => name === node.args) ? [node.args] : undefined;
   if (node.op !== "." && node.op !== ".?") return undefined;
 
   const [parent, field] = node.args;
-  const path = pathOf(parent);
+  const path = asFieldPath(parent);
   return path && [...path, field];
 }
 
 const macros = new Set(["all", "exists", "exists_one", "filter", "map"]);
 
-function nestedMacros(node: ASTNode): number {
-  const inner = Math.max(0, ...childNodes(node.args).map(nestedMacros));
+function macroDepth(node: ASTNode): number {
+  const inner = Math.max(0, ...childNodes(node.args).map(macroDepth));
   return node.op === "rcall" && macros.has(node.args[0]) ? inner + 1 : inner;
 }
 

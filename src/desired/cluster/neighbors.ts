@@ -29,9 +29,11 @@ export function belongsToNeighbor(cluster: Cluster, path: string): boolean {
 
 /** Determines whose config paths are nearest to a path. Returns `shared` for a tie with a neighbor. */
 export function ownerOf(cluster: Cluster, path: string): "own" | "shared" | "neighbor" {
-  const nearest = (paths: readonly string[]) =>
-    paths.reduce((most, other) => Math.max(most, nearness(path, other)), -1);
-  const [own, others] = [nearest(configPaths(cluster)), nearest(cluster.neighborPaths ?? [])];
+  // An empty list scores below any path, so a cluster without neighbors owns every file.
+  const bestScore = (paths: readonly string[]) =>
+    paths.reduce((best, other) => Math.max(best, nearness(path, other)), -1);
+  const own = bestScore(configPaths(cluster));
+  const others = bestScore(cluster.neighborPaths ?? []);
   if (own === others) return "shared";
   return own > others ? "own" : "neighbor";
 }
@@ -52,8 +54,12 @@ export function configPaths({ config, nodes }: Cluster): readonly string[] {
  * For example, `apps/prod/a.yaml` scores 1 with `talos/prod/b.yaml`, and 0 with `talos/test/b.yaml`.
  */
 function nearness(path: string, other: string): number {
-  const [steps, otherSteps] = [path.split("/"), other.split("/")];
-  const differs = steps.findIndex((step, index) => step !== otherSteps[index]);
-  const sharesFolder = steps.slice(differs, -1).some((step) => otherSteps.slice(differs, -1).includes(step));
-  return differs < 0 ? 2 * steps.length : 2 * differs + Number(sharesFolder);
+  const segments = path.split("/");
+  const otherSegments = other.split("/");
+  const firstDifference = segments.findIndex((segment, index) => segment !== otherSegments[index]);
+  if (firstDifference === -1) return 2 * segments.length;
+
+  const otherFolders = otherSegments.slice(firstDifference, -1);
+  const sharesFolder = segments.slice(firstDifference, -1).some((folder) => otherFolders.includes(folder));
+  return 2 * firstDifference + (sharesFolder ? 1 : 0);
 }

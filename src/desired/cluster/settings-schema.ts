@@ -1,4 +1,4 @@
-/** The schema of `.github/talos-chatops.yaml`. The JSON schema and the tables in docs/reference/settings.md are generated from it. */
+/** The schema of `.github/talos-chatops.yaml`. The JSON schema and docs/reference/settings.md are generated from it. */
 
 import * as z from "zod/mini";
 import { rebootModes } from "../../chatops/command.ts";
@@ -35,6 +35,7 @@ const address = matching(addressPattern, addressRule);
 
 /** Matches a relative path inside the repository, whose only placeholders are `{node}` and `{role}`. */
 const pathPattern = /^(?!\/)(?!.*(^|\/)\.\.?(\/|$))(?!.*\\)([^{}?]|\{node\}|\{role\})+$/;
+/** Like `pathPattern`, but allows the trailing `?` of an optional patch: `patches/{node}.yaml?`. */
 const patchPattern = new RegExp(pathPattern.source.replace(/\$$/, "\\??$"));
 
 const pathRule = "must be a path below the repository's root; {node} and {role} are its only placeholders";

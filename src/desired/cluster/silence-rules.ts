@@ -2,8 +2,10 @@
 
 /** Checks that a Go regular expression compiles, after removing the Go-only syntax `(?i)` and `(?P<name>`. */
 export function isGoPattern(pattern: string): boolean {
+  const withoutFlags = pattern.replace(/\(\?[imsU-]+\)/g, "");
+  const withPlainGroups = withoutFlags.replace(/\(\?([imsU-]+:|P<\w+>)/g, "(");
   try {
-    new RegExp(pattern.replace(/\(\?[imsU-]+\)/g, "").replace(/\(\?([imsU-]+:|P<\w+>)/g, "("));
+    new RegExp(withPlainGroups);
     return true;
   } catch {
     return false;
@@ -18,8 +20,10 @@ export function isGoPattern(pattern: string): boolean {
  */
 export function silencesEverything(labels: Readonly<Record<string, string>>): boolean {
   return Object.entries(labels).every(([name, pattern]) => {
-    const wide = name === "alertname" ? ["", ".*", ".+"] : ["", ".*"];
-    const bare = pattern.replace(/^\^?\(?|\)?\$?$/g, "");
-    return !/[()]/.test(bare) && bare.split("|").some((choice) => wide.includes(choice));
+    const catchAlls = name === "alertname" ? ["", ".*", ".+"] : ["", ".*"];
+    // `^(a|.*)$` becomes `a|.*`. With inner groups, splitting at `|` wouldn't give the top-level alternatives.
+    const unwrapped = pattern.replace(/^\^?\(?|\)?\$?$/g, "");
+    const hasInnerGroups = /[()]/.test(unwrapped);
+    return !hasInnerGroups && unwrapped.split("|").some((alternative) => catchAlls.includes(alternative));
   });
 }

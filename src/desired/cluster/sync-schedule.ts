@@ -1,8 +1,8 @@
 /**
  * Derives from the settings when the sync workflow runs.
  *
- * GitHub starts scheduled runs hours late, and drops some. So several runs are scheduled before each maintenance window,
- * and a run that finds a waiting sync stays until the window opens.
+ * GitHub starts scheduled runs hours late, and drops some. So several runs are scheduled before each maintenance
+ * window, and a run that finds a waiting sync stays until the window opens.
  */
 import { type Cluster, hasChecks } from "./cluster.ts";
 import { type MaintenanceWindow, weekdays } from "./windows.ts";
@@ -19,7 +19,7 @@ type ScheduledCluster = Pick<Cluster, "windows" | "after" | "onMerge" | "checks"
 export const leadHours = 8;
 
 /** The minute of every generated cron entry. An entry with any other minute was written by the user. */
-const minute = 7;
+const generatedMinute = 7;
 
 /** The limit on scheduled sync runs. With the daily drift check and backup, a week has at most 49 runs. */
 const maxRunsPerDay = 5;
@@ -32,6 +32,7 @@ export function syncSchedule(clusters: readonly ScheduledCluster[]): readonly Sc
   const windows = clusters.flatMap((cluster) => cluster.windows);
   const opensDaily = windows.some(({ days = weekdays }) => new Set(days).size === weekdays.length);
 
+  // Use the shortest interval that stays within `maxRunsPerDay` on average, and still has a run on every day.
   for (const everyHours of [1, 2, 3]) {
     const entries = distinct(windows.flatMap((window) => leadUpTo(window, everyHours)));
     const sparePerDay = Math.floor(maxRunsPerDay - countWeeklyRuns(entries) / weekdays.length);
@@ -50,7 +51,7 @@ export function fitsSettings(schedule: readonly ScheduleEntry[], clusters: reado
 
 /** Checks whether a cron expression has the minute of the entries that `syncSchedule` derives. */
 export function isDerived(cron: string): boolean {
-  return Number.parseInt(cron, 10) === minute;
+  return Number.parseInt(cron, 10) === generatedMinute;
 }
 
 /** Checks whether a sync can be waiting for a check to recover or a soak time to end. Neither event starts a run. */
@@ -58,21 +59,27 @@ function waitsAtAnyHour(cluster: ScheduledCluster): boolean {
   return cluster.after !== undefined || (cluster.onMerge !== "plan" && hasChecks(cluster));
 }
 
+/** Spreads runs evenly over the day: three runs give `7 4,12,20 * * *`. */
 function spreadOverDay(runs: number): ScheduleEntry {
-  const hours = Array.from({ length: runs }, (_, index) => 4 + Math.round((index * 24) / runs));
-  return { cron: `${minute} ${hours.join()} * * *` };
+  const firstHourUtc = 4;
+  const hours = Array.from({ length: runs }, (_, index) => firstHourUtc + Math.round((index * 24) / runs));
+  return { cron: `${generatedMinute} ${hours.join()} * * *` };
 }
 
-/** Schedules runs from `leadHours` before the window until an hour into it. Hours on another day get their own entry. */
+/**
+ * Schedules runs from `leadHours` before the window until an hour into it. Hours on another day get their own entry.
+ *
+ * For Saturday at 02:00 and a run every 3 hours, the entries are `7 18,21 * * 5` and `7 0,3 * * 6`.
+ */
 function leadUpTo({ days = weekdays, from, timezone }: MaintenanceWindow, everyHours: number): ScheduleEntry[] {
-  const opens = Number.parseInt(from, 10);
+  const openingHour = Number.parseInt(from, 10);
   const hours: number[] = [];
-  for (let hour = opens - leadHours; hour <= opens + 1; hour += everyHours) hours.push(hour);
+  for (let hour = openingHour - leadHours; hour <= openingHour + 1; hour += everyHours) hours.push(hour);
 
   const byDays = Map.groupBy(hours, (hour) => cronDays(days, Math.floor(hour / 24)));
   return [...byDays].map(([onDays, atHours]) => {
     const hoursOfDay = atHours.map((hour) => (hour + 24) % 24);
-    return { cron: `${minute} ${hoursOfDay.join()} * * ${onDays}`, timezone };
+    return { cron: `${generatedMinute} ${hoursOfDay.join()} * * ${onDays}`, timezone };
   });
 }
 

@@ -60,6 +60,7 @@ function nextOpening(window: MaintenanceWindow, now: number): WindowOpening {
 }
 
 function contains({ days = weekdays, from, to }: MaintenanceWindow, { day, time }: WallClock): boolean {
+  // Before `from`, only yesterday's window can still be open. On Monday, `at(-1)` wraps around to Sunday.
   const openedOn = weekdays.at(time >= from ? day : day - 1);
   const minutesSinceOpening = minutesUntil(from, time) % dayMinutes;
   return days.some((weekday) => weekday === openedOn) && minutesSinceOpening < minutesUntil(from, to);

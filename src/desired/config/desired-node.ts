@@ -51,7 +51,7 @@ export interface DesiredState {
   readonly talosVersion?: string;
   /** The keys from all configs in the plan, because a worker's own config lacks most of them. */
   readonly keys?: ClusterKeys;
-  /** For a pull request, the node's unresolved config on the default branch. Empty if that branch has no such config. */
+  /** For a pull request, the node's unresolved config on the default branch. Empty if that branch has none. */
   readonly trusted?: MachineConfig;
   readonly notes: readonly Note[];
 }

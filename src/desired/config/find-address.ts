@@ -16,25 +16,29 @@ export function findAddress(nodeDocuments: readonly ConfigNode[], shared: readon
   );
   const nodeAddresses = new Set(readLinks(nodeDocuments).flatMap((link) => link.addresses));
   const links = readLinks([...shared, ...nodeDocuments]);
-  const usable = (link: Link) =>
-    link.addresses.filter((address) => nodeAddresses.has(address) && isInSubnets(withoutLength(address), subnets));
+  const usableAddresses = (link: Link) =>
+    link.addresses.filter(
+      (address) => nodeAddresses.has(address) && isInSubnets(withoutPrefixLength(address), subnets),
+    );
 
-  for (const claim of claims) {
-    const claiming = links.filter(claim);
-    const [address] = claiming.flatMap(usable);
-    if (address !== undefined) return { kind: "found", address: withoutLength(address) };
+  for (const isMainLink of mainLinkTests) {
+    const [address] = links.filter(isMainLink).flatMap(usableAddresses);
+    if (address !== undefined) return { kind: "found", address: withoutPrefixLength(address) };
   }
 
-  const rest = links.flatMap(usable).map(withoutLength);
+  const rest = links.flatMap(usableAddresses).map(withoutPrefixLength);
   if (rest.length > 1) return { kind: "ambiguous", addresses: rest };
 
-  const isReachedOtherwise = subnets.length === 0 && links.some((link) => claims.some((claim) => claim(link)));
+  // Any main link has no usable address at this point, for example because it uses DHCP. An address on another link
+  // then counts only if `validSubnets` selects it.
+  const hasMainLink = mainLinkTests.some((isMainLink) => links.some(isMainLink));
   const [only] = rest;
-  return only === undefined || isReachedOtherwise ? { kind: "none" } : { kind: "found", address: only };
+  if (only === undefined || (hasMainLink && subnets.length === 0)) return { kind: "none" };
+  return { kind: "found", address: only };
 }
 
 /** The signs that a link carries the node's main address, in order of preference. */
-const claims: readonly ((link: Link) => boolean)[] = [
+const mainLinkTests: readonly ((link: Link) => boolean)[] = [
   (link) => link.hasDefaultRoute,
   (link) => link.hasVip,
   (link) => link.usesDhcp,
@@ -53,7 +57,7 @@ function isInSubnets(address: string, subnets: readonly string[]): boolean {
   return included.length === 0 || included.some((subnet) => isInPrefix(address, subnet));
 }
 
-function withoutLength(address: string): string {
+function withoutPrefixLength(address: string): string {
   return address.split("/", 1)[0] ?? address;
 }
 
@@ -77,10 +81,10 @@ function readLinks(documents: readonly ConfigNode[]): readonly Link[] {
     ...itemsAt(document, "machine.network.interfaces").flatMap(readInterface),
     ...readTypedDocument(document),
   ]);
-  return [...Map.groupBy(links, (link) => link.name)].map(([name, parts]) => join(name, parts));
+  return [...Map.groupBy(links, (link) => link.name)].map(([name, parts]) => mergeLinks(name, parts));
 }
 
-function join(name: string, parts: readonly Link[]): Link {
+function mergeLinks(name: string, parts: readonly Link[]): Link {
   return {
     name,
     addresses: parts.flatMap((part) => part.addresses),
@@ -126,8 +130,8 @@ function readTypedDocument(document: ConfigNode): readonly Link[] {
 }
 
 /** Checks for a default route in the main table. Routes in other tables don't carry the node's own traffic. */
-function isDefaultRoute(route: ConfigNode, target: string): boolean {
-  const destination = textAt(route, target) ?? "";
+function isDefaultRoute(route: ConfigNode, destinationKey: string): boolean {
+  const destination = textAt(route, destinationKey) ?? "";
   const table = textAt(route, "table") ?? "main";
   const isDefault = ["", "0.0.0.0/0", "::/0"].includes(destination);
   return isDefault && ["main", "254"].includes(table) && textAt(route, "gateway") !== undefined;

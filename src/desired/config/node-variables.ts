@@ -32,22 +32,23 @@ export async function nodeVariables(sources: Sources, scope: VariableScope, revi
   for (const file of valueFiles(sources))
     files.set(file, parseDataFile(await read(file, revision), file, { asText: true }));
 
-  const data: [string, InlineValue][] = [];
+  const fileDefinitions: [string, InlineValue][] = [];
   for (const file of sources.definitionFiles ?? [])
-    data.push(...Object.entries(parseDefinitions(await read(file, revision), file)));
+    fileDefinitions.push(...Object.entries(parseDefinitions(await read(file, revision), file)));
 
   const names = { ...scope, files: Object.fromEntries(files) };
-  const unknown = (name: string) => (revision.allowsPlaceholders ? placeholder(name) : null);
+  // In the settings, null marks a value that the user has yet to fill in.
+  const placeholderIfAllowed = (name: string) => (revision.allowsPlaceholders ? placeholder(name) : null);
   const variables = Object.entries(sources.variables).map(
-    ([name, text]) => [name, render(name, text ?? unknown(name) ?? "", names)] as const,
+    ([name, text]) => [name, render(name, text ?? placeholderIfAllowed(name) ?? "", names)] as const,
   );
   const definitions = Object.entries(sources.definitions).map(
-    ([name, value]) => [name, define(name, value ?? unknown(name), names)] as const,
+    ([name, value]) => [name, renderDefinition(name, value ?? placeholderIfAllowed(name), names)] as const,
   );
-  const fromFiles = await Promise.all((sources.envFiles ?? []).map((file) => readEnvFile(file, revision)));
+  const fileVariables = await Promise.all((sources.envFiles ?? []).map((file) => readEnvFile(file, revision)));
   return {
-    environment: Object.fromEntries([...fromFiles.flat(), ...variables]),
-    definitions: Object.fromEntries([...data, ...definitions]),
+    environment: Object.fromEntries([...fileVariables.flat(), ...variables]),
+    definitions: Object.fromEntries([...fileDefinitions, ...definitions]),
   };
 }
 
@@ -81,16 +82,19 @@ async function read(file: string, revision: FileAccess): Promise<string> {
   });
 }
 
+/** Matches a value that is exactly one expression, such as `{{ node.role == 'worker' }}`, and captures its inside. */
+const singleExpression = /^\{\{[-+]?((?:(?!\{\{).)*?)[-+]?\}\}$/;
+
 /**
  * Renders a definition.
  *
  * A single expression keeps its type. As text, `false` would count as true in an `if`.
  */
-function define(name: string, value: Definition, names: InlineNames): InlineValue {
+function renderDefinition(name: string, value: Definition, names: InlineNames): InlineValue {
   if (typeof value !== "string") return value;
 
   const text = render(name, value, names);
-  const expression = /^\{\{[-+]?((?:(?!\{\{).)*?)[-+]?\}\}$/.exec(value)?.[1];
+  const expression = singleExpression.exec(value)?.[1];
   if (expression === undefined || text === "") return text;
   return JSON.parse(render(name, `{{ (${expression}) | tojson }}`, names));
 }

@@ -71,7 +71,11 @@ function withType(_: string, value: unknown): unknown {
  * Jinja can't parse 1Password's `{{ op://… }}`.
  */
 async function renderFile(file: string, options: RenderOptions): Promise<RenderedText> {
-  const text = file.endsWith(".j2") ? "" : ((await options.files.read(file, {})) ?? "");
-  if (text === "" || /\{[%#]|\{\{(?! *op:\/\/)/.test(text)) return renderTemplate(file, options);
+  if (file.endsWith(".j2")) return renderTemplate(file, options);
+
+  // A missing file also goes to `renderTemplate`, which reports it.
+  const text = await options.files.read(file, {});
+  const jinjaTagStart = /\{[%#]|\{\{(?! *op:\/\/)/;
+  if (!text || jinjaTagStart.test(text)) return renderTemplate(file, options);
   return { text, origins: text.split("\n").map((_, index) => ({ file, line: index + 1 })) };
 }

@@ -18,7 +18,8 @@ export function parseDataFile(text: string, file: string, { asText = false } = {
     );
   }
 
-  if (/\.env(\.\w+)?$/.test(file) && !/\.(ya?ml|json|toml)$/.test(file)) return parseEnv(text);
+  const isDotenv = /\.env(\.\w+)?$/.test(file) && !/\.(ya?ml|json|toml)$/.test(file);
+  if (isDotenv) return parseEnv(text);
   if (file.endsWith(".toml")) return readToml(text, file);
   const documents = parseYaml(text, { file }).map((document) => toData(document, asText));
   return documents.length > 1 ? documents : (documents[0] ?? null);
@@ -44,12 +45,14 @@ function toData(node: ConfigNode, asText: boolean): InlineValue {
 
   // minijinja-cli reads digits with a leading zero as text
   if (asText || /^[-+]?0\d+$/.test(node.text)) return node.text;
+  // `Float` keeps `1.0` and `1e3` from being printed as integers.
   if (typeof node.value === "number" && /^[-+]?\d*[.eE]/.test(node.text)) return new Float(node.value);
   return node.value;
 }
 
 function readToml(text: string, file: string): InlineValue {
   try {
+    // The round trip turns TOML dates into strings.
     return JSON.parse(JSON.stringify(parseToml(text)));
   } catch (error) {
     throw error instanceof TomlError ? invalid(file, `line ${error.line} isn't valid TOML`, "Fix the line.") : error;

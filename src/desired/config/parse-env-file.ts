@@ -18,29 +18,35 @@ const maxLength = 1_000_000;
  */
 const assignment = /^\s*(?:export )?([\w.]+)\s*[:=]\s*(?:'([^']*)'|"([^"\\]*)"|(?!["'\s])(|.*?\S))(?:\s+#.*|\s*)$/;
 
+/** Matches an escaped `\$`, or `$NAME` or `${NAME}` and captures the name. */
+const expansion = /\\\$|\$\{?([A-Z\d_]+)\}?/g;
+/** Matches only the name in an unescaped `$NAME` or `${NAME}`. */
+const variableName = /(?<=(?<!\\)\$\{?)[A-Z\d_]+/g;
+/** Matches a blank line, a comment or `---`. */
+const ignoredLine = /^\s*(#|$)|^---$/;
+
 /** Parses an env file. talhelper reads it as dotenv, even if it looks like YAML. */
 export function parseEnvFile(source: string): readonly EnvLine[] {
-  const earlier = new Map<string, string>();
-  const expand = (text: string) =>
-    text.replace(/\\\$|\$\{?([A-Z\d_]+)\}?/g, (_, name) => (name ? (earlier.get(name) ?? "") : "$"));
+  const earlierValues = new Map<string, string>();
+  const expand = (text: string) => text.replace(expansion, (_, name) => (name ? (earlierValues.get(name) ?? "") : "$"));
 
   // `op run` also expands shell variables, which are unknown here. A value that needs one is skipped, rather than
   // partly expanded.
   const isForOp = source.includes("op://");
-  const usesShell = (text: string) => text.match(/(?<=(?<!\\)\$\{?)[A-Z\d_]+/g)?.some((name) => !earlier.has(name));
+  const usesShell = (text: string) => text.match(variableName)?.some((name) => !earlierValues.has(name));
 
-  let length = 0;
-  return source.split(/\r?\n/).flatMap((written, index) => {
-    if (/^\s*(#|$)|^---$/.test(written)) return [];
+  let totalLength = 0;
+  return source.split(/\r?\n/).flatMap((lineText, index) => {
+    if (ignoredLine.test(lineText)) return [];
 
-    const [, name, single, double, bare] = assignment.exec(written) ?? [];
+    const [, name, single, double, bare] = assignment.exec(lineText) ?? [];
     if (isForOp && usesShell(double ?? bare ?? "")) return [];
 
     const text = single ?? expand(double ?? bare ?? "");
-    length += text.length;
-    if (name === undefined || length > maxLength) return { name: undefined, text: "", line: index + 1 };
+    totalLength += text.length;
+    if (name === undefined || totalLength > maxLength) return { name: undefined, text: "", line: index + 1 };
 
-    earlier.set(name, text);
+    earlierValues.set(name, text);
     const reference = toReference(text);
     return { name, text: reference ?? text, isReference: reference !== undefined, line: index + 1 };
   });

@@ -15,13 +15,13 @@ export interface KubernetesJob extends Pick<JobSetting, "when" | "timeoutSeconds
   readonly manifest: z.infer<typeof jobSchema>;
 }
 
-const text = "must be text";
-const map = "must be a map";
+const textRule = "must be text";
+const mapRule = "must be a map";
 /** The name becomes a label of the pod, which has at most 63 characters. The suffix takes 9 of them. */
 const nameRule = "must be a name of at most 54 lowercase letters, digits and dashes";
 
-const labels = z.nullish(z.record(z.string(), z.string(text), map));
-const containers = z.array(z.looseObject({ image: z.string(text) }, map), "must be a list");
+const labels = z.nullish(z.record(z.string(), z.string(textRule), mapRule));
+const containers = z.array(z.looseObject({ image: z.string(textRule) }, mapRule), "must be a list");
 
 const podSpec = z.looseObject(
   {
@@ -29,7 +29,7 @@ const podSpec = z.looseObject(
     initContainers: z.nullish(containers),
     restartPolicy: z.optional(z.enum(["Never", "OnFailure"], "must be Never or OnFailure")),
   },
-  map,
+  mapRule,
 );
 
 /** Validates only the fields that talos-chatops reads or changes. Kubernetes validates the rest. */
@@ -39,18 +39,18 @@ const jobSchema = z.looseObject(
     apiVersion: z.literal("batch/v1", "must be batch/v1"),
     metadata: z.looseObject(
       {
-        name: z.string(text).check(z.regex(/^[a-z\d]([a-z\d-]{0,52}[a-z\d])?$/, nameRule)),
-        namespace: z.string(text).check(z.regex(/^[a-z\d]([a-z\d-]*[a-z\d])?$/, "must be the name of a namespace")),
+        name: z.string(textRule).check(z.regex(/^[a-z\d]([a-z\d-]{0,52}[a-z\d])?$/, nameRule)),
+        namespace: z.string(textRule).check(z.regex(/^[a-z\d]([a-z\d-]*[a-z\d])?$/, "must be the name of a namespace")),
         labels,
       },
-      map,
+      mapRule,
     ),
     spec: z.looseObject(
-      { template: z.looseObject({ metadata: z.nullish(z.looseObject({ labels }, map)), spec: podSpec }, map) },
-      map,
+      { template: z.looseObject({ metadata: z.nullish(z.looseObject({ labels }, mapRule)), spec: podSpec }, mapRule) },
+      mapRule,
     ),
   },
-  map,
+  mapRule,
 );
 
 /**
@@ -84,8 +84,10 @@ function validate(document: ConfigNode, file: string): KubernetesJob["manifest"]
 
   const { path = [], message, input } = result.error.issues[0] ?? {};
   const problem = `${path.join(".") || "the document"} ${input === undefined ? "is missing" : message}`;
-  const nearest = path.map((_, index) => nodeAt(document, path.slice(0, index + 1).join("."))).findLast(Boolean);
-  throw invalid(problem, (nearest ?? document).origin ?? { file });
+  const deepestExistingNode = path
+    .map((_, index) => nodeAt(document, path.slice(0, index + 1).join(".")))
+    .findLast(Boolean);
+  throw invalid(problem, (deepestExistingNode ?? document).origin ?? { file });
 }
 
 function invalid(problem: string, location: SourceLocation): UserError {

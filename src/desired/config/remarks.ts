@@ -10,7 +10,7 @@ export function refusal({ origin }: RemarkLocation, message: string, hint: strin
 
 /** Collects errors and warnings, so that one run can list them all. Duplicates from shared files are dropped. */
 export class Remarks {
-  /** The first error passed to `refuse`, for callers that report only one error. */
+  /** The first error passed to `addError`, for callers that report only one error. */
   firstError: UserError | undefined;
   private readonly notes = new Map<string, Note>();
 

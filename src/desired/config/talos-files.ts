@@ -1,4 +1,4 @@
-/** Recognizes the Talos files in a repository. Uses patterns instead of parsing, because templates aren't valid YAML. */
+/** Recognizes the Talos files in a repository. Uses patterns, not a parser, because templates aren't valid YAML. */
 import { posix } from "node:path";
 
 /**
@@ -16,23 +16,23 @@ export type TalosFileKind = "config" | "schematic" | "secrets" | "values" | "tup
 export const templateEnding = /\.(j2|jinja2?|tpl|tmpl|tftpl|gotmpl|template|envsubst|in)$/;
 const dataEnding = /\.(ya?ml|json|patch)$|(^|\/)talosconfig$/;
 
-const otherFolder =
+const unrelatedFolder =
   /(^|\/)(\.github|\.forgejo|\.gitea|\.vscode|\.devcontainer|\.renovate|node_modules|testdata|fixtures)\//;
-const otherName =
+const unrelatedFileName =
   /^(kustomization|ks|helm-?release|helmfile|(oci|helm|git)-?repository|external-?secret|chart|taskfile|(docker-)?compose|package(-lock)?|tsconfig|renovate|mkdocs|talos-chatops|_helpers)\.|^\./i;
 
 /** Checks by path alone whether a file can be a Talos file, so that other files don't have to be read. */
 export function mayBeTalosFile(path: string): boolean {
   const hasEnding = dataEnding.test(path) || templateEnding.test(path);
-  return hasEnding && !otherFolder.test(path) && !otherName.test(posix.basename(path));
+  return hasEnding && !unrelatedFolder.test(path) && !unrelatedFileName.test(posix.basename(path));
 }
 
-const forPeople =
+const documentationPath =
   /\.(md|mdx|rst|adoc|html|png|jpe?g|gif|svg|webp|pdf|drawio|excalidraw)$|(^|\/)(docs?\/|licen[sc]e|\.git\w+$)/i;
 
 /** Checks by path whether a file is documentation, test data, or editor or CI setup, which can't affect a node. */
 export function isForOthers(path: string): boolean {
-  return forPeople.test(path) || otherFolder.test(path);
+  return documentationPath.test(path) || unrelatedFolder.test(path);
 }
 
 const scriptName =
@@ -40,7 +40,7 @@ const scriptName =
 
 /** Checks by its path whether a file is a script, or has variables for one. */
 export function isScript(path: string): boolean {
-  return scriptName.test(path) && !otherFolder.test(path);
+  return scriptName.test(path) && !unrelatedFolder.test(path);
 }
 
 /** Matches a command that builds or applies configs or upgrades nodes, or an import of Talos' Go config library. */
@@ -54,15 +54,22 @@ export function mayBuildConfigs(path: string, text: string): boolean {
   return buildsConfigs.test(text);
 }
 
+/** Matches a line break that doesn't end a command, because it follows `\` or `|`. */
+const lineContinuation = /\\\n|(?<=\|)\n/g;
+/** Matches the name in `$NAME`, `${NAME}`, `$(NAME)`, `{{ NAME }}` or `{{ .NAME }}`. */
+const usedVariable = /(?<=\$[{(]?|\{\{ ?\.?)\w+/g;
+/** Captures the name in `export NAME=…`, `NAME ?= …`, `NAME := …` or `NAME: …`. */
+const assignedVariable = /^\s*(?:export )?(\w+) *(?::|\??=)/;
+
 /** Checks whether two versions of a script differ in the commands that build or apply configs, or their variables. */
 export function editsCommands(text: string, other: string): boolean {
   const commandsOf = (script: string) => {
-    const lines = script.replace(/\\\n|(?<=\|)\n/g, " ").split("\n");
+    const lines = script.replace(lineContinuation, " ").split("\n");
     const commands = lines.map((line) => line.replace(/\s+/g, " ").trim());
     return commands.filter((command) => !command.startsWith("#") && buildsConfigs.test(command)).join("\n");
   };
   const commands = commandsOf(text);
-  const variables = commands.match(/(?<=\$[{(]?|\{\{ ?\.?)\w+/g) ?? [];
+  const variables = commands.match(usedVariable) ?? [];
   return commands !== commandsOf(other) || changesVariable(text, other, variables);
 }
 
@@ -75,21 +82,27 @@ export function maySetVariables(path: string): boolean {
 
 /** Checks whether two versions of a file assign any of the named variables differently. */
 export function changesVariable(text: string, other: string, names: readonly string[]): boolean {
-  const setsOne = (line: string) => names.includes(/^\s*(?:export )?(\w+) *(?::|\??=)/.exec(line)?.[1] ?? "");
+  const setsOne = (line: string) => names.includes(assignedVariable.exec(line)?.[1] ?? "");
   const assignmentsOf = (script: string) => script.split("\n").filter(setsOne).join("\n");
   return assignmentsOf(text) !== assignmentsOf(other);
 }
 
 const toolFile = /^(talconfig|talenv|topf)\b/;
+/** Matches a secrets bundle by its `trustdinfo`, or a talosconfig by the `endpoints` below its `contexts`. */
 const secrets = /^trustdinfo:|"trustdinfo":|^contexts:[^\S\n]*\n(?:\s*\S.*\n){1,4}?\s+endpoints:/im;
 const schematic = /^customization:\s*(\{\}|\n)|^overlay:[^\S\n]*\n\s+(image|name):/m;
 const tupprUpgrade = /^ {0,2}["']?kind["']?: *["']?(Talos|Kubernetes)Upgrade\b/m;
 const controllerPlan = /^apiVersion: *upgrade\.cattle\.io\//m;
 const omniTemplate = /^kind: *Cluster\s*\n(?:.*\n){0,20}?talos:/m;
 
-/** Finds out what kind of Talos file this is. Returns undefined for any other file. */
+/**
+ * Finds out what kind of Talos file this is. Returns undefined for any other file.
+ *
+ * The tests go from specific to general, because a file can pass several: a talconfig.yaml can contain JSON patches.
+ */
 export function talosFileKind(path: string, text: string): TalosFileKind | undefined {
-  if (!mayBeTalosFile(path) || /^tasks:/m.test(text)) return undefined;
+  const taskfileSection = /^tasks:/m;
+  if (!mayBeTalosFile(path) || taskfileSection.test(text)) return undefined;
   if (tupprUpgrade.test(text)) return "tuppr";
 
   const name = posix.basename(path);
@@ -103,7 +116,7 @@ export function talosFileKind(path: string, text: string): TalosFileKind | undef
 
 const talosDocument = /^apiVersion: *["']?v1alpha1["']?\s*(#.*)?$/m;
 const jsonPatch = /\bpath["']?: *["']?\/(machine|cluster)(\/|["']|\s*$)/m;
-const section = /^\{?\s{0,4}"(machine|cluster)": *\{|^(machine|cluster):/m;
+const machineOrClusterSection = /^\{?\s{0,4}"(machine|cluster)": *\{|^(machine|cluster):/m;
 
 /** Keys below `machine` or `cluster` that Helm values with such a section are unlikely to have. */
 const talosKey =
@@ -116,13 +129,13 @@ const otherTopKey = /^(?!(machine|cluster|version|debug|persist):)[A-Za-z][\w-]*
 function isConfig(path: string, text: string): boolean {
   const isManifest = /^apiVersion:/m.test(text);
   if (talosDocument.test(text) || (jsonPatch.test(text) && !isManifest)) return true;
-  if (!section.test(text) || isHelmValues(path)) return false;
+  if (!machineOrClusterSection.test(text) || isHelmValues(path)) return false;
 
   // A misspelled top-level key must not hide a patch, so unknown keys alone don't rule a file out.
   const isOnlySections = !otherTopKey.test(text) && !path.endsWith(".json");
-  const namesTalos = /talos|patch/i.test(path) || /^machine:/m.test(text);
-  if (!isOnlySections) return namesTalos && talosKey.test(text);
-  return namesTalos || talosKey.test(text) || clusterKey.test(text);
+  const suggestsTalos = /talos|patch/i.test(path) || /^machine:/m.test(text);
+  if (!isOnlySections) return suggestsTalos && talosKey.test(text);
+  return suggestsTalos || talosKey.test(text) || clusterKey.test(text);
 }
 
 function isHelmValues(path: string): boolean {
@@ -131,6 +144,7 @@ function isHelmValues(path: string): boolean {
 
 /** Recognizes variable files, node lists and partial templates by their location in a Talos folder. */
 function isAmongTalosFiles(path: string, text: string): boolean {
+  // For example, `talos/versions.yaml` or `talos-prod/nodes/rack1/m01.yaml`.
   const isInFolder = /(^|\/)talos([-_][\w-]+)?\/((nodes?|patches|vars|inventory)\/(.+\/)?)?[^/]+$/i.test(path);
   const isForOtherTool = /^(apiVersion|releases|repositories):|^- +(name|hosts):/m.test(text);
   const isYaml = /\.ya?ml(\.|$)/.test(path) && /^ *[\w"'-].*:/m.test(text);

@@ -1,6 +1,9 @@
 /**
  * Explains problems that are caused by blanks. A blank is a template's use of an undefined variable, which silently
  * renders as empty unless strict mode is enabled.
+ *
+ * A blank's `use` is `printed` for `{{ ENV.DISK }}`, `tested` for `{% if ENV.DISK %}`, and `optional` if the template
+ * allows for a missing value. An optional blank gets no warning, and is only named as a possible cause of an error.
  */
 
 import type { FileProblem } from "../../shared/errors.ts";
@@ -25,16 +28,17 @@ export function watchBlanks(source: RenderContext, { nodes }: Pick<Cluster, "nod
     return use !== "printed" && nodes.some(({ variables }) => Object.hasOwn(variables, variable));
   };
 
-  const found = new Map<string, Blank>();
+  const blanksByLocation = new Map<string, Blank>();
   const render: RenderContext["render"] = async (file, values) => {
     const rendered = await source.render(file, values);
-    for (const blank of rendered.blanks ?? []) found.set(`${formatLocation(blank.location)} ${blank.name}`, blank);
+    for (const blank of rendered.blanks ?? [])
+      blanksByLocation.set(`${formatLocation(blank.location)} ${blank.name}`, blank);
     return rendered;
   };
 
   // Files are rendered concurrently, so sorting keeps the order stable.
   const blanks = () =>
-    [...found]
+    [...blanksByLocation]
       .toSorted(([a], [b]) => a.localeCompare(b, "en", { numeric: true }))
       .map(([, blank]) => blank)
       .filter((blank) => !isNodeFlag(blank))
@@ -54,31 +58,32 @@ function isFirstOfItsKind(blank: Blank, _: number, all: readonly Blank[]): boole
 
 function explainError(error: UserError, blanks: readonly Blank[]): UserError {
   const { code, location } = error;
-  const [nearby] = blanks.filter((blank) => blank.use !== "optional" && blank.location.file === location?.file);
-  if (nearby === undefined) return error;
+  const [inSameFile] = blanks.filter((blank) => blank.use !== "optional" && blank.location.file === location?.file);
+  if (inSameFile === undefined) return error;
 
   if (blanks.some((blank) => isAt(blank, location))) {
-    const { message, hint } = explain(error, blanks);
+    const { message, hint } = explainProblem(error, blanks);
     return new UserError(message, { code, hint, location });
   }
 
   // An empty value can break the YAML of another line, and some errors have no line.
-  const hint = `${error.hint ?? ""} Also check ${formatLocation(nearby.location)}: ${nearby.name} is undefined. ${newVariableHint}`;
+  const hint = `${error.hint ?? ""} Also check ${formatLocation(inSameFile.location)}: ${inSameFile.name} is undefined. ${newVariableHint}`;
   return new UserError(error.message, { code, hint: hint.trim(), location });
 }
 
 function explainNotes(notes: readonly Note[], blanks: readonly Blank[]): readonly Note[] {
   const isError = ({ severity }: Note) => severity === "error";
+  // A printed blank explains only an error on its own line. A tested blank may explain an error anywhere.
   const isMentioned = (blank: Blank) =>
     notes.some((note) => isError(note) && (blank.use !== "printed" || isAt(blank, note.location)));
   const unmentioned = blanks.filter((blank) => blank.use !== "optional" && !isMentioned(blank));
   return [
-    ...notes.map((note) => (isError(note) ? { ...note, ...explain(note, blanks) } : note)),
+    ...notes.map((note) => (isError(note) ? { ...note, ...explainProblem(note, blanks) } : note)),
     ...unmentioned.map(toWarning),
   ];
 }
 
-function explain({ message, hint, location }: FileProblem, blanks: readonly Blank[]): FileProblem {
+function explainProblem({ message, hint, location }: FileProblem, blanks: readonly Blank[]): FileProblem {
   const names = blanks.filter((blank) => isAt(blank, location)).map(({ name }) => name);
   const [first] = names;
   if (first === undefined) return explainByConditions({ message, hint }, blanks);

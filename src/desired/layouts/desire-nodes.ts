@@ -83,6 +83,7 @@ export async function resolveDesired<State extends DesiredState>(
   stores: readonly SecretStore[],
   signal: AbortSignal,
 ): Promise<readonly Desired<State>[]> {
+  // There is one result per config, in order. So the loop must skip exactly the nodes that `configsOf` skips.
   const results = (await resolveSecrets(configsOf(built), { stores, signal })).values();
 
   return built.map((node): Desired<State> => {

@@ -34,8 +34,10 @@ export async function keepNewNodes(
   base: RepositoryFiles,
   options: { readonly signal?: AbortSignal },
 ): Promise<readonly NodeEntry[]> {
-  const before = nodes.length === 0 ? [] : (await discoverNodes(config, base, options)).nodes.map(fileNameOf);
-  return before.length === 0 ? [] : nodes.filter((node) => !before.includes(fileNameOf(node)));
+  if (nodes.length === 0) return [];
+
+  const namesInBase = (await discoverNodes(config, base, options)).nodes.map(fileNameOf);
+  return namesInBase.length === 0 ? [] : nodes.filter((node) => !namesInBase.includes(fileNameOf(node)));
 }
 
 /** Returns the name that a node has in the repository's files. */

@@ -17,11 +17,14 @@ export async function findNodeFiles(
     for (const path of await files.list(fixedFolder(layer.path), options)) {
       const entry = match(path);
       if (entry === undefined) continue;
-      const before = found.get(entry.name);
-      if (before !== undefined && before.layer === layer) {
-        ambiguous.set(entry.name, (ambiguous.get(entry.name) ?? new Set([before.path])).add(path));
+
+      // Two matches of the same patch path mean that the node has a file for both roles.
+      const earlier = found.get(entry.name);
+      if (earlier !== undefined && earlier.layer === layer) {
+        ambiguous.set(entry.name, (ambiguous.get(entry.name) ?? new Set([earlier.path])).add(path));
       }
-      if (before === undefined || before.entry.role === undefined) found.set(entry.name, { entry, path, layer });
+      // Keep the first match that reveals the role.
+      if (earlier === undefined || earlier.entry.role === undefined) found.set(entry.name, { entry, path, layer });
     }
   }
 
@@ -41,12 +44,12 @@ function fixedFolder(path: string): string {
 function pathMatcher(path: string, config: ConfigSources): (path: string) => NodeEntry | undefined {
   const pattern = pathPattern(path, config);
   const shared = [config.base, ...config.patches.map((patch) => patch.path)].filter((file) => !file.includes("{node}"));
-  const others = [...shared, config.schematic ?? ""].map((file) => pathPattern(file, config));
+  const nonNodePatterns = [...shared, config.schematic ?? ""].map((file) => pathPattern(file, config));
 
   return (candidate) => {
     const groups = pattern.exec(candidate)?.groups;
     const name = groups?.["node"];
-    if (name === undefined || others.some((other) => other.test(candidate))) return undefined;
+    if (name === undefined || nonNodePatterns.some((other) => other.test(candidate))) return undefined;
     if (/(^|[._-])schematic($|[._-])/.test(name)) return undefined;
 
     const role = roleNamed(groups?.["role"], config);
@@ -66,6 +69,7 @@ export function pathPattern(path: string, config: Pick<ConfigSources, "roleNames
   const source = path.split(/(\{node\}|\{role\})/).map((part, index, parts) => {
     if (!groups.has(part)) return escapeRegExp(part);
     const name = part.slice(1, -1);
+    // A repeated placeholder becomes a backreference, so that `{node}/{node}.yaml` needs the same name twice.
     return parts.indexOf(part) === index ? `(?<${name}>${groups.get(part)})` : `\\k<${name}>`;
   });
   return new RegExp(`^${source.join("")}$`);

@@ -31,13 +31,15 @@ export async function identifyNodes(cluster: Cluster, context: RenderContext): P
   if (cluster.nodes.length === 0 && !context.allowsPlaceholders) refuseOpenQuestions(cluster.config);
 
   const isComplete = cluster.nodes.every((node) => node.role !== undefined && node.address !== undefined);
-  const shared = isComplete ? [] : await renderShared(cluster, { name: "", variables: {} }, context);
+  const anonymousNode = { name: "", variables: {} };
+  const shared = isComplete ? [] : await renderShared(cluster, anonymousNode, context);
   return pMap(cluster.nodes, (entry) => identify(cluster, entry, shared, context), {
     concurrency,
     signal: context.signal,
   });
 }
 
+/** Takes the roles and addresses from topf.yaml or talconfig.yaml. Values in the settings override them. */
 async function identifyListedNodes(
   { config, nodes }: Cluster,
   context: RenderContext,
@@ -59,43 +61,44 @@ async function identifyListedNodes(
 async function identify(
   cluster: Cluster,
   entry: NodeEntry,
-  shared: readonly ConfigNode[],
-  source: RenderContext,
+  sharedDocuments: readonly ConfigNode[],
+  baseContext: RenderContext,
 ): Promise<IdentifiedNode> {
   const { name } = entry;
   if (entry.role !== undefined && entry.address !== undefined)
     return { name, role: entry.role, address: entry.address };
+
   const { base, patches } = nodeSources(cluster, name);
   const hasOwnFile = [base, ...patches.map(({ path }) => path)].join().includes("{node}");
-  if (entry.role !== undefined && !hasOwnFile && source.allowsPlaceholders)
+  if (entry.role !== undefined && !hasOwnFile && baseContext.allowsPlaceholders)
     return { name, role: entry.role, address: unknownAddress(name) };
 
-  const { context, explainError, hasPrintedBlank } = watchBlanks(source, cluster);
+  const { context, explainError, hasPrintedBlank } = watchBlanks(baseContext, cluster);
   try {
-    const layers = await readLayers(cluster, entry, context);
+    const layers = await findOwnFiles(cluster, entry, context);
     const documents: ConfigNode[] = [];
-    const explain = (error: unknown) => {
+    const throwLikeliestCause = (error: unknown) => {
       // A missing value is the likelier cause of a broken template.
       if (!context.allowsPlaceholders) refuseUnfinished(nodeSources(cluster, name));
       throw error;
     };
 
     for (const layer of layers)
-      documents.push(...(await renderLayer(cluster, entry, layer.path, context).catch(explain)));
+      documents.push(...(await renderLayer(cluster, entry, layer.path, context).catch(throwLikeliestCause)));
 
     const role =
       entry.role ??
       layers.find((layer) => layer.role)?.role ??
       machineType(documents) ??
       (await sharedRole(cluster, entry, context)) ??
-      missingRole(name, layers);
+      throwMissingRole(name, layers);
     if (entry.address !== undefined) return { name, role, address: entry.address };
 
     // A node with DHCP is contacted by its name, as in talhelper. Don't assume DHCP if the template printed an
     // undefined variable, which may have been the address.
-    const finding = findAddress(documents, shared);
-    const isNamed = finding.kind === "none" && !hasPrintedBlank() && !context.allowsPlaceholders;
-    return { name, role, address: isNamed ? name : readAddress(name, finding, layers, context) };
+    const finding = findAddress(documents, sharedDocuments);
+    const isContactedByName = finding.kind === "none" && !hasPrintedBlank() && !context.allowsPlaceholders;
+    return { name, role, address: isContactedByName ? name : readAddress(name, finding, layers, context) };
   } catch (error) {
     if (error instanceof UserError) return { name, error: explainError(error) };
     throw error;
@@ -111,7 +114,7 @@ interface NodeLayer {
 const roles: readonly Role[] = ["controlplane", "worker"];
 
 /** Finds the files that belong to this node alone. Throws `file_missing` if there are none. */
-async function readLayers(cluster: Cluster, entry: NodeEntry, context: RenderContext): Promise<readonly NodeLayer[]> {
+async function findOwnFiles(cluster: Cluster, entry: NodeEntry, context: RenderContext): Promise<readonly NodeLayer[]> {
   const { base, patches, roleNames } = nodeSources(cluster, entry.name);
   const patterns = [base, ...patches.map((patch) => patch.path)].filter((path) => path.includes("{node}"));
   const name = fileNameOf(entry);
@@ -125,7 +128,7 @@ async function readLayers(cluster: Cluster, entry: NodeEntry, context: RenderCon
   const layers = candidates.filter((_, index) => found[index] !== undefined);
   if (layers.length > 0) return layers;
 
-  const paths = list(candidates);
+  const paths = joinPaths(candidates);
   const reason = paths === "" ? "it has no patch of its own" : `there is no ${paths}`;
   throw new UserError(`Cannot determine the role and address of ${entry.name}: ${reason}`, {
     code: "file_missing",
@@ -139,6 +142,7 @@ async function renderLayer(
   path: string,
   context: RenderContext,
 ): Promise<readonly ConfigNode[]> {
+  // The role and address may be what this render is meant to find out. Until then, templates see them as empty.
   const { name, role = "", address = "" } = entry;
   const sources = nodeSources(cluster, name);
   if (sources.plainPatches && path !== sources.base)
@@ -183,10 +187,10 @@ async function renderShared(
 async function sharedRole(cluster: Cluster, entry: NodeEntry, context: RenderContext): Promise<Role | undefined> {
   if (cluster.config.patches.some(({ path }) => path.includes("{role}"))) return undefined;
 
-  const [first, second] = await Promise.all(
+  const [asControlPlane, asWorker] = await Promise.all(
     roles.map(async (role) => machineType(await renderShared(cluster, { ...entry, role }, context))),
   );
-  return first === second ? first : undefined;
+  return asControlPlane === asWorker ? asControlPlane : undefined;
 }
 
 /**
@@ -199,8 +203,8 @@ function machineType(documents: readonly ConfigNode[]): Role | undefined {
   return type === "worker" || type === "join" ? "worker" : undefined;
 }
 
-function missingRole(name: string, layers: readonly NodeLayer[]): never {
-  throw new UserError(`Cannot determine the role of ${name}: ${list(layers)} sets no machine.type`, {
+function throwMissingRole(name: string, layers: readonly NodeLayer[]): never {
+  throw new UserError(`Cannot determine the role of ${name}: ${joinPaths(layers)} sets no machine.type`, {
     code: "settings_invalid",
     hint: `Set machine.type there, or write role: controlplane or role: worker for ${name} into the settings.`,
     location: layers[0] && { file: layers[0].path },
@@ -219,8 +223,8 @@ function readAddress(
 
   const reason =
     finding.kind === "none"
-      ? `${list(layers)} gives it no static address that the cluster uses`
-      : `${list(layers)} gives it ${finding.addresses.join(" and ")}, and none of them has the default route`;
+      ? `${joinPaths(layers)} gives it no static address that the cluster uses`
+      : `${joinPaths(layers)} gives it ${finding.addresses.join(" and ")}, and none of them has the default route`;
   throw new UserError(`Cannot determine the address of ${name}: ${reason}`, {
     code: "settings_invalid",
     hint: `Set the IP address or hostname of ${name} in the settings.`,
@@ -232,6 +236,6 @@ function unknownAddress(name: string): string {
   return placeholder(`${name}/address`);
 }
 
-function list(layers: readonly NodeLayer[]): string {
+function joinPaths(layers: readonly NodeLayer[]): string {
   return layers.map((layer) => layer.path).join(", ");
 }

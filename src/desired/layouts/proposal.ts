@@ -44,7 +44,8 @@ export function formatSettings(proposals: readonly Proposal[]): string {
   const document = new Document({ clusters: new Map(clusters) }, { aliasDuplicateObjects: false });
   visit(document, {
     Collection(_, collection, ancestors) {
-      const [, , section, ...below] = ancestors.filter(isPair).map(({ key }) => String(key));
+      // Write each node, store and version on one line: `m01: { role: worker }`.
+      const [_clusters, _clusterName, section, ...below] = ancestors.filter(isPair).map(({ key }) => String(key));
       collection.flow = /^(nodes|secrets|versions)$/.test(section ?? "") && below.length > 0;
     },
   });
@@ -73,6 +74,7 @@ function nodeEntry({ name, ...node }: ProposedNode): readonly [name: string, set
   return key === name ? [key, settings] : [key, { ...settings, fileName: name }];
 }
 
+/** Keeps `true` and non-empty strings, lists and maps. Numbers and `false` have no keys, so they are dropped. */
 function withoutEmpty(settings: object): object {
   return Object.fromEntries(
     Object.entries(settings).filter(([, value]) => value === true || Object.keys(value ?? {}).length > 0),

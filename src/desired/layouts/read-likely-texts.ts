@@ -17,16 +17,17 @@ export async function readLikelyTexts(context: Pick<RenderContext, "files" | "si
   if (all.length <= fewFiles) return readTexts(context, all);
 
   const likely = await readTexts(context, all.filter(isLikelyFile));
-  const named = new Set([...likely].flatMap(([file, text]) => findNamedPaths(file, text)));
-  const isNamed = (path: string) => path.split("/").some((_, start, parts) => named.has(parts.slice(start).join("/")));
+  const referencedPaths = new Set([...likely].flatMap(([file, text]) => findReferencedPaths(file, text)));
+  const endsWithReferencedPath = (path: string) =>
+    path.split("/").some((_, start, parts) => referencedPaths.has(parts.slice(start).join("/")));
   return readTexts(
     context,
-    all.filter((path) => likely.has(path) || isNamed(path)),
+    all.filter((path) => likely.has(path) || endsWithReferencedPath(path)),
   );
 }
 
-/** Lists the paths in a Talos recipe, without leading variables. Skips Kubernetes manifests and SOPS files. */
-function findNamedPaths(file: string, text: string): readonly string[] {
+/** Lists the paths in a Talos recipe: `$ROOT/vars/a.yaml` gives `vars/a.yaml`. Skips manifests and SOPS files. */
+function findReferencedPaths(file: string, text: string): readonly string[] {
   if (!isRecipeFile(file) || !/talosctl|talhelper|topf/.test(text)) return [];
 
   const lines = withoutComments(text).split("\n");

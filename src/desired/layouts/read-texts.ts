@@ -3,14 +3,16 @@ import { isAboutFiles } from "../../shared/errors.ts";
 import type { RenderContext } from "../config/open-render-context.ts";
 import type { Texts } from "../recipes/trace.ts";
 
-/** Checks whether a file may be a config or a recipe. */
+/** Checks whether a file may be a config, or a recipe: a task or script that builds configs. */
 export function isCandidate(path: string): boolean {
-  const isText =
+  // The last alternative matches files without an extension, such as `justfile`.
+  const textFile =
     /\.(ya?ml|tpl|j2|jinja2?|json|toml|env|just|justfile|mk|sh|ps1|py|go|ts|nu|tf|tofu|hcl|nix)$|(^|\/)(go\.mod|requirements\.txt|\.env\.[\w.]+)$|(^|\/)[^./]+$/i;
-  const isSetAside = /(^|\/)([._]?archived?|clusterconfig|\.(?!talos|task|mise|just|config|bin|scripts)[^/]*)\//i;
+  // Archives, talhelper's output, and hidden folders other than those for tasks, scripts and configs.
+  const ignoredFolder = /(^|\/)([._]?archived?|clusterconfig|\.(?!talos|task|mise|just|config|bin|scripts)[^/]*)\//i;
   // Dashboards and lock files are large enough to cost API calls of their own.
-  const isBulk = /dashboards?\/|grafana|-lock\.|\bcrds?\b/i;
-  return isText.test(path) && !isSetAside.test(path) && !isBulk.test(path);
+  const bulkyFile = /dashboards?\/|grafana|-lock\.|\bcrds?\b/i;
+  return textFile.test(path) && !ignoredFolder.test(path) && !bulkyFile.test(path);
 }
 
 /** Reads the files, with Unix line endings. */

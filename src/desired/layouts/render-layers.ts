@@ -20,12 +20,13 @@ export async function renderLayers(
   context: RenderContext,
   readBase: ReadBase,
 ): Promise<ConfigLayers> {
+  // The schematic comes first, because the other templates can use its ID as `node.schematic`.
   const schematic = await renderSchematic(cluster, node, context);
-  const render = await renderer(cluster, node, context, schematic?.id);
+  const render = await createRenderer(cluster, node, context, schematic?.id);
   const { base, notes } = await readBase(render, schematic?.id);
 
   const layers = nodeSources(cluster, node.name).patches.map((layer) =>
-    renderLayer(cluster, layer, node, render, context),
+    readPatch(cluster, layer, node, render, context),
   );
   const patches = (await Promise.all(layers)).filter((patch) => patch !== undefined);
   return { base, patches, schematic, talosVersion: cluster.talosVersion, notes };
@@ -43,7 +44,7 @@ const schematicIds = new WeakMap<RenderedText, Promise<string>>();
 /** Renders a file with one node's values. */
 export type Render = (path: string) => Promise<RenderedText>;
 
-async function renderer(cluster: Cluster, node: Node, context: RenderContext, schematic = ""): Promise<Render> {
+async function createRenderer(cluster: Cluster, node: Node, context: RenderContext, schematic = ""): Promise<Render> {
   const { strict, ...sources } = nodeSources(cluster, node.name);
   const definitionFiles = (sources.definitionFiles ?? []).map((path) => nodePath(path, cluster, node));
   const scope = { node: { ...node, schematic }, cluster: { name: cluster.name } };
@@ -75,14 +76,14 @@ export async function renderSchematic(
   if (schematic === undefined) return undefined;
 
   const file = nodePath(schematic, cluster, node);
-  const render = await renderer(cluster, node, context);
+  const render = await createRenderer(cluster, node, context);
   const rendered = await render(file);
   const { text, origins } = rendered;
   const id = await once(schematicIds, rendered, () => resolveSchematicId(text, { ...context, file, origins }));
   return { id, text, file };
 }
 
-async function renderLayer(cluster: Cluster, layer: PatchLayer, node: Node, render: Render, context: RenderContext) {
+async function readPatch(cluster: Cluster, layer: PatchLayer, node: Node, render: Render, context: RenderContext) {
   const file = nodePath(layer.path, cluster, node);
   if (layer.inline !== undefined) return parseInline(layer.inline, file);
 

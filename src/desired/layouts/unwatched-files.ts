@@ -43,6 +43,7 @@ const wildcards: Readonly<Record<string, string>> = { "**/": "(.*/)?", "**": ".*
 
 /** Compiles a filter pattern. Unlike in a shell, `**.yaml` crosses folders, and `?` and `+` are quantifiers. */
 function toRegExp(pattern: string): RegExp {
+  // A token is a wildcard, a letter or class with an optional quantifier (`[0-9]+`), or any other character.
   const tokens = /\*\*\/?|\*|(?:\w|\[(?:a-z|A-Z|0-9|\w)+\])[?+]?|./g;
   const translate = (token: string) => wildcards[token] ?? token.replace(/^\W$/, "\\$&");
   return new RegExp(`^${pattern.replace(tokens, translate)}$`);

@@ -3,7 +3,7 @@ import type { Revisions } from "../cluster/repository-files.ts";
 import { entriesAt, readData } from "./read-data.ts";
 import { isRecipeFile } from "./read-recipes.ts";
 
-/** Checks whether a changed file has Talos recipes or variables. A change to only mise's tool versions doesn't count. */
+/** Checks whether a changed file has Talos recipes or variables. Changing only mise's tool versions doesn't count. */
 export async function changesTalosRecipe(
   file: string,
   { base, head }: Revisions,

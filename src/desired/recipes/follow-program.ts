@@ -1,4 +1,9 @@
-/** Simulates the programs that recipes commonly call, without running them. trace.ts explains the marks in values. */
+/**
+ * Simulates ("follows") the programs that a repository's recipes commonly call, without running them.
+ *
+ * Instead of real content, programs pass marks: tokens in a string, which trace.ts stores. `cat a.yaml` prints a
+ * `config` mark with the layer a.yaml. Piping that through `sed` keeps the layer, and appends an `unknown` mark.
+ */
 import { posix } from "node:path";
 import { parseArgs, parseEnv } from "node:util";
 import { matchGlob } from "../../chatops/select-nodes.ts";
@@ -23,7 +28,9 @@ export function followProgram(words: readonly string[], input: string, shell: Sh
   const [path = "", ...args] = words;
   const name = posix.basename(path).replace(/\.exe$/, "");
   const program = programs.find(([pattern]) => pattern.test([name, ...args, ""].join(" ")))?.[1];
-  return program?.(args, input, shell) ?? script(words, input, shell) ?? unknownProgram(words, input, shell);
+  return (
+    program?.(args, input, shell) ?? followRepositoryScript(words, input, shell) ?? unknownProgram(words, input, shell)
+  );
 }
 
 /** The known programs. Patterns match the command line with a trailing space, and the first match is used. */
@@ -33,7 +40,10 @@ const programs: readonly (readonly [RegExp, Program])[] = [
   [/^talosctl .*get machinetypes? /, (_, __, { trace }) => trace.node.role && success(trace.node.role)],
   [/^(talosctl validate|gum (log|confirm)|rm|mkdir|chmod|sleep|which|command -v) /, () => success()],
   [/^(op inject|vals eval|akeyless-inject\S*) /, injectSecrets],
-  [/^(op run|infisical run|doppler run|bws run|fnox exec|mise (exec|x)|gum spin|envconsul|exec|env) /, wrapped],
+  [
+    /^(op run|infisical run|doppler run|bws run|fnox exec|mise (exec|x)|gum spin|envconsul|exec|env) /,
+    followWrappedCommand,
+  ],
   [/^sops exec-(env|file) /, (args, input, shell) => followShell(args.at(-1) ?? "", subshell(shell), input)],
   [
     /^(ba)?sh (\S+ )*-c /,
@@ -42,6 +52,7 @@ const programs: readonly (readonly [RegExp, Program])[] = [
   [/^(ba)?sh /, followProgram],
   [/^(source|\.) /, source],
   [/^curl .*\/schematics /, postSchematic],
+  // `jq -r .id` on the Image Factory's reply. The schematic mark already stands for the ID.
   [
     /^[jy]q .*\.id (\| (strings|select\(.*\)) |\/\/ empty )*$/,
     (_, input, { trace }) => (trace.marks(input)[0]?.kind === "schematic" ? success(input) : undefined),
@@ -50,6 +61,7 @@ const programs: readonly (readonly [RegExp, Program])[] = [
   [/^(helmfile|kubectl apply) /, recordEnvironment],
   [/^grep -\w*q/, grep],
   [/^find \S+ (-type f )?-name \S+ (-type f )?(-print |-quit |-printf %h |-exec dirname \{\} ; )*$/, find],
+  // These leave a single line unchanged.
   [
     /^(head -(n ?)?1|sort) $/,
     (_, input, { trace }) => (trace.known(input)?.trim().includes("\n") === false ? success(input) : undefined),
@@ -57,6 +69,7 @@ const programs: readonly (readonly [RegExp, Program])[] = [
   [/^cat /, (args, input, shell) => success(args.map((file) => read(file, input, shell)).join("") || input)],
   [/^echo /, (args) => success(`${args.filter((arg) => !/^-[ne]$/.test(arg)).join(" ")}\n`)],
   [/^printf %s(\\n)? /, (args) => success(args.slice(1).join("\n"))],
+  // A path with a mark, which starts with U+E000, is unknown. This must precede the next two entries.
   [/^(base|dir)name [^\uE000]*\uE000/, () => undefined],
   [/^basename /, ([path = "", ending]) => success(posix.basename(path, ending))],
   [/^dirname /, (args) => success(posix.dirname(args.at(-1) ?? ""))],
@@ -65,7 +78,7 @@ const programs: readonly (readonly [RegExp, Program])[] = [
   [/^mktemp /, (_, __, { trace }) => success(trace.temporary(""))],
 ];
 
-function script(words: readonly string[], input: string, shell: Shell): ShellResult | undefined {
+function followRepositoryScript(words: readonly string[], input: string, shell: Shell): ShellResult | undefined {
   const text = shell.trace.texts.get(shell.trace.path(shell.folder, words[0] ?? ""));
   if (text === undefined) return undefined;
   const isShellScript = /^#!.*\b(ba)?sh\b/.test(text) || words[0]?.endsWith(".sh");
@@ -80,25 +93,27 @@ function unknownProgram(words: readonly string[], input: string, { trace, folder
   const isAfterUnknown = trace.marks(input).some(({ kind }) => kind === "unknown");
   const unknown = trace.unknown(isAfterUnknown ? `${input} | ${command}` : command);
 
-  const lacksInput = input !== "" && trace.layers(input).length === 0;
+  const hasNonConfigInput = input !== "" && trace.layers(input).length === 0;
   const editsInPlace = /^(g?sed|yq|perl) (.* )?(-[a-zA-Z]?i|--in-?place)/.test(command);
   const isConfig = (path: string) => trace.layers(trace.written.get(path) ?? "").length > 0;
+  // Paths are relative to `root`, so the files from `trace.temporary` are in `../tmp/`.
   const files = words
     .map((word) => trace.path(folder, word))
     .filter((path) => isConfig(path) || path.startsWith("../tmp/") || (editsInPlace && trace.texts.has(path)));
   const contentOf = (path: string) => trace.written.get(path) ?? (trace.texts.has(path) ? trace.read("", path) : "");
-  const layers = lacksInput ? [] : trace.layers(input + files.map(contentOf).join(""));
+  const layers = hasNonConfigInput ? [] : trace.layers(input + files.map(contentOf).join(""));
 
   for (const path of files) trace.written.set(path, contentOf(path) + unknown);
+  // Patching a live node also changes the configs that the recipe has already applied.
   if (/^talosctl .*patch (mc|machineconfig)/.test(command)) {
     for (const applied of trace.applied) applied.config += unknown;
   }
   return { output: trace.mark({ kind: "config", layers }) + unknown, ok: undefined };
 }
 
-/** Parses a program's arguments. `valued` lists the options that take a value, as in `"output:o timeout"`. */
-function readOptions(args: readonly string[], valued: string) {
-  const entries = valued.split(" ").map((option) => {
+/** Parses a program's arguments. In `optionsWithValue`, `"output:o timeout"` means --output (or -o) and --timeout. */
+function readOptions(args: readonly string[], optionsWithValue: string) {
+  const entries = optionsWithValue.split(" ").map((option) => {
     const [name = "", short] = option.split(":");
     if (short) return [name, { type: "string", short }] as const;
     return [name, { type: "string" }] as const;
@@ -132,8 +147,8 @@ function minijinja(args: readonly string[], input: string, shell: Shell): ShellR
 
   const variables = exportedVariables(shell);
   const configFile = values("config-file")[0] ?? variables.get("MINIJINJA_CONFIG_FILE");
-  const definitions = values("define").map((given) => {
-    const [name = "", ...value] = (given.includes("=") ? given : `${given}:=true`).split("=");
+  const definitions = values("define").map((definition) => {
+    const [name = "", ...value] = (definition.includes("=") ? definition : `${definition}:=true`).split("=");
     return [name, value.join("=")] as const;
   });
   const template = {
@@ -149,9 +164,13 @@ function minijinja(args: readonly string[], input: string, shell: Shell): ShellR
   };
 
   const config = trace.mark({ kind: "config", layers: [{ file: layer.file, template }] });
-  const unclear = trace.describe([text, ...data].join(" "));
-  return write(values("output")[0], config + (unclear && trace.unknown(unclear)), shell);
+  const unsimulated = trace.describe([text, ...data].join(" "));
+  return write(values("output")[0], config + (unsimulated && trace.unknown(unsimulated)), shell);
 }
+
+/** Matches an argument that doesn't change the config, such as `$INSECURE` or `$MODE`, unless it may be a patch. */
+const harmlessArgument = /^(?!.*(patch|@)).*(insecure|dry.run|mode)/i;
+const hostOrIpv4 = /^[a-z\d]([a-z\d.-]*[a-z\d])?$/i;
 
 /** Simulates `talosctl machineconfig patch` and `apply-config` by joining layers. An apply goes to `trace.applied`. */
 function patchConfig(args: readonly string[], input: string, shell: Shell): ShellResult {
@@ -161,25 +180,30 @@ function patchConfig(args: readonly string[], input: string, shell: Shell): Shel
     "patch:p config-patch file:f output:o nodes:n endpoints:e mode:m talosconfig context timeout",
   );
 
+  // The positionals are either `apply-config` or `machineconfig patch FILE`.
   const applies = positionals[1] !== "patch";
   const patches = values("patch", "config-patch").map((patch) =>
     /^@|\.ya?ml$/.test(patch) ? read(patch.replace(/^@/, ""), input, shell) : trace.unknown(`--patch ${patch}`),
   );
-  const parts = [read(applies ? values("file")[0] : positionals[2], input, shell), ...patches];
-  const extra = positionals
+  const base = read(applies ? values("file")[0] : positionals[2], input, shell);
+  const parts = [base, ...patches];
+  const unexpectedArguments = positionals
     .slice(applies ? 1 : 3)
-    .filter((arg) => !/^(?!.*(patch|@)).*(insecure|dry.run|mode)/i.test(trace.describe(arg)));
+    .filter((arg) => !harmlessArgument.test(trace.describe(arg)));
 
-  const layers = trace.layers(parts[0] ?? "").length === 0 ? [] : trace.layers(parts.join(""));
+  // If the base is unknown, the first patch must not take its place.
+  const layers = trace.layers(base).length === 0 ? [] : trace.layers(parts.join(""));
   const isJoined = (part: string) =>
     trace.marks(part).filter((mark) => mark.kind === "config" && mark.layers.length > 0).length > 1;
-  const unclear = trace.describe([...parts, ...extra, parts.some(isJoined) ? "(files joined as text)" : ""].join(" "));
-  const config = trace.mark({ kind: "config", layers }) + (unclear && trace.unknown(unclear));
+  const unsimulated = trace.describe(
+    [...parts, ...unexpectedArguments, parts.some(isJoined) ? "(files joined as text)" : ""].join(" "),
+  );
+  const config = trace.mark({ kind: "config", layers }) + (unsimulated && trace.unknown(unsimulated));
   if (!applies) return write(values("output")[0], config, shell);
 
   trace.applied.push({
     config,
-    address: values("nodes").map((address) => trace.known(address)?.match(/^[a-z\d]([a-z\d.-]*[a-z\d])?$/i)?.[0])[0],
+    address: values("nodes").map((address) => trace.known(address)?.match(hostOrIpv4)?.[0])[0],
   });
   return success();
 }
@@ -196,7 +220,7 @@ function recordEnvironment(_: readonly string[], __: string, shell: Shell): unde
 }
 
 /** Follows the command inside a wrapper such as `env A=b …` or `op run -- …`. */
-function wrapped(args: readonly string[], input: string, shell: Shell): ShellResult | undefined {
+function followWrappedCommand(args: readonly string[], input: string, shell: Shell): ShellResult | undefined {
   const start = args.includes("--") ? args.indexOf("--") + 1 : args.findIndex((arg) => !/^-|=/.test(arg));
   const child = subshell(shell);
   for (const [name = "", ...value] of args.slice(0, start).map((arg) => arg.split("=")))
@@ -230,6 +254,9 @@ function postSchematic(args: readonly string[], input: string, shell: Shell): Sh
   return success(shell.trace.mark({ kind: "schematic", layer }));
 }
 
+/** Captures the text that every match of a pattern starts with: `type: ` for `^type: .*`. There is none with a `|`. */
+const literalPrefix = /^(?!.*\|)\^?([\w :/-]+)(?![*?{\\])/;
+
 /** Simulates `grep -q` without running the pattern. Only decides plain text, or a pattern whose prefix is missing. */
 function grep(
   [flags = "", pattern = "", file = ""]: readonly string[],
@@ -237,9 +264,9 @@ function grep(
   { trace, folder }: Shell,
 ): ShellResult {
   const text = /^-[qEFs]+$/.test(flags) ? trace.texts.get(trace.path(folder, file)) : undefined;
-  const start = /^(?!.*\|)\^?([\w :/-]+)(?![*?{\\])/.exec(pattern)?.[1] ?? "";
-  const found = text?.includes(start);
-  return { output: "", ok: found && start !== pattern ? undefined : found };
+  const prefix = literalPrefix.exec(pattern)?.[1] ?? "";
+  const hasPrefix = text?.includes(prefix);
+  return { output: "", ok: hasPrefix && prefix !== pattern ? undefined : hasPrefix };
 }
 
 function find(args: readonly string[], _: string, { trace, folder }: Shell): ShellResult | undefined {

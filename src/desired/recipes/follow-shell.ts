@@ -1,6 +1,7 @@
 /**
  * Simulates ("follows") a shell script without running anything. A value that depends on an unknown condition becomes
- * unknown too. trace.ts explains how marks represent such values.
+ * unknown too: after `if ping host; then FILE=a.yaml; fi`, `$FILE` holds an `unknown` mark. A mark is a token in a
+ * string, which stands for something that isn't plain text (see trace.ts).
  */
 
 import { posix } from "node:path";
@@ -51,7 +52,7 @@ const not = (ok: boolean | undefined) => (ok === undefined ? undefined : !ok);
 const conditional = "(under a condition)";
 
 /** Separates the items of an array, and the words of an expansion. */
-const separator = "\uE002";
+const wordSeparator = "\uE002";
 
 /**
  * Predicts a script's result, and updates `shell` as the script would. After a syntax error, the output is unknown.
@@ -85,7 +86,10 @@ function follow(node: SyntaxNode | undefined, shell: Shell, input = ""): ShellRe
       return success();
     case "Script":
     case "CompoundList":
-      return node.commands.reduce((before, child) => (shell.jump ? before : join(before, next(child))), success());
+      return node.commands.reduce(
+        (before, child) => (shell.jump ? before : joinResults(before, next(child))),
+        success(),
+      );
     case "Statement":
       return next(node.command);
     case "BraceGroup":
@@ -96,7 +100,7 @@ function follow(node: SyntaxNode | undefined, shell: Shell, input = ""): ShellRe
       shell.functions.set(node.name.value, node.body);
       return success();
     case "Command":
-      return redirect(node.redirects, shell, input, (text) => command(node, shell, text));
+      return redirect(node.redirects, shell, input, (text) => followCommand(node, shell, text));
     case "Redirected":
       return redirect(node.redirects, shell, input, (text) => follow(node.command, shell, text));
     case "Pipeline": {
@@ -104,24 +108,27 @@ function follow(node: SyntaxNode | undefined, shell: Shell, input = ""): ShellRe
       return node.prefixes.some(({ type }) => type === "Negation") ? { ...last, ok: not(last.ok) } : last;
     }
     case "AndOr":
-      return chain(node.commands, (index) => node.operators[index] === "||", shell, next);
+      return followAndOr(node.commands, (index) => node.operators[index] === "||", shell, next);
     case "TestLogical":
-      return chain(node.operands, () => node.operator === "||", shell, next);
+      return followAndOr(node.operands, () => node.operator === "||", shell, next);
     case "If": {
       const branches = [node, ...node.elif].map((arm): Branch => [() => next(arm.clause).ok, arm.then]);
-      return branch([...branches, [() => true, node.else]], shell, next);
+      return followBranches([...branches, [() => true, node.else]], shell, next);
     }
     case "Case": {
       const matches = (pattern: Word) => testCondition([expand(node.word, shell), "==", expand(pattern, shell)], shell);
       const any = (results: readonly ShellResult["ok"][]) =>
         results.includes(undefined) ? undefined : results.includes(true);
       const branches = node.items.map((item): Branch => [() => any(item.pattern.map(matches)), item.body]);
-      return branch(branches, shell, next);
+      return followBranches(branches, shell, next);
     }
     case "For":
-      return loop(node, shell);
-    case "While":
-      return next(node.clause).ok === (node.kind === "until") ? success() : maybe(shell, () => next(node.body));
+      return followFor(node, shell);
+    case "While": {
+      // The number of iterations is unknown, so the body is followed once.
+      const endsOnSuccess = node.kind === "until";
+      return next(node.clause).ok === endsOnSuccess ? success() : followUncertain(shell, () => next(node.body));
+    }
     case "TestCommand":
     case "TestGroup":
       return next(node.expression);
@@ -133,7 +140,7 @@ function follow(node: SyntaxNode | undefined, shell: Shell, input = ""): ShellRe
       return status(testCondition([expand(node.left, shell), node.operator, expand(node.right, shell)], shell));
     case "ArithmeticFor":
     case "Select":
-      return maybe(shell, () => next(node.body));
+      return followUncertain(shell, () => next(node.body));
     default:
       return status(undefined);
   }
@@ -142,12 +149,12 @@ function follow(node: SyntaxNode | undefined, shell: Shell, input = ""): ShellRe
 type Next = (node: SyntaxNode | undefined) => ShellResult;
 type Branch = readonly [condition: () => ShellResult["ok"], body: SyntaxNode | undefined];
 
-function join(first: ShellResult, second: ShellResult): ShellResult {
+function joinResults(first: ShellResult, second: ShellResult): ShellResult {
   return { output: first.output + second.output, ok: second.ok };
 }
 
 /** Follows a step that may or may not run. What it prints, writes or assigns is marked as unknown. */
-function maybe(shell: Shell, step: () => ShellResult): ShellResult {
+function followUncertain(shell: Shell, step: () => ShellResult): ShellResult {
   const { uncertain = false } = shell;
   shell.uncertain = true;
   const { output, ok } = step();
@@ -159,36 +166,42 @@ function maybe(shell: Shell, step: () => ShellResult): ShellResult {
 }
 
 /** Follows commands that are joined by `&&` and `||`. */
-function chain(nodes: readonly SyntaxNode[], isOr: (index: number) => boolean, shell: Shell, next: Next): ShellResult {
+function followAndOr(
+  nodes: readonly SyntaxNode[],
+  isOr: (index: number) => boolean,
+  shell: Shell,
+  next: Next,
+): ShellResult {
   const [first, ...rest] = nodes;
   let result = next(first);
   for (const [index, node] of rest.entries()) {
+    // `||` skips its right side after a success, and `&&` after a failure.
     const isSkipped = shell.jump || result.ok === isOr(index);
     if (isSkipped) continue;
 
-    const current = result.ok === undefined ? maybe(shell, () => next(node)) : next(node);
-    result = join(result, current);
+    const current = result.ok === undefined ? followUncertain(shell, () => next(node)) : next(node);
+    result = joinResults(result, current);
   }
   return result;
 }
 
 /** Follows the first branch whose condition holds. For an unknown condition, follows both paths as uncertain. */
-function branch([first, ...rest]: readonly Branch[], shell: Shell, next: Next): ShellResult {
+function followBranches([first, ...rest]: readonly Branch[], shell: Shell, next: Next): ShellResult {
   if (first === undefined) return success();
   const [condition, body] = first;
   const taken = () => next(body);
-  const others = () => branch(rest, shell, next);
+  const others = () => followBranches(rest, shell, next);
 
   const ok = condition();
-  if (ok === undefined) return join(maybe(shell, taken), maybe(shell, others));
+  if (ok === undefined) return joinResults(followUncertain(shell, taken), followUncertain(shell, others));
   return ok ? taken() : others();
 }
 
-function loop({ name, wordlist, body }: For, shell: Shell): ShellResult {
+function followFor({ name, wordlist, body }: For, shell: Shell): ShellResult {
   let result = success();
-  for (const item of wordlist?.flatMap((word) => fields(word, shell)) ?? shell.args.slice(1)) {
+  for (const item of wordlist?.flatMap((word) => expandToArguments(word, shell)) ?? shell.args.slice(1)) {
     shell.variables.set(name.value, item);
-    result = join(result, follow(body, shell));
+    result = joinResults(result, follow(body, shell));
     const { jump } = shell;
     if (jump === "continue" || jump === "break") shell.jump = undefined;
     if (jump !== undefined && jump !== "continue") break;
@@ -205,10 +218,14 @@ function testCondition(words: readonly string[], shell: Shell): ShellResult["ok"
   if (first === "!") return not(testCondition(words.slice(1), shell));
 
   if (words.length > 3 || trace.marks(words.join()).some(({ kind }) => kind === "unknown")) return undefined;
+  // Any other mark is enough to tell that a value isn't empty, but not to compare it.
   if (first === "-z" || first === "-n") return (second === "") === (first === "-z");
   if (trace.known(words.join()) === undefined) return undefined;
-  if (/^(==?|!=)$/.test(second) && !/[[(]/.test(third)) return matchGlob(third, first) === (second !== "!=");
-  if (!/^-[defrs]$/.test(first)) return undefined;
+
+  const isSimpleComparison = /^(==?|!=)$/.test(second) && !/[[(]/.test(third);
+  if (isSimpleComparison) return matchGlob(third, first) === (second !== "!=");
+  const isFileTest = /^-[defrs]$/.test(first);
+  if (!isFileTest) return undefined;
 
   const path = trace.path(shell.folder, second);
   trace.probed.push(path);
@@ -216,6 +233,7 @@ function testCondition(words: readonly string[], shell: Shell): ShellResult["ok"
   return trace.texts.has(path) || trace.written.has(path);
 }
 
+/** Follows a step with its redirections of stdin and stdout. Other file descriptors are ignored. */
 function redirect(
   redirects: readonly Redirection[],
   shell: Shell,
@@ -248,19 +266,20 @@ export function write(file: string | undefined, output: string, { trace, folder,
 }
 
 /** Follows one simple command: assignments, a function, a builtin or a program. */
-function command(node: Command, shell: Shell, input: string): ShellResult {
+function followCommand(node: Command, shell: Shell, input: string): ShellResult {
   if (shell.trace.commandsLeft-- <= 0) return { output: shell.trace.unknown("too many commands"), ok: undefined };
 
   const assignments = node.prefix.filter((part) => part.type === "Assignment");
   if (node.name === undefined) {
     const values = assignments.map((assignment) => assign(assignment, shell));
+    // `A=$(yq -e …)` has the status of its command, which fails for these values.
     const mayHaveFailed = (value: string) =>
       /^(null|false|)$/.test(value) || shell.trace.marks(value).some(({ kind }) => kind === "unknown");
     return status(values.some(mayHaveFailed) ? undefined : true);
   }
 
   const words = [node.name, ...node.args].flatMap((part) => {
-    if (part.type === "Word") return fields(part, shell);
+    if (part.type === "Word") return expandToArguments(part, shell);
     assign(part, shell);
     return [part.name];
   });
@@ -268,7 +287,7 @@ function command(node: Command, shell: Shell, input: string): ShellResult {
   const scope = assignments.length === 0 ? shell : subshell(shell);
   for (const assignment of assignments) exportVariable(scope, assignment.name, assign(assignment, scope));
   const body = shell.functions.get(words[0] ?? "");
-  if (body === undefined) return builtin(words, shell) ?? shell.program(words, input, scope);
+  if (body === undefined) return followBuiltin(words, shell) ?? shell.program(words, input, scope);
 
   const before = new Map(scope.variables);
   const locals: string[] = [];
@@ -282,13 +301,13 @@ function assign({ name, value, append, index, text }: Assignment, shell: Shell):
   const after =
     value.type === "Word"
       ? before + expand(value, shell)
-      : [before, ...value.elements.flatMap((word) => fields(word, shell))].join(separator);
+      : [before, ...value.elements.flatMap((word) => expandToArguments(word, shell))].join(wordSeparator);
   const result = shell.uncertain || index ? shell.trace.unknown(`${text} ${conditional}`) : after;
   shell.variables.set(name, result);
   return result;
 }
 
-function builtin([name = "", ...args]: readonly string[], shell: Shell): ShellResult | undefined {
+function followBuiltin([name = "", ...args]: readonly string[], shell: Shell): ShellResult | undefined {
   if (name === "[" || name === "test") return status(testCondition(name === "[" ? args.slice(0, -1) : args, shell));
   if (/^(exit|return|break|continue)$/.test(name)) {
     shell.jump = name;
@@ -308,10 +327,10 @@ function builtin([name = "", ...args]: readonly string[], shell: Shell): ShellRe
 }
 
 /** Expands a word into arguments, with word splitting and globs. */
-function fields(word: Word, shell: Shell): readonly string[] {
+function expandToArguments(word: Word, shell: Shell): readonly string[] {
   const parts = word.parts?.map((part) => {
     const text = expand(part, shell);
-    return part.type.endsWith("Expansion") ? text.replace(/\s+/g, separator) : text;
+    return part.type.endsWith("Expansion") ? text.replace(/\s+/g, wordSeparator) : text;
   });
   const text = parts?.join("") ?? word.value;
 
@@ -320,7 +339,7 @@ function fields(word: Word, shell: Shell): readonly string[] {
     if (found.length > 0) return found;
   }
 
-  return text === "" && /^["']/.test(word.text) ? [""] : text.split(separator).filter(Boolean);
+  return text === "" && /^["']/.test(word.text) ? [""] : text.split(wordSeparator).filter(Boolean);
 }
 
 function matchFiles(pattern: string, { texts }: Trace): readonly string[] {
@@ -339,7 +358,7 @@ function expand(part: Word | WordPart, shell: Shell): string {
     case "ProcessSubstitution":
       return shell.trace.temporary(follow(part.script, subshell(shell)).output);
     case "SimpleExpansion":
-      return parameter(part.text.slice(1), shell) ?? shell.trace.unknown(part.text);
+      return lookUpParameter(part.text.slice(1), shell) ?? shell.trace.unknown(part.text);
     case "ParameterExpansion":
       return expandParameter(part, shell) ?? shell.trace.unknown(part.text);
     default:
@@ -351,7 +370,7 @@ function expandParameter(
   { parameter: name, operation, prefix, index }: ParameterExpansionPart,
   shell: Shell,
 ): string | undefined {
-  const value = parameter(name, shell);
+  const value = lookUpParameter(name, shell);
   if (name === "BASH_SOURCE" && !operation) return shell.args[0];
   const isUnsupported = prefix || (index && index.text !== "@");
   if (isUnsupported || (operation && operation.type !== "Default")) return undefined;
@@ -363,10 +382,10 @@ function expandParameter(
     return assigned;
   }
   if (value === undefined || (operation && !operation.operator.endsWith("?"))) return undefined;
-  return index ? separator + value : value;
+  return index ? wordSeparator + value : value;
 }
 
-function parameter(name: string, { args, variables }: Shell): string | undefined {
-  if (name === "@") return separator + args.slice(1).join(separator);
+function lookUpParameter(name: string, { args, variables }: Shell): string | undefined {
+  if (name === "@") return wordSeparator + args.slice(1).join(wordSeparator);
   return /^\d$/.test(name) ? (args[Number(name)] ?? "") : variables.get(name);
 }

@@ -2,8 +2,14 @@ import { type Shell, type ShellResult, success } from "./follow-shell.ts";
 import { dataListAt, dataTextAt, readData, valueAt } from "./read-data.ts";
 import { type Trace, writtenRole } from "./trace.ts";
 
-const query =
-  /^(?:select\([^()]*\) *\| *)?\(?(?<path>(?:\.[\w-]+|\.?\["[^"]+"\]|\."[^"]+")+)(?: *== *"(?<equals>[^"]*)")?\)?(?: *\/\/ *"(?<otherwise>[^"]*)")?(?: *\| *select\(\.\))?$/;
+const queryParts = [
+  /^(?:select\([^()]*\) *\| *)?/, // select(…) |
+  /\(?(?<path>(?:\.[\w-]+|\.?\["[^"]+"\]|\."[^"]+")+)/, // (.a["b"]."c"
+  /(?: *== *"(?<equals>[^"]*)")?\)?/, // == "x")
+  /(?: *\/\/ *"(?<otherwise>[^"]*)")?/, // the default: // "y"
+  /(?: *\| *select\(\.\))?$/, // | select(.)
+];
+const query = new RegExp(queryParts.map(({ source }) => source).join(""));
 
 /**
  * Simulates a yq query that reads one value from one file. Returns undefined for any other query.
@@ -11,13 +17,14 @@ const query =
  * The supported form is `select(…) | (.a.b == "c") // "d"`, in which everything except the path is optional.
  */
 export function followYq(args: readonly string[], input: string, { trace, folder }: Shell): ShellResult | undefined {
-  const [expression = "", name, more] = args.filter(
+  const [expression = "", fileName, secondFile] = args.filter(
     (arg) => !/^(e|eval|-[erN]*|--exit-status|--raw-output)$/.test(arg),
   );
   const { path, equals, otherwise } = query.exec(expression.trim())?.groups ?? {};
-  const content = name === undefined ? input : trace.read(folder, name);
-  const [layer, second] = trace.layers(content);
-  if (path === undefined || layer === undefined || second || more || trace.describe(content)) return undefined;
+  const content = fileName === undefined ? input : trace.read(folder, fileName);
+  const [layer, secondLayer] = trace.layers(content);
+  if (path === undefined || layer === undefined || secondLayer || secondFile || trace.describe(content))
+    return undefined;
 
   const role = path === ".machine.type" ? writtenRole(trace.texts.get(layer.file)) : undefined;
   const value = role ?? lookUp(layer.file, path, trace);
@@ -26,6 +33,7 @@ export function followYq(args: readonly string[], input: string, { trace, folder
   const result = equals === undefined ? value : String(trace.known(value) === equals);
   if (!/^(null|false)$/.test(trace.known(result) ?? "")) return success(result);
 
+  // For null and false, yq prints the default if there is one. Otherwise, it fails if it was called with `-e`.
   const setsExitStatus = args.some((arg) => /^-(\w*e|-exit)/.test(arg));
   return { output: otherwise ?? result, ok: otherwise !== undefined || !setsExitStatus };
 }

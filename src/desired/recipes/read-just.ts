@@ -1,14 +1,23 @@
+/** Reads justfiles (https://just.systems), so that their recipes can be simulated ("followed") without running them. */
 import { posix } from "node:path";
 import { loadDotenv } from "./follow-program.ts";
 import { exportVariable, followShell, type Shell, subshell, success } from "./follow-shell.ts";
 import { type Recipe, typedArguments } from "./recipe.ts";
 import { root, type Texts } from "./trace.ts";
 
-/** Matches a recipe, and captures its attributes, name, parameters and body. */
+/**
+ * Matches a recipe, and captures its attributes, name, parameters and body:
+ *
+ *     [private]
+ *     apply node mode="auto": dependency
+ *       talosctl apply-config …
+ */
 const recipePattern =
   /^((?:\[.*\]\n){0,20})@?([\w-]+)(?![\w-])((?:"[^"\n]*"|'[^'\n]*'|[^:\n"'])*):(?!=).*\n((?:[ \t].*\n|\n)*)/gm;
 /** Matches a parameter, and captures its variadic sign, its `$` for export, its name and its default. */
 const parameterPattern = /([*+]?)(\$?)([\w-]+)(?: *= *("[^"]*"|'[^']*'|\(.*\)|\S+))?/g;
+/** Matches one token of an expression: a string, a `command`, a comment, a name or a call, or any other character. */
+const tokenPattern = /"[^"]*"|'[^']*'|`[^`]*`|#.*|[\w-]+(?:\((?:'[^']*'|"[^"]*"|[^()'"])*\))?|\S/g;
 
 interface Scope {
   readonly file: string;
@@ -33,10 +42,10 @@ export function readJust(texts: Texts, file: string): readonly Recipe[] {
       name,
       text,
       follow(shell, input, args) {
-        const folder = /working-directory(?:\(| := )["']([^"']+)/.exec(
-          attributes + (/^set working-.*/m.exec(settings) ?? ""),
-        )?.[1];
-        shell.folder = shell.trace.path(posix.dirname(isImported ? main : file), folder ?? "");
+        shell.folder = shell.trace.path(
+          posix.dirname(isImported ? main : file),
+          workingDirectory(attributes, settings),
+        );
 
         const scope = { file, shell, values: new Map([["justfile_dir()", posix.join(root, posix.dirname(main))]]) };
         loadJustDotenv(`${settings}\n${texts.get(main)}`, posix.dirname(main), shell);
@@ -54,6 +63,12 @@ export function readJust(texts: Texts, file: string): readonly Recipe[] {
   );
 }
 
+/** Reads `[working-directory("a")]`, or else `set working-directory := "a"`. Returns "" if there is neither. */
+function workingDirectory(attributes: string, settings: string): string {
+  const setting = /^set working-.*/m.exec(settings)?.[0] ?? "";
+  return /working-directory(?:\(| := )["']([^"']+)/.exec(attributes + setting)?.[1] ?? "";
+}
+
 /** Follows each line in a new shell, as just and Make do. */
 export function followLines(body: string, shell: Shell, input: string) {
   let result = success();
@@ -64,6 +79,7 @@ export function followLines(body: string, shell: Shell, input: string) {
   return result;
 }
 
+/** Loads the file of `set dotenv-path := "a.env"`, or `.env` for `set dotenv-load`. */
 function loadJustDotenv(text: string, folder: string, shell: Shell): void {
   const settings = text.match(/^set dotenv-(?!.*false).*/gm)?.join();
   if (settings) loadDotenv(posix.join(root, folder, settings.split(/["']/)[1] ?? ".env"), shell);
@@ -77,38 +93,39 @@ function assignVariables(text: string, scope: Scope): void {
   }
 }
 
+/** Assigns a recipe's parameters in `scope`, and returns their values. Without `args`, they are guessed by name. */
 function bindParameters(text: string, args: readonly string[] | undefined, scope: Scope): readonly string[] {
   const { trace } = scope.shell;
   const parameters = [...text.matchAll(parameterPattern)];
-  const typed = typedArguments(
-    parameters.map((match) => match[3] ?? ""),
+  const guessed = typedArguments(
+    parameters.map(([, _variadic, _exported, name = ""]) => name),
     trace,
   );
 
   return parameters.flatMap(([, variadic, exported, name = "", fallback], index) => {
-    const given = args?.slice(index, variadic ? undefined : index + 1) ?? [typed.get(name) ?? []].flat();
-    if (given.length === 0) {
-      if (fallback) given.push(evaluate(fallback, scope));
-      else if (!variadic) given.push(trace.unknown(`the argument ${name}`));
+    const words = args?.slice(index, variadic ? undefined : index + 1) ?? [guessed.get(name) ?? []].flat();
+    if (words.length === 0) {
+      if (fallback) words.push(evaluate(fallback, scope));
+      else if (!variadic) words.push(trace.unknown(`the argument ${name}`));
     }
 
-    scope.values.set(name, given.join(" "));
-    if (exported) exportVariable(scope.shell, name, given.join(" "));
-    return given;
+    scope.values.set(name, words.join(" "));
+    if (exported) exportVariable(scope.shell, name, words.join(" "));
+    return words;
   });
 }
 
 /** Evaluates a just expression. Supports strings, variables, commands and folder functions, joined by `+` or `/`. */
 function evaluate(expression: string, scope: Scope): string {
   const { file, shell, values } = scope;
-  const tokens = expression.match(/"[^"]*"|'[^']*'|`[^`]*`|#.*|[\w-]+(?:\((?:'[^']*'|"[^"]*"|[^()'"])*\))?|\S/g) ?? [];
+  const tokens = expression.match(tokenPattern) ?? [];
   const parts = tokens.map((token) => {
     const command = /^`(.*)`$|^shell\('([^']*)'\)$/.exec(token);
     if (command) return followShell(command[1] ?? command[2] ?? "", subshell(shell)).output.trimEnd();
     if (/^["']/.test(token)) return token.slice(1, -1);
     if (/^[+/#]/.test(token)) return token === "/" ? token : "";
     if (/^(source|module)_dir(ectory)?\(\)$/.test(token)) return posix.join(root, posix.dirname(file));
-    if (token.startsWith("quote(")) return `'${evaluate(token.slice(6, -1), scope)}'`;
+    if (token.startsWith("quote(")) return `'${evaluate(token.slice("quote(".length, -1), scope)}'`;
     return values.get(token.replace("_directory()", "_dir()"));
   });
   return parts.includes(undefined) ? shell.trace.unknown(expression) : parts.join("");

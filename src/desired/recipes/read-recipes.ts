@@ -40,12 +40,13 @@ export const withoutComments = (text: string): string => text.replace(/^[ \t]*#.
 
 /** Simulates a recipe for `trace.node`, and returns its output. Applied configs are recorded in `trace.applied`. */
 export function followRecipe(recipe: Recipe, recipes: readonly Recipe[], trace: Trace): string {
-  const nearestFirst = recipes.toSorted((a, b) => Number(b.file === recipe.file) - Number(a.file === recipe.file));
+  const sameFileFirst = recipes.toSorted((a, b) => Number(b.file === recipe.file) - Number(a.file === recipe.file));
   const program: Shell["program"] = (words, input, shell) => {
-    const call = findCall(words, nearestFirst);
+    const call = findCall(words, sameFileFirst);
     if (call === undefined || trace.commandsLeft-- <= 0) return followProgram(words, input, shell);
 
     const result = call.recipe.follow(subshell(shell, { variables: exportedVariables(shell) }), input, call.args);
+    // If a config goes in and something else comes out, treat the recipe as an unknown program, which keeps the layers.
     const isUnknownFilter =
       trace.layers(input).length > 0 && trace.layers(result.output).length === 0 && result.output !== "";
     return isUnknownFilter ? followProgram(words, input, shell) : result;
@@ -84,41 +85,53 @@ function findCall([tool, ...words]: readonly string[], recipes: readonly Recipe[
   return recipe && { recipe, args: rest };
 }
 
+/** Matches a rule such as `apply-%: deps`, and captures its target and its tab-indented commands. */
+const makeRule = /^([\w%./-]+|\$\(\w+\)[\w./-]+) *:(?!=).*\n((?:\t(?:.*\\\n)*.*\n|\n)+)/gm;
+/** Matches `export NAME := value`, and captures the optional `export`, the name and the value. */
+const makeAssignment = /^ *(export )?(\w+) *[:?+]?= *([^#\n]*)/gm;
+/** Matches `$(…)` with one level of nested parentheses, `${NAME}`, or a single character as in `$*`. */
+const makeReference = /\$(?:\(((?:[^()]|\([^()]*\))*)\)|\{(\w+)\}|(.))/g;
+
 function readMakefile(texts: Texts, file: string): readonly Recipe[] {
   const source = `${texts.get(file)}\n`;
-  return [...source.matchAll(/^([\w%./-]+|\$\(\w+\)[\w./-]+) *:(?!=).*\n((?:\t(?:.*\\\n)*.*\n|\n)+)/gm)].map(
-    ([, name = "", text = ""]) => ({
-      tool: "make",
-      file,
-      name,
-      text,
-      follow(shell, input) {
-        shell.folder = posix.dirname(file);
-        const typed = typedArguments(source.match(/(?<=\$[({])\w+/g) ?? [], shell.trace);
-        const values = new Map(
-          Object.entries({ $: "$", "*": shell.trace.node.name, MAKE: "make", CURDIR: posix.join(root, shell.folder) }),
-        );
+  return [...source.matchAll(makeRule)].map(([, name = "", text = ""]) => ({
+    tool: "make",
+    file,
+    name,
+    text,
+    follow(shell, input) {
+      shell.folder = posix.dirname(file);
+      const expand = loadMakeVariables(source, shell);
+      if (source.includes(".ONESHELL")) return followShell(expand(text.replace(/^\t@/gm, "")), shell, input);
+      return followLines(expand(text), shell, input);
+    },
+  }));
+}
 
-        const fill = (line: string): string =>
-          line.replace(/\$(?:\(((?:[^()]|\([^()]*\))*)\)|\{(\w+)\}|(.))/g, (all, round, curly, single) => {
-            const key: string = round ?? curly ?? single;
-            if (key.startsWith("shell ")) return followShell(fill(key.slice(6)), subshell(shell)).output.trimEnd();
-            return typed.get(key) ?? values.get(key) ?? shell.trace.unknown(all);
-          });
-
-        for (const match of source.matchAll(/^ *(export )?(\w+) *[:?+]?= *([^#\n]*)/gm)) {
-          const [line, exported, key = "", value = ""] = match;
-          const directives = source.slice(0, match.index).match(/^(if|endif)/gm);
-          const isConditional = directives?.at(-1) === "if";
-          values.set(key, values.has(key) || isConditional ? shell.trace.unknown(line) : fill(value.trim()));
-          if (exported) exportVariable(shell, key, fill(`$(${key})`));
-        }
-
-        if (source.includes(".ONESHELL")) return followShell(fill(text.replace(/^\t@/gm, "")), shell, input);
-        return followLines(fill(text), shell, input);
-      },
-    }),
+/** Evaluates a Makefile's assignments, adds its exports to `shell`, and returns a function that expands variables. */
+function loadMakeVariables(source: string, shell: Shell): (text: string) => string {
+  const guessed = typedArguments(source.match(/(?<=\$[({])\w+/g) ?? [], shell.trace);
+  const values = new Map(
+    Object.entries({ $: "$", "*": shell.trace.node.name, MAKE: "make", CURDIR: posix.join(root, shell.folder) }),
   );
+
+  const expand = (text: string): string =>
+    text.replace(makeReference, (reference, inParentheses, inBraces, character) => {
+      const key: string = inParentheses ?? inBraces ?? character;
+      if (key.startsWith("shell "))
+        return followShell(expand(key.slice("shell ".length)), subshell(shell)).output.trimEnd();
+      return guessed.get(key) ?? values.get(key) ?? shell.trace.unknown(reference);
+    });
+
+  // A variable that is assigned twice, or under a condition, is unknown.
+  for (const match of source.matchAll(makeAssignment)) {
+    const [line, exported, key = "", value = ""] = match;
+    const directives = source.slice(0, match.index).match(/^(if|endif)/gm);
+    const isConditional = directives?.at(-1) === "if";
+    values.set(key, values.has(key) || isConditional ? shell.trace.unknown(line) : expand(value.trim()));
+    if (exported) exportVariable(shell, key, expand(`$(${key})`));
+  }
+  return expand;
 }
 
 function readMise(texts: Texts, file: string): readonly Recipe[] {
@@ -144,7 +157,11 @@ function loadMiseEnvironment(file: string, keys: readonly string[], shell: Shell
   }
 }
 
-/** Expands mise's `{{ config_root }}` and task arguments. Any other template expression becomes unknown. */
+/**
+ * Expands mise's `{{ config_root }}` and task arguments. Any other template expression becomes unknown.
+ *
+ * `{{ arg(name="node") }}` and `{{ usage.node }}` become `${usage_node}`, which `followScript` sets.
+ */
 function fillMise(text: string, trace: Trace): string {
   return text
     .replace(/\{\{ *config_root(?: *\| *canonicalize)? *\}\}/g, root)

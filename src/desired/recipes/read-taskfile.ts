@@ -1,3 +1,4 @@
+/** Reads Taskfiles (https://taskfile.dev), so that their tasks can be simulated ("followed") without running them. */
 import { posix } from "node:path";
 import { isInlineMap } from "../config/parse-data-file.ts";
 import type { InlineValue } from "../templates/jinja/index.ts";
@@ -23,20 +24,22 @@ export function readTaskfile(texts: Texts, file: string): readonly Recipe[] {
 
   return entriesAt(levels.at(-1)?.data, "tasks").map(([name, task]) => {
     const text = JSON.stringify(task ?? "");
+    // Any `{{.NAME}}` may be a parameter, unless the task computes it with a command.
     const parameters = (text.match(/(?<=\{\{[- ]*\.)\w+/g) ?? []).filter((key) => !valueAt(task, "vars", key, "sh"));
     const follow: Recipe["follow"] = (shell, input, args) => {
-      const given =
+      const callArguments =
         args?.map((arg) => [arg.replace(/=.*/s, ""), arg.replace(/^.*?=/m, "")] as const) ??
         typedArguments(parameters, shell.trace);
 
       shell.folder = posix.dirname(main);
       const folders = { ROOT_DIR: posix.join(root, shell.folder), TASKFILE_DIR: posix.join(root, posix.dirname(file)) };
-      const values: Values = new Map([...Object.entries(folders), ["CLI_ARGS", ""], ...given]);
-      for (const level of levels) enter(level, values, shell);
-      for (const [key, value] of given) values.set(key, value);
+      // The arguments are set twice: first so that the Taskfiles' variables can use them, then to override those.
+      const values: Values = new Map([...Object.entries(folders), ["CLI_ARGS", ""], ...callArguments]);
+      for (const level of levels) loadLevel(level, values, shell);
+      for (const [key, value] of callArguments) values.set(key, value);
 
-      shell.folder = shell.trace.path(shell.folder, fill(dataTextAt(task, "dir") ?? "", values, shell));
-      enter({ file, keys: ["tasks", name], data: task }, values, shell);
+      shell.folder = shell.trace.path(shell.folder, renderTaskTemplate(dataTextAt(task, "dir") ?? "", values, shell));
+      loadLevel({ file, keys: ["tasks", name], data: task }, values, shell);
 
       const commands = [
         ...dataListAt(task, "deps").filter(isInlineMap),
@@ -50,62 +53,83 @@ export function readTaskfile(texts: Texts, file: string): readonly Recipe[] {
 }
 
 /** Loads a level's `vars`, `dotenv` and `env`, in that order. */
-function enter({ file, keys, data }: Level, values: Values, shell: Shell): void {
+function loadLevel({ file, keys, data }: Level, values: Values, shell: Shell): void {
   const evaluate = (section: string, name: string, value: InlineValue) => {
     const command = dataTextAt(value, "sh");
     if (command !== undefined) {
-      const script = fill(command, values, shell);
+      const script = renderTaskTemplate(command, values, shell);
       const child = subshell(shell, { variables: new Map([...shell.variables, ...values]) });
       return followShell(script, child).output.trimEnd();
     }
     if (typeof value !== "string") return shell.trace.unknown(name);
 
+    // A lookup makes the proposed settings read the value from the Taskfile, instead of holding a copy.
     const isVersionOrId = /^v?\d+\.\d[\w.-]*$|^[\da-f]{64}$/.test(value);
     if (isVersionOrId) return shell.trace.lookup(file, [...keys, section, name], value);
-    return fill(value, values, shell);
+    return renderTaskTemplate(value, values, shell);
   };
 
   for (const [name, value] of entriesAt(data, "vars")) values.set(name, evaluate("vars", name, value));
-  for (const name of dataListAt(data, "dotenv").toReversed()) loadDotenv(fill(String(name), values, shell), shell);
+  for (const name of dataListAt(data, "dotenv").toReversed())
+    loadDotenv(renderTaskTemplate(String(name), values, shell), shell);
   for (const [name, value] of entriesAt(data, "env")) exportVariable(shell, name, evaluate("env", name, value));
 }
 
 function followCommand(command: InlineValue, values: Values, shell: Shell, input: string) {
   const task = dataTextAt(command, "task");
   if (task === undefined)
-    return followShell(fill(dataTextAt(command) ?? dataTextAt(command, "cmd") ?? "", values, shell), shell, input);
+    return followShell(
+      renderTaskTemplate(dataTextAt(command) ?? dataTextAt(command, "cmd") ?? "", values, shell),
+      shell,
+      input,
+    );
 
   const passed = entriesAt(command, "vars").map(([name, value]) => [
     name,
-    fill(dataTextAt(value) ?? shell.trace.unknown(name), values, shell),
+    renderTaskTemplate(dataTextAt(value) ?? shell.trace.unknown(name), values, shell),
   ]);
   const args = [...typedArguments([...values.keys()], shell.trace), ...passed].map((entry) => entry.join("="));
   return shell.program(["task", task, ...args], input, shell);
 }
 
+/** Matches an `if`, `range` or `with` block without nested blocks, and captures its keyword, condition and body. */
+const innermostBlock =
+  /\{\{[- ]*(if|range|with) ([^{}]*?)(?<![- ])[- ]*\}\}((?:(?!\{\{[- ]*(?:if|range|with) ).)*?)\{\{[- ]*end[- ]*\}\}/s;
+/** Matches a block's body if it only has talosctl flags that don't change the config. */
+const onlyHarmlessFlags = /^(\s|\\|--insecure|--dry-run|-i|--mode[ =]\S+)*$/;
+
 /** Renders a Task template. Supports `{{.NAME}}`, `default` and simple conditions. Anything else becomes unknown. */
-function fill(text: string, values: Values, shell: Shell): string {
-  const { trace, variables } = shell;
-  const operand = (action: string) => {
-    const [, name = "", fallback] = /^\.(\w+)(?: *\| *default "([^"]*)")?$/.exec(action) ?? [];
-    const value = /^"([^"]*)"$/.exec(action)?.[1] ?? values.get(name) ?? variables.get(name);
-    return (value || fallback) ?? value ?? trace.unknown(action);
-  };
+function renderTaskTemplate(text: string, values: Values, shell: Shell): string {
+  // Resolve the blocks one at a time, from the inside out, and then the remaining actions.
+  const resolved = text.replace(innermostBlock, (_, keyword, condition, body) =>
+    chooseBranch({ keyword, condition, body }, values, shell),
+  );
+  if (resolved !== text) return renderTaskTemplate(resolved, values, shell);
+  return text.replace(/\{\{(.{0,500}?)\}\}/g, (_, action) =>
+    evaluateOperand(action.replace(/^[- ]+|[- ]+$/g, ""), values, shell),
+  );
+}
 
-  const innermost =
-    /\{\{[- ]*(if|range|with) ([^{}]*?)(?<![- ])[- ]*\}\}((?:(?!\{\{[- ]*(?:if|range|with) ).)*?)\{\{[- ]*end[- ]*\}\}/s;
-  const decided = text.replace(innermost, (_, keyword, condition: string, body: string) => {
-    if (/^(\s|\\|--insecure|--dry-run|-i|--mode[ =]\S+)*$/.test(body)) return "";
-    const [, operator, ...operands] = /^(eq|ne) (\S+) (\S+)$/.exec(condition) ?? ["", "ne", condition, '""'];
-    const [left, right] = operands.map((word) => trace.known(operand(word)));
-    if (keyword !== "if" || body.includes("else if") || left === undefined || right === undefined)
-      return trace.unknown(`${keyword} ${condition}: ${body}`);
+type Block = Readonly<Record<"keyword" | "condition" | "body", string>>;
 
-    const [whenTrue = "", whenFalse = ""] = body.split(/\{\{[- ]*else[- ]*\}\}/);
-    const holds = operator === "eq" ? left === right : left !== right;
-    return holds ? whenTrue : whenFalse;
-  });
+function chooseBranch({ keyword, condition, body }: Block, values: Values, shell: Shell): string {
+  if (onlyHarmlessFlags.test(body)) return "";
 
-  if (decided !== text) return fill(decided, values, shell);
-  return text.replace(/\{\{(.{0,500}?)\}\}/g, (_, action) => operand(action.replace(/^[- ]+|[- ]+$/g, "")));
+  // `if .A` is read as `if ne .A ""`.
+  const [operator, ...operands] = /^(eq|ne) (\S+) (\S+)$/.exec(condition)?.slice(1) ?? ["ne", condition, '""'];
+  const [left, right] = operands.map((word) => shell.trace.known(evaluateOperand(word, values, shell)));
+  if (keyword !== "if" || body.includes("else if") || left === undefined || right === undefined)
+    return shell.trace.unknown(`${keyword} ${condition}: ${body}`);
+
+  const [whenTrue = "", whenFalse = ""] = body.split(/\{\{[- ]*else[- ]*\}\}/);
+  const isTrue = operator === "eq" ? left === right : left !== right;
+  return isTrue ? whenTrue : whenFalse;
+}
+
+/** Evaluates `"text"`, `.NAME` or `.NAME | default "text"`. The default also replaces an empty value. */
+function evaluateOperand(operand: string, values: Values, { trace, variables }: Shell): string {
+  const [, name = "", fallback] = /^\.(\w+)(?: *\| *default "([^"]*)")?$/.exec(operand) ?? [];
+  const value = /^"([^"]*)"$/.exec(operand)?.[1] ?? values.get(name) ?? variables.get(name);
+  if (value) return value;
+  return fallback ?? value ?? trace.unknown(operand);
 }

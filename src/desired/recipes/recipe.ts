@@ -11,7 +11,8 @@ export interface Recipe {
   follow(shell: Shell, input: string, args?: readonly string[]): ShellResult;
 }
 
-const nodeParameters = [/^(node|host|machine)_?(name)?$/i, /^(node_?)?(ip|name|address|target|n)$/i];
+/** The names of a parameter that takes the node, the most likely first: `NODE_NAME` wins over `ip`. */
+const nodeParameterPatterns = [/^(node|host|machine)_?(name)?$/i, /^(node_?)?(ip|name|address|target|n)$/i];
 
 /**
  * Guesses the arguments that a user would type for the trace's node, by parameter name.
@@ -20,17 +21,19 @@ const nodeParameters = [/^(node|host|machine)_?(name)?$/i, /^(node_?)?(ip|name|a
  */
 export function typedArguments(names: readonly string[], trace: Trace): Map<string, string> {
   const { node } = trace;
-  const name = nodeParameters.flatMap((pattern) => names.filter((parameter) => pattern.test(parameter)))[0];
-  const cluster = names.find((parameter) => /^cluster$/i.test(parameter));
+  const nodeParameter = nodeParameterPatterns.flatMap((pattern) =>
+    names.filter((parameter) => pattern.test(parameter)),
+  )[0];
+  const clusterParameter = names.find((parameter) => /^cluster$/i.test(parameter));
   const folder = clusterFolder(node.file);
 
-  const typed = new Map<string, string>();
-  if (name !== undefined) typed.set(name, node.name);
-  if (cluster !== undefined && folder !== undefined) typed.set(cluster, folder);
-  if (cluster !== undefined) trace.cluster = folder;
+  const guessed = new Map<string, string>();
+  if (nodeParameter !== undefined) guessed.set(nodeParameter, node.name);
+  if (clusterParameter !== undefined && folder !== undefined) guessed.set(clusterParameter, folder);
+  if (clusterParameter !== undefined) trace.cluster = folder;
   for (const role of names.filter((parameter) => /^((machine|node)_?)?(role|type)$/i.test(parameter)))
-    typed.set(role, node.role ?? trace.unknown(`the argument ${role}`));
-  return typed;
+    guessed.set(role, node.role ?? trace.unknown(`the argument ${role}`));
+  return guessed;
 }
 
 /** Guesses a cluster's name from a path: the innermost folder without a generic name such as `talos`. */

@@ -32,20 +32,20 @@ export async function lookUpReferences(
   }
 
   const groups = Map.groupBy(references, ({ scheme }) => scheme);
-  const answers = await withDeadline(options, [...groups.keys()], (signal) =>
+  const entriesByStore = await withDeadline(options, [...groups.keys()], (signal) =>
     Promise.all([...groups].map(([scheme, group]) => readStore(scheme, group, stores, signal))),
   );
-  return new Map(answers.flat());
+  return new Map(entriesByStore.flat());
 }
 
-type Answer = readonly [reference: string, lookup: SecretLookup];
+type LookupEntry = readonly [reference: string, lookup: SecretLookup];
 
 async function readStore(
   scheme: string,
   references: readonly SecretReference[],
   stores: readonly SecretStore[],
   signal: AbortSignal,
-): Promise<readonly Answer[]> {
+): Promise<readonly LookupEntry[]> {
   const store = stores.find((candidate) => candidate.scheme === scheme);
   if (store === undefined) {
     const reason = `no store is set up for ${scheme}://; add ${settingFor.get(scheme) ?? "one"} to the settings`;
@@ -63,6 +63,7 @@ async function readStore(
 /** Trims trailing newlines, as a shell does. Refuses values that would only fail later on the node. */
 function checkValue(lookup: SecretLookup): SecretLookup {
   if (lookup.kind === "missing") return lookup;
+  // The lookbehind prevents quadratic search time in a long run of newlines.
   const value = lookup.value.replace(/(?<![\r\n])[\r\n]+$/, "");
   if (isReference(value)) return { kind: "missing", reason: "its value is another reference" };
   if (value.startsWith(sopsValue)) return { kind: "missing", reason: "its value is still encrypted with SOPS" };
@@ -78,13 +79,13 @@ async function withDeadline<T>(
   signal.throwIfAborted();
 
   const deadline = AbortSignal.timeout(timeoutMs);
-  const end = new AbortController();
-  const ended = AbortSignal.any([signal, deadline, end.signal]);
+  const cleanup = new AbortController();
+  const combinedSignal = AbortSignal.any([signal, deadline, cleanup.signal]);
   const { promise: aborted, reject } = Promise.withResolvers<never>();
-  ended.addEventListener("abort", () => reject(ended.reason), { once: true });
+  combinedSignal.addEventListener("abort", () => reject(combinedSignal.reason), { once: true });
 
   try {
-    return await Promise.race([read(ended), aborted]);
+    return await Promise.race([read(combinedSignal), aborted]);
   } catch (error) {
     if (signal.aborted) throw signal.reason;
     if (!deadline.aborted) throw error;
@@ -95,6 +96,6 @@ async function withDeadline<T>(
       cause: error,
     });
   } finally {
-    end.abort();
+    cleanup.abort();
   }
 }

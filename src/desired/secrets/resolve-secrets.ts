@@ -54,24 +54,26 @@ export async function resolveSecrets(
   const lookups = await lookUpReferences(collectReferences(accepted, schemes), stores, { signal, timeoutMs });
 
   const lookUp: LookUp = (text) => lookups.get(text);
-  const resolved = new SubtreeCache<ConfigNode>();
+  const cache = new SubtreeCache<ConfigNode>();
   return configs.map((config, index) => {
     const problem = problems[index];
     if (problem)
       return { kind: "failed", error: new UserError(problem.message, { ...problem, code: "secret_missing" }) };
 
-    const { documents, missing } = replaceReferences(config, schemes, lookUp, resolved);
+    const { documents, missing } = replaceReferences(config, schemes, lookUp, cache);
     if (missing.length > 0) return { kind: "failed", error: missingError(missing) };
     return { kind: "resolved", config: { documents } };
   });
 }
 
-const marked = new SubtreeCache<ConfigNode>();
+const markingCache = new SubtreeCache<ConfigNode>();
 
 /** Wraps each reference in a `Secret` without resolving it, so that redaction knows where the secrets are. */
 export function markReferences(config: MachineConfig, stores: readonly SecretStore[]): MachineConfig {
   const schemes = [...knownSchemes, ...stores.map((store) => store.scheme)];
-  return { documents: replaceReferences(config, schemes, (value) => ({ kind: "found", value }), marked).documents };
+  return {
+    documents: replaceReferences(config, schemes, (value) => ({ kind: "found", value }), markingCache).documents,
+  };
 }
 
 /** Finds `ak://`, `op://` and `env://` references that the settings have no store for. No store is contacted. */
@@ -130,15 +132,15 @@ interface MissingReference {
 
 /**
  * Replaces a config's references with `Secret` values, and lists the references that have no value.
- * @param replaced a cache of subtrees. Only share it between calls with the same `lookUp`.
+ * @param cache the subtrees that are already replaced. Only share it between calls with the same `lookUp`.
  */
 function replaceReferences(
   config: MachineConfig,
   schemes: readonly string[],
   lookUp: LookUp,
-  replaced: SubtreeCache<ConfigNode>,
+  cache: SubtreeCache<ConfigNode>,
 ) {
-  const inputs = schemes.join();
+  const cacheKey = schemes.join();
   const missing: MissingReference[] = [];
   const documents = config.documents.map((document): ConfigDocument => {
     const root = replace(document.root, []);
@@ -148,11 +150,11 @@ function replaceReferences(
       if (node.kind === "scalar") return insertSecrets(node, path);
 
       const missingBefore = missing.length;
-      const result = replaced.get(node, inputs, () =>
+      const result = cache.get(node, cacheKey, () =>
         mapChildren(node, (child, step) => replace(child, [...path, step])),
       );
       // Each config has to report its own missing references.
-      if (missing.length > missingBefore) replaced.forget(node);
+      if (missing.length > missingBefore) cache.forget(node);
       return result;
     }
 
@@ -160,11 +162,11 @@ function replaceReferences(
       const references = referencesOf(node, schemes);
       if (references.length === 0 || typeof node.value !== "string") return node;
 
-      const written = node.value;
+      const original = node.value;
       const pieces: SecretPiece[] = [];
-      let end = 0;
+      let copiedUpTo = 0;
       for (const reference of references) {
-        const { text, index, end: next } = reference;
+        const { text, index, end } = reference;
         const lookup = lookUp(text);
         if (lookup === undefined) throw new Error("a reference was not looked up");
         if (lookup.kind === "missing") {
@@ -173,10 +175,10 @@ function replaceReferences(
         }
 
         const inserted = insertedText(lookup, reference, node);
-        pieces.push({ text: written.slice(end, index) }, { text: inserted, reference: text });
-        end = next;
+        pieces.push({ text: original.slice(copiedUpTo, index) }, { text: inserted, reference: text });
+        copiedUpTo = end;
       }
-      pieces.push({ text: written.slice(end) });
+      pieces.push({ text: original.slice(copiedUpTo) });
 
       const texts = references.map(({ text }) => text);
       const secret = new Secret(joinPieces(pieces), texts, pieces);
@@ -206,12 +208,12 @@ function decodePem(base64: string): string {
   return text.includes("-----BEGIN ") ? text : base64;
 }
 
-const maxNamed = 5;
+const maxListed = 5;
 
 /** Builds the error for unresolved references. They are grouped by reason, which is usually the same for all. */
 function missingError(missing: readonly MissingReference[]): UserError {
   const described = [...Map.groupBy(missing, ({ reason }) => reason)].map(([reason, references]) => {
-    const named = firstFew(references, maxNamed).map((reference) => nameReference(reference, missing.length === 1));
+    const named = firstFew(references, maxListed).map((reference) => nameReference(reference, missing.length === 1));
     const more = references.length - named.length;
     return `${named.join(", ")}${more === 0 ? "" : ` and ${more} more`}: ${reason}`;
   });

@@ -1,4 +1,4 @@
-/** Checks `after` and `soak`, which put the clusters in an order. */
+/** Checks `after`, the clusters to sync first, and `soak`, how long those clusters must have run a commit. */
 
 import type { Problem } from "../../shared/errors.ts";
 import { nearestName } from "../../shared/nearest-name.ts";
@@ -9,15 +9,15 @@ import { type SettingsDocument, settingsError } from "./settings-problem.ts";
 /** How long a merge counts as an approval: two weekly maintenance windows. */
 export const approvalDays = 14;
 
-/** Validates the order. @throws UserError `settings_invalid` if a cluster would wait forever, or `soak` has no effect */
+/** Throws `settings_invalid` if a cluster would wait forever, or if `soak` has no effect. */
 export function checkOrder(source: SettingsDocument, clusters: readonly Cluster[]): void {
-  const refuse = ({ name }: Cluster, key: string, problem: Problem | undefined) => {
+  const throwIfProblem = ({ name }: Cluster, key: string, problem: Problem | undefined) => {
     if (problem) throw settingsError(source, { path: ["clusters", name, key], ...problem });
   };
 
-  for (const cluster of clusters) refuse(cluster, "after", findWrongAfter(cluster, clusters));
+  for (const cluster of clusters) throwIfProblem(cluster, "after", findWrongAfter(cluster, clusters));
   // Soak times are summed along `after`, so all cycles must be ruled out first.
-  for (const cluster of clusters) refuse(cluster, "soak", findWrongSoak(cluster, clusters));
+  for (const cluster of clusters) throwIfProblem(cluster, "soak", findWrongSoak(cluster, clusters));
 }
 
 function findWrongAfter(cluster: Cluster, clusters: readonly Cluster[]): Problem | undefined {

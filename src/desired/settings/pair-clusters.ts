@@ -60,7 +60,7 @@ export async function pairClusters(revisions: Revisions, options: PairOptions): 
 
 const sidesOf = ({ cluster, baseCluster }: ClusterPair) => [cluster, baseCluster];
 
-/** Sets `neighborPaths` from the other pairs. A diff skips its neighbors' files, so each neighbor needs its own diff. */
+/** Sets `neighborPaths` to the other pairs' files. A diff skips those files, so each neighbor needs its own diff. */
 function withNeighbors(pair: ClusterPair, pairs: readonly ClusterPair[]): ClusterPair {
   const others = pairs.filter((other) => other !== pair);
   const neighborPaths = others.flatMap(sidesOf).flatMap(configPaths);
@@ -71,7 +71,7 @@ function withNeighbors(pair: ClusterPair, pairs: readonly ClusterPair[]): Cluste
  * Takes the nodes that move to another cluster out of the base, so that the diff doesn't show them as removed.
  *
  * For example, `plum` leaves `east`, and its IP address appears in `west`. The diff of `east` then says "Moved to the
- * cluster west: plum". If `west` already had that address, the clusters only use the same subnet, and `plum` is removed.
+ * cluster west: plum". If `west` already had that address, the clusters only share a subnet, and `plum` is removed.
  */
 function withoutMoved(pair: ClusterPair, heads: readonly Cluster[], bases: readonly Cluster[]): ClusterPair {
   const { cluster, baseCluster } = pair;
@@ -83,13 +83,14 @@ function withoutMoved(pair: ClusterPair, heads: readonly Cluster[], bases: reado
   };
 
   const byTarget = Map.groupBy(baseCluster.nodes, targetOf);
+  const unmovedNodes = byTarget.get(undefined) ?? [];
   const moves = [...byTarget].flatMap(([target, nodes]) =>
     target === undefined ? [] : `Moved to the cluster ${target}: ${nodes.map(({ name }) => name).join(", ")}`,
   );
   if (moves.length === 0) return pair;
   return {
     cluster: { ...cluster, detected: { doubts: [], ...cluster.detected, moves } },
-    baseCluster: { ...baseCluster, nodes: byTarget.get(undefined) ?? [] },
+    baseCluster: { ...baseCluster, nodes: unmovedNodes },
   };
 }
 
@@ -152,17 +153,17 @@ function similarity(head: Cluster, base: Cluster): number {
 /** Turns a match into a pair by filling in a missing side, and keeps only the nodes that can be compared. */
 async function completePair(match: Match, revisions: Revisions, signal: AbortSignal): Promise<ClusterPair> {
   if (match.head === undefined) {
-    const [baseCluster, cluster] = await findOtherSide(match.base, revisions.base, revisions.head, signal);
+    const [baseCluster, cluster] = await inferMissingSide(match.base, revisions.base, revisions.head, signal);
     return { cluster, baseCluster };
   }
   if (match.base === undefined) {
-    const [cluster, baseCluster] = await findOtherSide(match.head, revisions.head, revisions.base, signal);
+    const [cluster, baseCluster] = await inferMissingSide(match.head, revisions.head, revisions.base, signal);
     return { cluster, baseCluster };
   }
 
   const [cluster, baseCluster] = await Promise.all([
-    withoutOverlooked(match.head, match.base, revisions.base, signal),
-    withoutOverlooked(match.base, match.head, revisions.head, signal),
+    withoutUndetected(match.head, match.base, revisions.base, signal),
+    withoutUndetected(match.base, match.head, revisions.head, signal),
   ]);
   return { cluster, baseCluster };
 }
@@ -179,9 +180,9 @@ async function completePair(match: Match, revisions: Revisions, signal: AbortSig
  *
  * @returns the cluster for `own`, then the cluster for `other`
  */
-async function findOtherSide(cluster: Cluster, own: RepositoryFiles, other: RepositoryFiles, signal: AbortSignal) {
+async function inferMissingSide(cluster: Cluster, own: RepositoryFiles, other: RepositoryFiles, signal: AbortSignal) {
   const { config } = cluster;
-  const absent = { ...cluster, nodes: [], config: { ...config, todo: [] } };
+  const withoutNodes = { ...cluster, nodes: [], config: { ...config, todo: [] } };
   const otherPaths = new Set(await other.list("", { signal }));
 
   // If the cluster's main file, such as topf.yaml, still exists, keep the nodes so that rendering reports the error.
@@ -190,8 +191,8 @@ async function findOtherSide(cluster: Cluster, own: RepositoryFiles, other: Repo
 
   const hasItsFiles = cluster.nodes.some((node) => filesOf(cluster, node).every((path) => otherPaths.has(path)));
   const mayStillExist = hasItsFiles || (await mayBeReplaced(own, other, signal));
-  if (mayStillExist) return [absent, absent] as const;
-  return [cluster, absent] as const;
+  if (mayStillExist) return [withoutNodes, withoutNodes] as const;
+  return [cluster, withoutNodes] as const;
 }
 
 /** Checks for a file that only the other revision has, and that may build the same nodes with another tool. */
@@ -211,12 +212,12 @@ async function mayBeReplaced(own: RepositoryFiles, other: RepositoryFiles, signa
  * For example, a pull request overwrites `nodes/plum.yaml` with a Kubernetes manifest, so `plum` is no longer detected.
  * The file is still there, so the diff must not say that `plum` is removed.
  */
-async function withoutOverlooked(cluster: Cluster, other: Cluster, otherFiles: RepositoryFiles, signal: AbortSignal) {
+async function withoutUndetected(cluster: Cluster, other: Cluster, otherFiles: RepositoryFiles, signal: AbortSignal) {
   const paths = new Set(await otherFiles.list("", { signal }));
   const hasOwnFiles = cluster.config.patches.some(({ path, optional }) => !optional && path.includes("{node}"));
   const hasItsFiles = (node: NodeEntry) => hasOwnFiles && filesOf(cluster, node).every((path) => paths.has(path));
-  const isOverlooked = (node: NodeEntry) => !other.nodes.some(({ name }) => name === node.name) && hasItsFiles(node);
-  return { ...cluster, nodes: cluster.nodes.filter((node) => !isOverlooked(node)) };
+  const isUndetected = (node: NodeEntry) => !other.nodes.some(({ name }) => name === node.name) && hasItsFiles(node);
+  return { ...cluster, nodes: cluster.nodes.filter((node) => !isUndetected(node)) };
 }
 
 /** Lists a node's required patches, or the base if there are none. */
@@ -245,12 +246,12 @@ function choosePairs(pairs: readonly ClusterPair[], { name, selectors }: PairOpt
 async function withoutLayout(files: RepositoryFiles): Promise<ClusterPair> {
   // Settings must name a base and a node. Neither is ever read.
   const nodes = [{ name: "none", role: undefined, address: undefined }];
-  const [read] = await readProposed(
+  const [emptyCluster] = await readProposed(
     formatSettings([{ name: unknownLayoutName, folder: "", remarks: [], config: { base: "none" }, nodes }]),
     files,
   );
-  if (read === undefined) throw new Error("the settings lost their cluster");
+  if (emptyCluster === undefined) throw new Error("the settings lost their cluster");
 
-  const cluster = { ...read, nodes: [], detected: { doubts: [] } };
+  const cluster = { ...emptyCluster, nodes: [], detected: { doubts: [] } };
   return { cluster, baseCluster: cluster };
 }

@@ -18,7 +18,7 @@ import { withOpFile } from "./propose-op-file.ts";
 import { readSettings } from "./read-settings.ts";
 
 /** The time limit for simulating recipes, because a pull request can add very slow recipes. */
-const followLimitMs = 60_000;
+const simulationLimitMs = 60_000;
 
 /**
  * Finds the clusters in a repository's files, and proposes how to build their configs.
@@ -26,15 +26,16 @@ const followLimitMs = 60_000;
  * @throws UserError `template_limit` if following the recipes takes too long
  */
 export async function proposeClusters(texts: Texts, context: RenderContext): Promise<readonly Proposal[]> {
-  const survey = { texts, context, inTime: createTimeLimit(followLimitMs) };
+  const survey = { texts, context, inTime: createTimeLimit(simulationLimitMs) };
   const byLayout = await pMap(layouts, (layout) => layout.detect?.(survey) ?? [], { concurrency: 1 });
-  const judged = byLayout.flatMap((own) => {
+  const checkedProposals = byLayout.flatMap((own) => {
     const others = byLayout.filter((found) => found !== own).flat();
-    return own.map((proposal) => askIfContested(withOpFile(proposal, texts), others, context));
+    return own.map((proposal) => flagFolderConflict(withOpFile(proposal, texts), others, context));
   });
-  const proposals = (await Promise.all(judged)).filter((proposal) => proposal !== undefined);
+  const proposals = (await Promise.all(checkedProposals)).filter((proposal) => proposal !== undefined);
 
-  const shorten = (proposal: Proposal) => ("base" in proposal.config ? shortenNodes(proposal, context) : proposal);
+  const shorten = (proposal: Proposal) =>
+    "base" in proposal.config ? omitDiscoverableSettings(proposal, context) : proposal;
   return withUniqueNames(await pMap(proposals, shorten));
 }
 
@@ -44,13 +45,13 @@ export async function proposeClusters(texts: Texts, context: RenderContext): Pro
  * Users who switch layouts often keep the old files, and nothing in Git shows which files are in use.
  * @returns undefined if the contested proposal's nodes can't be read, so that old files can't block the other layout
  */
-async function askIfContested(proposal: Proposal, others: readonly Proposal[], { files }: RenderContext) {
-  const rivals = others.filter(({ folder }) => folder === proposal.folder);
-  if (rivals.length === 0) return proposal;
+async function flagFolderConflict(proposal: Proposal, others: readonly Proposal[], { files }: RenderContext) {
+  const conflicting = others.filter(({ folder }) => folder === proposal.folder);
+  if (conflicting.length === 0) return proposal;
   if (!(await readProposed(formatSettings([proposal]), files).catch(ignoreUserError))) return undefined;
 
   const { config, offline = { config: {}, doubts: [] } } = proposal;
-  const question = `Do you build the configs from ${sourceOf(proposal)}, or from ${rivals.map(sourceOf).join(" or ")}? Keep only the cluster that you use in these settings.`;
+  const question = `Do you build the configs from ${sourceOf(proposal)}, or from ${conflicting.map(sourceOf).join(" or ")}? Keep only the cluster that you use in these settings.`;
   return {
     ...proposal,
     config: { ...config, todo: [question, ...(config.todo ?? [])] },
@@ -86,7 +87,8 @@ export function withSettings(text: string, files: RepositoryFiles): RepositoryFi
  * Removes the roles, addresses and nodes that can be read from the nodes' files, so that the settings can't become
  * outdated. Adds a question for roles that can't be read.
  */
-async function shortenNodes(proposal: Proposal, context: RenderContext): Promise<Proposal> {
+async function omitDiscoverableSettings(proposal: Proposal, context: RenderContext): Promise<Proposal> {
+  // Identify the nodes without the proposed roles and addresses, to see what their files alone provide.
   const bare = proposal.nodes.map((node) => ({ ...node, role: undefined, address: undefined }));
   const [cluster] = await readProposed(formatSettings([{ ...proposal, nodes: bare }]), context.files);
   if (cluster === undefined) return proposal;
@@ -95,12 +97,14 @@ async function shortenNodes(proposal: Proposal, context: RenderContext): Promise
   const nodes = proposal.nodes.map((node) => {
     const found = identified.find(({ name }) => name === usableName(node.name));
     if (found === undefined || "error" in found) return node;
-    const isOther = node.address !== found.address && (isIpAddress(node.address ?? "") || found.address === found.name);
-    return { ...node, role: undefined, address: isOther ? node.address : undefined };
+    // Keep a differing address from the recipe if it is an IP address, or if the node's files have no address.
+    const needsExplicitAddress =
+      node.address !== found.address && (isIpAddress(node.address ?? "") || found.address === found.name);
+    return { ...node, role: undefined, address: needsExplicitAddress ? node.address : undefined };
   });
 
-  const unread = identified.some((node) => "error" in node) ? await findWithoutRole(cluster, context) : [];
-  if (unread.length > 0) return askForRoles({ ...proposal, nodes }, unread);
+  const namesWithoutRole = identified.some((node) => "error" in node) ? await findWithoutRole(cluster, context) : [];
+  if (namesWithoutRole.length > 0) return askForRoles({ ...proposal, nodes }, namesWithoutRole);
 
   const discovered = await discoverNodes(cluster.config, context.files, context);
   const isDiscovered =
@@ -114,8 +118,10 @@ async function shortenNodes(proposal: Proposal, context: RenderContext): Promise
 }
 
 function remarkOnNames(nodes: Proposal["nodes"], identified: readonly IdentifiedNode[]): readonly string[] {
-  const isNamed = (name: string) => identified.some((node) => "address" in node && node.address === name);
-  const names = nodes.flatMap(({ name, address }) => (!address && isNamed(name) && !isIpAddress(name) ? name : []));
+  const isContactedByName = (name: string) => identified.some((node) => "address" in node && node.address === name);
+  const names = nodes.flatMap(({ name, address }) =>
+    !address && isContactedByName(name) && !isIpAddress(name) ? name : [],
+  );
   const remark = `Nodes without a static address are contacted by name: ${shortList(names, 5)}. If these names don't resolve, list all nodes under nodes, and set address.`;
   return names.length === 0 ? [] : [remark];
 }
@@ -126,7 +132,7 @@ async function findWithoutRole(cluster: Cluster, context: RenderContext): Promis
   return nodes.flatMap((node) => ("error" in node && node.error.code === "settings_invalid" ? node.name : []));
 }
 
-/** Adds a question about the nodes' roles. A guessed role stays for offline diffs, but the question blocks applying it. */
+/** Adds a question about the nodes' roles. A guessed role stays for offline diffs, but the question blocks an apply. */
 function askForRoles(proposal: Proposal, names: readonly string[]): Proposal {
   const question = `Cannot detect the role of ${names.join(", ")}. Check that each has the right role under nodes: controlplane or worker.`;
   return { ...proposal, config: { ...proposal.config, todo: [question, ...(proposal.config.todo ?? [])] } };

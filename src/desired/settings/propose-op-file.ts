@@ -20,19 +20,19 @@ export function withOpFile(proposal: Proposal, texts: Texts): Proposal {
   if (file === undefined) return proposal;
 
   const { config, secrets, offline } = proposal;
-  const isLeft = (name: string) => !file.names.includes(name);
-  const leftOf = (source: Proposal["config"]) =>
-    Object.fromEntries(variablesOf(source).filter(([name]) => isLeft(name)));
-  const environment = secrets?.environment?.filter(isLeft);
+  const isNotInFile = (name: string) => !file.names.includes(name);
+  const remainingVariables = (source: Proposal["config"]) =>
+    Object.fromEntries(variablesOf(source).filter(([name]) => isNotInFile(name)));
+  const environment = secrets?.environment?.filter(isNotInFile);
   return {
     ...proposal,
-    config: { ...config, variables: leftOf(config), envFiles: [file.path, ...listEnvFiles(config, texts)] },
+    config: { ...config, variables: remainingVariables(config), envFiles: [file.path, ...listEnvFiles(config, texts)] },
     secrets: {
       ...secrets,
       environment: environment?.length ? environment : undefined,
       commands: { ...secrets?.commands, op: opInject },
     },
-    offline: offline && { ...offline, config: { ...offline.config, variables: leftOf(offline.config) } },
+    offline: offline && { ...offline, config: { ...offline.config, variables: remainingVariables(offline.config) } },
   };
 }
 
@@ -41,30 +41,32 @@ export function withOpFile(proposal: Proposal, texts: Texts): Proposal {
  * Returns undefined if the choice is ambiguous.
  */
 function findOpFile(proposal: Proposal, texts: Texts): OpFile | undefined {
-  const lacking = listLacking(proposal);
-  if (lacking.length === 0) return undefined;
+  const unsetNames = listUnsetVariables(proposal);
+  if (unsetNames.length === 0) return undefined;
 
-  const files = [...texts].flatMap(([path, text]) => readOpFile(path, text, lacking) ?? []);
+  const files = [...texts].flatMap(([path, text]) => readOpFile(path, text, unsetNames) ?? []);
   const recipes = [...texts.values()].filter(
     (text) => /\bop (run|inject)\b/.test(text) && /talosctl|talhelper|topf/.test(text),
   );
   const words = new Set(recipes.flatMap((text) => text.split(/[^\w.-]+/)));
-  const named = files.filter(({ path }) => words.has(posix.basename(path)));
-  if (named.length === 1) return named[0];
+  const usedByRecipes = files.filter(({ path }) => words.has(posix.basename(path)));
+  if (usedByRecipes.length === 1) return usedByRecipes[0];
 
-  const near = (named.length > 0 ? named : files).filter(({ path }) => proposal.folder.startsWith(folderBefore(path)));
+  const near = (usedByRecipes.length > 0 ? usedByRecipes : files).filter(({ path }) =>
+    proposal.folder.startsWith(folderBefore(path)),
+  );
   return near.length === 1 ? near[0] : undefined;
 }
 
-function listLacking({ config, secrets }: Proposal): readonly string[] {
+function listUnsetVariables({ config, secrets }: Proposal): readonly string[] {
   const unknown = variablesOf(config).flatMap(([name, value]) => (typeof value === "string" ? [] : name));
   return [...(secrets?.environment ?? []), ...unknown];
 }
 
-function readOpFile(path: string, text: string, lacking: readonly string[]): OpFile | undefined {
-  const isDotenv = /^(export )?\w+ ?= ?\W{0,4}op:\/\//m.test(text);
-  const lines = isDotenv && !/sample|example/.test(path) ? parseEnvFile(text) : [];
-  const used = lines.filter(({ name = "" }) => lacking.includes(name));
+function readOpFile(path: string, text: string, unsetNames: readonly string[]): OpFile | undefined {
+  const opAssignment = /^(export )?\w+ ?= ?\W{0,4}op:\/\//m; // such as `TOKEN="op://vault/item/field"`
+  const lines = opAssignment.test(text) && !/sample|example/.test(path) ? parseEnvFile(text) : [];
+  const used = lines.filter(({ name = "" }) => unsetNames.includes(name));
   if (lines.some(({ name }) => name === undefined) || !used.some(({ isReference }) => isReference)) return undefined;
 
   return { path, names: used.flatMap(({ name }) => name ?? []) };

@@ -67,14 +67,14 @@ export async function readSettings(files: RepositoryFiles, options: ReadSettings
   return { path, clusters: withNeighbors(clusters), bot: toBot(raw.bot) };
 }
 
-/** Validates the text of a settings file. It applies no defaults, and needs none of the files that the settings name. */
+/** Validates the text of a settings file. It applies no defaults, and reads no other files. */
 export function parseSettings(path: string, text: string): RawSettings {
   return validate(parse(path, text));
 }
 
 function parse(path: string, text: string): SettingsDocument {
   if (text.length > maxCharacters) {
-    throw unreadable(path, `it is longer than ${maxCharacters} characters`);
+    throw unreadableError(path, `it is longer than ${maxCharacters} characters`);
   }
 
   const lines = new LineCounter();
@@ -82,14 +82,14 @@ function parse(path: string, text: string): SettingsDocument {
   try {
     document = parseDocument(text, { lineCounter: lines, version: "1.2", merge: true, prettyErrors: false });
   } catch (error) {
-    if (error instanceof RangeError) throw unreadable(path, "its values are nested too deeply");
+    if (error instanceof RangeError) throw unreadableError(path, "its values are nested too deeply");
     throw error;
   }
 
   const [problem] = document.errors;
   if (problem !== undefined) {
     const { line, col } = lines.linePos(problem.pos[0]);
-    throw unreadable(path, firstLine(problem.message), { line, column: col });
+    throw unreadableError(path, firstLine(problem.message), { line, column: col });
   }
 
   clearPlaceholders(document);
@@ -119,13 +119,13 @@ function toData(source: SettingsDocument): unknown {
     return source.document.toJS({ maxAliasCount: maxAliases });
   } catch (error) {
     // The library throws ReferenceError for an unknown alias or too many aliases.
-    if (error instanceof ReferenceError) throw unreadable(source.path, firstLine(error.message));
-    if (error instanceof RangeError) throw unreadable(source.path, "its values are nested too deeply");
+    if (error instanceof ReferenceError) throw unreadableError(source.path, firstLine(error.message));
+    if (error instanceof RangeError) throw unreadableError(source.path, "its values are nested too deeply");
     throw error;
   }
 }
 
-function unreadable(path: string, reason: string, place: { line?: number; column?: number } = {}): UserError {
+function unreadableError(path: string, reason: string, place: { line?: number; column?: number } = {}): UserError {
   return new UserError(`Cannot read ${path}: ${reason}`, {
     code: "settings_invalid",
     location: { file: path, ...place },
@@ -157,7 +157,7 @@ async function completeCluster(
   if (raw.nodes !== undefined && nodes.length === 0) {
     throw settingsError(source, { path: ["clusters", name, "nodes"], message: "must list at least one node" });
   }
-  if (config.versions) checkListedNodes(source, name, nodes);
+  if (config.versions) requireRolesAndAddresses(source, name, nodes);
   // Only check listed nodes. A discovered node can disappear at any time, which must not invalidate the settings.
   if (raw.nodes !== undefined) checkOptionalWorkers(source, name, raw.operations, nodes);
 
@@ -168,6 +168,7 @@ async function completeCluster(
     throw settingsError(source, { path, message: `can't be used together with ${layout}`, atKey: true });
   }
 
+  // Authorization compares roles with `defaultBranchNodes`, so they must come from the trusted revision.
   let defaultBranchNodes = nodes;
   if (raw.nodes === undefined && nodesFrom !== files) {
     defaultBranchNodes = (await discoverNodes(config, files, options)).nodes;
@@ -215,7 +216,7 @@ function checkOptionalWorkers(
 }
 
 /** Requires a role and an address for each node. A cluster without configs has no files to read them from. */
-function checkListedNodes(source: SettingsDocument, cluster: string, nodes: readonly NodeEntry[]): void {
+function requireRolesAndAddresses(source: SettingsDocument, cluster: string, nodes: readonly NodeEntry[]): void {
   for (const node of nodes) {
     const missing = (["role", "address"] as const).find((key) => node[key] === undefined);
     if (missing === undefined) continue;
@@ -238,6 +239,7 @@ function toSources(source: SettingsDocument, name: string, cluster: RawCluster):
     throw settingsError(source, { path: ["clusters", name, "versions"], message, hint, atKey: true });
   }
 
+  // `versions`, even if empty, marks a cluster without configs. Its `base` is a version file or the settings file.
   const versions = base === undefined ? (cluster.versions ?? {}) : undefined;
   checkConfigKeys(source, name, Object.keys(raw), layoutOf({ ...raw, versions }).setting);
 
@@ -322,9 +324,9 @@ async function findNodes(
 
   const { nodes, ambiguous, problem } = await discoverNodes(config, files, options);
   if (problem !== undefined) throw problem;
-  const [twice] = ambiguous;
-  if (twice !== undefined) {
-    const message = `finds node ${twice.name} twice: ${twice.paths.join(", ")}`;
+  const [duplicate] = ambiguous;
+  if (duplicate !== undefined) {
+    const message = `finds node ${duplicate.name} twice: ${duplicate.paths.join(", ")}`;
     throw settingsError(source, { path: place, message, hint: "Remove one of the files, or list the nodes." });
   }
 

@@ -70,9 +70,9 @@ function messageOf(issue: Issue | undefined): string | undefined {
 }
 
 function unknownKey(path: SettingsPath): SettingsProblem {
-  const known = knownKeys(path.slice(0, -1));
-  const nearest = nearestName(String(path.at(-1)), known);
-  const hint = nearest === undefined ? `Use one of: ${known.join(", ")}.` : `Did you mean ${nearest}?`;
+  const validKeys = knownKeys(path.slice(0, -1));
+  const nearest = nearestName(String(path.at(-1)), validKeys);
+  const hint = nearest === undefined ? `Use one of: ${validKeys.join(", ")}.` : `Did you mean ${nearest}?`;
   return { path, message: "is an unknown setting", hint, atKey: true };
 }
 

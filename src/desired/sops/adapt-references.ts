@@ -12,7 +12,7 @@ export interface ReferenceBase {
   readonly folder: string;
 }
 
-interface Reading extends ReferenceBase {
+interface ReadContext extends ReferenceBase {
   /** Caches the first document of each SOPS file by path, with references in place of encrypted values. */
   readonly sopsFiles: Map<string, ConfigNode | undefined>;
 }
@@ -30,23 +30,23 @@ export async function adaptReferences(
   base: ReferenceBase,
 ): Promise<readonly ConfigNode[]> {
   const adapted = new Map<ScalarNode, ScalarNode>();
-  const reading = { ...base, sopsFiles: new Map() };
+  const context = { ...base, sopsFiles: new Map() };
   let references = 0;
   let length = 0;
 
   for (const node of documents.flatMap(scalarsOf).filter(({ text }) => text.includes("ref+"))) {
     references += node.text.split("ref+").length - 1;
-    if (references > maxReferences) throw unresolved(node, "the file has too many", limitHint);
-    const result = await adapt(node, reading);
+    if (references > maxReferences) throw unresolvedError(node, "the file has too many", limitHint);
+    const result = await adapt(node, context);
     length += result.text.length;
-    if (length > maxLength) throw unresolved(node, "the file includes too much text", limitHint);
+    if (length > maxLength) throw unresolvedError(node, "the file includes too much text", limitHint);
     adapted.set(node, result);
   }
 
   return documents.map((root) => mapScalars(root, (node) => adapted.get(node) ?? node));
 }
 
-async function adapt(node: ScalarNode, base: Reading): Promise<ScalarNode> {
+async function adapt(node: ScalarNode, base: ReadContext): Promise<ScalarNode> {
   const variable = /^ref\+envsubst:\/\/\$\{?(\w+)\}?\+?$/.exec(node.text)?.[1];
   if (variable !== undefined) return withText(node, `ref+env://${variable}+`);
 
@@ -54,11 +54,14 @@ async function adapt(node: ScalarNode, base: Reading): Promise<ScalarNode> {
   if (included !== undefined) return { ...withText(node, await readIncluded(included, node, base)), quoted: true };
 
   let { text } = node;
+  // Go backwards, so that a replacement doesn't shift the positions of the remaining references.
   for (const reference of findReferences(node, ["ref+sops"]).toReversed()) {
     const target = await findSopsValue(reference, node, base);
     if (target === undefined) continue;
     const { index, end, filter } = reference;
-    if (end - index === node.text.length && !filter) return { ...target, origin: node.origin };
+    // A reference that is the whole value also takes on the target's type, such as a number.
+    const isWholeValue = end - index === node.text.length;
+    if (isWholeValue && !filter) return { ...target, origin: node.origin };
     text = text.slice(0, index) + target.text + (filter ? `|${filter}` : "") + text.slice(end);
   }
   return withText(node, text);
@@ -72,29 +75,32 @@ async function adapt(node: ScalarNode, base: Reading): Promise<ScalarNode> {
 async function readIncluded(name: string, node: ScalarNode, base: ReferenceBase): Promise<string> {
   const { file, text } = await findFile(name, node, base);
   if (text.includes("AGE-SECRET-KEY-"))
-    throw unresolved(node, `${file} contains an age key`, "Use ref+sops:// for secrets.");
+    throw unresolvedError(node, `${file} contains an age key`, "Use ref+sops:// for secrets.");
   if (!posix.relative(base.folder, file).startsWith("../")) return text;
-  throw unresolved(node, `${file} is outside ${base.folder}/`);
+  throw unresolvedError(node, `${file} is outside ${base.folder}/`);
 }
+
+/** Captures the file and the path in `ref+sops://secrets.yaml#/a/b`. It skips references that have a `?version=`. */
+const unpinnedSopsReference = /^ref\+sops:\/\/([\w./-]+)(?:\?format=\w+)?(?:#\/?(.*))?$/;
 
 /**
  * Finds the value that a `ref+sops://` points to, and returns a reference with that value's type and version.
  *
  * Nothing is decrypted, so a wrong path is detected even without the key.
  */
-async function findSopsValue({ text }: FoundReference, node: ScalarNode, base: Reading) {
-  const [, name, pointer = ""] = /^ref\+sops:\/\/([\w./-]+)(?:\?format=\w+)?(?:#\/?(.*))?$/.exec(text) ?? [];
+async function findSopsValue({ text }: FoundReference, node: ScalarNode, base: ReadContext) {
+  const [, name, pointer = ""] = unpinnedSopsReference.exec(text) ?? [];
   if (name === undefined) return undefined;
 
   const found = await findFile(name, node, base);
   if (!base.sopsFiles.has(found.file)) {
     const source = parseSopsFile(found.text, found.file);
-    if (source.metadata === undefined) throw unresolved(node, `${found.file} isn't encrypted with SOPS`);
+    if (source.metadata === undefined) throw unresolvedError(node, `${found.file} isn't encrypted with SOPS`);
     base.sopsFiles.set(found.file, withReferences(source)[0]);
   }
 
   const target = scalarBelow(base.sopsFiles.get(found.file), pointer.split("/"));
-  if (target === undefined) throw unresolved(node, `${found.file} has no single value at #/${pointer}`);
+  if (target === undefined) throw unresolvedError(node, `${found.file} has no single value at #/${pointer}`);
   return target;
 }
 
@@ -106,10 +112,10 @@ async function findFile(name: string, node: ScalarNode, { files, folder }: Refer
     const text = await files.read(file);
     if (text !== undefined) return { file, text };
   }
-  throw unresolved(node, `the repository has no file ${name}`);
+  throw unresolvedError(node, `the repository has no file ${name}`);
 }
 
-function unresolved(
+function unresolvedError(
   { origin }: ScalarNode,
   reason: string,
   hint = "Correct the reference, or commit what it refers to.",

@@ -9,18 +9,19 @@ import { parseEncrypted, parseSopsFile } from "./sops-file.ts";
  * SOPS doesn't hide lengths, so a value whose length differs has really changed, and keeps its old ciphertext.
  * @returns undefined if the file wasn't re-encrypted
  */
-export function alignCiphertext(file: string, old: string, now: string): string | undefined {
-  if (old === now || !old.includes("ENC[") || !now.includes("ENC[")) return undefined;
+export function alignCiphertext(file: string, oldText: string, newText: string): string | undefined {
+  if (oldText === newText || !oldText.includes("ENC[") || !newText.includes("ENC[")) return undefined;
 
-  const [before, after] = [listEncrypted(file, old), listEncrypted(file, now)];
+  const [before, after] = [listEncrypted(file, oldText), listEncrypted(file, newText)];
   const pairs = [...before].flatMap(([path, value]) => {
     const other = after.get(path);
     return other && lengthOf(other) === lengthOf(value) ? [[value.text, other.text] as const] : [];
   });
+  // With a single value, re-encryption can't be told from an edit.
   if (pairs.length < 2 || pairs.some(([from, to]) => from === to)) return undefined;
 
   const replacements = new Map(pairs);
-  return old.replace(/ENC\[[^[\]\s]*\]/g, (text) => replacements.get(text) ?? text);
+  return oldText.replace(/ENC\[[^[\]\s]*\]/g, (text) => replacements.get(text) ?? text);
 }
 
 const lengthOf = (node: ScalarNode) => parseEncrypted(node)?.data.length;

@@ -23,51 +23,56 @@ const restoreHint = "Restore the file from Git, and change it only with sops edi
  * @param keys the text of an age key file
  */
 export async function decryptSops(source: SopsFile, keys: string): Promise<readonly ConfigNode[]> {
-  const key = await openDataKey(source, keys);
-  const isPartial = scalarAt(source.metadata, "mac_only_encrypted")?.value === true;
-  const mac = createHash("sha512").update(isPartial ? onlyEncryptedPrefix : "", "hex");
+  const key = await decryptDataKey(source, keys);
+  const macOnlyEncrypted = scalarAt(source.metadata, "mac_only_encrypted")?.value === true;
+  const mac = createHash("sha512").update(macOnlyEncrypted ? onlyEncryptedPrefix : "", "hex");
 
-  const open = (node: ScalarNode, path: ConfigPath): ScalarNode => {
+  // This also feeds the MAC, so it must visit each value once, in the order of the file.
+  const decryptScalar = (node: ScalarNode, path: ConfigPath): ScalarNode => {
     const encrypted = parseEncrypted(node);
     const names = path.filter((step) => typeof step === "string");
     if (encrypted === undefined) {
-      if (needsEncryption(source, node, names)) throw failed(source, "a value isn't encrypted", restoreHint, node);
-      if (!isPartial) mac.update(macText(node));
+      if (needsEncryption(source, node, names))
+        throw decryptionError(source, "a value isn't encrypted", restoreHint, node);
+      if (!macOnlyEncrypted) mac.update(macText(node));
       return node;
     }
 
+    // The value's map keys are authenticated with it, without list positions: `machine:ca:key:`.
     const bytes = decrypt(encrypted, key, `${names.join(":")}:`);
-    if (bytes === undefined) throw failed(source, "a value was changed or moved", restoreHint, node);
+    if (bytes === undefined) throw decryptionError(source, "a value was changed or moved", restoreHint, node);
     mac.update(bytes);
-    return { ...node, ...typed(bytes.toString(), encrypted.type) };
+    return { ...node, ...toTypedScalar(bytes.toString(), encrypted.type) };
   };
 
-  const documents = source.documents.map((root) => mapScalars(root, open));
+  const documents = source.documents.map((root) => mapScalars(root, decryptScalar));
   if (readMac(source, key) === mac.digest("hex").toUpperCase()) return documents;
-  throw failed(source, "its MAC doesn't match its content", restoreHint);
+  throw decryptionError(source, "its MAC doesn't match its content", restoreHint);
 }
 
 /** Decrypts the file's AES data key by trying each age key on each recipient's entry. */
-async function openDataKey(source: SopsFile, keys: string): Promise<Uint8Array> {
+async function decryptDataKey(source: SopsFile, keys: string): Promise<Uint8Array> {
   const entries = nodeAt(source.metadata, "age");
-  const sealed = entries ? [...childrenOf(entries)].flatMap(([, entry]) => scalarAt(entry, "enc")?.text ?? []) : [];
-  if (sealed.length === 0) {
+  const encryptedDataKeys = entries
+    ? [...childrenOf(entries)].flatMap(([, entry]) => scalarAt(entry, "enc")?.text ?? [])
+    : [];
+  if (encryptedDataKeys.length === 0) {
     const hint = "Add an age recipient to .sops.yaml, and run sops updatekeys. Use only one key group.";
-    throw failed(source, "it isn't encrypted with SOPS and age", hint);
+    throw decryptionError(source, "it isn't encrypted with SOPS and age", hint);
   }
 
   const identities = listIdentities(keys);
   const hint = "Set $SOPS_AGE_KEY or $SOPS_AGE_KEY_FILE to the key of one of its recipients.";
-  if (identities.length === 0) throw failed(source, "there is no age key", hint);
+  if (identities.length === 0) throw decryptionError(source, "there is no age key", hint);
 
-  for (const text of sealed) {
+  for (const text of encryptedDataKeys) {
     for (const identity of identities) {
       // Discard the library's errors, because they may quote the key.
-      const key = await unseal(text, identity).catch(() => undefined);
+      const key = await decryptWithAge(text, identity).catch(() => undefined);
       if (key !== undefined) return key;
     }
   }
-  throw failed(source, "it is encrypted for other age keys", hint);
+  throw decryptionError(source, "it is encrypted for other age keys", hint);
 }
 
 /** Lists the private keys in the text of an age key file, each once. */
@@ -75,7 +80,7 @@ export function listIdentities(keys: string): readonly string[] {
   return [...new Set(keys.replace(/#.*/g, "").match(/AGE-SECRET-KEY-[A-Z\d-]+/g))];
 }
 
-async function unseal(text: string, identity: string): Promise<Uint8Array> {
+async function decryptWithAge(text: string, identity: string): Promise<Uint8Array> {
   const decrypter = new Decrypter();
   decrypter.addIdentity(identity);
   return decrypter.decrypt(armor.decode(text));
@@ -98,11 +103,11 @@ function macText(node: ScalarNode): string {
   return String(value ?? "");
 }
 
-/** Decrypts a value, with `place` as additional authenticated data. Returns undefined if authentication fails. */
-function decrypt({ data, iv, tag }: EncryptedValue, key: Uint8Array, place: string): Buffer | undefined {
+/** Decrypts a value. Returns undefined if the value or its additional authenticated data was changed. */
+function decrypt({ data, iv, tag }: EncryptedValue, key: Uint8Array, additionalData: string): Buffer | undefined {
   try {
     const cipher = createDecipheriv("aes-256-gcm", key, iv, { authTagLength: 16 });
-    cipher.setAAD(Buffer.from(place)).setAuthTag(tag);
+    cipher.setAAD(Buffer.from(additionalData)).setAuthTag(tag);
     return Buffer.concat([cipher.update(data), cipher.final()]);
   } catch {
     return undefined;
@@ -114,7 +119,7 @@ function decrypt({ data, iv, tag }: EncryptedValue, key: Uint8Array, place: stri
  *
  * The type isn't authenticated, so a forged type must not be able to change the text.
  */
-function typed(text: string, type: string): Pick<ScalarNode, "value" | "text" | "quoted"> {
+function toTypedScalar(text: string, type: string): Pick<ScalarNode, "value" | "text" | "quoted"> {
   if (type === "bool" && /^(True|False)$/.test(text))
     return { value: text === "True", text: text.toLowerCase(), quoted: false };
   const isNumber = type === "int" || type === "float";
@@ -126,7 +131,7 @@ function readMac({ metadata }: SopsFile, key: Uint8Array): string | undefined {
   return mac && decrypt(mac, key, scalarAt(metadata, "lastmodified")?.text ?? "")?.toString();
 }
 
-function failed({ file }: SopsFile, reason: string, hint: string, node?: ConfigNode): UserError {
+function decryptionError({ file }: SopsFile, reason: string, hint: string, node?: ConfigNode): UserError {
   const location = node?.origin ?? { file };
   return new UserError(`Cannot decrypt ${file}: ${reason}`, { code: "secret_store_failed", hint, location });
 }

@@ -20,11 +20,15 @@ export async function lookUpSops(
 ): Promise<readonly SecretLookup[]> {
   const places = references.map(parseSopsPlace);
   const names = [...new Set(places.map(({ file }) => file))];
-  const opened = new Map(await Promise.all(names.map(async (file) => [file, await open(file, access)] as const)));
+  const documentsByFile = new Map(
+    await Promise.all(names.map(async (file) => [file, await decryptFile(file, access)] as const)),
+  );
 
   return places.map(({ file, version, steps }) => {
-    const documents = opened.get(file);
+    const documents = documentsByFile.get(file);
     if (documents === undefined) return { kind: "missing", reason: `there is no file ${file}` };
+
+    // Several documents can have the same path. `version`, a hash of the ciphertext, tells them apart.
     const index = documents.encrypted
       .map((root) => scalarBelow(root, steps))
       .findIndex((node) => node !== undefined && (version === undefined || sopsVersionOf(node) === version));
@@ -34,7 +38,7 @@ export async function lookUpSops(
   });
 }
 
-async function open(file: string, { files, keys, signal }: SopsAccess) {
+async function decryptFile(file: string, { files, keys, signal }: SopsAccess) {
   const text = await files.read(file, { signal });
   if (text === undefined) return undefined;
   const source = parseSopsFile(text, file);

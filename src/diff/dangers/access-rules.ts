@@ -22,8 +22,13 @@ import { textBelow, valuesAt, type WatchedValue } from "./watched-value.ts";
 
 /** The places of kernel arguments in a machine config and in a schematic file, which is compared as written. */
 const kernelArguments = ["machine.install.extraKernelArgs.*", "customization.extraKernelArgs.*"];
+/**
+ * Captures the name and value of an argument that tells the node where to get its config or commands, such as
+ * `siderolink.api=URL`, `talos.config=URL` or `ds=nocloud;s=URL`. `talos.config=none` doesn't match.
+ */
 const remoteArgument =
   /(?:^|[\s"'])(?!talos\.config=none(?!\S))((?:siderolink\.|talos\.config)[\w.-]*|ds=nocloud\S*;s)=?(\S*)/;
+/** Like `remoteArgument`, for `talos.logging.kernel=URL` and `talos.events.sink=HOST:PORT`. */
 const logArgument = /(?:^|[\s"'])(talos\.(?:logging\.kernel|events\.sink))=(\S*)/;
 
 const pods = ["machine.pods.*", "KubeStaticPodConfig:pod"];
@@ -46,9 +51,9 @@ export const installerHostRule: ConfigRule & ImageRule = {
   reason: "The installer replaces the operating system, and can read all of the node's secrets and data.",
   find: newHosts(hostOfImage, at(installerPlace, "machine.install.extensions.*.image")),
   findInUpgrade: ({ live, image, factory }) => {
-    const known = valuesAt(live.config, installerPlace).map(({ text }) => hostOfImage(text));
+    const liveHosts = valuesAt(live.config, installerPlace).map(({ text }) => hostOfImage(text));
     const host = hostOfImage(image.reference);
-    return [...known, ...officialHosts, factory].includes(host) ? undefined : host;
+    return [...liveHosts, ...officialHosts, factory].includes(host) ? undefined : host;
   },
 };
 
@@ -86,7 +91,7 @@ export const accessRules: readonly ConfigRule[] = [
     consent: "access",
     change: "Remote control through SideroLink",
     reason: "That server manages the node.",
-    find: showing(added(at("SideroLinkConfig:apiUrl")), (node) => hostOfUrl(maskedText(node))),
+    find: withSubject(added(at("SideroLinkConfig:apiUrl")), (node) => hostOfUrl(maskedText(node))),
   },
   {
     change: "A new host for images",
@@ -102,7 +107,7 @@ export const accessRules: readonly ConfigRule[] = [
     // Report known hosts too, because GitHub serves the commits of any fork under the parent repository's name.
     change: "A new or changed manifest URL",
     reason: "Talos applies the manifest with admin privileges.",
-    find: showing(
+    find: withSubject(
       added(
         at("cluster.extraManifests.*", "cluster.network.cni.urls.*", "KubeExternalManifestConfig:url"),
         at("cluster.externalCloudProvider.manifests.*", kubeletSetting("staticPodURL"), kubeletFlag("manifest-url")),
@@ -150,7 +155,7 @@ export const accessRules: readonly ConfigRule[] = [
   {
     change: "New access to the Talos API",
     reason: "Pods in the listed namespaces are granted the listed roles.",
-    find: showing(added(talosApiAccess("allowedRoles"), talosApiAccess("allowedKubernetesNamespaces")), maskedText),
+    find: withSubject(added(talosApiAccess("allowedRoles"), talosApiAccess("allowedKubernetesNamespaces")), maskedText),
   },
   {
     change: "RBAC is disabled for the Talos API",
@@ -160,12 +165,12 @@ export const accessRules: readonly ConfigRule[] = [
   {
     change: "A new or changed manifest",
     reason: "Talos applies it with admin privileges.",
-    find: showing(added(inlineManifests), (node) => maskedText(nodeAt(node, "name"))),
+    find: withSubject(added(inlineManifests), (node) => maskedText(nodeAt(node, "name"))),
   },
   {
     change: "A new or changed static pod",
     reason: "It can run as root on the node, and no admission policy checks it.",
-    find: showing(
+    find: withSubject(
       added(
         at(...pods, "ContainerConfig:"),
         at(kubeletSetting("staticPodPath"), kubeletFlag("pod-manifest-path")),
@@ -177,7 +182,7 @@ export const accessRules: readonly ConfigRule[] = [
 ];
 
 /** Wraps `find` so that each value gets a `subject` to display, computed by `show`. */
-function showing(find: ConfigRule["find"], show: (node: ConfigNode | undefined) => string): ConfigRule["find"] {
+function withSubject(find: ConfigRule["find"], show: (node: ConfigNode | undefined) => string): ConfigRule["find"] {
   return (pair) => find(pair).map((value) => ({ ...value, subject: show(value.node) }));
 }
 
@@ -202,12 +207,15 @@ function newHosts(hostOf: HostOf, read: Read): ConfigRule["find"] {
   return ({ live, desired }) => {
     const values = read(desired);
     const { onlyLive, onlyDesired } = compareValues(read(live), values);
-    const moved = compareValues(onlyLive.map(toHost), onlyDesired.map(toHost)).onlyDesired;
+    const withOtherHost = compareValues(onlyLive.map(toHost), onlyDesired.map(toHost)).onlyDesired;
 
-    const movedNodes = new Set(moved.map(({ node }) => node));
-    const known = new Set([...officialHosts, ...values.filter(({ node }) => !movedNodes.has(node)).map(writtenHost)]);
-    return moved
-      .filter((value) => !known.has(writtenHost(value)))
+    const nodesWithOtherHost = new Set(withOtherHost.map(({ node }) => node));
+    const hostsInUse = new Set([
+      ...officialHosts,
+      ...values.filter(({ node }) => !nodesWithOtherHost.has(node)).map(writtenHost),
+    ]);
+    return withOtherHost
+      .filter((value) => !hostsInUse.has(writtenHost(value)))
       .map((value) => ({ ...value, subject: writtenHost(value) }));
   };
 }
@@ -220,10 +228,10 @@ function kernelArgument(pattern: RegExp): Pick<ConfigRule & ImageRule, "find" | 
       .join(" ");
 
   return {
-    find: showing(added(readMatching(pattern, ...kernelArguments)), (node) => show(maskedText(node))),
+    find: withSubject(added(readMatching(pattern, ...kernelArguments)), (node) => show(maskedText(node))),
     findInUpgrade: ({ live, schematic }) => {
-      const fresh = schematic?.extraKernelArgs.filter((text) => !live.schematic?.extraKernelArgs.includes(text));
-      return show(fresh?.join(" ") ?? "") || undefined;
+      const newArguments = schematic?.extraKernelArgs.filter((text) => !live.schematic?.extraKernelArgs.includes(text));
+      return show(newArguments?.join(" ") ?? "") || undefined;
     },
   };
 }
@@ -287,10 +295,12 @@ function rbacTurnedOff(config: MachineConfig): readonly WatchedValue[] {
   const values = valuesAt(config, place);
   if (values.length > 0) return values.filter(({ text }) => text === "false");
 
-  const isOld = valuesAt(config, installerPlace).some(({ node }) =>
-    /:v(0\.\d+|1\.(\d|10|11))\./.test(maskedText(node)),
-  );
-  return isOld && valuesAt(config, "machine.token").length > 0 ? [{ text: "false", place }] : [];
+  const tagBefore112 = /:v(0\.\d+|1\.(\d|10|11))\./;
+  const isOffByDefault = valuesAt(config, installerPlace).some(({ node }) => tagBefore112.test(maskedText(node)));
+  if (!isOffByDefault) return [];
+
+  const isCompleteConfig = valuesAt(config, "machine.token").length > 0;
+  return isCompleteConfig ? [{ text: "false", place }] : [];
 }
 
 function inlineManifests(config: MachineConfig): readonly WatchedValue[] {

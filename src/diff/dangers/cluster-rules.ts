@@ -1,3 +1,4 @@
+/** Rules for changes to a cluster's identity, network or control plane. config-rule.ts explains `lost`, `at` etc. */
 import { keepsEtcdAddresses } from "../../talos/changes/transitions.ts";
 import { effectiveSettings } from "../../talos/forms/effective-config.ts";
 import { atLeast } from "../../talos/images/talos-version.ts";
@@ -247,20 +248,22 @@ function audiences(config: MachineConfig): readonly WatchedValue[] {
  * token may have no other audience.
  */
 function findLostAudiences(pair: ConfigPair): readonly WatchedValue[] {
-  const gone = lost(audiences)(pair);
-  return gone.length === audiences(pair.live).length ? gone : gone.filter(({ text }) => text === theEndpoint);
+  const lostAudiences = lost(audiences)(pair);
+  return lostAudiences.length === audiences(pair.live).length
+    ? lostAudiences
+    : lostAudiences.filter(({ text }) => text === endpointPlaceholder);
 }
 
 /** A placeholder for the endpoint's URL, so that changing the URL only triggers the endpoint's own rule. */
-const theEndpoint = "the endpoint";
+const endpointPlaceholder = "the endpoint";
 
 /** Returns the first of these lists that has values, or else Talos' default. */
 function firstOrEndpoint(config: MachineConfig, ...lists: readonly (readonly FoundValue[])[]): readonly WatchedValue[] {
   const isEndpoint = (value: FoundValue) => valuesAt(config, endpoint).some((url) => isKnownEqual(value, url));
   const values = lists.find(({ length }) => length > 0);
-  if (values === undefined) return [{ text: theEndpoint, place: "Talos' default, the endpoint" }];
+  if (values === undefined) return [{ text: endpointPlaceholder, place: "Talos' default, the endpoint" }];
 
-  return values.map((value) => (isEndpoint(value) ? { ...value, text: theEndpoint } : value));
+  return values.map((value) => (isEndpoint(value) ? { ...value, text: endpointPlaceholder } : value));
 }
 
 /** Checks whether two values are equal. Always false if a pull request could use the result to guess a secret. */
@@ -278,6 +281,7 @@ export function role(config: MachineConfig): readonly WatchedValue[] {
   });
 }
 
+/** A name that Talos generates, such as `talos-a1b-2c3` or `talos-192-0-2-11`. */
 const generatedHostname = /^talos-(\w{3}-\w{3}|\d+(-\d+){3})$/;
 
 /**
@@ -364,9 +368,12 @@ function kubePrismPort(config: MachineConfig): readonly WatchedValue[] {
     : [];
 }
 
-function turnedOff(disabled: string, enabled: string) {
+function turnedOff(disabledPlace: string, enabledPlace: string) {
   return (config: MachineConfig): readonly WatchedValue[] => {
-    const switches = [...readMatching(/^true$/, disabled)(config), ...readMatching(/^false$/, enabled)(config)];
+    const switches = [
+      ...readMatching(/^true$/, disabledPlace)(config),
+      ...readMatching(/^false$/, enabledPlace)(config),
+    ];
     return switches.map((value) => ({ ...value, text: "off" }));
   };
 }

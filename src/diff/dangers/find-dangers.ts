@@ -102,6 +102,7 @@ export function findDesiredDangers(
 
 /** Finds the access that a new node grants in addition to what `peer`, an existing node, already grants. */
 export function findGrantsOfNew(desired: DesiredNode, peer: Pick<CurrentNode, "config" | "schematic">) {
+  // No rule for grants reads the hostname, the version or the platform.
   const current = { ...peer, hostname: "", version: "", platform: undefined };
   return findDesiredDangers(desired, current, { config: true, image: true }).grants;
 }
@@ -144,23 +145,24 @@ function pairImages(node: Node, current: CurrentNode, change: NodeConfigChange):
   if (image === undefined) return undefined;
 
   const isSameSchematic = image.installer !== undefined && image.installer.schematic === current.schematicId;
-  const booted = current.schematic ?? (isSameSchematic ? change.schematic : undefined);
+  const bootedSchematic = current.schematic ?? (isSameSchematic ? change.schematic : undefined);
   const places = componentsOf({ node, config: change.bootConfig }).map((component) =>
     imagePlace(change.bootConfig, component),
   );
-  const schematic = tryParseSchematic(isSameSchematic ? booted : change.schematic);
+  const schematic = tryParseSchematic(isSameSchematic ? bootedSchematic : change.schematic);
   return {
-    live: { ...current, schematic: tryParseSchematic(booted) },
+    live: { ...current, schematic: tryParseSchematic(bootedSchematic) },
     image,
     architectures: change.architectures,
     factory: change.factory,
     schematic,
-    isUnreadable: !isSameSchematic && schematic === undefined && isKnown(change.schematic ?? change.schematicProblem),
+    isUnreadable:
+      !isSameSchematic && schematic === undefined && isResolved(change.schematic ?? change.schematicProblem),
     unpinned: places.filter((place) => place.node === undefined).map(({ title }) => title),
   };
 }
 
-const isKnown = (text: string | undefined) => text !== undefined && !hasPlaceholder(text);
+const isResolved = (text: string | undefined) => text !== undefined && !hasPlaceholder(text);
 
 function findInImage(pair: ImagePair): readonly Danger[] {
   return [...installerRules, ...imageRules].flatMap((rule) => {

@@ -33,11 +33,10 @@ export function findGrants(configs: ConfigPair | undefined, images?: ImagePair):
 
   const inImage = imageAccessRules.flatMap((rule) => {
     const subject = rule.findInUpgrade(images);
-    if (
-      subject === undefined ||
-      inConfig.some((grant) => grant.rule === rule && (!subject || grant.subject === subject))
-    )
-      return [];
+    if (subject === undefined) return [];
+
+    const isDuplicate = inConfig.some((grant) => grant.rule === rule && (!subject || grant.subject === subject));
+    if (isDuplicate) return [];
     return { rule, subject, message: `${describeAccess(rule, subject)} in the new image` };
   });
   return [...inConfig, ...inImage];

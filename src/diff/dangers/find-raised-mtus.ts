@@ -21,8 +21,8 @@ interface MtuChange {
   readonly after: Mtu;
 }
 
-const ethernet: Mtu = { text: "1500", bytes: 1500 };
-const wireguard: Mtu = { text: "1420", bytes: 1420 };
+const ethernetDefault: Mtu = { text: "1500", bytes: 1500 };
+const wireguardDefault: Mtu = { text: "1420", bytes: 1420 };
 
 /**
  * Finds the links, routes and tunnels whose effective MTU increases.
@@ -33,11 +33,12 @@ const wireguard: Mtu = { text: "1420", bytes: 1420 };
 export function findRaisedMtus({ live, desired }: ConfigPair): readonly WatchedValue[] {
   const changes = [
     ...compareLinks(listLinks(live), listLinks(desired)),
-    { place: "KubeSpan", before: kubeSpanMtu(live) ?? wireguard, after: kubeSpanMtu(desired) },
-    { place: "Flannel", before: flannelMtu(live) ?? ethernet, after: flannelMtu(desired) },
+    { place: "KubeSpan", before: kubeSpanMtu(live) ?? wireguardDefault, after: kubeSpanMtu(desired) },
+    { place: "Flannel", before: flannelMtu(live) ?? ethernetDefault, after: flannelMtu(desired) },
   ];
 
   const raised = changes.flatMap(({ place, before, after }) => {
+    // Test for "safe", not for "larger": every comparison with NaN is false, and an unknown MTU must be reported.
     const isSafe = after === undefined || after.text === before.text || after.bytes <= before.bytes;
     return isSafe ? [] : [{ text: "", place, origin: after.origin }];
   });
@@ -64,8 +65,8 @@ const isBond = (argument: string) => argument.startsWith("bond=");
  */
 function raisesBondMtu(before = "", after = ""): boolean {
   const portsOf = (argument: string) => argument.split(":")[1];
-  const bytesOf = (argument: string) => Number(argument.split(":")[3] || ethernet.bytes);
-  const limit = portsOf(before) === portsOf(after) ? bytesOf(before) : Math.min(bytesOf(before), ethernet.bytes);
+  const bytesOf = (argument: string) => Number(argument.split(":")[3] || ethernetDefault.bytes);
+  const limit = portsOf(before) === portsOf(after) ? bytesOf(before) : Math.min(bytesOf(before), ethernetDefault.bytes);
   const isSafe = before === after || bytesOf(after) <= limit;
   return !isSafe;
 }
@@ -89,7 +90,7 @@ function compareLinks(live: Links, desired: Links): readonly MtuChange[] {
   const removed = [...liveMtus].filter(([link]) => isPhysical(link) && !kept.has(link));
   const place = "a link that returns to the default of 1500";
   const resets = removed.flatMap(([link, before]) => {
-    const change = { place, before, after: ethernet };
+    const change = { place, before, after: ethernetDefault };
     return [change, ...compareRoutes(link, undefined, change)];
   });
   return [...changes, ...resets];
@@ -102,15 +103,16 @@ function readLinkMtus(links: Links): LinkMtus {
   const bonds = [...links.values()].filter((link) => writtenAt(link, "kind") === "BondConfig");
   const mtus = new Map<MapNode, Mtu>();
   for (const bond of bonds) {
-    for (const link of [bond, ...lowerLinks(bond, links)]) mtus.set(link, mtuAt(link) ?? mtuAt(bond) ?? ethernet);
+    for (const link of [bond, ...lowerLinks(bond, links)])
+      mtus.set(link, mtuAt(link) ?? mtuAt(bond) ?? ethernetDefault);
   }
 
   const resolve = (link: MapNode): Mtu => {
-    const known = mtus.get(link);
-    if (known !== undefined) return known;
+    const cached = mtus.get(link);
+    if (cached !== undefined) return cached;
 
     // This entry ends the recursion if an invalid config has a cycle.
-    mtus.set(link, ethernet);
+    mtus.set(link, ethernetDefault);
     const mtu = mtuAt(link) ?? smallest(lowerLinks(link, links).map(resolve)) ?? defaultMtu(link);
     mtus.set(link, mtu);
     return mtu;
@@ -124,6 +126,7 @@ function pairLinks(live: LinkMtus, desired: LinkMtus): ReadonlyMap<MapNode, MapN
   const unpaired = new Set(live.keys());
   for (const old of pairs.values()) unpaired.delete(old);
 
+  // Pair links with equal MTUs first. Otherwise two renamed links could be swapped, and one would look raised.
   for (const needsSameMtu of [true, false]) {
     for (const [link, { text, bytes }] of [...desired].filter(([one]) => !pairs.has(one))) {
       const old = [...unpaired].find(
@@ -146,7 +149,7 @@ function pairLinks(live: LinkMtus, desired: LinkMtus): ReadonlyMap<MapNode, MapN
 function mayBeRenamed(old: MapNode, link: MapNode, mtu: number): boolean {
   const isSameType = ["kind", "vlanID"].every((key) => writtenAt(old, key) === writtenAt(link, key));
   const hasSelector = [old, link].some((one) => scalarAt(one, "name")?.value instanceof Secret);
-  return isSameType && (!isPhysical(link) || (hasSelector && mtu <= ethernet.bytes));
+  return isSameType && (!isPhysical(link) || (hasSelector && mtu <= ethernetDefault.bytes));
 }
 
 /** Compares the routes that set an MTU in either config. Without such a route, the MTU of the link applies. */
@@ -176,12 +179,12 @@ function matchBy<Item extends ConfigNode>(key: string, desired: readonly Item[],
 
 function kubeSpanMtu(config: MachineConfig): Mtu | undefined {
   const settings = effectiveSettings(config, "KubeSpanConfig");
-  return flagOf(settings, "enabled") === false ? undefined : (mtuAt(settings) ?? wireguard);
+  return flagOf(settings, "enabled") === false ? undefined : (mtuAt(settings) ?? wireguardDefault);
 }
 
 function flannelMtu(config: MachineConfig): Mtu | undefined {
   const [document] = valuesAt(config, "KubeFlannelCNIConfig:");
-  return document && (mtuAt(document.node, "backendMTU") ?? ethernet);
+  return document && (mtuAt(document.node, "backendMTU") ?? ethernetDefault);
 }
 
 /**
@@ -202,6 +205,7 @@ const lowerLinks = (link: MapNode, links: Links) =>
 
 const smallest = (mtus: readonly Mtu[]) => mtus.toSorted((a, b) => a.bytes - b.bytes)[0];
 
-const defaultMtu = (link: MapNode) => (writtenAt(link, "kind") === "WireguardConfig" ? wireguard : ethernet);
+const defaultMtu = (link: MapNode) =>
+  writtenAt(link, "kind") === "WireguardConfig" ? wireguardDefault : ethernetDefault;
 
 const isPhysical = (link: MapNode) => writtenAt(link, "kind") === "LinkConfig";

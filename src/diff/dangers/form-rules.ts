@@ -74,6 +74,7 @@ function turnedOn(kind: string): Read {
 /**
  * Returns a value if the cluster network settings are removed from a config for Talos 1.14 or later.
  * Such a config is recognized by its document kinds. Older versions have defaults for the network.
+ * See Talos v1.14.0-rc.1, internal/app/machined/pkg/controllers/k8s/kubelet_config.go.
  */
 function findLostNetwork({ live, desired }: ConfigPair): readonly WatchedValue[] {
   const place = "KubeNetworkConfig";

@@ -17,9 +17,11 @@ import { valuesAt } from "./watched-value.ts";
 export function losesDhcpHostname({ live, desired, address }: ConfigPair): boolean {
   const [before, after] = [readDhcp(live, address), readDhcp(desired, address)];
 
-  if (!before.requestsByV4 && !before.requestsByV6) {
+  const hadExplicitClient = before.requestsByV4 || before.requestsByV6;
+  if (!hadExplicitClient) {
     const usedDefault = before.hasDefault && !before.hasStaticMainLink;
-    return usedDefault && (after.hasStaticMainLink || (!after.hasDefault && !after.requestsByV4));
+    const losesDhcpV4 = !after.hasDefault && !after.requestsByV4;
+    return usedDefault && (after.hasStaticMainLink || losesDhcpV4);
   }
 
   // With default DHCP, a link without an explicit client may supply the hostname.
@@ -39,9 +41,11 @@ function readDhcp(config: MachineConfig, address: string | undefined) {
   const hasDefault = ofKind(defaultDhcp).length > 0;
 
   return {
+    /** The explicitly configured DHCP clients that request a hostname. */
     clients: ["DHCPv4Config", "DHCPv6Config"].flatMap((kind) => linksOf(kind).map((link) => `${kind} ${link}`)),
     requestsByV4: dhcpLinks.size > 0,
     requestsByV6: requesting("DHCPv6Config").length > 0,
+    /** Default DHCP is enabled: Talos runs DHCPv4 on the physical links that the config doesn't mention. */
     hasDefault,
     hasDefaultOnAllLinks: hasDefault && valuesAt(config, "machine.network.interfaces.*").length === 0,
     hasStaticMainLink: [...listLinks(config)].some(([key, link]) => !dhcpLinks.has(key) && isMainLink(link, address)),

@@ -1,3 +1,4 @@
+/** Rules for changes that can lose data or break the next boot. config-rule.ts explains `lost`, `at` etc. */
 import { scalarAt } from "../../talos/tree/config-node.ts";
 import type { MachineConfig } from "../../talos/tree/machine-config.ts";
 import { hasProposal } from "../limit-guesses.ts";
@@ -122,8 +123,11 @@ function describeKeys(keys: readonly FoundValue[], volume: Omit<WatchedValue, "t
   });
 }
 
-/** The fields of a volume's layout, with their defaults. Sizes are omitted, because Talos never shrinks a volume. */
-const layout = {
+/**
+ * The fields of a volume's layout, with their defaults. Sizes are omitted, because Talos only ever grows a volume.
+ * See Talos v1.13.9, internal/app/machined/pkg/controllers/block/internal/volumes/grow.go.
+ */
+const layoutDefaults = {
   volumeType: "partition",
   "filesystem.type": "xfs",
   "provisioning.diskSelector": "",
@@ -145,10 +149,11 @@ function dataVolumeLayouts(config: MachineConfig): readonly WatchedValue[] {
   return valuesAt(config, ...dataVolumes).map((document) => ({
     ...document,
     scope: document.place,
-    text: summarize(document, layout),
+    text: summarize(document, layoutDefaults),
   }));
 }
 
+/** Joins the fields that `defaults` lists into one comparable text. An omitted field equals its default. */
 function summarize(parent: FoundValue, defaults: Readonly<Record<string, string>>): string {
   return JSON.stringify(Object.entries(defaults).map(([path, fallback]) => textBelow(parent, path) ?? fallback));
 }
@@ -231,13 +236,13 @@ function findMissingFiles({ live, desired }: ConfigPair): readonly WatchedValue[
     const path = scalarAt(file.node, "path");
     const text = path?.text ?? "";
     // A live path may be a secret too, so a path that a pull request wrote isn't looked up.
-    const isLive = !hasProposal(path) && (livePaths.has(text) || isKept(file, live));
+    const isLive = !hasProposal(path) && (livePaths.has(text) || isInLiveConfig(file, live));
     if (textBelow(file, "op") === "create") existing.add(text);
     else if (!existing.has(text) && !isLive) missing.push(file);
   }
   return missing;
 }
 
-function isKept(file: FoundValue, live: MachineConfig): boolean {
+function isInLiveConfig(file: FoundValue, live: MachineConfig): boolean {
   return !hasProposal(file.node) && hasValue(live, file.text, "machine.files.*");
 }

@@ -1,4 +1,4 @@
-/** Extracts the host from image references and URLs. */
+/** Extracts the host from image references and URLs. In the input, `<name>` is a secret reference (`maskedText`). */
 import { anyScheme, findReferences } from "../../talos/references/find-references.ts";
 import type { ConfigNode } from "../../talos/tree/config-node.ts";
 import { Secret, type SecretPiece } from "../../talos/tree/secret.ts";
@@ -16,7 +16,8 @@ export const officialHosts = ["factory.talos.dev", "gcr.io/etcd-development", "g
 
 /** Returns the host of a URL or of `host:port`, such as `example.net:8443` or `github.com/cilium`. */
 export function hostOfUrl(url: string): string {
-  const address = url.toLowerCase().replace(/^[a-z][a-z\d+.-]*:\/\/|[?#].*/gs, "");
+  const schemeOrQuery = /^[a-z][a-z\d+.-]*:\/\/|[?#].*/gs;
+  const address = url.toLowerCase().replace(schemeOrQuery, "");
   const [authority = "", account = "", ...rest] = address.split("/");
   const hostStart = authority.lastIndexOf("@") + 1;
   const host = authority.slice(hostStart);
@@ -26,6 +27,7 @@ export function hostOfUrl(url: string): string {
   if (references) return `${references.join("")}@${host}`;
   if (!sharedHosts.includes(host)) return host;
 
+  // `github.com/cilium/../mallory` doesn't belong to `cilium`, even if the dots are written as `%2e`.
   const leavesAccount = rest.some((step) => /^(\.|%2e){2}$/.test(step));
   return `${host}/${leavesAccount ? ".." : account}`;
 }
@@ -34,7 +36,10 @@ export function hostOfUrl(url: string): string {
 export function hostOfImage(image: string): string {
   const name = withoutTag(image);
   if (!name.includes("/")) return name.includes("<") ? name : "docker.io/library";
-  return hostOfUrl(/^([^/.:<]*[.:<][^/]*|localhost)\//.test(name) ? name : `docker.io/${name}`);
+
+  // The first segment is a registry if it has a dot, a port or a reference, or is `localhost`.
+  const hasRegistry = /^([^/.:<]*[.:<][^/]*|localhost)\//.test(name);
+  return hostOfUrl(hasRegistry ? name : `docker.io/${name}`);
 }
 
 function withoutTag(image: string): string {

@@ -41,7 +41,7 @@ const releaseNotes: readonly ReleaseNote[] = [
   {
     minor: 14,
     text: "applies the search domains from DHCP, also in pods. If one has a wildcard record, set `searchDomains` yourself",
-    concerns: takesSearchDomains,
+    concerns: usesDhcpSearchDomains,
   },
   {
     minor: 14,
@@ -52,7 +52,7 @@ const releaseNotes: readonly ReleaseNote[] = [
     minor: 14,
     text: "starts multipathd only with /etc/multipath.conf. Add an EtcFileConfig for it in the same commit",
     concerns: (upgrade) =>
-      hasExtension("multipath-tools")(upgrade) && !writes(upgrade, /^multipath\.conf$/, "EtcFileConfig:name"),
+      hasExtension("multipath-tools")(upgrade) && !hasMatchingValue(upgrade, /^multipath\.conf$/, "EtcFileConfig:name"),
   },
   {
     minor: 14,
@@ -63,7 +63,8 @@ const releaseNotes: readonly ReleaseNote[] = [
   {
     minor: 14,
     text: "serves etcd's metrics on port 2383 instead of 2379. Add that port to your firewall rule for etcd",
-    concerns: (upgrade) => writes(upgrade, /^2379\b/, rulePorts) && !writes(upgrade, /\b2383\b/, rulePorts),
+    concerns: (upgrade) =>
+      hasMatchingValue(upgrade, /^2379\b/, rulePorts) && !hasMatchingValue(upgrade, /\b2383\b/, rulePorts),
   },
   {
     minor: 15,
@@ -112,7 +113,7 @@ function hasExtension(prefix: string): ReleaseNote["concerns"] {
 }
 
 /** Checks whether a value matches `pattern`. Secrets are read as references, so no note depends on their values. */
-function writes({ config }: Upgrade, pattern: RegExp, ...places: readonly string[]): boolean {
+function hasMatchingValue({ config }: Upgrade, pattern: RegExp, ...places: readonly string[]): boolean {
   return valuesAt(config, ...places).some(({ node }) => scalarsOf(node).some(({ text }) => pattern.test(text)));
 }
 
@@ -121,7 +122,7 @@ function writes({ config }: Upgrade, pattern: RegExp, ...places: readonly string
  * Talos also tries DHCP on unconfigured links, but that only counts here if no link is configured.
  * See Talos v1.14.0-rc.1, internal/app/machined/pkg/controllers/network/operator_config.go.
  */
-function takesSearchDomains({ config }: Upgrade): boolean {
+function usesDhcpSearchDomains({ config }: Upgrade): boolean {
   if (nodeAt(effectiveSettings(config, "ResolverConfig"), "searchDomains.domains") !== undefined) return false;
 
   const kinds = effectiveConfig(config, linkForms).documents.map(({ id }) => id.kind);
@@ -137,7 +138,7 @@ function usesDefaultTime({ config }: Upgrade): boolean {
 function lacksIpvs(upgrade: Upgrade): boolean {
   const proxy = effectiveSettings(upgrade.config, "KubeProxyConfig");
   const usesIpvs = ["mode", "config.mode", "extraArgs.proxy-mode"].some((path) => writtenAt(proxy, path) === "ipvs");
-  return usesIpvs && !writes(upgrade, /^ip_vs$/, "machine.kernel.modules.*.name", "KernelModuleConfig:name");
+  return usesIpvs && !hasMatchingValue(upgrade, /^ip_vs$/, "machine.kernel.modules.*.name", "KernelModuleConfig:name");
 }
 
 function listCriParts(config: MachineConfig): readonly string[] {

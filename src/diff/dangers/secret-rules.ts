@@ -9,6 +9,7 @@ import { hasPlaceholder } from "../../talos/tree/placeholder.ts";
 import { Secret } from "../../talos/tree/secret.ts";
 import { compareConfigs } from "../compare-configs.ts";
 import { listKeptLines } from "../compare-forms.ts";
+import { resolvesFromGit } from "../limit-guesses.ts";
 import { documentPlace, isInProgram, placeBelow } from "../redaction/classify-path.ts";
 import type { ConfigPair, ConfigRule } from "./config-rule.ts";
 import { nameReference, writtenPieces } from "./read-host.ts";
@@ -86,13 +87,13 @@ interface SecretUse {
 
 /** Lists the references in the values that change, apart from those in the fields for the cluster's keys. */
 function listChanged({ live, desired, role }: ConfigPair): readonly SecretUse[] {
-  const ownPlaces = spellPlaces(role === "worker" ? tokenPlaces : clusterKeyPlaces);
+  const expectedPlaces = spellPlaces(role === "worker" ? tokenPlaces : clusterKeyPlaces);
   const uses = compareConfigs(desired, live).flatMap(({ id, changes }) =>
     changes.flatMap((change) =>
       listUses(id, change.desired, change.path).map((use) => ({ ...use, replaces: change.live })),
     ),
   );
-  return uses.filter((use) => !ownPlaces.includes(placeOf(use)));
+  return uses.filter((use) => !expectedPlaces.includes(placeOf(use)));
 }
 
 function listUses(id: DocumentId, node: ConfigNode | undefined, path: ConfigPath): readonly SecretUse[] {
@@ -115,9 +116,6 @@ function toValue({ id, path, node, reference }: SecretUse): WatchedValue {
   return { text: "", place: "", at: { id, path }, origin: node.origin, subject: nameReference(reference) };
 }
 
-/** Stores whose values a pull request controls. Comparing such a value with a key could confirm a guess. */
-const storeInGit = /^(ref\+)?(sops|echo|file):/;
-
 /** The shortest key to search for. A shorter key could occur in another secret by chance. */
 const minKeyLength = 16;
 
@@ -134,12 +132,14 @@ function isClusterKey({ live, desired, keys }: ConfigPair): (use: SecretUse) => 
   return ({ reference, text }) => {
     const path = secretPath(reference);
     if (references.some((key) => key.startsWith(path) || path.startsWith(key))) return true;
-    return !storeInGit.test(reference) && values.some((value) => text.includes(value));
+    // Comparing a key with a value that a pull request controls could confirm a guess.
+    return !resolvesFromGit(reference) && values.some((value) => text.includes(value));
   };
 }
 
 /**
  * Normalizes a reference to a path, so that the path of a JSON secret is a prefix of the paths of its keys.
+ * For example, `ak://Talos/keys.json#/ca` becomes `ak/talos/keys/ca/`.
  *
  * For SOPS, only the key path counts: a file can be copied, but a value only decrypts under its original key path.
  */
@@ -162,17 +162,16 @@ function findNewSecrets(pair: ConfigPair): readonly WatchedValue[] {
   if (uses.length === 0) return [];
 
   const [inBase, inTrusted] = [placesIn(pair.live), pair.trusted && placesIn(pair.trusted)];
-  const kept = listKeptLines(pair.desired, pair.live);
-  const wasThere = (use: SecretUse) => {
-    if (inBase.has(keyOf(use)) || kept.has(use.node.origin)) return true;
+  const unchangedLines = listKeptLines(pair.desired, pair.live);
+  const isExistingUse = (use: SecretUse) => {
+    if (inBase.has(keyOf(use)) || unchangedLines.has(use.node.origin)) return true;
     if (use.replaces?.kind !== "scalar") return false;
     // A live config has no references, and searching its value could confirm a guess. For a pull request, check the
     // trusted config from Git instead.
-    return inTrusted
-      ? inTrusted.has(keyOf(use))
-      : use.node.value instanceof Secret && use.replaces.text.includes(use.text);
+    if (inTrusted) return inTrusted.has(keyOf(use));
+    return use.node.value instanceof Secret && use.replaces.text.includes(use.text);
   };
-  return uses.filter((use) => !wasThere(use)).map(toValue);
+  return uses.filter((use) => !isExistingUse(use)).map(toValue);
 }
 
 /**
@@ -182,15 +181,15 @@ function findNewSecrets(pair: ConfigPair): readonly WatchedValue[] {
  * confirm a guess.
  */
 function findUnreadable(pair: ConfigPair): readonly WatchedValue[] {
-  const isInRunning = ({ id, path }: SecretUse) => isInProgram(path.reduce(placeBelow, documentPlace(id)));
-  const uses = listChanged(pair).filter((use) => use.reference.startsWith("ref+sops:") && isInRunning(use));
+  const isInProgramField = ({ id, path }: SecretUse) => isInProgram(path.reduce(placeBelow, documentPlace(id)));
+  const uses = listChanged(pair).filter((use) => use.reference.startsWith("ref+sops:") && isInProgramField(use));
   if (uses.length === 0) return [];
 
   const inBase = new Set(
     pair.live.documents.flatMap(({ id, root }) => listUses(id, root, [])).map((use) => use.reference),
   );
-  const kept = listKeptLines(pair.desired, pair.live);
-  return uses.filter(({ reference, node }) => !inBase.has(reference) && !kept.has(node.origin)).map(toValue);
+  const unchangedLines = listKeptLines(pair.desired, pair.live);
+  return uses.filter(({ reference, node }) => !inBase.has(reference) && !unchangedLines.has(node.origin)).map(toValue);
 }
 
 function placesIn({ documents }: MachineConfig): ReadonlySet<string> {

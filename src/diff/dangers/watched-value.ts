@@ -20,6 +20,7 @@ import { Secret } from "../../talos/tree/secret.ts";
 export interface WatchedValue {
   /** The normalized value. It can be a secret, so compare it but never display it. */
   readonly text: string;
+  /** The field's display name, such as `machine.files[]`. */
   readonly place: string;
   /** What the value belongs to, such as a volume. The value is ignored unless both configs have this scope. */
   readonly scope?: string;
@@ -60,12 +61,13 @@ export function valuesAt({ documents }: MachineConfig, ...places: readonly strin
 /** Returns the places, plus the multi-document equivalent of each place in the root document. */
 export function spellPlaces(places: readonly string[]): readonly string[] {
   return places.flatMap((place) =>
-    once(spellings, place, () => [place, placeInDocument(place)?.replace(".", ":") ?? []].flat()),
+    // `KubeClusterConfig.clusterName` becomes `KubeClusterConfig:clusterName`.
+    once(equivalentPlaces, place, () => [place, placeInDocument(place)?.replace(".", ":") ?? []].flat()),
   );
 }
 
 /** Caches by place, because the rules read the same few hundred places for every node. */
-const spellings = new Map<string, readonly string[]>();
+const equivalentPlaces = new Map<string, readonly string[]>();
 const parsedPlaces = new Map<string, ReturnType<typeof parsePlace>>();
 
 function parsePlace(place: string) {

@@ -35,7 +35,7 @@ export interface FileChange {
   readonly program?: string;
 }
 
-const absent: WrittenFile = { documents: [], isTemplate: false, isEncrypted: false };
+const missingFile: WrittenFile = { documents: [], isTemplate: false, isEncrypted: false };
 
 /**
  * Compares a file field by field if it can, and otherwise by counting lines.
@@ -46,20 +46,22 @@ const absent: WrittenFile = { documents: [], isTemplate: false, isEncrypted: fal
 export async function compareFile(change: FileChange): Promise<FileDiff> {
   const { head, base, program } = change;
   const aligned = head && base && alignCiphertext(head.path, base.text, head.text);
-  const [now, old] = [readWritten(head), readWritten(aligned && base ? { ...base, text: aligned } : base)];
-  const { documents, logic } = compareWritten(now, old);
-  const isSecret = holdsSecrets(head, now, old) || holdsSecrets(base, old, now);
+  const [headFile, baseFile] = [readWritten(head), readWritten(aligned && base ? { ...base, text: aligned } : base)];
+  const { documents, logic } = compareWritten(headFile, baseFile);
+  const isSecret = holdsSecrets(head, headFile, baseFile) || holdsSecrets(base, baseFile, headFile);
   const versions = isSecret ? [] : versionsOf(change);
 
   const content = describeContent(change, {
     documents,
     logic,
-    now,
+    headFile,
     isBump: versions.length > 0,
     isReencrypted: Boolean(aligned),
   });
-  const errors = await findErrors(change, now);
-  const notes = isSecret ? errors : [...noteGrants(now, old), ...errors, ...versions.flatMap(noteVersionChange)];
+  const errors = await findErrors(change, headFile);
+  const notes = isSecret
+    ? errors
+    : [...noteGrants(headFile, baseFile), ...errors, ...versions.flatMap(noteVersionChange)];
   const kind = kindOf(change);
   return {
     path: head?.path ?? base?.path ?? "",
@@ -86,11 +88,11 @@ interface WrittenChanges {
   readonly logic?: DocumentDiff;
 }
 
-function compareWritten(now: WrittenFile, old: WrittenFile): WrittenChanges {
-  if (now.documents === undefined || old.documents === undefined) return {};
+function compareWritten(head: WrittenFile, base: WrittenFile): WrittenChanges {
+  if (head.documents === undefined || base.documents === undefined) return {};
 
-  const [logic] = compareDocuments(now.logic ? [now.logic] : [], old.logic ? [old.logic] : []);
-  return { documents: compareDocuments(now.documents, old.documents), logic };
+  const [logic] = compareDocuments(head.logic ? [head.logic] : [], base.logic ? [base.logic] : []);
+  return { documents: compareDocuments(head.documents, base.documents), logic };
 }
 
 async function findErrors({ head, base }: FileChange, { isTemplate, isEncrypted }: WrittenFile) {
@@ -105,14 +107,14 @@ export function versionsOf({ head, base }: FileChange): readonly VersionChange[]
 
 /** Parses one revision of a file. A missing file has no documents. */
 export function readWritten(version: FileVersion | undefined): WrittenFile {
-  if (version === undefined) return absent;
+  if (version === undefined) return missingFile;
 
   const { path, text, kind } = version;
   if (kind === "job") return readPlainFile(path, text);
 
   const variables = path.endsWith(".env") ? variablesAsYaml(text) : undefined;
   if (variables !== undefined) return readTalosFile(path, variables);
-  return kind === "program" ? { ...absent, documents: undefined } : readTalosFile(path, text);
+  return kind === "program" ? { ...missingFile, documents: undefined } : readTalosFile(path, text);
 }
 
 /** Converts `NAME=value` lines to YAML. Returns undefined if any other line isn't blank or a comment. */
@@ -165,7 +167,7 @@ export function compareDocuments(
 }
 
 interface Findings extends WrittenChanges {
-  readonly now: WrittenFile;
+  readonly headFile: WrittenFile;
   /** A version of Talos or Kubernetes changes. */
   readonly isBump: boolean;
   readonly isReencrypted: boolean;
@@ -179,7 +181,7 @@ interface Findings extends WrittenChanges {
  * matters too. Such a file gets `lines`, unless only comments and whitespace differ.
  */
 function describeContent({ head, base, program }: FileChange, findings: Findings): FileDiff["content"] {
-  const { documents, logic, now, isBump, isReencrypted } = findings;
+  const { documents, logic, headFile, isBump, isReencrypted } = findings;
   if (documents === undefined && program !== undefined) return "unevaluated";
   if (isBump && head?.path === base?.path && differsOnlyInVersions(base?.text ?? "", head?.text ?? ""))
     return "version";
@@ -187,24 +189,30 @@ function describeContent({ head, base, program }: FileChange, findings: Findings
   if (documents.length > 0 || logic) return "fields";
   if (isReencrypted) return "encrypted";
 
-  const dependsOnOrder = now.logic !== undefined || /\bop["']?:/.test(head?.text ?? "");
+  const mayBeJsonPatch = /\bop["']?:/.test(head?.text ?? "");
+  const dependsOnOrder = headFile.logic !== undefined || mayBeJsonPatch;
   return dependsOnOrder && withoutComments(head) !== withoutComments(base) ? "lines" : "same";
 }
 
+/** `{# … #}` */
+const jinjaComment = /\{#(?:(?!\{#).)*?#\}/gs;
+/** A line that starts with `#`, except for makejinja's `#% … %#` and `#{ … }#`. */
+const yamlComment = /^#(?![%{])/;
+
 function withoutComments(version: FileVersion | undefined): string {
   const lines = (version?.text ?? "")
-    .replace(/\{#(?:(?!\{#).)*?#\}/gs, "")
+    .replace(jinjaComment, "")
     .split("\n")
     .map((line) => line.trim());
-  return lines.filter((line) => line !== "" && !/^#(?![%{])/.test(line)).join("\n");
+  return lines.filter((line) => line !== "" && !yamlComment.test(line)).join("\n");
 }
 
 /** With more edits, all lines count as changed, because `diffArrays` is quadratic in the number of edits. */
 const maxEditLength = 2000;
 
 function countLines(head = "", base = ""): FileDiff["lines"] {
-  const [now, old] = [head.match(/.*\n|.+/g) ?? [], base.match(/.*\n|.+/g) ?? []];
-  const parts = diffArrays([...old], [...now], { maxEditLength }) ?? [];
+  const [headLines, baseLines] = [head.match(/.*\n|.+/g) ?? [], base.match(/.*\n|.+/g) ?? []];
+  const parts = diffArrays([...baseLines], [...headLines], { maxEditLength }) ?? [];
   const equal = parts.reduce((sum, part) => (part.added || part.removed ? sum : sum + part.count), 0);
-  return { added: now.length - equal, removed: old.length - equal };
+  return { added: headLines.length - equal, removed: baseLines.length - equal };
 }

@@ -21,27 +21,29 @@ const certainCodes = [
 ];
 
 /** Placeholders that scripts replace with sed: `NODE_IP`, `<ip>`, `__ip__`, `@ip@`, `$ip`. */
-const blank = /[A-Z]{2}[A-Z_]{2}|^[A-Z_]+$|<[^<>]*>|__|[@%$]/;
+const scriptPlaceholder = /[A-Z]{2}[A-Z_]{2}|^[A-Z_]+$|<[^<>]*>|__|[@%$]/;
 
 /** Placeholders that make the YAML invalid until a script replaces them. */
-const brokenBlank = /@\w+@|%\w+%|<%|^ *\$\w+$/m;
+const unparsablePlaceholder = /@\w+@|%\w+%|<%|^ *\$\w+$/m;
 
 /** Returns the errors that the head introduces. Returns none if the base already had a syntax error. */
 export async function findNewFileErrors(file: string, head: string, base = ""): Promise<readonly Note[]> {
   if (findSyntaxError(file, base) !== undefined) return [];
 
   const syntaxError = findSyntaxError(file, head);
-  if (syntaxError !== undefined) return brokenBlank.test(head) ? [] : [syntaxError];
+  if (syntaxError !== undefined) return unparsablePlaceholder.test(head) ? [] : [syntaxError];
 
   // Ignore list indexes, which shift when an item is inserted above an existing error.
   const keyOf = ({ message }: Note) => message.replace(/\[\d+\]/g, "[]");
-  const known = new Set((await validatePatch(file, base)).map(keyOf));
-  return (await validatePatch(file, head)).filter((note) => !known.has(keyOf(note)));
+  const baseErrors = new Set((await validatePatch(file, base)).map(keyOf));
+  return (await validatePatch(file, head)).filter((note) => !baseErrors.has(keyOf(note)));
 }
 
 /** Checks whether the YAML of a template is broken at this line, whichever values it gets. */
 export function isBrokenAt(line: number, file: string, template: string): boolean {
-  return !brokenBlank.test(template) && findSyntaxError(file, unconditionalYaml(template))?.location?.line === line;
+  return (
+    !unparsablePlaceholder.test(template) && findSyntaxError(file, unconditionalYaml(template))?.location?.line === line
+  );
 }
 
 /** Returns the file's YAML syntax error, if any. Unknown tags and our parser's own limits don't count. */
@@ -63,7 +65,7 @@ function findSyntaxError(file: string, text: string): Note | undefined {
 
 async function validatePatch(file: string, text: string): Promise<readonly Note[]> {
   const config = { documents: mergedDocuments(file, text) };
-  const ignores = (value: ConfigValue) => value.field !== undefined && blank.test(value.text);
+  const ignores = (value: ConfigValue) => value.field !== undefined && scriptPlaceholder.test(value.text);
   const notes = await validateConfig(config, { talosVersion: undefined, mayBeNewer: true, ignores });
   return notes.filter(({ code }) => certainCodes.includes(code));
 }
@@ -73,7 +75,10 @@ function mergedDocuments(file: string, text: string): readonly ConfigDocument[] 
   try {
     const patch = parsePatch(text, { file });
     if (patch.kind !== "strategic") return [];
-    return patch.documents.flatMap(({ id, root }) => (root && !id.apiVersion?.match(/^v1$|\//) ? [{ id, root }] : []));
+    const isKubernetesObject = (apiVersion = "") => apiVersion === "v1" || apiVersion.includes("/");
+    return patch.documents.flatMap(({ id, root }) =>
+      root && !isKubernetesObject(id.apiVersion) ? [{ id, root }] : [],
+    );
   } catch (error) {
     if (error instanceof UserError) return [];
     throw error;

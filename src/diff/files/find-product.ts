@@ -18,6 +18,8 @@ export interface VersionContext {
 const otherImage = /siderolabs\/talos|\/(talos|kubernetes|k8s|kube):$/;
 const componentImage = /\/kube-(controller-manager|scheduler|proxy):$/;
 const kubernetesWord = /^(kubernetes|k8s|kube|kubelet|apiserver)$/;
+/** Captures `siderolabs/talos` in `# renovate: datasource=docker depName=siderolabs/talos`. */
+const renovateDependency = /renovate:.{0,300}?\b(?:depName|github-releases)=(\S+)/;
 
 /**
  * Finds a version's product from its own line, then from a Renovate comment, then from the enclosing keys.
@@ -29,17 +31,18 @@ export function findProduct(context: VersionContext): Product | undefined {
   if (otherImage.test(label)) return undefined;
   if (componentImage.test(label)) return "Kubernetes";
 
-  const named = comments.flatMap(
-    (text = "") => /renovate:.{0,300}?\b(?:depName|github-releases)=(\S+)/.exec(text)?.[1] ?? [],
-  );
-  const around = [...named.map(subjectOf), ...withoutPackages(label, parents).map(subjectOfBlock)];
-  const word = subjectOfLine(context) ?? around.find(Boolean) ?? "";
-  if (word === "talos" || (word === "installer" && /talos|siderolabs/i.test(label + named.join()))) return "Talos";
+  const dependencies = comments.flatMap((text = "") => renovateDependency.exec(text)?.[1] ?? []);
+  const nearbySubjects = [...dependencies.map(subjectOf), ...withoutPackages(label, parents).map(subjectOfBlock)];
+  const word = subjectOfLine(context) ?? nearbySubjects.find(Boolean) ?? "";
+
+  const isTalosInstaller = word === "installer" && /talos|siderolabs/i.test(label + dependencies.join());
+  if (word === "talos" || isTalosInstaller) return "Talos";
   return kubernetesWord.test(word) ? "Kubernetes" : undefined;
 }
 
 /** Matches the text before a number that starts a value, rather than ending an image, a URL or an option. */
 const startsValue = /(["'`(,]|:[-=]|\becho) *$/;
+/** Matches the text before a number that is only compared, as in `if version >= "`. */
 const comparison = /([<>]=?|[=!]=) *["']$/;
 
 /**
@@ -54,10 +57,11 @@ function subjectOfLine({ before, label }: VersionContext): string | undefined {
   const [innermost] = assignments;
   if (innermost === undefined) return subjectOf(label);
 
-  const telling = assignments.find(({ name }) => subjectOf(name));
-  if (telling !== undefined) {
-    const decides = telling === innermost ? namesRelease(telling.name) : namesVersion(telling.name);
-    return subjectOf(decides ? telling.name : label);
+  const withSubject = assignments.find(({ name }) => subjectOf(name));
+  if (withSubject !== undefined) {
+    const isConclusive =
+      withSubject === innermost ? isVersionOrProductName(withSubject.name) : isVersionName(withSubject.name);
+    return subjectOf(isConclusive ? withSubject.name : label);
   }
   if (!/version|default|value/i.test(innermost.name)) return subjectOf(label);
 
@@ -65,14 +69,14 @@ function subjectOfLine({ before, label }: VersionContext): string | undefined {
   const variable = before
     .slice(innermost.start)
     .match(/[\w.-]+/g)
-    ?.findLast(namesRelease);
+    ?.findLast(isVersionOrProductName);
   return subjectOf(variable ?? before.slice(0, assignments.at(-1)?.start));
 }
 
 /** Returns the subject of a block's opening line, which can also be a call such as `talos_version = coalesce(`. */
 function subjectOfBlock(line: string): string | undefined {
   const name = listOpenAssignments(line).find(({ name }) => subjectOf(name))?.name ?? "";
-  return subjectOf(namesVersion(name) ? name : line);
+  return subjectOf(isVersionName(name) ? name : line);
 }
 
 /**
@@ -91,12 +95,12 @@ interface Assignment {
 }
 
 /** A shell variable that is set for the command after it. Its assignment ends at the space. */
-const forCommand = String.raw`\b[A-Z_]+="?\$?(?:\w+|\{\w+\})"? +(?!or\b)`;
+const commandVariable = String.raw`\b[A-Z_]+="?\$?(?:\w+|\{\w+\})"? +(?!or\b)`;
 /** `name =`, `name :=`, `name ?=` or `name:`, with any type. `${name:=` only gives an expression its default. */
 const assignment = String.raw`(?<![\w.-]|\$\{)(?<name>[\w.-]+)["']?(?:(?:: *\w+)? *[:?]?=(?![=>~])|:(?=[\s"']))`;
-const token = new RegExp(`${forCommand}|${assignment}|[()[\\]{},;]`, "g");
+const token = new RegExp(`${commandVariable}|${assignment}|[()[\\]{},;]`, "g");
 
-/** Lists the assignments whose value hasn't ended at the end of the text, innermost first. */
+/** Lists the assignments that are unfinished at the end of the text, innermost first: `c`, `a` for `a = f(b=1, c=`. */
 function listOpenAssignments(text: string): readonly Assignment[] {
   const byDepth: Assignment[][] = [[]];
   for (const { 0: found, groups: { name } = {}, index } of text.matchAll(token)) {
@@ -109,27 +113,27 @@ function listOpenAssignments(text: string): readonly Assignment[] {
 }
 
 /** Checks whether a name says whose version it holds, such as `cilium_version`. */
-function namesVersion(name: string): boolean {
+function isVersionName(name: string): boolean {
   return /version/i.test(name) && subjectOf(name) !== undefined;
 }
 
-/** Like `namesVersion`, but `talos` and `kubernetes` count on their own. */
-function namesRelease(name: string): boolean {
+/** Like `isVersionName`, but `talos` and `kubernetes` count on their own. */
+function isVersionOrProductName(name: string): boolean {
   const subject = subjectOf(name) ?? "";
-  return namesVersion(name) || subject === "talos" || kubernetesWord.test(subject);
+  return isVersionName(name) || subject === "talos" || kubernetesWord.test(subject);
 }
 
 /** Words in a name or an image that don't say which product it is about. */
 const filler =
   /^(v|ver|version|release|tag|default|value|image|name|linux|os|target|desired|initial|update|upgrade|to|string|object|optional|var|variable|const|local|export|env|readonly|secureboot|metal|nocloud|schematic|id|factory|dev|[0-9a-f]{64})$/;
 
+/** `${…}`, `{{…}}` or `$(…)` */
+const interpolation = /\$\{[^}]{0,200}\}|\{\{[^}]{0,200}\}\}|\$\([^)]{0,200}\)/g;
+const camelCaseBoundary = /([a-z])([A-Z])/g;
+
 /** Returns the last word that isn't filler: `ccm` for `talos_ccm_version`. */
 function subjectOf(text: string): string | undefined {
-  const withoutVariables = text.replace(/\$\{[^}]{0,200}\}|\{\{[^}]{0,200}\}\}|\$\([^)]{0,200}\)/g, "");
-  const words =
-    withoutVariables
-      .replace(/([a-z])([A-Z])/g, "$1 $2")
-      .toLowerCase()
-      .match(/[a-z\d]+/g) ?? [];
+  const spaced = text.replace(interpolation, "").replace(camelCaseBoundary, "$1 $2");
+  const words = spaced.toLowerCase().match(/[a-z\d]+/g) ?? [];
   return words.findLast((word) => !filler.test(word));
 }

@@ -51,18 +51,18 @@ export function findNewVersions(file: string, base: string, head: string): reado
     const changes = pairMentions(before, after).map(([from, { version: to, line }]) => {
       return { product, from, to, location: { file, line } };
     });
-    const alike = Map.groupBy(changes, ({ from, to }) => `${from} ${to}`);
-    return [...alike.values()].flatMap((group) => group.slice(0, 1));
+    const duplicates = Map.groupBy(changes, ({ from, to }) => `${from} ${to}`);
+    return [...duplicates.values()].flatMap((group) => group.slice(0, 1));
   });
 }
 
 /** Checks whether two texts differ in nothing but the versions of Talos and Kubernetes, and in comments. */
 export function differsOnlyInVersions(base: string, head: string): boolean {
   const withoutVersions = (text: string) => {
-    const numbered = new Set(listMentions(text).map(({ line }) => line));
+    const linesWithVersion = new Set(listMentions(text).map(({ line }) => line));
     const lines = text
       .split("\n")
-      .map((line, index) => (numbered.has(index + 1) ? line.replace(versionNumber, "") : line));
+      .map((line, index) => (linesWithVersion.has(index + 1) ? line.replace(versionNumber, "") : line));
     return lines.filter((line) => !comment.test(line) && !sopsMetadata.test(line)).join("\n");
   };
   return withoutVersions(base) === withoutVersions(head);
@@ -81,8 +81,8 @@ function pairMentions(old: readonly Mention[], now: readonly Mention[]) {
 
 /** Subtracts `others` from `mentions`. Each entry of `others` removes at most one mention of the same version. */
 function onlyIn(mentions: readonly Mention[], others: readonly Mention[]): readonly Mention[] {
-  const left = Map.groupBy(others, ({ version }) => version);
-  return mentions.filter(({ version }) => !left.get(version)?.pop());
+  const unmatched = Map.groupBy(others, ({ version }) => version);
+  return mentions.filter(({ version }) => !unmatched.get(version)?.pop());
 }
 
 /** Matches `v1.x.y` with an optional prerelease and digest, but not a part of an IP address. */
@@ -92,19 +92,20 @@ const comment = /^\s*(#|\/\/)/;
 /** SOPS rewrites these lines for each edit. */
 const sopsMetadata = /^ +(lastmodified: "|mac: ENC\[)/;
 const prose = /^\s*(description|desc|summary|error_message|echo)\b/;
+/** The lines after `[tools]`, up to the next TOML table. mise pins the versions of workstation tools there. */
+const miseTools = /(?<=^\[tools\]\n)(?:(?!\[).*\n?)+?(?=^\[|(?!.|\n))/m;
 const maxLineLength = 500;
 
 /** Lists the versions of Talos and Kubernetes in a text. */
 export function listMentions(text: string): readonly Mention[] {
-  // Blank out the `[tools]` table, where mise pins the versions of workstation tools.
-  const lines = text
-    .replace(/(?<=^\[tools\]\n)(?:(?!\[).*\n?)+?(?=^\[|(?!.|\n))/m, (tools) => tools.replace(/.+/g, ""))
-    .split("\n");
+  // Keep the line breaks, so that the line numbers stay correct.
+  const lines = text.replace(miseTools, (tools) => tools.replace(/.+/g, "")).split("\n");
 
   return lines.flatMap((line, index) => {
     if (comment.test(line) || prose.test(line) || line.length > maxLineLength) return [];
 
-    const [code = "", remark] = line.split(/\s(?:#|\/\/)\s/, 2);
+    const [code = "", trailingComment] = line.split(/\s(?:#|\/\/)\s/, 2);
+    // `versionNumber` must have exactly one capture group, so that the versions are at the odd positions.
     const parts = code.split(versionNumber);
     return parts.flatMap((version, position) => {
       if (position % 2 === 0) return [];
@@ -112,7 +113,7 @@ export function listMentions(text: string): readonly Mention[] {
       const product = findProduct({
         before: parts.slice(0, position).join(""),
         label: parts[position - 1] ?? "",
-        comments: [remark, lines[index - 1]],
+        comments: [trailingComment, lines[index - 1]],
         parents: listParents(lines, index),
       });
       // Require Kubernetes 1.20 or later, to exclude the versions of charts that are merely named "kubernetes".

@@ -18,17 +18,21 @@ export interface MaskedTemplate {
 const inside = String.raw`(?:(?!\{[{%]|\n[ \t-]{0,80}[\w./-]{1,80}:\s)[\s\S]){0,4000}?`;
 const expression = new RegExp(
   [
+    // Jinja and Go: `{{ … }}` and `{% … %}`
     String.raw`\{\{${inside}\}\}|\{%${inside}%\}`,
-    // makejinja
+    // makejinja: `#% … %#` and `#{ … }#`
     String.raw`#%[^\n#]{0,500}%#|#\{[^\n#]{0,500}\}#`,
-    // Terraform and envsubst
+    // Terraform and envsubst: `${…}`, `%{…}` and `$$`
     String.raw`[$%]\{[^\n{}]{0,500}\}|\$\$`,
   ].join("|"),
   "g",
 );
+// Jinja's `{# … #}` and Go's `{{/* … */}}`, but not the shell's `${#name}`.
 const comment = /(?<!\$)\{#(?:(?!\{#)[\s\S]){0,4000}?#\}|\{\{-? *\/\*(?:(?!\/\*)[\s\S]){0,4000}?\*\/ *-?\}\}/g;
+/** A statement that defines text for use elsewhere, such as `{% macro …` or `{{ define …`. */
 const macro = /(\{%|#%)[-+]? *(macro |endset|call )|\{\{-? *define /;
 
+/** An expression's index between two private-use characters, which YAML reads as ordinary text. */
 const mark = /\uE000(\d+)\uE001/g;
 const onlyMarks = /^\s*(\uE000\d+\uE001\s*)+$/;
 
@@ -41,7 +45,11 @@ export function maskTemplate(template: string, { mayBePlain = false } = {}): Mas
   const expressions: string[] = [];
   const unmask = (text: string) => text.replace(mark, (whole, index) => expressions[Number(index)] ?? whole);
   const lineBreaks = (text: string) => text.replace(/[^\n]/g, "");
-  const mask = (found: string) => `\uE000${expressions.push(found.replace(/(?<!\s)\s*\n\s*/g, " ")) - 1}\uE001`;
+  const mask = (found: string) => {
+    const onOneLine = found.replace(/(?<!\s)\s*\n\s*/g, " ");
+    expressions.push(onOneLine);
+    return `\uE000${expressions.length - 1}\uE001`;
+  };
 
   const lines = template
     .replace(comment, (found) => (mayBePlain ? found : lineBreaks(found)))
@@ -58,6 +66,7 @@ export function maskTemplate(template: string, { mayBePlain = false } = {}): Mas
   };
 }
 
+/** Such as `{% if` or `{{- range`, which `{% endif` or `{{ end` closes. */
 const blockStart = /(\{%|#%|\{\{|%\{)[-+~]? *(if|for|range|with|block|define|macro|filter|raw)\b/g;
 const blockEnd = /(\{%|#%|\{\{|%\{)[-+~]? *end(if|for|with|block|macro|filter|raw)?\b/g;
 
@@ -65,11 +74,13 @@ const blockEnd = /(\{%|#%|\{\{|%\{)[-+~]? *end(if|for|with|block|macro|filter|ra
 export function unconditionalYaml(template: string): string {
   const { yaml, statements } = maskTemplate(template);
   const count = (text: string, pattern: RegExp) => text.match(pattern)?.length ?? 0;
-  const steps = new Map(statements.map(({ text, line }) => [line, count(text, blockStart) - count(text, blockEnd)]));
+  const depthChangeByLine = new Map(
+    statements.map(({ text, line }) => [line, count(text, blockStart) - count(text, blockEnd)]),
+  );
 
   let depth = 0;
   const lines = yaml.split("\n").map((line, index) => {
-    depth += steps.get(index + 1) ?? 0;
+    depth += depthChangeByLine.get(index + 1) ?? 0;
     return depth === 0 ? line : "";
   });
   return lines.join("\n");

@@ -32,7 +32,9 @@ import { encrypted, listPatches } from "./list-patches.ts";
 
 /** The patches of a file that differ between its revisions. */
 interface Edit {
+  /** The patches that only the head has. */
   readonly now: readonly ConfigDocument[];
+  /** The patches that only the base has. */
   readonly old: readonly ConfigDocument[];
 }
 
@@ -81,8 +83,8 @@ function readEdit(change: FileChange): Edit | undefined {
 }
 
 function onlyIn(documents: Edit["now"], others: Edit["now"]): Edit["now"] {
-  const known = new Set(others.map(({ root }) => meaning(root)));
-  return documents.filter(({ root }) => !known.has(meaning(root)));
+  const otherKeys = new Set(others.map(({ root }) => meaning(root)));
+  return documents.filter(({ root }) => !otherKeys.has(meaning(root)));
 }
 
 /** Checks whether the change adds or removes the file of a whole node, which doesn't affect any running node. */
@@ -116,20 +118,22 @@ function textsOf(documents: Edit["now"]): ReadonlySet<string> {
 function listDangers(edit: Edit, partners: readonly Edit[]): readonly Danger[] {
   const [now, old] = [withKnownValues(edit.now), withKnownValues(edit.old)];
   const all = [edit, ...partners];
-  const together = judge({ now: all.flatMap((one) => one.now), old: all.flatMap((one) => one.old) });
+  const together = findEditDangers({ now: all.flatMap((one) => one.now), old: all.flatMap((one) => one.old) });
 
-  const replaced = judge({
+  const replaced = findEditDangers({
     now: withSharedFields(now, old),
     old: [...withSharedFields(old, now), ...listRemovedDocuments(edit)],
   });
   // A rule that also matches the reverse change depends on both values, but the file contains only one of them.
-  const wayBack = judge({ now: old, old: now });
-  const added = judge({ now, old }).filter((danger) => danger.origin && !hasRuleOf(danger, [...wayBack, ...replaced]));
+  const reverseDangers = findEditDangers({ now: old, old: now });
+  const added = findEditDangers({ now, old }).filter(
+    (danger) => danger.origin && !hasRuleOf(danger, [...reverseDangers, ...replaced]),
+  );
   return [...replaced, ...added].filter((danger) => hasRuleOf(danger, together));
 }
 
 /** Finds the dangers of an edit. The file could be for any node, so assume the role that all rules apply to. */
-function judge({ now, old }: Edit): readonly Danger[] {
+function findEditDangers({ now, old }: Edit): readonly Danger[] {
   return findConfigDangers("controlplane", { desired: { documents: now }, live: { documents: old }, hostname: "" });
 }
 
@@ -137,7 +141,9 @@ function hasRuleOf({ rule }: Danger, dangers: readonly Danger[]): boolean {
   return dangers.some((other) => other.rule === rule);
 }
 
-const isUnknown = (text: string) => text === encrypted || /\$[{\w]|\{[{%]|#\{/.test(text);
+/** The start of `${name}`, `$name`, `{{ … }}`, `{% … %}` or `#{ … }#`. */
+const templateSyntax = /\$[{\w]|\{[{%]|#\{/;
+const isUnknown = (text: string) => text === encrypted || templateSyntax.test(text);
 
 /** Leaves out the fields with an unknown value, and those that a patch deletes. A list is one value. */
 function withKnownValues(documents: Edit["now"]): Edit["now"] {
@@ -150,17 +156,17 @@ function withKnownValues(documents: Edit["now"]): Edit["now"] {
 
 /** Keeps the documents and fields that the other revision has too. */
 function withSharedFields(documents: Edit["now"], others: Edit["now"]): Edit["now"] {
-  const share = (map: MapNode, peers: readonly ConfigNode[]): MapNode =>
+  const intersect = (map: MapNode, peers: readonly ConfigNode[]): MapNode =>
     mapChildren(map, (child, key) => {
       const found = peers.flatMap((peer) => (peer.kind === "map" ? (peer.entries.get(String(key)) ?? []) : []));
       if (found.length === 0) return undefined;
-      return child.kind === "map" ? share(child, found) : child;
+      return child.kind === "map" ? intersect(child, found) : child;
     });
 
   const byKey = Map.groupBy(others, ({ id }) => documentKey(id));
   return documents.flatMap(({ id, root }) => {
     const peers = byKey.get(documentKey(id))?.map((other) => other.root);
-    return peers ? { id, root: share(root, peers) } : [];
+    return peers ? { id, root: intersect(root, peers) } : [];
   });
 }
 

@@ -6,6 +6,9 @@ import { explainGrant, findGrants } from "../dangers/find-grants.ts";
 import { listPatches } from "./list-patches.ts";
 import type { WrittenFile } from "./read-talos-file.ts";
 
+/** A value that starts with `${`, `#{` or `{{`. */
+const templatedValue = /^([$#]\{|\{\{)/;
+
 /** Returns a note for each grant that the head adds. Values that a template fills in are skipped. */
 export function noteGrants(head: WrittenFile, base: WrittenFile): readonly Note[] {
   const [desired, live] = [listPatches(head), listPatches(base)];
@@ -13,9 +16,8 @@ export function noteGrants(head: WrittenFile, base: WrittenFile): readonly Note[
   if (live.documents.length === 0 && desired.documents.some(({ root }) => nodeAt(root, "machine.ca"))) return [];
 
   const scalars = head.isTemplate ? desired.documents.flatMap(({ root }) => scalarsOf(root)) : [];
-  const unknown = new Set(
-    scalars.flatMap(({ text, origin }) => (/^([$#]\{|\{\{)/.test(text) ? (origin?.line ?? []) : [])),
-  );
+  const templatedScalars = scalars.filter(({ text }) => templatedValue.test(text));
+  const templatedLines = new Set(templatedScalars.flatMap(({ origin }) => origin?.line ?? []));
   const notes = findGrants({ live, desired, hostname: "" }).map(explainGrant);
-  return notes.filter(({ location }) => !unknown.has(location?.line ?? 0));
+  return notes.filter(({ location }) => !templatedLines.has(location?.line ?? 0));
 }

@@ -11,11 +11,15 @@ export function pairRenames(changes: readonly FileChange[]): readonly FileChange
   const removed = changes.filter(({ head }) => head === undefined);
   const candidates = added.length * removed.length > maxPairs ? pairEqual(added, removed) : pairSimilar(added, removed);
 
-  const paired = new Map<FileChange, readonly FileChange[]>();
+  const replacements = new Map<FileChange, readonly FileChange[]>();
   for (const { now, old } of candidates) {
-    if (!paired.has(now) && !paired.has(old)) paired.set(now, [{ ...now, base: old.base }]).set(old, []);
+    if (replacements.has(now) || replacements.has(old)) continue;
+
+    // The addition becomes the rename, and the removal is dropped.
+    replacements.set(now, [{ ...now, base: old.base }]);
+    replacements.set(old, []);
   }
-  return changes.flatMap((change) => paired.get(change) ?? change);
+  return changes.flatMap((change) => replacements.get(change) ?? change);
 }
 
 function pairEqual(added: readonly FileChange[], removed: readonly FileChange[]) {
@@ -25,9 +29,9 @@ function pairEqual(added: readonly FileChange[], removed: readonly FileChange[])
 
 /** Lists the pairs that are similar enough, most similar first. A matching file name breaks ties. */
 function pairSimilar(added: readonly FileChange[], removed: readonly FileChange[]) {
-  const [news = [], olds = []] = [added, removed].map((side) => side.map(describe));
-  const pairs = news.flatMap((now) =>
-    olds.map((old) => ({
+  const [addedFiles = [], removedFiles = []] = [added, removed].map((side) => side.map(describe));
+  const pairs = addedFiles.flatMap((now) =>
+    removedFiles.map((old) => ({
       now: now.change,
       old: old.change,
       score: similarity(now.lines, old.lines),
@@ -43,6 +47,7 @@ function similarity(lines: ReadonlySet<string>, others: ReadonlySet<string>): nu
   return [...lines].filter((line) => others.has(line)).length / Math.max(lines.size, others.size);
 }
 
+/** Returns a file's name up to its first dot, and its nonblank lines. An empty file counts as one empty line. */
 function describe(change: FileChange) {
   const name = /([^/.]*)[^/]*$/.exec((change.head ?? change.base)?.path ?? "")?.[1];
   return { change, name, lines: new Set(textOf(change).match(/\S.*/g) ?? [""]) };

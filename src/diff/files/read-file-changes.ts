@@ -58,15 +58,14 @@ export async function readFileChanges(
     try {
       const [now, old] = await Promise.all([readText(head, path), readText(base, path)]);
       const isBump = maySetVersion(path) && findVersionChanges(path, old ?? "", now ?? "").length > 0;
-      const toVersion = (text: string | undefined, other = "") =>
-        text === undefined
-          ? undefined
-          : { path, text, kind: kindOf(path, [text, other], inputs) ?? (isBump ? "program" : undefined) };
+      const fallbackKind = isBump ? "program" : undefined;
+      const toVersion = (text: string | undefined, other = ""): FileVersion | undefined =>
+        text === undefined ? undefined : { path, text, kind: kindOf(path, [text, other], inputs) ?? fallbackKind };
       return { head: toVersion(now, old), base: toVersion(old, now), program: inputs.programOf?.(path) };
     } catch (error) {
       if (!isAboutFiles(error)) throw error;
-      const isNamed = inputs.isInput?.(path) || inputs.jobs?.includes(path);
-      if (isNamed || suggestsTalos.test(path) || talosFileKind(path, "")) unreadable.push(path);
+      const isKnownInput = inputs.isInput?.(path) || inputs.jobs?.includes(path);
+      if (isKnownInput || suggestsTalos.test(path) || talosFileKind(path, "")) unreadable.push(path);
       return {};
     }
   };
@@ -80,6 +79,7 @@ export async function readFileChanges(
   return { changes: pairRenames(changes), unreadable: unreadable.sort() };
 }
 
+/** Classifies one revision of a file, given the `other` revision's text. Undefined if it doesn't matter to Talos. */
 function kindOf(path: string, [text, other]: readonly [string, string], inputs: OtherInputs): FileVersion["kind"] {
   const { used, jobs, variables = [], isInput, mayMissScript } = inputs;
   if (jobs?.includes(path)) return "job";
@@ -87,8 +87,8 @@ function kindOf(path: string, [text, other]: readonly [string, string], inputs: 
   const kind = talosFileKind(path, text) ?? (used.has(path) ? "values" : undefined);
   if (kind !== undefined) return kind;
 
-  const isMissed = isScript(path) && mayBuildConfigs(path, text) && mayMissScript?.(text, other);
+  const isUnevaluatedScript = isScript(path) && mayBuildConfigs(path, text) && mayMissScript?.(text, other);
   // In other kinds of file, only look for uppercase names, because a name such as `version` is too common.
   const names = maySetVariables(path) ? variables : variables.filter((name) => name === name.toUpperCase());
-  return isMissed || changesVariable(text, other, names) || isInput?.(path) ? "program" : undefined;
+  return isUnevaluatedScript || changesVariable(text, other, names) || isInput?.(path) ? "program" : undefined;
 }

@@ -31,28 +31,29 @@ export interface WrittenFile {
 export function readTalosFile(file: string, text: string): WrittenFile {
   const masked = maskTemplate(text);
   const isTemplate = templateEnding.test(file) || masked.yaml !== text;
+  // Without a template's file extension, valid YAML may only look like a template, as with `{{ … }}` in a manifest.
   const mayBePlain = isTemplate && !templateEnding.test(file) && isYaml(file, text);
   const template = mayBePlain ? maskTemplate(text, { mayBePlain }) : masked;
   const isEncrypted = /ENC\[AES256_GCM,/.test(text);
 
-  const parsed = template.hasMacros ? undefined : attempt(() => parseMasked(template.yaml, file, isEncrypted));
-  const roots = parsed?.map((root) => restore(root, template));
+  const parsed = template.hasMacros ? undefined : tryParse(() => parseMasked(template.yaml, file, isEncrypted));
+  const roots = parsed?.map((root) => unmaskTree(root, template));
   const documents = roots?.every((root) => root.kind === "map") ? roots.map(toDocument) : undefined;
   return { documents, logic: logicOf(template, file), isTemplate, isEncrypted };
 }
 
 /** Parses a file as plain YAML, without special handling of templates, patches or ciphertext. */
 export function readPlainFile(file: string, text: string): WrittenFile {
-  const roots = attempt(() => parseYaml(text, { file }));
+  const roots = tryParse(() => parseYaml(text, { file }));
   const documents = roots?.every((root) => root.kind === "map") ? roots.map(toDocument) : undefined;
   return { documents, isTemplate: false, isEncrypted: false };
 }
 
 function isYaml(file: string, text: string): boolean {
-  return attempt(() => parseYaml(text, { file, numbersDuplicates: true })) !== undefined;
+  return tryParse(() => parseYaml(text, { file, numbersDuplicates: true })) !== undefined;
 }
 
-function attempt<Result>(parse: () => Result): Result | undefined {
+function tryParse<Result>(parse: () => Result): Result | undefined {
   try {
     return parse();
   } catch (error) {
@@ -71,20 +72,20 @@ function toDocument(root: MapNode): ConfigDocument {
 }
 
 /** Unmasks the template expressions in a tree, and parses patches that are embedded as text, as in talconfig.yaml. */
-function restore(node: ConfigNode, template: MaskedTemplate, key = ""): ConfigNode {
+function unmaskTree(node: ConfigNode, template: MaskedTemplate, key = ""): ConfigNode {
   if (node.kind === "map") {
     const entries = [...node.entries].map(
-      ([name, value]) => [template.unmask(name), restore(value, template, name)] as const,
+      ([name, value]) => [template.unmask(name), unmaskTree(value, template, name)] as const,
     );
     return { ...node, entries: numberKeys(entries) };
   }
   if (node.kind === "list") {
-    const list = { ...node, items: node.items.map((item) => restore(item, template, key)) };
+    const list = { ...node, items: node.items.map((item) => unmaskTree(item, template, key)) };
     return isJsonPatch(list) ? byOperation(list) : list;
   }
 
   const patch = /patch(es)?$/i.test(key) ? parseInlinePatch(node) : undefined;
-  if (patch !== undefined) return restore(patch, template);
+  if (patch !== undefined) return unmaskTree(patch, template);
 
   const plain = { ...node, quoted: node.quoted && needsQuotes(node.text) };
   return typeof node.value === "string" ? withText(plain, template.unmask(node.text)) : plain;
@@ -107,7 +108,7 @@ function numberKeys(entries: readonly (readonly [string, ConfigNode])[]): MapNod
 
 function parseInlinePatch({ text, origin }: ScalarNode): ConfigNode | undefined {
   const origins = text.split("\n").map(() => origin);
-  const documents = attempt(() => parseYaml(text, { file: origin?.file ?? "", origins, numbersDuplicates: true }));
+  const documents = tryParse(() => parseYaml(text, { file: origin?.file ?? "", origins, numbersDuplicates: true }));
 
   const [first, second] = documents ?? [];
   if (documents === undefined || first?.kind === "scalar") return undefined;
@@ -125,9 +126,9 @@ function isJsonPatch({ items }: ListNode): boolean {
 
 function byOperation({ items, origin }: ListNode): MapNode {
   const entries = items.map((item) => {
-    const nothing: ScalarNode = { kind: "scalar", value: null, text: "", quoted: false, origin: item.origin };
+    const nullValue: ScalarNode = { kind: "scalar", value: null, text: "", quoted: false, origin: item.origin };
     const key = `${scalarAt(item, "op")?.text} ${scalarAt(item, "path")?.text}`;
-    return [key, nodeAt(item, "value") ?? nodeAt(item, "from") ?? nothing] as const;
+    return [key, nodeAt(item, "value") ?? nodeAt(item, "from") ?? nullValue] as const;
   });
   return { kind: "map", entries: numberKeys(entries), origin };
 }

@@ -9,7 +9,7 @@ import { compareDesiredImages, talosVersionOf } from "./compare-desired-images.t
 import { compareSecrets } from "./compare-secrets.ts";
 import { noteChanges, withoutOldWarnings } from "./note-changes.ts";
 
-const nothing: MachineConfig = { documents: [] };
+const emptyConfig: MachineConfig = { documents: [] };
 
 /**
  * Compares one node between two revisions, offline: the base takes the place of the live node.
@@ -21,10 +21,10 @@ export function compareRevisions(head: DesiredNode | undefined, base: DesiredNod
 
   if (head !== undefined) {
     const notes = [...withoutOldWarnings(head.notes, []), noteAdded(head)];
-    return { ...describeWhole(head, compareConfigs(head.config, nothing), notes), presence: "added" };
+    return { ...describeWhole(head, compareConfigs(head.config, emptyConfig), notes), presence: "added" };
   }
   if (base === undefined) throw new Error("no revision has the node");
-  return { ...describeWhole(base, compareConfigs(nothing, base.config), [removed]), presence: "removed" };
+  return { ...describeWhole(base, compareConfigs(emptyConfig, base.config), [removedNote]), presence: "removed" };
 }
 
 function compareBoth(head: DesiredNode, base: DesiredNode): NodeDiff {
@@ -64,7 +64,7 @@ export function joinHint(name: string): string {
   return `Once the node is on the default branch, boot its machine from the Talos ISO, and run \`join ${name}\`.`;
 }
 
-const removed: Note = {
+const removedNote: Note = {
   code: "node_removed",
   severity: "info",
   message: "Removed from the repository",

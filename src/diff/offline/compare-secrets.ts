@@ -22,6 +22,7 @@ interface Rewrite {
 /** The minimum number of changed secrets that indicates a bundle. Fewer come from a patch that overrides it. */
 const minInBundle = 4;
 
+// An encrypted value is a reference here: `ref+sops://<file>?version=<hash of the ciphertext>#/<key>+`.
 const ciphertextHash = /\?version=\w+/g;
 const sopsFile = /(?<=ref\+sops:\/\/)[\w./%-]+(?=\?version=)/g;
 
@@ -31,14 +32,15 @@ const sopsFile = /(?<=ref\+sops:\/\/)[\w./%-]+(?=\?version=)/g;
  */
 export function compareSecrets(head: MachineConfig, base: MachineConfig): ComparedSecrets {
   const rewrites = listRewrites(head, withIdsOf(head, base));
-  const encrypted = rewrites.filter((rewrite) => differsOnlyIn(ciphertextHash, rewrite));
+  const edited = rewrites.filter((rewrite) => differsOnlyIn(ciphertextHash, rewrite));
   const moved = rewrites.filter((rewrite) => differsOnlyIn(sopsFile, rewrite));
+  // A stand-in takes the place of a secret in a revision that has no readable secrets bundle.
   const standIns = rewrites.filter(({ before, after }) => isStandIn(before.text) !== isStandIn(after.text));
   const inBundle = standIns.length < minInBundle ? [] : standIns;
 
   return {
     base: applyRewrites(base, [...moved, ...inBundle]),
-    notes: [...describeEdited(encrypted), ...describeBundle(inBundle)],
+    notes: [...describeEdited(edited), ...describeBundle(inBundle)],
   };
 }
 

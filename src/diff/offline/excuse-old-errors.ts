@@ -16,7 +16,10 @@ export function excuseOldErrors(notes: readonly Note[], baseNotes: readonly Note
   return [...others, ...remarks];
 }
 
-/** Identifies an error, ignoring what unrelated edits can change: list indexes, line numbers and patch versions. */
+/** A list index (`[2]`), a location (` (all.yaml:7)`) or a patch version (the `.9` of `v1.13.9`). */
+const unstableDetail = /\[\d+\]| \([^()\s]+:\d+\)|(?<=\bv?1\.\d+)\.\d+/g;
+
+/** Identifies an error, ignoring what unrelated edits can change. */
 function keyOf({ code, message }: Note): string {
-  return `${code} ${message.replace(/\[\d+\]| \([^()\s]+:\d+\)|(?<=\bv?1\.\d+)\.\d+/g, "")}`;
+  return `${code} ${message.replace(unstableDetail, "")}`;
 }

@@ -10,7 +10,7 @@ export interface Place {
   readonly class: Visibility | undefined;
   /** The nearest map key at or above the place. */
   readonly key: string;
-  /** The kind and the keys from the root. All items of a list share one path. */
+  /** The kind (empty for the root document) and the keys, joined by line breaks: `\nmachine\nfiles\n[]\npath`. */
   readonly path: string;
   readonly field: Field | undefined;
 }
@@ -30,8 +30,8 @@ export function placeBelow(place: Place, step: string | number): Place {
   // A document without a kind may be any YAML.
   const isInTalos = place.field?.kind === "object" && place.path !== "";
   const isUnknown = isInTalos && field === undefined && !["apiVersion", "kind"].includes(key);
-  const own = isUnknown && !isForSecrets(place) ? "opaque" : field?.shown;
-  return { class: own ?? place.class ?? (publicKeys.has(key) ? "public" : undefined), key, path, field };
+  const ownClass = isUnknown && !isForSecrets(place) ? "opaque" : field?.shown;
+  return { class: ownClass ?? place.class ?? (publicKeys.has(key) ? "public" : undefined), key, path, field };
 }
 
 /** Visits a node and everything below it. */
@@ -46,6 +46,7 @@ export function isForSecrets(place: Place): boolean {
   return place.class === "secret" || place.class === "certificate";
 }
 
+/** Matches a `Place.path` at or below one of these fields or kinds. */
 const programPath =
   /^(\nmachine\n(files|pods)|\ncluster\ninlineManifests|Job|(KubeInlineManifest|KubeStaticPod|EtcFile|CRICustomization|Container)Config|ExtensionServiceConfig\nconfigFiles)(\n|$)/;
 

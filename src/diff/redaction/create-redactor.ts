@@ -89,8 +89,9 @@ export function createRedactor({ isPosted = false, onVisible }: RedactorOptions 
     plan: (plan) => redactPlan(plan, secrets),
     error: (error) => redactError(error, text),
     isClean: (published, { except = [] } = {}) => {
+      // Leave a separator, so that the text on both sides of an exception can't join into a match.
       const checked = except.reduce(
-        (rest, known) => (known === "" ? rest : rest.replaceAll(known, "\u0000")),
+        (rest, publicText) => (publicText === "" ? rest : rest.replaceAll(publicText, "\u0000")),
         published,
       );
       return withoutMarkup(checked).every((variant) => secrets.find(variant).length === 0);

@@ -1,3 +1,10 @@
+/**
+ * Finds secrets by their appearance (*shape*), without knowing their values. There are three levels:
+ *
+ * - `findShapes` finds the most. It is for messages and live values, where a miss can publish a secret.
+ * - `findWrittenShapes` is for values in Git, where hiding too much would keep a change from its reviewer.
+ * - `findCertainShapes` finds the least. It is for manifests, files and pods in Git, where any word can be code.
+ */
 import { isOpaqueWord, isPassword, looksRandom } from "./looks-secret.ts";
 
 /** A range of text that looks like a secret. */
@@ -21,7 +28,7 @@ export function findShapes(text: string, options: ShapeOptions): readonly Shape[
 
   const shapes = [
     ...findPem(text, pem),
-    ...findFormats(text, [...formats, urlUser, unescapedLogin, ...namedFormats]),
+    ...findFormats(text, [...likelyFormats, urlUser, unescapedLogin, ...namedFormats]),
     ...findRandom(text, options),
   ];
   shapes.sort((a, b) => a.start - b.start || b.end - a.end);
@@ -44,7 +51,7 @@ export function findWrittenShapes(text: string, isPublic: ShapeOptions["isPublic
   const isHash = ({ start, end }: Shape) => /^[0-9a-f]+$/.test(text.slice(start, end));
   const random = findRandom(text, { context: "setting", isPublic }).filter((shape) => !isHash(shape));
 
-  const words = [...findFormats(text, formats), ...random, ...findPasswords(text)].filter(isWholeWordOf(text));
+  const words = [...findFormats(text, likelyFormats), ...random, ...findPasswords(text)].filter(isWholeWordOf(text));
   const opaque = [...words, ...findFormats(text, [urlUser])].filter(({ start, end }) =>
     isOpaqueWord(text.slice(start, end)),
   );
@@ -63,12 +70,13 @@ export function findCertainShapes(text: string): readonly Shape[] {
 
 /** Checks for a complete PEM block, in which only the last line is short. A trailing PGP checksum is ignored. */
 function isWholePem(block: string): boolean {
+  const armorOrChecksum = /-----[A-Z0-9 ]+-----|(?<=\s|\\n)=[A-Za-z0-9+/]{4}(?=\s|\\n)/g;
   const lines = block
-    .replace(/-----[A-Z0-9 ]+-----|(?<=\s|\\n)=[A-Za-z0-9+/]{4}(?=\s|\\n)/g, "")
+    .replace(armorOrChecksum, "")
     .split(/\s+|\\n/)
     .filter(Boolean);
-  const full = lines.length === 1 ? lines : lines.slice(0, -1);
-  return block.includes("-----END") && full.every(({ length }) => length >= 56) && lines.join("").length % 4 === 0;
+  const fullLines = lines.length === 1 ? lines : lines.slice(0, -1);
+  return block.includes("-----END") && fullLines.every(({ length }) => length >= 56) && lines.join("").length % 4 === 0;
 }
 
 /** Checks whether base64 text decodes to nothing but PEM blocks, because a script can start like a key. */
@@ -76,6 +84,7 @@ function decodesToPem(base64: string): boolean {
   return Buffer.from(base64, "base64").toString().replace(strictPem, "").trim() === "";
 }
 
+/** Returns a test for whether a shape has a delimiter, or the edge of the text, on both sides. */
 function isWholeWordOf(text: string) {
   return ({ start, end }: Shape) =>
     /^[\s"'=:,([{]?$/.test(text.charAt(start - 1)) && /^[\s"'&,)\]}]?$/.test(text.charAt(end));
@@ -91,6 +100,7 @@ function findPasswords(text: string): Shape[] {
   );
 }
 
+/** A PEM block. A truncated block extends to the end of the text. */
 const pem = /-----BEGIN ([A-Z0-9 ]+)-----[\s\S]*?(?:-----END [A-Z0-9 ]+-----|$)/g;
 /** Like `pem`, but the match ends at the first text that isn't base64. */
 const strictPem =
@@ -118,29 +128,36 @@ const certainFormats: readonly RegExp[] = [
   /\b(AGE-SECRET-KEY-(?:PQ-)?1[0-9A-Z]{20,})/dgi,
   // Talos machine and trustd tokens, Kubernetes bootstrap tokens
   /(?<![\w.-])(?=\w{6}\.[a-z]{0,15}[0-9])([a-z0-9]{6}\.[a-z0-9]{16})(?![\w.-])/dg,
+  // GitHub, npm, Docker Hub and AWS
   /\b((?:gh[pousr]|npm)_[^\W_]{36,}|github_pat_[^\W_]{22}_[^\W_]{59}|dckr_pat_[\w-]{27}|(?:AKIA|ASIA)[0-9A-Z]{16})/dg,
+  // Tailscale
   /\b(tskey-(?:auth|api|client)-\w{8,}-\w{20,})/dg,
 ];
 
-const formats: readonly RegExp[] = [
+const likelyFormats: readonly RegExp[] = [
   ...certainFormats,
+  // Looser forms of the patterns above
   /(?<![\w.-])(?=[a-z.]{0,22}[0-9])([a-z0-9]{6}\.[a-z0-9]{16})(?![\w.-])/dg,
   /\b(gh[pousr]_\w{20,}|github_pat_\w{20,}|dckr_pat_[\w-]{20,}|npm_\w{30,})/dg,
   /\b(eyJ[\w-]{8,1024}(?:\.[\w-]*){2,4})/dg,
+  // GitLab, Tailscale, Slack, Google, Vault and OpenAI
   /\b(glpat-[\w-]{20,}|tskey-[\w-]{10,}|xox[abeoprs]-[\w-]{10,}|AIza[\w-]{30,}|hv[sbr]\.[\w-]{20,}|sk-[\w-]{20,})/dg,
 ];
 
+/** Captures `me:pw` in `https://me:pw@host`. */
 const urlUser = /\b[a-z][a-z0-9+.-]{0,20}:\/\/([^\s/?#@]+)@/dgi;
 
 /** Matches URL credentials with an unescaped `/`, `?` or `#`, but not `host:port`. See also redact-url.ts. */
 const unescapedLogin = /\b[a-z][a-z0-9+.-]{0,20}:\/\/([\w.~%-]{1,100}:(?!\d+[/?#,])[^\s@"',]{1,200})@/dgi;
 
 const namedFormats: readonly RegExp[] = [
+  // Authorization: Bearer value
   /\b(?:authorization["']?\s*[:=]\s*["']?)?(?:bearer|basic)\s+([\w.~+/=-]{12,})/dgi,
   // name=value, "name": "value", ?name=value
   /(?:token|secret|passw(?:or)?d|passphrase|pwd|(?<![a-z])(?:pass|pw|md5)|credentials?|(?:private|api|access|auth|encryption)[-_]?key)["']?(?:\s*=\s*|"\s*:\s*)["']?((?![a-z][a-z0-9+-]*:\/\/)(?!true\b|false\b|null\b)[^\s"'&,;<>]{4,})/dgi,
 ];
 
+/** Finds the first group of each match. Each pattern needs the flags `dg`: without `d`, nothing is found. */
 function findFormats(text: string, patterns: readonly RegExp[]): Shape[] {
   // matchAll() copies its pattern, which costs far more than searching a short text.
   return patterns

@@ -9,8 +9,11 @@ import { type PlaceholderKind, replaceRanges } from "./placeholders.ts";
 import type { SafeText } from "./redacted.ts";
 
 type SecretRange = ValueMatch & { readonly kind?: PlaceholderKind };
+/** Which random-looking tokens are hidden: all in `text`, all but UUIDs in a `setting`, and none if `public`. */
 type Context = "setting" | "text" | "public";
 
+/** The shortest text that is searched for, not counting whitespace and quotes. */
+const minSearchLength = 6;
 const maxCachedTexts = 1000;
 const maxCachedLength = 1000;
 
@@ -38,27 +41,30 @@ export class KnownSecrets implements Scrubber {
   hidesUnknown: boolean;
   /** A program may have rendered secrets into the files, so anything that looks secret is hidden in every place. */
   mayBeRendered = false;
+  /** The *forms* (plain, base64, URL-encoded and so on) of the secrets that are redacted everywhere. */
   private readonly index = new ValueIndex();
+  /** The forms of the secrets that a pull request controls. */
   private readonly proposed = new ValueIndex();
   /** Caches the forms that occur in a set of texts from Git. */
   private readonly formsInGit = new Map<ReadonlySet<string>, ReadonlySet<string>>();
   /** Caches `text`, because the progress of an operation repeats the same words with each update. */
   private readonly redactedTexts = new Map<string, SafeText>();
-  private readonly kinds = new Map<string, PlaceholderKind>();
-  private readonly short = new Set<string>();
+  private readonly kindByValue = new Map<string, PlaceholderKind>();
+  /** `key=value` for each secret that is too short or too common to redact everywhere. */
+  private readonly shortSecrets = new Set<string>();
   private readonly publicTokens = new Set<string>();
-  private readonly learned = new Map<string, Set<string>>();
+  private readonly seenByScope = new Map<string, Set<string>>();
 
   constructor(hidesUnknown: boolean, onVisible?: (text: string) => void) {
     this.sources = new ConfigSourceIndex(onVisible);
     this.hidesUnknown = hidesUnknown;
   }
 
-  /** Records a value under a rule, and returns true only the first time. */
-  isNew(value: string, rule: string): boolean {
-    const values = this.learned.get(rule) ?? new Set<string>();
+  /** Records a value in a scope, such as a field's path, and returns true only the first time. */
+  isNew(value: string, scope: string): boolean {
+    const values = this.seenByScope.get(scope) ?? new Set<string>();
     if (values.has(value)) return false;
-    this.learned.set(rule, values.add(value));
+    this.seenByScope.set(scope, values.add(value));
     return true;
   }
 
@@ -74,9 +80,9 @@ export class KnownSecrets implements Scrubber {
 
   /** Redacts a value everywhere. A word or a short value is redacted only as the whole value of the same key. */
   addSecret(value: string, kind: PlaceholderKind, { key = "", isWord = false } = {}): void {
-    if (value === "" || this.kinds.has(value)) return;
+    if (value === "" || this.kindByValue.has(value)) return;
     if (isWord || !isDistinctive(value)) {
-      this.short.add(`${key}=${value}`);
+      this.shortSecrets.add(`${key}=${value}`);
       return;
     }
     this.addEverywhere(value, kind);
@@ -84,8 +90,8 @@ export class KnownSecrets implements Scrubber {
 
   /** Redacts a value of six or more characters everywhere, even if it is a plain word or number. */
   addEverywhere(value: string, kind: PlaceholderKind = "secret"): void {
-    if (squeeze(value).length < 6) return;
-    this.kinds.set(value, kind);
+    if (squeeze(value).length < minSearchLength) return;
+    this.kindByValue.set(value, kind);
     for (const part of [value, ...secretParts(value)]) this.addForms(this.index, part, value);
   }
 
@@ -112,6 +118,7 @@ export class KnownSecrets implements Scrubber {
     this.redactedTexts.clear();
   }
 
+  /** Redacts a message. */
   text = (text: string) => {
     const cached = this.redactedTexts.get(text);
     if (cached !== undefined) return cached;
@@ -126,7 +133,7 @@ export class KnownSecrets implements Scrubber {
 
   /** Checks whether the whole value is a known secret. */
   isWhole(value: string, key: string): boolean {
-    return this.kinds.has(value) || this.short.has(`${key}=${value}`);
+    return this.kindByValue.has(value) || this.shortSecrets.has(`${key}=${value}`);
   }
 
   /** Redacts only by appearance, without using the learned values. */
@@ -147,7 +154,7 @@ export class KnownSecrets implements Scrubber {
   /** Finds the known secrets in a text, except those that occur in the `visible` texts. */
   find(text: string, visible: ReadonlySet<string> = this.sources.visibleTexts): readonly SecretRange[] {
     const matches = this.index.find(text, (form) => !this.formsIn(visible).has(form));
-    return matches.map((match) => ({ ...match, kind: this.kinds.get(match.value) }));
+    return matches.map((match) => ({ ...match, kind: this.kindByValue.get(match.value) }));
   }
 
   private findShapes(text: string, context: Context): readonly SecretRange[] {
@@ -172,12 +179,13 @@ export class KnownSecrets implements Scrubber {
   private addForms(index: ValueIndex, part: string, value: string): void {
     this.clearCaches();
     for (const form of new Set([part.trim(), ...encodedForms(part), ...decodedForms(part)])) {
-      const short = squeeze(form);
-      if (short.length >= 6) index.add(short, value);
+      const compactForm = squeeze(form);
+      if (compactForm.length >= minSearchLength) index.add(compactForm, value);
     }
   }
 }
 
+/** Lists the forms of what a base64 or hex secret decodes to, such as the PEM of a key. */
 function decodedForms(part: string): readonly string[] {
   const bytes = decodedBytes(part);
   if (bytes === undefined) return [];
@@ -188,7 +196,7 @@ function decodedForms(part: string): readonly string[] {
 /** Checks that a value is long enough not to occur by chance. */
 function isDistinctive(value: string): boolean {
   const { length } = squeeze(value);
-  return length >= 8 || (length >= 6 && !/^([0-9]+|[a-z]+)$/i.test(value));
+  return length >= 8 || (length >= minSearchLength && !/^([0-9]+|[a-z]+)$/i.test(value));
 }
 
 const userAndPassword = /^[^\s:]+:(\S{6,})$/;
@@ -200,15 +208,17 @@ const assignment =
 /** Returns the parts that are secret on their own: long lines, a PEM body, a password, an assigned value. */
 function secretParts(value: string): readonly string[] {
   const password = userAndPassword.exec(value.trim())?.[1];
-  const settings = [...value.replace(/[{,]/g, "\n").matchAll(assignment)].map(([, set = ""]) => set);
-  const named = settings.filter((part) => !isOrdinary(part));
-  const credentials = password === undefined ? named : [password, ...named];
+  const settings = [...value.replace(/[{,]/g, "\n").matchAll(assignment)].map(([, assigned = ""]) => assigned);
+  const assignedSecrets = settings.filter((part) => !isOrdinary(part));
+  const credentials = password === undefined ? assignedSecrets : [password, ...assignedSecrets];
   if (!value.includes("\n")) return credentials;
 
   const body = value.replace(/-----(BEGIN|END) [A-Z0-9 ]+-----/g, "");
   const lines = value.split("\n").map((line) => line.trim());
-  const long = [body, ...lines].filter((part) => part.length >= 16 && !part.startsWith("-----") && !isOrdinary(part));
-  return [...long, ...credentials];
+  const longParts = [body, ...lines].filter(
+    (part) => part.length >= 16 && !part.startsWith("-----") && !isOrdinary(part),
+  );
+  return [...longParts, ...credentials];
 }
 
 function shapesIn(value: string): readonly string[] {

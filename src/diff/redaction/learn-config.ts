@@ -3,6 +3,7 @@ import { type ConfigNode, childrenOf, type ScalarNode } from "../../talos/tree/c
 import type { MachineConfig } from "../../talos/tree/machine-config.ts";
 import { Secret } from "../../talos/tree/secret.ts";
 import type { SubtreeCache } from "../../talos/tree/subtree-cache.ts";
+import { resolvesFromGit } from "../limit-guesses.ts";
 import { documentPlace, namingKeys, type Place, placeBelow, placeholderKind, visitPlaces } from "./classify-path.ts";
 import { valueKey } from "./config-sources.ts";
 import type { KnownSecrets } from "./known-secrets.ts";
@@ -25,15 +26,16 @@ export function learnConfig(config: MachineConfig, secrets: KnownSecrets): void 
 /**
  * Learns the resolved secrets of an unapproved config.
  * New values from the repository are only recorded as proposed, because anyone can encrypt a value for `ref+sops`.
+ *
+ * Call `learnConfig` for the live configs first, because it fills `secrets.liveValues`.
  */
 export function learnProposed(config: MachineConfig, secrets: KnownSecrets): void {
   visitScalars(config, (node, place) => {
     for (const { text, reference } of piecesOf(node)) {
       if (reference === undefined) continue;
 
-      const isFromRepository = /^(ref\+)?(sops|echo|file):/.test(reference);
       const isLive = secrets.liveValues.has(valueKey(scalarText(node), place));
-      if (isFromRepository && !isLive) secrets.addProposed(text);
+      if (resolvesFromGit(reference) && !isLive) secrets.addProposed(text);
       else learnSecret(text, place, secrets);
     }
   });
@@ -78,6 +80,7 @@ function learnScalar(node: ScalarNode, place: Place, secrets: KnownSecrets): voi
   const text = scalarText(node);
   if (typeof node.value === "boolean" || text === "" || !secrets.isNew(text, place.path) || isReference(text)) return;
 
+  // A live config has no references. If Git has a reference here instead of this text, assume that it gave the text.
   const wasResolved = secrets.sources.hasReferenceAt(place) && !secrets.sources.hasValue(text, place);
   if (wasResolved) secrets.liveValues.add(valueKey(text, place));
   if (wasResolved || place.class === "secret") learnSecret(text, place, secrets);

@@ -14,11 +14,11 @@ function isNoise(token: string): boolean {
   if (symbols.length >= 32 && /[0-9]/.test(symbols) && /^([0-9a-f]+|[0-9A-F]+)$/.test(symbols)) return true;
   // Ignore trailing digits, so that `nodeCIDRMaskSizeIPv4` counts as words, like `apidCheckExtKeyUsage`.
   const name = symbols.replace(/(?<![0-9])[0-9]+$/, "");
-  return classChanges(name) / symbols.length >= expectedChanges(token, name);
+  return classChanges(name) / symbols.length >= minChangeRate(token, name);
 }
 
 /** Returns the rate of `classChanges` at which a token counts as random. It is lower for single-case or long tokens. */
-function expectedChanges(token: string, name: string): number {
+function minChangeRate(token: string, name: string): number {
   const hasDigit = /[0-9]/.test(name);
   if (hasDigit && /^([0-9a-z]+|[0-9A-Z]+)$/.test(token)) return 0.15;
   if (hasDigit) return 0.3;
@@ -37,9 +37,12 @@ function classChanges(text: string): number {
   return changes;
 }
 
-function characterClass(code: number): 0 | 1 | 2 {
-  if (code <= 57) return 0;
-  return code <= 90 ? 1 : 2;
+const codeOf9 = 57;
+const codeOfZ = 90;
+
+function characterClass(code: number): "digit" | "upper" | "lower" {
+  if (code <= codeOf9) return "digit";
+  return code <= codeOfZ ? "upper" : "lower";
 }
 
 const secretName =
@@ -47,18 +50,18 @@ const secretName =
 /** Short words count only at the end of a name: `vendor.pass` and `encryptionKey`, but not `bypass` or `key-file`. */
 const secretLastWord =
   /(?<![a-z]|(?:public|topology|label)[-_]?)(?:pass|passcode|pw|pin|md5|md5sig|basic|(?:basic)?auth|login|creds?|salt|hmac|community|cookie|(?:enc|encryption|license)?key)[0-9]?$/i;
-const passwordName = /(?:pass(?:w(?:or)?d|code|phrase)?|pwd?|pin|md5|psk|secret|token|key)$/i;
+/** Names whose value is secret even if it is only a number, as in `pin=1234`. */
+const numericSecretName = /(?:pass(?:w(?:or)?d|code|phrase)?|pwd?|pin|md5|psk|secret|token|key)$/i;
+const camelCaseBoundary = /(?<=[a-z0-9])(?=[A-Z])|(?<=[A-Z])(?=[A-Z][a-z])/g;
 
 /** Checks whether the name of a key, flag or variable suggests a secret. */
 export function namesSecret(name: string): boolean {
-  return (
-    secretName.test(name) || secretLastWord.test(name.replace(/(?<=[a-z0-9])(?=[A-Z])|(?<=[A-Z])(?=[A-Z][a-z])/g, "-"))
-  );
+  return secretName.test(name) || secretLastWord.test(name.replace(camelCaseBoundary, "-"));
 }
 
 /** Checks whether a value is secret because of its name. `token-ttl=3600` isn't, but `pass=123456` is. */
 export function isNamedSecret(name: string, value: string): boolean {
-  return namesSecret(name) && (!isHarmless(value) || (passwordName.test(name) && /^[0-9]{4}/.test(value)));
+  return namesSecret(name) && (!isHarmless(value) || (numericSecretName.test(name) && /^[0-9]{4}/.test(value)));
 }
 
 /** Matches only the end of a name, because a name such as `secretName` or `token-file` merely points to a secret. */
@@ -90,24 +93,25 @@ function isHarmless(value: string): boolean {
   return value.length <= 100 && harmless.some((pattern) => pattern.test(value)) && !looksRandom(value);
 }
 
-const places: readonly RegExp[] = [
+const addressFormats: readonly RegExp[] = [
+  // IPv4 and IPv6, with an optional prefix length and port
   /^[0-9]{1,3}(\.[0-9]{1,3}){3}(\/[0-9]{1,2})?(:[0-9]{1,5})?$/,
   /^\[?(?=.*:.*:)[0-9a-f:]{2,39}\]?(\/[0-9]{1,3})?(:[0-9]{1,5})?$/,
   // host names and plain URLs
   /^([a-z][a-z0-9+.-]{0,20}:\/\/)?(\*?\.)?([a-z0-9-]{1,63}\.)+[a-z]{2,24}(:[0-9]{1,5})?(\/[a-z0-9._/-]*)?$/,
 ];
-const word = /^[A-Za-z]{0,11}$/;
+const shortWord = /^[A-Za-z]{0,11}$/;
 
 /** Checks for addresses, hostnames, plain URLs and short words, which are too common to redact everywhere. */
 export function isOrdinary(value: string): boolean {
   return value.split(/[,;]\s*|\n/).every((item) => {
     const parts = item.split(/\s+/);
-    return parts.every((part) => isOrdinaryPart(part) || (parts.length <= 2 && word.test(part)));
+    return parts.every((part) => isOrdinaryPart(part) || (parts.length <= 2 && shortWord.test(part)));
   });
 }
 
 /** Checks for a single boolean-like word, number, path, address, hostname or plain URL. */
 export function isOrdinaryPart(part: string): boolean {
   if (part.length > 200 || looksRandom(part)) return false;
-  return isHarmless(part) || places.some((pattern) => pattern.test(part));
+  return isHarmless(part) || addressFormats.some((pattern) => pattern.test(part));
 }

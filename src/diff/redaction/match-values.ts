@@ -1,4 +1,10 @@
-/** Finds many values at once in a text, however the text is wrapped, indented or quoted. */
+/**
+ * Finds many values at once in a text, however the text is wrapped, indented or quoted.
+ *
+ * Both sides first lose their whitespace and quotes, so `hunter2` is found in `"hun" "ter2"`. At each position, the
+ * next four characters select the candidates, and a rolling hash (Rabin-Karp) picks the longest that matches. Finally,
+ * the matches are mapped back to positions in the original text.
+ */
 
 export interface ValueMatch {
   readonly start: number;
@@ -8,15 +14,15 @@ export interface ValueMatch {
 }
 
 /** Characters that wrapping, indenting, quoting and escaping put into a text. */
-const dropped = /[ \t\n\r\\'"\u00a0\u2028\u2029\ufeff\u200b-\u200d\u2060]+/g;
+const formattingCharacters = /[ \t\n\r\\'"\u00a0\u2028\u2029\ufeff\u200b-\u200d\u2060]+/g;
 
 /** Removes whitespace, quotes and backslashes. */
 export function squeeze(text: string): string {
-  return text.replace(dropped, "");
+  return text.replace(formattingCharacters, "");
 }
 
-/** The number of leading characters that forms are indexed by. `hashAt` reads exactly this many. */
-const prefix = 4;
+/** The number of leading characters that forms are indexed by. `prefixHashAt` reads exactly this many. */
+const prefixLength = 4;
 
 interface Entry {
   readonly form: string;
@@ -39,29 +45,29 @@ export class ValueIndex {
 
   /** Adds a form of the secret `value`. Pass `form` through `squeeze` first. A duplicate form is ignored. */
   add(form: string, value: string): void {
-    if (form.length < prefix || this.forms.has(form)) return;
+    if (form.length < prefixLength || this.forms.has(form)) return;
     this.forms.add(form);
-    const start = form.slice(0, prefix);
+    const start = form.slice(0, prefixLength);
     const entries = this.byPrefix.get(start)?.entries ?? [];
     entries.push({ form, value });
     this.byPrefix.set(start, { entries, byLength: undefined });
-    this.hashes[hashAt(form, 0)] = 1;
+    this.hashes[prefixHashAt(form, 0)] = 1;
   }
 
   /**
    * Finds the forms in a text. Matches may overlap, so a match that ends inside a secret doesn't expose the rest.
    *
-   * @param counts selects the forms to search for
+   * @param isSearched selects the forms to search for
    */
-  find(text: string, counts: (form: string) => boolean = () => true): readonly ValueMatch[] {
-    if (this.forms.size === 0 || text.length < prefix) return [];
+  find(text: string, isSearched: (form: string) => boolean = () => true): readonly ValueMatch[] {
+    if (this.forms.size === 0 || text.length < prefixLength) return [];
     const source = squeeze(text);
     const slices = new SliceHashes(source);
     const found: { from: number; length: number; value: string }[] = [];
     let coveredUntil = 0;
-    for (let index = 0; index <= source.length - prefix; index += 1) {
+    for (let index = 0; index <= source.length - prefixLength; index += 1) {
       // Inside a match, the hash is enough. Comparing there too would take quadratic time for repetitive text.
-      const isMatch = (form: string) => counts(form) && (index < coveredUntil || source.startsWith(form, index));
+      const isMatch = (form: string) => isSearched(form) && (index < coveredUntil || source.startsWith(form, index));
       const entry = this.entryAt(source, index, slices, isMatch);
       if (entry === undefined || index + entry.form.length <= coveredUntil) continue;
 
@@ -82,8 +88,9 @@ export class ValueIndex {
     const found = new Set<string>();
     for (const text of [...texts].map(squeeze)) {
       const slices = new SliceHashes(text);
-      for (let index = 0; index <= text.length - prefix; ) {
+      for (let index = 0; index <= text.length - prefixLength; ) {
         const entry = this.entryAt(text, index, slices, (form) => !found.has(form) && text.startsWith(form, index));
+        // After a match, stay at this position: a shorter form can start here too.
         if (entry === undefined) index += 1;
         else found.add(entry.form);
       }
@@ -93,8 +100,8 @@ export class ValueIndex {
 
   /** Finds the longest entry that has the hash of the text at `index`, and that `isMatch` accepts. */
   private entryAt(text: string, index: number, slices: SliceHashes, isMatch: (form: string) => boolean) {
-    if (this.hashes[hashAt(text, index)] === 0) return undefined;
-    const bucket = this.byPrefix.get(text.slice(index, index + prefix));
+    if (this.hashes[prefixHashAt(text, index)] === 0) return undefined;
+    const bucket = this.byPrefix.get(text.slice(index, index + prefixLength));
     if (bucket === undefined) return undefined;
     bucket.byLength ??= groupEntries(bucket.entries);
     for (const [length, byHash] of bucket.byLength) {
@@ -113,18 +120,19 @@ function groupEntries(entries: readonly Entry[]) {
     .map(([length, group]) => [length, Map.groupBy(group, ({ form }) => hashOf(form))] as const);
 }
 
-const base = 0x01000193;
+const hashBase = 0x01000193;
 
 /** Returns the polynomial hash of a text, modulo 2^32. It must agree with `SliceHashes`. */
 function hashOf(text: string): number {
   let hash = 0;
-  for (let index = 0; index < text.length; index += 1) hash = (Math.imul(hash, base) + text.charCodeAt(index)) | 0;
+  for (let index = 0; index < text.length; index += 1) hash = (Math.imul(hash, hashBase) + text.charCodeAt(index)) | 0;
   return hash;
 }
 
 /** Hashes any slice in constant time, after one pass over the text on first use. */
 class SliceHashes {
   private readonly text: string;
+  /** `sums[n]` is the hash of the first `n` characters, and `powers[n]` is `hashBase ** n`. */
   private sums: Int32Array | undefined;
   private powers = new Int32Array(0);
 
@@ -143,15 +151,15 @@ class SliceHashes {
     this.powers = new Int32Array(length + 1);
     this.powers[0] = 1;
     for (let index = 0; index < length; index += 1) {
-      sums[index + 1] = Math.imul(sums[index] ?? 0, base) + this.text.charCodeAt(index);
-      this.powers[index + 1] = Math.imul(this.powers[index] ?? 0, base);
+      sums[index + 1] = Math.imul(sums[index] ?? 0, hashBase) + this.text.charCodeAt(index);
+      this.powers[index + 1] = Math.imul(this.powers[index] ?? 0, hashBase);
     }
     this.sums = sums;
     return sums;
   }
 }
 
-function hashAt(text: string, index: number): number {
+function prefixHashAt(text: string, index: number): number {
   const first = text.charCodeAt(index) * 31 + text.charCodeAt(index + 1);
   const second = text.charCodeAt(index + 2) * 31 + text.charCodeAt(index + 3);
   return (first * 961 + second) & 0xffff;
@@ -166,7 +174,7 @@ function originalPositions(text: string): (index: number) => number {
     for (let index = from; index < end; index += 1) positions[kept++] = index;
   };
 
-  for (const match of text.matchAll(dropped)) {
+  for (const match of text.matchAll(formattingCharacters)) {
     keep(match.index);
     from = match.index + match[0].length;
   }

@@ -7,6 +7,7 @@ export type PlaceholderKind = "secret" | "certificate";
 /** The code point of the first *mark*: a private-use character that replaces a reference during redaction. */
 const firstMark = 0xf0000;
 const marks = /[\u{f0000}-\u{10ffff}]/gu;
+/** A placeholder that contains marks, or a mark on its own. */
 const markedPlaceholder = /<(secret|certificate)([\u{f0000}-\u{10ffff}]+)>|[\u{f0000}-\u{10ffff}]/gu;
 
 /** Returns `<secret>`, and keeps the marks of the references in `hidden`. */
@@ -52,7 +53,13 @@ export function showUnknown(text: string): string {
   return text.replace(unknownValue, "<unknown $1>").replace(encryptedValue, "<encrypted $3 in $1, version $2>");
 }
 
-/** Redacts the text around references, and shows each as `<secret ak://talos/TOKEN>`. It reads no resolved value. */
+/**
+ * Redacts the text around references, and shows each as `<secret ak://talos/TOKEN>`. It reads no resolved value.
+ *
+ * `redact` sees the whole value, with one mark in place of each reference. With ① for a mark, it turns
+ * `https://me:①@host` into `https://<secret①>@host`. Each mark then becomes its reference again. Private-use
+ * characters in the plain text are replaced first, so that they can't pose as marks.
+ */
 export function showPieces(pieces: readonly SecretPiece[], redact: (text: string) => string): string {
   const marked = pieces.map(({ text, reference }, index) =>
     reference === undefined ? text.replace(marks, "\ufffd") : String.fromCodePoint(firstMark + index),

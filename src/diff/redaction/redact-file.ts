@@ -19,30 +19,24 @@ export function redactFileDocuments(file: FileDiff, secrets: KnownSecrets): read
 }
 
 function redactDocument(document: DocumentDiff, root: Place, secrets: KnownSecrets) {
-  const show = (node: ScalarNode, place: Place) =>
+  const redactScalar = (node: ScalarNode, place: Place) =>
     ciphertext.test(node.text) ? placeholder() : redactWritten(node, place, secrets);
 
   // Without a label, two different secrets would look the same.
   const replaced = new Set(document.changes.flatMap(({ live }) => (live ? scalarsOf(live) : [])));
-  const label = (node: ScalarNode, shown: string) => {
-    if (!replaced.has(node) || shown === scalarText(node)) return shown;
-    return asOld(shown) === shown ? `<old> ${shown}` : asOld(shown);
+  const labelIfOld = (node: ScalarNode, redacted: string) => {
+    if (!replaced.has(node) || redacted === scalarText(node)) return redacted;
+    return asOld(redacted) === redacted ? `<old> ${redacted}` : asOld(redacted);
   };
 
-  // A key has to look the same in both trees and in the paths of the changes.
-  const entries = [document.desired, document.live].flatMap((tree) => (tree ? listEntries(tree, root) : []));
-  const strayKeys = new Set(entries.filter(isStrayText).map(({ key }) => key));
-  const places = entries.map(({ key, parent }) => [key, placeInFile(parent, key)] as const);
-  const programPlaces = new Map(places.filter(([, place]) => isInProgram(place)));
-  const showKey = (key: string) =>
-    redactKey(strayKeys.has(key) ? "(key without a value)" : key, programPlaces.get(key) ?? unknownPlace, secrets);
+  const showKey = createKeyRedactor(document, root, secrets);
 
   const redact = (node: ConfigNode, place: Place): ConfigNode => {
-    if (node.kind === "scalar") return toScalar(node, label(node, show(node, place)));
+    if (node.kind === "scalar") return toScalar(node, labelIfOld(node, redactScalar(node, place)));
     if (node.kind === "list")
       return { kind: "list", items: node.items.map((item) => redact(item, placeInFile(place, 0))) };
-    const own = placeOfMap(node, place);
-    return toMap(node, (key, value) => [showKey(key), redact(value, placeInFile(own, key))]);
+    const mapPlace = placeOfMap(node, place);
+    return toMap(node, (key, value) => [showKey(key), redact(value, placeInFile(mapPlace, key))]);
   };
   const redactRoot = (tree: MapNode | undefined) => tree && (redact(tree, root) as SafeTree);
 
@@ -57,6 +51,17 @@ function redactDocument(document: DocumentDiff, root: Place, secrets: KnownSecre
     origin: origin && { file: secrets.text(origin.file), line: origin.line },
   }));
   return { id: { kind: idPart("kind"), name: idPart("name") }, kind: document.kind, desired, live, changes };
+}
+
+/** Returns a function that redacts a key by its text alone, so it looks the same in both trees and in the paths. */
+function createKeyRedactor(document: DocumentDiff, root: Place, secrets: KnownSecrets) {
+  const entries = [document.desired, document.live].flatMap((tree) => (tree ? listEntries(tree, root) : []));
+  const strayKeys = new Set(entries.filter(isStrayText).map(({ key }) => key));
+  const places = entries.map(({ key, parent }) => [key, placeInFile(parent, key)] as const);
+  const programPlaces = new Map(places.filter(([, place]) => isInProgram(place)));
+
+  return (key: string) =>
+    redactKey(strayKeys.has(key) ? "(key without a value)" : key, programPlaces.get(key) ?? unknownPlace, secrets);
 }
 
 interface Entry {

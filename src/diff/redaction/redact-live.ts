@@ -1,4 +1,9 @@
-/** Decides what is shown of a live value that differs from the desired one. */
+/**
+ * Decides what is shown of a live value that differs from the desired one.
+ *
+ * A node's config has resolved secrets instead of references, so any of its values may be secret. `sources.hasValue`
+ * and `sources.hasLine` prove otherwise: they find the text in a *trusted* revision, which excludes pull requests.
+ */
 import type { ScalarNode } from "../../talos/tree/config-node.ts";
 import { joinPieces, Secret, type SecretPiece } from "../../talos/tree/secret.ts";
 import { type Place, placeholderKind } from "./classify-path.ts";
@@ -26,10 +31,11 @@ export function redactLive(
   const mayBePrivate = secrets.hidesUnknown && !isHidden(live, place) && !isPlainSetting(live, desired);
   if (mayBePrivate) return "<not in Git>";
 
-  const shown = redactUnknown(live, place, secrets);
-  return secrets.hasProposed(shown) ? hidden : asOld(shown);
+  const redacted = redactUnknown(live, place, secrets);
+  return secrets.hasProposed(redacted) ? hidden : asOld(redacted);
 }
 
+/** The end of an image: an optional `/<schematic id>`, and a tag such as `:v1.13.9`. */
 const imageRelease = /(\/[\da-f]{64})?:v?\d+\.\d+\.\d+$/;
 const officialImage = /^(ghcr\.io\/siderolabs|registry\.k8s\.io|factory\.talos\.dev)\/[a-z-]+$/;
 
@@ -56,24 +62,25 @@ function redactLines(text: string, desired: ScalarNode | undefined, place: Place
   const { sources } = secrets;
   const desiredLines = splitLines(desired ? piecesOf(desired) : []);
   const trusted = desiredLines.filter((line) => sources.hasLine(joinWritten(line), place));
-  const unchanged = new Map(trusted.map((line) => [joinPieces(line), line]));
-  const hidden = [{ text: placeholder() }];
-  const showIfInGit = (line: string) => (sources.hasLine(line, place) ? [{ text: line }] : hidden);
+  const trustedByResolvedText = new Map(trusted.map((line) => [joinPieces(line), line]));
+  const hiddenLine = [{ text: placeholder() }];
+  const showIfInGit = (line: string) => (sources.hasLine(line, place) ? [{ text: line }] : hiddenLine);
 
+  // Lines are compared by identity below, so don't copy `hiddenLine` or the items of `trusted`.
   const lines: (readonly SecretPiece[])[] = [];
   for (const line of text.replace(/\n$/, "").split("\n")) {
-    const pieces = unchanged.get(line) ?? showIfInGit(line);
-    const continuesHidden = lines.at(-1) === hidden && (pieces === hidden || line === "");
+    const pieces = trustedByResolvedText.get(line) ?? showIfInGit(line);
+    const continuesHidden = lines.at(-1) === hiddenLine && (pieces === hiddenLine || line === "");
     if (!continuesHidden) lines.push(pieces);
   }
-  if (lines.every((line) => line === hidden)) return asOld(placeholder());
+  if (lines.every((line) => line === hiddenLine)) return asOld(placeholder());
 
   const pieces = lines.flatMap((line) => [...line, { text: "\n" }]).slice(0, -1);
-  const shown = showPieces(pieces, (marked) => redactWrittenText(marked, place, secrets)).split("\n");
+  const redactedLines = showPieces(pieces, (marked) => redactWrittenText(marked, place, secrets)).split("\n");
 
   // Unchanged lines must look the same on both sides. If redaction merged lines, they can't be found by position.
-  const kept = new Set<unknown>(shown.length === lines.length ? trusted : []);
-  const labelled = shown.map((line, index) => (kept.has(lines[index]) ? line : asOld(line)));
+  const unchangedLines = new Set<unknown>(redactedLines.length === lines.length ? trusted : []);
+  const labelled = redactedLines.map((line, index) => (unchangedLines.has(lines[index]) ? line : asOld(line)));
   return labelled.join("\n") + (text.endsWith("\n") ? "\n" : "");
 }
 

@@ -34,10 +34,11 @@ export function redactPlan(plan: Plan, secrets: KnownSecrets): SafePlan {
       return redactNode(node, secrets);
     } catch {
       // Discard the error, which may quote a secret.
-      return countChanges(node, text);
+      return withholdNode(node, text);
     }
   };
 
+  // This must come first, or the commit SHA and the schematic ids would be hidden as random-looking tokens.
   allowDigests(plan, secrets);
   return {
     cluster: text(plan.cluster),
@@ -70,7 +71,7 @@ function redactFile(file: FileDiff, secrets: KnownSecrets): SafeFileDiff {
 
 const documentsOf = (node: NodeDiff) => (node.kind === "changed" ? node.documents : []);
 
-function countChanges(node: NodeDiff, text: RedactText): SafeNodeDiff {
+function withholdNode(node: NodeDiff, text: RedactText): SafeNodeDiff {
   const changes = documentsOf(node).flatMap((document) => document.changes).length;
   return { kind: "withheld", name: text(node.node.name), changes, notes: [] };
 }
@@ -152,11 +153,11 @@ function redactPath({ kind, path }: Pick<Change, "kind" | "path">, id: DocumentI
 
 /** Redacts the paths of a reboot forecast in the same way as the matching changes. */
 function redactRebootPaths(paths: readonly string[], documents: readonly DocumentDiff[], secrets: KnownSecrets) {
-  const shown = documents.flatMap(({ id, changes }) => {
+  const redactedPaths = documents.flatMap(({ id, changes }) => {
     const format = (path: ConfigPath) => formatPath(id.kind === undefined ? path : [id.kind, ...path]);
     return changes.map((change) => [format(change.path), format(redactPath(change, id, secrets))] as const);
   });
-  const byPath = new Map(shown);
+  const byPath = new Map(redactedPaths);
   return paths.map((path) => secrets.text(byPath.get(path) ?? path));
 }
 
@@ -170,8 +171,10 @@ function redactNote(note: Note, secrets: KnownSecrets): SafeNote {
 /** Redacts a note about a live setting. As in the diff, a name is only published if a trusted revision contains it. */
 function redactLiveSetting({ message }: Note, { name = "" }: { name?: string }, secrets: KnownSecrets): SafeText {
   const isHidden = name !== "" && secrets.hidesUnknown && !secrets.sources.isTrusted(name);
-  const shown = isHidden ? message.replace(/(?<=`\S+ ).*(?=`)/s, "<not in Git>") : message;
-  return showUnknown(secrets.forLive.replace(shown, "text")) as SafeText;
+  // In "Lost: `RegistryAuthConfig example.net username`", this matches `example.net username`.
+  const nameAndField = /(?<=`\S+ ).*(?=`)/s;
+  const publicMessage = isHidden ? message.replace(nameAndField, "<not in Git>") : message;
+  return showUnknown(secrets.forLive.replace(publicMessage, "text")) as SafeText;
 }
 
 /** Redacts a subject's version. `kind` and `product` are constants, and must survive a secret with the same text. */

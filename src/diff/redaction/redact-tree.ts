@@ -44,20 +44,26 @@ export function redactLiveTree(root: MapNode, document: DocumentDiff, secrets: K
       return redactPair(live, desired?.kind === "scalar" ? desired : undefined, place, secrets);
 
     return toMap(live, (key, value) => {
-      const other = desired?.kind === "map" ? desired.entries.get(key) : undefined;
-      const shown = other ? redactKey(key, place, secrets) : redactLiveKey(key, secrets);
+      const desiredValue = desired?.kind === "map" ? desired.entries.get(key) : undefined;
+      const redactedKey = desiredValue ? redactKey(key, place, secrets) : redactLiveKey(key, secrets);
       const isKind = path.length === 0 && key === "kind";
       if (isKind) return [key, redactNode(value, placeBelow(place, key), secrets)];
-      return [other ? shown : asOld(shown), redact(value, other, placeBelow(place, key), [...path, key])];
+      return [
+        desiredValue ? redactedKey : asOld(redactedKey),
+        redact(value, desiredValue, placeBelow(place, key), [...path, key]),
+      ];
     });
   }
 
   /** Redacts a live list, pairing its items with the desired items in the same way as the diff. */
   function redactList(live: ListNode, desired: readonly ConfigNode[], place: Place, path: ConfigPath): ListNode {
-    const was = (kind: string, index: number) => changes.has(JSON.stringify([kind, ...path, index]));
-    const kept = [...desired.keys()].filter((index) => !was("added", index)).values();
+    const hasChange = (kind: string, index: number) => changes.has(JSON.stringify([kind, ...path, index]));
+    const unpaired = -1;
+
+    // An addition has its desired index, and a removal its live index. The remaining items pair up in order.
+    const pairedIndexes = [...desired.keys()].filter((index) => !hasChange("added", index)).values();
     const items = live.items.map((item, liveIndex) => {
-      const index = was("removed", liveIndex) ? -1 : (kept.next().value ?? -1);
+      const index = hasChange("removed", liveIndex) ? unpaired : (pairedIndexes.next().value ?? unpaired);
       return redact(item, desired[index], placeBelow(place, 0), [...path, index]);
     });
     return { kind: "list", items };
@@ -65,22 +71,23 @@ export function redactLiveTree(root: MapNode, document: DocumentDiff, secrets: K
 }
 
 function redactPair(live: ScalarNode, desired: ScalarNode | undefined, place: Place, secrets: KnownSecrets) {
-  const other = desired && redactNode(desired, place, secrets);
-  if (desired && other && canonicalText(live) === canonicalText(desired)) return other;
+  const redactedDesired = desired && redactNode(desired, place, secrets);
+  if (desired && redactedDesired && canonicalText(live) === canonicalText(desired)) return redactedDesired;
 
   // Keep the change visible even if a pull request uses the text of a placeholder as its new value.
-  const shown = toScalar(live, redactLive(live, desired, place, secrets));
-  const looksUnchanged = other !== undefined && canonicalText(shown) === canonicalText(other);
-  return looksUnchanged ? toScalar(live, `<old> ${shown.text}`) : shown;
+  const redactedLive = toScalar(live, redactLive(live, desired, place, secrets));
+  const looksUnchanged =
+    redactedDesired !== undefined && canonicalText(redactedLive) === canonicalText(redactedDesired);
+  return looksUnchanged ? toScalar(live, `<old> ${redactedLive.text}`) : redactedLive;
 }
 
 /** Copies a scalar, replacing its value with the redacted text. */
 export function toScalar(node: ScalarNode, redacted: string): ScalarNode {
   const { value, text, quoted } = node;
-  const shown = showUnknown(redacted);
-  const isUnredacted = !(value instanceof Secret) && shown === scalarText(node);
+  const displayText = showUnknown(redacted);
+  const isUnredacted = !(value instanceof Secret) && displayText === scalarText(node);
   if (isUnredacted) return { kind: "scalar", value, text, quoted };
-  return { kind: "scalar", value: shown, text: shown, quoted: false };
+  return { kind: "scalar", value: displayText, text: displayText, quoted: false };
 }
 
 /** Copies a map with redacted entries. Keys that collide after redaction are numbered, so that no entry is lost. */

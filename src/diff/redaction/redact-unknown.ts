@@ -38,10 +38,11 @@ export function argumentSecrets(text: string, key: string): readonly string[] {
 
 function redactArgument(text: string, key: string, secrets: Scrubber): string {
   const { before, name, value } = splitArgument(text, key);
-  const shown = isNamedSecret(name, value) ? placeholder(value) : undefined;
-  return secrets.replace(before, "setting") + (shown ?? redactUrl(value, secrets));
+  const hiddenValue = isNamedSecret(name, value) ? placeholder(value) : undefined;
+  return secrets.replace(before, "setting") + (hiddenValue ?? redactUrl(value, secrets));
 }
 
+/** Splits `--name=value` after the `=`. Under a key such as `token`, all of the text is the value, even with an `=`. */
 function splitArgument(text: string, key: string): { before: string; name: string; value: string } {
   const match = namesSecret(key) ? null : /^(-{0,2}([A-Za-z][\w.-]*)=)(.+)$/s.exec(text);
   if (match === null) return { before: "", name: key, value: text };

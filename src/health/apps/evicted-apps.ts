@@ -21,24 +21,26 @@ export function listReadyApps(
   kubernetes: KubernetesReading,
   steadySince: number,
 ): readonly EvictedApp[] {
-  return [...groupByApp(pods).values()].flatMap((all) => {
-    const ready = all.filter((pod) => isApp(pod) && isSteady(pod, steadySince));
-    const own = ready.find((pod) => pod.node === node.kubernetesName);
-    if (own === undefined) return [];
+  return [...groupByApp(pods).values()].flatMap((appPods) => {
+    const ready = appPods.filter((pod) => isApp(pod) && isSteady(pod, steadySince));
+    const podOnNode = ready.find((pod) => pod.node === node.kubernetesName);
+    if (podOnNode === undefined) return [];
 
+    const withoutNode = appPods.filter((pod) => !ready.includes(pod) && lacksUsableNode(pod, kubernetes));
     return {
-      ...appOf(own),
-      apiVersion: own.ownerApiVersion,
+      ...appOf(podOnNode),
+      apiVersion: podOnNode.ownerApiVersion,
       readyPods: ready.length,
-      podsWithoutNode:
-        all.filter((pod) => !ready.includes(pod) && lacksUsableNode(pod, kubernetes)).length || undefined,
-      revisions: [...new Set(all.map(revisionOf))],
+      podsWithoutNode: withoutNode.length > 0 ? withoutNode.length : undefined,
+      revisions: [...new Set(appPods.map(revisionOf))],
       nodes: [node.name],
     };
   });
 }
 
-/** Checks whether a pod is unschedulable or on a node that is down. Only a StatefulSet keeps such a pod indefinitely. */
+/**
+ * Checks whether a pod is unschedulable or on a node that is down. Only a StatefulSet keeps such a pod indefinitely.
+ */
 export function lacksUsableNode(pod: KubernetesPod, kubernetes: KubernetesReading): boolean {
   if (pod.trouble === "no-node") return true;
 
@@ -51,9 +53,9 @@ export function lacksUsableNode(pod: KubernetesPod, kubernetes: KubernetesReadin
 export function withEvicted(earlier: readonly EvictedApp[], added: readonly EvictedApp[]): readonly EvictedApp[] {
   const apps = new Map(earlier.map((app) => [keyOfApp(app), app]));
   for (const app of added) {
-    const known = apps.get(keyOfApp(app)) ?? app;
-    const fuller = known.readyPods > app.readyPods ? known : app;
-    apps.set(keyOfApp(app), { ...known, ...fuller, nodes: [...new Set([...known.nodes, ...app.nodes])] });
+    const existing = apps.get(keyOfApp(app)) ?? app;
+    const withMorePods = existing.readyPods > app.readyPods ? existing : app;
+    apps.set(keyOfApp(app), { ...existing, ...withMorePods, nodes: [...new Set([...existing.nodes, ...app.nodes])] });
   }
   return [...apps.values()];
 }

@@ -31,6 +31,8 @@ export interface AppSource extends Abortable {
 }
 
 const concurrency = 8;
+/** A value for `steadySince` that no crash comes after. */
+const ignoreCrashes = Number.POSITIVE_INFINITY;
 
 /** Reads the status of each app. Rejects only if the signal aborts. */
 export async function readAppStatuses(apps: readonly EvictedApp[], source: AppSource): Promise<readonly AppStatus[]> {
@@ -38,8 +40,8 @@ export async function readAppStatuses(apps: readonly EvictedApp[], source: AppSo
 
   const { kubernetes, observation, signal } = source;
   const namespaces = apps.map(({ namespace }) => namespace);
-  const canAsk = observation.kubernetes.kind === "read";
-  const pods = canAsk ? await kubernetes.podsIn(namespaces, { signal }).catch(ignoreUserError) : undefined;
+  const isApiAvailable = observation.kubernetes.kind === "read";
+  const pods = isApiAvailable ? await kubernetes.podsIn(namespaces, { signal }).catch(ignoreUserError) : undefined;
   if (pods === undefined) return apps.map((app) => ({ app, state: "unknown" }));
 
   const byApp = groupByApp(pods);
@@ -64,12 +66,15 @@ async function readStatus(
   source: AppSource,
 ): Promise<Omit<AppStatus, "app">> {
   const current = pods.filter(isApp);
-  const ready = current.filter((pod) => isSteady(pod, source.steadySince ?? Number.POSITIVE_INFINITY));
+  const ready = current.filter((pod) => isSteady(pod, source.steadySince ?? ignoreCrashes));
   if (ready.length >= app.readyPods) return { state: "ready" };
-  if (current.some((pod) => !app.revisions.includes(revisionOf(pod)))) return { state: "tolerated" };
+
+  const hasNewRevision = current.some((pod) => !app.revisions.includes(revisionOf(pod)));
+  if (hasNewRevision) return { state: "tolerated" };
 
   const stranded = pods.filter((pod) => !ready.includes(pod) && isStranded(pod, app, source.observation));
   const accounted = ready.length + stranded.length;
+  // Pods that had no node before the drain are stranded too, and must not make up for an evicted pod.
   if (accounted >= app.readyPods + (app.podsWithoutNode ?? 0)) return { state: "tolerated" };
 
   const [pod] = current.filter((one) => !ready.includes(one) && !stranded.includes(one)).sort(causesFirst);
@@ -91,9 +96,9 @@ function isStranded(pod: KubernetesPod, app: EvictedApp, { nodes, kubernetes }: 
 
   return app.nodes.some((name) => {
     const observed = nodes.find(({ node }) => node.name === name);
-    const known = observed && findKubernetesNode(observed, kubernetes);
-    const endsByItself = known?.cordon !== undefined || known?.talosCordon === "node";
-    return !known?.ready || (known.unschedulable && !endsByItself);
+    const kubernetesNode = observed && findKubernetesNode(observed, kubernetes);
+    const isTemporaryCordon = kubernetesNode?.cordon !== undefined || kubernetesNode?.talosCordon === "node";
+    return !kubernetesNode?.ready || (kubernetesNode.unschedulable && !isTemporaryCordon);
   });
 }
 

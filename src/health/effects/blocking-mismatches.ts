@@ -1,4 +1,9 @@
-/** Decides which of a node's mismatches count against a change. */
+/**
+ * Decides which of a node's mismatches (differences between its config and what it runs) count against a change.
+ *
+ * Before the change, `toBaseline` records the existing mismatches. Their causes can contain secrets, so the journal
+ * stores hashes. After the change, `findBlockingMismatches` compares the node with that baseline.
+ */
 import { sha256 } from "../../diff/digest-plan.ts";
 import type { ExpectedEffects } from "../../diff/effects.ts";
 import type { Stored } from "../../shared/stored-schema.ts";
@@ -10,25 +15,25 @@ import type { Mismatch } from "./mismatch.ts";
 export type EffectBaseline = Stored<typeof effectBaselineSchema>;
 
 /** Limits the journal's size. Any further preexisting causes are attributed to the change. */
-const maxKnown = 100;
+const maxKnownCauses = 100;
 
 const hashOf = (cause: string) => sha256(cause).slice(0, 8);
 
 /**
  * Records the expected effects of a change, and the mismatches that existed before it.
- * @param byName records failing controllers by name, so that they may keep failing for any cause
+ * @param toleratesFailingControllers records them by name, so that they may keep failing for any cause
  */
 export function toBaseline(
   expected: ExpectedEffects,
   mismatches: readonly Mismatch[],
-  byName: boolean,
+  toleratesFailingControllers: boolean,
 ): EffectBaseline {
-  const known = mismatches.flatMap(({ controller, causes, earlierCauses = [] }) =>
-    byName && controller ? [controller] : [...causes, ...earlierCauses].map(hashOf),
+  const preexisting = mismatches.flatMap(({ controller, causes, earlierCauses = [] }) =>
+    toleratesFailingControllers && controller ? [controller] : [...causes, ...earlierCauses].map(hashOf),
   );
   return {
     names: expected.names,
-    knownCauses: [...new Set([...expected.tolerated, ...known])].slice(0, maxKnown),
+    knownCauses: [...new Set([...expected.tolerated, ...preexisting])].slice(0, maxKnownCauses),
     brokeBoot: breaksBoot(mismatches) || undefined,
   };
 }
@@ -48,20 +53,27 @@ export function findBlockingMismatches(
   baseline: EffectBaseline,
   earlier = mismatches,
 ): readonly Symptom[] {
-  const isOver = (one: Mismatch) => one.state.kind === "past" && earlier.some((other) => isSameEvent(one, other));
-  const blamed = mismatches.filter((mismatch) => isBlamed(mismatch, baseline));
-  if (blamed.every(isOver)) return [];
+  const hasNotRecurred = (one: Mismatch) =>
+    one.state.kind === "past" && earlier.some((other) => isSameEvent(one, other));
+  const attributed = mismatches.filter((mismatch) => countsAgainstChange(mismatch, baseline));
+  if (attributed.every(hasNotRecurred)) return [];
 
   // Keep controllers that the change depends on, even in the middle of a retry, because they are the likely cause.
-  return blamed.filter((mismatch) => !isOver(mismatch) || stopsAny(baseline.names, mismatch)).map(toSymptom);
+  return attributed
+    .filter((mismatch) => !hasNotRecurred(mismatch) || stopsAny(baseline.names, mismatch))
+    .map(toSymptom);
 }
 
-function isBlamed(mismatch: Mismatch, baseline: EffectBaseline): boolean {
+function countsAgainstChange(mismatch: Mismatch, baseline: EffectBaseline): boolean {
   const { controller = "", causes, state } = mismatch;
   const { knownCauses } = baseline;
+  // This comes first, because the baseline can't excuse a controller that the change depends on.
   if (stopsAny(baseline.names, mismatch)) return true;
   if (knownCauses.includes(controller)) return false;
-  return state.kind === "backing-off" || !causes.every((cause) => knownCauses.includes(hashOf(cause)));
+
+  // A controller in backoff hasn't tried the new config yet, so its known error says nothing about that config.
+  if (state.kind === "backing-off") return true;
+  return causes.some((cause) => !knownCauses.includes(hashOf(cause)));
 }
 
 /** Checks whether the mismatch is the failure of a controller that one of the named effects depends on. */

@@ -10,10 +10,10 @@ function toMismatch(failure: ControllerFailure): Mismatch {
   const { controller, errors } = failure;
   const state = stateOf(failure);
   const verb = state.kind === "backing-off" ? "hasn't read the new config yet" : "fails";
-  const named = (error: string) => causesOf(error).map((cause) => `${controller} ${cause}`);
+  const prefixedCauses = (error: string) => causesOf(error).map((cause) => `${controller} ${cause}`);
   const detail = errors.at(-1) ?? "";
 
-  const causes = { causes: named(detail), earlierCauses: errors.flatMap(named) };
+  const causes = { causes: prefixedCauses(detail), earlierCauses: errors.flatMap(prefixedCauses) };
   return { text: `Talos' ${controller} ${verb}`, detail, ...causes, controller, state };
 }
 
@@ -22,12 +22,16 @@ function stateOf({ isStopped, hasTriedConfig, failedAt }: ControllerFailure): Mi
   return { kind: hasTriedConfig ? "open" : "backing-off" };
 }
 
+/** The first line of a list of Go errors: `2 errors occurred:` or `1 error(s) occurred:`. */
+const errorListHeading = /\d+ error(?:s|\(s\))? occurred:/g;
+const indentAndBullet = /^\s*\*? */;
+
 /**
  * Splits an error into separate causes, so that fixing one of two causes doesn't look like a new error.
  *
  * Numbers are masked, because ports, times and counts differ between attempts.
  */
 function causesOf(error: string): readonly string[] {
-  const lines = error.replace(/\d+ error(?:s|\(s\))? occurred:/g, "").split("\n");
-  return lines.map((line) => line.replace(/^\s*\*? */, "").replace(/\d+/g, "#")).filter((line) => line !== "");
+  const lines = error.replace(errorListHeading, "").split("\n");
+  return lines.map((line) => line.replace(indentAndBullet, "").replace(/\d+/g, "#")).filter((line) => line !== "");
 }

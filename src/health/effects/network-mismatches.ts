@@ -47,6 +47,7 @@ async function findLinkMismatches(source: MismatchSource): Promise<readonly Mism
 /**
  * Finds static addresses that aren't assigned to any link.
  * They are read from the config, because Talos creates no resource for an interface whose selector matches no link.
+ * See Talos v1.13.9, internal/app/machined/pkg/controllers/network/device_config.go.
  */
 async function findAddressMismatches(source: MismatchSource): Promise<readonly Mismatch[]> {
   const wanted = await readStaticAddresses(source);

@@ -35,9 +35,12 @@ export async function findControlPlaneMismatches(source: MismatchSource): Promis
     // Since Talos 1.14, a second resource adds Talos' own flags, and the manifest is built from that one.
     // See Talos v1.14.0-rc.1, internal/app/machined/pkg/controllers/k8s/control_plane_static_pod.go.
     const config = configs.find(({ id }) => id === `final-${name}`) ?? configs[0];
-    const built = manifests.find(({ id }) => id === name)?.spec.metadata.annotations?.["talos.dev/config-version"];
+    const builtFromVersion = manifests.find(({ id }) => id === name)?.spec.metadata.annotations?.[
+      "talos.dev/config-version"
+    ];
 
-    const isCurrent = config === undefined || built === undefined || Number(built) === config.version;
+    const isCurrent =
+      config === undefined || builtFromVersion === undefined || Number(builtFromVersion) === config.version;
     return isCurrent ? [] : [openMismatch(`the manifest of ${name} still has its old config`, name)];
   });
   return (await Promise.all(mismatches)).flat();
@@ -60,19 +63,19 @@ type Status = z.infer<typeof statusSchema> & { readonly seenAt?: string };
 
 /** Checks that the user-defined static pods run. The kubelet ignores all new manifests if one of them is invalid. */
 export async function findStaticPodMismatches(source: MismatchSource): Promise<readonly Mismatch[]> {
-  const own = (await readManifests(source)).filter(({ id }) => !Object.hasOwn(configTypes, id));
-  if (own.length === 0) return [];
+  const userManifests = (await readManifests(source)).filter(({ id }) => !Object.hasOwn(configTypes, id));
+  if (userManifests.length === 0) return [];
 
   const [statuses, running] = await Promise.all([readStatuses(source), readRunning(source)]);
   if (statuses === undefined) return [];
 
   const kubelet = running.find(({ id }) => id === "kubelet");
   const nodeName = source.facts.kubernetesName ?? source.facts.hostname;
-  return own.flatMap((manifest) => {
+  return userManifests.flatMap((manifest) => {
     const { namespace, name } = manifest.spec.metadata;
     // A manifest that was written before the kubelet started has certainly been read.
-    const isNewer = manifest.updatedAt > (kubelet?.createdAt ?? 0);
-    return compareWithStatus(manifest, statuses.get(`${namespace}/${name}-${nodeName}`), isNewer);
+    const isNewerThanKubelet = manifest.updatedAt > (kubelet?.createdAt ?? 0);
+    return compareWithStatus(manifest, statuses.get(`${namespace}/${name}-${nodeName}`), isNewerThanKubelet);
   });
 }
 
@@ -93,10 +96,10 @@ const podSchema = z.object({
  */
 async function readStatuses(source: MismatchSource): Promise<ReadonlyMap<string, Status> | undefined> {
   const { facts, kubernetes, signal } = source;
-  const list = facts.kubernetesName
+  const kubeletResponse = facts.kubernetesName
     ? await kubernetes?.askKubelet(facts.kubernetesName, "pods", { signal })
     : undefined;
-  if (list?.kind === "read") return byName(parseItems(list.text));
+  if (kubeletResponse?.kind === "read") return byName(parseItems(kubeletResponse.text));
 
   const fromTalos = await readResources(source, "k8s/StaticPodStatuses.kubernetes.talos.dev", statusSchema);
   if (fromTalos.length > 0) return new Map(fromTalos.map(({ id, spec }) => [id, spec]));
@@ -123,10 +126,11 @@ function parseItems(list: string): readonly unknown[] {
   }
 }
 
+/** Returns the pod's problem. A healthy pod gets a `past` mismatch, which counts only if its restart count changes. */
 function compareWithStatus(
   { id, updatedAt }: Manifest,
   status: Status | undefined,
-  isNewer: boolean,
+  isNewerThanKubelet: boolean,
 ): readonly Mismatch[] {
   const mismatch = (problem: string): Mismatch => ({
     ...openMismatch(`a static pod ${problem}`, id),
@@ -137,7 +141,8 @@ function compareWithStatus(
   // Use the containers' start times (in whole seconds), because the pod inherits its own from the old mirror pod.
   const containers = status.containerStatuses ?? [];
   const starts = containers.flatMap(({ state }) => Object.values(state ?? {}).flatMap((one) => one?.startedAt ?? []));
-  const isOld = isNewer && [...starts, status.seenAt ?? ""].some((time) => Date.parse(time) + 1000 <= updatedAt);
+  const predatesManifest = (time?: string) => time !== undefined && Date.parse(time) + 1000 <= updatedAt;
+  const isOld = isNewerThanKubelet && [...starts, status.seenAt].some(predatesManifest);
   // This can be a false alarm if a manifest was reverted before the kubelet read it, so it needs a baseline.
   if (isOld) return [{ ...mismatch("still has its old manifest"), needsBaseline: true }];
 

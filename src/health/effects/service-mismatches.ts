@@ -1,4 +1,7 @@
-/** Checks the kubelet and the extension services. Talos restarts a service when its config resource changes. */
+/**
+ * Checks the kubelet and the extension services. Talos restarts a service when its config resource changes.
+ * See Talos v1.13.9, internal/app/machined/pkg/controllers/k8s/kubelet_service.go, and runtime/extension_service.go.
+ */
 import * as z from "zod/mini";
 import { isInSubnet } from "../../talos/fields/parse-scalar.ts";
 import type { TalosResource } from "../probes.ts";
@@ -27,7 +30,7 @@ export async function findExtensionMismatches(source: MismatchSource): Promise<r
     if (state === undefined) return [openMismatch("no installed extension has a service that is configured", id)];
     if (state === "Running" || state === "Finished") return compareStart("an extension service", id, config, running);
     return [
-      { ...openMismatch("an extension service doesn't run", `${id} is ${state}`), causes: [unstable(id, config)] },
+      { ...openMismatch("an extension service doesn't run", `${id} is ${state}`), causes: [failureCause(id, config)] },
     ];
   });
 }
@@ -40,7 +43,7 @@ export const readRunning = (source: MismatchSource) =>
   readResources(source, "runtime/Services.v1alpha1.talos.dev", z.unknown());
 
 /** Returns a failing service's cause. It identifies the config by time, because versions restart at each boot. */
-const unstable = (id: string, { updatedAt }: TalosResource) => `${id} fails with the config of ${updatedAt}`;
+const failureCause = (id: string, { updatedAt }: TalosResource) => `${id} fails with the config of ${updatedAt}`;
 
 /** Checks that a service started after its config last changed. If so, returns a `past` mismatch to detect restarts. */
 function compareStart(
@@ -58,7 +61,7 @@ function compareStart(
 
   // A service that crashes late looks healthy between its restarts.
   const state = { kind: "past", mark: String(startedAt) } as const;
-  return [{ text: `${title} keeps restarting`, detail: id, causes: [unstable(id, config)], state }];
+  return [{ text: `${title} keeps restarting`, detail: id, causes: [failureCause(id, config)], state }];
 }
 
 const subnets = z.nullish(z.array(z.string()));
@@ -70,17 +73,20 @@ const filterSchema = z.object({ validSubnets: subnets, excludeSubnets: subnets }
  * See Talos v1.13.9, internal/app/machined/pkg/controllers/k8s/nodeip.go.
  */
 async function findNodeIpMismatches(source: MismatchSource): Promise<readonly Mismatch[]> {
-  const [[filter], [chosen]] = await Promise.all([
+  const [[filter], [nodeIps]] = await Promise.all([
     readResources(source, "k8s/NodeIPConfigs.kubernetes.talos.dev", filterSchema),
     readResources(source, "k8s/NodeIPs.kubernetes.talos.dev", z.object({ addresses: subnets })),
   ]);
-  if (filter === undefined || chosen === undefined) return [];
+  if (filter === undefined || nodeIps === undefined) return [];
 
   const { validSubnets, excludeSubnets } = filter.spec;
   const rules = [...(validSubnets ?? []), ...(excludeSubnets ?? []).map((subnet) => `!${subnet}`)];
-  const isValid = (address: string) =>
-    rules.findLast((rule) => isInSubnet(address, rule.replace(/^!/, "")))?.startsWith("!") === false;
-  if ((chosen.spec.addresses ?? []).every(isValid)) return [];
+  // A rule such as `!10.0.0.5/32` excludes addresses. The last matching rule decides.
+  const isValid = (address: string) => {
+    const lastMatch = rules.findLast((rule) => isInSubnet(address, rule.replace(/^!/, "")));
+    return lastMatch !== undefined && !lastMatch.startsWith("!");
+  };
+  if ((nodeIps.spec.addresses ?? []).every(isValid)) return [];
 
   return [openMismatch("no address of the node is valid for the kubelet", `nodeIP ${rules.join(" ")}`)];
 }

@@ -23,7 +23,10 @@ const volumeSchema = z.object({ phase: z.string(), errorMessage: z.optional(z.st
  */
 const configuredVolume = /^[ursex]-/;
 
-/** Checks that each volume of the config is ready. If no disk fits, Talos says so only in the volume's status. */
+/**
+ * Checks that each volume of the config is ready. If no disk fits, Talos reports that in the volume's status.
+ * See Talos v1.13.9, internal/app/machined/pkg/controllers/block/volume_manager.go.
+ */
 export async function findVolumeMismatches(source: MismatchSource): Promise<readonly Mismatch[]> {
   const volumes = await readResources(source, "runtime/VolumeStatuses.block.talos.dev", volumeSchema);
   return volumes

@@ -56,24 +56,25 @@ export function gateHeldProxy(
 
 function gateWorker(observed: ObservedNode, { kubernetes }: ClusterObservation, target: string): GateFinding[] {
   const { node, reading } = observed;
-  const known = findKubernetesNode(observed, kubernetes);
+  const kubernetesNode = findKubernetesNode(observed, kubernetes);
   // A new worker has no versions to check until it joins.
   if (reading.kind === "maintenance") return [];
 
-  const lag = minorsBetween(known?.kubeletVersion ?? "", target);
-  const talos = reading.kind === "read" ? reading.facts.version : known?.talosVersion;
+  const minorsBehind = minorsBetween(kubernetesNode?.kubeletVersion ?? "", target);
+  const talos = reading.kind === "read" ? reading.facts.version : kubernetesNode?.talosVersion;
   const refuse = (why: string): GateFinding[] => {
     const message = `Kubernetes ${target} would be incompatible with ${node.name}: ${why}`;
     const hint = `Sync ${node.name} first. If it is permanently gone, remove it from the repository and delete its Node.`;
     return [{ code: "kubernetes_skew", severity: "error", message, evidence: [], hint, node: node.name }];
   };
 
-  if (lag !== undefined && lag > maxKubeletLag) {
-    return refuse(`its kubelet ${known?.kubeletVersion} would be ${lag} minor versions older`);
+  if (minorsBehind !== undefined && minorsBehind > maxKubeletLag) {
+    return refuse(`its kubelet ${kubernetesNode?.kubeletVersion} would be ${minorsBehind} minor versions older`);
   }
-  if (lag !== undefined && lag < 0) return refuse(`its kubelet ${known?.kubeletVersion} would be newer`);
+  if (minorsBehind !== undefined && minorsBehind < 0)
+    return refuse(`its kubelet ${kubernetesNode?.kubeletVersion} would be newer`);
   if (talos !== undefined && !supports(talos, target)) return refuse(`its Talos ${talos} doesn't support that version`);
-  if (lag !== undefined && talos !== undefined) return [];
+  if (minorsBehind !== undefined && talos !== undefined) return [];
 
   const message = `Cannot check that ${node.name} is compatible with Kubernetes ${target}: its versions are unknown`;
   return [{ code: "version_unchecked", severity: "warning", message, evidence: [], node: node.name }];

@@ -33,16 +33,16 @@ export function gateAccess(access: TalosAccess, nodes: readonly ObservedNode[]):
  * An expired certificate doesn't connect at all. A short-lived one is renewed by its issuer.
  */
 export function gateExpiry({ daysLeft, shortLived }: TalosAccess): readonly GateFinding[] {
-  return isDueForRenewal({ daysLeft, shortLived }) ? [expiring(daysLeft)] : [];
+  return isDueForRenewal({ daysLeft, shortLived }) ? [expiryWarning(daysLeft)] : [];
 }
 
 /** Warns of endpoints that are the cluster's virtual IP. This is about the setup, so plans don't repeat it. */
 export function gateEndpoints({ endpoints }: TalosAccess, nodes: readonly ObservedNode[]): readonly GateFinding[] {
   const virtual = virtualEndpoints(endpoints, nodes);
-  return virtual.length > 0 ? [virtualAddress(virtual, virtual.length === endpoints.length)] : [];
+  return virtual.length > 0 ? [virtualIpWarning(virtual, virtual.length === endpoints.length)] : [];
 }
 
-function expiring(daysLeft: number): GateFinding {
+function expiryWarning(daysLeft: number): GateFinding {
   const when = describeDay(daysLeft);
   return {
     code: "credential_expiring",
@@ -68,15 +68,15 @@ function virtualEndpoints(endpoints: readonly string[], nodes: readonly Observed
 
 /** Returns the host of an endpoint such as `10.0.0.1:50000`, `[fd00::1]:50000`, `fd00::1` or `https://10.0.0.1`. */
 export function hostOf(endpoint: string): string {
-  const bare = endpoint.replace(/^[a-z]+:\/\//, "").replace(/\/.*$/, "");
-  const bracketed = /^\[([^\]]+)\]/.exec(bare)?.[1];
-  if (bracketed !== undefined) return bracketed;
+  const hostAndPort = endpoint.replace(/^[a-z]+:\/\//, "").replace(/\/.*$/, "");
+  const bracketedIpv6 = /^\[([^\]]+)\]/.exec(hostAndPort)?.[1];
+  if (bracketedIpv6 !== undefined) return bracketedIpv6;
 
-  const hasPort = bare.split(":").length === 2;
-  return hasPort ? (bare.split(":", 1)[0] ?? bare) : bare;
+  const hasPort = hostAndPort.split(":").length === 2;
+  return hasPort ? (hostAndPort.split(":", 1)[0] ?? hostAndPort) : hostAndPort;
 }
 
-function virtualAddress(virtual: readonly string[], isOnly: boolean): GateFinding {
+function virtualIpWarning(virtual: readonly string[], isOnly: boolean): GateFinding {
   return {
     code: "virtual_ip_endpoint",
     severity: "warning",

@@ -1,6 +1,9 @@
 /**
  * The gates that keep a working Talos on a node's disk. An installer deletes all boot entries but the default one.
  * See Talos v1.13.9, internal/app/machined/pkg/runtime/v1alpha1/bootloader/sdboot/sdboot.go.
+ *
+ * An install is *pending* if it is on the disk, but the node hasn't booted it. Work that has a `target` version but
+ * doesn't disrupt the node is `upgrade --stage`, which leaves such an install.
  */
 
 import { describePending, isStaged, pendingInstall, runsSystem } from "../../diff/install-record.ts";
@@ -22,8 +25,8 @@ export function gateBootEntries(
   if (pending === undefined) {
     return [
       ...gateMetaKeys(facts, planned),
-      ...gateStageEarly(facts, planned),
-      ...gateUnconfirmed(facts, planned, intent),
+      ...gateStagingBeforeReady(facts, planned),
+      ...gateFallbackLoss(facts, planned, intent),
     ];
   }
 
@@ -57,7 +60,7 @@ function gateMetaKeys(facts: NodeFacts, { node, target }: NodeIntent): readonly 
  * When a node first becomes ready after a boot, Talos removes the fallback that the staged upgrade needs.
  * See Talos v1.13.9, internal/app/machined/pkg/controllers/runtime/drop_upgrade_fallback.go.
  */
-function gateStageEarly(facts: NodeFacts, { node, disrupts, target }: NodeIntent): readonly GateFinding[] {
+function gateStagingBeforeReady(facts: NodeFacts, { node, disrupts, target }: NodeIntent): readonly GateFinding[] {
   const stages = target !== undefined && !disrupts && !runsTarget(facts, target);
   if (!stages || (facts.ready && facts.stage === "running")) return [];
 
@@ -71,7 +74,7 @@ function gateStageEarly(facts: NodeFacts, { node, disrupts, target }: NodeIntent
  *
  * Until a new Talos has been ready once, only the other entry is known to work.
  */
-function gateUnconfirmed(facts: NodeFacts, { node, target }: NodeIntent, { consents }: OperationIntent) {
+function gateFallbackLoss(facts: NodeFacts, { node, target }: NodeIntent, { consents }: OperationIntent) {
   if (target?.image === undefined || !facts.fallbackPending || facts.ready) return [];
 
   const previous = facts.install?.previous;

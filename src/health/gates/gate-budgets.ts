@@ -44,23 +44,24 @@ export function gateBudgets(
   const withSeveral = evicted.filter((pod) => budgets.filter((budget) => covers(budget, pod)).length > 1);
   const others = evicted.filter((pod) => !withSeveral.includes(pod));
   return [
-    ...withSeveral.map((pod) => severalBudgets(pod, drain)),
+    ...withSeveral.map((pod) => severalBudgetsError(pod, drain)),
     ...budgets.flatMap((budget) => gateBudget(budget, others, drain)),
   ];
 }
 
 function gateBudget(budget: DisruptionBudget, pods: readonly KubernetesPod[], drain: Drain): readonly GateFinding[] {
   const blocked = pods.filter(
-    (pod) => covers(budget, pod) && isProtected(budget, pod) && !isLifted(budget, pod, drain),
+    (pod) => covers(budget, pod) && isProtected(budget, pod) && !willOperatorAllowEviction(budget, pod, drain),
   );
   if (blocked.length === 0) return [];
 
+  // Evicted pods can't start anywhere else in a single-node cluster, so the budget must allow all evictions at once.
   const isOnlyNode = drain.cluster.nodes.length === 1;
   if (isOnlyNode && blocked.filter(({ ready }) => ready).length > budget.disruptionsAllowed) {
     const hint = adviseOnOnlyNode(blocked, drain);
-    return [{ ...noDisruption(budget, blocked, drain), severity: "error", hint }];
+    return [{ ...blockedDrainWarning(budget, blocked, drain), severity: "error", hint }];
   }
-  return budget.disruptionsAllowed > 0 ? [] : [noDisruption(budget, blocked, drain)];
+  return budget.disruptionsAllowed > 0 ? [] : [blockedDrainWarning(budget, blocked, drain)];
 }
 
 function adviseOnOnlyNode(blocked: readonly KubernetesPod[], { budgets }: Drain): string {
@@ -70,7 +71,7 @@ function adviseOnOnlyNode(blocked: readonly KubernetesPod[], { budgets }: Drain)
   return `${offerDeletion(blocked, budgets)} No other node can take pods, so you can also run \`<command> --no-drain\`.`;
 }
 
-function isLifted(budget: DisruptionBudget, pod: KubernetesPod, drain: Drain): boolean {
+function willOperatorAllowEviction(budget: DisruptionBudget, pod: KubernetesPod, drain: Drain): boolean {
   const willLift = findBudgetOperator(pod)?.willLift(pod, budget, drain.cluster) ?? false;
   return willLift && findHoldingExclusions(pod, drain).length === 0;
 }
@@ -89,10 +90,10 @@ export function countEvictions({ nodes, kubernetes }: ClusterObservation, drain:
   const evicted = pods.filter((pod) => isEvicted(pod, drain.exclude ?? []));
   const byNode = Map.groupBy(evicted, ({ node }) => node);
   const countOn = (observed: ObservedNode) => {
-    const own = byNode.get(findKubernetesNode(observed, kubernetes)?.name ?? "") ?? [];
+    const podsOnNode = byNode.get(findKubernetesNode(observed, kubernetes)?.name ?? "") ?? [];
     const counts = new Map<DisruptionBudget, number>();
     for (const budget of budgets) {
-      const { length } = own.filter((pod) => covers(budget, pod) && isProtected(budget, pod));
+      const { length } = podsOnNode.filter((pod) => covers(budget, pod) && isProtected(budget, pod));
       if (length > 0) counts.set(budget, length);
     }
     return counts;
@@ -114,7 +115,7 @@ function isProtected({ currentHealthy, desiredHealthy }: DisruptionBudget, { rea
   return ready || desiredHealthy === 0 || currentHealthy < desiredHealthy;
 }
 
-function noDisruption(budget: DisruptionBudget, pods: readonly KubernetesPod[], drain: Drain): GateFinding {
+function blockedDrainWarning(budget: DisruptionBudget, pods: readonly KubernetesPod[], drain: Drain): GateFinding {
   const { node } = drain;
   const { namespace, name, currentHealthy, desiredHealthy, disruptionsAllowed } = budget;
   const names = pods.map((pod) => `${pod.namespace}/${pod.name}`);
@@ -130,7 +131,7 @@ function noDisruption(budget: DisruptionBudget, pods: readonly KubernetesPod[], 
   return { code: "budget_blocks_drain", severity: "warning", message, evidence, hint, node };
 }
 
-function severalBudgets(pod: KubernetesPod, drain: Drain): GateFinding {
+function severalBudgetsError(pod: KubernetesPod, drain: Drain): GateFinding {
   const { node } = drain;
   const budgets = drain.budgets.filter((budget) => covers(budget, pod));
   const names = budgets.map(({ name }) => name).join(", ");

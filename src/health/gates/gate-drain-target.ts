@@ -20,14 +20,14 @@ export function gateDrainTarget(
   intent: OperationIntent,
 ): readonly GateFinding[] {
   const { name } = observed.node;
-  const homeless = listWorkingPods(observation, observed, intent).filter(
+  const podsWithoutOtherHost = listWorkingPods(observation, observed, intent).filter(
     (pod) => !hasOtherHost(name, observation, pod),
   );
-  if (homeless.length === 0) return [];
+  if (podsWithoutOtherHost.length === 0) return [];
 
   const others = presentIn(observation.nodes, intent.absent).filter(({ node }) => node.name !== name);
   const evidence = others.flatMap((other) => {
-    const reason = whyUnfit(other, homeless, observation, intent);
+    const reason = whyUnfit(other, podsWithoutOtherHost, observation, intent);
     return reason === undefined ? [] : [`${other.node.name}: ${reason}`];
   });
   if (evidence.length === 0) return [];
@@ -52,11 +52,11 @@ const aboutNewPods: readonly ConditionType[] = ["ResourcesAvailable", "Schedulab
 
 /** Lists the ready pods that the drain evicts. Empty if the node is broken too, as its change may be the fix. */
 function listWorkingPods({ kubernetes }: ClusterObservation, observed: ObservedNode, { consents }: OperationIntent) {
-  const known = findKubernetesNode(observed, kubernetes);
+  const kubernetesNode = findKubernetesNode(observed, kubernetes);
   const isBroken = whyNoPods(observed, kubernetes).some(({ type }) => !aboutNewPods.includes(type));
-  if (known === undefined || isBroken || consents.drain?.skip) return [];
+  if (kubernetesNode === undefined || isBroken || consents.drain?.skip) return [];
 
-  return podsOn(known.name, kubernetes).filter(
+  return podsOn(kubernetesNode.name, kubernetes).filter(
     (pod) => pod.ready && !pod.deleting && !whyRemaining(pod, consents.drain),
   );
 }
@@ -68,8 +68,8 @@ function whyUnfit(
   { kubernetes }: ClusterObservation,
   { formerPodHosts = [] }: OperationIntent,
 ): string | undefined {
-  const known = findKubernetesNode(other, kubernetes);
-  if (known === undefined) return undefined;
-  if (pods.some((pod) => admits(known, pod))) return whyNoPods(other, kubernetes)[0]?.text;
+  const kubernetesNode = findKubernetesNode(other, kubernetes);
+  if (kubernetesNode === undefined) return undefined;
+  if (pods.some((pod) => admits(kubernetesNode, pod))) return whyNoPods(other, kubernetes)[0]?.text;
   return formerPodHosts.includes(other.node.name) ? "it has been tainted since its change" : undefined;
 }

@@ -22,16 +22,16 @@ export function gateDrain(
 
   const node = observed.node.name;
   const pods = kubernetes.facts.pods.filter((pod) => pod.node === name && !pod.deleting && !whyRemaining(pod));
-  const spared = pods.filter((pod) => skip || whyRemaining(pod, { exclude }));
+  const skippedPods = pods.filter((pod) => skip || whyRemaining(pod, { exclude }));
   const byTalos = isDrainedByTalos(observed, planned);
-  const evicted = pods.filter((pod) => byTalos || !spared.includes(pod));
-  const deletable = pods.filter((pod) => !spared.includes(pod) && matchesAny(policy.delete ?? [], pod));
+  const evicted = pods.filter((pod) => byTalos || !skippedPods.includes(pod));
+  const deletable = pods.filter((pod) => !skippedPods.includes(pod) && matchesAny(policy.delete ?? [], pod));
 
   const findings = gateBudgets(observation, observed, policy).map(
     (finding): GateFinding => ({ ...finding, isAwaited: true }),
   );
-  if (deletable.length > 0) findings.push(deletes(node, deletable));
-  if (skip || spared.length > 0) findings.push(skipped(node, spared, { skip, byTalos }));
+  if (deletable.length > 0) findings.push(describeDeletion(node, deletable));
+  if (skip || skippedPods.length > 0) findings.push(describeSkippedPods(node, skippedPods, { skip, byTalos }));
   return [...findings, ...gateLosses(node, evicted)];
 }
 
@@ -46,13 +46,13 @@ function isDrainedByTalos({ reading }: ObservedNode, { target, staysAway, wipes 
   return isOldUpgrade || staysAway === true;
 }
 
-function deletes(node: string, pods: readonly KubernetesPod[]): GateFinding {
+function describeDeletion(node: string, pods: readonly KubernetesPod[]): GateFinding {
   const message = `The drain of ${node} may delete pods regardless of their disruption budgets`;
   const evidence = listPods("deleted if still blocked after the drain timeout", pods);
   return { code: "drain_deletes_pods", severity: "info", message, evidence, node };
 }
 
-function skipped(
+function describeSkippedPods(
   node: string,
   pods: readonly KubernetesPod[],
   { skip, byTalos }: DrainPolicy & { readonly byTalos: boolean },
@@ -69,16 +69,16 @@ function skipped(
  * `kubectl drain` asks for --force and --delete-emptydir-data in these cases.
  */
 function gateLosses(node: string, evicted: readonly KubernetesPod[]): readonly GateFinding[] {
-  const bare = evicted.filter(({ owner }) => owner === undefined);
+  const withoutController = evicted.filter(({ owner }) => owner === undefined);
   const withData = evicted.filter(({ hasEmptyDir }) => hasEmptyDir);
   const evidence = [
-    ...listPods("no controller, so not recreated", bare),
+    ...listPods("no controller, so not recreated", withoutController),
     ...listPods("emptyDir data is lost", withData),
   ];
   if (evidence.length === 0) return [];
 
   const finding = { code: "drain_loses_data", evidence, node } as const;
-  if (bare.length === 0)
+  if (withoutController.length === 0)
     return [{ ...finding, severity: "info", message: `The drain of ${node} deletes emptyDir data` }];
 
   const message = `The drain of ${node} deletes pods without a controller`;

@@ -29,22 +29,22 @@ export function gateEtcdHealth(nodes: readonly ObservedNode[]): readonly GateFin
 
   const sources = etcdSources(nodes);
   const members = etcdMembers(nodes);
-  const listing = sources.filter(({ facts }) => facts.members !== undefined);
-  const unlisted = nodes.filter(
+  const sourcesWithMemberList = sources.filter(({ facts }) => facts.members !== undefined);
+  const nonMembers = nodes.filter(
     ({ node }) => node.role === "controlplane" && !members.some((member) => member.node?.name === node.name),
   );
-  const foreign = unlisted.filter((observed) => runsAnotherEtcd(observed, listing));
-  const listed = etcdSources(nodes.filter((observed) => !foreign.includes(observed)));
-  const missing = unlisted.filter((observed) => !foreign.includes(observed));
+  const foreign = nonMembers.filter((observed) => runsAnotherEtcd(observed, sourcesWithMemberList));
+  const sourcesInCluster = etcdSources(nodes.filter((observed) => !foreign.includes(observed)));
+  const missing = nonMembers.filter((observed) => !foreign.includes(observed));
 
   return [
     ...foreign.map(foreignMember),
     ...gateLearners(members),
-    ...gateAgreement(listed),
+    ...gateAgreement(sourcesInCluster),
     ...gateMembers(members, missing),
     ...gateQuorum(members),
     ...gateAlarms(nodes, members),
-    ...gateLag(listed),
+    ...gateLag(sourcesInCluster),
   ];
 }
 
@@ -72,10 +72,10 @@ export function gateRedundancy(nodes: readonly ObservedNode[]): readonly GateFin
  * Talos adds a joining node to the member list before it starts etcd. An unlisted etcd runs on other data.
  * See Talos v1.13.9, internal/app/machined/pkg/system/services/etcd.go.
  */
-function runsAnotherEtcd(observed: ObservedNode, listing: readonly EtcdSource[]): boolean {
+function runsAnotherEtcd(observed: ObservedNode, sourcesWithMemberList: readonly EtcdSource[]): boolean {
   const [source] = etcdSources([observed]);
   const isRunning = etcdService(observed)?.state === "Running";
-  return isRunning && listing.every(({ facts }) => facts.leaderId !== source?.facts.leaderId);
+  return isRunning && sourcesWithMemberList.every(({ facts }) => facts.leaderId !== source?.facts.leaderId);
 }
 
 function foreignMember({ node: { name, address } }: ObservedNode): GateFinding {
@@ -155,16 +155,16 @@ function gateAlarms(nodes: readonly ObservedNode[], members: readonly EtcdMember
 
 function gateLag(sources: readonly EtcdSource[]): readonly GateFinding[] {
   const newest = newestRaftIndex(sources);
-  const late: string[] = [];
+  const lagging: string[] = [];
   for (const { node, facts } of sources) {
     const unapplied = facts.raftIndex - facts.raftAppliedIndex;
     const behind = newest - facts.raftIndex;
-    if (unapplied > maxApplyLag) late.push(`${node.name}: ${unapplied} entries not applied`);
-    if (behind > maxMemberLag) late.push(`${node.name}: ${behind} entries behind`);
+    if (unapplied > maxApplyLag) lagging.push(`${node.name}: ${unapplied} entries not applied`);
+    if (behind > maxMemberLag) lagging.push(`${node.name}: ${behind} entries behind`);
   }
-  if (late.length === 0) return [];
+  if (lagging.length === 0) return [];
 
   const message = "An etcd member is lagging behind the others";
   const hint = "Wait until this etcd member has caught up. If it keeps lagging, check its disk.";
-  return [{ code: "etcd_lag", severity: "error", message, evidence: late, hint }];
+  return [{ code: "etcd_lag", severity: "error", message, evidence: lagging, hint }];
 }

@@ -21,23 +21,25 @@ export function gateEtcdLoss(
   const healthFindings = gateEtcdHealth(nodes);
   const members = etcdMembers(nodes);
   const { name } = planned.node;
+  // If the operation has already removed the node's member, only the remaining members have to be healthy.
   const wasRemoved = intent.removedMember === name && !members.some(({ node }) => node?.name === name);
   if (wasRemoved) return gateEtcdHealth(nodes.filter(({ node }) => node.name !== name));
 
+  // In both of these cases, the health findings already contain an error, and there is no vote to lose.
   const isLearner = members.some((member) => member.isLearner && member.node?.name === name);
   if (isLearner || findEtcdOutage(nodes) !== undefined) return healthFindings;
 
-  return [...healthFindings, ...gateLoss(nodes, planned, intent)];
+  return [...healthFindings, ...gateRemainingQuorum(nodes, planned, intent)];
 }
 
-function gateLoss(
+function gateRemainingQuorum(
   nodes: readonly ObservedNode[],
   planned: NodeIntent,
   intent: OperationIntent,
 ): readonly GateFinding[] {
   const { node, leavesEtcd } = planned;
   const voters = etcdMembers(nodes).filter((member) => !member.isLearner);
-  if (voters.length <= 1) return leavesEtcd ? [lastMember(node)] : gateDowntime(planned, intent);
+  if (voters.length <= 1) return leavesEtcd ? [lastMemberError(node)] : gateDowntime(planned, intent);
 
   const evidence = voters.map(describeMember);
   if (voters.length === 2) {
@@ -55,7 +57,7 @@ function gateLoss(
   }
 
   const losesRedundancy = leavesEtcd && remaining <= quorumOf(voters.length - 1);
-  return losesRedundancy ? [noneToSpare(node, remaining, evidence)] : [];
+  return losesRedundancy ? [noRedundancyWarning(node, remaining, evidence)] : [];
 }
 
 function gateDowntime({ node, pausesEtcd }: NodeIntent, { traits, consents }: OperationIntent): readonly GateFinding[] {
@@ -72,12 +74,12 @@ function gateDowntime({ node, pausesEtcd }: NodeIntent, { traits, consents }: Op
   return [{ code: "downtime_not_accepted", severity: "error", message, evidence, hint, node: node.name }];
 }
 
-function lastMember({ name }: Node): GateFinding {
+function lastMemberError({ name }: Node): GateFinding {
   const message = `${name} is etcd's only member: without it the cluster's data is lost`;
   return { code: "etcd_quorum", severity: "error", message, evidence: [`${name}: 1 of 1 members`], node: name };
 }
 
-function noneToSpare(node: Node, remaining: number, evidence: readonly string[]): GateFinding {
+function noRedundancyWarning(node: Node, remaining: number, evidence: readonly string[]): GateFinding {
   const message = `After ${node.name} leaves etcd, the remaining ${remaining} members can't survive a failure`;
   return { code: "etcd_quorum", severity: "warning", message, evidence, node: node.name };
 }

@@ -18,13 +18,13 @@ export function gateIdentity(
   if (reading.kind !== "read") return [];
 
   const { facts } = reading;
-  let what = describeOtherMachine(node, facts, nodes);
-  if (what === undefined && traits.removesNode) {
-    what = describeMismatch(node, facts, findKubernetesNode(observed, kubernetes));
+  let problem = describeOtherMachine(node, facts, nodes);
+  if (problem === undefined && traits.removesNode) {
+    problem = describeMismatch(node, facts, findKubernetesNode(observed, kubernetes));
   }
-  if (what === undefined) return [];
+  if (problem === undefined) return [];
 
-  const message = `${node.name}: the machine at ${node.address} ${what}`;
+  const message = `${node.name}: the machine at ${node.address} ${problem}`;
   const evidence = [`${node.address} has the hostname ${facts.hostname}`];
   const hint = "Correct the node's address in the settings or in its config.";
   return [{ code: "node_identity", severity: "error", message, evidence, hint, node: node.name }];
@@ -38,7 +38,7 @@ function describeOtherMachine(node: Node, facts: NodeFacts, nodes: readonly Obse
     if (named) return `is ${named.node.name}`;
   }
 
-  const twin = others.find(({ reading }) => reading.kind === "read" && isSame(reading.facts, facts));
+  const twin = others.find(({ reading }) => reading.kind === "read" && isSameMachine(reading.facts, facts));
   if (twin) return `is the same machine as at ${twin.node.address}, the address of ${twin.node.name}`;
 
   const isVirtual = nodes.some(
@@ -52,13 +52,17 @@ function describeOtherMachine(node: Node, facts: NodeFacts, nodes: readonly Obse
  *
  * A reset can't be undone, so both the name and the address must match.
  */
-function describeMismatch(node: Node, facts: NodeFacts, known: KubernetesNode | undefined): string | undefined {
-  const names = [facts.hostname, facts.kubernetesName, known?.name];
+function describeMismatch(
+  node: Node,
+  facts: NodeFacts,
+  kubernetesNode: KubernetesNode | undefined,
+): string | undefined {
+  const names = [facts.hostname, facts.kubernetesName, kubernetesNode?.name];
   if (!names.map(firstLabel).includes(firstLabel(node.name))) return `is named ${facts.hostname}`;
 
   const isIpAddress = /^[\d.]+$|:/.test(node.address);
-  if (!isIpAddress || !known?.addresses.length || hasAddress(known, node.address)) return undefined;
-  return `has the address ${known.addresses.join(" and ")} in Kubernetes`;
+  if (!isIpAddress || !kubernetesNode?.addresses.length || hasAddress(kubernetesNode, node.address)) return undefined;
+  return `has the address ${kubernetesNode.addresses.join(" and ")} in Kubernetes`;
 }
 
 /** Returns the first label of a hostname in lower case: `m01` of `M01.lan`. */
@@ -71,7 +75,7 @@ export function matchesName(hostname: string, name: string): boolean {
   return actual === expected || actual.startsWith(`${expected}.`) || expected.startsWith(`${actual}.`);
 }
 
-function isSame(a: NodeFacts, b: NodeFacts): boolean {
+function isSameMachine(a: NodeFacts, b: NodeFacts): boolean {
   if (a.etcd !== undefined && b.etcd !== undefined) return a.etcd.memberId === b.etcd.memberId;
   return a.hostname === b.hostname && !hasRebooted(a.bootTime, b.bootTime);
 }

@@ -77,6 +77,7 @@ function gateCustomBuild(node: string, facts: NodeFacts, target: NodeTarget): re
 function gateSecureBoot(name: string, facts: NodeFacts, image: string, consents: Consents): readonly GateFinding[] {
   const { secureBoot } = facts;
   const isSecure = isSecureBootInstaller(image);
+  // An installer of unknown kind (`undefined`) only matters to a node that uses secure boot.
   if ((isSecure ?? false) === secureBoot) return [];
 
   const evidence = [`${name}: secure boot ${secureBoot ? "on" : "off"}`, image];
@@ -101,12 +102,12 @@ function gateExtensions(
   target: NodeTarget,
   consents: Consents,
 ): readonly GateFinding[] {
-  const changes = target.image !== undefined || target.schematicId !== undefined;
-  if (!changes || facts.extensions.length === 0) return [];
+  const specifiesImage = target.image !== undefined || target.schematicId !== undefined;
+  if (!specifiesImage || facts.extensions.length === 0) return [];
   if (target.schematicId !== undefined && target.schematicId === facts.schematicId) return [];
 
   const base = { code: "schematic_drops_extensions", node: name, hint: "Add them to the schematic." } as const;
-  const runs = `${name} runs ${facts.extensions.map((extension) => extension.name).join(", ")}`;
+  const liveExtensionsLine = `${name} runs ${facts.extensions.map((extension) => extension.name).join(", ")}`;
   const desired = tryParseSchematic(target.schematic)?.officialExtensions;
   if (desired === undefined) {
     const what = target.schematicId === undefined ? (target.image ?? "") : `schematic ${target.schematicId}`;
@@ -115,7 +116,11 @@ function gateExtensions(
       ? "Check the factory setting, or add the schematic to the repository."
       : base.hint;
     return [
-      requireConsent("extensions", { ...base, message, evidence: [runs, ...whyUnknown(target)], hint }, consents),
+      requireConsent(
+        "extensions",
+        { ...base, message, evidence: [liveExtensionsLine, ...whyUnknown(target)], hint },
+        consents,
+      ),
     ];
   }
 
@@ -123,7 +128,7 @@ function gateExtensions(
   if (lost.length === 0) return [];
 
   const message = `The new image of ${name} is missing extensions that are currently installed: ${lost.join(", ")}`;
-  const evidence = [runs, `the new schematic has ${desired.join(", ") || "none"}`];
+  const evidence = [liveExtensionsLine, `the new schematic has ${desired.join(", ") || "none"}`];
   return [requireConsent("extensions", { ...base, message, evidence }, consents)];
 }
 
@@ -142,6 +147,6 @@ function lostExtensions(facts: NodeFacts, desired: readonly string[]): readonly 
   const kept = new Set(desired.map(extensionName));
   if (booted !== undefined) return booted.filter((name) => !kept.has(extensionName(name)));
 
-  const names = new Set([...kept].map((name) => name.slice(name.lastIndexOf("/") + 1)));
-  return facts.extensions.map(({ name }) => name).filter((name) => !names.has(name));
+  const keptWithoutVendor = new Set([...kept].map((name) => name.slice(name.lastIndexOf("/") + 1)));
+  return facts.extensions.map(({ name }) => name).filter((name) => !keptWithoutVendor.has(name));
 }

@@ -26,11 +26,17 @@ import { gateWorkerLimit } from "./gate-worker-limit.ts";
  *
  * Needs an observation of all nodes. A node that isn't in the intent is treated like a drained reboot.
  */
-export function gateNode(seen: ClusterObservation, node: Node, intent: OperationIntent): readonly GateFinding[] {
+export function gateNode(
+  rawObservation: ClusterObservation,
+  node: Node,
+  intent: OperationIntent,
+): readonly GateFinding[] {
   const reboot = { node, disrupts: true, drains: true, leavesEtcd: false };
   const planned: NodeIntent = intent.nodes.find((candidate) => candidate.node.name === node.name) ?? reboot;
   // A defragmentation is the repair for the NOSPACE alarm.
-  const observation = planned.pausesEtcd ? { ...seen, nodes: withoutSpaceAlarm(seen.nodes) } : seen;
+  const observation = planned.pausesEtcd
+    ? { ...rawObservation, nodes: withoutSpaceAlarm(rawObservation.nodes) }
+    : rawObservation;
   const observed = observation.nodes.find((candidate) => candidate.node.name === node.name);
   if (observed === undefined) return [unobserved(node)];
 
@@ -94,8 +100,17 @@ function unobserved(node: Node): GateFinding {
   return { code: "node_unreachable", severity: "error", message, evidence: [], node: node.name };
 }
 
-/** The stages in which a node is busy with a sequence, such as an upgrade. Talos runs one sequence at a time. */
-const busy: ReadonlySet<MachineStage> = new Set(["installing", "rebooting", "resetting", "shutting down", "upgrading"]);
+/**
+ * The stages in which a node is busy with a sequence, such as an upgrade. Talos runs one sequence at a time.
+ * See Talos v1.13.9, internal/app/machined/pkg/runtime/v1alpha1/v1alpha1_priority_lock.go.
+ */
+const busyStages: ReadonlySet<MachineStage> = new Set([
+  "installing",
+  "rebooting",
+  "resetting",
+  "shutting down",
+  "upgrading",
+]);
 
 /** Checks that the node to change is reachable and idle. It may be unhealthy, because the operation may repair it. */
 function gatePlannedNode(
@@ -104,7 +119,7 @@ function gatePlannedNode(
   planned: NodeIntent,
   { traits }: OperationIntent,
 ): readonly GateFinding[] {
-  const isBusy = observed.reading.kind === "read" && busy.has(observed.reading.facts.stage);
+  const isBusy = observed.reading.kind === "read" && busyStages.has(observed.reading.facts.stage);
   const isFatal = ({ code }: GateFinding) => code === "node_unreachable" || (code === "node_not_ready" && isBusy);
 
   const findings = gateNodeHealth([observed], observation).map((finding): GateFinding => {

@@ -11,7 +11,7 @@ export function gateOperation(observation: ClusterObservation, intent: Operation
   const findings: GateFinding[] = [...(intent.traits.gate?.(observation, intent) ?? [])];
   for (const planned of intent.nodes) {
     findings.push(...gateNode(predicted, planned.node, intent));
-    predicted = without(predicted, planned);
+    predicted = predictAfter(predicted, planned);
   }
 
   const unique = new Map(
@@ -20,19 +20,21 @@ export function gateOperation(observation: ClusterObservation, intent: Operation
   return errorsFirst([...unique.values()]);
 }
 
-/** Predicts the cluster after a node has left it. */
-function without(observation: ClusterObservation, planned: NodeIntent): ClusterObservation {
+/** Predicts the cluster after a node's work. A node that leaves etcd is removed. One that stays down is unreachable. */
+function predictAfter(observation: ClusterObservation, planned: NodeIntent): ClusterObservation {
   const { node, leavesEtcd, staysAway = false } = planned;
   const member = leavesEtcd ? etcdMembers(observation.nodes).find((view) => view.node?.name === node.name) : undefined;
   if (!staysAway && member === undefined) return observation;
 
   const nodes = observation.nodes
     .filter((observed) => !leavesEtcd || observed.node.name !== node.name)
-    .map((observed) => (observed.node.name === node.name ? gone(observed) : withoutMember(observed, member?.id)));
+    .map((observed) =>
+      observed.node.name === node.name ? asUnreachable(observed) : withoutMember(observed, member?.id),
+    );
   return { ...observation, nodes };
 }
 
-function gone({ node }: ObservedNode): ObservedNode {
+function asUnreachable({ node }: ObservedNode): ObservedNode {
   return { node, reading: { kind: "problem", problem: { kind: "unreachable", message: "will be down by then" } } };
 }
 

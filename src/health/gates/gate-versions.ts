@@ -21,15 +21,17 @@ export function gateTalosVersion(
   if (version === undefined || version === facts.version) return [];
 
   const { name } = observed.node;
-  const path = gateTalosPath(name, facts, version, intent, nodes);
+  const pathFindings = gateTalosPath(name, facts, version, intent, nodes);
   const nodeName = findKubernetesNode(observed, kubernetes)?.name;
-  if (kubernetes.kind === "problem" || nodeName === undefined) return path;
+  if (kubernetes.kind === "problem" || nodeName === undefined) return pathFindings;
 
   const unsupported = runningComponents(kubernetes.facts).filter(
     (component) => component.node === nodeName && !supports(version, component.version),
   );
   const [first] = unsupported;
-  return first ? [...path, { ...mismatch(name, version, first.version, unsupported), node: name }] : path;
+  return first
+    ? [...pathFindings, { ...unsupportedVersionError(name, version, first.version, unsupported), node: name }]
+    : pathFindings;
 }
 
 /**
@@ -59,9 +61,9 @@ export function gateTalosPath(
       return requireConsent("downgrade", { ...finding, message: danger, hint: pinEtcdHint }, intent.consents);
     }
 
-    const wentWrong =
+    const hasUpgradeFailed =
       install?.state === "started" || nodes.some((observed) => hasFailedUpgrade(observed, version, running, intent));
-    const undoesUpgrade = revertsUpgrade(facts, version) || (wentWrong && isRelease(install?.previous, version));
+    const undoesUpgrade = revertsUpgrade(facts, version) || (hasUpgradeFailed && isRelease(install?.previous, version));
     // A pending install or an unfinished revert already passed this gate, and may have replaced the upgrade's record.
     const isInstalled = isRelease(pendingInstall(facts), version);
     const [versionChange] = talosChanges(facts, { version });
@@ -103,21 +105,21 @@ export function gateKubernetesVersion(
 ): readonly GateFinding[] {
   if (target === undefined) return [];
 
-  const running = kubernetes.kind === "read" ? allVersions(kubernetes.facts, target) : [];
+  const running = kubernetes.kind === "read" ? versionsToCheck(kubernetes.facts, target) : [];
   const talos = nodes.flatMap(({ node, reading }) =>
     reading.kind === "read" ? [{ name: node.name, version: reading.facts.version }] : [],
   );
   const unsupported = talos.filter(({ version }) => !supports(version, target));
 
-  const path = gatePath(running, target);
+  const pathFindings = gateKubernetesPath(running, target);
   const [first] = unsupported;
-  if (first === undefined) return path;
+  if (first === undefined) return pathFindings;
 
   const names = unsupported.map(({ name }) => name).join(", ");
-  return [...path, mismatch(names, first.version, target, unsupported)];
+  return [...pathFindings, unsupportedVersionError(names, first.version, target, unsupported)];
 }
 
-function gatePath(running: readonly Component[], target: string): readonly GateFinding[] {
+function gateKubernetesPath(running: readonly Component[], target: string): readonly GateFinding[] {
   const to = parseTalosVersion(target);
   const evidence = running.map(({ name, version }) => `${name}: ${version} → ${target}`);
   const refuse = (message: string, hint: string): readonly GateFinding[] => [
@@ -135,10 +137,10 @@ function gatePath(running: readonly Component[], target: string): readonly GateF
     return refuse(message, "Upgrade one minor version at a time.");
   }
 
-  const back = steps.find(({ distance }) => distance < 0);
-  if (back === undefined) return [];
+  const downgrade = steps.find(({ distance }) => distance < 0);
+  if (downgrade === undefined) return [];
   return refuse(
-    `Cannot downgrade Kubernetes from ${back.version} to ${target}`,
+    `Cannot downgrade Kubernetes from ${downgrade.version} to ${target}`,
     "Choose this or the next minor version.",
   );
 }
@@ -148,15 +150,15 @@ interface Component {
   readonly version: string;
 }
 
-function allVersions({ version, nodes }: KubernetesFacts, target: string): readonly Component[] {
+function versionsToCheck({ version, nodes }: KubernetesFacts, target: string): readonly Component[] {
   // A worker that was absent catches up with the API server in one step.
-  const catchesUp = minorsBetween(version, target) === 0;
-  const stepping = nodes.filter(
-    ({ controlPlane, kubeletVersion }) => controlPlane || !catchesUp || !atLeast(target, kubeletVersion),
+  const isApiServerAtTargetMinor = minorsBetween(version, target) === 0;
+  const checkedNodes = nodes.filter(
+    ({ controlPlane, kubeletVersion }) => controlPlane || !isApiServerAtTargetMinor || !atLeast(target, kubeletVersion),
   );
   return [
     { name: "kube-apiserver", version },
-    ...stepping.map(({ name, kubeletVersion }) => ({ name: `kubelet of ${name}`, version: kubeletVersion })),
+    ...checkedNodes.map(({ name, kubeletVersion }) => ({ name: `kubelet of ${name}`, version: kubeletVersion })),
   ];
 }
 
@@ -172,7 +174,12 @@ export function supports(talosVersion: string, kubernetesVersion: string): boole
   return version.minor >= range.oldest && version.minor <= range.newest;
 }
 
-function mismatch(name: string, talos: string, kubernetes: string, found: readonly Component[]): GateFinding {
+function unsupportedVersionError(
+  name: string,
+  talos: string,
+  kubernetes: string,
+  found: readonly Component[],
+): GateFinding {
   const range = kubernetesRange(talos);
   const supported = range === undefined ? "" : `, it supports 1.${range.oldest} to 1.${range.newest}`;
   return {

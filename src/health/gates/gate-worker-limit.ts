@@ -20,11 +20,13 @@ export function gateWorkerLimit(
   if (node.role !== "worker" || staysAway || maxUnavailable === 1 || isAllWell) return health;
 
   const survey = surveyWorkers(observation, intent);
-  const others = [...new Set([...survey.down, ...underWay])].filter((name) => name !== node.name);
-  const isCounted = (finding: GateFinding) => others.includes(finding.node ?? "");
-  const refusal = whyNoRoom(node.name, others, survey);
-  if (refusal === undefined) return health.map((finding) => (isCounted(finding) ? asWarning(finding) : finding));
+  const unavailableWorkers = [...new Set([...survey.down, ...underWay])].filter((name) => name !== node.name);
+  const isAboutUnavailableWorker = (finding: GateFinding) => unavailableWorkers.includes(finding.node ?? "");
+  const refusal = whyLimitExceeded(node.name, unavailableWorkers, survey);
+  if (refusal === undefined)
+    return health.map((finding) => (isAboutUnavailableWorker(finding) ? asWarning(finding) : finding));
 
+  // The operation is changing the workers in `underWay` right now, so their findings are expected.
   const causes = health.filter((finding) => !underWay.includes(finding.node ?? ""));
   // Changing a node that is already down doesn't raise the count, so the limit must not block its repair.
   if (survey.down.includes(node.name)) return causes;
@@ -33,9 +35,11 @@ export function gateWorkerLimit(
 
 const hint = "Bring the other workers back first.";
 
-function whyNoRoom(name: string, others: readonly string[], survey: WorkerSurvey) {
-  const elsewhere = others.filter((other) => !sharesZone(survey, name, other));
+function whyLimitExceeded(name: string, unavailableWorkers: readonly string[], survey: WorkerSurvey) {
+  const elsewhere = unavailableWorkers.filter((other) => !sharesZone(survey, name, other));
   if (elsewhere.length > 0) return { message: `Workers in another zone are down: ${elsewhere.join(", ")}` };
-  if (others.length < survey.allowed) return undefined;
-  return { message: `maxUnavailable is reached, because these workers are down or changing: ${others.join(", ")}` };
+  if (unavailableWorkers.length < survey.allowed) return undefined;
+  return {
+    message: `maxUnavailable is reached, because these workers are down or changing: ${unavailableWorkers.join(", ")}`,
+  };
 }

@@ -54,18 +54,18 @@ type Failure = Pick<CheckFailure, "finding"> & Partial<CheckFailure>;
 async function runCheck(check: HealthCheck, probe: Resources, signal: AbortSignal): Promise<Failure | undefined> {
   const { parseExpression } = await import("../../desired/cluster/check-expression.ts");
   const expression = parseExpression(check.expr);
-  if (expression.kind === "invalid") return { finding: failed(check, [`expression ${expression.reason}`]) };
+  if (expression.kind === "invalid") return { finding: evaluationError(check, [`expression ${expression.reason}`]) };
 
   try {
-    const objects = await find(check, probe, signal);
-    if (objects.length === 0 && !check.allowEmpty) return { finding: matchesNothing(check), objects: ["none"] };
+    const objects = await findMatchingObjects(check, probe, signal);
+    if (objects.length === 0 && !check.allowEmpty) return { finding: noMatchError(check), objects: ["none"] };
     return evaluateCheck(
       check,
       objects.map((object) => ({ name: nameOf(object), result: expression.evaluate(object) })),
     );
   } catch (error) {
     signal.throwIfAborted();
-    if (error instanceof UserError) return { finding: failed(check, [error.message], error.hint) };
+    if (error instanceof UserError) return { finding: evaluationError(check, [error.message], error.hint) };
     throw error;
   }
 }
@@ -83,39 +83,46 @@ function evaluateCheck(
     if (result.kind !== "error") return [];
     return [isSecret ? name : `${name}: ${result.reason}`];
   });
-  if (errors.length > 0) return { finding: failed(check, errors) };
+  if (errors.length > 0) return { finding: evaluationError(check, errors) };
 
-  const wrong = checked.flatMap(({ name, result }) =>
+  const failingObjects = checked.flatMap(({ name, result }) =>
     result.kind === "false" ? [{ name, values: isSecret ? [] : result.values }] : [],
   );
-  if (wrong.length === 0) return undefined;
+  if (failingObjects.length === 0) return undefined;
 
-  const lines = wrong.map(({ name, values }) => {
+  const lines = failingObjects.map(({ name, values }) => {
     const read = values.map(({ path, value }) => `${path} is ${value}`).join(", ");
     return read === "" ? name : `${name}: ${read}`;
   });
-  return { finding: isFalse(check, lines, checked.length), objects: wrong.map((object) => JSON.stringify(object)) };
+  return {
+    finding: falseResultError(check, lines, checked.length),
+    objects: failingObjects.map((object) => JSON.stringify(object)),
+  };
 }
 
-async function find(check: HealthCheck, probe: Resources, signal: AbortSignal): Promise<readonly unknown[]> {
+async function findMatchingObjects(
+  check: HealthCheck,
+  probe: Resources,
+  signal: AbortSignal,
+): Promise<readonly unknown[]> {
   const { apiVersion, kind, name, namespace, labelSelector } = check;
   // With `allowEmpty`, the kind has to exist. Otherwise a misspelled kind would always pass.
   const requiresKind = check.allowEmpty;
   const query = { apiVersion, kind, name, namespace: namespace || undefined, requiresKind };
   const objects = await probe.resources(query, { signal });
-  return labelSelector === undefined ? objects : objects.filter((object) => isChosen(object, labelSelector));
+  return labelSelector === undefined ? objects : objects.filter((object) => matchesSelector(object, labelSelector));
 }
 
-function isChosen(object: unknown, { matchLabels = {}, matchExpressions = [] }: CheckSelector): boolean {
+function matchesSelector(object: unknown, { matchLabels = {}, matchExpressions = [] }: CheckSelector): boolean {
   const selector = {
     matchLabels,
     matchExpressions: matchExpressions.map(({ values = [], ...rest }) => ({ ...rest, values })),
   };
-  return matchesLabels(selector, textsOf(field(field(object, "metadata"), "labels")));
+  return matchesLabels(selector, stringFieldsOf(field(field(object, "metadata"), "labels")));
 }
 
 function nameOf(object: unknown): string {
-  const { name = "an object without a name", namespace } = textsOf(field(object, "metadata"));
+  const { name = "an object without a name", namespace } = stringFieldsOf(field(object, "metadata"));
   return namespace === undefined ? name : `${namespace}/${name}`;
 }
 
@@ -124,19 +131,19 @@ function field(value: unknown, key: string): unknown {
   return Object.entries(value).find(([name]) => name === key)?.[1];
 }
 
-function textsOf(value: unknown): Readonly<Record<string, string>> {
+function stringFieldsOf(value: unknown): Readonly<Record<string, string>> {
   if (typeof value !== "object" || value === null) return {};
   return Object.fromEntries(Object.entries(value).filter((entry) => typeof entry[1] === "string"));
 }
 
-function isFalse(check: HealthCheck, wrong: readonly string[], total: number): GateFinding {
+function falseResultError(check: HealthCheck, wrong: readonly string[], total: number): GateFinding {
   const message = `The ${checkTitle(check)} is failing${total === 1 ? "" : ` for ${wrong.length} of ${total} objects`}`;
-  return refuse("check_false", message, [check.expr, ...wrong]);
+  return errorFinding("check_false", message, [check.expr, ...wrong]);
 }
 
-function failed(check: HealthCheck, reasons: readonly string[], hint?: string): GateFinding {
+function evaluationError(check: HealthCheck, reasons: readonly string[], hint?: string): GateFinding {
   const message = `Cannot evaluate the ${checkTitle(check)}`;
-  return refuse(
+  return errorFinding(
     "check_error",
     message,
     [check.expr, ...reasons],
@@ -144,14 +151,14 @@ function failed(check: HealthCheck, reasons: readonly string[], hint?: string): 
   );
 }
 
-function matchesNothing(check: HealthCheck): GateFinding {
+function noMatchError(check: HealthCheck): GateFinding {
   const message = `The ${checkTitle(check)} matches no objects`;
   const hint =
     "Compare apiVersion, kind, name, namespace and labels with the cluster. If the check should pass without objects, set allowEmpty.";
-  return refuse("check_matches_nothing", message, [`${check.apiVersion} ${check.kind}`], hint);
+  return errorFinding("check_matches_nothing", message, [`${check.apiVersion} ${check.kind}`], hint);
 }
 
-function refuse(code: GateCode, message: string, evidence: readonly string[], hint?: string): GateFinding {
+function errorFinding(code: GateCode, message: string, evidence: readonly string[], hint?: string): GateFinding {
   const finding: GateFinding = { code, severity: "error", message, evidence: shortLines(evidence, maxEvidence) };
   return hint === undefined ? finding : { ...finding, hint };
 }

@@ -2,6 +2,7 @@
 import type { ApiClient } from "../probes.ts";
 import { type Outcome, type Probe, toOutcome } from "./probe.ts";
 
+/** The clients that the probe `apiClients` acts as. The keys appear in messages, and are stored in the journal. */
 const clients: Readonly<Record<string, (nodeName: string) => ApiClient>> = {
   kubelets: (name) => ({ user: `system:node:${name}`, group: "system:nodes", path: `/api/v1/nodes/${name}` }),
   "controller managers": () => ({ user: "system:kube-controller-manager", path: "/apis/apps/v1/replicasets" }),
@@ -26,7 +27,9 @@ export const apiClients: Probe = {
   },
 };
 
-/** Only a warning in `health`, but fails a change, because a faulty config can make the kubelet reject the API server. */
+/**
+ * Only a warning in `health`, but fails a change, because a faulty config can make the kubelet reject the API server.
+ */
 const failedRequest: Outcome = {
   state: "fails",
   text: "a request to its kubelet through the API server failed",
@@ -34,7 +37,9 @@ const failedRequest: Outcome = {
   onlyWarns: true,
 };
 
-/** Tests that the API server can reach the kubelet. If it can't, the Node stays Ready but logs, exec and metrics fail. */
+/**
+ * Tests that the API server can reach the kubelet. If it can't, the Node stays Ready but logs, exec and metrics fail.
+ */
 export const kubeletRoute: Probe = {
   topic: "access to the kubelet",
   seen: "The API server reaches the node's kubelet, as `kubectl logs` requires",
@@ -48,10 +53,12 @@ export const kubeletRoute: Probe = {
     if (pods === undefined) return { state: "unknown" };
 
     // The firewall doesn't block a node's own API server, so also test a changed node through any available server.
-    const servers = server === node && suspects?.includes(kubernetesName) ? [server, undefined] : [server];
+    const isChangedAndOwnServer = server === node && suspects?.includes(kubernetesName);
+    const anyServer = undefined;
+    const servers = isChangedAndOwnServer ? [server, anyServer] : [server];
     const ask = (via: typeof server) => kubernetes.askKubelet(kubernetesName, "healthz", { signal, server: via });
-    const answers = await Promise.all(servers.map(ask));
-    if (answers.some(({ kind }) => kind === "unreachable")) return { state: "fails", isByApiServer: true };
-    return answers.some(({ kind }) => kind === "failed") ? failedRequest : { state: "works" };
+    const responses = await Promise.all(servers.map(ask));
+    if (responses.some(({ kind }) => kind === "unreachable")) return { state: "fails", isByApiServer: true };
+    return responses.some(({ kind }) => kind === "failed") ? failedRequest : { state: "works" };
   },
 };

@@ -27,10 +27,8 @@ export async function describeFailedProbes(
     if (reading.kind !== "read" || findSymptoms({ node, reading }, kubernetes).length > 0) return [];
 
     const { facts } = reading;
-    const source = await openSource(
-      { node, facts, reading: kubernetes, steadySince: Number.POSITIVE_INFINITY },
-      access,
-    );
+    const steadySince = Number.POSITIVE_INFINITY; // No crash counts as recent.
+    const source = await openSource({ node, facts, reading: kubernetes, steadySince }, access);
     const probeTargets = [...listProbeTargets(source, "always"), ...(access.withOptional ? listOptional(source) : [])];
     return [{ name: node.name, tested: await runAndConfirm(source, probeTargets) }];
   };

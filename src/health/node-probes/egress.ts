@@ -33,8 +33,8 @@ export const registries: Probe = {
   describeProbeFailure: (repository) => `it can't pull images such as ${repository.split("/").at(-1)}`,
   test: async (source, repository) => {
     const { node, nodes, signal } = source;
-    const isAnswered = await nodes.reachesRegistry(node, repository, { signal });
-    return toOutcome(isAnswered && !(await areMirrorsEmpty(source, hostOf(repository))));
+    const isReachable = await nodes.reachesRegistry(node, repository, { signal });
+    return toOutcome(isReachable && !(await areMirrorsEmpty(source, hostOf(repository))));
   },
 };
 
@@ -46,6 +46,7 @@ const maxSamples = 3;
  *
  * The runner queries the mirrors, because the node can't detect this: Talos doesn't pull an image that it already has,
  * and an empty mirror responds to a nonexistent tag like a working mirror.
+ * See Talos v1.13.9, internal/app/images/images.go.
  */
 async function areMirrorsEmpty({ pods = [], nodes, readConfig, signal }: ProbeSource, registry: string) {
   const config = await readConfig();
@@ -54,8 +55,8 @@ async function areMirrorsEmpty({ pods = [], nodes, readConfig, signal }: ProbeSo
   const images = [...new Set(imagesOf(pods))].flatMap((image) => parseImageReference(image) ?? []);
   const samples = images.filter((image) => image.registry === registry).slice(0, maxSamples);
   const urls = samples.flatMap((image) => listMirrorUrls(config, image));
-  const answers = await Promise.all(urls.map((url) => nodes.isNotFound(url, { signal })));
-  return answers.length > 0 && !answers.includes(false);
+  const notFoundResults = await Promise.all(urls.map((url) => nodes.isNotFound(url, { signal })));
+  return notFoundResults.length > 0 && !notFoundResults.includes(false);
 }
 
 const imagesOf = (pods: readonly KubernetesPod[]) => pods.flatMap(({ images }) => Object.values(images));

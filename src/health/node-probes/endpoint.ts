@@ -1,4 +1,6 @@
-/** Probes the cluster's endpoint and virtual IPs. Our client falls back to node addresses, which hides their failure. */
+/**
+ * Probes the cluster's endpoint and virtual IPs. Our client falls back to node addresses, which hides their failure.
+ */
 
 import * as z from "zod/mini";
 import { virtualIpPlaces } from "../../diff/dangers/cluster-rules.ts";
@@ -9,6 +11,7 @@ import { hasAddress } from "../kubernetes-objects.ts";
 import type { NodeFacts } from "../observation.ts";
 import { type Probe, type ProbeSource, toOutcome } from "./probe.ts";
 
+/** Runs a probe once on a control plane node (with the empty subject), and not at all on a worker. */
 const onControlPlane = ({ node }: ProbeSource) => (node.role === "controlplane" ? [""] : []);
 
 export const endpoint: Probe = {
@@ -39,7 +42,7 @@ export const virtualIpLink: Probe = {
     const wanted = await readVirtualIps(source);
     if (wanted.length === 0) return { state: "works" };
 
-    const addresses = await readCandidacies(source);
+    const addresses = await readEligibleVirtualIps(source);
     return toOutcome(wanted.every((address) => hasAddress({ addresses }, address)));
   },
 };
@@ -62,7 +65,10 @@ export const virtualIpHolder: Probe = {
   },
 };
 
-/** Reads the virtual IPs from the config, as Talos creates no resource for an interface whose selector matches no link. */
+/**
+ * Reads the virtual IPs from the config, as Talos creates no resource for an interface whose selector matches no link.
+ * See Talos v1.13.9, internal/app/machined/pkg/controllers/network/device_config.go.
+ */
 async function readVirtualIps(source: ProbeSource): Promise<readonly string[]> {
   const config = await source.readConfig();
   if (config === undefined)
@@ -78,7 +84,7 @@ const linkSchema = z.object({ operationalState: z.string() });
  * Lists the virtual IPs in whose election the node takes part: those whose link state is `up` or `unknown`.
  * See Talos v1.13.9, internal/app/machined/pkg/controllers/network/operator_spec.go.
  */
-async function readCandidacies(source: ProbeSource): Promise<readonly string[]> {
+async function readEligibleVirtualIps(source: ProbeSource): Promise<readonly string[]> {
   const [operators, links] = await Promise.all([
     readResources(source, "network/OperatorSpecs.net.talos.dev", operatorSchema),
     readResources(source, "network/LinkStatuses.net.talos.dev", linkSchema),

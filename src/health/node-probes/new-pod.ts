@@ -4,6 +4,9 @@
  * A lookup through the DNS Service can end at any DNS pod. With one of two DNS pods behind a broken overlay, half of
  * the lookups fail on the healthy nodes, and half succeed on the broken one. So only the checks that go to a pod's own
  * address say which node is cut off.
+ *
+ * The DNS pods are grouped by where they run: `ownDns` on the tested node, `suspectDns` on other nodes whose change
+ * isn't verified, and `remoteDns` on the rest. The outcome `gone` means that there was nothing to test.
  */
 
 import type { KubernetesPod } from "../observation.ts";
@@ -70,9 +73,11 @@ export const clusterNames: Probe = {
   ...inTestPod(
     ({ farDns, suspectDns }) => ["service", ...toChecks("dns", [...farDns, ...suspectDns])],
     ([resolves, ...reaches], { ownDns, farDns, suspectDns }) => {
-      const [reachesFar, reachesSuspects] = [reaches.slice(0, farDns.length), reaches.slice(farDns.length)];
-      const isLuck = farDns.length > 0 && !reachesFar.includes(true) && ownDns.length > 0;
-      if (resolves) return { state: isLuck ? "unknown" : "works" };
+      // The results are in the order of the checks above.
+      const reachesFar = reaches.slice(0, farDns.length);
+      const reachesSuspects = reaches.slice(farDns.length);
+      const mayHaveUsedOwnDns = farDns.length > 0 && !reachesFar.includes(true) && ownDns.length > 0;
+      if (resolves) return { state: mayHaveUsedOwnDns ? "unknown" : "works" };
       // The Service may have sent this node's lookups to the changed node.
       if (reachesSuspects.includes(false)) return { state: "unknown" };
 
@@ -96,7 +101,8 @@ export const outsideNames: Probe = {
     ({ ownDns, farDns }) => toChecks("upstream", [...ownDns, ...farDns]),
     (passed, { ownDns, farDns }) => {
       const failing = [...ownDns, ...farDns][passed.indexOf(false)];
-      if (failing === undefined || ownDns.includes(failing)) return toOutcome(failing === undefined);
+      if (failing === undefined) return { state: "works" };
+      if (ownDns.includes(failing)) return { state: "fails" };
       return { state: "fails", otherCause: `through the DNS pod on ${failing.node}` };
     },
   ),
@@ -117,8 +123,8 @@ export const searchList: Probe = {
     "new pods can't resolve names through its search domains, which all have to answer unknown names with NXDOMAIN",
   ...inTestPod(
     () => ["search", "wildcard"],
-    ([isRight, isWrong]) => {
-      if (isRight || !isWrong) return toOutcome(isRight);
+    ([getsRightAddress, getsWrongAddress]) => {
+      if (getsRightAddress || !getsWrongAddress) return toOutcome(getsRightAddress);
       const text =
         "a search domain from its config or from DHCP has a wildcard record, so new pods get wrong addresses";
       return { state: "fails", text, hasOtherHostAnswered: true };

@@ -14,7 +14,7 @@ export interface PodTargets {
   readonly suspectDns: readonly KubernetesPod[];
   /** The DNS pods on the remaining nodes. */
   readonly farDns: readonly KubernetesPod[];
-  /** Other pods on those nodes. Only used if `farDns` is empty, because network policies block them more often. */
+  /** Other pods on those nodes. Only used if `remoteDns` is empty, because network policies block them more often. */
   readonly peers: readonly KubernetesPod[];
   /** Set with `peers`: the name of another Node that is Ready, if there is one. */
   readonly neighbor?: string;
@@ -43,7 +43,7 @@ export async function findPodTargets(nodeName: string, search: TargetSearch): Pr
 
   const dns = await read({ node: nodeName, podsOn: [], systemApps: dnsApps }, search);
   const { own = [], suspect = [], far = [] } = Object.groupBy(dns.pods.filter(isTarget), ({ node }) => placeOf(node));
-  const targets = { ownDns: own, suspectDns: suspect, farDns: far.slice(0, maxTargets), peers: [] };
+  const targets: PodTargets = { ownDns: own, suspectDns: suspect, farDns: far.slice(0, maxTargets), peers: [] };
   if (far.length > 0) return targets;
 
   const { nodes, pods } = await read({}, search);

@@ -15,12 +15,12 @@ export const daemonSets: Probe = {
   use: "change",
   isSlow: true,
   subjects: ({ pods = [] }) => pods.filter(isDaemon).map(subjectOf),
-  describeProbeFailure: (subject) => describeDaemon(nameIn(subject)),
+  describeProbeFailure: (subject) => describeDaemon(withoutRevision(subject)),
   test: async (source, subject) => {
     if (source.pods === undefined) return { state: "unknown" };
 
-    const pods = source.pods.filter((pod) => isDaemon(pod) && workloadOf(pod) === nameIn(subject));
-    if (pods.length === 0) return probeMissingPod(source, nameIn(subject));
+    const pods = source.pods.filter((pod) => isDaemon(pod) && workloadOf(pod) === withoutRevision(subject));
+    if (pods.length === 0) return probeMissingPod(source, withoutRevision(subject));
 
     const [pod] = findFailedDaemons(pods, (one) => isSteady(one, source.steadySince));
     if (pod === undefined) return { state: "works" };
@@ -31,7 +31,7 @@ export const daemonSets: Probe = {
 };
 
 const subjectOf = (pod: KubernetesPod) => `${workloadOf(pod)}@${pod.labels["controller-revision-hash"] ?? ""}`;
-const nameIn = (subject: string) => subject.replace(/@.*/, "");
+const withoutRevision = (subject: string) => subject.replace(/@.*/, "");
 
 /**
  * Checks that a pod is ready and hasn't restarted from a crash since `steadySince` (Unix milliseconds).
@@ -88,20 +88,22 @@ export const apps: Probe = {
   isSlow: true,
   subjects: (source) => {
     const unsteady = new Set(listApps(source).flatMap((pod) => (isSteady(pod, source.steadySince) ? [] : hashOf(pod))));
-    const well = listApps(source).filter((pod) => !unsteady.has(hashOf(pod)));
-    return well.length === 0 ? [] : [hashWorkloads(well)];
+    const healthyPods = listApps(source).filter((pod) => !unsteady.has(hashOf(pod)));
+    return healthyPods.length === 0 ? [] : [hashWorkloads(healthyPods)];
   },
   describeProbeFailure: () => "its workloads are down",
   test: async (source, subject) => {
     if (source.hasRebooted) return { state: "gone" };
     if (source.pods === undefined) return { state: "unknown" };
 
-    const lost = listApps(source).filter((pod) => subject.includes(hashOf(pod)) && !isSteady(pod, source.steadySince));
-    const [pod] = lost.sort(causesFirst);
+    const failingPods = listApps(source).filter(
+      (pod) => subject.includes(hashOf(pod)) && !isSteady(pod, source.steadySince),
+    );
+    const [pod] = failingPods.sort(causesFirst);
     if (pod === undefined) return { state: "works" };
 
-    const names = shortList([...new Set(lost.map(workloadOf))].sort(), maxNames);
-    const lacksNode = lost.every(({ trouble }) => trouble === "no-node");
+    const names = shortList([...new Set(failingPods.map(workloadOf))].sort(), maxNames);
+    const lacksNode = failingPods.every(({ trouble }) => trouble === "no-node");
     const text = lacksNode ? `no node can take the pods of ${names}` : `its pods of ${names} aren't ready`;
     return { state: "fails", pod, text, otherCause: "although they worked before the change" };
   },

@@ -43,7 +43,11 @@ export type ProbeResult = ProbeTarget & Outcome;
 /** Lists the targets that can be tested on a node now, optionally only for the probes with the given `use`. */
 export function listProbeTargets(source: ProbeSource, use?: Probe["use"]): readonly ProbeTarget[] {
   const chosen = [...probes].filter(([, probe]) => use === undefined || probe.use === use);
-  const keys = chosen.flatMap(([name, { subjects }]) => (subjects?.(source) ?? [""]).map((one) => `${name}:${one}`));
+  const keys = chosen.flatMap(([name, probe]) => {
+    // A probe without subjects runs once, with a key such as `time:`.
+    const subjects = probe.subjects?.(source) ?? [""];
+    return subjects.map((subject) => `${name}:${subject}`);
+  });
   return parseProbeTargets([...new Set(keys)]);
 }
 
@@ -69,12 +73,12 @@ export function runProbes(source: ProbeSource, probeTargets: readonly ProbeTarge
 
   const test = async ({ key, probe, subject }: ProbeTarget): Promise<ProbeResult> => {
     if (probe.podChecks && source.runTestPod === undefined) return { key, probe, subject, state: "gone" };
-    return { key, probe, subject, ...(await probe.test(source, subject, runPodOnce).catch(toMissingAnswer)) };
+    return { key, probe, subject, ...(await probe.test(source, subject, runPodOnce).catch(toUnknownOutcome)) };
   };
   return Promise.all(probeTargets.map(test));
 }
 
-function toMissingAnswer(error: unknown): Outcome {
+function toUnknownOutcome(error: unknown): Outcome {
   if (!(error instanceof UserError) || error.code === "lock_held") throw error;
   if (error.code !== "credential_invalid") return { state: "unknown" };
   return { state: "unknown", whyUntested: "the talosconfig doesn't have the required permission" };

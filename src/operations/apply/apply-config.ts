@@ -51,12 +51,14 @@ export function applyConfig(node: Node, change: ConfigChange, options: ApplyOpti
       if (options.mode === "try") return tryConfig(context, change, options.revertAfterSeconds);
       if (options.mode === "staged") return applyWith(context, change, "staged");
 
+      // If the dry run shows that the planned reboot isn't needed, the config is applied without one below.
       if (reboots && (await needsReboot(context, change))) {
         await drainAndReboot(context, options.rebootMode, () => applyWith(context, change, "staged"));
         return context.verify({ config: change.config });
       }
 
-      if (!reboots && options.mode === "auto") await refuseReboot(context, change);
+      if (!reboots && options.mode === "auto") await rejectUnplannedReboot(context, change);
+      // Mode auto prefers try mode, in which Talos rolls back a config that makes the node unreachable.
       if (options.mode === "auto" && canTry(context)) return tryConfig(context, change);
       await applyWith(context, change, "no-reboot");
       await context.verify({ config: change.config });
@@ -87,7 +89,7 @@ function summarize(
 }
 
 /** Throws UserError `plan_changed` if a dry run shows that the config needs an unplanned reboot. */
-async function refuseReboot(context: NodeContext, change: ConfigChange): Promise<void> {
+async function rejectUnplannedReboot(context: NodeContext, change: ConfigChange): Promise<void> {
   if ((await dryRun(context, change)) !== "reboot") return;
   throw new UserError(`Cannot apply to ${context.node.name}: the node needs a reboot that isn't in the approved plan`, {
     code: "plan_changed",

@@ -35,10 +35,10 @@ export const applyOperation: OperationDefinition<OperationCommandOf<"apply">> = 
     requireConfigs(cluster);
 
     return planNodes(spec, inputs, ports, abortable, {
-      planNode: (node, known) =>
-        applyConfig(node, configChange(node, known), {
+      planNode: (node, nodeInputs) =>
+        applyConfig(node, configChange(node, nodeInputs), {
           mode: command.mode === "powercycle" ? "auto" : command.mode,
-          rebootMode: known.rebootMode,
+          rebootMode: nodeInputs.rebootMode,
           skipsDrain: toDrainPolicy(cluster.operations, command)?.skip,
           revertAfterSeconds: command.revertAfterSeconds ?? tryRevertSeconds,
         }),
@@ -53,8 +53,8 @@ export const applyOperation: OperationDefinition<OperationCommandOf<"apply">> = 
   },
 };
 
-function configChange(node: Node, known: NodeInputs): ConfigChange {
-  const { diff, configs } = known;
+function configChange(node: Node, nodeInputs: NodeInputs): ConfigChange {
+  const { diff, configs } = nodeInputs;
   if (configs?.desired?.config === undefined || configs.live === undefined) throw unread(node);
 
   const documents = diff?.kind === "changed" ? diff.documents : [];
@@ -63,7 +63,7 @@ function configChange(node: Node, known: NodeInputs): ConfigChange {
     config: Buffer.from(encodeMachineConfig(configs.desired.config, { secrets: "reveal" })),
     live: configs.live.config,
     unchanged: diff?.kind === "unchanged",
-    unsaved: diff?.kind === "unchanged" && known.facts?.stagedConfig === true,
+    unsaved: diff?.kind === "unchanged" && nodeInputs.facts?.stagedConfig === true,
     reboot: diff?.kind === "changed" ? diff.reboot : { kind: "none" as const },
     changes: listChanges(documents),
     isInert: changesOnlyInstaller(documents),

@@ -2,6 +2,10 @@
  * Applies a config in try mode (a "try"). Talos activates the config without saving it, and rolls it back after a
  * timeout. Applying the config again in `no-reboot` mode confirms it, which saves it and cancels the timer.
  * See Talos v1.13.9, internal/app/machined/internal/server/v1alpha1/v1alpha1_server.go.
+ *
+ * A try has two deadlines. The node has to be healthy by `endsAt`, and Talos rolls the config back at `revertsAt`:
+ *
+ *     apply ── verify ── endsAt ── stabilization time ── gates, confirm ── revertsAt
  */
 
 import { UserError } from "../../shared/errors.ts";
@@ -28,9 +32,10 @@ const shareToVerify = 0.7;
 const confirmSeconds = 90;
 /** Like `confirmSeconds`, but shorter, because a resumed try has little time left. */
 const resumedConfirmSeconds = 15;
-const gateSeconds = 60;
+const minGateSeconds = 60;
 /** How long to wait for an unreachable node before confirming. */
-const answerSeconds = 120;
+const reconnectSeconds = 120;
+const noDeadline = Number.POSITIVE_INFINITY;
 
 /** Checks whether to use try mode. Its rollback must not restore a failed change or a Kubernetes API outage. */
 export function canTry({ node, reading, observation, before, limits }: NodeContext): boolean {
@@ -40,21 +45,24 @@ export function canTry({ node, reading, observation, before, limits }: NodeConte
 
 /**
  * Tries a config, verifies the node, and confirms the config.
- * @param seconds how long the try lasts, apart from the stabilization time. Default: long enough for all restarts.
+ * @param explicitSeconds how long the try lasts, apart from the stabilization time. Default: enough for all restarts.
  */
 export async function tryConfig(
   context: NodeContext,
   { config, restarts }: ConfigChange,
-  seconds?: number,
+  explicitSeconds?: number,
 ): Promise<void> {
   const { node, reading, before, limits, clock, signal } = context;
-  if (factsOf(node, reading).stagedConfig) throw stagedAlready(node.name);
+  if (factsOf(node, reading).stagedConfig) throw alreadyStagedError(node.name);
 
   // A try can't be extended, and a node that loses its network stays offline until the try ends. Therefore only changes
   // that restart components get a long timeout.
   const stages = restarts.length > 0 ? restartStages : 1;
-  const verifySeconds = seconds === undefined ? stages * limits.restartSeconds : seconds * shareToVerify;
-  const revertAfterSeconds = Math.ceil((seconds ?? verifySeconds + confirmSeconds) + watchSeconds(node, limits));
+  const verifySeconds =
+    explicitSeconds === undefined ? stages * limits.restartSeconds : explicitSeconds * shareToVerify;
+  const trySeconds = explicitSeconds ?? verifySeconds + confirmSeconds;
+  const revertAfterSeconds = Math.ceil(trySeconds + watchSeconds(node, limits));
+  // Our timer starts before the request is sent, so it never ends later than the node's timer.
   const revertsAt = clock.now() + revertAfterSeconds * 1000;
   const endsAt = clock.now() + verifySeconds * 1000;
 
@@ -63,7 +71,7 @@ export async function tryConfig(
     detail([`in try mode for up to ${revertAfterSeconds} seconds`, ...warnings].join("; "));
   });
 
-  if (confirmsFirst(before, seconds !== undefined)) {
+  if (confirmsFirst(before, explicitSeconds !== undefined)) {
     await context.step("wait", () => clock.sleep(limits.stabilizationSeconds * 1000, signal));
     await requireReachable(context);
     await confirm(context, config, revertsAt);
@@ -71,16 +79,14 @@ export async function tryConfig(
   }
 
   await context.verify({ config, endsAt });
-  await requireGates(
-    context,
-    Math.min(limitOf("broken_elsewhere", limits), (revertsAt - clock.now()) / 1000 - confirmSeconds),
-  );
+  const spareSeconds = (revertsAt - clock.now()) / 1000 - confirmSeconds;
+  await requireGates(context, Math.min(limitOf("broken_elsewhere", limits), spareSeconds));
   await confirm(context, config, revertsAt);
 }
 
 async function requireReachable(context: WaitContext): Promise<void> {
-  const isOpen = async () => ((await isLockedOut(context)) ? undefined : true);
-  if (!(await poll(isOpen, context, apiSeconds))) throw unhealthy(context.node, [lockedOut]);
+  const tryConnect = async () => ((await isLockedOut(context)) ? undefined : true);
+  if (!(await poll(tryConnect, context, apiSeconds))) throw unhealthy(context.node, [lockedOut]);
 }
 
 /**
@@ -98,8 +104,8 @@ async function sendTry(
   try {
     return (await ports.nodeControl.apply(node, { config, mode: "try", revertAfterSeconds }, { signal })).warnings;
   } catch (error) {
-    const isUnanswered = error instanceof UserError && ["timeout", "unreachable"].includes(error.code);
-    if (!isUnanswered) throw error;
+    const isResponseLost = error instanceof UserError && ["timeout", "unreachable"].includes(error.code);
+    if (!isResponseLost) throw error;
 
     // Once the try has expired, the old config no longer proves that the request was lost.
     const seconds = (endsAt - context.clock.now()) / 1000;
@@ -121,7 +127,7 @@ export function isUnconfirmed({ reading, entry }: NodeView, { unsaved }: ConfigC
 /** Finishes an interrupted try: verifies the node, runs the gates and confirms the active config. */
 export async function resumeTry(context: NodeContext, config: Uint8Array): Promise<void> {
   // Verify before the try expires. Otherwise Talos' rollback would make a faulty config look healthy.
-  const { revertsAt = Number.POSITIVE_INFINITY } = openChangeOf(context.entry) ?? {};
+  const { revertsAt = noDeadline } = openChangeOf(context.entry) ?? {};
   const endsAt = revertsAt - (watchSeconds(context.node, context.limits) + resumedConfirmSeconds) * 1000;
 
   await context.verify({ config, endsAt });
@@ -131,15 +137,15 @@ export async function resumeTry(context: NodeContext, config: Uint8Array): Promi
 
 /**
  * Makes the tried config permanent.
- * @param endsAt when Talos rolls the config back, in milliseconds by `clock.now()`
+ * @param revertsAt when Talos rolls the config back, in milliseconds by `clock.now()`
  */
-async function confirm(context: StepContext, config: Uint8Array, endsAt = Number.POSITIVE_INFINITY): Promise<void> {
+async function confirm(context: StepContext, config: Uint8Array, revertsAt = noDeadline): Promise<void> {
   const { node, ports, signal } = context;
   await context.write({ step: "confirm", config }, async () => {
-    const seconds = Math.min(answerSeconds, (endsAt - context.clock.now()) / 1000);
+    const seconds = Math.min(reconnectSeconds, (revertsAt - context.clock.now()) / 1000);
     const active = await poll(() => compareActive(context, config), context, seconds);
     // Confirming a config that the node has reverted would apply it again, permanently.
-    if (context.clock.now() >= endsAt || active === "different") throw endedEarly(node.name);
+    if (context.clock.now() >= revertsAt || active === "different") throw tryExpiredError(node.name);
     if (active === undefined) throw configUnknown(context);
 
     await ports.nodeControl.apply(node, { config, mode: "no-reboot" }, { signal });
@@ -149,7 +155,7 @@ async function confirm(context: StepContext, config: Uint8Array, endsAt = Number
 /** Requires the gates to pass before confirming. A config can break other nodes while this node stays healthy. */
 async function requireGates({ node, gate }: NodeContext, seconds = 0): Promise<void> {
   try {
-    await gate(Math.max(seconds, gateSeconds));
+    await gate(Math.max(seconds, minGateSeconds));
   } catch (error) {
     if (!(error instanceof UserError)) throw error;
 
@@ -160,7 +166,7 @@ async function requireGates({ node, gate }: NodeContext, seconds = 0): Promise<v
   }
 }
 
-function endedEarly(name: string): UserError {
+function tryExpiredError(name: string): UserError {
   return new UserError(
     `Try mode ended on ${name} before the new config was confirmed, so Talos restores the previous config`,
     {
@@ -171,7 +177,7 @@ function endedEarly(name: string): UserError {
 }
 
 /** Creates the error for a node that can't enter try mode. See `gateTry` for the reason. */
-function stagedAlready(name: string): UserError {
+function alreadyStagedError(name: string): UserError {
   return new UserError(`Cannot try a config on ${name}: it has a staged config, or a config in try mode`, {
     code: "operation_refused",
     hint: "Wait until try mode ends, or run `<command> without --mode try`.",

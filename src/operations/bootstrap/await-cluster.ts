@@ -38,20 +38,21 @@ interface WaitOptions {
 export async function awaitCluster(check: Check, context: StageContext, options: WaitOptions = {}): Promise<string> {
   const { seconds = 0, role } = options;
   const findDeadEnd = watchForDeadEnd((nodes: readonly ObservedNode[]) => findStuck(nodes, context), context.clock);
-  let last = "";
+  let lastText = "";
   const whyNotMet = async () => {
     const observation = await observeCluster(context.nodes, context.ports.probes, context);
-    const deadEnd = await findDeadEnd(observation.nodes.filter(({ node }) => node.role === (role ?? node.role)));
+    const relevantNodes = observation.nodes.filter(({ node }) => role === undefined || node.role === role);
+    const deadEnd = await findDeadEnd(relevantNodes);
     if (deadEnd) throw new UserError(deadEnd.message, { code: "stage_timeout", hint: deadEnd.hint });
 
     const { isMet, text } = check(observation);
-    last = text;
+    lastText = text;
     context.detail(isMet && seconds > 0 ? `${text}; must remain stable for ${seconds} s` : text);
     return isMet ? undefined : text;
   };
 
   await waitWhile(() => watchFor(whyNotMet, context, seconds), context, Infinity);
-  return last;
+  return lastText;
 }
 
 /** Finds machines that need manual intervention, because they are in maintenance mode or reject our credentials. */
@@ -59,10 +60,10 @@ async function findStuck(nodes: readonly ObservedNode[], context: StageContext):
   const unread = nodes.filter(({ reading }) => reading.kind !== "read");
   // A machine in maintenance mode may not have its configured address yet.
   const machines = await Promise.all(unread.map(({ node }) => context.ports.machines.inspect(node, context)));
-  const bare = unread.filter((_, index) => machines[index]?.kind === "maintenance");
-  if (bare.length > 0) {
+  const unconfigured = unread.filter((_, index) => machines[index]?.kind === "maintenance");
+  if (unconfigured.length > 0) {
     return {
-      message: `Cannot continue without a config for ${describeNodes(bare, () => "in maintenance mode")}`,
+      message: `Cannot continue without a config for ${describeNodes(unconfigured, () => "in maintenance mode")}`,
       hint: `Run \`bootstrap --confirm ${context.cluster.name}\` to get a new plan with these machines. If one has installed Talos already, remove its ISO and restart it first.`,
     };
   }

@@ -45,7 +45,10 @@ export function haveBooted({ nodes }: Pick<ClusterObservation, "nodes">): Condit
   return { isMet: problems === "", text: problems || "all nodes have a config" };
 }
 
-/** Explains why a node hasn't booted yet. The stage `booting` counts as booted, because it lasts until etcd runs. */
+/**
+ * Explains why a node hasn't booted yet. The stage `booting` counts as booted, because it lasts until etcd runs.
+ * See Talos v1.13.9, internal/app/machined/pkg/runtime/v1alpha1/v1alpha1_sequencer_tasks.go.
+ */
 function whyNotBooted({ reading }: ObservedNode): string | undefined {
   if (reading.kind === "maintenance") return "in maintenance mode";
   if (reading.kind === "problem") return reading.problem.kind === "credential" ? reading.problem.message : "no answer";

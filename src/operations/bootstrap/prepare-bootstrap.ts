@@ -68,16 +68,20 @@ export async function prepareBootstrap(
 
   const pending = stages.filter(({ done }) => done === undefined);
   const intent = intentOf(command, { traits, absences: [] }, []);
-  const fillsCluster = pending.length > 0 && selectedNames.includes("resources");
+  const appliesResources = pending.length > 0 && selectedNames.includes("resources");
   const findings = [
     ...observation.nodes.flatMap((node) => gateIdentity(observation, node, intent)),
     ...gateFirstStage(pending[0]?.name, observation),
     ...(await gateSkippedEtcd(pending, observation, access.machines, { signal })),
     ...pending.flatMap(({ stage }) => stage.findings ?? []),
-    ...(fillsCluster ? await warnOfLeftovers(source, spec.defaultBranch) : []),
+    ...(appliesResources ? await warnOfLeftovers(source, spec.defaultBranch) : []),
   ];
 
-  const prepared = toPrepared(command, bindParts(bound, stages.flatMap(partsOf)), { observation, tasks: [], findings });
+  const prepared = toPrepared(command, bindParts(bound, stages.flatMap(digestPartsOf)), {
+    observation,
+    tasks: [],
+    findings,
+  });
   const described = stages.map(describeStage);
   const closesJournal =
     pending.length === 0 && observation.kubernetes.kind === "read" && (await wasInterrupted(spec, ports, { signal }));
@@ -91,10 +95,11 @@ export async function prepareBootstrap(
   };
 }
 
+/** Checks whether the journal holds this command. A bootstrap of all stages covers any earlier bootstrap. */
 async function wasInterrupted({ command, commandText }: BootstrapSpec, { access }: PreparePorts, abortable: Abortable) {
   const state = await access.lock.read(abortable);
-  const recorded = (state.kind !== "person" && state.record?.command) || "";
-  return command.stages.length === 0 ? recorded.startsWith(command.name) : recorded === commandText;
+  const unfinishedCommand = (state.kind !== "person" && state.record?.command) || "";
+  return command.stages.length === 0 ? unfinishedCommand.startsWith(command.name) : unfinishedCommand === commandText;
 }
 
 /** Marks the last stage as having work, so that the plan is executed and closes an interrupted bootstrap's journal. */
@@ -141,7 +146,7 @@ async function gateSkippedEtcd(
   return [{ code: "kubernetes_unreadable", severity: "error", message, evidence: [], hint: earlierStagesHint }];
 }
 
-function partsOf({ name, stage }: SelectedStage): readonly (readonly [string, string])[] {
+function digestPartsOf({ name, stage }: SelectedStage): readonly (readonly [string, string])[] {
   const pending = Object.entries(stage.pending ?? {}).map(([key, text]) => [`pending/${key}`, text] as const);
   return [[`stage/${name}`, stage.digestText], ...pending];
 }

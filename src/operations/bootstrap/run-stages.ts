@@ -28,11 +28,11 @@ export async function runStages(stages: readonly SelectedStage[], execution: Exe
     for (const selected of stages) {
       const stop = checkStop(execution)?.reason;
       if (stop) return cancelled(`Stopped before the stage ${selected.name}`, stop.by);
-      const done = selected.done ?? (await runUnlessDone(selected, execution));
-      if (done !== undefined) execution.progress.skip(undefined, selected.name, done);
+      const skipReason = selected.done ?? (await runUnlessDone(selected, execution));
+      if (skipReason !== undefined) execution.progress.skip(undefined, selected.name, skipReason);
     }
 
-    // Update the kubeconfig, because the apps may have brought up the cluster's endpoint.
+    // If later stages followed, update the kubeconfig, because the apps may have brought up the cluster's endpoint.
     const kubeconfig = stages.slice(0, -1).find(({ name }) => name === "kubeconfig");
     if (kubeconfig) await runUnlessDone(kubeconfig, execution);
     return { state: "succeeded" };
@@ -54,22 +54,22 @@ async function runUnlessDone(selected: SelectedStage, execution: Execution): Pro
   const { journal, nodes, progress, signal } = execution;
   const { probes } = execution.ports;
 
-  const done = await retryKubernetes(async () => {
+  const skipReason = await retryKubernetes(async () => {
     const observation = await observeCluster(nodes, probes, { signal });
     const { kubernetes } = observation;
     if (kubernetes.kind === "read") await journal.acquire(execution);
     else if (needsApi(name)) throw new UserError(kubernetes.problem.message, { code: "kubernetes_unreachable", hint });
     return stage.whyDone({ observation, probes, signal });
   }, execution);
-  if (done !== undefined && !stage.stabilizes) return done;
+  if (skipReason !== undefined && !stage.stabilizes) return skipReason;
 
   await journal.hold(execution);
-  await progress.step(undefined, name, async (detail) => detail(await runInTime(selected, execution, detail)));
+  await progress.step(undefined, name, async (detail) => detail(await runWithTimeout(selected, execution, detail)));
   return undefined;
 }
 
 /** Runs a stage within its timeout. The error for a timeout quotes the last progress text. */
-async function runInTime({ name, stage }: SelectedStage, execution: Execution, show: Detail): Promise<string> {
+async function runWithTimeout({ name, stage }: SelectedStage, execution: Execution, show: Detail): Promise<string> {
   let lastDetail = "no response yet";
   let deadline: AbortSignal | undefined;
   let running: Promise<string> | undefined;
@@ -85,6 +85,7 @@ async function runInTime({ name, stage }: SelectedStage, execution: Execution, s
       return running;
     });
   } catch (error) {
+    // Only a timeout is rewritten here. `withTimeout` aborts its signal with a UserError.
     if (!(deadline?.reason instanceof UserError)) throw error;
 
     const message = `${deadline.reason.message}: ${lastDetail}`;

@@ -38,6 +38,7 @@ export async function acquireLock(
   if (traits.lock === "none") return { kind: "without" };
 
   const lock = await tryLock(ports, options.signal);
+  // A long operation releases the lock between its workflow runs. Don't replace its journal in that gap.
   if (lock.kind === "held" && ports.timeLimit && awaitsNextRun(lock.held.previous, ports.clock.now())) {
     await releaseUnused(lock.held);
     return (await queueForLock(spec, ports, options)) ?? { kind: "refused", error: betweenJobs() };
@@ -70,7 +71,9 @@ export async function awaitLock(
   const uptimes = nodes.flatMap(({ node, reading }) =>
     node.role === "controlplane" && reading.kind === "read" ? [clock.now() / 1000 - reading.facts.bootTime] : [],
   );
-  const bootSecondsLeft = cluster.operations.rebootSeconds - Math.max(0, Math.min(...uptimes));
+  // Infinity if no control plane node is reachable, which leaves only `outageSeconds` to wait.
+  const shortestUptime = Math.max(0, Math.min(...uptimes));
+  const bootSecondsLeft = cluster.operations.rebootSeconds - shortestUptime;
 
   const attempt = async () => {
     const state = await write.lock.read({ signal }).catch(toRefusal);
@@ -109,9 +112,12 @@ async function queueForLock(
 ): Promise<LockResult | undefined> {
   const { write, clock } = ports;
   const signal = AbortSignal.any([options.signal, options.stop]);
+  // The holder that `onQueued` last reported, or "" for an operation that is between two runs.
   let reportedHolder: string | undefined;
+  // Until this time, an expired lock still counts as held.
   let graceEndsAt = 0;
 
+  // Returns undefined to keep waiting.
   const attempt = async () => {
     const state = await write.lock.read({ signal }).catch(toRefusal);
     if (state.kind === "refused") {
@@ -134,8 +140,8 @@ async function queueForLock(
 
     await ports.onDequeued?.();
     const lock = await tryLock(ports, options.signal);
-    const isOvertaken = lock.kind === "refused" && lock.error.code === "lock_held" && state.kind !== "person";
-    if (isOvertaken) return undefined;
+    const hasLostRace = lock.kind === "refused" && lock.error.code === "lock_held" && state.kind !== "person";
+    if (hasLostRace) return undefined;
     return lock.kind === "held" ? { ...lock, hasQueued: true } : lock;
   };
 

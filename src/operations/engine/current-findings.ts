@@ -17,8 +17,8 @@ import type { OperationPlan } from "./planning/operation-spec.ts";
 /**
  * Lists the findings that an operation's progress starts with.
  *
- * A condition that the operation waits for is omitted, because the current step or the reason for a pause shows it for as
- * long as it lasts. The same goes for our own cordons. Errors stay, because they explain a refusal.
+ * A condition that the operation waits for is omitted, because the current step or the reason for a pause shows it for
+ * as long as it lasts. The same goes for our own cordons. Errors stay, because they explain a refusal.
  */
 export function listShownAtStart(plan: OperationPlan): readonly GateFinding[] {
   const isWaitedFor = (finding: GateFinding) => finding.severity !== "error" && finding.isAwaited;
@@ -41,9 +41,9 @@ export async function listShownAtEnd(
   const hasSucceeded = state === "succeeded";
   const hasResult = hasSucceeded || state === "failed";
   // A resumed operation only starts despite an error if that error no longer applies. See `blockingErrors`.
-  const isOver = ({ code, severity }: GateFinding) =>
+  const isObsolete = ({ code, severity }: GateFinding) =>
     severity === "error" || (hasResult && gateTable.get(code)?.isAdvice);
-  const findings = listShownAtStart(plan).filter((finding) => !isOver(finding));
+  const findings = listShownAtStart(plan).filter((finding) => !isObsolete(finding));
   if (findings.length === 0) return findings;
 
   const latest = execution.observer.latest();
@@ -60,7 +60,10 @@ export async function listShownAtEnd(
     .map((finding) => (obstacleOf(finding) && !finding.consent ? { ...finding, hint: undefined } : finding));
 }
 
-/** Checks whether a successful plan has done all the work of an unfinished operation. A sync doesn't finish a `reboot`. */
+/**
+ * Checks whether a successful plan has done all the work of an unfinished operation.
+ * A sync doesn't finish a `reboot`.
+ */
 function completesReplaced(plan: OperationPlan, replaced?: OperationRecord, latest?: ClusterObservation): boolean {
   if (!replaced || !latest || !syncsAll(plan.command)) return false;
 
@@ -78,6 +81,7 @@ function areAllHealthy(observation: ClusterObservation): boolean {
 const isAboutCheck = ({ code }: GateFinding) => code.startsWith("check_");
 const keyOf = ({ code, node }: { readonly code: string; readonly node?: string }) => `${code} ${node}`;
 
+/** Drops the findings whose problem is gone. Without `latest`, a recovery has succeeded, so all problems are gone. */
 function withoutResolved(
   findings: readonly GateFinding[],
   first: ClusterObservation,
@@ -109,7 +113,7 @@ async function refreshChecks(findings: readonly GateFinding[], { cluster, ports,
 
 /** Returns the keys of the findings that an observation alone can confirm. */
 function listProblems(observation: ClusterObservation): ReadonlySet<string> {
-  const ofNodes = observation.nodes.flatMap((observed) => {
+  const nodeProblems = observation.nodes.flatMap((observed) => {
     const facts = observed.reading.kind === "read" ? observed.reading.facts : undefined;
     const conditions: Partial<Record<GateCode, unknown>> = {
       cordoned_by_other: findKubernetesNode(observed, observation.kubernetes)?.unschedulable,
@@ -118,7 +122,7 @@ function listProblems(observation: ClusterObservation): ReadonlySet<string> {
     };
     return Object.entries(conditions).flatMap(([code, holds]) => (holds ? { code, node: observed.node.name } : []));
   });
-  return new Set([...gateCluster(observation), ...ofNodes].map(keyOf));
+  return new Set([...gateCluster(observation), ...nodeProblems].map(keyOf));
 }
 
 /** Checks whether a finding is about a cordon that we have set, on a node that this plan returns to service. */

@@ -1,4 +1,10 @@
-/** Executes a plan under the lock, and always releases the lock. */
+/**
+ * Executes a plan under the lock, and always releases the lock.
+ *
+ * The order is: store the journal, change the nodes, run the `when: after` Jobs, update the cluster's records, release
+ * the lock, and only then start a next run, which needs the lock. Once the execution exists, errors become part of the
+ * `ExecutionResult`, so that nothing skips the release.
+ */
 
 import { riskOf } from "../../chatops/command-table.ts";
 import { isApiDown } from "../../health/api-outage.ts";
@@ -166,7 +172,7 @@ function createExecution(context: OperationContext, held: HeldLock | undefined):
   const { redactor, configs } = plan.prepared;
   const redacting = <Port extends object>(port: Port) => withRedactedErrors(port, redactor, configs);
   const probes = { ...access, kubernetes: redacting(access.kubernetes) };
-  const reasonToWait = createWaitReader(context);
+  const readPauseReason = createPauseReader(context);
   const execution: Execution = {
     id,
     cluster: context.spec.cluster,
@@ -202,7 +208,7 @@ function createExecution(context: OperationContext, held: HeldLock | undefined):
     signal: context.options.signal,
     stop: context.options.stop,
     reasonToPause: async (next) => {
-      const reason = await reasonToWait(next);
+      const reason = await readPauseReason(next);
       // Without the lock, there is no journal that another run could resume.
       if (reason !== undefined || ports.timeLimit === undefined || held === undefined) return reason;
       return reasonToChangeRuns(next, execution, { timeLimit: ports.timeLimit, hasQueued: context.hasQueued });
@@ -216,7 +222,7 @@ function createExecution(context: OperationContext, held: HeldLock | undefined):
  *
  * A reason stays once it is found, even if GitHub becomes reachable again, because `pullFirst` skips its pulls for it.
  */
-function createWaitReader({ plan, ports }: OperationContext) {
+function createPauseReader({ plan, ports }: OperationContext) {
   let syncReason: Reason | undefined;
 
   return async ({ disrupts, isMidStep, trustsCommit }: NextWork) => {
@@ -260,14 +266,14 @@ async function executeAndClose(context: LockedContext, execution: Execution): Pr
   const result = await executeAndRecord(context, execution).catch((error: unknown) => fail(error, execution));
   const ended = await close(result, execution.journal, context);
   const findings = await listShownAtEnd(plan.prepared, result, execution, context.found);
-  const last = progress.end(execution.journal.current(), ended.reason, findings);
+  const finalProgress = progress.end(execution.journal.current(), ended.reason, findings);
   if (ended.bug !== undefined) throw ended.bug;
 
   const { prepared } = plan;
-  const snapshot = await discardTemporary(ended, plan, execution);
+  const snapshot = await discardTemporarySnapshot(ended, plan, execution);
   const suggested = ended.state === "succeeded" ? plan.suggestedChange : undefined;
   return {
-    progress: createProgressRedactor(prepared)(last),
+    progress: createProgressRedactor(prepared)(finalProgress),
     prepared,
     lastObservation: execution.observer.latest(),
     snapshot,
@@ -277,9 +283,11 @@ async function executeAndClose(context: LockedContext, execution: Execution): Pr
 
 /** Changes the cluster, records what the nodes have received, and completes the reason for the report. */
 async function executeAndRecord(context: LockedContext, execution: Execution): Promise<ExecutionResult> {
-  const changed = await recordApplied(context, execution, async () =>
-    unlessStopped(await runAfterJobs(await changeNodes(context, execution), execution), execution),
-  );
+  const changed = await recordApplied(context, execution, async () => {
+    const nodesResult = await changeNodes(context, execution);
+    const jobsResult = await runAfterJobs(nodesResult, execution);
+    return applyStopRequest(jobsResult, execution);
+  });
   const result = await recordBadChanges(changed, context.ports.write.lock, context.plan.prepared, execution);
   // A paused operation never leaves a node cordoned.
   const reason = result.state === "paused" ? result.reason : result.reason && withCordons(result.reason, execution);
@@ -300,14 +308,18 @@ function withRevertAdvice(reason: Reason, { state }: ExecutionResult, { journal 
  * Applies a stop request to a result. A stop overrides a pause, because another run would resume a paused operation.
  * A stop caused by an unhandled exception becomes a failure, because no user canceled the operation.
  */
-function unlessStopped(result: ExecutionResult, execution: Execution): ExecutionResult {
+function applyStopRequest(result: ExecutionResult, execution: Execution): ExecutionResult {
   const ending = result.state === "paused" ? (checkStop(execution, result.reason) ?? result) : result;
   const { reason } = execution.stop;
   return ending.state === "cancelled" && reason instanceof UnhandledError ? fail(reason.cause, execution) : ending;
 }
 
 /** Deletes a temporary snapshot, unless it was the purpose of the command, or may be the last copy of etcd's data. */
-async function discardTemporary({ state }: ExecutionResult, plan: ExecutablePlan, { snapshot, ports }: Execution) {
+async function discardTemporarySnapshot(
+  { state }: ExecutionResult,
+  plan: ExecutablePlan,
+  { snapshot, ports }: Execution,
+) {
   const wasPrecaution = plan.intent.nodes.length > 0 && riskOf(plan.prepared.command) !== "destroy";
   const wentWell = state !== "failed" && state !== "cancelled";
   if (!snapshot?.temporary || !wasPrecaution || !wentWell) return snapshot;
@@ -323,16 +335,16 @@ async function changeNodes(
   { plan, ports, previous }: OperationContext,
   execution: Execution,
 ): Promise<ExecutionResult> {
-  let isStored = false;
+  let isJournalStored = false;
   try {
     await withReconnect(() => execution.journal.open(execution), execution);
-    isStored = true;
-    if (ports.isUnattended && previous && isLostAgain(previous)) throw lostAgain(previous);
+    isJournalStored = true;
+    if (ports.isUnattended && previous && isLostAgain(previous)) throw interruptedTwiceError(previous);
     if (ports.isUnattended) await awaitRecovery(execution);
     return await plan.changeNodes(execution);
   } catch (error) {
     // If the lock was lost before the journal was stored, nothing has changed, so the result is a refusal.
-    const hasNotStarted = !isStored && error instanceof UserError && error.code === "lock_held";
+    const hasNotStarted = !isJournalStored && error instanceof UserError && error.code === "lock_held";
     if (hasNotStarted) return { state: "refused", reason: reasonOf(error, execution.signal) };
 
     // Without the lock, there is no journal that `continue` could resume.
@@ -341,7 +353,7 @@ async function changeNodes(
   }
 }
 
-function lostAgain({ nodes }: OperationRecord): UserError {
+function interruptedTwiceError({ nodes }: OperationRecord): UserError {
   const current = nodes.find(({ phase, attempt }) => phase.kind === "changing" && attempt);
   const step = current ? `the step ${current.attempt?.step} on ${current.name}` : "the same step";
   return new UserError(`The workflow run was interrupted twice at ${step}, so the change itself may be the cause`, {
@@ -372,7 +384,7 @@ function withCordons(reason: Reason, { journal }: Execution): Reason {
 async function close(result: ExecutionResult, journal: Journal, context: OperationContext): Promise<ExecutionResult> {
   const { ports, id } = context;
   try {
-    await journal.close(endEventOf(result, journal, ports.clock.now()), await isUnfinished(result, context));
+    await journal.close(endEventOf(result, journal, ports.clock.now()), await shouldKeepJournal(result, context));
     if (result.reason?.code === timeLimitCode) await ports.timeLimit?.startNextRun(id);
     if (result.state === "paused" && result.reason && ports.explainPause) {
       return { ...result, reason: ports.explainPause(result.reason, journal.current()) };
@@ -408,7 +420,7 @@ function endEventOf({ state, reason }: ExecutionResult, journal: Journal, at: nu
  *
  * After a failure that can't be resumed (see `isFinal`), the journal is only kept if a node may still be cordoned.
  */
-async function isUnfinished({ state, reason }: ExecutionResult, { ports, options }: OperationContext) {
+async function shouldKeepJournal({ state, reason }: ExecutionResult, { ports, options }: OperationContext) {
   if (!isFinal(reason)) return state !== "succeeded";
 
   const kubernetes = await ports.access.kubernetes

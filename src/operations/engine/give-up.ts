@@ -33,19 +33,19 @@ export async function giveUp(lock: ClusterLock, id: string, by: string, abortabl
 
 /** Describes a discarded operation and what it leaves behind. The last sentence has no period. */
 export function describeGivenUp({ id, nodes, carryover, rounds = [] }: OperationRecord, now: number): string {
-  const behind = nodes.filter((node) => !isFinished(node) || rounds.length > 1).map(({ name }) => name);
+  const unfinished = nodes.filter((node) => !isFinished(node) || rounds.length > 1).map(({ name }) => name);
   const cordoned = nodes.filter(mayBeCordoned).map(({ name }) => name);
-  const tried = nodes.filter((node) => (openChangeOf(node)?.revertsAt ?? 0) > now).map(({ name }) => name);
+  const inTryMode = nodes.filter((node) => (openChangeOf(node)?.revertsAt ?? 0) > now).map(({ name }) => name);
 
   const sentences = [`Operation ${id} was aborted and no longer blocks other commands`];
-  if (behind.length > 0) sentences.push(`It didn't finish on ${shortList(behind, 4)}`);
+  if (unfinished.length > 0) sentences.push(`It didn't finish on ${shortList(unfinished, 4)}`);
   if (cordoned.length > 0) {
     sentences.push(
       `${shortList(cordoned, 4)} will stay cordoned. Run \`sync\` to uncordon each node once it is healthy`,
     );
   }
-  if (tried.length > 0)
-    sentences.push(`Talos will automatically restore the previous config of ${shortList(tried, 4)}`);
+  if (inTryMode.length > 0)
+    sentences.push(`Talos will automatically restore the previous config of ${shortList(inTryMode, 4)}`);
   if (carryover.afterJobsDue) sentences.push("The final Jobs haven't run, so the next operation runs them");
   return sentences.join(". ");
 }

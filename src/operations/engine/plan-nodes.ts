@@ -28,7 +28,7 @@ import { rollOut } from "./rollout/roll-out.ts";
 
 export interface NodePlanner extends TalosLimits {
   /** Plans one node. A UserError becomes a finding that blocks the operation. */
-  planNode(node: Node, known: NodeInputs): NodeTask | Promise<NodeTask>;
+  planNode(node: Node, inputs: NodeInputs): NodeTask | Promise<NodeTask>;
   /** The findings of the operation's own gates. */
   readonly findings?: readonly GateFinding[];
 }

@@ -41,24 +41,27 @@ import { redactFindings, withRedactedErrors } from "./redact-cluster-text.ts";
 export async function prepare(
   definition: OperationDefinition,
   spec: OperationSpec,
-  given: PreparePorts,
+  rawPorts: PreparePorts,
   options: Abortable & { readonly lock?: LockReading },
 ): Promise<ExecutablePlan> {
   const abortable = { signal: options.signal };
   requireClusterName(spec);
 
-  const inputs = await readInputs(definition, spec, given, options);
+  const inputs = await readInputs(definition, spec, rawPorts, options);
   const { redactor, configs } = inputs.bound;
-  const kubernetes = withRedactedErrors(given.access.kubernetes, redactor, [...configs.values()]);
-  const ports = { ...given, access: { ...given.access, kubernetes } };
+  const kubernetes = withRedactedErrors(rawPorts.access.kubernetes, redactor, [...configs.values()]);
+  const ports = { ...rawPorts, access: { ...rawPorts.access, kubernetes } };
 
   const { found, failedValues } = inputs;
   const takeover = { found, failedValues, cluster: spec.cluster, isUnattended: ports.isUnattended };
-  const draft = withBatches(withTakeover(await definition.plan(spec, inputs, ports, abortable), spec, takeover), spec);
+  const planned = await definition.plan(spec, inputs, ports, abortable);
+  // The order matters: the batches depend on the inherited reverts, and the time estimate depends on the batches.
+  const draft = withBatches(withTakeover(planned, spec, takeover), spec);
   const plan = withTime(draft, spec, {
     timeLimitSeconds: ports.timeLimitSeconds,
     isTimed: definition.isTimed?.(spec.command),
   });
+
   const checked = await withCommonGates(await withNewSchematics(plan, inputs, ports), spec, inputs, ports);
   const gated = await withHandChanges(checked, spec, { ...inputs, ...abortable }, ports);
   const hinted = withAbsenceHints(gated.prepared.findings, spec, inputs.absenceInputs);
@@ -85,6 +88,7 @@ export function prepareWithRetries(
   return retryOutage(attempt, { clock: ports.clock, signal: options.signal });
 }
 
+/** Reads everything that a planner needs: the repository, the diff, the cluster's state and the lock. */
 async function readInputs(
   definition: OperationDefinition,
   spec: OperationSpec,
@@ -113,35 +117,45 @@ async function readInputs(
   const absences = findAbsent(spec, absenceInputs);
   const absent = absences.map(({ name }) => name);
   const present = chosen.filter(isNode).filter(({ name }) => !absent.includes(name));
-  if (traits.lock !== "none") {
-    if (lock.kind === "unreadable" && isNewerFormat(lock.error)) throw lock.error;
-    for (const { name } of present)
-      requireKnownFormat("install record", factsIn(observation, name)?.newerInstallFormat, `on ${name}`);
-  }
+  if (traits.lock !== "none")
+    requireKnownFormats(
+      lock,
+      present.map(({ name }) => name),
+      observation,
+    );
 
   const place = findRunnerNode(runner, observation);
   const repairable = findRepairable(spec, { traits, observation, bound, unfinished, isUnattended: ports.isUnattended });
   const ordered = orderNodes(present, observation, place, repairable);
-  const shown = bindAbsent(limitDiffs(definition, bound), absences);
+  const presentBound = bindAbsent(limitDiffs(definition, bound), absences);
+
   const found = "record" in lock ? lock.record : undefined;
   const failed = findFailedValues(spec, found);
   const configs = traits.appliesConfig ? [...bound.configs.values()] : [];
-  const mayGuess = failed && (await mayGuessReplaced(spec, { configs, failed }, ports, signal));
+  const mayGuessSecret = failed && (await mayGuessReplaced(spec, { configs, failed }, ports, signal));
   return {
     found,
-    failedValues: mayGuess ? undefined : failed,
+    failedValues: mayGuessSecret ? undefined : failed,
     traits,
     revision,
     nodes,
     ordered,
     absences,
     repairable,
-    bound: shown,
+    bound: presentBound,
     observation,
     place,
     lock,
     absenceInputs,
   };
+}
+
+/** Throws if a newer version of talos-chatops has written the lock, or the install record of one of these nodes. */
+function requireKnownFormats(lock: LockReading, names: readonly string[], observation: PlanInputs["observation"]) {
+  if (lock.kind === "unreadable" && isNewerFormat(lock.error)) throw lock.error;
+  for (const name of names) {
+    requireKnownFormat("install record", factsIn(observation, name)?.newerInstallFormat, `on ${name}`);
+  }
 }
 
 function unfinishedIn(lock: LockReading): AbsenceInputs["unfinished"] {

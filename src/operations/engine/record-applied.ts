@@ -1,4 +1,10 @@
-/** Maintains the cluster's `LastApplied` record: the applied values, their pull request, and the failed changes. */
+/**
+ * Maintains the cluster's `LastApplied` record: the applied values, their pull request, and the failed changes.
+ *
+ * A later sync uses the record to tell our own values from manual changes. The values to send are recorded before the
+ * work, because an interrupted run never records its end. A *trial* applies values that aren't on the default branch.
+ * *Deliveries* say which nodes have received a change. See `rules/last-applied.ts` for the rules.
+ */
 
 import pMap from "p-map";
 import { syncsAll } from "../../chatops/command-table.ts";
@@ -48,20 +54,20 @@ export async function recordApplied(
   execution: Execution,
   work: () => Promise<ExecutionResult>,
 ): Promise<ExecutionResult> {
-  const followsGit = execution.cluster.onMerge === "sync";
-  if (!followsGit && execution.journal.current().approval === undefined) return work();
+  const hasAutomaticSync = execution.cluster.onMerge === "sync";
+  if (!hasAutomaticSync && execution.journal.current().approval === undefined) return work();
 
   let bug: unknown;
   const keepBug = (error: unknown): undefined => {
     bug ??= bugOf(error, execution.signal);
   };
-  if (followsGit) await recordTakeover(subject, execution).catch(keepBug);
+  if (hasAutomaticSync) await recordTakeover(subject, execution).catch(keepBug);
 
   const attempt = await describeAttempt(subject, execution).catch(keepBug);
   if (attempt) await recordStart(attempt, execution).catch(keepBug);
 
   const result = await work();
-  if (attempt && followsGit) await recordEnd(attempt, result, execution).catch(keepBug);
+  if (attempt && hasAutomaticSync) await recordEnd(attempt, result, execution).catch(keepBug);
   return { ...result, bug: result.bug ?? bug };
 }
 
@@ -70,12 +76,12 @@ export async function recordApplied(
  * Only that operation's journal has this information, and the new operation is about to replace the journal.
  */
 async function recordTakeover({ found, plan, ports }: Subject, execution: Execution): Promise<void> {
-  const mayBeLost = found !== undefined && ["running", "cancelled"].includes(stateOf(found));
-  if (!mayBeLost || found.id === execution.id) return;
+  const mayBeInterrupted = found !== undefined && ["running", "cancelled"].includes(stateOf(found));
+  if (!mayBeInterrupted || found.id === execution.id) return;
 
-  const isReached = (entry: NodeRecord) =>
+  const hasReceivedChange = (entry: NodeRecord) =>
     isDone(entry) || (entry.phase.kind === "changing" && entry.attempt?.config === "confirmed");
-  const reached = found.nodes.filter(isReached).map(({ name }) => name);
+  const reached = found.nodes.filter(hasReceivedChange).map(({ name }) => name);
   const unread = plan.nodes.filter(({ name }) => reached.includes(name) && !plan.prepared.deliveries?.has(name));
   if (unread.length === 0) return;
 
@@ -103,18 +109,19 @@ async function describeAttempt(subject: Subject, execution: Execution): Promise<
   if (hash === undefined) return undefined;
 
   const before = compareFields(configs, hash, { limitsGuesses: false });
-  const tried = configs.length > 0 ? only(plan.intent.traits.setsParts, before) : namedVersions(plan, hash);
+  const tried =
+    configs.length > 0 ? filterByPart(plan.intent.traits.setsParts, before) : versionsFromCommand(plan, hash);
   return { ...subject, lock: ports.write.lock, hash, before, tried };
 }
 
-function only(
+function filterByPart(
   parts: readonly ComparedField["part"][] | undefined,
   nodes: readonly NodeFields[],
 ): readonly NodeFields[] {
   return nodes.map(({ node, fields }) => ({ node, fields: fields.filter(({ part }) => parts?.includes(part)) }));
 }
 
-function namedVersions({ intent, kubernetesVersion }: ExecutablePlan, hash: KeyedHash): readonly NodeFields[] {
+function versionsFromCommand({ intent, kubernetesVersion }: ExecutablePlan, hash: KeyedHash): readonly NodeFields[] {
   return intent.nodes.flatMap(({ node, target }) => {
     const version = kubernetesVersion ?? target?.version;
     return version ? { node, fields: [versionChange(kubernetesVersion ? "kubelet" : "Talos", version, hash)] } : [];
@@ -123,7 +130,7 @@ function namedVersions({ intent, kubernetesVersion }: ExecutablePlan, hash: Keye
 
 function recordStart(attempt: Attempt, execution: Execution): Promise<void> {
   const { plan, before, tried } = attempt;
-  return update(attempt, execution, (stored) => {
+  return updateLastApplied(attempt, execution, (stored) => {
     const applied = { ...stored, trials: updateTrials(stored, attempt, execution) };
     if (execution.cluster.onMerge !== "sync") return applied;
 
@@ -131,7 +138,7 @@ function recordStart(attempt: Attempt, execution: Execution): Promise<void> {
     const settled = withDeliveries(applied, nodes, plan.prepared.deliveries);
     const sent = withSent(settled, nodes, plan.intent.traits.setsParts ?? []);
     const failures = withoutCommanded(applied.failures, tried);
-    return withResumption({ ...sent, failures }, commandedAt(attempt, execution));
+    return withResumption({ ...sent, failures }, manualSyncApprovedAt(attempt, execution));
   });
 }
 
@@ -151,7 +158,7 @@ function updateTrials({ trials }: LastApplied, attempt: Attempt, { journal }: Ex
  * A sync from the CLI doesn't count, because it may use an older commit, for example to revert the aborted change. Such
  * a sync only resumes automatic sync if the nodes match Git afterward.
  */
-function commandedAt({ spec }: Attempt, { journal }: Execution): number {
+function manualSyncApprovedAt({ spec }: Attempt, { journal }: Execution): number {
   const { approval } = journal.current();
   const isHead = spec.defaultBranch === undefined || spec.defaultBranch.revision === spec.files.revision;
   return approval && !isFromGit(approval) && isHead && syncsAll(spec.command) ? approval.at : 0;
@@ -168,13 +175,13 @@ async function recordEnd(attempt: Attempt, { state }: ExecutionResult, execution
   const isCancelled = state === "cancelled" && execution.journal.abortedBy() === undefined;
 
   const save = () =>
-    update(attempt, execution, (applied) => {
-      const left = withLeft(
+    updateLastApplied(attempt, execution, (applied) => {
+      const withValues = withLeft(
         withDeliveries(applied, after, deliveries),
         recordable(after, applied, attempt),
         createOwnValueTest(attempt, execution),
       );
-      const ended = { ...left, failures: withFailed(applied.failures, failed, { wasInGit }) };
+      const ended = { ...withValues, failures: withFailed(applied.failures, failed, { wasInGit }) };
       return isCancelled ? withCancel(ended, execution.clock.now()) : ended;
     });
   await retryKubernetes(save, execution);
@@ -212,12 +219,12 @@ const roundParts = {
 function listFailed({ plan, tried }: Attempt, after: readonly NodeFields[], { journal }: Execution) {
   const [round] = journal.current().rounds ?? [];
   const failedParts = round ? roundParts[round.kind] : [];
-  const isEnough = only(failedParts, after).some(({ fields }) => fields.some(isChange));
+  const hasChangeToBlock = filterByPart(failedParts, after).some(({ fields }) => fields.some(isChange));
 
   // Include the current fields, because a resumed operation can revert values that an earlier run applied.
   const now = new Map(after.map(({ node, fields }) => [node.name, fields]));
   const both = tried.map(({ node, fields }) => ({ node, fields: [...fields, ...(now.get(node.name) ?? [])] }));
-  return only(isEnough ? failedParts : plan.intent.traits.setsParts, both);
+  return filterByPart(hasChangeToBlock ? failedParts : plan.intent.traits.setsParts, both);
 }
 
 /**
@@ -230,8 +237,8 @@ function createOwnValueTest({ before }: Attempt, execution: Execution) {
 
   return (node: string, { id, part }: ComparedField, value: string) => {
     const old = byName.get(node)?.find((field) => field.id === id);
-    const isOnTheWay = part !== "config" && old !== undefined && isChange(old);
-    return !old?.live.includes(value) && (isOnTheWay || reverted.includes(node));
+    const isIntermediateVersion = part !== "config" && old !== undefined && isChange(old);
+    return !old?.live.includes(value) && (isIntermediateVersion || reverted.includes(node));
   };
 }
 
@@ -252,8 +259,12 @@ function recordable(nodes: readonly NodeFields[], applied: LastApplied, attempt:
 /** Checks whether the values come from a pull request, or from an edited working tree. */
 const isTrial = ({ spec }: Attempt) => spec.defaultBranch !== undefined || spec.files.revision === "working-tree";
 
-async function update({ lock, hash }: Attempt, execution: Execution, change: (applied: LastApplied) => LastApplied) {
-  const known = recordFor((await lock.readMerges(execution)).applied, hash);
-  const applied = change(known);
-  if (JSON.stringify(applied) !== JSON.stringify(known)) await lock.saveMerges({ applied }, execution);
+async function updateLastApplied(
+  { lock, hash }: Attempt,
+  execution: Execution,
+  change: (applied: LastApplied) => LastApplied,
+) {
+  const stored = recordFor((await lock.readMerges(execution)).applied, hash);
+  const applied = change(stored);
+  if (JSON.stringify(applied) !== JSON.stringify(stored)) await lock.saveMerges({ applied }, execution);
 }

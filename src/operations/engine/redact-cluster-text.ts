@@ -27,10 +27,11 @@ export function withRedactedErrors<Port extends object>(
   configs: readonly NodeConfigs[],
 ): Port {
   const fail = (error: unknown) => {
+    // The lead is our own text. Only the rest of the message comes from the server.
     const lead = error instanceof UserError && error.lead ? `${error.lead}: ` : "";
     const redactAnswer = (text: string) => {
-      const own = text.startsWith(lead) ? lead : "";
-      return own + redactor.log(text.slice(own.length), joinConfigs(configs));
+      const ownPrefix = text.startsWith(lead) ? lead : "";
+      return ownPrefix + redactor.log(text.slice(ownPrefix.length), joinConfigs(configs));
     };
     return Promise.reject(rewriteError(error, redactAnswer));
   };
@@ -53,13 +54,14 @@ const aboutLiveNames =
 
 /** Redacts the names and values from the cluster in a plan's findings. */
 export function redactFindings({ findings, observation, redactor }: OperationPlan): readonly GateFinding[] {
-  const keeping = createNameRedactor(observation, redactor);
+  const redactorKeeping = createNameRedactor(observation, redactor);
 
   return findings.map((finding) => {
     if (finding.code.startsWith("check_")) return { ...finding, evidence: finding.evidence.map(redactor.liveText) };
     if (!aboutLiveNames.test(finding.code)) return finding;
 
-    return { ...keeping(finding.node ? [finding.node] : [])(finding), code: finding.code };
+    const redact = redactorKeeping(finding.node ? [finding.node] : []);
+    return { ...redact(finding), code: finding.code };
   });
 }
 
@@ -70,8 +72,8 @@ export function createProgressRedactor({ observation, redactor }: OperationPlan)
   const redact = <Data>(data: Data) => redactor.data(redactNames(data));
 
   // An update only replaces one step of one node, so cache the redaction of the unchanged objects.
-  const redactStep = byIdentity(redact<StepProgress>);
-  const redactNode = byIdentity((node: NodeProgress) => ({
+  const redactStep = memoizeByIdentity(redact<StepProgress>);
+  const redactNode = memoizeByIdentity((node: NodeProgress) => ({
     ...redact<NodeProgress>({ ...node, steps: [] }),
     steps: node.steps.map(redactStep),
   }));
@@ -80,7 +82,7 @@ export function createProgressRedactor({ observation, redactor }: OperationPlan)
     ...redactNames({ ...finding, evidence: finding.evidence.map(redactor.liveText) }),
     code: finding.code,
   });
-  const redactAll = byIdentity((findings: readonly GateFinding[]) =>
+  const redactAll = memoizeByIdentity((findings: readonly GateFinding[]) =>
     redactor.data(findings.map((finding) => (isLateWarning(finding) ? redactLate(finding) : finding))),
   );
 
@@ -91,11 +93,11 @@ export function createProgressRedactor({ observation, redactor }: OperationPlan)
   });
 }
 
-function byIdentity<Key extends object, Result>(compute: (key: Key) => Result): (key: Key) => Result {
+function memoizeByIdentity<Key extends object, Result>(compute: (key: Key) => Result): (key: Key) => Result {
   const results = new WeakMap<Key, Result>();
   return (key) => {
-    const known = results.get(key);
-    if (known !== undefined) return known;
+    const cached = results.get(key);
+    if (cached !== undefined) return cached;
 
     const result = compute(key);
     results.set(key, result);
@@ -113,6 +115,7 @@ function createNameRedactor(observation: ClusterObservation, redactor: Redactor)
   return (kept: readonly string[]) => {
     if (secretNames.length === 0) return <Data>(data: Data) => data;
 
+    // The first alternative that matches wins, so a name must come before the shorter names that it starts with.
     const longestFirst = [...secretNames, ...kept].toSorted((a, b) => b.length - a.length);
     const pattern = new RegExp(longestFirst.map((name) => name.replace(/\W/g, "\\$&")).join("|"), "g");
     const redactName = (name: string) => (kept.includes(name) ? name : redactor.liveText(name));

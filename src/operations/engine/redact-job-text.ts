@@ -22,8 +22,10 @@ export function createJobRedactor(
   const live = new Map<string, MachineConfig>();
 
   const readLive = async (node: Node, abortable: Abortable) => {
-    const known = planned.get(node.name)?.live;
-    const reading: LiveReading = known ? { kind: "read", live: known } : await liveNodes.read(node, abortable);
+    const plannedLive = planned.get(node.name)?.live;
+    const reading: LiveReading = plannedLive
+      ? { kind: "read", live: plannedLive }
+      : await liveNodes.read(node, abortable);
     if (reading.kind !== "read") return;
 
     const { config, persistent } = parseLiveConfig(node, reading.live);
@@ -33,8 +35,8 @@ export function createJobRedactor(
   return async (lines, abortable) => {
     const unread = () => nodes.filter(({ name }) => !live.has(name));
     await Promise.all(unread().map((node) => readLive(node, abortable).catch(ignoreUserError)));
-    const unknown = unread().find(({ name }) => planned.get(name)?.desired?.config === undefined);
-    if (unknown !== undefined) return { kind: "withheld", node: unknown.name };
+    const withoutConfig = unread().find(({ name }) => planned.get(name)?.desired?.config === undefined);
+    if (withoutConfig !== undefined) return { kind: "withheld", node: withoutConfig.name };
 
     for (const config of [...live.values(), ...desired]) redactor.learn(config);
     const all = { live: join([...live.values()]), desired: join(desired), nodeNames: [...live.keys()] };

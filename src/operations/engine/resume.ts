@@ -43,6 +43,7 @@ const marginMs = 60_000;
  */
 export async function awaitSettled(node: Node, entry: NodeRecord | undefined, options: SettleOptions): Promise<void> {
   const { probe, limits, clock, signal } = options;
+  // Infinity if no config is in try mode.
   const tryLeftMs = (openChangeOf(entry)?.revertsAt ?? Number.POSITIVE_INFINITY) - clock.now();
   const neededMs = watchSeconds(node, limits) * 1000 + marginMs;
   if (tryLeftMs < neededMs) await clock.sleep(Math.max(0, tryLeftMs + marginMs), signal);
@@ -60,8 +61,8 @@ export async function isLostConnection(error: unknown, execution: Execution, nod
 
   // In these operations, the node or the API may really be down.
   const { traits, nodes, repairs = [] } = execution.intent;
-  const expectsSilence = traits.removesNode || nodes.some(({ staysAway, pausesEtcd }) => staysAway || pausesEtcd);
-  if (expectsSilence || (node && repairs.includes(node.name))) return false;
+  const expectsOutage = traits.removesNode || nodes.some(({ staysAway, pausesEtcd }) => staysAway || pausesEtcd);
+  if (expectsOutage || (node && repairs.includes(node.name))) return false;
 
   const symptoms = findUnhealthy(error)?.symptoms;
   if (symptoms === undefined && (isUnanswered(error) || error.code === "lock_held")) return true;
@@ -88,12 +89,12 @@ export function reconnect(execution: Execution, node?: Node): Promise<void> {
     if (node === undefined) return;
 
     await awaitSettled(node, journal.entry(node.name), { ...execution, limits, probe: ports.probes.nodes });
-    await requireNoHandChange(node, execution);
+    await requireNoManualChange(node, execution);
   });
 }
 
 /** Throws `plan_changed` if a user replaced the node's config during the outage. Planning applies the same rule. */
-async function requireNoHandChange(node: Node, { journal, ports, signal }: Execution): Promise<void> {
+async function requireNoManualChange(node: Node, { journal, ports, signal }: Execution): Promise<void> {
   const entry = journal.entry(node.name);
   const [configs, reading] = await Promise.all([
     ports.liveNodes.read(node, { signal }),

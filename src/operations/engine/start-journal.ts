@@ -69,7 +69,8 @@ export function resumeJournal(record: OperationRecord, plan: ExecutablePlan): Op
 }
 
 /** Adds a pending entry for each planned node that has none, and puts the entries in the plan's order. */
-function withPlannedNodes(known: readonly NodeRecord[], { intent }: ExecutablePlan, work: WorkName): NodeRecord[] {
+function withPlannedNodes(existing: readonly NodeRecord[], { intent }: ExecutablePlan, work: WorkName): NodeRecord[] {
   const planned = intent.nodes.map(({ node }) => newEntry(node.name, work));
-  return [...new Map([...planned, ...known].map((entry) => [entry.name, entry])).values()];
+  // For a repeated key, a Map keeps the first position and the last value.
+  return [...new Map([...planned, ...existing].map((entry) => [entry.name, entry])).values()];
 }

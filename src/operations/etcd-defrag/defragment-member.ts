@@ -47,16 +47,17 @@ async function defragment(context: NodeContext): Promise<void> {
  */
 async function awaitMember(context: StepContext, detail: Detail): Promise<EtcdFacts> {
   const { node, ports, limits, signal } = context;
-  let committed: bigint | undefined;
+  let catchUpIndex: bigint | undefined;
   let problem: string | undefined;
 
   const attempt = async () => {
     const [observed] = withoutSpaceAlarm([{ node, reading: await ports.probes.nodes.observe(node, { signal }) }]);
     const facts = observed && etcdOf(observed);
-    committed ??= facts?.raftIndex;
+    // Only the first index counts, because a busy member may always have new entries to apply.
+    catchUpIndex ??= facts?.raftIndex;
 
     problem = observed && whyUnhealthy(observed);
-    if (facts && committed !== undefined && facts.raftAppliedIndex < committed) problem ??= "catching up";
+    if (facts && catchUpIndex !== undefined && facts.raftAppliedIndex < catchUpIndex) problem ??= "catching up";
     if (problem === undefined) return facts;
 
     detail(problem);

@@ -1,4 +1,6 @@
-/** The state that all steps of a running operation share, and the functions that turn an error or a stop into a result. */
+/**
+ * The state that all steps of a running operation share, and the functions that turn an error or a stop into a result.
+ */
 
 import type { Cluster, Node } from "../../desired/cluster/cluster.ts";
 import type { KubernetesJob } from "../../desired/config/parse-job.ts";
@@ -59,7 +61,10 @@ export interface Execution extends Timing {
   snapshot?: KeptSnapshot;
 }
 
-/** The data for a rollback that can't be stored in the journal. It is kept in memory, so a resumed run doesn't have it. */
+/**
+ * The data for a rollback that can't be stored in the journal.
+ * It is kept in memory, so a resumed run doesn't have it.
+ */
 export interface PreviousState {
   /** The previous machine config, including secrets. Undefined if the task can't be rolled back. */
   readonly config: Uint8Array | undefined;
@@ -72,7 +77,10 @@ export interface PreviousState {
 /** Describes the upcoming work for `reasonToPause`. */
 export interface NextWork {
   readonly disrupts: boolean;
-  /** A long step, such as a DaemonSet rollout, is in progress. Only the run's time limit may pause the operation now. */
+  /**
+   * A long step, such as a DaemonSet rollout, is in progress.
+   * Only the run's time limit may pause the operation now.
+   */
   readonly isMidStep?: boolean;
   /** Skips the check for a newer commit, because the default branch was just read. */
   readonly trustsCommit?: boolean;

@@ -1,4 +1,14 @@
-/** The journal records each step in the lock's Lease before the step starts. */
+/**
+ * The journal is an operation's write-ahead log: it records each step in the lock's Lease before the step starts.
+ *
+ * The Lease is in the cluster that is being changed, so the journal has to work in four situations:
+ * - The lock is held. Each write is stored first.
+ * - The lock has expired, such as while the only control plane node reboots. The next write reacquires the lock, but
+ *   only if the Lease still has our record.
+ * - A repair runs while the API is down for everyone (`outageSeenAt`). Writes proceed, and nothing is stored.
+ * - The operation has no lock (`held` is undefined). The record stays in memory. With `awaitsLock`, each write tries
+ *   to acquire the lock.
+ */
 
 import { isDeepStrictEqual } from "node:util";
 import type { Abortable } from "../../health/probes.ts";
@@ -94,12 +104,12 @@ const outageValidMs = 20_000;
  */
 export function openJournal(
   initial: OperationRecord,
-  { held: first, lock, holder, clock, awaitsLock = false, isApiDown, onChange, signal }: JournalOptions,
+  { held: initialLock, lock, holder, clock, awaitsLock = false, isApiDown, onChange, signal }: JournalOptions,
 ): Journal {
   let record = initial;
-  let held = first;
+  let held = initialLock;
   /** The records that may be in the Lease. There are several if the response to a save was lost. */
-  let written: readonly (OperationRecord | undefined)[] = [];
+  let possiblyStored: readonly (OperationRecord | undefined)[] = [];
   let abortedBy: string | undefined;
   let isRepair = false;
   /** When the nodes last confirmed that the API is down. Undefined once the Lease has answered again. */
@@ -132,9 +142,9 @@ export function openJournal(
       try {
         return await call();
       } catch (error) {
-        const mayDoWithout =
+        const maySkipLock =
           isRepair && error instanceof UserError && isTemporary(error) && (await isApiDown(abortable));
-        if (!mayDoWithout) throw error;
+        if (!maySkipLock) throw error;
         outageSeenAt = clock.now();
         return undefined;
       }
@@ -145,7 +155,7 @@ export function openJournal(
   const check = () => {
     const isInOutage = outageSeenAt !== undefined && clock.now() - outageSeenAt <= outageValidMs;
     if (isInOutage) return;
-    if (held === undefined && awaitsLock) throw lostLock();
+    if (held === undefined && awaitsLock) throw lostLockError();
     held?.check();
   };
 
@@ -153,7 +163,7 @@ export function openJournal(
   const acquireAfterOutage = async (abortable: Abortable) => {
     const acquire = () => callLease(() => lock.acquire(holder, abortable), abortable);
     held = await retry(acquire, { clock, ...abortable }, lateLockSeconds, isTemporary);
-    written = [held?.previous];
+    possiblyStored = [held?.previous];
   };
 
   /** Reacquires a lost lock. For example, the lock expires while the only control plane node reboots. */
@@ -164,21 +174,25 @@ export function openJournal(
     const isStillHeld = !held.lost.aborted && outageSeenAt === undefined;
     if (isStillHeld) return;
 
+    // Remember an abort now, because it is signaled on the old `held`.
     abortedBy ??= whoAborted(held);
-    const again = await callLease(() => lock.acquire(holder, abortable), abortable);
-    if (again === undefined) return;
+    const reacquired = await callLease(() => lock.acquire(holder, abortable), abortable);
+    if (reacquired === undefined) return;
 
     // A different record means that another process has held the lock since.
-    const isOurRecord = written.some((stored) => isDeepStrictEqual(asJson(stored), again.previous));
+    const isOurRecord = possiblyStored.some((stored) => isDeepStrictEqual(asJson(stored), reacquired.previous));
     if (!isOurRecord) {
-      await releaseUnused(again);
-      throw lostLock();
+      await releaseUnused(reacquired);
+      throw lostLockError();
     }
-    held = again;
+    held = reacquired;
   };
 
   let reacquiring: Promise<void> | undefined;
-  /** Ensures that the lock is held. Concurrent callers share one attempt, or they would take the lock from each other. */
+  /**
+   * Ensures that the lock is held.
+   * Concurrent callers share one attempt, or they would take the lock from each other.
+   */
   const hold = async (abortable: Abortable) => {
     reacquiring ??= reacquire(abortable).finally(() => {
       reacquiring = undefined;
@@ -192,28 +206,18 @@ export function openJournal(
 
     // Other nodes can update the record meanwhile, but a retry must send the same version.
     const current = withWorkedTime();
-    written = [...written, current];
+    // Note the record before the call, which may store it and still fail.
+    possiblyStored = [...possiblyStored, current];
     await callLease(async () => held?.save(current, abortable), abortable);
-    if (outageSeenAt === undefined) written = [current];
+    if (outageSeenAt === undefined) possiblyStored = [current];
   };
-
-  let storing: Promise<unknown> = Promise.resolve();
-  let queued: Promise<void> | undefined;
-  /** Queues a save. Saves run one at a time, and all callers that arrive during a save share the next one. */
-  const save = (abortable: Abortable) => {
-    queued ??= storing.then(() => {
-      queued = undefined;
-      return store(abortable);
-    });
-    storing = queued.catch(() => undefined);
-    return queued;
-  };
+  const save = coalesceSaves(store);
 
   /**
    * Releases the lock and stores the final record. A lost lock is reacquired first, or the operation would look
    * interrupted.
    */
-  const releaseWith = async (last: Parameters<HeldLock["release"]>[0]) => {
+  const releaseWith = async (releaseOptions: Parameters<HeldLock["release"]>[0]) => {
     try {
       await reacquire({ signal });
     } catch (error) {
@@ -223,8 +227,8 @@ export function openJournal(
     }
     if (outageSeenAt !== undefined) return;
 
-    written = [...written, last.keep];
-    await held?.release(last);
+    possiblyStored = [...possiblyStored, releaseOptions.keep];
+    await held?.release(releaseOptions);
   };
 
   return {
@@ -250,7 +254,7 @@ export function openJournal(
       );
       if (late.previous?.nodes.length && !takesOver) {
         await releaseUnused(late);
-        throw unfinished(late.previous);
+        throw unfinishedOperationError(late.previous);
       }
 
       held = late;
@@ -279,11 +283,25 @@ export function openJournal(
     close: async (event, keepsRecord) => {
       record = transitionStatus(record, event);
       record = withWorkedTime();
-      const last = keepsRecord || record.carryover.afterJobsDue ? { keep: record } : {};
-      await releaseWith(last);
+      const releaseOptions = keepsRecord || record.carryover.afterJobsDue ? { keep: record } : {};
+      await releaseWith(releaseOptions);
       // A release gives up silently if the lock expires while it waits for the API.
-      if (held?.lost.aborted) await releaseWith(last);
+      if (held?.lost.aborted) await releaseWith(releaseOptions);
     },
+  };
+}
+
+/** Wraps `store` so that saves run one at a time, and all callers that arrive during a save share the next one. */
+function coalesceSaves(store: (abortable: Abortable) => Promise<void>): typeof store {
+  let storing: Promise<unknown> = Promise.resolve();
+  let queued: Promise<void> | undefined;
+  return (abortable) => {
+    queued ??= storing.then(() => {
+      queued = undefined;
+      return store(abortable);
+    });
+    storing = queued.catch(() => undefined);
+    return queued;
   };
 }
 
@@ -313,14 +331,14 @@ function whoAborted(held: HeldLock | undefined): string | undefined {
   return typeof by === "string" ? by : "A user";
 }
 
-function unfinished({ id, command }: OperationRecord): UserError {
+function unfinishedOperationError({ id, command }: OperationRecord): UserError {
   return new UserError(`Kubernetes is reachable again, and the operation ${id} (${command}) is unfinished`, {
     code: "gate_refused",
     hint: "Run `continue` to finish it, or run `<command>` to take over.",
   });
 }
 
-function lostLock(): UserError {
+function lostLockError(): UserError {
   return new UserError("The cluster lock was lost, and another operation may have started since", {
     code: "lock_held",
     hint: "Run `status` to check the cluster.",

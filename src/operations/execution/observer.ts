@@ -17,20 +17,21 @@ import type { Timing } from "./poll.ts";
 /** How many recently changed nodes are read in every observation, because a faulty change can take a while to show. */
 export const recentCount = 3;
 /** How many additional workers are read in rotation in each observation: changed workers first, and then any others. */
-const changedTurns = 4;
-const otherTurns = 8;
+const changedPerRotation = 4;
+const othersPerRotation = 8;
 const concurrency = 32;
 
 interface LastReading {
   readonly observed: ObservedNode;
   /** The Kubernetes Node at the time of the reading. */
-  readonly known: KubernetesNode | undefined;
+  readonly kubernetesNode: KubernetesNode | undefined;
   /** The observation's sequence number. Timestamps can't order observations, because two may have the same time. */
   readonly turn: number;
   /** Unix milliseconds. */
   readonly at: number;
   /** Since when the node has been both unreachable and not Ready, in Unix milliseconds. */
   readonly offSince: number | undefined;
+  /** The node had a symptom, or someone else had cordoned it. */
   readonly isSuspect: boolean;
   /** The node's pod network wasn't ready. Its pods must be read to see when the network recovers. */
   readonly lacksPodNetwork: boolean;
@@ -49,10 +50,12 @@ export class Observer {
   readonly #last = new Map<string, LastReading>();
   /** The names of the changed nodes, in the order of their changes. */
   readonly #changed = new Set<string>();
+  /** The nodes that were changed since the latest observation began. */
   readonly #outdated = new Set<string>();
   #turn = 0;
   #latest: ClusterObservation | undefined;
   #queue: Promise<unknown> = Promise.resolve();
+  /** The queued `around` observation. Further callers add their nodes to it until it starts. */
   #next: { readonly currentNodes: Set<string>; readonly observing: Promise<ClusterObservation> } | undefined;
 
   constructor(nodes: readonly Node[], probes: ClusterProbes, timing: Timing) {
@@ -121,25 +124,33 @@ export class Observer {
 
   async #readAround(currentNodes: ReadonlySet<string>): Promise<ClusterObservation> {
     const { signal } = this.#timing;
-    const isCentral = ({ name, role }: Node) => role === "controlplane" || currentNodes.has(name);
-    const due = this.#dueWorkers(this.#nodes.filter((node) => !isCentral(node)));
-    const chosen = new Set(this.#nodes.filter((node) => isCentral(node) || due.has(node.name)));
+    const isAlwaysRead = ({ name, role }: Node) => role === "controlplane" || currentNodes.has(name);
+    const due = this.#dueWorkers(this.#nodes.filter((node) => !isAlwaysRead(node)));
+    const chosen = new Set(this.#nodes.filter((node) => isAlwaysRead(node) || due.has(node.name)));
     this.#outdated.clear();
 
-    const needsPods = (node: Node) => isCentral(node) || this.#lastOf(node).lacksPodNetwork;
+    const needsPods = (node: Node) => isAlwaysRead(node) || this.#lastOf(node).lacksPodNetwork;
     const names = this.#nodes.filter(needsPods).map((node) => kubernetesNameOf(this.#lastOf(node)));
+    // Undefined reads the pods of all nodes.
     const podsOn = chosen.size === this.#nodes.length ? undefined : names;
     const first = await observeCluster([...chosen], this.#probes, { signal, podsOn });
     // A node may have registered or been renamed since its last reading.
     const lacksPods = first.nodes.some((observed) => {
-      const known = findKubernetesNode(observed, first.kubernetes);
-      return isCentral(observed.node) && known !== undefined && podsOn?.includes(known.name) === false;
+      const kubernetesNode = findKubernetesNode(observed, first.kubernetes);
+      return (
+        isAlwaysRead(observed.node) && kubernetesNode !== undefined && podsOn?.includes(kubernetesNode.name) === false
+      );
     });
     const kubernetes = lacksPods ? await this.#probes.kubernetes.observe({ signal }) : first.kubernetes;
 
-    const revealed = this.#nodes.filter((node) => !chosen.has(node) && mayDiffer(this.#lastOf(node), kubernetes));
+    const withChangedNodeObject = this.#nodes.filter(
+      (node) => !chosen.has(node) && mayDiffer(this.#lastOf(node), kubernetes),
+    );
     const observe = async (node: Node) => ({ node, reading: await this.#probes.nodes.observe(node, { signal }) });
-    this.#remember([...first.nodes, ...(await pMap(revealed, observe, { concurrency, signal }))], kubernetes);
+    this.#remember(
+      [...first.nodes, ...(await pMap(withChangedNodeObject, observe, { concurrency, signal }))],
+      kubernetes,
+    );
     return { ...first, kubernetes, nodes: this.#nodes.map((node) => this.#lastOf(node).observed) };
   }
 
@@ -149,14 +160,15 @@ export class Observer {
     const due = new Set([...this.#outdated, ...changed.slice(0, 1), ...changed.slice(-recentCount)]);
     const readings = workers.map((node) => this.#lastOf(node));
     const now = this.#timing.clock.now();
-    for (const last of readings) if (needsAnotherLook(last, now)) due.add(last.observed.node.name);
+    for (const last of readings) if (needsReread(last, now)) due.add(last.observed.node.name);
 
     const stalestFirst = readings
       .filter(({ observed, isSuspect }) => !isSuspect && !due.has(observed.node.name))
       .sort((a, b) => a.turn - b.turn)
       .map(({ observed }) => observed.node.name);
-    for (const name of stalestFirst.filter((name) => this.#changed.has(name)).slice(0, changedTurns)) due.add(name);
-    for (const name of stalestFirst.filter((name) => !due.has(name)).slice(0, otherTurns)) due.add(name);
+    for (const name of stalestFirst.filter((name) => this.#changed.has(name)).slice(0, changedPerRotation))
+      due.add(name);
+    for (const name of stalestFirst.filter((name) => !due.has(name)).slice(0, othersPerRotation)) due.add(name);
     return due;
   }
 
@@ -165,14 +177,14 @@ export class Observer {
     const at = this.#timing.clock.now();
     for (const observed of fresh) {
       const { name } = observed.node;
-      const known = findKubernetesNode(observed, kubernetes);
-      const isOff = observed.reading.kind !== "read" && kubernetes.kind === "read" && known?.ready !== true;
+      const kubernetesNode = findKubernetesNode(observed, kubernetes);
+      const isOff = observed.reading.kind !== "read" && kubernetes.kind === "read" && kubernetesNode?.ready !== true;
       const offSince = isOff ? (this.#last.get(name)?.offSince ?? at) : undefined;
       // Our own cordon isn't suspicious, because the steps that are changing the node also watch it.
-      const isCordonedByOther = known?.unschedulable === true && known.cordon === undefined;
+      const isCordonedByOther = kubernetesNode?.unschedulable === true && kubernetesNode.cordon === undefined;
       const isSuspect = isCordonedByOther || findSymptoms(observed, kubernetes).length > 0;
       const lacksPodNetwork = nodeConditions(observed, kubernetes).some(({ type }) => type === "PodNetworkReady");
-      this.#last.set(name, { observed, known, turn, at, offSince, isSuspect, lacksPodNetwork });
+      this.#last.set(name, { observed, kubernetesNode, turn, at, offSince, isSuspect, lacksPodNetwork });
     }
   }
 
@@ -183,9 +195,9 @@ export class Observer {
   }
 }
 
-function kubernetesNameOf({ observed: { node, reading }, known }: LastReading): string {
+function kubernetesNameOf({ observed: { node, reading }, kubernetesNode }: LastReading): string {
   const registered = reading.kind === "read" ? reading.facts.kubernetesName : undefined;
-  return registered ?? known?.name ?? node.name;
+  return registered ?? kubernetesNode?.name ?? node.name;
 }
 
 /**
@@ -193,16 +205,16 @@ function kubernetesNameOf({ observed: { node, reading }, known }: LastReading): 
  *
  * Reading a powered-off worker costs a timeout, so the interval doubles each time. `mayDiffer` notices its return.
  */
-function needsAnotherLook({ isSuspect, offSince, at }: LastReading, now: number): boolean {
+function needsReread({ isSuspect, offSince, at }: LastReading, now: number): boolean {
   return offSince === undefined ? isSuspect : now - at >= at - offSince;
 }
 
 /** Checks whether a worker's Node has changed since its last reading. Returns true if Kubernetes is unreachable. */
-function mayDiffer({ observed, known }: LastReading, kubernetes: KubernetesReading): boolean {
+function mayDiffer({ observed, kubernetesNode }: LastReading, kubernetes: KubernetesReading): boolean {
   if (kubernetes.kind === "problem") return true;
 
   const current = findKubernetesNode(observed, kubernetes);
-  return watchedFields.some((field) => current?.[field] !== known?.[field]);
+  return watchedFields.some((field) => current?.[field] !== kubernetesNode?.[field]);
 }
 
 const watchedFields = ["name", "ready", "unschedulable", "bootId", "kubeletVersion"] as const;

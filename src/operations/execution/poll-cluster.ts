@@ -9,7 +9,10 @@ import type { Execution } from "./execution.ts";
 import { recentCount } from "./observer.ts";
 import { poll } from "./poll.ts";
 
-/** The longest time between full observations. Status calls can't show a broken pod, a closed window or a newer commit. */
+/**
+ * The longest time between full observations.
+ * Status calls can't show a broken pod, a closed window or a newer commit.
+ */
 const rereadMs = 60_000;
 const concurrency = 8;
 

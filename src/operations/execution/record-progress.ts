@@ -31,7 +31,10 @@ export interface ProgressLog {
 export interface ProgressRecorder extends ProgressLog {
   /** Derives the display from a newer journal. */
   follow(journal: DisplayedJournal): void;
-  /** Publishes the final progress and returns it. `planFindings` replaces the findings that the progress started with. */
+  /**
+   * Publishes the final progress and returns it.
+   * `planFindings` replaces the findings that the progress started with.
+   */
   end(journal: DisplayedJournal, reason: Reason | undefined, planFindings: readonly GateFinding[]): OperationProgress;
 }
 
@@ -57,31 +60,31 @@ export function recordProgress(
   const tracker = expected && trackTimeLeft(expected);
   let journal = initialJournal;
   let progress = deriveProgress({ ...initial, timeLeft: tracker?.estimate(clock.now()) }, journal);
-  const change = (next: OperationProgress) => {
+  const publish = (next: OperationProgress) => {
     progress = deriveProgress(next, journal);
     onChange(progress);
   };
   const changeNode = (name: string, edit: (node: NodeProgress) => NodeProgress) =>
-    change({ ...progress, nodes: progress.nodes.map((node) => (node.name === name ? edit(node) : node)) });
+    publish({ ...progress, nodes: progress.nodes.map((node) => (node.name === name ? edit(node) : node)) });
   const changeSteps = (node: string | undefined, edit: (steps: readonly StepProgress[]) => StepProgress[]): void => {
-    if (node === undefined) change({ ...progress, steps: edit(progress.steps) });
+    if (node === undefined) publish({ ...progress, steps: edit(progress.steps) });
     else changeNode(node, (current) => ({ ...current, steps: edit(current.steps) }));
   };
 
   const open = (node: string | undefined, name: StepName): OpenStep => {
-    let shown: StepProgress = { name, state: "running", startedAt: clock.now() };
-    changeSteps(node, (steps) => [...steps, shown]);
-    const show = (next: StepProgress) => {
-      const before = shown;
-      shown = next;
+    let currentStep: StepProgress = { name, state: "running", startedAt: clock.now() };
+    changeSteps(node, (steps) => [...steps, currentStep]);
+    const replaceStep = (next: StepProgress) => {
+      const before = currentStep;
+      currentStep = next;
       changeSteps(node, (steps) => steps.map((other) => (other === before ? next : other)));
     };
 
     return {
       detail: (detail) => {
-        if (detail !== shown.detail && shown.state === "running") show({ ...shown, detail });
+        if (detail !== currentStep.detail && currentStep.state === "running") replaceStep({ ...currentStep, detail });
       },
-      end: (state = "done") => show({ ...shown, state, endedAt: clock.now() }),
+      end: (state = "done") => replaceStep({ ...currentStep, state, endedAt: clock.now() }),
     };
   };
 
@@ -125,16 +128,16 @@ export function recordProgress(
     explain: (name, reason) => changeNode(name, (node) => ({ ...node, reason })),
     warn: (finding) => {
       const others = progress.findings.filter(({ code, node }) => code !== finding.code || node !== finding.node);
-      change({ ...progress, findings: [...others, finding] });
+      publish({ ...progress, findings: [...others, finding] });
     },
     note: (text) => {
       const { notes = [] } = progress;
-      if (!notes.includes(text)) change({ ...progress, notes: [...notes, text] });
+      if (!notes.includes(text)) publish({ ...progress, notes: [...notes, text] });
     },
     end: (last, reason, planFindings) => {
       journal = last;
       const findings = [...planFindings, ...progress.findings.filter(isLateWarning)];
-      change({ ...progress, ...(reason && { reason }), findings, endedAt: clock.now(), workedMs: last.workedMs });
+      publish({ ...progress, ...(reason && { reason }), findings, endedAt: clock.now(), workedMs: last.workedMs });
       return progress;
     },
   };

@@ -16,7 +16,10 @@ interface Share {
   readonly size: number;
 }
 
-/** Returns the key that groups batches of similar duration. The first node also waits for elections, so it is separate. */
+/**
+ * Returns the key that groups batches of similar duration.
+ * The first node also waits for elections, so it is separate.
+ */
 const kindOf = ({ work, hasElections }: ExpectedBatch) => (hasElections ? `${work} with elections` : work);
 
 /**
@@ -26,23 +29,25 @@ const kindOf = ({ work, hasElections }: ExpectedBatch) => (hasElections ? `${wor
  * planned.
  */
 export function trackTimeLeft(batches: readonly ExpectedBatch[]): TimeTracker {
-  const all = batches.flatMap((batch) => batch.nodes.map((name) => ({ name, batch, size: 1 / batch.nodes.length })));
-  const pending = Map.groupBy(all, ({ name }) => name);
+  const allShares = batches.flatMap((batch) =>
+    batch.nodes.map((name) => ({ name, batch, size: 1 / batch.nodes.length })),
+  );
+  const pending = Map.groupBy(allShares, ({ name }) => name);
   const measured = new Map<string, { readonly ms: number; readonly size: number }>();
   /** Each running node's share of the elapsed time, by node name. */
   const usedMs = new Map<string, number>();
-  let sharedUntil = 0;
+  let distributedUntil = 0;
 
   const expectedMs = ({ batch, size }: Share) => {
-    const own = measured.get(kindOf(batch));
-    return size * (own ? own.ms / own.size : secondsOf(batch) * 1000);
+    const measurement = measured.get(kindOf(batch));
+    return size * (measurement ? measurement.ms / measurement.size : secondsOf(batch) * 1000);
   };
   const totalMs = (shares: readonly Share[]) => shares.reduce((sum, share) => sum + expectedMs(share), 0);
-  const shareTime = (now: number) => {
-    for (const [name, ms] of usedMs) usedMs.set(name, ms + (now - sharedUntil) / usedMs.size);
-    sharedUntil = now;
+  const distributeElapsedTime = (now: number) => {
+    for (const [name, ms] of usedMs) usedMs.set(name, ms + (now - distributedUntil) / usedMs.size);
+    distributedUntil = now;
   };
-  let leftMs = totalMs(all);
+  let leftMs = totalMs(allShares);
 
   return {
     estimate(now) {
@@ -51,11 +56,11 @@ export function trackTimeLeft(batches: readonly ExpectedBatch[]): TimeTracker {
       return { batchEndsAt: Math.round(now + runningMs - passedMs), laterMs: Math.round(leftMs - runningMs) };
     },
     start(name, now) {
-      shareTime(now);
+      distributeElapsedTime(now);
       usedMs.set(name, 0);
     },
     end(name, hasChanged, now) {
-      shareTime(now);
+      distributeElapsedTime(now);
       const ms = usedMs.get(name) ?? 0;
       usedMs.delete(name);
       const share = hasChanged ? pending.get(name)?.shift() : undefined;

@@ -29,6 +29,7 @@ export function gateJoin(observation: ClusterObservation, node: Node, replaces: 
 
 /** Finds the Node object that the old machine registered. */
 export function oldNodeObject({ kubernetes }: ClusterObservation, node: Node): KubernetesNode | undefined {
+  // A reading without facts makes the lookup use the node's address and its name in the settings.
   return findKubernetesNode({ node, reading: { kind: "maintenance" } }, kubernetes);
 }
 

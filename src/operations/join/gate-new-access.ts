@@ -25,9 +25,9 @@ export async function gateNewAccess(
     peer && reading?.kind === "read" ? { ...reading.live, ...parseLiveConfig(peer, reading.live) } : undefined;
   const current = { config: live?.config ?? { documents: [] }, schematic: live?.schematic };
 
-  const others = await renderControlPlane([machine], context, cluster);
-  const written = configsOf(others);
-  const grants = findGrantsOfNew({ ...machine.desired, keys: collectKeys(written, [current.config]) }, current);
+  const controlPlaneConfigs = configsOf(await renderControlPlane([machine], context, cluster));
+  const keys = collectKeys(controlPlaneConfigs, [current.config]);
+  const grants = findGrantsOfNew({ ...machine.desired, keys }, current);
   return gateGrants(
     grants.map((grant) => ({ ...grant, node })),
     consents,

@@ -28,20 +28,21 @@ export async function joinNode(
 
   if (install !== undefined) {
     if (replaces && node.role === "controlplane") await snapshotOnce(observation, execution);
-    const checked = await context.step("check", async () => {
+    const freshObservation = await context.step("check", async () => {
       // Remove nothing unless the new machine is there.
       await requireSameMachine(install, execution);
       return passGate((now) => gateJoin(now, node, replaces), execution);
     });
-    if (replaces) await removeOldNode({ ...context, observation: checked });
+    // Remove the old Node before the new machine starts, because the new machine can register the same name.
+    if (replaces) await removeOldNode({ ...context, observation: freshObservation });
     await context.write("apply", () => sendFirstConfig(install, execution));
   }
   await waitUntilJoined(context);
 
   // The old machine may have died during an operation, leaving its Node cordoned.
-  const old = oldNodeObject(observation, node);
-  if (old?.cordon) {
-    const uncordon = () => context.ports.kubernetesControl.uncordon(old.name, context);
+  const oldNode = oldNodeObject(observation, node);
+  if (oldNode?.cordon) {
+    const uncordon = () => context.ports.kubernetesControl.uncordon(oldNode.name, context);
     await context.write("uncordon", () => retryKubernetes(uncordon, context));
   }
   execution.journal.note(node.name, { kind: "complete", hasWorked: true });

@@ -28,12 +28,13 @@ export async function planJoin(command: JoinCommand, source: RecoverySource): Pr
 
   const { installs, desired, findings, missing, pending } = await planInstalls([observed], source);
   const [install] = installs;
-  const isRead = observed.reading.kind === "read";
+  const runsWithConfig = observed.reading.kind === "read";
   // A machine is unreachable for a while after receiving its first config.
-  const wasSent = hasSentConfig(previous?.nodes[0]) && (isRead || missing.length > 0);
-  if (wasSent || (isRead && !replaces)) return planWait(observed, observation);
+  const wasConfigSent = hasSentConfig(previous?.nodes[0]) && (runsWithConfig || missing.length > 0);
+  // For `replace`, any other machine that runs with a config is the old one, which `gateJoin` refuses below.
+  if (wasConfigSent || (runsWithConfig && !replaces)) return planWait(observed, observation);
 
-  const removals = replaces && !isRead ? describeRemovals(node, observation) : {};
+  const removals = replaces && !runsWithConfig ? describeRemovals(node, observation) : {};
   const joins = node.role === "controlplane" ? "joins etcd and Kubernetes" : "joins Kubernetes";
   return {
     tasks: [plannedTask(node, [install?.summary, joins])],
@@ -76,6 +77,7 @@ function planWait(observed: ObservedNode, observation: ClusterObservation): Reco
   };
 }
 
+/** Describes what `replace` removes. The keys and texts are also part of the plan's digest. */
 function describeRemovals(node: Node, observation: ClusterObservation): Readonly<Record<string, string>> {
   const member = memberOf(observation, node);
   const object = oldNodeObject(observation, node);

@@ -2,6 +2,9 @@
  * Decides what a run of the sync workflow does for one cluster.
  *
  * The decision depends on the current state instead of the triggering event, so the next run makes up for a lost run.
+ *
+ * The *open push* is the latest push to the default branch, unless its sync has a final outcome. A journal is
+ * *scheduled* if this workflow may resume it. A *hold* is a wait for another cluster that is listed under `after`.
  */
 
 import { isBranchApproval } from "../../desired/cluster/follows-branch.ts";
@@ -63,25 +66,29 @@ export interface ApprovedSync {
 
 /** Decides whether to start or resume a sync, notify a user, or do nothing. Changes no node and posts nothing. */
 export async function decideSync(branch: SyncContext): Promise<SyncDecision> {
-  const { cluster, open, ports } = branch;
+  const { cluster, open: openPush, ports } = branch;
   const state = await branch.lock.read(branch).catch(keepUnreachable);
   if (state instanceof UserError) return decideRepair(state, branch);
   if (state.kind === "operation" && !state.expired) return idle(`${state.holder.name} is running an operation`);
 
   const journal = state.kind === "person" ? undefined : state.record;
-  const read = { ...branch, journal, abortedAt: state.abortedAt };
-  const context = { ...read, suspendedAt: cluster.onMerge === "sync" ? await recordStops(read) : undefined };
+  const withLockState = { ...branch, journal, abortedAt: state.abortedAt };
+  const context = {
+    ...withLockState,
+    suspendedAt: cluster.onMerge === "sync" ? await recordStops(withLockState) : undefined,
+  };
   if (state.kind === "person")
-    return tell(open, { kind: "waiting", reason: `${state.holder.name} has locked the cluster` });
+    return notifyOrIdle(openPush, { kind: "waiting", reason: `${state.holder.name} has locked the cluster` });
   if (!isScheduled(journal) && awaitsNextRun(journal, ports.clock.now()))
     return idle("An operation continues in another run");
 
-  const own = open && isScheduled(journal) && isFor(journal?.approval, open) ? journal : undefined;
-  const nodes = own?.nodes.map((entry) => ({ name: entry.name, state: nodeStateOf(entry, own) })) ?? [];
-  if (open && isAborted(open.at, state.abortedAt))
-    return tell(open, { kind: "cancelled", reason: "The sync was aborted", nodes });
+  const pushJournal = openPush && isScheduled(journal) && isFor(journal?.approval, openPush) ? journal : undefined;
+  const nodes = pushJournal?.nodes.map((entry) => ({ name: entry.name, state: nodeStateOf(entry, pushJournal) })) ?? [];
+  if (openPush && isAborted(openPush.at, state.abortedAt))
+    return notifyOrIdle(openPush, { kind: "cancelled", reason: "The sync was aborted", nodes });
   // The sync's run was canceled or killed before it could report its result.
-  if (own && isStopped(own)) return tell(open, { kind: stateOf(own) === "failed" ? "failed" : "cancelled", nodes });
+  if (pushJournal && isStopped(pushJournal))
+    return notifyOrIdle(openPush, { kind: stateOf(pushJournal) === "failed" ? "failed" : "cancelled", nodes });
 
   if (!journal?.approval || !isScheduled(journal) || isStopped(journal)) return decideNew(context);
   return decideUnfinished({ ...journal, approval: journal.approval }, context);
@@ -91,20 +98,20 @@ const nothingWaits = "No push or merge is waiting";
 
 /**
  * Decides whether to start a new sync. Reasons to wait are checked first, because planning reads every secret and node.
- * @param known the plan, if the caller already has one
+ * @param existingPlan the plan, if the caller already has one
  */
-async function decideNew(context: SyncContext, known?: OperationPlan): Promise<SyncDecision> {
-  const { cluster, open, sha, stored } = context;
-  if (!open && (cluster.onMerge !== "sync" || stored?.applied?.syncedCommit === sha)) return idle(nothingWaits);
+async function decideNew(context: SyncContext, existingPlan?: OperationPlan): Promise<SyncDecision> {
+  const { cluster, open: openPush, sha, stored } = context;
+  if (!openPush && (cluster.onMerge !== "sync" || stored?.applied?.syncedCommit === sha)) return idle(nothingWaits);
 
-  if (!open && context.suspendedAt !== undefined) return idle("Automatic sync is suspended after an abort");
+  if (!openPush && context.suspendedAt !== undefined) return idle("Automatic sync is suspended after an abort");
 
-  const hold = open && context.suspendedAt === undefined ? await findHold(context) : undefined;
-  if (hold !== undefined) return tell(open, { kind: "held", reason: hold });
+  const hold = openPush && context.suspendedAt === undefined ? await findHold(context) : undefined;
+  if (hold !== undefined) return notifyOrIdle(openPush, { kind: "held", reason: hold });
 
-  const plan = known ?? (await planSync(context));
+  const plan = existingPlan ?? (await planSync(context));
   const comparison = await recordComparison(plan, context);
-  if (open) return decidePlan(plan, comparison, context);
+  if (openPush) return decidePlan(plan, comparison, context);
 
   // The desired state can change without a listed push, such as through a file outside the cluster's folders.
   if (comparison.changes.size === 0 || comparison.conflicts.length > 0 || !isBranchApproval(cluster))
@@ -124,37 +131,43 @@ const maxRepairAgeMs = 3_600_000;
  * the flag. If a node has a value that is in neither commit, the sync requires confirmation.
  */
 async function decideRepair(unreachable: UserError, context: SyncContext): Promise<SyncDecision> {
-  const { open, ports } = context;
-  if (open?.before === undefined || ports.clock.now() - open.at > maxRepairAgeMs) throw unreachable;
+  const { open: openPush, ports } = context;
+  if (openPush?.before === undefined || ports.clock.now() - openPush.at > maxRepairAgeMs) throw unreachable;
 
   const hold = await findHold(context);
-  if (hold !== undefined) return tell(open, { kind: "held", reason: hold });
+  if (hold !== undefined) return notifyOrIdle(openPush, { kind: "held", reason: hold });
 
   const plan = await planSync(context);
+  // The lock's gate only warns, instead of refusing, if the plan repairs the API. See `gateLock`.
   const isRepair = plan.findings.some(({ code, severity }) => code === "lock_unavailable" && severity === "warning");
   if (!isRepair) throw unreachable;
 
-  const before = await tryPlanSync({ ...context, sha: open.before });
-  return decidePlan(plan, compareStates(plan, before && compareStates(before, undefined).applied), context);
+  const planBeforePush = await tryPlanSync({ ...context, sha: openPush.before });
+  const lastApplied = planBeforePush && compareStates(planBeforePush, undefined).applied;
+  return decidePlan(plan, compareStates(plan, lastApplied), context);
 }
 
 /** Decides whether a new sync starts, is blocked, has nothing to do, or requires confirmation. */
 async function decidePlan(plan: OperationPlan, comparison: Comparison, context: SyncContext): Promise<SyncDecision> {
-  const { journal, open, sha } = context;
+  const { journal, open: openPush, sha } = context;
   const errors = errorsOf(plan.findings);
   // After a revert, a sync without changes must still remove the earlier sync's cordon and journal.
   const hasLeftovers = journal !== undefined && isScheduled(journal) && (hasCordon(journal) || !isStopped(journal));
   const hasWork = plan.nodes.some(({ unchanged }) => !unchanged) || hasLeftovers || plan.kubernetesJobs?.length;
   if (errors.length === 0 && !hasWork) {
     const absent = plan.findings.filter(isAbsence);
-    return tell(open, absent.length === 0 ? { kind: "unchanged" } : { kind: "partial", findings: absent }, plan);
+    return notifyOrIdle(
+      openPush,
+      absent.length === 0 ? { kind: "unchanged" } : { kind: "partial", findings: absent },
+      plan,
+    );
   }
 
   const obstacle = whyStopped(plan, comparison, context);
-  if (obstacle) return tell(open, obstacle, plan);
+  if (obstacle) return notifyOrIdle(openPush, obstacle, plan);
 
   const origin = await findApproval(plan, comparison, context);
-  if (typeof origin === "string") return tell(open, { kind: "asked", reason: origin }, plan);
+  if (typeof origin === "string") return notifyOrIdle(openPush, { kind: "asked", reason: origin }, plan);
   return { kind: "execute", sync: { origin, command: "sync", sha, validAt: sha, digest: plan.digest.value } };
 }
 
@@ -170,15 +183,15 @@ function whyStopped(
   const errors = errorsOf(plan.findings);
   if (errors.some(({ consent }) => !consent)) return { kind: "blocked" };
 
-  const known = conflicts.filter(({ cause }) => cause !== "no_record");
-  const reason = describeConflicts(known, plan) || undefined;
+  const provenConflicts = conflicts.filter(({ cause }) => cause !== "no_record");
+  const reason = describeConflicts(provenConflicts, plan) || undefined;
   // The nodes differ only by an applied pull request, so this push gives no reason to overwrite that change.
   const isOnlyTrial = [...changes.values()].every((cause) => cause === "trial");
   if (reason && isOnlyTrial) return { kind: "waiting", reason };
   return errors.length > 0 ? { kind: "blocked", needsConsent: true, reason } : undefined;
 }
 
-const workflow = { login: "github-actions[bot]", id: 0 };
+const workflowIdentity = { login: "github-actions[bot]", id: 0 };
 
 /** Returns the approval that lets the sync start automatically, or the reason why it requires confirmation. */
 async function findApproval(
@@ -186,7 +199,7 @@ async function findApproval(
   { applied, conflicts }: Comparison,
   context: SyncContext,
 ): Promise<JournalApproval | string> {
-  const { cluster, open, recent, startedAt } = context;
+  const { cluster, open: openPush, recent, startedAt } = context;
   if (cluster.onMerge !== "sync") return "The settings require a separate approval (`onMerge: ask`)";
   if (applied === undefined) return "Cannot read the approval signing key from any control plane node";
 
@@ -196,13 +209,13 @@ async function findApproval(
   const [push] = recent;
   const common = { push: push?.id, pullRequest: push?.pull?.number, approvalSettings: rulesOf(cluster) };
   if (isBranchApproval(cluster) || onlyEndsJournal(plan, context))
-    return { ...common, kind: "branch", at: startedAt, requester: push?.by ?? workflow, approvedBy: [] };
-  if (open === undefined) return nothingWaits;
+    return { ...common, kind: "branch", at: startedAt, requester: push?.by ?? workflowIdentity, approvedBy: [] };
+  if (openPush === undefined) return nothingWaits;
 
-  const people = await verifyMerge(open, plan, context);
+  const people = await verifyMerge(openPush, plan, context);
   if (typeof people === "string") return people;
 
-  const approval = { ...common, ...people, kind: "merge", at: open.at } as const;
+  const approval = { ...common, ...people, kind: "merge", at: openPush.at } as const;
   return (await whyInvalid({ approval, command: "sync" }, context)) ?? approval;
 }
 
@@ -257,36 +270,39 @@ type SignedJournal = OperationRecord & { readonly approval: JournalApproval };
  */
 async function decideUnfinished(journal: SignedJournal, context: SyncContext): Promise<SyncDecision> {
   const { approval, revision } = journal;
-  const { open } = context;
+  const { open: openPush } = context;
   const invalidReason = await whyInvalid(journal, context);
-  if (invalidReason !== undefined) return replace(approval, invalidReason, context);
+  if (invalidReason !== undefined) return decideReplacement(approval, invalidReason, context);
 
-  const newer = open && !isFor(approval, open) ? open : undefined;
-  const wait = awaitWindow(journal, newer, context);
-  if (wait && !newer) return wait;
+  const newerPush = openPush && !isFor(approval, openPush) ? openPush : undefined;
+  const windowWait = decideWindowWait(journal, newerPush, context);
+  if (windowWait && !newerPush) return windowWait;
 
   // `after` only holds automatic syncs, not a sync that a user approved explicitly.
   const hold = isFromGit(approval) ? await findHold(context) : undefined;
-  if (hold !== undefined && !hasLeftDrained(journal)) return tell(open, { kind: "held", reason: hold });
+  if (hold !== undefined && !hasLeftDrained(journal)) return notifyOrIdle(openPush, { kind: "held", reason: hold });
 
   const plan = await planSync(context);
   const head = approval.kind === "command" ? await context.history.readHead(approval.pullRequest) : context.sha;
   const change = await whyChanged(journal, head, plan, context);
-  if (change === undefined) return wait ?? resume(journal, plan, hold, context);
+  if (change === undefined) return windowWait ?? decideResume(journal, plan, hold, context);
 
   // The drained node is finished first. The operation then pauses for the newer commit.
   const finishesNode = hasLeftDrained(journal) && !(await whyChanged(journal, revision, plan, context));
   return finishesNode
-    ? resume(journal, plan, hold, { ...context, sha: revision })
-    : replace(approval, change, context, plan);
+    ? decideResume(journal, plan, hold, { ...context, sha: revision })
+    : decideReplacement(approval, change, context, plan);
 }
 
-function awaitWindow(journal: OperationRecord, push: Push | undefined, { cluster, ports }: SyncContext) {
+function decideWindowWait(journal: OperationRecord, push: Push | undefined, { cluster, ports }: SyncContext) {
   if (pauseReasonOf(journal) !== "outside_window" || isWindowOpen(cluster.windows, ports.clock.now())) return undefined;
-  return tell(push, { kind: "waiting", reason: `Operation ${journal.id} is waiting for the next maintenance window` });
+  return notifyOrIdle(push, {
+    kind: "waiting",
+    reason: `Operation ${journal.id} is waiting for the next maintenance window`,
+  });
 }
 
-function resume(
+function decideResume(
   journal: SignedJournal,
   plan: OperationPlan,
   hold: string | undefined,
@@ -304,7 +320,7 @@ function resume(
 }
 
 /** Decides on a new sync to replace a sync that can't resume. If there is none, notifies a manual requester. */
-async function replace(
+async function decideReplacement(
   approval: JournalApproval,
   reason: string,
   context: SyncContext,
@@ -325,14 +341,14 @@ async function replace(
  * The push's check runs count too, because they are the only record of an abort or failure during an API outage.
  */
 async function whyInvalid({ approval, command }: Pick<SignedJournal, "approval" | "command">, context: SyncContext) {
-  const { cluster, history, open, ports, recent } = context;
+  const { cluster, history, open: openPush, ports, recent } = context;
   const push = recent.find(({ id }) => id === approval.push);
   const stops = push ? await listStops(push, context) : [];
   const invalidReason = await findInvalidReason(approval, {
     cluster,
     now: ports.clock.now(),
     abortedAt: Math.max(context.abortedAt ?? 0, ...stops.map(({ at }) => at)),
-    hasPushEnded: open === undefined,
+    hasPushEnded: openPush === undefined,
     isPermitted: () => history.mayRun(approval.requester, recordedCommand({ command })),
   });
   return invalidReason && describeInvalidReason(invalidReason, approval);
@@ -348,11 +364,13 @@ async function whyChanged(
   const { approval, command, status, overriddenManualChanges } = journal;
   if (sha === undefined) return "The pull request was closed";
 
-  const plan = sha === context.sha && command === "sync" ? latest : await tryPlanSync({ ...context, sha }, command);
+  const isLatestPlan = sha === context.sha && command === "sync";
+  const plan = isLatestPlan ? latest : await tryPlanSync({ ...context, sha }, command);
   if (!plan || openSigner(plan.configs)?.desired !== approval.desiredStateHash) return "The desired state has changed";
 
   // Ignore the digest parts that differ for every commit. The desired state hash already covers the secrets.
-  const changed = changedSince(journal, plan.digest).filter((part) => !/^revision$|^secrets\//.test(part));
+  const dependsOnCommit = (part: string) => part === "revision" || part.startsWith("secrets/");
+  const changed = changedSince(journal, plan.digest).filter((part) => !dependsOnCommit(part));
   if (changed.includes(jobsPart)) return "The Kubernetes Jobs have changed";
   if (changed.length > 0) return "A node has changed or is unreachable";
 
@@ -376,7 +394,7 @@ const idle = (reason: string): SyncDecision => ({ kind: "idle", reason });
  *
  * A push with a final outcome gets no more notices. Its unapplied changes are reported as drift.
  */
-function tell(push: Push | undefined, notice: MergeNotice, plan?: OperationPlan): SyncDecision {
+function notifyOrIdle(push: Push | undefined, notice: MergeNotice, plan?: OperationPlan): SyncDecision {
   if (push !== undefined) return { kind: "notify", to: push, notice, plan };
   return { kind: "idle", reason: ("reason" in notice && notice.reason) || nothingWaits, plan };
 }

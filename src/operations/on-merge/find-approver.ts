@@ -22,10 +22,11 @@ export async function findApprover(merge: Push & { readonly pull: MergedPull }, 
   const reviewers = reviews.filter(({ at }) => plannedAt <= at && at <= merge.at).map((review) => review.by);
 
   const sync = recordedCommand({ command: "sync" });
-  const permitted = await keep([by, ...reviewers], (person) => branch.history.mayRun(person, sync));
+  const permitted = await filterAsync([by, ...reviewers], (person) => branch.history.mayRun(person, sync));
   const [requester] = permitted;
   if (requester === undefined) return `${by.login} doesn't have permission to run sync`;
 
+  // A user who only enabled auto-merge may never have seen the last commit.
   const consenting = pull.isAutoMerge ? reviewers : [by, ...reviewers];
   const approver = await findReviewer(pull, { consenting, permitted }, branch);
   return typeof approver === "string" ? approver : { requester, approvedBy: [approver.login] };
@@ -51,12 +52,13 @@ async function findReviewer(
       : await history.readReviewers();
   if (approvers === undefined) return "The cluster has no environment with reviewers";
 
-  const candidates = await keep(consenting, approvers.includes);
+  const candidates = await filterAsync(consenting, approvers.includes);
   if (candidates.length === 0)
     return `No ${nameApprover(cluster)} has approved or merged the last commit after its plan`;
 
   const isSeconded = ({ id }: Identity) => consenting.some((other) => other.id !== id && permitted.includes(other));
   const pushers = approvers.preventsSelfReview ? await history.listPushers(pull) : [];
+  // An undefined pusher could be anyone, so it leaves no candidate independent.
   const independent = candidates.filter(({ id }) =>
     pushers.every((pusher) => pusher !== undefined && pusher.id !== id),
   );
@@ -69,7 +71,7 @@ function nameApprover({ approvals, environment }: Cluster): string {
   return approvals.change === "comment" ? "user with permission" : `reviewer of ${environment}`;
 }
 
-async function keep(people: readonly Identity[], test: (person: Identity) => Promise<boolean>) {
+async function filterAsync(people: readonly Identity[], test: (person: Identity) => Promise<boolean>) {
   const answers = await Promise.all(people.map(test));
   return people.filter((_, index) => answers[index]);
 }

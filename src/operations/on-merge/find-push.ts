@@ -19,15 +19,15 @@ export async function readPushes(branch: StoredBranch): Promise<Pushes> {
   return { stored, recent, open: isWaiting ? latest : undefined };
 }
 
-/** Lists the pushes from the newest back to `known`, inclusive. Without `known`, lists only the newest push. */
-async function listSince(known: Push | undefined, { history, sha }: Branch): Promise<readonly Push[]> {
+/** Lists the pushes from the newest back to `lastHandled`, inclusive. Without it, lists only the newest push. */
+async function listSince(lastHandled: Push | undefined, { history, sha }: Branch): Promise<readonly Push[]> {
   const newer: Push[] = [];
   for await (const push of history.list(sha)) {
-    if (known === undefined) return [push];
-    if (push.id === known.id || push.at < known.at) break;
+    if (lastHandled === undefined) return [push];
+    if (push.id === lastHandled.id || push.at < lastHandled.at) break;
     newer.push(push);
   }
-  return known ? [...newer, known] : [];
+  return lastHandled ? [...newer, lastHandled] : [];
 }
 
 /** Checks whether a recent push has no outcome yet, or is waiting for powered-off workers. */

@@ -1,4 +1,7 @@
-/** Handles pushes to the default branch: finds the sync that is approved and due, and reports its outcome. */
+/**
+ * Handles pushes to the default branch: finds the sync that is approved and due, and reports its outcome.
+ * The *open push* is the latest push, unless its sync has a final outcome.
+ */
 
 import { isAbsence } from "../../health/absent-workers.ts";
 import { errorsOf } from "../../health/gate.ts";
@@ -16,7 +19,7 @@ import type { MergeNotice } from "./merge-notice.ts";
 import type { Branch, MergeOutcome, OnMergeContext, StoredBranch } from "./merge-ports.ts";
 import { withDesired } from "./signatures.ts";
 
-const outcomes: Partial<Record<MergeNotice["kind"], MergeOutcome>> = {
+const finalOutcomeByNotice: Partial<Record<MergeNotice["kind"], MergeOutcome>> = {
   asked: "asked",
   cancelled: "cancelled",
   failed: "failed",
@@ -31,30 +34,30 @@ const outcomes: Partial<Record<MergeNotice["kind"], MergeOutcome>> = {
 /** Decides whether a sync should start or resume, and posts any notice. The caller executes the sync. */
 export async function followMerges(context: OnMergeContext): Promise<SyncDecision> {
   const { history } = context;
-  const decision = await decidePatiently(context).catch(async (thrown: unknown) => {
+  const decision = await decideWithRetries(context).catch(async (thrown: unknown) => {
     const error = context.redactError?.(thrown) ?? thrown;
-    const { open } = await readPushes(context);
-    if (open && error instanceof UserError)
-      await history.notify(open, { kind: "waiting", reason: error.message, isError: true });
+    const { open: openPush } = await readPushes(context);
+    if (openPush && error instanceof UserError)
+      await history.notify(openPush, { kind: "waiting", reason: error.message, isError: true });
     throw error;
   });
   if (decision.kind === "idle") return decision;
 
-  const { open } = await readPushes(context);
+  const { open: openPush } = await readPushes(context);
   if (decision.kind === "notify") {
     const { to, notice, plan } = decision;
-    if (open && open.id === to.id) await report(open, notice, context, plan);
+    if (openPush && openPush.id === to.id) await report(openPush, notice, context, plan);
     else await history.notify(to, notice, plan);
-  } else if (open && !decision.sync.resumes) await takeUp(open, context);
+  } else if (openPush && !decision.sync.resumes) await recordCurrentPush(openPush, context);
   return decision;
 }
 
-const hiccupPausesMs = [5_000, 10_000, 15_000, 30_000, 30_000];
+const retryDelaysMs = [5_000, 10_000, 15_000, 30_000, 30_000];
 
 /** Decides with retries for transient problems, such as an API server restart. The next run may be a day away. */
-async function decidePatiently(context: OnMergeContext): Promise<SyncDecision> {
+async function decideWithRetries(context: OnMergeContext): Promise<SyncDecision> {
   const decide = () => retryOutage(() => decideNow(context), { clock: context.ports.clock, signal: context.signal });
-  for (const pauseMs of hiccupPausesMs) {
+  for (const pauseMs of retryDelaysMs) {
     try {
       const decision = await decide();
       if (decision.kind === "execute" || !errorsOf(decision.plan?.findings ?? []).some(obstacleOf)) return decision;
@@ -66,11 +69,11 @@ async function decidePatiently(context: OnMergeContext): Promise<SyncDecision> {
   return decide();
 }
 
+const transientCodes = ["lock_held", "gate_refused", "plan_changed", "github_failed", "secret_store_failed"];
+
 /** Checks whether an error or a refusal may go away on a retry. */
 export function isTransient({ code, isOutage }: { readonly code: string; readonly isOutage?: boolean }): boolean {
-  return (
-    isOutage || /^(lock_held|gate_refused|plan_changed|github_failed|secret_store_failed)$|unreachable$/.test(code)
-  );
+  return isOutage || transientCodes.includes(code) || code.endsWith("unreachable");
 }
 
 async function decideNow(context: OnMergeContext): Promise<SyncDecision> {
@@ -149,22 +152,22 @@ export async function concludeSync(sync: EndedSync, end: SyncEnd, branch: Stored
   }
 
   const sha = (await history.readHead()) ?? branch.sha;
-  const { open } = await readPushes({ ...branch, sha });
+  const { open: openPush } = await readPushes({ ...branch, sha });
   // Run again for a newer push, which may be the revert. If the failed change remains, it requires confirmation.
-  if (notice?.kind === "failed") return open !== undefined;
-  if (notice?.kind === "cancelled" && open) await report(open, notice, { ...branch, sha });
+  if (notice?.kind === "failed") return openPush !== undefined;
+  if (notice?.kind === "cancelled" && openPush) await report(openPush, notice, { ...branch, sha });
 
   // Notify a newer push with the same desired state. It has no comment yet, and the pause can last for days.
-  if (end.reason?.code === waitingCode && open && !isFor(origin, open)) {
-    await history.notify(open, { kind: "waiting", reason: `An earlier sync is paused. ${end.reason.message}` });
+  if (end.reason?.code === waitingCode && openPush && !isFor(origin, openPush)) {
+    await history.notify(openPush, { kind: "waiting", reason: `An earlier sync is paused. ${end.reason.message}` });
   }
 
   // The operation has started the next run itself.
   if (end.reason?.code === timeLimitCode) return false;
   // The run for a newer commit may have found the cluster locked.
   if (end.state === "paused") return sha !== branch.sha || end.reason?.code === "superseded";
-  const waitsForWorkers = notice?.kind === "partial" && open !== undefined && isFor(origin, open);
-  return end.state === "succeeded" && open !== undefined && !waitsForWorkers;
+  const waitsForWorkers = notice?.kind === "partial" && openPush !== undefined && isFor(origin, openPush);
+  return end.state === "succeeded" && openPush !== undefined && !waitsForWorkers;
 }
 
 /** Marks the open push as succeeded if a command has left nothing to sync. */
@@ -219,31 +222,34 @@ export async function cancelOpenPush(requester: string, branch: StoredBranch): P
  */
 async function report(push: Push, notice: MergeNotice, branch: StoredBranch, plan?: OperationPlan): Promise<void> {
   const { history, lock } = branch;
-  const before = await takeUp(push, branch);
-  const outcome = outcomes[notice.kind];
+  const storedPush = await recordCurrentPush(push, branch);
+  const outcome = finalOutcomeByNotice[notice.kind];
   if (outcome === undefined) return history.notify(push, notice, plan);
 
   // Don't wait again for a worker that was synced and has been powered off since.
-  const awaited = before?.status.kind === "waiting-for-workers" ? before.status.workers : [];
-  const isFirstOutcome = before === undefined || before.status.kind === "open";
-  const off = listOff(notice, branch).filter((name) => isFirstOutcome || awaited.includes(name));
-  await history.notify(push, notice.kind === "partial" ? { ...notice, isOpen: off.length > 0 } : notice, plan);
-  if (off.length > 0 && off.length === awaited.length) return;
+  const awaitedWorkers = storedPush?.status.kind === "waiting-for-workers" ? storedPush.status.workers : [];
+  const isFirstOutcome = storedPush === undefined || storedPush.status.kind === "open";
+  const offWorkers = listOffWorkers(notice, branch).filter((name) => isFirstOutcome || awaitedWorkers.includes(name));
+  await history.notify(push, notice.kind === "partial" ? { ...notice, isOpen: offWorkers.length > 0 } : notice, plan);
+  const awaitsSameWorkers = offWorkers.length > 0 && offWorkers.length === awaitedWorkers.length;
+  if (awaitsSameWorkers) return;
 
-  await history.showOutcome(push, off.length > 0 ? "waiting" : outcome);
-  if (before === undefined) return;
+  await history.showOutcome(push, offWorkers.length > 0 ? "waiting" : outcome);
+  if (storedPush === undefined) return;
 
-  const refusedAt = ["asked", "failed", "cancelled", "suspended"].includes(outcome) ? push.at : before.refusedAt;
-  const suspendedAt = outcome === "suspended" ? push.at : before.suspendedAt;
+  const refusedAt = ["asked", "failed", "cancelled", "suspended"].includes(outcome) ? push.at : storedPush.refusedAt;
+  const suspendedAt = outcome === "suspended" ? push.at : storedPush.suspendedAt;
   // A push that changed the nodes restarts the soak, even if a later push reverts it.
   const endsSoak = isFirstOutcome && plan?.nodes.every(({ unchanged }) => unchanged) !== true;
-  const status = off.length > 0 ? { kind: "waiting-for-workers" as const, workers: off } : { kind: "ended" as const };
+  const status =
+    offWorkers.length > 0 ? { kind: "waiting-for-workers" as const, workers: offWorkers } : { kind: "ended" as const };
   const handled = { push, status, refusedAt, suspendedAt };
+  // `null` removes the stored soak, and `undefined` keeps it.
   await lock.saveMerges({ handled, soak: endsSoak ? null : undefined }, branch);
 }
 
 /** Lists the powered-off workers that scheduled runs may still sync under the push's approval. */
-function listOff(notice: MergeNotice, { cluster }: Branch): readonly string[] {
+function listOffWorkers(notice: MergeNotice, { cluster }: Branch): readonly string[] {
   if (notice.kind !== "partial" || cluster.onMerge !== "sync") return [];
   return notice.findings.flatMap(({ code, node }) => (code === "node_off" && node ? [node] : []));
 }
@@ -253,7 +259,7 @@ function listOff(notice: MergeNotice, { cluster }: Branch): readonly string[] {
  *
  * @returns the stored entry. Undefined while the Kubernetes API is down, or if a later push has replaced this push.
  */
-async function takeUp(push: Push, branch: StoredBranch): Promise<MergeState["handled"]> {
+async function recordCurrentPush(push: Push, branch: StoredBranch): Promise<MergeState["handled"]> {
   const { stored, recent } = await readPushes(branch);
   const position = recent.findIndex(({ id }) => id === push.id);
   if (stored === undefined || position === -1) return undefined;

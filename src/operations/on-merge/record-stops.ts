@@ -38,28 +38,32 @@ export async function recordStops(context: SyncContext): Promise<number | undefi
   const stops = (await listAllStops(context)).map((stop) => ({ ...stop, at: Math.min(stop.at, ports.clock.now()) }));
 
   const failures = stops.filter(({ state, at }) => state === "failed" && at > failedAt);
+  // Oldest first, because each call overwrites `failedAt`.
   for (const failure of failures.sort((a, b) => a.at - b.at)) await recordFailure(failure, context);
 
   const lastCancel = Math.max(0, ...stops.flatMap(({ state, at }) => (state === "cancelled" ? at : [])));
   if (lastCancel > cancelledAt) await update(context, (applied) => withCancel(applied, lastCancel));
 
   const since = suspendedSince(stored?.applied, Math.max(abortedAt, lastCancel));
-  return since !== undefined && (await resumeIfEqual(since, context)) ? undefined : since;
+  if (since === undefined) return undefined;
+
+  const hasResumed = await resumeIfEqual(since, context);
+  return hasResumed ? undefined : since;
 }
 
 async function listAllStops(context: SyncContext): Promise<readonly Stop[]> {
   const { abortedAt, journal, recent } = context;
   // Skip aborts that the Lease already has. Their check runs can be written late, even after the next command.
-  const listNews = async (push: Push) =>
+  const listUnrecordedStops = async (push: Push) =>
     (await listStops(push, context)).filter(({ state }) => state === "failed" || !isAborted(push.at, abortedAt));
-  const shown = (await Promise.all(recent.map(listNews))).flat();
+  const fromCheckRuns = (await Promise.all(recent.map(listUnrecordedStops))).flat();
   if (!journal?.approval || !isStopped(journal) || !definitionOf(recordedCommand(journal)).traits.setsParts)
-    return shown;
+    return fromCheckRuns;
 
   // The journal has no stop time, so use the earliest possible time, just after the approval.
   const { revision: sha, approval } = journal;
   const state = stateOf(journal) === "failed" ? "failed" : "cancelled";
-  return [...shown, { state, at: approval.at + 1, sha, isTrial: approval.kind === "command" }];
+  return [...fromCheckRuns, { state, at: approval.at + 1, sha, isTrial: approval.kind === "command" }];
 }
 
 /** Reads from a push's check runs when its sync has failed or was aborted. */
@@ -74,8 +78,8 @@ async function recordFailure({ at, sha, isTrial }: Stop, context: SyncContext): 
   const { lock } = context;
   // If the failed commit can't be rendered, all unapplied changes of the head count as failed.
   const head = await planSync(context);
-  const old = sha === context.sha ? head : await tryPlanSync({ ...context, sha });
-  const { configs } = old && openKeyedHash(old.configs) ? old : head;
+  const failedPlan = sha === context.sha ? head : await tryPlanSync({ ...context, sha });
+  const { configs } = failedPlan && openKeyedHash(failedPlan.configs) ? failedPlan : head;
   const hash = openKeyedHash(configs);
   if (hash === undefined) return;
 
@@ -83,8 +87,8 @@ async function recordFailure({ at, sha, isTrial }: Stop, context: SyncContext): 
   const nodes = compareFields(configs, hash);
   const hasFailed = matchFailures(applied.failures, nodes);
   // If the operation recorded its own failure, keep that record, which is more precise.
-  const isKnown = nodes.some(({ fields }) => fields.filter(isChange).some(hasFailed));
-  const failures = withFailed(applied.failures, isKnown ? [] : nodes, { wasInGit: !isTrial });
+  const isRecorded = nodes.some(({ fields }) => fields.filter(isChange).some(hasFailed));
+  const failures = withFailed(applied.failures, isRecorded ? [] : nodes, { wasInGit: !isTrial });
   await lock.saveMerges({ applied: { ...applied, failures, failedAt: at, syncedCommit: undefined } }, context);
 }
 
@@ -95,14 +99,14 @@ async function recordFailure({ at, sha, isTrial }: Stop, context: SyncContext): 
  * they match the commit before her push, so the abort left nothing unfinished.
  */
 async function resumeIfEqual(since: number, context: SyncContext): Promise<boolean> {
-  const { history, lock, open, ports, recent } = context;
-  const earlier = open ? recent.flatMap(({ at, before }) => (at > since && before ? before : [])) : [];
+  const { history, lock, open: openPush, ports, recent } = context;
+  const formerHeads = openPush ? recent.flatMap(({ at, before }) => (at > since && before ? before : [])) : [];
   // Only use this run's commit if it is still the head. The run may predate both the aborted push and the abort.
   const isHead = (await history.readHead()) === context.sha;
 
-  for (const sha of isHead ? [...earlier, context.sha] : earlier) {
+  for (const sha of isHead ? [...formerHeads, context.sha] : formerHeads) {
     const plan = await tryPlanSync({ ...context, sha });
-    const hash = plan && isEqual(plan) && openKeyedHash(plan.configs);
+    const hash = plan && matchesAllNodes(plan) && openKeyedHash(plan.configs);
     if (!hash) continue;
 
     const applied = withoutUnread(recordFor((await lock.readMerges(context)).applied, hash), plan, since, context);
@@ -113,7 +117,7 @@ async function resumeIfEqual(since: number, context: SyncContext): Promise<boole
 }
 
 /** Checks that a plan has nothing to do, and has compared all nodes but the workers that may be absent. */
-function isEqual(plan: OperationPlan): boolean {
+function matchesAllNodes(plan: OperationPlan): boolean {
   const absent = plan.findings.filter(isAbsence).map(({ node }) => node);
   const isCompared = plan.configs.every(({ name, desired, live }) => desired && (live || absent.includes(name)));
   return (
@@ -133,7 +137,8 @@ function withoutUnread(
   context: SyncContext,
 ): LastApplied {
   const earlier = context.recent.filter(({ at }) => at <= since);
-  if (lastRefusal(earlier, context.stored ?? {}) <= (applied.resumedAt ?? 0)) return applied;
+  const hasUnsyncedPush = lastRefusal(earlier, context.stored ?? {}) > (applied.resumedAt ?? 0);
+  if (!hasUnsyncedPush) return applied;
 
   const unread = configs.flatMap(({ desired, live }) => (live ? [] : desired?.node.address));
   return {

@@ -23,7 +23,10 @@ import { checkedSha, type FleetReport, type OnMergeContext, type SoakStatus } fr
 import { planSync } from "./plan-sync.ts";
 import { openSigner } from "./signatures.ts";
 
-/** A `broken` cluster loses its soak. A `busy` cluster keeps it. The reason follows the cluster's name in a sentence. */
+/**
+ * A `broken` cluster loses its soak.
+ * A `busy` cluster keeps it. The reason follows the cluster's name in a sentence.
+ */
 type Obstacle = { readonly kind: "busy" | "broken"; readonly reason: string };
 type Examination = Obstacle | { readonly kind: "healthy"; readonly desiredStateHash: string };
 

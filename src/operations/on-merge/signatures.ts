@@ -71,9 +71,9 @@ export function listShown(configs: readonly NodeConfigs[], signer: Signer): read
   const changes = configs
     .filter(({ base }) => base)
     .flatMap((node) => {
-      const older = changesOf({ ...node, desired: node.base });
+      const baseChanges = changesOf({ ...node, desired: node.base });
       return changesOf(node).map(({ id, name, wanted, isCompound }) => {
-        const isPending = older.some((other) => other.id === id && (isCompound || other.wanted === wanted));
+        const isPending = baseChanges.some((other) => other.id === id && (isCompound || other.wanted === wanted));
         return { node: node.name, field: name, isPending };
       });
     });
@@ -93,11 +93,12 @@ export function shownIds({ node, field }: Readonly<Record<"node" | "field", stri
 }
 
 const receiptName = `v${formatVersions["plan receipt"]} receipt`;
+/** Matches `<!-- talos-chatops v1 receipt <time> <signature> <id>,<id> -->` at the end. The IDs are optional. */
 const receiptLine = new RegExp(`<!-- talos-chatops ${receiptName} (\\d+) ([0-9a-f]{64})(?: ([0-9a-f,]+))? -->\\s*$`);
 
 /** Writes a receipt for the signer's desired state, as a hidden line of Markdown. */
-export function formatReceipt(given: Receipt, subject: PlanSubject, signer: Signer): string {
-  const receipt = { ...given, at: Math.floor(given.at / 1000) * 1000 };
+export function formatReceipt(unrounded: Receipt, subject: PlanSubject, signer: Signer): string {
+  const receipt = { ...unrounded, at: Math.floor(unrounded.at / 1000) * 1000 };
   const fields = [receipt.at, signatureOf(receipt, subject, signer), receipt.ids.join()];
   return `<!-- talos-chatops ${receiptName} ${fields.join(" ").trim()} -->`;
 }
@@ -113,8 +114,8 @@ export function readReceipt(text: string, subject: PlanSubject, signer: Signer) 
 }
 
 /** Signs a receipt. The commit is included, so that comparing two pushes can't confirm a guessed secret. */
-function signatureOf({ at, ids }: Receipt, subject: PlanSubject, { desired, sign }: Signer): string {
-  return sign(receiptName, subject.cluster, subject.pullRequest, subject.headSha, desired, at, ids);
+function signatureOf({ at, ids }: Receipt, subject: PlanSubject, { desired: desiredStateHash, sign }: Signer): string {
+  return sign(receiptName, subject.cluster, subject.pullRequest, subject.headSha, desiredStateHash, at, ids);
 }
 
 /** Binds an approval to the desired state of its plan, so that the sync workflow can resume the operation. */

@@ -23,32 +23,34 @@ export async function verifyMerge(push: Push, plan: OperationPlan, context: Sync
 
   const subject = { cluster: cluster.name, pullRequest: pull.number, headSha: pull.headSha };
   const receipts = (await history.listPlans(pull)).flatMap((summary) => readReceipt(summary, subject, signer) ?? []);
-  const timely = receipts.filter(({ at }) => at <= push.at).sort((a, b) => a.at - b.at);
-  if (timely.length === 0)
+  const beforeMerge = receipts.filter(({ at }) => at <= push.at).sort((a, b) => a.at - b.at);
+  if (beforeMerge.length === 0)
     return "Before the merge, the pull request's last commit had no plan that showed every change";
 
-  const matching = timely.filter(({ matches }) => matches);
-  const last = matching.at(-1);
-  if (last === undefined) return "The configs, secrets, images or nodes on the default branch differ from the plan";
+  const matching = beforeMerge.filter(({ matches }) => matches);
+  const latestReceipt = matching.at(-1);
+  if (latestReceipt === undefined)
+    return "The configs, secrets, images or nodes on the default branch differ from the plan";
 
   const changes = compareFields(plan.configs, signer.sign).flatMap(({ node, fields }) =>
     fields.filter(isChange).map(({ name }) => ({ node: node.name, field: name })),
   );
-  const unseenIn = ({ ids }: typeof last) =>
+  const unseenIn = ({ ids }: typeof latestReceipt) =>
     changes.filter((one) => !shownIds(one, signer).every((id) => ids.includes(id)));
-  const unseen = unseenIn(last);
+  const unseen = unseenIn(latestReceipt);
   if (unseen.length > 0)
     return `The sync would also change ${nameChanges(unseen, plan)}, which this merge doesn't approve`;
-  if (writeIds(plan.objects).some((id) => !last.ids.includes(id))) {
+  if (writeIds(plan.objects).some((id) => !latestReceipt.ids.includes(id))) {
     return "The sync would write Kubernetes objects that the plan didn't list";
   }
 
   const withJobs = matching.filter(({ ids }) => ids.includes(jobsId(cluster.jobs, signer)));
-  if (!withJobs.includes(last)) return "The Kubernetes Jobs have changed since the plan";
+  if (!withJobs.includes(latestReceipt)) return "The Kubernetes Jobs have changed since the plan";
 
   // A stacked branch contains the changes of the branch below it, which a reviewer may have rejected since.
   const refusedAt = lastRefusal(context.recent.slice(1), stored ?? {});
-  const first = withJobs.find((receipt) => receipt.at > refusedAt && unseenIn(receipt).length === 0);
-  if (first === undefined) return "The plan is older than a change that hasn't reached the nodes";
-  return findApprover({ ...push, pull }, first.at, context);
+  // A review only counts if it is newer than a plan that covers the sync, so find the earliest such plan.
+  const earliestValid = withJobs.find((receipt) => receipt.at > refusedAt && unseenIn(receipt).length === 0);
+  if (earliestValid === undefined) return "The plan is older than a change that hasn't reached the nodes";
+  return findApprover({ ...push, pull }, earliestValid.at, context);
 }

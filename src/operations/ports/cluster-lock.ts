@@ -12,7 +12,9 @@ export type LockHolder = Stored<typeof holderSchema>;
 interface StoredState {
   /** The latest saved journal, if its signature is valid. */
   readonly record?: OperationRecord;
-  /** The Lease has a journal that failed verification, which is ignored, or a failed operation's journal was deleted. */
+  /**
+   * The Lease has a journal that failed verification, which is ignored, or a failed operation's journal was deleted.
+   */
   readonly hasInvalidJournal?: boolean;
   /** When `abort` last ran, in Unix milliseconds. */
   readonly abortedAt?: number;

@@ -74,7 +74,10 @@ export interface NodeControl {
   recordInstall(node: Node, record: InstallRecord, abortable: Abortable): Promise<void>;
   /** Deletes the install record from META, if it exists. Like `recordInstall`, this call can erase a fallback. */
   removeInstallRecord(node: Node, abortable: Abortable): Promise<void>;
-  /** Enables or disables the fallback, with which Talos switches to the other boot entry if the next boot fails. */
+  /**
+   * Enables or disables the fallback, with which Talos switches to the other boot entry if the next boot fails.
+   * See Talos v1.13.9, internal/app/machined/revert.go.
+   */
   setFallback(node: Node, isOn: boolean, abortable: Abortable): Promise<void>;
   /** Pulls an image, and returns its reference, pinned by digest if the node reports one. */
   pullImage(node: Node, image: string, options: PullOptions): Promise<string>;
@@ -101,6 +104,9 @@ export interface NodeControl {
   disarmAlarms(via: Node, abortable: Abortable): Promise<void>;
   /** Asks `via` to remove another member. */
   removeMember(via: Node, memberId: string, abortable: Abortable): Promise<void>;
-  /** Streams an etcd snapshot. The stream can end early without an error, so verify its length and hash. */
+  /**
+   * Streams an etcd snapshot. The stream can end early without an error, so verify its length and hash.
+   * See `EtcdSnapshot` in Talos v1.13.9, internal/app/machined/internal/server/v1alpha1/v1alpha1_server.go.
+   */
   snapshot(node: Node, abortable: Abortable): AsyncIterable<Uint8Array>;
 }

@@ -72,7 +72,10 @@ export interface SnapshotSource {
   list(abortable: Abortable): Promise<readonly StoredSnapshot[]>;
   /** Finds a snapshot and hashes the whole file, without the private key. @throws UserError `snapshot_unknown` */
   find(name: string, abortable: Abortable): Promise<HashedSnapshot>;
-  /** Decrypts the snapshot and verifies its hash. @throws UserError `snapshot_unknown`, `snapshot_key_invalid`, `snapshot_invalid` */
+  /**
+   * Decrypts the snapshot and verifies its hash.
+   * @throws UserError `snapshot_unknown`, `snapshot_key_invalid`, `snapshot_invalid`
+   */
   fetch(name: string, abortable: Abortable): Promise<VerifiedSnapshot>;
 }
 

@@ -27,33 +27,33 @@ export async function planResetCluster(source: RecoverySource): Promise<Recovery
     });
   }
 
-  const found = await Promise.all(
+  const nodeStates = await Promise.all(
     observation.nodes.map(async ({ node, reading }) => ({
       node,
       kind: reading.kind === "read" ? reading.kind : (await access.machines.inspect(node, revision.context)).kind,
     })),
   );
-  const nodesOf = (...kinds: readonly (typeof found)[number]["kind"][]) =>
-    found.filter(({ kind }) => kinds.includes(kind)).map(({ node }) => node);
+  const nodesInState = (...kinds: readonly (typeof nodeStates)[number]["kind"][]) =>
+    nodeStates.filter(({ kind }) => kinds.includes(kind)).map(({ node }) => node);
 
-  const wiped = inWipeOrder(nodesOf("read"), observation);
+  const nodesToWipe = inWipeOrder(nodesInState("read"), observation);
   const planOne = (node: Node) => planWipe(node, ["STATE", "EPHEMERAL"], access.machines, revision.context);
-  const wipes = await pMap(wiped, planOne, { concurrency: 16 });
-  const unread = nodesOf("configured", "unreachable");
+  const wipes = await pMap(nodesToWipe, planOne, { concurrency: 16 });
+  const unreadable = nodesInState("configured", "unreachable");
 
   return {
     tasks: [
       ...wipes.map(({ node, partitions }) =>
         plannedTask(node, [`wipes ${partitions.join(" and ")}, reboots into maintenance mode`], { wipes: true }),
       ),
-      ...nodesOf("maintenance").map((node) => plannedTask(node, ["is in maintenance mode"], { unchanged: true })),
+      ...nodesInState("maintenance").map((node) => plannedTask(node, ["is in maintenance mode"], { unchanged: true })),
     ],
     findings: [
       ...wipes.flatMap(({ findings }) => findings),
       ...gateReinstall(revision.cluster),
-      ...unread.map((node) => gateUnread(node, wiped.length === 0 ? "error" : "warning")),
+      ...unreadable.map((node) => gateUnread(node, nodesToWipe.length === 0 ? "error" : "warning")),
     ],
-    consequences: wiped.length === 0 ? [] : await describeDataLoss(wipes, source),
+    consequences: nodesToWipe.length === 0 ? [] : await describeDataLoss(wipes, source),
     pending: Object.fromEntries(wipes.map(({ node, partitions }) => [`wipe/${node.name}`, partitions.join(" ")])),
     run: (execution) => resetCluster(wipes, observation, execution),
     risksEtcd: true,

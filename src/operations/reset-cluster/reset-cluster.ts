@@ -27,6 +27,7 @@ export async function resetCluster(
   }
   await waitUntilWiped(workers.map(contextFor), execution);
 
+  // This is the last chance to stop, and the last check of the lock.
   stopIfAsked(execution);
   await execution.journal.hold(execution);
   // The Lease goes down with etcd, so these steps can't be recorded in the journal.

@@ -1,4 +1,10 @@
-/** Wipes partitions of one node, and removes its etcd member. */
+/**
+ * Wipes partitions of one node, and removes its etcd member. The removal depends on the kind of reset:
+ *
+ * - Graceful: the node leaves etcd itself. If the node stays down, we check that afterward.
+ * - Not graceful, and the node comes back: we remove the member before the wipe.
+ * - Not graceful, and the node stays down: we remove the member once the node is gone.
+ */
 
 import type { Node } from "../../desired/cluster/cluster.ts";
 import { etcdMembers } from "../../health/etcd-members.ts";
@@ -60,7 +66,11 @@ function summarize({ role }: Node, { partitions, graceful, reboot }: ResetReques
   return steps.join(", ");
 }
 
-/** Returns the reset's status based on the journal, because a powered-off node can't be inspected. */
+/**
+ * Returns the reset's status based on the journal, because a powered-off node can't be inspected.
+ *
+ * `pending` sends the reset (again). `started` means that the node has gone down, so only the cleanup remains.
+ */
 function status(view: NodeView, comesBack: boolean): TaskStatus {
   const { reading, entry } = view;
   if (entry?.attempt?.disruption?.by !== "reset") return "pending";
@@ -71,18 +81,18 @@ function status(view: NodeView, comesBack: boolean): TaskStatus {
 
 async function reset(context: NodeContext, request: ResetRequest, comesBack: boolean): Promise<void> {
   const { node, reading, observation, ports, signal } = context;
-  const isMember = node.role === "controlplane";
+  const isControlPlane = node.role === "controlplane";
 
   if (status(context, comesBack) === "started") {
     // The node is wiped. Only etcd and Kubernetes still need cleaning up.
     await waitUntilGone(context);
-    if (isMember && etcdMembers(observation.nodes).length === 0) throw membersUnknown(node);
-    if (isMember) await removeMember(context, memberOf(observation, node));
+    if (isControlPlane && etcdMembers(observation.nodes).length === 0) throw membersUnknownError(node);
+    if (isControlPlane) await removeMember(context, memberOf(observation, node));
     return uncordonCurrentNode(context);
   }
 
   const facts = factsOf(node, reading);
-  checkRequest(node, request);
+  requirePartitions(node, request);
   const member = memberOf(observation, node);
   // etcd may have failed since the plan.
   const graceful = isGraceful(node, request, facts);
@@ -90,7 +100,7 @@ async function reset(context: NodeContext, request: ResetRequest, comesBack: boo
   await disruptNode(context, {
     act: async () => {
       // Remove the old member first, so that the node can rejoin with an empty database.
-      if (isMember && !graceful && comesBack) {
+      if (isControlPlane && !graceful && comesBack) {
         await removeMember(context, member);
         await context.gate();
       }
@@ -100,19 +110,19 @@ async function reset(context: NodeContext, request: ResetRequest, comesBack: boo
       if (comesBack)
         return context.step("wait", (detail) => waitUntilBack(context, { bootTimeBefore: facts.bootTime, detail }));
       await waitUntilGone(context);
-      return isMember && removeMember(context, member);
+      if (isControlPlane) await removeMember(context, member);
     },
   });
 }
 
-function membersUnknown({ name }: Node): UserError {
+function membersUnknownError({ name }: Node): UserError {
   return new UserError(`Cannot determine whether ${name} has left etcd: no member is reachable`, {
     code: "unreachable",
     hint: "Run `continue` when `etcd status` lists the members again.",
   });
 }
 
-function checkRequest({ name }: Node, { partitions }: ResetRequest): void {
+function requirePartitions({ name }: Node, { partitions }: ResetRequest): void {
   if (partitions.length > 0 && partitions.every((label) => label !== "")) return;
   throw new UserError(`Cannot reset ${name}: no partition is specified, which would wipe the whole disk`, {
     code: "operation_refused",

@@ -1,4 +1,4 @@
-/** Plans `restore`: which machines get a config, and which nodes lose their old etcd data. */
+/** Plans `restore`: which machines get a config, and which *survivors* (nodes with old etcd data) are wiped. */
 
 import type { Node } from "../../desired/cluster/cluster.ts";
 import { etcdSources } from "../../health/etcd-members.ts";
@@ -17,26 +17,29 @@ import { gateRestore, restoreEtcd, waitForNodes } from "./restore-etcd.ts";
 /** Plans the restore of the named snapshot. While etcd has a quorum, the plan contains only an error. */
 export async function planRestore(name: string, source: RecoverySource): Promise<RecoveryPlan> {
   const { access, observation, revision, redactor, previous } = source;
-  if (previous?.nodes.some(({ attempt }) => attempt?.etcd === "restored")) return planRest(previous, source);
+  // This must precede `gateRestore`, which would refuse because the restored etcd has a quorum.
+  if (previous?.nodes.some(({ attempt }) => attempt?.etcd === "restored")) return planResumedRestore(previous, source);
 
   const refusals = gateRestore(observation);
-  if (refusals.length > 0) return { tasks: [], findings: refusals, consequences: [], pending: {}, run: refused };
+  if (refusals.length > 0)
+    return { tasks: [], findings: refusals, consequences: [], pending: {}, run: throwRefusedPlan };
 
   const snapshot = await access.storedSnapshots.find(name, revision.context);
   redactor.allow(snapshot.name);
-  const unusable = await access.storedSnapshots.whyNotRestored(snapshot, revision.context);
+  const snapshotProblem = await access.storedSnapshots.whyNotRestored(snapshot, revision.context);
 
-  const [{ installs, findings, missing, pending }, { survivors, unknown }] = await Promise.all([
+  const [{ installs, findings, missing, pending }, { survivors, survivorFindings }] = await Promise.all([
     planInstalls(observation.nodes, source),
     findSurvivors(source),
   ]);
   const controlPlanes = observation.nodes.map(({ node }) => node).filter(({ role }) => role === "controlplane");
-  const first = firstControlPlane(controlPlanes);
-  const tasks = [...new Set([first, ...controlPlanes, ...installs.map(({ node }) => node)])].map((node) => {
+  const restoreNode = firstControlPlane(controlPlanes);
+  const affectedNodes = new Set([restoreNode, ...controlPlanes, ...installs.map(({ node }) => node)]);
+  const tasks = [...affectedNodes].map((node) => {
     const wipe = survivors.find((survivor) => survivor.node === node);
     const install = installs.find((candidate) => candidate.node.name === node.name);
     const wipeStep = wipe && `wipes ${wipe.partitions.join()}`;
-    const lastStep = node === first ? "restores the snapshot" : "joins";
+    const lastStep = node === restoreNode ? "restores the snapshot" : "joins";
     return plannedTask(node, [install?.summary, wipeStep, lastStep], { wipes: wipe !== undefined });
   });
 
@@ -44,10 +47,10 @@ export async function planRestore(name: string, source: RecoverySource): Promise
     tasks,
     findings: [
       ...missing.map((finding) => explainMissing(finding, controlPlanes)),
-      ...gateSnapshot(unusable),
+      ...gateSnapshot(snapshotProblem),
       ...gateUnsigned(snapshot),
       ...(name === "latest" ? gateLatest(snapshot, source.now) : []),
-      ...unknown,
+      ...survivorFindings,
       ...findings,
     ],
     consequences: [
@@ -75,12 +78,12 @@ async function fetchPlanned({ name, fileHash }: HashedSnapshot, snapshots: Snaps
   throw new UserError(`The snapshot ${name} has changed since the plan`, { code: "plan_changed", hint });
 }
 
-async function refused(): Promise<never> {
+async function throwRefusedPlan(): Promise<never> {
   throw new Error("a refused plan was executed");
 }
 
 /** Plans the rest of an interrupted restore. etcd is already restored, so the plan only waits for the nodes. */
-function planRest({ nodes }: OperationRecord, { observation }: RecoverySource): RecoveryPlan {
+function planResumedRestore({ nodes }: OperationRecord, { observation }: RecoverySource): RecoveryPlan {
   const planned = observation.nodes.filter(({ node }) => nodes.some(({ name }) => name === node.name));
   const tasks = planned.map(({ node }) => plannedTask(node, ["joins"]));
   return {
@@ -94,9 +97,11 @@ function planRest({ nodes }: OperationRecord, { observation }: RecoverySource): 
 
 /** Finds the control plane nodes that still have etcd data, and plans their wipes. */
 async function findSurvivors({ observation, access, revision }: RecoverySource) {
-  const read = observation.nodes.filter(({ node, reading }) => node.role === "controlplane" && reading.kind === "read");
+  const readableControlPlanes = observation.nodes.filter(
+    ({ node, reading }) => node.role === "controlplane" && reading.kind === "read",
+  );
   const starts = await Promise.all(
-    read.map((observed) => findEtcdStart([observed], access.machines, revision.context)),
+    readableControlPlanes.map((observed) => findEtcdStart([observed], access.machines, revision.context)),
   );
   const evidence = starts.flatMap((start) => (start.kind === "unknown" ? [start.why] : []));
   const message = "Cannot determine which nodes have etcd data";
@@ -110,7 +115,8 @@ async function findSurvivors({ observation, access, revision }: RecoverySource) 
 
   const started = starts.flatMap((start) => (start.kind === "started" ? [start.node] : []));
   const survivors = await Promise.all(started.map((node) => planWipe(node, "etcd", access.machines, revision.context)));
-  return { survivors, unknown: evidence.length === 0 ? survivors.flatMap(({ findings }) => findings) : [finding] };
+  const survivorFindings = evidence.length === 0 ? survivors.flatMap(({ findings }) => findings) : [finding];
+  return { survivors, survivorFindings };
 }
 
 /**
@@ -136,7 +142,7 @@ function describeDataLoss(
   const namesOf = (wipes: readonly PlannedWipe[]) => wipes.map(({ node }) => node.name).join(", ");
   const names = namesOf(survivors);
   const onEphemeral = namesOf(survivors.filter(({ partitions }) => partitions.includes("EPHEMERAL")));
-  const save =
+  const backupAdvice =
     etcdSources(observation.nodes).length > 0
       ? "take an etcd snapshot first and restore that"
       : "copy /var/lib/etcd/member/snap/db from there first";
@@ -146,6 +152,6 @@ function describeDataLoss(
     `All Kubernetes objects are restored to ${time} of ${name}.`,
     onEphemeral &&
       `Wipes EPHEMERAL on ${onEphemeral}, with the pods' local data: host paths, local volumes and container images.`,
-    names && `The etcd data on ${names} is lost too. If it is newer than the snapshot, ${save}.`,
+    names && `The etcd data on ${names} is lost too. If it is newer than the snapshot, ${backupAdvice}.`,
   ].filter((line) => line !== "");
 }

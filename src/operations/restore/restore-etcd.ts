@@ -40,6 +40,7 @@ export interface RestorePlan {
 /** Sets up the new machines, wipes old etcd data, restores the snapshot on one node and waits for the others. */
 export async function restoreEtcd(plan: RestorePlan, execution: Execution): Promise<void> {
   const { observation } = plan;
+  // Verify the snapshot and set up the new machines before any wipe, so that a failure there loses no etcd data.
   const snapshot = await execution.progress.step(undefined, "verify", () => retryOutage(plan.fetchSnapshot, execution));
   // Save the survivors' data first. It is newer than any snapshot, and only available until their etcd restarts.
   if (etcdSources(observation.nodes).length > 0) await snapshotOnce(observation, execution);
@@ -47,9 +48,9 @@ export async function restoreEtcd(plan: RestorePlan, execution: Execution): Prom
   await setUpMachines(plan, execution);
   await wipeSurvivors(plan, execution);
 
-  const first = openNodeContext(firstControlPlane(execution.nodes), observation, execution);
-  await recover(first, snapshot, execution);
-  await waitForApi(first);
+  const restoreNodeContext = openNodeContext(firstControlPlane(execution.nodes), observation, execution);
+  await recover(restoreNodeContext, snapshot, execution);
+  await waitForApi(restoreNodeContext);
 
   await execution.progress.step(undefined, "lock", (detail) => takeLock(execution, detail));
   await waitForNodes(observation, execution);
@@ -82,7 +83,7 @@ async function setUpMachines({ installs, observation }: RestorePlan, execution: 
     if (install.node.role === "controlplane") contexts.push(context);
   }
 
-  for (const context of contexts) await waitUntilEmpty(context, "install");
+  for (const context of contexts) await waitUntilBootedWithoutEtcdData(context, "install");
 }
 
 /** How long etcd may need to elect a leader after a power failure or an earlier restore. */
@@ -92,8 +93,9 @@ const electionSeconds = 60;
 async function wipeSurvivors({ survivors, observation }: RestorePlan, execution: Execution): Promise<void> {
   const { nodes, progress, clock, signal } = execution;
   const quorum = quorumOf(nodes.filter(({ role }) => role === "controlplane").length);
-  const mayRecover = survivors.length >= quorum || survivors.some(({ node }) => !factsIn(observation, node.name)?.etcd);
-  if (mayRecover) {
+  const hasUnresponsiveSurvivor = survivors.some(({ node }) => !factsIn(observation, node.name)?.etcd);
+  const mayRegainQuorum = survivors.length >= quorum || hasUnresponsiveSurvivor;
+  if (mayRegainQuorum) {
     await progress.step(undefined, "check", (detail) => {
       detail(`waiting ${electionSeconds} seconds for etcd to recover`);
       return clock.sleep(electionSeconds * 1000, signal);
@@ -103,20 +105,20 @@ async function wipeSurvivors({ survivors, observation }: RestorePlan, execution:
   for (const { node, partitions } of survivors) {
     stopIfAsked(execution);
     const context = openNodeContext(node, observation, execution);
-    const checked = await context.step("check", () =>
-      passGate((now) => [...gateRestore(now), ...gateSilent(now)], execution),
+    const freshObservation = await context.step("check", () =>
+      passGate((now) => [...gateRestore(now), ...gateUnreachableControlPlane(now)], execution),
     );
 
-    const facts = factsIn(checked, node.name);
+    const facts = factsIn(freshObservation, node.name);
     // Don't wipe a node that has rebooted since the plan, because its data may come from another restore.
     const needsWipe = facts && facts.stage !== "resetting" && isSameBoot(context, facts.bootTime);
     if (needsWipe) await context.write("reset", () => wipe(context, partitions));
-    await waitUntilEmpty(context, "reboot");
+    await waitUntilBootedWithoutEtcdData(context, "reboot");
   }
 }
 
 /** Refuses if a control plane node is unreachable. Nodes that only the runner can't reach could have a quorum. */
-function gateSilent({ nodes }: ClusterObservation): readonly GateFinding[] {
+function gateUnreachableControlPlane({ nodes }: ClusterObservation): readonly GateFinding[] {
   return nodes
     .filter(({ node, reading }) => node.role === "controlplane" && reading.kind !== "read")
     .map(({ node }) => ({
@@ -124,7 +126,7 @@ function gateSilent({ nodes }: ClusterObservation): readonly GateFinding[] {
       severity: "error",
       message: `${node.name} doesn't answer`,
       evidence: [],
-      hint: runAgain,
+      hint: runAgainHint,
     }));
 }
 
@@ -133,9 +135,9 @@ function isSameBoot({ node, observation }: WaitContext, bootTime: number): boole
   return planned !== undefined && !hasRebooted(planned.bootTime, bootTime);
 }
 
-const runAgain = "Check the node's console, then run `<command>`.";
+const runAgainHint = "Check the node's console, then run `<command>`.";
 
-async function waitUntilEmpty(context: WaitContext, step: "install" | "reboot"): Promise<void> {
+async function waitUntilBootedWithoutEtcdData(context: WaitContext, step: "install" | "reboot"): Promise<void> {
   const { node, ports } = context;
   await waitFor(context, step, async (observed) => {
     const { reading } = observed;
@@ -209,7 +211,7 @@ function waitFor(
       return detail(step === "verify" ? "etcd and Kubernetes are available" : "waits for etcd");
     throw new UserError(`${node.name} isn't ready after ${setupSeconds(context)} seconds: ${problem}`, {
       code: "node_timeout",
-      hint: runAgain,
+      hint: runAgainHint,
     });
   });
 }

@@ -71,9 +71,9 @@ export function describeAffectedNodes(failures: Failures, scope: RolloutScope): 
 export function summarizeAffectedNodes(failures: Failures, scope: RolloutScope): readonly string[] {
   const isUndone = ({ entry }: RolloutNode) => entry.phase.kind === "reverted";
   const undone = [...scope.nodes.values()].filter(isUndone).map(({ name }) => name);
-  const left = findAffectedNodes(failures, scope).map(({ name }) => name);
+  const remaining = findAffectedNodes(failures, scope).map(({ name }) => name);
   return [
     ...(undone.length > 0 ? [`The change was also rolled back on ${undone.join(", ")}`] : []),
-    ...(left.length > 0 ? [`The change is still applied to ${left.join(", ")}`] : []),
+    ...(remaining.length > 0 ? [`The change is still applied to ${remaining.join(", ")}`] : []),
   ];
 }

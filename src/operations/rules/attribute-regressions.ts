@@ -131,9 +131,9 @@ function attributeRegression(failed: ProbeResult, comparison: Comparison): Regre
 /**
  * Says why a failed probe may not be the changed node's fault. Undefined means that the change is to blame.
  *
- * For example, m02 can't pull from ghcr.io after its change. If the reference node m03 can, the change is to blame. If m03
- * can't either, the registry may be down. If no reference node answers, m02 isn't blamed, because this probe needs an
- * outside host.
+ * For example, m02 can't pull from ghcr.io after its change. If the reference node m03 can, the change is to blame. If
+ * m03 can't either, the registry may be down. If no reference node answers, m02 isn't blamed, because this probe needs
+ * an outside host.
  *
  * A reference node that is known to have failed since before the change doesn't count, such as one with a DaemonSet's
  * pod that has crashed there since yesterday.
@@ -141,19 +141,19 @@ function attributeRegression(failed: ProbeResult, comparison: Comparison): Regre
 function findOtherCause(failed: ProbeResult, { elsewhere, changedAt }: Comparison) {
   const { key, probe, isByApiServer } = failed;
   const mayBeOutage = probe.needsOtherHost && !failed.hasOtherHostAnswered;
-  const same = elsewhere.filter((other) => other.key === key);
-  const worksElsewhere = same.some(({ state }) => state === "works");
+  const referenceResults = elsewhere.filter((other) => other.key === key);
+  const worksElsewhere = referenceResults.some(({ state }) => state === "works");
   // For a test pod, one passing reference node rules out a cluster-wide problem. A failing reference node proves
   // nothing, because a test pod can't tell whether that node has been broken for days.
   if (worksElsewhere && probe.podChecks && !mayBeOutage) return undefined;
 
   const isNewlyBroken = ({ state, since = changedAt }: ProbeResult) => state === "fails" && since >= changedAt;
-  if (same.some(isNewlyBroken)) return "and other nodes have the same problem";
+  if (referenceResults.some(isNewlyBroken)) return "and other nodes have the same problem";
 
-  if (probe === podNetwork && same.length === 0) return "and the other nodes are down";
+  if (probe === podNetwork && referenceResults.length === 0) return "and the other nodes are down";
 
-  const isAlone = (mayBeOutage || isByApiServer) && !worksElsewhere;
-  return isAlone ? "and the probe couldn't be confirmed to pass on another node" : undefined;
+  const isUnconfirmed = (mayBeOutage || isByApiServer) && !worksElsewhere;
+  return isUnconfirmed ? "and the probe couldn't be confirmed to pass on another node" : undefined;
 }
 
 /** The timeout for a probe that doesn't wait for a program to start, and so recovers within seconds or never. */

@@ -8,11 +8,14 @@ import { missingAppsHint } from "../state/revert-hint.ts";
 import type { Decision, Wait } from "./rollout.ts";
 import { type ClusterAndActions, isRevertOf, type RolloutJournal, type RolloutScope } from "./rollout-scope.ts";
 
-/** Lists the evicted apps that should be ready by now. An app isn't due while its node, which it may need, is drained. */
+/**
+ * Lists the evicted apps that should be ready by now.
+ * An app isn't due while its node, which it may need, is drained.
+ */
 export function listDueApps({ journal, nodes, state }: RolloutScope<ClusterAndActions>): readonly EvictedApp[] {
-  const isOver = (name: string) => !state.running.has(name) && !nodes.get(name)?.isDrained;
+  const isBackInService = (name: string) => !state.running.has(name) && !nodes.get(name)?.isDrained;
   return journal.carryover.evictedApps
-    .map((app) => ({ ...app, nodes: app.nodes.filter(isOver) }))
+    .map((app) => ({ ...app, nodes: app.nodes.filter(isBackInService) }))
     .filter(({ nodes }) => nodes.length > 0);
 }
 

@@ -27,15 +27,15 @@ export function firstBroken(scope: RolloutScope): string | undefined {
 /** Returns the symptoms of each verified node that has any. With `--without-lock`, an API outage isn't a symptom. */
 export function findDegraded(scope: RolloutScope): ReadonlyMap<RolloutNode, readonly Symptom[]> {
   const { kubernetes } = scope.state.cluster;
-  const doesWithout = kubernetes.kind !== "read" && scope.plan.intent.consents.withoutLock;
-  const expected = doesWithout ? undefined : kubernetes;
+  const ignoresKubernetes = kubernetes.kind !== "read" && scope.plan.intent.consents.withoutLock;
+  const expected = ignoresKubernetes ? undefined : kubernetes;
 
-  const unsteady = new Map<RolloutNode, readonly Symptom[]>();
+  const degraded = new Map<RolloutNode, readonly Symptom[]>();
   for (const node of listVerified(scope)) {
     const symptoms = findSymptoms(node.observed, expected);
-    if (symptoms.length > 0) unsteady.set(node, symptoms);
+    if (symptoms.length > 0) degraded.set(node, symptoms);
   }
-  return unsteady;
+  return degraded;
 }
 
 /** Lists the idle nodes whose latest change was verified. */
@@ -72,7 +72,7 @@ function hasNewBoot({ entry, observed: { reading } }: RolloutNode): boolean {
 }
 
 /** Boots within this time count as one power outage. Crashes caused by a change would be further apart. */
-const togetherSeconds = 60;
+const samePowerOutageSeconds = 60;
 
 /**
  * Blames the change for the second unexpected reboot among the verified nodes.
@@ -85,9 +85,11 @@ export function blameRestart(scope: RolloutScope, now: number): Decision | undef
   const { firstUnplannedBootAt } = scope.journal;
   if (firstUnplannedBootAt === undefined) return undefined;
 
-  const isLater = ({ observed: { reading } }: RolloutNode) =>
-    reading.kind === "read" && Math.abs(reading.facts.bootTime - firstUnplannedBootAt) > togetherSeconds;
-  const node = findRestarted(scope).find((candidate) => candidate.entry.verified?.hasRestarted || isLater(candidate));
+  const isSeparateReboot = ({ observed: { reading } }: RolloutNode) =>
+    reading.kind === "read" && Math.abs(reading.facts.bootTime - firstUnplannedBootAt) > samePowerOutageSeconds;
+  const node = findRestarted(scope).find(
+    (candidate) => candidate.entry.verified?.hasRestarted || isSeparateReboot(candidate),
+  );
   if (node === undefined) return undefined;
 
   const { name, entry, observed } = node;

@@ -34,8 +34,8 @@ const obstaclesByKind: Partial<Record<Symptom["kind"], ObstacleName>> = {
  * An unreachable node is `node_lost` while its change is unverified, and `no_answer` afterward.
  */
 export function obstacleOfSymptoms(symptoms: readonly Symptom[], entry: NodeRecord | undefined): ObstacleName {
-  const open = openChangeOf(entry);
-  const caused = symptoms.filter((symptom) => isCaused(symptom, baselineOf(entry)));
+  const openChange = openChangeOf(entry);
+  const caused = symptoms.filter((symptom) => isCausedByChange(symptom, baselineOf(entry)));
   if (caused.some(({ kind }) => kind === "system")) return "rolled_back";
   if (caused.some(({ kind }) => obstaclesByKind[kind] === undefined)) return "node_broken";
 
@@ -45,11 +45,11 @@ export function obstacleOfSymptoms(symptoms: readonly Symptom[], entry: NodeReco
   if (symptoms.some(({ kind }) => kind === "backing-off")) return "controller_backing_off";
 
   // A node that was verified may just have been switched off.
-  if (open !== undefined && symptoms.some(({ kind }) => kind === "silent")) return "node_lost";
+  if (openChange !== undefined && symptoms.some(({ kind }) => kind === "silent")) return "node_lost";
   return symptoms.some(isMissingAnswer) ? "no_answer" : "damaged";
 }
 
-function isCaused(symptom: Symptom, before: Baseline | undefined): boolean {
+function isCausedByChange(symptom: Symptom, before: Baseline | undefined): boolean {
   const isUndecided = isMissingAnswer(symptom) || symptom.kind === "backing-off" || symptom.kind === "elsewhere";
   return !isUndecided && !before?.symptoms.includes(keyOf(symptom));
 }
@@ -79,15 +79,15 @@ export function isTolerated(name: string, failure: Failure, { nodes, state }: Ro
 
 function othersTookQuorum(name: string, { nodes }: ClusterObservation): boolean {
   const controlPlane = nodes.filter(({ node }) => node.role === "controlplane");
-  const silent = controlPlane.filter(({ node, reading }) => node.name !== name && reading.kind === "problem");
-  return controlPlane.length - silent.length < quorumOf(controlPlane.length);
+  const unreachable = controlPlane.filter(({ node, reading }) => node.name !== name && reading.kind === "problem");
+  return controlPlane.length - unreachable.length < quorumOf(controlPlane.length);
 }
 
 /**
  * Checks whether a failed node is reverted. It has to be unhealthy, and a failed revert is never repeated.
  *
- * As a rule, a revert needs `autoRevert`, a failure that isn't tolerated, and a plan that covers the revert. For example,
- * m02 is reverted if its kubelet exits with a new config. These cases differ:
+ * As a rule, a revert needs `autoRevert`, a failure that isn't tolerated, and a plan that covers the revert. For
+ * example, m02 is reverted if its kubelet exits with a new config. These cases differ:
  * - m02 fails after it was verified. It is reverted only if that is still safe: see late-revert.ts.
  * - m02 has the config in try mode. It is reverted even without `autoRevert` or with a tolerated failure, because Talos
  *   would restore the old config anyway. The plan still has to cover the revert, and the baseline needs a config.
@@ -106,7 +106,8 @@ export function canRevert(node: RolloutNode, failure: Failure, scope: RolloutSco
   if (failure.action === "watch") return mayRevert && canRevertLate(node, scope);
   if (!plansRevert(node) || baselineOf(entry)?.config === undefined) return false;
 
-  if (openChangeOf(entry)?.revertsAt !== undefined) return true;
+  const isInTryMode = openChangeOf(entry)?.revertsAt !== undefined;
+  if (isInTryMode) return true;
 
   const obstacle = obstacleOfSymptoms(failure.symptoms, entry);
   if (obstacle === "rolled_back") return mayRevert && hasSentConfig(entry);

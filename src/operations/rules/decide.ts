@@ -50,12 +50,12 @@ export function decide(plan: Rollout, journal: RolloutJournal, state: ObservedSt
   const scope = toScope(plan, journal, state);
   const queue = findNext(scope);
   const [head] = queue.next;
-  const goOn = () => (head === undefined ? finish(scope, now) : startNext(queue, scope, now));
+  const startNextOrFinish = () => (head === undefined ? finish(scope, now) : startNext(queue, scope, now));
 
-  const first = reconcileFailures(scope, now) ?? settle(scope) ?? reopenDeferred(scope);
-  if (first !== undefined) return first;
+  const urgent = reconcileFailures(scope, now) ?? settle(scope) ?? reopenDeferred(scope);
+  if (urgent !== undefined) return urgent;
   // A repair doesn't wait for other nodes, because it may fix what is wrong with them.
-  if (head !== undefined && priorityOf(head, scope) === "repair") return cancel(head, scope) ?? goOn();
+  if (head !== undefined && priorityOf(head, scope) === "repair") return cancel(head, scope) ?? startNextOrFinish();
 
   return (
     awaitBrokenChecks(scope, now) ??
@@ -63,7 +63,7 @@ export function decide(plan: Rollout, journal: RolloutJournal, state: ObservedSt
     watchChanged(scope, now) ??
     returnToService(head, scope) ??
     settleApps(scope) ??
-    goOn()
+    startNextOrFinish()
   );
 }
 
@@ -75,10 +75,10 @@ function settle(scope: RolloutScope): Decision | undefined {
   const stable = idleNodes(scope).filter(({ entry }) => entry.phase.kind === "stable");
   const nodes = stable.map(({ name }) => name);
   const knownFailures = hashFailures(checks);
-  const isNews =
+  const changesJournal =
     nodes.length > 0 ||
     !isDeepStrictEqual({ kind: "recorded", failures: knownFailures }, scope.journal.carryover.checkBaseline);
-  return isNews ? { kind: "settle", nodes, knownFailures } : undefined;
+  return changesJournal ? { kind: "settle", nodes, knownFailures } : undefined;
 }
 
 /**
@@ -138,7 +138,10 @@ function isSkippedInThisRun({ task, takesRunnerDown }: RolloutNode): boolean {
   return task === undefined || takesRunnerDown;
 }
 
-/** Uncordons the drained nodes that aren't next. They would count against every limit, and keep the checks from running. */
+/**
+ * Uncordons the drained nodes that aren't next.
+ * They would count against every limit, and keep the checks from running.
+ */
 function returnToService(head: RolloutNode | undefined, scope: RolloutScope): Decision | undefined {
   const isLeftDrained = (node: RolloutNode) => node.hasCordon && (isSkippedInThisRun(node) || isFinished(node.entry));
   // While a revert is in progress, a broken node stays cordoned, unless the next drain needs it to take pods.

@@ -72,11 +72,13 @@ function refusalOf(errors: readonly GateFinding[]): Reason {
 function runGates(observation: ClusterObservation, node: Node, intent: OperationIntent): readonly GateFinding[] {
   const findings = gateNode(observation, node, intent);
   if (isRepair(observation, node.name, intent)) {
-    const unanswered = findings.filter(({ code }) => code === "kubernetes_unreadable" && !isApiDown(observation));
+    const unconfirmedOutage = findings.filter(
+      ({ code }) => code === "kubernetes_unreadable" && !isApiDown(observation),
+    );
     // A revert restores a config that is known to work. Any other config may be what broke the missing etcd member.
     const isRevert = intent.nodes.some(({ repairs }) => repairs);
     const quorum = isRevert ? [] : gateLastMembers(observation, node, intent);
-    return [...tolerateForRepair(findings, observation, [node.name]), ...unanswered, ...quorum];
+    return [...tolerateForRepair(findings, observation, [node.name]), ...unconfirmedOutage, ...quorum];
   }
 
   if (intent.repairs === undefined || errorsOf(findings).length > 0) return findings;
@@ -86,7 +88,10 @@ function runGates(observation: ClusterObservation, node: Node, intent: Operation
   return [...gateSpread({ ...observation, nodes: idle }, intent), ...gateLastMembers(observation, node, intent)];
 }
 
-/** Runs the gates for a revert. Other unhealthy nodes are tolerated, because a previous value can't spread the failure. */
+/**
+ * Runs the gates for a revert.
+ * Other unhealthy nodes are tolerated, because a previous value can't spread the failure.
+ */
 function runRevertGates(observation: ClusterObservation, node: Node, intent: OperationIntent): readonly GateFinding[] {
   const findings = tolerateForRevert(gateNode(observation, node, intent), observation);
   return errorsOf(findings).length > 0 ? findings : gateLastMembers(observation, node, intent);

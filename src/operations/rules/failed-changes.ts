@@ -11,7 +11,10 @@ import type { Failure } from "../state/merge-schema.ts";
 /** The most records to keep for pull requests, which would accumulate if they are never merged. */
 export const maxTrials = 20;
 
-/** The fields that are blocked together. The schematic has its own group, because a new release won't fix an extension. */
+/**
+ * The fields that are blocked together.
+ * The schematic has its own group, because a new release won't fix an extension.
+ */
 const groups: readonly (readonly [Failure["part"], (field: ComparedField) => boolean])[] = [
   ["talos", ({ part }) => part === "talos"],
   ["talos", isSchematic],
@@ -26,8 +29,8 @@ export function withFailed(
   { wasInGit }: Pick<Failure, "wasInGit">,
 ): readonly Failure[] {
   const added = groups.flatMap(([part, isInGroup]) => {
-    const own = nodes.map(({ node, fields }) => ({ node, fields: fields.filter(isInGroup) }));
-    const values = listValues(own, "written");
+    const inGroup = nodes.map(({ node, fields }) => ({ node, fields: fields.filter(isInGroup) }));
+    const values = listValues(inGroup, "written");
     return Object.keys(values).length === 0 ? [] : { part, values, wasInGit };
   });
 
@@ -35,7 +38,10 @@ export function withFailed(
   return [...all.filter((one) => one.wasInGit), ...all.filter((one) => !one.wasInGit).slice(-maxTrials)];
 }
 
-/** Lists the new values of the fields that change, by the node's address and the field's id. */
+/**
+ * Lists the new values of the fields that change, by the node's address and the field's id.
+ * @param form `written` is the value as Git has it, and `wanted` is the value with its secrets resolved
+ */
 export function listValues(nodes: readonly NodeFields[], form: "written" | "wanted"): Failure["values"] {
   const values = nodes.flatMap(({ node, fields }) => {
     const changes = fields.filter(isChange).map((field) => [field.id, field[form]] as const);
@@ -49,8 +55,8 @@ export function withoutCommanded(failures: readonly Failure[], nodes: readonly N
   return failures.flatMap((failure) => {
     if (!nodes.some(({ fields }) => fields.some(({ part }) => part === failure.part))) return failure;
 
-    const again = new Set(nodes.filter((one) => isWanted(failure, [one])).map(({ node }) => node.address));
-    const others = Object.entries(failure.values).filter(([address]) => !again.has(address));
+    const retried = new Set(nodes.filter((one) => isStillInGit(failure, [one])).map(({ node }) => node.address));
+    const others = Object.entries(failure.values).filter(([address]) => !retried.has(address));
     return others.length === 0 ? [] : { ...failure, values: Object.fromEntries(others) };
   });
 }
@@ -65,21 +71,21 @@ export function withoutCommanded(failures: readonly Failure[], nodes: readonly N
 export function followGit(failures: readonly Failure[], nodes: readonly NodeFields[]): readonly Failure[] {
   return failures.flatMap((failure) => {
     if (!nodes.some(({ node }) => node.address in failure.values)) return failure;
-    if (isWanted(failure, nodes)) return { ...failure, wasInGit: true };
+    if (isStillInGit(failure, nodes)) return { ...failure, wasInGit: true };
     return failure.wasInGit ? [] : failure;
   });
 }
 
 /** Returns a function that checks whether a field's new value has failed. A failure on one node blocks all nodes. */
 export function matchFailures(failures: readonly Failure[], nodes: readonly NodeFields[]) {
-  const wanted = failures.filter((failure) => isWanted(failure, nodes));
+  const wanted = failures.filter((failure) => isStillInGit(failure, nodes));
   const entries = wanted.flatMap(({ values }) => Object.values(values).flatMap(Object.entries));
   const failed = new Set(entries.map(([id, value]) => `${id} ${value}`));
   return ({ id, written }: ComparedField) => failed.has(`${id} ${written}`);
 }
 
 /** Checks whether Git still has all values of a failed change. Assumes so if none of the change's nodes was read. */
-function isWanted({ values }: Failure, nodes: readonly NodeFields[]): boolean {
+function isStillInGit({ values }: Failure, nodes: readonly NodeFields[]): boolean {
   return nodes.every(({ node, fields }) => {
     const writtenOf = (id: string) => fields.find((field) => field.id === id)?.written ?? unset;
     return Object.entries(values[node.address] ?? {}).every(([id, value]) => writtenOf(id) === value);

@@ -10,9 +10,9 @@ import { type ClusterAndActions, idleNodes, type RolloutNode, type RolloutScope 
 
 /** Checks whether the user's checks are meaningful now. Some, such as Ceph's health, fail while a node is drained. */
 export function canRunChecks({ nodes, state }: RolloutScope<ClusterAndActions>): boolean {
-  const isAway = ({ name, task, isDrained }: RolloutNode) =>
+  const isOutOfService = ({ name, task, isDrained }: RolloutNode) =>
     isDrained || (state.running.has(name) && task?.intent.disrupts !== false);
-  return state.cluster.kubernetes.kind === "read" && ![...nodes.values()].some(isAway);
+  return state.cluster.kubernetes.kind === "read" && ![...nodes.values()].some(isOutOfService);
 }
 
 /** Checks whether to discard the results of the check Jobs: the cluster is about to change, or can't be checked. */
@@ -36,6 +36,7 @@ export function hashFailures(failed: readonly FailedCheck[]): readonly string[] 
   return failed.flatMap((one) => (guardsAll(one.check) ? hashesOf(one) : [])).slice(0, maxKnown);
 }
 
+/** Each hash starts with the check's ID, which `findBrokenChecks` relies on. */
 function hashesOf({ check, objects }: CheckFailure): readonly string[] {
   const id = idOf(check);
   return objects.map((object) => `${id}${sha256(object).slice(0, 10)}`);

@@ -78,14 +78,15 @@ function configDeliveryOf(
   journal: OperationRecord,
 ): Delivery {
   const { sentConfigs, phase } = entry;
-  const isOpen = phase.kind === "changing" || mayBeReverted(entry, journal);
-  if (hasOneOf(isOpen ? sentConfigs : sentConfigs.slice(-1), live)) return "own";
+  const isUnfinished = phase.kind === "changing" || mayBeReverted(entry, journal);
+  // During a change or a revert, the node can have any config that we sent. Afterward, only the latest is ours.
+  if (hasOneOf(isUnfinished ? sentConfigs : sentConfigs.slice(-1), live)) return "own";
 
   const wasSent = sentConfigs.length > 0 || hasSentConfig(entry);
   if (!wasSent || mayBeReverted(entry, journal)) return "unknown";
 
   const hasSavedSince = lastSave !== undefined && lastSave !== entry.attempt?.start?.lastSave;
-  return !isOpen || hasSavedSince ? "arrived" : "unknown";
+  return !isUnfinished || hasSavedSince ? "arrived" : "unknown";
 }
 
 /**

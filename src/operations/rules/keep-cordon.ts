@@ -36,10 +36,12 @@ export function keepsCordon({ kind, pod, probe }: Regression, { waiting, hasWait
   const mayBeNeededByPods = probe !== daemonSets || pod?.hostNetwork;
   if (!mayBeNeededByPods) return false;
 
+  // The kind `ability` means that the regression is blamed on this node's change.
   const hasCauseOnNode = kind === "ability" && pod?.trouble !== "lacks-image";
   if (!hasCauseOnNode) return !hasWaited;
 
   if (pod === undefined) return true;
+  // The failing pod may depend on a pending pod, which can only start after the uncordon.
   return isNetworkAgent(pod) ? !waiting.some(mayServeNetwork) : waiting.length === 0;
 }
 

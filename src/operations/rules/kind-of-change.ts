@@ -6,8 +6,8 @@ const hashes = new WeakMap<PlannedTask, string>();
 
 /** Returns a hash that is the same for all nodes of one role that get the same kind of change. */
 export function kindOfChange(task: PlannedTask): string {
-  const known = hashes.get(task);
-  if (known !== undefined) return known;
+  const cached = hashes.get(task);
+  if (cached !== undefined) return cached;
 
   const { node, target } = task.intent;
   const change = JSON.stringify([node.role, task.summary, target?.image, target?.schematicId, task.changes]);

@@ -94,22 +94,25 @@ function findConflictCause(
   return trial ? "trial" : "not_from_git";
 }
 
-/** Records what an interrupted run applied, because the run never called `withLeft`. Only sent fields are updated. */
+/** Records what an interrupted run applied, because it never called `withFinalValues`. Only updates sent fields. */
 export function withDeliveries(
   applied: LastApplied,
   nodes: readonly NodeFields[],
   deliveries: Deliveries | undefined,
 ): LastApplied {
   const begun = nodes.filter(({ node }) => deliveries?.has(node.name) && node.address in applied.nodes);
-  return updateFields(applied, begun, (field, known, node) => {
-    const sent = known.lastAppliedValues.slice(1).at(-1);
-    if (sent === undefined || field.live.includes(sent)) return known;
+  return updateFields(applied, begun, (field, record, node) => {
+    // `withSent` appends the new value to the earlier ones, so a list with one value means that nothing was sent.
+    const sent = record.lastAppliedValues.slice(1).at(-1);
+    if (sent === undefined || field.live.includes(sent)) return record;
 
     const delivery = deliveryOf(field, node, deliveries);
-    if (delivery === "arrived") return withValues(known, [sent]);
+    if (delivery === "arrived") return withValues(record, [sent]);
 
-    const isOnTheWay = delivery === "own" || field.part !== "config";
-    return isOnTheWay ? withValues(known, endWith([...known.lastAppliedValues, ...field.live], sent)) : known;
+    const isIntermediateValue = delivery === "own" || field.part !== "config";
+    return isIntermediateValue
+      ? withValues(record, endWith([...record.lastAppliedValues, ...field.live], sent))
+      : record;
   });
 }
 
@@ -119,7 +122,7 @@ export function withArrivals(applied: LastApplied, addresses: readonly string[])
     .filter(([address]) => addresses.includes(address))
     .map(([address, fields]) => {
       const settled = Object.entries(fields).map(
-        ([id, known]) => [id, withValues(known, known.lastAppliedValues.slice(-1))] as const,
+        ([id, record]) => [id, withValues(record, record.lastAppliedValues.slice(-1))] as const,
       );
       return [address, Object.fromEntries(settled)] as const;
     });
@@ -132,11 +135,11 @@ function deliveryOf(field: ComparedField, node: string, deliveries: Deliveries |
 
 /** Adds placeholder records for the nodes that have none, so that a resumed operation can detect a manual revert. */
 export function withUnrecorded(applied: LastApplied, nodes: readonly NodeFields[]): LastApplied {
-  const unknown = nodes.filter(({ node }) => !(node.address in applied.nodes));
-  return updateFields(applied, unknown, ({ live, wanted }, known) => withValues(known, endWith(live, wanted)));
+  const unrecorded = nodes.filter(({ node }) => !(node.address in applied.nodes));
+  return updateFields(applied, unrecorded, ({ live, wanted }, record) => withValues(record, endWith(live, wanted)));
 }
 
-const withValues = (known: FieldRecord, lastAppliedValues: readonly string[]) => ({ ...known, lastAppliedValues });
+const withValues = (record: FieldRecord, lastAppliedValues: readonly string[]) => ({ ...record, lastAppliedValues });
 const endWith = (values: readonly string[], last: string) => [...new Set(values.filter((one) => one !== last)), last];
 
 /** Records the values that an operation is about to send, so that they count as ours even if the run is interrupted. */
@@ -145,12 +148,12 @@ export function withSent(
   nodes: readonly NodeFields[],
   parts: readonly ComparedField["part"][],
 ): LastApplied {
-  return updateFields(applied, nodes, ({ live, part, wanted }, known) => {
-    if (!parts.includes(part)) return known;
+  return updateFields(applied, nodes, ({ live, part, wanted }, record) => {
+    if (!parts.includes(part)) return record;
 
     // Without a record, a user requested this change, so accept the live value as the starting point.
-    const earlier = known.lastAppliedValues.length > 0 ? known.lastAppliedValues : live;
-    return withValues(known, endWith(earlier, wanted));
+    const earlier = record.lastAppliedValues.length > 0 ? record.lastAppliedValues : live;
+    return withValues(record, endWith(earlier, wanted));
   });
 }
 
@@ -166,16 +169,16 @@ export function withLeft(
   nodes: readonly NodeFields[],
   isOurs: (node: string, field: ComparedField, value: string) => boolean,
 ): LastApplied {
-  return updateFields(applied, nodes, (field, known, node) => {
+  return updateFields(applied, nodes, (field, record, node) => {
     if (!isChange(field))
-      return { ...known, lastAppliedValues: [field.wanted], isDue: known.isDue && known.gitValue !== field.written };
+      return { ...record, lastAppliedValues: [field.wanted], isDue: record.isDue && record.gitValue !== field.written };
 
-    const ours = field.live.filter((value) => known.lastAppliedValues.includes(value) || isOurs(node, field, value));
-    return withValues(known, ours.length > 0 ? ours : known.lastAppliedValues.slice(0, 1));
+    const ours = field.live.filter((value) => record.lastAppliedValues.includes(value) || isOurs(node, field, value));
+    return withValues(record, ours.length > 0 ? ours : record.lastAppliedValues.slice(0, 1));
   });
 }
 
-type Update = (field: ComparedField, known: FieldRecord, node: string) => FieldRecord;
+type Update = (field: ComparedField, record: FieldRecord, node: string) => FieldRecord;
 
 /**
  * Applies `update` to every field of the nodes, including recorded fields that neither Git nor the node has anymore.
@@ -183,11 +186,11 @@ type Update = (field: ComparedField, known: FieldRecord, node: string) => FieldR
  */
 function updateFields(applied: LastApplied, nodes: readonly NodeFields[], update: Update): LastApplied {
   const updated = nodes.map(({ node: { name, address }, fields }) => {
-    const known = applied.nodes[address];
+    const nodeRecord = applied.nodes[address];
     const listed = new Set(fields.map(({ id }) => id));
-    const gone = Object.keys(known ?? {}).flatMap((id) => (listed.has(id) ? [] : { ...unsetField, id }));
+    const gone = Object.keys(nodeRecord ?? {}).flatMap((id) => (listed.has(id) ? [] : { ...unsetField, id }));
     const entries = [...fields, ...gone].map(
-      (field) => [field.id, update(field, recordOf(field, known), name)] as const,
+      (field) => [field.id, update(field, recordOf(field, nodeRecord), name)] as const,
     );
     return [address, Object.fromEntries(entries.filter(([, record]) => !isUnset(record)))] as const;
   });
@@ -199,6 +202,7 @@ const unsetField = { name: "", part: "config", wanted: unset, written: unset, li
 const isUnset = ({ gitValue, lastAppliedValues, isDue }: FieldRecord) =>
   gitValue === unset && !isDue && lastAppliedValues.length === 1 && lastAppliedValues[0] === unset;
 
+/** Returns a field's record. An unrecorded node has no known values. On a recorded node, a missing field was unset. */
 function recordOf({ id, written }: ComparedField, node: LastApplied["nodes"][string] | undefined): FieldRecord {
   if (node === undefined) return { gitValue: written, lastAppliedValues: [], isDue: true };
   return node[id] ?? { gitValue: unset, lastAppliedValues: [unset] };

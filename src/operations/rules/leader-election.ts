@@ -48,7 +48,7 @@ interface Term extends LeaderLease {
   readonly seenAt: number;
   readonly aliveAt?: number;
   /** The number of consecutive polls without a renewal. The node was healthy at each poll. */
-  readonly idleLooks: number;
+  readonly idlePolls: number;
   /** The term already existed at the first poll, so the holder may be the process from before the change. */
   readonly isInherited: boolean;
 }
@@ -62,23 +62,24 @@ export const newLeaderTest = (component: ElectedComponent): LeaderTest => ({ com
 export function noteLease(leaderTest: LeaderTest, lease: LeaderLease, hostname: string, now: number): LeaderTest {
   const { term, endedTerms } = leaderTest;
   if (term?.holder === lease.holder) {
-    const news =
-      lease.renewedAt === term.renewedAt ? { idleLooks: term.idleLooks + 1 } : { idleLooks: 0, aliveAt: now };
-    return { ...leaderTest, term: { ...term, ...lease, ...news } };
+    const renewal =
+      lease.renewedAt === term.renewedAt ? { idlePolls: term.idlePolls + 1 } : { idlePolls: 0, aliveAt: now };
+    return { ...leaderTest, term: { ...term, ...lease, ...renewal } };
   }
 
   const hasEnded = term?.isOwn === true && (!term.isInherited || term.aliveAt !== undefined);
   const isOwn = firstLabel(lease.holder) === firstLabel(hostname);
-  const next = { ...lease, isOwn, seenAt: now, idleLooks: 0, isInherited: term === undefined };
+  const next = { ...lease, isOwn, seenAt: now, idlePolls: 0, isInherited: term === undefined };
   return { ...leaderTest, term: next, endedTerms: endedTerms + Number(hasEnded) };
 }
 
+/** Returns `m02` for both the hostname `m02.example.com` and the Lease holder `m02_<uuid>`. */
 const firstLabel = (name: string) => name.toLowerCase().replace(/[._].*/, "");
 
 /** How long the changed instance must lead. A leader starts all its controllers within seconds. */
 const leadSeconds = 15;
 /** The time between two polls. */
-const lookSeconds = 3;
+const pollSeconds = 3;
 /** The number of lost terms that fails the test. One is tolerated, because a slow etcd can end a term. */
 const maxEndedTerms = 2;
 /** The most elections per candidate. The winner is random, so at most 1 in 500 good changes fails by chance. */
@@ -115,17 +116,19 @@ export function evaluateLeaderTest(
     text: `${name} ${text}`,
     seconds,
   });
+  const failNow = (text: string) => ({ regression: toRegression(text, 0) });
 
-  if (endedTerms >= maxEndedTerms) return { regression: toRegression("stops whenever it becomes the leader", 0) };
+  if (endedTerms >= maxEndedTerms) return failNow("stops whenever it becomes the leader");
   // Further elections would only put the working instances into back-off.
-  const isLeftFree = term !== undefined && term.idleLooks * lookSeconds >= freeAfterSeconds(term);
-  if (isLeftFree)
-    return { regression: toRegression("doesn't become the leader, although there is no other leader", 0) };
-  if (term?.isOwn && (term.aliveAt ?? 0) - term.seenAt >= leadSeconds * 1000) return {};
+  const isLeftFree = term !== undefined && term.idlePolls * pollSeconds >= freeAfterSeconds(term);
+  if (isLeftFree) return failNow("doesn't become the leader, although there is no other leader");
+
+  const hasLedLongEnough = term?.isOwn && (term.aliveAt ?? 0) - term.seenAt >= leadSeconds * 1000;
+  if (hasLedLongEnough) return {};
 
   const needsElection = term?.isOwn === false && term.aliveAt !== undefined;
   if (needsElection && elections >= electionsPerCandidate * limits.candidates) {
-    return { regression: toRegression(`hasn't won any of ${elections} elections`, 0) };
+    return failNow(`hasn't won any of ${elections} elections`);
   }
   const count = elections === 0 ? "" : ` (election ${elections})`;
   return {

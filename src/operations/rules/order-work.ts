@@ -81,7 +81,10 @@ export function findNext(scope: RolloutScope<ClusterAndActions>): Queue {
   return { next: selectNextNodes(pending, running.length, capacity, scope), running, capacity };
 }
 
-/** Groups the nodes whose work isn't finished by priority, the most urgent first. A group keeps the order of the plan. */
+/**
+ * Groups the nodes whose work isn't finished by priority, the most urgent first.
+ * A group keeps the order of the plan.
+ */
 export function groupUnfinished(scope: RolloutScope<ClusterAndActions>): readonly RolloutNode<PlannedTask>[][] {
   const unfinished = [...scope.nodes.values()].filter(hasTask).filter(({ entry }) => !isFinished(entry));
   const groups = Map.groupBy(unfinished, (node) => priorityOf(node, scope));
@@ -112,9 +115,9 @@ function holdsMissingApp(
   observed: RolloutNode["observed"],
   { journal, state }: RolloutScope<ClusterAndActions>,
 ): boolean {
-  const known = findKubernetesNode(observed, state.cluster.kubernetes);
+  const kubernetesNode = findKubernetesNode(observed, state.cluster.kubernetes);
   return journal.carryover.evictedApps.some(({ stuckOn, nodes }) =>
-    stuckOn === undefined ? nodes.includes(observed.node.name) : stuckOn === known?.name,
+    stuckOn === undefined ? nodes.includes(observed.node.name) : stuckOn === kubernetesNode?.name,
   );
 }
 
@@ -163,8 +166,8 @@ export function selectNextNodes(
   const hasLeftovers = priorityOf(head, scope) === "drained" && inZone.some(isAdmitted);
   if (canary !== undefined && !hasLeftovers) return [canary];
 
-  const places = Math.max(1, capacity.survey.allowed - running);
-  const length = capacity.evictions ? lookAhead * capacity.survey.allowed : places;
+  const freeSlots = Math.max(1, capacity.survey.allowed - running);
+  const length = capacity.evictions ? lookAhead * capacity.survey.allowed : freeSlots;
   const admitted = inZone.filter(isAdmitted);
   const others = inZone.filter((node) => !isAdmitted(node));
   return [...admitted, ...others].slice(0, length);

@@ -21,9 +21,10 @@ export function reconcileFailures(scope: RolloutScope, now: number): Decision | 
   if (failures.size === 0 && !isFailing && !isReverting) return undefined;
   if (running.size > 0) return waitForActions;
 
+  // A tolerated failure, such as a timeout, is no evidence against the change, and only pauses the operation.
   const serious = new Map([...failures].filter(([name, failure]) => !isTolerated(name, failure, scope)));
   const [first] = failures.values();
-  if (serious.size > 0 || first === undefined) return followUp(serious, scope) ?? stop(serious, scope, now);
+  if (serious.size > 0 || first === undefined) return handleEarlierNodes(serious, scope) ?? stop(serious, scope, now);
   // Check the earlier nodes before pausing. The timeout may be due to an earlier node that the change broke.
   return watchBroken(scope) ?? pause(tooLong(first.message, first.hint), scope);
 }
@@ -56,12 +57,12 @@ function startReverts(nodes: readonly RolloutNode[], scope: RolloutScope): Decis
   };
 
   const endsRunner = (node: RolloutNode) => node.takesRunnerDown || revertRebootsRunner(node, scope);
-  const own = nodes.find((node) => endsRunner(node) && !state.failures.has(node.name));
-  if (own === undefined) return { kind: "start", actions: nodes.map(toRevert) };
+  const runnerNode = nodes.find((node) => endsRunner(node) && !state.failures.has(node.name));
+  if (runnerNode === undefined) return { kind: "start", actions: nodes.map(toRevert) };
 
-  const message = `Cannot finish the rollback of ${own.name}: the runner is on that node`;
+  const message = `Cannot finish the rollback of ${runnerNode.name}: the runner is on that node`;
   const hint = "Run `continue` from another node, or from outside the cluster.";
-  return { kind: "blame", nodes: [own.name], failure: { code: "canary_not_reverted", message, hint } };
+  return { kind: "blame", nodes: [runnerNode.name], failure: { code: "canary_not_reverted", message, hint } };
 }
 
 /**
@@ -71,15 +72,16 @@ function startReverts(nodes: readonly RolloutNode[], scope: RolloutScope): Decis
  * For example, m03 recovered without the new config. The config is therefore faulty, and is reverted on m02 and then
  * m01. If m03 was reverted because of a check, that check must also pass again.
  */
-function followUp(failures: ReadonlyMap<string, Failure>, scope: RolloutScope): Decision | undefined {
-  const haveHelped = [...failures.values()].every(({ code }) => code === "canary_failed");
-  const isProven = haveHelped && (![...failures.values()].some(isForCheck) || findBrokenChecks(scope).length === 0);
+function handleEarlierNodes(failures: ReadonlyMap<string, Failure>, scope: RolloutScope): Decision | undefined {
+  const haveRevertsHelped = [...failures.values()].every(({ code }) => code === "canary_failed");
+  const isProven =
+    haveRevertsHelped && (![...failures.values()].some(isForCheck) || findBrokenChecks(scope).length === 0);
 
   const affectedNode = nextToUndo(failures, scope, isProven);
   if (affectedNode !== undefined) return { kind: "start", actions: [{ kind: "undo", node: affectedNode }] };
 
   // If reverting a node requires a reboot, the node is only reverted if it is unhealthy itself.
-  return haveHelped ? (watchBroken(scope) ?? watchLeftDrained(scope)) : undefined;
+  return haveRevertsHelped ? (watchBroken(scope) ?? watchLeftDrained(scope)) : undefined;
 }
 
 function watchBroken(scope: RolloutScope): Decision | undefined {
@@ -89,10 +91,10 @@ function watchBroken(scope: RolloutScope): Decision | undefined {
 
 /** Verifies and uncordons a worker from an interrupted batch, because `continue` can't do so after a final failure. */
 function watchLeftDrained(scope: RolloutScope): Decision | undefined {
-  const isLeft = ({ name, isDrained, entry }: RolloutNode) =>
+  const isLeftDrained = ({ name, isDrained, entry }: RolloutNode) =>
     isDrained && openChangeOf(entry)?.before !== undefined && !scope.state.failures.has(name);
-  const left = idleNodes(scope).filter(isReachable).find(isLeft);
-  return left && { kind: "start", actions: [{ kind: "watch", node: left.name }] };
+  const drained = idleNodes(scope).filter(isReachable).find(isLeftDrained);
+  return drained && { kind: "start", actions: [{ kind: "watch", node: drained.name }] };
 }
 
 function isForCheck({ code, symptoms }: Failure): boolean {
@@ -105,7 +107,7 @@ function stop(failures: ReadonlyMap<string, Failure>, scope: RolloutScope, now: 
   const waits = hasCheck ? findBrokenChecks(scope).map(toWait) : [];
   if (waits.length > 0 && findOverdue(waits, scope, now) === undefined) return { kind: "wait", waits };
 
-  const main = hasCheck ? afterCheck(summarize(failures), waits[0]?.message) : summarize(failures);
+  const main = hasCheck ? withCheckOutcome(summarize(failures), waits[0]?.message) : summarize(failures);
   const reason = { ...main, message: [main.message, ...summarizeAffectedNodes(failures, scope)].join(". ") };
   return {
     kind: "stop",
@@ -136,7 +138,7 @@ function summarize(failures: ReadonlyMap<string, Failure>): Reason {
   return { code, message: others.length === 0 ? message : `${message}. ${others.join(", ")} failed too`, hint, log };
 }
 
-function afterCheck(reason: Reason, stillFailing: string | undefined): Reason {
+function withCheckOutcome(reason: Reason, stillFailing: string | undefined): Reason {
   if (stillFailing === undefined) {
     return {
       ...reason,

@@ -33,7 +33,7 @@ export function isRemedy({ node, disrupts }: NodeIntent, journal: Parameters<typ
   return isFixOf(node.name, journal) || (isRevertOf(node.name, journal) && !disrupts);
 }
 
-/** Checks whether the reboot of a revert waits for a failing check. See `awaitBeforeRevert`. */
+/** Checks whether the reboot of a revert waits for a failing check. See `waitsBeforeRevert`. */
 export const guardsRevert = (check: FailedCheck["check"] | undefined) => check?.onFailure !== "revert";
 
 const guardHint =
@@ -50,7 +50,7 @@ export function awaitBeforeRevert(scope: RolloutScope, now: number): readonly Wa
   if (checks === undefined) return awaitChecks(scope, { isDisruptive: true });
 
   const guards = checks.filter(({ check }) => guardsRevert(check));
-  if (guards.length === 0) return awaitMovedApps(scope, now);
+  if (guards.length === 0) return waitsForMovedApps(scope, now);
   return guards.map((failed) => ({ ...toWait(failed), hint: guardHint }));
 }
 
@@ -58,9 +58,10 @@ export function awaitBeforeRevert(scope: RolloutScope, now: number): readonly Wa
  * Returns the waits for the apps that the revert itself evicted.
  * A timeout ends the wait without a pause, because the apps may only recover once the revert is complete.
  */
-function awaitMovedApps(scope: RolloutScope, now: number): readonly Wait[] {
+function waitsForMovedApps(scope: RolloutScope, now: number): readonly Wait[] {
   const mayRecover = scope.state.apps?.filter(({ app, pod }) => !app.isOverdue && !awaitsRevert(pod?.node, scope));
   const waits = awaitApps(mayRecover);
+  // The timeout is applied here. The infinite timeout keeps the caller from pausing.
   return findOverdue(waits, scope, now) ? [] : waits.map((wait) => ({ ...wait, seconds: Number.POSITIVE_INFINITY }));
 }
 

@@ -101,10 +101,13 @@ export function isReachable({ observed }: RolloutNode): boolean {
   return observed.reading.kind === "read";
 }
 
-/** Checks for a talos-chatops cordon. The annotation alone isn't enough, because `kubectl uncordon` leaves it behind. */
+/**
+ * Checks for a talos-chatops cordon.
+ * The annotation alone isn't enough, because `kubectl uncordon` leaves it behind.
+ */
 export function hasOurCordon(observed: ObservedNode, { kubernetes }: ClusterObservation): boolean {
-  const known = findKubernetesNode(observed, kubernetes);
-  return known?.cordon !== undefined && known.unschedulable;
+  const kubernetesNode = findKubernetesNode(observed, kubernetes);
+  return kubernetesNode?.cordon !== undefined && kubernetesNode.unschedulable;
 }
 
 /** Names the nodes that an operation may uncordon. */

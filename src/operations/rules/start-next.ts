@@ -39,11 +39,13 @@ export function startNext({ next, running, capacity }: Queue, scope: RolloutScop
   const actions: ChangeAction[] = [];
 
   for (const node of next) {
+    // The latest observation didn't cover this node, so it has to wait for the next one.
     if (!scope.state.statuses.has(node.name)) break;
     if (!canRunConcurrently(node, together, capacity)) continue;
 
     const readiness = checkReadiness(node, together, scope, now);
     if (readiness.kind === "refuse") return { kind: "blame", nodes: [node.name], failure: readiness.reason };
+    // Start the nodes that are ready. A later decision deals with this node.
     if (readiness.kind !== "go" && actions.length > 0) break;
     if (readiness.kind !== "go") return holdBack(node, readiness, scope, now);
 
@@ -72,19 +74,19 @@ function checkReadiness(
   scope: RolloutScope,
   now: number,
 ): Readiness {
-  const progress = readStatus(node, scope, now);
-  const hasBegun = progress.kind === "go" && progress.status !== "pending";
-  if (hasBegun) return node.takesRunnerDown ? { kind: "hand-over" } : progress;
+  const taskReadiness = readStatus(node, scope, now);
+  const hasBegun = taskReadiness.kind === "go" && taskReadiness.status !== "pending";
+  if (hasBegun) return node.takesRunnerDown ? { kind: "hand-over" } : taskReadiness;
 
   // A drained node is finished first, because a pause would only throw its drain away.
   const { hold } = scope.state;
   if (hold && !node.task.unchanged && !node.isDrained) return holdOrAwaitApps(hold, scope);
-  if (progress.kind !== "go") return progress;
+  if (taskReadiness.kind !== "go") return taskReadiness;
 
   const result = preflightChecks(node, concurrent, scope, now);
   if (result.kind !== "go") return result;
   if (node.takesRunnerDown) return { kind: "hand-over" };
-  return needsBeforeJobs(node, scope) ? { kind: "run-before-jobs" } : progress;
+  return needsBeforeJobs(node, scope) ? { kind: "run-before-jobs" } : taskReadiness;
 }
 
 /**
@@ -118,7 +120,7 @@ function preflightChecks(
   if (state.checks === undefined && state.running.size > 0) return { kind: "wait", waits: [] };
 
   const forGates = gates.kind === "wait" ? gates.waits : [];
-  const waits = [...forGates, ...awaitRecovery(node, scope, now)];
+  const waits = [...forGates, ...waitsForRecovery(node, scope, now)];
   return waits.length === 0 ? gates : { kind: "wait", waits };
 }
 
@@ -127,7 +129,7 @@ function mayRemediate({ name, task }: RolloutNode<PlannedTask>, { plan, state, j
   return isRepair(state.cluster, name, plan.intent) || isRemedy(task.intent, journal);
 }
 
-function awaitRecovery(node: RolloutNode<PlannedTask>, scope: RolloutScope, now: number): readonly Wait[] {
+function waitsForRecovery(node: RolloutNode<PlannedTask>, scope: RolloutScope, now: number): readonly Wait[] {
   if (isRevertOf(node.name, scope.journal)) return awaitBeforeRevert(scope, now);
 
   const forApps = isDisruptive(node.task) ? awaitApps(scope.state.apps) : [];
@@ -142,8 +144,10 @@ function awaitRecovery(node: RolloutNode<PlannedTask>, scope: RolloutScope, now:
  */
 function needsBeforeJobs(node: RolloutNode<PlannedTask>, scope: RolloutScope): boolean {
   const { state } = scope;
-  const isCalmReboot = priorityOf(node, scope) !== "repair" && node.task.intent.disrupts && state.checks?.length === 0;
-  const mayLackPods = (mayRemediate(node, scope) && !isCalmReboot) || state.cluster.kubernetes.kind !== "read";
+  const isRebootWithPassingChecks =
+    priorityOf(node, scope) !== "repair" && node.task.intent.disrupts && state.checks?.length === 0;
+  const mayLackPods =
+    (mayRemediate(node, scope) && !isRebootWithPassingChecks) || state.cluster.kubernetes.kind !== "read";
   return state.awaitsBeforeJobs === true && !mayLackPods;
 }
 
@@ -187,6 +191,7 @@ function awaitBoot(
 
   const hasTime =
     bootSecondsLeft(entry.attempt?.disruption, plan.settings, now) > 0 || now - state.startedAt < resumeSeconds * 1000;
+  // The wait has no timeout of its own, because `hasTime` ends it.
   if (hasTime) return waitForAnswer(`${name} is still booting`, undefined, Number.POSITIVE_INFINITY);
   if (reading.kind === "read") return undefined;
 

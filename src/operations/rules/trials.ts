@@ -9,7 +9,9 @@ export function withTrial(trials: readonly Trial[], nodes: readonly NodeFields[]
   return [...trials, { ...origin, values: listValues(nodes, "wanted") }].slice(-maxTrials);
 }
 
-/** Drops the trial values that the default branch now has, so that a later commit can replace them without a conflict. */
+/**
+ * Drops the trial values that the default branch now has, so that a later commit can replace them without a conflict.
+ */
 export function withoutMerged(trials: readonly Trial[], nodes: readonly NodeFields[]): readonly Trial[] {
   const isMerged = (address: string, [id, value]: readonly [string, string]) => {
     const fields = nodes.find(({ node }) => node.address === address)?.fields;
@@ -18,8 +20,8 @@ export function withoutMerged(trials: readonly Trial[], nodes: readonly NodeFiel
 
   return trials.flatMap((trial) => {
     const values = Object.entries(trial.values).flatMap(([address, fields]) => {
-      const open = Object.entries(fields).filter((entry) => !isMerged(address, entry));
-      return open.length === 0 ? [] : [[address, Object.fromEntries(open)] as const];
+      const unmerged = Object.entries(fields).filter((entry) => !isMerged(address, entry));
+      return unmerged.length === 0 ? [] : [[address, Object.fromEntries(unmerged)] as const];
     });
     return values.length === 0 ? [] : { ...trial, values: Object.fromEntries(values) };
   });

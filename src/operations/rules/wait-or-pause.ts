@@ -14,7 +14,7 @@ import { isReachable, type RolloutNode, type RolloutScope } from "./rollout-scop
 export const waitForActions: Decision = { kind: "wait", waits: [] };
 
 /** The longest total wait, as a multiple of the timeout. Changing messages could otherwise restart it forever. */
-const maxLimits = 3;
+const maxTimeoutFactor = 3;
 
 /** Decides to wait until any wait times out. Then pauses, or blames the change if the obstacle means `harm`. */
 export function waitOrPause(waits: readonly Wait[], scope: RolloutScope, now: number): Decision {
@@ -25,7 +25,7 @@ export function waitOrPause(waits: readonly Wait[], scope: RolloutScope, now: nu
   const seconds = secondsOf(overdue, scope);
   const limit = hasLasted(overdue.message, seconds, scope, now)
     ? `Timed out after ${formatLimit(seconds)}`
-    : `The status kept changing, and the wait timed out after ${formatLimit(maxLimits * seconds)}`;
+    : `The status kept changing, and the wait timed out after ${formatLimit(maxTimeoutFactor * seconds)}`;
   return pause({ ...tooLong(`${describeWait(overdue)}. ${limit}`, overdue.hint), log: overdue.log }, scope);
 }
 
@@ -50,7 +50,7 @@ export function findOverdue(waits: readonly Wait[], scope: RolloutScope, now: nu
   return waits.find(
     (wait) =>
       hasLasted(wait.message, secondsOf(wait, scope), scope, now) ||
-      hasLasted(subjectOf(wait), maxLimits * secondsOf(wait, scope), scope, now),
+      hasLasted(subjectOf(wait), maxTimeoutFactor * secondsOf(wait, scope), scope, now),
   );
 }
 
@@ -73,8 +73,8 @@ export function pause(reason: Reason, scope: RolloutScope): Decision {
 
   const nodes = [...scope.nodes.values()];
   if (scope.state.cluster.kubernetes.kind !== "read") {
-    const unknown = nodes.filter((node) => mayHaveCordon(node, scope));
-    return pauseOrStop(reason, unknown, "kubernetes_unreachable");
+    const possiblyCordoned = nodes.filter((node) => mayHaveCordon(node, scope));
+    return pauseOrStop(reason, possiblyCordoned, "kubernetes_unreachable");
   }
 
   const cordoned = nodes.filter(({ hasCordon }) => hasCordon);

@@ -158,7 +158,8 @@ const roundFields = { nodes: texts, isRevert: z.optional(z.boolean()) };
 
 /** One rollout of a sync, such as the upgrade to one Talos version. */
 export const roundSchema = z.discriminatedUnion("kind", [
-  // `config` only applies the config. `nodes` installs the desired Talos, with the config unless that has its own round.
+  // `config` only applies the config.
+  // `nodes` installs the desired Talos, with the config unless that has its own round.
   storedObject({ kind: z.enum(["config", "nodes"]), ...roundFields }),
   // `talos` installs an intermediate version, such as 1.12 between 1.11 and 1.13.
   storedObject({
@@ -179,7 +180,7 @@ export const approvalSchema = storedObject({
   push: z.optional(z.int()),
   requester: storedObject({ login: z.string(), id: z.int() }),
   approvedBy: texts,
-  /** The cluster's approval settings when the approval was given, from `rulesOf`. */
+  /** The cluster's approval settings when the approval was given, from `serializeApprovalSettings`. */
   approvalSettings: z.string(),
   /**
    * Set if the sync workflow may resume the operation: a keyed hash of the nodes with their configs, secrets and

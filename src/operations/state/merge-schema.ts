@@ -21,7 +21,6 @@ const valuesSchema = z.record(z.string(), z.record(z.string(), z.string()));
 /** The values that a command on an open pull request applied. `requester` is a GitHub login. */
 const trialSchema = storedObject({ pullRequest: z.int(), requester: z.string(), values: valuesSchema });
 
-/** A change that has failed. */
 const failureSchema = storedObject({
   part: z.enum(["talos", "kubernetes", "config"]),
   values: valuesSchema,
@@ -31,7 +30,10 @@ const failureSchema = storedObject({
 
 export const lastAppliedSchema = storedObject({
   hashKeyId: z.string(),
-  /** The records by node address and then by field ID. Names aren't stable, because renaming a file renames its node. */
+  /**
+   * The records by node address and then by field ID.
+   * Names aren't stable, because renaming a file renames its node.
+   */
   nodes: z.record(z.string(), z.record(z.string(), fieldSchema)),
   failures: z.array(failureSchema),
   /** The trials are the only part that is also maintained without `onMerge: sync`. */

@@ -107,9 +107,9 @@ export function hasBeenChanged({ attempt, changedEarlier, sentConfigs }: NodeRec
 
 /** Checks whether the node is in the middle of a change. A node that has only pulled an image isn't. */
 export function isUnsettled(entry: NodeRecord): boolean {
-  const open = openChangeOf(entry);
-  if (open === undefined) return false;
+  const openChange = openChangeOf(entry);
+  if (openChange === undefined) return false;
 
-  const isInherited = open.before !== undefined && open.changeKind === undefined;
+  const isInherited = openChange.before !== undefined && openChange.changeKind === undefined;
   return isInherited || entry.attempt?.hasChanged === true || mayBeCordoned(entry);
 }

@@ -109,22 +109,22 @@ interface Revert {
   readonly before: Baseline | undefined;
 }
 
-const unfinished = ["pending", "handed-over", "changing", "failed", "reverted"] as const;
+const unfinishedPhases = ["pending", "handed-over", "changing", "failed", "reverted"] as const;
 
 /** The phases in which each event applies. In any other phase, the event is ignored. */
-const countsIn: Readonly<Record<NodeEvent["kind"], readonly NodePhase["kind"][] | "any">> = {
+const validPhasesByEvent: Readonly<Record<NodeEvent["kind"], readonly NodePhase["kind"][] | "any">> = {
   advance: "any",
   assign: "any",
   inherit: ["pending"],
   resume: "any",
-  "hand-over": unfinished,
-  begin: unfinished,
+  "hand-over": unfinishedPhases,
+  begin: unfinishedPhases,
   postpone: ["changing"],
   "extend-baseline": ["changing"],
   write: "any",
   written: ["changing"],
   outage: ["changing"],
-  complete: unfinished,
+  complete: unfinishedPhases,
   watched: "any",
   "checks-passed": ["stable"],
   reopen: "any",
@@ -151,11 +151,11 @@ export function newEntry(name: string, work: WorkName): NodeRecord {
 
 /** Returns a node's entry after an event. It is pure, and never throws. */
 export function transition(entry: NodeRecord, event: NodeEvent): NodeRecord {
-  const phases = countsIn[event.kind];
+  const phases = validPhasesByEvent[event.kind];
   if (phases !== "any" && !phases.includes(entry.phase.kind)) return entry;
 
   const { work } = entry.phase;
-  const open = openChangeOf(entry);
+  const openChange = openChangeOf(entry);
   switch (event.kind) {
     case "advance":
       return advance(entry, event.work);
@@ -171,7 +171,7 @@ export function transition(entry: NodeRecord, event: NodeEvent): NodeRecord {
       return resume({ ...entry, fault: "none", sentConfigs: event.sentConfigs }, event.afterStop, event.boot);
     case "hand-over":
       // The next run needs the baseline of an unverified change.
-      return open?.before ? entry : { ...entry, phase: { work, kind: "handed-over" } };
+      return openChange?.before ? entry : { ...entry, phase: { work, kind: "handed-over" } };
     case "begin":
       return begin(entry, event);
     case "postpone":
@@ -182,13 +182,13 @@ export function transition(entry: NodeRecord, event: NodeEvent): NodeRecord {
         verified: event.earlier.verified,
       };
     case "extend-baseline":
-      return { ...entry, phase: { ...open, work, kind: "changing", before: event.before } };
+      return { ...entry, phase: { ...openChange, work, kind: "changing", before: event.before } };
     case "write":
       return write(entry, event);
     case "written":
       // Only a successful `confirm` proves that the try mode timer was canceled.
       if (event.step !== "confirm") return entry;
-      return { ...entry, phase: { ...open, work, kind: "changing", revertsAt: undefined } };
+      return { ...entry, phase: { ...openChange, work, kind: "changing", revertsAt: undefined } };
     case "outage":
       return withoutDisruption(entry, event.step);
     case "complete":
@@ -260,6 +260,7 @@ function resume(entry: NodeRecord, afterStop: boolean, boot: string | undefined)
 
 function begin(entry: NodeRecord, { changeKind, before, changedFields = [] }: Begin): NodeRecord {
   const phase = { work: entry.phase.work, kind: "changing", changeKind } as const;
+  // Forget the verified boot ID, so that a reboot for this change doesn't count as unexpected.
   const verified = entry.verified && { ...entry.verified, boot: undefined };
   if (before === undefined) return { ...entry, verified, phase: { ...openChangeOf(entry), ...phase } };
   return { ...entry, verified, changedFields, revertible: undefined, phase: { ...phase, before } };
@@ -267,7 +268,8 @@ function begin(entry: NodeRecord, { changeKind, before, changedFields = [] }: Be
 
 function write(entry: NodeRecord, { step, at, first, sends, revertsAt }: Write): NodeRecord {
   const { phase, attempt, sentConfigs } = entry;
-  // A resumed sync can apply a config in the round that has upgraded the node. The upgrade stays if the config is reverted.
+  // A resumed sync can apply a config in the round that has upgraded the node.
+  // The upgrade stays if the config is reverted.
   const followsUpgrade = first !== undefined && first.image === undefined && attempt?.hasInstalled === true;
   return {
     ...entry,
@@ -312,10 +314,13 @@ function watched(entry: NodeRecord, boot: string | undefined, hasTask: boolean):
   return { ...entry, verified, phase: hasTask ? { work, kind: "pending" } : { work, kind: "stable", before } };
 }
 
-/** Marks the node as failed. A finished change or a revert keeps its phase, so that `continue` doesn't repeat the change. */
+/**
+ * Marks the node as failed.
+ * A finished change or a revert keeps its phase, so that `continue` doesn't repeat the change.
+ */
 function fail(entry: NodeRecord): NodeRecord {
   const { kind, work } = entry.phase;
-  const isUnfinished = unfinished.some((candidate) => candidate === kind);
+  const isUnfinished = unfinishedPhases.some((candidate) => candidate === kind);
   return {
     ...entry,
     fault: "failed",
@@ -327,6 +332,7 @@ function revert(entry: NodeRecord, { cause, failure, before }: Revert): NodeReco
   const phase = { ...openChangeOf(entry), work: entry.phase.work, kind: "reverting", cause, failure, before } as const;
   // Record the reboot of a change from an earlier round, because a revert may only reboot if the change did.
   const hasEarlierReboot = entry.revertible?.hasRebooted && !mayHaveRebooted(entry);
+  // The time of that reboot is unknown. With 0, its boot timeout has long expired.
   const attempt = hasEarlierReboot ? withStep(entry.attempt, "reboot", 0) : entry.attempt;
   return { ...entry, phase, attempt, revertible: undefined };
 }

@@ -27,7 +27,8 @@ export interface PlannedTask {
 
 /**
  * How far a task has come, as the node shows it.
- * - `pending`: the change isn't active, although the node may be drained, or have the image installed. The task starts over.
+ * - `pending`: the change isn't active, although the node may be drained, or have the image installed. The task starts
+ *   over.
  * - `started`: the change was made, but the task has to finish it, such as by confirming a config, or by reporting that
  *   Talos has rolled an upgrade back.
  * - `done`: only the uncordon and the verification may be left.

@@ -25,26 +25,29 @@ export interface UpgradeTarget extends NodeTarget, Pick<InstallRecord, "isFromCo
 const installerMs = 60_000;
 
 /** Runs the installer, at most once per boot, and records its start and its result on the node. */
-export async function installOnce(context: StepContext, before: NodeFacts, target: UpgradeTarget, pinned: string) {
+export async function installOnce(context: StepContext, before: NodeFacts, target: UpgradeTarget, pinnedImage: string) {
   const { node, ports, limits, signal } = context;
   await context.write("install", async () => {
     const facts = await readSameBoot(context, before);
-    if (pendingInstall(facts) !== undefined) throw bootChanged(context);
+    if (pendingInstall(facts) !== undefined) throw bootChangedError(context);
 
     await context.holdLock();
     const record = await recordStart(context, facts, target, "started");
     await withTimeout(`Installing on ${node.name}`, context, limits.installSeconds, (signal) =>
-      ports.nodeControl.installImage(node, pinned, { signal }),
+      ports.nodeControl.installImage(node, pinnedImage, { signal }),
     );
 
     // Set the fallback first. machined overwrites META from memory, so saving the record would erase the fallback that
     // the installer wrote. See Talos v1.13.9, internal/pkg/meta/meta.go.
-    await setFallback(context, true);
+    await setFallback(context, { enabled: true });
     await ports.nodeControl.recordInstall(node, { ...record, state: "installed" }, { signal });
   });
 }
 
-/** Records an install before it starts. */
+/**
+ * Records an install on the node before it starts, so that a later run finds an interrupted install.
+ * @param state `at-once` if one Talos call both installs and reboots, otherwise `started`
+ */
 export async function recordStart(
   context: StepContext,
   { version, schematicId, entry, bootId }: NodeFacts,
@@ -52,7 +55,7 @@ export async function recordStart(
   state: "started" | "at-once",
 ): Promise<InstallRecord> {
   const { node, ports, clock, signal } = context;
-  if (bootId === undefined) throw bootChanged(context);
+  if (bootId === undefined) throw bootChangedError(context);
 
   const record = {
     version: target.version,
@@ -97,7 +100,7 @@ export async function awaitInstaller(context: StepContext, before: NodeFacts, pe
 export async function rebootIntoDefault(context: StepContext, mode: RebootMode): Promise<void> {
   const { node, ports, signal } = context;
   await context.write("reboot", async () => {
-    await setFallback(context, true);
+    await setFallback(context, { enabled: true });
     await ports.nodeControl.reboot(node, mode, { signal });
   });
 }
@@ -111,20 +114,22 @@ export async function rebootIntoDefault(context: StepContext, mode: RebootMode):
 export async function switchEntry(context: StepContext, { fallbackPending }: NodeFacts): Promise<void> {
   const { node, ports, signal } = context;
   await context.write("rollback", async () => {
-    await setFallback(context, true);
+    await setFallback(context, { enabled: true });
     try {
       await ports.nodeControl.rollback(node, { signal });
     } catch (error) {
+      // Remove our fallback only after a definite refusal. After any other error, the node may be rebooting.
       const isRefused = error instanceof UserError && error.code === "operation_refused";
-      if (isRefused && !fallbackPending) await setFallback(context, false);
+      if (isRefused && !fallbackPending) await setFallback(context, { enabled: false });
       throw error;
     }
   });
 }
 
-async function setFallback(context: StepContext, isOn: boolean): Promise<void> {
+/** Sets or removes the fallback. The second check of the lock protects the caller's next write. */
+async function setFallback(context: StepContext, { enabled }: { readonly enabled: boolean }): Promise<void> {
   await context.holdLock();
-  await context.ports.nodeControl.setFallback(context.node, isOn, { signal: context.signal });
+  await context.ports.nodeControl.setFallback(context.node, enabled, { signal: context.signal });
   await context.holdLock();
 }
 
@@ -138,11 +143,11 @@ export async function readSameBoot(context: StepContext, before: NodeFacts): Pro
   const { node, ports, signal } = context;
   const read = async () => factsOf(node, await ports.probes.nodes.observe(node, { signal }));
   const facts = await retry(read, context, apiSeconds);
-  if (facts.bootId !== before.bootId) throw bootChanged(context);
+  if (facts.bootId !== before.bootId) throw bootChangedError(context);
   return facts;
 }
 
-function bootChanged({ node }: StepContext): UserError {
+function bootChangedError({ node }: StepContext): UserError {
   return new UserError(`Cannot change the boot entries of ${node.name}: it rebooted or ran an installer just now`, {
     code: "node_busy",
     hint: "Run `continue` when it is ready.",

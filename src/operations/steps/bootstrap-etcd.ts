@@ -44,6 +44,7 @@ export async function bootstrapEtcd(
 ): Promise<boolean> {
   const node = firstControlPlane(execution.nodes);
   let isSent = false;
+  // Returns a reason to try again, or undefined when etcd has been bootstrapped.
   const attempt = async () => {
     const start = await confirmStart(execution);
     if (start.kind === "started") return undefined;
@@ -77,6 +78,7 @@ async function confirmStart(execution: Execution): Promise<EtcdStart> {
   if (first.kind !== "waiting") return first;
 
   const kubernetes = await execution.ports.probes.kubernetes.observe(execution);
+  // Read the nodes again, because etcd may have been bootstrapped while Kubernetes was being read.
   const start = await observeStart(execution);
   if (start.kind !== "waiting" || kubernetes.kind !== "read") return start;
 
@@ -90,8 +92,8 @@ const receiptSeconds = 60;
 
 /** Checks whether a bootstrap call whose response was lost has started etcd. Such a call is never retried. */
 async function wasReceived(error: unknown, execution: Execution): Promise<boolean> {
-  const isUnanswered = error instanceof UserError && (error.code === "unreachable" || error.code === "timeout");
-  if (!isUnanswered) return false;
+  const isResponseLost = error instanceof UserError && (error.code === "unreachable" || error.code === "timeout");
+  if (!isResponseLost) return false;
 
   const isStarted = async () => {
     const { kind } = await observeStart(execution);
@@ -125,6 +127,7 @@ export async function findEtcdStart(
  *
  * The state `Preparing` alone is ambiguous: a member also has it right after a reboot, and a bootstrapped node has it
  * while pulling the etcd image.
+ * See Talos v1.13.9, internal/app/machined/pkg/system/service_runner.go.
  */
 async function startOf(observed: ObservedNode, machines: MachineProbe, abortable: Abortable): Promise<EtcdStart> {
   const { node, reading } = observed;

@@ -69,8 +69,8 @@ export async function uncordonCurrentNode(context: WaitContext): Promise<void> {
 export async function afterFailure(context: NodeContext, error: unknown): Promise<unknown> {
   if (context.kubernetesName === undefined) return error;
 
-  const hasHadItsTime = findUnhealthy(error)?.code === "node_timeout";
-  if (!hasHadItsTime) await uncordonIfHealthy(context);
+  const hasAlreadyTimedOut = findUnhealthy(error)?.code === "node_timeout";
+  if (!hasAlreadyTimedOut) await uncordonIfHealthy(context);
   if (!(error instanceof UserError)) return error;
 
   const message = [error.message, ...(await describeInstall(context))].join(". ");
@@ -146,10 +146,10 @@ async function requireEtcdStatus(context: NodeContext): Promise<EtcdFacts | unde
 
   const facts = (await read()) ?? (await readAgain());
   if (facts !== undefined) return facts.etcd;
-  throw leaderUnknown(node.name);
+  throw leaderUnknownError(node.name);
 }
 
-function leaderUnknown(name: string): UserError {
+function leaderUnknownError(name: string): UserError {
   return new UserError(`Cannot check whether ${name} leads etcd: the node is unreachable`, {
     code: "unreachable",
     hint: "Run `continue` when the node is reachable again.",
@@ -158,17 +158,17 @@ function leaderUnknown(name: string): UserError {
 
 async function waitForLeader(context: StepContext, detail: Detail): Promise<void> {
   const { node, ports, signal } = context;
-  let isSilent = false;
+  let wasLastReadUnreachable = false;
   const read = async () => {
     const reading = await ports.probes.nodes.observe(node, { signal });
-    isSilent = reading.kind === "problem";
+    wasLastReadUnreachable = reading.kind === "problem";
     const etcd = etcdOf({ node, reading });
     const hasMoved = etcd !== undefined && etcd.leaderId !== etcd.memberId && hasLeader(etcd);
     return hasMoved ? etcd : undefined;
   };
 
   const moved = await poll(read, context, electionSeconds);
-  if (isSilent) throw leaderUnknown(node.name);
+  if (wasLastReadUnreachable) throw leaderUnknownError(node.name);
   if (moved === undefined) {
     const message = `${node.name} still leads etcd after ${electionSeconds} seconds`;
     throw new UserError(message, { code: "node_timeout", hint: "Run `etcd status` to check the other members." });

@@ -1,4 +1,9 @@
-/** Drains a cordoned node by evicting its pods. Blocked pods are deleted only if the approved policy selects them. */
+/**
+ * Drains a cordoned node by evicting its pods. Blocked pods are deleted only if the approved policy selects them.
+ *
+ * Each round of `evictAll` lists the node's pods, updates the map `leaving`, and sends the evictions that are due. When
+ * the map is empty, a *scan* refills it from the list. The drain is done when a scan finds nothing to evict.
+ */
 
 import pMap from "p-map";
 import { adviseOnBlocked } from "../../health/advise-on-blocked.ts";
@@ -36,11 +41,11 @@ export interface DrainPorts extends DrainExceptions {
 const concurrency = 8;
 /** How often to scan for pods to evict. The first scan can miss pods that were bound just before the cordon. */
 const maxScans = 3;
-const listing = { firstMs: 25, factor: 1.6, maxMs: 2_000 };
-const backOff = { firstMs: 1_000, factor: 2, maxMs: 15_000 };
+const listBackOff = { firstMs: 25, factor: 1.6, maxMs: 2_000 };
+const evictionBackOff = { firstMs: 1_000, factor: 2, maxMs: 15_000 };
 const maxRetrySeconds = 60;
 /** How long to wait before repeating an accepted eviction whose pod isn't terminating. */
-const grantedMs = 10_000;
+const repeatEvictionMs = 10_000;
 
 /**
  * Evicts the pods of a cordoned node, and waits until they are gone.
@@ -78,7 +83,7 @@ interface Drain extends DrainPorts, Abortable {
 async function evictAll(drain: Drain): Promise<Drained> {
   const { leaving, evicted, deleted, budgets = [], clock, control, signal } = drain;
 
-  for (let round = 0; ; round++) {
+  for (let idleRounds = 0; ; idleRounds++) {
     const pods = await retry(() => control.podsOn(drain.nodeName, { signal }), drain);
     const listedAt = clock.now();
     updateLeaving(pods, drain);
@@ -87,12 +92,13 @@ async function evictAll(drain: Drain): Promise<Drained> {
 
     const next = nextToLeave(entriesOf(drain), budgets);
     const due = next.filter(({ pod, nextAt }) => !pod.deleting && nextAt <= clock.now());
-    if (due.length > 0) round = 0;
+    if (due.length > 0) idleRounds = 0;
     await pMap(due, (entry) => evict(entry, drain), { concurrency });
 
     report(describeDrain(entriesOf(drain)), drain);
-    if (listedAt >= deadline(drain)) await deleteOrGiveUp(pods, drain);
-    await sleep(delay(round, listing), drain);
+    // Time out only on a list from after the deadline, because the pods may have left since an earlier list.
+    if (listedAt >= deadline(drain)) await deleteBlockedOrFail(pods, drain);
+    await sleep(delay(idleRounds, listBackOff), drain);
   }
 }
 
@@ -135,14 +141,14 @@ function addNewPods(pods: readonly KubernetesPod[], drain: Drain): readonly Rema
   for (const pod of pods) {
     const state = pod.deleting ? "found-terminating" : "untouched";
     const entry = updateLeavingPod({ pod, state, tries: 0, nextAt: 0 }, pod, drain.clock.now());
-    const why = whyRemaining(pod, drain) ?? whyPassedOver(entry, drain);
+    const why = whyRemaining(pod, drain) ?? whySkipped(entry, drain);
     if (why !== undefined) staying.push({ ...nameOf(pod), why });
     else drain.leaving.set(pod.uid, entry);
   }
   return staying;
 }
 
-function whyPassedOver(entry: LeavingPod, drain: Drain): RemainingPod["why"] | undefined {
+function whySkipped(entry: LeavingPod, drain: Drain): RemainingPod["why"] | undefined {
   const { pod } = entry;
   if (drain.stuck.has(pod.uid) || isStuck(entry, drain.clock.now(), drain.seconds)) return "stuck";
 
@@ -154,24 +160,29 @@ function whyPassedOver(entry: LeavingPod, drain: Drain): RemainingPod["why"] | u
 
 async function evict(entry: LeavingPod, drain: Drain): Promise<void> {
   const { leaving, control, clock, signal } = drain;
-  const answer = await retry(() => drain.holdLock().then(() => control.evict(entry.pod, { signal })), drain);
-  leaving.set(entry.pod.uid, afterEviction(entry, answer, clock.now()));
+  const response = await retry(() => drain.holdLock().then(() => control.evict(entry.pod, { signal })), drain);
+  leaving.set(entry.pod.uid, afterEviction(entry, response, clock.now()));
 
   // Only the first accepted eviction is progress. Otherwise a pod that ignores them would keep the drain going.
-  if (answer.kind !== "blocked" && entry.state !== "evicted") drain.progressAt = clock.now();
+  if (response.kind !== "blocked" && entry.state !== "evicted") drain.progressAt = clock.now();
 }
 
 /** Deletes the blocked pods, and restarts the timeout. @throws UserError `drain_blocked` if that isn't allowed */
-async function deleteOrGiveUp(pods: readonly KubernetesPod[], drain: Drain): Promise<void> {
+async function deleteBlockedOrFail(pods: readonly KubernetesPod[], drain: Drain): Promise<void> {
   const { leaving, budgets = [], control, clock, signal } = drain;
   const next = nextToLeave(entriesOf(drain), budgets);
   const decision = decideAfterTimeout(next, drain.delete ?? []);
-  if (decision.kind === "give-up") throw timedOut(decision.blocked, pods, drain);
+  if (decision.kind === "give-up") throw timeoutError(decision.blocked, pods, drain);
 
   drain.progressAt = clock.now();
   for (const entry of decision.pods) {
     await retry(() => drain.holdLock().then(() => control.deletePod(entry.pod, { signal })), drain);
-    leaving.set(entry.pod.uid, { ...entry, state: "evicted", wasDeleted: true, nextAt: clock.now() + grantedMs });
+    leaving.set(entry.pod.uid, {
+      ...entry,
+      state: "evicted",
+      wasDeleted: true,
+      nextAt: clock.now() + repeatEvictionMs,
+    });
   }
 }
 
@@ -188,7 +199,7 @@ async function retry<Value>(call: () => Promise<Value>, drain: Drain): Promise<V
     }
 
     report("Kubernetes is unreachable", drain);
-    await sleep(backOff.firstMs, drain);
+    await sleep(evictionBackOff.firstMs, drain);
   }
 }
 
@@ -196,10 +207,10 @@ const terminationHint =
   "Find out why the pods aren't terminating with `kubectl describe pod`, or raise `operations.drainTimeout`. " +
   "To proceed without waiting for terminating pods whose grace period has ended, run `continue`.";
 
-function timedOut(blocked: readonly LeavingPod[], pods: readonly KubernetesPod[], drain: Drain): UserError {
+function timeoutError(blocked: readonly LeavingPod[], pods: readonly KubernetesPod[], drain: Drain): UserError {
   const { nodeName, seconds, budgets = [], exclude } = drain;
-  const left = nextToLeave(entriesOf(drain), budgets).map(describeLeaving);
-  const message = `Cannot drain ${nodeName}: ${left.join("; ")} (no progress for ${seconds} s)`;
+  const remaining = nextToLeave(entriesOf(drain), budgets).map(describeLeaving);
+  const message = `Cannot drain ${nodeName}: ${remaining.join("; ")} (no progress for ${seconds} s)`;
 
   const blockedPods = blocked.map(({ pod }) => pod);
   const hint = blocked.length > 0 ? adviseOnBlocked(blockedPods, { pods, budgets, exclude }) : terminationHint;
@@ -220,16 +231,17 @@ function report(detail: string, drain: Drain): void {
 }
 
 /** Returns a pod's new state, with the earliest time for another eviction. */
-function afterEviction(entry: LeavingPod, answer: Eviction, now: number): LeavingPod {
-  if (answer.kind !== "blocked") return { ...entry, state: "evicted", nextAt: now + grantedMs };
+function afterEviction(entry: LeavingPod, response: Eviction, now: number): LeavingPod {
+  if (response.kind !== "blocked") return { ...entry, state: "evicted", nextAt: now + repeatEvictionMs };
 
   const { tries } = entry;
-  const { budget, hasSeveralBudgets, retryAfterSeconds = 0 } = answer;
-  const waitMs = retryAfterSeconds > 0 ? Math.min(retryAfterSeconds, maxRetrySeconds) * 1000 : delay(tries, backOff);
+  const { budget, hasSeveralBudgets, retryAfterSeconds = 0 } = response;
+  const waitMs =
+    retryAfterSeconds > 0 ? Math.min(retryAfterSeconds, maxRetrySeconds) * 1000 : delay(tries, evictionBackOff);
   return { ...entry, state: "blocked", tries: tries + 1, nextAt: now + waitMs, budget, hasSeveralBudgets };
 }
 
-function delay(round: number, { firstMs, factor, maxMs }: typeof listing): number {
+function delay(round: number, { firstMs, factor, maxMs }: typeof listBackOff): number {
   return Math.min(maxMs, firstMs * factor ** round);
 }
 

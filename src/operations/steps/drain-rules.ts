@@ -5,7 +5,7 @@ import type { DisruptionBudget, KubernetesPod } from "../../health/observation.t
 import { isBlocked, type LeavingPod } from "../execution/drain-pods.ts";
 
 /**
- * The owner kinds whose pods can be evicted ahead of other pods. `Cluster` belongs to CloudNativePG.
+ * The owner kinds whose pods can be evicted ahead of others: `undefined` is no owner, and `Cluster` is CloudNativePG.
  * Other operators, such as Longhorn, only lift their disruption budget after the other pods are gone.
  */
 const independentOwners = new Set([undefined, "ReplicaSet", "StatefulSet", "Cluster"]);
@@ -16,14 +16,14 @@ const independentOwners = new Set([undefined, "ReplicaSet", "StatefulSet", "Clus
  * Pods whose budgets allow no eviction go first, so that a drain that can't finish disturbs no other pod.
  */
 export function nextToLeave(leaving: readonly LeavingPod[], budgets: readonly DisruptionBudget[]) {
-  const isGuarded = (pod: KubernetesPod) => {
-    const [budget, second] = budgets.filter((candidate) => covers(candidate, pod));
-    return budget?.disruptionsAllowed === 0 || second !== undefined;
+  const isBlockedByBudget = (pod: KubernetesPod) => {
+    const [budget, secondBudget] = budgets.filter((candidate) => covers(candidate, pod));
+    return budget?.disruptionsAllowed === 0 || secondBudget !== undefined;
   };
 
   const first = leaving
     .filter(({ pod, state }) => state !== "evicted" && !pod.deleting && independentOwners.has(pod.owner))
-    .filter(({ pod }) => isGuarded(pod));
+    .filter(({ pod }) => isBlockedByBudget(pod));
   return first.length > 0 ? first : leaving;
 }
 
@@ -63,10 +63,10 @@ export type AfterTimeout =
  * @param selectors label selectors for the pods that may be deleted
  */
 export function decideAfterTimeout(leaving: readonly LeavingPod[], selectors: readonly string[]): AfterTimeout {
-  const causes = leaving.filter(({ pod }) => !findBudgetOperator(pod)?.waitsForVolumes);
-  const blocked = (causes.length > 0 ? causes : leaving).filter(isBlocked);
+  const notWaitingForVolumes = leaving.filter(({ pod }) => !findBudgetOperator(pod)?.waitsForVolumes);
+  const blocked = (notWaitingForVolumes.length > 0 ? notWaitingForVolumes : leaving).filter(isBlocked);
 
-  const kept = blocked.filter(({ pod, wasDeleted }) => wasDeleted || !matchesAny(selectors, pod));
-  if (blocked.length > 0 && kept.length === 0) return { kind: "delete", pods: blocked };
-  return { kind: "give-up", blocked: kept };
+  const undeletable = blocked.filter(({ pod, wasDeleted }) => wasDeleted || !matchesAny(selectors, pod));
+  if (blocked.length > 0 && undeletable.length === 0) return { kind: "delete", pods: blocked };
+  return { kind: "give-up", blocked: undeletable };
 }

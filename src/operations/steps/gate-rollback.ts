@@ -49,17 +49,19 @@ async function gateConfig(
   bytes: Uint8Array,
   before: Baseline | undefined,
 ): Promise<readonly GateFinding[]> {
-  const known = previousSystem(facts)?.version;
+  const recordedVersion = previousSystem(facts)?.version;
   const config = parseMachineConfig(new TextDecoder().decode(bytes), { file: `the config of ${node.name}` });
   const version = versionAfterRollback(facts);
-  const entry = known === undefined ? `may be Talos ${version.slice(1, -2)}` : `is ${known}`;
+  const assumedMinor = version.slice("v".length, -".0".length);
+  const entryDescription = recordedVersion === undefined ? `may be Talos ${assumedMinor}` : `is ${recordedVersion}`;
 
   const pinsEtcd = valuesAt(config, "cluster.etcd.image").length > 0;
   if (!pinsEtcd && isEtcdTooOld(version, facts)) {
-    const reason = `its other boot entry ${entry}, whose etcd is too old for the data`;
+    const reason = `its other boot entry ${entryDescription}, whose etcd is too old for the data`;
     return [{ ...refusal(node, reason), hint: pinEtcdHint }];
   }
 
+  // The older Talos has run this exact config. The etcd check must come first, because the data may have changed since.
   if (sha256(bytes) === before?.config) return [];
 
   const errors = await findUnreadableParts(config, { on: version, writtenFor: facts.version });
@@ -67,7 +69,7 @@ async function gateConfig(
 
   return [
     {
-      ...refusal(node, `its other boot entry ${entry}, which can't read its config`),
+      ...refusal(node, `its other boot entry ${entryDescription}, which can't read its config`),
       evidence: errors.map(({ message }) => message),
       hint: "Apply a config that the older Talos can read, then run `<command>`.",
     },

@@ -13,18 +13,19 @@ export function noteUntested(probeTargets: readonly ProbeResult[], { progress, i
 
 /**
  * Adds a note for the probes that won't run after a change. Test pod probes are reported separately.
- * @param lacking the probes that the node didn't pass before the change
+ * @param notPassing the probes that the node didn't pass before the change
  * @param withoutRoute the probes for which the runner has no network route
  */
 export function noteLeftOut(
-  lacking: readonly ProbeResult[],
+  notPassing: readonly ProbeResult[],
   withoutRoute: readonly ProbeTarget[],
   execution: Execution,
 ): void {
   // The plan already lists the pods that are down.
-  const isUntold = ({ probe, state }: ProbeResult) => !probe.podChecks && (probe.use !== "change" || state !== "fails");
-  const explained = lacking
-    .filter(isUntold)
+  const needsNote = ({ probe, state }: ProbeResult) =>
+    !probe.podChecks && (probe.use !== "change" || state !== "fails");
+  const explained = notPassing
+    .filter(needsNote)
     .map((one) => ({ ...one, whyUntested: one.whyUntested ?? whyLeftOut(one) }));
   noteUntested([...withoutRoute.map((one) => ({ ...one, ...noRoute })), ...explained], execution);
 }

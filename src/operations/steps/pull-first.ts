@@ -55,13 +55,13 @@ interface Failure {
  */
 async function pullAll(pulls: readonly ImagePull[], execution: Execution, failures: Failure[], detail: Detail) {
   let count = 0;
-  const tried = new Set<string>();
+  const startedImages = new Set<string>();
   const attempt = async (pull: ImagePull, position: number) => {
     if (failures.length > 0 || checkStop(execution)) return;
 
-    const isTried = tried.has(pull.image);
-    tried.add(pull.image);
-    if (isTried && (await execution.reasonToPause?.({ disrupts: true, isMidStep: true }))) return;
+    const isImageStartedElsewhere = startedImages.has(pull.image);
+    startedImages.add(pull.image);
+    if (isImageStartedElsewhere && (await execution.reasonToPause?.({ disrupts: true, isMidStep: true }))) return;
 
     try {
       await pullOne(pull, execution);
@@ -84,7 +84,7 @@ export async function pullOne(pull: ImagePull, execution: Execution): Promise<vo
 
   await pullWithRetries({ node, image, seconds: cluster.operations.installSeconds }, execution, async (signal) => {
     await journal.hold(execution);
-    await ports.nodeControl.pullImage(node, image, { signal, store }).catch(skipUnable);
+    await ports.nodeControl.pullImage(node, image, { signal, store }).catch(ignoreUnsupportedOrUnreachable);
   });
   pulled.add(keyOf(pull));
 }
@@ -94,4 +94,4 @@ export async function pullOne(pull: ImagePull, execution: Execution): Promise<vo
  *
  * The rollout decides how long to wait for an unreachable node.
  */
-const skipUnable = ignoreCodes("operation_unsupported", "unreachable");
+const ignoreUnsupportedOrUnreachable = ignoreCodes("operation_unsupported", "unreachable");

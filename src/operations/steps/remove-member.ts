@@ -18,13 +18,13 @@ export async function removeMember(context: WaitContext, member: EtcdMember | un
   if (member === undefined) {
     // A missing member only proves that the node has left if etcd could be read.
     if (context.observation.nodes.some(etcdOf)) return;
-    throw noPeer(context.node);
+    throw noPeerError(context.node);
   }
 
   const { ports, signal } = context;
   const isListed = (members: readonly EtcdMember[]) => members.some(({ id }) => id === member.id);
   const before = await readMembers(context);
-  if (before === undefined) throw noPeer(context.node);
+  if (before === undefined) throw noPeerError(context.node);
   if (!isListed(before)) return context.skip("leave-etcd", `it left; ${before.length} members remain`);
 
   await context.write("leave-etcd", async (detail) => {
@@ -37,7 +37,7 @@ export async function removeMember(context: WaitContext, member: EtcdMember | un
       return members === undefined || isListed(members) ? undefined : members.length;
     };
     const remaining = await poll(countRemaining, context, removalSeconds);
-    if (remaining === undefined) throw stillThere(context.node);
+    if (remaining === undefined) throw stillListedError(context.node);
     detail(`${remaining} members remain`);
   });
 }
@@ -76,14 +76,14 @@ async function readMembers(context: WaitContext): Promise<readonly EtcdMember[] 
   return etcdSources((await observePeers(context)).nodes).find(({ facts }) => facts.members)?.facts.members;
 }
 
-function noPeer({ name }: Node): UserError {
+function noPeerError({ name }: Node): UserError {
   return new UserError(`Cannot determine whether ${name} left etcd: no other member is reachable`, {
     code: "operation_refused",
     hint: `Run \`etcd status\`. If ${name} is still a member, remove it with talosctl etcd remove-member.`,
   });
 }
 
-function stillThere({ name }: Node): UserError {
+function stillListedError({ name }: Node): UserError {
   return new UserError(`etcd still lists ${name} after its removal`, {
     code: "node_timeout",
     hint: "Run `etcd status`.",
@@ -94,8 +94,10 @@ function stillThere({ name }: Node): UserError {
 export function memberOf({ nodes }: ClusterObservation, node: Node): EtcdMember | undefined {
   const sources = etcdSources(nodes);
   const reported = sources.find((source) => source.node.name === node.name)?.facts;
-  const others = new Set(sources.flatMap((source) => (source.node.name === node.name ? [] : [source.facts.memberId])));
-  const members = sources.flatMap(({ facts }) => facts.members ?? []).filter(({ id }) => !others.has(id));
+  const idsOfOtherNodes = new Set(
+    sources.flatMap((source) => (source.node.name === node.name ? [] : [source.facts.memberId])),
+  );
+  const members = sources.flatMap(({ facts }) => facts.members ?? []).filter(({ id }) => !idsOfOtherNodes.has(id));
 
   // Trust the id that the node reports. Without one, try the most reliable match first.
   if (reported !== undefined) return members.find(({ id }) => id === reported.memberId);
@@ -103,12 +105,12 @@ export function memberOf({ nodes }: ClusterObservation, node: Node): EtcdMember 
     members.find(({ hostname }) => hostname.toLowerCase() === node.name.toLowerCase()) ??
     members.find((member) => hasPeerAddress(member, node)) ??
     members.find(
-      ({ hostname }) => firstLabel(hostname) === firstLabel(node.name) && !isOfAnother(hostname, node, nodes),
+      ({ hostname }) => firstLabel(hostname) === firstLabel(node.name) && !matchesAnotherNode(hostname, node, nodes),
     )
   );
 }
 
 /** Checks whether the hostname could belong to another node. Two node names can differ in their domain alone. */
-function isOfAnother(hostname: string, { name }: Node, nodes: ClusterObservation["nodes"]): boolean {
+function matchesAnotherNode(hostname: string, { name }: Node, nodes: ClusterObservation["nodes"]): boolean {
   return nodes.some(({ node }) => node.name !== name && firstLabel(node.name) === firstLabel(hostname));
 }

@@ -33,7 +33,7 @@ export function rollbackNode(node: Node, facts: NodeFacts | undefined): NodeTask
     status: async (view) => status(view),
     run: async (context) => {
       const before = factsOf(node, context.reading);
-      if (status(context) === "started") throw await afterFailure(context, sameVersionAgain(node, before));
+      if (status(context) === "started") throw await afterFailure(context, sameVersionError(node, before));
       await requireSafe(context, before);
       await rollBack(context, before);
     },
@@ -53,8 +53,8 @@ function summarize(facts: NodeFacts | undefined): string {
 function status(view: NodeView): TaskStatus {
   const { reading, entry } = view;
   if (reading.kind !== "read" || !rebootedSince(view)) return "pending";
-  const ran = parseBootedSystem(entry?.attempt?.start?.system);
-  if (!runsSystem(reading.facts, ran)) return "done";
+  const systemBefore = parseBootedSystem(entry?.attempt?.start?.system);
+  if (!runsSystem(reading.facts, systemBefore)) return "done";
 
   // Discarding a staged upgrade keeps the version.
   const { install } = reading.facts;
@@ -79,6 +79,7 @@ async function requireSafe(context: WaitContext, facts: NodeFacts): Promise<void
 
 async function rollBack(context: NodeContext, before: NodeFacts): Promise<void> {
   const { node } = context;
+  // Discarding a staged upgrade must boot the running system again. Any other rollback must boot a different one.
   const target = pendingInstall(before)?.previous;
   await disruptNode(context, {
     afterDrain: async () => {
@@ -87,14 +88,18 @@ async function rollBack(context: NodeContext, before: NodeFacts): Promise<void> 
     act: () => switchEntry(context, before),
     wait: () =>
       context.step("wait", async (detail) => {
-        const back = await waitUntilBack(context, { bootTimeBefore: before.bootTime, target: target ?? {}, detail });
-        if (target === undefined && runsSystem(back, before)) throw sameVersionAgain(node, before);
-        detail(back.version);
+        const factsAfter = await waitUntilBack(context, {
+          bootTimeBefore: before.bootTime,
+          target: target ?? {},
+          detail,
+        });
+        if (target === undefined && runsSystem(factsAfter, before)) throw sameVersionError(node, before);
+        detail(factsAfter.version);
       }),
   });
 }
 
-function sameVersionAgain({ name }: Node, { version }: NodeFacts): UserError {
+function sameVersionError({ name }: Node, { version }: NodeFacts): UserError {
   return new UserError(`${name} came back with ${version} again: its other boot entry is gone, or does not boot`, {
     code: "rollback_failed",
     hint: `Run \`upgrade ${name} --version <version>\` with the version that you need.`,

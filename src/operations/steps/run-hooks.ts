@@ -15,8 +15,10 @@ import { deleteJob, formatLog, isCopyOf, type JobResult, runJob } from "./run-jo
 
 /** Checks whether `runBeforeJobs` has yet to run in this process. */
 export function awaitsBeforeJobs({ jobs, passedJobs, journal }: Execution): boolean {
-  const isNoted = journal.current().carryover.afterJobsDue;
-  return jobs.some((job) => (job.when === "before" && !passedJobs.has(job)) || (job.when === "after" && !isNoted));
+  const areAfterJobsRecorded = journal.current().carryover.afterJobsDue;
+  return jobs.some(
+    (job) => (job.when === "before" && !passedJobs.has(job)) || (job.when === "after" && !areAfterJobsRecorded),
+  );
 }
 
 /**
@@ -52,8 +54,9 @@ export async function runAfterJobs(result: ExecutionResult, execution: Execution
   for (const job of jobs.filter(({ when }) => when === "after")) {
     try {
       signal.throwIfAborted();
-      const ended = await runHook(job, execution);
-      if (ended.kind !== "passed") failures.push({ message: describe(job, ended), log: formatLog(job, ended) });
+      const jobResult = await runHook(job, execution);
+      if (jobResult.kind !== "passed")
+        failures.push({ message: describe(job, jobResult), log: formatLog(job, jobResult) });
     } catch (error) {
       bug ??= bugOf(error, signal);
       const cause = signal.aborted ? "" : ` (${reasonOf(error, signal).message})`;
@@ -79,8 +82,8 @@ function withFailures(
   const message = all.map((one) => one.message).join(". ");
   const log = all.flatMap((one) => one.log ?? []).join("\n") || undefined;
 
-  const hasOwnEnd = reason !== undefined && (state === "failed" || state === "cancelled");
-  if (!hasOwnEnd) {
+  const hasFailedOrBeenCancelled = reason !== undefined && (state === "failed" || state === "cancelled");
+  if (!hasFailedOrBeenCancelled) {
     const done = state === "succeeded" ? ". All nodes are done" : "";
     const hint = "Fix the cause, then run `continue`, which runs the Job again.";
     return { code: "job_failed", message: message + done, log, hint };
@@ -103,6 +106,7 @@ async function runHook(job: KubernetesJob, execution: Execution): Promise<JobRes
   try {
     show(undefined);
     result = (await stopEarlierHook(execution)) ?? (await runJob(job, execution, { onCreate, onPending: show }));
+    // Forget the Job only if it has certainly ended. Otherwise `stopEarlierHook` has to check it before the next hook.
     if (result.kind === "passed" || result.kept) execution.journal.update({ carryover: { runningHook: undefined } });
     show(undefined);
     return result;

@@ -46,9 +46,10 @@ const keepSeconds = 24 * 3600;
  */
 export async function runJob(job: KubernetesJob, execution: Execution, options: RunJobOptions): Promise<JobResult> {
   const { id, clock, journal, ports, signal } = execution;
+  // `isCopyOf` relies on the suffix having eight hexadecimal digits.
   const suffix = sha256(JSON.stringify([id, job, clock.now()])).slice(0, 8);
   const copy = { namespace: job.namespace, name: `${job.name}-${suffix}` };
-  const running = { ...execution, signal: AbortSignal.any([signal, options.cancel ?? signal]) };
+  const cancellable = { ...execution, signal: AbortSignal.any([signal, options.cancel ?? signal]) };
 
   let result: JobResult | undefined;
   try {
@@ -58,7 +59,7 @@ export async function runJob(job: KubernetesJob, execution: Execution, options: 
     await options.onCreate?.(copy);
     // Ignore `options.cancel` here, because a canceled request could create the Job after the cleanup.
     await retryKubernetes(() => ports.kubernetesControl.createJob(toManifest(job, copy), { signal }), execution);
-    result = await toJobResult(await awaitEnd(copy, job, running, options), copy, job, running);
+    result = await toJobResult(await awaitEnd(copy, job, cancellable, options), copy, job, cancellable);
     return result;
   } catch (error) {
     if (!(error instanceof UserError) || error.code === "lock_held") throw error;
@@ -167,8 +168,8 @@ async function readLog(copy: JobName, execution: Execution): Promise<readonly st
  * A public report only gets the first word, such as `ErrImagePull`, because a runtime or webhook can quote Secrets.
  */
 async function redactReason(reason: string | undefined, execution: Execution): Promise<string | undefined> {
-  const shown = execution.isPublished ? reason?.match(/^[A-Za-z]+(?=:|$)/)?.[0] : reason;
-  return shown && (await redact([shown], execution)).join(" ");
+  const visibleText = execution.isPublished ? reason?.match(/^[A-Za-z]+(?=:|$)/)?.[0] : reason;
+  return visibleText && (await redact([visibleText], execution)).join(" ");
 }
 
 /** Redacts lines, and then truncates them. In the opposite order, a cut-off secret wouldn't be recognized. */

@@ -19,12 +19,11 @@ export function chooseTestPod({ lockNamespace, testPodImage }: OperationSettings
 
 /** Returns the function that probes use to run a test pod, or undefined if test pods are disabled. */
 export function openTestPods(execution: Execution): ProbeSource["runTestPod"] {
-  const chosen = chooseTestPod(execution.cluster.operations, execution.intent.consents);
+  const settings = chooseTestPod(execution.cluster.operations, execution.intent.consents);
+  if (settings === undefined) return undefined;
+
   const newName = () => `${testPodPrefix}${randomBytes(4).toString("hex")}`;
-  return (
-    chosen &&
-    ((request) => runTestPod({ ...chosen, ...request, name: newName(), lifeSeconds: testPodSeconds }, execution))
-  );
+  return (request) => runTestPod({ ...settings, ...request, name: newName(), lifeSeconds: testPodSeconds }, execution);
 }
 
 /** How long to wait for a test pod. A healthy node needs about two seconds. The next poll tries a new pod. */

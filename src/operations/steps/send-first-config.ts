@@ -21,11 +21,14 @@ export interface Install {
 /**
  * Serializes what an approval covers: the machine's key, and all its disks.
  *
- * Any change of the disks can make Talos select another one.
+ * Any change of the disks can make Talos select another one, because it takes the first match.
+ * See Talos v1.13.9, internal/app/machined/pkg/runtime/v1alpha1/v1alpha1_sequencer_tasks.go.
  */
 export const identityOf = (machine: BareMachine): string => JSON.stringify(machine);
 
-const answerSeconds = 60;
+const reconnectSeconds = 60;
+/** How long a machine may still report maintenance mode after it has received a config. */
+const leaveMaintenanceMs = 10_000;
 
 /**
  * Sends the config, if the machine is still the one in the plan.
@@ -42,8 +45,8 @@ export async function sendFirstConfig(install: Install, execution: Execution): P
   try {
     await ports.nodeControl.applyFirstConfig(node, { config, fingerprint: machine.fingerprint }, { signal });
   } catch (error) {
-    const isUnanswered = error instanceof UserError && (error.code === "unreachable" || error.code === "timeout");
-    if (!isUnanswered) throw error;
+    const isResponseLost = error instanceof UserError && (error.code === "unreachable" || error.code === "timeout");
+    if (!isResponseLost) throw error;
     // The response can be lost if the config changes the machine's address.
     if (!(await hasReceived(node, execution))) throw error;
   }
@@ -59,7 +62,7 @@ export async function requireSameMachine({ node, machine }: Install, execution: 
     const reading = await execution.ports.machines.inspect(node, execution);
     return reading.kind === "unreachable" ? undefined : reading;
   };
-  const reading = await poll(inspect, execution, answerSeconds);
+  const reading = await poll(inspect, execution, reconnectSeconds);
   if (reading?.kind === "maintenance" && identityOf(reading.machine) === identityOf(machine)) return;
 
   const why = reading === undefined ? "is no longer reachable" : "or its disks have changed since the plan";
@@ -72,7 +75,8 @@ export async function requireSameMachine({ node, machine }: Install, execution: 
 /** Checks whether the machine leaves maintenance mode after a call whose response was lost. */
 async function hasReceived(node: Node, execution: Execution): Promise<boolean> {
   const { ports, cluster, clock } = execution;
-  const settlesAt = clock.now() + 10_000;
+  const settlesAt = clock.now() + leaveMaintenanceMs;
+  // Returns undefined to keep polling.
   const check = async () => {
     const { kind } = await ports.machines.inspect(node, execution);
     if (kind === "maintenance") return clock.now() < settlesAt ? undefined : false;

@@ -46,7 +46,7 @@ function watchBoot({ node }: NodeView, mayFillUp: boolean, execution: Execution)
     isWanted: (probeTarget) => guardsCordon(probeTarget, mayFillUp),
   });
   const startedAt = clock.now();
-  let unsureSince: number | undefined;
+  let inconclusiveSince: number | undefined;
 
   return async (facts) => {
     const regressions = await findRegressions(facts);
@@ -54,11 +54,12 @@ function watchBoot({ node }: NodeView, mayFillUp: boolean, execution: Execution)
 
     const reading = await ports.probes.kubernetes.observe({ signal, node: facts.kubernetesName, podsOn: [noNode] });
     const waiting = podsOn(noNode, reading).filter(({ trouble }) => trouble === "no-node");
-    // The grace period counts from the last definite failure, so that one lost response doesn't uncordon the node.
-    const isSure = regressions.some((regression) => keepsCordon(regression, { waiting, hasWaited: true }));
-    unsureSince = isSure ? undefined : (unsureSince ?? clock.now());
+    // A definite failure keeps the cordon even after the grace period. The period counts from the last such failure,
+    // so that one lost response doesn't uncordon the node.
+    const isDefiniteFailure = regressions.some((regression) => keepsCordon(regression, { waiting, hasWaited: true }));
+    inconclusiveSince = isDefiniteFailure ? undefined : (inconclusiveSince ?? clock.now());
 
-    const since = unsureSince ?? clock.now();
+    const since = inconclusiveSince ?? clock.now();
     const hasWaited = clock.now() - since >= graceMs(since - startedAt, cluster.operations);
     return regressions.some((regression) => keepsCordon(regression, { waiting, hasWaited })) ? regressions : [];
   };

@@ -2,6 +2,10 @@
  * Verifies a changed node: the change must be in effect, and the node must stay healthy for the stabilization time.
  *
  * A symptom is any sign that the node is unhealthy. A regression is a probe that only passed before the change.
+ *
+ * For example, with a stabilization time of 30 s, a worker's kubelet is healthy from 0:10, and fails again at 0:25.
+ * That ends one attempt (`findFirstSymptoms`). `waitUntilStable` starts another, which again needs the full 30 s. A
+ * regression doesn't end an attempt. It prolongs the attempt until the probe passes, or exceeds its own time limit.
  */
 
 import type { Node, OperationSettings } from "../../desired/cluster/cluster.ts";
@@ -118,10 +122,13 @@ export function watchForFinal({ node, before, clock }: Pick<NodeWatch, "node" | 
     if (crashing && !before?.symptoms.includes(keyOf(crashing))) throw unhealthy(node, [crashing]);
 
     // Reset a timer only when its symptom is gone. While a service restarts, the symptom briefly isn't final.
-    for (const key of finalSince.keys())
-      if (!symptoms.some((symptom) => keyOf(symptom) === key)) finalSince.delete(key);
+    const currentKeys = symptoms.map(keyOf);
+    for (const key of finalSince.keys()) {
+      if (!currentKeys.includes(key)) finalSince.delete(key);
+    }
 
-    for (const symptom of symptoms.filter((one) => one.isFinal && !before?.symptoms.includes(keyOf(one)))) {
+    const newFinalSymptoms = symptoms.filter((one) => one.isFinal && !before?.symptoms.includes(keyOf(one)));
+    for (const symptom of newFinalSymptoms) {
       const since = finalSince.get(keyOf(symptom)) ?? clock.now();
       finalSince.set(keyOf(symptom), since);
       if (clock.now() - since >= finalSeconds * 1000) throw unhealthy(node, [symptom]);
@@ -134,18 +141,18 @@ const maxCrashes = 3;
 
 /** Returns a function that detects a crash-looping static pod, unless another symptom could explain the crashes. */
 function watchForCrashLoop(): (symptoms: readonly Symptom[]) => Symptom | undefined {
-  let first: Symptom | undefined;
+  let countingFrom: Symptom | undefined;
   return (symptoms) => {
     // Talos also reports an unready static pod as an unmet machine condition.
     // See Talos v1.13.9, internal/app/machined/pkg/controllers/runtime/machine_status.go.
-    const [only, ...others] = symptoms.filter(({ kind }) => kind !== "machine");
-    if (others.length > 0) first = undefined;
-    if (others.length > 0 || only?.restarts === undefined) return undefined;
+    const [symptom, ...others] = symptoms.filter(({ kind }) => kind !== "machine");
+    if (others.length > 0) countingFrom = undefined;
+    if (others.length > 0 || symptom?.restarts === undefined) return undefined;
 
     // A new manifest resets the pod's restart count.
-    if (first?.name !== only.name || only.restarts < (first?.restarts ?? 0)) first = only;
-    const crashes = only.restarts - (first?.restarts ?? 0);
-    return crashes >= maxCrashes ? { ...only, text: `${only.name} is crash-looping` } : undefined;
+    if (countingFrom?.name !== symptom.name || symptom.restarts < (countingFrom?.restarts ?? 0)) countingFrom = symptom;
+    const crashes = symptom.restarts - (countingFrom?.restarts ?? 0);
+    return crashes >= maxCrashes ? { ...symptom, text: `${symptom.name} is crash-looping` } : undefined;
   };
 }
 
@@ -155,7 +162,7 @@ export const effectHint =
 /** Creates the error for a node whose first symptom hasn't gone away. */
 export function unhealthy(node: Node, symptoms: readonly Symptom[], limit?: UnhealthyNodeError["limit"]) {
   const [first] = symptoms;
-  const { lead, hint } = introduce(node.name, first);
+  const { lead, hint } = leadAndHintFor(node.name, first);
   const message = `${lead}: ${first?.text}${describeFurtherRegressions(symptoms)}`;
   return new UnhealthyNodeError(message, {
     code: "node_timeout",
@@ -181,7 +188,7 @@ export function withPodAdvice(symptom: Symptom | undefined, hint: string): strin
   return advice ? `${advice} ${hint}` : hint;
 }
 
-function introduce(name: string, symptom: Symptom | undefined) {
+function leadAndHintFor(name: string, symptom: Symptom | undefined) {
   if (isMismatch(symptom)) return { lead: `The config of ${name} isn't in effect`, hint: effectHint };
   if (symptom?.kind === "ability")
     return {
@@ -209,30 +216,33 @@ export const unhealthyHint = `${revertHint} Otherwise fix the node and run \`con
 /** Returns the first symptoms that appear within the stabilization time. Effects are read at its start and its end. */
 async function findFirstSymptoms(context: NodeWatch, detail: Detail, options: WatchOptions) {
   const { node, limits, clock, signal } = context;
-  const first = await sampleHealth(context, 1);
-  if (first.kind === "unhealthy") return first.symptoms;
+  const initial = await sampleHealth(context, { attempts: 1 });
+  if (initial.kind === "unhealthy") return initial.symptoms;
 
-  const { symptoms, mismatches } = await sampleEffects(context, first.facts);
+  const { symptoms, mismatches } = await sampleEffects(context, initial.facts);
   if (symptoms.length > 0) return symptoms;
 
   const seconds = watchSeconds(node, limits);
   const stableAt = clock.now() + seconds * 1000;
-  const findPending = trackRegressions(context, stableAt, options, detail);
+  const findRegressions = trackRegressions(context, stableAt, options, detail);
   if (seconds > 0) detail(`must stay healthy for ${seconds} s`);
 
-  for (let { facts } = first; ; ) {
-    const [pending] = await findPending(facts);
+  let { facts } = initial;
+  for (;;) {
+    const [regression] = await findRegressions(facts);
     const remainingMs = stableAt - clock.now();
-    if (pending === undefined && remainingMs <= 0) {
-      return facts === first.facts ? [] : (await sampleEffects(context, facts, mismatches)).symptoms;
+    if (regression === undefined && remainingMs <= 0) {
+      const isInitialSample = facts === initial.facts;
+      if (isInitialSample) return []; // Its effects were read above.
+      return (await sampleEffects(context, facts, mismatches)).symptoms;
     }
 
     await clock.sleep(remainingMs > 0 ? Math.min(sampleMs, remainingMs) : sampleMs, signal);
     // Tolerate one lost response. `findRestarts` still detects a restart in between.
-    const sample = await sampleHealth(context, 2);
+    const sample = await sampleHealth(context, { attempts: 2 });
     if (sample.kind === "unhealthy") return sample.symptoms;
 
-    const restarts = findRestarts(first.facts, sample.facts);
+    const restarts = findRestarts(initial.facts, sample.facts);
     if (restarts.length > 0) return restarts;
     facts = sample.facts;
   }
@@ -250,18 +260,24 @@ function trackRegressions(
   detail: Detail,
 ): FindRegressions {
   const endsAt = (options.endsAt ?? Number.POSITIVE_INFINITY) + watchSeconds(node, limits) * 1000;
-  const firstSeen = new Map<string, number>();
+  const firstSeenByState = new Map<string, number>();
 
   return async (facts) => {
-    const finders = [clock.now() >= stableAt - sampleMs ? options.findRegressions : undefined, options.findNonLeaders];
+    const areProbesDue = clock.now() >= stableAt - sampleMs;
+    const finders = [areProbesDue ? options.findRegressions : undefined, options.findNonLeaders];
     const regressions = (await Promise.all(finders.map((find) => find?.(facts) ?? []))).flat();
 
+    // Only a new set of regressions is progress, so a node that alternates between two sets still times out.
     const now = clock.now();
-    if (!firstSeen.has(stateOf(regressions))) firstSeen.set(stateOf(regressions), now);
-    const idleMs = now - Math.max(...firstSeen.values());
-    const overdue = regressions.filter(({ seconds }) => idleMs >= seconds * 1000 || now >= Math.max(endsAt, stableAt));
-    const [shown] = now >= stableAt ? [...overdue, ...regressions] : overdue;
-    if (shown !== undefined) detail(overdue.length === 0 ? describeWaitFor(shown, shown.seconds) : shown.text);
+    const state = stateOf(regressions);
+    if (!firstSeenByState.has(state)) firstSeenByState.set(state, now);
+    const msSinceProgress = now - Math.max(...firstSeenByState.values());
+    const isPastDeadline = now >= Math.max(endsAt, stableAt);
+    const overdue = regressions.filter(({ seconds }) => msSinceProgress >= seconds * 1000 || isPastDeadline);
+
+    const [displayed] = now >= stableAt ? [...overdue, ...regressions] : overdue;
+    if (displayed !== undefined)
+      detail(overdue.length === 0 ? describeWaitFor(displayed, displayed.seconds) : displayed.text);
     if (overdue.length === 0) return regressions;
     throw unhealthy(node, overdue, overdue[0]?.limit);
   };
@@ -277,10 +293,10 @@ type HealthSample =
   | { readonly kind: "unhealthy"; readonly symptoms: readonly Symptom[] };
 
 /** Reads the node's health, trying up to `attempts` times if a response is missing. */
-async function sampleHealth(context: NodeWatch, attempts: number): Promise<HealthSample> {
+async function sampleHealth(context: NodeWatch, { attempts }: { readonly attempts: number }): Promise<HealthSample> {
   const { node, ports, signal } = context;
   const { symptoms, reading } = await examine(context, await ports.probes.nodes.observe(node, { signal }));
-  if (attempts > 1 && symptoms.some(isMissingAnswer)) return sampleHealth(context, attempts - 1);
+  if (attempts > 1 && symptoms.some(isMissingAnswer)) return sampleHealth(context, { attempts: attempts - 1 });
   if (symptoms.length > 0 || reading.kind !== "read") return { kind: "unhealthy", symptoms };
 
   // The task started without the Kubernetes API. This node may have restored the API, so try to get the lock.
@@ -358,14 +374,15 @@ function findNewIdentity(node: Node, before: Baseline | undefined, reading: Node
   if (before === undefined || reading.kind !== "read") return [];
   const { kubernetesName: name, etcd } = reading.facts;
 
-  const isRenamed = name !== undefined && name !== (before.kubernetesName ?? name) && !matchesName(name, node.name);
+  const hasChanged = (old: string | undefined, current: string) => old !== undefined && old !== current;
+  const isRenamed = name !== undefined && hasChanged(before.kubernetesName, name) && !matchesName(name, node.name);
   if (isRenamed) {
     const text = `its name changed from ${before.kubernetesName} to ${name}`;
     const advice = `Set the hostname in the node's config. Once the node has its old name again, check \`kubectl get nodes\` for a leftover Node named ${name}.`;
     return [{ kind: "identity", text, advice, isFinal: true }];
   }
 
-  const isNewMember = etcd !== undefined && etcd.memberId !== (before.memberId ?? etcd.memberId);
+  const isNewMember = etcd !== undefined && hasChanged(before.memberId, etcd.memberId);
   return isNewMember ? [{ kind: "identity", text: "its etcd member ID changed" }] : [];
 }
 
@@ -401,11 +418,11 @@ export async function readFailureLog(context: NodeWatch, symptoms: readonly Symp
     return [`Reported by ${node.name}:`, ...lines].join("\n");
   }
 
-  const agents = listAgentLogs(context, symptoms);
-  for (const source of [...agents, ...listSystemLogs(context, symptoms)]) {
+  const agentLogs = listAgentLogs(context, symptoms);
+  for (const source of [...agentLogs, ...listSystemLogs(context, symptoms)]) {
     try {
       const log = await ports.components.logTail(node, source, { signal });
-      const lines = await (agents.includes(source)
+      const lines = await (agentLogs.includes(source)
         ? redactPodLog(log, context)
         : ports.redactLog(node, log, { signal }));
       if (lines.length > 0) return [`Last log lines of ${source.name} on ${node.name}:`, ...lines].join("\n");

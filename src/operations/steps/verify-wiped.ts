@@ -2,13 +2,13 @@ import { UserError } from "../../shared/errors.ts";
 import type { StepContext } from "../execution/node-task.ts";
 import { waitWhile } from "../execution/poll.ts";
 
-const silent = "it is unreachable";
+const unreachableText = "it is unreachable";
 
 /**
  * How long to wait before suggesting that the wiped machine may have received another address from DHCP.
  * See Talos v1.13.9, internal/app/machined/pkg/controllers/network/operator_config.go.
  */
-const usualSilenceMs = 50_000;
+const usualDowntimeMs = 50_000;
 
 /**
  * Waits until the machine is in maintenance mode.
@@ -27,12 +27,12 @@ export async function verifyWiped(context: StepContext, next: string): Promise<v
         detail("in maintenance mode");
         return undefined;
       }
-      return kind === "configured" ? "it still has its config" : silent;
+      return kind === "configured" ? "it still has its config" : unreachableText;
     };
 
     const startedAt = context.clock.now();
     const report = (problem: string) => {
-      const mayHaveMoved = problem === silent && context.clock.now() - startedAt >= usualSilenceMs;
+      const mayHaveMoved = problem === unreachableText && context.clock.now() - startedAt >= usualDowntimeMs;
       detail(
         mayHaveMoved ? `${problem}. If its console shows another address, add that to maintenanceAddresses` : problem,
       );

@@ -34,12 +34,12 @@ export interface BackOptions {
 export async function waitUntilBack(context: WaitContext, options: BackOptions): Promise<NodeFacts> {
   const { node } = context;
   const seconds = options.seconds ?? context.limits.rebootSeconds;
-  const findDeadEnd = watchForDeadEnd((reading: NodeReading) => whyStaysAway(context, reading), context.clock);
+  const findDeadEnd = watchForDeadEnd((reading: NodeReading) => whyNeedsIntervention(context, reading), context.clock);
   const throwIfFinal = watchForFinal(context);
-  const readNews = watchBoot(context, seconds);
+  const readIfChanged = watchBoot(context, seconds);
   let symptoms: readonly Symptom[] = [];
   const attempt = async (noteState: NoteState) => {
-    const reading = await readNews();
+    const reading = await readIfChanged();
     if (reading === undefined) return undefined;
 
     symptoms = await whyNotBack(context, reading, options);
@@ -53,8 +53,8 @@ export async function waitUntilBack(context: WaitContext, options: BackOptions):
     return symptoms.length === 0 && reading.kind === "read" ? reading.facts : undefined;
   };
 
-  const back = await poll(attempt, context, seconds);
-  if (back !== undefined) return back;
+  const facts = await poll(attempt, context, seconds);
+  if (facts !== undefined) return facts;
   if (isRegression(symptoms[0])) throw unhealthy(node, symptoms, "rebootTimeout");
 
   throw new UnhealthyNodeError(
@@ -74,24 +74,27 @@ export async function waitUntilBack(context: WaitContext, options: BackOptions):
 /** The interval between full readings within one boot stage. Only they show progress or a failing service. */
 const rereadSeconds = 15;
 
-/** Returns a function that reads the node. Until Talos is ready, it returns undefined while the status stays the same. */
+/**
+ * Returns a function that reads the node. Until Talos is ready, it returns undefined while the status stays the same.
+ */
 function watchBoot({ node, ports, clock, signal }: StepContext, timeoutSeconds: number) {
   let booting: ObservedNode | undefined;
-  let dueAt = 0;
+  let nextFullReadAt = 0;
 
   return async (): Promise<NodeReading | undefined> => {
-    if (booting && clock.now() < dueAt && (await hasSameStatus(booting, ports.probes, { signal }))) return undefined;
+    if (booting && clock.now() < nextFullReadAt && (await hasSameStatus(booting, ports.probes, { signal })))
+      return undefined;
 
     const reading = await ports.probes.nodes.observe(node, { signal });
     booting = isSettled(reading) ? undefined : { node, reading };
     // With a short timeout, progress must still be seen in time.
-    dueAt = clock.now() + Math.min(rereadSeconds, timeoutSeconds / 10) * 1000;
+    nextFullReadAt = clock.now() + Math.min(rereadSeconds, timeoutSeconds / 10) * 1000;
     return reading;
   };
 }
 
 /** Detects a node that needs manual intervention because it booted without its config, or with another address. */
-async function whyStaysAway(context: WaitContext, reading: NodeReading): Promise<Problem | undefined> {
+async function whyNeedsIntervention(context: WaitContext, reading: NodeReading): Promise<Problem | undefined> {
   if (reading.kind === "read") return undefined;
   if (reading.kind === "problem") return findNewAddress(context, reading);
 
@@ -118,12 +121,10 @@ async function findNewAddress(context: WaitContext, reading: NodeReading): Promi
 
   const now = await ports.probes.kubernetes.observe({ signal, node: kubernetesName, podsOn: [] });
   const moved = describeOtherAddress({ node, reading }, nodeIn(now));
-  return (
-    moved && {
-      ...moved,
-      hint: `${moved.hint} Then run \`continue\` for the old address, or \`<command>\` for the new one.`,
-    }
-  );
+  if (moved === undefined) return undefined;
+
+  const hint = `${moved.hint} Then run \`continue\` for the old address, or \`<command>\` for the new one.`;
+  return { ...moved, hint };
 }
 
 async function whyNotBack(
@@ -134,10 +135,11 @@ async function whyNotBack(
   if (reading.kind !== "read") return readSymptoms(context, reading);
 
   const { facts } = reading;
+  // Check this before the target. Otherwise a node that hasn't gone down yet would look as if it had rolled back.
   const isOldBoot = options.bootTimeBefore !== undefined && !hasRebooted(options.bootTimeBefore, facts.bootTime);
   if (isOldBoot) return [{ kind: "silent", text: "it is shutting down" }];
 
-  if (facts.stage === "running" && facts.ready) checkTarget(context.node, facts, options);
+  if (facts.stage === "running" && facts.ready) requireTarget(context.node, facts, options);
   return whyOutOfService(context, reading);
 }
 
@@ -154,7 +156,7 @@ export async function whyOutOfService(context: WaitContext, reading: NodeReading
  * A mismatch is the only sign that Talos fell back to the old image after a failed boot.
  * See Talos v1.13.9, internal/app/machined/revert.go.
  */
-function checkTarget(node: Node, facts: NodeFacts, { target, detail }: BackOptions): void {
+function requireTarget(node: Node, facts: NodeFacts, { target, detail }: BackOptions): void {
   if (target === undefined || runsTarget(facts, target)) return;
 
   const hasTargetVersion = target.version === undefined || target.version === facts.version;
@@ -186,7 +188,7 @@ export async function waitUntilGone(context: WaitContext): Promise<void> {
       if (reading.kind !== "maintenance" && failedReads < minFailedReads) return undefined;
 
       detail(reading.kind === "maintenance" ? "in maintenance mode" : "no longer reachable");
-      return (await isSeenGone(context, reading)) ? true : undefined;
+      return (await isGoneInKubernetes(context, reading)) ? true : undefined;
     };
 
     if (await poll(isGone, context, limits.rebootSeconds)) return;
@@ -196,7 +198,7 @@ export async function waitUntilGone(context: WaitContext): Promise<void> {
 }
 
 /** Checks whether Kubernetes agrees that the node is gone. */
-async function isSeenGone(context: WaitContext, reading: NodeReading): Promise<boolean> {
+async function isGoneInKubernetes(context: WaitContext, reading: NodeReading): Promise<boolean> {
   const { node, ports, observation, kubernetesName, signal } = context;
   if (kubernetesName === undefined) return true;
 

@@ -49,15 +49,15 @@ export async function waitForVolumes(
   detail: Detail,
 ): Promise<string | undefined> {
   const { clock, limits, signal } = context;
-  let progress = { at: clock.now(), left: Number.POSITIVE_INFINITY };
+  let progress = { at: clock.now(), volumeCount: Number.POSITIVE_INFINITY };
 
   for (let round = 0; ; round++) {
     const current = await readVolumes(nodeName, context);
     const { mounted, unmounted } = findAwaited(before, current);
     if (mounted.length + unmounted.length === 0) return undefined;
 
-    const left = current.inUse.length + current.attached.length;
-    if (left < progress.left) progress = { at: clock.now(), left };
+    const volumeCount = current.inUse.length + current.attached.length;
+    if (volumeCount < progress.volumeCount) progress = { at: clock.now(), volumeCount };
     const waitedSeconds = (clock.now() - progress.at) / 1000;
 
     const note = describeAwaited(mounted, unmounted);

@@ -1,4 +1,9 @@
-/** Detects regressions on a node that looks healthy, by rerunning the probes that passed before its change. */
+/**
+ * Detects regressions on a node that looks healthy, by rerunning the probes that passed before its change.
+ *
+ * For example, m02 could reach ghcr.io before its change, and now can't. The same probe then runs on other nodes, the
+ * *reference nodes*. If it fails there too, the registry may be down. `attributeRegressions` makes that decision.
+ */
 import type { Node } from "../../desired/cluster/cluster.ts";
 import { findSymptoms } from "../../health/node-conditions.ts";
 import { openSource, type ProbeSubject } from "../../health/node-probes/open-source.ts";
@@ -45,32 +50,30 @@ export function watchRegressions(
 ): FindRegressions {
   const { journal, intent, cluster, clock } = execution;
   const { keys = [], at: changedAt = 0 } = before?.probeTargets ?? {};
+  // `servedApi` means that the runner could reach the node's own API server before the change.
   const server = before?.servedApi ? node : undefined;
-  const mayBeSilent = ({ probe }: ProbeTarget) => probe.needsRoute && !before?.servedApi;
-  const isLost = (one: ProbeResult) => one.state === "fails" || (one.state === "unknown" && !mayBeSilent(one));
-  let missing = parseProbeTargets(keys).filter(
+  const mayLackRoute = ({ probe }: ProbeTarget) => probe.needsRoute && !before?.servedApi;
+  const countsAsFailure = (one: ProbeResult) =>
+    one.state === "fails" || (one.state === "unknown" && !mayLackRoute(one));
+  let targetsToTest = parseProbeTargets(keys).filter(
     (probeTarget) => isWanted(probeTarget) && mustStillPass(probeTarget, intent.consents),
   );
   let failed: ProbeResult[] = [];
 
   return withGrowingPauses(clock, async (facts) => {
     if (before?.probeTargets?.lacksRoom) onNoRoom();
-    if (missing.length === 0) return [];
+    if (targetsToTest.length === 0) return [];
 
     const hasRebooted = before?.probeTargets?.hasRebooted || mayHaveRebooted(journal.entry(node.name));
-    const tested = await testOn({ node, facts, server, hasRebooted }, missing, execution);
-    const settled = tested.filter((one) => !isLost(one));
-    noteUntested(settled, execution);
-    if (settled.some(({ state }) => state === "no-room")) onNoRoom();
-    failed = tested.map((one) => keepFailure(one, failed)).filter(isLost);
-    missing = failed;
+    const tested = await testOn({ node, facts, server, hasRebooted }, targetsToTest, execution);
+    const accepted = tested.filter((one) => !countsAsFailure(one));
+    noteUntested(accepted, execution);
+    if (accepted.some(({ state }) => state === "no-room")) onNoRoom();
+    failed = tested.map((one) => keepFailure(one, failed)).filter(countsAsFailure);
+    targetsToTest = failed;
 
-    const elsewhere = await testOnReferenceNodes(
-      node,
-      facts,
-      withoutEffects(failed).filter(needsReferenceNode),
-      execution,
-    );
+    const targetsToCompare = withoutEffects(failed).filter(needsReferenceNode);
+    const elsewhere = await testOnReferenceNodes(node, facts, targetsToCompare, execution);
     return attributeRegressions(failed, { elsewhere, changedAt, hasRebooted, settings: cluster.operations });
   });
 }
@@ -148,14 +151,14 @@ async function testOnReferenceNodes(
   };
 
   const tested = (await Promise.all(chooseReferenceNodes(changed, present, journal.nodes()).map(test))).flat();
-  const mayHaveAskedChanged = server === undefined && changed.role === "controlplane";
-  return tested.filter(({ isByApiServer }) => !(isByApiServer && mayHaveAskedChanged));
+  const mayHaveUsedChangedServer = server === undefined && changed.role === "controlplane";
+  return tested.filter(({ isByApiServer }) => !(isByApiServer && mayHaveUsedChangedServer));
 }
 
 /** Finds another control plane node whose API server the runner can reach, if there is one. */
 async function findOtherServer(changed: Node, { nodes, journal, ports, signal }: Execution): Promise<Node | undefined> {
   const controlPlane = nodes.filter(({ role }) => role === "controlplane");
   const candidates = chooseReferenceNodes(changed, controlPlane, journal.nodes());
-  const answers = await Promise.all(candidates.map((node) => ports.probes.kubernetes.isServing(node, { signal })));
-  return candidates[answers.indexOf(true)];
+  const areServing = await Promise.all(candidates.map((node) => ports.probes.kubernetes.isServing(node, { signal })));
+  return candidates[areServing.indexOf(true)];
 }

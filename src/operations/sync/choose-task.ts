@@ -1,4 +1,7 @@
-/** What one round of a sync does to one node. */
+/**
+ * Chooses what one round of a sync does to one node. A round is one pass over the nodes: `talos` installs an
+ * intermediate version, `config` applies only the config, and `nodes` installs the desired version with its config.
+ */
 
 import { valuesAt } from "../../diff/dangers/watched-value.ts";
 import { sha256 } from "../../diff/digest-plan.ts";
@@ -24,20 +27,20 @@ export async function chooseSyncTask(round: Round, drift: NodeDrift): Promise<No
   const hasPendingInstall = pendingInstall(facts) !== undefined;
 
   if (round.kind === "talos" && target !== undefined) {
-    return upgradeWith(drift, atVersion(target, round.version), change);
+    return upgradeWithConfig(drift, atVersion(target, round.version), change);
   }
   if (round.kind === "nodes" && target !== undefined && (hasPendingInstall || !runsTarget(facts, target))) {
-    return upgradeWith(drift, target, change);
+    return upgradeWithConfig(drift, target, change);
   }
 
   const apply = applyConfig(desired.node, change, {
     mode: "auto",
     rebootMode,
     skipsDrain: drift.skipsDrain,
-    revertAfterSeconds: 0,
+    revertAfterSeconds: 0, // Only used in mode `try`.
   });
   const wouldBootPending = hasPendingInstall && apply.intent.disrupts && target !== undefined;
-  return wouldBootPending ? discardWith(drift, change) : apply;
+  return wouldBootPending ? discardInstallWithConfig(drift, change) : apply;
 }
 
 function keepConfig(drift: NodeDrift): ConfigChange {
@@ -45,9 +48,9 @@ function keepConfig(drift: NodeDrift): ConfigChange {
 }
 
 /** Plans a config change whose reboot discards a pending install. The intent has no image, as none is installed. */
-function discardWith(drift: NodeDrift, change: ConfigChange): NodeTask {
+function discardInstallWithConfig(drift: NodeDrift, change: ConfigChange): NodeTask {
   const running = { version: drift.facts.version, schematicId: drift.facts.schematicId };
-  const task = upgradeWith(drift, { ...running, image: "" }, change);
+  const task = upgradeWithConfig(drift, { ...running, image: "" }, change);
   return { ...task, intent: { ...task.intent, target: running } };
 }
 
@@ -61,7 +64,7 @@ export function atVersion(target: UpgradeTarget, version: string): UpgradeTarget
  *
  * Stages the config after the drain, so that one reboot activates it together with the image.
  */
-function upgradeWith(
+function upgradeWithConfig(
   { desired, current, facts, rebootMode }: NodeDrift,
   target: UpgradeTarget,
   change: ConfigChange,
@@ -83,8 +86,9 @@ function upgradeWith(
     status: async (view, ports, abortable) => {
       const status = await upgrade.status(view, ports, abortable);
       // During a lost connection, the node may have booted the new image before the config was staged.
-      const needsConfig = status === "done" && stagesConfig && view.entry?.attempt !== undefined;
-      if (needsConfig) await readOwnConfig({ node, entry: undefined, ports, ...abortable }, sha256(change.config));
+      const mustHaveNewConfig = status === "done" && stagesConfig && view.entry?.attempt !== undefined;
+      if (mustHaveNewConfig)
+        await readOwnConfig({ node, entry: undefined, ports, ...abortable }, sha256(change.config));
       return status;
     },
     run: async (context, status) => {
@@ -112,6 +116,6 @@ async function checkAccepted(context: NodeContext, { config }: ConfigChange): Pr
   if (factsOf(node, reading).stagedConfig) return;
 
   await context.holdLock();
-  const ask = () => ports.nodeControl.apply(node, { config, mode: "staged", dryRun: true }, { signal });
-  await context.step("check", () => retryNode(ask, context));
+  const dryRun = () => ports.nodeControl.apply(node, { config, mode: "staged", dryRun: true }, { signal });
+  await context.step("check", () => retryNode(dryRun, context));
 }

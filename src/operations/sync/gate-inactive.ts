@@ -17,6 +17,7 @@ function findInactive(forecasts: readonly Forecast[]): readonly InactiveNote[] {
   const hasChanges = (forecast: Forecast | undefined) => forecast !== undefined && forecast.drift.documents.length > 0;
   return forecasts.flatMap((forecast, index) => {
     const later = forecasts.slice(index + 1);
+    // A forecast has the drift from before its round, so the config is applied where the drift disappears.
     const appliesChanges = hasChanges(forecast) && !hasChanges(later[0]);
     return appliesChanges ? inactiveAfter(forecast, later) : [];
   });

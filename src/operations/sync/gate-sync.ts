@@ -1,4 +1,8 @@
-/** The gates that look ahead to all rounds of a sync. Each round runs its own gates again when it starts. */
+/**
+ * The gates that look ahead to all rounds of a sync. Each round runs its own gates again when it starts.
+ *
+ * A round is one pass over the nodes. A `Forecast` is the predicted state and task of one node in one round.
+ */
 
 import type { Cluster } from "../../desired/cluster/cluster.ts";
 import { nextWindow } from "../../desired/cluster/windows.ts";
@@ -100,28 +104,28 @@ export function gateCanary(name: string, forecasts: readonly Forecast[], runnerN
     },
   ];
   // The canary doesn't affect a Kubernetes upgrade after the `nodes` round, so ignore the rounds from there on.
-  const nodesAt = forecasts.findIndex(({ round }) => round.kind === "nodes" && !round.isRevert);
-  const end = forecasts.findIndex(({ round }, index) => index > nodesAt && round.kind === "kubernetes");
-  const own = end === -1 ? forecasts : forecasts.slice(0, end);
+  const nodesRoundIndex = forecasts.findIndex(({ round }) => round.kind === "nodes" && !round.isRevert);
+  const end = forecasts.findIndex(({ round }, index) => index > nodesRoundIndex && round.kind === "kubernetes");
+  const canaryRounds = end === -1 ? forecasts : forecasts.slice(0, end);
 
   if (forecasts.length === 0) return refuse("it isn't one of the planned nodes", "Add it to the nodes of the command.");
   if (name === runnerNode) return refuse("the runner is on it", "Choose another node.");
   if (forecasts[0]?.drift.facts.stagedConfig)
     return refuse("it has a staged config, or a config in try mode", "Choose another node.");
-  if (own.every(({ task }) => task?.unchanged ?? true)) {
+  if (canaryRounds.every(({ task }) => task?.unchanged ?? true)) {
     return refuse(
       "its Talos version and config don't change",
       "Choose a node that changes, or run `<command> without --canary`.",
     );
   }
 
-  if (own.some(({ round }) => round.kind === "talos")) {
+  if (canaryRounds.some(({ round }) => round.kind === "talos")) {
     return refuse(
       "Talos can undo only one upgrade",
       "Sync one minor version at a time, or run `<command> without --canary`.",
     );
   }
-  if (!own.some(({ round }) => round.kind === "kubernetes")) return [];
+  if (!canaryRounds.some(({ round }) => round.kind === "kubernetes")) return [];
   return refuse("Kubernetes has to be upgraded first, which can't be undone", "Run `upgrade-k8s` first.");
 }
 

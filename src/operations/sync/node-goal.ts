@@ -132,19 +132,21 @@ function keepKubernetes(desired: DesiredNode, live: MachineConfig, observation: 
   let { config } = desired;
   for (const { component, desired: version } of compareKubernetes(desired, live)) {
     const image = imageIn(desired.config, component);
-    if (image === undefined) throw unpinned(desired, component);
+    if (image === undefined) throw unpinnedImageError(desired, component);
 
+    // If the live config sets no image, pin the version that Kubernetes reports.
     const running = runningVersion(desired, component, observation);
-    const pinned = running === version ? image : running && imageOf(component, running, image);
-    const kept = imageIn(live, component) ?? pinned;
-    if (kept === undefined) throw new UserError(`Cannot read the version of ${component} on ${name}`, unanswered);
+    const runningImage = running === version ? image : running && imageOf(component, running, image);
+    const currentImage = imageIn(live, component) ?? runningImage;
+    if (currentImage === undefined)
+      throw new UserError(`Cannot read the version of ${component} on ${name}`, unknownVersionOptions);
 
-    config = withImage(config, component, kept);
+    config = withImage(config, component, currentImage);
   }
   return config;
 }
 
-const unanswered = {
+const unknownVersionOptions = {
   code: "unreachable",
   hint: "Run `health` to check Kubernetes. To set the version anyway, run `apply all --allow kubernetes-version`.",
 } as const;
@@ -159,7 +161,7 @@ function runningVersion({ node }: DesiredNode, component: Component, observation
   return running.find((candidate) => candidate.node === kubernetesNode?.name && candidate.name === component)?.version;
 }
 
-function unpinned({ node, config }: DesiredNode, component: Component): UserError {
+function unpinnedImageError({ node, config }: DesiredNode, component: Component): UserError {
   return new UserError(`Cannot sync ${node.name}: ${component} would change to Talos' default version`, {
     code: "config_invalid",
     hint: `Set ${imagePlace(config, component).title} in the repository.`,
@@ -225,10 +227,13 @@ export async function isAlsoValid(
 ) {
   if (versions.on === versions.writtenFor) return true;
   // The rounds of a sync keep Kubernetes within the support matrix. Talos itself doesn't check a component's options.
-  const codes = ["kubernetes_unsupported", optionCode];
-  return (await findNewErrors(config, versions)).every(({ code }) => codes.includes(code));
+  const ignoredCodes = ["kubernetes_unsupported", optionCode];
+  return (await findNewErrors(config, versions)).every(({ code }) => ignoredCodes.includes(code));
 }
 
+/**
+ * Matches the registries, `machine.install` as a whole, and its three boot loader fields, but not its image or disk.
+ */
 const installerPaths = /^machine\.(registries|install($|\.(extraKernelArgs|grubUseUKICmdline|legacyBIOSSupport)))/;
 
 /** Checks whether a change affects the installer, or how its image is pulled. */

@@ -6,6 +6,9 @@
  * - `kubernetes` upgrades Kubernetes by one step.
  *
  * After each round, every node's Talos version supports its Kubernetes version.
+ *
+ * A node's *drift* is how it differs from Git. `drift.documents` is its config diff, so an empty list means that the
+ * config is up to date. Planning simulates the rounds with `predictDrift`, which has to agree with `chooseSyncTask`.
  */
 
 import { isRevert, kubernetesChanges } from "../../diff/changed-values.ts";
@@ -38,19 +41,24 @@ export interface Route {
   readonly findings: readonly GateFinding[];
 }
 
+/** Returns NaN for an invalid version, so that every comparison with it is false. */
 const minorOf = (version: string) => parseTalosVersion(version)?.minor ?? Number.NaN;
 const nameOf = ({ desired }: NodeDrift) => desired.node.name;
 
 /** Orders the work into rounds, starting with the rounds that revert a failed change. */
 export async function planRounds(drifts: readonly NodeDrift[], kubernetes: KubernetesDrift): Promise<Route> {
   const reverts = [...(await revertRounds(drifts, kubernetes))];
-  let rest = drifts;
-  for (const round of reverts) rest = await Promise.all(rest.map((drift) => predictDrift(round, drift)));
+  let driftsAfterReverts = drifts;
+  for (const round of reverts)
+    driftsAfterReverts = await Promise.all(driftsAfterReverts.map((drift) => predictDrift(round, drift)));
 
-  const version = findKubernetesRevert(rest, kubernetes);
+  const version = findKubernetesRevert(driftsAfterReverts, kubernetes);
   if (version) reverts.push({ kind: "kubernetes", version, nodes: drifts.map(nameOf), isRevert: true });
 
-  const { rounds, findings } = await planRoute(rest, version ? { running: [version], target: undefined } : kubernetes);
+  const { rounds, findings } = await planRoute(
+    driftsAfterReverts,
+    version ? { running: [version], target: undefined } : kubernetes,
+  );
   return { rounds: [...reverts, ...rounds], findings };
 }
 
@@ -69,9 +77,9 @@ function findKubernetesRevert(drifts: readonly NodeDrift[], { running, target }:
     return undefined;
 
   const changes = kubernetesChanges(running, target);
-  return changes.length > 0 && changes.every((change) => isRevert(change, drifts[0]?.failedValues ?? []))
-    ? target
-    : undefined;
+  const failedValues = drifts[0]?.failedValues ?? []; // The same for all nodes.
+  const revertsUpgrade = changes.length > 0 && changes.every((change) => isRevert(change, failedValues));
+  return revertsUpgrade ? target : undefined;
 }
 
 /**
@@ -92,22 +100,23 @@ async function planRoute(drifts: readonly NodeDrift[], kubernetes: KubernetesDri
   let running = kubernetes.running;
 
   for (;;) {
-    const [round] = remainingTalos;
-    const [version] = remainingKubernetes;
-    const next = current.map((drift) => (round ? withVersionAfter(round, drift) : drift));
-    const upgraded = next.filter((drift, index) => drift.facts.version !== current[index]?.facts.version);
+    const [nextTalosRound] = remainingTalos;
+    const [nextKubernetes] = remainingKubernetes;
+    const afterTalosRound = current.map((drift) => (nextTalosRound ? withVersionAfter(nextTalosRound, drift) : drift));
+    const upgraded = afterTalosRound.filter((drift, index) => drift.facts.version !== current[index]?.facts.version);
     const talosConflict = findConflict(upgraded, running);
-    const conflict = version === undefined ? talosConflict : findConflict(current, [version]);
+    const conflict = nextKubernetes === undefined ? talosConflict : findConflict(current, [nextKubernetes]);
 
-    if (round !== undefined && talosConflict === undefined) {
-      rounds.push(round);
+    if (nextTalosRound !== undefined && talosConflict === undefined) {
+      rounds.push(nextTalosRound);
       remainingTalos.shift();
-      current = next;
-    } else if (version !== undefined && conflict === undefined) {
-      rounds.push({ kind: "kubernetes", version, nodes: drifts.map(nameOf) });
+      current = afterTalosRound;
+    } else if (nextKubernetes !== undefined && conflict === undefined) {
+      rounds.push({ kind: "kubernetes", version: nextKubernetes, nodes: drifts.map(nameOf) });
       remainingKubernetes.shift();
-      running = [version];
+      running = [nextKubernetes];
     } else {
+      // Either all rounds are placed, or a conflict blocks the remaining ones.
       const ordered = await withOptionRounds([...rounds, ...remainingTalos], drifts);
       return { rounds: ordered, findings: conflict ? [conflict] : [] };
     }
@@ -143,9 +152,10 @@ async function withOptionRounds(planned: readonly Round[], start: readonly NodeD
     }
 
     await addConfigRound((drift) => dropsRefusedOption(drift, round.version));
-    const configured = drifts.filter(({ documents }) => documents.length === 0).map(nameOf);
+    const upToDateBefore = drifts.filter(({ documents }) => documents.length === 0).map(nameOf);
     await add(round);
-    await addConfigRound((drift) => configured.includes(nameOf(drift)) && drift.documents.length > 0);
+    // If these nodes differ again, the upgrade has made their postponed options due.
+    await addConfigRound((drift) => upToDateBefore.includes(nameOf(drift)) && drift.documents.length > 0);
   }
   return rounds;
 }
@@ -171,9 +181,9 @@ async function predictDrift(round: Round, drift: NodeDrift): Promise<NodeDrift> 
 
 async function predictRevert(round: Round, drift: NodeDrift): Promise<NodeDrift> {
   const { current, facts, target } = await predictDrift({ ...round, isRevert: false }, driftIn(round, drift));
-  const hasTarget = round.kind === "nodes" && target === drift.target;
+  const hasReachedTarget = round.kind === "nodes" && target === drift.target;
   const documents = compareConfigs(drift.config, current);
-  return { ...drift, current, facts, documents, target: hasTarget ? undefined : drift.target };
+  return { ...drift, current, facts, documents, target: hasReachedTarget ? undefined : drift.target };
 }
 
 /**
@@ -188,23 +198,23 @@ export function nodesFirst(rounds: readonly Round[], first: readonly string[] = 
 
   const upgradeAt = rounds.findIndex(({ kind }) => kind === "kubernetes");
   const movable = upgradeAt === -1 ? rounds : rounds.slice(0, upgradeAt);
-  const roundsFor = (some: readonly Round[], isFirst: boolean) =>
-    some
-      .map((round) => ({ ...round, nodes: round.nodes.filter((name) => first.includes(name) === isFirst) }))
-      .filter(({ nodes }) => nodes.length > 0);
+  const limitTo = (some: readonly Round[], includes: (name: string) => boolean) =>
+    some.map((round) => ({ ...round, nodes: round.nodes.filter(includes) })).filter(({ nodes }) => nodes.length > 0);
+  const isFirst = (name: string) => first.includes(name);
 
   const parts = [movable.filter(({ isRevert }) => isRevert), movable.filter(({ isRevert }) => !isRevert)];
-  const moved = parts.flatMap((part) => [...roundsFor(part, true), ...roundsFor(part, false)]);
+  const moved = parts.flatMap((part) => [...limitTo(part, isFirst), ...limitTo(part, (name) => !isFirst(name))]);
   return [...moved, ...rounds.slice(movable.length)];
 }
 
 /** Lists a round for each intermediate Talos minor version, the `nodes` round, and the config rounds around them. */
 async function talosRounds(drifts: readonly NodeDrift[]): Promise<Round[]> {
-  const skipped = ({ facts, target }: NodeDrift) => minorsInBetween(facts.version, target?.version ?? facts.version);
-  const steps = [...new Set(drifts.flatMap(skipped))]
+  const intermediateMinors = ({ facts, target }: NodeDrift) =>
+    minorsInBetween(facts.version, target?.version ?? facts.version);
+  const steps = [...new Set(drifts.flatMap(intermediateMinors))]
     .sort((a, b) => a - b)
     .map((minor): Round => {
-      const nodes = drifts.filter((drift) => skipped(drift).includes(minor)).map(nameOf);
+      const nodes = drifts.filter((drift) => intermediateMinors(drift).includes(minor)).map(nameOf);
       return { kind: "talos", version: lastKnownPatch(minor), nodes };
     });
   const upgrades: readonly Round[] = [...steps, { kind: "nodes", nodes: drifts.map(nameOf) }];
@@ -218,7 +228,7 @@ async function talosRounds(drifts: readonly NodeDrift[]): Promise<Round[]> {
 }
 
 /**
- * Returns the position of a node's config round among the Talos upgrades. See `timeConfig` for the rules.
+ * Returns the position of a node's config round among the Talos upgrades. See `chooseConfigTiming` for the rules.
  *
  * For example, m02 goes from Talos 1.11 via 1.12 to 1.13. A new registry mirror returns 0, because the first installer
  * already needs it. A document that only 1.13 can read returns 2. A new sysctl needs no separate round.
@@ -261,6 +271,7 @@ function kubernetesSteps({ running, target, served }: KubernetesDrift): string[]
 /** The maximum number of intermediate versions. More suggests a typo, which the gates report as skipped versions. */
 const maxSteps = 12;
 
+/** Returns `[12, 13]` for v1.11 to v1.14. Empty for a downgrade or an invalid version. */
 function minorsInBetween(from: string, to: string): readonly number[] {
   const length = minorOf(to) - minorOf(from) - 1;
   return length > maxSteps ? [] : Array.from({ length }, (_, index) => minorOf(from) + 1 + index);
@@ -280,14 +291,14 @@ function findConflict(drifts: readonly NodeDrift[], versions: readonly string[])
     const range = kubernetesRange(facts.version);
     if (version === undefined || range === undefined) continue;
 
-    const nearest = minorOf(version) > range.newest ? range.newest : range.oldest;
-    const talos = minorOf(facts.version) + minorOf(version) - nearest;
+    const nearestKubernetesMinor = minorOf(version) > range.newest ? range.newest : range.oldest;
+    const suggestedTalosMinor = minorOf(facts.version) + minorOf(version) - nearestKubernetesMinor;
     return {
       code: "kubernetes_version",
       severity: "error",
       message: `Talos ${facts.version} does not support Kubernetes ${version}`,
       evidence: [`${desired.node.name}: Talos ${facts.version} supports 1.${range.oldest} to 1.${range.newest}`],
-      hint: `Set Kubernetes 1.${nearest} or Talos 1.${talos} in the repository, then sync all nodes.`,
+      hint: `Set Kubernetes 1.${nearestKubernetesMinor} or Talos 1.${suggestedTalosMinor} in the repository, then sync all nodes.`,
     };
   }
   return undefined;

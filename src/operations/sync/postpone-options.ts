@@ -31,11 +31,11 @@ export function findPostponed(
     const { component } = option;
     const running = readVersion(imagePlace(config, component).node);
     const target = desiredVersionOf(desired, component).desired ?? "";
-    const first = firstMinorWith(option, target, inUse);
-    if (first === undefined || first > minorOf(target)) return [];
+    const addedInMinor = firstMinorWith(option, target, inUse);
+    if (addedInMinor === undefined || addedInMinor > minorOf(target)) return [];
 
     // kube-proxy's options take effect with the manifests, which also bring its next version.
-    const needsMinor = component === "kube-proxy" ? first - 1 : first;
+    const needsMinor = component === "kube-proxy" ? addedInMinor - 1 : addedInMinor;
     return minorOf(running) < needsMinor ? [{ ...option, needsMinor }] : [];
   });
 }

@@ -71,16 +71,25 @@ export async function prepareSync(
   for (const token of publicTokens(observation, targets)) bound.redactor.allow(token);
   bound.redactor.addVisible(editedNames(sourceOfSync(forecasts)));
 
-  const listed = await listObjects(sourceOfSync(forecasts), spec, { access: ports.access, observation, signal });
+  const manifestObjects = await listObjects(sourceOfSync(forecasts), spec, {
+    access: ports.access,
+    observation,
+    signal,
+  });
   const findings = [
     ...work.findings,
-    ...listed.findings,
+    ...manifestObjects.findings,
     ...(await gateWork(work, spec, inputs, ports, { signal })),
     ...noteClosedWindow(work, spec, ports),
   ];
-  const parts = [...extraParts(spec, intent, work.unsaved), ...listed.parts, ...batchParts(cluster.operations)];
+  const parts = [
+    ...extraParts(spec, intent, work.unsaved),
+    ...manifestObjects.parts,
+    ...batchParts(cluster.operations),
+  ];
 
   const upgradesKubernetes = kubernetes.target !== undefined;
+  // The outer call takes precedence, so unhealthy nodes go ahead of the canary.
   const rounds = nodesFirst(nodesFirst(work.rounds, canary ? [canary] : []), intent.repairs);
   const hasInactiveChanges = findings.some(({ code }) => code === "change_not_active");
   const sync = { ...toSyncPlan(work, inputs, ports), hasInactiveChanges };
@@ -88,7 +97,7 @@ export async function prepareSync(
     prepared: {
       ...toPrepared(command, bindParts(bound, parts), { observation, tasks, findings }),
       taskKinds: forecasts.flatMap(kindOf),
-      objects: listed.objects,
+      objects: manifestObjects.objects,
       pullsFirst:
         upgradesKubernetes ||
         forecasts.some(({ round, drift, task }) => task?.pulls && !drift.needsRepair && !round.isRevert),
@@ -119,12 +128,12 @@ async function findWork(spec: SyncSpec, inputs: PlanInputs, lookUp: SchematicLoo
   const forecasts = (await Promise.all(drifts.map((drift) => forecastTasks(route.rounds, drift)))).flat();
 
   const planned = drifts.map(({ desired: { node } }) =>
-    combine(node, forecastsOf(node.name, forecasts), kubernetes.running[0], canary),
+    combineRounds(node, forecastsOf(node.name, forecasts), kubernetes.running[0], canary),
   );
   const tasks = [...planned, ...blocked];
   const steps = forecasts.flatMap(({ task }) => (task?.unchanged === false ? [task.intent] : []));
-  const accepted = cluster.acceptDowntime ? { ...command, acceptDowntime: true } : command;
-  const intent = intentOf(accepted, inputs, tasks, toDrainPolicy(cluster.operations, command));
+  const commandWithSettings = cluster.acceptDowntime ? { ...command, acceptDowntime: true } : command;
+  const intent = intentOf(commandWithSettings, inputs, tasks, toDrainPolicy(cluster.operations, command));
 
   return {
     canary,
@@ -258,35 +267,43 @@ function findKubernetesDrift(drifts: readonly NodeDrift[], { bound, observation,
     drift.needsRepair && drift.documents.length > 0 && compareKubernetes(drift.desired, drift.config).length === 0;
   const others = drifts.filter((drift) => !isRestored(drift));
 
-  const names = new Set(others.map(({ facts, desired }) => facts.kubernetesName ?? desired.node.name));
-  const components = kubernetes.kind === "read" ? runningComponents(kubernetes.facts) : [];
-  const versions = new Set(components.filter(({ node }) => names.has(node)).map(({ version }) => version));
-  const running = [...versions].sort((a, b) => Number(atLeast(a, b)) - Number(atLeast(b, a)));
-
+  const running = listRunningVersions(others, kubernetes);
   const served = kubernetes.kind === "read" ? lowestVersion(kubernetes.facts) : undefined;
 
   const diffs = others.flatMap(({ desired }) => bound.diffs.get(desired.node.name) ?? []);
   const changes = diffs.flatMap((diff) => (diff.kind === "changed" ? (diff.kubernetes ?? []) : []));
-  const differs = changes.some(({ live, desired = "" }) => live !== undefined || !versions.has(desired));
+  // Without `live`, the config sets an image for the first time. Pinning a version that already runs changes nothing.
+  const configChangesVersion = changes.some(
+    ({ live, desired = "" }) => live !== undefined || !running.includes(desired),
+  );
 
-  const unchanged = (...findings: readonly GateFinding[]) => ({ running, target: undefined, findings });
+  const noUpgrade = (...findings: readonly GateFinding[]) => ({ running, target: undefined, findings });
   const repairsApi =
     kubernetes.kind !== "read" && drifts.some(({ needsRepair, documents }) => needsRepair && documents.length > 0);
   const isPartialSync = ordered.length < nodes.length;
-  if ((isPartialSync || repairsApi) && differs) return unchanged(warnOfKeptKubernetes(drifts));
-  if (drifts.length < nodes.length) return unchanged();
+  if ((isPartialSync || repairsApi) && configChangesVersion) return noUpgrade(warnOfKeptKubernetes(drifts));
+  // Some nodes aren't selected or couldn't be planned, so the whole cluster can't be upgraded.
+  if (drifts.length < nodes.length) return noUpgrade();
 
   try {
     const target = desiredKubernetesVersion(drifts.map(({ desired }) => desired));
-    const needsUpgrade = differs || running.some((version) => version !== target);
-    return needsUpgrade ? { running, target, served, findings: [] } : unchanged();
+    const needsUpgrade = configChangesVersion || running.some((version) => version !== target);
+    return needsUpgrade ? { running, target, served, findings: [] } : noUpgrade();
   } catch (error) {
     if (!(error instanceof UserError)) throw error;
-    if (!differs) return unchanged();
+    if (!configChangesVersion) return noUpgrade();
 
     const { message, hint = "" } = error;
-    return unchanged({ code: "kubernetes_version", severity: "error", message, hint, evidence: [] });
+    return noUpgrade({ code: "kubernetes_version", severity: "error", message, hint, evidence: [] });
   }
+}
+
+/** Lists the distinct versions of the Kubernetes components on these nodes, lowest first. */
+function listRunningVersions(drifts: readonly NodeDrift[], kubernetes: PlanInputs["observation"]["kubernetes"]) {
+  const names = new Set(drifts.map(({ facts, desired }) => facts.kubernetesName ?? desired.node.name));
+  const running = kubernetes.kind === "read" ? runningComponents(kubernetes.facts) : [];
+  const versions = new Set(running.filter(({ node }) => names.has(node)).map(({ version }) => version));
+  return [...versions].sort((a, b) => Number(atLeast(a, b)) - Number(atLeast(b, a)));
 }
 
 function warnOfKeptKubernetes(drifts: readonly NodeDrift[]): GateFinding {
@@ -303,7 +320,7 @@ function warnOfKeptKubernetes(drifts: readonly NodeDrift[]): GateFinding {
 }
 
 /** Combines all rounds of a node into one summary and one intent. */
-function combine(node: Node, forecasts: readonly Forecast[], kubernetes = "?", canary?: string): PlannedTask {
+function combineRounds(node: Node, forecasts: readonly Forecast[], kubernetes = "?", canary?: string): PlannedTask {
   const tasks = forecasts.flatMap(({ task }) => (task?.unchanged === false ? [task] : []));
   let from = kubernetes;
   const lines = forecasts.flatMap(({ round, task }) => {
@@ -332,10 +349,13 @@ function combine(node: Node, forecasts: readonly Forecast[], kubernetes = "?", c
 function toRollouts(rounds: readonly Round[], forecasts: readonly Forecast[]): readonly PlannedRollout[] {
   const byNode = Map.groupBy(forecasts, ({ drift }) => drift.desired.node.name);
   return rounds.map((round) => {
-    const own = round.nodes.flatMap((name) => byNode.get(name)?.shift() ?? []);
-    if (round.kind !== "kubernetes") return { tasks: own.flatMap(({ task }) => task ?? []) };
+    const roundForecasts = round.nodes.flatMap((name) => byNode.get(name)?.shift() ?? []);
+    if (round.kind !== "kubernetes") return { tasks: roundForecasts.flatMap(({ task }) => task ?? []) };
 
-    const drifts = own.map(({ drift }) => drift).sort((a, b) => a.desired.node.role.localeCompare(b.desired.node.role));
+    // Control plane nodes go first: "controlplane" sorts before "worker".
+    const drifts = roundForecasts
+      .map(({ drift }) => drift)
+      .sort((a, b) => a.desired.node.role.localeCompare(b.desired.node.role));
     const tasks = drifts.map(({ desired: { node }, current }) => {
       const intent = { node, disrupts: false, drains: false, leavesEtcd: false };
       const restarts = node.role === "controlplane" ? components : ["kubelet" as const];

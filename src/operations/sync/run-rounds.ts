@@ -44,10 +44,10 @@ export async function runRounds(plan: SyncPlan, execution: Execution): Promise<E
     const [round, ...later] = rounds;
     if (round === undefined) return compareAgain(plan, execution);
 
-    const failed = isRepairRound(round, plan)
+    const pullFailure = isRepairRound(round, plan)
       ? undefined
       : await pullFirst(planPulls(rounds, plan.forecasts), execution);
-    if (failed !== undefined) return failed;
+    if (pullFailure !== undefined) return pullFailure;
 
     const result = await runRound(round, plan, execution).catch((error: unknown) => conclude(error, execution));
     if (result.state !== "succeeded") return result;
@@ -81,8 +81,8 @@ async function runKubernetesRound(version: string, sync: SyncPlan, execution: Ex
   // First verify the changes inherited from an earlier operation. Planning would only wait for a broken node, without
   // attributing the failure to its change.
   const hasInherited = currentPart(journal.nodes()) === undefined && journal.nodes().some(baselineOf);
-  const earlier = hasInherited ? await rollOut([], execution, { endsRound: false }) : undefined;
-  if (earlier !== undefined && earlier.state !== "succeeded") return earlier;
+  const verification = hasInherited ? await rollOut([], execution, { endsRound: false }) : undefined;
+  if (verification !== undefined && verification.state !== "succeeded") return verification;
 
   const { plan, intent, observation } = await sync.planKubernetes(version, execution);
   for (const planned of plan.nodes) {

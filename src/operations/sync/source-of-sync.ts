@@ -23,11 +23,14 @@ export function sourceOfSync(forecasts: readonly Forecast[]): ManifestSource | u
   // Derive the image from the live config, because the dry run reaches admission webhooks before any approval.
   const image = imageIn(liveConfig, "kube-proxy");
   const sourceSteps = steps.filter((step) => step.desired === desired);
+  const allHaveInventoryAt = (version: string) =>
+    steps.every((step) => step.version !== version || hasFeature(step.facts.version, "manifest-inventory"));
   const manifestSyncs = sourceSteps.map(({ version, facts, documents }) => ({
     proxyImage: versionOf(image) === version ? image : imageOf("kube-proxy", version, image),
     upgradesTalos: facts.version !== live.version,
+    // An empty diff means that the node has the desired config by this round.
     configs: documents.length === 0 ? configs : undefined,
-    applies: steps.every((step) => step.version !== version || hasFeature(step.facts.version, "manifest-inventory")),
+    applies: allHaveInventoryAt(version),
   }));
   return { node: desired.node, config: live.config, version: (sourceSteps.at(-1) ?? source).version, manifestSyncs };
 }

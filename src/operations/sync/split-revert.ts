@@ -22,7 +22,8 @@ function limitToRevert(drift: NodeDrift): NodeDrift {
   const reverted = revertedConfig(current, drift.config, failedValues);
   const previous = previousTarget(drift);
   // Without a config revert, stay within the minor version. An older Talos may be unable to read the config.
-  const target = reverted || minorsBetween(facts.version, previous?.version ?? "") === 0 ? previous : undefined;
+  const mayRevertTalos = reverted !== undefined || minorsBetween(facts.version, previous?.version ?? "") === 0;
+  const target = mayRevertTalos ? previous : undefined;
 
   // Keep the config if an unrelated install is pending, because a reboot for the config would boot that install.
   const hasOtherInstall = target === undefined && pendingInstall(facts) !== undefined;
@@ -36,8 +37,12 @@ function previousTarget({ facts, target, failedValues = [] }: NodeDrift): NodeDr
 
   const [version, schematic] = talosChanges(facts, target);
   const revertsVersion = isRevert(version, failedValues);
-  if (!isRevert(schematic, failedValues)) return revertsVersion && schematic.from === schematic.to ? target : undefined;
-  return revertsVersion || version.from === version.to ? target : atVersion(target, facts.version);
+  const revertsSchematic = isRevert(schematic, failedValues);
+  if (revertsSchematic) {
+    // Leave an unrelated version change to the later rounds.
+    return revertsVersion || version.from === version.to ? target : atVersion(target, facts.version);
+  }
+  return revertsVersion && schematic.from === schematic.to ? target : undefined;
 }
 
 /** Returns the drifts of the nodes that have something to revert, limited to that revert. */
@@ -60,9 +65,9 @@ function hasUnsavedRevert({ desired, live, current, complete, failedValues = [] 
   if (persistent === undefined) return false;
 
   const changesTo = (config: MachineConfig) => configChanges(persistent, config).filter(({ from, to }) => from !== to);
-  const goesBack = (change: ValueChange) => isRevert(change, failedValues);
+  const revertsFailure = (change: ValueChange) => isRevert(change, failedValues);
   const unsaved = changesTo(current);
-  return unsaved.length > 0 && unsaved.every(goesBack) && changesTo(complete).some(goesBack);
+  return unsaved.length > 0 && unsaved.every(revertsFailure) && changesTo(complete).some(revertsFailure);
 }
 
 /** Returns the part of the drift that a round works on. */

@@ -37,15 +37,15 @@ interface Write {
 
 /** Lists the tools that have adopted the object, and the field managers whose fields the write would take over. */
 export function otherManagers(live: ManifestObject, { desired, preview }: Write = {}): readonly string[] {
-  const remaining = managedFields(preview);
-  const losing = managedFields(live)
+  const afterWrite = managedFields(preview);
+  const overwritten = managedFields(live)
     .filter(({ manager, subresource }) => !ownManagers.has(manager) && subresource !== "status")
-    .filter((entry) => !remaining.some((other) => isDeepStrictEqual(entry, other)));
+    .filter((entry) => !afterWrite.some((other) => isDeepStrictEqual(entry, other)));
 
   // Ignore marks that the desired object has too, as in a manifest that was rendered from a chart.
   const adopters = [...adoptionMarks].filter(([mark]) => hasMark(live, mark) && !hasMark(desired, mark));
 
-  const names = [...adopters.map(([, tool]) => tool), ...losing.map(({ manager }) => manager)];
+  const names = [...adopters.map(([, tool]) => tool), ...overwritten.map(({ manager }) => manager)];
   if (hasOtherInventory(live)) names.push("another inventory");
   return [...new Set(names)].sort();
 }

@@ -71,11 +71,11 @@ export async function listObjects(
     return {
       objects: planned.map(({ change }) => change),
       findings: [...gateProxy(planned, source, options.observation), ...gateKept(planned)],
-      parts: partsOf(planned, source, spec.files.revision),
+      parts: digestPartsOf(planned, source, spec.files.revision),
     };
   } catch (error) {
     if (!(error instanceof UserError)) throw error;
-    return { objects: [], findings: [unreadable(error)], parts: [] };
+    return { objects: [], findings: [unreadableError(error)], parts: [] };
   }
 }
 
@@ -100,6 +100,7 @@ async function planManifestSyncs(
     if (inventory) planned.push({ change: inventory });
   }
 
+  // An object can occur in several syncs. Sort first, so that its most dangerous write is the one that is listed.
   planned.sort((a, b) => order.indexOf(a.change.action) - order.indexOf(b.change.action));
   const byWrite = Map.groupBy(planned, ({ change }) => `${isWritten(change)} ${partName(change)}`);
   return [...byWrite.values()].flatMap((same) => same.slice(0, 1));
@@ -111,7 +112,11 @@ async function planManifestSyncs(
  * Digests are public, so the parts are salted. The keys in the live config prevent guessing a secret offline, and the
  * revision prevents comparing the digest with that of another push that contains a guess.
  */
-function partsOf(planned: readonly PlannedObject[], { config }: ManifestSource, revision: string): ObjectList["parts"] {
+function digestPartsOf(
+  planned: readonly PlannedObject[],
+  { config }: ManifestSource,
+  revision: string,
+): ObjectList["parts"] {
   const salt = `${revision}\n${Buffer.from(config)}`;
   return planned
     .filter(({ change }) => isWritten(change))
@@ -193,7 +198,7 @@ function explainKept(consents: string | undefined): Problem {
   }
 }
 
-function unreadable({ message: cause, hint = "Run `health` to check the cluster." }: UserError): GateFinding {
+function unreadableError({ message: cause, hint = "Run `health` to check the cluster." }: UserError): GateFinding {
   const message = "Cannot list the objects of the bootstrap manifests";
   return { code: "kubernetes_unreadable", severity: "error", message, evidence: [cause], hint };
 }

@@ -71,21 +71,21 @@ export function lowestVersion({ pods }: Pick<KubernetesFacts, "pods">): string |
  * @throws UserError `config_invalid` if the config can't be parsed or patched
  */
 export function planNode(
-  known: LiveKubernetesNode,
+  live: LiveKubernetesNode,
   to: KubernetesTarget,
   pods: KubernetesFacts["pods"],
 ): KubernetesNodePlan {
-  const { node, kubernetesNode, config } = known;
-  const targets = targetsOf(known, to);
+  const { node, kubernetesNode, config } = live;
+  const targets = targetsOf(live, to);
   const changed = targets.filter(({ current, image }) => current !== image);
 
   // The result isn't used: a config that can't be patched has to fail while planning.
   let text = Buffer.from(config).toString();
   for (const { component, image } of changed) text = patchImage(text, component, image, node.name);
 
-  const waiting = targets.filter(({ component, image }) => !isRunning(component, image, kubernetesNode, pods));
+  const notRunning = targets.filter(({ component, image }) => !isRunning(component, image, kubernetesNode, pods));
   const isControlPlane = node.role === "controlplane";
-  const unchanged = changed.length === 0 && waiting.length === 0;
+  const unchanged = changed.length === 0 && notRunning.length === 0;
   // A scheduler change also restarts the API server, because their config files share one version.
   // See Talos v1.13.9, internal/app/machined/pkg/controllers/k8s/render_config_static_pods.go.
   const restartsApiServer = changed.some(({ component }) => ["kube-apiserver", "kube-scheduler"].includes(component));
@@ -93,7 +93,7 @@ export function planNode(
     intent: { node, disrupts: isControlPlane && !unchanged, drains: false, leavesEtcd: false, restartsApiServer },
     unchanged,
     revertible: true,
-    summary: summarize(changed, waiting, to.version),
+    summary: summarize(changed, notRunning, to.version),
     changes: changed.map(({ image }) => image),
     restarts: changed.map(({ component }) => component),
     patched: changed.filter(({ current }) => hasMinorOf(current, to.version)).map(({ component }) => component),
@@ -114,15 +114,15 @@ export function parseConfigOf({ node, config }: LiveKubernetesNode): MachineConf
   return parseMachineConfig(Buffer.from(config).toString(), { file: `the config of ${node.name}` });
 }
 
-function targetsOf(known: LiveKubernetesNode, to: KubernetesTarget): readonly ComponentTarget[] {
-  const { node, facts } = known;
+function targetsOf(live: LiveKubernetesNode, to: KubernetesTarget): readonly ComponentTarget[] {
+  const { node, facts } = live;
   const imageFor = (component: Component, current: string | undefined) => {
     const desired = to.desiredImage?.(node, component);
     if (desired !== undefined && versionOf(desired) === to.version) return desired;
     return imageOf(component, to.version, current);
   };
 
-  const parsed = parseConfigOf(known);
+  const parsed = parseConfigOf(live);
   return components.flatMap((component): readonly ComponentTarget[] => {
     if (component === "kube-proxy") {
       if (node.role !== "controlplane" || isProxyDisabled(parsed)) return [];
@@ -146,10 +146,10 @@ function isRunning(
   return pods.some((pod) => pod.node === name && componentOf(pod) === component && pod.images[component] === image);
 }
 
-function summarize(changed: readonly ComponentTarget[], waiting: readonly ComponentTarget[], to: string): string {
-  if (changed.length === 0 && waiting.length === 0) return `already runs ${to}`;
+function summarize(changed: readonly ComponentTarget[], notRunning: readonly ComponentTarget[], to: string): string {
+  if (changed.length === 0 && notRunning.length === 0) return `already runs ${to}`;
   if (changed.length === 0)
-    return `${waiting.map(({ component }) => component).join(", ")}: configured, not running yet`;
+    return `${notRunning.map(({ component }) => component).join(", ")}: configured, not running yet`;
 
   const byVersion = Map.groupBy(changed, ({ current }) => versionOf(current) ?? "not set");
   const changes = [...byVersion].map(

@@ -87,33 +87,33 @@ async function planObject(
   tries = 1,
 ): Promise<readonly PlannedObject[]> {
   const { edited, unknownUntil } = manifest;
-  const { probe, applies } = planning;
+  const { probe, applies: usesServerSideApply } = planning;
   const name = objectName(desired);
-  const planned = (action: ObjectChange["action"], detail: string) => ({
+  const planAction = (action: ObjectChange["action"], detail: string) => ({
     desired,
     change: changeOf(name, action, detail),
   });
-  const update = (detail: string, managers: readonly string[]) => {
-    if (managers.length === 0) return planned("change", detail);
-    return requireConsents(planned("overwrite", withManagers(detail, managers)), ["manifest-overwrite"], planning);
+  const planUpdate = (detail: string, managers: readonly string[]) => {
+    if (managers.length === 0) return planAction("change", detail);
+    return requireConsents(planAction("overwrite", withManagers(detail, managers)), ["manifest-overwrite"], planning);
   };
 
   const live = await probe.readObject(name, planning);
-  if (live === undefined) return [planned("create", "")];
+  if (live === undefined) return [planAction("create", "")];
 
   // Content that isn't approved yet is never sent to the cluster, not even in a dry run.
-  if (edited?.includes(desired)) return [update("edited in the config", otherManagers(live, { desired }))];
+  if (edited?.includes(desired)) return [planUpdate("edited in the config", otherManagers(live, { desired }))];
 
-  const preview = await probe.previewObject(applies ? withOwner(desired) : desired, planning);
-  if (preview === "rejected") return [planned("keep", "Kubernetes rejects the update")];
+  const preview = await probe.previewObject(usesServerSideApply ? withOwner(desired) : desired, planning);
+  if (preview === "rejected") return [planAction("keep", "Kubernetes rejects the update")];
 
   const fields = changedFields(live, preview);
   // Compare again if a controller wrote between the read and the dry run, which would look like our change.
   const isOutdated = fields.length > 0 && preview.metadata["resourceVersion"] !== live.metadata["resourceVersion"];
   if (isOutdated && tries < maxComparisons) return planObject(desired, manifest, planning, tries + 1);
 
-  if (fields.length > 0) return [update(shortList(fields, 1), otherManagers(live, { desired, preview }))];
-  return unknownUntil === undefined ? [] : [planned("may-change", `known after ${unknownUntil}`)];
+  if (fields.length > 0) return [planUpdate(shortList(fields, 1), otherManagers(live, { desired, preview }))];
+  return unknownUntil === undefined ? [] : [planAction("may-change", `known after ${unknownUntil}`)];
 }
 
 async function planRemoval(name: ObjectName, planning: Planning): Promise<readonly PlannedObject[]> {
@@ -128,6 +128,7 @@ async function planRemoval(name: ObjectName, planning: Planning): Promise<readon
   return [requireConsents({ change }, ["manifest-delete", "manifest-overwrite"], planning)];
 }
 
+/** Turns the write into `keep` unless the command has all of these `--allow` values. */
 function requireConsents(
   object: PlannedObject,
   needs: NonNullable<Consents["allow"]>,
@@ -136,6 +137,7 @@ function requireConsents(
   return needs.every((name) => allow.includes(name)) ? object : keep({ ...object, needs });
 }
 
+/** Turns the write into `keep` if a running operation's approved plan doesn't list it. */
 function requireApproval(object: PlannedObject, { approved }: ManifestOptions): PlannedObject {
   const isCovered = approved === undefined || !isWritten(object.change) || isApproved(object.change, approved);
   return isCovered ? object : keep(object, "not in the approved plan");

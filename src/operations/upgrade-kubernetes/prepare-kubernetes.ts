@@ -59,17 +59,17 @@ export async function prepareKubernetes(
   const { access } = ports;
   const { revision, nodes, ordered, observation, place } = inputs;
 
-  const desired = await desire(revision);
+  const desired = await renderDesired(revision);
   const version = command.version ?? desiredKubernetesVersion(desired.map(requireBuilt));
   const { consents, absent } = intentOf(command, inputs, []);
   const options = { access, consents, absent, signal };
   const { plan, intent, gates } = await planAndGate({ version }, ordered, observation, options);
   const { suggestion, notes, repositoryNote } = await compareWithRepository(plan, spec, desired, ports, signal);
 
-  const listed = await listObjects(sourceOfUpgrade(plan, observation), spec, { access, observation, signal });
-  const writesObjects = listed.objects.some(isWritten);
+  const manifestObjects = await listObjects(sourceOfUpgrade(plan, observation), spec, { access, observation, signal });
+  const writesObjects = manifestObjects.objects.some(isWritten);
   const tasks = writesObjects ? withManifests(plan.nodes, "applies the bootstrap manifests") : plan.nodes;
-  const findings = [...gates, ...listed.findings, ...notes];
+  const findings = [...gates, ...manifestObjects.findings, ...notes];
 
   const images = plan.nodes.map(({ intent: { node }, targets }): [string, string] => [
     `kubernetes/${node.name}`,
@@ -78,7 +78,7 @@ export async function prepareKubernetes(
   const bound = bindParts(inputs.bound, [
     ...images,
     ["version", version],
-    ...listed.parts,
+    ...manifestObjects.parts,
     ...batchParts(spec.cluster.operations),
   ]);
   const changesImages = tasks.some(({ targets }) => targets.some(({ current, image }) => current !== image));
@@ -89,7 +89,7 @@ export async function prepareKubernetes(
       ...prepared,
       // The gates treat the restart of an API server like a disruption, but no node goes down.
       nodes: prepared.nodes.map((node) => ({ ...node, disruptive: false })),
-      objects: listed.objects,
+      objects: manifestObjects.objects,
       pullsFirst: changesImages,
     },
     intent,
@@ -103,7 +103,8 @@ export async function prepareKubernetes(
   };
 }
 
-const desire = ({ cluster, nodes, context }: Revision) => desireStates(cluster, nodes, context, { concurrency: 4 });
+const renderDesired = ({ cluster, nodes, context }: Revision) =>
+  desireStates(cluster, nodes, context, { concurrency: 4 });
 
 function requireBuilt(result: DesiredResult) {
   if (result.kind === "failed") throw result.error;
@@ -137,8 +138,8 @@ export async function planKubernetesRound(
 
   const attempt = async (observation: ClusterObservation) => {
     const planned = await planOn(observation);
-    const mayClear = errorsOf(planned.gates).some((error) => obstacleOf(error) !== undefined);
-    return mayClear ? undefined : planned;
+    const hasTransientError = errorsOf(planned.gates).some((error) => obstacleOf(error) !== undefined);
+    return hasTransientError ? undefined : planned;
   };
   const cleared = await pollCluster(attempt, execution, { seconds: cluster.operations.rebootSeconds });
   const round = cleared ?? (await planOn(await execution.observer.all()));
@@ -162,14 +163,14 @@ async function planAndGate(
   { access, consents, absent, signal }: RoundOptions,
 ) {
   const present = withoutAbsent(observation, absent);
-  const { plan, failed, known } = await planCluster(target, ordered, present, access, signal);
+  const { plan, nodeErrors, liveNodes } = await planCluster(target, ordered, present, access, signal);
   const nodes = plan.nodes.map((task) => task.intent);
   const intent = { traits: kubernetesTraits, nodes, consents, absent, kubernetesVersion: target.version } as const;
 
-  const configured = known.map((live) => ({ node: live.node, config: parseConfigOf(live) }));
+  const configured = liveNodes.map((live) => ({ node: live.node, config: parseConfigOf(live) }));
   const gates = [
     ...gateKubernetesApi(observation, "error"),
-    ...failed,
+    ...nodeErrors,
     ...gateUpgrade(present, plan),
     ...gateOperation(observation, intent),
     ...(await checkRemoved(plan.from, plan.to, configured, access.kubernetes, { signal })),
@@ -188,7 +189,8 @@ async function planCluster(
   const to = parsed === undefined ? version : formatTalosVersion(parsed);
   const { kubernetes } = observation;
   if (kubernetes.kind === "problem" || parsed === undefined) {
-    return { plan: { from: to, to, nodes: [] }, known: [], failed: [] };
+    // The gates report both of these problems.
+    return { plan: { from: to, to, nodes: [] }, liveNodes: [], nodeErrors: [] };
   }
 
   const from = lowestVersion(kubernetes.facts) ?? kubernetes.facts.version;
@@ -196,8 +198,8 @@ async function planCluster(
   const planOne = async (node: Node): Promise<NodeResult> => {
     try {
       const read = await readNode(node, observation, access, signal);
-      if (!read.known) return read;
-      return { ...read, plan: planNode(read.known, { version: to, desiredImage }, kubernetes.facts.pods) };
+      if (!read.live) return read;
+      return { ...read, plan: planNode(read.live, { version: to, desiredImage }, kubernetes.facts.pods) };
     } catch (error) {
       if (!(error instanceof UserError)) throw error;
       return { finding: unplannable(node.name, error) };
@@ -208,15 +210,15 @@ async function planCluster(
   const plans = results.flatMap(({ plan }) => plan ?? []);
   return {
     plan: { from, to, nodes: from === to ? plans : withManifests(plans, `bootstrap manifests: ${from} → ${to}`) },
-    known: results.flatMap(({ known }) => known ?? []),
-    failed: results.flatMap(({ finding }) => finding ?? []),
+    liveNodes: results.flatMap(({ live }) => live ?? []),
+    nodeErrors: results.flatMap(({ finding }) => finding ?? []),
   };
 }
 
 const isControlPlane = ({ role }: Node): boolean => role === "controlplane";
 
 interface NodeResult {
-  readonly known?: LiveKubernetesNode;
+  readonly live?: LiveKubernetesNode;
   readonly plan?: KubernetesNodePlan;
   readonly finding?: GateFinding;
 }
@@ -235,12 +237,12 @@ async function readNode(
   const observed = observation.nodes.find((candidate) => candidate.node.name === node.name);
   const kubernetesNode = observed && findKubernetesNode(observed, observation.kubernetes);
   if (observed?.reading.kind !== "read" || kubernetesNode === undefined) return {};
-  if (observed.reading.facts.stagedConfig) return { finding: staged(node) };
+  if (observed.reading.facts.stagedConfig) return { finding: stagedConfigError(node) };
 
   const [read, facts] = await Promise.all([liveNodes.read(node, { signal }), nodes.components(node, { signal })]);
   if (read.kind !== "read") throw new UserError(read.problem.message, { code: "unreachable", hint: read.problem.hint });
-  if (read.live.persistentConfig !== undefined) return { finding: staged(node) };
-  return { known: { node, kubernetesNode, facts, config: read.live.config } };
+  if (read.live.persistentConfig !== undefined) return { finding: stagedConfigError(node) };
+  return { live: { node, kubernetesNode, facts, config: read.live.config } };
 }
 
 /**
@@ -248,7 +250,7 @@ async function readNode(
  *
  * The upgrade saves the active config with new images, so the one on disk would be lost.
  */
-function staged({ name }: Node): GateFinding {
+function stagedConfigError({ name }: Node): GateFinding {
   const message = `${name} has a different config on disk, which the Kubernetes upgrade would overwrite`;
   const evidence = [`${name}: the config on disk isn't the active one`];
   const hint = `Reboot the node or run \`apply ${name}\` first.`;
@@ -270,7 +272,8 @@ async function compareWithRepository(
   { access: _, runner: _runner, ...ports }: PreparePorts,
   signal: AbortSignal,
 ) {
-  const render: RepositorySources["render"] = async (...edited) => desire(await openRevision(...edited, ports, signal));
+  const render: RepositorySources["render"] = async (...edited) =>
+    renderDesired(await openRevision(...edited, ports, signal));
   const suggestion = await suggestChange(plan, { cluster, files, desired, render });
   const namesVersion = hasConfigs(cluster) || desired.flatMap(builtOf).some(({ versions }) => versions?.kubernetes);
   if (!namesVersion) return { suggestion, notes: [], repositoryNote: "no version was read from the repository" };

@@ -77,13 +77,13 @@ function deploymentStatus({ spec: { replicas: desired = 1 } = {}, status = {} }:
 function daemonSetStatus(workload: Workload, stranded: readonly KubernetesPod[]): RolloutStatus {
   const { spec, status = {} } = workload;
   const { desiredNumberScheduled: all = 0, updatedNumberScheduled: updated = 0, numberAvailable = 0 } = status;
-  const lost = new Set(stranded.filter((pod) => isPodOf(workload, pod)).map(({ node }) => node)).size;
+  const strandedCount = new Set(stranded.filter((pod) => isPodOf(workload, pod)).map(({ node }) => node)).size;
   // Unless its pods tolerate the taint of a dead Node, that Node counts as misscheduled instead of desired.
-  const desired = all - Math.max(0, lost - (status.numberMisscheduled ?? 0));
+  const desired = all - Math.max(0, strandedCount - (status.numberMisscheduled ?? 0));
 
   // Old pods aren't replaced with `OnDelete`, or while the stranded pods use up `maxUnavailable`.
-  const isHeld = lost > 0 && lost >= unavailableQuota(spec?.updateStrategy, all);
-  const replacesPods = spec?.updateStrategy?.type !== "OnDelete" && !isHeld;
+  const isStalled = strandedCount > 0 && strandedCount >= unavailableQuota(spec?.updateStrategy, all);
+  const replacesPods = spec?.updateStrategy?.type !== "OnDelete" && !isStalled;
   if (replacesPods && updated < desired) return waiting(`${updated} of ${desired} pods are updated`);
   return numberAvailable < desired ? waiting(`${numberAvailable} of ${desired} pods are available`) : { kind: "done" };
 }

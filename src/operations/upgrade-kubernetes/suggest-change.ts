@@ -109,13 +109,14 @@ async function findChanges(
     const old = versionIn(value);
     if (file === undefined || line === undefined || old === undefined) continue;
 
-    const written = (await linesOf(file))[line - 1] ?? "";
-    if (withVersion(written, old, to) !== written) {
-      add(file, line, written, old);
+    const sourceLine = (await linesOf(file))[line - 1] ?? "";
+    if (withVersion(sourceLine, old, to) !== sourceLine) {
+      add(file, line, sourceLine, old);
       continue;
     }
 
-    const names = variablesIn(written).flatMap((name) => [name, ...variablesIn(String(values[name])).slice(-1)]);
+    // A variable's value can itself be a template, so also look for the last name in that value.
+    const names = variablesIn(sourceLine).flatMap((name) => [name, ...variablesIn(String(values[name])).slice(-1)]);
     for (const candidate of candidates) {
       for (const [index, text] of (await linesOf(candidate)).entries()) {
         if (names.some((name) => hasWord(text, name))) add(candidate, index + 1, text, old);
@@ -143,10 +144,12 @@ function filesOf(result: DesiredResult): readonly string[] {
 /** Replaces a whole version, with or without `v`. Drops the digest, which belongs to the old image. */
 function withVersion(text: string, old: string, to: string): string {
   const from = old.replace(/^v/, "").replaceAll(/[.+]/g, "\\$&");
+  // 1.34.1 must not match inside 11.34.1, 1.34.10 or 1.34.1.2.
   const pattern = new RegExp(`(?<![\\d.])${from}(?![\\d]|\\.\\d)(@sha256:[0-9a-f]{64})?`, "g");
   return text.replaceAll(pattern, to.replace(/^v/, ""));
 }
 
+/** Lists the names in a line's template expressions, such as `VERSION` in `{{ ENV.VERSION }}`. */
 function variablesIn(line: string): readonly string[] {
   return [...line.matchAll(/\{\{(.*?)\}\}/g)].flatMap(([, expression = ""]) =>
     [...expression.matchAll(/[A-Za-z_]\w*/g)].map(([name]) => name).filter((name) => name !== "ENV"),

@@ -51,7 +51,7 @@ export async function syncManifests(
 
   // Add inventory entries before creating and remove them after deleting, so that an interruption orphans nothing.
   if (inventory) await editInventory((keys) => [...keys, ...updated.map(objectKey)], sync);
-  for (const object of updated.toSorted((a, b) => stageOf(a) - stageOf(b))) await write(object, sync);
+  for (const object of updated.toSorted((a, b) => writeOrderOf(a) - writeOrderOf(b))) await write(object, sync);
   for (const name of deleted) await underLock(() => control.removeObject(name, sync), sync);
   if (inventory) await editInventory((keys) => keys.filter((key) => !isAmong(key, deleted)), sync);
 
@@ -70,6 +70,7 @@ export async function syncManifests(
   return undefined;
 }
 
+/** Updates the inventory. `edit` must only add keys or only remove them, because a change is detected by the count. */
 async function editInventory(edit: (keys: readonly string[]) => readonly string[], sync: Sync): Promise<void> {
   const before = readInventory(await read(inventoryName, sync));
   const after = [...new Set(edit(before))];
@@ -87,8 +88,9 @@ function isAmong(key: string, names: readonly ObjectName[]): boolean {
 }
 
 async function write(object: ManifestObject, sync: Sync): Promise<void> {
-  const { control, applies } = sync;
-  const send = () => (applies ? control.applyObject(withOwner(object), sync) : control.putObject(object, sync));
+  const { control, applies: usesServerSideApply } = sync;
+  const send = () =>
+    usesServerSideApply ? control.applyObject(withOwner(object), sync) : control.putObject(object, sync);
   const attempt = () => underLock(send, sync).then((outcome) => (outcome === "unknown-kind" ? undefined : outcome));
 
   sync.detail(titleOf(object));
@@ -110,7 +112,7 @@ async function waitForRollout(object: ManifestObject, sync: Sync): Promise<Execu
   const { name, namespace = "default" } = object.metadata;
   const hint = `Find the cause with \`kubectl -n ${namespace} describe ${object.kind} ${name}\`. Fix it, then run \`continue\`.`;
   let problem = "";
-  let best = -1;
+  let highestPodCount = -1;
   let updatedAtFirst: number | undefined;
 
   const findProgress = async () => {
@@ -124,7 +126,7 @@ async function waitForRollout(object: ManifestObject, sync: Sync): Promise<Execu
     sync.detail(problem);
 
     const pods = countPods(workload);
-    return pods && pods.updated + pods.available > best ? pods : undefined;
+    return pods && pods.updated + pods.available > highestPodCount ? pods : undefined;
   };
 
   for (;;) {
@@ -135,7 +137,7 @@ async function waitForRollout(object: ManifestObject, sync: Sync): Promise<Execu
       throw new UserError(message, { code: "node_timeout", hint });
     }
 
-    best = pods.updated + pods.available;
+    highestPodCount = pods.updated + pods.available;
     updatedAtFirst ??= pods.updated;
     // Only pause after more pods were updated. A flapping pod would look like progress in every resumed run.
     const interruption = pods.updated > updatedAtFirst ? await sync.findInterruption?.() : undefined;
@@ -171,7 +173,7 @@ const read = (name: ObjectName, sync: Sync) => retryKubernetes(() => sync.contro
 const underLock = <T>(send: () => Promise<T>, sync: Sync) => retryKubernetes(() => sync.holdLock().then(send), sync);
 
 /** Ranks an object for the order of writes, so that its dependencies are written first. */
-function stageOf({ kind }: ManifestObject): number {
+function writeOrderOf({ kind }: ManifestObject): number {
   if (["Namespace", "CustomResourceDefinition", "ClusterRole"].includes(kind) || kind.endsWith("Class")) return 0;
   return ["ConfigMap", "Secret", "ServiceAccount"].includes(kind) ? 1 : 2;
 }

@@ -86,7 +86,7 @@ async function waitUntilRunning(
     return problem;
   };
   const problem = await waitInStages(findProblem, execution, context.limits.restartSeconds, report);
-  if (problem !== undefined) throw await notRunning(context, target, problem);
+  if (problem !== undefined) throw await notRunningError(context, target, problem);
 }
 
 async function readPatched(plan: KubernetesNodePlan, target: ComponentTarget, execution: Execution) {
@@ -129,7 +129,7 @@ async function configuredImage(node: Node, component: Component, config: Uint8Ar
   return imagePlace(parseMachineConfig(Buffer.from(config).toString(), { file }), component).node?.text;
 }
 
-async function notRunning(
+async function notRunningError(
   context: WaitContext,
   { component, image }: ComponentTarget,
   problem: string,

@@ -62,15 +62,16 @@ export async function upgradeKubernetes(
 
 async function runSteps(upgrade: Upgrade, repositoryNote?: string): Promise<ExecutionResult> {
   const { plan, execution } = upgrade;
-  const failed = await pullImages(upgrade);
-  if (failed !== undefined) return failed;
+  const pullFailure = await pullImages(upgrade);
+  if (pullFailure !== undefined) return pullFailure;
 
   for (const component of listRemaining(upgrade)) {
     const result = await updateEverywhere(component, upgrade);
     if (result.state !== "succeeded") return result;
   }
 
-  const watchedUntil = endOfWatch(upgrade);
+  // The stabilization time starts now, and passes while the manifests are applied.
+  const stableAt = endOfStabilization(upgrade);
   const stopped = checkStop(execution);
   if (stopped !== undefined) return stopped;
   // The manifests restart kube-proxy and CoreDNS.
@@ -82,7 +83,8 @@ async function runSteps(upgrade: Upgrade, repositoryNote?: string): Promise<Exec
   if (interruption !== undefined) return interruption;
 
   await verify(upgrade, repositoryNote);
-  await execution.clock.sleep(Math.max(0, watchedUntil - execution.clock.now()), execution.signal);
+  await execution.clock.sleep(Math.max(0, stableAt - execution.clock.now()), execution.signal);
+  // The components' rollouts have `endsRound: false`, so this empty rollout ends the round.
   return rollOut([], execution);
 }
 
@@ -94,13 +96,11 @@ async function runSteps(upgrade: Upgrade, repositoryNote?: string): Promise<Exec
  */
 function listRemaining({ plan, execution: { journal } }: Upgrade): readonly Component[] {
   const position = parts.indexOf(currentPart(journal.nodes()) ?? "kube-apiserver");
-  for (const {
-    intent: { node },
-    targets,
-  } of plan.nodes) {
+  for (const { intent, targets } of plan.nodes) {
+    const { node } = intent;
     const entry = journal.entry(node.name);
-    const hasCurrent = isComponent(entry?.phase.work) && isFinished(entry);
-    const finished = components.slice(0, hasCurrent ? position + 1 : position);
+    const hasFinishedCurrent = isComponent(entry?.phase.work) && isFinished(entry);
+    const finished = components.slice(0, hasFinishedCurrent ? position + 1 : position);
     if (targets.some(({ component, current, image }) => finished.includes(component) && current !== image))
       throw changedSincePlan(node);
   }
@@ -108,7 +108,7 @@ function listRemaining({ plan, execution: { journal } }: Upgrade): readonly Comp
 }
 
 /** Returns when the last control plane node's stabilization time ends. The rollout only waited on the first node. */
-function endOfWatch({ plan, execution: { clock, cluster } }: Upgrade): number {
+function endOfStabilization({ plan, execution: { clock, cluster } }: Upgrade): number {
   const changed = plan.nodes.filter(({ intent, unchanged }) => intent.node.role === "controlplane" && !unchanged);
   return clock.now() + (changed.length > 1 ? watchSeconds({ role: "controlplane" }, cluster.operations) * 1000 : 0);
 }

@@ -24,6 +24,7 @@ export const upgradeOperation: OperationDefinition<OperationCommandOf<"upgrade">
         if (facts === undefined) throw unread(node);
 
         const options = { ...spec.command, mode: rebootMode, facts };
+        // The node already runs Git's version, with an image that isn't from a factory. See `withImageForNode`.
         if (configs?.desired?.versions?.talos && !configs.desired.image) return keepRunning(node, options);
 
         const target = upgradeTarget(node, spec.command, spec.cluster, facts, configs);

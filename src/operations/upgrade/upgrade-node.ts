@@ -1,4 +1,9 @@
-/** Upgrades one node to another Talos version or schematic. */
+/**
+ * Upgrades one node to another Talos version or schematic.
+ *
+ * An install is *pending* from the start of the installer until the next boot. Never install while one is pending,
+ * because that would delete the running Talos from the disk: see `rebootFirst`.
+ */
 
 import type { Node, RebootMode } from "../../desired/cluster/cluster.ts";
 import { type InstallRecord, isInstallOf, isStaged, pendingInstall, runsSystem } from "../../diff/install-record.ts";
@@ -65,6 +70,7 @@ export function upgradeNode(node: Node, target: UpgradeTarget, options: UpgradeO
     status: async ({ reading, entry }) => {
       if (reading.kind !== "read") return "pending";
       if (isDone(reading.facts)) return "done";
+      // `started` makes `run` report the failed upgrade instead of repeating it.
       return wasRolledBack(reading.facts, entry, target) ? "started" : "pending";
     },
     run: async (context, status) => {
@@ -149,16 +155,16 @@ async function installAndReboot(
   { mode, beforeReboot }: UpgradeOptions,
 ) {
   const staged = pendingInstall(running);
-  const pinned = staged ? target.image : await pull(context, target.image);
+  const pinnedImage = staged ? target.image : await pull(context, target.image);
 
   await disruptNode(context, {
     afterDrain: async () => {
       if (staged) await awaitInstaller(context, running, staged);
-      else await installOnce(context, running, target, pinned);
+      else await installOnce(context, running, target, pinnedImage);
       await beforeReboot?.(context);
     },
     act: () => rebootIntoDefault(context, mode),
-    wait: () => wait(context, running, target),
+    wait: () => waitForReboot(context, running, target),
   });
 }
 
@@ -168,7 +174,7 @@ async function installAndReboot(
  * An installer keeps only the default boot entry. For example, m02 runs v1.13.7 and has v1.13.8 staged, which is now
  * the default. Installing v1.13.9 would delete v1.13.7, the only version known to work. So m02 first reboots into
  * v1.13.7 with a rollback, and then installs v1.13.9.
- * See Talos v1.13.9, internal/app/machined/pkg/runtime/v1alpha1/bootloader/sdboot/sdboot.go.
+ * See Talos v1.13.9, internal/app/machined/pkg/runtime/v1alpha1/bootloader/sdboot/sdboot.go, and grub/boot_label.go.
  *
  * If the earlier install was interrupted, the default entry is unknown. m02 then reboots to find out, and is rolled
  * back if it boots v1.13.8.
@@ -181,7 +187,7 @@ async function rebootFirst(
 ) {
   const { mode, beforeReboot } = options;
   const before = factsOf(context.node, context.reading);
-  const pinned = runsTarget(before, target) ? target.image : await pull(context, target.image);
+  const pinnedImage = runsTarget(before, target) ? target.image : await pull(context, target.image);
   const isInstalled = pending.state === "installed";
 
   await disruptNode(context, {
@@ -192,23 +198,23 @@ async function rebootFirst(
     },
     act: () => (isInstalled ? switchEntry(context, before) : rebootIntoDefault(context, mode)),
     wait: async () => {
-      const settled = await rollBackIfUnwanted(context, await wait(context, before), before, target);
-      if (runsTarget(settled, target)) return;
+      const afterReboot = await rollBackIfUnwanted(context, await waitForReboot(context, before), before, target);
+      if (runsTarget(afterReboot, target)) return;
 
       await context.gate();
-      await installOnce(context, settled, target, pinned);
+      await installOnce(context, afterReboot, target, pinnedImage);
       await takeDown(context, () => rebootIntoDefault(context, mode));
-      await wait(context, settled, target);
+      await waitForReboot(context, afterReboot, target);
     },
   });
 }
 
 /** Rolls back if the node booted neither the target nor `before`. The gates only checked the path from `before`. */
-async function rollBackIfUnwanted(context: NodeContext, now: NodeFacts, before: NodeFacts, target: UpgradeTarget) {
-  if (runsTarget(now, target) || runsSystem(now, before)) return now;
+async function rollBackIfUnwanted(context: NodeContext, booted: NodeFacts, before: NodeFacts, target: UpgradeTarget) {
+  if (runsTarget(booted, target) || runsSystem(booted, before)) return booted;
 
-  await takeDown(context, () => switchEntry(context, now));
-  return wait(context, now, { version: before.version, schematicId: before.schematicId });
+  await takeDown(context, () => switchEntry(context, booted));
+  return waitForReboot(context, booted, { version: before.version, schematicId: before.schematicId });
 }
 
 async function installOnly(context: NodeContext, running: NodeFacts, target: UpgradeTarget): Promise<void> {
@@ -216,6 +222,7 @@ async function installOnly(context: NodeContext, running: NodeFacts, target: Upg
   await context.step("verify", async (detail) => detail(`${target.version} starts at the next reboot`));
 }
 
+/** Takes the etcd snapshot if one is due, pulls the installer, and returns the image reference to install. */
 async function pull(context: NodeContext, image: string): Promise<string> {
   const { node, ports, limits } = context;
   await context.snapshot();
@@ -250,14 +257,19 @@ async function upgradeAtOnce(
         await recordStart(context, running, target, "at-once");
         await ports.nodeControl.upgradeAtOnce(node, target.image, { stage: isStaging, mode, signal });
       }),
-    wait: () => wait(context, running, target, limits.installSeconds + limits.rebootSeconds),
+    wait: () => waitForReboot(context, running, target, limits.installSeconds + limits.rebootSeconds),
   });
 }
 
-function wait(context: WaitContext, before: NodeFacts, target: NodeTarget = {}, seconds?: number): Promise<NodeFacts> {
+function waitForReboot(
+  context: WaitContext,
+  before: NodeFacts,
+  target: NodeTarget = {},
+  seconds?: number,
+): Promise<NodeFacts> {
   return context.step("wait", async (detail) => {
-    const back = await waitUntilBack(context, { bootTimeBefore: before.bootTime, target, detail, seconds });
-    detail(back.version);
-    return back;
+    const facts = await waitUntilBack(context, { bootTimeBefore: before.bootTime, target, detail, seconds });
+    detail(facts.version);
+    return facts;
   });
 }

@@ -23,10 +23,12 @@ export function upgradeTarget(
   facts: NodeFacts,
   configs: NodeConfigs | undefined,
 ): UpgradeTarget {
-  let given = image;
-  if (given === undefined && version !== undefined) given = imageAtVersion(version, cluster.factory, facts);
-  if (given !== undefined) {
-    return { ...targetOf(given, `The image for ${name}`, facts.schematic, facts.schematicId), isFromCommand: true };
+  let requestedImage = image;
+  if (requestedImage === undefined && version !== undefined)
+    requestedImage = imageAtVersion(version, cluster.factory, facts);
+  if (requestedImage !== undefined) {
+    const schematic = { text: facts.schematic, id: facts.schematicId };
+    return { ...targetOf(requestedImage, `The image for ${name}`, schematic), isFromCommand: true };
   }
 
   const target = configs?.desired && desiredUpgrade(configs.desired);
@@ -45,7 +47,7 @@ export function upgradeTarget(
  */
 export function desiredUpgrade({ node, image, schematic }: DesiredState): UpgradeTarget | undefined {
   if (image === undefined) return undefined;
-  return targetOf(image, `The install image of ${node.name}`, schematic?.text, schematic?.id);
+  return targetOf(image, `The install image of ${node.name}`, schematic);
 }
 
 /** Returns the installer image for a version, keeping the node's schematic and therefore its extensions. */
@@ -61,9 +63,13 @@ function imageAtVersion(version: string, factory: string, facts: NodeFacts): str
 /**
  * Parses the version and schematic ID from an image.
  * @param what the subject of the error message
- * @param text a schematic, which is included if its ID, `textId`, matches the image
+ * @param schematic its text is included if its ID matches the image
  */
-function targetOf(image: string, what: string, text: string | undefined, textId: string | undefined): UpgradeTarget {
+function targetOf(
+  image: string,
+  what: string,
+  schematic: { readonly id?: string; readonly text?: string } = {},
+): UpgradeTarget {
   const reference = parseImageReference(image);
   const version = parseTalosVersion(reference?.tag ?? "");
   if (reference === undefined || version === undefined) {
@@ -76,6 +82,6 @@ function targetOf(image: string, what: string, text: string | undefined, textId:
   const target = { image, version: formatTalosVersion(version) };
   const id = reference.installer?.schematic;
   if (id === undefined || !isSchematicId(id)) return target;
-  if (id !== textId || text === undefined) return { ...target, schematicId: id };
-  return { ...target, schematicId: id, schematic: text };
+  if (id !== schematic.id || schematic.text === undefined) return { ...target, schematicId: id };
+  return { ...target, schematicId: id, schematic: schematic.text };
 }

@@ -18,17 +18,22 @@ type Render = (revision: Revision) => Promise<readonly Desired[]>;
  * version, older forms are tried, with a warning. If the base renders without errors, its form is the oldest to try.
  */
 export async function renderInFittingForm(head: Revision, base: Revision, render: Render) {
-  const [first, second] = await Promise.all([render(head), render(base)]);
-  const [now, old] = await Promise.all([inFormOf(second, head, first, render), inFormOf(first, base, second, render)]);
-  const proved = countErrors(old) === 0 ? versionOf(old) : undefined;
-  const forms = topfForms.filter((form) => (minorsBetween(proved ?? form, form) ?? 0) >= 0);
-
-  const [olderNow, olderOld] = await Promise.all([
-    tryOlderForms(forms, head, now, render),
-    tryOlderForms(forms, base, old, render),
+  const [initialHead, initialBase] = await Promise.all([render(head), render(base)]);
+  const [headNodes, baseNodes] = await Promise.all([
+    inFormOf(initialBase, head, initialHead, render),
+    inFormOf(initialHead, base, initialBase, render),
   ]);
-  const notes = olderNow && !olderOld ? [noteOlderForm(olderNow.form)] : [];
-  return { now: olderNow?.nodes ?? now, old: olderOld?.nodes ?? old, notes };
+  const workingBaseForm = countErrors(baseNodes) === 0 ? versionOf(baseNodes) : undefined;
+  const isOlderThanBase = (form: string) =>
+    workingBaseForm !== undefined && (minorsBetween(workingBaseForm, form) ?? 0) < 0;
+  const forms = topfForms.filter((form) => !isOlderThanBase(form));
+
+  const [olderHead, olderBase] = await Promise.all([
+    tryOlderForms(forms, head, headNodes, render),
+    tryOlderForms(forms, base, baseNodes, render),
+  ]);
+  const notes = olderHead && !olderBase ? [noteOlderForm(olderHead.form)] : [];
+  return { headNodes: olderHead?.nodes ?? headNodes, baseNodes: olderBase?.nodes ?? baseNodes, notes };
 }
 
 /** The forms to try, newest first, back to the last form without separate Kubernetes documents. */
@@ -46,15 +51,21 @@ async function inFormOf(others: readonly Desired[], revision: Revision, nodes: r
   return render({ ...revision, context: { ...revision.context, assumedVersion } });
 }
 
-/** Returns the form with the fewest errors and its nodes, or undefined if no form has fewer errors than `own`. */
-async function tryOlderForms(forms: readonly string[], revision: Revision, own: readonly Desired[], render: Render) {
+/** Returns the form with the fewest errors and its nodes, or undefined if no form has fewer errors than `initial`. */
+async function tryOlderForms(
+  forms: readonly string[],
+  revision: Revision,
+  initial: readonly Desired[],
+  render: Render,
+) {
   const { cluster, context } = revision;
-  if (cluster.detected === undefined || cluster.config.topf === undefined || countErrors(own) === 0) return undefined;
+  if (cluster.detected === undefined || cluster.config.topf === undefined || countErrors(initial) === 0)
+    return undefined;
 
   let best: { readonly form: string; readonly nodes: readonly Desired[] } | undefined;
   for (const form of forms) {
     const nodes = await render({ ...revision, context: { ...context, newestForm: form } });
-    if (countErrors(nodes) < countErrors(best?.nodes ?? own)) best = { form, nodes };
+    if (countErrors(nodes) < countErrors(best?.nodes ?? initial)) best = { form, nodes };
   }
   return best;
 }

@@ -1,4 +1,9 @@
-/** Shows the changed Talos files that the node diffs don't cover, so that no edit is reported as "no changes". */
+/**
+ * Shows the changed Talos files that the node diffs don't cover, so that no edit is reported as "no changes".
+ *
+ * For example, a pull request edits a patch and a script. The patch was rendered into the nodes' configs, so their
+ * diffs *cover* it. The script is never run, so it gets a file diff.
+ */
 
 import type { Cluster } from "../../desired/cluster/cluster.ts";
 import { findChangedFiles } from "../../desired/cluster/find-changed-files.ts";
@@ -71,36 +76,45 @@ export async function compareByFile(
   // If a node failed to build, reading a file doesn't prove that any diff covers it.
   const covered = isComplete ? used : tracedFiles(nodes);
   const isOwn = (path: string) => used.has(path) || jobs.includes(path) || !belongsToNeighbor(cluster, path);
-  const own = changes.filter((change) => pathsOf(change).some(isOwn));
+  const ownChanges = changes.filter((change) => pathsOf(change).some(isOwn));
 
   const builtCluster = { cluster, nodes: built, diffs: nodes, files: head, read: used, signal };
-  const encryption = new Map(own.map((change) => [change, noteEncryption(change, changes)]));
+  const encryptionNotes = new Map(ownChanges.map((change) => [change, noteEncryption(change, changes)]));
   const diffs: FileDiff[] = [];
-  const unjudged: FileChange[] = [];
-  for (const [change, remarks] of encryption) {
+  const uncoveredChanges: FileChange[] = [];
+  for (const [change, notesOnEncryption] of encryptionNotes) {
     const isCovered = pathsOf(change).every((path) => covered.has(path) || !isOwn(path));
-    const isProven = isCovered && !mayBeHidden(change, cluster, built);
-    const isReencrypted = remarks.length > 0;
-    if (isProven && !isReencrypted) continue;
-
-    const diff = await withoutStrayUpgrades(await compareFile(change), change, builtCluster);
-    const isShown = hasEdits(diff) ? !isProven : isReencrypted;
-    if (!isShown) continue;
+    const diff = await diffIfNeeded(change, builtCluster, { isCovered, isReencrypted: notesOnEncryption.length > 0 });
+    if (diff === undefined) continue;
 
     // The node diffs already have the field notes for the files that they cover.
-    const isUnjudged = !diff.isSecret && !isCovered;
-    if (isUnjudged) unjudged.push(change);
-    const onFields = isUnjudged ? noteFields(change, changes) : [];
+    const needsFieldNotes = !diff.isSecret && !isCovered;
+    if (needsFieldNotes) uncoveredChanges.push(change);
+    const onFields = needsFieldNotes ? noteFields(change, changes) : [];
     diffs.push(withoutRepeatedNotes({ ...diff, notes: [...diff.notes, ...onFields] }, nodes));
   }
 
-  const shown = [...diffs, ...unreadable.filter((path) => isOwn(path) && !covered.has(path)).map(unreadableFile)];
-  const warnings = [...encryption.values()].flat();
+  const fileDiffs = [...diffs, ...unreadable.filter((path) => isOwn(path) && !covered.has(path)).map(unreadableFile)];
+  const warnings = [...encryptionNotes.values()].flat();
   const isUnchanged =
-    shown.length + warnings.length === 0 && !isPartial && nodes.every(({ kind }) => kind === "unchanged");
-  const notes = isUnchanged ? own.map((change) => noteSame(change, covered)) : warnings;
-  const upgrades = await noteUpgrades(own, builtCluster);
-  return { files: shown, notes: [...noteLostSettings(unjudged), ...notes, ...upgrades] };
+    fileDiffs.length + warnings.length === 0 && !isPartial && nodes.every(({ kind }) => kind === "unchanged");
+  const notes = isUnchanged ? ownChanges.map((change) => noteSame(change, covered)) : warnings;
+  const upgrades = await noteUpgrades(ownChanges, builtCluster);
+  return { files: fileDiffs, notes: [...noteLostSettings(uncoveredChanges), ...notes, ...upgrades] };
+}
+
+/** Returns a file's diff if the node diffs may miss its edits, or if only its encryption has changed. */
+async function diffIfNeeded(
+  change: FileChange,
+  built: BuiltCluster,
+  { isCovered, isReencrypted }: { readonly isCovered: boolean; readonly isReencrypted: boolean },
+): Promise<FileDiff | undefined> {
+  const isFullyInNodeDiffs = isCovered && !mayBeHidden(change, built.cluster, built.nodes);
+  if (isFullyInNodeDiffs && !isReencrypted) return undefined;
+
+  const diff = await withoutStrayUpgrades(await compareFile(change), change, built);
+  const isNeeded = hasEdits(diff) ? !isFullyInNodeDiffs : isReencrypted;
+  return isNeeded ? diff : undefined;
 }
 
 /** Compares the Job files that a pull request changes. These are the only file diffs in a live plan. */

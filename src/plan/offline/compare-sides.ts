@@ -1,4 +1,9 @@
-/** Compares a node's head and base revisions (its "sides"). Only problems that the head introduces are errors. */
+/**
+ * Compares a node's head and base revisions (its "sides"). Only problems that the head introduces are errors.
+ *
+ * A *detected* cluster has no settings, so its layout is a guess, and `doubts` lists the open questions. A node that
+ * may have failed because of a wrong guess is skipped with the cause `limit`, instead of being reported as invalid.
+ */
 
 import type { Cluster, Node } from "../../desired/cluster/cluster.ts";
 import type { ClusterKeys, DesiredNode } from "../../desired/config/desired-node.ts";
@@ -31,7 +36,7 @@ interface ClusterSides {
 export function compareSides({ name, head, base }: NodeSides, clusters: ClusterSides): Compared | UncomparedNode {
   if (head?.kind === "failed") {
     const { error } = head;
-    if (isOwnLimit(error, clusters.head)) return { name, cause: "limit", error };
+    if (isToolLimitation(error, clusters.head)) return { name, cause: "limit", error };
     if (base?.kind === "failed") return { name, cause: "both", error };
     return isHeadsFault(error, base, clusters) ? invalid(name, error) : { name, cause: "limit", error };
   }
@@ -39,8 +44,8 @@ export function compareSides({ name, head, base }: NodeSides, clusters: ClusterS
     const { error } = base;
     if (head === undefined) return { name, cause: "removed", error };
 
-    const mayBeOurs = isOwnLimit(error, clusters.base) || hasMoreGaps(clusters.base, clusters.head);
-    return { name, cause: mayBeOurs ? "limit" : "repaired", error };
+    const mayBeToolLimitation = isToolLimitation(error, clusters.base) || hasMoreGaps(clusters.base, clusters.head);
+    return { name, cause: mayBeToolLimitation ? "limit" : "repaired", error };
   }
 
   if (head === undefined) return { diff: compareRevisions(undefined, base?.desired), configs: { name } };
@@ -66,12 +71,17 @@ function findContradiction(head: DesiredNode, base: DesiredNode | undefined, { d
 
 const versionCodes = ["talos_too_old", "kubernetes_unsupported"];
 
-const ownLimits: readonly ErrorCode[] = ["template_unsupported", "factory_failed", "file_too_large", "layout_unknown"];
+const toolLimitationCodes: readonly ErrorCode[] = [
+  "template_unsupported",
+  "factory_failed",
+  "file_too_large",
+  "layout_unknown",
+];
 
 /** Checks whether an error may be a limitation of talos-chatops that the repository's own tools don't have. */
-function isOwnLimit({ code, location }: UserError, { detected }: Cluster): boolean {
+function isToolLimitation({ code, location }: UserError, { detected }: Cluster): boolean {
   const lacksSetting = detected !== undefined && code === "settings_invalid" && location?.file !== ".minijinja.toml";
-  return lacksSetting || ownLimits.includes(code);
+  return lacksSetting || toolLimitationCodes.includes(code);
 }
 
 function isHeadsFault(error: UserError, builtBase: Desired | undefined, clusters: ClusterSides): boolean {
@@ -114,20 +124,28 @@ function withoutError(note: Note): Note {
 
 function compareExisting(written: DesiredNode, base: DesiredNode, cluster: Cluster): NodeDiff {
   const newNotes = excuseOldErrors(written.notes, base.notes);
-  const head = { ...written, notes: mayRunNewerTalos(written, base, cluster) ? newNotes.map(doubtVersion) : newNotes };
+  const head = {
+    ...written,
+    notes: mayRunNewerTalos(written, base, cluster) ? newNotes.map(versionErrorAsWarning) : newNotes,
+  };
   const diff = compareRevisions(head, base);
   if (diff.kind === "invalid") return diff;
 
   // A difference from an unknown value may not be a change, so don't derive warnings or reboots from it.
-  const known = alignUnknown(base.config, head.config);
-  const judged = known === base.config ? diff : compareRevisions(head, { ...base, config: known });
-  const notes = "notes" in judged ? judged.notes : [];
-  const { reboot } = judged.kind === "changed" ? judged : ({ reboot: { kind: "none" } } as const);
-  const lost = diff.notes.filter(
+  const alignedBase = alignUnknown(base.config, head.config);
+  const certainDiff = alignedBase === base.config ? diff : compareRevisions(head, { ...base, config: alignedBase });
+  const notes = "notes" in certainDiff ? certainDiff.notes : [];
+  const { reboot } = certainDiff.kind === "changed" ? certainDiff : ({ reboot: { kind: "none" } } as const);
+  const talosChangeNotes = diff.notes.filter(
     (note) => note.code === "talos_change" && !notes.some(({ code }) => code === note.code),
   );
-  const all = [...notes, ...lost, ...noteAddress(head.node, base.node), ...noteLostBundle(head, base, cluster)];
-  return diff.kind === "changed" ? { ...diff, reboot, notes: all } : { ...diff, notes: all };
+  const allNotes = [
+    ...notes,
+    ...talosChangeNotes,
+    ...noteAddress(head.node, base.node),
+    ...noteLostBundle(head, base, cluster),
+  ];
+  return diff.kind === "changed" ? { ...diff, reboot, notes: allNotes } : { ...diff, notes: allNotes };
 }
 
 /** Checks whether the Talos version comes only from an unchanged install image, which upgrades may leave outdated. */
@@ -135,7 +153,7 @@ function mayRunNewerTalos(head: DesiredNode, base: DesiredNode, { detected }: Cl
   return detected !== undefined && head.talosVersion === undefined && talosVersionOf(head) === talosVersionOf(base);
 }
 
-function doubtVersion(note: Note): Note {
+function versionErrorAsWarning(note: Note): Note {
   if (note.severity !== "error" || !versionCodes.includes(note.code)) return note;
 
   const hint = "This Talos version comes from the install image. Check what the nodes run, and update the image.";

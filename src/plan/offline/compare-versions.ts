@@ -11,18 +11,18 @@ export async function compareVersions(
   signal: AbortSignal,
 ): Promise<readonly Note[]> {
   const read = (files: Revisions["head"]) => readVersions(versions, { files, signal }).catch(keepFileError);
-  const [now, old] = await Promise.all([read(head), read(base)]);
+  const [inHead, inBase] = await Promise.all([read(head), read(base)]);
 
-  if ("code" in now) {
-    const { code, message, hint, location } = now;
-    return [{ code, severity: "code" in old ? "warning" : "error", message, hint, location }];
+  if ("code" in inHead) {
+    const { code, message, hint, location } = inHead;
+    return [{ code, severity: "code" in inBase ? "warning" : "error", message, hint, location }];
   }
-  if ("code" in old)
+  if ("code" in inBase)
     return [{ code: "base_invalid", severity: "info", message: "This change makes the versions readable" }];
 
   const pairs = [
-    ["Talos", old.talos, now.talos],
-    ["Kubernetes", old.kubernetes, now.kubernetes],
+    ["Talos", inBase.talos, inHead.talos],
+    ["Kubernetes", inBase.kubernetes, inHead.kubernetes],
   ] as const;
   return pairs.flatMap(([product, from, to]) => {
     if (from === undefined || to === undefined || from.version === to.version) return [];

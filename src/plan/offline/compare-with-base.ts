@@ -46,39 +46,39 @@ export async function compareWithBase(
   const base = await openOffline(baseCluster, withCiphertextOf(request.files, request.base), ports, signal);
 
   const headNames = new Set(head.nodes.map(({ name }) => name));
-  const known = [...head.nodes, ...base.nodes.filter(({ name }) => !headNames.has(name))];
-  if (known.length === 0) return { compared: [], notes: noteGaps(head.cluster), uncompared: 0, placeholders: [] };
+  const allNodes = [...head.nodes, ...base.nodes.filter(({ name }) => !headNames.has(name))];
+  if (allNodes.length === 0) return { compared: [], notes: noteGaps(head.cluster), uncompared: 0, placeholders: [] };
 
-  const options = desireOptions(ports, selectNodes(request.cluster.name, known, request.selectors).length);
+  const options = desireOptions(ports, selectNodes(request.cluster.name, allNodes, request.selectors).length);
   const render = (revision: Revision) => {
-    const { cluster, nodes, context } = chooseNodes(revision, request, known);
+    const { cluster, nodes, context } = chooseNodes(revision, request, allNodes);
     return desireNodes(cluster, nodes, context, options);
   };
-  const { now, old, notes } = await renderInFittingForm(head, base, render);
+  const { headNodes, baseNodes, notes } = await renderInFittingForm(head, base, render);
 
   // A GitHub failure says nothing about the revision, so fail the plan instead of skipping the node.
-  for (const result of [...now, ...old]) {
+  for (const result of [...headNodes, ...baseNodes]) {
     if (result.kind === "failed" && result.error.code === "github_failed") throw result.error;
   }
 
-  redactor.addVisible(known.map(({ name }) => name));
-  const configs = [...now, ...old].flatMap(builtOf).map(({ config }) => config);
+  redactor.addVisible(allNodes.map(({ name }) => name));
+  const configs = [...headNodes, ...baseNodes].flatMap(builtOf).map(({ config }) => config);
   for (const config of configs) redactor.addSource(config, "trusted");
 
   const clusters = {
     head: head.cluster,
     base: base.cluster,
-    baseNodes: old,
+    baseNodes,
     keys: collectKeys(configs),
-    writtenErrors: await findWrittenErrors(now, head),
+    writtenErrors: await findWrittenErrors(headNodes, head),
   };
-  const results = pairNodes(now, old).map((sides) => compareSides(sides, clusters));
+  const results = pairNodes(headNodes, baseNodes).map((sides) => compareSides(sides, clusters));
   const uncompared = results.filter((result) => "cause" in result);
   return {
     compared: results.filter((result) => "diff" in result),
     notes: [...notes, ...noteUncompared(uncompared), ...noteGaps(head.cluster)],
     uncompared: uncompared.length,
-    placeholders: listPlaceholders(now),
+    placeholders: listPlaceholders(headNodes),
   };
 }
 
@@ -99,13 +99,13 @@ async function withoutNewNodes(
 /** Returns a view of the base in which a file that was only re-encrypted equals the head's. */
 function withCiphertextOf(head: RepositoryFiles, base: RepositoryFiles): RepositoryFiles {
   const read: RepositoryFiles["read"] = async (path, options) => {
-    const old = await base.read(path, options);
-    if (!old?.includes("ENC[")) return old;
+    const baseText = await base.read(path, options);
+    if (!baseText?.includes("ENC[")) return baseText;
 
-    const now = await head
+    const headText = await head
       .read(path, options)
       .catch((error: unknown) => (isAboutFiles(error) ? "" : Promise.reject(error)));
-    return alignCiphertext(path, old, now ?? "") ?? old;
+    return alignCiphertext(path, baseText, headText ?? "") ?? baseText;
   };
   return { ...base, read };
 }

@@ -31,19 +31,23 @@ export async function findUnevaluated(
   const found = await Promise.all([findPrograms(head, signal), findPrograms(base, signal)]);
   const programs = found.flatMap(({ builders, tuppr }) => [...builders, ...tuppr]);
   const programOf = (path: string) => programs.find(({ isInput }) => isInput(path))?.name;
-  const scripts = found.flatMap(({ isNamedByScript, mayBeInput }) => [
+  const inputTests = found.flatMap(({ isNamedByScript, mayBeInput }) => [
     isNamedByScript,
     ...(isComplete ? [] : [mayBeInput]),
   ]);
 
   const unbuilt = isComplete ? [] : clusters.filter(({ nodes }) => nodes.length > 0);
-  const lists = await Promise.all(unbuilt.map((cluster) => watchedPaths(cluster, head, "").catch(ignoreUserError)));
-  const isWatched = (path: string) => lists.flat().some((input) => path === input || path.startsWith(`${input}/`));
+  const watchedByCluster = await Promise.all(
+    unbuilt.map((cluster) => watchedPaths(cluster, head, "").catch(ignoreUserError)),
+  );
+  const isWatched = (path: string) =>
+    watchedByCluster.flat().some((input) => path === input || path.startsWith(`${input}/`));
 
   return {
     variables: found.flatMap(({ texts }) => listTupprVariables(texts)),
     programOf,
     isInput: (path) =>
-      !isForOthers(path) && (programOf(path) !== undefined || isWatched(path) || scripts.some((reads) => reads(path))),
+      !isForOthers(path) &&
+      (programOf(path) !== undefined || isWatched(path) || inputTests.some((reads) => reads(path))),
   };
 }

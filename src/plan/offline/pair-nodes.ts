@@ -25,10 +25,10 @@ export function pairNodes(heads: readonly Desired[], bases: readonly Desired[]):
   const moved = Math.max(added.length, removed.length) > maxCandidates ? [] : [...findRenames(added, removed)];
   const renumbered = findRenumbered(heads, bases).filter((pair) => !moved.flat().some((node) => pair.includes(node)));
   const renamed = new Map([...moved, ...renumbered]);
-  const oldOnes = new Set(renamed.values());
+  const renamedBases = new Set(renamed.values());
   return [
     ...heads.map((head) => ({ name: head.name, head, base: baseByName.get(head.name) ?? renamed.get(head) })),
-    ...removed.filter((base) => !oldOnes.has(base)).map((base) => ({ name: base.name, base })),
+    ...removed.filter((base) => !renamedBases.has(base)).map((base) => ({ name: base.name, base })),
   ];
 }
 
@@ -59,12 +59,14 @@ function findRenumbered(heads: readonly Desired[], bases: readonly Desired[]) {
   });
 }
 
+const ipAddress = /^[\d.]+$|^[\da-f]*:[\da-f:]+$/i;
+
 /** Checks for the same address or hostname, or for configs that differ only in the hostname. */
 function isSameMachine(head: DesiredNode, base: DesiredNode): boolean {
   if (head.node.address === base.node.address) return true;
 
-  const hasAddresses = [head, base].every(({ node }) => /^[\d.]+$|^[\da-f]*:[\da-f:]+$/i.test(node.address));
-  if (hasAddresses) return false;
+  const hasDifferentIps = [head, base].every(({ node }) => ipAddress.test(node.address));
+  if (hasDifferentIps) return false;
   if (hostnameOf(head) !== undefined && hostnameOf(head) === hostnameOf(base)) return true;
 
   const changes = compareConfigs(head.config, base.config).flatMap((document) => document.changes);

@@ -33,12 +33,12 @@ export async function findUnreadMoves(
   // The nodes that aren't selected read other files.
   if (base === undefined || !selectsAll(cluster, selectors)) return [];
 
-  const [old, now] = [new Set(await base.list("", { signal })), new Set(await head.list("", { signal }))];
-  const added = [...read].filter((path) => now.has(path) && !old.has(path));
+  const [basePaths, headPaths] = [new Set(await base.list("", { signal })), new Set(await head.list("", { signal }))];
+  const added = [...read].filter((path) => headPaths.has(path) && !basePaths.has(path));
   if (added.length === 0) return [];
 
-  const unread = [...old].filter((path) => !read.has(path) && mayBeTalosFile(path));
-  const keptFolders = new Set(unread.filter((path) => now.has(path)).map(posix.dirname));
+  const unread = [...basePaths].filter((path) => !read.has(path) && mayBeTalosFile(path));
+  const keptFolders = new Set(unread.filter((path) => headPaths.has(path)).map(posix.dirname));
   const removed = unread.filter((path) => !keptFolders.has(posix.dirname(path)) && !belongsToNeighbor(cluster, path));
   if (removed.length === 0) return [];
 
@@ -49,10 +49,10 @@ export async function findUnreadMoves(
 
   const used = await readTexts(
     { files: base, signal },
-    [...read].filter((path) => old.has(path)),
+    [...read].filter((path) => basePaths.has(path)),
   );
-  const patches = [...used].flatMap(([path, text]) => (talosFileKind(path, text) === "config" ? path : []));
-  return moves.filter((move) => !patches.some((path) => isBelow(targetOf(move), path)));
+  const patchesInUse = [...used].flatMap(([path, text]) => (talosFileKind(path, text) === "config" ? path : []));
+  return moves.filter((move) => !patchesInUse.some((path) => isBelow(targetOf(move), path)));
 }
 
 /** Finds the folder that a file moves into, such as `all` for `disabled/gpu/a.yaml` → `all/gpu/a.yaml`. */

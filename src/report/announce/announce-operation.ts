@@ -26,7 +26,7 @@ export async function announceOperation<Result>(
   execute: (ports: OperatePorts) => Promise<Result>,
 ): Promise<Result> {
   let latest: Progress | undefined;
-  let followers: readonly ProgressListener[] = [];
+  let listeners: readonly ProgressListener[] = [];
   let hasLock = false;
 
   let hasWarned = false;
@@ -34,7 +34,7 @@ export async function announceOperation<Result>(
     const before = latest;
     latest = progress;
     try {
-      if (before !== undefined) for (const follower of followers) follower.update(before, progress);
+      if (before !== undefined) for (const listener of listeners) listener.update(before, progress);
       ports.onOperation(progress);
     } catch (error) {
       if (!hasWarned) announcer.warn(`Cannot report the progress: ${systemErrorCode(error) || "internal error"}`);
@@ -43,7 +43,7 @@ export async function announceOperation<Result>(
   };
   const onStart = async (start: OperationStart) => {
     hasLock = start.hasLock;
-    if (latest !== undefined) followers = await follow(start, latest, { ...announcer, clock: ports.clock });
+    if (latest !== undefined) listeners = await startListeners(start, latest, { ...announcer, clock: ports.clock });
   };
   // Without the lock, there is no journal that another run could resume.
   const explain: OperatePorts["explainPause"] = (reason, record) =>
@@ -53,11 +53,15 @@ export async function announceOperation<Result>(
     return await execute({ ...ports, onOperation, onStart, explainPause: explain });
   } finally {
     const last = latest;
-    if (last !== undefined) await Promise.all(followers.map((follower) => follower.end(last)));
+    if (last !== undefined) await Promise.all(listeners.map((listener) => listener.end(last)));
   }
 }
 
-async function follow(start: OperationStart, progress: Progress, announcer: Announcer & Pick<OperatePorts, "clock">) {
+async function startListeners(
+  start: OperationStart,
+  progress: Progress,
+  announcer: Announcer & Pick<OperatePorts, "clock">,
+) {
   const { nodes, stages } = start.plan;
   // A nightly snapshot would push everything else out of the history.
   if (nodes.length === 0 && stages === undefined) return [];
@@ -73,9 +77,9 @@ async function follow(start: OperationStart, progress: Progress, announcer: Anno
  */
 async function sendStart(start: OperationStart, progress: Progress, announcer: Announcer): Promise<void> {
   const { plan, isResumed, pausedFor } = start;
-  const isNews = !isResumed || pausedFor === "outside_window";
+  const isFirstStart = !isResumed || pausedFor === "outside_window";
   const hasToWait = plan.findings.some(({ code }) => code === "outside_window");
-  if (isNews && !hasToWait) await sendEnding(progress, announcer, beforeChanges(plan, announcer.cluster));
+  if (isFirstStart && !hasToWait) await sendEnding(progress, announcer, beforeChanges(plan, announcer.cluster));
 }
 
 /** Sends the notice for an operation's start or ending to the notification targets, if that state has a notice. */

@@ -21,21 +21,26 @@ export function holdSilences(
 ): ProgressListener {
   const ended = new AbortController();
   const warned = new Set<string>();
-  let holding: Promise<void> | undefined;
+  let renewalLoop: Promise<void> | undefined;
   let ending: Promise<void> | undefined;
 
   const report = (deliveries: readonly NoticeDelivery[]) => {
-    for (const line of describeDeliveries(deliveries)) if (!warned.has(line) && warned.add(line)) warn(line);
+    for (const line of describeDeliveries(deliveries)) {
+      if (warned.has(line)) continue;
+      warned.add(line);
+      warn(line);
+    }
   };
-  const hold = async () => {
+  const renewUntilEnded = async () => {
     while (!ended.signal.aborted) {
       report(await notifier.holdSilences(silenceSeconds));
       await clock.sleep(renewEveryMs, ended.signal).catch(() => undefined);
     }
   };
-  const release = async (endsNow: boolean) => {
+  const release = async ({ endsNow }: { readonly endsNow: boolean }) => {
     ended.abort();
-    await holding;
+    // A renewal that is still in flight would bring an ended silence back.
+    await renewalLoop;
     if (endsNow) report(await notifier.endSilences());
   };
   const takesNodeDown = ({ nodes }: Progress) =>
@@ -44,11 +49,12 @@ export function holdSilences(
   return {
     update(_, progress) {
       if (plan.silences === undefined || ending !== undefined) return;
-      if (progress.nodes.some(hasFailed)) ending = release(true);
-      else if (holding === undefined && takesNodeDown(progress)) holding = hold();
+      if (progress.nodes.some(hasFailed)) ending = release({ endsNow: true });
+      else if (renewalLoop === undefined && takesNodeDown(progress)) renewalLoop = renewUntilEnded();
     },
     async end({ state }) {
-      if (plan.silences !== undefined) await (ending ?? release(state !== "succeeded" && state !== "handed-over"));
+      const endsNow = state !== "succeeded" && state !== "handed-over";
+      if (plan.silences !== undefined) await (ending ?? release({ endsNow }));
     },
   };
 }

@@ -44,6 +44,7 @@ export async function keepHistory(
       // Drop the entry of a run that only waited. Repeated attempts to resume would fill the history.
       const hasOnlyWaited = last.state === "paused" && last.workedMs === last.resumed?.workedMs;
       const write = hasOnlyWaited ? audit.removeEntry : audit.saveEntry;
+      // Use a new queue, because `drain` may have aborted the old one.
       const problem = await createWriteQueue().add((abortable) => write(entryOf(last), abortable));
       if (problem !== undefined) warn(`Cannot save the outcome of this operation in the history. ${problem}`);
     },

@@ -1,4 +1,4 @@
-/** Turns an operation's progress into Kubernetes Events, so that `kubectl describe node` explains a cordon or a reboot. */
+/** Turns an operation's progress into Kubernetes Events, so that `kubectl describe node` explains cordons. */
 
 import { findKubernetesNode } from "../../health/kubernetes-objects.ts";
 import type { OperationPlan, OperationStart } from "../../operations/engine/planning/operation-spec.ts";
@@ -9,7 +9,7 @@ import { shorten } from "../../shared/plain-text.ts";
 import { type Announcer, createWriteQueue, type Progress, type ProgressListener } from "./announcer.ts";
 
 type NodeProgress = Progress["nodes"][number];
-type News = Pick<NodeEvent, "type" | "reason" | "message">;
+type EventContent = Pick<NodeEvent, "type" | "reason" | "message">;
 
 /** The steps that change nothing get no Event. */
 const readOnlySteps: readonly StepName[] = ["check", "diff", "verify", "wait"];
@@ -22,9 +22,9 @@ export function postNodeEvents(
   const queue = createWriteQueue();
   const names = findNodeNames(plan);
 
-  const post = (node: string, { message, ...news }: News, { command, id }: Progress) => {
+  const post = (node: string, { message, ...content }: EventContent, { command, id }: Progress) => {
     const text = shorten(`${message} (${command}, requested by ${requester}, operation ${id})`, 1_000);
-    const event = { ...news, node: names.get(node) ?? node, message: text, at: clock.now() };
+    const event = { ...content, node: names.get(node) ?? node, message: text, at: clock.now() };
     // Events are best effort in Kubernetes too, and the API is often down on purpose.
     void queue.add((abortable) => audit.postEvent(event, abortable));
   };
@@ -32,9 +32,9 @@ export function postNodeEvents(
   return {
     update(before, after) {
       for (const [index, node] of after.nodes.entries()) {
-        const known = before.nodes[index];
-        if (known === node || known === undefined) continue;
-        for (const news of listNews(known, node)) post(node.name, news, after);
+        const previous = before.nodes[index];
+        if (previous === node || previous === undefined) continue;
+        for (const content of listEvents(previous, node)) post(node.name, content, after);
       }
     },
     end: queue.drain,
@@ -45,11 +45,11 @@ function findNodeNames({ observation: { nodes, kubernetes } }: OperationPlan): R
   return new Map(nodes.map((observed) => [observed.node.name, findKubernetesNode(observed, kubernetes)?.name]));
 }
 
-function listNews(before: NodeProgress, after: NodeProgress): readonly News[] {
+function listEvents(before: NodeProgress, after: NodeProgress): readonly EventContent[] {
   const started = after.steps
     .slice(before.steps.length)
     .filter(({ name, state }) => state !== "skipped" && !readOnlySteps.includes(name))
-    .map(({ name }): News => {
+    .map(({ name }): EventContent => {
       const type = name === "revert" ? "Warning" : "Normal";
       return { type, reason: `Talos${toUpperCamelCase(name)}`, message: `Started the step ${name}` };
     });

@@ -14,7 +14,7 @@ export type Review =
   | { readonly kind: "nothing-to-say" }
   /** The last operation didn't succeed, but its journal is gone or was discarded. */
   | { readonly kind: "over" }
-  /** `isNews` means that nobody was notified, because the CLI was killed or the next run never resumed the operation. */
+  /** `isNews` means that nobody was notified: the CLI was killed or the next run never resumed the operation. */
   | { readonly kind: "unfinished"; readonly operation: Unfinished; readonly isNews: boolean };
 
 interface Unfinished extends Pick<OperationRecord, "id" | "command"> {
@@ -53,19 +53,22 @@ export async function reviewLastOperation({ lock, audit, clock }: ReviewPorts, a
   }
 
   const { id, command } = record;
-  const unfinished = (state: OperationState, reason: string, isNews: boolean): Review => {
+  const unfinished = (state: OperationState, reason: string, { isNews = false } = {}): Review => {
     return { kind: "unfinished", operation: { id, command, state, reason }, isNews };
   };
-  if (isAbandoned(record, clock.now())) return unfinished("paused", abandoned, record.approval !== undefined);
+  const wasApprovedOnGitHub = record.approval !== undefined;
+  if (isAbandoned(record, clock.now())) return unfinished("paused", abandoned, { isNews: wasApprovedOnGitHub });
 
   const entry = entries.find((candidate) => candidate.id === id);
   if (entry?.state === "running" && (stateOf(record) === "running" || stateOf(record) === "cancelled")) {
     await audit.saveEntry({ ...entry, state: "cancelled", reason: killed }, abortable);
-    return unfinished("cancelled", killed, entry.url === undefined);
+    // A workflow run reports its own interruption, but nothing reports a killed CLI.
+    const wasRunFromCli = entry.url === undefined;
+    return unfinished("cancelled", killed, { isNews: wasRunFromCli });
   }
 
-  if (stateOf(record) === "running") return unfinished("cancelled", killed, false);
-  return isStuck(record) ? unfinished(stateOf(record), unresolved, false) : { kind: "nothing-to-say" };
+  if (stateOf(record) === "running") return unfinished("cancelled", killed);
+  return isStuck(record) ? unfinished(stateOf(record), unresolved) : { kind: "nothing-to-say" };
 }
 
 function isAbandoned(record: OperationRecord, now: number): boolean {

@@ -29,6 +29,9 @@ function part(kind: LinePart["kind"], lines: readonly OutlineLine[]): readonly L
 function compareByPath(live: readonly OutlineLine[], desired: readonly OutlineLine[]): readonly LinePart[] {
   const inLive = new Set(live.map(identify));
   const inDesired = new Set(desired.map(identify));
+  // If both lines exist on the other side, they were reordered. The live line is then removed, and added again later.
+  const isRemovalNext = (liveLine: OutlineLine, desiredLine: OutlineLine | undefined) =>
+    desiredLine === undefined || !inDesired.has(identify(liveLine)) || inLive.has(identify(desiredLine));
 
   const parts: { kind: LinePart["kind"]; lines: OutlineLine[] }[] = [];
   const add = (kind: LinePart["kind"], line: OutlineLine) => {
@@ -39,16 +42,16 @@ function compareByPath(live: readonly OutlineLine[], desired: readonly OutlineLi
 
   let [liveAt, desiredAt] = [0, 0];
   for (let step = 0; step < live.length + desired.length; step += 1) {
-    const [a, b] = [live[liveAt], desired[desiredAt]];
-    if (a !== undefined && b !== undefined && identify(a) === identify(b)) {
-      add("equal", b);
+    const [liveLine, desiredLine] = [live[liveAt], desired[desiredAt]];
+    if (liveLine !== undefined && desiredLine !== undefined && identify(liveLine) === identify(desiredLine)) {
+      add("equal", desiredLine);
       liveAt += 1;
       desiredAt += 1;
-    } else if (a !== undefined && (b === undefined || !inDesired.has(identify(a)) || inLive.has(identify(b)))) {
-      add("removed", a);
+    } else if (liveLine !== undefined && isRemovalNext(liveLine, desiredLine)) {
+      add("removed", liveLine);
       liveAt += 1;
-    } else if (b !== undefined) {
-      add("added", b);
+    } else if (desiredLine !== undefined) {
+      add("added", desiredLine);
       desiredAt += 1;
     }
   }

@@ -66,38 +66,42 @@ function diffLines(live: readonly OutlineLine[], desired: readonly OutlineLine[]
 /**
  * Splits adjacent changed lines into one block per value, so that nodes can share a change even if the next line
  * differs. A run with multi-line text isn't split.
+ *
+ * For example, the run `-a: 1`, `-b: 1`, `+a: 2`, `+b: 2` becomes one block for `a` and one for `b`.
  */
 function splitRun(run: LineBlock): readonly LineBlock[] {
   const oldPaths = run.removed.map((line) => formatPath(line.path));
   const newPaths = run.added.map((line) => formatPath(line.path));
-  if (new Set(oldPaths).size < oldPaths.length || new Set(newPaths).size < newPaths.length) return [run];
+  const hasMultiLineText = new Set(oldPaths).size < oldPaths.length || new Set(newPaths).size < newPaths.length;
+  if (hasMultiLineText) return [run];
 
   const positions = new Map(newPaths.map((path, index) => [path, index]));
-  const units: { path: ConfigPath; removed: OutlineLine[]; added: OutlineLine[] }[] = [];
+  const values: { path: ConfigPath; removed: OutlineLine[]; added: OutlineLine[] }[] = [];
   const add = (line: OutlineLine | undefined, side: "removed" | "added") => {
     if (line === undefined) return;
-    const last = units.at(-1);
+    const last = values.at(-1);
     if (last !== undefined && isAtOrBelow(line.path, last.path)) last[side].push(line);
-    else units.push({ path: line.path, removed: [], added: [], [side]: [line] });
+    else values.push({ path: line.path, removed: [], added: [], [side]: [line] });
   };
 
-  let next = 0;
+  // Interleave the sides, so that each removed line is followed by the added line with its path (-1 if there is none).
+  let nextAdded = 0;
   for (const [index, line] of run.removed.entries()) {
-    const partner = positions.get(oldPaths[index] ?? "") ?? -1;
-    for (; next < partner; next += 1) add(run.added[next], "added");
+    const replacementIndex = positions.get(oldPaths[index] ?? "") ?? -1;
+    for (; nextAdded < replacementIndex; nextAdded += 1) add(run.added[nextAdded], "added");
     add(line, "removed");
-    if (partner === next) {
-      add(run.added[next], "added");
-      next += 1;
+    if (replacementIndex === nextAdded) {
+      add(run.added[nextAdded], "added");
+      nextAdded += 1;
     }
   }
-  for (; next < run.added.length; next += 1) add(run.added[next], "added");
+  for (; nextAdded < run.added.length; nextAdded += 1) add(run.added[nextAdded], "added");
 
-  return units.map(({ removed, added }, index) => ({
+  return values.map(({ removed, added }, index) => ({
     removed,
     added,
     before: index === 0 ? run.before : [],
-    after: index === units.length - 1 ? run.after : [],
+    after: index === values.length - 1 ? run.after : [],
     gap: index === 0 ? run.gap : 0,
   }));
 }
@@ -127,8 +131,9 @@ function assignChanges(changes: readonly SafeChange[], blocks: readonly LineBloc
   const assigned = blocks.map((): SafeChange[] => []);
   for (const change of changes) {
     const path = formatPath(change.path);
-    const sides = change.kind === "removed" ? [inRemoved, inAdded] : [inAdded, inRemoved];
-    const index = sides[0]?.get(path) ?? sides[1]?.get(path) ?? 0;
+    const [preferredSide, otherSide] = change.kind === "removed" ? [inRemoved, inAdded] : [inAdded, inRemoved];
+    // A change that matches no line goes to the first block, so that it is still counted.
+    const index = preferredSide.get(path) ?? otherSide.get(path) ?? 0;
     assigned[index]?.push(change);
   }
   return assigned;

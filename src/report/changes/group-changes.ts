@@ -1,3 +1,10 @@
+/**
+ * Turns the nodes' diffs into hunks, and shows each change once for all nodes that share it.
+ *
+ * A block is one changed value, and a hunk joins neighboring blocks. For example, if all nodes get a sysctl and m01
+ * also gets a label, there are two groups: all nodes with the sysctl's hunk, and m01 with the label's hunk.
+ */
+
 import type {
   SafeChange,
   SafeDocumentDiff,
@@ -38,12 +45,12 @@ export interface ChangeGroup {
 }
 
 /** The cached groups of each plan, which is rendered for the comment, the check run and the job summary. */
-const known = new WeakMap<SafePlan, readonly ChangeGroup[]>();
+const groupCache = new WeakMap<SafePlan, readonly ChangeGroup[]>();
 
 /** Groups changes so that a shared change is shown once. The group with the most nodes comes first. */
 export function groupChanges(plan: SafePlan): readonly ChangeGroup[] {
-  const groups = known.get(plan) ?? findGroups(plan);
-  known.set(plan, groups);
+  const groups = groupCache.get(plan) ?? findGroups(plan);
+  groupCache.set(plan, groups);
   return groups;
 }
 
@@ -78,10 +85,10 @@ function collectBlocks(plan: SafePlan): readonly SharedBlock[] {
       for (const [index, block] of diffDocument(document).entries()) {
         if (isShownElsewhere(block, document)) continue;
         const key = blockKey(document, block);
-        const known = shared.get(key);
-        if (known === undefined) {
+        const existing = shared.get(key);
+        if (existing === undefined) {
           shared.set(key, { document, nodes: [node.name], index, block, before: block.before, after: block.after });
-        } else addNode(known, node.name, block);
+        } else addNode(existing, node.name, block);
       }
     }
   }
@@ -100,8 +107,8 @@ function addNode(shared: SharedBlock, name: SafeText, block: DiffBlock): void {
 }
 
 function commonStart(a: readonly OutlineLine[], b: readonly OutlineLine[]): OutlineLine[] {
-  const differs = a.findIndex((line, index) => line.text !== b[index]?.text);
-  return a.slice(0, differs < 0 ? a.length : differs);
+  const firstMismatch = a.findIndex((line, index) => line.text !== b[index]?.text);
+  return a.slice(0, firstMismatch < 0 ? a.length : firstMismatch);
 }
 
 function describeGroup(blocks: readonly SharedBlock[]): ChangeGroup {
@@ -151,8 +158,9 @@ function describeHunk(blocks: readonly SharedBlock[]): Hunk {
   const lines: HunkLine[] = [];
   for (const [position, { block, before, after }] of blocks.entries()) {
     // Don't repeat context that the previous block already showed.
-    const shown = position === 0 ? before.length : Math.max(0, block.gap - (blocks[position - 1]?.after.length ?? 0));
-    lines.push(...withSign(" ", before.slice(before.length - shown)));
+    const contextLength =
+      position === 0 ? before.length : Math.max(0, block.gap - (blocks[position - 1]?.after.length ?? 0));
+    lines.push(...withSign(" ", before.slice(before.length - contextLength)));
     lines.push(...withSign("-", block.removed), ...withSign("+", block.added), ...withSign(" ", after));
   }
   return {
@@ -199,9 +207,10 @@ function columnOf(line: HunkLine): number {
 /** Returns the deepest path that contains all changed lines. */
 function enclosingPath(paths: readonly ConfigPath[]): ConfigPath {
   const [first = [], ...others] = paths;
-  const differs = first.findIndex((step, index) => others.some((path) => path[index] !== step));
-  const common = differs < 0 ? first : first.slice(0, differs);
-  return common.length > 0 && paths.some((path) => path.length === common.length) ? common.slice(0, -1) : common;
+  const firstMismatch = first.findIndex((step, index) => others.some((path) => path[index] !== step));
+  const common = firstMismatch < 0 ? first : first.slice(0, firstMismatch);
+  const isItselfChanged = common.length > 0 && paths.some((path) => path.length === common.length);
+  return isItselfChanged ? common.slice(0, -1) : common;
 }
 
 function dedent(lines: readonly HunkLine[]): readonly HunkLine[] {

@@ -20,8 +20,13 @@ interface Step {
   readonly step: string | number;
 }
 
+/** Matches the header of a block scalar, such as `|` or `>-`. */
 const blockStart = /(^|\s)[|>][-+0-9]*$/;
 
+/**
+ * Tracks the current path as a stack of keys and list indexes, each with its column. A line first pops the steps at or
+ * beyond its own column. For example, `files:` and then `  - path: /etc/a` give `["files", 0, "path"]`.
+ */
 class Outline {
   private steps: Step[] = [];
   /** Set inside a block scalar, which includes all lines indented deeper than its key. */
@@ -45,23 +50,24 @@ class Outline {
       this.steps.push({ indent: column, step: key.name });
     }
     const value = key === undefined ? rest : key.rest;
+    // Without a key, the block scalar belongs to the list dash, which is two columns to the left.
     if (blockStart.test(value)) this.blockIndent = key === undefined ? column - 2 : column;
-    this.inQuotes = value.startsWith('"') && !endsQuotes(value.slice(1));
+    this.inQuotes = value.startsWith('"') && !endsWithClosingQuote(value.slice(1));
     return this.path();
   }
 
   private isInsideValue(line: string, indent: number): boolean {
     if (this.inQuotes) {
-      this.inQuotes = !endsQuotes(line);
+      this.inQuotes = !endsWithClosingQuote(line);
       return true;
     }
     return this.blockIndent !== undefined && (line.trim() === "" || indent > this.blockIndent);
   }
 
   private enterItem(column: number): void {
-    const last = this.steps.find((step) => step.indent === column);
+    const previousSibling = this.steps.find((step) => step.indent === column);
     this.leave(column);
-    this.steps.push({ indent: column, step: typeof last?.step === "number" ? last.step + 1 : 0 });
+    this.steps.push({ indent: column, step: typeof previousSibling?.step === "number" ? previousSibling.step + 1 : 0 });
   }
 
   private leave(column: number): void {
@@ -73,8 +79,12 @@ class Outline {
   }
 }
 
-// Only spaces and tabs are white space to YAML; a no-break space belongs to its key.
+/** Captures the key and the value of `"a: b": 1` or `'it''s': 1`. */
 const quotedKey = /^("(?:[^"\\]|\\.)*"|'(?:[^']|'')*'):(?:[ \t]+(.*))?$/s;
+/**
+ * Captures the key and the value of `host:5000: 1`. A key may contain `:` unless white space follows, and `#` unless
+ * white space precedes. Only spaces and tabs are white space to YAML, so a no-break space belongs to its key.
+ */
 const plainKey = /^((?:[^: \t"'#]|:(?=[^ \t])|[ \t"'](?=.)|(?<=[^ \t])#)+):(?:[ \t]+(.*))?$/s;
 
 function readKey(text: string): { name: string; rest: string } | undefined {
@@ -99,6 +109,6 @@ function unquote(key: string): string {
   }
 }
 
-function endsQuotes(text: string): boolean {
+function endsWithClosingQuote(text: string): boolean {
   return /^(?:[^"\\]|\\.|\\$)*"\s*$/s.test(text);
 }

@@ -60,9 +60,12 @@ const columns: readonly Column<Safe<NodeReport>>[] = [
   { title: "Talos, Kubernetes", text: describeVersions },
 ];
 
+/** Matches `v1.14.0` or `1.14.0-rc.1` at the start of a text. */
+const versionPrefix = /^v?\d{1,3}\.\d{1,3}\.\d{1,3}(-(alpha|beta|rc)\.\d{1,3})?/;
+
 /** Formats the Talos and Kubernetes versions. Only the version numbers are kept, because a node can report any text. */
 function describeVersions({ version, desiredVersion, kubernetesVersion }: Safe<NodeReport>): string {
-  const plain = (text = "") => /^v?\d{1,3}\.\d{1,3}\.\d{1,3}(-(alpha|beta|rc)\.\d{1,3})?/.exec(text)?.[0] ?? "?";
+  const plain = (text = "") => versionPrefix.exec(text)?.[0] ?? "?";
   // An arrow to an older version would announce a downgrade, although the node may only run an open pull request.
   const next = version && desiredVersion && !atLeast(version, desiredVersion) ? ` → ${desiredVersion}` : "";
   return `${plain(version)}${next}, ${plain(kubernetesVersion)}`;

@@ -93,17 +93,17 @@ const maxOperations = 5;
 export function composeOperations({ operations }: Safe<HistoryReport>, context: SectionContext): string {
   const latest = operations
     .slice(0, maxOperations)
-    .map((entry) => (context.isPublished ? withoutQuotes(entry) : entry));
+    .map((entry) => (context.isPublished ? withoutNodeText(entry) : entry));
   const pieces = composeHistory({ operations: latest }, context, (at) => timeText(at, context.cluster));
   return packSection(pieces, undefined, context);
 }
 
 /** Removes an entry's reason and field names, because both can contain text from a node. */
-function withoutQuotes({ reason: _, changes, ...entry }: Safe<PastOperation>): Safe<PastOperation> {
+function withoutNodeText({ reason: _, changes, ...entry }: Safe<PastOperation>): Safe<PastOperation> {
   return { ...entry, changes: changes.map((change) => ({ ...change, fields: undefined })) };
 }
 
-/** Renders the snapshot section, or undefined if the snapshot wasn't kept. Omits the location, which may name a host. */
+/** Renders the snapshot section, or undefined if none was kept. Omits the location, which may name a host. */
 export function composeSnapshot(snapshot: Safe<KeptSnapshot>, context: SectionContext): string | undefined {
   const { name, bytes, encrypted, temporary, discarded } = snapshot;
   if (temporary || discarded) return undefined;

@@ -10,6 +10,7 @@ import { codeSpan } from "../text/escape-markdown.ts";
 import { link, type ReportContext } from "../text/markdown.ts";
 import { readStatusLines, statusLine } from "./status-line.ts";
 
+/** The sections in order. Their keys are stored in the issue. `unread` is shown until a job has filled the section. */
 const sections = {
   nodes: { title: "", unread: statusLine("unknown", "The nodes haven't been checked yet.") },
   reviews: { title: "", unread: "" },
@@ -35,10 +36,16 @@ export type Sections = Partial<Record<SectionName, string>>;
 
 export const dashboardTitle = ({ name }: Pick<Cluster, "name">): string => `Talos dashboard: ${name}`;
 
-/** Renders the issue body from the sections in `news`, taking the rest from the `earlier` body. Omits empty sections. */
-export function renderDashboard(cluster: Cluster, news: Sections, earlier: string, context: ReportContext): string {
+/** Renders the issue body from the updated sections, taking the rest from the earlier body. Omits empty sections. */
+export function renderDashboard(
+  cluster: Cluster,
+  updates: Sections,
+  earlierBody: string,
+  context: ReportContext,
+): string {
   const parts = Object.entries(sections).flatMap(([name, { title, unread }]) => {
-    const text = news[name as SectionName] ?? findSection(name, earlier) ?? unread; // Object.entries loses the key type
+    // Object.entries loses the key type.
+    const text = updates[name as SectionName] ?? findSection(name, earlierBody) ?? unread;
     if (text === "") return [];
     return `${title && `### ${title}\n\n`}<!-- ${name} -->\n\n${text.trim()}\n\n<!-- /${name} -->`;
   });

@@ -116,6 +116,7 @@ export interface HealthArea {
 export function describeAreas(report: Report): readonly HealthArea[] {
   const { nodes, etcd, kubernetes, credential, checks, findings } = report;
   const leader = etcd.members.find((member) => member.leader)?.name;
+  const timeToExpiry = credential.daysLeft < 1 ? "less than a day" : plural(credential.daysLeft, "day");
   const texts: Record<Area, string> = {
     nodes: `${nodes.filter(({ healthy }) => healthy).length} of ${nodes.length} healthy${caveatOf(nodes)}`,
     etcd: outageOf(report) ?? `${describeVotes(report)}${leader === undefined ? "" : `, leader ${leader}`}`,
@@ -123,7 +124,7 @@ export function describeAreas(report: Report): readonly HealthArea[] {
       kubernetes.problem ??
       `${kubernetes.version}, ${kubernetes.ready} of ${plural(kubernetes.nodes, "node")} Ready, ${plural(kubernetes.pods, "pod")}, ${plural(kubernetes.budgets, "disruption budget")}`,
     checks: `${checks || "none"} configured`,
-    access: `${plural(credential.endpoints.length, "endpoint")}, ${credential.roles.join(", ")}, certificate expires in ${credential.daysLeft < 1 ? "less than a day" : plural(credential.daysLeft, "day")}`,
+    access: `${plural(credential.endpoints.length, "endpoint")}, ${credential.roles.join(", ")}, certificate expires in ${timeToExpiry}`,
   };
   return areas.map((name) => {
     const text = texts[name];

@@ -87,7 +87,8 @@ export async function inspectCluster(
   try {
     const checks = runsChecks ? cluster.checks : [];
     const observing = observeCluster(nodes, access, { signal });
-    const [observed, checked = skippedChecks(checks), targets, stored] = await Promise.all([
+    // The checks and the lock need the Kubernetes API, so their results are undefined while etcd is down.
+    const [observed, checkFindings = skippedChecks(checks), targets, lockReading] = await Promise.all([
       observing,
       unlessEtcdIsDown(observing, (abortable) => runChecks(checks, access.kubernetes, abortable), { signal }),
       readTargets(cluster, identified, context, redactor),
@@ -96,37 +97,49 @@ export async function inspectCluster(
     for (const token of publicTokens(observed, [...targets.values()])) redactor.allow(token);
     const observation = await withRedactedReasons(observed, { ...access, redactor }, { signal });
 
-    const shown = observation.nodes.filter(({ node }) => chosen.has(node.name));
+    const selectedNodes = observation.nodes.filter(({ node }) => chosen.has(node.name));
     const kubernetes = observation.kubernetes.kind === "read" ? access.kubernetes : undefined;
-    const mismatches = await describeMismatches(shown, effectNames, { ...access, kubernetes, redactor, signal });
+    const mismatches = await describeMismatches(selectedNodes, effectNames, {
+      ...access,
+      kubernetes,
+      redactor,
+      signal,
+    });
 
     const ports = { probes: access, components: access.nodes, liveNodes: access.liveNodes };
-    const failedProbes = await describeFailedProbes(shown, observation.kubernetes, {
+    const failedProbes = await describeFailedProbes(selectedNodes, observation.kubernetes, {
       ports,
       nodes,
       signal,
       withOptional: runsChecks,
     });
 
-    const lock = stored && describeLock(stored, cluster, now);
-    const kept = await findBadChanges(stored, observation, access, signal);
+    const lock = lockReading && describeLock(lockReading, cluster, now);
+    const badChangeFindings = await findBadChanges(lockReading, observation, access, signal);
     const absent = findAbsent(cluster, identified, observation, lock);
-    const unrun = runsChecks ? checkJobsOf(cluster).map(describeUnrunJob) : [];
+    const skippedJobFindings = runsChecks ? checkJobsOf(cluster).map(describeUnrunJob) : [];
     const findings = [
-      ...kept,
-      ...findNewerRecords(stored),
-      ...findUnverified(stored),
-      ...(await findMissingApps(stored, { kubernetes: access.kubernetes, observation, signal })),
-      ...findDueJobs(stored),
+      ...badChangeFindings,
+      ...findNewerRecords(lockReading),
+      ...findUnverified(lockReading),
+      ...(await findMissingApps(lockReading, { kubernetes: access.kubernetes, observation, signal })),
+      ...findDueJobs(lockReading),
       ...failedProbes,
-      ...checked,
-      ...unrun,
+      ...checkFindings,
+      ...skippedJobFindings,
       ...gateCluster(observation, absent, toDrainPolicy(cluster.operations)),
     ];
     const invalid = identified.flatMap((node) =>
       "error" in node ? [{ name: node.name, reason: node.error.message }] : [],
     );
-    const options = { cluster: cluster.name, chosen, targets, findings, checks: checks.length + unrun.length, invalid };
+    const options = {
+      cluster: cluster.name,
+      chosen,
+      targets,
+      findings,
+      checks: checks.length + skippedJobFindings.length,
+      invalid,
+    };
     return redactor.data(describeCluster(observation, { ...options, mismatches, lock }));
   } finally {
     access.close();
@@ -144,12 +157,12 @@ function findAbsent(
   lock: LockReport | undefined,
 ): readonly Absence[] {
   const { excluded, mayBeOff } = findOptionalWorkers(cluster, nodes);
-  const isQuiet = lock?.kind === "person" || (lock?.kind === "free" && lock.unfinished === undefined);
+  const hasNoOperation = lock?.kind === "person" || (lock?.kind === "free" && lock.unfinished === undefined);
 
   return observation.nodes.flatMap((observed): readonly Absence[] => {
     const { name } = observed.node;
     if (excluded.includes(name)) return [{ name, reason: "excluded" }];
-    return isQuiet && mayBeOff.includes(name) && isOff(observed, observation) ? [{ name, reason: "off" }] : [];
+    return hasNoOperation && mayBeOff.includes(name) && isOff(observed, observation) ? [{ name, reason: "off" }] : [];
   });
 }
 
@@ -165,9 +178,9 @@ async function readLock(lock: InspectAccess["lock"], signal: AbortSignal): Promi
   }
 }
 
-function findNewerRecords(stored: LockReading | undefined): readonly GateFinding[] {
-  if (stored?.kind !== "unknown" || stored.error.code !== "format_newer") return [];
-  const { message, hint } = stored.error;
+function findNewerRecords(lock: LockReading | undefined): readonly GateFinding[] {
+  if (lock?.kind !== "unknown" || lock.error.code !== "format_newer") return [];
+  const { message, hint } = lock.error;
   return [{ code: "records_newer", severity: "warning", message, hint, evidence: [] }];
 }
 
@@ -186,12 +199,13 @@ function describeLock(state: LockReading, cluster: Cluster, now: number): LockRe
   return { kind: "operation", ...holder, expired: state.expired, command };
 }
 
-/** Reports changed nodes that haven't passed verification. Only the journal knows, since inspecting starts no test pod. */
-function findUnverified(stored: LockReading | undefined): readonly GateFinding[] {
-  if (stored?.kind !== "free" || stored.record === undefined || stored.record.status.kind === "discarded") return [];
+/** Reports changed nodes that are unverified. Only the journal knows, since inspecting starts no test pod. */
+function findUnverified(lock: LockReading | undefined): readonly GateFinding[] {
+  if (lock?.kind !== "free" || lock.record === undefined || lock.record.status.kind === "discarded") return [];
 
-  const { nodes, command } = stored.record;
+  const { nodes, command } = lock.record;
   const hint = "Run `continue` to check the node again. If you have undone the change manually, run `abort`.";
+  // A baseline (`deferredBaseline` or `before`) is the node's earlier health, which its verification compares with.
   return nodes
     .filter((entry) => entry.deferredBaseline ?? (openChangeOf(entry)?.before !== undefined && hasActivated(entry)))
     .map(({ name }) => {
@@ -201,11 +215,11 @@ function findUnverified(stored: LockReading | undefined): readonly GateFinding[]
 }
 
 /** Reports evicted apps that haven't recovered. While the operation is running, only overdue apps count. */
-async function findMissingApps(stored: LockReading | undefined, source: AppSource): Promise<readonly GateFinding[]> {
-  if (stored === undefined || stored.kind === "unknown") return [];
+async function findMissingApps(lock: LockReading | undefined, source: AppSource): Promise<readonly GateFinding[]> {
+  if (lock === undefined || lock.kind === "unknown") return [];
 
-  const { carryover = emptyCarryover, command = "", status } = journalOf(stored) ?? {};
-  const isRunning = stored.kind === "operation" && !stored.expired;
+  const { carryover = emptyCarryover, command = "", status } = journalOf(lock) ?? {};
+  const isRunning = lock.kind === "operation" && !lock.expired;
   const due = carryover.evictedApps.filter(({ isOverdue }) => isOverdue || !isRunning);
   const missing = listMissing(await readAppStatuses(due, source));
   if (missing.length === 0) return [];
@@ -215,12 +229,12 @@ async function findMissingApps(stored: LockReading | undefined, source: AppSourc
   return [{ ...finding, hint: `${finding.hint} ${missingAppsHint.replace("<command>", () => command)}` }];
 }
 
-/** Reports `when: after` Jobs that haven't run. Until they do, effects of `before` Jobs remain, such as Ceph's `noout`. */
-function findDueJobs(stored: LockReading | undefined): readonly GateFinding[] {
-  if (stored === undefined || !("record" in stored) || !stored.record?.carryover.afterJobsDue) return [];
+/** Reports `when: after` Jobs that haven't run. Until then, effects of `before` Jobs remain, such as Ceph's `noout`. */
+function findDueJobs(lock: LockReading | undefined): readonly GateFinding[] {
+  if (lock === undefined || !("record" in lock) || !lock.record?.carryover.afterJobsDue) return [];
 
-  const isRunning = stored.kind === "operation" && !stored.expired;
-  const message = `The Jobs with \`when: after\` of \`${stored.record.command}\` haven't run yet`;
+  const isRunning = lock.kind === "operation" && !lock.expired;
+  const message = `The Jobs with \`when: after\` of \`${lock.record.command}\` haven't run yet`;
   if (isRunning) return [{ code: "job_due", severity: "warning", message, evidence: [] }];
   return [
     {
@@ -235,20 +249,20 @@ function findDueJobs(stored: LockReading | undefined): readonly GateFinding[] {
 
 /** Reports the nodes that still have a change that failed on another node. Only those nodes' configs are read. */
 async function findBadChanges(
-  stored: LockReading | undefined,
+  lock: LockReading | undefined,
   observation: ClusterObservation,
   { liveNodes }: InspectAccess,
   signal: AbortSignal,
 ) {
-  if (stored?.kind === "unknown" || stored?.badChanges === undefined) return [];
+  if (lock?.kind === "unknown" || lock?.badChanges === undefined) return [];
 
-  const names = listAffectedNodes(stored.badChanges);
+  const names = listAffectedNodes(lock.badChanges);
   const read = async (node: Node) => {
     const reading = await liveNodes.read(node, { signal });
     return [node.name, reading.kind === "read" ? reading.live : undefined] as const;
   };
   const affectedNodes = observation.nodes.map(({ node }) => node).filter(({ name }) => names.includes(name));
-  return describeBadChanges(stored.badChanges, new Map(await pMap(affectedNodes, read, { concurrency })), observation);
+  return describeBadChanges(lock.badChanges, new Map(await pMap(affectedNodes, read, { concurrency })), observation);
 }
 
 /** Renders each node's desired Talos image, without using a secret store. Nodes that fail to render are omitted. */

@@ -47,7 +47,7 @@ export async function readHistory(
   }
 }
 
-/** Corrects the state of an entry that still says `running` to `interrupted` or `unknown`, unless it really is running. */
+/** Corrects an entry that still says `running` to `interrupted` or `unknown`, unless it really is running. */
 function withOutcome(entry: HistoryEntry, newer: readonly HistoryEntry[], lock?: LockState): PastOperation {
   if (entry.state !== "running") return entry;
   if (newer.some(({ id }) => id === entry.id)) return { ...entry, state: "interrupted" };
@@ -57,7 +57,7 @@ function withOutcome(entry: HistoryEntry, newer: readonly HistoryEntry[], lock?:
   return lock.kind === "operation" && !lock.expired ? entry : { ...entry, state: "interrupted" };
 }
 
-/** Keeps only the changes to the chosen nodes. An operation without per-node changes, like `bootstrap`, is always kept. */
+/** Keeps only the changes to the chosen nodes. An operation without per-node changes, like `bootstrap`, is kept. */
 function limitTo(chosen: ReadonlySet<string>, operation: PastOperation): readonly PastOperation[] {
   const changes = operation.changes
     .map((change) => ({ ...change, nodes: change.nodes.filter((name) => chosen.has(name)) }))

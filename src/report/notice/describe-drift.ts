@@ -49,7 +49,7 @@ export function describeTrial(nodes: readonly string[], pullRequest: number, sta
 }
 
 /** Builds the notice about unreachable nodes. If `nodes` is empty, the notice resolves the earlier one. */
-export function describeSilence(nodes: readonly string[], cluster: Cluster, service: Availability): Notice {
+export function describeSilence(nodes: readonly string[], cluster: Cluster, availability: Availability): Notice {
   const subject = { topic: "nodes", cluster: cluster.name } as const;
   if (nodes.length === 0) return { ...subject, event: "resolved", title: "The nodes are reachable again", text: "" };
 
@@ -58,7 +58,7 @@ export function describeSilence(nodes: readonly string[], cluster: Cluster, serv
     ...subject,
     event: "failed",
     title: `${shortList(nodes, 4)} ${nodes.length === 1 ? "is" : "are"} unreachable in cluster ${cluster.name}`,
-    text: describeService(service, { needsPerson: true }),
+    text: describeService(availability, { needsPerson: true }),
     hint: completeHint(hint, aboutCluster(cluster), inComment),
   };
 }

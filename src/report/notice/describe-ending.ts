@@ -47,7 +47,7 @@ export function describeEnding(ending: Ending, origin: NoticeOrigin, aftermath: 
   const summary = [...messages, needsPerson({ event }) ? undefined : describeChange(aftermath)]
     .filter(Boolean)
     .join(" ");
-  const state = [describeCluster(ending, event, aftermath), countNodes(ending)].filter(Boolean).join(" ");
+  const state = [describeCluster(ending, event, aftermath), listNodesByState(ending)].filter(Boolean).join(" ");
   const subject = { ...ending, resumesByRerun: "nodes" in ending && resumesByRerun(ending) };
   const hints = [adviseResuming(ending), problems[0]?.hint].map((hint = "") =>
     shortenHint(completeHint(hint, subject, reader)),
@@ -107,14 +107,14 @@ function nodesOf(ending: Ending) {
 }
 
 function adviseResuming(ending: Ending): string | undefined {
-  const isSaid = ending.reason?.hint?.includes("`continue`");
-  return "nodes" in ending && canResume(ending) && !isSaid
+  const hintMentionsContinue = ending.reason?.hint?.includes("`continue`");
+  return "nodes" in ending && canResume(ending) && !hintMentionsContinue
     ? "When the problem is resolved, run `continue`."
     : undefined;
 }
 
 /** Lists nodes by state: `Done: m01, m03. Not started: w01.` Omits a single node that the title or reason names. */
-function countNodes(ending: Ending): string {
+function listNodesByState(ending: Ending): string {
   const nodes = nodesOf(ending).filter(({ state, expectsNoWork }) => state !== "unchanged" && !expectsNoWork);
   const isUntouched = nodes.every(({ state }) => state === "not-started");
   if (isUntouched || (nodes.length === 1 && ending.reason !== undefined)) return "";

@@ -25,30 +25,31 @@ interface AftermathContext extends Pick<OperatePorts, "access" | "clock"> {
 const observeMs = 30_000;
 
 /** Reads the cluster state for a result's notice. Reads nothing if no notice is sent, and omits what is unreachable. */
-export async function readAftermath(result: OperationResult, given: AftermathContext): Promise<Aftermath> {
-  const { cluster, reader } = given;
+export async function readAftermath(result: OperationResult, options: AftermathContext): Promise<Aftermath> {
+  const { cluster, reader } = options;
   const event = eventOf(result.progress, reader);
-  const isWanted = cluster.notifications?.some(({ also }) => also.some((wanted) => wanted === event));
-  if (event === undefined || !(needsPerson({ event }) || isWanted)) return {};
+  const hasSubscriber = cluster.notifications?.some(({ also }) => also.some((wanted) => wanted === event));
+  if (event === undefined || !(needsPerson({ event }) || hasSubscriber)) return {};
 
-  const context = { ...given, signal: AbortSignal.any([given.signal, AbortSignal.timeout(observeMs)]) };
-  const unlessSilent = (error: unknown) => {
+  const context = { ...options, signal: AbortSignal.any([options.signal, AbortSignal.timeout(observeMs)]) };
+  const ignoreUnreachable = (error: unknown) => {
     if (error instanceof UserError || context.signal.aborted) return undefined;
     throw error;
   };
   const nodes = result.prepared.observation.nodes.map(({ node }) => node);
   const [observation, record] = await Promise.all([
-    observeCluster(nodes, context.access, { signal: context.signal }).catch(unlessSilent),
-    readJournal(result, context).catch(unlessSilent),
+    observeCluster(nodes, context.access, { signal: context.signal }).catch(ignoreUnreachable),
+    readJournal(result, context).catch(ignoreUnreachable),
   ]);
 
   const missingApps = record?.carryover.evictedApps.filter(({ isOverdue }) => isOverdue).length;
   const service: Availability = observation
-    ? judgeCluster(observation, cluster, { ...listChanged(result.progress.nodes), missingApps })
+    ? availabilityOf(observation, cluster, { ...listSuspectNodes(result.progress.nodes), missingApps })
     : { kind: "unknown" };
 
   const scheduled = result.progress.reason?.code === "outside_window" ? record : undefined;
-  const waitsFor = scheduled && describeJournal(scheduled, { cluster, now: given.clock.now(), isRunning: false }).text;
+  const waitsFor =
+    scheduled && describeJournal(scheduled, { cluster, now: options.clock.now(), isRunning: false }).text;
   const { prepared, lastObservation = prepared.observation } = result;
   const recovered = listUnread(lastObservation).filter((name) => observation && factsIn(observation, name));
   return { service, changes: listChanges(prepared), waitsFor, recovered: prepared.redactor.data(recovered) };
@@ -57,7 +58,7 @@ export async function readAftermath(result: OperationResult, given: AftermathCon
 /** Derives the availability and the changes from a plan, for a notice that is sent before any node changes. */
 export function beforeChanges(plan: OperationPlan, cluster: Cluster): Required<Pick<Aftermath, "service" | "changes">> {
   return {
-    service: judgeCluster(plan.observation, cluster, { unverified: listUnreachable(plan) }),
+    service: availabilityOf(plan.observation, cluster, { unverified: listUnreachable(plan) }),
     changes: listChanges(plan),
   };
 }
@@ -79,18 +80,18 @@ async function readJournal({ progress }: OperationResult, { access, signal }: Af
   return state.kind === "free" ? state.record : undefined;
 }
 
-function judgeCluster(observation: ClusterObservation, cluster: Cluster, known: KnownNodes): Availability {
+function availabilityOf(observation: ClusterObservation, cluster: Cluster, knownNodes: KnownNodes): Availability {
   const nodes = observation.nodes.map(({ node }) => node);
-  return assessAvailability(observation, { ...known, optional: listOptional(cluster, nodes) });
+  return assessAvailability(observation, { ...knownNodes, optional: listOptional(cluster, nodes) });
 }
 
-function listChanged(nodes: readonly NodeProgress[]): KnownNodes {
-  const harmed = nodes.filter(isHarmed).map(({ name }) => name);
+function listSuspectNodes(nodes: readonly NodeProgress[]): KnownNodes {
+  const harmed = nodes.filter(hasFaultyChange).map(({ name }) => name);
   return { harmed, unverified: nodes.filter(hasFailedVerification).map(({ name }) => name) };
 }
 
 /** Checks whether the node has a change that has failed, there or on another node. */
-function isHarmed(node: NodeProgress): boolean {
+function hasFaultyChange(node: NodeProgress): boolean {
   return node.state === "keeps-bad-change" || (node.state === "failed" && hasFailedVerification(node));
 }
 

@@ -1,4 +1,10 @@
-/** A command has one comment. Its status is replaced as the command proceeds, and its plan stays below. */
+/**
+ * A command has one comment. Its status is replaced as the command proceeds, and its plan stays below.
+ *
+ * From the top, the comment has a heading and the status, then `failuresMarker` and the earlier failed attempts, and
+ * then `planMarker` and the plan. Later jobs parse the posted comment, so changing a marker or the heading breaks
+ * commands that are pending.
+ */
 
 import type { SafeText } from "../../diff/redaction/redacted.ts";
 import { bold, codeSpan } from "../text/escape-markdown.ts";
@@ -29,7 +35,8 @@ const failuresMarker = "\n<!-- failures -->\n";
 /** Replaces the status of a command's comment. Earlier failures and its plan are collapsed below, if they fit. */
 export function replaceStatus(comment: string, status: string): string {
   const { failures } = splitStatus(comment);
-  const keepsFailures = failures !== "" && status.length + failures.length < maxLength - 200;
+  const roomForCollapsedPlan = 200;
+  const keepsFailures = failures !== "" && status.length + failures.length < maxLength - roomForCollapsedPlan;
   const top = keepsFailures ? `${status.trimEnd()}\n${failuresMarker}\n${failures}` : status;
   const plan = planIn(comment);
   if (plan === undefined) return top;
@@ -57,6 +64,7 @@ function splitStatus(comment: string) {
   return { title, state, status: current.slice(current.indexOf(line) + line.length).trim(), failures: failures.trim() };
 }
 
+/** Captures the title and the state of "## `/talos sync` on `prod`: 🔄 running". */
 const heading = /^## (`.*`): (.*)$/m;
 
 /** Checks whether a comment says that a command for this cluster waits for its job or is running. */

@@ -21,20 +21,16 @@ export function composeUpgrades({ plan, nodes: rows }: OperationPlanView, contex
 
   const byImage = Map.groupBy(inTable, ({ image }) => image.desiredImage);
   const installers = [...byImage].flatMap(([image, nodes]) => {
-    const whose =
-      byImage.size === 1
-        ? ""
-        : ` for ${shortList(
-            nodes.map(({ name }) => codeSpan(name)),
-            5,
-          )}`;
-    return image === undefined
-      ? []
-      : [paragraph(`Installer${whose}: ${codeSpan(shortenIds(image))}`, "the installers")];
+    if (image === undefined) return [];
+
+    const names = nodes.map(({ name }) => codeSpan(name));
+    const forNodes = byImage.size === 1 ? "" : ` for ${shortList(names, 5)}`;
+    return [paragraph(`Installer${forNodes}: ${codeSpan(shortenIds(image))}`, "the installers")];
   });
 
-  const said = new Set<SafeNodeDiff>(inTable);
-  const nodes = plan.nodes.map((node) => (said.has(node) ? { ...node, image: undefined } : node));
+  // `composeRemarks` describes no upgrade for a node without `image`.
+  const nodesInTable = new Set<SafeNodeDiff>(inTable);
+  const nodes = plan.nodes.map((node) => (nodesInTable.has(node) ? { ...node, image: undefined } : node));
   return [...installers, ...composeRemarks({ ...plan, nodes }, context)];
 }
 

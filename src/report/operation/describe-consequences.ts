@@ -16,6 +16,7 @@ import { plural, shortList } from "../../shared/plain-text.ts";
 export function describeConsequences(command: OperationCommand, observation: ClusterObservation): readonly string[] {
   if (command.name !== "reset" && command.name !== "shutdown") return [];
 
+  // The node may be given as `<cluster>/<node>`.
   const name = command.node.slice(command.node.indexOf("/") + 1);
   const node = observation.nodes.find((observed) => observed.node.name === name);
   if (node === undefined) return [];
@@ -46,7 +47,7 @@ export function describeDestruction(command: DestroyCommand): readonly string[] 
     case "replace":
       return [`Removes the old ${name} from etcd and Kubernetes.`, overwrites];
     case "reset":
-      return wiped(command, name);
+      return describeReset(command, name);
     case "shutdown":
       return [`${name} stays off until you power it on again.`];
     default:
@@ -54,7 +55,14 @@ export function describeDestruction(command: DestroyCommand): readonly string[] 
   }
 }
 
-function wiped({ partitions, reboot }: Extract<OperationCommand, { name: "reset" }>, name: string): readonly string[] {
+/**
+ * Describes a reset. Without `reboot`, the node shuts down, and without a config, it boots into maintenance mode.
+ * See Talos v1.13.9, internal/app/machined/pkg/{runtime/v1alpha1/v1alpha1_sequencer,controllers/config/acquire}.go.
+ */
+function describeReset(
+  { partitions, reboot }: Extract<OperationCommand, { name: "reset" }>,
+  name: string,
+): readonly string[] {
   return [
     `Wipes ${partitions.length === 1 ? "partition" : "partitions"} ${partitions.join(", ")} on ${name}.`,
     ...(partitions.includes("EPHEMERAL")
@@ -80,17 +88,17 @@ function etcdConsequences(
   if (node.role !== "controlplane") return [];
 
   const members = nodes.map((one) => etcdOf(one)?.members).find((list) => list !== undefined);
-  const known = members?.filter(({ isLearner }) => !isLearner).length;
-  if (known === undefined) return ["It is a control plane node, and the etcd members could not be read."];
+  const voters = members?.filter(({ isLearner }) => !isLearner).length;
+  if (voters === undefined) return ["It is a control plane node, and the etcd members could not be read."];
 
-  const remaining = known - 1;
-  const quorum = Math.floor((leavesEtcd ? remaining : known) / 2) + 1;
+  const remaining = voters - 1;
+  const quorum = Math.floor((leavesEtcd ? remaining : voters) / 2) + 1;
   const spare = remaining - quorum;
 
   const tolerance = spare === 0 ? "it can't tolerate another failure" : `it tolerates ${plural(spare, "more failure")}`;
   const change = leavesEtcd
-    ? `goes from ${plural(known, "member")} to ${remaining}`
-    : `runs on ${remaining} of ${known} members`;
+    ? `goes from ${plural(voters, "member")} to ${remaining}`
+    : `runs on ${remaining} of ${voters} members`;
   return [`etcd ${change}: ${spare < 0 ? "it loses quorum and the Kubernetes API stops" : tolerance}.`];
 }
 

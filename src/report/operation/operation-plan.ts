@@ -98,10 +98,12 @@ export function describePreparation(
   const subject = { command: redactor.text(commandText), cluster: safe.cluster, hasNeighbors };
   // Hints in a terminal rarely need a plan ID, because the CLI shows the plan again, unless `--yes` is set.
   const isPinned = reader.kind === "comment" || findings.some(needsPlanId);
-  const consenting = {
+  const subjectWithConsents = {
     ...subject,
     command: withPlanId(withConsents(subject.command, findings), isPinned ? plan : undefined),
   };
+  const consequenceLines =
+    consequences ?? stages?.flatMap((stage) => stage.consequences) ?? describeConsequences(command, observation);
 
   return {
     command: subject.command,
@@ -121,12 +123,10 @@ export function describePreparation(
     safeguard: redactor.data(describeSafeguard(plan, planned)),
     findings: redactor
       .data(findings)
-      .map((finding) => completeHints(finding, finding.consent || needsPlanId(finding) ? consenting : subject, reader)),
-    consequences: (
-      consequences ??
-      stages?.flatMap((stage) => stage.consequences) ??
-      describeConsequences(command, observation)
-    ).map((line) => redactor.text(line)),
+      .map((finding) =>
+        completeHints(finding, finding.consent || needsPlanId(finding) ? subjectWithConsents : subject, reader),
+      ),
+    consequences: consequenceLines.map((line) => redactor.text(line)),
     plan: completeHints(safe, subject, reader),
     next,
   };
@@ -191,9 +191,11 @@ export function describeScope({ command, nodes, stages, batches }: OperationPlan
   const down = changing.filter((node) => node.disruptive).length;
   if (changing.length === 1) return `1 node, which ${down === 0 ? "stays up" : "goes down"}`;
   const workers = changing.filter(({ role }) => role === "worker").length;
-  const widest = batches?.list.some((batch) => batch.nodes.length > 1) ? Math.min(batches.maxUnavailable, workers) : 1;
-  const pace = widest === 1 ? "one at a time" : `up to ${widest} workers at a time`;
-  if (down === changing.length && widest === 1) return `${down} nodes, which go down ${pace}`;
+  const maxParallel = batches?.list.some((batch) => batch.nodes.length > 1)
+    ? Math.min(batches.maxUnavailable, workers)
+    : 1;
+  const pace = maxParallel === 1 ? "one at a time" : `up to ${maxParallel} workers at a time`;
+  if (down === changing.length && maxParallel === 1) return `${down} nodes, which go down ${pace}`;
   return `${changing.length} nodes, ${pace}; ${down || "none"} ${down === 1 ? "goes" : "go"} down`;
 }
 
@@ -236,6 +238,6 @@ export function hasWork(plan: {
 }): boolean {
   const actions = plan.stages ?? plan.nodes;
   const acceptsBadChange = plan.findings?.some(({ code }) => code === "node_keeps_bad_change") === true;
-  const hasRest = plan.resumes !== undefined || Boolean(plan.kubernetesJobs?.length) || acceptsBadChange;
-  return hasRest || actions.length === 0 || actions.some((action) => !action.unchanged);
+  const hasOtherWork = plan.resumes !== undefined || Boolean(plan.kubernetesJobs?.length) || acceptsBadChange;
+  return hasOtherWork || actions.length === 0 || actions.some((action) => !action.unchanged);
 }

@@ -23,10 +23,10 @@ export function progressEvents(before: Progress | undefined, after: Progress): r
 
   // Unchanged nodes keep their object identity and position between updates.
   const changed = after.nodes.filter((node, index) => node !== before?.nodes[index]);
-  const known = (name: string) => before?.nodes.find((node) => node.name === name);
+  const previousNode = (name: string) => before?.nodes.find((node) => node.name === name);
   return [
     ...stepEvents("cluster", before?.steps ?? [], after.steps),
-    ...changed.flatMap((node) => nodeEvents(known(node.name), node)),
+    ...changed.flatMap((node) => nodeEvents(previousNode(node.name), node)),
   ];
 }
 
@@ -42,7 +42,7 @@ function stageEvents(before: Step | undefined, step: Step): readonly string[] {
 function nodeEvents(before: Safe<NodeProgress> | undefined, after: Safe<NodeProgress>): readonly string[] {
   const name = logText(after.name);
   const steps = stepEvents(name, before?.steps ?? [], after.steps);
-  if (before?.state === after.state || quiet.has(after.state)) return steps;
+  if (before?.state === after.state || unloggedStates.has(after.state)) return steps;
 
   const reason = after.reason === undefined ? "" : `: ${logLine(after.reason.message)}`;
   const state = after.state === "unchanged" ? "nothing to do" : after.state.replaceAll("-", " ");
@@ -50,22 +50,22 @@ function nodeEvents(before: Safe<NodeProgress> | undefined, after: Safe<NodeProg
 }
 
 /** The node states that aren't logged, because the step events already show them. */
-const quiet: ReadonlySet<string> = new Set(["waiting", "running"]);
+const unloggedStates: ReadonlySet<string> = new Set(["waiting", "running"]);
 
 /** The steps that can take minutes, for which each new reason to wait is logged. */
-const waits: ReadonlySet<string> = new Set(["check", "drain", "job-after", "job-before", "verify", "wait"]);
+const slowSteps: ReadonlySet<string> = new Set(["check", "drain", "job-after", "job-before", "verify", "wait"]);
 
-function stepEvents(who: string, before: readonly Step[], after: readonly Step[]): readonly string[] {
+function stepEvents(owner: string, before: readonly Step[], after: readonly Step[]): readonly string[] {
   return after.flatMap((step, index) => {
-    const known = before[index];
-    const isNews =
-      known?.state !== step.state || (waits.has(step.name) && withoutNumbers(known) !== withoutNumbers(step));
-    if (!isNews || step.state === "skipped") return [];
+    const previous = before[index];
+    const hasChanged =
+      previous?.state !== step.state || (slowSteps.has(step.name) && withoutNumbers(previous) !== withoutNumbers(step));
+    if (!hasChanged || step.state === "skipped") return [];
     const detail = step.detail === undefined ? "" : `: ${logLine(step.detail)}`;
-    if (step.state === "running") return [`${who}: ${step.name}${detail}`];
+    if (step.state === "running") return [`${owner}: ${step.name}${detail}`];
     const tookMs = totalMs([step]);
     const took = tookMs < 1000 ? "" : ` after ${durationText(tookMs)}`;
-    return [`${who}: ${step.name} ${step.state}${took}${detail}`];
+    return [`${owner}: ${step.name} ${step.state}${took}${detail}`];
   });
 }
 

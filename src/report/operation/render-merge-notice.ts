@@ -10,7 +10,7 @@ import { shorten } from "../../shared/plain-text.ts";
 import { completeHint, inComment } from "../complete-hint.ts";
 import { describeService, notObserved } from "../describe-service.ts";
 import { shortenHint } from "../shorten-hint.ts";
-import { needsPerson as isCall, type Status, statuses } from "../status.ts";
+import { type Status, statuses, needsPerson as statusRequiresAction } from "../status.ts";
 import { codeSpan, escapeMarkdown, hintText } from "../text/escape-markdown.ts";
 import { codeBlock, footerLine, isPerson, type ReportContext, tableText } from "../text/markdown.ts";
 import { openStates, reviewText } from "./command-status.ts";
@@ -90,27 +90,27 @@ function statusOf(notice: MergeNotice): Status {
 }
 
 /** Checks whether the notice requires a user's action. */
-export const needsPerson = (notice: MergeNotice): boolean => isCall(statuses[statusOf(notice)]);
+export const needsPerson = (notice: MergeNotice): boolean => statusRequiresAction(statuses[statusOf(notice)]);
 
 /** Builds the message for the notification targets. Undefined if no action is required. */
 export function callPerson(
   notice: MergeNotice,
   context: MergeNoticeContext & { pullRequest: number | undefined },
-  known?: { readonly service: Availability; readonly findings: readonly GateFinding[] },
+  clusterState?: { readonly service: Availability; readonly findings: readonly GateFinding[] },
 ): Notice | undefined {
   const { cluster, pullRequest, repositoryUrl, redactor } = context;
   const { event, phrase } = statuses[statusOf(notice)];
   if (event === undefined || !needsPerson(notice)) return undefined;
 
-  const { message, hint = "", node } = findCause(notice, known?.findings ?? [], context);
-  const service = known ? describeService(known.service, { needsPerson: true }) : notObserved;
+  const { message, hint = "", node } = findCause(notice, clusterState?.findings ?? [], context);
+  const availability = clusterState ? describeService(clusterState.service, { needsPerson: true }) : notObserved;
   const subject = { ...context, command: "sync" };
   return {
     event,
     topic: "operation",
     cluster,
     title: `sync ${phrase}${node === undefined ? "" : ` on ${redactor.text(node)}`} in cluster ${cluster}`,
-    text: `${shorten(redactor.text(message), 300)}.\n\n${service}`,
+    text: `${shorten(redactor.text(message), 300)}.\n\n${availability}`,
     hint: shortenHint(completeHint(redactor.text(hint), subject, inComment)),
     url: context.runUrl,
     threadUrl: repositoryUrl && pullRequest ? `${repositoryUrl}/issues/${pullRequest}` : undefined,
@@ -151,7 +151,7 @@ export function describeNotice(notice: MergeNotice, context: MergeNoticeContext)
 
 function paragraphsOf(notice: MergeNotice, context: MergeNoticeContext): readonly (string | undefined)[] {
   const { environment, mention = "", redactor } = context;
-  const person = needsPerson(notice) && isPerson(mention) ? `@${mention} ` : "";
+  const mentionPrefix = needsPerson(notice) && isPerson(mention) ? `@${mention} ` : "";
   const advise = (hint: string) => hintText(completeHint(redactor.text(hint), context, inComment));
   const reason = "reason" in notice && notice.reason ? `${advise(notice.reason)}.` : "";
   const cancel = advise("To cancel, comment `abort`.");
@@ -162,7 +162,7 @@ function paragraphsOf(notice: MergeNotice, context: MergeNoticeContext): readonl
       return ["The nodes match the default branch."];
     case "not-active":
       return [
-        `${person}The configs from the default branch were applied, but some changes haven't taken effect yet.`,
+        `${mentionPrefix}The configs from the default branch were applied, but some changes haven't taken effect yet.`,
         ...new Set(notice.changes.map(({ message, hint = "" }) => advise(`${message}. ${hint}`))),
       ];
     case "partial":
@@ -174,7 +174,7 @@ function paragraphsOf(notice: MergeNotice, context: MergeNoticeContext): readonl
     case "superseded":
       return [`This sync was superseded by ${notice.by}, whose sync includes these changes unless they were reverted.`];
     case "waiting":
-      return [`${person}${reason} The next scheduled run will check again. ${cancel}`];
+      return [`${mentionPrefix}${reason} The next scheduled run will check again. ${cancel}`];
     case "held":
       return [
         `${reason} The next run will check again. ${cancel}`,
@@ -184,22 +184,22 @@ function paragraphsOf(notice: MergeNotice, context: MergeNoticeContext): readonl
     case "blocked":
       if (notice.needsConsent) {
         return [
-          `${person}${reason && `${reason} `}This change is too risky to sync automatically. Either revert the commit, or accept the risks listed below by commenting:`,
+          `${mentionPrefix}${reason && `${reason} `}This change is too risky to sync automatically. Either revert the commit, or accept the risks listed below by commenting:`,
           command,
         ];
       }
-      return [`${person}The errors below block the sync. The next scheduled run will check again. ${cancel}`];
+      return [`${mentionPrefix}The errors below block the sync. The next scheduled run will check again. ${cancel}`];
     case "suspended":
       return [
-        `${person}${abortedEarlier}. The plan below lists all pending changes, including the aborted ones. ${advise("To leave out a change, revert its commit and then comment `sync`.")} To apply everything, comment:`,
+        `${mentionPrefix}${abortedEarlier}. The plan below lists all pending changes, including the aborted ones. ${advise("To leave out a change, revert its commit and then comment `sync`.")} To apply everything, comment:`,
         command,
       ];
     case "outdated":
-      return [`${person}${reason} To request a new plan, comment:`, command];
+      return [`${mentionPrefix}${reason} To request a new plan, comment:`, command];
     case "asked": {
       const review = environment && `**To approve:** ${reviewText(environment, context)}`;
       const request = `To request ${review ? "a new plan" : "the sync"}, comment:`;
-      return [`${person}This sync won't start automatically. ${reason}`, review, request, command];
+      return [`${mentionPrefix}This sync won't start automatically. ${reason}`, review, request, command];
     }
     case "failed":
     case "cancelled": {

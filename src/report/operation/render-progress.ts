@@ -54,16 +54,16 @@ type Progress = Safe<OperationProgress>;
 type Step = Safe<StepProgress>;
 
 /** Renders the progress or the outcome in one comment: what happened, the state of the nodes, and the next steps. */
-export function renderProgress(whole: Progress, context: ProgressContext): string {
-  const progress = withIdleNodes(withoutRepeats(completeProgress(whole, inComment)));
+export function renderProgress(fullProgress: Progress, context: ProgressContext): string {
+  const progress = withIdleNodes(withoutRepeats(completeProgress(fullProgress, inComment)));
   const pieces = [
     paragraph(leadText(progress, context), "the introduction"),
     ...composeReason(progress),
     ...composeCounts(progress, context),
-    ...(progress.stages ? composeStageProgress(progress, context.now) : composeNow(progress, context)),
+    ...(progress.stages ? composeStageProgress(progress, context.now) : composeRunningSteps(progress, context)),
     ...composeTable(shownInDetail(progress), context),
-    ...composeReasons(progress),
-    ...composeOthers(progress),
+    ...composeNodeReasons(progress),
+    ...composeOtherNodes(progress),
     ...composeNextSteps(progress, context),
     ...(context.suggestion ? [paragraph(suggestionText(context.suggestion), "the suggested change")] : []),
     ...composeFindings(progress.findings),
@@ -157,7 +157,7 @@ function composeCounts(progress: Progress, { now }: ProgressContext): readonly P
 const maxCurrentSteps = 3;
 
 /** Renders the running steps. If there are many, shows the longest-running steps, which are most likely stuck. */
-function composeNow(progress: Progress, { now }: ProgressContext): readonly Piece[] {
+function composeRunningSteps(progress: Progress, { now }: ProgressContext): readonly Piece[] {
   const running = [
     ...progress.steps.map((step) => ({ who: "cluster", step })),
     ...progress.nodes.flatMap(({ name, steps }) => steps.map((step) => ({ who: name, step }))),
@@ -183,7 +183,7 @@ function shownInDetail({ nodes }: Progress): Progress["nodes"] {
 }
 
 /** Groups the nodes that have no row of their own by their state, and by the step that they have reached. */
-function composeOthers(progress: Progress): readonly Piece[] {
+function composeOtherNodes(progress: Progress): readonly Piece[] {
   const shown = new Set(shownInDetail(progress));
   const others = byUrgency(progress.nodes).filter((node) => !shown.has(node));
 
@@ -239,7 +239,7 @@ function stepText(attempts: readonly Step[], now: number): string {
 const maxAlerts = 5;
 
 /** Renders an alert for each node with a reason. Reasons beyond `maxAlerts` go into a collapsed list. */
-function composeReasons({ nodes }: Progress): readonly Piece[] {
+function composeNodeReasons({ nodes }: Progress): readonly Piece[] {
   const reasons = (isLarge(nodes) ? byUrgency(nodes) : nodes).flatMap(({ name, reason, state }) => {
     if (reason === undefined) return [];
     const hint = reason.hint === undefined ? "" : ` ${hintText(reason.hint)}`;

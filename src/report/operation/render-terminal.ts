@@ -79,7 +79,7 @@ function consequenceText(operation: OperationPlanView, options: TerminalOptions)
 }
 
 /** The codes of the warnings that are repeated in the result, because they require action. */
-const repeated: ReadonlySet<string> = new Set([
+const actionableWarningCodes: ReadonlySet<string> = new Set([
   "change_not_active",
   "change_not_verified",
   "node_left_out",
@@ -101,12 +101,14 @@ export function renderTerminalResult(
 ): string {
   const { reason, state, nodes, findings } = withoutRepeats(completeProgress(progress, reader));
   // The plan showed all other warnings.
-  const shown = findings.filter((finding) => (isBlocking(finding) ? state === "refused" : needsAction(finding)));
+  const resultFindings = findings.filter((finding) =>
+    isBlocking(finding) ? state === "refused" : needsAction(finding),
+  );
   return joinSections([
     titleText(progress, options),
     progress.stages ? alignColumns(stageCells(progress), options) : outcomeTable(nodes, options),
     reason === undefined ? "" : reasonText(reason, options),
-    ...terminalFindings(shown, options),
+    ...terminalFindings(resultFindings, options),
     ...nodes.map((node) => (node.reason?.hint === reason?.hint ? "" : nodeHint(node, options))),
     (progress.notes ?? []).map((note) => wrapText(logLine(note), options.width)).join("\n"),
     lines.map(logText).join("\n"),
@@ -116,7 +118,7 @@ export function renderTerminalResult(
 }
 
 function needsAction(warning: { readonly code: string }): boolean {
-  return repeated.has(warning.code) || isLateWarning(warning);
+  return actionableWarningCodes.has(warning.code) || isLateWarning(warning);
 }
 
 function resumeText(progress: Safe<OperationProgress>, hint: string | undefined, reader: Reader): string {

@@ -27,12 +27,12 @@ export function terminalProgress(whole: Safe<OperationProgress>, options: LiveVi
   const title = `${logText(command)} on ${logText(cluster)} · ${durationText(workedMs(progress, options.now))}`;
   if (progress.stages) return [paint(cut(title, options.width), "bold", options), ...stageLines(progress, options)];
 
-  const width = Math.max(0, ...nodes.map(({ name }) => logText(name).length));
-  const clusterLine = steps.length === 0 ? [] : [stepLine("cluster".padEnd(width), steps, options)];
+  const nameWidth = Math.max(0, ...nodes.map(({ name }) => logText(name).length));
+  const clusterLine = steps.length === 0 ? [] : [stepLine("cluster".padEnd(nameWidth), steps, options)];
   const head = [paint(cut(title, options.width), "bold", options), ...countLine(progress, options), ...clusterLine];
 
   const lines = chooseLines(nodes, Math.max(1, options.height - 1 - head.length)).map((line) =>
-    typeof line === "string" ? cut(line, options.width) : nodeLine(line, width, options),
+    typeof line === "string" ? cut(line, options.width) : nodeLine(line, nameWidth, options),
   );
   return [...head, ...lines].slice(0, Math.max(1, options.height));
 }
@@ -65,30 +65,32 @@ function stageLines(progress: Safe<OperationProgress>, options: LiveViewOptions)
  * In a large cluster, only busy or failed nodes are shown. A final string summarizes the nodes that don't fit.
  */
 function chooseLines(nodes: readonly Node[], room: number): readonly (Node | string)[] {
-  const candidates = isLarge(nodes) ? byUrgency(nodes).filter((node) => isActive(node) || isAtWork(node)) : nodes;
+  const candidates = isLarge(nodes) ? byUrgency(nodes).filter((node) => isActive(node) || hasRunningStep(node)) : nodes;
   if (candidates.length <= room) return candidates;
 
   const active = byUrgency(candidates).filter(isActive);
   const waiting = candidates.filter(({ state }) => state === "waiting");
-  const preferred = new Set([...new Set([...active, ...waiting, ...candidates.toReversed()])].slice(0, room - 1));
+  const byPriority = [...new Set([...active, ...waiting, ...candidates.toReversed()])];
+  const preferred = new Set(byPriority.slice(0, room - 1));
 
   const hidden = candidates.filter((node) => !preferred.has(node));
   return [...candidates.filter((node) => preferred.has(node)), `  … and ${hidden.length} more: ${countsText(hidden)}`];
 }
 
 /** Checks whether a step is running on the node. Even a waiting node can be pulling an image. */
-function isAtWork({ steps }: Node): boolean {
+function hasRunningStep({ steps }: Node): boolean {
   return steps.at(-1)?.state === "running";
 }
 
-function nodeLine(node: Node, width: number, options: LiveViewOptions): string {
+function nodeLine(node: Node, nameWidth: number, options: LiveViewOptions): string {
   const { sign, text, color } = nodeStates[node.state];
-  const name = logText(node.name).padEnd(width);
+  const name = logText(node.name).padEnd(nameWidth);
   const mark = paint(sign, color, options);
-  if (!isActive(node) && !isAtWork(node)) {
+  if (!isActive(node) && !hasRunningStep(node)) {
     const took = node.steps.length === 0 ? "" : ` ${durationText(totalMs(node.steps, options.now))}`;
-    return `${mark} ${cut(name, options.width - 2)}${cut(` ${text}${took}`, options.width - width - 3)}`;
+    return `${mark} ${cut(name, options.width - 2)}${cut(` ${text}${took}`, options.width - nameWidth - 3)}`;
   }
+  // The mark replaces the two spaces that indent a step line.
   return `${mark} ${stepLine(name, node.steps, options).slice(2)}`;
 }
 
@@ -98,14 +100,16 @@ const stepSigns = { running: "●", done: "✓", failed: "✗", skipped: "–" }
 function stepLine(name: string, steps: readonly Step[], options: LiveViewOptions): string {
   const texts = steps.filter(({ state }) => state !== "skipped").map((step) => stepText(step, options.now));
   const last = steps.at(-1);
-  const isOpen = last?.state === "running" || last?.state === "failed";
-  const detail = isOpen && last.detail !== undefined ? ` (${logLine(last.detail)})` : "";
+  const showsDetail = last?.state === "running" || last?.state === "failed";
+  const detail = showsDetail && last.detail !== undefined ? ` (${logLine(last.detail)})` : "";
 
   const room = options.width - name.length - 4;
+  const roomForDetail = Math.min(detail.length, 40);
   let line = texts.at(-1) ?? "";
   for (let index = texts.length - 2; index >= 0; index--) {
     const longer = `${texts[index]}  ${line}`;
-    if (longer.length + Math.min(detail.length, 40) > room - (index > 0 ? 3 : 0)) {
+    const roomForEllipsis = index > 0 ? "…  ".length : 0;
+    if (longer.length + roomForDetail > room - roomForEllipsis) {
       line = `…  ${line}`;
       break;
     }

@@ -20,18 +20,18 @@ import { describeSources, linkSources, sourceLines } from "./source-lines.ts";
 /** Writes one collapsible diff for each group of nodes with the same changes, and one for each file. */
 export function composeDiffs(plan: SafePlan, context: ReportContext): readonly Piece[] {
   const groups = groupChanges(plan);
-  let shown = 0;
+  let expandedLines = 0;
 
-  // A long diff, such as a new node's, doesn't collapse the short ones after it.
-  const opens = (documents: readonly DocumentHunks[]) => {
+  // Uses up part of `maxOpenLines`, but only if the diff fits, so a long diff doesn't collapse the short ones after it.
+  const tryExpand = (documents: readonly DocumentHunks[]) => {
     const { length } = documents.flatMap(({ hunks }) => hunks).flatMap((hunk) => hunk.lines);
-    const isOpen = shown + length <= maxOpenLines;
-    if (isOpen) shown += length;
+    const isOpen = expandedLines + length <= maxOpenLines;
+    if (isOpen) expandedLines += length;
     return isOpen;
   };
 
-  const ofNodes = groups.flatMap((group) => {
-    const details = detailsOf(group, plan, !isOnlyVersions(group, plan) && opens(group.documents));
+  const nodeDiffs = groups.flatMap((group) => {
+    const details = detailsOf(group, plan, !isOnlyVersions(group, plan) && tryExpand(group.documents));
     const { short, list } = nameNodes(group.nodes, plan);
     const name = `the diff of ${short}`;
     return [
@@ -40,13 +40,13 @@ export function composeDiffs(plan: SafePlan, context: ReportContext): readonly P
     ];
   });
 
-  const ofFiles = (plan.files ?? []).flatMap((file) => {
+  const fileDiffs = (plan.files ?? []).flatMap((file) => {
     const documents = file.documents.map(hunksOf);
-    const details = fileDetails(file, file.kind !== "removed" && opens(documents));
+    const details = fileDetails(file, file.kind !== "removed" && tryExpand(documents));
     const options = { plan, context, details, name: `the diff of ${file.path}` };
     return documents.flatMap((document) => composeDocument(document, options));
   });
-  return [...ofNodes, ...ofFiles];
+  return [...nodeDiffs, ...fileDiffs];
 }
 
 /** Diffs are collapsed after about one screen. */

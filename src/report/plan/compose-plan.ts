@@ -53,11 +53,11 @@ export function composeOverview(
   context: ReportContext,
   { pending, isBrief = false }: { readonly pending?: SafePlan; readonly isBrief?: boolean } = {},
 ): readonly Piece[] {
-  const isShort = isBrief && plan.mode === "offline";
+  const isBriefOffline = isBrief && plan.mode === "offline";
   const isShown = ({ note }: SharedNote) =>
-    !isHighlight(note) && !isLead(note) && !(isShort && standingCodes.includes(note.code));
-  const files = (plan.files ?? []).filter((file) => !isShort || needsLine(file));
-  const table = isShort ? [] : composeTable(plan, pending);
+    !isHighlight(note) && !isLead(note) && !(isBriefOffline && repositoryNoteCodes.includes(note.code));
+  const files = (plan.files ?? []).filter((file) => !isBriefOffline || needsLine(file));
+  const table = isBriefOffline ? [] : composeTable(plan, pending);
   return [
     ...composeHighlights(plan, context),
     ...(isBrief && changesAlike(plan) ? collapse("Nodes", table) : table),
@@ -82,7 +82,7 @@ export function collapse(title: string, pieces: readonly Piece[]): readonly Piec
 }
 
 /** The codes of notes that describe the repository rather than the change. */
-const standingCodes = ["layout_gap", "error_in_base", "file_ignored"];
+const repositoryNoteCodes = ["layout_gap", "error_in_base", "file_ignored"];
 
 /** Checks whether a file needs its own line, because neither a diff nor a highlight mentions it. */
 const needsLine = ({ content, documents }: SafeFileDiff) =>
@@ -90,15 +90,16 @@ const needsLine = ({ content, documents }: SafeFileDiff) =>
 
 function composeHighlights(plan: SafePlan, context: ReportContext): readonly Piece[] {
   const highlights = listHighlights(plan);
-  const { said = [], others = [] } = Object.groupBy(highlights, (one) => (isInHeadline(one, plan) ? "said" : "others"));
+  const inHeadline = highlights.filter((one) => isInHeadline(one, plan));
+  const others = highlights.filter((one) => !inHeadline.includes(one));
 
-  const details = said.flatMap((one) => (one.details ? hintText(one.details) : []));
-  const links = said.flatMap(({ releaseNotes, locations }) => [
+  const details = inHeadline.flatMap((one) => (one.details ? hintText(one.details) : []));
+  const links = inHeadline.flatMap(({ releaseNotes, locations }) => [
     releaseNotes && link(`${releaseNotes.product} release notes`, releaseNotes.url),
     linkPlaces(locations, plan, context),
   ]);
   const line = [...details, links.filter(Boolean).join(" · ")].filter(Boolean).join(" ");
-  const lines = [line, ...said.flatMap((one) => imageLines(one, plan))].filter(Boolean);
+  const lines = [line, ...inHeadline.flatMap((one) => imageLines(one, plan))].filter(Boolean);
   return [
     ...(lines.length === 0 ? [] : [paragraph(lines.join("<br>"), "highlights")]),
     ...listItems(

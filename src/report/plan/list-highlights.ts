@@ -33,7 +33,7 @@ export function listHighlights(plan: SafePlan): readonly Highlight[] {
   return [...upgrades, ...notes];
 }
 
-/** Checks whether the headline already states this highlight for the whole cluster, so that its title can be omitted. */
+/** Checks whether the headline states this highlight for the whole cluster, so that its title can be omitted. */
 export function isInHeadline({ title, nodes }: Highlight, plan: SafePlan): boolean {
   return listTopics(plan).includes(title) && [0, plan.nodes.length].includes(nodes.length);
 }

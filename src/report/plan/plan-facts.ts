@@ -136,6 +136,7 @@ export function nameNodes(
   return { short: `${nodes.length} nodes`, list: names };
 }
 
+/** Matches the image fields that hold a Talos or Kubernetes version, such as `machine.kubelet.image`. */
 const versionField =
   /^(machine\.(install|kubelet)|cluster\.(apiServer|controllerManager|scheduler|proxy)|Kube\w+|Unattended\w+\.installer)\.image$/;
 

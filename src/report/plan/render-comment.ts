@@ -82,7 +82,7 @@ function pendingTitle(pending: SafePlan): string {
   return `<b>Already pending on the default branch</b> · ${summarizePlan(pending).headline}`;
 }
 
-/** Names the plan's revision, command and digest in small print. Nobody approves an offline plan, so it needs no digest. */
+/** Renders the plan's revision, command and digest. Nobody approves an offline plan, so it needs no digest. */
 export function composeFooter(
   { revision, command, digest, mode, files = [] }: SafePlan,
   context: ReportContext,

@@ -91,7 +91,7 @@ export function resultJson(plan: SafePlan): PlanJson {
   };
 }
 
-/** Lists the nodes that reboot on `apply`. An offline plan isn't tied to a command, so every cause of a reboot counts. */
+/** Lists the nodes that reboot on `apply`. An offline plan has no command, so every cause of a reboot counts. */
 export function listRebooting({ mode, nodes }: SafePlan): readonly string[] {
   const rebootsOnApply = (node: SafeNodeDiff) => node.kind === "changed" && node.reboot.kind === "automatic";
   return nodes.filter(mode === "offline" ? rebootCause : rebootsOnApply).map(({ name }) => name);

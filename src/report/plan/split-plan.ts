@@ -10,12 +10,12 @@ import { changesKubernetes, differs, isInvalid } from "./plan-facts.ts";
  */
 export function splitPlan(plan: SafePlan): { readonly own: SafePlan; readonly pending?: SafePlan } {
   const compared = plan.nodes.filter((node) => "image" in node && !isInvalid(node));
-  const nodes = compared.map((node) => ({ ...partOf(node, true), notes: pendingNotes(node) }));
+  const nodes = compared.map((node) => ({ ...partOf(node, "pending"), notes: pendingNotes(node) }));
   if (!nodes.some(differs)) return { own: plan };
 
   const ownPart = (node: SafeNodeDiff) => {
     const moved = pendingNotes(node);
-    return { ...partOf(node, false), notes: node.notes.filter((note) => !moved.includes(note)) };
+    return { ...partOf(node, "own"), notes: node.notes.filter((note) => !moved.includes(note)) };
   };
   return {
     own: { ...plan, nodes: plan.nodes.map((node) => (compared.includes(node) ? ownPart(node) : node)) },
@@ -24,17 +24,18 @@ export function splitPlan(plan: SafePlan): { readonly own: SafePlan; readonly pe
 }
 
 function pendingNotes(node: SafeNodeDiff): SafeNodeDiff["notes"] {
-  const isPending = changesKubernetes(partOf(node, true)) && !changesKubernetes(partOf(node, false));
+  const isPending = changesKubernetes(partOf(node, "pending")) && !changesKubernetes(partOf(node, "own"));
   return isPending ? node.notes.filter(({ code }) => code === "kubernetes_change") : [];
 }
 
 /** Reduces a node's diff to either its pending changes or the pull request's own changes. */
-function partOf(whole: SafeNodeDiff, isPending: boolean): SafeNodeDiff {
+function partOf(whole: SafeNodeDiff, part: "own" | "pending"): SafeNodeDiff {
   if (whole.kind !== "changed" && whole.kind !== "unchanged") return whole;
 
+  const isPending = part === "pending";
   const { image, isUpgradePending = false } = whole;
-  const node =
-    image && isUpgradePending !== isPending ? { ...whole, image: { ...image, upgrade: "none" as const } } : whole;
+  const isUpgradeElsewhere = isUpgradePending !== isPending;
+  const node = image && isUpgradeElsewhere ? { ...whole, image: { ...image, upgrade: "none" as const } } : whole;
   if (node.kind === "unchanged") return node;
 
   const documents = node.documents.flatMap((document) => {
@@ -45,10 +46,10 @@ function partOf(whole: SafeNodeDiff, isPending: boolean): SafeNodeDiff {
   });
   if (documents.length === 0) return { ...node, kind: "unchanged" };
 
-  const changed = new Set(documents.flatMap(pathsOf));
-  const all = new Set(node.documents.flatMap(pathsOf));
-  // A redacted path may match no change.
-  const paths = node.reboot.paths.filter((path) => changed.has(path) || !all.has(path));
+  const pathsInPart = new Set(documents.flatMap(pathsOf));
+  const allPaths = new Set(node.documents.flatMap(pathsOf));
+  // A redacted path may match no change. Both parts keep such a path, so that its reboot isn't hidden.
+  const paths = node.reboot.paths.filter((path) => pathsInPart.has(path) || !allPaths.has(path));
   return { ...node, documents, reboot: { kind: paths.length === 0 ? "none" : node.reboot.kind, paths } };
 }
 

@@ -48,7 +48,7 @@ export function summarizePlan(plan: SafePlan): PlanSummary {
   return { ...counts, headline: headline(plan, counts) };
 }
 
-/** Checks whether a plan fails the job or the CLI. Offline plans only report new errors, so every error counts there. */
+/** Checks whether a plan fails the job or the CLI. Offline plans only report new errors, so every error counts. */
 export function isBroken(plan: SafePlan): boolean {
   const { invalid, invalidFiles } = summarizePlan(plan);
   const hasError = collectNotes(plan).some(({ note }) => note.severity === "error");
@@ -62,15 +62,15 @@ export function isBroken(plan: SafePlan): boolean {
  */
 export function saysMoreThanGit(plan: SafePlan): boolean {
   const { files = [], nodes } = plan;
-  const isNews = ({ code, severity }: SafeNote) => severity === "error" || newsCodes.includes(code);
+  const deservesComment = ({ code, severity }: SafeNote) => severity === "error" || noteworthyCodes.includes(code);
   return (
     nodes.some((node) => node.kind !== "unchanged" || differs(node)) ||
     files.some(({ notes }) => notes.length > 0) ||
-    collectNotes(plan).some(({ note }) => isNews(note))
+    collectNotes(plan).some(({ note }) => deservesComment(note))
   );
 }
 
-const newsCodes = [
+const noteworthyCodes = [
   ...topicCodes,
   "grants_access",
   "same_configs",
@@ -155,7 +155,7 @@ function offlineParts(plan: SafePlan, { nodes }: Counts): readonly string[] {
   const { length: moved } = plan.nodes.filter(({ notes }) => notes.some(({ code }) => code === "address_changed"));
   return [
     ...presences,
-    ...(moved === 0 || kept.some(isEdited) ? [] : [`${plural(moved, "node")} with a new address`]),
+    ...(moved === 0 || kept.some(changesMoreThanVersion) ? [] : [`${plural(moved, "node")} with a new address`]),
     ...describeWork(kept, nodes + uncompared),
     ...(nodes > 0 && uncompared > 0 ? [`${plural(uncompared, "node")} not compared`] : []),
   ];
@@ -163,7 +163,7 @@ function offlineParts(plan: SafePlan, { nodes }: Counts): readonly string[] {
 
 /** Counts the nodes that change and reboot. If only versions change, which the topics cover, counts only reboots. */
 function describeWork(differing: readonly SafeNodeDiff[], total: number): readonly string[] {
-  if (!differing.some(isEdited)) return describeReboots(differing);
+  if (!differing.some(changesMoreThanVersion)) return describeReboots(differing);
 
   const { length: changing } = differing.filter((node) => hasChanges(node) || needsUpgrade(node));
   const { length: reboots } = listRebooting(differing);
@@ -181,8 +181,7 @@ const verb = (word: string, subjects: number) => (subjects === 1 ? `${word}s` : 
 
 const hasChanges = (node: SafeNodeDiff) => node.kind === "changed" && node.documents.length > 0;
 
-/** Checks whether a node changes in more than a version. */
-function isEdited(node: SafeNodeDiff): boolean {
+function changesMoreThanVersion(node: SafeNodeDiff): boolean {
   return listChangedFields(node).length > 0;
 }
 

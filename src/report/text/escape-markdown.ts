@@ -3,6 +3,13 @@ import { cutText, singleLine, visibleText } from "../../shared/plain-text.ts";
 
 /** URLs and secret references are shown as code, so that an attacker can't place a link. */
 const address = /[a-z][a-z0-9+.-]{1,20}:\/\/[^\s<>"'`|]+|\bwww\.[^\s<>"'`|]+/gi;
+/** Matches the `).` of `(see https://a.example).` The lookbehind keeps the search linear. */
+const trailingPunctuation = /(?<![.,;:!?)\]])[.,;:!?)\]]+$/;
+const inlineMarkup = /[\\`*_{}[\]|~$]/g;
+/** Matches the start of a list or heading, such as `-`, `#` or `1.`, but not of a version like `1.13`. */
+const blockMarker = /^(\s*)([-+#=]|[0-9]+[.)](?![0-9]))/;
+/** GitHub links `GH-12` like `#12`. */
+const issuePrefix = /GH-(?=[0-9])/gi;
 
 /** Turns text into one line of prose without markup, HTML, mentions, issue references or links. */
 export function escapeMarkdown(text: string): string {
@@ -10,7 +17,7 @@ export function escapeMarkdown(text: string): string {
   let result = "";
   let from = 0;
   for (const match of line.matchAll(address)) {
-    const found = match[0].replace(/(?<![.,;:!?)\]])[.,;:!?)\]]+$/, "");
+    const found = match[0].replace(trailingPunctuation, "");
     result += escapeProse(line.slice(from, match.index)) + codeSpan(found);
     from = match.index + found.length;
   }
@@ -19,9 +26,9 @@ export function escapeMarkdown(text: string): string {
 
 function escapeProse(text: string): string {
   return escapeHtml(text)
-    .replace(/[\\`*_{}[\]|~$]/g, "\\$&")
-    .replace(/^(\s*)([-+#=]|[0-9]+[.)](?![0-9]))/, (_, space: string, sign: string) => `${space}${escapeLast(sign)}`)
-    .replace(/GH-(?=[0-9])/gi, "$&\u2060");
+    .replace(inlineMarkup, "\\$&")
+    .replace(blockMarker, (_, space: string, sign: string) => `${space}${escapeLast(sign)}`)
+    .replace(issuePrefix, "$&\u2060");
 }
 
 function escapeLast(sign: string): string {
@@ -75,6 +82,7 @@ const maxHintLength = 1_000;
 /** Escapes a hint like `escapeMarkdown`, but text in backticks stays code. */
 export function hintText(hint: string): string {
   if (hint.length > maxHintLength) return escapeMarkdown(hint);
+  // `split` puts the captured code at the odd indexes.
   return hint
     .split(/`([^`]+)`/)
     .map((part, index) => (index % 2 === 1 ? codeSpan(part) || " " : escapeBetween(part)))

@@ -97,11 +97,12 @@ export function isCommit(revision: string): boolean {
   return /^[0-9a-f]{40}([0-9a-f]{24})?$/.test(revision);
 }
 
+/** Matches `https://host/path#anchor`, without a query or any character that could end a Markdown link. */
+const plainUrl = /^https?:\/\/[\w.:-]+(\/[\w.~%+@-]+)*\/?(#[\w-]+)?$/;
+
 /** Links the label to an untrusted URL, but only if that is a plain web address. */
 export function safeLink(label: string, url: string | undefined): string {
-  return url !== undefined && /^https?:\/\/[\w.:-]+(\/[\w.~%+@-]+)*\/?(#[\w-]+)?$/.test(url)
-    ? `[${label}](${url})`
-    : label;
+  return url !== undefined && plainUrl.test(url) ? link(label, url) : label;
 }
 
 /** Writes `@alice @bob`. It leaves out bots, because `@renovate[bot]` would notify the user `renovate`. */

@@ -11,6 +11,7 @@ export interface Wrapper {
 
 /** Markdown that is never split. */
 export interface Piece {
+  /** Outermost first. Consecutive pieces share a wrapper, such as one table, only if they hold the same object. */
   readonly wrappers: readonly Wrapper[];
   readonly text: string;
   /** Names the piece if it has to be omitted. */
@@ -71,17 +72,17 @@ export function omissionNotice(omitted: readonly Piece[], fullText: string): str
 /** Packs pieces in order into parts (comments), each with balanced wrappers. Pieces beyond `maxParts` are `omitted`. */
 export function packPieces(pieces: readonly Piece[], limits: PackLimits): { parts: string[]; omitted: Piece[] } {
   const parts: string[] = [];
-  const opened = new Set<Wrapper>();
+  const seenWrappers = new Set<Wrapper>();
   let part = emptyPart;
   for (const [index, piece] of pieces.entries()) {
-    let next = append(part, piece, opened);
+    let next = append(part, piece, seenWrappers);
     if (part.text !== "" && !fits(next, limits)) {
       parts.push(closed(part));
       if (parts.length === limits.maxParts) return { parts, omitted: pieces.slice(index) };
-      next = append(emptyPart, piece, opened);
+      next = append(emptyPart, piece, seenWrappers);
     }
     part = next;
-    for (const wrapper of piece.wrappers) opened.add(wrapper);
+    for (const wrapper of piece.wrappers) seenWrappers.add(wrapper);
   }
   return { parts: part.text === "" ? parts : [...parts, closed(part)], omitted: [] };
 }
@@ -94,11 +95,13 @@ interface Part {
 
 const emptyPart: Part = { text: "", bytes: 0, open: [] };
 
-function append(part: Part, piece: Piece, opened: ReadonlySet<Wrapper>): Part {
-  const shared = part.open.findIndex((wrapper, depth) => piece.wrappers[depth] !== wrapper);
-  const depth = shared < 0 ? part.open.length : shared;
-  const closing = closingText(part.open.slice(depth));
-  const opening = piece.wrappers.slice(depth).map((wrapper) => (opened.has(wrapper) && wrapper.reopen) || wrapper.open);
+function append(part: Part, piece: Piece, seenWrappers: ReadonlySet<Wrapper>): Part {
+  const firstMismatch = part.open.findIndex((wrapper, depth) => piece.wrappers[depth] !== wrapper);
+  const sharedDepth = firstMismatch < 0 ? part.open.length : firstMismatch;
+  const closing = closingText(part.open.slice(sharedDepth));
+  const opening = piece.wrappers
+    .slice(sharedDepth)
+    .map((wrapper) => (seenWrappers.has(wrapper) && wrapper.reopen) || wrapper.open);
 
   const added = closing + opening.join("") + piece.text;
   return { text: part.text + added, bytes: part.bytes + Buffer.byteLength(added), open: piece.wrappers };

@@ -76,6 +76,7 @@ function wrapLine(line: string, width: number, indent: string): string {
   return [...lines, current].join("\n");
 }
 
+/** Splits at single spaces. The spaces in a CLI command are masked as NUL meanwhile, so that it stays one word. */
 function splitForWrapping(line: string): readonly string[] {
   const protectedLine = line.replace(/`talos-chatops [^`]*`/g, (command) => command.replaceAll(" ", "\0"));
   return protectedLine.split(/(?<=\S) (?=\S)/).map((word) => word.replaceAll("\0", " "));

@@ -36,11 +36,14 @@ export function chooseClusterProxy(
 
 const loopback = "localhost,127.0.0.0/8,::1";
 
-/** Checks a target against loopback and `no_proxy`, by Go's rules: https://pkg.go.dev/golang.org/x/net/http/httpproxy#Config */
+/** Captures the host and the optional port in `[fd00::1]:443` or `example.com:443`. A bare IPv6 address won't match. */
+const hostAndPortPattern = /^(?:\[(.+)\]|([^:]+))(?::(\d+))?$/;
+
+/** Checks a target against loopback and `no_proxy`, as in https://pkg.go.dev/golang.org/x/net/http/httpproxy#Config */
 function isExempt({ host, port }: ProxyTarget, noProxy = ""): boolean {
   const entries = `${loopback},${noProxy}`.toLowerCase().split(/[\s,]+/);
   return entries.some((entry) => {
-    const [, bracketed, name, onlyPort] = /^(?:\[(.+)\]|([^:]+))(?::(\d+))?$/.exec(entry) ?? [];
+    const [, bracketed, name, onlyPort] = hostAndPortPattern.exec(entry) ?? [];
     if (onlyPort !== undefined && Number(onlyPort) !== port) return false;
     return matches(host.toLowerCase(), bracketed ?? name ?? entry);
   });

@@ -20,8 +20,8 @@ export async function openTunnel(url: string, target: ProxyTarget, limitMs: numb
 
   const socket = dial(proxy);
   const timeout = Promise.withResolvers<never>();
-  const silent = `the proxy ${proxy.label} didn't open a connection within ${limitMs / 1000} s`;
-  const timer = setTimeout(() => timeout.reject(new SilentProxyError(silent)), limitMs);
+  const timeoutMessage = `the proxy ${proxy.label} didn't open a connection within ${limitMs / 1000} s`;
+  const timer = setTimeout(() => timeout.reject(new SilentProxyError(timeoutMessage)), limitMs);
 
   try {
     await Promise.race([handshake(socket, proxy, target), timeout.promise]);

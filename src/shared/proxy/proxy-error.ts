@@ -1,4 +1,7 @@
-/** Reports that a proxy didn't open a connection. It has no cause, because a library's error can contain the password. */
+/**
+ * Reports that a proxy didn't open a connection.
+ * It has no cause, because a library's error can contain the password.
+ */
 export class ProxyError extends Error {
   override readonly name = "ProxyError";
 }

@@ -133,6 +133,7 @@ const listedRules: readonly DelayRule[] = [
     ["features", "rings", "channels", "wakeOnLan", "flowControl"].map((field) => `EthernetConfig.${field}`),
   ),
   // containerd reads credentials at startup. Since 1.14, Talos restarts containerd when they change.
+  // See Talos v1.14.0-rc.1, internal/app/machined/pkg/controllers/cri/service.go.
   {
     waitsFor: "reboot",
     fields: ["machine.registries.config.*.auth", "RegistryAuthConfig"],

@@ -44,7 +44,8 @@ export function dropsLinkSetting({ live, desired }: Transition, field: string): 
   // The config doesn't say which link a selector matches. If a selector is involved, assume that each added setting
   // replaces a removed one.
   const gained = subtract(after, before);
-  return lost.length > ([...lost, ...gained].some(isSelected) ? gained.length : 0);
+  const replacedCount = [...lost, ...gained].some(usesSelector) ? gained.length : 0;
+  return lost.length > replacedCount;
 }
 
 function listLinks(config: MachineConfig, kind: string): readonly MapNode[] {
@@ -63,5 +64,5 @@ function subtract(settings: readonly Setting[], others: readonly Setting[]): rea
 
 const isSameLink = (one: MapNode, other: MapNode) => textOf(nodeAt(one, "name")) === textOf(nodeAt(other, "name"));
 
-/** Checks whether a selector identifies the link. `hiddenName` stores that selector as a `Secret` in the name. */
-const isSelected = ({ link }: Setting) => scalarAt(link, "name")?.value instanceof Secret;
+/** Checks whether a selector identifies the link. `nameComparedBy` stores that selector as a `Secret` in the name. */
+const usesSelector = ({ link }: Setting) => scalarAt(link, "name")?.value instanceof Secret;

@@ -71,7 +71,7 @@ function readEtcd(config: MachineConfig): readonly unknown[] {
  * See Talos v1.13.9, internal/app/machined/pkg/controllers/etcd/spec.go.
  */
 export function keepsEtcdAddresses({ live, desired, etcdAddresses = [] }: Transition): boolean {
-  const describesMember = (subnets: readonly string[]) =>
+  const matchCurrentAddresses = (subnets: readonly string[]) =>
     etcdAddresses.every((address) => subnets.some((subnet) => isInSubnet(address, subnet))) &&
     subnets.every((subnet) => !subnet.endsWith("/0") && etcdAddresses.some((address) => isInSubnet(address, subnet)));
 
@@ -80,7 +80,7 @@ export function keepsEtcdAddresses({ live, desired, etcdAddresses = [] }: Transi
     if (before.length > 0) return before.map(textOf).join() === after.map(textOf).join();
 
     // For a secret, `text` is the reference. Using the value would let a pull request probe the secret.
-    return after.length === 0 || describesMember(after.map(({ text }) => text));
+    return after.length === 0 || matchCurrentAddresses(after.map(({ text }) => text));
   });
 }
 

@@ -6,7 +6,7 @@ import { parseBoolean, parseByteSize, parseDuration, parseNumber } from "./parse
 export function canonicalSpelling(text: string, field: Field): string {
   if (field.trimmed) return text.replace(/^[\t\n\v\f\r]+/, "");
   if (field.kind === "enum") return field.values.find((value) => value.toLowerCase() === text.toLowerCase()) ?? text;
-  return spellings[field.kind]?.(text) ?? text;
+  return normalizers[field.kind]?.(text) ?? text;
 }
 
 /**
@@ -37,24 +37,24 @@ const zeros: ByKind<string> = {
 };
 
 /** The normalizer for each field type. A result of undefined keeps the original text. */
-const spellings: ByKind<(text: string) => string | undefined> = {
+const normalizers: ByKind<(text: string) => string | undefined> = {
   bool: (text) => parseBoolean(text)?.toString(),
   int: (text) => parseInteger(text)?.toString(),
   "file-mode": (text) => parseInteger(text)?.toString(8).replace(/^/, "0o"),
-  duration: spellDuration,
-  "byte-size": spellSize,
-  "byte-size-or-percent": spellSize,
+  duration: normalizeDuration,
+  "byte-size": normalizeSize,
+  "byte-size-or-percent": normalizeSize,
   "size-condition": (text) => text.trim(),
-  base64: spellBase64,
-  "base64-certificate": spellBase64,
-  "base64-key": spellBase64,
-  ip: spellAddress,
-  cidr: spellAddress,
-  "ip-port": spellAddress,
-  mac: spellMac,
+  base64: normalizeBase64,
+  "base64-certificate": normalizeBase64,
+  "base64-key": normalizeBase64,
+  ip: normalizeAddress,
+  cidr: normalizeAddress,
+  "ip-port": normalizeAddress,
+  mac: normalizeMac,
   "routing-table": (text) => /^[a-z]+$/i.exec(text)?.[0].toLowerCase(),
-  "port-range": spellPorts,
-  url: spellUrl,
+  "port-range": normalizePorts,
+  url: normalizeUrl,
 };
 
 function parseInteger(text: string): number | undefined {
@@ -66,7 +66,7 @@ function parseInteger(text: string): number | undefined {
  * Writes a duration as Go does.
  * @see https://pkg.go.dev/time#Duration.String
  */
-function spellDuration(text: string): string | undefined {
+function normalizeDuration(text: string): string | undefined {
   const seconds = parseDuration(text);
   if (seconds === undefined) return undefined;
   return seconds < 0 ? `-${formatSeconds(-seconds)}` : formatSeconds(seconds);
@@ -87,7 +87,7 @@ function formatSeconds(seconds: number): string {
 const sizeUnits = ["TiB", "TB", "GiB", "GB", "MiB", "MB", "KiB", "kB", "B"];
 
 /** Writes a size in the largest unit that is exact with one decimal place. */
-function spellSize(text: string): string | undefined {
+function normalizeSize(text: string): string | undefined {
   const bytesOf = (size: string) => Math.floor(parseByteSize(size) ?? Number.NaN);
   const bytes = bytesOf(text);
   return sizeUnits
@@ -96,23 +96,25 @@ function spellSize(text: string): string | undefined {
     .find((size) => bytesOf(size) === bytes);
 }
 
-function spellBase64(text: string): string {
+function normalizeBase64(text: string): string {
   return text.replace(/[\r\n]/g, "");
 }
 
-function spellAddress(text: string): string {
+/** Compresses a leading IPv6 address: `FD00:0::1/64` becomes `fd00::1/64`. IPv4 doesn't parse, and is unchanged. */
+function normalizeAddress(text: string): string {
   return text.replace(
     /(?<=^\[?)[\da-f:.]+/i,
     (address) => URL.parse(`http://[${address}]`)?.hostname.slice(1, -1) ?? address,
   );
 }
 
-function spellMac(text: string): string | undefined {
+function normalizeMac(text: string): string | undefined {
   const digits = text.replaceAll(":", "").toLowerCase();
   return /^[\da-f]+$/.test(digits) ? digits.replace(/..(?!$)/g, "$&:") : undefined;
 }
 
-function spellPorts(text: string): string | undefined {
+/** `80-80` becomes `80`. */
+function normalizePorts(text: string): string | undefined {
   if (!/^\d+-\d+$/.test(text)) return parseInteger(text)?.toString();
   return [...new Set(text.split("-").map(Number))].join("-");
 }
@@ -123,23 +125,24 @@ function spellPorts(text: string): string | undefined {
  * Go re-escapes the credentials and the path. Unlike JavaScript's `URL`, Go preserves the host, a default port and
  * `..`.
  */
-function spellUrl(text: string): string | undefined {
+function normalizeUrl(text: string): string | undefined {
   const [, scheme, user, host, path = "", rest = ""] =
     /^(https?|tcp|udp|grpc):\/\/(?:([^/?#]*)@)?([^/?#]*)([^?#]*)(.*)$/is.exec(text) ?? [];
   const hasSecretReference = text.split("://").length > 2;
   if (scheme === undefined || hasSecretReference) return undefined;
 
-  const login = user === undefined ? "" : `${spellLogin(user)}@`;
-  const escapedPath = /[^\w.~$&+,;=:@/!'()*[\]%-]/.test(path) ? escapeAnew(path, /[^\w.~$&+,;=:@/-]+/g) : path;
+  const login = user === undefined ? "" : `${normalizeLogin(user)}@`;
+  const needsEscaping = /[^\w.~$&+,;=:@/!'()*[\]%-]/.test(path);
+  const escapedPath = needsEscaping ? reescape(path, /[^\w.~$&+,;=:@/-]+/g) : path;
   return `${scheme.toLowerCase()}://${login}${host}${escapedPath}${rest.replace(/#$/, "")}`;
 }
 
-function spellLogin(user: string): string {
-  const [name = "", ...password] = user.split(":").map((part) => escapeAnew(part, /[^\w.~$&+,;=-]+/g));
+function normalizeLogin(user: string): string {
+  const [name = "", ...password] = user.split(":").map((part) => reescape(part, /[^\w.~$&+,;=-]+/g));
   return password.length > 0 ? `${name}:${password.join("%3A")}` : name;
 }
 
-function escapeAnew(text: string, reserved: RegExp): string {
+function reescape(text: string, reserved: RegExp): string {
   const decoded = percentDecode(text);
   // Bytes that aren't UTF-8 all decode to this character.
   if (decoded.includes("\ufffd")) return text;

@@ -2,6 +2,7 @@
  * Merges two URLs as Talos does: each nonempty part of `right`, such as the host or path, replaces that of `left`.
  *
  * Returns undefined if both URLs contain credentials, which Talos can't merge.
+ * See Talos v1.13.9, pkg/machinery/config/merge/merge.go, which merges Go's `url.URL` like any other struct.
  */
 export function mergeUrls(left: string, right: string): string | undefined {
   const [a, b] = [splitUrl(left), splitUrl(right)];

@@ -53,8 +53,9 @@ export function parseByteSize(text: string): number | undefined {
 /** Checks whether Go accepts an IP address. IPv4 has no leading zeros. IPv6 may end in an IPv4 address and a zone. */
 export function isIp(text: string): boolean {
   if (!text.includes(":")) return isIpAddress(text) && !/\b0\d/.test(text);
-  const address = text.replace(/%[^%/]+$/, "");
-  return isIpAddress(address.replace(/(?<=:)[\d.]{7,15}$/, (tail) => (isIp(tail) ? "0:0" : tail)));
+  const withoutZone = text.replace(/%[^%/]+$/, "");
+  // The IPv4 ending of `::ffff:192.0.2.1` takes the space of two groups.
+  return isIpAddress(withoutZone.replace(/(?<=:)[\d.]{7,15}$/, (tail) => (isIp(tail) ? "0:0" : tail)));
 }
 
 /** Parses an address with a prefix length, such as `10.0.0.1/24`. */
@@ -71,17 +72,24 @@ export function parseHostPort(text: string) {
   return port === undefined ? undefined : { host: ipv6 ?? host, port };
 }
 
+/** Captures the scheme, authority and path of `https://me@host:443/path?query`. Each can be missing. */
+const urlParts = /^(?:([a-z][a-z\d+.-]*):)?(?:\/\/([^/?#]*))?([^?#]*)/i;
+/** Captures the host and port of `me@host:443` or `[fd00::1]:443`. */
+const authorityParts = /^(?:[^\s]*@)?(\[[^\]@]+\]|[^\s:@[\\^`{|}]*)(?::(\d*))?$/;
+const controlCharacter = /\p{Cc}/u;
+const invalidEscape = /%(?![\da-f]{2})/i;
+const colonInFirstSegment = /^[^/]*:/;
+
 /**
  * Splits a URL as Go does.
  *
  * `URL.parse` is unsuitable, because it rejects relative URLs, repairs malformed ones and drops default ports.
  */
 export function parseUrl(text: string) {
-  const [, scheme = "", authority = "", path = ""] =
-    /^(?:([a-z][a-z\d+.-]*):)?(?:\/\/([^/?#]*))?([^?#]*)/i.exec(text) ?? [];
-  const [, host, port = ""] = /^(?:[^\s]*@)?(\[[^\]@]+\]|[^\s:@[\\^`{|}]*)(?::(\d*))?$/.exec(authority) ?? [];
-  const isMalformed = /\p{Cc}/u.test(text) || /%(?![\da-f]{2})/i.test(authority + path);
-  if (host === undefined || isMalformed || (scheme === "" && /^[^/]*:/.test(path))) return undefined;
+  const [, scheme = "", authority = "", path = ""] = urlParts.exec(text) ?? [];
+  const [, host, port = ""] = authorityParts.exec(authority) ?? [];
+  const isMalformed = controlCharacter.test(text) || invalidEscape.test(authority + path);
+  if (host === undefined || isMalformed || (scheme === "" && colonInFirstSegment.test(path))) return undefined;
   return { scheme: scheme.toLowerCase(), host, port, path };
 }
 
@@ -101,8 +109,8 @@ export function isInPrefix(address: string, prefix: string): boolean {
   const [host, subnet] = [parseAddress(address), parseAddress(network)];
   if (host === undefined || subnet === undefined || host.bits !== subnet.bits || !/^\d{1,3}$/.test(length))
     return false;
-  const ignored = BigInt(host.bits - Number(length));
-  return ignored >= 0n && host.value >> ignored === subnet.value >> ignored;
+  const hostBits = BigInt(host.bits - Number(length));
+  return hostBits >= 0n && host.value >> hostBits === subnet.value >> hostBits;
 }
 
 /** Checks whether an address is in a subnet, which may be written as a single address. */

@@ -1,3 +1,8 @@
+/**
+ * The schema of the root (v1alpha1) document, built from the leaves up. field.ts explains all builders:
+ * `pointer` and `kept` (no `omitempty`) mirror Talos' Go structs, `shown` sets how a value is redacted, and `immediate`
+ * marks what can change without a reboot.
+ */
 import {
   immediate,
   kept,
@@ -468,7 +473,6 @@ const cluster = object({
   allowSchedulingOnControlPlanes: pointer("bool"),
 });
 
-/** The schema of the root document, which holds `machine` and `cluster`. field.ts explains the builders. */
 export const rootFields = {
   v1alpha1: object({
     version: kept("string"),

@@ -36,14 +36,15 @@ export function effectiveConfig(config: MachineConfig, pairs: readonly FormPair[
   const root = rootDocument(config);
   const source = sourceOf(config);
 
-  const read = pairs.filter((pair) => source.isControlPlane || !pair.isControlPlaneOnly);
-  const rest = root && {
+  const pairsForRole = pairs.filter((pair) => source.isControlPlane || !pair.isControlPlaneOnly);
+  const remainingRoot = root && {
     ...root,
     root: without(root.root, ...ignoredFields, ...pairs.flatMap(({ fields }) => fields)),
   };
   const kinds = new Set(pairs.flatMap((pair) => pair.kinds));
-  const others = config.documents.filter(({ id }) => id.kind !== undefined && !kinds.has(id.kind));
-  return { documents: [rest ?? [], read.flatMap((pair) => pair.read(source)).map(toDocument), others].flat() };
+  const unpairedDocuments = config.documents.filter(({ id }) => id.kind !== undefined && !kinds.has(id.kind));
+  const normalized = pairsForRole.flatMap((pair) => pair.read(source)).map(toDocument);
+  return { documents: [remainingRoot ?? [], normalized, unpairedDocuments].flat() };
 }
 
 /** Returns the effective settings for one document kind, including defaults and the equivalent root fields. */

@@ -14,8 +14,8 @@ import { build, flagOf, isOn, overlay, textOf, withValue } from "./values.ts";
 export interface FormPair {
   /** The document kinds that `read` consumes and returns. */
   readonly kinds: readonly string[];
-  /** Other document kinds whose presence affects the result. */
-  readonly needs?: readonly string[];
+  /** The result also depends on whether documents of these kinds exist. */
+  readonly affectedByKinds?: readonly string[];
   /** The paths in the root document that `read` consumes. */
   readonly fields: readonly string[];
   /** Limits the pair to Talos versions with this feature. */
@@ -26,11 +26,11 @@ export interface FormPair {
   readonly isLossy?: true;
   /** Moving back to the root fields needs a reboot: Talos undoes the document at once, but reads the fields at boot. */
   readonly needsBootToMoveBack?: true;
-  /** Where each root field goes in the document. Set only by `single`. */
+  /** Where each root field goes in the document. Set only by `singleDocumentPair`. */
   readonly moves?: readonly FieldMove[];
   /**
    * Returns the settings as typed documents with Talos' defaults, whichever form the config uses.
-   * A behavior without a document field is returned as a pseudo-document. See `behaviour`.
+   * A behavior without a document field is returned as a pseudo-document. See `implicitBehavior`.
    */
   readonly read: (source: Source) => readonly MapNode[];
 }
@@ -58,7 +58,7 @@ export const enabled = (parent: string): FieldMove => ({ kind: "negated", from: 
 /** Declares a field whose value the document implies. */
 export const implied = (from: string, value = "true"): FieldMove => ({ kind: "implied", from, value });
 
-interface SingleOptions extends Pick<FormPair, "needs" | "isControlPlaneOnly"> {
+interface SingleOptions extends Pick<FormPair, "affectedByKinds" | "isControlPlaneOnly"> {
   /** Root fields that the callbacks below read, but that have no direct equivalent in the document. */
   readonly alsoReads?: readonly string[];
   /** Checks whether the root document enables these settings when the typed document is missing. Default: true. */
@@ -68,27 +68,28 @@ interface SingleOptions extends Pick<FormPair, "needs" | "isControlPlaneOnly"> {
   /** The defaults of both forms. */
   readonly defaults?: MapData;
   /** Normalizes values that can be written in several equivalent ways. */
-  readonly spell?: (settings: MapNode, source: Source) => MapNode;
+  readonly normalize?: (settings: MapNode, source: Source) => MapNode;
 }
 
 /** Declares a pair with a single, unnamed document. If `enabled` is false, the other settings are dropped. */
 export function single(kind: string, moves: readonly FieldMove[], options: SingleOptions = {}): FormPair {
-  const { alsoReads = [], inRoot = () => true, rootAdds, defaults = {}, spell, ...marks } = options;
+  const { alsoReads = [], inRoot = () => true, rootAdds, defaults = {}, normalize, ...pairOptions } = options;
   const read = (source: Source) => {
     const [document] = source.documents(kind);
     if (document === undefined && !inRoot(source.root)) return [];
 
-    const added = document === undefined ? rootAdds?.(source) : undefined;
+    const rootDefaults = document === undefined ? rootAdds?.(source) : undefined;
+    // Later layers override earlier ones.
     const settings = overlay(
       build({ kind, ...defaults }),
-      build(added ?? {}),
+      build(rootDefaults ?? {}),
       moveFields(source.root, moves),
       document,
     );
     if (flagOf(settings, "enabled") === false) return [build({ kind, enabled: nodeAt(settings, "enabled") })];
-    return [spell?.(settings, source) ?? settings];
+    return [normalize?.(settings, source) ?? settings];
   };
-  return { kinds: [kind], fields: [...moves.map(({ from }) => from), ...alsoReads], moves, ...marks, read };
+  return { kinds: [kind], fields: [...moves.map(({ from }) => from), ...alsoReads], moves, ...pairOptions, read };
 }
 
 /** Builds a map with the fields of `parent` at their new paths. Skips missing, empty and zero values. */
@@ -114,26 +115,26 @@ interface NamedOptions extends Pick<FormPair, "isControlPlaneOnly"> {
   readonly replaces?: true;
   readonly defaults?: MapData;
   /** Normalizes values that can be written in several equivalent ways. */
-  readonly spell?: (settings: MapNode) => MapNode;
+  readonly normalize?: (settings: MapNode) => MapNode;
 }
 
 /** Declares a pair with one document per name, such as `KernelModuleConfig`. */
 export function named(kind: string, fields: readonly string[], options: NamedOptions): FormPair {
-  const { fromRoot, defaults = {}, spell = (settings) => settings, replaces, isControlPlaneOnly } = options;
+  const { fromRoot, defaults = {}, normalize = (settings) => settings, replaces, isControlPlaneOnly } = options;
   const read = ({ root, documents }: Source) => {
     const all = [...fromRoot(root).map(build), ...documents(kind)];
-    const spelled = all.map((settings) => spell(overlay(build({ kind, ...defaults }), settings)));
-    return replaces ? lastOfEachName(spelled) : spelled;
+    const normalized = all.map((settings) => normalize(overlay(build({ kind, ...defaults }), settings)));
+    return replaces ? lastOfEachName(normalized) : normalized;
   };
   return { kinds: [kind], fields, isControlPlaneOnly, read };
 }
 
 /** Keeps the last document of each name. Secret names never match, or a pull request could use them to test guesses. */
 function lastOfEachName(documents: readonly MapNode[]): readonly MapNode[] {
-  const isHidden = (name: ScalarNode | undefined) => name !== undefined && name.text !== textOf(name);
+  const isSecretName = (name: ScalarNode | undefined) => name !== undefined && name.text !== textOf(name);
   const keyOf = (document: MapNode) => {
     const name = nodeAt(document, "name");
-    return name?.kind === "scalar" && !isHidden(name) ? name.text : document;
+    return name?.kind === "scalar" && !isSecretName(name) ? name.text : document;
   };
   return [...new Map(documents.map((document) => [keyOf(document), document])).values()];
 }
@@ -143,6 +144,11 @@ function lastOfEachName(documents: readonly MapNode[]): readonly MapNode[] {
  *
  * While active, the behavior appears in the effective config as an empty pseudo-document whose kind is `title`.
  */
-export function behaviour(title: string, reads: Partial<FormPair>, isActive: (source: Source) => boolean): FormPair {
-  return { kinds: [title], fields: [], ...reads, read: (source) => (isActive(source) ? [build({ kind: title })] : []) };
+export function behaviour(title: string, options: Partial<FormPair>, isActive: (source: Source) => boolean): FormPair {
+  return {
+    kinds: [title],
+    fields: [],
+    ...options,
+    read: (source) => (isActive(source) ? [build({ kind: title })] : []),
+  };
 }

@@ -27,7 +27,7 @@ import {
 export const controlPlaneRole = "node-role.kubernetes.io/control-plane";
 
 const isControlPlaneOnly = true;
-const component = ["image", "extraArgs", "env", "resources"];
+const componentFields = ["image", "extraArgs", "env", "resources"];
 const prism = "machine.features.kubePrism";
 const access = "machine.features.kubernetesTalosAPIAccess";
 const scheduling = ["cluster.allowSchedulingOnControlPlanes", "cluster.allowSchedulingOnMasters"];
@@ -71,7 +71,7 @@ const nodeForms: readonly FormPair[] = [
   ),
   behaviour(
     "static pods from /etc/kubernetes/manifests",
-    { needs: ["KubeletConfig"], fields: ["machine.kubelet.disableManifestsDirectory"] },
+    { affectedByKinds: ["KubeletConfig"], fields: ["machine.kubelet.disableManifestsDirectory"] },
     ({ root, documents }) =>
       documents("KubeletConfig").length === 0 && !flagOf(root, "machine.kubelet.disableManifestsDirectory"),
   ),
@@ -87,13 +87,15 @@ const nodeForms: readonly FormPair[] = [
     {
       alsoReads: scheduling,
       defaults: { skipNodeRegistration: false, registerWithFQDN: false },
-      spell: (settings, source) =>
-        update(overlay(settings, build(roleOfNode(source))), "taints", (taints) => mapScalars(taints, spellTaint)),
+      normalize: (settings, source) =>
+        update(overlay(settings, build(implicitLabelAndTaint(source))), "taints", (taints) =>
+          mapScalars(taints, normalizeTaint),
+        ),
     },
   ),
   named("KubeStaticPodConfig", ["machine.pods"], {
     fromRoot: (root) => itemsAt(root, "machine.pods").map((pod) => ({ pod })),
-    spell: (settings) => renamed(settings, "(a pod)", nodeAt(settings, "pod.metadata.name")),
+    normalize: (settings) => comparedBy(settings, "(a pod)", nodeAt(settings, "pod.metadata.name")),
   }),
 ];
 
@@ -101,16 +103,17 @@ const nodeForms: readonly FormPair[] = [
  * Returns the label and taint that a control plane node gets implicitly, unless it has a KubeNodeConfig.
  * See Talos v1.14.0-rc.1, pkg/machinery/config/types/v1alpha1/v1alpha1_k8s_bridge.go.
  */
-function roleOfNode({ root, documents, isControlPlane }: Source): MapData {
+function implicitLabelAndTaint({ root, documents, isControlPlane }: Source): MapData {
   if (!isControlPlane || documents("KubeNodeConfig").length > 0) return {};
   const runsPods = scheduling.map((path) => flagOf(root, path)).find((flag) => flag !== undefined);
   return { labels: { [controlPlaneRole]: "" }, taints: runsPods ? undefined : { [controlPlaneRole]: "NoSchedule" } };
 }
 
-const spellTaint = (taint: ConfigNode) => derive([taint], (text) => text.replace(/^:/, ""));
+/** `:NoSchedule` equals `NoSchedule`. */
+const normalizeTaint = (taint: ConfigNode) => derive([taint], (text) => text.replace(/^:/, ""));
 
 /** Makes a document compare by `key`, because Talos ignores its name. `fallback` is shown if it has no name. */
-function renamed(settings: MapNode, fallback: string, key: ConfigNode | undefined): MapNode {
+function comparedBy(settings: MapNode, fallback: string, key: ConfigNode | undefined): MapNode {
   return withValue(settings, "name", hiddenName(scalarAt(settings, "name")?.text ?? fallback, key));
 }
 
@@ -118,7 +121,7 @@ const componentForms: readonly FormPair[] = [
   single(
     "KubeAPIServerConfig",
     [
-      ...keep("cluster.apiServer", ...component),
+      ...keep("cluster.apiServer", ...componentFields),
       same("cluster.apiServer.certSANs", "certExtraSANs"),
       same("cluster.controlPlane.localAPIServerPort", "apiPort"),
     ],
@@ -126,18 +129,19 @@ const componentForms: readonly FormPair[] = [
       isControlPlaneOnly,
       defaults: { apiPort: 6443 },
       // The document adds probes, but they don't affect the API server's behavior. `anonymous-auth` is compared below.
-      spell: (settings) => without(withSets("certExtraSANs")(settings), "startupProbes", "extraArgs.anonymous-auth"),
+      normalize: (settings) =>
+        without(withSets("certExtraSANs")(settings), "startupProbes", "extraArgs.anonymous-auth"),
     },
   ),
   behaviour(
     "anonymous requests to the API server",
-    { needs: ["KubeAPIServerConfig", "KubeAuthenticationConfig"], isControlPlaneOnly },
+    { affectedByKinds: ["KubeAPIServerConfig", "KubeAuthenticationConfig"], isControlPlaneOnly },
     allowsAnonymous,
   ),
   { kinds: ["KubeAuthenticationConfig"], fields: [], isControlPlaneOnly, read: authentication },
   {
     kinds: ["KubeAuthorizerConfig"],
-    needs: ["KubeAPIServerConfig"],
+    affectedByKinds: ["KubeAPIServerConfig"],
     fields: ["cluster.apiServer.authorizationConfig"],
     isControlPlaneOnly,
     read: authorizers,
@@ -154,13 +158,13 @@ const componentForms: readonly FormPair[] = [
   }),
   single(
     "KubeControllerManagerConfig",
-    [...keep("cluster.controllerManager", ...component), enabled("machine.controlPlane.controllerManager")],
+    [...keep("cluster.controllerManager", ...componentFields), enabled("machine.controlPlane.controllerManager")],
     { isControlPlaneOnly, defaults: { enabled: true } },
   ),
   single(
     "KubeSchedulerConfig",
-    [...keep("cluster.scheduler", ...component, "config"), enabled("machine.controlPlane.scheduler")],
-    { isControlPlaneOnly, defaults: { enabled: true }, spell: withoutType("config") },
+    [...keep("cluster.scheduler", ...componentFields, "config"), enabled("machine.controlPlane.scheduler")],
+    { isControlPlaneOnly, defaults: { enabled: true }, normalize: withoutType("config") },
   ),
   single(
     "KubeTalosAPIAccessConfig",
@@ -168,7 +172,7 @@ const componentForms: readonly FormPair[] = [
     {
       isControlPlaneOnly,
       inRoot: isEnabled(access),
-      spell: withSets("allowedRoles", "allowedKubernetesNamespaces"),
+      normalize: withSets("allowedRoles", "allowedKubernetesNamespaces"),
     },
   ),
 ];
@@ -243,17 +247,17 @@ const manifestForms: readonly FormPair[] = [
   single("KubeProxyConfig", [enabled("cluster.proxy"), ...keep("cluster.proxy", "image", "mode", "extraArgs")], {
     isControlPlaneOnly,
     defaults: { enabled: true, mode: "nftables" },
-    spell: withoutType("config"),
+    normalize: withoutType("config"),
   }),
   behaviour(
     "a config file for kube-proxy, which then ignores most flags",
-    { needs: ["KubeProxyConfig"], isControlPlaneOnly },
+    { affectedByKinds: ["KubeProxyConfig"], isControlPlaneOnly },
     ({ documents }) =>
       documents("KubeProxyConfig").some((proxy) => flagOf(proxy, "enabled") !== false && has("extraArgs")(proxy)),
   ),
   single("KubeFlannelCNIConfig", keep("cluster.network.cni.flannel", "extraArgs", "kubeNetworkPoliciesEnabled"), {
     isControlPlaneOnly,
-    needs: ["KubeNetworkConfig"],
+    affectedByKinds: ["KubeNetworkConfig"],
     alsoReads: ["cluster.network.cni.name"],
     inRoot: (root) => has("cluster.network")(root) && ["", "flannel"].includes(cniOf(root)),
     rootAdds: () => ({ backendType: "vxlan", backendPort: 4789 }),
@@ -266,7 +270,7 @@ const manifestForms: readonly FormPair[] = [
         ...pick("name")(one),
         manifest: nodeAt(one, "contents"),
       })),
-    spell: (settings) => update(settings, "manifest", (text) => derive([text], (manifest) => manifest.trim())),
+    normalize: (settings) => update(settings, "manifest", (text) => derive([text], (manifest) => manifest.trim())),
   }),
   named(
     "KubeExternalManifestConfig",
@@ -281,7 +285,7 @@ const manifestForms: readonly FormPair[] = [
           url,
           headers: nodeAt(root, "cluster.extraManifestHeaders"),
         })),
-      spell: (settings) => renamed(settings, "(a URL)", nodeAt(settings, "url")),
+      normalize: (settings) => comparedBy(settings, "(a URL)", nodeAt(settings, "url")),
     },
   ),
 ];
@@ -295,18 +299,18 @@ const keyForms: readonly FormPair[] = [
     isControlPlaneOnly,
     inRoot: has("cluster.serviceAccount"),
     rootAdds: ({ root }) => ({ issuer: { issuerURL: nodeAt(root, "cluster.controlPlane.endpoint") } }),
-    spell: (settings) => withDefaultAudience(update(settings, "issuer.privateKey", asKey)),
+    normalize: (settings) => withDefaultAudience(update(settings, "issuer.privateKey", asKey)),
   }),
   single("KubeEtcdEncryptionConfig", [], {
     isControlPlaneOnly,
     alsoReads: encryptionSecrets,
     inRoot: (root) => encryptionSecrets.some((path) => writtenAt(root, path) !== ""),
     rootAdds: ({ root }) => ({ config: { resources: [{ resources: ["secrets"], providers: providersOf(root) }] } }),
-    spell: (settings) => updateItems(withoutType("config")(settings), "config.resources", withoutFallback),
+    normalize: (settings) => updateItems(withoutType("config")(settings), "config.resources", withoutFallback),
   }),
   behaviour(
     "reading of Secrets that were stored without encryption",
-    { needs: ["KubeEtcdEncryptionConfig"], isControlPlaneOnly },
+    { affectedByKinds: ["KubeEtcdEncryptionConfig"], isControlPlaneOnly },
     ({ documents }) =>
       documents("KubeEtcdEncryptionConfig")
         .flatMap((document) => itemsAt(document, "config.resources"))
@@ -376,7 +380,7 @@ export const etcdForms: readonly FormPair[] = [
   }),
 ];
 
-const discovers = (root: MapNode | undefined, registry: string) =>
+const usesRegistry = (root: MapNode | undefined, registry: string) =>
   isEnabled("cluster.discovery")(root) && !flagOf(root, `cluster.discovery.registries.${registry}.disabled`);
 
 const discoveryForms: readonly FormPair[] = [
@@ -385,14 +389,16 @@ const discoveryForms: readonly FormPair[] = [
   }),
   named("DiscoveryServiceConfig", ["cluster.discovery"], {
     fromRoot: (root) =>
-      discovers(root, "service") ? [{ endpoint: scalarAt(root, "cluster.discovery.registries.service.endpoint") }] : [],
+      usesRegistry(root, "service")
+        ? [{ endpoint: scalarAt(root, "cluster.discovery.registries.service.endpoint") }]
+        : [],
     defaults: { endpoint: "https://discovery.talos.dev/" },
-    spell: (settings) => {
+    normalize: (settings) => {
       const endpoint = derive([nodeAt(settings, "endpoint")], (url) => url.replace(/\/$/, ""));
-      return without(renamed(settings, "(of cluster.discovery)", endpoint), "endpoint");
+      return without(comparedBy(settings, "(of cluster.discovery)", endpoint), "endpoint");
     },
   }),
-  behaviour("discovery through Kubernetes", {}, ({ root }) => discovers(root, "kubernetes")),
+  behaviour("discovery through Kubernetes", {}, ({ root }) => usesRegistry(root, "kubernetes")),
 ];
 
 export const kubernetesForms = [

@@ -26,7 +26,7 @@ const interfaces = "machine.network.interfaces";
 const linkKinds = ["Link", "Bond", "Bridge", "VLAN", "Wireguard", "DummyLink"].map((name) => `${name}Config`);
 const dhcpKinds = ["DHCPv4Config", "DHCPv6Config"];
 const kinds = [...linkKinds, ...dhcpKinds, "Layer2VIPConfig", "HCloudVIPConfig"];
-const endsDefaultDhcp = [...listLinkKinds(), ...dhcpKinds];
+const kindsDisablingDefaultDhcp = [...listLinkKinds(), ...dhcpKinds];
 
 /**
  * The pseudo-document kind for Talos' default DHCP, which any link or DHCP document disables.
@@ -36,20 +36,20 @@ export const defaultDhcp = "DHCP on the links that the config doesn't name";
 
 export const linkForms: readonly FormPair[] = [
   { kinds: [...kinds, "LinkAliasConfig"], fields: [interfaces], isLossy: true, read: readLinks },
-  behaviour(defaultDhcp, { needs: endsDefaultDhcp }, ({ documents }) =>
-    endsDefaultDhcp.every((kind) => documents(kind).length === 0),
+  behaviour(defaultDhcp, { affectedByKinds: kindsDisablingDefaultDhcp }, ({ documents }) =>
+    kindsDisablingDefaultDhcp.every((kind) => documents(kind).length === 0),
   ),
 ];
 
 /** Returns the links from both forms as normalized documents, followed by the aliases that none of them uses. */
 function readLinks(source: Source): readonly MapNode[] {
   const devices = itemsAt(source.root, interfaces);
-  const written = kinds.flatMap(source.documents);
-  const links = [...devices.flatMap(convertDevice), ...written.map((document) => resolveNames(document, source))];
+  const linkDocuments = kinds.flatMap(source.documents);
+  const links = [...devices.flatMap(convertDevice), ...linkDocuments.map((document) => resolveNames(document, source))];
 
-  const names = new Set(written.flatMap(scalarsOf).flatMap(({ text }) => aliasNamesOf(text)));
+  const names = new Set(linkDocuments.flatMap(scalarsOf).flatMap(({ text }) => aliasNamesOf(text)));
   const otherAliases = source.documents("LinkAliasConfig").filter((alias) => !names.has(nameOf(alias)));
-  return [...links.filter((link) => !onlyNamesLink(link)).map(spell), ...otherAliases];
+  return [...links.filter((link) => !hasOnlyDefaults(link)).map(normalizeLink), ...otherAliases];
 }
 
 const nameOf = (document: MapNode) => writtenAt(document, "name");
@@ -61,7 +61,7 @@ const aliasNamesOf = (link: string) => [link, link.replace(/(?<!\d)\d+$/, "%d")]
  * Checks whether a LinkConfig only brings its link up, which Talos does for physical links by default.
  * See Talos v1.14.0-rc.1, internal/app/machined/pkg/controllers/network/link_config.go.
  */
-function onlyNamesLink(document: MapNode): boolean {
+function hasOnlyDefaults(document: MapNode): boolean {
   if (writtenAt(document, "kind") !== "LinkConfig" || flagOf(document, "up") === false) return false;
   const hasItems = ["addresses", "routes"].some((key) => itemsAt(document, key).length > 0);
   return !hasItems && ["mtu", "multicast", "bridgePort", "ignore"].every((key) => nodeAt(document, key) === undefined);
@@ -135,6 +135,7 @@ function convertLink(link: ConfigNode, head: MapData): readonly MapNode[] {
   return [document, ...convertDhcp(link, head).map(build), ...convertVip(link, head).map(build)];
 }
 
+/** Completes a bare IPv4 address with `/32`, and a bare IPv6 address with `/128`. */
 function withPrefix(address: ConfigNode): MapData {
   const complete = (text: string) => (/^[\d.]+$/.test(text) ? `${text}/32` : text.replace(/^[\da-f:]+$/i, "$&/128"));
   return { address: derive([address], complete) };
@@ -215,12 +216,13 @@ const defaults: Readonly<Record<string, MapData>> = {
 };
 
 /** Normalizes a link document by filling in defaults and sorting the lists whose order doesn't matter. */
-function spell(document: MapNode): MapNode {
+function normalizeLink(document: MapNode): MapNode {
   const kind = writtenAt(document, "kind");
   const written = textOf(nodeAt(document, "routeMetric")) === "0" ? without(document, "routeMetric") : document;
   const settings = overlay(build({ ...defaults[kind], up: linkKinds.includes(kind) || undefined }), written);
-  const spellLinks = kind === "BondConfig" ? spellBond : withSets("links");
-  return spellLinks(withSets("addresses")(withSortedRoutes(updateItems(settings, "routes", spellRoute))));
+  const normalizePorts = kind === "BondConfig" ? normalizeBond : withSets("links");
+  const withRoutes = withSortedRoutes(updateItems(settings, "routes", normalizeRoute));
+  return normalizePorts(withSets("addresses")(withRoutes));
 }
 
 /**
@@ -228,12 +230,12 @@ function spell(document: MapNode): MapNode {
  * is dropped, because it is always true.
  * See Talos v1.14.0-rc.1, internal/app/machined/pkg/adapters/network/bond_master_spec.go.
  */
-function spellBond(bond: MapNode): MapNode {
+function normalizeBond(bond: MapNode): MapNode {
   return overlay(without(bond, "useCarrier"), build({ links: withoutRepeats(itemsAt(bond, "links")) }));
 }
 
 /** Fills in a route's defaults, and writes a default route without a destination. */
-function spellRoute(route: MapNode): MapNode {
+function normalizeRoute(route: MapNode): MapNode {
   const isDefault = /^(0\.0\.0\.0|::)\/0$/.test(textOf(nodeAt(route, "destination")));
   const hasGateway = scalarAt(route, "gateway") !== undefined;
   return overlay(

@@ -27,7 +27,7 @@ const hostForms: readonly FormPair[] = [
     alsoReads: ["machine.features.stableHostname"],
     rootAdds: ({ root }) => ({ auto: flagOf(root, "machine.features.stableHostname") ? "stable" : "addr" }),
     defaults: { auto: "off" },
-    spell: (settings) =>
+    normalize: (settings) =>
       build({ kind: "HostnameConfig", hostname: scalarAt(settings, "hostname") ?? nodeAt(settings, "auto") }),
   }),
   single(
@@ -50,7 +50,7 @@ const hostForms: readonly FormPair[] = [
   single(
     "TimeSyncConfig",
     [enabled("machine.time"), ...keep("machine.time", "bootTimeout"), same("machine.time.servers", "ntp.servers")],
-    { defaults: { enabled: true, ntp: { useNTS: false } }, spell: withClocksAsServers },
+    { defaults: { enabled: true, ntp: { useNTS: false } }, normalize: withClocksAsServers },
   ),
   single(
     "KubeSpanConfig",
@@ -71,7 +71,7 @@ const hostForms: readonly FormPair[] = [
   ),
   named("StaticHostConfig", ["machine.network.extraHostEntries"], {
     fromRoot: staticHosts,
-    spell: withSets("hostnames"),
+    normalize: withSets("hostnames"),
   }),
   single("SysctlConfig", [same("machine.sysctls", "params")]),
   single("SysfsConfig", [same("machine.sysfs", "params")]),
@@ -103,9 +103,9 @@ function modules(root: MapNode | undefined): readonly MapData[] {
 
 function staticHosts(root: MapNode | undefined): readonly MapData[] {
   const entries = itemsAt(root, "machine.network.extraHostEntries");
-  return [...Map.groupBy(entries, (entry) => scalarAt(entry, "ip")?.text).values()].map((alike) => ({
-    name: nodeAt(alike[0], "ip"),
-    hostnames: alike.flatMap((entry) => itemsAt(entry, "aliases")),
+  return [...Map.groupBy(entries, (entry) => scalarAt(entry, "ip")?.text).values()].map((sameIp) => ({
+    name: nodeAt(sameIp[0], "ip"),
+    hostnames: sameIp.flatMap((entry) => itemsAt(entry, "aliases")),
   }));
 }
 
@@ -123,14 +123,14 @@ const registryForms: readonly FormPair[] = [
       })),
     replaces: true,
     defaults: { skipFallback: false },
-    spell: (settings) => updateItems(settings, "endpoints", (one) => overlay(build({ overridePath: false }), one)),
+    normalize: (settings) => updateItems(settings, "endpoints", (one) => overlay(build({ overridePath: false }), one)),
   }),
   named("RegistryAuthConfig", ["machine.registries.config"], { fromRoot: ofRegistries("auth"), replaces: true }),
   named("RegistryTLSConfig", ["machine.registries.config"], {
     fromRoot: ofRegistries("tls"),
     replaces: true,
     defaults: { insecureSkipVerify: false },
-    spell: (settings) => {
+    normalize: (settings) => {
       const cert = nodeAt(settings, "clientIdentity.cert") ?? nodeAt(settings, "clientIdentity.crt");
       const identity = () => build({ cert: asKey(cert), key: asKey(nodeAt(settings, "clientIdentity.key")) });
       return update(update(settings, "ca", asKey), "clientIdentity", identity);
@@ -186,25 +186,17 @@ function customization({ root, documents }: Source): readonly MapNode[] {
   const inRoot = itemsAt(root, "machine.files")
     .filter((file) => pathOf(file) === criCustomization)
     .slice(0, 1);
-  const parts = [
-    ...inRoot.map((file) =>
-      withValue(
-        file,
-        "name",
-        derive([], () => "customization"),
-      ),
-    ),
-    ...documents(kind),
-  ]
+  const rootEntryName = derive([], () => "customization");
+  const parts = [...inRoot.map((file) => withValue(file, "name", rootEntryName)), ...documents(kind)]
     .toSorted((a, b) => (writtenAt(a, "name") < writtenAt(b, "name") ? -1 : 1))
     .map((part) => nodeAt(part, "content"));
   // Don't parse text with a secret. Whether it is valid TOML would reveal something about the secret.
   const hasSecret = parts.some((part) => part?.kind === "scalar" && part.value instanceof Secret);
-  return parts.length === 0 ? [] : [build({ kind, content: derive(parts, hasSecret ? joinParts : spellToml) })];
+  return parts.length === 0 ? [] : [build({ kind, content: derive(parts, hasSecret ? joinParts : normalizeToml) })];
 }
 
 /** Merges TOML texts into a comparable string of sorted keys. Falls back to the raw text for invalid TOML. */
-function spellToml(...parts: readonly string[]): string {
+function normalizeToml(...parts: readonly string[]): string {
   try {
     const values = new Map(parts.flatMap((part) => flatten(parseToml(part))));
     return JSON.stringify([...values].sort());
@@ -232,7 +224,7 @@ const diskForms: readonly FormPair[] = [
       inRoot: (root) => nodeAt(root, "machine.install") !== undefined,
       rootAdds: ({ root }) => ({ provisioning: { wipe: false, diskSelector: { match: installDisk(root) } } }),
       defaults: { provisioning: { wipe: true } },
-      spell: (settings) => update(settings, "provisioning.diskSelector.match", spellMatch),
+      normalize: (settings) => update(settings, "provisioning.diskSelector.match", spellMatch),
     },
   ),
   // `grubUseUKICmdline` makes a difference only if there are extra kernel arguments.
@@ -245,7 +237,7 @@ const diskForms: readonly FormPair[] = [
   { kinds: ["VolumeConfig"], fields: ["machine.systemDiskEncryption"], read: systemVolumes },
   behaviour(
     "nosuid and nodev for /var",
-    { needs: ["VolumeConfig"], since: "secures-var-by-document" },
+    { affectedByKinds: ["VolumeConfig"], since: "secures-var-by-document" },
     ({ documents }) =>
       documents("VolumeConfig").some(
         (volume) => writtenAt(volume, "name") === "EPHEMERAL" && flagOf(volume, "mount.secure") !== false,

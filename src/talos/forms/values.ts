@@ -43,7 +43,11 @@ export const isOn = (node: ConfigNode | undefined): boolean => parseBoolean(text
 /** Reads the boolean at a path. Undefined if it is absent or unreadable. */
 export const flagOf = (parent: ConfigNode | undefined, path: string) => parseBoolean(textOf(nodeAt(parent, path)));
 
-/** Computes a scalar from the texts of others. The result is a secret, or `isProposed`, if any input is. */
+/**
+ * Computes a scalar from the texts of others. The result is a secret, or `isProposed`, if any input is.
+ *
+ * @param write gets "" for a missing input. With a secret, it runs twice: on the references, and on the values.
+ */
 export function derive(from: readonly (ConfigNode | undefined)[], write: (...texts: string[]) => string): ScalarNode {
   const scalars = from.map((node) => (node?.kind === "scalar" ? node : undefined));
   const text = write(...scalars.map((node) => node?.text ?? ""));
@@ -61,7 +65,7 @@ export function derive(from: readonly (ConfigNode | undefined)[], write: (...tex
 /** Normalizes a key or certificate, so that base64 and plain PEM compare equal. */
 export const asKey = (node: ConfigNode | undefined) => derive([node], spellKey);
 
-/** Builds a document's name that is compared by `key`, and shown as `title`. */
+/** Builds a document's name that is compared by `key`, and shown as `title`. A `Secret` keeps the two apart. */
 export function hiddenName(title: string, key: ConfigNode | undefined): ScalarNode {
   return { ...derive([key], () => title), value: new Secret(textOf(key), []) };
 }

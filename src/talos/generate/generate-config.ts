@@ -29,8 +29,9 @@ export interface GeneratorInput {
 }
 
 /** Generates a node's config. Throws `config_invalid` if the Talos version is too old or too new. */
-export function generateConfig(given: GeneratorInput): MachineConfig {
-  const input = { ...given, origin: { ...given.origin, basis: given.talosVersion.origin?.basis ?? "default" } };
+export function generateConfig(options: GeneratorInput): MachineConfig {
+  // If the Talos version is only a guess, then so are its defaults.
+  const input = { ...options, origin: { ...options.origin, basis: options.talosVersion.origin?.basis ?? "default" } };
   const has = contractOf(input);
   const [root, ...others] = has("kubernetes-documents")
     ? multiDocumentForm(input, has)
@@ -152,9 +153,11 @@ function controlPlaneSections(input: GeneratorInput, has: Contract): MapData {
   };
 }
 
+/** Captures the host of `https://[fd00::1]:6443` or of `https://HOST:6443`, which may have `ref+…+` references. */
+const endpointPattern = /^https?:\/\/(?:\[([\da-f:.]+)\]|((?:ref\+\w+:\/\/[^+]*\+|[\w.-])+))(?::\d+)?(?:\/|$)/i;
+
 function endpointHost(endpoint: ScalarNode): ScalarNode {
-  const [, ipv6, name] =
-    /^https?:\/\/(?:\[([\da-f:.]+)\]|((?:ref\+\w+:\/\/[^+]*\+|[\w.-])+))(?::\d+)?(?:\/|$)/i.exec(endpoint.text) ?? [];
+  const [, ipv6, name] = endpointPattern.exec(endpoint.text) ?? [];
   const host = ipv6 ?? name;
   if (host !== undefined) return withText(endpoint, host);
   throw new UserError("Cannot read the host name of the cluster's endpoint", {
@@ -171,7 +174,7 @@ function multiDocumentForm(input: GeneratorInput, has: Contract): readonly MapDa
   const provisioning = installDisk
     ? { diskSelector: { match: `disk.dev_path == ${JSON.stringify(installDisk)}` }, wipe: false }
     : {};
-  const marks = {
+  const controlPlaneMetadata = {
     labels: { [controlPlaneRole]: "", ...noLoadBalancers },
     taints: { [controlPlaneRole]: "NoSchedule" },
   };
@@ -191,7 +194,7 @@ function multiDocumentForm(input: GeneratorInput, has: Contract): readonly MapDa
     ...(has("generates-reserved-memory") ? [{ kind: "WorkloadResourceConfig", reserved }] : []),
     hostname,
     { kind: "KubeClusterConfig", clusterName: input.clusterName, endpoint: input.endpoint },
-    { kind: "KubeNodeConfig", nodeIP: {}, ...(isControlPlane && marks) },
+    { kind: "KubeNodeConfig", nodeIP: {}, ...(isControlPlane && controlPlaneMetadata) },
     { kind: "KubeletConfig", image: image("kubelet", input), config: {}, defaultRuntimeSeccompProfileEnabled: true },
     { kind: "KubeNetworkConfig", ...network },
     {

@@ -25,14 +25,18 @@ export interface FactoryInstaller {
   readonly schematic: string;
 }
 
+/** One segment of a path, such as `metal-installer`. */
 const component = "[a-z0-9]+(?:(?:[._]|__|-+)[a-z0-9]+)*";
+/** A hostname or a bracketed IPv6 address, with an optional port. */
 const registry = "(?:[A-Za-z0-9](?:[A-Za-z0-9.-]*[A-Za-z0-9])?|\\[[0-9A-Fa-f:]+\\])(?::[0-9]{1,5})?";
-const pattern = new RegExp(
+/** `[registry/]path[:tag][@digest]` */
+const referencePattern = new RegExp(
   `^(?:(?<registry>${registry})/)?(?<path>${component}(?:/${component})*)(?::(?<tag>\\w[\\w.-]{0,127}))?(?:@(?<digest>[a-z0-9]+:[0-9a-f]{32,128}))?$`,
 );
+/** The end of a path such as `metal-installer-secureboot/<schematic>`. */
 const factoryForm =
   /(?:^|\/)(?:(?<platform>digital-ocean|[a-z0-9]+)-)?installer(?<secureBoot>-secureboot)?\/(?<schematic>[^/]+)$/;
-const folder = new RegExp(`^${component}$`);
+const wholeComponent = new RegExp(`^${component}$`);
 const schematicId = /^[0-9a-f]{64}$/;
 
 const maxLength = 512;
@@ -40,9 +44,9 @@ const maxLength = 512;
 /** Splits an image reference by the OCI distribution grammar. Returns undefined for an invalid reference. */
 export function parseImageReference(reference: string): ImageReference | undefined {
   if (reference.length > maxLength) return undefined;
-  const { registry: host, path, tag, digest } = pattern.exec(reference)?.groups ?? {};
+  const { registry: host, path, tag, digest } = referencePattern.exec(reference)?.groups ?? {};
   if (path === undefined) return undefined;
-  if (host !== undefined && !isHost(host) && !folder.test(host)) return undefined;
+  if (host !== undefined && !isHost(host) && !wholeComponent.test(host)) return undefined;
 
   const split = host === undefined || isHost(host) ? { registry: host, path } : { path: `${host}/${path}` };
   const installer = parseInstaller(split.path);

@@ -23,14 +23,14 @@ export function findRefusal(option: ComponentOption, version: string | undefined
 export function historyOf(option: ComponentOption): readonly OptionChange[] {
   const { name, isOn } = option;
   const key = keyOf(option);
-  const otherValue = key === "gates" && isOn !== undefined ? `${name}=${!isOn}` : undefined;
+  const conflictingLock = key === "gates" && isOn !== undefined ? `${name}=${!isOn}` : undefined;
 
   return kubernetesReleases.flatMap(({ minor, added, locked, removed }): readonly OptionChange[] => {
-    if (lists(removed[key], name)) return [{ kind: "removed", minor }];
+    if (containsName(removed[key], name)) return [{ kind: "removed", minor }];
 
     const changes: OptionChange[] = [];
-    if (lists(added?.[key], name)) changes.push({ kind: "added", minor });
-    if (otherValue !== undefined && lists(locked, otherValue)) changes.push({ kind: "locked", minor });
+    if (containsName(added?.[key], name)) changes.push({ kind: "added", minor });
+    if (conflictingLock !== undefined && containsName(locked, conflictingLock)) changes.push({ kind: "locked", minor });
     return changes;
   });
 }
@@ -40,7 +40,7 @@ const keys = { "feature gate": "gates", "admission plugin": "plugins", API: "api
 const keyOf = ({ kind, component }: ComponentOption): keyof Names => (kind === "flag" ? component : keys[kind]);
 
 /** Checks whether a whitespace-separated list contains a name. */
-function lists(names: string | undefined, name: string): boolean {
+function containsName(names: string | undefined, name: string): boolean {
   // Avoid splitting if possible. This runs for every flag of every node, and most flags aren't listed.
   if (!names?.includes(name)) return false;
   return names.split(/\s+/).includes(name);

@@ -42,7 +42,7 @@ export function readOptions(config: MachineConfig, role: Role): readonly Compone
 /** Formats an option like `feature gate AppArmor` or `flag --cloud-config`. */
 export const describeOption = ({ kind, name }: ComponentOption) => `${kind} ${kind === "flag" ? "--" : ""}${name}`;
 
-const switches: Partial<Record<Component, string>> = {
+const disabledFields: Partial<Record<Component, string>> = {
   "kube-controller-manager": "machine.controlPlane.controllerManager.disabled",
   "kube-scheduler": "machine.controlPlane.scheduler.disabled",
 };
@@ -52,14 +52,14 @@ function isEnabled(config: MachineConfig, component: Component): boolean {
 
   const { document, node } = sectionOf(config, component);
   if (document !== undefined) return scalarAt(node, "enabled")?.value !== false;
-  const path = switches[component];
+  const path = disabledFields[component];
   return path === undefined || scalarAt(rootDocument(config)?.root, path)?.value !== true;
 }
 
 function sectionOf(config: MachineConfig, component: Component): Place {
   const { kind, section } = componentPlaces[component];
-  const own = config.documents.find(({ id }) => id.kind === kind);
-  if (own !== undefined) return { component, document: kind, path: [], node: own.root };
+  const typedDocument = config.documents.find(({ id }) => id.kind === kind);
+  if (typedDocument !== undefined) return { component, document: kind, path: [], node: typedDocument.root };
   return {
     component,
     document: undefined,
@@ -110,11 +110,11 @@ function parseEntry(entry: string): Pick<ComponentOption, "name" | "isOn"> {
     .split("/")
     .slice(0, 2)
     .join("/");
-  return { name, isOn: parseSwitch(value) };
+  return { name, isOn: parseGoBool(value) };
 }
 
 /** Reads a boolean like Go's `strconv.ParseBool`. */
-function parseSwitch(text: string): boolean | undefined {
+function parseGoBool(text: string): boolean | undefined {
   if (/^(1|t|true)$/i.test(text)) return true;
   return /^(0|f|false)$/i.test(text) ? false : undefined;
 }

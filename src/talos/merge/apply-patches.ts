@@ -65,6 +65,7 @@ function applyStrategicPatch(config: MachineConfig, patch: StrategicPatch, talos
     const old = documents.get(documentKey(id));
     if (old === undefined) checkSecretNames(documents, root, context);
     const merged = old ? mergeNodes(old.root, root, new MergePlace(context)) : root;
+    // An existing document keeps its own id and origin.
     if (merged.kind === "map") documents.set(documentKey(id), { id, origin, ...old, root: merged });
   }
 

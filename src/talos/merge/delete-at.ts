@@ -11,13 +11,13 @@ import type { MergePlace } from "./merge-place.ts";
  */
 export function deleteAt(map: MapNode, deletion: Deletion, place: MergePlace): MapNode {
   const [step, ...path] = deletion.path;
-  if (typeof step !== "string") throw missing(deletion, place);
+  if (typeof step !== "string") throw notFoundError(deletion, place);
 
   const below = place.below(step);
   const child = map.entries.get(step);
   // Talos can delete an unset struct field, but fails on a missing map key.
   const isMissing = child === undefined && (place.isFreeYaml || place.field?.kind === "map");
-  if (isMissing || isClosed(place)) throw missing(deletion, below);
+  if (isMissing || isAtomic(place)) throw notFoundError(deletion, below);
 
   const rest = deleteFrom(child, { ...deletion, path }, below);
   return mapChildren(map, (value, key) => (key === step ? rest : value));
@@ -28,8 +28,9 @@ function deleteFrom(node: ConfigNode | undefined, deletion: Deletion, place: Mer
   const { path, element } = deletion;
   if (path.length > 0) {
     if (node?.kind === "map") return deleteAt(node, deletion, place);
+    // A struct that isn't a pointer exists in Go even if the YAML omits it.
     if (!node && place.rule === "struct") return deleteAt({ kind: "map", entries: new Map() }, deletion, place);
-    throw missing(deletion, place);
+    throw notFoundError(deletion, place);
   }
 
   if (element === undefined) {
@@ -38,9 +39,9 @@ function deleteFrom(node: ConfigNode | undefined, deletion: Deletion, place: Mer
     return undefined;
   }
 
-  if (node?.kind !== "list" || place.isFreeYaml) throw missing(deletion, place);
+  if (node?.kind !== "list" || place.isFreeYaml) throw notFoundError(deletion, place);
   const index = node.items.findIndex((item) => item.kind === "map" && hasText(item, element.key, element.value));
-  if (index < 0) throw missing(deletion, place);
+  if (index < 0) throw notFoundError(deletion, place);
   return { ...node, items: node.items.toSpliced(index, 1) };
 }
 
@@ -56,12 +57,12 @@ function hasText(item: MapNode, key: string, text: string): boolean {
 }
 
 /** Checks whether Talos can delete this value only as a whole. */
-function isClosed(place: MergePlace): boolean {
+function isAtomic(place: MergePlace): boolean {
   if (place.rule === "pair" || place.rule === "url") return true;
   return place.field?.kind === "map" && place.field.item.kind === "any" && !place.has("patch-deletes-in-free-yaml");
 }
 
-function missing(deletion: Deletion, place: MergePlace) {
+function notFoundError(deletion: Deletion, place: MergePlace) {
   return place.fail(
     deletion,
     "cannot be deleted: it doesn't exist",

@@ -52,8 +52,8 @@ export function isKeyed(place: MergePlace): boolean {
 function append(base: ListNode, patch: ListNode, place: MergePlace): ListNode {
   if (base.items.length === 0) return patch;
 
-  const known = new Set(base.items.map(meaning));
-  const repeated = place.isFreeYaml ? undefined : patch.items.find((item) => known.has(meaning(item)));
+  const baseItems = new Set(base.items.map(meaning));
+  const repeated = place.isFreeYaml ? undefined : patch.items.find((item) => baseItems.has(meaning(item)));
   if (repeated !== undefined) {
     const hint = "Talos appends this list: keep the entry in one layer only.";
     place.warn("duplicate_list_entry", repeated, "contains the same entry twice after this patch", hint);
@@ -101,9 +101,9 @@ function keyText(node: ConfigNode, key: string): string {
  */
 function replaceByImage(base: ListNode, patch: ListNode): ListNode {
   const items = [...base.items];
-  const known = new Map(base.items.map((item, index) => [keyText(item, "image"), index]));
+  const indexByImage = new Map(base.items.map((item, index) => [keyText(item, "image"), index]));
   for (const item of patch.items) {
-    const index = known.get(keyText(item, "image"));
+    const index = indexByImage.get(keyText(item, "image"));
     if (index === undefined) items.push(item);
     else items[index] = item;
   }

@@ -8,7 +8,7 @@ import type { MergePlace } from "./merge-place.ts";
 
 /**
  * Merges a patch's value into the base value, like Talos' strategic merge. Each value keeps the origin of the layer
- * that wrote it. Throws `patch_failed`.
+ * that wrote it. `MergeRule` in merge-place.ts explains the values of `place.rule`. Throws `patch_failed`.
  * See Talos v1.13.9, pkg/machinery/config/merge/merge.go.
  */
 export function mergeNodes(base: ConfigNode, patch: ConfigNode, place: MergePlace): ConfigNode {
@@ -65,8 +65,8 @@ function expandShorthand(node: ConfigNode, field: Field | undefined): ConfigNode
 /** Removes from `entries` the fields that Talos clears if a patch changes their struct and omits them. */
 function clearOmitted(entries: Map<string, ConfigNode>, patch: MapNode, place: MergePlace): void {
   for (const [key, old] of entries) {
-    const given = patch.entries.get(key);
-    if (isNull(old) || (given !== undefined && !isNull(given))) continue;
+    const patchValue = patch.entries.get(key);
+    if (isNull(old) || (patchValue !== undefined && !isNull(patchValue))) continue;
 
     const below = place.below(key);
     if (below.rule === "cleared") {
@@ -74,6 +74,7 @@ function clearOmitted(entries: Map<string, ConfigNode>, patch: MapNode, place: M
       const reason = "is removed, because this patch changes the same document without repeating it";
       below.warn("patch_clears_sibling", patch, reason, "Repeat the value in this patch to keep it.");
     } else if (below.rule === "struct" && old.kind === "map") {
+      // Merging an empty patch clears such fields in the nested struct too.
       entries.set(key, mergeMaps(old, { ...patch, entries: new Map() }, below));
     }
   }
@@ -83,20 +84,14 @@ function clearOmitted(entries: Map<string, ConfigNode>, patch: MapNode, place: M
 function mergePair(base: MapNode, patch: MapNode, place: MergePlace): MapNode {
   const entries = new Map(patch.entries);
   for (const [field, old] of base.entries) {
-    const given = patch.entries.get(field);
-    if (given !== undefined && !isNull(given)) continue;
+    const patchValue = patch.entries.get(field);
+    if (patchValue !== undefined && !isNull(patchValue)) continue;
     if (old.kind === "scalar" && isZero(old, place.below(field))) continue;
 
     entries.set(field, { kind: "scalar", value: "", text: "", quoted: true, origin: patch.origin });
     const hint = "Write certificate and key together in one patch.";
-    place
-      .below(field)
-      .warn(
-        "certificate_pair_incomplete",
-        patch,
-        "is cleared, because this patch sets only the other half of the key pair",
-        hint,
-      );
+    const reason = "is cleared, because this patch sets only the other half of the key pair";
+    place.below(field).warn("certificate_pair_incomplete", patch, reason, hint);
   }
   return { ...patch, entries };
 }
@@ -147,8 +142,9 @@ function mergeUrlNodes(base: ScalarNode, patch: ScalarNode, place: MergePlace): 
  * inspecting the secret would let a pull request learn about its characters.
  */
 function replaceSecretUrl(base: ScalarNode, patch: ScalarNode, place: MergePlace): ScalarNode {
-  const later = writtenUrl(patch);
-  if (mergeUrls(writtenUrl(base), later) === mergeUrls("", later)) return patch;
+  const patchUrl = writtenUrl(patch);
+  const replacesAllParts = mergeUrls(writtenUrl(base), patchUrl) === mergeUrls("", patchUrl);
+  if (replacesAllParts) return patch;
   throw place.fail(
     patch,
     "has a secret, so it can't be merged part by part with the earlier URL",
@@ -171,9 +167,9 @@ function mergeNull(base: ConfigNode, patch: ConfigNode, place: MergePlace): Conf
 }
 
 function refuseOtherType(base: ConfigNode, patch: ConfigNode, place: MergePlace): void {
-  const [old, given] = place.isFreeYaml ? [goType(base), goType(patch)] : [base.kind, patch.kind];
-  if (old === given) return;
-  throw place.fail(patch, `is a ${given} in the patch and a ${old} in the config`);
+  const [baseType, patchType] = place.isFreeYaml ? [goType(base), goType(patch)] : [base.kind, patch.kind];
+  if (baseType === patchType) return;
+  throw place.fail(patch, `is a ${patchType} in the patch and a ${baseType} in the config`);
 }
 
 /** Names the type that Go infers in free YAML. Integers follow YAML 1.1: `0644`, `1_000`. */

@@ -39,14 +39,14 @@ function readOperation(node: ConfigNode, file: string): JsonOperation {
   if (node.kind !== "map") throw patchError(place, "a JSON patch operation must be a map with op and path");
 
   const { origin } = node;
-  const op = text(node, "op", file);
-  const path = pointer(node, "path", file);
+  const op = readText(node, "op", file);
+  const path = readPointer(node, "path", file);
   switch (op) {
     case "remove":
       return { op, path, origin };
     case "copy":
     case "move":
-      return { op, path, from: pointer(node, "from", file), origin };
+      return { op, path, from: readPointer(node, "from", file), origin };
     case "add":
     case "replace":
     case "test": {
@@ -62,8 +62,8 @@ function readOperation(node: ConfigNode, file: string): JsonOperation {
 }
 
 /** Reads a JSON pointer: https://www.rfc-editor.org/rfc/rfc6901 */
-function pointer(node: MapNode, key: string, file: string): string {
-  const value = text(node, key, file);
+function readPointer(node: MapNode, key: string, file: string): string {
+  const value = readText(node, key, file);
   if (value === "" || (value.startsWith("/") && !/~(?![01])/.test(value))) return value;
   const hint = "A JSON pointer starts with /; inside a key, / is written ~1 and ~ is written ~0.";
   throw patchError(
@@ -73,7 +73,7 @@ function pointer(node: MapNode, key: string, file: string): string {
   );
 }
 
-function text(node: MapNode, key: string, file: string): string {
+function readText(node: MapNode, key: string, file: string): string {
   const value = node.entries.get(key);
   if (value?.kind === "scalar" && typeof value.value === "string") return value.value;
   throw patchError({ file, origin: value?.origin ?? node.origin }, `a JSON patch operation has no ${key}`);

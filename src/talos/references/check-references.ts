@@ -40,7 +40,7 @@ interface PlacedReference extends BadReference {
   readonly origin: Origin | undefined;
 }
 
-const knownProblems = new SubtreeCache<readonly PlacedReference[]>();
+const problemCache = new SubtreeCache<readonly PlacedReference[]>();
 
 function findProblems({ id, root }: ConfigDocument, schemes: readonly string[]): readonly PlacedReference[] {
   const visit = (
@@ -49,17 +49,17 @@ function findProblems({ id, root }: ConfigDocument, schemes: readonly string[]):
     field: Field | undefined,
     inherited?: Visibility,
   ): readonly PlacedReference[] => {
-    const shown = field?.shown ?? inherited;
+    const visibility = field?.shown ?? inherited;
     if (node.kind === "scalar") {
-      const problem = checkValue(node, shown, schemes);
+      const problem = checkValue(node, visibility, schemes);
       return problem ? [{ ...problem, path, origin: node.origin }] : [];
     }
 
-    return knownProblems.get(node, JSON.stringify([id.kind, path, schemes]), () =>
+    return problemCache.get(node, JSON.stringify([id.kind, path, schemes]), () =>
       [...childrenOf(node)].flatMap(([step, child]) => {
         const problem = checkKey(String(step), schemes);
         if (problem) return [{ ...problem, path, origin: child.origin }];
-        return visit(child, [...path, step], childField(field, step), shown);
+        return visit(child, [...path, step], childField(field, step), visibility);
       }),
     );
   };
@@ -74,7 +74,9 @@ export function formatField({ id }: Pick<ConfigDocument, "id">, path: ConfigPath
 }
 
 export const sopsValue = "ENC[AES256_GCM,";
+/** The start of `${NAME}` or `${NAME:-default}`. */
 const variable = /\$\{[A-Z_][A-Z0-9_]*[}:-]/;
+/** Captures the scheme of a secret tool, as in `ref+vault://` or `doppler://`. */
 const knownScheme = new RegExp(`(ref\\+[a-z0-9]{1,30}|(?<![A-Za-z0-9])(?:${knownSchemes.join("|")}))://`);
 
 function checkKey(text: string, schemes: readonly string[]): BadReference | undefined {
@@ -86,36 +88,50 @@ function checkKey(text: string, schemes: readonly string[]): BadReference | unde
 /** Returns the first problem in a value's references, or else in the text around them. */
 function checkValue(
   node: ScalarNode,
-  shown: Visibility | undefined,
+  visibility: Visibility | undefined,
   schemes: readonly string[],
 ): BadReference | undefined {
   const { value: text, quoted } = node;
   if (typeof text !== "string") return undefined;
 
-  let rest = "";
+  let plainText = "";
   let end = 0;
   for (const reference of findReferences({ text, quoted }, schemes)) {
     const problem = checkReference(reference, text, schemes);
     if (problem) return problem;
-    rest += `${text.slice(end, reference.index)} `;
+    plainText += `${text.slice(end, reference.index)} `;
     end = reference.end;
   }
 
-  return checkPlainText(rest + text.slice(end), shown, schemes);
+  return checkPlainText(plainText + text.slice(end), visibility, schemes);
 }
 
 function checkReference(reference: FoundReference, text: string, schemes: readonly string[]): BadReference | undefined {
-  const { scheme, path, index, end } = reference;
+  const { scheme } = reference;
   if (!schemes.includes(scheme)) return noStore(scheme);
-
-  const isWrapped = /(?:\{\{|\$[{(]) *["']?$/.test(text.slice(Math.max(0, index - 8), index));
-  const isCutShort = !reference.filter && !"+}".includes(text.charAt(end - 1)) && /[$*[{\p{L}]/u.test(text.charAt(end));
-  const isNested = text.endsWith("ref+", end) && /^\w+:\/\//.test(text.slice(end, end + 30));
-  const lacksNames = scheme === "op" && !/^[^/]+(?:\/[^/]+){2,3}$/.test(path);
-  if (isWrapped || isCutShort || isNested || lacksNames) return malformed(scheme);
-
+  if (isMalformed(reference, text)) return malformed(scheme);
   return scheme.startsWith("ref+") ? checkValsParameters(reference) : undefined;
 }
+
+/** Checks for a reference that wouldn't resolve as its author intends. `text` is the whole value around it. */
+function isMalformed({ scheme, path, index, end, filter }: FoundReference, text: string): boolean {
+  // `${ak://TOKEN}`, `$(ak://TOKEN)` or `{{ ak://TOKEN }}`
+  const isWrapped = /(?:\{\{|\$[{(]) *["']?$/.test(text.slice(Math.max(0, index - 8), index));
+
+  // `ak://talos/${NODE}` or `ak://talos/clé`: the match stops at a character that was meant to be in the path.
+  const hasExplicitEnd = Boolean(filter) || "+}".includes(text.charAt(end - 1));
+  const isCutShort = !hasExplicitEnd && /[$*[{\p{L}]/u.test(text.charAt(end));
+
+  // `ref+vault://talos/ref+env://NODE`
+  const isNested = text.endsWith("ref+", end) && /^\w+:\/\//.test(text.slice(end, end + 30));
+
+  // 1Password needs `vault/item/field` or `vault/item/section/field`.
+  const hasWrongDepth = scheme === "op" && !/^[^/]+(?:\/[^/]+){2,3}$/.test(path);
+  return isWrapped || isCutShort || isNested || hasWrongDepth;
+}
+
+/** A path without a query, or one such as `talos?region=eu&version=2#/token`. A second `?` never matches. */
+const withAllowedParameters = /^[^?]*(?:\?(?:(?:format|region|version)=[\w-]+(?:&|(?=#|$)))+(?:#[^?]*)?)?$/;
 
 /**
  * Refuses all parameters of a vals reference except format, region and version.
@@ -123,7 +139,7 @@ function checkReference(reference: FoundReference, text: string, schemes: readon
  * With `?address=…`, a pull request could make vals send its token to any server.
  */
 function checkValsParameters({ scheme, path }: FoundReference): BadReference | undefined {
-  if (/^[^?]*(?:\?(?:(?:format|region|version)=[\w-]+(?:&|(?=#|$)))+(?:#[^?]*)?)?$/.test(path)) return undefined;
+  if (withAllowedParameters.test(path)) return undefined;
   return {
     subject: `the parameters of a ${scheme}:// reference`,
     hint: "Configure vals with environment variables. A reference may only set format, region and version.",
@@ -132,7 +148,7 @@ function checkValsParameters({ scheme, path }: FoundReference): BadReference | u
 
 function checkPlainText(
   text: string,
-  shown: Visibility | undefined,
+  visibility: Visibility | undefined,
   schemes: readonly string[],
 ): BadReference | undefined {
   if (text.includes(sopsValue)) {
@@ -142,7 +158,7 @@ function checkPlainText(
     };
   }
 
-  const isCredential = shown === "secret" || shown === "certificate";
+  const isCredential = visibility === "secret" || visibility === "certificate";
   let scheme = knownScheme.exec(text)?.[1];
   if (isCredential) scheme ??= /^([a-z][a-z0-9+-]{0,20}):\/\//i.exec(text)?.[1];
   if (scheme !== undefined) {
@@ -150,7 +166,7 @@ function checkPlainText(
     return hasStore ? malformed(scheme) : noStore(scheme);
   }
 
-  const isPlaceholder = hasVariable(text, shown) || (isCredential && credentialPlaceholder.test(text));
+  const isPlaceholder = hasVariable(text, visibility) || (isCredential && credentialPlaceholder.test(text));
   if (!isPlaceholder) return undefined;
   return {
     subject: "a placeholder for envsubst or a similar tool",
@@ -158,6 +174,7 @@ function checkPlainText(
   };
 }
 
+/** A whole value such as `$TOKEN`, `${token}`, `$(command)`, `{{ token }}` or `<your token>`. */
 const credentialPlaceholder = /^(?:\$[A-Z_][A-Z0-9_]*|\$\{.*\}|\$\(.*\)|\{\{.*\}\}|<[\w:/#. -]+>)\n?$/;
 
 /**
@@ -166,9 +183,9 @@ const credentialPlaceholder = /^(?:\$[A-Z_][A-Z0-9_]*|\$\{.*\}|\$\(.*\)|\{\{.*\}
  * Scripts, manifests, pods, udev rules and the `talos.config` URL legitimately contain variables. Free text is
  * therefore reported only if the variable is its whole value.
  */
-function hasVariable(text: string, shown: Visibility | undefined): boolean {
-  if (!variable.test(text) || shown === "opaque" || text.startsWith("talos.config=")) return false;
-  const isFreeText = shown === "text" || shown === "public";
+function hasVariable(text: string, visibility: Visibility | undefined): boolean {
+  if (!variable.test(text) || visibility === "opaque" || text.startsWith("talos.config=")) return false;
+  const isFreeText = visibility === "text" || visibility === "public";
   return !isFreeText || /^(?:\w+=)?\$\{[^}]*\}$/.test(text);
 }
 

@@ -58,7 +58,7 @@ export const anyScheme = [...knownSchemes, "file"];
 /** Checks whether the text is exactly one reference, with no secret embedded in it. */
 export function isReference(text: string): boolean {
   const [first] = findReferences({ text, quoted: false }, anyScheme);
-  // ref+echo:// holds its value, and parameters may hold a token.
+  // ref+echo:// holds its value, and parameters may hold a token. `?version=<hash>#` only identifies a SOPS ciphertext.
   const hasParameters = /\?(?!version=[\da-f]{8}#)|@/.test(text);
   return first?.index === 0 && first.scheme !== "ref+echo" && !hasParameters && first.end === text.length;
 }
@@ -67,8 +67,9 @@ export function isReference(text: string): boolean {
 const quotedOnePassword = /^op:\/\/[\w. -]*[\w.-](?:\/[\w. -]*[\w.-]){2,3}(?:\?[\w=&-]+)?$/;
 const plainOnePassword = /^op:\/\/(?:[\w. -]+\/){2}[\w.-]+$/;
 
+/** `{{ op://vault/item/field }}` */
 const bracedOnePassword = /\{\{ *(?<braced>op:\/\/[\w./?=& -]*[\w.-]) *\}\}/.source;
-/** https://github.com/helmfile/vals#expression-syntax */
+/** `ref+vault://talos#/token`, with an optional closing `+`: https://github.com/helmfile/vals#expression-syntax */
 const vals = /(?:secret)?(?<vals>ref\+[a-z0-9]+:\/\/[\w./#?=&%:@~-]+)\+?/.source;
 
 /** What may follow `scheme://`. */
@@ -79,6 +80,7 @@ const paths: ReadonlyMap<string, RegExp> = new Map([
   // file:///… is an ordinary URL.
   ["file", /(?!\/)[\w/.-]+/],
 ]);
+/** What may follow any other scheme. */
 const commandPath = /[\w/.#%+=~-]+/;
 
 /**

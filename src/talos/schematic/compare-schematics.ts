@@ -1,8 +1,7 @@
 import { isDeepStrictEqual } from "node:util";
-import { UserError } from "../../shared/errors.ts";
 import { equalNodes } from "../tree/config-node.ts";
 import type { SchematicFacts } from "./create-schematic-lookup.ts";
-import { type Overlay, parseSchematic, type Schematic } from "./parse-schematic.ts";
+import { type Overlay, type Schematic, tryParseSchematic } from "./parse-schematic.ts";
 
 /**
  * Describes the differences between two schematics' YAML, in phrases such as "adds the extension i915".
@@ -12,11 +11,11 @@ import { type Overlay, parseSchematic, type Schematic } from "./parse-schematic.
 export function compareSchematics(live: string | undefined, desired: string): readonly string[] {
   if (live === undefined) return ["replaces a schematic whose content is unknown"];
 
-  const from = read(live);
-  const to = read(desired);
+  const from = tryParseSchematic(live);
+  const to = tryParseSchematic(desired);
   if (from === undefined) return ["replaces a schematic with unknown fields"];
   if (to === undefined) return ["has a schematic that can't be read"];
-  return explain(from, to);
+  return describeDifferences(from, to);
 }
 
 /**
@@ -30,11 +29,11 @@ export function runsSchematic(node: SchematicFacts, target: SchematicFacts): boo
   if (target.schematicId === undefined || target.schematicId === node.schematicId) return true;
   if (!node.schematic || !target.schematic || target.isLookedUp) return false;
 
-  const [from, to] = [read(node.schematic), read(target.schematic)];
+  const [from, to] = [tryParseSchematic(node.schematic), tryParseSchematic(target.schematic)];
   if (from === undefined || to === undefined) return false;
 
   const isReordered = compareExtensions(from.officialExtensions, to.officialExtensions).moved;
-  return isReordered && explain(withSortedExtensions(from), withSortedExtensions(to)).length === 0;
+  return isReordered && describeDifferences(withSortedExtensions(from), withSortedExtensions(to)).length === 0;
 }
 
 function withSortedExtensions(schematic: Schematic): Schematic {
@@ -43,23 +42,14 @@ function withSortedExtensions(schematic: Schematic): Schematic {
 
 /** Checks whether the kernel arguments or their order differ. False if either schematic is unreadable. */
 export function haveOtherKernelArguments(live: string, desired: string): boolean {
-  const [from, to] = [read(live), read(desired)];
+  const [from, to] = [tryParseSchematic(live), tryParseSchematic(desired)];
   return from !== undefined && to !== undefined && !isDeepStrictEqual(from.extraKernelArgs, to.extraKernelArgs);
 }
 
-function read(text: string): Schematic | undefined {
-  try {
-    return parseSchematic(text, { file: "schematic" }).schematic;
-  } catch (error) {
-    if (error instanceof UserError) return undefined;
-    throw error;
-  }
-}
-
-function explain(from: Schematic, to: Schematic): readonly string[] {
+function describeDifferences(from: Schematic, to: Schematic): readonly string[] {
   const extensions = compareExtensions(from.officialExtensions, to.officialExtensions);
   const kernelArguments = compareLists(from.extraKernelArgs, to.extraKernelArgs, "kernel argument", describeArgument);
-  const hiddenChange = (name: string, key: keyof Schematic) => {
+  const changeWithoutValue = (name: string, key: keyof Schematic) => {
     if (from[key] === to[key]) return [];
     if (!from[key]) return [`adds the ${name}`];
     if (!to[key]) return [`removes the ${name}`];
@@ -70,10 +60,10 @@ function explain(from: Schematic, to: Schematic): readonly string[] {
     ...compareOverlays(from.overlay, to.overlay),
     ...changeOf("bootloader", from.bootloader, to.bootloader, "none"),
     ...changeOf("secure boot key enrollment", from.enrollKeys, to.enrollKeys),
-    ...hiddenChange("well-known secure boot certificates", "includeWellKnownCertificates"),
+    ...changeWithoutValue("well-known secure boot certificates", "includeWellKnownCertificates"),
     ...changeOf("sector size", String(from.sectorSize), String(to.sectorSize), "0"),
     ...compareMeta(from, to),
-    ...hiddenChange("embedded machine configuration", "embeddedMachineConfiguration"),
+    ...changeWithoutValue("embedded machine configuration", "embeddedMachineConfiguration"),
   ];
 
   const sentences = [...extensions.sentences, ...kernelArguments.sentences, ...others];
@@ -169,10 +159,10 @@ function compareMeta(from: Schematic, to: Schematic): readonly string[] {
   return [...sentences, ...(moved ? ["reorders the meta values"] : [])];
 }
 
-function changeOf(name: string, from: string, to: string, none = ""): readonly string[] {
+function changeOf(name: string, from: string, to: string, unsetValue = ""): readonly string[] {
   if (from === to) return [];
-  if (from === none) return [`adds the ${name} ${to}`];
-  return to === none ? [`removes the ${name} ${from}`] : [`changes the ${name} from ${from} to ${to}`];
+  if (from === unsetValue) return [`adds the ${name} ${to}`];
+  return to === unsetValue ? [`removes the ${name} ${from}`] : [`changes the ${name} from ${from} to ${to}`];
 }
 
 /** Old extension names that the Image Factory still accepts. */

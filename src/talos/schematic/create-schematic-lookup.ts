@@ -28,12 +28,12 @@ export function createSchematicLookup(
   factory: Pick<ImageFactory, "readSchematic"> | undefined,
   { signal }: { readonly signal: AbortSignal },
 ): SchematicLookup {
-  const answers = new Map<string, Promise<SchematicFacts>>();
+  const requestsById = new Map<string, Promise<SchematicFacts>>();
 
   return async (image, booted) => {
     const { schematicId: id, schematic } = image;
     if (factory === undefined || id === undefined || id === booted || schematic !== undefined) return image;
-    return { ...image, ...(await once(answers, id, () => read(factory, id, signal))) };
+    return { ...image, ...(await once(requestsById, id, () => read(factory, id, signal))) };
   };
 }
 

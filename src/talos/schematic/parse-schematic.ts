@@ -34,6 +34,9 @@ const keys = {
   diskImage: ["sectorSize"],
 } as const;
 
+/** `!!str`, `!<tag>` or a `%TAG` directive. */
+const yamlTag = /(^|[\s[{,])![!<]|^%TAG/m;
+
 /**
  * Parses an Image Factory schematic.
  *
@@ -42,7 +45,7 @@ const keys = {
 export function parseSchematic(text: string, options: ParseOptions): ParsedSchematic {
   const reader = new Reader(options);
   const schematic = readSchematic(reader, readRoot(text, options));
-  const doubt = reader.doubt ?? (/(^|[\s[{,])![!<]|^%TAG/m.test(text) ? "it has YAML tags" : undefined);
+  const doubt = reader.doubt ?? (yamlTag.test(text) ? "it has YAML tags" : undefined);
   return { schematic, doubt };
 }
 
@@ -131,11 +134,11 @@ function readOverlay(reader: Reader, overlay: MapNode) {
 function readKernelArguments(reader: Reader, customization: MapNode): readonly string[] {
   const unpackedConfig = /^talos\.config\.(early|inline)=(?![A-Za-z0-9+/]{12,}=*$)/;
   const items = reader.list(customization, "extraKernelArgs");
-  const early = items.find((item) => item.kind === "scalar" && unpackedConfig.test(item.text));
-  if (early?.kind !== "scalar") return reader.texts(customization, "extraKernelArgs");
+  const unpacked = items.find((item) => item.kind === "scalar" && unpackedConfig.test(item.text));
+  if (unpacked?.kind !== "scalar") return reader.texts(customization, "extraKernelArgs");
   throw reader.invalid(
-    `${early.text.split("=")[0]} doesn't hold a compressed config, and talos-chatops can't build one from a file`,
-    early,
+    `${unpacked.text.split("=")[0]} doesn't hold a compressed config, and talos-chatops can't build one from a file`,
+    unpacked,
     "Pipe the file through zstd and base64 as your recipe does. Put the output into the schematic or its variable.",
   );
 }
@@ -150,8 +153,7 @@ function readMeta(reader: Reader, customization: MapNode) {
 
 function readBootloader(reader: Reader, customization: MapNode) {
   const written = reader.optionalText(customization, "bootloader")?.toLowerCase() ?? "none";
-  const known = bootloaders.find((name) => name === written);
-  if (known !== undefined) return known;
+  if (bootloaders.includes(written)) return written;
   throw reader.invalid(`bootloader must be one of ${bootloaders.join(", ")}`, customization.entries.get("bootloader"));
 }
 
@@ -164,25 +166,25 @@ class Reader {
     this.options = options;
   }
 
-  allow(map: MapNode, place: string, known: readonly string[]): void {
+  allow(map: MapNode, place: string, allowedKeys: readonly string[]): void {
     for (const [key, value] of map.entries) {
-      if (known.includes(key)) continue;
+      if (allowedKeys.includes(key)) continue;
 
-      const nearest = nearestName(key, known);
+      const nearest = nearestName(key, allowedKeys);
       const path = place === "" ? JSON.stringify(key) : `${JSON.stringify(key)} in ${place}`;
       throw new UserError(`Cannot use the schematic ${this.options.file}: ${path} is an unknown field`, {
         code: "schematic_invalid",
-        hint: nearest === undefined ? `Use one of: ${known.join(", ")}.` : `Did you mean ${nearest}?`,
+        hint: nearest === undefined ? `Use one of: ${allowedKeys.join(", ")}.` : `Did you mean ${nearest}?`,
         location: this.locate((("keyOrigin" in value && value.keyOrigin) || value.origin)?.line),
       });
     }
   }
 
-  map(parent: MapNode, key: string, known?: readonly string[]): MapNode {
+  map(parent: MapNode, key: string, allowedKeys?: readonly string[]): MapNode {
     const node = nodeAt(parent, key);
     if (node === undefined) return { kind: "map", entries: new Map() };
     if (node.kind !== "map") throw this.invalid(`${key} must be a map`, node);
-    if (known !== undefined) this.allow(node, key, known);
+    if (allowedKeys !== undefined) this.allow(node, key, allowedKeys);
     return node;
   }
 

@@ -126,17 +126,18 @@ function optionScalar(node: ScalarNode): Tree {
 
 /** Text that needs no quotes. */
 const plain = /^(?:[A-Za-z_/]|-{0,2}[A-Za-z])[!-~]*$/;
-const plainWithSign = /^\d[A-Za-z0-9_.-]*[=/][!-~]*$/;
+/** Text such as `8250.nr_uarts=1`, which starts like a number, but can't be one because of its `=` or `/`. */
+const plainAfterDigit = /^\d[A-Za-z0-9_.-]*[=/][!-~]*$/;
 /** Factory versions differ in how they quote YAML 1.1 booleans. */
 const oldBoolean = /^(y|Y|yes|Yes|YES|n|N|no|No|NO|on|On|ON|off|Off|OFF)$/;
-const otherType = /^(true|True|TRUE|false|False|FALSE|null|Null|NULL|0|[1-9]\d{0,14})$/;
+const needsQuotes = /^(true|True|TRUE|false|False|FALSE|null|Null|NULL|0|[1-9]\d{0,14})$/;
 
 /** Formats a string as the Image Factory would, or throws `NeedsFactory`. `name` is the field, for the error. */
 function scalar(name: string, value: string): string {
   if (value === "") return '""';
   if (oldBoolean.test(value)) throw new NeedsFactory(`${name} has the value ${value}`);
-  if (otherType.test(value)) return `"${value}"`;
-  if ((plain.test(value) || plainWithSign.test(value)) && !value.endsWith(":")) return value;
+  if (needsQuotes.test(value)) return `"${value}"`;
+  if ((plain.test(value) || plainAfterDigit.test(value)) && !value.endsWith(":")) return value;
   throw new NeedsFactory(`${name} has a value with uncommon characters`);
 }
 

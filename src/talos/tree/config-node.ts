@@ -146,15 +146,15 @@ export function equalNodes(a: ConfigNode | undefined, b: ConfigNode | undefined)
 
 /** Serializes a tree for comparison, so that equal trees give equal text. Secrets appear as their references. */
 export function meaning(node: ConfigNode | undefined): string {
-  return JSON.stringify(plain(node));
+  return JSON.stringify(toComparable(node));
 }
 
-function plain(node: ConfigNode | undefined): unknown {
+function toComparable(node: ConfigNode | undefined): unknown {
   if (node === undefined || (node.kind === "scalar" && node.value === null)) return null;
-  if (node.kind === "list") return node.items.map(plain);
+  if (node.kind === "list") return node.items.map(toComparable);
   if (node.kind === "map") {
     const keys = [...node.entries.keys()].sort();
-    return ["map", ...keys.map((key) => [key, plain(node.entries.get(key))])];
+    return ["map", ...keys.map((key) => [key, toComparable(node.entries.get(key))])];
   }
   if (node.value instanceof Secret) return ["secret", ...node.value.references];
   return typeof node.value === "bigint" ? ["number", node.value.toString()] : [typeof node.value, node.value];

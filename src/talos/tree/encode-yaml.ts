@@ -4,6 +4,7 @@ import { isEmpty } from "./config-node.ts";
 import { Secret } from "./secret.ts";
 
 export interface EncodeOptions {
+  /** Returns the text to write for a secret: its value, or a placeholder. */
   readonly secret: (secret: Secret) => string;
 }
 
@@ -28,6 +29,7 @@ const verbatimTag: ScalarTag = {
   default: true,
   identify: (value) => value instanceof Verbatim,
   resolve: (text) => new Verbatim(text),
+  // This never matches, so no ordinary text is taken for this tag.
   test: /(?!)/,
   stringify: (node) => (node.value as Verbatim).text,
 };
@@ -59,8 +61,8 @@ function toSecret(text: string, node: ScalarNode): Scalar {
  * A reference without quotes may stand for a number (`mtu: ak://net/MTU`). Go accepts a plain number as text too.
  */
 export function isPlainSecret(text: string, node: ScalarNode): boolean {
-  const isWhole = node.value instanceof Secret && node.value.revealPieces().some((piece) => piece.text === text);
-  const isSignedOrDecimal = isWhole && /^-?(0|[1-9]\d*)(\.\d*[1-9])?$/.test(text);
+  const isSinglePiece = node.value instanceof Secret && node.value.revealPieces().some((piece) => piece.text === text);
+  const isSignedOrDecimal = isSinglePiece && /^-?(0|[1-9]\d*)(\.\d*[1-9])?$/.test(text);
   return !node.quoted && (isSignedOrDecimal || /^(true|false|0|[1-9][0-9]*)$/.test(text));
 }
 

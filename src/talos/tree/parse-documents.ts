@@ -3,6 +3,7 @@ import { memoize } from "../../shared/memoize.ts";
 
 /** Limits memory use. A token takes a few hundred bytes, and a key with its value is about eight tokens. */
 const maxTokens = 1_000_000;
+/** Limits the depth of nesting. */
 const maxOpenTokens = 200;
 
 /**
@@ -22,10 +23,10 @@ function createParser({ merge }: { readonly merge: boolean }) {
     const composer = new Composer({ merge, schema: "core", uniqueKeys: false, logLevel: "silent" });
     keepFirstProblem(composer);
 
-    const overruns: YAMLParseError[] = [];
-    const documents = [...composer.compose(readTokens(text, lineCounter, overruns))];
+    const limitErrors: YAMLParseError[] = [];
+    const documents = [...composer.compose(readTokens(text, lineCounter, limitErrors))];
     if (!text.endsWith("\n")) dropAddedNewline(documents.at(-1)?.contents, text);
-    documents.at(-1)?.errors.unshift(...overruns);
+    documents.at(-1)?.errors.unshift(...limitErrors);
     return { documents, lineCounter };
   });
 }
@@ -45,7 +46,7 @@ function keepFirstProblem(composer: Composer): void {
 }
 
 /** Reads like the library's `Parser.parse`, but stops at the first error, and before the text takes too much memory. */
-function* readTokens(text: string, lineCounter: LineCounter, overruns: YAMLParseError[]): Generator<CST.Token> {
+function* readTokens(text: string, lineCounter: LineCounter, limitErrors: YAMLParseError[]): Generator<CST.Token> {
   const parser = new Parser(lineCounter.addNewLine);
   lineCounter.addNewLine(0);
   let count = 0;
@@ -59,7 +60,7 @@ function* readTokens(text: string, lineCounter: LineCounter, overruns: YAMLParse
     if (hasError) break;
 
     if (++count > maxTokens || parser.stack.length > maxOpenTokens) {
-      overruns.push(new YAMLParseError([parser.offset, parser.offset], "RESOURCE_EXHAUSTION", "too large"));
+      limitErrors.push(new YAMLParseError([parser.offset, parser.offset], "RESOURCE_EXHAUSTION", "too large"));
       // Yield an empty document to carry the error, instead of building the unfinished one.
       yield { type: "document", offset: parser.offset, start: [] };
       return;

@@ -1,6 +1,9 @@
 /**
  * Parses a config in cached sections. The configs of a cluster differ in only a few lines, such as the hostname, so
  * they can share most subtrees, and the results that `SubtreeCache` holds for them.
+ *
+ * A *block* is a top-level key with its lines, such as `machine:`. A *section* is a block's first line and one of its
+ * keys, such as `machine:` with `kubelet: …`. Each section is parsed as YAML on its own, and the maps are then joined.
  */
 
 import { UserError } from "../../shared/errors.ts";
@@ -22,7 +25,7 @@ const maxSections = 200;
 const minLinesToSplit = 20;
 
 /** Syntax that affects other sections: document markers, directives, merge keys, tabs as indentation, `\r`. */
-const farReaching = /^(\.\.\.|---.|%| *\t)|<<|\r/m;
+const crossSectionSyntax = /^(\.\.\.|---.|%| *\t)|<<|\r/m;
 
 /**
  * Parses YAML with the same trees, line numbers and errors as `parseYaml`, and falls back to it for unusual or invalid
@@ -31,7 +34,7 @@ const farReaching = /^(\.\.\.|---.|%| *\t)|<<|\r/m;
  * An origin's file may be "live config" instead of `file`, because several nodes share the value.
  */
 export function parseInSections(text: string, file: string): readonly ConfigNode[] {
-  const canSplit = text.length <= maxLength && !farReaching.test(text);
+  const canSplit = text.length <= maxLength && !crossSectionSyntax.test(text);
   return (canSplit ? trySections(text) : undefined) ?? parseYaml(text, { file });
 }
 
@@ -87,31 +90,33 @@ function splitBefore(lines: Section, startsSection: (text: string, index: number
 }
 
 function parseBlock(sections: readonly Section[]): MapNode {
-  const maps = sections.map((section) => parseSection(describe(section)));
+  const maps = sections.map((section) => parseSection(toCacheKey(section)));
   const [first] = maps;
   if (first === undefined) throw new NotSeparable();
   if (maps.length === 1) return first;
 
+  // Each section repeats the block's key, so join the maps below that key.
   if (maps.some(({ entries }) => entries.size !== 1)) throw new NotSeparable();
   const [key = ""] = first.entries.keys();
   return { ...first, entries: new Map([[key, joinMaps(maps.map(({ entries }) => entries.get(key)))]]) };
 }
 
 /** Writes a section as a cache key: a row of its line numbers, then its text. */
-function describe(section: Section): string {
+function toCacheKey(section: Section): string {
   return `${section.map(({ line }) => line).join()}\n${section.map(({ text }) => text).join("")}`;
 }
 
-const parseSection = memoize((description): MapNode => {
+/** Parses a section, given in the format of `toCacheKey`. */
+const parseSection = memoize((cacheKey): MapNode => {
   const file = "live config";
-  const end = description.indexOf("\n");
-  const origins = description
+  const end = cacheKey.indexOf("\n");
+  const origins = cacheKey
     .slice(0, end)
     .split(",")
     .map((line) => ({ file, line: Number(line) }));
 
   // Any alias triggers the fallback, because the alias limit applies to the whole text.
-  const [root] = parseYaml(description.slice(end + 1), { file, origins, maxAliases: 0 });
+  const [root] = parseYaml(cacheKey.slice(end + 1), { file, origins, maxAliases: 0 });
   if (root?.kind !== "map") throw new NotSeparable();
   return root;
 });

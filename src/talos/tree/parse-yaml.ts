@@ -50,13 +50,13 @@ export function parseYaml(text: string, options: ParseOptions): readonly ConfigN
 
 function refuseLarge(text: string, options: ParseOptions): void {
   const maxBytes = options.maxBytes ?? 4 * 1024 * 1024;
-  if (Buffer.byteLength(text) > maxBytes) throw tooMuch(options.file, `it is larger than ${maxBytes} bytes`);
+  if (Buffer.byteLength(text) > maxBytes) throw limitError(options.file, `it is larger than ${maxBytes} bytes`);
 
   const separators = text.match(/^(---|\.\.\.)/gm)?.length ?? 0;
-  if (separators > maxDocuments) throw tooMuch(options.file, `it has more than ${maxDocuments} documents`);
+  if (separators > maxDocuments) throw limitError(options.file, `it has more than ${maxDocuments} documents`);
 }
 
-function tooMuch(file: string, reason: string): UserError {
+function limitError(file: string, reason: string): UserError {
   return new UserError(`Cannot read ${file}: ${reason}`, { code: "config_invalid", location: { file } });
 }
 
@@ -137,18 +137,20 @@ class Reader {
 
   private convertMap(map: YAMLMap.Parsed, depth: number): MapNode {
     const entries = new Map<string, ConfigNode>();
-    const merged = new Set<string>();
+    const mergedKeys = new Set<string>();
     const counts = new Map<string, number>();
 
     for (const { key, value } of map.items) {
       if (key === null || !isScalar(key)) throw this.invalid("a key must be a plain value", (key ?? map).range[0]);
       let name = scalarText(key as Scalar.Parsed);
       if (name === "<<" && key.type === "PLAIN") {
-        this.mergeInto(entries, merged, value, depth, key.range[0]);
+        this.mergeInto(entries, mergedKeys, value, depth, key.range[0]);
         continue;
       }
 
-      if (entries.has(name) && !merged.delete(name)) {
+      // A key that came from `<<` may be overridden once.
+      const overridesMerged = mergedKeys.delete(name);
+      if (entries.has(name) && !overridesMerged) {
         if (!this.options.numbersDuplicates)
           throw this.invalid("a key occurs twice in one map", key.range[0], YamlContentError);
         counts.set(name, (counts.get(name) ?? 1) + 1);
@@ -170,7 +172,7 @@ class Reader {
   /** Applies a `<<` key. The map's own keys win, then the first merged map: https://yaml.org/type/merge.html */
   private mergeInto(
     entries: Map<string, ConfigNode>,
-    merged: Set<string>,
+    mergedKeys: Set<string>,
     value: ParsedNode | null,
     depth: number,
     offset: number,
@@ -184,7 +186,7 @@ class Reader {
       for (const [key, entry] of map.entries) {
         if (entries.has(key)) continue;
         entries.set(key, entry);
-        merged.add(key);
+        mergedKeys.add(key);
       }
     }
   }

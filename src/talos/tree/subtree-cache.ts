@@ -17,8 +17,8 @@ export class SubtreeCache<Result> {
   get(subtree: ConfigNode, inputs: unknown, compute: () => Result): Result {
     if (subtree.kind === "scalar") return compute();
 
-    const known = this.entries.get(subtree);
-    if (known !== undefined && known.inputs === inputs) return known.result;
+    const cached = this.entries.get(subtree);
+    if (cached !== undefined && cached.inputs === inputs) return cached.result;
 
     const result = compute();
     this.entries.set(subtree, { inputs, result });

@@ -54,6 +54,7 @@ function checkNames(documents: readonly ConfigValue[]): void {
   }
 }
 
+/** Requires a root section before Talos 1.14, unless a document replaces it. Only warns if the version is unknown. */
 function requireUntilReplaced(section: ConfigValue, replacements: readonly ConfigValue[]): void {
   if (section.isSet || section.has("kubernetes-documents") || replacements.length > 0) return;
   if (section.lacks("kubernetes-documents")) section.require();
@@ -62,16 +63,17 @@ function requireUntilReplaced(section: ConfigValue, replacements: readonly Confi
 
 function checkDependencies(find: Find): void {
   const has = (kind: string, ...patterns: string[]) => find(kind, ...patterns).length > 0;
-  const report = (need: string, ...values: ConfigValue[]) =>
+  const reportOnFirst = (need: string, ...values: ConfigValue[]) =>
     values.find((value) => value.has("kubernetes-documents"))?.error("value_missing", `needs ${need}`);
 
   const roots = find("v1alpha1");
-  if (!has("DiscoveryIdentityConfig") && find("v1alpha1", "cluster.id", "cluster.secret").length < 2) {
-    report("a DiscoveryIdentityConfig", ...find("DiscoveryServiceConfig"));
+  const hasIdAndSecret = find("v1alpha1", "cluster.id", "cluster.secret").length >= 2;
+  if (!has("DiscoveryIdentityConfig") && !hasIdAndSecret) {
+    reportOnFirst("a DiscoveryIdentityConfig", ...find("DiscoveryServiceConfig"));
   }
 
   if (!has("DiscoveryServiceConfig") && !roots.some(usesDiscoveryService)) {
-    report(
+    reportOnFirst(
       "a DiscoveryServiceConfig",
       ...find("KubeSpanConfig", "enabled"),
       ...find("v1alpha1", "machine.network.kubespan.enabled"),
@@ -79,14 +81,17 @@ function checkDependencies(find: Find): void {
   }
 
   if (!has("ResolverConfig", "hostDNS.enabled") && !has("v1alpha1", "machine.features.hostDNS.enabled")) {
-    report("hostDNS.enabled for encrypted DNS", ...find("ResolverConfig", "nameservers.*").filter(usesEncryptedDns));
+    reportOnFirst(
+      "hostDNS.enabled for encrypted DNS",
+      ...find("ResolverConfig", "nameservers.*").filter(usesEncryptedDns),
+    );
   }
 
-  if (!has("EtcdCAConfig")) report("an EtcdCAConfig", ...find("EtcdMemberConfig"));
+  if (!has("EtcdCAConfig")) reportOnFirst("an EtcdCAConfig", ...find("EtcdMemberConfig"));
 
   const hasSecret = has("v1alpha1", "cluster.secretboxEncryptionSecret", "cluster.aescbcEncryptionSecret");
   if (roots.some(isControlPlane) && !hasSecret && !has("KubeEtcdEncryptionConfig")) {
-    report(
+    reportOnFirst(
       "a KubeEtcdEncryptionConfig or cluster.secretboxEncryptionSecret",
       ...find("KubeAPIServerCAConfig"),
       ...find("v1alpha1", "cluster.ca", "cluster.acceptedCAs"),

@@ -20,6 +20,7 @@ import { alternatives, formats } from "./formats.ts";
 export function checkFields(value: ConfigValue, isActive = true): void {
   const { node, kind, path, validation } = value;
   const { talosVersion, secretSchemes, notes, ignores } = validation;
+  // With `ignores`, a map without findings may still be invalid, so it must not be cached.
   if (node?.kind !== "map" || ignores !== undefined) {
     checkField(value, isActive);
     return;
@@ -42,7 +43,7 @@ function checkField(value: ConfigValue, isActive: boolean): void {
   if (node.kind !== shape) {
     value.error("type_wrong", `must be ${shapes[shape].name}, not ${shapes[node.kind].name}`, shapes[shape].hint);
   } else if (field.kind === "object") {
-    checkObject(value, field.fields, isActive && !isSwitchedOff(value));
+    checkObject(value, field.fields, isActive && !isDisabled(value));
   } else if (node.kind !== "scalar") {
     for (const child of value.children) checkFields(child, isActive);
   } else if (!value.isSecret) {
@@ -65,7 +66,7 @@ function shapeOf({ kind, shorthand }: Field, { node }: ConfigValue): keyof typeo
   return kind === "list" || (kind === "string-or-list" && node?.kind === "list") ? "list" : "scalar";
 }
 
-function isSwitchedOff(section: ConfigValue): boolean {
+function isDisabled(section: ConfigValue): boolean {
   if (section.kind !== "v1alpha1") return section.kind === "KubeProxyConfig" && section.at("enabled").flag === false;
   if (["kubespan", "kubernetesTalosAPIAccess", "discovery"].includes(section.key)) return !section.at("enabled").flag;
   return section.all("ignore", "disabled").some(({ flag }) => flag);
@@ -99,10 +100,10 @@ export function reportUnknown(value: ConfigValue, code: RefusalCode, problem: st
  * No correction is suggested, because new names often resemble old ones: `primary` came after `primaryReselect`.
  */
 export function warnIfUnchecked(value: ConfigValue, code: string): boolean {
-  const known = knownOnlyUpTo(value.validation.talosVersion ?? "");
-  if (known === undefined) return false;
+  const lastKnown = knownOnlyUpTo(value.validation.talosVersion ?? "");
+  if (lastKnown === undefined) return false;
 
-  const problem = `is not checked: Talos ${known} would reject it, and talos-chatops doesn't know your newer Talos`;
+  const problem = `is not checked: Talos ${lastKnown} would reject it, and talos-chatops doesn't know your newer Talos`;
   value.warn(code, problem, "Look it up in the docs of your Talos version, or update talos-chatops.");
   return true;
 }
@@ -172,11 +173,11 @@ function checkScalar(value: ConfigValue, { text, quoted }: ScalarNode, field: Fi
       value.expect(formats[field.kind]);
       break;
     default:
-      if (isActive && isTextFormat(field.kind) && (text !== "" || typeof value.path.at(-1) === "number"))
-        value.expect(formats[field.kind]);
+      if (isActive && isTextFormat(field.kind) && (text !== "" || isListItem(value))) value.expect(formats[field.kind]);
   }
 }
 
+const isListItem = ({ path }: ConfigValue) => typeof path.at(-1) === "number";
 const isTextFormat = (kind: string): kind is keyof typeof formats => kind in formats;
 
 function checkNumber(value: ConfigValue, quoted: boolean, { min, max }: { min: number; max: number }): void {

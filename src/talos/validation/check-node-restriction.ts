@@ -23,13 +23,21 @@ export function checkNodeRestriction(documents: readonly ConfigValue[]): void {
     label.warn(code, `is a label that a worker may not set. ${consequence}`, hint);
   }
 
-  const [flag] = find("kubelet.extraArgs.register-with-taints", "KubeletConfig", "extraArgs.register-with-taints");
-  const registered = find("kubelet.extraConfig.registerWithTaints", "KubeletConfig", "config.registerWithTaints");
+  const [taintsFlag] = find(
+    "kubelet.extraArgs.register-with-taints",
+    "KubeletConfig",
+    "extraArgs.register-with-taints",
+  );
+  const taintsInConfig = find("kubelet.extraConfig.registerWithTaints", "KubeletConfig", "config.registerWithTaints");
   for (const taint of find("nodeTaints.*", "KubeNodeConfig", "taints.*")) {
     // From 1.14 on, Talos adds the taints to registerWithTaints, unless the flag is set.
     // See Talos v1.14.0-rc.1, internal/app/machined/pkg/controllers/k8s/kubelet_spec.go.
-    const isAddedByTalos = flag === undefined && taint.has("registers-with-taints");
-    if (isAddedByTalos || [flag, ...registered].some((taints) => taints && mayName(taint.key, taints))) continue;
+    const isAddedByTalos = taintsFlag === undefined && taint.has("registers-with-taints");
+    if (
+      isAddedByTalos ||
+      [taintsFlag, ...taintsInConfig].some((taints) => taints && mayContainTaint(taint.key, taints))
+    )
+      continue;
 
     const hint =
       "Add it to registerWithTaints in the kubelet's config. If the node has joined already, also run `kubectl taint node`.";
@@ -37,7 +45,8 @@ export function checkNodeRestriction(documents: readonly ConfigValue[]): void {
   }
 }
 
-const kubernetesLabel = /^([^/]*\.)?(kubernetes|k8s)\.io\//;
+const reservedLabel = /^([^/]*\.)?(kubernetes|k8s)\.io\//;
+/** The reserved labels that a kubelet may set anyway. */
 const kubeletLabels = [
   /^([^/]*\.)?(kubelet|node)\.kubernetes\.io\//,
   /^kubernetes\.io\/(arch|hostname|os)$/,
@@ -46,14 +55,14 @@ const kubeletLabels = [
 ];
 
 function mayKubeletSet(label: string): boolean {
-  return !kubernetesLabel.test(label) || kubeletLabels.some((pattern) => pattern.test(label));
+  return !reservedLabel.test(label) || kubeletLabels.some((pattern) => pattern.test(label));
 }
 
 /**
  * Checks whether `[{ key: a }]` or `a=b:NoSchedule,c:NoExecute` contains a taint key. A secret is assumed to match.
  * Only the key matters, because Talos leaves an existing taint with that key unchanged.
  */
-function mayName(key: string, taints: ConfigValue): boolean {
+function mayContainTaint(key: string, taints: ConfigValue): boolean {
   const texts = [taints, ...taints.all("*", "*.key")];
   return texts.some(({ isSecret, text }) => isSecret || text.split(",").some((one) => one.split(/[=:]/)[0] === key));
 }

@@ -16,7 +16,7 @@ export function checkStartup(documents: readonly ConfigValue[]): void {
   const root = find("v1alpha1");
   if (root === undefined || !root.has("kubernetes-documents")) return;
 
-  checkForgotten(root, find);
+  checkEssentials(root, find);
   if (!isControlPlane(root)) return;
   checkServiceAccount(root, find);
   checkEtcdMember(find);
@@ -41,10 +41,11 @@ const essentials = [
  * A config without any Kubernetes key isn't meant to run Kubernetes, and is skipped. A config without any of the typed
  * documents gets only warnings, because the cause can't be an incomplete migration.
  */
-function checkForgotten(root: ConfigValue, find: Find): void {
+function checkEssentials(root: ConfigValue, find: Find): void {
   const needed = essentials.filter(({ isControlPlaneOnly }) => !isControlPlaneOnly || isControlPlane(root));
   const missing = needed.filter(({ kind, field }) => find(kind) === undefined && !root.at(field).isSet);
-  if (!needed.some((one) => one.isKey && !missing.includes(one))) return;
+  const hasKubernetesKey = needed.some((one) => one.isKey && !missing.includes(one));
+  if (!hasKubernetesKey) return;
 
   const severity = needed.some(({ kind }) => find(kind)) ? "error" : "warn";
   for (const { kind, field } of missing) {
@@ -81,10 +82,10 @@ function checkKubePrism(root: ConfigValue, find: Find): void {
   if (check?.flag !== true) return;
 
   const anonymous = find("KubeAuthenticationConfig")?.at("configuration.anonymous");
-  const isOpen = find("KubeAPIServerConfig")
+  const allowsReadyz = find("KubeAPIServerConfig")
     ? anonymous?.node === undefined || allows(anonymous, ["/readyz"])
     : root.at("cluster.apiServer.extraArgs.anonymous-auth").is("true");
-  if (isOpen) return;
+  if (allowsReadyz) return;
   check.error(
     controllerCode,
     "needs an API server that allows anonymous access to /readyz. KubePrism would treat every API server as unhealthy",
@@ -113,7 +114,7 @@ function checkApiServer(apiServer: ConfigValue, find: Find): void {
 /** Checks whether anonymous requests are allowed for all of the paths. Secret values are assumed to allow them. */
 function allows(anonymous: ConfigValue, probes: readonly string[]): boolean {
   const paths = anonymous.all("conditions.*.path");
-  const isOpen =
+  const coversPaths =
     paths.length === 0 || probes.every((probe) => paths.some((path) => path.isSecret || path.text === probe));
-  return isOpen && (anonymous.at("enabled").flag === true || anonymous.at("enabled").isSecret);
+  return coversPaths && (anonymous.at("enabled").flag === true || anonymous.at("enabled").isSecret);
 }

@@ -14,10 +14,10 @@ export async function findNewErrors(
     (await validateConfig(config, { talosVersion })).filter(({ severity }) => severity === "error");
 
   // Some messages name the version.
-  const known = (await errorsOn(versions.writtenFor)).map(({ message }) =>
+  const existingMessages = (await errorsOn(versions.writtenFor)).map(({ message }) =>
     message.replaceAll(versions.writtenFor, versions.on),
   );
-  return (await errorsOn(versions.on)).filter(({ message }) => !known.includes(message));
+  return (await errorsOn(versions.on)).filter(({ message }) => !existingMessages.includes(message));
 }
 
 /**

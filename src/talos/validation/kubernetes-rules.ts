@@ -134,6 +134,10 @@ const addressFamilies = [
   { family: 6, bits: 128, defaultMask: 64 },
 ];
 
+/**
+ * Checks that each subnet has at least 4 host bits, a service subnet at most 20, and that a pod subnet splits into 1
+ * to 2^16 node subnets. See Talos v1.14.0-rc.1, pkg/machinery/config/types/k8s/network.go.
+ */
 function checkSubnetSizes(network: ConfigValue): void {
   const [pods, services] = [network.all("podSubnets.*"), network.all("serviceSubnets.*")];
   if (pods.length !== services.length) network.at("serviceSubnets").invalid("as long as podSubnets");

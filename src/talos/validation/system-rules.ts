@@ -137,7 +137,9 @@ function checkEtcPath(name: ConfigValue): void {
 }
 
 function checkImagePattern(image: ConfigValue): void {
-  if (/^(\*?|[^@/]*\/[^@:]*)$/.test(image.text)) return;
+  // Such as `ghcr.io/siderolabs/*`.
+  const isWildcardOrRepository = /^(\*?|[^@/]*\/[^@:]*)$/.test(image.text);
+  if (isWildcardOrRepository) return;
   image.warn("value_doubtful", "may never match", "Name the registry and repository, without a tag or digest.");
 }
 

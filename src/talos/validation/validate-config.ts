@@ -43,7 +43,8 @@ export interface ValidationContext {
  * reports values that Talos accepts but that won't work, such as an unsupported Kubernetes version.
  */
 export async function validateConfig(config: MachineConfig, context: ValidationContext): Promise<readonly Note[]> {
-  const talosVersion = parseTalosVersion(context.talosVersion ?? "") && context.talosVersion;
+  const isValidVersion = parseTalosVersion(context.talosVersion ?? "") !== undefined;
+  const talosVersion = isValidVersion ? context.talosVersion : undefined;
   const secretSchemes = [...knownSchemes, ...(context.secretSchemes ?? [])];
   const validation: Validation = {
     talosVersion,
@@ -66,6 +67,7 @@ export async function validateConfig(config: MachineConfig, context: ValidationC
   checkComponents(documents);
   checkStartup(documents);
 
+  // Keep this after the rules, which collect the expressions. Most configs then never load the CEL library.
   if (validation.expressions.size > 0) {
     const { checkExpressions } = await import("./expression-rules.ts");
     checkExpressions(validation.expressions);

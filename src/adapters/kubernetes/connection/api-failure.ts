@@ -76,9 +76,9 @@ export function isTemporary({ status, text }: ApiResponse): boolean {
 }
 
 /** Returns a `catch` handler that replaces these error statuses with a value. */
-export function onRefusal<Value>(statuses: readonly number[], instead: (refusal: ApiRefusal) => Value) {
+export function onRefusal<Value>(statuses: readonly number[], fallback: (refusal: ApiRefusal) => Value) {
   return (error: unknown): Value => {
-    if (error instanceof ApiRefusal && statuses.includes(error.status)) return instead(error);
+    if (error instanceof ApiRefusal && statuses.includes(error.status)) return fallback(error);
     throw error;
   };
 }
@@ -112,7 +112,10 @@ function readStatus(text: string): V1Status {
   }
 }
 
-/** Matches a rejected value in JSON or Go syntax, up to the explanation or the next field. */
+/**
+ * Matches a rejected value in JSON or Go syntax, up to the explanation or the next field.
+ * In `spec.port: Invalid value: "http": must be a number`, it matches `Invalid value: "http"`.
+ */
 const rejectedValue =
   /\b(Invalid value|Unsupported value|Duplicate value|Not found): (?:"(?:\\.|[^"\\])*"|(?!: |, [\w.[\]]+: ).)*/g;
 

@@ -29,7 +29,7 @@ export interface CallOptions {
  */
 export type CallApi = (request: ApiRequest, options: CallOptions) => Promise<ApiResponse>;
 
-const rounds = 3;
+const maxRounds = 3;
 const firstPauseMs = 200;
 const maxPauseMs = 5_000;
 
@@ -38,7 +38,8 @@ const maxPauseMs = 5_000;
  * It retries temporary errors, and fetches a new kubeconfig once per call if the credential is rejected.
  */
 export function createCallApi(credentials: Credentials, limits: RequestLimits): CallApi {
-  let preferred = "";
+  // The server to try first, shared by all calls. Empty means the configured order.
+  let preferredLabel = "";
 
   return async (request, { signal, isFinal = () => false, extraMs = 0, withinMs = limits.totalMs + extraMs }) => {
     const deadline = AbortSignal.timeout(withinMs);
@@ -53,7 +54,7 @@ export function createCallApi(credentials: Credentials, limits: RequestLimits): 
       return await sendWithCredential(call);
     } catch (error) {
       signal.throwIfAborted();
-      throw deadline.aborted ? timedOut(withinMs) : error;
+      throw deadline.aborted ? timeoutFailure(withinMs) : error;
     }
   };
 
@@ -64,7 +65,7 @@ export function createCallApi(credentials: Credentials, limits: RequestLimits): 
 
     credentials.renew(access);
     const retried = await sendWithRetries(call, await accessFor(call));
-    if ("response" in retried && retried.response.status === 401) throw notAccepted();
+    if ("response" in retried && retried.response.status === 401) throw credentialFailure();
     return unwrap(retried);
   }
 
@@ -74,11 +75,12 @@ export function createCallApi(credentials: Credentials, limits: RequestLimits): 
     });
   }
 
+  /** Repeats the round over all servers while it ends with a temporary error response, such as 503. */
   async function sendWithRetries(call: ApiCall, { servers }: Access): Promise<Outcome> {
     let outcome = await tryServers(call, servers);
-    for (let round = 1; round < rounds; round++) {
+    for (let round = 1; round < maxRounds; round++) {
       if (!("response" in outcome) || call.isSettled(outcome.response)) break;
-      await sleep(pauseBefore(round, outcome.response), undefined, { signal: call.signal });
+      await sleep(backoffMs(round, outcome.response), undefined, { signal: call.signal });
       outcome = await tryServers(call, servers);
     }
     return outcome;
@@ -87,11 +89,11 @@ export function createCallApi(credentials: Credentials, limits: RequestLimits): 
   /** Tries each server until a response is final. Otherwise returns a temporary error response, or the failures. */
   async function tryServers(call: ApiCall, servers: readonly Server[]): Promise<Outcome> {
     const tries: FailedAttempt[] = [];
-    let unsettled: Outcome | undefined;
-    for (const server of inOrder(servers)) {
+    let temporaryError: Outcome | undefined;
+    for (const server of preferredFirst(servers)) {
       const result = await tryServer(call, server).catch((error: unknown) => {
-        // A short call, such as a heartbeat, ends before a hanging server times out. The next call must start elsewhere.
-        preferred = servers[servers.indexOf(server) + 1]?.label ?? "";
+        // A short call, such as a heartbeat, ends before a hanging server times out. Start the next one elsewhere.
+        preferredLabel = servers[servers.indexOf(server) + 1]?.label ?? "";
         throw error;
       });
       if ("error" in result) {
@@ -99,17 +101,17 @@ export function createCallApi(credentials: Credentials, limits: RequestLimits): 
         continue;
       }
 
-      preferred = server.label;
+      preferredLabel = server.label;
       if (call.isSettled(result.response)) return result;
-      unsettled = result;
+      temporaryError = result;
     }
 
     // Don't wait for a cluster that is down. Only the caller knows how long that may take.
-    return unsettled ?? { tries, limits: call.limits };
+    return temporaryError ?? { tries, limits: call.limits };
   }
 
-  function inOrder(servers: readonly Server[]): readonly Server[] {
-    return servers.toSorted((a, b) => Number(b.label === preferred) - Number(a.label === preferred));
+  function preferredFirst(servers: readonly Server[]): readonly Server[] {
+    return servers.toSorted((a, b) => Number(b.label === preferredLabel) - Number(a.label === preferredLabel));
   }
 }
 
@@ -117,9 +119,11 @@ interface ApiCall {
   readonly request: ApiRequest;
   readonly limits: RequestLimits;
   readonly signal: AbortSignal;
+  /** Tells whether to return this response instead of retrying. */
   readonly isSettled: (response: ApiResponse) => boolean;
 }
 
+/** A response, or each server's failure if none responded. */
 type Outcome =
   | { readonly response: ApiResponse }
   | { readonly tries: readonly FailedAttempt[]; readonly limits: RequestLimits };
@@ -129,15 +133,15 @@ async function tryServer(
   server: Server,
 ): Promise<{ readonly response: ApiResponse } | FailedAttempt> {
   const attempt = async () => ({ response: await sendRequest(server, request, options) });
-  const failed = (error: unknown): FailedAttempt => {
+  const toFailedAttempt = (error: unknown): FailedAttempt => {
     options.signal.throwIfAborted();
     return { server, error };
   };
 
   // A pooled connection may have died unnoticed. The second attempt opens a new one.
   return attempt().catch((error: unknown) => {
-    if (isBroken(error)) return attempt().catch(failed);
-    return failed(error);
+    if (isBroken(error)) return attempt().catch(toFailedAttempt);
+    return toFailedAttempt(error);
   });
 }
 
@@ -151,19 +155,19 @@ function unwrap(outcome: Outcome): ApiResponse {
   throw classifyAttempts(outcome.tries, outcome.limits);
 }
 
-function pauseBefore(round: number, { headers: { "retry-after": seconds = "" } }: ApiResponse): number {
+function backoffMs(round: number, { headers: { "retry-after": seconds = "" } }: ApiResponse): number {
   const requestedMs = /^\d{1,6}$/.test(seconds) ? Number(seconds) * 1000 : 0;
   return Math.min(maxPauseMs, Math.max(requestedMs, firstPauseMs * 2 ** (round - 1)));
 }
 
-const timedOut = (withinMs: number): ApiFailure =>
+const timeoutFailure = (withinMs: number): ApiFailure =>
   new ApiFailure({
     kind: "timeout",
     message: `Kubernetes didn't respond within ${withinMs / 1000} s`,
     hint: "Run `status`. The API server may be overloaded, or etcd may be slow.",
   });
 
-const notAccepted = (): ApiFailure =>
+const credentialFailure = (): ApiFailure =>
   new ApiFailure({
     kind: "credential",
     message: "Kubernetes rejected the kubeconfig's certificate, even after it was reissued",

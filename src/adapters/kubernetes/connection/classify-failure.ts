@@ -16,7 +16,7 @@ export interface FailedAttempt {
 type Kind = KubernetesProblem["kind"];
 
 /** Which kind to report if servers fail differently. Temporary failures come first, because waiting may help. */
-const order: readonly Kind[] = ["timeout", "unreachable", "credential", "refused"];
+const kindsByPriority: readonly Kind[] = ["timeout", "unreachable", "credential", "refused"];
 
 const hints: Readonly<Record<Kind, string>> = {
   credential: "Check that the kubeconfig from `talosctl kubeconfig` matches the cluster.",
@@ -29,7 +29,8 @@ const hints: Readonly<Record<Kind, string>> = {
 /** Combines the failed attempts at all servers into one failure that names each server. */
 export function classifyAttempts(tries: readonly FailedAttempt[], limits: RequestLimits): ApiFailure {
   const described = tries.map(({ server, error }) => ({ server, error, ...describe(error, limits) }));
-  const kind = order.find((candidate) => described.some((tried) => tried.kind === candidate)) ?? "unreachable";
+  const kind =
+    kindsByPriority.find((candidate) => described.some((tried) => tried.kind === candidate)) ?? "unreachable";
 
   const reasons = new Set(described.map(({ server, text }) => `${server.label} ${text}`));
   const message = `Kubernetes is unreachable: ${[...reasons].join(", ")}`;
@@ -43,7 +44,7 @@ export const isRefusedCredential = (error: unknown): boolean => isRejectedCertif
 export const isBroken = (error: unknown): boolean => ["ECONNRESET", "EPIPE"].includes(systemErrorCode(error));
 
 /** Tells whether the runner's DNS has no address for the server's name. */
-export const isUnresolved = (error: unknown): boolean => failures[systemErrorCode(error)] === unresolved;
+export const isUnresolved = (error: unknown): boolean => failuresByCode[systemErrorCode(error)] === unresolved;
 
 /** Turns the UserError for a kubeconfig that couldn't be fetched or parsed into an ApiFailure. Returns others as is. */
 export function classifyCredentialFailure(error: unknown): unknown {
@@ -59,8 +60,8 @@ function describe(error: unknown, limits: RequestLimits): { readonly kind: Kind;
 
   const code = systemErrorCode(error);
   if (isUnknownAuthority(code)) return { kind: "credential", text: "has a certificate from an unknown CA" };
-  const known = failures[code];
-  if (known !== undefined) return known;
+  const failure = failuresByCode[code];
+  if (failure !== undefined) return failure;
 
   if (code === connectTimeoutCode) {
     return { kind: "unreachable", text: `didn't accept a connection within ${limits.connectMs / 1000} s` };
@@ -75,7 +76,7 @@ const noRoute = { kind: "unreachable", text: "cannot be reached" } as const;
 const unresolved = { kind: "unreachable", text: "cannot be resolved" } as const;
 const broken = { kind: "unreachable", text: "closed the connection" } as const;
 
-const failures: Readonly<Record<string, { readonly kind: Kind; readonly text: string }>> = {
+const failuresByCode: Readonly<Record<string, { readonly kind: Kind; readonly text: string }>> = {
   ECONNREFUSED: { kind: "unreachable", text: "refused the connection" },
   ECONNRESET: broken,
   EPIPE: broken,

@@ -16,55 +16,56 @@ export interface LocatorOptions {
  *
  * This way, an unroutable storage network causes no delay, and a node behind NAT is still reached by its name.
  */
-export function createLocator(named: Server, { readAddresses, open, limits }: LocatorOptions): Locator {
+export function createLocator(serverByName: Server, { readAddresses, open, limits }: LocatorOptions): Locator {
   const closing = new AbortController();
-  const opened = new Map<string, Server>();
+  const serversByAddress = new Map<string, Server>();
   let addresses: readonly string[] = [];
-  let found: Promise<Server> | undefined;
+  let cachedSearch: Promise<Server> | undefined;
 
-  const greetAddresses = async (signal: AbortSignal) => {
+  const probeAddresses = async (signal: AbortSignal) => {
     const withinLimit = AbortSignal.any([signal, AbortSignal.timeout(limits.connectMs)]);
     // Fall back to the last known addresses, because the API server can work while the Talos API is unreachable.
     addresses = await readAddresses(withinLimit).catch(() => addresses);
-    const greetings = addresses.map((address) => {
-      const server = opened.get(address) ?? open(address);
-      opened.set(address, server);
-      return greet(server, limits, signal);
+    const probes = addresses.map((address) => {
+      const server = serversByAddress.get(address) ?? open(address);
+      serversByAddress.set(address, server);
+      return probeServer(server, limits, signal);
     });
-    return Promise.any(greetings);
+    return Promise.any(probes);
   };
 
   const search = async () => {
-    const ended = new AbortController();
-    const signal = AbortSignal.any([closing.signal, ended.signal]);
+    const remainingProbes = new AbortController();
+    const signal = AbortSignal.any([closing.signal, remainingProbes.signal]);
     try {
-      return await Promise.any([greetAddresses(signal), greet(named, limits, signal)]);
+      return await Promise.any([probeAddresses(signal), probeServer(serverByName, limits, signal)]);
     } catch (error) {
-      found = undefined;
+      cachedSearch = undefined;
       const causes = causesOf(error);
+      // Prefer a rejected certificate, because that error makes `createCallApi` fetch a new kubeconfig.
       throw causes.find(isRefusedCredential) ?? causes[0];
     } finally {
-      ended.abort();
+      remainingProbes.abort();
     }
   };
 
   return {
     find() {
-      found ??= search();
-      return found;
+      cachedSearch ??= search();
+      return cachedSearch;
     },
     forget() {
-      found = undefined;
+      cachedSearch = undefined;
     },
     close() {
       closing.abort();
-      for (const { agent } of opened.values()) agent.destroy();
+      for (const { agent } of serversByAddress.values()) agent.destroy();
     },
   };
 }
 
 /** Resolves once the server responds. Any status counts, because TLS has proved that the server is the cluster's. */
-async function greet(server: Server, limits: RequestLimits, signal: AbortSignal): Promise<Server> {
+async function probeServer(server: Server, limits: RequestLimits, signal: AbortSignal): Promise<Server> {
   await sendRequest({ ...server, agent: server.createUnpooledAgent() }, { path: "/version" }, { limits, signal });
   return server;
 }

@@ -31,7 +31,7 @@ export interface Access {
 export interface Credentials {
   /** Returns the cached kubeconfig and servers. @throws UserError if the kubeconfig can't be fetched or used */
   access(): Promise<Access>;
-  /** Discards the kubeconfig, unless another call has already replaced it. */
+  /** Discards the kubeconfig, unless another call has already replaced it. Pass the very object from `access`. */
   renew(refused: Access): void;
   close(): void;
 }
@@ -40,31 +40,31 @@ const connectionsPerServer = 16;
 
 /** Creates a cache for the kubeconfig, with a connection pool for each API server. */
 export function createCredentials(kubeconfig: () => Promise<string>, options: AccessOptions): Credentials {
-  let current: Promise<Access> | undefined;
-  let latest: Access | undefined;
+  let accessPromise: Promise<Access> | undefined;
+  let loadedAccess: Access | undefined;
 
   const load = async () => {
-    latest = accessOf(await kubeconfig(), options);
-    return latest;
+    loadedAccess = accessOf(await kubeconfig(), options);
+    return loadedAccess;
   };
   const access = () => {
-    current ??= load().catch((error: unknown) => {
+    accessPromise ??= load().catch((error: unknown) => {
       // Don't cache a failure.
-      current = undefined;
+      accessPromise = undefined;
       throw error;
     });
-    return current;
+    return accessPromise;
   };
 
   return {
     access,
     renew(refused) {
-      if (latest !== refused) return;
+      if (loadedAccess !== refused) return;
       dropConnections(refused);
-      latest = undefined;
-      current = undefined;
+      loadedAccess = undefined;
+      accessPromise = undefined;
     },
-    close: () => latest && dropConnections(latest),
+    close: () => loadedAccess && dropConnections(loadedAccess),
   };
 }
 

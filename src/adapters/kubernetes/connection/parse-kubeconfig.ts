@@ -45,9 +45,9 @@ const kubeconfigSchema = z.object({
 export function parseKubeconfig(source: string): Kubeconfig {
   const file = parseFile(source);
   const current = file["current-context"];
-  const context = named(file.contexts, current, "context").context;
-  const { cluster } = named(file.clusters, context.cluster, "cluster");
-  const { user } = named(file.users, context.user, "user");
+  const context = findByName(file.contexts, current, "context").context;
+  const { cluster } = findByName(file.clusters, context.cluster, "cluster");
+  const { user } = findByName(file.users, context.user, "user");
 
   if (cluster["insecure-skip-tls-verify"]) throw invalid("it disables TLS verification");
   if (!URL.canParse(cluster.server) || new URL(cluster.server).protocol !== "https:") {
@@ -93,7 +93,11 @@ function parseFile(source: string): z.infer<typeof kubeconfigSchema> {
   throw invalid(`invalid value at ${paths.join(", ")}`);
 }
 
-function named<Entry extends { readonly name: string }>(entries: readonly Entry[], name: string, kind: string): Entry {
+function findByName<Entry extends { readonly name: string }>(
+  entries: readonly Entry[],
+  name: string,
+  kind: string,
+): Entry {
   const found = entries.find((entry) => entry.name === name);
   if (found === undefined) throw invalid(`its current ${kind} is missing`);
   return found;

@@ -73,11 +73,11 @@ async function sendTo(server: Server, apiRequest: ApiRequest, { limits, signal }
   signal.throwIfAborted();
   const outgoing = openRequest(server, apiRequest);
 
-  const giveUp = (code: string) => () => outgoing.destroy(codedError(code));
-  const stop = giveUp("ABORT_ERR");
-  const deadline = setTimeout(giveUp(callTimeoutCode), limits.callMs);
-  signal.addEventListener("abort", stop, { once: true });
-  limitConnecting(outgoing, limits.connectMs, giveUp(connectTimeoutCode));
+  const failWith = (code: string) => () => outgoing.destroy(codedError(code));
+  const onAbort = failWith("ABORT_ERR");
+  const deadline = setTimeout(failWith(callTimeoutCode), limits.callMs);
+  signal.addEventListener("abort", onAbort, { once: true });
+  limitConnecting(outgoing, limits.connectMs, failWith(connectTimeoutCode));
 
   try {
     const incoming = await new Promise<IncomingMessage>((resolve, reject) => {
@@ -89,7 +89,7 @@ async function sendTo(server: Server, apiRequest: ApiRequest, { limits, signal }
     throw error;
   } finally {
     clearTimeout(deadline);
-    signal.removeEventListener("abort", stop);
+    signal.removeEventListener("abort", onAbort);
   }
 }
 
@@ -112,8 +112,8 @@ function openRequest({ url, agent, headers }: Server, apiRequest: ApiRequest): C
 
 const connectTicks = 10;
 
-/** Calls `giveUp` if connecting takes too long. Time spent waiting for a free socket in the pool doesn't count. */
-function limitConnecting(outgoing: ClientRequest, connectMs: number, giveUp: () => void): void {
+/** Calls `onTimeout` if connecting takes too long. Time spent waiting for a free socket in the pool doesn't count. */
+function limitConnecting(outgoing: ClientRequest, connectMs: number, onTimeout: () => void): void {
   outgoing.once("socket", (socket: Socket) => {
     // Skip a pooled socket. `reusedSocket` can't tell, because it is false if the request was queued for the socket.
     if (!socket.connecting) return;
@@ -123,7 +123,7 @@ function limitConnecting(outgoing: ClientRequest, connectMs: number, giveUp: () 
     let ticks = 0;
     const timer = setInterval(() => {
       ticks += 1;
-      if (ticks === connectTicks) giveUp();
+      if (ticks === connectTicks) onTimeout();
     }, connectMs / connectTicks);
     const stop = () => clearInterval(timer);
     socket.once("secureConnect", stop);

@@ -13,21 +13,22 @@ const logMs = 10_000;
 
 /** Creates the calls for Jobs. */
 export function createJobControl(call: CallApi): JobControl {
-  const about = <Result>(verb: string, { namespace, name }: JobName, work: () => Promise<Result>) =>
+  const attemptOnJob = <Result>(verb: string, { namespace, name }: JobName, work: () => Promise<Result>) =>
     attempt(`${verb} the Job ${namespace}/${name}`, work);
 
   return {
     createJob: (body, abortable) =>
-      about("create", body.metadata, async () => {
+      attemptOnJob("create", body.metadata, async () => {
         // Without strict validation, a misspelled `command` would run the image's default one, and might pass.
         const query = { fieldManager, fieldValidation: "Strict" };
         const request = { method: "POST", path: jobsIn(body.metadata), query, body } as const;
+        // 409: the Job exists already, for example because this request was retried.
         await requestJson(call, request, abortable).catch(onRefusal([409], () => undefined));
       }),
-    readJob: (job, abortable) => about("read", job, () => readJob(call, job, abortable)),
-    readJobLog: (job, options) => about("read the log of", job, () => readLog(call, job, options)),
-    hasJob: (job, abortable) => about("look for", job, () => hasJob(call, job, abortable)),
-    deleteJob: (job, abortable) => about("delete", job, () => deleteJob(call, job, abortable)),
+    readJob: (job, abortable) => attemptOnJob("read", job, () => readJob(call, job, abortable)),
+    readJobLog: (job, options) => attemptOnJob("read the log of", job, () => readLog(call, job, options)),
+    hasJob: (job, abortable) => attemptOnJob("look for", job, () => hasJob(call, job, abortable)),
+    deleteJob: (job, abortable) => attemptOnJob("delete", job, () => deleteJob(call, job, abortable)),
   };
 }
 
@@ -41,31 +42,37 @@ export async function deleteJob(call: CallApi, job: JobName, abortable: Abortabl
 /** Returns the API's path for the Jobs in this Job's namespace. */
 export const jobsIn = ({ namespace }: JobName) => `/apis/batch/v1/namespaces/${encodeURIComponent(namespace)}/jobs`;
 const pathOf = (job: JobName) => `${jobsIn(job)}/${encodeURIComponent(job.name)}`;
-const coreIn = ({ namespace }: JobName) => `/api/v1/namespaces/${encodeURIComponent(namespace)}`;
+const namespacePath = ({ namespace }: JobName) => `/api/v1/namespaces/${encodeURIComponent(namespace)}`;
 
 async function readJob(call: CallApi, job: JobName, abortable: Abortable): Promise<JobState> {
   const found = await requestJson<V1Job>(call, { path: pathOf(job) }, abortable).catch(ignoreNotFound);
   if (found === undefined) return { kind: "gone" };
 
-  const end = found.status?.conditions?.find(
+  const finalCondition = found.status?.conditions?.find(
     ({ type, status }) => status === "True" && (type === "Complete" || type === "Failed"),
   );
-  if (end?.type === "Complete") return { kind: "passed" };
+  if (finalCondition?.type === "Complete") return { kind: "passed" };
 
   const pod = await findNewestPod(call, job, abortable);
-  if (end !== undefined) {
+  if (finalCondition !== undefined) {
     const code = findFailedContainer(pod)?.state?.terminated?.exitCode;
-    return { kind: "failed", reason: code === undefined ? (end.reason ?? "no reason given") : `exit code ${code}` };
+    return {
+      kind: "failed",
+      reason: code === undefined ? (finalCondition.reason ?? "no reason given") : `exit code ${code}`,
+    };
   }
 
-  const hasBegun = pod?.status?.initContainerStatuses?.some(({ state }) => state?.running);
-  if (hasBegun || (pod?.status?.phase ?? "Pending") !== "Pending") return { kind: "running" };
+  const isInitRunning = pod?.status?.initContainerStatuses?.some(({ state }) => state?.running);
+  if (isInitRunning || (pod?.status?.phase ?? "Pending") !== "Pending") return { kind: "running" };
   return { kind: "pending", reason: whyPending(pod) ?? (await findWarning(call, job, pod, abortable)) };
 }
 
-/** Lists a Job's pods by label and owner. Anyone can set the label, but Kubernetes deletes a pod with a missing owner. */
+/**
+ * Lists a Job's pods by label and owner.
+ * Anyone can set the label, but Kubernetes deletes a pod with a missing owner.
+ */
 async function listPods(call: CallApi, job: JobName, abortable: Abortable): Promise<readonly V1Pod[]> {
-  const request = { path: `${coreIn(job)}/pods`, query: { labelSelector: `${jobLabel}=${job.name}` } };
+  const request = { path: `${namespacePath(job)}/pods`, query: { labelSelector: `${jobLabel}=${job.name}` } };
   const pods = await listAll(call, request, (pod: V1Pod) => pod, abortable);
   return pods.filter(({ metadata }) =>
     metadata?.ownerReferences?.some(({ kind, name }) => kind === "Job" && name === job.name),
@@ -98,7 +105,7 @@ function whyPending(pod: V1Pod | undefined): string | undefined {
 async function findWarning(call: CallApi, job: JobName, pod: V1Pod | undefined, abortable: Abortable) {
   const query = { fieldSelector: `involvedObject.name=${pod?.metadata?.name ?? job.name},type=Warning` };
   const describe = ({ reason, message }: CoreV1Event) => `${reason}: ${message}`;
-  return (await listAll(call, { path: `${coreIn(job)}/events`, query }, describe, abortable)).at(-1);
+  return (await listAll(call, { path: `${namespacePath(job)}/events`, query }, describe, abortable)).at(-1);
 }
 
 async function readLog(call: CallApi, job: JobName, { lines, signal }: Abortable & { readonly lines: number }) {
@@ -106,7 +113,7 @@ async function readLog(call: CallApi, job: JobName, { lines, signal }: Abortable
   if (pod === undefined) return [];
 
   const container = expectPresent((findFailedContainer(pod) ?? pod.spec?.containers[0])?.name);
-  const path = `${coreIn(job)}/pods/${encodeURIComponent(expectPresent(pod.metadata?.name))}/log`;
+  const path = `${namespacePath(job)}/pods/${encodeURIComponent(expectPresent(pod.metadata?.name))}/log`;
   const query = { container, tailLines: String(lines) };
   const response = await call({ path, query }, { signal, isFinal: () => true, withinMs: logMs });
   if (response.status >= 300) throw new ApiRefusal(response);

@@ -8,12 +8,13 @@ import { fieldManager, findCollection, requestJson } from "../connection/rest.ts
 import type { ApiRequest } from "../connection/send-request.ts";
 
 /** The field manager that Talos itself uses. See Talos v1.13.9, pkg/machinery/constants/constants.go. */
-const talos = "talos";
+const talosFieldManager = "talos";
 /** The attempts to replace an object. Another client may change the object between our read and our write. */
 const maxTries = 10;
 
 /** Creates the calls that read, preview, write and remove objects of any kind. */
 export function createManifestControl(call: CallApi): ManifestControl {
+  /** Runs `work` on the object's API. Returns undefined if the cluster doesn't know the kind. */
   const withObject = <Result>(verb: string, name: ObjectName, work: Work<Result>, abortable: Abortable) =>
     attempt(`${verb} ${titleOf(name)}`, async () => {
       const api = await findObjectApi(call, name, abortable);
@@ -26,7 +27,7 @@ export function createManifestControl(call: CallApi): ManifestControl {
       const preview = (api: ObjectApi) => previewObject(api, object, applies);
       return (await withObject("compare", nameOf(object), preview, { signal })) ?? "rejected";
     },
-    async applyObject(object, { manager = talos, signal }) {
+    async applyObject(object, { manager = talosFieldManager, signal }) {
       const apply = (api: ObjectApi) => applyObject(api, object, manager).then(describeChange);
       return (await withObject("apply", nameOf(object), apply, { signal })) ?? "unknown-kind";
     },
@@ -78,7 +79,10 @@ async function findObjectApi(call: CallApi, object: ObjectName, abortable: Abort
   return { apiVersion, kind, collection, send };
 }
 
-/** Returns the extra timeout for a body: a minute per 1.2 MB. A busy API server can take 30 s for a CRD of that size. */
+/**
+ * Returns the extra timeout for a body: a minute per 1.2 MB.
+ * A busy API server can take 30 s for a CRD of that size.
+ */
 function extraMsFor(body: object = {}): number {
   return Math.floor(JSON.stringify(body).length / 20_000) * 1000;
 }
@@ -98,13 +102,15 @@ function toManifestObject(found: KubernetesObject, { apiVersion, kind }: ObjectA
 }
 
 /** Returns the object that a dry run of the write produces, or undefined if validation or a webhook rejects it. */
-async function previewObject(api: ObjectApi, object: ManifestObject, applies: boolean) {
+async function previewObject(api: ObjectApi, object: ManifestObject, usesServerSideApply: boolean) {
   const send: ObjectApi["send"] = (request) => {
     if (request.method === "GET") return api.send(request);
     return api.send({ ...request, query: { ...request.query, dryRun: "All" } });
   };
 
-  const writing = applies ? applyObject({ ...api, send }, object, talos) : putObject({ ...api, send }, object);
+  const writing = usesServerSideApply
+    ? applyObject({ ...api, send }, object, talosFieldManager)
+    : putObject({ ...api, send }, object);
   const change = await writing.catch(onRefusal([400, 403, 422], () => undefined));
   return change && toManifestObject(change.after, api);
 }
@@ -129,14 +135,14 @@ async function putObject(api: ObjectApi, object: ManifestObject): Promise<Change
 function createOrReplace(api: ObjectApi, object: ManifestObject, before: ManifestObject | undefined) {
   const query = { fieldManager };
   if (before === undefined) return api.send({ method: "POST", path: api.collection, query, body: object });
-  return api.send({ method: "PUT", query, body: basedOn(object, before) });
+  return api.send({ method: "PUT", query, body: buildReplacement(object, before) });
 }
 
 /**
  * Builds the body of an update, which replaces the whole object.
  * Keeps the annotations and finalizers that controllers added, or the controllers would re-add them after every sync.
  */
-function basedOn({ metadata, ...object }: ManifestObject, before: ManifestObject): object {
+function buildReplacement({ metadata, ...object }: ManifestObject, before: ManifestObject): object {
   const live = before.metadata as V1ObjectMeta; // it comes from the API server
   const kept = Object.entries(live.annotations ?? {}).filter(([key]) => !isFromManifest(key, live));
   const annotations = { ...Object.fromEntries(kept), ...metadata.annotations };
@@ -147,7 +153,7 @@ function basedOn({ metadata, ...object }: ManifestObject, before: ManifestObject
 
 function isFromManifest(annotation: string, { managedFields = [] }: V1ObjectMeta): boolean {
   return managedFields
-    .filter(({ manager = "" }) => [talos, "talosctl", fieldManager].includes(manager))
+    .filter(({ manager = "" }) => [talosFieldManager, "talosctl", fieldManager].includes(manager))
     .some(({ fieldsV1 }) => fieldsV1?.["f:metadata"]?.["f:annotations"]?.[`f:${annotation}`] !== undefined);
 }
 

@@ -20,7 +20,7 @@ export async function startElection(
     if (lease === undefined) return;
 
     // Clock skew is harmless, because candidates count the Lease's duration from when they see the change.
-    const time = now().toISOString().replace("Z", "000Z");
+    const time = now().toISOString().replace("Z", "000Z"); // a Lease's times have six fractional digits
     const patch = mergePatch(path, {
       metadata: { resourceVersion: expectPresent(lease.metadata?.resourceVersion) },
       spec: { holderIdentity: "talos-chatops", acquireTime: time, renewTime: time },

@@ -13,10 +13,11 @@ import { describeOwner, describeTestPod, testContainer } from "./test-pod-manife
 
 /** Creates the calls for test pods. */
 export function createTestPodControl(via: CallVia): TestPodControl {
+  const anyServer = via(undefined);
   return {
     createTestPod: (pod, abortable) => attempt("create a test pod", () => create(via(pod.server), pod, abortable)),
-    readTestPod: (pod, abortable) => attempt("read a test pod", () => read(via(undefined), pod, abortable)),
-    deleteTestPod: (pod, abortable) => attempt("delete a test pod", () => remove(via(undefined), pod, abortable)),
+    readTestPod: (pod, abortable) => attempt("read a test pod", () => read(anyServer, pod, abortable)),
+    deleteTestPod: (pod, abortable) => attempt("delete a test pod", () => remove(anyServer, pod, abortable)),
   };
 }
 
@@ -44,17 +45,18 @@ async function create(call: CallApi, pod: TestPod, { signal }: Abortable): Promi
   }
 }
 
+/** Returns the test's result, or undefined while the pod is still starting or running. */
 async function read(call: CallApi, pod: TestPod, abortable: Abortable): Promise<TestPodResult | undefined> {
   const { status } = await requestJson<V1Pod>(call, { path: `${podsIn(pod)}/${pod.name}` }, abortable);
   // A service mesh may have added a container that never ends.
-  const end = status?.containerStatuses?.find(({ name }) => name === testContainer)?.state?.terminated;
+  const terminated = status?.containerStatuses?.find(({ name }) => name === testContainer)?.state?.terminated;
 
-  if (end?.exitCode === 0) {
-    const lines = end.message?.split("\n") ?? [];
+  if (terminated?.exitCode === 0) {
+    const lines = terminated.message?.split("\n") ?? [];
     return { kind: "ran", passed: pod.checks.filter((check) => lines.includes(check)) };
   }
   if (status?.reason === "OutOfpods") return { kind: "no-room" };
-  if (end !== undefined || status?.phase === "Failed") return { kind: "not-started" };
+  if (terminated !== undefined || status?.phase === "Failed") return { kind: "not-started" };
   return readTrouble(status) === "lacks-image" ? { kind: "lacks-image" } : undefined;
 }
 

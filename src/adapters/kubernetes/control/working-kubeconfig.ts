@@ -30,11 +30,12 @@ export function workingKubeconfig(
         tries.push({ server, error });
       });
 
-      const url = server === servers[0] ? parsed.server : server.url.origin;
+      const isClusterEndpoint = server === servers[0];
+      const url = isClusterEndpoint ? parsed.server : server.url.origin;
       if (response?.status === 200) {
         // Only the kubeconfig gets the IP address, which may be a secret. `server` is displayed, so it keeps the name.
-        const dialled = (await server.locator?.find())?.url.origin ?? url;
-        return { text: withServer(kubeconfig, dialled, proxyUrl), server: url, endpoint: parsed.server };
+        const resolvedUrl = (await server.locator?.find())?.url.origin ?? url;
+        return { text: withServer(kubeconfig, resolvedUrl, proxyUrl), server: url, endpoint: parsed.server };
       }
       if (response) refusal = new ApiRefusal(response);
     }

@@ -30,7 +30,7 @@ export function createLeftovers(call: CallApi, lockNamespace: string): Leftovers
 async function find(call: CallApi, lockNamespace: string, abortable: Abortable): Promise<FoundLeftovers> {
   const labelled = await listLabelled(call, abortable);
   const present = labelled.filter(({ isTerminating }) => !isTerminating).map(({ object }) => object);
-  const isOfLock = ({ kind, namespace, name }: ObjectName) =>
+  const belongsToLock = ({ kind, namespace, name }: ObjectName) =>
     namespace === lockNamespace && [`Lease ${leaseName}`, `ConfigMap ${permitName}`].includes(`${kind} ${name}`);
 
   const namespaces = [];
@@ -40,10 +40,10 @@ async function find(call: CallApi, lockNamespace: string, abortable: Abortable):
 
   const namespace = await read(call, namespacePath(lockNamespace), abortable);
   const checkpoint = await createCheckpointStore(call, lockNamespace).read(abortable);
-  const hasNotes = Object.values(checkpoint).some(Boolean) && !namespace?.metadata?.deletionTimestamp;
+  const hasCheckpoint = Object.values(checkpoint).some(Boolean) && !namespace?.metadata?.deletionTimestamp;
   return {
-    objects: present.filter((object) => object.kind !== "Namespace" && !isOfLock(object)),
-    hasLock: hasNotes || present.some(isOfLock),
+    objects: present.filter((object) => object.kind !== "Namespace" && !belongsToLock(object)),
+    hasLock: hasCheckpoint || present.some(belongsToLock),
     hasLockNamespace: namespace !== undefined,
     namespaces,
     terminating: labelled.filter(({ isTerminating }) => isTerminating).map(({ object }) => object),
@@ -72,7 +72,10 @@ async function removeLock(call: CallApi, namespace: string, abortable: Abortable
   await createCheckpointStore(call, namespace).clear(abortable);
 }
 
-/** Deletes our namespace unless it has foreign objects. Checks again, because the user may have confirmed much later. */
+/**
+ * Deletes our namespace unless it has foreign objects.
+ * Checks again, because the user may have confirmed much later.
+ */
 async function removeNamespace(call: CallApi, name: string, abortable: Abortable): Promise<void> {
   const namespace = await read(call, namespacePath(name), abortable);
   if (namespace === undefined) return;

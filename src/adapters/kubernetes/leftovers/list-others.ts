@@ -27,20 +27,20 @@ export async function listOthers(call: CallApi, namespace: string, abortable: Ab
   );
 
   const objects: KubernetesObject[] = [];
-  const unread: string[] = [];
+  const failedApis: string[] = [];
   for (const version of ["v1", ...versions]) {
     try {
       objects.push(...(await listVersion(call, { version, namespace }, abortable)));
     } catch (error) {
       if (!(error instanceof ApiRefusal)) throw error;
-      unread.push(`unknown objects of ${version} (Kubernetes returned ${error.status})`);
+      failedApis.push(`unknown objects of ${version} (Kubernetes returned ${error.status})`);
     }
   }
 
   const others = objects
     .filter((object) => !isOurs(object, objects))
     .map(({ kind, metadata }) => `${kind} ${metadata?.name}`);
-  return [...[...new Set(others)].filter((title) => !builtIn.includes(title)), ...unread];
+  return [...[...new Set(others)].filter((title) => !builtIn.includes(title)), ...failedApis];
 }
 
 async function listVersion(
@@ -69,6 +69,7 @@ async function listVersion(
 function isOurs(object: KubernetesObject, all: readonly KubernetesObject[]): boolean {
   if (hasOurLabel(object)) return true;
 
+  // Leave out the object itself, so that a cycle of owner references ends.
   const rest = all.filter((other) => other !== object);
   const ownerIds = object.metadata?.ownerReferences?.map(({ uid }) => uid) ?? [];
   return rest.some((owner) => ownerIds.includes(owner.metadata?.uid ?? "") && isOurs(owner, rest));

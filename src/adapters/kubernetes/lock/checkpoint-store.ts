@@ -17,6 +17,7 @@ export const checkpointKeys = {
   /** When `abort` last ran, in ISO 8601. */
   abortedAt: "talos-chatops/aborted-at",
   abortedBy: "talos-chatops/aborted-by",
+  /** This field and the following ones hold signed records. See signed-state.ts. */
   handled: "talos-chatops/handled-merges",
   applied: "talos-chatops/last-applied",
   soak: "talos-chatops/soak",
@@ -45,10 +46,11 @@ export function createCheckpointStore(call: CallApi, namespace: string): Checkpo
   return {
     async read(options) {
       const found = await requestJson<V1Namespace>(call, { path }, options).catch(ignoreNotFound);
-      const notes = found?.metadata?.annotations ?? {};
-      return Object.fromEntries(Object.entries(checkpointKeys).map(([field, key]) => [field, notes[key]]));
+      const annotations = found?.metadata?.annotations ?? {};
+      return Object.fromEntries(Object.entries(checkpointKeys).map(([field, key]) => [field, annotations[key]]));
     },
     async update(fields, options) {
+      // A field that wasn't passed becomes undefined, so JSON leaves it out of the patch.
       const values = new Map(Object.entries(fields));
       const annotations = Object.fromEntries(
         Object.entries(checkpointKeys).map(([field, key]) => [key, values.get(field)]),

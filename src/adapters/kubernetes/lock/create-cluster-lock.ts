@@ -1,4 +1,9 @@
-/** The cluster lock is a Lease. An operation's lock needs a heartbeat, whereas a user's manual lock never expires. */
+/**
+ * The cluster lock is a Lease. An operation's lock needs a heartbeat, whereas a manual (`person`) lock never expires.
+ *
+ * The Lease also holds the journal, the signed record of an operation's progress. A journal is only valid if it matches
+ * the checkpoint (checkpoint-store.ts), and counts as canceled once its permit is revoked (permit-store.ts).
+ */
 
 import { randomUUID } from "node:crypto";
 import type { Abortable } from "../../../health/probes.ts";
@@ -49,6 +54,7 @@ export function createClusterLock(call: CallApi, options: LockOptions): ClusterL
   };
 }
 
+/** Either return `result` without writing, or write `change` to the Lease. */
 type Decision<Result> = { readonly result: Result } | { readonly change: LeaseChange };
 
 type FoundJournal = Pick<HeldLockOptions, "previous" | "permit">;
@@ -98,10 +104,11 @@ class LeaseLock {
 
   async acquire(holder: LockHolder, abortable: Abortable): Promise<HeldLock> {
     const acquisition = randomUUID();
+    // Each attempt overwrites both placeholders, so they end up describing the write that succeeded.
     let acquiredAt = momentOf({ timers: this.#timers, now: this.#now });
     let found: FoundJournal = { previous: undefined, permit: "" };
 
-    const lease = await this.#update<Lease>(abortable, async (current) => {
+    const lease = await this.#updateLease<Lease>(abortable, async (current) => {
       this.#refuseWhenHeld(current, holder, "operation");
       found = await this.#findJournal(current, holder, abortable);
       acquiredAt = momentOf({ timers: this.#timers, now: this.#now });
@@ -124,31 +131,32 @@ class LeaseLock {
   }
 
   async lockFor(holder: LockHolder, reason: string | undefined, abortable: Abortable): Promise<void> {
-    await this.#update(abortable, async (lease) => {
+    await this.#updateLease(abortable, async (lease) => {
       this.#refuseWhenHeld(lease, holder, "person");
-      await this.#readRecords(lease, abortable);
+      await this.#readRecords(lease, abortable); // only for its format check
       return { change: heldByPerson(lease, { holder, reason, at: this.#clock.stamp() }) };
     });
   }
 
   async unlock(abortable: Abortable): Promise<void> {
-    await this.#update<Lease | undefined>(abortable, (lease) => {
+    await this.#updateLease<Lease | undefined>(abortable, (lease) => {
       if (lease?.holder === undefined) return { result: lease };
-      if (this.#isRunning(lease)) throw this.#heldError(lease, lease.holder);
+      if (this.#isOperationRunning(lease)) throw this.#heldError(lease, lease.holder);
       return { change: released(this.#clock.stamp()) };
     });
   }
 
   async requestAbort(by: string, abortable: Abortable): Promise<boolean> {
-    // Learn the server's time first. With a slow local clock, the abort would seem to predate the merge that it
-    // targets.
+    // Learn the server's time first. With a slow local clock, the abort would seem older than the merge it targets.
     await this.#readLease(abortable);
+    // Write the name before revoking: a holder that finds its permit revoked looks up who aborted.
     await this.#checkpoints.update({ abortedAt: this.#clock.stamp().toISOString(), abortedBy: by }, abortable);
     await this.#permits.revokeAny(abortable);
 
+    // The holder only checks its permit when it saves. It sees a request in the Lease at its next heartbeat.
     let isRequested = false;
-    await this.#update<Lease | undefined>(abortable, (lease) => {
-      isRequested = this.#isRunning(lease);
+    await this.#updateLease<Lease | undefined>(abortable, (lease) => {
+      isRequested = this.#isOperationRunning(lease);
       if (!isRequested || lease?.abortedBy !== undefined) return { result: lease };
       return { change: abortRequested(by, this.#now()) };
     });
@@ -156,7 +164,7 @@ class LeaseLock {
   }
 
   /** Reads the Lease and applies the change from `decide`. Starts over if the Lease changed in between. */
-  async #update<Result>(
+  async #updateLease<Result>(
     abortable: Abortable,
     decide: (lease: Lease | undefined) => Decision<Result> | Promise<Decision<Result>>,
   ): Promise<Result | Lease> {
@@ -205,7 +213,8 @@ class LeaseLock {
     const { checkpoint, journal } = await this.#readRecords(lease, abortable);
 
     const record = journal && withPermit(journal, await this.#permits.read(abortable));
-    const hasInvalidJournal = (lease?.journal || checkpoint.failed) && record === undefined ? true : undefined;
+    const expectsJournal = Boolean(lease?.journal || checkpoint.failed);
+    const hasInvalidJournal = expectsJournal && record === undefined ? true : undefined;
     const badChanges = verifyBadChanges(checkpoint, this.#signer);
     const abortedAt = readTime(checkpoint.abortedAt)?.getTime();
     const journalState = { record, hasInvalidJournal, badChanges, abortedAt };
@@ -219,7 +228,7 @@ class LeaseLock {
     return { kind: "operation", holder, since, expired: expiresInMs === 0, expiresInMs, renewedAt, ...journalState };
   }
 
-  #isRunning(lease: Lease | undefined): boolean {
+  #isOperationRunning(lease: Lease | undefined): boolean {
     return lease?.holder !== undefined && lease.person === undefined && this.#clock.untilExpiry(lease) > 0;
   }
 
@@ -227,19 +236,21 @@ class LeaseLock {
    * Throws `lock_held` unless the lock is free, expired or already ours.
    * The same identity is the same run or person, so a later step can take over from an earlier one.
    */
-  #refuseWhenHeld(lease: Lease | undefined, { identity }: LockHolder, as: "operation" | "person"): void {
+  #refuseWhenHeld(lease: Lease | undefined, { identity }: LockHolder, wantedAs: "operation" | "person"): void {
     const holder = lease?.holder;
     if (lease === undefined || holder === undefined) return;
 
     const heldAs = lease.person === undefined ? "operation" : "person";
     const isExpired = heldAs === "operation" && this.#clock.untilExpiry(lease) === 0;
-    const isOurs = heldAs === as && holder.identity === identity;
+    const isOurs = heldAs === wantedAs && holder.identity === identity;
     if (!isExpired && !isOurs) throw this.#heldError(lease, holder);
   }
 
   #heldError(lease: Lease, holder: LockHolder): UserError {
     const who = describeHolder(holder);
-    const since = /^[0-9T:.-]+Z$/.test(lease.since) ? ` since ${lease.since.replace(/\.\d+Z$/, "Z")}` : "";
+    const isIsoTime = /^[0-9T:.-]+Z$/.test(lease.since);
+    const withoutMilliseconds = lease.since.replace(/\.\d+Z$/, "Z");
+    const since = isIsoTime ? ` since ${withoutMilliseconds}` : "";
 
     if (lease.person !== undefined) {
       return new UserError(`The cluster is locked by ${who}${since}`, {

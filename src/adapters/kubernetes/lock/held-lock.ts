@@ -1,4 +1,12 @@
-/** Renews an acquired lock, saves its journal and releases it. */
+/**
+ * Renews an acquired cluster lock, saves its journal and releases it.
+ *
+ * Three Kubernetes objects are involved. No write covers two of them, so the order of the writes matters:
+ * - The Lease is the lock. It also holds the journal, which is the signed record of an operation's progress.
+ * - The checkpoint, on the Namespace, holds the ID of the journal's latest write. Older journals are rejected.
+ * - The permit is the uid of a ConfigMap, and is part of the journal. `abort` revokes the permit by deleting the
+ *   ConfigMap, which cancels the operation.
+ */
 
 import { randomUUID } from "node:crypto";
 import type { HeldLock } from "../../../operations/ports/cluster-lock.ts";
@@ -29,6 +37,7 @@ export interface HeldLockOptions {
   readonly lease: Lease;
   /** When the write that acquired the lock was sent. */
   readonly acquiredAt: Moment;
+  /** The journal that an earlier holder left in the Lease. */
   readonly previous: OperationRecord | undefined;
   /** The holder must stop if this permit is revoked. See permit-store.ts. */
   readonly permit: string;
@@ -40,6 +49,9 @@ export interface Moment {
 }
 
 const maxTries = 10;
+const releaseTimeoutMs = 20_000;
+
+type BuildChange = (renewTime: Date) => LeaseChange;
 
 /**
  * Keeps an acquired lock alive with heartbeats, until it is released or lost.
@@ -47,44 +59,42 @@ const maxTries = 10;
  * @throws UserError `lock_held` if acquiring took so long that the lock may have expired
  */
 export function holdLock(options: HeldLockOptions): HeldLock {
-  const held = new Heartbeat(options);
+  const held = new LockSession(options);
   held.start();
   return {
     lost: held.lost,
     abortRequested: held.abortRequested,
     previous: options.previous,
-    save: (page, { signal }) => held.save(page, signal),
+    save: (record, { signal }) => held.save(record, signal),
     check: () => held.check(),
     release: ({ keep }) => held.release(keep),
   };
 }
 
-class Heartbeat {
+class LockSession {
   readonly #options: HeldLockOptions;
   readonly #lost = new AbortController();
-  readonly #abort = new AbortController();
+  readonly #abortRequested = new AbortController();
   #lease: Lease;
   /** When the last successful write was sent. We can't be sure that we held the lock any later. */
   #confirmedAt: Moment;
   #cancelHeartbeat: () => void = () => undefined;
   #cancelLossTimer: () => void = () => undefined;
-  /** Serializes writes. */
-  #queue: Promise<unknown> = Promise.resolve();
-  #stampMs: number;
+  #writeQueue: Promise<unknown> = Promise.resolve();
+  #lastRenewTimeMs: number;
   #permit: string;
-  /** The id of the operation that the permit is for. */
-  #permitted: string | undefined;
-  /** We are replacing our permit. Stays set after a failure, so that a retry doesn't mistake that for an abort. */
-  #isReplacing = false;
-  #isOver = false;
+  #permittedOperationId: string | undefined;
+  /** Stays set if `#replacePermit` fails, so that the next save doesn't mistake our own revocation for an abort. */
+  #isReplacingPermit = false;
+  #isReleasedOrLost = false;
 
   constructor(options: HeldLockOptions) {
     this.#options = options;
     this.#lease = options.lease;
     this.#confirmedAt = options.acquiredAt;
-    this.#stampMs = options.lease.renewedAt ?? 0;
+    this.#lastRenewTimeMs = options.lease.renewedAt ?? 0;
     this.#permit = options.permit;
-    this.#permitted = options.previous?.id;
+    this.#permittedOperationId = options.previous?.id;
   }
 
   get lost(): AbortSignal {
@@ -92,159 +102,187 @@ class Heartbeat {
   }
 
   get abortRequested(): AbortSignal {
-    return this.#abort.signal;
+    return this.#abortRequested.signal;
   }
 
   start(): void {
     this.#requireHeld();
     this.#adopt(this.#lease);
-    this.#watch();
-    this.#schedule(heartbeatMs);
+    this.#restartLossTimer();
+    this.#scheduleHeartbeat(heartbeatMs);
   }
 
   save(record: OperationRecord, signal: AbortSignal): Promise<void> {
-    return attempt("save the operation's progress", () => this.#inOrder(() => this.#save(record, { signal })));
+    return attempt("save the operation's progress", () => this.#enqueue(() => this.#saveJournal(record, { signal })));
   }
 
   check(): void {
     this.#requireHeld();
   }
 
-  async release(keep: OperationRecord | undefined): Promise<void> {
-    if (this.#isOver) return;
+  async release(recordToKeep: OperationRecord | undefined): Promise<void> {
+    if (this.#isReleasedOrLost) return;
     this.#cancelHeartbeat();
 
     const options = { signal: this.lost, withinMs: releaseTimeoutMs };
     const saveAndRelease = async () => {
-      await this.#save(keep, options);
-      if (hasEnded(keep)) await this.#options.permits.revoke(this.#permit, options);
-      await this.#write(() => released(), options, true);
+      await this.#saveJournal(recordToKeep, options);
+      // Revoke while we hold the lock. The next holder would take over this permit, and see its revocation as an abort.
+      if (hasEnded(recordToKeep)) await this.#options.permits.revoke(this.#permit, options);
+      await this.#writeLease(() => released(), { ...options, isRelease: true });
     };
 
     try {
-      await attempt("release the lock", () => this.#inOrder(saveAndRelease));
+      await attempt("release the lock", () => this.#enqueue(saveAndRelease));
     } catch (error) {
+      // A lost lock is no longer ours to release.
       if (!this.lost.aborted) throw error;
     } finally {
-      this.#end();
+      this.#close();
     }
   }
 
-  #schedule(delayMs: number): void {
-    if (!this.#isOver) this.#cancelHeartbeat = this.#options.timers.after(delayMs, () => void this.#beat());
+  #scheduleHeartbeat(delayMs: number): void {
+    if (!this.#isReleasedOrLost)
+      this.#cancelHeartbeat = this.#options.timers.after(delayMs, () => void this.#sendHeartbeat());
   }
 
-  async #beat(): Promise<void> {
+  async #sendHeartbeat(): Promise<void> {
     try {
       const signal = new AbortController().signal;
-      await this.#inOrder(() => this.#write(renewed, { signal, withinMs: heartbeatTimeoutMs }));
-      this.#schedule(heartbeatMs);
+      await this.#enqueue(() => this.#writeLease(renewed, { signal, withinMs: heartbeatTimeoutMs }));
+      this.#scheduleHeartbeat(heartbeatMs);
     } catch {
-      // If no retry succeeds in time, the timer in #watch marks the lock as lost.
-      this.#schedule(retryMs);
+      // If no retry succeeds in time, the loss timer fires.
+      this.#scheduleHeartbeat(retryMs);
     }
   }
 
   /** Marks the lock as lost unless it is renewed in time. */
-  #watch(): void {
+  #restartLossTimer(): void {
     const { timers } = this.#options;
     this.#cancelLossTimer();
     const remainingMs = Math.max(0, loseAfterMs - (timers.elapsedMs() - this.#confirmedAt.elapsedMs));
-    this.#cancelLossTimer = timers.after(remainingMs, () => this.#lose(notRenewed()));
+    this.#cancelLossTimer = timers.after(remainingMs, () => this.#markLost(notRenewedError()));
   }
 
-  #inOrder(write: () => Promise<void>): Promise<void> {
-    const writing = this.#queue.then(write);
-    this.#queue = writing.catch(() => undefined);
+  /** Runs `write` after all earlier writes. Every write must be queued: it builds on the result of the one before. */
+  #enqueue(write: () => Promise<void>): Promise<void> {
+    const writing = this.#writeQueue.then(write);
+    this.#writeQueue = writing.catch(() => undefined);
     return writing;
   }
 
-  /** Replaces or removes the journal. Then advances the checkpoint, which invalidates all earlier journals. */
-  async #save(record: OperationRecord | undefined, given: CallOptions): Promise<void> {
+  /**
+   * Replaces the journal, or removes it if `record` is undefined.
+   *
+   * The process can die between any two writes, and the stored journal must stay valid. `verifyJournal` accepts a
+   * journal if the checkpoint has its `writeId` or its `previousWriteId`. So, with the checkpoint at A:
+   * 1. Write the journal `{ previousWriteId: A, writeId: B }` to the Lease. It is valid through A.
+   * 2. Set the checkpoint to B. The journal is now valid through B, and all earlier journals are invalid.
+   *
+   * In the opposite order, a crash would leave the checkpoint at B, and a journal that doesn't mention B.
+   */
+  async #saveJournal(record: OperationRecord | undefined, callOptions: CallOptions): Promise<void> {
     const { checkpoints, permits, signer } = this.#options;
-    const options = { ...given, signal: AbortSignal.any([given.signal, this.lost]) };
+    const options = { ...callOptions, signal: AbortSignal.any([callOptions.signal, this.lost]) };
     this.#requireHeld();
 
-    const isRevoked = !this.#isReplacing && (await permits.read(options)) !== this.#permit;
+    // Read the permit first. `abort` writes `abortedBy` before it revokes the permit, so the name is then up to date.
+    const isRevoked = !this.#isReplacingPermit && (await permits.read(options)) !== this.#permit;
     const checkpoint = await checkpoints.read(options);
-    if (isRevoked) this.#abort.abort(describeHolder({ name: checkpoint.abortedBy ?? "" }));
-    else if (record && record.id !== this.#permitted) await this.#replacePermit(record.id, options);
+    if (isRevoked) {
+      // Still save the progress, but with the revoked permit. A new permit would undo the abort.
+      this.#abortRequested.abort(describeHolder({ name: checkpoint.abortedBy ?? "" }));
+    } else if (record && record.id !== this.#permittedOperationId) {
+      await this.#replacePermit(record.id, options);
+    }
 
     const position = {
       writeId: randomUUID(),
       previousWriteId: checkpoint.writeId ?? randomUUID(),
       permit: this.#permit,
     };
+    // Before the cluster's first journal, the checkpoint has no ID that step 1 could refer to.
     if (checkpoint.writeId === undefined) await checkpoints.update({ writeId: position.previousWriteId }, options);
-    await this.#write((at) => saved(at, record && signJournal(record, position, signer)), options);
+    await this.#writeLease((at) => saved(at, record && signJournal(record, position, signer)), options);
 
+    // Checkpoint writes have no conflict check. After losing the lock, we would invalidate the new holder's journal.
     this.#requireHeld();
-    const failed = record && stateOf(record) === "failed" ? record.id : null;
-    await checkpoints.update({ writeId: position.writeId, failed }, options);
+    const failedOperationId = record && stateOf(record) === "failed" ? record.id : null; // null clears the field
+    await checkpoints.update({ writeId: position.writeId, failed: failedOperationId }, options);
   }
 
   /** Gives a new operation its own permit, so that a restored copy of the previous journal can't be resumed. */
-  async #replacePermit(operation: string, options: CallOptions): Promise<void> {
+  async #replacePermit(operationId: string, options: CallOptions): Promise<void> {
     const { permits } = this.#options;
-    this.#isReplacing = true;
+    this.#isReplacingPermit = true;
+    // Revoke first, because `obtain` returns the current permit if there is one.
     await permits.revoke(this.#permit, options);
     this.#permit = await permits.obtain(options);
-    this.#isReplacing = false;
-    this.#permitted = operation;
+    this.#isReplacingPermit = false;
+    this.#permittedOperationId = operationId;
   }
 
   /** Writes a change to the Lease. After a conflict, it tries again only if the lock is still ours. */
-  async #write(change: Change, { signal, ...options }: CallOptions, isRelease = false): Promise<void> {
+  async #writeLease(
+    buildChange: BuildChange,
+    { signal, isRelease = false, ...options }: CallOptions & { readonly isRelease?: boolean },
+  ): Promise<void> {
     const { store, clock } = this.#options;
     const callOptions = { ...options, signal: AbortSignal.any([signal, this.lost]) };
 
     for (let tries = 0; tries < maxTries; tries++) {
       this.#requireHeld();
       const sentAt = momentOf(this.#options);
-      const stamp = this.#nextStamp();
-      const written = await store.change(this.#lease, change(stamp), callOptions);
-      if (written !== "conflict") return this.#renewed(written, sentAt);
+      const renewTime = this.#nextRenewTime();
+      const written = await store.change(this.#lease, buildChange(renewTime), callOptions);
+      if (written !== "conflict") return this.#recordRenewal(written, sentAt);
 
+      // Either someone else changed the Lease, or our write succeeded, lost its response and was sent again.
       const { lease, date } = await store.read(callOptions);
       clock.learn(date);
-      // The conflict may come from our own first attempt, if only its response was lost.
-      if (isRelease && lease?.holder === undefined) return;
-      this.#expectOurs(lease);
-      if (lease?.renewedAt === stamp.getTime()) return this.#renewed(this.#lease, sentAt);
+
+      // Check this before the ownership, because a released Lease is no longer ours.
+      const isAlreadyReleased = isRelease && lease?.holder === undefined;
+      if (isAlreadyReleased) return;
+
+      this.#adoptIfStillOurs(lease);
+      const isOurOwnWrite = lease?.renewedAt === renewTime.getTime();
+      if (isOurOwnWrite) return this.#recordRenewal(this.#lease, sentAt);
     }
 
-    throw this.#lose(notRenewed());
+    throw this.#markLost(notRenewedError());
   }
 
-  /**
-   * Returns the next heartbeat time.
-   * Timestamps are unique, so that we recognize our own write after a lost response.
-   */
-  #nextStamp(): Date {
-    this.#stampMs = Math.max(this.#stampMs + 1, this.#options.clock.stamp().getTime());
-    return new Date(this.#stampMs);
+  /** Returns a strictly increasing time, so that `#writeLease` recognizes its own write after a lost response. */
+  #nextRenewTime(): Date {
+    this.#lastRenewTimeMs = Math.max(this.#lastRenewTimeMs + 1, this.#options.clock.stamp().getTime());
+    return new Date(this.#lastRenewTimeMs);
   }
 
-  #renewed(lease: Lease, sentAt: Moment): void {
+  #recordRenewal(lease: Lease, sentAt: Moment): void {
     this.#confirmedAt = sentAt;
     this.#adopt(lease);
-    if (!this.#isOver) this.#watch();
+    if (!this.#isReleasedOrLost) this.#restartLossTimer();
   }
 
   /**
    * Adopts the Lease if we still hold it. Otherwise marks the lock as lost, and throws.
    * The identity is compared too, because another program would take the Lease without changing the acquisition ID.
    */
-  #expectOurs(lease: Lease | undefined): void {
+  #adoptIfStillOurs(lease: Lease | undefined): void {
     const isOurs =
       lease?.acquisition === this.#lease.acquisition && lease?.holder?.identity === this.#lease.holder?.identity;
-    if (lease === undefined || !isOurs) throw this.#lose(takenOver(lease));
+    if (lease === undefined || !isOurs) throw this.#markLost(takenOverError(lease));
     this.#adopt(lease);
   }
 
+  /** Makes this version of the Lease the base of the next write, and passes on an abort request that it carries. */
   #adopt(lease: Lease): void {
     this.#lease = lease;
-    if (lease.abortedBy !== undefined && !this.#abort.signal.aborted) this.#abort.abort(lease.abortedBy);
+    if (lease.abortedBy !== undefined && !this.#abortRequested.signal.aborted)
+      this.#abortRequested.abort(lease.abortedBy);
   }
 
   /**
@@ -253,45 +291,42 @@ class Heartbeat {
    */
   #requireHeld(): void {
     this.lost.throwIfAborted();
-    if (this.#isOver) throw notHeld();
+    if (this.#isReleasedOrLost) throw releasedError();
 
     const { elapsedMs, wallMs } = momentOf(this.#options);
     const sinceMs = Math.max(elapsedMs - this.#confirmedAt.elapsedMs, wallMs - this.#confirmedAt.wallMs);
-    if (sinceMs >= loseAfterMs) throw this.#lose(notRenewed());
+    if (sinceMs >= loseAfterMs) throw this.#markLost(notRenewedError());
   }
 
-  #lose(error: UserError): UserError {
-    this.#end();
+  #markLost(error: UserError): UserError {
+    this.#close();
     this.#lost.abort(error);
     return error;
   }
 
-  #end(): void {
-    this.#isOver = true;
+  #close(): void {
+    this.#isReleasedOrLost = true;
     this.#cancelHeartbeat();
     this.#cancelLossTimer();
   }
 }
-
-type Change = (at: Date) => LeaseChange;
-const releaseTimeoutMs = 20_000;
 
 /** Reads the monotonic clock and the wall clock. */
 export function momentOf({ timers, now }: Pick<HeldLockOptions, "timers" | "now">): Moment {
   return { elapsedMs: timers.elapsedMs(), wallMs: now().getTime() };
 }
 
-const notRenewed = (): UserError =>
+const notRenewedError = (): UserError =>
   new UserError(`Lost the cluster lock: it could not be renewed for ${loseAfterMs / 1000} s`, {
     code: "lock_held",
     hint: "Check the cluster with `status`, then resume with `continue`.",
   });
 
-function takenOver(lease: Lease | undefined): UserError {
+function takenOverError(lease: Lease | undefined): UserError {
   const reason = lease?.holder === undefined ? "it was removed" : `${describeHolder(lease.holder)} acquired it`;
   const hint = "Find out who else is working on the cluster before you resume.";
   return new UserError(`Lost the cluster lock: ${reason}`, { code: "lock_held", hint });
 }
 
-const notHeld = (): UserError =>
+const releasedError = (): UserError =>
   new UserError("Cannot save the operation's progress: the lock was released", { code: "lock_held" });

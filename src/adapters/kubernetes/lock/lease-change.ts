@@ -3,11 +3,10 @@
 import type { V1LeaseSpec } from "@kubernetes/client-node";
 import type { LockHolder } from "../../../operations/ports/cluster-lock.ts";
 import { toVersionedJson } from "../../../shared/stored-format.ts";
-import { annotations, type Lease, leaseSeconds, type SignedJournal } from "./lease.ts";
+import { type Lease, leaseAnnotationKeys, leaseSeconds, type SignedJournal } from "./lease.ts";
 
-/** A patch for the Lease's annotations (`notes`) and spec. */
 export interface LeaseChange {
-  readonly notes: Readonly<Record<string, string | null>>;
+  readonly annotations: Readonly<Record<string, string | null>>;
   readonly spec: { readonly [Field in keyof V1LeaseSpec]?: string | number | null };
 }
 
@@ -19,16 +18,16 @@ export function acquired(
   lease: Lease | undefined,
   { holder, acquisition, at }: { readonly holder: LockHolder; readonly acquisition: string; readonly at: Date },
 ): LeaseChange {
-  const notes: Record<string, string | null> = {
-    [annotations.holder]: toVersionedJson("lock annotation", holder),
-    [annotations.acquisition]: acquisition,
-    [annotations.person]: null,
+  const annotations: Record<string, string | null> = {
+    [leaseAnnotationKeys.holder]: toVersionedJson("lock annotation", holder),
+    [leaseAnnotationKeys.acquisition]: acquisition,
+    [leaseAnnotationKeys.person]: null,
   };
   const isSameHolder = lease?.holder?.identity === holder.identity;
-  if (!isSameHolder) notes[annotations.abort] = null;
+  if (!isSameHolder) annotations[leaseAnnotationKeys.abort] = null;
 
   return {
-    notes,
+    annotations,
     spec: {
       holderIdentity: holder.identity,
       leaseDurationSeconds: leaseSeconds,
@@ -41,13 +40,16 @@ export function acquired(
 
 /** Returns the change for a heartbeat. */
 export function renewed(at: Date): LeaseChange {
-  return { notes: {}, spec: { renewTime: microTime(at) } };
+  return { annotations: {}, spec: { renewTime: microTime(at) } };
 }
 
 /** Returns the change for a heartbeat that also replaces or removes the journal. */
 export function saved(at: Date, journal: SignedJournal | undefined): LeaseChange {
-  const notes = { [annotations.record]: journal?.record ?? null, [annotations.signature]: journal?.signature ?? null };
-  return { ...renewed(at), notes };
+  const annotations = {
+    [leaseAnnotationKeys.record]: journal?.record ?? null,
+    [leaseAnnotationKeys.signature]: journal?.signature ?? null,
+  };
+  return { ...renewed(at), annotations };
 }
 
 /** Returns the change for a user's manual lock, which has no heartbeat and doesn't expire. */
@@ -56,11 +58,11 @@ export function heldByPerson(
   { holder, reason, at }: { readonly holder: LockHolder; readonly reason: string | undefined; readonly at: Date },
 ): LeaseChange {
   return {
-    notes: {
-      [annotations.holder]: toVersionedJson("lock annotation", holder),
-      [annotations.acquisition]: null,
-      [annotations.person]: toVersionedJson("lock annotation", { reason }),
-      [annotations.abort]: null,
+    annotations: {
+      [leaseAnnotationKeys.holder]: toVersionedJson("lock annotation", holder),
+      [leaseAnnotationKeys.acquisition]: null,
+      [leaseAnnotationKeys.person]: toVersionedJson("lock annotation", { reason }),
+      [leaseAnnotationKeys.abort]: null,
     },
     spec: {
       holderIdentity: holder.identity,
@@ -74,20 +76,23 @@ export function heldByPerson(
 
 /** Returns the change that frees the lock. Keeps the journal. */
 export function released(unlockedAt?: Date): LeaseChange {
-  const notes: Record<string, string | null> = {
-    [annotations.holder]: null,
-    [annotations.acquisition]: null,
-    [annotations.person]: null,
-    [annotations.abort]: null,
+  const annotations: Record<string, string | null> = {
+    [leaseAnnotationKeys.holder]: null,
+    [leaseAnnotationKeys.acquisition]: null,
+    [leaseAnnotationKeys.person]: null,
+    [leaseAnnotationKeys.abort]: null,
   };
 
   const renewTime = unlockedAt ? microTime(unlockedAt) : null;
-  return { notes, spec: { holderIdentity: null, leaseDurationSeconds: null, acquireTime: null, renewTime } };
+  return { annotations, spec: { holderIdentity: null, leaseDurationSeconds: null, acquireTime: null, renewTime } };
 }
 
 /** Returns the change that asks the holder to stop. */
 export function abortRequested(by: string, at: Date): LeaseChange {
-  return { notes: { [annotations.abort]: toVersionedJson("lock annotation", { by, at: at.toISOString() }) }, spec: {} };
+  return {
+    annotations: { [leaseAnnotationKeys.abort]: toVersionedJson("lock annotation", { by, at: at.toISOString() }) },
+    spec: {},
+  };
 }
 
 /** Formats a time for the Lease. The API server requires exactly six fractional digits. */

@@ -22,7 +22,7 @@ export class LeaseClock {
   readonly #timers: Timers;
   /** The server's clock minus our monotonic clock, at the last response. */
   #serverOffsetMs: number | undefined;
-  #seen: { readonly heartbeat: string; readonly atMs: number } | undefined;
+  #lastChange: { readonly heartbeat: string; readonly atMs: number } | undefined;
 
   constructor(now: () => Date, timers: Timers) {
     this.#now = now;
@@ -39,28 +39,28 @@ export class LeaseClock {
    * Uses the clock that is ahead, so that a slow clock can't make the heartbeat look old.
    */
   stamp(): Date {
-    return new Date(Math.max(...this.#readings()));
+    return new Date(Math.max(...this.#localAndServerTimes()));
   }
 
   /** Returns the milliseconds until the Lease expires, or 0 if it has expired. */
   untilExpiry(lease: Lease): number {
     const durationMs = lease.durationSeconds * 1000;
-    const unchangedFor = this.#unchangedForMs(lease);
-    const byWatching = durationMs - unchangedFor;
-    if (lease.renewedAt === undefined) return Math.max(0, byWatching);
+    const remainingByObservation = durationMs - this.#unchangedForMs(lease);
+    if (lease.renewedAt === undefined) return Math.max(0, remainingByObservation);
 
-    const age = Math.min(...this.#readings()) - lease.renewedAt;
-    return Math.max(0, Math.min(byWatching, durationMs + skewMs - age));
+    const heartbeatAgeMs = Math.min(...this.#localAndServerTimes()) - lease.renewedAt;
+    const remainingByTimestamp = durationMs + skewMs - heartbeatAgeMs;
+    return Math.max(0, Math.min(remainingByObservation, remainingByTimestamp));
   }
 
   #unchangedForMs({ renewedAt, acquisition, holder }: Lease): number {
     const heartbeat = JSON.stringify([renewedAt, acquisition, holder?.identity]);
     const atMs = this.#timers.elapsedMs();
-    if (this.#seen?.heartbeat !== heartbeat) this.#seen = { heartbeat, atMs };
-    return atMs - this.#seen.atMs;
+    if (this.#lastChange?.heartbeat !== heartbeat) this.#lastChange = { heartbeat, atMs };
+    return atMs - this.#lastChange.atMs;
   }
 
-  #readings(): readonly number[] {
+  #localAndServerTimes(): readonly number[] {
     const localMs = this.#now().getTime();
     if (this.#serverOffsetMs === undefined) return [localMs];
     return [localMs, this.#serverOffsetMs + this.#timers.elapsedMs()];
@@ -68,7 +68,6 @@ export class LeaseClock {
 }
 
 export const heartbeatMs = 10_000;
-/** The delay before retrying a failed heartbeat. */
 export const retryMs = 4_000;
 /** The timeout for one heartbeat, including failover to other servers. */
 export const heartbeatTimeoutMs = 12_000;

@@ -24,11 +24,11 @@ export function createLeaseStore(call: CallApi, namespace: string): LeaseStore {
   const collection = `/apis/coordination.k8s.io/v1/namespaces/${encodeURIComponent(namespace)}/leases`;
   const path = `${collection}/${leaseName}`;
 
-  const toRequest = (lease: Lease | undefined, { notes, spec }: LeaseChange): ApiRequest => {
+  const toRequest = (lease: Lease | undefined, { annotations, spec }: LeaseChange): ApiRequest => {
     if (lease === undefined) {
-      return { method: "POST", path: collection, query: { fieldManager }, body: newLease({ notes, spec }) };
+      return { method: "POST", path: collection, query: { fieldManager }, body: newLease({ annotations, spec }) };
     }
-    return mergePatch(path, { metadata: { resourceVersion: lease.resourceVersion, annotations: notes }, spec });
+    return mergePatch(path, { metadata: { resourceVersion: lease.resourceVersion, annotations }, spec });
   };
 
   return {
@@ -49,18 +49,18 @@ export function createLeaseStore(call: CallApi, namespace: string): LeaseStore {
   };
 }
 
-const newLease = ({ notes, spec }: LeaseChange): object => ({
+const newLease = ({ annotations, spec }: LeaseChange): object => ({
   apiVersion: "coordination.k8s.io/v1",
   kind: "Lease",
-  metadata: { name: leaseName, labels: managedBy, annotations: withoutNull(notes) },
+  metadata: { name: leaseName, labels: managedBy, annotations: withoutNull(annotations) },
   spec: withoutNull(spec),
 });
 
 const withoutNull = (fields: object): object =>
   Object.fromEntries(Object.entries(fields).filter(([, value]) => value !== null));
 
-function refuseTooLong({ notes }: LeaseChange): void {
-  const bytes = Object.values(notes).reduce((sum, value) => sum + Buffer.byteLength(value ?? ""), 0);
+function refuseTooLong({ annotations }: LeaseChange): void {
+  const bytes = Object.values(annotations).reduce((sum, value) => sum + Buffer.byteLength(value ?? ""), 0);
   if (bytes <= maxJournalBytes) return;
   throw refused(
     `the operation's progress has ${bytes} bytes, but the limit is ${maxJournalBytes}`,

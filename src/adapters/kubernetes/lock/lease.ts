@@ -9,7 +9,7 @@ import { expectPresent } from "../connection/api-failure.ts";
 export const leaseName = "talos-chatops";
 
 /** The annotations for state that a Lease has no fields for. */
-export const annotations = {
+export const leaseAnnotationKeys = {
   holder: "talos-chatops/holder",
   /** Unique for each acquisition. Distinguishes two holders with the same identity. */
   acquisition: "talos-chatops/acquisition",
@@ -55,24 +55,24 @@ export const abortSchema = z.object({ by: z.string() });
 
 /** Reads the lock's state from a Kubernetes Lease. Invalid annotations are ignored, and the journal isn't verified. */
 export function readLease({ metadata = {}, spec }: V1Lease): Lease {
-  const notes = metadata.annotations ?? {};
+  const annotations = metadata.annotations ?? {};
   const identity = spec?.holderIdentity ?? "";
   const renewedAt = readTime(spec?.renewTime);
-  const person = readAnnotation(notes[annotations.person], personSchema);
-  const abort = readAnnotation(notes[annotations.abort], abortSchema);
-  const record = notes[annotations.record];
-  const holder = readAnnotation(notes[annotations.holder], holderSchema);
+  const person = readAnnotation(annotations[leaseAnnotationKeys.person], personSchema);
+  const abort = readAnnotation(annotations[leaseAnnotationKeys.abort], abortSchema);
+  const record = annotations[leaseAnnotationKeys.record];
+  const holder = readAnnotation(annotations[leaseAnnotationKeys.holder], holderSchema);
 
   return {
     resourceVersion: expectPresent(metadata.resourceVersion),
     holder: identity === "" ? undefined : holderOf(identity, holder),
-    acquisition: notes[annotations.acquisition],
+    acquisition: annotations[leaseAnnotationKeys.acquisition],
     since: readTime(spec?.acquireTime)?.toISOString() ?? "",
     renewedAt: renewedAt?.getTime(),
     durationSeconds: Math.min(spec?.leaseDurationSeconds ?? leaseSeconds, maxLeaseSeconds),
     transitions: spec?.leaseTransitions ?? 0,
     person: person && withoutUndefined(person),
-    journal: record === undefined ? undefined : { record, signature: notes[annotations.signature] ?? "" },
+    journal: record === undefined ? undefined : { record, signature: annotations[leaseAnnotationKeys.signature] ?? "" },
     abortedBy: abort && describeHolder({ name: abort.by }),
   };
 }
@@ -84,9 +84,9 @@ export function readTime(time: Date | string | undefined): Date | undefined {
 }
 
 /** Returns the holder. The annotation counts only if it matches the holder identity. */
-function holderOf(identity: string, note: LockHolder | undefined): LockHolder {
-  if (note?.identity !== identity) return { name: describeHolder({ name: identity }), identity };
-  return { ...note, name: describeHolder(note) };
+function holderOf(identity: string, annotated: LockHolder | undefined): LockHolder {
+  if (annotated?.identity !== identity) return { name: describeHolder({ name: identity }), identity };
+  return { ...annotated, name: describeHolder(annotated) };
 }
 
 function withoutUndefined({ reason }: z.infer<typeof personSchema>): { readonly reason?: string } {

@@ -10,7 +10,10 @@ import { formatVersions, requireKnownFormat } from "../../../shared/stored-forma
 import type { Checkpoint } from "./checkpoint-store.ts";
 import { readAnnotation, type SignedJournal } from "./lease.ts";
 
-/** Ties a journal to the checkpoint and the permit, so that an old journal can't be replayed. */
+/**
+ * Prevents the replay of an old journal, by tying it to two values that are stored outside the Lease: the checkpoint's
+ * write ID (checkpoint-store.ts), and the permit, which `abort` revokes (permit-store.ts).
+ */
 interface Position {
   /** A random ID for each write of the journal. */
   readonly writeId: string;
@@ -24,7 +27,9 @@ export interface VerifiedJournal extends Position {
   readonly record: OperationRecord;
 }
 
-/** Every format version must keep this envelope, so that an older release can tell a newer journal from a forged one. */
+/**
+ * Every format version must keep this envelope, so that an older release can tell a newer journal from a forged one.
+ */
 export const signatureSchema = z.object({
   formatVersion: z.int(),
   /** Unix milliseconds. The certificate must be valid at this time. */
@@ -67,6 +72,7 @@ export function verifyJournal(
   // Also accept the previous ID, because the process can die between writing the Lease and the checkpoint.
   const isCurrent = checkpoint.writeId === position.writeId || checkpoint.writeId === position.previousWriteId;
   if (!isCurrent || !signer.verify(statementOf(journal.record, envelope), signature)) return undefined;
+  // Check the format after the signature, so that a forged version number can't block every command.
   requireKnownFormat("journal", formatVersion, "in the lock's Lease");
 
   const packed = readAnnotation(journal.record, packedSchema);

@@ -53,11 +53,11 @@ function pack(applied: MergeState["applied"]): string {
 
 /** Reads the merge state, leaving out each field that lacks a valid signature. */
 export function verifyMergeState(checkpoint: Checkpoint, signer: ClusterSigner): MergeState {
-  const packed = verify(checkpoint, "applied", signer);
+  const packed = readVerifiedText(checkpoint, "applied", signer);
   return {
     applied: readAnnotation(packed && unpackJournal(packed), lastAppliedSchema),
-    handled: readAnnotation(verify(checkpoint, "handled", signer), handledSchema),
-    soak: readAnnotation(verify(checkpoint, "soak", signer), soakSchema),
+    handled: readAnnotation(readVerifiedText(checkpoint, "handled", signer), handledSchema),
+    soak: readAnnotation(readVerifiedText(checkpoint, "soak", signer), soakSchema),
   };
 }
 
@@ -68,7 +68,7 @@ export function signBadChanges(changes: readonly BadChange[], at: number, signer
 
 /** Reads the faulty changes. Returns undefined if there are none or the signature is invalid. */
 export function verifyBadChanges(checkpoint: Checkpoint, signer: ClusterSigner): readonly BadChange[] | undefined {
-  return readAnnotation(verify(checkpoint, "badChanges", signer), badChangesSchema);
+  return readAnnotation(readVerifiedText(checkpoint, "badChanges", signer), badChangesSchema);
 }
 
 function sign(value: object | string, purpose: Statement["purpose"], at: number, signer: ClusterSigner): string {
@@ -84,11 +84,12 @@ const signedFields = ["applied", "handled", "soak", "badChanges"] as const;
 export function requireKnownRecords(checkpoint: Checkpoint, signer: ClusterSigner): void {
   for (const name of signedFields) {
     const claimsNewer = findNewerVersion("checkpoint record", checkpoint[name] ?? "{}") !== undefined;
-    if (claimsNewer) verify(checkpoint, name, signer);
+    if (claimsNewer) readVerifiedText(checkpoint, name, signer);
   }
 }
 
-function verify(checkpoint: Checkpoint, name: (typeof signedFields)[number], signer: ClusterSigner) {
+/** Returns a field's text if its signature is valid. Throws `format_newer` for an authentic field in a newer format. */
+function readVerifiedText(checkpoint: Checkpoint, name: (typeof signedFields)[number], signer: ClusterSigner) {
   const signed = readAnnotation(checkpoint[name], signedSchema);
   if (signed === undefined) return undefined;
 

@@ -16,13 +16,14 @@ export type ServerProbe = Pick<KubernetesProbe, "isServing" | "reachesEndpoint" 
 
 /** Creates the checks of a node's own API server, and of the cluster's endpoint. */
 export function createServerProbe(credentials: Credentials, limits: RequestLimits): ServerProbe {
-  const ask = (choose: Choice, request: ApiRequest, abortable: Abortable) =>
-    orSilence(createCallApi(withNewConnections(credentials, choose), limits)(request, abortable));
+  const tryRequest = (choose: ServerFilter, request: ApiRequest, abortable: Abortable) =>
+    ignoreApiFailure(createCallApi(withNewConnections(credentials, choose), limits)(request, abortable));
 
   return {
-    isServing: async ({ address }, abortable) => (await ask(at(address), probeRequest, abortable))?.status === 200,
+    isServing: async ({ address }, abortable) =>
+      (await tryRequest(serverAt(address), probeRequest, abortable))?.status === 200,
     reachesEndpoint: async (abortable) => {
-      const call = createCallApi(withNewConnections(credentials, endpoint), limits);
+      const call = createCallApi(withNewConnections(credentials, clusterEndpoint), limits);
       try {
         return (await call(probeRequest, abortable)).status === 200;
       } catch (error) {
@@ -32,7 +33,7 @@ export function createServerProbe(credentials: Credentials, limits: RequestLimit
     },
     admits: async ({ address }, { user, group, path }, abortable) => {
       const headers = { "impersonate-user": user, ...(group && { "impersonate-group": group }) };
-      const response = await ask(at(address), { path, query: { limit: "1" }, headers }, abortable);
+      const response = await tryRequest(serverAt(address), { path, query: { limit: "1" }, headers }, abortable);
       return response && isAdmitted(response);
     },
   };
@@ -42,14 +43,16 @@ export function createServerProbe(credentials: Credentials, limits: RequestLimit
 export type CallVia = (server: Node | undefined) => CallApi;
 
 export function createCallVia(anyServer: CallApi, credentials: Credentials, limits: RequestLimits): CallVia {
-  return (server) => (server ? createCallApi(withNewConnections(credentials, at(server.address)), limits) : anyServer);
+  return (server) =>
+    server ? createCallApi(withNewConnections(credentials, serverAt(server.address)), limits) : anyServer;
 }
 
-type Choice = (servers: readonly Server[]) => readonly Server[];
+type ServerFilter = (servers: readonly Server[]) => readonly Server[];
 
-const endpoint: Choice = (servers) => servers.slice(0, 1);
+/** Selects the kubeconfig's own server, which is always the first. */
+const clusterEndpoint: ServerFilter = (servers) => servers.slice(0, 1);
 
-function at(address: string): Choice {
+function serverAt(address: string): ServerFilter {
   const { hostname } = new URL(serverUrl(address));
   return (servers) => servers.filter(({ url }) => url.hostname === hostname);
 }
@@ -67,7 +70,7 @@ function isAdmitted({ status, text }: ApiResponse): boolean | undefined {
  * Only a new connection proves that the port is open, because Talos' firewall accepts established connections.
  * See Talos v1.13.9, internal/app/machined/pkg/controllers/network/nftables_chain_config.go.
  */
-function withNewConnections(credentials: Credentials, choose: Choice): Credentials {
+function withNewConnections(credentials: Credentials, choose: ServerFilter): Credentials {
   const access = async () => {
     const { kubeconfig, servers } = await credentials.access();
     return { kubeconfig, servers: choose(servers).map(unpooled) };
@@ -81,7 +84,7 @@ function unpooled(server: Server): Server {
   return { ...server, locator: { ...locator, find: () => locator.find().then(unpooled) } };
 }
 
-function orSilence(response: Promise<ApiResponse>): Promise<ApiResponse | undefined> {
+function ignoreApiFailure(response: Promise<ApiResponse>): Promise<ApiResponse | undefined> {
   return response.catch((error: unknown) => {
     if (error instanceof ApiFailure) return undefined;
     throw error;

@@ -116,13 +116,14 @@ async function listPods(call: CallApi, scope: KubernetesScope, abortable: Aborta
 
   const listOn = (node: string) =>
     listAll(call, { path, query: { fieldSelector: `spec.nodeName=${node}` } }, readPod, abortable);
-  const ofSystem = systemApps ? await listSystemPods(call, systemApps, abortable) : [];
-  const elsewhere = ofSystem.filter(({ node = "" }) => !nodes.includes(node));
-  return [...elsewhere, ...(await Promise.all([...new Set(nodes)].map(listOn))).flat()];
+  const systemPods = systemApps ? await listSystemPods(call, systemApps, abortable) : [];
+  const systemPodsOnOtherNodes = systemPods.filter(({ node = "" }) => !nodes.includes(node));
+  return [...systemPodsOnOtherNodes, ...(await Promise.all([...new Set(nodes)].map(listOn))).flat()];
 }
 
 async function listPodsIn(call: CallApi, namespaces: ReadonlySet<string>, abortable: Abortable) {
-  const scopes = namespaces.size > maxPodLists ? [{}] : [...namespaces].map((namespace) => ({ namespace }));
+  const allNamespaces = {};
+  const scopes = namespaces.size > maxPodLists ? [allNamespaces] : [...namespaces].map((namespace) => ({ namespace }));
   return (await Promise.all(scopes.map((scope) => listPods(call, scope, abortable)))).flat();
 }
 
@@ -158,6 +159,8 @@ export function readTalosCordon({ metadata, spec }: V1Node): KubernetesNode["tal
 }
 
 const controlPlaneLabel = "node-role.kubernetes.io/control-plane";
+/** Captures the version in `Talos (v1.11.5)`. */
+const talosOsImage = /^Talos \((v[\w.-]+)\)$/;
 
 /** Reduces a Node to what gates and drains need. */
 function readNode({ metadata = {}, spec, status }: V1Node): KubernetesNode {
@@ -183,16 +186,16 @@ function readNode({ metadata = {}, spec, status }: V1Node): KubernetesNode {
     cordon,
     talosCordon,
     kubeletVersion: status?.nodeInfo?.kubeletVersion ?? "",
-    talosVersion: /^Talos \((v[\w.-]+)\)$/.exec(status?.nodeInfo?.osImage ?? "")?.[1],
+    talosVersion: talosOsImage.exec(status?.nodeInfo?.osImage ?? "")?.[1],
     bootId: status?.nodeInfo?.bootID,
   };
 }
 
 /** Kubernetes sets taints with this prefix for a cordon or a condition, which have their own fields. */
-const stateTaints = "node.kubernetes.io/";
+const stateTaintPrefix = "node.kubernetes.io/";
 
 function readTaints({ taints = [] }: V1NodeSpec = {}): KubernetesNode["taints"] {
-  const strict = taints.filter(({ key, effect }) => effect !== "PreferNoSchedule" && !key.startsWith(stateTaints));
+  const strict = taints.filter(({ key, effect }) => effect !== "PreferNoSchedule" && !key.startsWith(stateTaintPrefix));
   return strict.length === 0 ? undefined : strict.map(({ key, value, effect }) => ({ key, value, effect }));
 }
 
@@ -227,7 +230,7 @@ export function readPod({ metadata = {}, spec, status }: V1Pod): KubernetesPod {
     ready: ready?.status === "True",
     startedAt: toMs(status?.startTime),
     readyChangedAt: toMs(ready?.lastTransitionTime),
-    recoveredAt: readRecovery(status),
+    recoveredAt: readLastCrashRestart(status),
     labels: metadata.labels ?? {},
     owner: owner?.kind,
     ownerName: owner?.name,
@@ -270,17 +273,19 @@ export function readTrouble(status: V1PodStatus = {}): KubernetesPod["trouble"] 
 }
 
 /** The kubelet gives these reasons for a container that it finds dead after a power cut. */
-const lostReasons: readonly (string | undefined)[] = ["Unknown", "ContainerStatusUnknown"];
+const powerLossReasons: readonly (string | undefined)[] = ["Unknown", "ContainerStatusUnknown"];
 
 /** Returns when a container of the pod last restarted after a crash, in Unix milliseconds. */
-function readRecovery({ conditions = [], containerStatuses = [] }: V1PodStatus = {}): number | undefined {
+function readLastCrashRestart({ conditions = [], containerStatuses = [] }: V1PodStatus = {}): number | undefined {
   // A reboot stops containers with any exit code, but unlike a crash, a reboot also gives the pod a new sandbox.
   const sandbox = conditions.find(({ type }) => type === "PodReadyToStartContainers");
   const sandboxAt = toMs(sandbox?.lastTransitionTime) ?? 0;
 
   const starts = containerStatuses.flatMap(({ state, lastState: { terminated } = {} }) => {
-    if (terminated === undefined || lostReasons.includes(terminated.reason)) return [];
-    return (toMs(terminated.finishedAt) ?? 0) < sandboxAt ? [] : (toMs(state?.running?.startedAt) ?? []);
+    if (terminated === undefined || powerLossReasons.includes(terminated.reason)) return [];
+    const endedBeforeSandbox = (toMs(terminated.finishedAt) ?? 0) < sandboxAt;
+    if (endedBeforeSandbox) return [];
+    return toMs(state?.running?.startedAt) ?? [];
   });
   return starts.length > 0 ? Math.max(...starts) : undefined;
 }

@@ -13,7 +13,10 @@ import { type UpgraderKind, type UpgraderObject, upgraderKinds } from "./upgrade
  */
 export type ReadUpgraders = (abortable: Abortable) => Promise<UpgradersReading>;
 
-/** How long to remember that a kind is missing. Most clusters lack these kinds, and a rollout polls every few seconds. */
+/**
+ * How long to remember that a kind is missing.
+ * Most clusters lack these kinds, and a rollout polls every few seconds.
+ */
 const absenceMs = 60_000;
 
 /** Creates the reader for one connection. It asks for a kind that the cluster lacks only once a minute. */
@@ -21,7 +24,8 @@ export function createUpgraderReader(call: CallApi, elapsedMs: () => number): Re
   const absentUntil = new Map<UpgraderKind, number>();
 
   const listObjects = async (kind: UpgraderKind, abortable: Abortable) => {
-    if (elapsedMs() < (absentUntil.get(kind) ?? Number.NEGATIVE_INFINITY)) return [];
+    const isKnownAbsent = elapsedMs() < (absentUntil.get(kind) ?? Number.NEGATIVE_INFINITY);
+    if (isKnownAbsent) return [];
 
     const read = (object: UpgraderObject) => readObject(object, kind);
     const objects = await listAll(call, { path: kind.path }, read, abortable).catch(ignoreNotFound);
@@ -36,7 +40,7 @@ export function createUpgraderReader(call: CallApi, elapsedMs: () => number): Re
 
       const [deployments, jobs] = await Promise.all([
         listAll(call, { path: "/apis/apps/v1/deployments" }, readDeployment, abortable),
-        listOpenJobs(call, objects, abortable),
+        listUnfinishedJobs(call, objects, abortable),
       ]);
       return { kind: "read", found: objects.map((object) => toUpgrader(object, { deployments, jobs })) };
     } catch (error) {
@@ -64,7 +68,7 @@ function readDeployment({ metadata, spec }: V1Deployment) {
 }
 
 /** Lists the labels of unfinished Jobs. A Job keeps running even if its controller is suspended or removed. */
-async function listOpenJobs(call: CallApi, objects: readonly LiveObject[], abortable: Abortable) {
+async function listUnfinishedJobs(call: CallApi, objects: readonly LiveObject[], abortable: Abortable) {
   const read = ({ metadata, status }: V1Job): readonly Labels[] => {
     const hasEnded = status?.conditions?.some(
       (condition) => ["Complete", "Failed"].includes(condition.type) && condition.status === "True",
@@ -78,12 +82,15 @@ async function listOpenJobs(call: CallApi, objects: readonly LiveObject[], abort
   return (await Promise.all([...labels].map(list))).flat(2);
 }
 
-interface Surroundings {
+interface Workloads {
   readonly deployments: readonly ReturnType<typeof readDeployment>[];
   readonly jobs: readonly Labels[];
 }
 
-function toUpgrader(object: LiveObject, { deployments, jobs }: Surroundings): Upgrader {
+/** Matches `v1.11.5`, `1.34.0` and `v1.12.0-beta.1`. */
+const versionPattern = /^v?\d+\.\d+\.\d+(-[a-z]+\.\d+)?$/;
+
+function toUpgrader(object: LiveObject, { deployments, jobs }: Workloads): Upgrader {
   const { name, namespace, product, selector, version = "" } = object;
   const { tool, kind, jobLabels } = object.kind;
   const hasController = deployments.some(
@@ -92,9 +99,10 @@ function toUpgrader(object: LiveObject, { deployments, jobs }: Surroundings): Up
   const isActive = hasController && !object.isSuspended && !object.isDeleted;
 
   // Without an active controller, the object's status may be stale.
-  const reported = isActive ? object.work : undefined;
-  const withJobs = jobs.flatMap((labels) => (labels[jobLabels.object] === name ? (labels[jobLabels.node] ?? []) : []));
-  const isAtWork = reported !== undefined || withJobs.length > 0;
+  const nodesInStatus = isActive ? object.work : undefined;
+  const ownJobs = jobs.filter((labels) => labels[jobLabels.object] === name);
+  const nodesWithJobs = ownJobs.flatMap((labels) => labels[jobLabels.node] ?? []);
+  const isUpgrading = nodesInStatus !== undefined || nodesWithJobs.length > 0;
 
   return {
     tool,
@@ -102,9 +110,9 @@ function toUpgrader(object: LiveObject, { deployments, jobs }: Surroundings): Up
     name,
     namespace,
     product,
-    version: /^v?\d+\.\d+\.\d+(-[a-z]+\.\d+)?$/.test(version) ? version : undefined,
+    version: versionPattern.test(version) ? version : undefined,
     selector,
     isActive,
-    work: isAtWork ? [...new Set([...(reported ?? []), ...withJobs])] : undefined,
+    work: isUpgrading ? [...new Set([...(nodesInStatus ?? []), ...nodesWithJobs])] : undefined,
   };
 }

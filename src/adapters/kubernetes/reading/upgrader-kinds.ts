@@ -9,11 +9,11 @@ export interface UpgraderKind extends Pick<Upgrader, "tool" | "kind"> {
   readonly path: string;
   /** The Job labels that hold the name of the custom resource and of the target node. */
   readonly jobLabels: { readonly object: string; readonly node: string };
-  read(object: UpgraderObject): Wanted;
+  read(object: UpgraderObject): DeclaredUpgrade;
 }
 
 /** The upgrade that a custom resource describes. It only takes effect while a controller is running. */
-interface Wanted extends Pick<Upgrader, "product" | "version" | "selector" | "work"> {
+interface DeclaredUpgrade extends Pick<Upgrader, "product" | "version" | "selector" | "work"> {
   readonly isSuspended: boolean;
 }
 
@@ -67,20 +67,24 @@ export const upgraderKinds: readonly UpgraderKind[] = [
 /** The phases in which tuppr is idle. In others, such as `HealthChecking`, a node is down or about to go down. */
 const idlePhases: ReadonlySet<string> = new Set(["", "Pending", "MaintenanceWindow", "Completed", "Failed"]);
 
-function readTuppr({ metadata, spec, status = {} }: UpgraderObject, product: Product, version?: string): Wanted {
+function readTuppr(
+  { metadata, spec, status = {} }: UpgraderObject,
+  product: Product,
+  version?: string,
+): DeclaredUpgrade {
   const { phase = "", currentNode, currentNodes = [], rebootingNodes = [] } = status;
-  const current = [currentNode || [], currentNodes, rebootingNodes.map(({ nodeName }) => nodeName)].flat();
+  const upgradingNodes = [currentNode || [], currentNodes, rebootingNodes.map(({ nodeName }) => nodeName)].flat();
   return {
     product,
     version,
     selector: readSelector(spec?.nodeSelector ?? {}),
     // tuppr ignores the annotation's value, so `false` suspends it too.
     isSuspended: metadata?.annotations?.["tuppr.home-operations.com/suspend"] !== undefined,
-    work: idlePhases.has(phase) ? undefined : current,
+    work: idlePhases.has(phase) ? undefined : upgradingNodes,
   };
 }
 
-function readPlan({ metadata, spec = {}, status = {} }: UpgraderObject): Wanted {
+function readPlan({ metadata, spec = {}, status = {} }: UpgraderObject): DeclaredUpgrade {
   const version = spec.version || status.latestVersion;
   return {
     product: findProduct(spec.upgrade),
@@ -107,7 +111,9 @@ function findProduct({ image = "", command = [], args = [] }: NonNullable<Upgrad
  * opted out with the `disabled` label are excluded.
  */
 function selectForPlan({ matchLabels, matchExpressions }: LabelSelector, name = "", version = ""): LabelSelector {
-  const lasting = matchExpressions.filter(({ operator, values }) => operator !== "NotIn" || !values.includes(version));
+  const withoutVersionCondition = matchExpressions.filter(
+    ({ operator, values }) => operator !== "NotIn" || !values.includes(version),
+  );
   const enabled = { key: `plan.upgrade.cattle.io/${name}`, operator: "NotIn", values: ["disabled"] } as const;
-  return { matchLabels, matchExpressions: [...lasting, enabled] };
+  return { matchLabels, matchExpressions: [...withoutVersionCondition, enabled] };
 }

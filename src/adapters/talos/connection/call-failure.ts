@@ -21,48 +21,51 @@ export interface CallFailure {
   readonly problem: NodeProblem;
   readonly about: "endpoint" | "node";
   /** The connection ended during the call. It may have been stale, so reconnecting can help. */
-  readonly lost: boolean;
-  /** The call could succeed through another endpoint. */
-  readonly elsewhere: boolean;
+  readonly isConnectionLost: boolean;
+  readonly canFailOver: boolean;
   /** The resource or method doesn't exist, or our role can't see it. */
-  readonly absent: boolean;
+  readonly isMissing: boolean;
   /** The node may have received the call, but no response arrived. */
   readonly unanswered: boolean;
-  /** The problem's message already says which action failed. */
-  readonly namesAction?: boolean;
+  readonly messageIncludesAction?: boolean;
   /** The start of the message, such as "Cannot start the reboot on cp-1". See `UserErrorOptions.lead`. */
   readonly lead?: string;
 }
 
-type Marks = Partial<Pick<CallFailure, "lost" | "elsewhere" | "absent" | "unanswered" | "namesAction" | "lead">>;
+type FailureFlags = Partial<
+  Pick<CallFailure, "isConnectionLost" | "canFailOver" | "isMissing" | "unanswered" | "messageIncludesAction" | "lead">
+>;
 
 /** Creates a failure of the endpoint. By default, the next endpoint is tried. */
-export const aboutEndpoint = (problem: NodeProblem, marks: Marks = {}): CallFailure => ({
+export const aboutEndpoint = (problem: NodeProblem, flags: FailureFlags = {}): CallFailure => ({
   problem,
   about: "endpoint",
-  lost: false,
-  elsewhere: true,
-  absent: false,
+  isConnectionLost: false,
+  canFailOver: true,
+  isMissing: false,
   unanswered: false,
-  ...marks,
+  ...flags,
 });
 
 /** Creates a failure of the node itself. By default, no other endpoint is tried. */
-export const aboutNode = (problem: NodeProblem, marks: Marks = {}): CallFailure => ({
+export const aboutNode = (problem: NodeProblem, flags: FailureFlags = {}): CallFailure => ({
   problem,
   about: "node",
-  lost: false,
-  elsewhere: false,
-  absent: false,
+  isConnectionLost: false,
+  canFailOver: false,
+  isMissing: false,
   unanswered: false,
-  ...marks,
+  ...flags,
 });
 
 /** Creates the failure for a call that passed its deadline. The node may have received it. */
 export function timedOut({ node, endpoint, action, limitMs }: Attempt): CallFailure {
   const message = `Cannot ${action}: ${node.name} didn't respond through ${endpoint.label} within ${limitMs / 1000} s`;
   const hint = "Check the node's console. It may be frozen or overloaded.";
-  return aboutNode({ kind: "timeout", message, hint }, { elsewhere: true, unanswered: true, namesAction: true });
+  return aboutNode(
+    { kind: "timeout", message, hint },
+    { canFailOver: true, unanswered: true, messageIncludesAction: true },
+  );
 }
 
 /** Creates the failure for a long call whose node has become unreachable. */

@@ -1,4 +1,10 @@
-/** Calls a node through any endpoint that works. */
+/**
+ * Calls a node through any endpoint that works.
+ *
+ * An endpoint is an address from the talosconfig. Its API daemon, apid, handles a call itself or forwards the call to
+ * the target node. A channel is our connection to one endpoint. For example, a call to worker-1 goes through cp-1. If
+ * that connection drops, the call reconnects to cp-1 once, and then fails over to cp-2.
+ */
 import type { Transport } from "@connectrpc/connect";
 import { ConnectError } from "@connectrpc/connect";
 import type { Node } from "../../../desired/cluster/cluster.ts";
@@ -33,17 +39,17 @@ export interface NodeCall<Value> {
 export class NodeCallError extends Error {
   override readonly name = "NodeCallError";
   readonly problem: NodeProblem;
-  readonly absent: boolean;
+  readonly isMissing: boolean;
   readonly unanswered: boolean;
-  readonly namesAction: boolean;
+  readonly messageIncludesAction: boolean;
   readonly lead: string | undefined;
 
-  constructor({ problem, absent, unanswered, namesAction = false, lead }: CallFailure) {
+  constructor({ problem, isMissing, unanswered, messageIncludesAction = false, lead }: CallFailure) {
     super(problem.message);
     this.problem = problem;
-    this.absent = absent;
+    this.isMissing = isMissing;
     this.unanswered = unanswered;
-    this.namesAction = namesAction;
+    this.messageIncludesAction = messageIncludesAction;
     this.lead = lead;
   }
 }
@@ -73,33 +79,38 @@ export interface Caller {
  * See Talos v1.13.9, internal/app/apid/pkg/backend/apid.go.
  */
 export function createCallNode(caller: Caller): CallNode {
-  let lastGood: Channel | undefined;
+  let lastWorking: Channel | undefined;
 
   return async (node, call, { signal }) => {
     const failures: CallFailure[] = [];
-    for (const channel of inOrder(node, lastGood, caller.channels)) {
+    for (const channel of inFailoverOrder(node, lastWorking, caller.channels)) {
       const result = await tryChannel(channel, { caller, node, call, signal });
       if (result.kind === "answered") {
-        lastGood = channel;
+        lastWorking = channel;
         return result.value;
       }
 
       failures.push(result.failure);
-      if (mayNotRepeat(call, result.failure)) throw new NodeCallError(result.failure);
-      if (!result.failure.elsewhere || isHopeless(failures)) break;
+      // Check this before failing over, and report this very failure: the caller must learn that the call may have run.
+      if (isUnsafeToRetry(call, result.failure)) throw new NodeCallError(result.failure);
+      if (!result.failure.canFailOver || hasTimedOutTwice(failures)) break;
     }
 
-    throw new NodeCallError(mostUseful(failures));
+    throw new NodeCallError(chooseFailureToReport(failures));
   };
 }
 
-const mayNotRepeat = ({ once }: NodeCall<unknown>, { unanswered }: CallFailure) => once === true && unanswered;
+const isUnsafeToRetry = ({ once }: NodeCall<unknown>, { unanswered }: CallFailure) => once === true && unanswered;
 
 const isDirect = ({ endpoint }: Channel, { address }: Node): boolean => endpoint.host === address;
 
-function inOrder(node: Node, lastGood: Channel | undefined, channels: readonly Channel[]): readonly Channel[] {
+function inFailoverOrder(
+  node: Node,
+  lastWorking: Channel | undefined,
+  channels: readonly Channel[],
+): readonly Channel[] {
   const direct = channels.find((channel) => isDirect(channel, node));
-  return [...new Set([direct, lastGood, ...channels])].filter((channel) => channel !== undefined);
+  return [...new Set([direct, lastWorking, ...channels])].filter((channel) => channel !== undefined);
 }
 
 interface CallContext<Value> {
@@ -117,10 +128,11 @@ type CallResult<Value> =
  * Calls through one endpoint, and retries once if the connection was lost and the call is safe to repeat.
  * An open connection may have died unnoticed, so reconnecting is worth a try before failing over.
  */
-async function tryChannel<Value>(channel: Channel, details: CallContext<Value>): Promise<CallResult<Value>> {
-  const result = await tryOnce(channel, details);
-  const shouldRetry = result.kind === "failed" && result.failure.lost && !mayNotRepeat(details.call, result.failure);
-  return shouldRetry ? tryOnce(channel, details) : result;
+async function tryChannel<Value>(channel: Channel, context: CallContext<Value>): Promise<CallResult<Value>> {
+  const result = await tryOnce(channel, context);
+  const shouldRetry =
+    result.kind === "failed" && result.failure.isConnectionLost && !isUnsafeToRetry(context.call, result.failure);
+  return shouldRetry ? tryOnce(channel, context) : result;
 }
 
 async function tryOnce<Value>(
@@ -129,15 +141,15 @@ async function tryOnce<Value>(
 ): Promise<CallResult<Value>> {
   const { callMs, goneMs } = caller.limits;
   const limitMs = call.limitMs ?? callMs;
-  let connected: Connection | undefined;
+  let connection: Connection | undefined;
   let heartbeat: Heartbeat | undefined;
 
   try {
-    connected = await untilAborted(() => channel.open(), signal);
+    connection = await untilAborted(() => channel.open(), signal);
     // With a `node` header, apid would forward the call to itself over a second connection.
     // See Talos v1.13.9, internal/app/apid/pkg/director/director.go.
     const headers = isDirect(channel, node) ? caller.headers : { ...caller.headers, node: node.address };
-    const { transport, sessions } = connected;
+    const { transport, sessions } = connection;
     if (limitMs > callMs) heartbeat = startHeartbeat(transport, { headers, goneMs, signal });
 
     const options = {
@@ -146,10 +158,12 @@ async function tryOnce<Value>(
       signal: heartbeat ? AbortSignal.any([signal, heartbeat.gone]) : signal,
     };
     const value = await call.run(transport, options, sessions);
+    // The heartbeat of an open stream continues until the caller aborts `signal`.
     if (!call.staysOpen) heartbeat?.stop();
     return { kind: "answered", value };
   } catch (error) {
     heartbeat?.stop();
+    // Both aborts surface as a canceled call, which `classifyFailure` would mistake for a connection failure.
     signal.throwIfAborted();
     if (heartbeat?.gone.aborted) return { kind: "failed", failure: nodeGone(node, goneMs) };
 
@@ -160,24 +174,23 @@ async function tryOnce<Value>(
       neededRole: call.neededRole,
       roles: caller.roles(),
       limitMs,
-      authenticated: connected?.sessions.authenticated ?? false,
+      authenticated: connection?.sessions.authenticated ?? false,
     });
     return { kind: "failed", failure };
   }
 }
 
-/** Tells whether to skip the remaining endpoints, because the call has already timed out through two endpoints. */
-const isHopeless = (failures: readonly CallFailure[]): boolean =>
+const hasTimedOutTwice = (failures: readonly CallFailure[]): boolean =>
   failures.filter(({ problem }) => problem.kind === "timeout").length >= 2;
 
 /** Chooses the failure to report: preferably the node's own, then an endpoint failure that the user must fix. */
-function mostUseful(failures: readonly CallFailure[]): CallFailure {
-  const [best] = failures.toSorted((left, right) => rank(left) - rank(right));
-  if (best === undefined) throw new TypeError("a caller needs at least one channel");
-  return best;
+function chooseFailureToReport(failures: readonly CallFailure[]): CallFailure {
+  const [mostUseful] = failures.toSorted((left, right) => reportingRank(left) - reportingRank(right));
+  if (mostUseful === undefined) throw new TypeError("a caller needs at least one channel");
+  return mostUseful;
 }
 
-const kindsByWeight: readonly NodeProblem["kind"][] = [
+const endpointProblemsByPriority: readonly NodeProblem["kind"][] = [
   "credential",
   "maintenance",
   "timeout",
@@ -185,37 +198,45 @@ const kindsByWeight: readonly NodeProblem["kind"][] = [
   "unreachable",
 ];
 
-const rank = ({ about, problem }: CallFailure): number => (about === "node" ? -1 : kindsByWeight.indexOf(problem.kind));
+/** Ranks a failure. The lowest rank is reported. */
+function reportingRank({ about, problem }: CallFailure): number {
+  const beforeAllEndpoints = -1;
+  return about === "node" ? beforeAllEndpoints : endpointProblemsByPriority.indexOf(problem.kind);
+}
 
 /**
  * Turns a call's error into a problem, and decides whether another attempt could help.
  * The result never includes text from the node, which may contain secrets.
  */
 export function classifyFailure(error: unknown, attempt: Attempt): CallFailure {
-  const repairable = userErrorIn(error);
-  if (repairable !== undefined) return fromUserError(repairable);
+  const talosconfigError = findUserError(error);
+  if (talosconfigError !== undefined) return invalidTalosconfigFailure(talosconfigError);
+
+  // Only a status that the server sent has this metadata. The client also creates ConnectErrors for network failures.
   if (error instanceof ConnectError && error.metadata.has("grpc-status")) return classifyStatus(error, attempt);
   if (error instanceof DialError || error instanceof ConnectError) return classifyConnection(error, attempt);
-  return undecodable(attempt);
+  return unexpectedResponseFailure(attempt);
 }
 
-function userErrorIn(error: unknown): UserError | undefined {
-  for (let link = error; link instanceof Error; link = link.cause) if (link instanceof UserError) return link;
+function findUserError(error: unknown): UserError | undefined {
+  for (let cause = error; cause instanceof Error; cause = cause.cause) {
+    if (cause instanceof UserError) return cause;
+  }
   return undefined;
 }
 
 /** Describes a talosconfig that was read again for a new connection, and is no longer valid. */
-function fromUserError({ message, hint }: UserError): CallFailure {
-  return aboutEndpoint({ kind: "credential", message, hint }, { namesAction: true });
+function invalidTalosconfigFailure({ message, hint }: UserError): CallFailure {
+  return aboutEndpoint({ kind: "credential", message, hint }, { messageIncludesAction: true });
 }
 
-function undecodable({ node, action }: Attempt): CallFailure {
+function unexpectedResponseFailure({ node, action }: Attempt): CallFailure {
   return aboutNode(
     {
       kind: "unsupported",
       message: `Cannot ${action}: ${node.name} sent an unexpected response`,
       hint: "Update talos-chatops. This Talos version may be too new for it.",
     },
-    { namesAction: true },
+    { messageIncludesAction: true },
   );
 }

@@ -29,6 +29,7 @@ export interface Connection {
 /** Reports that no connection to an endpoint could be opened. */
 export class DialError extends Error {
   override readonly name = "DialError";
+  /** `silent` means that connecting timed out. */
   readonly reason: "silent" | "failed" | "maintenance";
 
   constructor(reason: DialError["reason"], endpoint: Endpoint, options?: ErrorOptions) {
@@ -38,7 +39,7 @@ export class DialError extends Error {
 }
 
 /** The largest gRPC message. gRPC's default is only 4 MiB. See Talos v1.13.9, pkg/machinery/constants/constants.go. */
-const messageBytes = 32 * 1024 * 1024;
+const maxMessageBytes = 32 * 1024 * 1024;
 
 export interface ChannelOptions {
   readonly limits: CallLimits;
@@ -51,12 +52,12 @@ export interface ChannelOptions {
 /** Creates the channel to one endpoint. It dials on first use, and concurrent calls share that dial. */
 export function createChannel(endpoint: Endpoint, { limits, secureContext, ahead }: ChannelOptions): Channel {
   let current: Connection | undefined;
-  let dialling: Promise<Connection> | undefined;
-  let silence: { readonly until: number; readonly error: DialError } | undefined;
+  let pendingDial: Promise<Connection> | undefined;
+  let recentTimeout: { readonly until: number; readonly error: DialError } | undefined;
 
   /** Remembers a dial timeout, so that the next calls fail fast instead of waiting for the same timeout. */
-  function noteSilence(error: DialError): DialError {
-    silence = { until: performance.now() + 2 * limits.dialMs, error };
+  function rememberTimeout(error: DialError): DialError {
+    recentTimeout = { until: performance.now() + 2 * limits.dialMs, error };
     return error;
   }
 
@@ -65,36 +66,37 @@ export function createChannel(endpoint: Endpoint, { limits, secureContext, ahead
       return await openTunnel(proxy, endpoint, limits.dialMs);
     } catch (cause) {
       const error = new DialError("failed", endpoint, { cause });
-      throw cause instanceof SilentProxyError ? noteSilence(error) : error;
+      throw cause instanceof SilentProxyError ? rememberTimeout(error) : error;
     }
   }
 
   async function dial(): Promise<Connection> {
-    if (silence !== undefined && performance.now() < silence.until) throw silence.error;
+    if (recentTimeout !== undefined && performance.now() < recentTimeout.until) throw recentTimeout.error;
 
     const context = await secureContext();
     const socket = endpoint.proxy === undefined ? ahead?.take() : await dialProxy(endpoint.proxy);
     const connector = tlsConnector(endpoint, { secureContext: context, socket });
-    const dialled = createConnection(endpoint, { limits, createConnection: connector });
-    current = dialled;
+    const connection = createConnection(endpoint, { limits, createConnection: connector });
+    // Set this before connecting, so that `close` can abort the dial.
+    current = connection;
 
-    const state = await settledWithin(dialled.sessions.connect(), limits.dialMs);
-    if (state === "error") throw await dialErrorOf(endpoint, dialled.sessions.error(), limits);
+    const state = await settledWithin(connection.sessions.connect(), limits.dialMs);
+    if (state === "error") throw await dialErrorOf(endpoint, connection.sessions.error(), limits);
     if (state === undefined) {
-      dialled.sessions.abort();
-      throw noteSilence(new DialError("silent", endpoint));
+      connection.sessions.abort();
+      throw rememberTimeout(new DialError("silent", endpoint));
     }
-    return dialled;
+    return connection;
   }
 
   return {
     endpoint,
     async open() {
       if (current?.sessions.isConnected()) return current;
-      dialling ??= dial().finally(() => {
-        dialling = undefined;
+      pendingDial ??= dial().finally(() => {
+        pendingDial = undefined;
       });
-      return dialling;
+      return pendingDial;
     },
     close: () => current?.sessions.abort(),
   };
@@ -108,17 +110,17 @@ export function createConnection(endpoint: Endpoint, options: SessionOptions): C
     baseUrl,
     sessionManager: sessions,
     acceptCompression: [],
-    readMaxBytes: messageBytes,
-    writeMaxBytes: messageBytes,
+    readMaxBytes: maxMessageBytes,
+    writeMaxBytes: maxMessageBytes,
     defaultTimeoutMs: options.limits.callMs,
   });
   return { transport, sessions };
 }
 
 async function dialErrorOf(endpoint: Endpoint, cause: unknown, limits: CallLimits): Promise<DialError> {
-  const foreign = errorCodes(cause).some(isUnknownAuthority);
-  const maintenance = foreign && (await isInMaintenance(endpoint, { limitMs: limits.dialMs }));
-  return new DialError(maintenance ? "maintenance" : "failed", endpoint, { cause });
+  const hasUnknownCa = errorCodes(cause).some(isUnknownAuthority);
+  const isMaintenance = hasUnknownCa && (await isInMaintenance(endpoint, { limitMs: limits.dialMs }));
+  return new DialError(isMaintenance ? "maintenance" : "failed", endpoint, { cause });
 }
 
 /** Waits for the promise. Returns undefined on timeout. */

@@ -20,7 +20,7 @@ import { silentPeerCode } from "./session-manager.ts";
 
 /** Explains a failure without a gRPC status from the server, such as a failed dial or a lost connection. */
 export function classifyConnection(error: DialError | ConnectError, attempt: Attempt): CallFailure {
-  if (error instanceof DialError && error.reason === "silent") return endpointFailure(silent, attempt);
+  if (error instanceof DialError && error.reason === "silent") return endpointFailure(noResponse, attempt);
   if (error instanceof DialError && error.reason === "maintenance")
     return endpointFailure(inMaintenance(attempt), attempt);
 
@@ -29,10 +29,13 @@ export function classifyConnection(error: DialError | ConnectError, attempt: Att
     return endpointFailure(unreachable(`cannot be reached: ${proxy.message}`, checkProxy), attempt);
 
   const codes = errorCodes(error);
-  const known = codes.map(problemOfCode).find((problem) => problem !== undefined);
-  if (known !== undefined) {
-    const lost = codes.includes(silentPeerCode);
-    return endpointFailure(known, attempt, { lost, unanswered: lost });
+  const problemFromCode = codes.map(problemOfCode).find((problem) => problem !== undefined);
+  if (problemFromCode !== undefined) {
+    const hasPingTimedOut = codes.includes(silentPeerCode);
+    return endpointFailure(problemFromCode, attempt, {
+      isConnectionLost: hasPingTimedOut,
+      unanswered: hasPingTimedOut,
+    });
   }
 
   if (error instanceof DialError) return endpointFailure(failedHandshake, attempt);
@@ -44,27 +47,27 @@ function classifyCall(error: ConnectError, attempt: Attempt): CallFailure {
   if (error.code === Code.ResourceExhausted) {
     return aboutNode(
       { kind: "refused", message: `Cannot ${attempt.action}: the response is too large` },
-      { namesAction: true },
+      { messageIncludesAction: true },
     );
   }
   if (isNotGrpc(error)) return endpointFailure(otherProtocol, attempt);
 
   if (!attempt.authenticated) return endpointFailure(closedAfterHandshake, attempt, { unanswered: true });
-  return endpointFailure(interrupted, attempt, { lost: true, unanswered: true });
+  return endpointFailure(interrupted, attempt, { isConnectionLost: true, unanswered: true });
 }
 
 /** Creates an endpoint failure, and prefixes the problem's message with the endpoint's address. */
 function endpointFailure(
   problem: NodeProblem,
   { endpoint }: Attempt,
-  marks: { readonly lost?: boolean; readonly unanswered?: boolean } = {},
+  flags: { readonly isConnectionLost?: boolean; readonly unanswered?: boolean } = {},
 ): CallFailure {
-  return aboutEndpoint({ ...problem, message: `${endpoint.label} ${problem.message}` }, marks);
+  return aboutEndpoint({ ...problem, message: `${endpoint.label} ${problem.message}` }, flags);
 }
 
 function problemOfCode(code: string): NodeProblem | undefined {
   if (isUnknownAuthority(code)) return foreignCertificate;
-  return isRejectedCertificate(code) ? refusedCertificate : byCode[code];
+  return isRejectedCertificate(code) ? refusedCertificate : problemsByCode[code];
 }
 
 /** Detects a server that doesn't speak gRPC. The excluded protocol errors only mean that a response was truncated. */
@@ -89,7 +92,7 @@ const closedAfterHandshake = credential(
   `${renewTalosconfig} If the node is shutting down, wait until it is back.`,
 );
 
-const silent = unreachable("doesn't respond");
+const noResponse = unreachable("doesn't respond");
 const failedHandshake = unreachable("failed the TLS handshake");
 
 function inMaintenance({ node }: Attempt): NodeProblem {
@@ -103,7 +106,7 @@ function inMaintenance({ node }: Attempt): NodeProblem {
 const checkProxy = "Check the node, and the proxy in the talosconfig's proxy-url or in HTTPS_PROXY and NO_PROXY.";
 const checkNetwork = "Check the network between here and the endpoint.";
 
-const byCode: Readonly<Record<string, NodeProblem>> = {
+const problemsByCode: Readonly<Record<string, NodeProblem>> = {
   ERR_TLS_CERT_ALTNAME_INVALID: credential(
     "has a certificate that isn't valid for this address",
     "Add the address to machine.certSANs, or use an address from the certificate.",
@@ -118,6 +121,6 @@ const byCode: Readonly<Record<string, NodeProblem>> = {
   EAI_AGAIN: unreachable("cannot be resolved right now", "Check the DNS server."),
   EHOSTUNREACH: unreachable("cannot be reached: no route to host", checkNetwork),
   ENETUNREACH: unreachable("cannot be reached: the network is unreachable", checkNetwork),
-  ETIMEDOUT: silent,
+  ETIMEDOUT: noResponse,
   [silentPeerCode]: unreachable("stopped responding, even to pings", "Check the node's power, network and console."),
 };

@@ -36,17 +36,21 @@ export function classifyStatus(error: ConnectError, attempt: Attempt): CallFailu
 }
 
 function classifyNodeError({ code }: ConnectError, { node, action }: Attempt): CallFailure {
-  const cannot = `Cannot ${action}: ${node.name}`;
+  const messagePrefix = `Cannot ${action}: ${node.name}`;
   switch (code) {
     case Code.Unimplemented:
       return aboutNode(
-        { kind: "unsupported", message: `${cannot} doesn't support this call`, hint: "Check its Talos version." },
-        { absent: true, namesAction: true },
+        {
+          kind: "unsupported",
+          message: `${messagePrefix} doesn't support this call`,
+          hint: "Check its Talos version.",
+        },
+        { isMissing: true, messageIncludesAction: true },
       );
     case Code.NotFound:
       return aboutNode(
-        { kind: "maintenance", message: `${cannot} has none`, hint: "Check whether it is in maintenance mode." },
-        { absent: true, namesAction: true },
+        { kind: "maintenance", message: `${messagePrefix} has none`, hint: "Check whether it is in maintenance mode." },
+        { isMissing: true, messageIncludesAction: true },
       );
     case Code.FailedPrecondition:
     case Code.ResourceExhausted:
@@ -54,15 +58,15 @@ function classifyNodeError({ code }: ConnectError, { node, action }: Attempt): C
       return aboutNode(
         {
           kind: "refused",
-          message: `${cannot} isn't ready (${Code[code]})`,
+          message: `${messagePrefix} isn't ready (${Code[code]})`,
           hint: "Try again in a moment.",
         },
-        { namesAction: true },
+        { messageIncludesAction: true },
       );
     default:
       return aboutNode(
-        { kind: "refused", message: `${cannot} returned an error (${Code[code]})`, hint: readNodeLog },
-        { namesAction: true },
+        { kind: "refused", message: `${messagePrefix} returned an error (${Code[code]})`, hint: readNodeLog },
+        { messageIncludesAction: true },
       );
   }
 }
@@ -79,24 +83,25 @@ function classifyDenial(error: ConnectError, attempt: Attempt): CallFailure {
   }
 
   const { lead, message, hint } = missingRole(attempt);
-  return aboutNode({ kind: "credential", message, hint }, { absent: true, namesAction: true, lead });
+  return aboutNode({ kind: "credential", message, hint }, { isMissing: true, messageIncludesAction: true, lead });
 }
 
 /** Explains why the endpoint couldn't reach the node, and allows failover to another endpoint. */
 function classifyUnavailable({ rawMessage }: ConnectError, { node, endpoint }: Attempt): CallFailure {
-  const { pattern: _, ...problem } = unavailable.find(({ pattern }) => pattern.test(rawMessage)) ?? unanswered;
+  const { pattern: _, ...problem } = unavailableRules.find(({ pattern }) => pattern.test(rawMessage)) ?? fallbackRule;
   const message = `${node.name} (${node.address}) ${problem.message} (reported by ${endpoint.label})`;
-  return aboutNode({ ...problem, message }, { elsewhere: true, unanswered: !neverDialled.test(rawMessage) });
+  return aboutNode({ ...problem, message }, { canFailOver: true, unanswered: !neverSentPattern.test(rawMessage) });
 }
 
-interface Unavailable extends NodeProblem {
+interface UnavailableRule extends NodeProblem {
   /** Matches apid's error text. */
   readonly pattern: RegExp;
 }
 
 const checkNode = "Check that the node is on and that its address is correct.";
 
-const unavailable: readonly Unavailable[] = [
+/** The first match wins, so an expired certificate must come before the general rule for certificates. */
+const unavailableRules: readonly UnavailableRule[] = [
   {
     pattern: /certificate has expired|not yet valid/i,
     kind: "credential",
@@ -130,6 +135,11 @@ const unavailable: readonly Unavailable[] = [
 ];
 
 /** Matches the grpc-go errors that prove that the call was never sent. */
-const neverDialled = /while dialing|dial tcp|handshake failed|name resolver|produced zero addresses/i;
+const neverSentPattern = /while dialing|dial tcp|handshake failed|name resolver|produced zero addresses/i;
 
-const unanswered: Unavailable = { pattern: /^/, kind: "unreachable", message: "doesn't respond", hint: checkNode };
+const fallbackRule: UnavailableRule = {
+  pattern: /^/,
+  kind: "unreachable",
+  message: "doesn't respond",
+  hint: checkNode,
+};

@@ -14,19 +14,19 @@ export function dialAhead({ host, port }: Endpoint): AheadConnection {
   const socket = connect({ host, port });
   socket.on("error", () => undefined);
 
-  let isGone = false;
+  let isTakenOrDropped = false;
   const drop = () => {
-    if (!isGone) socket.destroy();
-    isGone = true;
+    if (!isTakenOrDropped) socket.destroy();
+    isTakenOrDropped = true;
   };
 
   return {
     take() {
-      if (isGone || socket.readyState !== "open") {
+      if (isTakenOrDropped || socket.readyState !== "open") {
         drop();
         return undefined;
       }
-      isGone = true;
+      isTakenOrDropped = true;
       return socket;
     },
     drop,

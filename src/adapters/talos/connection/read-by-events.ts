@@ -6,7 +6,7 @@ const maxUnread = 8;
 /**
  * Makes `for await` read the stream through its `data` events. Call it before the response arrives.
  *
- * Node's own iterator throws "Premature close" if the whole response arrived before the first read, which is common with
+ * Node's own iterator throws "Premature close" if the whole response arrived before the first read, as is common with
  * apid (https://github.com/nodejs/node/issues/63249). It also copies buffered chunks, which slows down snapshots.
  * `events.on` would work, but takes 32 KiB for each call, and a plan of 100 nodes makes a thousand.
  */

@@ -13,12 +13,9 @@ const windowBytes = 8 * 1024 * 1024;
 /** A session's memory limit. Node.js refuses new streams while the buffered data exceeds the limit. */
 const memoryMegabytes = 64;
 
-/**
- * The pings to send before slowing down to `pauseMs`. Go's gRPC servers disconnect after the third ping without data
- * within five minutes.
- */
-const freePings = 2;
-const pauseMs = 5 * 60_000 + 1_000;
+/** Go's gRPC servers disconnect after the third ping without data within five minutes, so later pings are slow. */
+const maxQuickPings = 2;
+const slowPingIntervalMs = 5 * 60_000 + 1_000;
 
 /** The error code for an endpoint that doesn't respond to a ping. */
 export const silentPeerCode = "ERR_TALOS_PEER_SILENT";
@@ -37,12 +34,11 @@ export class SessionManager extends Http2SessionManager {
   /** Whether the endpoint sent anything after the TLS handshake. It doesn't if it rejects our certificate. */
   authenticated = false;
   readonly #limits: CallLimits;
-  #latest: Http2Session | undefined;
-  readonly #tuned = new WeakSet<Http2Session>();
-  readonly #pinging = new WeakSet<Http2Session>();
-  /** The number of pings since data last arrived. */
-  readonly #pings = new WeakMap<Http2Session, number>();
-  readonly #timers = new WeakMap<ClientHttp2Stream, NodeJS.Timeout>();
+  #latestSession: Http2Session | undefined;
+  readonly #configuredSessions = new WeakSet<Http2Session>();
+  readonly #awaitingPingResponse = new WeakSet<Http2Session>();
+  readonly #pingsSinceData = new WeakMap<Http2Session, number>();
+  readonly #pingTimers = new WeakMap<ClientHttp2Stream, NodeJS.Timeout>();
 
   constructor(url: string, { limits, createConnection }: SessionOptions) {
     super(
@@ -59,8 +55,9 @@ export class SessionManager extends Http2SessionManager {
 
   isConnected(): boolean {
     const state = this.state();
-    const ending = this.#latest !== undefined && (this.#latest.closed || this.#latest.destroyed);
-    return (state === "open" || state === "idle") && !ending;
+    const isClosing =
+      this.#latestSession !== undefined && (this.#latestSession.closed || this.#latestSession.destroyed);
+    return (state === "open" || state === "idle") && !isClosing;
   }
 
   override async request(
@@ -81,9 +78,9 @@ export class SessionManager extends Http2SessionManager {
   }
 
   #watch(stream: ClientHttp2Stream, session: Http2Session): void {
-    this.#latest = session;
-    if (!this.#tuned.has(session)) {
-      this.#tuned.add(session);
+    this.#latestSession = session;
+    if (!this.#configuredSessions.has(session)) {
+      this.#configuredSessions.add(session);
       session.setLocalWindowSize(windowBytes);
       // The manager stops listening to sessions that it has dropped. Their errors must not crash the process.
       session.on("error", () => {});
@@ -94,40 +91,41 @@ export class SessionManager extends Http2SessionManager {
 
     this.#schedulePing(stream, session);
     stream.once("response", () => this.#onData(stream));
-    stream.once("close", () => clearTimeout(this.#timers.get(stream)));
+    stream.once("close", () => clearTimeout(this.#pingTimers.get(stream)));
   }
 
   #onData(stream: ClientHttp2Stream): void {
     if (stream.session === undefined || stream.closed) return;
-    this.#pings.delete(stream.session);
+    this.#pingsSinceData.delete(stream.session);
     this.#schedulePing(stream, stream.session);
   }
 
   #schedulePing(stream: ClientHttp2Stream, session: Http2Session): void {
-    clearTimeout(this.#timers.get(stream));
+    clearTimeout(this.#pingTimers.get(stream));
 
-    const waitMs = (this.#pings.get(session) ?? 0) < freePings ? this.#limits.silenceMs : pauseMs;
+    const waitMs =
+      (this.#pingsSinceData.get(session) ?? 0) < maxQuickPings ? this.#limits.silenceMs : slowPingIntervalMs;
     const timer = setTimeout(() => {
       if (stream.closed) return;
       this.#ping(session);
       this.#schedulePing(stream, session);
     }, waitMs);
-    this.#timers.set(stream, timer.unref());
+    this.#pingTimers.set(stream, timer.unref());
   }
 
   /** Pings the endpoint, and destroys the session if it doesn't answer. Sends one ping at a time. */
   #ping(session: Http2Session): void {
-    if (session.destroyed || this.#pinging.has(session)) return;
-    this.#pinging.add(session);
-    this.#pings.set(session, (this.#pings.get(session) ?? 0) + 1);
+    if (session.destroyed || this.#awaitingPingResponse.has(session)) return;
+    this.#awaitingPingResponse.add(session);
+    this.#pingsSinceData.set(session, (this.#pingsSinceData.get(session) ?? 0) + 1);
 
-    const overdue = setTimeout(
+    const pingTimeout = setTimeout(
       () => session.destroy(new SilentPeerError("no response to a ping"), constants.NGHTTP2_CANCEL),
       this.#limits.pingMs,
     );
     session.ping(() => {
-      clearTimeout(overdue);
-      this.#pinging.delete(session);
+      clearTimeout(pingTimeout);
+      this.#awaitingPingResponse.delete(session);
     });
   }
 }
@@ -140,13 +138,14 @@ export function tlsConnector(
   { host, port, proxy }: Endpoint,
   { secureContext, socket }: { readonly secureContext: SecureContext; readonly socket: Socket | undefined },
 ): () => TLSSocket {
-  let unused = socket;
+  let unusedSocket = socket;
   // SNI doesn't allow IP addresses. Node checks those against the certificate through `host`.
   const servername = isIP(host) === 0 ? { servername: host } : {};
   return () => {
-    const target = unused === undefined || unused.destroyed ? { port } : { socket: unused };
-    if (proxy !== undefined && "port" in target) throw new Error("the proxy connection was closed");
-    unused = undefined;
+    const target = unusedSocket === undefined || unusedSocket.destroyed ? { port } : { socket: unusedSocket };
+    const wouldBypassProxy = proxy !== undefined && "port" in target;
+    if (wouldBypassProxy) throw new Error("the proxy connection was closed");
+    unusedSocket = undefined;
     return connect({ ...target, ...servername, host, secureContext, ALPNProtocols: ["h2"] });
   };
 }

@@ -27,12 +27,12 @@ export function startHeartbeat(transport: Transport, { headers, goneMs, signal }
   const ended = AbortSignal.any([signal, gone.signal, stopped.signal]);
 
   // Count probes instead of time, so that a pause of our own process isn't mistaken for an unreachable node.
-  let unanswered = 0;
+  let probesSinceResponse = 0;
   const probe = async () => {
     if (ended.aborted) return clearInterval(timer);
-    unanswered += 1;
-    if (unanswered > probesUntilGone) gone.abort();
-    else if (await answers(transport, { headers, timeoutMs: goneMs, signal: ended })) unanswered = 0;
+    probesSinceResponse += 1;
+    if (probesSinceResponse > probesUntilGone) gone.abort();
+    else if (await isResponding(transport, { headers, timeoutMs: goneMs, signal: ended })) probesSinceResponse = 0;
   };
   const timer = setInterval(probe, goneMs / probesUntilGone).unref();
 
@@ -41,10 +41,9 @@ export function startHeartbeat(transport: Transport, { headers, goneMs, signal }
 
 /**
  * Checks whether the node responds. A denial counts, because os:etcd:backup may take snapshots but not read the
- * version.
- * See Talos v1.13.9, internal/app/machined/pkg/system/services/machined.go.
+ * version. See Talos v1.13.9, internal/app/machined/pkg/system/services/machined.go.
  */
-function answers(transport: Transport, options: CallOptions): Promise<boolean> {
+function isResponding(transport: Transport, options: CallOptions): Promise<boolean> {
   return createClient(MachineService, transport)
     .version({}, options)
     .then(

@@ -47,13 +47,18 @@ export async function* streamData(
 
 async function openStream(sessions: Sessions, path: string, options: DataCallOptions): Promise<ClientHttp2Stream> {
   const { headers, timeoutMs } = options;
-  const fixed = { "content-type": "application/grpc", te: "trailers", "grpc-timeout": `${timeoutMs}m` };
-  const stream = await sessions.request("POST", path, { ...Object.fromEntries(new Headers(headers)), ...fixed }, {});
+  const grpcHeaders = { "content-type": "application/grpc", te: "trailers", "grpc-timeout": `${timeoutMs}m` };
+  const stream = await sessions.request(
+    "POST",
+    path,
+    { ...Object.fromEntries(new Headers(headers)), ...grpcHeaders },
+    {},
+  );
 
   // Errors can still arrive after the reader has stopped.
   stream.on("error", () => undefined);
   // The frame of an empty message.
-  stream.end(Buffer.alloc(5));
+  stream.end(Buffer.alloc(frameHeaderBytes));
   return stream;
 }
 
@@ -99,6 +104,8 @@ function asConnectError(error: unknown): unknown {
   return new ConnectError("the connection was lost", Code.Unavailable, undefined, undefined, error);
 }
 
+/** A gRPC frame starts with a compression flag, and the message's length in four big-endian bytes. */
+const frameHeaderBytes = 5;
 /** The field number of `bytes` in common.Data. */
 const dataField = 2;
 /** From https://protobuf.dev/programming-guides/encoding/. */
@@ -114,11 +121,15 @@ type Part = "frame" | "tag" | "varint" | "length" | "data" | "other";
  * Pass the response's chunks in order. The parser overwrites each chunk with its payload and returns that part, or
  * throws RangeError for a malformed stream. Nodes send a snapshot in 1 KiB messages, and decoding each message would be
  * slower than the network. See Talos v1.13.9, pkg/chunker/stream/stream.go.
+ *
+ * A chunk can end at any byte, so the parser is a state machine. The payload "hi" passes through these parts:
+ *
+ *     00 00 00 00 04 | 12  | 02     | 68 69
+ *     frame          | tag | length | data
  */
 export function createDataReader(): (chunk: Buffer) => Buffer {
   let part: Part = "frame";
-  /** How many bytes of the frame header have been read. */
-  let headUsed = 0;
+  let headerBytesRead = 0;
   let messageRemaining = 0;
   let field = 0;
   /** The number that is being decoded. */
@@ -127,32 +138,34 @@ export function createDataReader(): (chunk: Buffer) => Buffer {
   let contentRemaining = 0;
 
   const begin = (next: Part) => {
-    part = next === "tag" && messageRemaining === 0 ? "frame" : next;
+    const isMessageComplete = next === "tag" && messageRemaining === 0;
+    part = isMessageComplete ? "frame" : next;
     value = 0;
     shift = 0;
-    headUsed = 0;
+    headerBytesRead = 0;
   };
 
-  const readHead = (byte: number) => {
-    if (headUsed === 0 && byte !== 0) throw new RangeError("a compressed message");
-    value = headUsed === 0 ? 0 : value * 256 + byte;
-    headUsed += 1;
-    if (headUsed < 5) return;
+  const readFrameHeaderByte = (byte: number) => {
+    if (headerBytesRead === 0 && byte !== 0) throw new RangeError("a compressed message");
+    value = headerBytesRead === 0 ? 0 : value * 256 + byte;
+    headerBytesRead += 1;
+    if (headerBytesRead < frameHeaderBytes) return;
 
     if (value > maxMessageBytes) throw new RangeError("a message that is too long");
     messageRemaining = value;
     begin("tag");
   };
 
-  const readNumber = (byte: number) => {
+  /** A varint has seven bits per byte, lowest first. The top bit means that more follow. We accept five bytes. */
+  const readVarintByte = (byte: number) => {
     if (messageRemaining === 0 || shift > 28) throw new RangeError("a malformed message");
     messageRemaining -= 1;
     value += (byte & 0x7f) * 2 ** shift;
     shift += 7;
-    if (byte < 0x80) endNumber();
+    if (byte < 0x80) finishVarint();
   };
 
-  const endNumber = () => {
+  const finishVarint = () => {
     if (part === "varint") return begin("tag");
     if (part === "tag") {
       const wireType = value & 7;
@@ -162,16 +175,17 @@ export function createDataReader(): (chunk: Buffer) => Buffer {
       throw new RangeError("an unsupported wire type");
     }
 
+    // The varint was a field's length.
     if (value > messageRemaining) throw new RangeError("a field longer than its message");
     contentRemaining = value;
     begin(field === dataField ? "data" : "other");
     if (contentRemaining === 0) begin("tag");
   };
 
-  const readContent = (chunk: Buffer, from: number, to: number) => {
-    const length = Math.min(contentRemaining, chunk.length - from);
+  const readContent = (chunk: Buffer, readOffset: number, writeOffset: number) => {
+    const length = Math.min(contentRemaining, chunk.length - readOffset);
     const isData = part === "data";
-    if (isData) chunk.copyWithin(to, from, from + length);
+    if (isData) chunk.copyWithin(writeOffset, readOffset, readOffset + length);
     contentRemaining -= length;
     messageRemaining -= length;
     if (contentRemaining === 0) begin("tag");
@@ -179,19 +193,19 @@ export function createDataReader(): (chunk: Buffer) => Buffer {
   };
 
   return (chunk) => {
-    let used = 0;
-    for (let at = 0; at < chunk.length; ) {
+    let writeOffset = 0;
+    for (let readOffset = 0; readOffset < chunk.length; ) {
       if (part === "data" || part === "other") {
-        const { length, data } = readContent(chunk, at, used);
-        used += data;
-        at += length;
+        const { length, data } = readContent(chunk, readOffset, writeOffset);
+        writeOffset += data;
+        readOffset += length;
         continue;
       }
-      const byte = chunk[at] ?? 0;
-      at += 1;
-      if (part === "frame") readHead(byte);
-      else readNumber(byte);
+      const byte = chunk[readOffset] ?? 0;
+      readOffset += 1;
+      if (part === "frame") readFrameHeaderByte(byte);
+      else readVarintByte(byte);
     }
-    return chunk.subarray(0, used);
+    return chunk.subarray(0, writeOffset);
   };
 }

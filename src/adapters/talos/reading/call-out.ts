@@ -16,26 +16,26 @@ import type { ApiCall } from "./query-node.ts";
 import { queryOrThrow } from "./read-components.ts";
 
 /** A Talos API call that makes the node contact another host. */
-interface Question {
+interface OutboundCall {
   /** Completes "Cannot …". */
   readonly action: string;
   readonly neededRole: string;
   readonly send: (transport: Transport, options: CallOptions) => Promise<unknown>;
   /** Tells whether the node's error proves that the other host responded. */
-  readonly isAnswer: (error: ConnectError) => boolean;
+  readonly provesResponse: (error: ConnectError) => boolean;
 }
 
 /** Creates the calls that test a node's nameservers, time servers and registries. */
 export function createOutboundProbe(call: CallNode, { callMs, outboundMs }: CallLimits): OutboundProbe {
-  const ask = (node: Node, question: Question, { signal }: Abortable) => {
-    const options = { call, neededRole: question.neededRole, nodeMs: callMs, signal };
-    return queryOrThrow(node, (callApi) => callApi(toCall(question, outboundMs)), options);
+  const probe = (node: Node, outboundCall: OutboundCall, { signal }: Abortable) => {
+    const options = { call, neededRole: outboundCall.neededRole, nodeMs: callMs, signal };
+    return queryOrThrow(node, (callApi) => callApi(toApiCall(outboundCall, outboundMs)), options);
   };
 
   return {
-    reachesNameserver: (node, abortable) => ask(node, nameQuestion(), abortable),
-    reachesTimeServer: (node, server, abortable) => ask(node, timeQuestion(server), abortable),
-    reachesRegistry: (node, repository, abortable) => ask(node, registryQuestion(repository), abortable),
+    reachesNameserver: (node, abortable) => probe(node, nameserverCall(), abortable),
+    reachesTimeServer: (node, server, abortable) => probe(node, timeServerCall(server), abortable),
+    reachesRegistry: (node, repository, abortable) => probe(node, registryCall(repository), abortable),
     isNotFound: (url, abortable) => isNotFound(url, { ...abortable, timeoutMs: outboundMs / 2, attempts: 1 }),
   };
 }
@@ -50,7 +50,8 @@ async function isNotFound(url: string, options: RetryOptions): Promise<boolean> 
 /** The status codes that describe the node's outbound call. All other codes describe our call to the node. */
 const outcomeCodes: readonly Code[] = [Code.Unknown, Code.Internal, Code.NotFound];
 
-function toCall({ action, send, isAnswer }: Question, outboundMs: number): ApiCall<boolean> {
+/** Wraps an outbound call so that it returns whether the other host responded. */
+function toApiCall({ action, send, provesResponse }: OutboundCall, outboundMs: number): ApiCall<boolean> {
   return {
     action,
     run: async (transport, options, sessions) => {
@@ -59,7 +60,7 @@ function toCall({ action, send, isAnswer }: Question, outboundMs: number): ApiCa
         return true;
       } catch (error) {
         if (!(error instanceof ConnectError)) throw error;
-        if (error.metadata.has("grpc-status") && outcomeCodes.includes(error.code)) return isAnswer(error);
+        if (error.metadata.has("grpc-status") && outcomeCodes.includes(error.code)) return provesResponse(error);
         if (error.code !== Code.DeadlineExceeded) throw error;
 
         // Blame the other host for the timeout only if the node itself still responds.
@@ -70,14 +71,14 @@ function toCall({ action, send, isAnswer }: Question, outboundMs: number): ApiCa
   };
 }
 
-function timeQuestion(server: string): Question {
+function timeServerCall(server: string): OutboundCall {
   return {
     action: "query a time server",
     // Before Talos 1.15, os:reader is enough. See Talos v1.13.9, internal/app/machined/pkg/system/services/machined.go.
     neededRole: "os:operator",
     send: (transport, options) => createClient(TimeService, transport).timeCheck({ server }, options),
     // A "kiss of death" is an NTP server's response to a client that polls too often.
-    isAnswer: ({ rawMessage }) => /kiss of death/i.test(rawMessage),
+    provesResponse: ({ rawMessage }) => /kiss of death/i.test(rawMessage),
   };
 }
 
@@ -87,23 +88,23 @@ function timeQuestion(server: string): Question {
  * If the upstream nameservers are down, Talos' host DNS returns SERVFAIL, which Go reports as "server misbehaving".
  * See Talos v1.13.9, internal/pkg/dns/dns.go.
  */
-function nameQuestion(): Question {
+function nameserverCall(): OutboundCall {
   return {
     // The trailing dot disables the search domains.
-    ...timeQuestion(`${randomUUID()}.example.com.`),
+    ...timeServerCall(`${randomUUID()}.example.com.`),
     action: "query a nameserver",
     // Some nameservers make up an address for every name. Then the error is about the time, not about the lookup.
-    isAnswer: ({ rawMessage }) => /no such host/.test(rawMessage) || !/\blookup /.test(rawMessage),
+    provesResponse: ({ rawMessage }) => /no such host/.test(rawMessage) || !/\blookup /.test(rawMessage),
   };
 }
 
 /** Tests a registry by pulling a tag that doesn't exist. NotFound proves that the registry responded. */
-function registryQuestion(repository: string): Question {
+function registryCall(repository: string): OutboundCall {
   return {
     action: "query a registry",
     neededRole: "os:operator",
     send: (transport, options) => pull(`${repository}:talos-chatops-probe-${randomUUID()}`, transport, options),
-    isAnswer: ({ code }) => code === Code.NotFound,
+    provesResponse: ({ code }) => code === Code.NotFound,
   };
 }
 

@@ -20,9 +20,9 @@ export interface Dialler {
 export async function findEndpointsOf(node: Node, hostname: string, dialler: Dialler, signal: AbortSignal) {
   // A worker forwards no calls, so it is an endpoint only for itself.
   const candidates = dialler.endpoints.filter(({ host }) => node.role === "controlplane" || host === node.address);
-  const answers = await Promise.all(candidates.map((endpoint) => askEndpoint(node, endpoint, dialler, signal)));
-  const own = candidates.filter((_, index) => answers[index] === hostname).map(({ label }) => label);
-  return { own, hasSilent: answers.includes(undefined) };
+  const hostnames = await Promise.all(candidates.map((endpoint) => askEndpoint(node, endpoint, dialler, signal)));
+  const own = candidates.filter((_, index) => hostnames[index] === hostname).map(({ label }) => label);
+  return { own, hasSilent: hostnames.includes(undefined) };
 }
 
 /** Checks that each endpoint in `labels` accepts a new connection, and that a new run would reach the node. */
@@ -30,11 +30,11 @@ export async function acceptsConnection(node: Node, labels: readonly string[], d
   const own = dialler.endpoints.filter(({ label }) => labels.includes(label));
   const others = dialler.endpoints.filter(({ label }) => !labels.includes(label));
 
-  const answers = await Promise.all([
+  const hostnames = await Promise.all([
     ...own.map((endpoint) => askEndpoint(node, endpoint, dialler, signal)),
     askHostname(node, [...own, ...others], dialler, signal),
   ]);
-  return !answers.includes(undefined);
+  return !hostnames.includes(undefined);
 }
 
 /** Reads the hostname of whichever node is at the endpoint. A call to the endpoint's own address isn't forwarded. */
@@ -42,6 +42,7 @@ function askEndpoint(node: Node, endpoint: Endpoint, dialler: Dialler, signal: A
   return askHostname({ ...node, address: endpoint.host }, [endpoint], dialler, signal);
 }
 
+/** Reads the node's hostname over new connections. Returns undefined if the call fails. */
 async function askHostname(node: Node, endpoints: readonly Endpoint[], { withNew }: Dialler, signal: AbortSignal) {
   try {
     return await withNew(endpoints, (call) => call(node, { ...hostnameCall, neededRole: "os:reader" }, { signal }));

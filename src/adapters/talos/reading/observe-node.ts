@@ -50,6 +50,7 @@ export async function readMachineStatus(node: Node, options: Omit<QueryOptions, 
 async function readFacts(node: Node, callApi: CallTalosApi, mayReadConfig: boolean): Promise<NodeFacts> {
   const isControlPlane = node.role === "controlplane";
   const readingServices = callApi(servicesCall);
+  // The names must stay in the order of the calls. A skipped call yields `false` or undefined.
   const [
     versions,
     hostname,
@@ -57,13 +58,13 @@ async function readFacts(node: Node, callApi: CallTalosApi, mayReadConfig: boole
     bootTime,
     services,
     status,
-    name,
-    image,
+    nodename,
+    extensions,
     security,
     meta,
     entry,
     configs,
-    virtual,
+    virtualAddresses,
     etcd,
     staticPods,
     kubePrism,
@@ -91,11 +92,11 @@ async function readFacts(node: Node, callApi: CallTalosApi, mayReadConfig: boole
   const facts = {
     hostname,
     role,
-    kubernetesName: name?.skipNodeRegistration ? undefined : name?.nodename || undefined,
+    kubernetesName: nodename?.skipNodeRegistration ? undefined : nodename?.nodename || undefined,
     version: versions.version,
     platform: versions.platform,
     secureBoot: security?.secureBoot ?? false,
-    ...describeImage(image ?? []),
+    ...describeImage(extensions ?? []),
     ...(status ?? unknownStatus),
     bootTime,
     services,
@@ -106,7 +107,7 @@ async function readFacts(node: Node, callApi: CallTalosApi, mayReadConfig: boole
     isMetaFull: meta && meta.recordKey === undefined,
     entry,
     ...(configs || { stagedConfig: false }),
-    virtualAddresses: virtual || [],
+    virtualAddresses: virtualAddresses || [],
     sideroLink,
     etcd: etcd || undefined,
   };
@@ -141,11 +142,11 @@ const servicesCall: ApiCall<readonly ServiceFacts[]> = {
     return (messages[0]?.services ?? []).map(({ id, state, health, events }) => {
       // Some services have no health check. etcd has one, so "unknown" means that it hasn't passed yet.
       const isUnknown = health === undefined || health.unknown;
-      const passes = isUnknown ? id !== "etcd" : health.healthy;
+      const passesHealthCheck = isUnknown ? id !== "etcd" : health.healthy;
       return {
         id,
         state,
-        healthy: state === "Running" && passes,
+        healthy: state === "Running" && passesHealthCheck,
         failedStarts: countFailedStarts(events?.events ?? []),
       };
     });

@@ -33,20 +33,20 @@ export async function queryNode<Value>(
   read: (callApi: CallTalosApi) => Promise<Value>,
   { call, neededRole, nodeMs, signal }: QueryOptions,
 ): Promise<QueryResult<Value>> {
-  const limit = AbortSignal.timeout(nodeMs);
+  const deadline = AbortSignal.timeout(nodeMs);
   // If one call fails, cancel the others.
-  const settled = new AbortController();
-  const options = { signal: AbortSignal.any([signal, limit, settled.signal]) };
+  const remainingCalls = new AbortController();
+  const options = { signal: AbortSignal.any([signal, deadline, remainingCalls.signal]) };
 
   try {
     return { kind: "read", value: await read((apiCall) => call(node, { ...apiCall, neededRole }, options)) };
   } catch (error) {
     signal.throwIfAborted();
     if (error instanceof NodeCallError) return { kind: "problem", problem: error.problem };
-    if (limit.aborted) return { kind: "problem", problem: tooSlow(node, nodeMs) };
+    if (deadline.aborted) return { kind: "problem", problem: tooSlow(node, nodeMs) };
     throw error;
   } finally {
-    settled.abort();
+    remainingCalls.abort();
   }
 }
 
@@ -55,7 +55,7 @@ export async function ifPresent<Value>(answer: Promise<Value>): Promise<Value | 
   try {
     return await answer;
   } catch (error) {
-    if (error instanceof NodeCallError && error.absent) return undefined;
+    if (error instanceof NodeCallError && error.isMissing) return undefined;
     throw error;
   }
 }
@@ -133,7 +133,10 @@ const usableIfRedacted: ReadonlySet<string> = new Set([
   "StaticPods.kubernetes.talos.dev",
 ]);
 
-/** Adds the header that accepts redacted values. An admin still gets every value, and older Talos ignores the header. */
+/**
+ * Adds the header that accepts redacted values.
+ * An admin still gets every value, and older Talos ignores the header.
+ */
 function withRedaction({ type }: ResourceKind, options: CallOptions): CallOptions {
   if (!usableIfRedacted.has(type)) return options;
 

@@ -3,6 +3,9 @@ import { type CallOptions, createClient, type Transport } from "@connectrpc/conn
 import { type Event, ServiceStateEventSchema } from "../proto/machine/events_pb.ts";
 import { MachineService } from "../proto/machine/machine_pb.ts";
 
+/** The value of `tailEvents` that replays every event. */
+const allEvents = -1;
+
 /**
  * Tells whether the node has accepted a bootstrap request. Until etcd starts, this boot's events are the only evidence.
  * See Talos v1.13.9, internal/app/machined/pkg/system/services/etcd.go.
@@ -10,11 +13,11 @@ import { MachineService } from "../proto/machine/machine_pb.ts";
 export async function readBootstrap(transport: Transport, options: CallOptions): Promise<boolean> {
   // The stream never ends, so find out first which event is the last one. Each stream starts with an empty event.
   const last = await findEvent(transport, options, 1, ({ data }) => Boolean(data?.typeUrl));
-  const found = await findEvent(transport, options, -1, (event) => event.id === last.id || isBootstrap(event));
+  const found = await findEvent(transport, options, allEvents, (event) => event.id === last.id || isBootstrap(event));
   return isBootstrap(found);
 }
 
-/** Returns the first match among the last `tailEvents` events (-1 for all) and those that follow. */
+/** Returns the first match among the last `tailEvents` events and those that follow. */
 async function findEvent(
   transport: Transport,
   options: CallOptions,

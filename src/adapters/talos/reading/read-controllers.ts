@@ -13,7 +13,7 @@ const tailLines = 2000;
 /** Lists the controllers that are stopped by a failure, or have failed since the active config was applied. */
 export async function readControllers(callApi: CallTalosApi): Promise<readonly ControllerFailure[]> {
   // Read the config before the log. Otherwise a config applied in between would make current failures look old.
-  const configuredAt = (await ifPresent(callApi(configTimeCall))) ?? 0;
+  const configuredAt = (await ifPresent(callApi(configTimeCall))) ?? 0; // if unknown, every failure counts
   const lines = await callApi(logCall({ name: "controller-runtime" }, tailLines));
 
   const byController = Map.groupBy(lines.flatMap(parseLine), ({ controller }) => controller);
@@ -36,7 +36,7 @@ interface ControllerEvent {
   readonly error?: string;
 }
 
-/** Time, level, message and fields, as COSI's runtime logs them. */
+/** Matches a line of COSI's runtime, such as `<time> ERROR controller failed {"controller": "…", "error": "…"}`. */
 const linePattern = /^(\S+) \w+ controller (failed|starting) (\{.*\})$/;
 const fieldsSchema = z.object({
   controller: z.string().check(z.regex(/^[\w.]{1,100}$/)),
@@ -59,10 +59,10 @@ function summarize(events: readonly ControllerEvent[], configuredAt: number): re
   if (last === undefined) return [];
 
   const isStopped = last === events.at(-1);
-  const withConfig = failures.filter(({ at }) => at >= configuredAt);
-  const hasTriedConfig = withConfig.length > 0;
+  const failuresSinceConfig = failures.filter(({ at }) => at >= configuredAt);
+  const hasTriedConfig = failuresSinceConfig.length > 0;
   if (!isStopped && !hasTriedConfig) return [];
 
-  const errors = (hasTriedConfig ? withConfig : [last]).map(({ error = "" }) => error);
+  const errors = (hasTriedConfig ? failuresSinceConfig : [last]).map(({ error = "" }) => error);
   return [{ controller: last.controller, errors, failedAt: last.at, isStopped, hasTriedConfig }];
 }

@@ -23,16 +23,19 @@ export async function readEtcd(
   if (service?.state !== "Running") return undefined;
 
   const limits = service.healthy ? {} : unhealthyLimits;
-  const status = await ifAnswered(callApi({ ...statusCall, ...limits }));
+  const status = await ignoreEtcdFailure(callApi({ ...statusCall, ...limits }));
   if (status === undefined) return undefined;
   const hasLeader = status.leader !== 0n;
   if (!hasLeader || status.isLearner) return describeStatus(status);
 
-  const [members, alarms] = await Promise.all([ifAnswered(callApi(membersCall)), ifAnswered(callApi(alarmsCall))]);
+  const [members, alarms] = await Promise.all([
+    ignoreEtcdFailure(callApi(membersCall)),
+    ignoreEtcdFailure(callApi(alarmsCall)),
+  ]);
   return { ...describeStatus(status), members, alarms };
 }
 
-async function ifAnswered<Value>(call: Promise<Value>): Promise<Value | undefined> {
+async function ignoreEtcdFailure<Value>(call: Promise<Value>): Promise<Value | undefined> {
   try {
     return await call;
   } catch (error) {

@@ -28,7 +28,7 @@ export async function readLiveNode(node: Node, options: Omit<QueryOptions, "need
 }
 
 async function readAll({ role }: Node, callApi: CallTalosApi): Promise<LiveNode> {
-  const [system, hostname, config, persistentConfig, image, security, bootTime, etcd, { install, ...boot }] =
+  const [system, hostname, config, persistentConfig, extensions, security, bootTime, etcd, { install, ...boot }] =
     await Promise.all([
       callApi(versionCall),
       callApi(hostnameCall),
@@ -41,14 +41,14 @@ async function readAll({ role }: Node, callApi: CallTalosApi): Promise<LiveNode>
       readBoot(callApi),
     ]);
 
-  const staged = persistentConfig !== undefined && Buffer.compare(config, persistentConfig) !== 0;
+  const hasStagedConfig = persistentConfig !== undefined && Buffer.compare(config, persistentConfig) !== 0;
   const live = {
     hostname,
     ...system,
     config,
-    persistentConfig: staged ? persistentConfig : undefined,
+    persistentConfig: hasStagedConfig ? persistentConfig : undefined,
     ...boot,
-    ...describeImage(image ?? []),
+    ...describeImage(extensions ?? []),
     secureBoot: security?.secureBoot ?? false,
     bootTime,
     etcdAddresses: etcd?.advertisedAddresses ?? undefined,
@@ -56,6 +56,7 @@ async function readAll({ role }: Node, callApi: CallTalosApi): Promise<LiveNode>
   return { ...live, install: install === "damaged" ? unknownInstall(live) : install };
 }
 
+/** Reads our record of the last Talos install from the META partition and, if there is one, identifies this boot. */
 async function readBoot(callApi: CallTalosApi): Promise<Omit<BootFacts, "install"> & Pick<Meta, "install">> {
   const install = (await ifPresent(callApi(metaCall)))?.install;
   if (install === undefined) return { install };

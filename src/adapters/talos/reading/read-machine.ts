@@ -10,7 +10,7 @@ import { type ApiCall, type CallTalosApi, getResource, ifPresent, listResources,
 export async function readMachine(callApi: CallTalosApi) {
   if ((await callApi(statusCall)).stage !== "maintenance") return undefined;
 
-  const [version, disks, volumes, devices, [system]] = await Promise.all([
+  const [version, disks, volumes, devices, [systemDisk]] = await Promise.all([
     // Before Talos 1.13, anonymous clients get Unimplemented. See Talos v1.12.0, internal/app/maintenance/server.go.
     ifPresent(callApi(versionCall)),
     callApi(listCall("Disks", diskSchema)),
@@ -20,12 +20,12 @@ export async function readMachine(callApi: CallTalosApi) {
   ]);
 
   const tag = version?.version ?? (await ifPresent(callApi(versionResourceCall)));
-  const all = [...volumes, ...undiscovered(devices, volumes)];
+  const allVolumes = [...volumes, ...listUndiscoveredPartitions(devices, volumes)];
   return {
     version: tag?.slice(0, 64),
     isContainer: version?.platform === "container",
-    disks: disks.map((spec) => ({ spec, volumes: volumesOn(spec.dev_path, all) })),
-    systemDisk: system?.devPath,
+    disks: disks.map((spec) => ({ spec, volumes: volumesOn(spec.dev_path, allVolumes) })),
+    systemDisk: systemDisk?.devPath,
   };
 }
 
@@ -61,6 +61,7 @@ const volumeSchema = z.object({
   dev_path: z.string(),
   parent_dev_path: text,
   size: z.number(),
+  /** The detected format, such as `gpt` or `xfs`. Empty if there is none. */
   name: text,
   label: text,
   uuid: text,
@@ -88,7 +89,10 @@ const listCall = <Value>(type: string, schema: z.ZodMiniType<Value>): ApiCall<re
  * Lists the partitions that Talos hasn't discovered.
  * Talos reads only GPT, so a disk with an MBR looks empty. The kernel has a device for each of its partitions.
  */
-function undiscovered(devices: readonly z.infer<typeof deviceSchema>[], volumes: readonly Volume[]): readonly Volume[] {
+function listUndiscoveredPartitions(
+  devices: readonly z.infer<typeof deviceSchema>[],
+  volumes: readonly Volume[],
+): readonly Volume[] {
   return devices.flatMap(({ devicePath, parent }) => {
     const path = `/dev/${basename(devicePath)}`;
     if (parent === "" || volumes.some(({ dev_path }) => dev_path === path)) return [];
@@ -96,12 +100,16 @@ function undiscovered(devices: readonly z.infer<typeof deviceSchema>[], volumes:
   });
 }
 
+/**
+ * Lists what is stored on a disk.
+ * Returns undefined if Talos hasn't probed the disk, which doesn't mean it is empty.
+ */
 function volumesOn(device: string, all: readonly Volume[]): readonly DiskVolume[] | undefined {
-  const whole = all.find(({ dev_path }) => dev_path === device);
-  if (whole === undefined) return undefined;
+  const wholeDisk = all.find(({ dev_path }) => dev_path === device);
+  if (wholeDisk === undefined) return undefined;
 
   // Ceph, LVM and ZFS can use a disk without a partition table.
-  const unpartitioned = whole.name === "" || whole.name === "gpt" ? [] : [whole];
+  const unpartitioned = wholeDisk.name === "" || wholeDisk.name === "gpt" ? [] : [wholeDisk];
   const partitions = all.filter(({ parent_dev_path }) => parent_dev_path === device);
   return [...unpartitioned, ...partitions].map((volume) => ({
     device: volume.dev_path,

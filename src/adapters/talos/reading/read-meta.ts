@@ -8,6 +8,7 @@ import { type ApiCall, listResources, parseSpec } from "./query-node.ts";
 
 export interface Meta {
   readonly hasFallback: boolean;
+  /** Our record of the last Talos install on this node, stored as `talos-chatops {…}` under one of the user keys. */
   readonly install: InstallRecord | "damaged" | undefined;
   /** The record's format version, if it is too new to read. `install` is then `damaged`. */
   readonly newerFormat: number | undefined;
@@ -32,6 +33,7 @@ export const metaCall: ApiCall<Meta> = {
       { namespace: "runtime", type: "MetaKeys.runtime.talos.dev" },
       options,
     );
+    /** Returns "" for a key that isn't set. */
     const valueAt = (key: number | undefined) => {
       const resource = resources.find(({ metadata }) => Number(metadata?.id) === key);
       return resource ? parseSpec(resource, keySchema).value : "";

@@ -17,8 +17,8 @@ export async function readStaticPods(callApi: CallTalosApi): Promise<readonly St
 
   // Talos has the status of either all static pods or none, because it queries the kubelet in one request.
   // See Talos v1.13.9, internal/app/machined/pkg/controllers/k8s/kubelet_static_pod.go.
-  const isUnread = statuses.length === 0;
-  const containers = isUnread ? await readRunningContainers(callApi) : undefined;
+  const lacksKubeletStatus = statuses.length === 0;
+  const containers = lacksKubeletStatus ? await readRunningContainers(callApi) : undefined;
 
   const isEnabled = async (name: StaticPod, type: string) => {
     if (name === "kube-apiserver" || manifests?.has(name)) return true;
@@ -30,7 +30,7 @@ export async function readStaticPods(callApi: CallTalosApi): Promise<readonly St
     if (status === undefined && !(await isEnabled(name, type))) return [];
 
     const manifestVersion = manifests?.get(name);
-    if (isUnread)
+    if (lacksKubeletStatus)
       return [{ name, state: stateWithoutKubelet(name, manifests, containers), restarts: 0, manifestVersion }];
     return [{ name, ...describeStatus(status), manifestVersion }];
   });
@@ -43,6 +43,7 @@ function stateWithoutKubelet(
   manifests: ReadonlyMap<string, string> | undefined,
   containers: readonly string[] | undefined,
 ): StaticPodFacts["state"] {
+  // An undefined list couldn't be read, and proves nothing.
   if (manifests?.has(name) === false) return "absent";
   return containers?.includes(name) === false ? "not ready" : "unknown";
 }

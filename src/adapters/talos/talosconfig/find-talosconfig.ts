@@ -1,4 +1,7 @@
-/** Searches for a talosconfig in the same order as `talosctl`. See Talos v1.13.9, pkg/machinery/client/config/path.go. */
+/**
+ * Searches for a talosconfig in the same order as `talosctl`.
+ * See Talos v1.13.9, pkg/machinery/client/config/path.go.
+ */
 import { readFile } from "node:fs/promises";
 import { isAbsolute, join } from "node:path";
 import { systemErrorCode, UserError } from "../../../shared/errors.ts";
@@ -48,7 +51,8 @@ export async function findTalosconfig(search: TalosconfigSearch): Promise<{ path
  * People sometimes pass the file's content instead of its path. It contains a key, so never print it.
  */
 function describePlace(path: string): string {
-  const isPath = path.length <= 200 && !/[{}\n]|: |[^/]{80}/.test(path);
+  const yamlOrBase64 = /[{}\n]|: |[^/]{80}/;
+  const isPath = path.length <= 200 && !yamlOrBase64.test(path);
   return isPath ? path : "(a value that isn't a path)";
 }
 

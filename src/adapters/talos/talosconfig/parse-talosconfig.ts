@@ -91,6 +91,7 @@ function parseFile(text: string, file: string): z.infer<typeof talosconfigSchema
   throw invalid(`Cannot read ${file}: it isn't a talosconfig`, "Use the file that `talosctl gen config` wrote.");
 }
 
+/** Looks up a context. An empty name means that none is selected, which is fine if the file has only one. */
 function chooseContext(contexts: Map<string, ContextEntry>, name: string, file: string): [string, ContextEntry] {
   const names = [...contexts.keys()];
   const only = names.length === 1 ? names[0] : undefined;
@@ -151,6 +152,10 @@ export interface Endpoint {
 }
 
 const talosPort = 50_000;
+/** Captures `https` in `https://example.com`. */
+const schemePattern = /^([a-z][a-z0-9+.-]*):\/\//i;
+/** Matches `[fd00::1]:50000` or `cp-1:50000`. Captures the bracketed address or the name, and the optional port. */
+const hostAndPortPattern = /^(?:\[([^\]]+)\]|([^:\s/@]+))(?::(\d{1,5}))?$/;
 
 /**
  * Splits an endpoint into its host and port (default: 50000).
@@ -158,13 +163,13 @@ const talosPort = 50_000;
  */
 export function parseEndpoint(text: string): Endpoint {
   const trimmed = text.trim();
-  if (isAddress(trimmed)) return endpointOf(trimmed, talosPort);
+  if (isV6WithoutZone(trimmed)) return endpointOf(trimmed, talosPort);
 
-  const scheme = /^([a-z][a-z0-9+.-]*):\/\//i.exec(trimmed)?.[1]?.toLowerCase();
-  const authority = scheme === undefined ? trimmed : trimmed.slice(scheme.length + 3).replace(/[/?#].*$/s, "");
-  const [, bracketed, name, port] = /^(?:\[([^\]]+)\]|([^:\s/@]+))(?::(\d{1,5}))?$/.exec(authority) ?? [];
+  const scheme = schemePattern.exec(trimmed)?.[1]?.toLowerCase();
+  const authority = scheme === undefined ? trimmed : trimmed.slice(`${scheme}://`.length).replace(/[/?#].*$/s, "");
+  const [, bracketed, name, port] = hostAndPortPattern.exec(authority) ?? [];
   const host = bracketed ?? name;
-  const hasInvalidBrackets = bracketed !== undefined && !isAddress(bracketed);
+  const hasInvalidBrackets = bracketed !== undefined && !isV6WithoutZone(bracketed);
   if (host === undefined || hasInvalidBrackets || !isPort(port)) {
     throw invalid(`Cannot use the endpoint ${JSON.stringify(text)} of the talosconfig: expected host or host:port`);
   }
@@ -180,7 +185,7 @@ function endpointOf(host: string, port: number): Endpoint {
 const isPort = (text: string | undefined): boolean => text === undefined || (Number(text) > 0 && Number(text) < 65_536);
 
 /** Tells whether this is an IPv6 address without a zone (`%eth0`), which a URL cannot carry. */
-const isAddress = (text: string): boolean => isV6(text) && !text.includes("%");
+const isV6WithoutZone = (text: string): boolean => isV6(text) && !text.includes("%");
 
 /** Detects an IPv6 address. Counts colons first, because the first call of isIPv6 spends milliseconds on a pattern. */
 const isV6 = (text: string): boolean => text.split(":").length > 2 && isIPv6(text);

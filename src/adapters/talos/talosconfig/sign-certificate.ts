@@ -44,16 +44,13 @@ export function signCertificate(authority: TalosAuthority, { roles, hours, now }
   const endsAt = Math.min(now.getTime() + hours * 3_600_000, authority.certificate.validToDate.getTime());
 
   const version3 = explicit(0, integer(Buffer.from([2])));
-  const body = sequence(
-    version3,
-    integer(randomBytes(16)),
-    identifier,
-    subjectOf(authority.certificate),
-    sequence(time(new Date(now.getTime() - backdateMs)), time(new Date(endsAt))),
-    encodeRoles(roles),
-    publicKey.export({ type: "spki", format: "der" }),
-    explicit(3, clientExtensions),
-  );
+  const serialNumber = integer(randomBytes(16));
+  const issuer = subjectOf(authority.certificate);
+  const validity = sequence(time(new Date(now.getTime() - backdateMs)), time(new Date(endsAt)));
+  const subject = encodeRoles(roles);
+  const publicKeyInfo = publicKey.export({ type: "spki", format: "der" });
+  const extensions = explicit(3, clientExtensions);
+  const body = sequence(version3, serialNumber, identifier, issuer, validity, subject, publicKeyInfo, extensions);
 
   const certificate = new X509Certificate(sequence(body, identifier, bitString(sign(hash, body, authority.key))));
   return { certificate: certificate.toString(), key: toPem(privateKey), expires: certificate.validToDate };

@@ -61,17 +61,18 @@ const resolvedModes: Readonly<Partial<Record<Mode, ApplyAnswer["resolved"]>>> = 
   [Mode.TRY]: "try",
 };
 
+/** The first match wins, so each rule with a `text` must come before the general rule for its code. */
 const refusals: readonly TalosRefusal[] = [
   {
     code: Code.InvalidArgument,
     text: /immediate mode/i,
-    as: "operation_refused",
+    errorCode: "operation_refused",
     message: "needs a reboot for this change",
     hint: "Run `<command> --mode auto`, or stage the change and reboot.",
   },
   {
     code: Code.InvalidArgument,
-    as: "config_rejected",
+    errorCode: "config_rejected",
     message: "rejected it as invalid",
     hint: "Run talosctl apply-config --dry-run to see why. The reason may contain secrets.",
   },
@@ -79,19 +80,19 @@ const refusals: readonly TalosRefusal[] = [
     // See Talos v1.12.0, internal/app/maintenance/server.go.
     code: Code.Unknown,
     text: /^failed to parse config/,
-    as: "config_rejected",
+    errorCode: "config_rejected",
     message: "cannot parse it",
   },
   {
     code: Code.FailedPrecondition,
     text: /until next reboot|rebooting/i,
-    as: "node_busy",
+    errorCode: "node_busy",
     message: "is about to reboot with an earlier change",
     hint: "Try again when it is back.",
   },
   {
     code: Code.FailedPrecondition,
-    as: "node_busy",
+    errorCode: "node_busy",
     message: "is busy with another apply",
     hint: "Try again in a moment.",
   },

@@ -19,17 +19,17 @@ type Etcd = Pick<
 export function createEtcd(execute: Execute, workMs: number): Etcd {
   return {
     forfeitLeadership: async (node, abortable) => {
-      if (node.role === "controlplane") await execute(node, forfeit, abortable);
+      if (node.role === "controlplane") await execute(node, forfeitLeadershipCall, abortable);
     },
-    defragment: (node, abortable) => execute(node, { ...defragment, limitMs: workMs }, abortable),
-    disarmAlarms: (via, abortable) => execute(via, disarm, abortable),
-    removeMember: (via, memberId, abortable) => execute(via, remove(via, memberId), abortable),
-    bootstrap: (node, { recover }, abortable) => execute(node, bootstrap(recover), abortable),
-    uploadSnapshot: (node, read, abortable) => execute(node, { ...upload(read), limitMs: workMs }, abortable),
+    defragment: (node, abortable) => execute(node, { ...defragmentCall, limitMs: workMs }, abortable),
+    disarmAlarms: (via, abortable) => execute(via, disarmAlarmsCall, abortable),
+    removeMember: (via, memberId, abortable) => execute(via, removeMemberCall(via, memberId), abortable),
+    bootstrap: (node, { recover }, abortable) => execute(node, bootstrapCall(recover), abortable),
+    uploadSnapshot: (node, read, abortable) => execute(node, { ...uploadCall(read), limitMs: workMs }, abortable),
   };
 }
 
-const bootstrap = (recoverEtcd: boolean): ControlCall<void> => ({
+const bootstrapCall = (recoverEtcd: boolean): ControlCall<void> => ({
   action: "bootstrap etcd",
   roles: ["os:admin"],
   once: true,
@@ -37,12 +37,12 @@ const bootstrap = (recoverEtcd: boolean): ControlCall<void> => ({
     {
       code: Code.FailedPrecondition,
       text: /time is not in sync/,
-      as: "node_busy",
+      errorCode: "node_busy",
       message: "hasn't synchronized its clock yet",
       hint: "Check that it can reach its time servers.",
     },
-    { code: Code.FailedPrecondition, text: /not available yet/, as: "node_busy", message: "is still booting" },
-    { code: Code.AlreadyExists, as: "operation_refused", message: "already has etcd data" },
+    { code: Code.FailedPrecondition, text: /not available yet/, errorCode: "node_busy", message: "is still booting" },
+    { code: Code.AlreadyExists, errorCode: "operation_refused", message: "already has etcd data" },
   ],
   run: async (transport, options) => {
     await createClient(MachineService, transport).bootstrap({ recoverEtcd }, options);
@@ -57,6 +57,7 @@ export const etcdDataCall: ControlCall<boolean> = {
     const client = createClient(MachineService, transport);
     const files = [];
     for await (const file of client.list({ root: "/var/lib/etcd" }, options)) files.push(file);
+    // Even an empty folder lists itself, as ".". A failed listing must not look like "no data".
     if (files.length === 0 || files.some(({ error }) => error !== "")) throw new TypeError("an incomplete list");
 
     const hasFiles = files.some(({ relativeName }) => relativeName !== ".");
@@ -64,10 +65,10 @@ export const etcdDataCall: ControlCall<boolean> = {
   },
 };
 
-const upload = (read: () => AsyncIterable<Uint8Array>): ControlCall<void> => ({
+const uploadCall = (read: () => AsyncIterable<Uint8Array>): ControlCall<void> => ({
   action: "upload the etcd snapshot",
   roles: ["os:admin"],
-  refusals: [{ code: Code.FailedPrecondition, as: "node_busy", message: "is still booting" }],
+  refusals: [{ code: Code.FailedPrecondition, errorCode: "node_busy", message: "is still booting" }],
   run: async (transport, options) => {
     // The gRPC client would report a failed download from the snapshot store as its own error.
     let readError: unknown;
@@ -95,7 +96,7 @@ async function* toMessages(chunks: AsyncIterable<Uint8Array>) {
 }
 
 /** Defragments the node's etcd member. A retry would pause the member again without a gate, so there is none. */
-const defragment: ControlCall<void> = {
+const defragmentCall: ControlCall<void> = {
   action: "defragment etcd",
   roles: ["os:operator"],
   once: true,
@@ -103,7 +104,7 @@ const defragment: ControlCall<void> = {
     {
       code: Code.Unknown,
       text: /no space left on device/,
-      as: "operation_refused",
+      errorCode: "operation_refused",
       message: "doesn't have enough disk space for a second copy of the database",
       hint: "Free some space on the partition that holds /var/lib/etcd.",
     },
@@ -113,7 +114,7 @@ const defragment: ControlCall<void> = {
   },
 };
 
-const disarm: ControlCall<void> = {
+const disarmAlarmsCall: ControlCall<void> = {
   action: "disarm etcd's alarms",
   roles: ["os:operator"],
   run: async (transport, options) => {
@@ -121,13 +122,13 @@ const disarm: ControlCall<void> = {
   },
 };
 
-const forfeit: ControlCall<void> = {
+const forfeitLeadershipCall: ControlCall<void> = {
   action: "transfer etcd leadership",
   roles: ["os:admin"],
   refusals: [
     {
       code: Code.Unknown,
-      as: "operation_refused",
+      errorCode: "operation_refused",
       message: "received no response from etcd, or found no member to take over",
       hint: "Check the members: talosctl etcd status.",
     },
@@ -143,13 +144,13 @@ const forfeit: ControlCall<void> = {
   },
 };
 
-const remove = (via: Node, memberId: string): ControlCall<void> => ({
+const removeMemberCall = (via: Node, memberId: string): ControlCall<void> => ({
   action: "remove an etcd member",
   roles: ["os:admin"],
   refusals: [
     {
       code: Code.Unknown,
-      as: "operation_refused",
+      errorCode: "operation_refused",
       message: "received no response from etcd, or too few members would remain",
       hint: "Check the members: talosctl etcd members.",
     },
@@ -190,14 +191,14 @@ export async function* streamSnapshot(
   const abortable = { signal: AbortSignal.any([signal, stop.signal]) };
 
   try {
-    const { first, rest } = await execute(node, { ...firstChunk, limitMs }, abortable);
+    const { first, rest } = await execute(node, { ...startSnapshotCall, limitMs }, abortable);
     if (first.done === true) return;
     yield first.value;
 
     for (;;) {
       const next = await rest.next().catch(() => {
         signal.throwIfAborted();
-        throw interrupted(node);
+        throw interruptedError(node);
       });
       if (next.done === true) return;
       yield next.value;
@@ -208,7 +209,7 @@ export async function* streamSnapshot(
 }
 
 /** Starts the snapshot. Failover to another endpoint is only possible before the first chunk. */
-const firstChunk: Omit<ControlCall<FirstChunk>, "limitMs"> = {
+const startSnapshotCall: Omit<ControlCall<FirstChunk>, "limitMs"> = {
   action: "take an etcd snapshot",
   roles: ["os:etcd:backup", "os:operator"],
   staysOpen: true,
@@ -223,7 +224,7 @@ interface FirstChunk {
   readonly rest: AsyncIterator<Uint8Array, void>;
 }
 
-const interrupted = ({ name }: Node): UserError =>
+const interruptedError = ({ name }: Node): UserError =>
   failedCall(`Cannot take an etcd snapshot on ${name}`, "the connection was lost", {
     code: "unreachable",
     hint: "Try again.",

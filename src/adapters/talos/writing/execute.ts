@@ -1,4 +1,8 @@
-/** Executes one call that may change a node. Checks the role first, and turns failures into UserErrors. */
+/**
+ * Executes one call that may change a node. Checks the role first, and turns two kinds of failure into UserErrors:
+ * - A refusal: the node rejected the call, for example with "is busy with another apply". It is never retried.
+ * - A connection or permission failure. `callNode` may retry or fail over first, and then throws NodeCallError.
+ */
 
 import { Code, ConnectError } from "@connectrpc/connect";
 import type { Node } from "../../../desired/cluster/cluster.ts";
@@ -18,7 +22,7 @@ export interface ControlCall<Value> extends Omit<NodeCall<Value>, "neededRole"> 
   readonly isDownload?: boolean;
 }
 
-/** Reports that the node may have received the call, but no response arrived. */
+/** Reports that a call with `once` got no response, so the node may or may not have executed it. */
 export class UnansweredError extends UserError {}
 
 export interface Execute {
@@ -29,59 +33,61 @@ export interface Execute {
 }
 
 /** Creates the function that checks our role, calls a node, and turns its failure into a UserError. */
-export function createExecute(call: CallNode, roles: () => readonly string[]): Execute {
-  const requireRole: Execute["requireRole"] = (node, controlCall) => checkRole(node, controlCall, roles());
+export function createExecute(callNode: CallNode, grantedRoles: () => readonly string[]): Execute {
+  const requireRole: Execute["requireRole"] = (node, controlCall) => checkRole(node, controlCall, grantedRoles());
 
   const execute = async <Value>(node: Node, controlCall: ControlCall<Value>, abortable: Abortable): Promise<Value> => {
     requireRole(node, controlCall);
 
-    const [neededRole = admin] = controlCall.roles;
-    const run: NodeCall<Settled<Value>>["run"] = (...connection) => settle(node, controlCall, connection);
+    const [neededRole = adminRole] = controlCall.roles;
+    const run: NodeCall<NodeResponse<Value>>["run"] = (...connection) =>
+      runCatchingRefusal(node, controlCall, connection);
     try {
-      const settled = await call(node, { ...controlCall, neededRole, run }, abortable);
-      if (settled.kind === "refused") throw settled.error;
-      return settled.value;
+      const response = await callNode(node, { ...controlCall, neededRole, run }, abortable);
+      if (response.kind === "refused") throw response.error;
+      return response.value;
     } catch (error) {
-      throw error instanceof NodeCallError ? failureOf(error, node, controlCall) : error;
+      throw error instanceof NodeCallError ? toUserError(error, node, controlCall) : error;
     }
   };
 
   return Object.assign(execute, { requireRole });
 }
 
-const admin = "os:admin";
+const adminRole = "os:admin";
 
 function checkRole(
   node: Node,
   { action, roles }: Pick<ControlCall<unknown>, "action" | "roles">,
   grantedRoles: readonly string[],
 ): void {
-  if (grantedRoles.includes(admin) || roles.some((role) => grantedRoles.includes(role))) return;
+  if (grantedRoles.includes(adminRole) || roles.some((role) => grantedRoles.includes(role))) return;
 
-  const { lead, message, hint } = missingRole({ node, action, neededRole: roles[0] ?? admin, roles: grantedRoles });
+  const { lead, message, hint } = missingRole({ node, action, neededRole: roles[0] ?? adminRole, roles: grantedRoles });
   throw new UserError(message, { code: "credential_invalid", hint, lead });
 }
 
-type Settled<Value> =
+type NodeResponse<Value> =
   | { readonly kind: "done"; readonly value: Value }
   | { readonly kind: "refused"; readonly error: UserError };
 
-/** Runs the call, and returns the node's own errors as values so that they aren't retried at another endpoint. */
-async function settle<Value>(
+/** Runs the call, and returns a refusal as a value. `callNode` would reclassify a thrown error, and might fail over. */
+async function runCatchingRefusal<Value>(
   node: Node,
   { action, refusals, run }: ControlCall<Value>,
   connection: Parameters<NodeCall<Value>["run"]>,
-): Promise<Settled<Value>> {
+): Promise<NodeResponse<Value>> {
   try {
     return { kind: "done", value: await run(...connection) };
   } catch (error) {
-    const refused = error instanceof UserError ? error : refusalIn(error, { node, action, refusals: refusals ?? [] });
-    if (refused === undefined) throw error;
-    return { kind: "refused", error: refused };
+    const refusalError =
+      error instanceof UserError ? error : refusalIn(error, { node, action, refusals: refusals ?? [] });
+    if (refusalError === undefined) throw error;
+    return { kind: "refused", error: refusalError };
   }
 }
 
-const codes: Readonly<Record<NodeProblem["kind"], ErrorCode>> = {
+const errorCodeByProblem: Readonly<Record<NodeProblem["kind"], ErrorCode>> = {
   credential: "credential_invalid",
   maintenance: "unreachable",
   rebooting: "unreachable",
@@ -91,24 +97,33 @@ const codes: Readonly<Record<NodeProblem["kind"], ErrorCode>> = {
   unsupported: "operation_unsupported",
 };
 
-function failureOf(failure: NodeCallError, node: Node, { action, once, isDownload }: ControlCall<unknown>): UserError {
-  const { problem, unanswered, namesAction } = failure;
-  const lead = namesAction ? failure.lead : `Cannot ${action} on ${node.name}`;
-  const cannot = namesAction ? problem.message : `${lead}: ${problem.message}`;
-  const code = codes[problem.kind];
+function toUserError(
+  failure: NodeCallError,
+  node: Node,
+  { action, once, isDownload }: ControlCall<unknown>,
+): UserError {
+  const { problem, unanswered, messageIncludesAction } = failure;
+  const lead = messageIncludesAction ? failure.lead : `Cannot ${action} on ${node.name}`;
+  const message = messageIncludesAction ? problem.message : `${lead}: ${problem.message}`;
+  const code = errorCodeByProblem[problem.kind];
   if (once === true && unanswered) {
     const hint = "Check the node's state before you try again.";
-    return new UnansweredError(`${cannot}. The node may have received the request`, { code, hint, lead });
+    return new UnansweredError(`${message}. The node may have received the request`, { code, hint, lead });
   }
-  return new UserError(cannot, { code, hint: problem.hint, lead, isOutage: isDownload && code === "timeout" });
+  return new UserError(message, { code, hint: problem.hint, lead, isOutage: isDownload && code === "timeout" });
 }
 
-/** Maps a gRPC status to the UserError code `as`. The status text may contain secrets, so it is never shown. */
+/** A rule that explains one gRPC error from a node. The status text may contain secrets, so it is never shown. */
 export interface TalosRefusal extends Problem {
+  /** The gRPC status code to match. */
   readonly code: Code;
   /** The pattern that the status text must match (default: any text). */
   readonly text?: RegExp;
-  readonly as: Extract<ErrorCode, "config_rejected" | "node_busy" | "operation_refused" | "operation_unsupported">;
+  /** The code of the resulting UserError. */
+  readonly errorCode: Extract<
+    ErrorCode,
+    "config_rejected" | "node_busy" | "operation_refused" | "operation_unsupported"
+  >;
   /** Follows the node's name: "is busy with another apply". */
   readonly message: string;
   readonly isOutage?: boolean;
@@ -116,7 +131,7 @@ export interface TalosRefusal extends Problem {
 
 export const notInstalled: TalosRefusal = {
   code: Code.FailedPrecondition,
-  as: "operation_refused",
+  errorCode: "operation_refused",
   message: "runs in a container, or Talos isn't installed on it",
 };
 
@@ -129,15 +144,15 @@ interface FailedCall {
 /** Explains an error status from the node. Returns undefined for connection and permission failures. */
 export function refusalIn(error: unknown, { node, action, refusals }: FailedCall): UserError | undefined {
   if (!(error instanceof ConnectError)) return undefined;
-  const isFromNode = error.metadata.has("grpc-status") && !connectionCodes.has(error.code);
+  const isFromNode = error.metadata.has("grpc-status") && !connectionOrAuthCodes.has(error.code);
   if (!isFromNode) return undefined;
 
-  const { as, message, hint, isOutage } =
-    refusals.find((refusal) => matches(refusal, error)) ?? generalRefusal(error.code);
-  return failedCall(`Cannot ${action}`, `${node.name} ${message}`, { code: as, hint, isOutage });
+  const { errorCode, message, hint, isOutage } =
+    refusals.find((refusal) => matches(refusal, error)) ?? fallbackRefusal(error.code);
+  return failedCall(`Cannot ${action}`, `${node.name} ${message}`, { code: errorCode, hint, isOutage });
 }
 
-const connectionCodes: ReadonlySet<Code> = new Set([
+const connectionOrAuthCodes: ReadonlySet<Code> = new Set([
   Code.Canceled,
   Code.DeadlineExceeded,
   Code.PermissionDenied,
@@ -148,10 +163,10 @@ const connectionCodes: ReadonlySet<Code> = new Set([
 const matches = ({ code, text }: TalosRefusal, error: ConnectError): boolean =>
   code === error.code && (text === undefined || text.test(error.rawMessage));
 
-function generalRefusal(code: Code): TalosRefusal {
+function fallbackRefusal(code: Code): TalosRefusal {
   if (code === Code.Unimplemented) {
     const hint = "Check its Talos version and its role.";
-    return { code, as: "operation_unsupported", message: "doesn't support this call", hint };
+    return { code, errorCode: "operation_unsupported", message: "doesn't support this call", hint };
   }
-  return { code, as: "operation_refused", message: `returned an error (${Code[code]})`, hint: readNodeLog };
+  return { code, errorCode: "operation_refused", message: `returned an error (${Code[code]})`, hint: readNodeLog };
 }

@@ -32,7 +32,7 @@ const stores = {
  * Creates the calls that pull and install images. Before Talos 1.13, a pull uses the older API and an install fails.
  */
 export function createImages({ execute, workMs }: { readonly execute: Execute; readonly workMs: number }): Images {
-  const isModern = async (node: Node, signal: AbortSignal) => {
+  const hasInstallApi = async (node: Node, signal: AbortSignal) => {
     const { version } = await execute(node, { ...versionCall, roles: ["os:reader", "os:operator"] }, { signal });
     return hasFeature(version, "install-api");
   };
@@ -42,7 +42,7 @@ export function createImages({ execute, workMs }: { readonly execute: Execute; r
     pullImage: async (node, image, { signal, onProgress, store = "system" }) => {
       const legacy = { ...legacyPull(image, store), limitMs: workMs };
       execute.requireRole(node, legacy);
-      if (!(await isModern(node, signal))) return execute(node, legacy, { signal });
+      if (!(await hasInstallApi(node, signal))) return execute(node, legacy, { signal });
 
       const modern = { ...modernPull(image, store, onProgress), limitMs: workMs };
       try {
@@ -55,7 +55,7 @@ export function createImages({ execute, workMs }: { readonly execute: Execute; r
     installImage: async (node, image, { signal, onMessage }) => {
       const call = { ...install(node, image, onMessage), limitMs: workMs };
       execute.requireRole(node, call);
-      if (!(await isModern(node, signal))) throw needsLaterTalos(node);
+      if (!(await hasInstallApi(node, signal))) throw needsLaterTalos(node);
       await execute(node, call, { signal });
     },
   };
@@ -92,23 +92,23 @@ const permanentPullFailures = [
 ];
 
 const missingImage = {
-  as: "operation_refused",
+  errorCode: "operation_refused",
   message: "didn't find the image in the registry",
   hint: "Check the image name. An extension may not exist for that version.",
 } as const;
 
 const failedDownload = {
-  as: "operation_refused",
+  errorCode: "operation_refused",
   isOutage: true,
   message: "failed to download the image",
   hint: "Check that the registry is available, and that the node can reach it.",
 } as const;
 
-/** Explains the errors of a pull. */
+/** Explains the errors of a pull. The first match wins, so the catch-all `failedDownload` comes last. */
 export const pullRefusals: readonly TalosRefusal[] = [
   { ...missingImage, code: Code.NotFound },
   ...[Code.Unknown, Code.Internal].flatMap((code): TalosRefusal[] => [
-    ...permanentPullFailures.map((failure): TalosRefusal => ({ ...failure, code, as: "operation_refused" })),
+    ...permanentPullFailures.map((failure): TalosRefusal => ({ ...failure, code, errorCode: "operation_refused" })),
     { ...failedDownload, code },
   ]),
 ];
@@ -124,10 +124,11 @@ export const upgradePullRefusals: readonly TalosRefusal[] = [
 ].map(({ text, ...failure }) => ({
   ...failure,
   code: Code.Unknown,
-  as: "operation_refused",
+  errorCode: "operation_refused",
   text: new RegExp(`failed to pull image.*(${text.source})`, "s"),
 }));
 
+/** Creates the pull call of Talos 1.13 and later. It returns the image pinned by digest, if the node reports one. */
 const modernPull = (image: string, store: Store, onProgress?: (percent: number) => void): ControlCall<string> => ({
   action: "pull the image",
   roles: ["os:operator"],
@@ -135,17 +136,20 @@ const modernPull = (image: string, store: Store, onProgress?: (percent: number) 
   isDownload: true,
   run: async (transport, options) => {
     const meter = createPullMeter(onProgress);
-    const answers = createClient(ImageService, transport).pull({ containerd: stores[store], imageRef: image }, options);
-    let pinned: string | undefined;
-    for await (const { response } of answers) {
-      if (response.case === "name") pinned = response.value;
+    const responses = createClient(ImageService, transport).pull(
+      { containerd: stores[store], imageRef: image },
+      options,
+    );
+    let pulledName: string | undefined;
+    for await (const { response } of responses) {
+      if (response.case === "name") pulledName = response.value;
       if (response.case === "pullProgress") meter.update(response.value);
     }
 
-    if (pinned === undefined) throw missingResult("pull the image");
+    if (pulledName === undefined) throw missingResult("pull the image");
     meter.finish();
-    const hasDigest = /^[\w.:/-]+@sha256:[0-9a-f]{64}$/.test(pinned);
-    return hasDigest ? pinned : image;
+    const hasDigest = /^[\w.:/-]+@sha256:[0-9a-f]{64}$/.test(pulledName);
+    return hasDigest ? pulledName : image;
   },
 });
 
@@ -165,7 +169,7 @@ const installRefusals: readonly TalosRefusal[] = [
   {
     code: Code.FailedPrecondition,
     text: /in progress/i,
-    as: "node_busy",
+    errorCode: "node_busy",
     message: "is busy with another installation",
     hint: "Wait until the node has finished, then try again.",
   },
@@ -173,7 +177,7 @@ const installRefusals: readonly TalosRefusal[] = [
   {
     code: Code.Internal,
     text: /not found/i,
-    as: "operation_refused",
+    errorCode: "operation_refused",
     message: "no longer has the image",
     hint: "Pull it again.",
   },
@@ -209,7 +213,7 @@ const missingResult = (action: string): UserError =>
 
 /**
  * The meaning of the installer's exit codes. Before 1.14, installers exit with 1 for every failure.
- * See Talos v1.14.0-rc.1, pkg/machinery/constants/constants.go.
+ * See Talos v1.14.0-rc.1, pkg/machinery/constants/constants.go, and v1.13.9, cmd/installer/cmd/installer/root.go.
  */
 const exitCodes: Readonly<Record<number, readonly [code: ErrorCode, meaning: string]>> = {
   1: ["node_failed", "unspecified error"],

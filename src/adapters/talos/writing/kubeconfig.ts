@@ -55,36 +55,46 @@ const unreadable = ({ name }: Node): UserError =>
 
 const blockBytes = 512;
 
+type HeaderField = { readonly start: number; readonly end: number };
+
+/** The byte ranges in a ustar header. */
+const nameField: HeaderField = { start: 0, end: 100 };
+const sizeField: HeaderField = { start: 124, end: 136 };
+const checksumField: HeaderField = { start: 148, end: 156 };
+const typeOffset = 156;
+
 /**
  * Reads the first file of a ustar archive, which must be called `name`. Talos omits the end-of-archive marker.
  * See Talos v1.13.9, internal/app/machined/internal/server/v1alpha1/v1alpha1_server.go.
  */
 export function readTarFile(archive: Uint8Array, name: string): Uint8Array {
   const header = archive.subarray(0, blockBytes);
-  if (header.length < blockBytes || readOctal(header, 148, 8) !== checksum(header))
+  if (header.length < blockBytes || readOctal(header, checksumField) !== checksum(header))
     throw new RangeError("not a tar archive");
 
-  const type = header[156];
+  const type = header[typeOffset];
   const isFile = type === 0 || type === "0".charCodeAt(0);
-  if (!isFile || readText(header, 0, 100) !== name) throw new RangeError("unexpected file");
+  if (!isFile || readText(header, nameField) !== name) throw new RangeError("unexpected file");
 
-  const size = readOctal(header, 124, 12);
+  const size = readOctal(header, sizeField);
   const content = archive.subarray(blockBytes, blockBytes + size);
   if (content.length !== size) throw new RangeError("truncated file");
   return content;
 }
 
-function readText(header: Uint8Array, start: number, length: number): string {
-  const field = Buffer.from(header.subarray(start, start + length)).toString("latin1");
+function readText(header: Uint8Array, { start, end }: HeaderField): string {
+  const field = Buffer.from(header.subarray(start, end)).toString("latin1");
   return field.split("\0", 1)[0] ?? "";
 }
 
-function readOctal(header: Uint8Array, start: number, length: number): number {
-  const digits = readText(header, start, length).trim();
+function readOctal(header: Uint8Array, field: HeaderField): number {
+  const digits = readText(header, field).trim();
   return /^[0-7]+$/.test(digits) ? Number.parseInt(digits, 8) : Number.NaN;
 }
 
 /** Sums the bytes of a tar header. The checksum field itself counts as spaces. */
 function checksum(header: Uint8Array): number {
-  return header.reduce((sum, byte, index) => sum + (index >= 148 && index < 156 ? 32 : byte), 0);
+  const { start, end } = checksumField;
+  const space = 0x20;
+  return header.reduce((sum, byte, index) => sum + (index >= start && index < end ? space : byte), 0);
 }

@@ -23,6 +23,7 @@ type Sequences = Pick<NodeControl, "reboot" | "shutdown" | "reset" | "rollback" 
 /**
  * Creates the calls that take a node down. Each resolves once its sequence has started.
  * These requests are never retried, even if the response is lost.
+ * Each `run` returns the actor ID with which Talos tags the request's events, or "" if there is none.
  */
 export function createSequences(options: Omit<StartOptions, "signal">): Sequences {
   const start = (node: Node, request: SequenceRequest, { signal }: { readonly signal: AbortSignal }) =>
@@ -74,7 +75,7 @@ const resetRequest = ({ partitions, graceful, reboot }: ResetRequest): SequenceR
     {
       code: Code.Unknown,
       text: /volume|partition/i,
-      as: "operation_refused",
+      errorCode: "operation_refused",
       message: "does not have one of the partitions",
       hint: "List its partitions: talosctl get volumestatus.",
     },
@@ -111,7 +112,7 @@ const rollbackRequest: SequenceRequest = {
     {
       code: Code.Unknown,
       text: /rollback|revert|boot ?loader|label|UKI/i,
-      as: "operation_refused",
+      errorCode: "operation_refused",
       message: "has no previous boot entry",
     },
   ],
@@ -135,22 +136,23 @@ const upgradeRequest = (image: string, stage: boolean, mode: RebootMode): Sequen
     {
       code: Code.Unknown,
       text: /upgrade mutex/i,
-      as: "node_busy",
+      errorCode: "node_busy",
       message: "must wait for another control plane node that is upgrading",
       hint: "Wait until the node has finished, then try again.",
     },
+    // The first match wins, so the specific pull errors must come before the general image rule.
     ...upgradePullRefusals,
     {
       code: Code.Unknown,
       text: /installer image/i,
-      as: "operation_refused",
+      errorCode: "operation_refused",
       message: "cannot pull the image, or it isn't an installer",
       hint: "Check the image name, and that the node can reach the registry.",
     },
     {
       code: Code.Unknown,
       text: /etcd/i,
-      as: "operation_refused",
+      errorCode: "operation_refused",
       message: "reports that etcd has only two members, or an unhealthy one",
       hint: "Check the members: talosctl etcd status.",
     },

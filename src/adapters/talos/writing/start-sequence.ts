@@ -1,4 +1,7 @@
-/** Starts a sequence that takes a node down. An OK response only confirms the request; events show whether it starts. */
+/**
+ * Starts a sequence that takes a node down.
+ * An OK response only confirms the request; events show whether it starts.
+ */
 
 import { setTimeout as pause } from "node:timers/promises";
 import type { Node } from "../../../desired/cluster/cluster.ts";
@@ -22,6 +25,8 @@ export interface StartOptions extends Abortable, Pick<CallLimits, "readyMs" | "s
 }
 
 const reconnectMs = 200;
+/** Stands for a missing actor ID. If our request has none, any event of the same sequence counts as ours. */
+const noActor = "";
 
 /**
  * Requests a sequence, such as a reboot, and follows the node's events to confirm it.
@@ -31,22 +36,26 @@ export async function startSequence(node: Node, request: SequenceRequest, option
   const { execute, startMs, workMs, signal } = options;
   execute.requireRole(node, request);
 
+  // The caller has just decided that the node may go down. That decision expires, because the lock could be lost.
   const isStale = expiresAfter(options.readyMs);
-  const stop = new AbortController();
-  const following = { execute, limitMs: workMs, signal: AbortSignal.any([signal, stop.signal]) };
+  const stopFollowing = new AbortController();
+  const following = { execute, limitMs: workMs, signal: AbortSignal.any([signal, stopFollowing.signal]) };
 
   try {
+    // Subscribe and read the boot time before sending. Afterward, we could miss the start, or the node could be down.
     const [events, bootTime] = await Promise.all([followEvents(node, following), readBootTime(node, following)]);
     const sent = await sendRequest(node, request, { execute, signal, isStale });
 
-    const deadline = setTimeout(() => stop.abort(), startMs);
+    const deadline = setTimeout(() => stopFollowing.abort(), startMs);
     const pending = { node, request, actor: sent.actor, bootTime, following };
     await untilStarted(events, pending).finally(() => clearTimeout(deadline));
 
+    // `untilStarted` also returns after an abort or the deadline, so rule those out.
     signal.throwIfAborted();
-    if (stop.signal.aborted) throw sent.failure ?? neverStarted(node, request, startMs);
+    const hasTimedOut = stopFollowing.signal.aborted;
+    if (hasTimedOut) throw sent.failure ?? notStartedError(node, request, startMs);
   } finally {
-    stop.abort();
+    stopFollowing.abort();
   }
 }
 
@@ -62,14 +71,15 @@ async function sendRequest(
   { execute, signal, isStale }: Pick<StartOptions, "execute" | "signal"> & { readonly isStale: () => boolean },
 ): Promise<SentRequest> {
   const run: SequenceRequest["run"] = (...connection) => {
-    if (isStale()) throw tookTooLong(node, request);
+    // Check inside `run`, so that the time spent on connecting and failover counts.
+    if (isStale()) throw staleRequestError(node, request);
     return request.run(...connection);
   };
 
   try {
     return { actor: await execute(node, { ...request, once: true, run }, { signal }) };
   } catch (error) {
-    if (error instanceof UnansweredError) return { actor: "", failure: error };
+    if (error instanceof UnansweredError) return { actor: noActor, failure: error };
     throw error;
   }
 }
@@ -79,12 +89,12 @@ async function sendRequest(
  * Uses both clocks: the monotonic one stops during sleep, and the wall clock can be set back.
  */
 function expiresAfter(ms: number): () => boolean {
-  const steady = performance.now();
-  const wall = Date.now();
-  return () => Math.max(performance.now() - steady, Date.now() - wall) > ms;
+  const monotonicStart = performance.now();
+  const wallStart = Date.now();
+  return () => Math.max(performance.now() - monotonicStart, Date.now() - wallStart) > ms;
 }
 
-const tookTooLong = (node: Node, { action }: SequenceRequest): UserError =>
+const staleRequestError = (node: Node, { action }: SequenceRequest): UserError =>
   failedCall(`Cannot ${action}`, `reaching ${node.name} took too long, so the request wasn't sent`, {
     code: "timeout",
     hint: "Run `continue`. It checks the cluster again first.",
@@ -93,7 +103,7 @@ const tookTooLong = (node: Node, { action }: SequenceRequest): UserError =>
 interface PendingSequence {
   readonly node: Node;
   readonly request: SequenceRequest;
-  /** The request's actor ID, or "" if unknown. */
+  /** The request's actor ID, or `noActor`. */
   readonly actor: string;
   /** The node's boot time before the request, in Unix seconds. */
   readonly bootTime: number;
@@ -105,7 +115,7 @@ async function untilStarted(events: AsyncIterable<MachineEvent>, pending: Pendin
 
   // The stream ended. Either the node is going down, or only the connection was lost.
   for (;;) {
-    const resumed = await followAgain(pending);
+    const resumed = await resubscribe(pending);
     if (resumed === undefined) return;
     for await (const event of resumed) {
       if (mayBeOurs(event, pending) && hasStarted(event, pending)) return;
@@ -114,18 +124,19 @@ async function untilStarted(events: AsyncIterable<MachineEvent>, pending: Pendin
 }
 
 /** Rules out a replayed event without an actor ID, which may be from an earlier request. */
-const mayBeOurs = (event: MachineEvent, { actor }: PendingSequence): boolean => actor === "" || event.actor !== "";
+const mayBeOurs = (event: MachineEvent, { actor }: PendingSequence): boolean =>
+  actor === noActor || event.actor !== noActor;
 
 /**
  * Subscribes to the events again.
  * Returns undefined if the node is down or has already rebooted. Actor IDs don't survive a reboot.
  */
-async function followAgain(pending: PendingSequence): Promise<AsyncIterable<MachineEvent> | undefined> {
+async function resubscribe(pending: PendingSequence): Promise<AsyncIterable<MachineEvent> | undefined> {
   const { node, actor, bootTime, following } = pending;
   try {
     await pause(reconnectMs, undefined, { signal: following.signal });
     // Without an actor ID, we can't recognize our own events in a replay.
-    const events = await followEvents(node, { ...following, past: actor !== "" });
+    const events = await followEvents(node, { ...following, past: actor !== noActor });
     const hasRebooted = Math.abs((await readBootTime(node, following)) - bootTime) > clockStepSeconds;
     return hasRebooted ? undefined : events;
   } catch (error) {
@@ -144,10 +155,10 @@ const readBootTime = (node: Node, { execute, signal }: FollowOptions): Promise<n
 function hasStarted(event: MachineEvent, { node, request, actor }: PendingSequence): boolean {
   if (event.name !== request.sequence) return false;
 
-  const isOurs = actor === "" || event.actor === actor;
+  const isOurs = actor === noActor || event.actor === actor;
   // Talos reports a locked sequence without an actor ID.
   // See Talos v1.13.9, internal/app/machined/pkg/runtime/v1alpha1/v1alpha1_controller.go.
-  if (event.state === "locked" && (isOurs || event.actor === "")) {
+  if (event.state === "locked" && (isOurs || event.actor === noActor)) {
     throw failedCall(`Cannot ${request.action}`, `${node.name} is busy with another sequence`, {
       code: "node_busy",
       hint: "Wait until it is done. To see its progress, run talosctl dmesg.",
@@ -163,7 +174,7 @@ function hasStarted(event: MachineEvent, { node, request, actor }: PendingSequen
   return isOurs && event.state !== "locked";
 }
 
-const neverStarted = (node: Node, { action }: SequenceRequest, startMs: number): UserError =>
+const notStartedError = (node: Node, { action }: SequenceRequest, startMs: number): UserError =>
   failedCall(`Cannot ${action}`, `nothing started on ${node.name} within ${startMs / 1000} s of the request`, {
     code: "timeout",
     hint: readNodeLog,

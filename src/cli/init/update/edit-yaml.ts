@@ -27,7 +27,7 @@ export function editYaml(text: string, wanted: object): string | undefined {
   try {
     edit(document.contents, wanted, document);
     const edited = document.toString({ ...styleOf(text), lineWidth: 0, nullStr: "" });
-    return [keepSpelling(text, edited), edited].find((result) => hasData(result, wanted));
+    return [restoreSpacing(text, edited), edited].find((result) => hasData(result, wanted));
   } catch (error) {
     if (error instanceof Error && /alias/i.test(error.message)) return undefined;
     throw error;
@@ -73,7 +73,7 @@ function editMap(map: YAMLMap, wanted: object, document: Document): YAMLMap {
   return keepComments(removedNodes, map);
 }
 
-/** Edits a list. If the length is unchanged, as after a file move, items are edited in place and keep their comments. */
+/** Edits a list. If the length is the same, as after a move, items are edited in place and keep their comments. */
 function editList(list: YAMLSeq, wanted: readonly unknown[], document: Document): YAMLSeq {
   const { items } = list;
   const findEqual = (value: unknown) => items.find((item) => isNode(item) && isSame(item.toJS(document), value));
@@ -84,21 +84,24 @@ function editList(list: YAMLSeq, wanted: readonly unknown[], document: Document)
   return keepComments(removed, list);
 }
 
-/** Moves the comments of removed nodes to the top of `heir`. */
-function keepComments<Heir extends Node>(removed: readonly unknown[], heir: Heir): Heir {
-  const comments = [heir.commentBefore];
+/** Moves the comments of removed nodes to the top of `target`. */
+function keepComments<Target extends Node>(removed: readonly unknown[], target: Target): Target {
+  const comments = [target.commentBefore];
   for (const node of removed.filter(isNode)) {
+    // The visitor must return nothing: `visit` treats a number as the index at which to continue.
     visit(node, { Node: (_, { commentBefore, comment }) => void comments.push(commentBefore, comment) });
   }
-  return Object.assign(heir, { commentBefore: comments.filter(Boolean).join("\n") });
+  return Object.assign(target, { commentBefore: comments.filter(Boolean).join("\n") });
 }
 
 function styleOf(text: string) {
-  return { indent: /^ +(?=\w)/m.exec(text)?.[0].length ?? 2, indentSeq: !/^( *)\w+:\s*\n\1- /m.test(text) };
+  const firstIndent = /^ +(?=\w)/m.exec(text)?.[0];
+  const hasDashAlignedWithKey = /^( *)\w+:\s*\n\1- /m.test(text);
+  return { indent: firstIndent?.length ?? 2, indentSeq: !hasDashAlignedWithKey };
 }
 
 /** Restores the original lines that the YAML library only respaced, such as `[a]` written as `[ a ]`. */
-function keepSpelling(original: string, edited: string): string {
+function restoreSpacing(original: string, edited: string): string {
   const squeeze = (line: string) => line.replace(/(?<=\S) +/g, "");
   const comparator = (a: string, b: string) => squeeze(a) === squeeze(b);
   // `diffArrays` takes equal lines from its second argument, the original.

@@ -21,42 +21,52 @@ interface Matching {
 }
 
 /**
- * Finds the detected cluster that corresponds to a configured cluster, by its files, name or folder.
+ * Finds the detected cluster that corresponds to a configured cluster.
  *
- * @param own the cluster as it is in the user's settings
+ * A cluster's source is the file that its configs are built from, such as `talos/topf.yaml`. The evidence is tried
+ * from strongest to weakest: source and patches, name, source alone, folder, and finally elimination. If configured
+ * clusters share a source, only the first two can tell them apart.
+ * @param configured the cluster as it is in the user's settings
  * @returns undefined if there is no unambiguous match
  */
-export async function findMatch(name: string, own: RawCluster, matching: Matching): Promise<Detected | undefined> {
+export async function findMatch(
+  name: string,
+  configured: RawCluster,
+  matching: Matching,
+): Promise<Detected | undefined> {
   const { clusters, detected, isGone } = matching;
-  const sameSource = detected.filter((found) => hasSource(found, own));
-  const candidates = sameSource.length > 0 ? sameSource : listFree(own, matching);
+  const sameSource = detected.filter((found) => hasSource(found, configured));
+  const candidates = sameSource.length > 0 ? sameSource : listUnclaimed(configured, matching);
 
   // `main` is the default name of a detected cluster, so it doesn't identify a cluster.
   const hasName = ({ proposal }: Detected) => proposal.name === name && name !== "main";
-  const hasPatches = ({ settings }: Detected) => isDeepStrictEqual(settings.config?.patches, own.config?.patches);
-  const certain = only(sameSource.filter(hasPatches)) ?? only(candidates.filter(hasName));
-  const sharesSource = clusters.some((other) => other !== own && sourceOf(other) === sourceOf(own));
-  if (certain !== undefined || sharesSource) return certain;
-  if (sameSource.length > 0) return only(sameSource);
+  const hasPatches = ({ settings }: Detected) =>
+    isDeepStrictEqual(settings.config?.patches, configured.config?.patches);
+  const exactMatch = soleItem(sameSource.filter(hasPatches)) ?? soleItem(candidates.filter(hasName));
+  const sharesSource = clusters.some((other) => other !== configured && sourceOf(other) === sourceOf(configured));
+  if (exactMatch !== undefined || sharesSource) return exactMatch;
+  if (sameSource.length > 0) return soleItem(sameSource);
 
-  const near = only(candidates.filter(({ proposal }) => proposal.folder === folderBefore(sourceOf(own))));
-  return near ?? (isGone ? findSuccessor(own, candidates, matching) : undefined);
+  const inSameFolder = soleItem(
+    candidates.filter(({ proposal }) => proposal.folder === folderBefore(sourceOf(configured))),
+  );
+  return inSameFolder ?? (isGone ? findSuccessor(configured, candidates, matching) : undefined);
 }
 
 const hasSource = ({ settings }: Detected, cluster: RawCluster) => sourceOf(settings) === sourceOf(cluster);
 
-const only = (found: readonly Detected[]) => (found.length === 1 ? found[0] : undefined);
+const soleItem = (found: readonly Detected[]) => (found.length === 1 ? found[0] : undefined);
 
 /**
  * Lists the detected clusters whose source file no configured cluster uses. Excludes two doubtful cases:
  * - a detected base if the user has `generate`, whose patches can look like a base
  * - several layouts in one folder, because we can't tell which layout is in use
  */
-function listFree(own: RawCluster, { clusters, detected }: Matching): readonly Detected[] {
+function listUnclaimed(configured: RawCluster, { clusters, detected }: Matching): readonly Detected[] {
   return detected
     .filter((found) => !clusters.some((cluster) => hasSource(found, cluster)))
-    .filter(({ settings }) => !(own.config?.generate && settings.config?.base))
-    .filter(({ proposal }, _, all) => only(all.filter((other) => other.proposal.folder === proposal.folder)));
+    .filter(({ settings }) => !(configured.config?.generate && settings.config?.base))
+    .filter(({ proposal }, _, all) => soleItem(all.filter((other) => other.proposal.folder === proposal.folder)));
 }
 
 /**
@@ -66,15 +76,18 @@ function listFree(own: RawCluster, { clusters, detected }: Matching): readonly D
  * The exception prevents a deleted `production` from getting the files of a `staging` that was never in the settings.
  */
 async function findSuccessor(
-  own: RawCluster,
-  free: readonly Detected[],
+  configured: RawCluster,
+  unclaimed: readonly Detected[],
   { clusters, detected, readRemoval }: Matching,
 ) {
   const unmatched = clusters.filter((cluster) => !detected.some((found) => hasSource(found, cluster)));
-  const last = only(free);
-  if (last === undefined || unmatched.length > 1) return undefined;
+  const candidate = soleItem(unclaimed);
+  if (candidate === undefined || unmatched.length > 1) return undefined;
 
-  const removal = await readRemoval(sourceOf(own));
-  if (removal === undefined) return last;
-  return createFinder(removal.added, last.settings.config)(sourceOf(last.settings)).length > 0 ? last : undefined;
+  const removal = await readRemoval(sourceOf(configured));
+  if (removal === undefined) return candidate;
+
+  const findAdded = createFinder(removal.added, candidate.settings.config);
+  const isNewSource = findAdded(sourceOf(candidate.settings)).length > 0;
+  return isNewSource ? candidate : undefined;
 }

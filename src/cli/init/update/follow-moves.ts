@@ -50,19 +50,21 @@ export async function followMoves(
   const moves = new Map<string, string | undefined>();
   for (const cluster of all) {
     for (const path of listMissing(cluster, paths)) {
-      const { renames = new Map<string, string>(), added = path.endsWith("?") ? [] : paths } =
-        (await readRemoval(path)) ?? {};
+      // Without Git history, any file is a candidate, except for an optional path, which may never have had a file.
+      const fallbackCandidates = path.endsWith("?") ? [] : paths;
+      const { renames = new Map<string, string>(), added = fallbackCandidates } = (await readRemoval(path)) ?? {};
       const renamed = createFinder([...renames.keys()], cluster.config)(path).flatMap((old) => renames.get(old) ?? []);
       const unclaimed = added.filter((file) => !claimed.has(file));
       moves.set(
         path,
-        renamed.length > 0 ? followRename(path, renamed, cluster) : findNamesake(path, unclaimed, cluster),
+        renamed.length > 0 ? followRename(path, renamed, cluster) : findBySameName(path, unclaimed, cluster),
       );
     }
   }
 
-  const isCertain = (path: string) => [...moves.values()].filter((place) => place === moves.get(path)).length === 1;
-  const follow = (path: string) => (isCertain(path) ? (moves.get(path) ?? path) : path);
+  const hasUniqueTarget = (path: string) =>
+    [...moves.values()].filter((target) => target === moves.get(path)).length === 1;
+  const follow = (path: string) => (hasUniqueTarget(path) ? (moves.get(path) ?? path) : path);
   return Object.fromEntries(Object.entries(clusters).map(([name, cluster]) => [name, mapPaths(cluster, follow)]));
 }
 
@@ -73,15 +75,19 @@ export async function followMoves(
  * `{role}`, which only layout detection adds.
  */
 function followRename(path: string, renamed: readonly string[], cluster: RawCluster): string | undefined {
+  // A path without placeholders has one file. Keep its trailing `?`.
   if (!path.includes("{")) return path.replace(/^[^?]+/, () => renamed.join());
 
-  const moved = findEnding(path.replace(/^[^{]*\//, ""), renamed, cluster);
+  // `talos/nodes/{role}/{node}.yaml` → `{role}/{node}.yaml`
+  const withoutFixedFolders = path.replace(/^[^{]*\//, "");
+  const moved = findEnding(withoutFixedFolders, renamed, cluster);
   const namesRole = (text: string) => Object.values(roleWords).some((word) => text.search(word) >= 0);
   return moved && namesRole(moved) && !namesRole(path) ? undefined : moved;
 }
 
 /** Finds the only path with the same file name. `{node}.yaml` matches any file, so its folder name must match too. */
-function findNamesake(path: string, candidates: readonly string[], cluster: RawCluster): string | undefined {
+function findBySameName(path: string, candidates: readonly string[], cluster: RawCluster): string | undefined {
+  // `talos/nodes/{node}.yaml` → `nodes/{node}.yaml`, and `talos/base.yaml` → `base.yaml`
   const [ending] = /[^/{]+\/[^/]*\{.*|(?<=^|\/)[^/{]+$/.exec(path) ?? [];
   return ending && findEnding(ending, candidates, cluster);
 }

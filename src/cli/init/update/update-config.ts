@@ -32,9 +32,9 @@ export function updateConfig(merge: ConfigMerge): RawConfig {
   const { own, detected, paths, force } = merge;
   const find = createFinder(paths, own);
   const exists = (path: string | undefined) => path !== undefined && find(path).length > 0;
-  const choose = (key: "schematic" | "secretsBundle") =>
+  const chooseFile = (key: "schematic" | "secretsBundle") =>
     exists(own[key]) && !(force && detected[key]) ? own[key] : detected[key];
-  const unite = (key: "envFiles" | "definitionFiles") => [
+  const mergeFileLists = (key: "envFiles" | "definitionFiles") => [
     ...new Set([...(own[key] ?? []).filter(exists), ...(detected[key] ?? [])]),
   ];
 
@@ -45,17 +45,18 @@ export function updateConfig(merge: ConfigMerge): RawConfig {
     topf: detected.topf,
     talhelper: detected.talhelper,
     ...(layout === "base" && updateLayers(merge)),
-    schematic: isSchematicSplit(merge) ? detected.schematic : choose("schematic"),
-    secretsBundle: choose("secretsBundle"),
+    schematic: isSchematicSplit(merge) ? detected.schematic : chooseFile("schematic"),
+    secretsBundle: chooseFile("secretsBundle"),
     // After a move away from talhelper, drop its talenv files even if they exist, because only talhelper reads them.
-    envFiles: own.talhelper && layout !== "talhelper" ? detected.envFiles : unite("envFiles"),
-    definitionFiles: unite("definitionFiles"),
+    envFiles: own.talhelper && layout !== "talhelper" ? detected.envFiles : mergeFileLists("envFiles"),
+    definitionFiles: mergeFileLists("definitionFiles"),
     variables: updateValues(own.variables, detected.variables, { force, exists }),
     definitions: updateValues(own.definitions, detected.definitions, { force, exists }),
   };
-  const isWritten = ([key, value]: [string, unknown]) =>
+  // Empty lists and maps are omitted, unless the user wrote them that way.
+  const shouldWrite = ([key, value]: [string, unknown]) =>
     isUsedBy(layout, key) && value !== undefined && (!isEmpty(value) || isEmpty(Object(own)[key]));
-  return Object.fromEntries(Object.entries(config).filter(isWritten));
+  return Object.fromEntries(Object.entries(config).filter(shouldWrite));
 }
 
 const isEmpty = (value: unknown) => value instanceof Object && Object.keys(value).length === 0;
@@ -69,38 +70,60 @@ function isSchematicSplit({ own, detected, nodeSchematics, paths }: ConfigMerge)
 }
 
 /**
- * Returns the detected base and patches if a file is missing or the recipe has a new file, and otherwise `{}`.
+ * Returns the detected base and patches if the user's are outdated or `force` is set, and otherwise `{}`.
  *
- * An existing base that the recipe doesn't use is the user's choice, so the base and its patches are kept. `force`
- * always uses the detected layers.
+ * For example, the user has the patches `[a, mine, b]`, and the recipe (the script that builds the configs) now applies
+ * `[a, new, b]`. The result is `[a, new, mine, b]`.
  */
-function updateLayers({ own, detected, nodePatches, isGuess, paths, force }: ConfigMerge) {
-  const find = createFinder(paths, own);
-  const ownLayers = listLayers(own, find);
-  const isKnown = (found: FoundLayer, layers = ownLayers) => layers.some((layer) => isSameLayer(layer, found));
-  const ofNodes = listLayers({ ...own, patches: [...nodePatches] }, find);
-  const detectedLayers = listLayers(detected, createFinder(paths, detected)).filter(
-    (found, index) => index === 0 || isKnown(found) || !isKnown(found, ofNodes),
+function updateLayers(merge: ConfigMerge) {
+  const layers = compareLayers(merge);
+  if (!merge.force && !needsNewLayers(layers, merge)) return {};
+
+  const [ownBase] = layers.own;
+  const extraPatches = layers.extras.filter((layer) => layer !== ownBase);
+  const patches = mergePatches(layers.own, layers.detected.slice(1), extraPatches);
+  const { base, roleNames } = merge.detected;
+  return { base, patches, roleNames, todo: chooseTodos(layers, merge) };
+}
+
+/** In `own` and `detected`, the first layer is the base. */
+interface LayerComparison {
+  readonly own: readonly FoundLayer[];
+  readonly detected: readonly FoundLayer[];
+  /** The user's layers that still exist, but weren't detected. */
+  readonly extras: readonly FoundLayer[];
+}
+
+function compareLayers(merge: ConfigMerge): LayerComparison {
+  const find = createFinder(merge.paths, merge.own);
+  const own = listLayers(merge.own, find);
+  const nodeLayers = listLayers({ ...merge.own, patches: [...merge.nodePatches] }, find);
+
+  // A patch that the user has assigned only to individual nodes must not become a patch of the whole cluster.
+  const detected = listLayers(merge.detected, createFinder(merge.paths, merge.detected)).filter(
+    (found, index) => index === 0 || isConfigured(found, own) || !isConfigured(found, nodeLayers),
   );
+  return { own, detected, extras: own.filter((layer) => !isMissing(layer) && !isDetected(layer, detected)) };
+}
 
-  const ownFiles = ownLayers.flatMap(({ files }) => files);
-  const isNew = ({ files }: FoundLayer) => !isGuess && files.some((file) => !ownFiles.includes(file));
-  const isDetected = (layer: FoundLayer) => detectedLayers.some((found) => isSameLayer(layer, found));
-  const extras = ownLayers.filter((layer) => !isGone(layer) && !isDetected(layer));
+function needsNewLayers({ own, detected, extras }: LayerComparison, { isGuess }: ConfigMerge): boolean {
+  const [ownBase] = own;
+  if (ownBase === undefined) return true;
+  // An existing base that the recipe doesn't use is the user's choice, so the base and its patches are kept.
+  if (extras.includes(ownBase)) return false;
 
-  const [ownBase] = ownLayers;
-  const fits = !ownLayers.some(isGone) && !detectedLayers.some(isNew);
-  if (!force && ownBase !== undefined && (fits || extras.includes(ownBase))) return {};
+  const ownFiles = own.flatMap(({ files }) => files);
+  const hasNewFile = ({ files }: FoundLayer) => files.some((file) => !ownFiles.includes(file));
+  return own.some(isMissing) || (!isGuess && detected.some(hasNewFile));
+}
 
-  const patches = mergePatches(
-    ownLayers,
-    detectedLayers.slice(1),
-    extras.filter((layer) => layer !== ownBase),
-  );
-  const isOnlyMoved = detectedLayers.every((found) => isKnown(found)) && ownLayers.filter(isGone).every(isDetected);
+function chooseTodos({ own, detected, extras }: LayerComparison, merge: ConfigMerge) {
+  const isNothingAdded = detected.every((found) => isConfigured(found, own));
+  const isOnlyMoved = isNothingAdded && own.filter(isMissing).every((layer) => isDetected(layer, detected));
+  if (isOnlyMoved) return merge.own.todo;
+
   const isAnswered = (question: string) => extras.some(({ files }) => files.some((file) => question.includes(file)));
-  const todo = isOnlyMoved ? own.todo : detected.todo?.filter((question) => !isAnswered(question));
-  return { base: detected.base, patches, roleNames: detected.roleNames, todo };
+  return merge.detected.todo?.filter((question) => !isAnswered(question));
 }
 
 /**
@@ -130,11 +153,16 @@ function listLayers({ base, patches = [] }: RawConfig, find: FindFiles): readonl
   return layers.map((layer) => ({ layer, files: typeof layer === "string" ? find(layer) : [] }));
 }
 
-const isGone = ({ layer, files }: FoundLayer) => typeof layer === "string" && !layer.endsWith("?") && !files.length;
+/** Checks whether a required path matches no file. A trailing `?` marks an optional path. */
+const isMissing = ({ layer, files }: FoundLayer) => typeof layer === "string" && !layer.endsWith("?") && !files.length;
+
+const isConfigured = (found: FoundLayer, own: readonly FoundLayer[]) => own.some((layer) => isSameLayer(layer, found));
+const isDetected = (layer: FoundLayer, detected: readonly FoundLayer[]) =>
+  detected.some((found) => isSameLayer(layer, found));
 
 /** Checks whether two layers share a file. If the user's file is missing, compares the file names instead. */
 function isSameLayer(own: FoundLayer, detected: FoundLayer): boolean {
-  if (isGone(own)) return posix.basename(String(own.layer)) === posix.basename(String(detected.layer));
+  if (isMissing(own)) return posix.basename(String(own.layer)) === posix.basename(String(detected.layer));
   return own.files.some((file) => detected.files.includes(file));
 }
 
@@ -150,9 +178,11 @@ function updateValues(
   detected: Values = {},
   { force, exists }: { readonly force: boolean; readonly exists: (path: string) => boolean },
 ): Values {
-  const fits = (value: unknown) =>
+  const allFilesExist = (value: unknown) =>
     [...valueFiles({ variables: {}, definitions: { value: String(value) } })].every(exists);
-  const known = Object.entries(detected).filter(([, value]) => value !== null);
-  const kept = Object.entries(own).filter(([name, value]) => (value === null ? detected[name] === null : fits(value)));
-  return Object.fromEntries(force ? [...kept, ...known] : [...known, ...kept]);
+  const detectedEntries = Object.entries(detected).filter(([, value]) => value !== null);
+  const ownEntries = Object.entries(own).filter(([name, value]) =>
+    value === null ? detected[name] === null : allFilesExist(value),
+  );
+  return Object.fromEntries(force ? [...ownEntries, ...detectedEntries] : [...detectedEntries, ...ownEntries]);
 }

@@ -12,21 +12,23 @@ type RawNode = RawNodes[string];
  * @returns undefined if the settings don't need a node list
  */
 export function updateNodes(own: RawCluster, detected: RawNodes, find: FindFiles): RawNodes | undefined {
-  const update = (node: RawNode, found: RawNode | undefined): RawNode => {
+  const update = (node: RawNode, detectedNode: RawNode | undefined): RawNode => {
     const { schematic: ownSchematic, patches, ...rest } = node ?? {};
-    const schematic = ownSchematic && find(ownSchematic).length > 0 ? ownSchematic : found?.schematic;
-    const added = Object.entries(found?.variables ?? {}).filter(([name]) => !hasVariable(own, name));
+    const schematic = ownSchematic && find(ownSchematic).length > 0 ? ownSchematic : detectedNode?.schematic;
+    const newVariables = Object.entries(detectedNode?.variables ?? {}).filter(([name]) => !hasVariable(own, name));
     const updated = {
       ...rest,
       ...(schematic && { schematic }),
       ...(patches && own.config?.base && { patches }),
-      ...(added.length > 0 && { variables: { ...rest.variables, ...Object.fromEntries(added) } }),
+      ...(newVariables.length > 0 && { variables: { ...rest.variables, ...Object.fromEntries(newVariables) } }),
     };
+    // `null` is a YAML entry without settings (`talos-m01:`). Keep that form if nothing was added.
     return Object.keys(updated).length === 0 && node === null ? null : updated;
   };
 
   if (own.nodes === undefined) {
-    const needsList = Object.values(detected).some((found) => found?.role || update(null, found));
+    const hasOwnSettings = (node: RawNode) => node?.role || update(null, node) !== null;
+    const needsList = Object.values(detected).some(hasOwnSettings);
     return needsList ? detected : undefined;
   }
   return Object.fromEntries(

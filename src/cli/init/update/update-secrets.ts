@@ -16,13 +16,14 @@ export function updateSecrets(cluster: RawCluster, detected: RawSecrets = {}): R
   const { environment = [], commands = {}, ...others } = detected;
 
   // A scheme can have only one store, which is either built in or a command.
-  const served = [...Object.keys(own).map(schemeOf), ...Object.keys(own.commands ?? {})];
-  const newOthers = Object.entries(others).filter(([key]) => !served.includes(schemeOf(key)));
-  const newCommands = Object.entries(commands).filter(([scheme]) => !served.includes(scheme));
+  const configuredSchemes = [...Object.keys(own).map(schemeOf), ...Object.keys(own.commands ?? {})];
+  const newOthers = Object.entries(others).filter(([key]) => !configuredSchemes.includes(schemeOf(key)));
+  const newCommands = Object.entries(commands).filter(([scheme]) => !configuredSchemes.includes(scheme));
 
   // talhelper and topf read new variables from the environment, unless the settings give the variable a value.
-  const isRead = (name: string) => !hasVariable(cluster, name) || cluster.config?.variables?.[name] === `env://${name}`;
-  const names = new Set([...(own.environment ?? []), ...environment.filter(isRead)]);
+  const isReadFromEnvironment = (name: string) =>
+    !hasVariable(cluster, name) || cluster.config?.variables?.[name] === `env://${name}`;
+  const names = new Set([...(own.environment ?? []), ...environment.filter(isReadFromEnvironment)]);
 
   const secrets = {
     ...own,

@@ -54,11 +54,12 @@ export async function updateSettings(
     (proposal): Detected => ({ proposal, settings: parse(formatSettings([proposal])).clusters[proposal.name] }),
   );
   const paths = [...survey.paths, ...(await findUntracked(text, survey))];
-  const followed = await followMoves(raw.clusters, paths, readRemoval);
-  const update = { clusters: Object.values(followed), detected, paths, context, force, readRemoval };
+  const withMovedPaths = await followMoves(raw.clusters, paths, readRemoval);
+  const update = { clusters: Object.values(withMovedPaths), detected, paths, context, force, readRemoval };
 
-  const results = await pMap(Object.entries(followed), async ([name, own]) => {
-    const updating = sourceOf(own) ? updateCluster(name, own, update) : updateVersions(name, followed, survey);
+  const results = await pMap(Object.entries(withMovedPaths), async ([name, own]) => {
+    const managesConfigs = sourceOf(own) !== "";
+    const updating = managesConfigs ? updateCluster(name, own, update) : updateVersions(name, withMovedPaths, survey);
     return { name, notes: [], newFile: undefined, ...(await updating) };
   });
 
@@ -72,7 +73,8 @@ export async function updateSettings(
 
 /** Lists the untracked files that the settings mention, so that they aren't mistaken for deleted files. */
 async function findUntracked(text: string, { paths, workTree }: Survey): Promise<readonly string[]> {
-  const named = [...new Set(text.match(/[\w./-]+\.[a-z]\w*/g))].filter((path) => !paths.includes(path));
+  const pathWithExtension = /[\w./-]+\.[a-z]\w*/g;
+  const named = [...new Set(text.match(pathWithExtension))].filter((path) => !paths.includes(path));
   const texts = await pMap(named, (path) => workTree.read(path).catch(ignoreUserError));
   return named.filter((_, index) => texts[index] !== undefined);
 }
@@ -89,15 +91,16 @@ async function updateCluster(name: string, own: RawCluster, update: Update) {
   const { paths, force } = update;
   const isGone = createFinder(paths, own.config)(sourceOf(own)).length === 0;
   const match = await findMatch(name, own, { ...update, isGone });
-  if (isGone && match === undefined) throw filesLost(name, own, update);
+  if (isGone && match === undefined) throw missingFilesError(name, own, update);
 
   // Don't switch to another tool while the old tool's files exist, because the user may still use them.
-  const isTaken = match !== undefined && (isGone || force || isSameTool(own, match.settings));
-  const merged = isTaken ? mergeCluster(own, match, update) : own;
+  const usesMatch = match !== undefined && (isGone || force || isSameTool(own, match.settings));
+  const merged = usesMatch ? mergeCluster(own, match, update) : own;
 
+  // This merge is never saved. It only tells the user what `--force` would change.
   const forced = match && mergeCluster(own, match, { ...update, force: true });
   return {
-    cluster: await addMissing(merged, isTaken ? match : undefined, update),
+    cluster: await addMissing(merged, usesMatch ? match : undefined, update),
     notes: [...noteDropped(own, merged, paths), ...(forced ? noteDifferences(name, merged, forced) : [])],
   };
 }
@@ -108,7 +111,7 @@ function isSameTool(own: RawCluster, detected: RawCluster): boolean {
   );
 }
 
-function filesLost(name: string, own: RawCluster, { detected }: Update): UserError {
+function missingFilesError(name: string, own: RawCluster, { detected }: Update): UserError {
   const found = detected.map(({ settings }) => sourceOf(settings)).join(", ") || "no configs";
   return new UserError(
     `Cannot determine where the files of ${name} are: ${sourceOf(own)} no longer exists, and the repository contains ${found}`,
@@ -147,16 +150,21 @@ async function addMissing(own: RawCluster, match: Detected | undefined, { cluste
   if (cluster === undefined) return own;
 
   const discovered = await discoverNodes(cluster.config, context.files, context);
-  const sharing = [own, ...clusters.filter((other) => sourceOf(other) === sourceOf(own))];
-  const nodes = own.nodes && { ...own.nodes, ...listNewNodes(discovered.nodes, match?.settings.nodes ?? {}, sharing) };
-
-  const needed = await findUndefinedNames(cluster, context);
-  const complete = (section: "variables" | "definitions", isNeeded: (name: string) => boolean) => {
-    const open = Object.entries(match?.proposal.config[section] ?? {}).filter(([name]) => isNeeded(name));
-    return open.length === 0 ? {} : { [section]: { ...Object.fromEntries(open), ...own.config?.[section] } };
+  const clustersWithSameSource = [own, ...clusters.filter((other) => sourceOf(other) === sourceOf(own))];
+  const nodes = own.nodes && {
+    ...own.nodes,
+    ...listNewNodes(discovered.nodes, match?.settings.nodes ?? {}, clustersWithSameSource),
   };
-  const variables = complete("variables", (name) => needed.has(name) && !hasVariable(own, name));
-  const definitions = complete("definitions", (name) => needed.has(name));
+
+  const undefinedNames = await findUndefinedNames(cluster, context);
+  const completeSection = (section: "variables" | "definitions", isNeeded: (name: string) => boolean) => {
+    const missingEntries = Object.entries(match?.proposal.config[section] ?? {}).filter(([name]) => isNeeded(name));
+    return missingEntries.length === 0
+      ? {}
+      : { [section]: { ...Object.fromEntries(missingEntries), ...own.config?.[section] } };
+  };
+  const variables = completeSection("variables", (name) => undefinedNames.has(name) && !hasVariable(own, name));
+  const definitions = completeSection("definitions", (name) => undefinedNames.has(name));
   return { ...own, config: { ...own.config, ...variables, ...definitions }, nodes };
 }
 

@@ -12,6 +12,7 @@ import { isWrittenByInit } from "../versions-file.ts";
 export async function updateVersions(name: string, clusters: Readonly<Record<string, RawCluster>>, survey: Survey) {
   const own = clusters[name] ?? {};
 
+  // "unset" leaves a version unmanaged. Undefined asks `proposeVersionsFor` for a new source.
   const kept: Partial<Record<"talos" | "kubernetes", VersionSource | "unset">> = {};
   for (const product of ["talos", "kubernetes"] as const) {
     const source = own.versions?.[product];
@@ -27,22 +28,22 @@ export async function updateVersions(name: string, clusters: Readonly<Record<str
   const live = isComplete || (places.length > 1 && nodes.length === 0) ? undefined : await survey.readLive();
   const { proposal, newFile } = await proposeVersionsFor({ name, folder: "", nodes, live, kept }, places, survey);
 
-  const { todo: asked, ...config } = own.config ?? {};
-  const todo = [...((isComplete ? asked : proposal.config.todo) ?? [])];
-  const found = proposal.nodes.map(({ name: node, role, address }) => [node, { role, address }]);
+  const { todo: existingTodo, ...config } = own.config ?? {};
+  const todo = [...((isComplete ? existingTodo : proposal.config.todo) ?? [])];
+  const proposedNodes = proposal.nodes.map(({ name: node, role, address }) => [node, { role, address }]);
   const cluster = {
     ...own,
     versions: own.versions && proposal.versions,
-    config: orNothing({ ...config, ...(todo.length > 0 && { todo }) }),
-    nodes: own.nodes ?? orNothing(Object.fromEntries(found)),
+    config: undefinedIfEmpty({ ...config, ...(todo.length > 0 && { todo }) }),
+    nodes: own.nodes ?? undefinedIfEmpty(Object.fromEntries(proposedNodes)),
   };
   return { cluster, newFile };
 }
 
-const orNothing = (settings: object) => (Object.keys(settings).length > 0 ? settings : undefined);
+const undefinedIfEmpty = (settings: object) => (Object.keys(settings).length > 0 ? settings : undefined);
 
 async function keepSource(source: VersionSource, { workTree, context }: Survey) {
   const text = await workTree.read(source.file, context);
-  const isOpen = text === undefined || (isWrittenByInit(text) && text.includes(`${source.key}: TODO`));
-  return isOpen ? undefined : source;
+  const needsNewSource = text === undefined || (isWrittenByInit(text) && text.includes(`${source.key}: TODO`));
+  return needsNewSource ? undefined : source;
 }

@@ -31,36 +31,37 @@ export async function convertToDocuments(
   remarks: Remarks,
   signal: AbortSignal,
 ): Promise<Conversion | undefined> {
-  const base = { origin: { file: cluster.config.base } };
+  const baseLocation = { origin: { file: cluster.config.base } };
   if (layoutOf(cluster.config).isGenerated)
     throw refusal(
-      base,
+      baseLocation,
       `Cannot migrate ${cluster.name}: its base is generated`,
       "To keep its patches on Talos 1.14, see docs/guides/layouts.md#upgrade-to-talos-114.",
     );
 
   const rendered = await renderAll(cluster, files, signal);
-  const foreign = (await Promise.all(others.map((other) => renderAll(other, files, signal)))).flat();
-  for (const node of [...rendered, ...foreign]) if (node.kind === "failed") remarks.refuse(node.error, base);
+  const otherClustersNodes = (await Promise.all(others.map((other) => renderAll(other, files, signal)))).flat();
+  for (const node of [...rendered, ...otherClustersNodes])
+    if (node.kind === "failed") remarks.refuse(node.error, baseLocation);
   const built = rendered.flatMap((node) => (node.kind === "built" ? node.desired : []));
   for (const note of built.flatMap(({ notes }) => notes.filter(isError))) remarks.add(note);
   if (remarks.hasErrors) return undefined;
 
   const versions = built.flatMap(({ config }) => cluster.talosVersion ?? readInstallImage(config)?.tag ?? []);
   if (versions.length < built.length)
-    throw refusal(base, "Cannot find the Talos version", "Set talosVersion in the settings.");
+    throw refusal(baseLocation, "Cannot find the Talos version", "Set talosVersion in the settings.");
 
-  const shared = filesOf(foreign);
+  const shared = filesOf(otherClustersNodes);
   const templates = { files, paths: new Set([...filesOf(rendered)].filter((path) => !shared.has(path))), signal };
   const expected = new Map(built.map(({ node, config }) => [node.name, { config, explained: [] }]));
 
   let conversion: Conversion = { cluster, writes: new Map(), expected, nextSteps: nextSteps(versions) };
   for (const move of movesFor(versions)) {
-    const [used] = built.flatMap(({ config }) => usedFields(config, move));
-    if (used === undefined) continue;
+    const [firstUse] = built.flatMap(({ config }) => usedFields(config, move));
+    if (firstUse === undefined) continue;
     const result = await tryMove(move, conversion, templates);
     if (typeof result !== "string") conversion = result;
-    else remarks.warn("field_stays", used.value, `${used.field.from} isn't moved to ${move.kind}: ${result}`);
+    else remarks.warn("field_stays", firstUse.value, `${firstUse.field.from} isn't moved to ${move.kind}: ${result}`);
   }
   return conversion;
 }

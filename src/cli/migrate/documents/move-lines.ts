@@ -3,6 +3,10 @@
  *
  * An unrendered template isn't valid YAML, so the structure is inferred from indentation. The result can be wrong, and
  * the caller must verify that it renders as expected.
+ *
+ *     machine:                          apiVersion: v1alpha1
+ *       time:                     →     kind: TimeSyncConfig
+ *         disabled: true # no NTP       enabled: false # no NTP
  */
 import type { FieldMove } from "../../../talos/forms/form.ts";
 import type { Move } from "./moves.ts";
@@ -24,6 +28,12 @@ interface Block {
   readonly lines: readonly Line[];
 }
 
+/** Matches a line with only a Jinja statement, and captures its keyword: `if` in `{%- if nvidia %}`. */
+const jinjaStatement = /^\{%[-+]? *(\w+)[^%]*%\}$/;
+const emptyIfBlock = /^ *\{% if [^%]*%\}\n *\{% endif %\}\n/gm;
+const emptyDocument = /^---\n+(?=---\n)/gm;
+const keyWithoutValue = /^ *\w+: *(#|$)/;
+
 /** Moves the fields' lines into the template's document of that kind, or into a new one at the end. */
 export function moveLines(source: string, move: Move): string {
   const lines = readLines(source.replace(/\r?\n$/, ""));
@@ -31,30 +41,31 @@ export function moveLines(source: string, move: Move): string {
   const [first] = blocks;
   if (first === undefined) return source;
 
-  const { rest, comments } = withoutParents(
+  const { rest, comments } = withoutEmptyParents(
     lines.filter((line) => !blocks.some((block) => block.lines.includes(line))),
     blocks,
   );
 
-  const existing = rest.findIndex(({ text }) => text === `kind: ${move.kind}`) + 1;
+  const kindLineIndex = rest.findIndex(({ text }) => text === `kind: ${move.kind}`);
+  const hasDocument = kindLineIndex >= 0;
+  // Conditions that all blocks share enclose the whole new document, so that it isn't rendered without its fields.
   const shared = first.head.conditions.filter(
-    (condition) => !existing && blocks.every(({ head }) => head.conditions.includes(condition)),
+    (condition) => !hasDocument && blocks.every(({ head }) => head.conditions.includes(condition)),
   );
   const body = documentBody(blocks, shared);
 
   const texts = rest.map(({ text }) => text);
   const header = ["---", ...comments, "apiVersion: v1alpha1", `kind: ${move.kind}`];
-  const all = existing
-    ? texts.toSpliced(existing, 0, ...comments, ...body)
-    : [...texts, ...wrap([...header, ...body], shared)];
-  const text = `${all.join("\n")}\n`
-    .replace(/^ *\{% if [^%]*%\}\n *\{% endif %\}\n/gm, "")
-    .replace(/^---\n+(?=---\n)/gm, "");
+  const all = hasDocument
+    ? texts.toSpliced(kindLineIndex + 1, 0, ...comments, ...body)
+    : [...texts, ...wrapInConditions([...header, ...body], shared)];
+  const text = `${all.join("\n")}\n`.replace(emptyIfBlock, "").replace(emptyDocument, "");
   return source.includes("\r\n") ? text.replaceAll("\n", "\r\n") : text;
 }
 
 /** Writes the blocks under their new keys, each inside the conditions that aren't `shared` by the whole document. */
 function documentBody(blocks: readonly (Block & { readonly field: FieldMove })[], shared: readonly string[]) {
+  // The parent of `ntp.servers` is `ntp`, and that of a top-level key is "". Deeper paths aren't supported.
   const byParent = Map.groupBy(blocks, ({ field }) => ("to" in field ? field.to.replace(/\.?\w+$/, "") : ""));
 
   const body: string[] = [];
@@ -63,7 +74,7 @@ function documentBody(blocks: readonly (Block & { readonly field: FieldMove })[]
     const indent = parent ? 2 : 0;
     for (const block of group) {
       const conditions = block.head.conditions.filter((condition) => !shared.includes(condition));
-      body.push(...wrap(rewrite(block, block.field, indent), conditions));
+      body.push(...wrapInConditions(rewrite(block, block.field, indent), conditions));
     }
   }
   return body;
@@ -74,14 +85,14 @@ function readLines(source: string): readonly Line[] {
   let conditions: readonly string[] = [];
   return source.split(/\r?\n/).map((text) => {
     const indent = text.search(/\S/);
-    const bare = text.trim();
-    const word = /^\{%[-+]? *(\w+)[^%]*%\}$/.exec(bare)?.[1];
-    const kind = lineKind(bare, word);
-    conditions = conditionsAfter(conditions, word, bare);
+    const trimmed = text.trim();
+    const keyword = jinjaStatement.exec(trimmed)?.[1];
+    const kind = lineKind(trimmed, keyword);
+    conditions = conditionsAfter(conditions, keyword, trimmed);
 
-    const key = /^(\w+):( |$)/.exec(bare)?.[1];
+    const key = /^(\w+):( |$)/.exec(trimmed)?.[1];
     // A list can have the same indentation as its key.
-    const depth = indent + (bare.startsWith("- ") ? 1 : 0);
+    const depth = indent + (trimmed.startsWith("- ") ? 1 : 0);
     if (kind === "content")
       parents = [...parents.filter((parent) => parent.indent < depth), { indent: depth, key: key ?? "-" }];
     return {
@@ -101,10 +112,14 @@ function lineKind(text: string, keyword: string | undefined): Line["kind"] {
   return /^\{?#/.test(text) ? "comment" : "content";
 }
 
-function conditionsAfter(open: readonly string[], word: string | undefined, statement: string): readonly string[] {
-  if (word === "if") return [...open, statement];
-  if (word === "elif" || word === "else") return [...open.slice(0, -1), `${open.at(-1)}\n${statement}`];
-  return word === "endif" ? open.slice(0, -1) : open;
+function conditionsAfter(
+  enclosing: readonly string[],
+  keyword: string | undefined,
+  statement: string,
+): readonly string[] {
+  if (keyword === "if") return [...enclosing, statement];
+  if (keyword === "elif" || keyword === "else") return [...enclosing.slice(0, -1), `${enclosing.at(-1)}\n${statement}`];
+  return keyword === "endif" ? enclosing.slice(0, -1) : enclosing;
 }
 
 /** Finds each occurrence of a key, with its value and the comments above it. */
@@ -119,6 +134,7 @@ function findBlocks(lines: readonly Line[], path: string): readonly Block[] {
     const isPartOfValue = ({ kind, indent }: Line) =>
       kind === "content" || (kind === "comment" && indent > head.indent);
     let end = index + 1 + inside.findLastIndex(isPartOfValue);
+    // Include the `endif` or `endfor` of each statement that starts inside the value.
     while (end < lines.length && hasOpenStatement(lines.slice(index, end))) end += 1;
 
     const describesKey = ({ kind, indent, text }: Line) =>
@@ -134,16 +150,17 @@ function hasOpenStatement(lines: readonly Line[]): boolean {
 }
 
 /** Removes the parent keys that moving `blocks` left empty. Returns the remaining lines and the removed comments. */
-function withoutParents(lines: readonly Line[], blocks: readonly Block[]) {
+function withoutEmptyParents(lines: readonly Line[], blocks: readonly Block[]) {
   const parents = blocks.flatMap(({ head }) =>
     [...head.path.matchAll(/\./g)].map(({ index }) => head.path.slice(0, index)),
   );
 
   let rest = lines;
   const comments: string[] = [];
+  // Start with the deepest key, because removing it can leave its own parent empty.
   for (const path of new Set(parents.sort((a, b) => b.length - a.length))) {
     const isEmpty = ({ head, lines }: Block) =>
-      /^ *\w+: *(#|$)/.test(head.text) &&
+      keyWithoutValue.test(head.text) &&
       lines.every((line) => line === head || ["comment", "blank"].includes(line.kind));
     const empty = findBlocks(rest, path)
       .filter(isEmpty)
@@ -156,7 +173,13 @@ function withoutParents(lines: readonly Line[], blocks: readonly Block[]) {
 
 const commentsOf = (lines: readonly Line[]) => lines.flatMap(({ text }) => /\{?#.*/.exec(text)?.[0] ?? []);
 
-/** Returns a block's lines with the key, indentation and value format of the new document. */
+/**
+ * Returns a block's lines with the key, indentation and value format of the new document. By `field.kind`:
+ * - `same`: only the key is renamed
+ * - `negated`: `disabled: true` becomes `enabled: false`
+ * - `addresses`: `- 1.1.1.1` becomes `- address: 1.1.1.1`, and `[1.1.1.1]` becomes `[{ address: 1.1.1.1 }]`
+ * - `implied`: the document has no such field, so only the comments remain
+ */
 function rewrite({ head, lines }: Block, field: FieldMove, indent: number): readonly string[] {
   if (field.kind === "implied") return commentsOf(lines);
 
@@ -164,14 +187,14 @@ function rewrite({ head, lines }: Block, field: FieldMove, indent: number): read
     const text = line.text && " ".repeat(indent) + line.text.replace(new RegExp(`^ {0,${head.indent}}`), "");
     if (line !== head) return field.kind === "addresses" ? text.replace(/^ *- /, "$&address: ") : text;
 
-    const renamed = text.replace(/\w+/, field.to.replace(/.*\./, ""));
+    const newKey = field.to.replace(/.*\./, "");
+    const renamed = text.replace(/\w+/, newKey);
     if (field.kind === "negated") return renamed.replace(/(?<=: +)(true|false)\b/, (flag) => String(flag !== "true"));
     if (field.kind === "same") return renamed;
     return renamed.replace(/\[.*?\]/, (list) => list.replace(/[^\s,[\]][^,\]]*/g, "{ address: $& }"));
   });
 }
 
-/** Encloses lines in the template conditions. */
-function wrap(texts: readonly string[], conditions: readonly string[]): readonly string[] {
+function wrapInConditions(texts: readonly string[], conditions: readonly string[]): readonly string[] {
   return texts.length === 0 ? [] : [...conditions, ...texts, ...conditions.map(() => "{% endif %}")];
 }

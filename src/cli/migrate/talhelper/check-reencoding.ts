@@ -5,6 +5,8 @@ import { scalarsOf } from "../../../talos/tree/config-node.ts";
 import type { MachineConfig } from "../../../talos/tree/machine-config.ts";
 import { parseDocuments } from "../../../talos/tree/parse-documents.ts";
 
+const indentedOrExtraEmptyLine = /^[ \t]|\n\n(?![^\n])/m;
+
 /** Refuses the folded texts and unquoted keys in a file that talhelper may change. */
 export function checkSource(source: string, file: string, remarks: Remarks): void {
   const { documents, lineCounter } = parseDocuments(source);
@@ -12,10 +14,11 @@ export function checkSource(source: string, file: string, remarks: Remarks): voi
     visit(document, {
       Scalar(position, { type, value, source: written, range }) {
         const place = { origin: { file, line: lineCounter.linePos(range?.[0] ?? 0).line } };
-        if (type === "BLOCK_FOLDED" && /^[ \t]|\n\n(?![^\n])/m.test(String(value)))
+        if (type === "BLOCK_FOLDED" && indentedOrExtraEmptyLine.test(String(value)))
           remarks.refuse(
             refusal(place, "talhelper adds empty lines to this folded text", "Start it with | instead of >."),
           );
+        // For example, the key `0x10` parses as the number 16.
         if (position === "key" && typeof value !== "string" && String(value) !== written)
           remarks.refuse(refusal(place, "talhelper may rewrite this key", "Put it in quotes."));
       },

@@ -68,10 +68,14 @@ function checkDeclaration({ declaration, host }: TalhelperNode): void {
   );
 }
 
+/** Matches `factory.talos.dev/metal-installer-secureboot/<schematic id>:<version>`. */
+const factoryInstaller = /^(.+)\/([\w-]+)-installer(-secureboot)?\/([^/]+)$/;
+
 /** Returns topf's settings for a node's install image, without defaults. Undefined if topf can't describe it. */
 export function imageSettings({ image, schematic }: TalhelperNode) {
-  const [, factory, platform, secureboot, end] = /^(.+)\/([\w-]+)-installer(-secureboot)?\/([^/]+)$/.exec(image) ?? [];
-  if (![schematic.id, mark(".SchematicID")].some((id) => end === `${id}:${mark(".TalosVersion")}`)) return undefined;
+  const [, factory, platform, secureboot, idAndTag] = factoryInstaller.exec(image) ?? [];
+  if (![schematic.id, mark(".SchematicID")].some((id) => idAndTag === `${id}:${mark(".TalosVersion")}`))
+    return undefined;
 
   const settings: { factory?: string; platform?: string; secureboot?: boolean } = {};
   if (factory !== "factory.talos.dev") settings.factory = factory;
@@ -98,15 +102,17 @@ function convertPatch({ patch, before, after }: PatchStep, source: Source): Topf
 
   if (file) checkSource(text, file, remarks);
   const converted = { ...named, text: comments.encode([], sources) + withFinalNewline(text) };
-  return documents[0]?.kind === "list" ? toStrategic(converted, before, after, source) : converted;
+  const isJsonPatch = documents[0]?.kind === "list";
+  return isJsonPatch ? toStrategic(converted, before, after, source) : converted;
 }
 
 /** Returns a SOPS patch unchanged, because an edit would break its MAC. Throws if the patch has variables. */
 function copyEncrypted(text: string, file: string): string {
-  const line = text.split("\n").findIndex((written) => /^[^#]*(\$[\w{$]|\{\{)/.test(written)) + 1;
-  if (line === 0) return text;
+  const variableOutsideComment = /^[^#]*(\$[\w{$]|\{\{)/;
+  const index = text.split("\n").findIndex((line) => variableOutsideComment.test(line));
+  if (index < 0) return text;
   throw refusal(
-    { origin: { file, line } },
+    { origin: { file, line: index + 1 } },
     "An encrypted patch has a variable or a template",
     "Move that part to a plain patch.",
   );
@@ -149,9 +155,9 @@ function toStrategic(
   const copy = operations.find((operation) => nodeAt(operation, "from"));
   if (copy) throw refusal(copy, "Cannot convert copy or move in a JSON patch", "Use add and remove.");
 
-  const documents = effectOf(before.documents[0]?.root, after.documents[0]?.root, []).flatMap((data) =>
-    data ? buildMap(data, { file }) : [],
-  );
+  // Deletions must come first, because some values are replaced by deleting them and adding them again.
+  const { deletions, additions } = diffMaps(before.documents[0]?.root, after.documents[0]?.root, []);
+  const documents = [deletions, additions].flatMap((data) => (data ? buildMap(data, { file }) : []));
   const heading = splitComments(patch.text).flatMap(({ isComment, text }) => (isComment ? `${text}\n` : []));
   return {
     ...patch,
@@ -161,39 +167,50 @@ function toStrategic(
   };
 }
 
-/** Returns the patches `[deletions, additions]` that turn `before` into `after`. An empty patch is undefined. */
-function effectOf(
+/** The two patches that turn one value into another. An empty patch is undefined. */
+interface PatchPair<Value> {
+  readonly deletions?: Value;
+  readonly additions?: Value;
+}
+
+function diffMaps(
   before: ConfigNode | undefined,
   after: ConfigNode | undefined,
   path: readonly string[],
-): readonly (MapData | undefined)[] {
-  const old = entriesOf(before);
-  const now = entriesOf(after);
-  const effects = Object.keys({ ...old, ...now }).map((key) => ({
+): PatchPair<MapData> {
+  const oldEntries = entriesOf(before);
+  const newEntries = entriesOf(after);
+  const changes = Object.keys({ ...oldEntries, ...newEntries }).map((key) => ({
     key,
-    parts: changeOf(old[key], now[key], [...path, key]),
+    pair: diffValues(oldEntries[key], newEntries[key], [...path, key]),
   }));
-  return [0, 1].map((index) => {
-    const entries = effects.flatMap(({ key, parts }) => (parts[index] ? [[key, parts[index]] as const] : []));
+
+  const collect = (part: "deletions" | "additions") => {
+    const entries = changes.flatMap(({ key, pair }) => (pair[part] ? [[key, pair[part]] as const] : []));
     return entries.length > 0 ? Object.fromEntries(entries) : undefined;
-  });
+  };
+  return { deletions: collect("deletions"), additions: collect("additions") };
 }
 
-/** Returns the `[deletion, addition]` that turns `old` into `now`. Either part can be undefined. */
-function changeOf(
-  old: ConfigNode | undefined,
-  now: ConfigNode | undefined,
+/**
+ * Adds the new value if merging it gives the right result, and otherwise deletes the old value first.
+ *
+ * A merge ignores `0` and `""`, and appends most lists. See Talos v1.13.9, pkg/machinery/config/merge/merge.go.
+ */
+function diffValues(
+  before: ConfigNode | undefined,
+  after: ConfigNode | undefined,
   path: readonly string[],
-): readonly MapData[string][] {
-  if (equalNodes(old, now)) return [];
+): PatchPair<MapData[string]> {
+  if (equalNodes(before, after)) return {};
 
-  const rule = findField(undefined, path)?.merge;
-  const overwrites = (now && rule === "replace") || (now?.kind === "scalar" && now.value);
-  if (old === undefined || overwrites) return [undefined, now];
-  if (old.kind === "map" && now?.kind === "map") return effectOf(old, now, path);
-  if (old.kind === "list" && now?.kind === "list" && !rule) {
-    const onlyAppends = old.items.every((item, index) => equalNodes(item, now.items[index]));
-    if (onlyAppends) return [undefined, now.items.slice(old.items.length)];
+  const mergeRule = findField(undefined, path)?.merge;
+  const overwrites = (after && mergeRule === "replace") || (after?.kind === "scalar" && after.value);
+  if (before === undefined || overwrites) return { additions: after };
+  if (before.kind === "map" && after?.kind === "map") return diffMaps(before, after, path);
+  if (before.kind === "list" && after?.kind === "list" && !mergeRule) {
+    const onlyAppends = before.items.every((item, index) => equalNodes(item, after.items[index]));
+    if (onlyAppends) return { additions: after.items.slice(before.items.length) };
   }
-  return [{ $patch: "delete" }, now];
+  return { deletions: { $patch: "delete" }, additions: after };
 }

@@ -39,7 +39,7 @@ export interface TalhelperRequest extends TalhelperPaths {
 /**
  * Converts a talhelper folder to a topf layout, in memory. Returns undefined if `remarks` has errors.
  *
- * If topf.yaml exists, nothing is written, and the proof covers the existing files.
+ * If topf.yaml exists, there is nothing to write, and the caller verifies the existing files instead.
  */
 export async function convertTalhelper(
   request: TalhelperRequest,
@@ -55,6 +55,7 @@ export async function convertTalhelper(
       nodes.push(await convertNode(await readNode(entry, talconfig), secrets.bundle, talconfig)),
     );
 
+  // These checks must follow the nodes' conversion, which records in `talconfig` the variables that are used.
   checkInexact(talconfig);
   await checkEncrypted(talconfig, request.readAgeKeys);
   for (const file of await request.findIgnored([...talconfig.plain]))
@@ -69,21 +70,23 @@ export async function convertTalhelper(
   if (remarks.hasErrors) return undefined;
 
   const topf = posix.join(talconfig.folder, "topf.yaml");
-  const isNew = (await files.read(topf)) === undefined;
+  const isFirstMigration = (await files.read(topf)) === undefined;
   const writes = await writeTopf(nodes, secrets.file, talconfig);
   if (secrets.text !== undefined) writes.set(secrets.file, secrets.text);
-  if (isNew) await refuseExisting(writes.keys(), files);
+  if (isFirstMigration) await refuseExisting(writes.keys(), files);
 
   const settings = new Map([
-    [request.settingsPath, await writeSettings(request.settingsPath, writes, nodes, talconfig)],
+    [request.settingsPath, await buildSettingsText(request.settingsPath, writes, nodes, talconfig)],
   ]);
-  const all = new Map(isNew ? [...writes, ...settings] : []);
-  const { clusters } = await readSettings(withWrites(files, isNew ? all : settings), { path: request.settingsPath });
+  const filesToSave = new Map(isFirstMigration ? [...writes, ...settings] : []);
+  const { clusters } = await readSettings(withWrites(files, isFirstMigration ? filesToSave : settings), {
+    path: request.settingsPath,
+  });
   const cluster = clusters.find(({ config }) => config.topf === topf);
   if (cluster === undefined) throw new Error("the settings lack the converted cluster");
 
   const expected = new Map(nodes.map(({ host, config }) => [usableName(host), { config, explained: [] }]));
-  return { writes: all, cluster, expected, nextSteps: nextSteps(topf, talconfig) };
+  return { writes: filesToSave, cluster, expected, nextSteps: nextSteps(topf, talconfig) };
 }
 
 async function readSource(request: TalhelperRequest, files: RepositoryFiles, remarks: Remarks): Promise<Source> {
@@ -131,9 +134,9 @@ async function refuseExisting(paths: Iterable<string>, files: RepositoryFiles): 
 async function checkNodes(nodes: readonly ConvertedNode[], talconfig: Talconfig): Promise<void> {
   const { root, remarks } = talconfig;
   if (nodes.length === 0) throw refusal(root, "There are no nodes", "List them under nodes.");
-  for (const [, second] of Map.groupBy(nodes, ({ host }) => usableName(host)).values())
-    if (second)
-      remarks.refuse(refusal(second.declaration, `Two nodes are named ${second.host}`, "Rename one of them."));
+  for (const [, duplicate] of Map.groupBy(nodes, ({ host }) => usableName(host)).values())
+    if (duplicate)
+      remarks.refuse(refusal(duplicate.declaration, `Two nodes are named ${duplicate.host}`, "Rename one of them."));
 
   for (const { config } of nodes) {
     const notes = await validateConfig(config, { talosVersion: talosVersion(talconfig).text });
@@ -154,7 +157,7 @@ function shellVariables({ variables }: Talconfig): readonly string[] {
  *
  * A cluster that uses this talconfig keeps its name and its other settings.
  */
-async function writeSettings(
+async function buildSettingsText(
   path: string,
   writes: ReadonlyMap<string, string>,
   nodes: readonly ConvertedNode[],
@@ -173,13 +176,13 @@ async function writeSettings(
   const listed = needsAddresses
     ? nodes.map((node) => ({ name: node.host, role: undefined, address: dnsAddress(node) }))
     : [];
-  const fresh = formatSettings([{ ...proposal, secrets, nodes: listed }]).replace(
+  const newSettingsText = formatSettings([{ ...proposal, secrets, nodes: listed }]).replace(
     "talos-chatops init",
     "talos-chatops migrate",
   );
 
   const existing = await files.read(path);
-  if (existing === undefined) return fresh;
+  if (existing === undefined) return newSettingsText;
   const { clusters } = await readSettings(files, { path });
   if (clusters.some(({ config }) => config.topf === topf)) return existing;
 
@@ -187,9 +190,9 @@ async function writeSettings(
   const document = parseDocument(existing);
   if (name === undefined) {
     const isTaken = clusters.some((cluster) => cluster.name === proposal.name);
-    const free = isTaken ? `${proposal.name}-${clusters.length + 1}` : proposal.name;
-    document.setIn(["clusters", free], parseDocument(fresh).getIn(["clusters", proposal.name]));
-    document.setIn(["clusters", free, "environment"], `talos-${free}`);
+    const uniqueName = isTaken ? `${proposal.name}-${clusters.length + 1}` : proposal.name;
+    document.setIn(["clusters", uniqueName], parseDocument(newSettingsText).getIn(["clusters", proposal.name]));
+    document.setIn(["clusters", uniqueName, "environment"], `talos-${uniqueName}`);
   } else {
     document.setIn(["clusters", name, "config"], { topf });
     for (const [key, value] of Object.entries(secrets))

@@ -3,13 +3,16 @@
  *
  * talhelper applies global patches last, but topf applies them first. A patch therefore moves to a narrower folder if
  * it must be applied after a patch in that folder.
+ *
+ * For example, a node's patch and a global patch both set `machine.time`. The global patch must still win, so it moves
+ * from `all/` to `node/<host>/`, after the node's patch. Other nodes get copies in their role's or their own folder.
  */
 
 import { type ConfigNode, isEmpty, scalarAt } from "../../../talos/tree/config-node.ts";
 import type { ConvertedNode, TopfPatch } from "./convert-node.ts";
 
 /** One node's use of a patch. `paths` are the config paths that the patch changes. */
-interface Use {
+interface PatchUse {
   readonly patch: TopfPatch;
   /** Identifies the same patch across nodes. */
   readonly key: string;
@@ -33,13 +36,15 @@ export function placePatches(nodes: readonly ConvertedNode[]): ReadonlyMap<TopfP
   }));
   const findMisplaced = ({ folders, uses }: (typeof stacks)[number]) =>
     uses.filter((use, index) => {
-      const readers = stacks.filter((other) => other.folders[use.depth] === folders[use.depth]);
-      const isShared = readers.every((other) =>
+      const nodesOfFolder = stacks.filter((other) => other.folders[use.depth] === folders[use.depth]);
+      const isShared = nodesOfFolder.every((other) =>
         other.uses.some(({ key, depth }) => key === use.key && depth <= use.depth),
       );
-      return !isShared || uses.slice(0, index).some((earlier) => earlier.depth > use.depth && overlap(earlier, use));
+      const mustFollow = (earlier: PatchUse) => earlier.depth > use.depth && overlap(earlier, use);
+      return !isShared || uses.slice(0, index).some(mustFollow);
     });
 
+  // One move can misplace other patches. The loop ends, because no patch is misplaced in its node's own folder.
   let misplaced = stacks.flatMap(findMisplaced);
   while (misplaced.length > 0) {
     for (const use of misplaced) use.depth += 1;
@@ -50,7 +55,7 @@ export function placePatches(nodes: readonly ConvertedNode[]): ReadonlyMap<TopfP
 }
 
 /** Numbers a node's patches within each folder, so that their names sort in the order in which they apply. */
-function numberPatches(folders: readonly string[], uses: readonly Use[]) {
+function numberPatches(folders: readonly string[], uses: readonly PatchUse[]) {
   return folders.flatMap((folder, depth) => {
     const inFolder = uses.filter((use) => use.depth === depth);
     const digits = Math.max(2, String(inFolder.length).length);
@@ -62,7 +67,7 @@ function numberPatches(folders: readonly string[], uses: readonly Use[]) {
   });
 }
 
-function toUse(patch: TopfPatch, index: number, all: readonly TopfPatch[]): Use {
+function toUse(patch: TopfPatch, index: number, all: readonly TopfPatch[]): PatchUse {
   const identify = ({ name, scope, text }: TopfPatch) => `${scope} ${name} ${text}`;
   const repeats = all.slice(0, index).filter((other) => identify(other) === identify(patch)).length;
   return {
@@ -82,11 +87,12 @@ function touchedPaths(root: ConfigNode): readonly string[] {
   return [`${kind}/${kind === "LinkAliasConfig" ? "" : scalarAt(root, "name")?.text}/`];
 }
 
+/** Lists paths such as `machine/time/servers/`. The final slash lets `overlap` compare whole keys by prefix. */
 function leafPaths(node: ConfigNode): readonly string[] {
   if (node.kind !== "map" || isEmpty(node) || node.entries.has("$patch")) return [""];
   return [...node.entries].flatMap(([key, child]) => leafPaths(child).map((path) => `${key}/${path}`));
 }
 
-function overlap(a: Use, b: Use): boolean {
+function overlap(a: PatchUse, b: PatchUse): boolean {
   return a.paths.some((path) => b.paths.some((other) => path.startsWith(other) || other.startsWith(path)));
 }

@@ -25,6 +25,7 @@ export async function convertBundle(talconfig: Talconfig) {
     throw refusal(talconfig.written, "Cannot find the secrets bundle", hint);
   }
 
+  // `marked` is the bundle's text with a placeholder (a "mark") for each variable.
   const { bundle, marked = "" } = await readBundle(talconfig);
 
   const { aescbc } = bundle;
@@ -35,9 +36,9 @@ export async function convertBundle(talconfig: Talconfig) {
   let copied: readonly ScalarNode[] = [];
   if (hasMark(marked)) copied = parseYaml(marked, { file }).flatMap(scalarsOf);
   else if (aescbc) copied = [aescbc];
-  const plain = copied.find(({ text }) => text !== "" && !isReference(variables.withReferences(text)));
-  if (plain)
-    throw refusal(plain, "A secret of the bundle would be copied in plain text", "Encrypt its file with SOPS.");
+  const plainSecret = copied.find(({ text }) => text !== "" && !isReference(variables.withReferences(text)));
+  if (plainSecret)
+    throw refusal(plainSecret, "A secret of the bundle would be copied in plain text", "Encrypt its file with SOPS.");
   if (!hasMark(marked)) return { bundle, file };
 
   const text = replaceMarks(marked, (name) => {
@@ -74,7 +75,7 @@ export async function checkEncrypted(
     try {
       const values = (await decryptSops(source, await readKeys())).flatMap(scalarsOf);
       const hint = "Change the secret first. See docs/guides/layouts.md#secrets.";
-      for (const node of values.filter((value) => isInterpreted(value, variables)))
+      for (const node of values.filter((value) => mayBeAlteredByTalhelper(value, variables)))
         remarks.refuse(refusal(node, "talhelper may change this secret, because it has special characters", hint));
     } catch (error) {
       if (!(error instanceof UserError)) throw error;
@@ -88,11 +89,16 @@ export async function checkEncrypted(
   }
 }
 
-/** Checks whether talhelper may alter a decrypted value. Env files have more special characters than patches. */
-function isInterpreted({ text, origin }: ScalarNode, { known, uses }: Variables): boolean {
+/** Matches `$NAME`, `${`, `$$` and `{{`. */
+const specialInPatch = /\$[\w{$]|\{\{/;
+/** Matches a variable, a backslash, line break or `'`, leading YAML syntax, a comment, or surrounding whitespace. */
+const specialInEnvFile = /\$[A-Z\d_{]|[\\\n']|^[[{"&*!#\s]|\s#|\s$/;
+
+function mayBeAlteredByTalhelper({ text, origin }: ScalarNode, { known, uses }: Variables): boolean {
   const isInFile = (variable: Variable) => variable.origin?.file === origin?.file;
-  if (![...known.values()].some(isInFile)) return /\$[\w{$]|\{\{/.test(text);
+  const isEnvFile = [...known.values()].some(isInFile);
+  if (!isEnvFile) return specialInPatch.test(text);
 
   const isUsed = uses.some(({ variable }) => isInFile(variable) && variable.origin?.line === origin?.line);
-  return isUsed && /\$[A-Z\d_{]|[\\\n']|^[[{"&*!#\s]|\s#|\s$/.test(text);
+  return isUsed && specialInEnvFile.test(text);
 }

@@ -1,4 +1,9 @@
-/** Generates the files of a topf layout from converted talhelper nodes. */
+/**
+ * Generates the files of a topf layout from converted talhelper nodes.
+ *
+ * In the converted patches, each talhelper variable is a placeholder called a "mark". A patch with marks becomes a Go
+ * template: what was `name: ${DOMAIN}` becomes `name: {{ .Data.DOMAIN }}`, and topf.yaml gets `data.DOMAIN`.
+ */
 import { posix } from "node:path";
 import type { Talconfig } from "../../../desired/layouts/talhelper/talconfig.ts";
 import { hasMark, replaceMarks } from "../../../desired/layouts/talhelper/variables.ts";
@@ -20,11 +25,12 @@ export async function writeTopf(
   bundleFile: string,
   talconfig: Source,
 ): Promise<Map<string, string>> {
-  const { folder, root, file, comments, variables } = talconfig;
+  const { folder } = talconfig;
   const patchesDir = await choosePatchesDir(talconfig);
   const writes = new Map<string, string>();
   const write = (path: string, text: string) => writes.set(posix.join(folder, patchesDir ?? "", path), text);
 
+  // `toTemplate` fills `data`, so the patches must be written before topf.yaml.
   const data: Record<string, ScalarNode> = {};
   for (const [{ text }, path] of placePatches(nodes)) {
     if (hasMark(text)) write(`${path}.yaml.tpl`, toTemplate(text, data, talconfig));
@@ -33,29 +39,49 @@ export async function writeTopf(
 
   const images = nodes.map((node) => {
     const { id, text } = node.schematic;
+    if (text === undefined) return imageFields(node, id);
+
     const path = `schematics/${schematicName(node, nodes)}.yaml`;
-    if (text !== undefined) write(path, text);
-    const schematicId = text === undefined ? id : `@${posix.join(patchesDir ?? "", path)}`;
-    const settings = imageSettings(node) ?? {};
-    return schematicId === emptySchematic ? settings : { ...settings, schematicId };
+    write(path, text);
+    // With `@`, topf reads the schematic from a file.
+    return imageFields(node, `@${posix.join(patchesDir ?? "", path)}`);
   });
+
+  const topfYaml = formatTopfYaml({ nodes, images, data, bundleFile, patchesDir }, talconfig);
+  return writes.set(posix.join(folder, "topf.yaml"), topfYaml);
+}
+
+function imageFields(node: ConvertedNode, schematicId: string): MapData {
+  const settings = imageSettings(node) ?? {};
+  return schematicId === emptySchematic ? settings : { ...settings, schematicId };
+}
+
+interface TopfContents {
+  readonly nodes: readonly ConvertedNode[];
+  /** The install image fields of each node, in the order of `nodes`. */
+  readonly images: readonly MapData[];
+  readonly data: MapData;
+  readonly bundleFile: string;
+  readonly patchesDir: string | undefined;
+}
+
+function formatTopfYaml({ nodes, images, data, bundleFile, patchesDir }: TopfContents, talconfig: Source): string {
+  const { folder, root, file, comments, variables } = talconfig;
   const isShared = new Set(images.map((image) => JSON.stringify(image))).size === 1;
   const sharedImage = isShared ? images[0] : undefined;
   const nodeImages = isShared ? [] : images;
 
-  const encode = (map: MapData) =>
-    comments.encode([
-      mapScalars(buildMap(map, { file }), (node) =>
-        hasMark(node.text) ? withText(node, variables.withReferences(node.text)) : node,
-      ),
-    ]);
+  const resolveMarks = (node: ScalarNode) =>
+    hasMark(node.text) ? withText(node, variables.withReferences(node.text)) : node;
+  const encode = (map: MapData) => comments.encode([mapScalars(buildMap(map, { file }), resolveMarks)]);
+
   const version = talosVersion(talconfig);
   const sections = [
     encode({
       clusterName: scalarAt(root, "clusterName"),
       clusterEndpoint: scalarAt(root, "endpoint"),
-      talosVersion: atDefinition(version, "talosVersion", talconfig),
-      kubernetesVersion: atDefinition(scalarAt(root, "kubernetesVersion"), "kubernetesVersion", talconfig),
+      talosVersion: withVariableOrigin(version, "talosVersion", talconfig),
+      kubernetesVersion: withVariableOrigin(scalarAt(root, "kubernetesVersion"), "kubernetesVersion", talconfig),
       ...sharedImage,
       secretsPath: posix.relative(folder, bundleFile),
       patchesDir,
@@ -67,9 +93,10 @@ export async function writeTopf(
         buildMap({ ...nodeEntry(node), ...nodeImages[index] }, node.declaration.origin ?? { file }),
       ),
     }),
+    // Keep this last: each `encode` above records which comments it has written.
     comments.unwritten().replace(/^#/, "# Other comments from talhelper's files:\n#"),
   ];
-  return writes.set(posix.join(folder, "topf.yaml"), sections.filter(Boolean).join("\n"));
+  return sections.filter(Boolean).join("\n");
 }
 
 /** Returns the subfolder `topf` if topf's default folders already have files, because topf reads every file there. */
@@ -80,36 +107,44 @@ async function choosePatchesDir({ files, folder }: Talconfig): Promise<string | 
   return (await Promise.all(lists)).flat().length > 0 ? "topf" : undefined;
 }
 
-/** Turns variable placeholders (see `mark`) into Go template expressions, and adds the variables to `data`. */
+/** Matches text that would start a Go template action: `{{`, or a `{` before a mark, which starts with U+E000. */
+const literalBraces = /\{\{+|\{(?=\uE000)/g;
+
+/** Turns marks into Go template expressions, and adds the variables that they read to `data`. */
 function toTemplate(text: string, data: Record<string, ScalarNode>, talconfig: Talconfig): string {
   const expression = (name: string) => {
     const variable = talconfig.variables.known.get(name);
+    // A mark without a variable is already a topf field, such as `.Node.Host`.
     if (variable === undefined) return name;
     if (variable.kind === "shell") return `env "${name}"`;
-    if (name === variableAt("kubernetesVersion", talconfig)) return ".KubernetesVersion";
-    if (name === variableAt("talosVersion", talconfig))
+    if (name === variableNameAt("kubernetesVersion", talconfig)) return ".KubernetesVersion";
+    if (name === variableNameAt("talosVersion", talconfig))
       return variable.text.startsWith("v") ? ".TalosVersion" : 'trimPrefix "v" .TalosVersion';
 
-    data[name] = buildScalar(variable.kind === "plain" ? variable.text : variable.text.slice(0, -1), variable.origin);
+    // A secret reference ends in `+`, which delimits it inside other text. Here, the reference is the whole value.
+    const value = variable.kind === "plain" ? variable.text : variable.text.slice(0, -1);
+    data[name] = buildScalar(value, variable.origin);
     return `.Data.${name}`;
   };
 
-  return replaceMarks(text.replace(/\{\{+|\{(?=\uE000)/g, '{{ "$&" }}'), (name) => `{{ ${expression(name)} }}`);
+  const escaped = text.replace(literalBraces, '{{ "$&" }}');
+  return replaceMarks(escaped, (name) => `{{ ${expression(name)} }}`);
 }
 
 /** Returns the variable's name if a talconfig key is set to just `$NAME` or `${NAME}`. */
-function variableAt(key: string, { written }: Talconfig): string | undefined {
+function variableNameAt(key: string, { written }: Talconfig): string | undefined {
   return /^\$\{?(\w+)\}?$/.exec(scalarAt(written, key)?.text ?? "")?.[1];
 }
 
 /** Points a version's origin to the variable's definition, so that Renovate's comment there is carried over. */
-function atDefinition(node: ScalarNode | undefined, key: string, talconfig: Talconfig): ScalarNode | undefined {
+function withVariableOrigin(node: ScalarNode | undefined, key: string, talconfig: Talconfig): ScalarNode | undefined {
   if (node === undefined) return undefined;
 
-  const variable = talconfig.variables.known.get(variableAt(key, talconfig) ?? "");
+  const variable = talconfig.variables.known.get(variableNameAt(key, talconfig) ?? "");
   return { ...node, origin: variable?.origin ?? node.origin };
 }
 
+/** Names a schematic's file after the nodes that use it: `all`, exactly one role, or else the first such node. */
 function schematicName(node: ConvertedNode, nodes: readonly ConvertedNode[]): string {
   const isSame = ({ schematic }: ConvertedNode) => schematic.text === node.schematic.text;
   if (nodes.every(isSame)) return "all";

@@ -22,9 +22,10 @@ const sopsKey = "your local SOPS key";
 export async function askCredential(names: readonly string[], context: CredentialContext): Promise<Credential> {
   const { call } = context;
   let credential = await collect(names, call.environment, context);
-  while (credential.result?.kind === "fails" && asks(call)) {
+  while (credential.result?.kind === "fails" && shouldPrompt(call)) {
     const { reason, hint = "" } = credential.result;
     call.output.say(logLine(`${reason}. ${hint}`.trim()));
+    // Pass no environment, which would only supply the rejected value again.
     credential = await collect(names, {}, context);
   }
   return credential;
@@ -32,35 +33,41 @@ export async function askCredential(names: readonly string[], context: Credentia
 
 async function collect(
   names: readonly string[],
-  exported: CommandCall["environment"],
+  environment: CommandCall["environment"],
   context: CredentialContext,
 ): Promise<Credential> {
   const values: Record<string, string> = {};
   const sources: Record<string, string> = {};
 
   for (const name of names) {
-    const offered = name === "SOPS_AGE_KEY" && !exported[name] ? await findAgeKey(context) : undefined;
-    const value = exported[name] || (asks(context.call) ? await askForValue(context.call, name, offered) : offered);
+    const localAgeKey = name === "SOPS_AGE_KEY" && !environment[name] ? await findAgeKey(context) : undefined;
+    const value =
+      environment[name] ||
+      (shouldPrompt(context.call) ? await askForValue(context.call, name, localAgeKey) : localAgeKey);
     if (!value) continue;
 
     values[name] = value;
-    if (value === offered) sources[name] = sopsKey;
-    if (value === exported[name]) sources[name] = `$${name}`;
+    if (value === localAgeKey) sources[name] = sopsKey;
+    if (value === environment[name]) sources[name] = `$${name}`;
   }
   return { values, sources, result: await tryCredential(values, context) };
 }
 
-function asks(call: CommandCall): boolean {
+function shouldPrompt(call: CommandCall): boolean {
   return canAsk(call) && !call.options.flag("yes") && !call.options.flag("dryRun");
 }
 
-async function askForValue(call: CommandCall, name: string, offered: string | undefined): Promise<string | undefined> {
-  const prompt = offered
+async function askForValue(
+  call: CommandCall,
+  name: string,
+  localAgeKey: string | undefined,
+): Promise<string | undefined> {
+  const prompt = localAgeKey
     ? `Paste ${name} (hidden; Enter uses ${sopsKey}; "none" skips): `
     : `Paste ${name} (hidden; Enter skips): `;
   for (;;) {
     const value = await askSecret(call, prompt);
-    if (value === "") return offered;
+    if (value === "") return localAgeKey;
     if (value === "none") return undefined;
     if (!name.endsWith("_URL") || /^https?:\/\/./.test(value)) return value;
     call.output.say("Paste the full URL, including https://.");

@@ -76,18 +76,20 @@ async function tryInCluster(
   if (nodes.length === 0)
     return hasFailedNodes ? { kind: "untried", reason: "none of the nodes that use it could be rendered" } : undefined;
 
-  const obstacle = await whyUntried(cluster, scheme, values, context);
+  const obstacle = await whyUntestable(cluster, scheme, values, context);
   if (obstacle !== undefined) return { kind: "untried", reason: obstacle };
 
   const all = new Map(nodes.flatMap(({ references }) => references.map((one) => [one.text, one] as const)));
-  const stores = openWith(values, cluster, context);
+  const stores = openStoresWith(values, cluster, context);
   const lookups = await lookUpReferences([...all.values()], stores, { signal: context.call.signal, timeoutMs: 30_000 });
 
-  const whole = nodes.find(({ references }) => references.every(({ text }) => lookups.get(text)?.kind === "found"));
+  const readableNode = nodes.find(({ references }) =>
+    references.every(({ text }) => lookups.get(text)?.kind === "found"),
+  );
   const [reason] = [...lookups].flatMap(([text, lookup]) =>
     lookup.kind === "missing" ? `Cannot read ${text}: ${lookup.reason}` : [],
   );
-  return whole ? { kind: "works", node: whole.name, reason } : { kind: "fails", reason: reason ?? "" };
+  return readableNode ? { kind: "works", node: readableNode.name, reason } : { kind: "fails", reason: reason ?? "" };
 }
 
 /** Lists the nodes that use a store, each with its references. */
@@ -98,14 +100,14 @@ function listReferences(cluster: Cluster, scheme: string, { nodes }: SetupLayout
   });
 }
 
-async function whyUntried(cluster: Cluster, scheme: string, values: SecretValues, { state }: CredentialContext) {
+async function whyUntestable(cluster: Cluster, scheme: string, values: SecretValues, { state }: CredentialContext) {
   const lacking = credentialsOf(cluster).find((name) => schemes.get(name) === scheme && !(name in values));
   if (lacking !== undefined) return `$${lacking} isn't set`;
   if (scheme === "ak" && cluster.secrets.akeyless?.accessType === "github")
     return "OIDC login only works in a workflow job";
 
-  const goesToHost = scheme === "ak" || "OP_CONNECT_TOKEN" in values;
-  return goesToHost && (await areOnlyOnBranch(state))
+  const isSentToConfiguredHost = scheme === "ak" || "OP_CONNECT_TOKEN" in values;
+  return isSentToConfiguredHost && (await hasUnmergedSettings(state))
     ? "the store's address isn't on the default branch yet"
     : undefined;
 }
@@ -115,7 +117,7 @@ async function whyUntried(cluster: Cluster, scheme: string, values: SecretValues
  *
  * Such settings are untrusted, because they could point to a host that collects credentials.
  */
-async function areOnlyOnBranch({ files, local }: SetupState): Promise<boolean> {
+async function hasUnmergedSettings({ files, local }: SetupState): Promise<boolean> {
   if ((await files.read(defaultSettingsPath)) !== undefined) return false;
 
   const tracked = await onlyTracked(local.root, local.files);
@@ -127,7 +129,7 @@ async function areOnlyOnBranch({ files, local }: SetupState): Promise<boolean> {
  *
  * Other secret commands don't run, because the user hasn't confirmed the settings yet.
  */
-function openWith(
+function openStoresWith(
   values: SecretValues,
   { secrets }: Cluster,
   { call, state }: CredentialContext,

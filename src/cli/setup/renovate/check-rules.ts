@@ -24,7 +24,10 @@ export async function checkRules(files: RepositoryFiles, options: Abortable): Pr
   const { found = [], lost } = Object.groupBy(patterns, ({ pattern }, index) =>
     matches(pattern, texts[index]) ? "found" : "lost",
   );
-  return { followsTalos: found.some(({ product }) => product === "Talos"), notes: lost ? [noteLost(lost)] : [] };
+  return {
+    followsTalos: found.some(({ product }) => product === "Talos"),
+    notes: lost ? [noteOutdatedPatterns(lost)] : [],
+  };
 }
 
 function matches(pattern: string, text = ""): boolean {
@@ -36,7 +39,7 @@ function matches(pattern: string, text = ""): boolean {
   }
 }
 
-function noteLost(lost: readonly VersionPattern[]): Note {
+function noteOutdatedPatterns(lost: readonly VersionPattern[]): Note {
   const products = [...new Set(lost.map(({ product }) => product))].join(" and ");
   const files = shortList([...new Set(lost.map(({ file }) => file))], 3);
   return {

@@ -1,4 +1,9 @@
-/** Edits Renovate's configuration, preserving the user's entries and comments. */
+/**
+ * Edits Renovate's configuration as text, to preserve the user's entries and comments.
+ *
+ * `setup` manages only the entries of `customManagers` and `packageRules` whose description has its prefix:
+ * `{ "description": "talos-chatops setup: find the Talos version", … }`.
+ */
 import { isDeepStrictEqual } from "node:util";
 import { evaluate, type ObjectNode } from "@humanwhocodes/momoa";
 import type { RepositoryFiles } from "../../../desired/cluster/repository-files.ts";
@@ -26,20 +31,22 @@ export async function readConfig(files: RepositoryFiles, options: Abortable): Pr
 export function readPatterns(config: ConfigFile): readonly VersionPattern[] {
   if (!config.text.includes(marker)) return [];
 
-  const managers = readList(config, "customManagers").entries.filter(isOurs);
+  const managers = readList(config, "customManagers").entries.filter(isManaged);
   return managers.flatMap((manager) => {
-    const list = (key: string) => [manager[key] ?? []].flat().map(String);
+    const stringsAt = (key: string) => [manager[key] ?? []].flat().map(String);
     const product = manager["depNameTemplate"] === renovateSources.Talos.name ? "Talos" : "Kubernetes";
-    return list("managerFilePatterns").flatMap((file) =>
-      list("matchStrings").map((pattern) => ({ product, file, pattern })),
+    return stringsAt("managerFilePatterns").flatMap((file) =>
+      stringsAt("matchStrings").map((pattern) => ({ product, file, pattern })),
     );
   });
 }
 
-/** Infers the user's earlier answer to the Renovate question from the rules in the file. */
+/** Infers from the managed rules how the user answered `setup`'s question about Renovate. */
 export function readAnswer(file: ConfigFile): RenovateAnswer {
   if (!file.text.includes(marker)) return "none";
-  return readList(file, "packageRules").entries.some((rule) => isOurs(rule) && rule["automerge"]) ? "merge" : "propose";
+  return readList(file, "packageRules").entries.some((rule) => isManaged(rule) && rule["automerge"])
+    ? "merge"
+    : "propose";
 }
 
 /**
@@ -47,8 +54,10 @@ export function readAnswer(file: ConfigFile): RenovateAnswer {
  *
  * @throws UserError `input_invalid` if the file is invalid
  */
-export function withRules({ path, text }: ConfigFile, rules: RenovateRules): string {
-  return Object.entries(rules).reduce((text, [key, desired]) => replaceOurs({ path, text }, key, desired), text);
+export function withRules(file: ConfigFile, rules: RenovateRules): string {
+  let { text } = file;
+  for (const [key, desired] of Object.entries(rules)) text = replaceManagedEntries({ ...file, text }, key, desired);
+  return text;
 }
 
 /** Checks whether the file's `enabledManagers` leaves out the manager that finds our versions. */
@@ -57,46 +66,61 @@ export function disablesOurManagers(file: ConfigFile): boolean {
   return enabled.length > 0 && !enabled.some((name) => name.endsWith("regex"));
 }
 
-function replaceOurs(file: ConfigFile, key: string, desired: readonly Entry[]): string {
-  const { entries } = readList(file, key);
-  if (isDeepStrictEqual(entries.filter(isOurs), desired)) return file.text;
+function replaceManagedEntries(file: ConfigFile, key: string, desired: readonly Entry[]): string {
+  const { entries: oldEntries } = readList(file, key);
+  if (isDeepStrictEqual(oldEntries.filter(isManaged), desired)) return file.text;
 
-  const text = removeOurs(file, key);
-  const { root, place, list } = readList({ ...file, text }, key);
-  if (desired.length === 0) return entries.every(isOurs) ? removeItem(text, root, place) : text;
+  const text = removeManagedEntries(file, key);
+  const { root, memberIndex, listNode } = readList({ ...file, text }, key);
+  if (desired.length === 0) {
+    const isListEmptyNow = oldEntries.every(isManaged);
+    return isListEmptyNow ? removeItem(text, root, memberIndex) : text;
+  }
 
   const items = desired.map(formatEntry).join(",\n");
-  if (list === undefined)
-    return insertItem(text, root, root.members.length, `"${key}": [\n${items.replace(/^/gm, "  ")}\n]`);
-  return insertItem(text, list, entries.some(isOurs) ? entries.findIndex(isOurs) : entries.length, items);
+  if (listNode === undefined) {
+    const indentedItems = items.replace(/^/gm, "  ");
+    return insertItem(text, root, root.members.length, `"${key}": [\n${indentedItems}\n]`);
+  }
+
+  // The old index is still valid, because nothing before the first managed entry was removed.
+  const insertIndex = oldEntries.some(isManaged) ? oldEntries.findIndex(isManaged) : oldEntries.length;
+  return insertItem(text, listNode, insertIndex, items);
 }
 
-function removeOurs(file: ConfigFile, key: string): string {
-  const { list, entries } = readList(file, key);
-  if (list === undefined || !entries.some(isOurs)) return file.text;
-  return removeOurs({ ...file, text: removeItem(file.text, list, entries.findIndex(isOurs)) }, key);
+/** Removes one entry at a time and parses again, because each edit shifts the offsets of the syntax nodes. */
+function removeManagedEntries(file: ConfigFile, key: string): string {
+  const { listNode, entries } = readList(file, key);
+  if (listNode === undefined || !entries.some(isManaged)) return file.text;
+  return removeManagedEntries({ ...file, text: removeItem(file.text, listNode, entries.findIndex(isManaged)) }, key);
 }
+
+/** Matches a list as `JSON.stringify` indents it, with one item per line, and captures the items. */
+const multilineList = /\[\n +(.*?)\n +\]/gs;
+const maxInlineListLength = 100;
 
 /** Formats an entry as indented JSON, with each short list on one line. */
 function formatEntry(entry: Entry): string {
-  return JSON.stringify(entry, undefined, 2).replace(/\[\n +(.*?)\n +\]/gs, (list, items: string) =>
-    items.length > 100 ? list : `[${items.replace(/\n +/g, " ")}]`,
+  return JSON.stringify(entry, undefined, 2).replace(multilineList, (list, items: string) =>
+    items.length > maxInlineListLength ? list : `[${items.replace(/\n +/g, " ")}]`,
   );
 }
 
-function isOurs(entry: Entry): boolean {
+function isManaged(entry: Entry): boolean {
   return String(entry["description"]).startsWith(marker);
 }
 
-/** Reads a top-level list as a syntax node (`list`) and as data (`entries`). `place` is its index in `root`, or -1. */
+/** Reads a top-level list as a syntax node and as data. For a missing key, `listNode` is undefined. */
 function readList(file: ConfigFile, key: string) {
   const root = parseConfig(file);
-  const place = root.members.findLastIndex(({ name }) => evaluate(name) === key);
-  const list = root.members[place]?.value;
-  if (list !== undefined && list.type !== "Array") throw invalid(file, list.loc.start.line);
+  // If a key is repeated, the last one wins, as in `JSON.parse`.
+  const memberIndex = root.members.findLastIndex(({ name }) => evaluate(name) === key);
+  const listNode = root.members[memberIndex]?.value;
+  if (listNode !== undefined && listNode.type !== "Array") throw invalidConfigError(file, listNode.loc.start.line);
 
-  const entries: readonly Entry[] = list?.elements.map(({ value }) => Object(evaluate(value))) ?? [];
-  return { root, place, list, entries };
+  // `Object()` makes it safe to read a field of any item, even `null`.
+  const entries: readonly Entry[] = listNode?.elements.map(({ value }) => Object(evaluate(value))) ?? [];
+  return { root, memberIndex, listNode, entries };
 }
 
 function parseConfig(file: ConfigFile): ObjectNode {
@@ -104,12 +128,12 @@ function parseConfig(file: ConfigFile): ObjectNode {
     const root = parseJson(file.text);
     if (root.type === "Object") return root;
   } catch (error) {
-    throw invalid(file, Object(error).line);
+    throw invalidConfigError(file, Object(error).line);
   }
-  throw invalid(file, 1);
+  throw invalidConfigError(file, 1);
 }
 
-function invalid({ path }: ConfigFile, line: number | undefined): UserError {
+function invalidConfigError({ path }: ConfigFile, line: number | undefined): UserError {
   return new UserError(`${path} isn't a valid configuration for Renovate`, {
     code: "input_invalid",
     hint: "Fix the file, and run the command again.",

@@ -18,8 +18,10 @@ export function insertItem(text: string, container: Container, index: number, it
   const lines = `\n${item}`.replaceAll("\n", `${newLine}  `);
 
   const previous = items[index - 1];
-  const offset = previous?.loc.end.offset ?? container.loc.start.offset + 1;
-  const added = previous ? `,${lines}` : `${lines}${items.length > 0 ? "," : newLine}`;
+  const afterOpeningBracket = container.loc.start.offset + 1;
+  const offset = previous?.loc.end.offset ?? afterOpeningBracket;
+  const firstItemSuffix = items.length > 0 ? "," : newLine;
+  const added = previous ? `,${lines}` : `${lines}${firstItemSuffix}`;
   // Drop the line break that an emptied list still has before its closing bracket.
   const rest = items.length > 0 ? text.slice(offset) : text.slice(offset).replace(/^\s+(?=[\]}])/, "");
   return text.slice(0, offset) + added + rest;
@@ -34,12 +36,12 @@ export function removeItem(text: string, container: Container, index: number): s
   const tokens = tokenize(text, { mode }).filter(({ type }) => !type.endsWith("Comment"));
   const before = tokens.findLast(({ loc }) => loc.end.offset <= start.offset);
   const after = tokens.find(({ loc }) => loc.start.offset >= end.offset);
-  const comma = [before, after].find((token) => token?.type === "Comma")?.loc.start.offset;
+  const commaOffset = [before, after].find((token) => token?.type === "Comma")?.loc.start.offset;
 
   // Remove the whitespace before the item, unless there is a comment, which needs its line break.
   const gap = text.slice(before?.loc.end.offset, start.offset);
   const from = gap.trim() === "" ? start.offset - gap.length : start.offset;
-  const isKept = (_: string, offset: number) => offset !== comma && (offset < from || offset >= end.offset);
+  const isKept = (_: string, offset: number) => offset !== commaOffset && (offset < from || offset >= end.offset);
   return text.split("").filter(isKept).join("");
 }
 

@@ -15,7 +15,7 @@ export interface VersionPattern {
 
 export type RenderedLayout = Pick<SetupLayout, "nodes" | "used" | "newFiles">;
 
-type Place = Mention & { readonly file: string };
+type VersionLocation = Mention & { readonly file: string };
 
 const currentValue = String.raw`(?<currentValue>\d+\.\d+\.\d+(?:-\w+\.\d+)?)`;
 const maxLinesAbove = 30;
@@ -25,8 +25,8 @@ export async function findVersionPatterns(
   layout: RenderedLayout,
   local: Repository,
 ): Promise<readonly VersionPattern[]> {
-  const used = await readPublished(layout, local);
-  return [...Map.groupBy(listPlaces({ ...layout, used }), ({ file }) => file)].flatMap(([file, places]) => {
+  const used = await readTrackedTexts(layout, local);
+  return [...Map.groupBy(listVersionLocations({ ...layout, used }), ({ file }) => file)].flatMap(([file, places]) => {
     const text = used.get(file) ?? "";
     if (text.includes("ENC[AES256_GCM,")) return [];
 
@@ -40,7 +40,7 @@ export async function findVersionPatterns(
 }
 
 /** Reads the files from Git, because patterns quote file contents and the working tree may have a decrypted copy. */
-async function readPublished(layout: RenderedLayout, local: Repository): Promise<SetupLayout["used"]> {
+async function readTrackedTexts(layout: RenderedLayout, local: Repository): Promise<SetupLayout["used"]> {
   const published = withNewFiles(await onlyTracked(local.root, local.files), layout);
   return new Map(
     await Promise.all([...layout.used.keys()].sort().map(async (path) => [path, await published.read(path)] as const)),
@@ -53,15 +53,18 @@ async function readPublished(layout: RenderedLayout, local: Repository): Promise
  * If the settings select a key in a file, the file's other versions are skipped, because changing them could make
  * Terraform replace a machine.
  */
-function listPlaces({ nodes, used }: RenderedLayout): readonly Place[] {
-  const named = [...nodes.values()].flatMap(([first]) =>
+function listVersionLocations({ nodes, used }: RenderedLayout): readonly VersionLocation[] {
+  const fromSettings = [...nodes.values()].flatMap(([first]) =>
     (["Talos", "Kubernetes"] as const).flatMap((product) => {
       const found = first?.versions?.[product === "Talos" ? "talos" : "kubernetes"];
       return found ? { product, version: found.version.slice(1), ...found.location } : [];
     }),
   );
-  const others = [...used].filter(([file]) => !named.some((place) => place.file === file));
-  return [...named, ...others.flatMap(([file, text = ""]) => listMentions(text).map((one) => ({ ...one, file })))];
+  const others = [...used].filter(([file]) => !fromSettings.some((place) => place.file === file));
+  return [
+    ...fromSettings,
+    ...others.flatMap(([file, text = ""]) => listMentions(text).map((one) => ({ ...one, file }))),
+  ];
 }
 
 /**
@@ -87,18 +90,18 @@ function listPatterns({ line, version }: Mention, text: string): readonly string
  * other versions, and the names in `{{ }}` or `${ }`.
  */
 function toPattern(text: string): string {
-  return text
-    .replace(/[\\^$.*+?()[\]{}|]/g, "\\$&")
-    .replace(/[0-9a-f]{64}|\d+\\\.\d+\\\.\d+/g, "[\\w.]+")
-    .replace(/(?<=\\[{$]\\\{)[^{}\n]+(?=\\\})/g, "[^}]+")
-    .replace(/\s+/g, "\\s+");
+  const escaped = text.replace(/[\\^$.*+?()[\]{}|]/g, "\\$&");
+  // These two match the escaped text, in which `1.2.3` is `1\.2\.3` and `${ID}` is `\$\{ID\}`.
+  const schematicIdOrVersion = /[0-9a-f]{64}|\d+\\\.\d+\\\.\d+/g;
+  const variableName = /(?<=\\[{$]\\\{)[^{}\n]+(?=\\\})/g;
+  return escaped.replace(schematicIdOrVersion, "[\\w.]+").replace(variableName, "[^}]+").replace(/\s+/g, "\\s+");
 }
 
-/** Checks that a pattern matches the version on line `own`, and only versions on the `allowed` lines. */
-function matchesOnly(pattern: string, text: string, own: number, allowed: readonly number[]): boolean {
+/** Checks that a pattern matches the version on `targetLine`, and only versions on the `allowed` lines. */
+function matchesOnly(pattern: string, text: string, targetLine: number, allowed: readonly number[]): boolean {
   const matches = [...text.matchAll(new RegExp(pattern, "g"))];
   const lines = matches.map(({ 0: found, index }) => text.slice(0, index + found.length).split("\n").length);
   // A match must contain the version only once, because Renovate replaces the first occurrence.
   const isAmbiguous = matches.some(([found, version = ""]) => found.split(version).length > 2);
-  return !isAmbiguous && lines.includes(own) && lines.every((line) => allowed.includes(line));
+  return !isAmbiguous && lines.includes(targetLine) && lines.every((line) => allowed.includes(line));
 }

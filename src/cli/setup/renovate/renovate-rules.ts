@@ -18,7 +18,7 @@ const packages: Readonly<Record<Product, string[]>> = {
 
 const kubernetesPackages = ["registry.k8s.io/kube-*", "kubernetes/kubernetes"];
 
-const ownUpdates: Entry = {
+const neverAutomergeActions: Entry = {
   description: `${marker}never automerge these actions, because they have admin access to the nodes`,
   matchManagers: ["github-actions"],
   matchPackageNames: ["*/talos-chatops", "tailscale/github-action", "1password/install-cli-action"],
@@ -31,7 +31,7 @@ const ownUpdates: Entry = {
  * A rule that resets the minimum size of the user's groups. Our groups take packages out of them, so the remaining
  * packages, such as talosctl, could never reach the minimum.
  */
-const smallerGroups: Entry = {
+const resetMinimumGroupSize: Entry = {
   description: `${marker}don't hold other update groups for the node versions, which have their own pull requests`,
   matchPackageNames: [...Object.values(packages).flat(), ...kubernetesPackages, "/(talosctl|kubectl)$/"],
   minimumGroupSize: 1,
@@ -42,15 +42,16 @@ export function renovateRules(answer: RenovateAnswer, versions: readonly Version
   if (answer === "none") return { customManagers: [], packageRules: [] };
 
   const byProduct = [...Map.groupBy(versions, ({ product }) => product)];
-  const merges = answer === "merge" && versions.length > 0 ? [mergePatches(versions)] : [];
+  const merges = answer === "merge" && versions.length > 0 ? [automergePatchReleases(versions)] : [];
   return {
-    customManagers: byProduct.flatMap(([product, found]) => findIn(product, found)),
+    customManagers: byProduct.flatMap(([product, found]) => customManagersFor(product, found)),
     packageRules: [
-      ...(versions.length > 0 ? [smallerGroups] : []),
-      ...byProduct.map(([product, found]) => propose(product, found)),
-      ...awaitKubelet(versions),
+      ...(versions.length > 0 ? [resetMinimumGroupSize] : []),
+      ...byProduct.map(([product, found]) => proposeReleases(product, found)),
+      ...disableSeparateImageUpdates(versions),
+      // Must follow `proposeReleases`, whose `automerge: false` it overrides.
       ...merges,
-      ownUpdates,
+      neverAutomergeActions,
     ],
   };
 }
@@ -60,13 +61,13 @@ export function renovateRules(answer: RenovateAnswer, versions: readonly Version
  *
  * Files share a manager only if they have the same patterns, because each pattern was only tested against its own file.
  */
-function findIn(product: Product, versions: readonly VersionPattern[]): readonly Entry[] {
+function customManagersFor(product: Product, versions: readonly VersionPattern[]): readonly Entry[] {
   const patternsOf = (file: string) => [
     ...new Set(versions.filter((one) => one.file === file).map((one) => one.pattern)),
   ];
-  const alike = Map.groupBy(filesOf(versions), (file) => patternsOf(file).join("\n"));
+  const filesByPatterns = Map.groupBy(filesOf(versions), (file) => patternsOf(file).join("\n"));
 
-  return [...alike].map(([patterns, files]) => ({
+  return [...filesByPatterns].map(([patterns, files]) => ({
     description: `${marker}find the ${product} version`,
     customType: "regex",
     managerFilePatterns: files,
@@ -78,7 +79,7 @@ function findIn(product: Product, versions: readonly VersionPattern[]): readonly
   }));
 }
 
-function propose(product: Product, versions: readonly VersionPattern[]): Entry {
+function proposeReleases(product: Product, versions: readonly VersionPattern[]): Entry {
   return {
     description: `${marker}propose each minor and patch release of ${product} separately`,
     matchFileNames: filesOf(versions),
@@ -100,7 +101,7 @@ function propose(product: Product, versions: readonly VersionPattern[]): Entry {
  *
  * Otherwise, the user's managers would update four of the five images before the kubelet image is published.
  */
-function awaitKubelet(versions: readonly VersionPattern[]): readonly Entry[] {
+function disableSeparateImageUpdates(versions: readonly VersionPattern[]): readonly Entry[] {
   const rule = {
     description: `${marker}update all Kubernetes images with the kubelet image, which is published last`,
     matchFileNames: filesOf(versions.filter(({ product }) => product === "Kubernetes")),
@@ -110,7 +111,7 @@ function awaitKubelet(versions: readonly VersionPattern[]): readonly Entry[] {
   return rule.matchFileNames.length > 0 ? [rule] : [];
 }
 
-function mergePatches(versions: readonly VersionPattern[]): Entry {
+function automergePatchReleases(versions: readonly VersionPattern[]): Entry {
   return {
     description: `${marker}merge patch releases once their checks pass`,
     matchFileNames: filesOf(versions),

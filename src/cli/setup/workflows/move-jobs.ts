@@ -21,7 +21,9 @@ export function moveJobs(workflow: Workflow, from: string, to: string): string {
 }
 
 function replaceLabel(text: string, from: string, to: string): string {
+  // The `runs-on:` line, with the list items or more deeply indented lines below it.
   const runsOn = /^( +)runs-on:.*(?:\r?\n\1[ -].*)*/gm;
+  // A whole word, unless it is the name of a runner group (`group: talos`).
   const label = /(?<![\w.-]|group: )[\w.-]+/g;
   return text.replace(runsOn, (lines) => lines.replace(label, (word) => (word === from ? to : word)));
 }

@@ -67,6 +67,7 @@ export async function planWorkflows(
     if (existing && (existing.path === path || existing.version === undefined)) continue;
 
     await requireFreeName(state, path);
+    // An existing workflow is renamed, with the updated text from the first loop.
     desired.set(path, existing ? desired.get(existing.path) : render(purpose, state, choices));
     if (existing) desired.set(existing.path, undefined);
   }
@@ -76,8 +77,8 @@ export async function planWorkflows(
 function listPurposes(state: SetupState, { runner, settings }: WorkflowChoices): readonly Purpose[] {
   if (runner === undefined) return ["diff"];
 
-  const ownerSyncs = state.workflows.some(({ version, tasks }) => version === undefined && tasks.has("wait"));
-  const needsSync = settings.clusters.some(usesSyncWorkflow) && !ownerSyncs;
+  const hasUserSyncWorkflow = state.workflows.some(({ version, tasks }) => version === undefined && tasks.has("wait"));
+  const needsSync = settings.clusters.some(usesSyncWorkflow) && !hasUserSyncWorkflow;
   return needsSync ? ["diff", "commands", "schedule", "sync"] : ["diff", "commands", "schedule"];
 }
 
@@ -128,8 +129,8 @@ function update(workflow: Workflow, state: SetupState, choices: WorkflowChoices,
   refuseRenamedJobs(workflow, rendered);
 
   const { runner } = choices;
-  const staysPut = purpose === "diff" || runner === undefined;
-  const moved = staysPut ? workflow.text : moveJobs(workflow, currentLabel(state), runner.label);
+  const keepsRunner = purpose === "diff" || runner === undefined;
+  const moved = keepsRunner ? workflow.text : moveJobs(workflow, currentLabel(state), runner.label);
   const { text, replaced } = updateWorkflow(moved, rendered);
   for (const { path, was } of replaced) note(`setup replaces ${path} in ${workflow.path}. It was ${was}.`);
   return pin(text, choices.action);
@@ -151,11 +152,11 @@ function refuseRenamedJobs({ path, tasks }: Workflow, rendered: string): void {
 /** Renders a workflow. The sync workflow calls the commands workflow, so it grants the latter's updated permissions. */
 function render(purpose: Purpose, state: SetupState, choices: WorkflowChoices): string {
   const values = valuesOf(state, choices);
-  const called = findWorkflow(state, "commands");
-  if (purpose !== "sync" || called?.version === undefined) return renderWorkflow(purpose, values);
+  const commandsWorkflow = findWorkflow(state, "commands");
+  if (purpose !== "sync" || commandsWorkflow?.version === undefined) return renderWorkflow(purpose, values);
 
-  const { text } = updateWorkflow(called.text, renderWorkflow("commands", values));
-  const { permissions } = readWorkflow(called.path, text) ?? called;
+  const { text } = updateWorkflow(commandsWorkflow.text, renderWorkflow("commands", values));
+  const { permissions } = readWorkflow(commandsWorkflow.path, text) ?? commandsWorkflow;
   return renderWorkflow(purpose, { ...values, commands: { ...values.commands, permissions } });
 }
 
@@ -188,12 +189,13 @@ function valuesOf(state: SetupState, { settings, action, runner, secrets, paths 
 /** Pins every `uses:` of talos-chatops to `action`. A pin that is already correct keeps its comment. */
 function pin(text: string, action: ActionSource): string {
   const pinned = `${action.owner}/talos-chatops@${action.commit}`;
+  // In `uses: &anchor "acme/talos-chatops@v1" # comment`, the anchor, the quotes and the comment are optional.
   const uses = /(?<=uses: (?:&\S+ )?)["']?([\w-]+\/talos-chatops@[\w./-]+)["']?( +#.*)?(?=(.*))/g;
 
-  return text.replace(uses, (old, source, comment, rest) => {
+  return text.replace(uses, (old, source, comment, restOfLine) => {
     if (source === pinned && comment) return old;
     // A comment would swallow the rest of a step that is written on one line.
-    return rest.trim() === "" ? formatPin(action) : pinned;
+    return restOfLine.trim() === "" ? formatPin(action) : pinned;
   });
 }
 

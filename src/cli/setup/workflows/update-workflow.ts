@@ -48,7 +48,7 @@ const wiring = [
 ];
 
 /** The keys that are always overwritten, because they depend only on the settings and the version. */
-const derived = [
+const alwaysOverwritten = [
   `env.${versionVariable}`,
   "on.workflow_dispatch.inputs.mode",
   "jobs.report.needs",
@@ -66,7 +66,7 @@ const optionalJobs = /^jobs\.(snapshot|plan|watch|wait|operate|close|report)$/;
  * Matches trigger filters. A missing filter is never added, because the user either wants all events or uses
  * `paths-ignore`, which can't be combined with `paths`.
  */
-const filters = /^on\.\w+\.(paths|branches|workflows)$/;
+const triggerFilters = /^on\.\w+\.(paths|branches|workflows)$/;
 
 /** Merges a newly rendered workflow into the existing workflow, preserving comments and key order. */
 export function updateWorkflow(existing: string, rendered: string): UpdatedWorkflow {
@@ -74,7 +74,8 @@ export function updateWorkflow(existing: string, rendered: string): UpdatedWorkf
   const [{ contents: own }, { contents: desired }] = [document, template];
   if (!isMap(own) || !isMap(desired)) throw new TypeError("a workflow must be a mapping");
 
-  const merge: Merge = { document, rewires: kindOf(own) !== kindOf(desired), replaced: [] };
+  // The merge edits `document` in place, so compare the versions and find the new jobs first.
+  const merge: Merge = { document, rewires: wiringVersion(own) !== wiringVersion(desired), replaced: [] };
   inheritRunner(document, template);
   mergeMap(own, desired, "", merge);
 
@@ -84,29 +85,29 @@ export function updateWorkflow(existing: string, rendered: string): UpdatedWorkf
 }
 
 /** Returns a key for the workflow's version and bot mode. A changed key means that the wiring is outdated. */
-function kindOf(workflow: YAMLMap): string {
+function wiringVersion(workflow: YAMLMap): string {
   const hasBot = workflow.hasIn(["on", "workflow_dispatch", "inputs", "request-id"]);
   return `${workflow.getIn(["env", versionVariable])} ${hasBot}`;
 }
 
 /** Copies the user's runner group or label list to new jobs, because the templates only have a single label. */
 function inheritRunner(existing: Document, desired: Document): void {
-  const runner = listNodeJobs(existing)[0]?.job.get("runs-on");
+  const runner = listJobsWithTalosconfig(existing)[0]?.job.get("runs-on");
   if (!isCollection(runner)) return;
 
-  const newJobs = listNodeJobs(desired).filter(({ key }) => !existing.hasIn(["jobs", String(key)]));
+  const newJobs = listJobsWithTalosconfig(desired).filter(({ key }) => !existing.hasIn(["jobs", String(key)]));
   for (const { job } of newJobs) job.set("runs-on", runner.clone());
 }
 
-function listNodeJobs(document: Document) {
+function listJobsWithTalosconfig(document: Document) {
   const jobs = document.get("jobs");
   const all = isMap(jobs) ? jobs.items.flatMap(({ key, value }) => (isMap(value) ? [{ key, job: value }] : [])) : [];
-  const inputsOf = (job: YAMLMap) => Object(resolve(findOurStep(job.get("steps"), document), document)).with;
+  const inputsOf = (job: YAMLMap) => Object(toPlainValue(findOurStep(job.get("steps"), document), document)).with;
   return all.filter(({ job }) => inputsOf(job)?.talosconfig);
 }
 
 function mergeMap(existing: YAMLMap, desired: YAMLMap, prefix: string, merge: Merge): void {
-  existing.items = existing.items.filter((pair) => desired.has(String(pair.key)) || !isOptional(pair, prefix, merge));
+  existing.items = existing.items.filter((pair) => desired.has(String(pair.key)) || !shouldRemove(pair, prefix, merge));
 
   // A new key goes after the one that precedes it in the template.
   let position = 0;
@@ -115,14 +116,14 @@ function mergeMap(existing: YAMLMap, desired: YAMLMap, prefix: string, merge: Me
     const index = existing.items.findIndex(({ key }) => String(key) === String(pair.key));
     const found = existing.items[index];
     if (found) mergePair(found, pair.value, path, merge);
-    else if (!filters.test(path)) existing.items.splice(position, 0, pair);
+    else if (!triggerFilters.test(path)) existing.items.splice(position, 0, pair);
 
     position = (found ? index : position) + 1;
   }
 }
 
 /** Checks whether a key that the template doesn't have was written by `setup` and should be removed. */
-function isOptional({ key, value }: Pair, prefix: string, { document, rewires }: Merge): boolean {
+function shouldRemove({ key, value }: Pair, prefix: string, { document, rewires }: Merge): boolean {
   const path = prefix + String(key);
   if (optionalKeys.test(path) || path === formerPermission) return rewires;
   return optionalJobs.test(path) && isMap(value) && findOurStep(value.get("steps"), document) !== undefined;
@@ -133,7 +134,7 @@ function mergePair(pair: Pair, desired: unknown, path: string, merge: Merge): vo
   const isEmpty = isScalar(existing) && existing.value === null;
   const isWiring = wiring.some((pattern) => pattern.test(path));
 
-  if (isEmpty || derived.includes(path)) replace(pair, desired, merge);
+  if (isEmpty || alwaysOverwritten.includes(path)) replace(pair, desired, merge);
   else if (isWiring) rewire(pair, desired, path, merge);
   else if (/^jobs\.[^.]+\.needs$/.test(path)) mergeNeeds(pair, desired, merge);
   else if (isMap(existing) && isMap(desired)) mergeMap(existing, desired, `${path}.`, merge);
@@ -141,13 +142,13 @@ function mergePair(pair: Pair, desired: unknown, path: string, merge: Merge): vo
 }
 
 function rewire(pair: Pair, desired: unknown, path: string, merge: Merge): void {
-  const was = JSON.stringify(resolve(pair.value, merge.document));
+  const was = JSON.stringify(toPlainValue(pair.value, merge.document));
   if (merge.rewires && replace(pair, desired, merge)) merge.replaced.push({ path, was });
 }
 
 /** Replaces a pair's value, and returns whether the value changed. */
 function replace(pair: Pair, desired: unknown, { document }: Merge): boolean {
-  if (isDeepStrictEqual(resolve(pair.value, document), resolve(desired, document))) return false;
+  if (isDeepStrictEqual(toPlainValue(pair.value, document), toPlainValue(desired, document))) return false;
 
   // Keep the anchor, because aliases may refer to it.
   if (isNode(desired) && isNode(pair.value) && "anchor" in pair.value)
@@ -157,13 +158,13 @@ function replace(pair: Pair, desired: unknown, { document }: Merge): boolean {
 }
 
 function mergeNeeds(pair: Pair, desired: unknown, { document }: Merge): void {
-  const own = [resolve(pair.value, document)].flat();
-  const missing = [resolve(desired, document)].flat().filter((job) => !own.includes(job));
+  const own = [toPlainValue(pair.value, document)].flat();
+  const missing = [toPlainValue(desired, document)].flat().filter((job) => !own.includes(job));
   if (missing.length > 0) pair.value = document.createNode([...missing, ...own], { flow: true });
 }
 
 function mergeList(existing: YAMLSeq, desired: YAMLSeq, path: string, merge: Merge): void {
-  if (filters.test(path)) existing.items = mergePatterns(existing.items, desired.items);
+  if (triggerFilters.test(path)) existing.items = mergePatterns(existing.items, desired.items);
   else if (path === "on.schedule") existing.items = mergeSchedules(existing.items, desired.items);
   else if (path.endsWith(".steps")) mergeSteps(existing, desired, path, merge);
 }
@@ -183,29 +184,31 @@ function mergePatterns(existing: readonly unknown[], desired: readonly unknown[]
 function mergeSchedules(existing: readonly unknown[], desired: readonly unknown[]): unknown[] {
   const defaults: readonly string[] = [...Object.values(taskCrons), dailySync.cron];
   const isDefault = (entry: unknown) => defaults.includes(cronOf(entry)) && isMap(entry) && entry.items.length === 1;
-  const own = existing.filter((entry) => !isDefault(entry) && !isDerived(cronOf(entry)));
-  const ownTasks = new Set(own.map(taskOf));
+  const userEntries = existing.filter((entry) => !isDefault(entry) && !isDerived(cronOf(entry)));
+  const userTasks = new Set(userEntries.map(taskOf));
 
-  const isNeeded = (entry: unknown) => !ownTasks.has(taskOf(entry)) || !isDefault(entry);
-  return [...desired.filter(isNeeded), ...own];
+  const isNeeded = (entry: unknown) => !userTasks.has(taskOf(entry)) || !isDefault(entry);
+  return [...desired.filter(isNeeded), ...userEntries];
 }
 
 function cronOf(entry: unknown): string {
   return isMap(entry) ? String(entry.get("cron")) : "";
 }
 
+/** Identifies a schedule's task (drift, snapshot or sync) by the cron minute, as the templates do. */
 function taskOf(entry: unknown): string {
   const minuteOf = (cron: string) => cron.split(" ")[0];
   return Object.entries(taskCrons).find(([, cron]) => minuteOf(cron) === minuteOf(cronOf(entry)))?.[0] ?? "sync";
 }
 
+/** Merges our action's step, which must be last in a template job, and adds or removes the helper steps before it. */
 function mergeSteps(existing: YAMLSeq, desired: YAMLSeq, path: string, merge: Merge): void {
   const [step, desiredStep] = [findOurStep(existing, merge.document), desired.items.at(-1)];
   if (step === undefined) existing.items.push(desiredStep);
   else if (isMap(step) && isMap(desiredStep)) mergeMap(step, desiredStep, `${path}.`, merge);
 
   for (const id of [opStep, tunnelStep]) {
-    const hasId = (item: unknown) => Object(resolve(item, merge.document)).id === id;
+    const hasId = (item: unknown) => Object(toPlainValue(item, merge.document)).id === id;
     const [own, needed] = [existing.items.find(hasId), desired.items.find(hasId)];
     if (needed === undefined) existing.items = existing.items.filter((item) => !hasId(item));
     else if (own === undefined) existing.items.splice(existing.items.indexOf(step ?? desiredStep), 0, needed);
@@ -223,10 +226,12 @@ function addInputs(existing: YAMLMap, desired: YAMLMap): void {
 }
 
 function findOurStep(steps: unknown, document: Document): unknown {
-  return isSeq(steps) ? steps.items.find((step) => isOurs(String(Object(resolve(step, document)).uses))) : undefined;
+  return isSeq(steps)
+    ? steps.items.find((step) => isOurs(String(Object(toPlainValue(step, document)).uses)))
+    : undefined;
 }
 
 /** Returns a node's value, with its aliases resolved. */
-function resolve(node: unknown, document: Document): unknown {
+function toPlainValue(node: unknown, document: Document): unknown {
   return isNode(node) ? node.toJS(document) : node;
 }

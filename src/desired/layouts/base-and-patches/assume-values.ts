@@ -3,6 +3,13 @@
 import { placeholder } from "../../../talos/tree/placeholder.ts";
 import type { Definition } from "../../cluster/cluster.ts";
 
+/** Matches a `{{ … }}` or `{% … %}` on one line. */
+const jinjaTag = /\{\{(?:(?!\{\{).)*?\}\}|\{%(?:(?!\{%).)*?%\}/g;
+/** Matches the start of `{% if … %}` or `{% elif … %}`. */
+const conditionTag = /^\{%[-+]?\s*(el)?if\b/;
+/** Matches the fallback in `{{ mtu | default(1500) }}` or `{{ mtu if mtu else 1500 }}`. */
+const inlineFallback = /\|\s*d(efault)?\b| if /;
+
 /**
  * Chooses a value for an unknown variable, based on how the templates use the variable.
  *
@@ -12,27 +19,34 @@ import type { Definition } from "../../cluster/cluster.ts";
  * read fields of the variable
  */
 export function assumeValue(name: string, templates: string, { isPassed }: { readonly isPassed: boolean }) {
-  const word = new RegExp(`(?<![\\w-])${escaped(name)}(?![\\w-])`);
-  const tags = (templates.match(/\{\{(?:(?!\{\{).)*?\}\}|\{%(?:(?!\{%).)*?%\}/g) ?? []).filter((tag) => word.test(tag));
+  const word = new RegExp(`(?<![\\w-])${escapeRegExp(name)}(?![\\w-])`);
+  const tags = (templates.match(jinjaTag) ?? []).filter((tag) => word.test(tag));
 
   // A loop over a placeholder would repeat for each of its characters.
-  const loop = new RegExp(`\\bfor .{0,200} in ${escaped(name)}\\s*[-+]?%\\}`);
-  const isOptional = (tag: string) => /^\{%[-+]?\s*(el)?if\b|\|\s*d(efault)?\b| if /.test(tag);
-  const isTested = tags.some((tag) => /^\{%[-+]?\s*(el)?if\b/.test(tag));
+  const loop = new RegExp(`\\bfor .{0,200} in ${escapeRegExp(name)}\\s*[-+]?%\\}`);
   if (tags.some((tag) => loop.test(tag))) return undefined;
-  if (!isPassed && tags.length > 0 && (isTested || tags.every(isOptional))) return undefined;
 
-  const lookups = new RegExp(`(?<![\\w.-])${escaped(name)}((?:\\.\\w+|\\[["'][\\w.-]+["']\\])+)`, "g");
-  const paths = [...tags.join().matchAll(lookups)].map(([, steps = ""]) => steps.match(/(?<=["'])[\w.-]+|\w+/g) ?? []);
-  return paths.length === 0 ? null : nest(name, paths);
+  const isTested = tags.some((tag) => conditionTag.test(tag));
+  const alwaysHasFallback = tags.length > 0 && tags.every((tag) => inlineFallback.test(tag));
+  if (!isPassed && (isTested || alwaysHasFallback)) return undefined;
+
+  const paths = findFieldPaths(name, tags);
+  return paths.length === 0 ? null : nestPlaceholders(name, paths);
 }
 
-function escaped(name: string): string {
+/** Lists the fields that the tags read from a variable: `{{ net.vlans['iot'] }}` gives `["vlans", "iot"]` for `net`. */
+function findFieldPaths(name: string, tags: readonly string[]): readonly (readonly string[])[] {
+  const lookup = new RegExp(`(?<![\\w.-])${escapeRegExp(name)}((?:\\.\\w+|\\[["'][\\w.-]+["']\\])+)`, "g");
+  const key = /(?<=["'])[\w.-]+|\w+/g;
+  return [...tags.join().matchAll(lookup)].map(([, accessors = ""]) => accessors.match(key) ?? []);
+}
+
+function escapeRegExp(name: string): string {
   return name.replace(/\W/g, "\\$&");
 }
 
 /** Builds a map that has a placeholder at each of the paths. */
-function nest(name: string, paths: readonly (readonly string[])[]): Definition {
+function nestPlaceholders(name: string, paths: readonly (readonly string[])[]): Definition {
   const byKey = Map.groupBy(
     paths.filter((path) => path.length > 0),
     ([key = ""]) => key,
@@ -40,7 +54,7 @@ function nest(name: string, paths: readonly (readonly string[])[]): Definition {
   if (byKey.size === 0) return placeholder(name);
 
   const below = (key: string, group: typeof paths) =>
-    nest(
+    nestPlaceholders(
       `${name}.${key}`,
       group.map((path) => path.slice(1)),
     );

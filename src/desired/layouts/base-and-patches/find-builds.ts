@@ -1,4 +1,17 @@
-/** Finds the files that make up each node's config, by simulating the repository's recipes or guessing from names. */
+/**
+ * Finds the files that make up each node's config, in a repository without settings.
+ *
+ * A recipe is a just recipe, a task or a script in the repository. It is only simulated, never run. For this recipe:
+ *
+ *     apply node:
+ *       talosctl apply-config -f talos/base.yaml -p @talos/nodes/{{node}}.yaml
+ *
+ * 1. Every file that looks like a config is a candidate for a node: `base` and, from talos/nodes/m01.yaml, `m01`.
+ * 2. The recipe is simulated for each candidate. `m01` is a node, because its file is used only for that name. `base`
+ *    is not, because its file is used for any name.
+ * 3. The nodes are grouped into clusters by the folder that contains their files, here `talos/`.
+ * 4. In folders that no recipe covers, each node's files are guessed from their names.
+ */
 
 import { posix } from "node:path";
 import type { Role } from "../../../talos/role.ts";
@@ -10,13 +23,14 @@ import { stemOf, yamlEnding } from "../file-names.ts";
 
 /** How one node's config is built. A layer is one of the files that are merged into the config. */
 export interface NodeBuild extends NodeFile {
+  /** The record of the simulation. For a guess, it only provides the repository's files. */
   readonly trace: Trace;
   /** The base, then the patches. */
   readonly layers: readonly Layer[];
   /** The address that the recipe applies the config to. */
   readonly address?: string;
-  /** A description of the steps that change the config but couldn't be simulated. */
-  readonly unclear?: string;
+  /** Describes the steps that change the config but couldn't be simulated. Empty or absent if there are none. */
+  readonly unsimulatedSteps?: string;
   /** The role that was used to guess the layers. It defaults to `controlplane` if the node's role is unknown. */
   readonly assumedRole?: Role;
 }
@@ -25,104 +39,108 @@ export interface ClusterBuild {
   /** The recipe that builds the nodes, such as `apply in justfile`. Undefined if the layers were guessed. */
   readonly recipe?: string;
   readonly nodes: readonly NodeBuild[];
+  /** What the user has to check. Each question becomes an entry of `config.todo`. */
   readonly questions: string[];
 }
 
+/**
+ * Matches the words for each role in a path, such as `masters` or the `control` of `nodes/control/`.
+ *
+ * Use them with `match` or `replace`. They have the `g` flag, so `test` and `exec` would keep state between calls.
+ */
 export const roleWords = {
   controlplane: /\b(control-?plane|controller|master)s?\b|(?<=\bnodes\/)control(?=\/|$)/g,
   worker: /\bworkers?\b/g,
 };
 
-/** Guesses from a file's path and text whether it is a base or a patch of a machine config. */
-export function isLayer(file: string, text = ""): boolean {
-  const isAmongNodes = /(^|\/)(nodes|patches|controlplane|workers?)\/[^/]+$/.test(file) && !/^apiVersion:/m.test(text);
-  return yamlEnding.test(file) && !/schematic|talconfig|topf\./.test(file) && (isAmongNodes || isTalosConfig(text));
-}
-
-function isTalosConfig(text = ""): boolean {
-  return (
-    /^(machine|cluster):|^apiVersion: *["']?v1alpha1|path: *["']?\/(machine|cluster)\//m.test(text) &&
-    !/^trustdinfo:/m.test(text)
-  );
-}
+/** Matches the commands that make a recipe worth simulating, such as `talosctl apply-config` or `talosctl mc patch`. */
+const applyOrPatchCommand = /apply-config|(machineconfig|mc) patch|talosctl .{0,1000}apply /;
 
 /** Finds how each cluster is built. Simulates the recipes first, then guesses from file names for other folders. */
 export function findBuilds(texts: Texts): readonly ClusterBuild[] {
   const recipes = readRecipes(texts);
   const candidates = findCandidates(texts);
-  const entries = recipes.filter(({ text }) =>
-    /apply-config|(machineconfig|mc) patch|talosctl .{0,1000}apply /.test(text),
-  );
+  const applyRecipes = recipes.filter(({ text }) => applyOrPatchCommand.test(text));
 
-  const layouts: ClusterBuild[] = [];
-  for (const recipe of entries.toSorted((a, b) => rank(a) - rank(b))) {
-    const builds = candidates.flatMap((node) =>
-      buildsOfNode(node, (candidate) => followNode(recipe, recipes, new Trace(texts, candidate))),
-    );
-    const hasExclusiveFile = (build: NodeBuild) =>
-      builds.every((other) => other.name === build.name || !filesOf(other).includes(build.file));
-    for (const nodes of byCluster(builds.filter(hasExclusiveFile))) addLayout(layouts, titleOf(recipe), nodes);
+  // The order matters: the first recipe that builds a cluster defines it, and later recipes can only add questions.
+  const clusters: ClusterBuild[] = [];
+  for (const recipe of applyRecipes.toSorted((a, b) => rankRecipe(a) - rankRecipe(b))) {
+    const simulate = (node: NodeFile) => simulateRecipe(recipe, recipes, new Trace(texts, node));
+    const builds = candidates.flatMap((node) => buildsOfNode(node, simulate));
+    for (const nodes of groupByCluster(dropSharedFiles(builds))) addClusterBuild(clusters, titleOf(recipe), nodes);
   }
 
-  const placed = layouts.flatMap(({ nodes }) => nodes.map(folderOf));
-  const unread =
-    entries.map(titleOf)[0] ??
-    [...texts].find(([, text]) =>
-      /apply-config|talosctl.{0,300}gen.{0,20}config|talos_machine_configuration/.test(text),
-    )?.[0];
-  const questions = [
-    unread
-      ? `Cannot interpret ${unread}. Check that base, patches and values match it.`
-      : "Each node's files were guessed from their names. Check base and patches.",
-  ];
-
+  const coveredFolders = clusters.flatMap(({ nodes }) => nodes.map(folderOf));
+  const questions = [questionAboutGuess(applyRecipes, texts)];
   const guesses = candidates
     .flatMap((node) => guessNode(new Trace(texts, node)))
-    .filter((node) => !placed.includes(folderOf(node)));
-  return [...layouts, ...byCluster(guesses).map((nodes) => ({ nodes, questions }))];
+    .filter((node) => !coveredFolders.includes(folderOf(node)));
+  return [...clusters, ...groupByCluster(guesses).map((nodes) => ({ nodes, questions }))];
 }
 
-const titleOf = ({ name, file }: Recipe) => `${name} in ${file}`;
-/** Lists the files of a node's layers, base first. */
-export const filesOf = ({ layers }: NodeBuild) => layers.map(({ file }) => file);
-const clusterOf = (node: NodeBuild) => `${folderOf(node)} ${node.trace.cluster ?? clusterFolder(folderOf(node))}`;
-
-/** Finds the folder that contains all of a node's layers, above any role folder. Ends in `/`, or is "" for the root. */
-export function folderOf(node: NodeBuild): string {
-  const [first = "", ...rest] = filesOf(node);
-  let folder = posix.dirname(first);
-  const isTooDeep = () => roleInPath(posix.basename(folder)) || rest.some((file) => !file.startsWith(`${folder}/`));
-  while (folder !== "." && isTooDeep()) folder = posix.dirname(folder);
-  return folder === "." ? "" : `${folder}/`;
-}
-
-/** Ranks a recipe by its name. The recipe for everyday changes comes first. */
-function rank({ name }: Recipe): number {
-  return [/^apply(-node|-config)?$/, /apply/, /render/, /^/].findIndex((pattern) => pattern.test(name));
-}
-
-/** Lists the files that may belong to a node. A node is named after its file or its folder. */
+/** Lists the files that may belong to a node, once for each name that the node may have. */
 function findCandidates(texts: Texts): readonly NodeFile[] {
   const layers = [...texts].filter(([file, text]) => isLayer(file, text));
-  const mayHaveWorkers = layers.some((layer) => /worker|type: *["']?\{/i.test(layer.join()));
-  const onlyRole = !mayHaveWorkers && layers.some(([, text]) => writtenRole(text)) ? "controlplane" : undefined;
+
+  // If some file sets a role, and nothing suggests workers, every node is a control plane node.
+  const workerOrTemplatedType = /worker|type: *["']?\{/i;
+  const mayHaveWorkers = layers.flat().some((pathOrText) => workerOrTemplatedType.test(pathOrText));
+  const defaultRole = !mayHaveWorkers && layers.some(([, text]) => writtenRole(text)) ? "controlplane" : undefined;
 
   return layers.flatMap(([file, text]) => {
-    if (/\b(controlplane|worker)\/\1\./.test(file)) return [];
-    const role = writtenRole(text) ?? roleInPath(posix.dirname(file)) ?? onlyRole;
-    const names = [
-      stemOf(file),
-      ...(/(?<=\bnodes?\/)[^/]+(?=\/)/.exec(file) ?? []).filter((name) => !/^(control(-?plane)?|worker)s?$/.test(name)),
-    ];
-    return names.filter((name) => /^[a-z\d]([\w.-]*[a-z\d])?$/i.test(name)).map((name) => ({ name, file, role }));
+    const isRoleFile = /\b(controlplane|worker)\/\1\./.test(file); // such as worker/worker.yaml
+    if (isRoleFile) return [];
+
+    const role = writtenRole(text) ?? roleInPath(posix.dirname(file)) ?? defaultRole;
+    return possibleNodeNames(file).map((name) => ({ name, file, role }));
   });
+}
+
+const folderBelowNodes = /(?<=\bnodes?\/)[^/]+(?=\/)/;
+const roleFolderName = /^(control(-?plane)?|worker)s?$/;
+const validNodeName = /^[a-z\d]([\w.-]*[a-z\d])?$/i;
+
+/** Names a node after its file and its folder: `nodes/m01/patch.yaml` gives `patch` and `m01`. */
+function possibleNodeNames(file: string): readonly string[] {
+  const names = [stemOf(file)];
+  const folder = folderBelowNodes.exec(file)?.[0];
+  if (folder !== undefined && !roleFolderName.test(folder)) names.push(folder);
+  return names.filter((name) => validNodeName.test(name));
+}
+
+/** Guesses from a file's path and text whether it is a base or a patch of a machine config. */
+export function isLayer(file: string, text = ""): boolean {
+  if (!yamlEnding.test(file) || /schematic|talconfig|topf\./.test(file)) return false;
+
+  const isInPatchFolder = /(^|\/)(nodes|patches|controlplane|workers?)\/[^/]+$/.test(file);
+  return (isInPatchFolder && !/^apiVersion:/m.test(text)) || isTalosConfig(text);
+}
+
+/** Matches `machine:` or `cluster:`, a Talos document's `apiVersion: v1alpha1`, or a JSON patch's `path: /machine/`. */
+const configContent = /^(machine|cluster):|^apiVersion: *["']?v1alpha1|path: *["']?\/(machine|cluster)\//m;
+/** Tells a secrets bundle from a config. Both have a `cluster:` section. */
+const secretsBundleKey = /^trustdinfo:/m;
+
+function isTalosConfig(text = ""): boolean {
+  return configContent.test(text) && !secretsBundleKey.test(text);
 }
 
 function roleInPath(path: string): Role | undefined {
   return (["controlplane", "worker"] as const).find((role) => path.match(roleWords[role]));
 }
 
-function followNode(recipe: Recipe, recipes: readonly Recipe[], trace: Trace): readonly NodeBuild[] {
+/** Ranks a recipe by its name, from 0 for the recipe for everyday changes. */
+function rankRecipe({ name }: Recipe): number {
+  const preferredNames = [/^apply(-node|-config)?$/, /apply/, /render/];
+  const rank = preferredNames.findIndex((pattern) => pattern.test(name));
+  return rank === -1 ? preferredNames.length : rank;
+}
+
+const titleOf = ({ name, file }: Recipe) => `${name} in ${file}`;
+
+/** Returns a build for each config that a recipe applies. If it applies none, its output counts as the config. */
+function simulateRecipe(recipe: Recipe, recipes: readonly Recipe[], trace: Trace): readonly NodeBuild[] {
+  // `followRecipe` fills `trace.applied`, so each simulation needs a new trace.
   const output = followRecipe(recipe, recipes, trace);
   const results = trace.applied.length > 0 ? trace.applied : [{ config: output, address: undefined }];
   return results.map(({ config, address }) => ({
@@ -130,7 +148,7 @@ function followNode(recipe: Recipe, recipes: readonly Recipe[], trace: Trace): r
     trace,
     layers: trace.layers(config),
     address,
-    unclear: trace.describe(config),
+    unsimulatedSteps: trace.describe(config),
   }));
 }
 
@@ -139,65 +157,123 @@ function followNode(recipe: Recipe, recipes: readonly Recipe[], trace: Trace): r
  *
  * If the recipe also uses the file for a made-up node name, the file is a shared layer and doesn't define a node.
  */
-function buildsOfNode(node: NodeFile, follow: (node: NodeFile) => readonly NodeBuild[]): readonly NodeBuild[] {
-  const uses = (build: NodeBuild) => filesOf(build).filter((file) => file === node.file).length;
-  const builds = follow(node).filter((build) => uses(build) === 1 && build.trace.texts.has(filesOf(build)[0] ?? ""));
+function buildsOfNode(node: NodeFile, simulate: (node: NodeFile) => readonly NodeBuild[]): readonly NodeBuild[] {
+  const countUses = (build: NodeBuild) => filesOf(build).filter((file) => file === node.file).length;
+  const baseExists = (build: NodeBuild) => build.trace.texts.has(filesOf(build)[0] ?? "");
+  const builds = simulate(node).filter((build) => countUses(build) === 1 && baseExists(build));
   if (builds.length === 0) return [];
 
-  const isSharedLayer = follow({ ...node, name: "another-node" }).some(uses);
+  const isSharedLayer = simulate({ ...node, name: "another-node" }).some((build) => countUses(build) > 0);
   return isSharedLayer ? [] : builds;
 }
 
-function byCluster(builds: readonly NodeBuild[]): readonly (readonly NodeBuild[])[] {
-  const sorted = builds.toSorted((a, b) => compareNames(a.name, b.name) || Number(!a.role) - Number(!b.role));
-  return [...Map.groupBy(sorted, clusterOf).values()];
+/** Drops the candidates whose file is also a layer of another node, such as the patch for a role. */
+function dropSharedFiles(builds: readonly NodeBuild[]): readonly NodeBuild[] {
+  return builds.filter(({ name, file }) =>
+    builds.every((other) => other.name === name || !filesOf(other).includes(file)),
+  );
 }
 
-/** Adds a cluster to `layouts` if it is new. If a recipe builds a known node from other files, adds a question. */
-function addLayout(layouts: ClusterBuild[], recipe: string, builds: readonly NodeBuild[]): void {
-  const nodes = builds.filter((build, index) => build.name !== builds[index - 1]?.name);
-  const folders = builds.map(clusterOf);
+/** Groups builds by cluster. Each group is sorted by node name, and for the same name, a known role comes first. */
+function groupByCluster(builds: readonly NodeBuild[]): readonly (readonly NodeBuild[])[] {
+  const roleRank = ({ role }: NodeBuild) => (role ? 0 : 1);
+  const sorted = builds.toSorted((a, b) => compareNames(a.name, b.name) || roleRank(a) - roleRank(b));
+  return [...Map.groupBy(sorted, clusterKeyOf).values()];
+}
 
-  let layout = layouts.find((known) => known.nodes.some((node) => folders.includes(clusterOf(node))));
-  if (layout === undefined) {
-    layout = { recipe, nodes, questions: [] };
-    layouts.push(layout);
+/** Identifies a node's cluster. One folder can hold several clusters if the recipe takes the cluster as an argument. */
+const clusterKeyOf = (node: NodeBuild) => `${folderOf(node)} ${node.trace.cluster ?? clusterFolder(folderOf(node))}`;
+
+/** Lists the files of a node's layers, base first. */
+export const filesOf = ({ layers }: NodeBuild) => layers.map(({ file }) => file);
+
+/** Finds the folder that contains all of a node's layers, above any role folder. Ends in `/`, or is "" for the root. */
+export function folderOf(node: NodeBuild): string {
+  const [base = "", ...patches] = filesOf(node);
+  for (let folder = posix.dirname(base); folder !== "."; folder = posix.dirname(folder)) {
+    const isRoleFolder = roleInPath(posix.basename(folder)) !== undefined;
+    if (!isRoleFolder && patches.every((file) => file.startsWith(`${folder}/`))) return `${folder}/`;
+  }
+  return "";
+}
+
+/**
+ * Adds a cluster to `clusters` if it is new. If the recipe also builds a node from other files, adds a question.
+ *
+ * @param builds one group from `groupByCluster`. Its order is needed to keep only the first build of each node.
+ */
+function addClusterBuild(clusters: ClusterBuild[], recipe: string, builds: readonly NodeBuild[]): void {
+  const keys = builds.map(clusterKeyOf);
+  let cluster = clusters.find(({ nodes }) => nodes.some((node) => keys.includes(clusterKeyOf(node))));
+  if (cluster === undefined) {
+    const nodes = builds.filter((build, index) => build.name !== builds[index - 1]?.name);
+    cluster = { recipe, nodes, questions: [] };
+    clusters.push(cluster);
   }
 
-  const other = builds.find(
-    (build) =>
-      !build.unclear &&
-      layout.nodes.some((node) => node.name === build.name && filesOf(node).join() !== filesOf(build).join()),
-  );
-  if (other)
-    layout.questions.push(
-      `${recipe} can also build ${other.name} from ${filesOf(other).join(", ")}. Check which files you use.`,
-    );
+  // This applies to a new cluster too, because one recipe can build a node in two ways.
+  const usesOtherFiles = (build: NodeBuild) =>
+    cluster.nodes.some((node) => node.name === build.name && filesOf(node).join() !== filesOf(build).join());
+  const conflicting = builds.find((build) => !build.unsimulatedSteps && usesOtherFiles(build));
+  if (conflicting === undefined) return;
+
+  const files = filesOf(conflicting).join(", ");
+  cluster.questions.push(`${recipe} can also build ${conflicting.name} from ${files}. Check which files you use.`);
 }
 
-/** Guesses a node's layers from file names: a base, a file for its role, then its own file. */
+/** Matches code in any language that builds or applies configs, including Terraform's Talos provider. */
+const configBuildingCode = /apply-config|talosctl.{0,300}gen.{0,20}config|talos_machine_configuration/;
+
+/** Asks the user to check guessed layers, against the recipe or file that seems to build the configs, if any. */
+function questionAboutGuess([recipe]: readonly Recipe[], texts: Texts): string {
+  const builder = recipe ? titleOf(recipe) : [...texts].find(([, text]) => configBuildingCode.test(text))?.[0];
+  if (builder) return `Cannot interpret ${builder}. Check that base, patches and values match it.`;
+  return "Each node's files were guessed from their names. Check base and patches.";
+}
+
+/**
+ * Matches a file in a folder for nodes or for a role, and captures the cluster's folder above it: `talos/` for
+ * talos/nodes/m01.yaml, talos/nodes/control/m01.yaml, talos/nodes/workers/w01.yaml and talos/workers/w01.yaml.
+ */
+const nodeFilePath =
+  /^((?:[^/]+\/)*?)(?:nodes?\/(?:control\/)?|(?:nodes\/)?(?:control-?plane|controller|worker)s?\/)[^/]+$/;
+
+/** Guesses a node's layers from file names: a base, a file for its role, then its own file. Empty for other files. */
 function guessNode(trace: Trace): readonly NodeBuild[] {
   const { node, texts } = trace;
-  const folder =
-    /^((?:[^/]+\/)*?)(?:nodes?\/(?:control\/)?|(?:nodes\/)?(?:control-?plane|controller|worker)s?\/)[^/]+$/.exec(
-      node.file,
-    )?.[1];
-  if (folder === undefined || node.name === posix.basename(posix.dirname(node.file))) return [];
+  const folder = nodeFilePath.exec(node.file)?.[1];
+  const isNamedAfterFolder = node.name === posix.basename(posix.dirname(node.file)); // such as workers/workers.yaml
+  if (folder === undefined || isNamedAfterFolder) return [];
 
-  const inFolder = (path: string) =>
-    [...texts.keys()].filter((file) => posix.dirname(file) === posix.join(path, ".") && yamlEnding.test(file));
-  const role = node.role ?? "controlplane";
-  const base = [`${role}config`, "machineconfig", "cluster", role].flatMap((name) =>
-    inFolder(folder)
-      .filter((file) => stemOf(file) === name)
-      .reverse(),
-  );
-  const ofRole = [
-    ...inFolder(folder),
-    ...inFolder(posix.dirname(node.file)).filter((file) => file.includes(`${stemOf(file)}/`)),
-  ].filter((file) => node.role && stemOf(file).replace(roleWords[node.role], "") === "");
+  const assumedRole = node.role ?? "controlplane";
+  const clusterFiles = yamlFilesIn(folder, texts);
+  const base = guessBase(clusterFiles, assumedRole);
+  const roleFile = guessRoleFile(clusterFiles, node, texts);
 
-  const shared = [...new Set([...base.slice(0, 1), ...ofRole.slice(-1)])];
-  if (!shared.some((file) => isTalosConfig(texts.get(file)))) return [];
-  return [{ ...node, trace, assumedRole: role, layers: [...shared, node.file].map((file) => ({ file })) }];
+  // One file, such as worker.yaml, can be both.
+  const sharedFiles = [...new Set([base, roleFile])].filter((file) => file !== undefined);
+  if (!sharedFiles.some((file) => isTalosConfig(texts.get(file)))) return [];
+  return [{ ...node, trace, assumedRole, layers: [...sharedFiles, node.file].map((file) => ({ file })) }];
+}
+
+/** Picks the base by its name. Among equal names the last file wins, such as cluster.yaml.j2 over cluster.yaml. */
+function guessBase(clusterFiles: readonly string[], role: Role): string | undefined {
+  const preferredNames = [`${role}config`, "machineconfig", "cluster", role];
+  return preferredNames.flatMap((name) => clusterFiles.findLast((file) => stemOf(file) === name) ?? []).at(0);
+}
+
+/** Picks the file that is named after the node's role. talos/workers/workers.yaml wins over talos/worker.yaml. */
+function guessRoleFile(clusterFiles: readonly string[], node: NodeFile, texts: Texts): string | undefined {
+  const { role } = node;
+  if (role === undefined) return undefined;
+
+  const siblings = yamlFilesIn(posix.dirname(node.file), texts);
+  const namedAfterFolder = siblings.filter((file) => file.includes(`${stemOf(file)}/`));
+  const isNamedAfterRole = (file: string) => stemOf(file).replace(roleWords[role], "") === "";
+  return [...clusterFiles, ...namedAfterFolder].findLast(isNamedAfterRole);
+}
+
+function yamlFilesIn(folder: string, texts: Texts): readonly string[] {
+  const dirname = posix.join(folder, "."); // `talos/` becomes `talos`, and "" becomes `.`
+  return [...texts.keys()].filter((file) => posix.dirname(file) === dirname && yamlEnding.test(file));
 }

@@ -1,4 +1,10 @@
-/** Proposes settings that reproduce each node's layers. Whatever they can't express becomes a `config.todo` entry. */
+/**
+ * Proposes settings that reproduce each node's layers: the base and patches that the repository's recipe (a task or
+ * script) merges for the node. Whatever the settings can't express becomes a question in `config.todo`.
+ *
+ * For example, if m01 is built from base.yaml and nodes/m01.yaml, and w01 from base.yaml, worker.yaml and
+ * nodes/w01.yaml, the proposal has the base `base.yaml` and the patches `{role}.yaml?` and `nodes/{node}.yaml`.
+ */
 
 import { posix } from "node:path";
 import { layerPath } from "../../cluster/node-sources.ts";
@@ -19,10 +25,10 @@ import { isFollowedOption, templateSettingsOf } from "./read-template-options.ts
 /** Proposes a cluster for each folder with a base and per-node files, unless topf or talhelper owns the files. */
 export function proposeBaseAndPatches({ texts, context, inTime }: Survey): readonly Proposal[] {
   const toolFiles = [...findTopfFiles(texts), ...findTalconfigs(texts)];
-  const isTaken = (build: ClusterBuild) => toolFiles.some((file) => belongsToTool(build, file, texts));
+  const isOwnedByTool = (build: ClusterBuild) => toolFiles.some((file) => belongsToTool(build, file, texts));
 
-  const builds = inTime(() => findBuilds(texts)).filter((build) => !isTaken(build));
-  return builds.map((build) => inTime(() => proposeCluster(build, builds, texts, context.templates)));
+  const builds = inTime(() => findBuilds(texts)).filter((build) => !isOwnedByTool(build));
+  return builds.map((build) => inTime(() => proposeClusterSettings(build, builds, texts, context.templates)));
 }
 
 /** Checks whether a guessed cluster's files are really the patches or output of a talconfig or topf file. */
@@ -36,92 +42,123 @@ function belongsToTool({ nodes, recipe }: ClusterBuild, toolFile: string, texts:
   });
 }
 
-/** Proposes the settings for one cluster. `all` has every cluster, so that files of the others aren't reported. */
-function proposeCluster(
-  layout: ClusterBuild,
-  all: readonly ClusterBuild[],
+/** Captures the name in `clusterName: main`, also with quotes or a YAML anchor. */
+const clusterNameLine = /^[ \t]*clusterName: *(?:&\w+ )?["']?([\w.-]+)["']?\s*$/m;
+
+/** Proposes the settings for one cluster. `allBuilds` keeps the files of other clusters from being reported. */
+function proposeClusterSettings(
+  build: ClusterBuild,
+  allBuilds: readonly ClusterBuild[],
   texts: Texts,
   templates: TemplateSettings,
 ): Proposal {
-  const folder = layout.nodes.map(folderOf)[0] ?? "";
-  const inner = all.flatMap(({ nodes }) => nodes.map(folderOf)).filter((other) => other.length > folder.length);
-  const files = [...texts.keys()].filter(
-    (file) => yamlEnding.test(file) && file.startsWith(folder) && !inner.some((other) => file.startsWith(other)),
-  );
+  const folder = build.nodes.map(folderOf)[0] ?? "";
+  const files = listClusterFiles(folder, allBuilds, texts);
 
-  const nodes = layout.nodes.map((node) => ({ ...node, schematic: findSchematic(node, files) }));
-  const { questions, misbuilt, ...paths } = proposePaths(nodes, texts);
-  const values = proposeValues(nodes, { isGuess: !layout.recipe, defined: Object.keys(templates.definitions) });
+  const nodes = build.nodes.map((node) => ({ ...node, schematic: findSchematic(node, files) }));
+  const { questions: pathQuestions, misbuilt, ...paths } = proposePaths(nodes, texts);
+  const values = proposeValues(nodes, { isGuess: !build.recipe, defined: Object.keys(templates.definitions) });
   const schematic = sharedSchematic(nodes);
 
   const sources = new Set(nodes.flatMap((node) => node.layers.concat(node.schematic ?? []).map(({ file }) => file)));
   const inputs = [...sources].flatMap((file) => findInputs(file, texts));
-  const { include = [], unknown = [] } = Object.groupBy(inputs, ({ kind }) => kind);
-  const used = [...sources, ...include.map(({ name }) => name)];
-  const text = [...used.map((file) => texts.get(file)), JSON.stringify(values.config)].join("\n");
+  const { include: includes = [], unknown: unknownInputs = [] } = Object.groupBy(inputs, ({ kind }) => kind);
+  const usedFiles = [...sources, ...includes.map(({ name }) => name)];
+  const usedText = [...usedFiles.map((file) => texts.get(file)), JSON.stringify(values.config)].join("\n");
 
-  const dataFiles = nodes.flatMap(({ layers }) => layers.flatMap(({ template }) => template?.dataFiles ?? []));
-  const forWorkers = [paths.base, ...paths.patches].map((path) =>
-    path.replaceAll("{role}", paths.roleNames["worker"] ?? "worker").replace("?", ""),
-  );
-  const placed = [...used, ...dataFiles, ...forWorkers, ...all.flatMap((other) => other.nodes.flatMap(filesOf))];
-  const unused = files.filter((file) => !placed.includes(file) && !text.includes(`files['${file}']`));
-  const { configs = [], others = [] } = Object.groupBy(unused, (file) =>
-    isLayer(file, texts.get(file)) ? "configs" : "others",
+  const expectedFiles = [...usedFiles, ...listOtherExpectedFiles(build, allBuilds, paths)];
+  const unused = files.filter((file) => !expectedFiles.includes(file) && !usedText.includes(`files['${file}']`));
+  const { unusedLayers = [], unusedOthers = [] } = Object.groupBy(unused, (file) =>
+    isLayer(file, texts.get(file)) ? "unusedLayers" : "unusedOthers",
   );
 
-  const nodePatterns = new Set(nodes.map((node) => toPattern(node.file, node).replace(yamlEnding, "")));
-  const steps = layout.recipe ? nodes.flatMap(checkSteps) : [];
-  const options = [
-    ...new Set(nodes.flatMap(({ layers }) => layers.flatMap(({ template }) => template?.options ?? []))),
+  const { doubts, optionQuestions } = checkRecipe(build, texts, templates);
+  const fileQuestions = [
+    ...checkNodeFolders(nodes),
+    ...unknownInputs.map(
+      ({ file }) => `Cannot tell which values ${file} uses. Check that the settings have all of them.`,
+    ),
+    ...unusedLayers.map((file) => `No node uses ${file}. If it is a patch, add it to patches.`),
   ];
-  const { followed = [], unfollowed = [] } = Object.groupBy(checkOptions(nodes, templates), ({ option }) =>
-    isFollowedOption(option, texts) ? "followed" : "unfollowed",
-  );
+  const todo = [...doubts, ...pathQuestions, ...optionQuestions, ...values.questions, ...fileQuestions];
 
-  const doubts = [...new Set([...layout.questions, ...steps, ...unfollowed.map(({ question }) => question)])];
-  const leftovers = [
-    ...(nodePatterns.size > 1 ? ["The nodes are in different folders. Check that they form one cluster."] : []),
-    ...unknown.map(({ file }) => `Cannot tell which values ${file} uses. Check that the settings have all of them.`),
-    ...configs.map((file) => `No node uses ${file}. If it is a patch, add it to patches.`),
-  ];
-
-  const todo = [
-    ...doubts,
-    ...questions,
-    ...followed.map(({ question }) => question),
-    ...values.questions,
-    ...leftovers,
-  ];
-
-  const name = /^[ \t]*clusterName: *(?:&\w+ )?["']?([\w.-]+)["']?\s*$/m.exec(text)?.[1];
-  const origin = layout.recipe
-    ? `Follows the recipe ${layout.recipe}.`
-    : `Guessed from the file names in ${folder || "the repository root"}.`;
+  const options = nodes.flatMap(({ layers }) => layers.flatMap(({ template }) => template?.options ?? []));
+  const nameInConfig = clusterNameLine.exec(usedText)?.[1];
+  const clusterName = allBuilds.length > 1 ? (nodes[0]?.trace.cluster ?? clusterFolder(folder)) : nameInConfig;
 
   return {
-    name: (all.length > 1 ? (nodes[0]?.trace.cluster ?? clusterFolder(folder)) : name) ?? "main",
+    name: clusterName ?? "main",
     folder,
-    remarks: [
-      origin,
-      ...others.filter((file) => folder !== "" || file.includes("schematic")).map((file) => `Not used: ${file}`),
-    ],
+    remarks: listRemarks(build, folder, unusedOthers),
     config: { ...paths, schematic, ...values.config, todo: [...new Set(todo)] },
     nodes: nodes.map(({ name, role, address, schematic: nodeSchematic }) => {
       const usesShared = schematic?.includes("{") || nodeSchematic?.file === schematic;
       const variables = values.byNode.get(name) ?? {};
       return { name, role, address, variables, schematic: usesShared ? undefined : nodeSchematic?.file };
     }),
-    secrets: proposeSecrets(text),
+    secrets: proposeSecrets(usedText),
     offline: {
-      config: { ...values.assumed, todo: [...new Set([...doubts, ...leftovers])] },
+      config: { ...values.assumed, todo: [...new Set([...doubts, ...fileQuestions])] },
       doubts,
-      isGuess: !layout.recipe,
+      isGuess: !build.recipe,
       unset: values.unset,
       misbuilt,
-      templateSettings: templateSettingsOf(options, texts),
+      templateSettings: templateSettingsOf([...new Set(options)], texts),
     },
   };
+}
+
+/** Lists the YAML files below a cluster's folder, except those in the folder of a nested cluster. */
+function listClusterFiles(folder: string, allBuilds: readonly ClusterBuild[], texts: Texts): readonly string[] {
+  const deeperFolders = allBuilds
+    .flatMap(({ nodes }) => nodes.map(folderOf))
+    .filter((other) => other.length > folder.length);
+  return [...texts.keys()].filter(
+    (file) =>
+      yamlEnding.test(file) && file.startsWith(folder) && !deeperFolders.some((other) => file.startsWith(other)),
+  );
+}
+
+/** Lists more files that don't count as unused: data files, the files for future workers, and any cluster's layers. */
+function listOtherExpectedFiles(
+  { nodes }: ClusterBuild,
+  allBuilds: readonly ClusterBuild[],
+  { base, patches, roleNames }: Pick<ReturnType<typeof proposePaths>, "base" | "patches" | "roleNames">,
+): readonly string[] {
+  const dataFiles = nodes.flatMap(({ layers }) => layers.flatMap(({ template }) => template?.dataFiles ?? []));
+  const workerFiles = [base, ...patches].map((path) =>
+    path.replaceAll("{role}", roleNames["worker"] ?? "worker").replace("?", ""),
+  );
+  return [...dataFiles, ...workerFiles, ...allBuilds.flatMap((other) => other.nodes.flatMap(filesOf))];
+}
+
+/**
+ * Lists the questions about a recipe. `doubts` can make even an offline diff wrong. `optionQuestions` can't, because
+ * an offline diff reproduces those minijinja-cli options.
+ */
+function checkRecipe({ recipe, nodes, questions }: ClusterBuild, texts: Texts, templates: TemplateSettings) {
+  const stepQuestions = recipe ? nodes.flatMap(checkSteps) : [];
+  const { reproduced = [], unsupported = [] } = Object.groupBy(checkOptions(nodes, templates), ({ option }) =>
+    isFollowedOption(option, texts) ? "reproduced" : "unsupported",
+  );
+  return {
+    doubts: [...new Set([...questions, ...stepQuestions, ...unsupported.map(({ question }) => question)])],
+    optionQuestions: reproduced.map(({ question }) => question),
+  };
+}
+
+function checkNodeFolders(nodes: readonly NodeBuild[]): readonly string[] {
+  const patterns = new Set(nodes.map((node) => toPattern(node.file, node).replace(yamlEnding, "")));
+  return patterns.size > 1 ? ["The nodes are in different folders. Check that they form one cluster."] : [];
+}
+
+function listRemarks({ recipe }: ClusterBuild, folder: string, unusedFiles: readonly string[]): readonly string[] {
+  const origin = recipe
+    ? `Follows the recipe ${recipe}.`
+    : `Guessed from the file names in ${folder || "the repository root"}.`;
+  // For a cluster in the repository root, the unused files would include all unrelated YAML.
+  const relevantFiles = unusedFiles.filter((file) => folder !== "" || file.includes("schematic"));
+  return [origin, ...relevantFiles.map((file) => `Not used: ${file}`)];
 }
 
 /**
@@ -136,12 +173,14 @@ function findSchematic(node: NodeBuild, files: readonly string[]): Layer | undef
   const passed = trace.marks(values.join()).find((mark) => mark.kind === "schematic");
   if (passed !== undefined) return passed.layer;
 
+  // Both m01.schematic.yaml and m01/schematic.yaml have the owner `m01`.
   const owner = (file: string) => stemOf(file).replace(/[._-]?schematic[._-]?/, "") || stemOf(posix.dirname(file));
   const schematics = files.filter((file) => file.includes("schematic"));
   const file =
     schematics.find((path) => owner(path) === name) ??
     schematics.find((path) => role && owner(path).replace(roleWords[role], "") === "") ??
     schematics.find((path) => /^(nodes\/)?schematic\.(ya?ml|j2)/.test(path.slice(folderOf(node).length)));
+  // Assume that the schematic is rendered with the same values as the base.
   return file === undefined ? undefined : { ...layers[0], file };
 }
 
@@ -155,26 +194,29 @@ function sharedSchematic(nodes: readonly (NodeBuild & { schematic: Layer | undef
 
 /** Replaces the node's name and role in a path by `{node}` and `{role}`. */
 function toPattern(file: string, { name, assumedRole, role = assumedRole, file: nodeFile }: NodeBuild): string {
-  const last = new RegExp(`^(.*)(?<![a-z\\d])${name.replaceAll(".", "\\.")}(?![a-z\\d])`, "i");
-  const isCoincidence = file !== nodeFile && nodeFile.split(name).length > 2;
-  const pattern = isCoincidence ? file : file.replace(last, "$1{node}");
+  const upToLastName = new RegExp(`^(.*)(?<![a-z\\d])${name.replaceAll(".", "\\.")}(?![a-z\\d])`, "i");
+  // For the node in talos/nodes/talos.yaml, the folder of talos/base.yaml has the node's name only by coincidence.
+  const isNameRepeated = nodeFile.split(name).length > 2;
+  const pattern = file !== nodeFile && isNameRepeated ? file : file.replace(upToLastName, "$1{node}");
   return role === undefined ? pattern : pattern.replace(roleWords[role], "{role}");
 }
 
 /** Derives `base`, `patches` and `roleNames` from the layers. `misbuilt` lists the nodes that these don't reproduce. */
 function proposePaths(nodes: readonly NodeBuild[], texts: Texts) {
-  const seen = [...nodes.flatMap(filesOf), ...nodes.flatMap(({ trace }) => trace.probed)];
-  const words = nodes.reduce((text, { name }) => text.replaceAll(`/${name}.`, "/"), seen.join(" "));
+  const paths = [...nodes.flatMap(filesOf), ...nodes.flatMap(({ trace }) => trace.probed)];
+  // A node name such as `master-1` must not be taken for the name of a role.
+  const withoutNodeNames = nodes.reduce((text, { name }) => text.replaceAll(`/${name}.`, "/"), paths.join(" "));
   const roleNames = {
-    controlplane: words.match(roleWords.controlplane)?.[0] ?? "controlplane",
-    worker: words.match(roleWords.worker)?.[0] ?? "worker",
+    controlplane: withoutNodeNames.match(roleWords.controlplane)?.[0] ?? "controlplane",
+    worker: withoutNodeNames.match(roleWords.worker)?.[0] ?? "worker",
   };
 
-  const lists = nodes.map((node) => node.layers.map(({ file }) => toPattern(file, node)));
-  const byBase = [...Map.groupBy(lists, ([first]) => first).values()];
+  // The settings have one base, so the most common base wins. A patch that some node lacks gets `?`, for optional.
+  const patternsByNode = nodes.map((node) => node.layers.map(({ file }) => toPattern(file, node)));
+  const byBase = [...Map.groupBy(patternsByNode, ([first]) => first).values()];
   const commonestFirst = byBase.toSorted((a, b) => b.length - a.length).flat();
   const [base = "", ...rest] = commonestFirst.reduce(mergeInOrder);
-  const patches = rest.map((path) => (lists.every((list) => list.includes(path)) ? path : `${path}?`));
+  const patches = rest.map((path) => (patternsByNode.every((list) => list.includes(path)) ? path : `${path}?`));
 
   const misbuilt = nodes.filter(({ name, role = "controlplane", layers }) => {
     const files = [base, ...patches]
@@ -209,7 +251,7 @@ function mergeInOrder(merged: string[], list: string[]): string[] {
 /** Finds the options of minijinja-cli that differ from the repository's template settings. */
 function checkOptions(nodes: readonly NodeBuild[], templates: TemplateSettings) {
   const { autoescape, trimBlocks, lstripBlocks } = templates;
-  const same = [
+  const matchingOptions = [
     "config-file=.minijinja.toml",
     `autoescape=${autoescape}`,
     trimBlocks && "trim-blocks",
@@ -220,7 +262,7 @@ function checkOptions(nodes: readonly NodeBuild[], templates: TemplateSettings) 
   return nodes.flatMap(({ layers, trace }) =>
     layers
       .flatMap(({ template }) => template?.options ?? [])
-      .filter((option) => !same.includes(option))
+      .filter((option) => !matchingOptions.includes(option))
       .map((option) => ({
         option,
         question: `The recipe renders with --${trace.describe(option)}. Set the same in .minijinja.toml at the repository root.`,
@@ -229,11 +271,14 @@ function checkOptions(nodes: readonly NodeBuild[], templates: TemplateSettings) 
 }
 
 /** Returns a question for each step of the recipe that talos-chatops can't reproduce. */
-function checkSteps({ name, unclear, layers, trace }: NodeBuild): readonly string[] {
+function checkSteps({ name, unsimulatedSteps, layers, trace }: NodeBuild): readonly string[] {
+  const jinjaTagStart = /\{[{%#](?! *op:)/; // but not 1Password's `{{ op://… }}`
   const unrendered = layers.filter(
-    ({ file, template }) => !template && /\{[{%#](?! *op:)/.test(trace.texts.get(file) ?? ""),
+    ({ file, template }) => !template && jinjaTagStart.test(trace.texts.get(file) ?? ""),
   );
-  const step = unclear?.replaceAll(name, "<node>").replace(/\/tmp\/\d+\b/g, "<temporary file>");
+  // Without the parts that differ between nodes, all nodes give the same question, which is then listed once.
+  const step = unsimulatedSteps?.replaceAll(name, "<node>").replace(/\/tmp\/\d+\b/g, "<temporary file>");
+
   return [
     ...(step
       ? [`Cannot interpret this part of the recipe: ${step}. Check that the settings produce the same config.`]

@@ -1,4 +1,9 @@
-/** Proposes a value for each template variable, based on what the recipe passes. Unknown values become TODOs. */
+/**
+ * Proposes a value for each template variable, based on what the repository's recipe (a task or script) passes.
+ *
+ * For example, if the recipe passes `ROLE=worker` for workers and `ROLE=controlplane` for the others, the value is
+ * `{{ node.role }}`. A variable without such a rule is set per node, and an unknown value becomes a TODO.
+ */
 import { Scalar } from "yaml";
 import type { Definition } from "../../cluster/cluster.ts";
 import { entriesAt, readData } from "../../recipes/read-data.ts";
@@ -11,6 +16,7 @@ type Node = NodeBuild & { readonly schematic: Layer | undefined };
 
 /** One use of a template variable in one of a node's layers. */
 interface Use {
+  /** `variables` are read as `ENV.NAME`. `definitions` are top-level names, from `minijinja-cli -D`. */
   readonly section: "variables" | "definitions";
   readonly name: string;
   readonly node: Node;
@@ -33,12 +39,7 @@ export function proposeValues(
   nodes: readonly Node[],
   { isGuess, defined }: { readonly isGuess: boolean; readonly defined: readonly string[] },
 ) {
-  const dataFiles = nodes.flatMap(({ layers, name, trace }) =>
-    layers.flatMap(({ template }) => {
-      const readable = template?.dataFiles.filter((file) => readData(trace.texts, file)) ?? [];
-      return readable.length > 0 ? [readable.map((file) => file.replace(`/${name}.`, "/{node}."))] : [];
-    }),
-  );
+  const dataFiles = nodes.flatMap(listDataFilesByLayer);
   const questions: string[] = [];
   if (new Set(dataFiles.map(String)).size > 1) {
     questions.push("The recipe passes different data files to its templates. Check definitionFiles.");
@@ -47,21 +48,23 @@ export function proposeValues(
   const config = { variables: new Map<string, unknown>(), definitions: new Map<string, unknown>() };
   const assumed = { variables: new Map<string, unknown>(), definitions: new Map<string, unknown>() };
   const byNode = new Map<string, Record<string, string>>();
-  const all = nodes.flatMap((node) =>
+  const allUses = nodes.flatMap((node) =>
     node.layers.concat(node.schematic ?? []).flatMap((layer) => findUses(layer, node, defined)),
   );
-  for (const group of Map.groupBy(all, ({ section, name }) => `${section}.${name}`).values()) {
+  for (const group of Map.groupBy(allUses, ({ section, name }) => `${section}.${name}`).values()) {
     const uses = group.map((use) => (isFlagOff(use, group) ? { ...use, value: "" } : use));
     const [first] = uses;
     if (first === undefined) continue;
 
     const { section, name } = first;
-    const value = isGuess ? conventions.find(([pattern]) => pattern.test(name))?.[1] : sharedValue(name, uses);
-    if (value === undefined && section === "variables" && dependsOnlyOn("name", uses)) {
+    const value = isGuess ? conventionalValue(name) : sharedValue(name, uses);
+    // The settings have per-node variables, but no per-node definitions.
+    const isPerNode = value === undefined && section === "variables" && dependsOnlyOn("name", uses);
+    if (isPerNode) {
       for (const use of uses) byNode.set(use.node.name, { ...byNode.get(use.node.name), [name]: use.value ?? "" });
     } else {
-      config[section].set(name, value ?? missing(uses.find((use) => use.value === undefined) ?? first));
-      assumed[section].set(name, value ?? assume(first, uses));
+      config[section].set(name, value ?? todoValue(uses.find((use) => use.value === undefined) ?? first));
+      assumed[section].set(name, value ?? assumeForOfflineDiff(first, uses));
     }
 
     if (uses.some((use) => /^v?\d+\.\d+\.\d+$/.test(use.value ?? ""))) {
@@ -82,25 +85,38 @@ export function proposeValues(
   };
 }
 
+/** Lists the readable data files of each layer that has any, with `{node}` in place of the node's name. */
+function listDataFilesByLayer({ layers, name, trace }: Node): readonly string[][] {
+  return layers.flatMap(({ template }) => {
+    const readable = template?.dataFiles.filter((file) => readData(trace.texts, file)) ?? [];
+    return readable.length > 0 ? [readable.map((file) => file.replace(`/${name}.`, "/{node}."))] : [];
+  });
+}
+
 function withoutUnset(values: ReadonlyMap<string, unknown>) {
   return Object.fromEntries([...values].filter(([, value]) => value !== undefined));
 }
 
 /** Chooses an unknown variable's value for an offline diff: by naming convention, or by how the templates use it. */
-function assume({ name, section, node }: Use, uses: readonly Use[]): Definition | undefined {
-  const convention = conventions.find(([pattern]) => pattern.test(name))?.[1];
+function assumeForOfflineDiff({ name, section, node }: Use, uses: readonly Use[]): Definition | undefined {
+  const convention = conventionalValue(name);
   const lacksSchematic = convention?.includes("schematic") && uses.some((use) => use.node.schematic === undefined);
   if (convention !== undefined && !lacksSchematic) return convention;
 
   const templates = [...new Set(uses.map(({ file }) => file))].map((file) => node.trace.texts.get(file)).join("\n");
   // Data that is piped in can define any name.
-  const isPassed = uses.some((use) => use.passed !== undefined || (section === "definitions" && use.node.unclear));
+  const isPassed = uses.some(
+    (use) => use.passed !== undefined || (section === "definitions" && use.node.unsimulatedSteps),
+  );
   return assumeValue(name, templates, { isPassed });
 }
 
+/** Matches JSON that is also a Jinja literal, such as `true` or `["a", 1]`. */
+const simpleJson = /^(true|false|[\d\s,:[\]{}]|"[\w ./:-]*")+$/;
+
 function findUses({ file, template }: Layer, node: Node, defined: readonly string[]): readonly Use[] {
   const { texts } = node.trace;
-  const inFiles =
+  const namesInDataFiles =
     template?.dataFiles.flatMap((dataFile) => entriesAt(readData(texts, dataFile)).map(([key]) => key)) ?? [];
   // A template may set a name in one branch only, so keep every definition that it mentions.
   const mentioned = [...(template?.definitions.keys() ?? [])]
@@ -113,14 +129,18 @@ function findUses({ file, template }: Layer, node: Node, defined: readonly strin
       return [{ section: "variables", name, node, file, passed, value: toSetting(passed, node) }];
     }
 
+    // A typed definition, `-D name:=value`, is stored under `name:`.
     const typed = template?.definitions.get(`${name}:`);
     const passed = typed ?? template?.definitions.get(name);
-    if (kind !== "definition" || (passed === undefined && [...defined, ...inFiles].includes(name))) return [];
-    const literal = /^(true|false|[\d\s,:[\]{}]|"[\w ./:-]*")+$/.test(typed ?? "") ? `{{ ${typed} }}` : undefined;
+    if (kind !== "definition" || (passed === undefined && [...defined, ...namesInDataFiles].includes(name))) return [];
+    const literal = simpleJson.test(typed ?? "") ? `{{ ${typed} }}` : undefined;
     const value = typed === undefined ? toSetting(passed, node) : literal;
     return [{ section: "definitions", name, node, file, passed, value }];
   });
 }
+
+/** Captures the key of a line that only prints a variable: `token` in `token: "{{ ENV.TOKEN }}"`. */
+const keyWithPlainVariable = /^ *(\w+): *(["']?)\{\{ *ENV(\.\w+|\[["']\w+["']\]) *\}\}\2 *$/;
 
 /**
  * Infers a variable that the recipe doesn't set: the role for `MACHINE_TYPE`, or an `env://` reference for a
@@ -130,7 +150,7 @@ function implicitValue(name: string, template: string, { role }: Node): string |
   const fields = template
     .split("\n")
     .filter((line) => line.split(/\W/).includes(name))
-    .map((line) => /^ *(\w+): *(["']?)\{\{ *ENV(\.\w+|\[["']\w+["']\]) *\}\}\2 *$/.exec(line)?.[1] ?? "other");
+    .map((line) => keyWithPlainVariable.exec(line)?.[1] ?? "other");
   if (name === "MACHINE_TYPE" && fields.join() === "type") return role;
   const isCredential = (field: string) => /^(crt|key|token|id|secret|password|\w+EncryptionSecret)$/.test(field);
   return fields.length > 0 && fields.every(isCredential) ? `env://${name}` : undefined;
@@ -138,10 +158,10 @@ function implicitValue(name: string, template: string, { role }: Node): string |
 
 /** Checks whether the recipe sets a flag only for other nodes, and the template can't tell unset from empty. */
 function isFlagOff({ name, file, node, passed }: Use, uses: readonly Use[]): boolean {
-  const canTell = new RegExp(`${name.replace(/\W/g, ".")}\\W*(is |default|d\\(|,|[=!]= *["']{2})`).test(
-    node.trace.texts.get(file) ?? "",
-  );
-  return passed === undefined && !canTell && uses.some((other) => other.file === file && other.value === "true");
+  // For example, `FLAG is defined`, `FLAG | default(…)` or `FLAG == ""`.
+  const testForUnset = new RegExp(`${name.replace(/\W/g, ".")}\\W*(is |default|d\\(|,|[=!]= *["']{2})`);
+  if (passed !== undefined || testForUnset.test(node.trace.texts.get(file) ?? "")) return false;
+  return uses.some((other) => other.file === file && other.value === "true");
 }
 
 /** Converts a passed value to a template for the settings. Returns undefined if any part of the value is unknown. */
@@ -172,6 +192,10 @@ const conventions: readonly Convention[] = [
   [/^NODE_(IP|ADDRESS)$/i, "{{ node.address }}", () => undefined],
 ];
 
+function conventionalValue(name: string): string | undefined {
+  return conventions.find(([pattern]) => pattern.test(name))?.[1];
+}
+
 /** Finds one value or expression that is right for all nodes, if there is one. */
 function sharedValue(name: string, uses: readonly Use[]): string | undefined {
   if (!dependsOnlyOn("name", uses)) return undefined;
@@ -201,7 +225,7 @@ function dependsOnlyOn(key: "name" | "role", uses: readonly Use[]): boolean {
 }
 
 /** Creates an empty YAML value, with a comment that says where it is needed. */
-function missing({ file, passed, value, node }: Use): Scalar {
+function todoValue({ file, passed, value, node }: Use): Scalar {
   const source =
     value === undefined ? `takes it from: ${node.trace.describe(passed ?? "")}` : "passes different values";
   return Object.assign(new Scalar(null), {

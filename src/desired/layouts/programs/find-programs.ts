@@ -40,11 +40,11 @@ const builders: Finders = [
 ];
 
 /** Caches the result by revision, because every cluster in the repository needs it. */
-const known = new WeakMap<RepositoryFiles, Promise<Programs>>();
+const cache = new WeakMap<RepositoryFiles, Promise<Programs>>();
 
 /** Finds the programs of a revision. It reads only the files that are likely to reveal them. */
 export function findPrograms(files: RepositoryFiles, signal: AbortSignal): Promise<Programs> {
-  return once(known, files, async () => {
+  return once(cache, files, async () => {
     const texts = await readLikelyTexts({ files, signal });
     return {
       builders: findBuilders(texts),

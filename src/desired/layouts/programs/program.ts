@@ -20,7 +20,9 @@ export const codeOf = (source = "") => source.replace(/^[ \t]*(#|\/\/).*/gm, "")
 
 /** Matches a line that installs apps. The paths on such a line don't affect the machine configs. */
 const deploysApps = /\b(helm|helmfile|kubectl|kustomize|flux|argocd) /;
-const variable = /\$\{[^}\n]{0,200}\}|\{\{[^}\n]{0,200}\}\}|\$\([^)\n]{0,200}\)(?=\/)|\$\(\w+\)|\$\w+|\*+/g;
+/** Matches `${a}`, `{{ a }}`, `$(A)`, `$A`, `*`, and a `$(command)` that a slash follows. */
+const variableOrWildcard = /\$\{[^}\n]{0,200}\}|\{\{[^}\n]{0,200}\}\}|\$\([^)\n]{0,200}\)(?=\/)|\$\(\w+\)|\$\w+|\*+/g;
+/** Matches the file names that are too common to count in any folder, such as `$APP/values.yaml`. */
 const commonName = /^\*\/(values|kustomization|helmrelease|ks|namespace|secrets?|config)\./;
 const configFolder = /talos|patch|node|machine|template|manifest|schematic/i;
 
@@ -36,22 +38,24 @@ export function namedBy(files: readonly string[], texts: Texts): IsInput {
     const path = word.replace(/^\*\//, "");
     return [posix.join(posix.dirname(file), path), posix.join(".", path)];
   });
-  const named = new Set(paths.map((path) => path.replace(/(?<![^/])[^/*]*\*.*/, "")));
-  const isNamedFolder = (folder: string) => configFolder.test(folder) && (named.has(folder) || named.has(`${folder}/`));
+  // Cut each path before its first segment with a variable: `sites/$SITE.yaml` gives `sites/`.
+  const fixedPaths = new Set(paths.map((path) => path.replace(/(?<![^/])[^/*]*\*.*/, "")));
+  const isReferencedFolder = (folder: string) =>
+    configFolder.test(folder) && (fixedPaths.has(folder) || fixedPaths.has(`${folder}/`));
 
   // `sites/$SITE.yaml` is any YAML file in that folder, and `$SITE/hosts.csv` is that file in any folder.
-  const kinds = new Set(paths.filter((path) => /^[^*]+\/[^/]*\*[^/]*$/.test(path)).map(kindOf));
-  const movable = words.filter(({ word }) => /^\*\/[^*]+\.\w+$/.test(word) && !commonName.test(word));
-  const names = new Set(movable.map(({ word }) => posix.basename(word)));
+  const extensionGlobs = new Set(paths.filter((path) => /^[^*]+\/[^/]*\*[^/]*$/.test(path)).map(extensionGlobOf));
+  const inAnyFolder = words.filter(({ word }) => /^\*\/[^*]+\.\w+$/.test(word) && !commonName.test(word));
+  const fileNames = new Set(inAnyFolder.map(({ word }) => posix.basename(word)));
 
   return (path) =>
-    named.has(path) ||
-    foldersOf(path).some(isNamedFolder) ||
-    kinds.has(kindOf(path)) ||
-    names.has(posix.basename(path));
+    fixedPaths.has(path) ||
+    foldersOf(path).some(isReferencedFolder) ||
+    extensionGlobs.has(extensionGlobOf(path)) ||
+    fileNames.has(posix.basename(path));
 }
 
-const kindOf = (path: string) => `${posix.dirname(path)}/*${posix.extname(path)}`;
+const extensionGlobOf = (path: string) => `${posix.dirname(path)}/*${posix.extname(path)}`;
 
 /** Lists the words that may be paths. A variable becomes `*`. */
 function listPaths(source: string | undefined): readonly string[] {
@@ -60,9 +64,11 @@ function listPaths(source: string | undefined): readonly string[] {
   const words =
     code
       .replace(/\$\{path\.\w+\}/g, ".")
-      .replace(variable, "*")
+      .replace(variableOrWildcard, "*")
       .match(/[\w.*/-]+/g) ?? [];
-  return words.filter((word) => /^(\*\/)?[^*]*[./]|^\*\/\w/.test(word));
+  // A path has a dot or slash before any variable, or starts with a variable folder, as in `$ROOT/patches`.
+  const pathLike = /^(\*\/)?[^*]*[./]|^\*\/\w/;
+  return words.filter((word) => pathLike.test(word));
 }
 
 const appFolder = /(^|\/)(apps|kubernetes|k8s|flux|argocd|gitops)\//;

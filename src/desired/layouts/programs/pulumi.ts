@@ -1,18 +1,22 @@
 import { posix } from "node:path";
 import { type FindInputs, filesWith, foldersOf, isInProject, namedBy } from "./program.ts";
 
-const source =
+const sourceFile =
   /\.(ts|mts|js|mjs|py|go|cs|fs|java)$|(^|\/)(Pulumi(\.[\w-]+)?\.ya?ml|package\.json|go\.mod|requirements\.txt|pyproject\.toml)$/;
 const usesTalos = /pulumiverse[/_.-]talos|pulumi[_-]talos|\btalos:machine|talosctl/i;
 
 /** Finds Pulumi's inputs: the files in a project that uses Talos, and the files that its Talos code refers to. */
 export const findPulumiInputs: FindInputs = (texts) => {
-  const projects = filesWith(texts, /(^|\/)Pulumi\.ya?ml$/, /^/).map((file) => posix.dirname(file));
+  const anyText = /^/;
+  const projects = filesWith(texts, /(^|\/)Pulumi\.ya?ml$/, anyText).map((file) => posix.dirname(file));
   const projectOf = (path: string) => foldersOf(path).find((folder) => projects.includes(folder));
-  const files = filesWith(texts, source, usesTalos).filter(projectOf);
+  const files = filesWith(texts, sourceFile, usesTalos).filter(projectOf);
   if (files.length === 0) return undefined;
 
-  const own = new Set(files.map(projectOf));
-  const isNamed = namedBy(files, texts);
-  return (path) => isNamed(path) || isInProject(own, path) || (source.test(path) && own.has(projectOf(path)));
+  const talosProjects = new Set(files.map(projectOf));
+  const isReferenced = namedBy(files, texts);
+  return (path) =>
+    isReferenced(path) ||
+    isInProject(talosProjects, path) ||
+    (sourceFile.test(path) && talosProjects.has(projectOf(path)));
 };

@@ -3,8 +3,10 @@ import type { Texts } from "../../recipes/trace.ts";
 import { type FindInputs, filesWith, foldersOf, isInProject, namedBy } from "./program.ts";
 
 /** Matches HCL source files, except for those of Packer, which uses the same language. */
-const code = /(?<!\.pkr|\.pkrvars)\.(tf|tofu|hcl)(\.json)?$/;
-const values = /\.(tfvars(\.json)?|tftpl)$/;
+const hclFile = /(?<!\.pkr|\.pkrvars)\.(tf|tofu|hcl)(\.json)?$/;
+const valuesFile = /\.(tfvars(\.json)?|tftpl)$/;
+/** Matches the path in `source = "../modules/node"`. */
+const localModuleSource = /(?<=\bsource *= *")\.[^"\n]*/g;
 const usesTalos =
   /\btalos_(machine|image|cluster|version)|siderolabs\/talos|\bsource *= *".{0,300}(talos|hcloud-k8s)|talosctl|talhelper|talconfig/;
 
@@ -14,29 +16,31 @@ const usesTalos =
  * A module is only excluded if it has its own providers and no link to Talos, such as a DNS module.
  */
 export const findTerraformInputs: FindInputs = (texts) => {
-  const talos = filesWith(texts, code, usesTalos).map((file) => posix.dirname(file));
-  if (talos.length === 0) return undefined;
+  const talosFolders = filesWith(texts, hclFile, usesTalos).map((file) => posix.dirname(file));
+  if (talosFolders.length === 0) return undefined;
 
-  const modules = withLinkedModules(new Set(talos), texts);
-  const others = filesWith(texts, code, /required_providers|^provider +"/m)
+  const talosModules = withLinkedModules(new Set(talosFolders), texts);
+  const unrelatedModules = filesWith(texts, hclFile, /required_providers|^provider +"/m)
     .map((file) => posix.dirname(file))
-    .filter((folder) => !modules.has(folder));
-  const isNamed = namedBy(
-    [...texts.keys()].filter((file) => code.test(file) && modules.has(posix.dirname(file))),
+    .filter((folder) => !talosModules.has(folder));
+  const isReferenced = namedBy(
+    [...texts.keys()].filter((file) => hclFile.test(file) && talosModules.has(posix.dirname(file))),
     texts,
   );
 
   return (path) => {
-    const module = foldersOf(path).find((folder) => modules.has(folder) || others.includes(folder));
-    if (module !== undefined && others.includes(module)) return isNamed(path);
-    return code.test(path) || values.test(path) || isNamed(path) || isInProject(modules, path);
+    const nearestModule = foldersOf(path).find(
+      (folder) => talosModules.has(folder) || unrelatedModules.includes(folder),
+    );
+    if (nearestModule !== undefined && unrelatedModules.includes(nearestModule)) return isReferenced(path);
+    return hclFile.test(path) || valuesFile.test(path) || isReferenced(path) || isInProject(talosModules, path);
   };
 };
 
 /** Adds the modules that call `folders`, and then every module that is called. Any of them can pass a value along. */
 function withLinkedModules(folders: ReadonlySet<string>, texts: Texts): ReadonlySet<string> {
   const calls = [...texts].flatMap(([file, text]) => {
-    const sources = code.test(file) ? (text.match(/(?<=\bsource *= *")\.[^"\n]*/g) ?? []) : [];
+    const sources = hclFile.test(file) ? (text.match(localModuleSource) ?? []) : [];
     const caller = posix.dirname(file);
     return sources.map((source) => ({ caller, called: posix.join(caller, source, ".") }));
   });

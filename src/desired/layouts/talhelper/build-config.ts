@@ -1,4 +1,8 @@
-/** Builds the config that talhelper would generate for one node in talconfig.yaml. variables.ts explains marks. */
+/**
+ * Builds the config that talhelper would generate for one node in talconfig.yaml.
+ *
+ * Until the last step, a secret variable is a mark: a token with its name that survives merging (see variables.ts).
+ */
 
 import type { Note } from "../../../shared/errors.ts";
 import { generateConfig } from "../../../talos/generate/generate-config.ts";
@@ -52,8 +56,9 @@ export async function buildConfig(
     config = step.after;
   };
 
+  // Later patches override earlier ones, so the user's patches come after those that are converted from fields.
   await remarks.attempt(node.declaration, async () => (await fieldPatches(node, talconfig)).forEach(apply));
-  await remarks.attempt(node.declaration, () => removedFields(node, talconfig).forEach(apply));
+  await remarks.attempt(node.declaration, () => legacyFieldPatches(node, talconfig).forEach(apply));
   for (const source of patchEntries(node, talconfig.root))
     await remarks.attempt(source.entry, async () => apply(await readPatch(source, node, talconfig)));
 
@@ -78,8 +83,8 @@ function generate({ role, image }: TalhelperNode, bundle: SecretsBundle, talconf
 function applyPatch(before: MachineConfig, patch: Patch, talconfig: Talconfig): PatchStep {
   const documents = patch.documents.map((root) => withPlainKeys(root, talconfig));
   const parsed = readPatchDocuments(documents, documents[0]?.origin?.file ?? talconfig.file);
-  const others = parsed.kind === "strategic" ? [] : before.documents.slice(1);
-  if (others.length > 0)
+  const untouchedDocuments = parsed.kind === "strategic" ? [] : before.documents.slice(1);
+  if (untouchedDocuments.length > 0)
     talconfig.remarks.warn(
       "patch_outdated",
       documents[0] ?? {},
@@ -87,9 +92,9 @@ function applyPatch(before: MachineConfig, patch: Patch, talconfig: Talconfig): 
       "Write it as a strategic merge patch.",
     );
 
-  const target = { documents: before.documents.filter((document) => !others.includes(document)) };
+  const target = { documents: before.documents.filter((document) => !untouchedDocuments.includes(document)) };
   const { config, notes } = applyPatches(target, [parsed], mergeRules);
-  return { patch, before, after: { documents: [...config.documents, ...others] }, notes };
+  return { patch, before, after: { documents: [...config.documents, ...untouchedDocuments] }, notes };
 }
 
 /** Throws if a map key contains a secret or unset variable. An offline diff uses a stand-in word instead. */
@@ -114,7 +119,7 @@ function withPlainKeys(node: ConfigNode, talconfig: Talconfig): ConfigNode {
  *
  * Throws outside an offline diff, because only the user knows whether those fields were applied to the nodes.
  */
-function removedFields({ declaration, section }: TalhelperNode, talconfig: Talconfig): readonly Patch[] {
+function legacyFieldPatches({ declaration, section }: TalhelperNode, talconfig: Talconfig): readonly Patch[] {
   const toPatch = (map: ConfigNode | undefined, key: string): readonly Patch[] => {
     const value = nodeAt(map, key);
     if (value === undefined) return [];
@@ -134,15 +139,15 @@ function removedFields({ declaration, section }: TalhelperNode, talconfig: Talco
 
 /** Lists a node's patches and extra manifests in the order in which they are applied. */
 function patchEntries({ declaration, section }: TalhelperNode, root: ConfigNode): readonly PatchEntry[] {
-  const from = (map: ConfigNode | undefined, key: string, scope: PatchScope) =>
+  const entriesAt = (map: ConfigNode | undefined, key: string, scope: PatchScope) =>
     talconfigItemsAt(map, key).map((entry) => ({ entry, scope, isManifest: key !== "patches" }));
   const inherited = (key: string, override: string) =>
-    flagAt(declaration, override) && nodeAt(declaration, key) ? [] : from(section, key, "role");
+    flagAt(declaration, override) && nodeAt(declaration, key) ? [] : entriesAt(section, key, "role");
   return [
     ...inherited("patches", "overridePatches"),
-    ...from(declaration, "patches", "node"),
-    ...from(root, "patches", "all"),
-    ...from(declaration, "extraManifests", "node"),
+    ...entriesAt(declaration, "patches", "node"),
+    ...entriesAt(root, "patches", "all"),
+    ...entriesAt(declaration, "extraManifests", "node"),
     ...inherited("extraManifests", "overrideExtraManifests"),
   ];
 }
@@ -155,10 +160,10 @@ async function withoutMarks(
 ): Promise<MachineConfig> {
   const { variables, allowsPlaceholders } = talconfig;
   const expand = (text: string, path: ConfigPath) => {
-    const known = withNodeValues(text, node, talconfig);
+    const nodeText = withNodeValues(text, node, talconfig);
     // The install image is read before secrets are resolved, so it can't have a reference.
     const isImage = path.join(".") === "machine.install.image";
-    return isImage && allowsPlaceholders ? variables.withPlaceholders(known) : variables.withReferences(known);
+    return isImage && allowsPlaceholders ? variables.withPlaceholders(nodeText) : variables.withReferences(nodeText);
   };
 
   const roots = documents.map(({ root }) =>

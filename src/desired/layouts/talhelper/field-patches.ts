@@ -49,9 +49,9 @@ export async function fieldPatches(node: TalhelperNode, talconfig: Talconfig): P
 /** Removes empty lists and empty generated maps. A map that the user wrote has a line number, and is kept. */
 function withoutEmpty(node: ConfigNode): ConfigNode | undefined {
   if (node.kind === "scalar") return node;
-  const isWritten = node.kind === "map" && node.origin?.line !== undefined;
-  const rest = node.kind === "map" && !isWritten ? mapChildren(node, withoutEmpty) : node;
-  return isEmpty(rest) && !isWritten ? undefined : rest;
+  const isUserWritten = node.kind === "map" && node.origin?.line !== undefined;
+  const rest = node.kind === "map" && !isUserWritten ? mapChildren(node, withoutEmpty) : node;
+  return isEmpty(rest) && !isUserWritten ? undefined : rest;
 }
 
 const hasLinkDocuments = (talconfig: Talconfig) => hasFeature(versionContract(talconfig).text, "network-documents");
@@ -63,9 +63,11 @@ async function clusterDrafts(node: TalhelperNode, talconfig: Talconfig): Promise
   const inlineManifests = await withContents(talconfigItemsAt(root, "inlineManifests"), "contents", talconfig);
   const aescbcEncryptionSecret = variables.known.has(aescbcVariable) ? mark(aescbcVariable) : undefined;
 
-  const written = scalarAt(node.declaration, "hostname");
-  const hostname = written && withText(written, mark(".Node.Host") + written.text.slice(node.host.length));
-  const naming = hasLinkDocuments(talconfig)
+  // A mark is a token for a value that is filled in later (see variables.ts). Any secret domain follows it unchanged.
+  const declaredHostname = scalarAt(node.declaration, "hostname");
+  const hostname =
+    declaredHostname && withText(declaredHostname, mark(".Node.Host") + declaredHostname.text.slice(node.host.length));
+  const hostnamePatch = hasLinkDocuments(talconfig)
     ? { kind: "HostnameConfig", auto: "off", hostname }
     : { machine: { network: { hostname } } };
 
@@ -74,7 +76,7 @@ async function clusterDrafts(node: TalhelperNode, talconfig: Talconfig): Promise
     ["cert-sans", "", { machine: { certSANs: additionalMachineCertSans } }],
     ["inline-manifests", "inlineManifests", { cluster: { inlineManifests } }],
     ["etcd-encryption", "", { cluster: { aescbcEncryptionSecret } }],
-    ["hostname", "", flagAt(node.declaration, "ignoreHostname") ? {} : naming],
+    ["hostname", "", flagAt(node.declaration, "ignoreHostname") ? {} : hostnamePatch],
   ];
 }
 
@@ -89,7 +91,7 @@ async function nodeDrafts(node: TalhelperNode, talconfig: Talconfig): Promise<re
   const { fields, declaration, section } = node;
   const { installDisk, installDiskSelector, machineDisks, kernelModules, nodeTaints, ingressFirewall } =
     entriesOf(fields);
-  const each = (key: string, kind: string) =>
+  const documentsFor = (key: string, kind: string) =>
     talconfigItemsAt(fields, key).map((item) => ({ kind, ...entriesOf(item) }));
 
   const usesImageArguments = hasLinkDocuments(talconfig) || flagAt(fields, "machineSpec.useUKI");
@@ -113,7 +115,11 @@ async function nodeDrafts(node: TalhelperNode, talconfig: Talconfig): Promise<re
     ["disks", "machineDisks", { machine: { disks: machineDisks } }],
     ["kernel-modules", "kernelModules", { machine: { kernel: { modules: kernelModules } } }],
     ["labels", "nodeLabels", { machine: { nodeLabels: labels(node, talconfig) } }],
-    ["annotations", "nodeAnnotations", { machine: { nodeAnnotations: rendered("nodeAnnotations", node, talconfig) } }],
+    [
+      "annotations",
+      "nodeAnnotations",
+      { machine: { nodeAnnotations: renderMapAt("nodeAnnotations", node, talconfig) } },
+    ],
     ["taints", "nodeTaints", { machine: { nodeTaints: entriesOf(nodeTaints) } }],
     [
       "files",
@@ -126,11 +132,11 @@ async function nodeDrafts(node: TalhelperNode, talconfig: Talconfig): Promise<re
       "firewall",
       "ingressFirewall",
       ingressFirewall ? defaultAction : {},
-      ...each("ingressFirewall.rules", "NetworkRuleConfig"),
+      ...documentsFor("ingressFirewall.rules", "NetworkRuleConfig"),
     ],
-    ["extension-services", "extensionServices", ...each("extensionServices", "ExtensionServiceConfig")],
-    ["volumes", "volumes", ...each("volumes", "VolumeConfig")],
-    ["user-volumes", "userVolumes", ...each("userVolumes", "UserVolumeConfig")],
+    ["extension-services", "extensionServices", ...documentsFor("extensionServices", "ExtensionServiceConfig")],
+    ["volumes", "volumes", ...documentsFor("volumes", "VolumeConfig")],
+    ["user-volumes", "userVolumes", ...documentsFor("userVolumes", "UserVolumeConfig")],
     ["network", "networkInterfaces", ...links(talconfigItemsAt(fields, "networkInterfaces"), talconfig)],
   ];
 }
@@ -141,11 +147,11 @@ function labels(node: TalhelperNode, talconfig: Talconfig): MapData {
     node.role === "controlplane" && hasFeature(versionContract(talconfig).text, "generates-load-balancer-label");
   const isReplaced = hasGenerated && nodeAt(node.fields, "nodeLabels") !== undefined;
   const deletion = { "node.kubernetes.io/exclude-from-external-load-balancers": { $patch: "delete" } };
-  const nodeLabels = rendered("nodeLabels", node, talconfig);
+  const nodeLabels = renderMapAt("nodeLabels", node, talconfig);
   return isReplaced ? { ...deletion, ...nodeLabels } : nodeLabels;
 }
 
-function rendered(key: string, node: TalhelperNode, talconfig: Talconfig): MapData {
+function renderMapAt(key: string, node: TalhelperNode, talconfig: Talconfig): MapData {
   const map = nodeAt(node.fields, key);
   if (map === undefined) return {};
 

@@ -27,23 +27,23 @@ export async function includeFile(
   const origin = { file, line: 1 };
   if (await isLeftOut(file, talconfig)) return buildScalar(placeholder(file), entry.origin);
 
-  const written = buildScalar(await readRequired(file, files), origin);
+  const content = buildScalar(await readRequired(file, files), origin);
   // A working tree may hold keys that aren't in Git.
-  if (written.text.includes("AGE-SECRET-KEY-"))
+  if (content.text.includes("AGE-SECRET-KEY-"))
     throw refusal(entry, `Cannot include ${file}: it contains an age key`, "Move the key into an encrypted patch.");
-  if (isEncrypted(written.text)) {
-    if (allowsPlaceholders) return buildScalar(placeholder(`${file}/${sopsVersionOf(written)}`), origin);
+  if (isEncrypted(content.text)) {
+    if (allowsPlaceholders) return buildScalar(placeholder(`${file}/${sopsVersionOf(content)}`), origin);
     throw refusal(entry, "Cannot include an encrypted file", "Move it into an encrypted patch.");
   }
 
   talconfig.plain.add(file);
-  if (isVerbatim) return written;
+  if (isVerbatim) return content;
 
   if (!allowsPlaceholders) {
     const hint = "Set skipEnvsubst: true to use the file as it is. If it has variables, write its text here instead.";
     remarks.warn(reformatted, entry, "talhelper reformats this file as YAML, so its exact text is unknown", hint);
   }
-  return buildScalar(variables.withPlainValues(variables.markText(reformat(written.text), origin)), origin);
+  return buildScalar(variables.withPlainValues(variables.markText(reformat(content.text), origin)), origin);
 }
 
 function reformat(source: string): string {
@@ -51,13 +51,17 @@ function reformat(source: string): string {
   if (documents.some(({ errors }) => errors.length > 0)) return source;
 
   const texts = documents.map((document) => {
-    const bare = { comment: null, commentBefore: null, spaceBefore: false };
+    const noComments = { comment: null, commentBefore: null, spaceBefore: false };
     visit(document, {
       Value(_, node) {
-        Object.assign(node, bare);
+        Object.assign(node, noComments);
       },
     });
-    return Object.assign(document, bare).toString({ lineWidth: 0, directives: false, flowCollectionPadding: false });
+    return Object.assign(document, noComments).toString({
+      lineWidth: 0,
+      directives: false,
+      flowCollectionPadding: false,
+    });
   });
   return texts.join("---\n");
 }

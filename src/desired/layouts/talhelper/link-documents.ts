@@ -11,29 +11,30 @@ interface Link {
   readonly talconfig: Talconfig;
 }
 
-const ignored =
+const ignoredKeys =
   "cidr dummy ignore bridgePort bond.primary bond.adActorSystem vip.hcloud vip.equinixMetal dhcpOptions.duidv6";
 
 /** Converts network interfaces to link documents, and warns of the keys that talhelper ignores. */
 export function linkDocuments(devices: readonly ConfigNode[], talconfig: Talconfig): readonly MapData[] {
   const used = new Set(devices.map((device) => scalarAt(device, "interface")?.text));
-  const links = devices.map((device) => ({ name: nameOf(device, used), device, talconfig }));
+  const links = devices.map((device) => ({ name: allocateName(device, used), device, talconfig }));
 
-  for (const path of ignored.split(" "))
+  for (const path of ignoredKeys.split(" "))
     for (const node of devices.flatMap((device) => nodeAt(device, path) ?? []))
       talconfig.remarks.warn("key_ignored", node, `talhelper ignores ${path} from Talos 1.12 on, so it has no effect`);
 
-  const steps = [deviceAlias, memberAliases, bond, dhcp, vip, plainLink, vlans, wireguard, bridge];
-  return steps.flatMap((step) => links.flatMap(step));
+  // This is the order of the documents in the config.
+  const converters = [deviceAlias, memberAliases, bond, dhcp, vip, plainLink, vlans, wireguard, bridge];
+  return converters.flatMap((convert) => links.flatMap(convert));
 }
 
 const prefixes = Object.entries({ bond: "bond", bridge: "br", wireguard: "wg" });
 const logicalPrefix = (device: ConfigNode) => prefixes.find(([key]) => nodeAt(device, key))?.[1];
 
-/** Returns a device's interface name. For a `deviceSelector`, picks a free name like `ethSel0` and adds it to `used`. */
-function nameOf(device: ConfigNode, used: Set<string | undefined>): string {
-  const given = scalarAt(device, "interface")?.text;
-  if (given !== undefined || !nodeAt(device, "deviceSelector")) return given ?? "";
+/** Returns a device's interface name. For a `deviceSelector`, adds a free name such as `ethSel0` to `used`. */
+function allocateName(device: ConfigNode, used: Set<string | undefined>): string {
+  const interfaceName = scalarAt(device, "interface")?.text;
+  if (interfaceName !== undefined || !nodeAt(device, "deviceSelector")) return interfaceName ?? "";
 
   const prefix = logicalPrefix(device) ?? "ethSel";
   let index = 0;
@@ -63,9 +64,11 @@ function deviceAlias({ name, device }: Link): readonly MapData[] {
   return alias(name, nodeAt(device, "deviceSelector"));
 }
 
+const bondMemberName = (bondName: string, index: number) => `${bondName}-m${index}`;
+
 function memberAliases({ name, device }: Link): readonly MapData[] {
   return talconfigItemsAt(device, "bond.deviceSelectors").flatMap((selector, index) =>
-    alias(`${name}-m${index}`, selector),
+    alias(bondMemberName(name, index), selector),
   );
 }
 
@@ -80,23 +83,26 @@ const bondNames: Readonly<Record<string, string>> = {
 
 function bond(link: Link): readonly MapData[] {
   const { name, device } = link;
-  const written = nodeAt(device, "bond");
-  const members = talconfigItemsAt(written, "deviceSelectors").map((_, index) => `${name}-m${index}`);
-  const options = Object.entries(entriesOf(written))
+  const bondSettings = nodeAt(device, "bond");
+  const members = talconfigItemsAt(bondSettings, "deviceSelectors").map((_, index) => bondMemberName(name, index));
+  const options = Object.entries(entriesOf(bondSettings))
     .filter(([key]) => !["interfaces", "deviceSelectors", "primary", "adActorSystem"].includes(key))
-    .map(([key, node]) => [bondNames[key] ?? key, node.kind === "list" ? node : nonZero(written, key)]);
+    .map(([key, node]) => [bondNames[key] ?? key, node.kind === "list" ? node : nonZeroAt(bondSettings, key)]);
 
-  const links = [...talconfigItemsAt(written, "interfaces"), ...members];
-  return written ? [{ kind: "BondConfig", name, links, ...Object.fromEntries(options), ...addressing(link) }] : [];
+  const links = [...talconfigItemsAt(bondSettings, "interfaces"), ...members];
+  return bondSettings ? [{ kind: "BondConfig", name, links, ...Object.fromEntries(options), ...addressing(link) }] : [];
 }
 
 function dhcp({ name, device }: Link): readonly MapData[] {
+  const isEnabledByDefault = (version: number) => version === 4;
   return [4, 6]
-    .filter((version) => flagAt(device, "dhcp") && flagAt(device, `dhcpOptions.ipv${version}`, version === 4))
+    .filter(
+      (version) => flagAt(device, "dhcp") && flagAt(device, `dhcpOptions.ipv${version}`, isEnabledByDefault(version)),
+    )
     .map((version) => ({
       kind: `DHCPv${version}Config`,
       name,
-      routeMetric: nonZero(device, "dhcpOptions.routeMetric"),
+      routeMetric: nonZeroAt(device, "dhcpOptions.routeMetric"),
     }));
 }
 
@@ -113,7 +119,7 @@ function plainLink(link: Link): readonly MapData[] {
 
 function vlans({ name: parent, device, talconfig }: Link): readonly MapData[] {
   return talconfigItemsAt(device, "vlans").flatMap((vlan) => {
-    const vlanID = nonZero(vlan, "vlanId");
+    const vlanID = nonZeroAt(vlan, "vlanId");
     if (!vlanID) return [];
 
     const link = { name: `${parent}.${vlanID.text}`, device: vlan, talconfig };
@@ -121,13 +127,16 @@ function vlans({ name: parent, device, talconfig }: Link): readonly MapData[] {
   });
 }
 
-function wireguard(link: Link): readonly MapData[] {
-  const written = nodeAt(link.device, "wireguard");
-  if (!written) return [];
+/** Matches `192.0.2.1:51820` or `[fd00::1]:51820`. */
+const ipWithPort = /^([\d.]+|\[.*\]):\d+$/;
 
-  const peers = talconfigItemsAt(written, "peers").map((peer) => {
+function wireguard(link: Link): readonly MapData[] {
+  const wireguardSettings = nodeAt(link.device, "wireguard");
+  if (!wireguardSettings) return [];
+
+  const peers = talconfigItemsAt(wireguardSettings, "peers").map((peer) => {
     const endpoint = talconfigPlainAt(peer, "endpoint", link.talconfig);
-    if (endpoint === undefined || hasMark(endpoint.text) || /^([\d.]+|\[.*\]):\d+$/.test(endpoint.text)) return peer;
+    if (endpoint === undefined || hasMark(endpoint.text) || ipWithPort.test(endpoint.text)) return peer;
     link.talconfig.remarks.warn(
       "key_ignored",
       endpoint,
@@ -135,32 +144,34 @@ function wireguard(link: Link): readonly MapData[] {
     );
     return { ...entriesOf(peer), endpoint: undefined };
   });
-  return [{ kind: "WireguardConfig", name: link.name, ...entriesOf(written), peers, ...addressing(link) }];
+  return [{ kind: "WireguardConfig", name: link.name, ...entriesOf(wireguardSettings), peers, ...addressing(link) }];
 }
 
 function bridge(link: Link): readonly MapData[] {
-  const written = nodeAt(link.device, "bridge");
-  const { interfaces: links, stp } = entriesOf(written);
-  const vlan = flagAt(written, "vlan.vlanFiltering") ? { filtering: true } : undefined;
-  return written ? [{ kind: "BridgeConfig", name: link.name, links, stp, vlan, ...addressing(link) }] : [];
+  const bridgeSettings = nodeAt(link.device, "bridge");
+  const { interfaces: links, stp } = entriesOf(bridgeSettings);
+  const vlan = flagAt(bridgeSettings, "vlan.vlanFiltering") ? { filtering: true } : undefined;
+  return bridgeSettings ? [{ kind: "BridgeConfig", name: link.name, links, stp, vlan, ...addressing(link) }] : [];
 }
 
 function addressing({ device, talconfig }: Link): MapData {
-  const addresses = talconfigItemsAt(device, "addresses").map((node) => ({ address: withLength(node, talconfig) }));
+  const addresses = talconfigItemsAt(device, "addresses").map((node) => ({
+    address: withPrefixLength(node, talconfig),
+  }));
   const routes = talconfigItemsAt(device, "routes").map((route) => {
     const { network, ...rest } = entriesOf(route);
     const isDefault = ["0.0.0.0/0", "::/0", undefined].includes(scalarAt(route, "network")?.text);
     return { destination: isDefault ? undefined : network, ...rest };
   });
 
-  const settings: Record<string, MapData[string]> = { mtu: nonZero(device, "mtu") };
+  const settings: Record<string, MapData[string]> = { mtu: nonZeroAt(device, "mtu") };
   if (addresses.length > 0) settings["addresses"] = addresses;
   if (routes.length > 0) settings["routes"] = routes;
   return settings;
 }
 
 /** Adds `/32` or `/128` to an address without a prefix length. For a secret address, warns instead. */
-function withLength(node: ConfigNode, { remarks }: Talconfig): ConfigNode {
+function withPrefixLength(node: ConfigNode, { remarks }: Talconfig): ConfigNode {
   if (node.kind !== "scalar" || node.text.includes("/")) return node;
   if (!hasMark(node.text)) return withText(node, `${node.text}/${node.text.includes(":") ? 128 : 32}`);
 
@@ -173,7 +184,7 @@ function withLength(node: ConfigNode, { remarks }: Talconfig): ConfigNode {
   return node;
 }
 
-function nonZero(map: ConfigNode | undefined, key: string) {
+function nonZeroAt(map: ConfigNode | undefined, key: string) {
   const node = scalarAt(map, key);
   return node?.text === "0" ? undefined : node;
 }

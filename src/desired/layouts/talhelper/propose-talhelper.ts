@@ -19,23 +19,27 @@ export function proposeTalhelper({ texts }: Survey): readonly Proposal[] {
 function proposeTalconfig(file: string, texts: Texts): Proposal {
   const talconfig = texts.get(file) ?? "";
   const folder = posix.dirname(file);
-  const read = (paths: readonly string[]) =>
+  const readWithoutComments = (paths: readonly string[]) =>
     paths
       .map((path) => texts.get(path) ?? "")
       .join("\n")
       .replace(/(^|\s)#.*/g, "");
-  const beside = (name: "talenv" | "talsecret") => defaultPaths(file, name).filter((path) => texts.has(path));
+  const defaultFiles = (name: "talenv" | "talsecret") => defaultPaths(file, name).filter((path) => texts.has(path));
 
   const patches = talconfig.match(/(?<=@)[\w./-]+/g)?.map((path) => posix.join(folder, path)) ?? [];
-  const otherBundle = beside("talsecret").length === 0 ? findOtherBundle(folder, texts) : undefined;
-  const inputs = [file, ...patches, ...(otherBundle ? [otherBundle] : beside("talsecret"))];
+  const otherBundle = defaultFiles("talsecret").length === 0 ? findOtherBundle(folder, texts) : undefined;
+  const inputs = [file, ...patches, ...(otherBundle ? [otherBundle] : defaultFiles("talsecret"))];
 
-  const otherEnvFile = findOtherEnvFile(folder, unsetIn(read(inputs), read(beside("talenv"))), texts);
-  const envFiles = [...beside("talenv"), ...(otherEnvFile ? [otherEnvFile] : [])];
+  const otherEnvFile = findOtherEnvFile(
+    folder,
+    unsetIn(readWithoutComments(inputs), readWithoutComments(defaultFiles("talenv"))),
+    texts,
+  );
+  const envFiles = [...defaultFiles("talenv"), ...(otherEnvFile ? [otherEnvFile] : [])];
 
   // An unset variable may be a secret, so treat it as a secret until the user moves it to config.variables.
-  const fromShell = unsetIn(read(inputs), read(envFiles)).map((name) => `env://${name}`);
-  const text = [read(inputs), read(envFiles), ...fromShell].join("\n");
+  const fromShell = unsetIn(readWithoutComments(inputs), readWithoutComments(envFiles)).map((name) => `env://${name}`);
+  const text = [readWithoutComments(inputs), readWithoutComments(envFiles), ...fromShell].join("\n");
 
   const clusterName = /^clusterName: *(?:&\S+ +)?["']?([^\s"']+)/m.exec(talconfig)?.[1] ?? "";
   return {
@@ -51,12 +55,15 @@ function proposeTalconfig(file: string, texts: Texts): Proposal {
   };
 }
 
+/** Captures the name in `$NAME`, `${NAME}` or `env "NAME"`. An escaped `$$` is matched only to skip it. */
+const variableUse = /\$\$|\$([A-Z_]\w*)|\$\{([A-Za-z_]\w*)\}|\benv "(\w+)"/g;
+
 /** Lists the variables that a text uses and the env text doesn't set. */
 function unsetIn(text: string, env: string): readonly string[] {
-  const known = new Set(parseEnvFile(env).map(({ name }) => name));
-  return [...text.matchAll(/\$\$|\$([A-Z_]\w*)|\$\{([A-Za-z_]\w*)\}|\benv "(\w+)"/g)]
+  const definedNames = new Set(parseEnvFile(env).map(({ name }) => name));
+  return [...text.matchAll(variableUse)]
     .flatMap(([, bare, braced, called]) => bare ?? braced ?? called ?? [])
-    .filter((name) => !known.has(name));
+    .filter((name) => !definedNames.has(name));
 }
 
 /** Finds the file for `--secret-file`, such as generated/talsecret.yaml. Returns undefined if several files match. */

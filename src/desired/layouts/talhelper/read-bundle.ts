@@ -19,7 +19,8 @@ import { hasMark } from "./variables.ts";
 export async function readBundle(talconfig: Talconfig): Promise<{ bundle: SecretsBundle; marked?: string }> {
   const { bundleFile: file, files, variables } = talconfig;
   const source = (await files.read(file)) ?? "";
-  const text = isEncrypted(source) || !source.includes("$") ? "" : variables.markYaml(source, { file });
+  const mayHaveVariables = !isEncrypted(source) && source.includes("$");
+  const text = mayHaveVariables ? variables.markYaml(source, { file }) : "";
   const marked = hasMark(text) ? text : undefined;
   const bundle = marked
     ? parseSecretsBundle(parseYaml(marked, { file })[0], file)

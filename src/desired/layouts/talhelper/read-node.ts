@@ -30,10 +30,10 @@ export interface TalhelperNode {
 export async function readNode(declaration: ConfigNode, talconfig: Talconfig): Promise<TalhelperNode> {
   const isControlPlane = flagAt(declaration, "controlPlane");
   const section = nodeAt(talconfig.root, isControlPlane ? "controlPlane" : "worker");
-  const given = Object.entries(entriesOf(declaration)).filter(([key, node]) =>
-    key === "machineSpec" ? !Object.values(entriesOf(node)).every(isZero) : !isZero(node),
+  const ownFields = Object.entries(entriesOf(declaration)).filter(([key, node]) =>
+    key === "machineSpec" ? !Object.values(entriesOf(node)).every(isGoZeroValue) : !isGoZeroValue(node),
   );
-  const fields = { kind: "map", entries: new Map([...Object.entries(entriesOf(section)), ...given]) } as const;
+  const fields = { kind: "map", entries: new Map([...Object.entries(entriesOf(section)), ...ownFields]) } as const;
 
   const url = talconfigPlainAt(fields, "talosImageURL", talconfig)?.text;
   return {
@@ -48,7 +48,7 @@ export async function readNode(declaration: ConfigNode, talconfig: Talconfig): P
 }
 
 /** Checks for the values that Go can't tell from an absent field. */
-const isZero = (node: ConfigNode) => node.kind === "scalar" && (node.text === "" || node.value === false);
+const isGoZeroValue = (node: ConfigNode) => node.kind === "scalar" && (node.text === "" || node.value === false);
 
 function readHost(declaration: ConfigNode): string {
   const { text } = requiredAt(declaration, "hostname", scalarAt);

@@ -52,7 +52,9 @@ export async function readPatch(source: PatchEntry, node: TalhelperNode, talconf
   // A path without @ is read by the Talos library, so talhelper doesn't expand variables or actions in the file.
   // See Talos v1.13.9, pkg/machinery/config/configpatcher/load.go.
   const isVerbatim = /^[\w./-]+$/.test(entry.text) && !isManifest;
-  if (!isVerbatim && !isManifest && !entry.text.startsWith("@")) {
+  const isInline = !isVerbatim && !isManifest && !entry.text.startsWith("@");
+  if (isInline) {
+    // Here variables come before template actions. In a patch file, below, the order is the reverse.
     const start = startOfText(entry, talconfig);
     const { text, origins } = render(variables.markYaml(entry.text, start), start, node, talconfig);
     return { ...patch, text, documents: parseYaml(variables.withPlainValues(text), { file: start.file, origins }) };
@@ -62,18 +64,18 @@ export async function readPatch(source: PatchEntry, node: TalhelperNode, talconf
   if (await isLeftOut(file, talconfig)) return { ...patch, documents: [] };
 
   const name = posix.basename(file).replace(/^\d+[-_]|\.(ya?ml|json|tpl)\b/g, "");
-  const written = await readTalhelperFile(file, talconfig.files);
+  const content = await readTalhelperFile(file, talconfig.files);
   const hasVariables = !isVerbatim && !isManifest;
-  if (isEncrypted(written)) {
-    talconfig.encrypted.set(file, parseSopsFile(written, file));
+  if (isEncrypted(content)) {
+    talconfig.encrypted.set(file, parseSopsFile(content, file));
     const documents = await readWithReferences(file, talconfig);
     const expand = (root: ConfigNode) => mapScalars(root, (value) => expandScalar(value, node, talconfig));
-    return { ...patch, name, file, text: written, documents: hasVariables ? documents.map(expand) : documents };
+    return { ...patch, name, file, text: content, documents: hasVariables ? documents.map(expand) : documents };
   }
 
   talconfig.plain.add(file);
   const start = { file, line: 1 };
-  const rendered = isVerbatim ? asWritten(written, start) : render(written, start, node, talconfig);
+  const rendered = isVerbatim ? asWritten(content, start) : render(content, start, node, talconfig);
   const text = hasVariables ? variables.markYaml(rendered.text, start) : rendered.text;
   const documents = parseYaml(variables.withPlainValues(text), { file, origins: rendered.origins });
   return { ...patch, name, file, text, documents };
@@ -119,14 +121,18 @@ function expandScalar(value: ScalarNode, node: TalhelperNode, talconfig: Talconf
 
 /** Resolves an entry such as `@FILE` to a path from the repository root. Refuses a path outside of it. */
 export function patchPathOf(entry: ScalarNode, { folder, file, variables }: Talconfig): string {
-  const written = variables
+  const relativePath = variables
     .withPlainValues(variables.markText(entry.text, entry.origin ?? { file }))
     .replace(/^@/, "")
     .trim();
-  if (hasMark(written))
+  if (hasMark(relativePath))
     throw refusal(entry, "A path needs a variable that is encrypted or not set", "Set the variable in talenv.yaml.");
 
-  const path = posix.join(folder, written);
-  if (!written.startsWith("/") && !path.startsWith("../")) return path;
-  throw refusal(entry, `${written} is outside the repository`, "Move it into the repository, and use a relative path.");
+  const path = posix.join(folder, relativePath);
+  if (!relativePath.startsWith("/") && !path.startsWith("../")) return path;
+  throw refusal(
+    entry,
+    `${relativePath} is outside the repository`,
+    "Move it into the repository, and use a relative path.",
+  );
 }

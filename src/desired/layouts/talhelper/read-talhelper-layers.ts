@@ -34,7 +34,8 @@ export async function readTalhelperLayers(cluster: Cluster, node: Node, context:
   const entry = await readNode(await findDeclaration(cluster, node, talconfig), talconfig);
   const { bundle } = await readBundle(talconfig);
   const { config, steps } = await buildConfig(entry, bundle, talconfig);
-  refuseNewerForm(steps, talconfig);
+  // This check comes first, because it gives the real cause if `firstError` is about such a document.
+  refuseNewerDocuments(steps, talconfig);
   if (remarks.firstError) throw remarks.firstError;
 
   const { id, text } = entry.schematic;
@@ -46,6 +47,7 @@ export async function readTalhelperLayers(cluster: Cluster, node: Node, context:
     talosVersion: context.runningVersion ?? (isUnknown(desired) ? undefined : desired.text),
     notes: [
       ...remarks.all,
+      // A patch without text was generated from talconfig fields. Only the user's own patches get notes.
       ...steps.flatMap(({ patch, notes }) => (patch.text === undefined ? [] : notes)),
       ...listPlaceholders(talconfig),
       ...checkVersion(talconfig),
@@ -130,7 +132,7 @@ const newerKind = /\b(Kube(?!Span|StaticPod|\w+Manifest)\w+|Discovery\w+|Unatten
  *
  * talhelper generates the format of a 1.14 alpha, so the patch may work there but conflict with our 1.13 format.
  */
-function refuseNewerForm(steps: readonly PatchStep[], talconfig: Talconfig): void {
+function refuseNewerDocuments(steps: readonly PatchStep[], talconfig: Talconfig): void {
   const version = talosVersion(talconfig);
   const isOlder = !isUnknown(version) && !hasFeature(version.text, "kubernetes-documents");
   if (isOlder || !talconfig.allowsPlaceholders) return;
@@ -151,14 +153,14 @@ function refuseNewerForm(steps: readonly PatchStep[], talconfig: Talconfig): voi
  * Throws if the node's name is a generated one, such as `node-1`, which might resolve to another machine.
  */
 function checkAddress(entry: TalhelperNode, cluster: Cluster, node: Node, talconfig: Talconfig): readonly Note[] {
-  const written = scalarAt(entry.declaration, "ipAddress");
+  const ipAddress = scalarAt(entry.declaration, "ipAddress");
   const isContactedByName = node.address === nodeSources(cluster, node.name).fileName;
-  if (talconfig.allowsPlaceholders || !isContactedByName || !written || !hasMark(written.text)) return [];
+  if (talconfig.allowsPlaceholders || !isContactedByName || !ipAddress || !hasMark(ipAddress.text)) return [];
 
   if (node.address !== entry.host)
-    throw refusal(written, `The address of ${node.name} is a secret`, "Set the node's address in the settings.");
+    throw refusal(ipAddress, `The address of ${node.name} is a secret`, "Set the node's address in the settings.");
 
   const message = `The ipAddress of ${node.name} is a secret, so the node is contacted by its name`;
   const hint = "If the name doesn't resolve, set the node's address in the settings.";
-  return [{ code: "address_secret", severity: "warning", message, hint, location: written.origin }];
+  return [{ code: "address_secret", severity: "warning", message, hint, location: ipAddress.origin }];
 }

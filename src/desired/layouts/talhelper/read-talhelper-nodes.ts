@@ -23,7 +23,8 @@ export async function readTalhelperNodes(
 }
 
 const isEncrypted = (text: string) => text.startsWith("ENC[");
-const isUnknown = (text: string) => isEncrypted(text) || /\$|:\/\//.test(text);
+/** Checks whether a text is encrypted, or still has a variable or a secret reference. */
+const isUnresolved = (text: string) => isEncrypted(text) || /\$|:\/\//.test(text);
 
 async function readPlainVariables(file: string, config: ConfigSources, files: RepositoryFiles) {
   const variables = new Map(Object.entries(config.variables).filter(([, text]) => !text?.includes("{")));
@@ -35,22 +36,25 @@ async function readPlainVariables(file: string, config: ConfigSources, files: Re
   return variables;
 }
 
-/** Builds a schema that substitutes variables and validates the nodes. A null variable is set, but its value unknown. */
+/** Matches `$NAME`, `${NAME}` and `${NAME:-fallback}`. */
+const variableUse = /\$(\w+)|\$\{(\w+)(?::?[-=]([^${}]*))?\}/g;
+
+/** Builds a schema that substitutes variables and validates the nodes. A null variable is set to an unknown value. */
 function talconfigSchema(variables: ReadonlyMap<string, string | null>) {
   const substitute = (value: unknown) =>
-    String(value ?? "").replace(/\$(\w+)|\$\{(\w+)(?::?[-=]([^${}]*))?\}/g, (whole, bare, braced, fallback) => {
+    String(value ?? "").replace(variableUse, (whole, bare, braced, fallback) => {
       const text = variables.get(bare ?? braced);
       return text === null ? whole : text || (fallback ?? whole);
     });
-  const text = (rule: string, isValid: (value: string) => boolean) =>
+  const substitutedText = (rule: string, isValid: (value: string) => boolean) =>
     z.pipe(z.pipe(z.optional(z.unknown()), z.transform(substitute)), z.string().check(z.refine(isValid, rule)));
 
-  const isAddress = (address: string) => isUnknown(address) || addressPattern.test(address);
+  const isAddress = (address: string) => isUnresolved(address) || addressPattern.test(address);
   const node = z.object(
     {
-      hostname: text("must be a host name", (name) => isUnknown(name) || namePattern.test(name)),
-      ipAddress: text("must be an IP address or a host name", (list) => addressesOf(list).every(isAddress)),
-      controlPlane: text("must be true or false", (flag) => isTrue(flag) || isFalse(flag)),
+      hostname: substitutedText("must be a host name", (name) => isUnresolved(name) || namePattern.test(name)),
+      ipAddress: substitutedText("must be an IP address or a host name", (list) => addressesOf(list).every(isAddress)),
+      controlPlane: substitutedText("must be true or false", (flag) => isTrue(flag) || isFalse(flag)),
     },
     "must have a hostname and an ipAddress",
   );
@@ -78,8 +82,8 @@ function toEntries({ hostname, ipAddress, controlPlane }: Declaration, position:
     name: usableName(fileName),
     fileName,
     role,
-    address: isUnknown(address) ? fileName : address,
-    hasUnreadAddress: isUnknown(address) || undefined,
+    address: isUnresolved(address) ? fileName : address,
+    hasUnreadAddress: isUnresolved(address) || undefined,
     position,
     variables: {},
   });
@@ -92,7 +96,7 @@ function toEntries({ hostname, ipAddress, controlPlane }: Declaration, position:
 /** Derives a node name from a hostname: `a.${DOMAIN}` gives `a`, and `${HOST}` gives `HOST`. Undefined if encrypted. */
 function hostOf(hostname: string): string | undefined {
   if (isEncrypted(hostname)) return undefined;
-  return isUnknown(hostname) ? toName(hostname.replace(/\..*/s, "")) : hostname;
+  return isUnresolved(hostname) ? toName(hostname.replace(/\..*/s, "")) : hostname;
 }
 
 function toName(text: string): string | undefined {

@@ -9,6 +9,10 @@ import { hasMark } from "./variables.ts";
 
 /** Matches a template action that only prints a field, a string or an environment variable. */
 const simpleAction = /\{\{-?\s*(\.[.\w]+|(env\s+)?"[^"]*"|`[^`]*`)\s*-?\}\}/g;
+/** Matches an action that contains a mark: the token for an unresolved variable (see variables.ts). */
+const actionWithMark = /\{\{(?:(?!\}\}).)*\uE000/;
+/** Matches the name in `env "NAME"`. */
+const envCallName = /(?<=\benv\s{1,9}")\w+(?=")/g;
 
 /** Checks whether a text has a template action. 1Password's `{{ op://… }}` is a secret reference instead. */
 export const hasAction = (text: string): boolean => /\{\{(?! *op:\/\/)/.test(text);
@@ -20,28 +24,31 @@ export const hasAction = (text: string): boolean => /\{\{(?! *op:\/\/)/.test(tex
  */
 export function renderActions(source: string, { file, line = 1 }: Origin, node: TalhelperNode, talconfig: Talconfig) {
   const { variables } = talconfig;
-  const inFile = (inText = 1) => ({ file, line: line + inText - 1 });
-  const place = { origin: inFile(source.slice(0, source.indexOf("{{")).split("\n").length) };
+  const originOfLine = (lineInSource = 1) => ({ file, line: line + lineInSource - 1 });
+  const firstActionLine = source.slice(0, source.indexOf("{{")).split("\n").length;
+  const place = { origin: originOfLine(firstActionLine) };
   const unsupported = (reason: string, origin = place.origin) =>
     refusal({ origin }, `Cannot render this template (${reason})`, "Write its result instead.");
 
   // A template that does more than print needs the actual values instead of marks.
-  const computes = source.replace(simpleAction, "").includes("{{");
-  const known = (text: string) => (computes ? variables.withPlainValues(withNodeValues(text, node, talconfig)) : text);
-  const toValue = (text: string) => (hasMark(known(text)) ? new Placeholder(known(text)) : known(text));
-  const text = known(source);
-  if (computes && /\{\{(?:(?!\}\}).)*\uE000/.test(text)) throw unsupported("it uses a secret in an expression");
-  if (computes) talconfig.computed.push(place);
+  const needsValues = source.replace(simpleAction, "").includes("{{");
+  const resolveIfNeeded = (text: string) =>
+    needsValues ? variables.withPlainValues(withNodeValues(text, node, talconfig)) : text;
+  const toValue = (text: string) =>
+    hasMark(resolveIfNeeded(text)) ? new Placeholder(resolveIfNeeded(text)) : resolveIfNeeded(text);
+  const text = resolveIfNeeded(source);
+  if (needsValues && actionWithMark.test(text)) throw unsupported("it uses a secret in an expression");
+  if (needsValues) talconfig.computed.push(place);
 
-  const names = text.match(/(?<=\benv\s{1,9}")\w+(?=")/g) ?? [];
+  const names = text.match(envCallName) ?? [];
   const environment = new Map(names.map((name) => [name, toValue(variables.markOne(name, place.origin))]));
   try {
     const rendered = renderGoTemplate(text, { file, data: templateData(node, talconfig, toValue), environment });
-    return { text: rendered.text, origins: rendered.origins.map((origin) => origin && inFile(origin.line)) };
+    return { text: rendered.text, origins: rendered.origins.map((origin) => origin && originOfLine(origin.line)) };
   } catch (error) {
     if (!(error instanceof UserError)) throw error;
     const { message } = error.cause instanceof Error ? error.cause : error;
-    throw unsupported(message, inFile(error.location?.line));
+    throw unsupported(message, originOfLine(error.location?.line));
   }
 }
 

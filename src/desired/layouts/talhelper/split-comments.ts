@@ -6,6 +6,7 @@ export function splitComments(source: string) {
   let line = 1;
   let previous = "";
   for (const text of new Lexer().lex(source)) {
+    // The lexer adds control tokens that aren't in the source. `CST.SCALAR` announces that the next token is a value.
     const isComment = text.startsWith("#") && previous !== CST.SCALAR;
     previous = text;
     if ([CST.SCALAR, CST.DOCUMENT, CST.FLOW_END].includes(text)) continue;

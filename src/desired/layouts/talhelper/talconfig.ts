@@ -29,7 +29,7 @@ export interface TalhelperPaths {
   readonly secretFile: string | undefined;
 }
 
-interface Reading
+interface ReadContext
   extends Pick<
     RenderContext,
     "files" | "signal" | "factory" | "allowsPlaceholders" | "runningVersion" | "assumedVersion"
@@ -40,8 +40,12 @@ interface Reading
   readonly defaultVersion?: string;
 }
 
-/** A parsed talconfig, with the state that is collected while configs are built. variables.ts explains marks. */
-export interface Talconfig extends Reading {
+/**
+ * A parsed talconfig, with the state that is collected while configs are built.
+ *
+ * A mark is a token with a variable's name, which is filled in after merging (see variables.ts).
+ */
+export interface Talconfig extends ReadContext {
   readonly file: string;
   readonly folder: string;
   /** The talconfig with values for plain variables and marks for secret variables. Patches are left as written. */
@@ -62,9 +66,9 @@ export interface Talconfig extends Reading {
 /** Reads a talconfig and its env files, substitutes the variables, and finds the secrets bundle. */
 export async function readTalconfig(
   { file, envFiles, secretFile }: TalhelperPaths,
-  reading: Reading,
+  context: ReadContext,
 ): Promise<Talconfig> {
-  const { files, shell, remarks } = reading;
+  const { files, shell, remarks } = context;
   const folder = posix.dirname(file);
   const variables = new Variables(folder, shell, remarks);
   const encrypted = new Map<string, SopsFile>();
@@ -90,7 +94,7 @@ export async function readTalconfig(
   const root = dropIgnored(substitute(written, variables, file), remarks);
   const found = secretFile ?? (await findBeside(file, "talsecret", files)).at(-1);
   const bundleFile = found ?? posix.join(folder, "talsecret.sops.yaml");
-  return { ...reading, file, folder, root, written, bundleFile, variables, encrypted, plain, computed: [] };
+  return { ...context, file, folder, root, written, bundleFile, variables, encrypted, plain, computed: [] };
 }
 
 /** Registers each encrypted value in the talconfig as a secret variable, and replaces the value with its mark. */
@@ -123,6 +127,7 @@ export async function readTalhelperFile(file: string, files: RepositoryFiles): P
   return (await readRequired(file, files)).replaceAll("\r\n", "\n");
 }
 
+/** Substitutes the variables in keys and values. Skips `patches`, which `readPatch` substitutes as YAML text. */
 function substitute(node: ConfigNode, variables: Variables, file: string): ConfigNode {
   const expand = (text: string) => variables.withPlainValues(variables.markText(text, node.origin ?? { file }));
   if (node.kind === "list") return mapChildren(node, (item) => substitute(item, variables, file));
@@ -134,15 +139,16 @@ function substitute(node: ConfigNode, variables: Variables, file: string): Confi
   }
 
   const text = expand(node.text);
-  if (text === node.text) return respell(node);
+  if (text === node.text) return normalizeScalar(node);
   // Without quotes, a variable can be a number or a list.
   const parsed = node.quoted ? undefined : parseYaml(text, { file, origins: [node.origin] })[0];
-  return respell(parsed ?? withText(node, text));
+  return normalizeScalar(parsed ?? withText(node, text));
 }
 
 /** Normalizes a scalar as talhelper does by decoding and re-encoding the file. For example, `1.10` becomes `1.1`. */
-function respell(node: ConfigNode): ConfigNode {
-  if (node.kind !== "scalar" || /^0o[0-7]{3}$/.test(node.text)) return node;
+function normalizeScalar(node: ConfigNode): ConfigNode {
+  const fileMode = /^0o[0-7]{3}$/;
+  if (node.kind !== "scalar" || fileMode.test(node.text)) return node;
   const value = goScalar(node);
   return value === null || typeof value === "string" ? node : { ...node, value, text: print(value) };
 }

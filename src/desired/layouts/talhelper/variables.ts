@@ -25,6 +25,7 @@ export interface TalhelperEnvironment {
 }
 
 export interface Variable {
+  /** A `shell` variable is in no env file, so talhelper would take it from the environment. */
   readonly kind: "plain" | "secret" | "shell";
   /** The value of a `plain` variable. For the other kinds, a secret reference or placeholder. */
   readonly text: string;
@@ -44,7 +45,11 @@ export function replaceMarks(text: string, replace: (name: string) => string | u
   return text.replace(/\uE000([^\uE000\uE001]*)\uE001/g, (whole, name) => replace(name) ?? whole);
 }
 
-const maxInserted = 8_000_000;
+const maxInsertedCharacters = 8_000_000;
+/** Matches `$$`, `$NAME` or `${…}`, even without the closing brace. Captures the name or the text in braces. */
+const variableUse = /\$\$|\$(?!_\b)([\p{L}\d_]+)|\$\{([^}\n]*)\}?/gu;
+/** Splits `NAME:-default` into name and default. The operator can also be `-`, `=` or `:=`, or be absent. */
+const nameWithDefault = /^([A-Za-z_]\w*)(?::?[-=]([^${]*))?$/;
 
 /** Collects talhelper's variables, and converts between `${NAME}`, marks and values. */
 export class Variables {
@@ -68,7 +73,7 @@ export class Variables {
     const read = (node: ConfigNode, path: readonly string[]): void => {
       const name = path.at(-1) ?? "";
       if (node.kind === "map") for (const [key, child] of node.entries) read(child, [...path, key]);
-      else if (node.kind === "list" || !/^[\w./]+$/.test(path.join("/"))) throw notVariable(node);
+      else if (node.kind === "list" || !/^[\w./]+$/.test(path.join("/"))) throw invalidLineError(node);
       else if (/^ENC\[|[$\\]/.test(node.text)) this.addEncrypted(name, file, path.join("/"), node);
       else this.known.set(name, { kind: "plain", text: node.text, origin: node.origin });
     };
@@ -87,7 +92,7 @@ export class Variables {
   readPlain(file: string, source: string): void {
     for (const { name, text, isReference, line } of parseEnvFile(source)) {
       const origin = { file, line };
-      if (name === undefined) throw notVariable({ origin });
+      if (name === undefined) throw invalidLineError({ origin });
       this.known.set(name, { kind: isReference ? "secret" : "plain", text, origin });
     }
   }
@@ -102,7 +107,7 @@ export class Variables {
   /** Turns `$NAME` and `${NAME}` into marks, and `$$` into a dollar sign. */
   markText(text: string, { file, line = 1 }: Origin): string {
     let previous = { offset: 0, line };
-    return text.replace(/\$\$|\$(?!_\b)([\p{L}\d_]+)|\$\{([^}\n]*)\}?/gu, (whole, bare, braced, offset) => {
+    return text.replace(variableUse, (whole, bare, braced, offset) => {
       previous = { offset, line: previous.line + text.slice(previous.offset, offset).split("\n").length - 1 };
       return whole === "$$" ? "$" : this.markOne(bare ?? braced, { file, line: previous.line });
     });
@@ -110,7 +115,7 @@ export class Variables {
 
   /** Returns the mark for `NAME` or `NAME:-default`, or the default if it applies. Errors go to `remarks`. */
   markOne(expression: string, origin: Origin): string {
-    const [, name, fallback] = /^([A-Za-z_]\w*)(?::?[-=]([^${]*))?$/.exec(expression) ?? [];
+    const [, name, fallback] = nameWithDefault.exec(expression) ?? [];
     const variable = this.known.get(name ?? "");
     if (name === undefined || (variable?.text === "" && !fallback)) {
       const message = name ? `The variable ${name} is empty` : "Cannot read this use of $";
@@ -118,6 +123,7 @@ export class Variables {
       return "";
     }
 
+    // A variable that `addUnset` registered for an earlier use is still unset.
     const isSet = variable !== undefined && (variable.kind !== "shell" || this.shell.variables.has(name));
     if (fallback !== undefined && (!isSet || variable.text === "")) {
       const hint = "If your shell sets it for talhelper, add it to talenv.yaml.";
@@ -167,12 +173,12 @@ export class Variables {
       const variable = this.known.get(name);
       const value = variable && replace(variable, name);
       this.inserted += value?.length ?? 0;
-      if (this.inserted <= maxInserted) return value;
+      if (this.inserted <= maxInsertedCharacters) return value;
       throw refusal(variable ?? {}, "The variables insert too much text", "Use a large value less often.");
     });
   }
 }
 
-function notVariable(place: RemarkLocation) {
+function invalidLineError(place: RemarkLocation) {
   return refusal(place, "Cannot read this line as a variable", "Write NAME: value on one line, without backslashes.");
 }

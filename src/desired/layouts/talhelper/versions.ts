@@ -8,9 +8,9 @@ import { type Talconfig, talconfigPlainAt } from "./talconfig.ts";
 import { hasMark } from "./variables.ts";
 
 /** The newest Talos version whose config format the last talhelper release generates. */
-const newestForm = "v1.13.0";
+const newestContract = "v1.13.0";
 /** The oldest Talos version that our config generator supports. */
-const oldestForm = "v1.4.0";
+const oldestContract = "v1.4.0";
 
 /** Reads `talosVersion`, with a leading `v`. In an offline diff, it may be unknown. */
 export function talosVersion(talconfig: Talconfig): ScalarNode {
@@ -44,18 +44,18 @@ function readVersion(key: string, talconfig: Talconfig, fallback?: string): Scal
  * kinds. See Talos v1.13.9, pkg/machinery/config/internal/registry/registry.go.
  */
 export function versionContract(talconfig: Talconfig): ScalarNode {
-  const { runningVersion, assumedVersion = newestForm } = talconfig;
+  const { runningVersion, assumedVersion = newestContract } = talconfig;
   const desired = talosVersion(talconfig);
-  if (isUnknown(desired)) return withGuess(desired, formOf(assumedVersion, talconfig));
+  if (isUnknown(desired)) return withGuess(desired, clampContract(assumedVersion, talconfig));
 
   const isBehind = runningVersion !== undefined && !atLeast(runningVersion, desired.text);
-  return withText(desired, formOf(isBehind ? runningVersion : desired.text, talconfig));
+  return withText(desired, clampContract(isBehind ? runningVersion : desired.text, talconfig));
 }
 
-/** Caps a version at `newestForm`. In an offline diff, also raises an unsupported old version to `oldestForm`. */
-function formOf(version: string, { allowsPlaceholders }: Talconfig): string {
-  if (hasFeature(version, "kubernetes-documents")) return newestForm;
+/** Caps a version at `newestContract`. In an offline diff, also raises an unsupported version to `oldestContract`. */
+function clampContract(version: string, { allowsPlaceholders }: Talconfig): string {
+  if (hasFeature(version, "kubernetes-documents")) return newestContract;
 
   const isTooOld = version.startsWith("v1.") && !hasFeature(version, "generates-known-form");
-  return isTooOld && allowsPlaceholders ? oldestForm : version;
+  return isTooOld && allowsPlaceholders ? oldestContract : version;
 }

@@ -8,8 +8,13 @@
 import { type ConfigNode, mapScalars, type ScalarNode, withText } from "../../../talos/tree/config-node.ts";
 import { type ParseOptions, parseYaml } from "../../../talos/tree/parse-yaml.ts";
 
-/** Matches a `secretref+…+` placeholder, and the `quoteMark` that may follow it (see templates/go/format.ts). */
-const parsed = /secret(ref\+\w+:\/\/[^+\s]*\+)((?:\||\\u007c)quote(?:&|\\u0026))?/g;
+/**
+ * Matches a placeholder such as `secretref+env://TOKEN+`, which becomes the reference `ref+env://TOKEN+`.
+ *
+ * If the template quoted the secret, a quote mark follows (see templates/go/format.ts). The mark is written with
+ * Unicode escapes, which YAML decodes to `|quote&` only if it reads the quotes as those of a double-quoted string.
+ */
+const placeholderPattern = /secret(ref\+\w+:\/\/[^+\s]*\+)((?:\||\\u007c)quote(?:&|\\u0026))?/g;
 
 /** Parses a template's output, and turns its placeholders into references. */
 export function parsePrinted(text: string, options: ParseOptions): readonly ConfigNode[] {
@@ -17,11 +22,11 @@ export function parsePrinted(text: string, options: ParseOptions): readonly Conf
 }
 
 function toReferences(node: ScalarNode): ScalarNode {
-  const text = node.text.replace(parsed, (_all, reference, mark, offset) => {
+  const text = node.text.replace(placeholderPattern, (_all, reference, quoteMark, offset) => {
     // After the literal word "secret", keep the long form. Otherwise, the word would be read as part of `secretref+`.
     const prefix = node.text.endsWith("secret", offset) ? "secret" : "";
     // If YAML didn't decode the mark's escape, the quotes are still in the value, so the secret needs escaping.
-    return prefix + reference + (mark?.startsWith("\\") ? "|quote" : "");
+    return prefix + reference + (quoteMark?.startsWith("\\") ? "|quote" : "");
   });
   return text === node.text ? node : withText(node, text);
 }

@@ -21,21 +21,25 @@ export function findTopfFiles(texts: Texts): readonly string[] {
   return [...texts].filter(isTopf).map(([file]) => file);
 }
 
+/** Captures the name in `env "NAME"` or `ref+envsubst://${NAME}`. */
+const environmentVariable = /(?:\benv "|ref\+envsubst:\/\/\$\{?)(\w+)/g;
+
 /** Proposes a cluster for a topf file, with the secret stores that its files refer to. */
 export function proposeTopfFile(file: string, texts: Texts): Proposal {
-  const read = (key: string) => new RegExp(`^${key}: *["']?([^\\s"']+)`, "m").exec(texts.get(file) ?? "")?.[1] ?? "";
-  const near = (...parts: string[]) => posix.join(posix.dirname(file), ...parts);
+  const readSetting = (key: string) =>
+    new RegExp(`^${key}: *["']?([^\\s"']+)`, "m").exec(texts.get(file) ?? "")?.[1] ?? "";
+  const resolvePath = (...parts: string[]) => posix.join(posix.dirname(file), ...parts);
 
   const folders = ["all/", "control-plane/", "worker/", "class/", "node/"].map((name) =>
-    near(read("patchesDir"), name),
+    resolvePath(readSetting("patchesDir"), name),
   );
-  const sources = [file, near(read("secretsPath") || "secrets.yaml"), ...folders];
+  const sources = [file, resolvePath(readSetting("secretsPath") || "secrets.yaml"), ...folders];
   const text = [...texts]
     .flatMap(([path, content]) => (sources.some((source) => path.startsWith(source)) ? content : []))
     .join("\n");
 
   return {
-    name: namePattern.exec(read("clusterName"))?.[0] ?? clusterFolder(file) ?? "main",
+    name: namePattern.exec(readSetting("clusterName"))?.[0] ?? clusterFolder(file) ?? "main",
     folder: folderBefore(file),
     remarks: [
       `Nodes, versions and patches come from ${file}.`,
@@ -44,6 +48,6 @@ export function proposeTopfFile(file: string, texts: Texts): Proposal {
     config: { topf: file },
     nodes: [],
     // A variable may be a secret, so treat it as a secret until the user moves it to config.variables.
-    secrets: proposeSecrets(text.replace(/(?:\benv "|ref\+envsubst:\/\/\$\{?)(\w+)/g, " env://$1 ")),
+    secrets: proposeSecrets(text.replace(environmentVariable, " env://$1 ")),
   };
 }

@@ -55,6 +55,7 @@ async function findPatchFiles(topf: TopfFile, node: ConfigNode): Promise<readonl
 }
 
 function filesBelow(folder: string, paths: readonly string[]): readonly string[] {
+  // `files.list` marks symbolic links and submodules with a final slash.
   const link = paths.find((path) => path.endsWith("/") && (path.startsWith(folder) || folder.startsWith(path)));
   if (link !== undefined) {
     const hint = "Replace it with regular files. To share patches between nodes, use classes.";
@@ -75,7 +76,7 @@ async function readTemplate(file: string, topf: TopfFile, render: RenderPatch): 
 
 /** Turns one document into a strategic patch of its own. */
 function toPatch(document: ConfigNode, file: string): ConfigPatch {
-  const root = rewrite(document, "");
+  const root = normalize(document, "");
   if (root.kind === "map") return { kind: "strategic", file, documents: readPatchDocument(root, file) };
   throw topfError(root, "a patch must be a map", "Write it as a strategic merge patch. topf has no JSON patches.");
 }
@@ -86,18 +87,18 @@ function toPatch(document: ConfigNode, file: string): ConfigPatch {
  * `1.10` becomes `1.1`, and the keys next to `$patch` are sorted, so a deletion selects by the alphabetically first
  * key.
  */
-function rewrite(node: ConfigNode, key: string | number): ConfigNode {
+function normalize(node: ConfigNode, key: string | number): ConfigNode {
   if (node.kind === "scalar") {
     const isFileMode = key === "permissions" && /^0o[0-7]{3}$/.test(node.text);
-    return isFileMode ? node : rewriteScalar(node);
+    return isFileMode ? node : normalizeScalar(node);
   }
-  if (node.kind === "list" || !node.entries.has("$patch")) return mapChildren(node, rewrite);
+  if (node.kind === "list" || !node.entries.has("$patch")) return mapChildren(node, normalize);
 
   const sorted = [...node.entries].sort(([a], [b]) => compareBytes(a, b));
-  return mapChildren({ ...node, entries: new Map(sorted) }, rewrite);
+  return mapChildren({ ...node, entries: new Map(sorted) }, normalize);
 }
 
-function rewriteScalar(node: ScalarNode): ScalarNode {
+function normalizeScalar(node: ScalarNode): ScalarNode {
   const value = topfScalar(node);
   if (value === null || typeof value === "string") return node;
   return { ...node, value: typeof value === "bigint" ? Number(value) : value, text: print(value) };

@@ -38,10 +38,12 @@ export async function readTopfLayers(cluster: Cluster, node: Node, context: Rend
   const topf = await readTopfFile(file, context.files);
   const entry = findEntry(topf, nodeSources(cluster, node.name).fileName);
   const version = desiredVersion(topf, entry, cluster, context);
-  const isKnown = !hasPlaceholder(version.text);
-  const talosVersion = context.runningVersion ?? (isKnown ? version.text : (context.assumedVersion ?? assumedTalos));
+  const isVersionKnown = !hasPlaceholder(version.text);
+  const versionFromGit = isVersionKnown ? version.text : (context.assumedVersion ?? assumedTalos);
+  const talosVersion = context.runningVersion ?? versionFromGit;
   const environment = await readEnvironment(cluster, node, context);
 
+  // All of the node's templates count toward one work limit.
   const spent = { work: 0 };
   const renderer = (schematicId: string): RenderPatch => {
     const data = templateData(topf, entry, { schematicId, talosVersion });
@@ -49,20 +51,23 @@ export async function readTopfLayers(cluster: Cluster, node: Node, context: Rend
       renderGoTemplate(await readRequired(path, topf.files), { file: path, data, environment, spent });
   };
 
-  const written = inherited(topf, entry, "schematicId");
+  // `schematicId` is an ID or `@FILE`. It is resolved before the patches, whose templates can read the ID.
+  const schematicSetting = inherited(topf, entry, "schematicId");
   let schematic: DesiredSchematic | undefined;
-  if (written?.text.startsWith("@")) {
-    const schematicFile = pathOf(topf, withText(written, written.text.slice(1)));
-    schematic = await readSchematic(schematicFile, renderer(written.text), context);
+  if (schematicSetting?.text.startsWith("@")) {
+    const schematicFile = pathOf(topf, withText(schematicSetting, schematicSetting.text.slice(1)));
+    schematic = await readSchematic(schematicFile, renderer(schematicSetting.text), context);
   }
-  const schematicId = schematic?.id ?? written?.text ?? emptySchematic;
+  const schematicId = schematic?.id ?? schematicSetting?.text ?? emptySchematic;
 
+  // The version contract is the Talos version whose config format is generated.
   const { newestForm = talosVersion } = context;
-  const form = atLeast(talosVersion, newestForm) ? newestForm : talosVersion;
+  const contractVersion = atLeast(talosVersion, newestForm) ? newestForm : talosVersion;
   const base = generateConfig({
     role: requiredAt(entry, "role").text === "worker" ? "worker" : "controlplane",
     bundle: await readBundle(topf, cluster, context),
-    talosVersion: plainAt(topf.root, "versionContract") ?? (isKnown ? withText : withGuess)(version, form),
+    talosVersion:
+      plainAt(topf.root, "versionContract") ?? (isVersionKnown ? withText : withGuess)(version, contractVersion),
     contractSetting: "versionContract",
     kubernetesVersion: requiredAt(topf.root, "kubernetesVersion"),
     clusterName: requiredAt(topf.root, "clusterName", scalarAt),
@@ -75,9 +80,9 @@ export async function readTopfLayers(cluster: Cluster, node: Node, context: Rend
   const notes = [
     ...checkKeys(topf, entry),
     ...checkAddress(entry, node),
-    ...(isKnown ? [] : [assumedVersion(file, form)]),
+    ...(isVersionKnown ? [] : [assumedVersionNote(file, contractVersion)]),
   ];
-  return { base, patches, schematic, talosVersion: isKnown ? talosVersion : undefined, notes };
+  return { base, patches, schematic, talosVersion: isVersionKnown ? talosVersion : undefined, notes };
 }
 
 function findEntry({ nodes, root }: TopfFile, host: string): ConfigNode {
@@ -104,8 +109,8 @@ function desiredVersion(topf: TopfFile, entry: ConfigNode, cluster: Cluster, con
 /** The Talos version that an offline diff generates configs for if no version is specified. */
 const assumedTalos = "v1.13.0";
 
-function assumedVersion(file: string, form: string): Note {
-  const message = `${file} has no talosVersion, so this diff uses the defaults of Talos ${form}`;
+function assumedVersionNote(file: string, contractVersion: string): Note {
+  const message = `${file} has no talosVersion, so this diff uses the defaults of Talos ${contractVersion}`;
   return { code: "layout_gap", severity: "info", message };
 }
 

@@ -39,8 +39,8 @@ export function templateData(
 const nodeLists = new WeakMap<ConfigNode, GoValue>();
 
 function listNodes(nodes: TopfFile["nodes"]): GoValue {
-  const order = (entry: ConfigNode) => `${scalarAt(entry, "role")?.text} ${scalarAt(entry, "host")?.text}`;
-  return nodes.toSorted((a, b) => compareBytes(order(a), order(b))).map((entry) => new Struct(nodeFields(entry)));
+  const sortKey = (entry: ConfigNode) => `${scalarAt(entry, "role")?.text} ${scalarAt(entry, "host")?.text}`;
+  return nodes.toSorted((a, b) => compareBytes(sortKey(a), sortKey(b))).map((entry) => new Struct(nodeFields(entry)));
 }
 
 function sharedFields(map: ConfigNode): Record<string, GoValue> {
@@ -91,8 +91,8 @@ export function topfScalar(node: ScalarNode) {
 /** Converts a secret to a placeholder. The long form `secretref+…+` keeps adjacent text out of the reference. */
 function toPlaceholder(node: ScalarNode): Placeholder {
   const { text, quoted } = node;
-  const isOpen = findReferences(node, ["ref+sops"]).at(-1)?.end === text.length && !text.endsWith("+");
+  const lacksTerminator = findReferences(node, ["ref+sops"]).at(-1)?.end === text.length && !text.endsWith("+");
   const isNumber = !quoted && /^ref\+sops:[^?]*\?version=/.test(text);
-  const long = text.replace(/(?<!secret)ref\+(?=\w+:\/\/)/g, "secretref+") + (isOpen ? "+" : "");
-  return new Placeholder(long, isNumber ? "number" : "string");
+  const longForm = text.replace(/(?<!secret)ref\+(?=\w+:\/\/)/g, "secretref+") + (lacksTerminator ? "+" : "");
+  return new Placeholder(longForm, isNumber ? "number" : "string");
 }

@@ -74,12 +74,12 @@ const clusterKeys = [
  * topf ignores a misspelled key, and a newer topf may give it a meaning. Keys such as `x-disks` only hold anchors.
  */
 export function checkKeys({ root }: TopfFile, node: ConfigNode): readonly Note[] {
-  const check = (map: ConfigNode, known: readonly string[]) =>
+  const check = (map: ConfigNode, validKeys: readonly string[]) =>
     [...childrenOf(map)].flatMap(([step, { origin }]): Note[] => {
       const key = String(step);
-      if (known.includes(key) || /^(x-|[._])/.test(key)) return [];
+      if (validKeys.includes(key) || /^(x-|[._])/.test(key)) return [];
 
-      const nearest = nearestName(key, known);
+      const nearest = nearestName(key, validKeys);
       const hint = nearest && `Did you mean ${nearest}?`;
       return [
         {

@@ -1,4 +1,7 @@
-/** Reads the structure of a Terraform file, and none of its expressions: https://github.com/hashicorp/hcl/blob/main/hclsyntax/spec.md */
+/**
+ * Reads the structure of a Terraform file, and none of its expressions.
+ * See https://github.com/hashicorp/hcl/blob/main/hclsyntax/spec.md
+ */
 
 import { isTooLong, type NamedValue } from "./named-value.ts";
 import { type HclToken, tokenizeHcl } from "./tokenize-hcl.ts";
@@ -12,19 +15,20 @@ const maxDepth = 32;
  * A variable's default is listed under the variable's name, as are the defaults of `optional` attributes in its type.
  */
 export function listHclValues(text: string): readonly NamedValue[] {
-  const values = listBody(group(tokenizeHcl(text)), []);
+  const values = listBody(nestBrackets(tokenizeHcl(text)), []);
   const { variables = [], others = [] } = Object.groupBy(values, ({ path }) =>
     path[0] === "variable" ? "variables" : "others",
   );
 
-  const below = (attribute: string) =>
+  // For the attribute `default`, `variable.cluster.default.talos` becomes `cluster.talos`.
+  const valuesUnder = (attribute: string) =>
     variables.flatMap((value) => {
-      const [, name = "", own, ...rest] = value.path;
-      return own === attribute ? { ...value, path: [name, ...rest] } : [];
+      const [, name = "", ownAttribute, ...rest] = value.path;
+      return ownAttribute === attribute ? { ...value, path: [name, ...rest] } : [];
     });
-  const defaults = below("default");
+  const defaults = valuesUnder("default");
   const defaultKeys = new Set(defaults.map(({ path }) => path.join()));
-  const optionals = below("type").filter(({ path, text }) => text !== undefined && !defaultKeys.has(path.join()));
+  const optionals = valuesUnder("type").filter(({ path, text }) => text !== undefined && !defaultKeys.has(path.join()));
 
   // List a variable without a default too, so that its name doesn't match an unrelated attribute instead.
   const unset = variables.filter(({ path }) => path.length === 2 && !defaultKeys.has(path[1] ?? ""));
@@ -36,18 +40,18 @@ interface Term extends HclToken {
   readonly inner?: readonly Term[];
 }
 
-function group(tokens: readonly HclToken[]): readonly Term[] {
+function nestBrackets(tokens: readonly HclToken[]): readonly Term[] {
   const root: Term[] = [];
-  const open = [root];
+  const stack = [root];
   for (const token of tokens) {
     if (token.kind === "close") {
-      if (open.length > 1) open.pop();
+      if (stack.length > 1) stack.pop();
       continue;
     }
 
     const inner = token.kind === "open" ? [] : undefined;
-    if (open.length <= maxDepth) open.at(-1)?.push({ ...token, inner });
-    if (inner) open.push(inner);
+    if (stack.length <= maxDepth) stack.at(-1)?.push({ ...token, inner });
+    if (inner) stack.push(inner);
   }
   return root;
 }
@@ -61,6 +65,7 @@ function listBody(terms: readonly Term[], parent: readonly string[]): readonly N
       return [{ path, text: literalOf(expression), line: name.line }, ...listNested(expression, path)];
     }
 
+    // Anything else is a block: its type, up to two labels, and its body, as in `resource "a" "b" { … }`.
     const labels = item.slice(0, -1).map(({ text }) => text);
     const path = [...parent, ...labels.slice(0, 3)];
     const declared = path[0] === "variable" ? [{ path, text: undefined, line: name?.line ?? 1 }] : [];

@@ -64,7 +64,7 @@ function childrenOf(node: unknown): readonly (readonly [name: string, child: unk
   return node.items.flatMap(({ key, value }) => (isScalar(key) ? [[String(key.value), value] as const] : []));
 }
 
-/** Lists the values in a TOML file. The parser gives no positions, so lines are found by searching for name and value. */
+/** Lists the values in a TOML file. The parser gives no positions, so lines are searched for by name and value. */
 function listTomlValues(file: string, text: string): readonly NamedValue[] {
   const lines = text.split("\n");
   const list = (data: unknown, parent: readonly string[]): readonly NamedValue[] => {
@@ -75,10 +75,10 @@ function listTomlValues(file: string, text: string): readonly NamedValue[] {
         path: [...parent, name],
         text: written,
         get line() {
-          return (
-            lines.findIndex((line) => !/^\s*#/.test(line) && line.includes(name) && line.includes(written ?? "")) + 1 ||
-            1
+          const index = lines.findIndex(
+            (line) => !/^\s*#/.test(line) && line.includes(name) && line.includes(written ?? ""),
           );
+          return index === -1 ? 1 : index + 1;
         },
       };
       return [value, ...list(child, value.path)];
@@ -94,6 +94,7 @@ function listTomlValues(file: string, text: string): readonly NamedValue[] {
 
 /** Matches an assignment in dotenv, shell, just, Make or an Ansible inventory, or a constant in source code. */
 const assignment = /^[ \t]*(?:(?:export|readonly|const|let|var) +){0,2}([A-Za-z_][\w.-]*)[ \t]*[:?]?=[ \t]*(.*)$/s;
+/** Matches one word, with optional quotes, terminator and comment: `"v1.13.9"; // pinned`. Group 2 is the word. */
 const literal = /^(["']?)([\w.+-]+)\1[,;]?(?:\s+(?:#|\/\/).*)?$/;
 
 function listAssignments(text: string): readonly NamedValue[] {

@@ -9,10 +9,10 @@ import type { DesiredVersion, DesiredVersions } from "../../config/desired-node.
 import { listValues } from "./list-values.ts";
 import { findByKey, keyOf, type NamedValue } from "./named-value.ts";
 
-type Reading = { readonly files: RepositoryFiles; readonly signal: AbortSignal };
+type ReadContext = { readonly files: RepositoryFiles; readonly signal: AbortSignal };
 
 /** Caches the versions by revision and settings, because every node in a cluster needs them. */
-const known = new WeakMap<RepositoryFiles, WeakMap<VersionSources, Promise<DesiredVersions>>>();
+const cache = new WeakMap<RepositoryFiles, WeakMap<VersionSources, Promise<DesiredVersions>>>();
 
 /**
  * Reads the versions from the files and keys that the settings name.
@@ -20,10 +20,10 @@ const known = new WeakMap<RepositoryFiles, WeakMap<VersionSources, Promise<Desir
  * @throws UserError `version_invalid` if a file or key is missing, a key is ambiguous, or its value isn't a version.
  *   It never quotes a value, because the key may name a secret.
  */
-export function readVersions(sources: VersionSources, reading: Reading): Promise<DesiredVersions> {
+export function readVersions(sources: VersionSources, reading: ReadContext): Promise<DesiredVersions> {
   const { talos, kubernetes } = sources;
   return once(
-    once(known, reading.files, () => new WeakMap()),
+    once(cache, reading.files, () => new WeakMap()),
     sources,
     async () => ({
       talos: talos && (await readVersion("Talos", talos, reading)),
@@ -42,7 +42,7 @@ export function asRelease(text: string | undefined): string | undefined {
 async function readVersion(
   product: Product,
   source: VersionSource,
-  { files, signal }: Reading,
+  { files, signal }: ReadContext,
 ): Promise<DesiredVersion> {
   const { file, key } = source;
   const setting = `versions.${product.toLowerCase()}`;
@@ -88,8 +88,9 @@ function showKey(value: NamedValue): string {
 }
 
 function listKeys(values: readonly NamedValue[]): string {
-  const shown = 4;
+  const maxListed = 4;
+  // Skip the values that `shortList` only counts, because reading `line` searches a whole TOML file.
   const describe = (value: NamedValue, index: number) =>
-    index <= shown ? `${showKey(value)} (line ${value.line})` : "";
-  return shortList(values.map(describe), shown);
+    index <= maxListed ? `${showKey(value)} (line ${value.line})` : "";
+  return shortList(values.map(describe), maxListed);
 }

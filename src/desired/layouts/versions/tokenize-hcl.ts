@@ -5,9 +5,17 @@ export interface HclToken {
   readonly line: number;
 }
 
-/** Matches the next token. The named group that matches gives the token's kind. */
-const next =
-  /(?<skipped>[ \t\r]+|(?:#|\/\/)[^\n]*|\/\*.*?(?:\*\/|$))|(?<open>[{[(])|(?<close>[}\])])|(?<separator>[\n,])|(?<assign>=(?![=>])|:)|<<-?(?<heredoc>[\w-]{1,256})\r?\n|[=!<>]=|[\w.-]+|./sy;
+/** The forms of a token. The first match wins, and its named group gives the token's kind. */
+const tokenForms = [
+  /(?<skipped>[ \t\r]+|(?:#|\/\/)[^\n]*|\/\*.*?(?:\*\/|$))/, // spaces and comments
+  /(?<open>[{[(])/,
+  /(?<close>[}\])])/,
+  /(?<separator>[\n,])/,
+  /(?<assign>=(?![=>])|:)/, // but not `==` or `=>`
+  /<<-?(?<heredoc>[\w-]{1,256})\r?\n/, // `<<EOF`
+  /[=!<>]=|[\w.-]+|./, // a comparison, a word, or any other character
+];
+const tokenPattern = new RegExp(tokenForms.map(({ source }) => source).join("|"), "sy");
 const kinds = ["open", "close", "assign", "separator"] as const;
 
 /** Splits HCL into tokens, without its comments. A heredoc is one token. Text that isn't HCL gives no error. */
@@ -15,8 +23,8 @@ export function tokenizeHcl(text: string): readonly HclToken[] {
   const tokens: HclToken[] = [];
   let line = 1;
   for (let start = 0, end = 0; start < text.length; start = end) {
-    next.lastIndex = start;
-    const { 0: found = "", groups = {} } = next.exec(text) ?? {};
+    tokenPattern.lastIndex = start;
+    const { 0: found = "", groups = {} } = tokenPattern.exec(text) ?? {};
     end = start + found.length;
 
     if (found === '"') {
@@ -33,20 +41,20 @@ export function tokenizeHcl(text: string): readonly HclToken[] {
 
 /** Finds the position after a string's closing quote. An interpolation, `${…}`, can hold further strings. */
 function endOfString(text: string, start: number): number {
-  const open = ['"'];
+  const openDelimiters = ['"'];
   let position = start;
-  while (open.length > 0 && position < text.length) {
+  while (openDelimiters.length > 0 && position < text.length) {
     const character = text[position++];
     const pair = `${character}${text[position]}`;
-    if (open.at(-1) === "{") {
-      if (character === '"' || character === "{") open.push(character);
-      if (character === "}") open.pop();
+    if (openDelimiters.at(-1) === "{") {
+      if (character === '"' || character === "{") openDelimiters.push(character);
+      if (character === "}") openDelimiters.pop();
     } else if (character === '"') {
-      open.pop();
+      openDelimiters.pop();
     } else if (character === "\\" || pair === "$$" || pair === "%%") {
       position++;
     } else if (pair === "${" || pair === "%{") {
-      open.push("{");
+      openDelimiters.push("{");
       position++;
     }
   }
@@ -54,7 +62,7 @@ function endOfString(text: string, start: number): number {
 }
 
 function endOfHeredoc(text: string, start: number, marker: string): number {
-  const last = new RegExp(`^[ \\t]*${marker}\\r?$`, "gm");
-  last.lastIndex = start;
-  return last.test(text) ? last.lastIndex : text.length;
+  const closingLine = new RegExp(`^[ \\t]*${marker}\\r?$`, "gm");
+  closingLine.lastIndex = start;
+  return closingLine.test(text) ? closingLine.lastIndex : text.length;
 }

@@ -11,6 +11,9 @@ import {
   wrongGoType,
 } from "./values.ts";
 
+/** Matches a directive such as `%02d`, and captures its flag, width and verb. */
+const directive = /%([-0]?)(\d{0,2})(.?)/gs;
+
 /**
  * Formats values like Go's `fmt.Sprintf`, with the verbs v, t, s, q, d and x.
  *
@@ -18,12 +21,13 @@ import {
  */
 export function printf(format: string, values: readonly GoValue[]): string {
   const rest = values.values();
-  const text = format.replace(/%([-0]?)(\d{0,2})(.?)/gs, (all, flag: string, width: string, verb: string) => {
+  const text = format.replace(directive, (all, flag: string, width: string, verb: string) => {
     if (all === "%%") return "%";
 
     const { value } = rest.next();
     if (value === undefined) throw new GoTemplateError(`there is no value for ${all}`);
     const printed = formatValue(printedAs(value), verb);
+    // A secret's length is unknown, and `padStart` handles neither a minus sign nor all Unicode characters.
     if (width !== "" && (holdsSecret(value) || /^-|\P{ASCII}/u.test(printed)))
       throw unsupportedGoFeature(`${all} for this value`);
     return flag === "-" ? printed.padEnd(Number(width)) : printed.padStart(Number(width), flag || " ");
@@ -34,13 +38,13 @@ export function printf(format: string, values: readonly GoValue[]): string {
 }
 
 function formatValue(value: GoValue, verb: string): string {
-  const secret = value instanceof Placeholder ? value.type : undefined;
+  const secretType = value instanceof Placeholder ? value.type : undefined;
   if (verb === "v" || (verb === "t" && typeof value === "boolean")) return print(value);
-  if (verb === "s") return print(secret === "string" ? value : asString(value));
-  if (verb === "q") return quote(secret === "string" ? value : asString(value));
+  if (verb === "s") return print(secretType === "string" ? value : asString(value));
+  if (verb === "q") return quote(secretType === "string" ? value : asString(value));
 
   if (verb !== "d" && verb !== "x") throw unsupportedGoFeature(`the format %${verb}`);
-  if (verb === "d" && secret === "number") return print(value);
+  if (verb === "d" && secretType === "number") return print(value);
   if (typeof value !== "bigint") throw wrongGoType(value, "an integer");
   return value.toString(verb === "d" ? 10 : 16);
 }

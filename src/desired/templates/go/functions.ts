@@ -28,7 +28,7 @@ type Table = Readonly<Record<string, TemplateFunction>>;
 const logic: Table = {
   not: (value) => !isTrueInGo(value),
   empty: (value) => !isTrueInGo(value),
-  eq: (a = null, b = wrongCount(), ...more) => [b, ...more].some((other) => isEqual(a, other)),
+  eq: (a = null, b = throwArgumentCount(), ...more) => [b, ...more].some((other) => isEqual(a, other)),
   ne: (a, b) => !isEqual(a, b),
   lt: (a, b) => compare(a, b) < 0,
   le: (a, b) => compare(a, b) <= 0,
@@ -46,7 +46,7 @@ const logic: Table = {
 };
 
 const collections: Table = {
-  index: (owner = wrongCount(), ...keys) => keys.reduce(index, owner),
+  index: (owner = throwArgumentCount(), ...keys) => keys.reduce(index, owner),
   len: (value) => {
     if (typeof value === "string") return BigInt(Buffer.byteLength(value));
     if (value instanceof Map) return BigInt(value.size);
@@ -62,10 +62,10 @@ const collections: Table = {
   concat: (...lists) => lists.flatMap(asGoList),
   has: (item, list) =>
     asGoList(list ?? [])
-      .map(comparable)
-      .includes(comparable(item)),
-  uniq: (list) => [...new Set(asGoList(list).map(comparable))],
-  sortAlpha: (list) => present(asGoList(list)).map(comparable).map(print).sort(compareBytes),
+      .map(requireScalar)
+      .includes(requireScalar(item)),
+  uniq: (list) => [...new Set(asGoList(list).map(requireScalar))],
+  sortAlpha: (list) => withoutNil(asGoList(list)).map(requireScalar).map(print).sort(compareBytes),
   until: (count) => {
     const length = Math.abs(asInteger(count));
     checkSize(length, 100_000);
@@ -79,10 +79,13 @@ const collections: Table = {
   hasKey: (map, key) => asGoMap(map).has(asString(key)),
   get: (map, key) => orElse(asGoMap(map).get(asString(key)), ""),
   keys: (...maps) => maps.flatMap((map) => [...asGoMap(map).keys()]),
+  // `dig "a" "b" fallback map`
   dig: (...values) => {
+    const keys = values.slice(0, -2);
+    const fallback = values.at(-2) ?? null;
     const step = (map: GoValue | undefined, key: GoValue) =>
       map === undefined ? map : asGoMap(map).get(asString(key));
-    return orElse(values.slice(0, -2).reduce(step, values.at(-1)), values.at(-2) ?? null);
+    return orElse(keys.reduce(step, values.at(-1)), fallback);
   },
 };
 
@@ -108,8 +111,8 @@ const numbers: Table = {
 
 /** The functions that only accept strings. */
 const strings: Readonly<Record<string, (...texts: string[]) => GoValue>> = {
-  lower: (text) => ascii(text).toLowerCase(),
-  upper: (text) => ascii(text).toUpperCase(),
+  lower: (text) => requireAscii(text).toLowerCase(),
+  upper: (text) => requireAscii(text).toUpperCase(),
   trim: (text) => text.trim(),
   trimAll: (signs, text) => {
     const cut = new Set(signs);
@@ -136,7 +139,7 @@ const strings: Readonly<Record<string, (...texts: string[]) => GoValue>> = {
 
 /** The functions that only copy their arguments into the result, and therefore also accept secrets. */
 const printers: Readonly<Record<string, (...values: GoValue[]) => string>> = {
-  printf: (format = wrongCount(), ...values) => printf(asString(format), values),
+  printf: (format = throwArgumentCount(), ...values) => printf(asString(format), values),
   print: (...values) => {
     const parts = values.map((value, at) => {
       // Go adds a space between two values if neither is a string.
@@ -146,12 +149,12 @@ const printers: Readonly<Record<string, (...values: GoValue[]) => string>> = {
     return parts.join("");
   },
   toString: print,
-  quote: (...values) => present(values).map(quote).join(" "),
+  quote: (...values) => withoutNil(values).map(quote).join(" "),
   squote: (...values) =>
-    present(values)
+    withoutNil(values)
       .map((value) => `'${print(value)}'`)
       .join(" "),
-  join: (separator, list) => join(present(Array.isArray(list) ? list : [list]).map(print), asString(separator)),
+  join: (separator, list) => join(withoutNil(Array.isArray(list) ? list : [list]).map(print), asString(separator)),
   toJson: (value) => toGoJson(value).replace(/[<>&]/g, (sign) => `\\u00${sign.charCodeAt(0).toString(16)}`),
   toRawJson: toGoJson,
 };
@@ -180,18 +183,19 @@ export function callFunction<Argument, Result>(
   compute: ((...values: Argument[]) => Result) | undefined,
   values: readonly Argument[],
 ): Result {
-  return compute?.length === 0 || compute?.length === values.length ? compute(...values) : wrongCount();
+  return compute?.length === 0 || compute?.length === values.length ? compute(...values) : throwArgumentCount();
 }
 
-function wrongCount(): never {
+function throwArgumentCount(): never {
   throw new GoTemplateError("wrong number of arguments");
 }
 
-const present = (values: readonly GoValue[]) => values.filter((value) => value !== null);
+const withoutNil = (values: readonly GoValue[]) => values.filter((value) => value !== null);
+/** Unlike `??`, keeps null, which is Go's nil. */
 const orElse = (value: GoValue | undefined, fallback: GoValue) => (value === undefined ? fallback : value);
 const isText = (value: GoValue) => (value instanceof Placeholder ? value.type : typeof value) === "string";
 
-function comparable(value: GoValue): GoValue {
+function requireScalar(value: GoValue): GoValue {
   if (typeof value === "object" && value !== null) throw wrongGoType(value, "a string, a number or a boolean");
   return value;
 }
@@ -200,7 +204,7 @@ function isEqual(a: GoValue, b: GoValue): boolean {
   if (a === null || b === null) return a === b;
   // A secret is never empty.
   if ([a, b].includes("") && isText(a) && isText(b)) return a === b;
-  if (typeof comparable(a) === typeof comparable(b)) return a === b;
+  if (typeof requireScalar(a) === typeof requireScalar(b)) return a === b;
   throw new GoTemplateError("the values have different types");
 }
 
@@ -233,6 +237,7 @@ function divisor(value: GoValue): bigint {
   return toInteger(value);
 }
 
+/** Splits a number into digits and a power of ten: 1.25 gives 125 and -2. */
 function toDecimal(value: GoValue) {
   const [, whole, fraction = "", exponent = "0"] =
     /^(-?\d{1,20})(?:\.(\d{1,20}))?(?:e([-+]\d\d))?$/.exec(print(value)) ?? [];
@@ -240,7 +245,7 @@ function toDecimal(value: GoValue) {
   return { digits: BigInt(whole + fraction), exponent: Number(exponent) - fraction.length };
 }
 
-function ascii(text: string): string {
+function requireAscii(text: string): string {
   if (/\P{ASCII}/u.test(text)) throw unsupportedGoFeature("text outside ASCII");
   return text;
 }
@@ -263,7 +268,7 @@ function indent(width: GoValue, text: GoValue): string {
 
 function trunc(count: GoValue, text: GoValue): string {
   const length = asInteger(count);
-  const whole = ascii(asString(text));
+  const whole = requireAscii(asString(text));
   return length < 0 ? whole.slice(length) : whole.slice(0, length);
 }
 

@@ -75,7 +75,7 @@ function parseAction(tokens: string[], parser: Parser): GoStatement {
 /**
  * Reads the rest of a block, including its `end`.
  *
- * In `{{ if 0 }}a{{ else if 1 }}b{{ end }}`, the second `if` becomes the `otherwise` of the first, and reads the only `end`.
+ * In `{{ if 0 }}a{{ else if 1 }}b{{ end }}`, the second `if` is the `otherwise` of the first, and reads the only `end`.
  */
 function parseBranches(kind: Block["kind"], parser: Parser): Pick<Block, "body" | "otherwise"> {
   const { line } = parser.cursor;

@@ -30,16 +30,17 @@ export interface GoTemplateOptions {
 
 /** Renders a Go template, and records the template line of each output line. Throws a UserError with file and line. */
 export function renderGoTemplate(source: string, { file, data, environment, spent = { work: 0 } }: GoTemplateOptions) {
-  const known = new Map(functions).set("env", (name) => readVariable(asString(name), environment));
-  const evaluation = new Evaluation(file, known, spent);
+  const allFunctions = new Map(functions).set("env", (name) => readVariable(asString(name), environment));
+  const evaluation = new Evaluation(file, allFunctions, spent);
 
   try {
-    const isKnown = (name: string) => known.has(name) || name === "and" || name === "or";
+    // `and` and `or` aren't in the table, because `apply` evaluates their operands lazily.
+    const isFunction = (name: string) => allFunctions.has(name) || name === "and" || name === "or";
     const globals = new Map([
       ["$", data],
       [".", data],
     ]);
-    const jump = evaluation.execute(parseGoTemplate(source, evaluation, isKnown), [globals]);
+    const jump = evaluation.execute(parseGoTemplate(source, evaluation, isFunction), [globals]);
     if (jump !== undefined) throw new GoTemplateError(`${jump} is outside a range`);
     return { text: evaluation.text, origins: evaluation.origins };
   } catch (cause) {
@@ -75,10 +76,10 @@ class Evaluation implements Cursor {
   private readonly file: string;
   private readonly functions: ReadonlyMap<string, TemplateFunction>;
 
-  constructor(file: string, known: ReadonlyMap<string, TemplateFunction>, spent: { work: number }) {
+  constructor(file: string, allFunctions: ReadonlyMap<string, TemplateFunction>, spent: { work: number }) {
     this.spent = spent;
     this.file = file;
-    this.functions = known;
+    this.functions = allFunctions;
   }
 
   execute(body: readonly GoStatement[], scopes: Scopes): Jump {
@@ -96,11 +97,11 @@ class Evaluation implements Cursor {
 
     switch (statement.kind) {
       case "text":
-        this.write(statement.text, 1);
+        this.write(statement.text, "template");
         return undefined;
       case "action": {
         const value = this.evaluate(statement.pipeline, scopes);
-        if (statement.pipeline.variables.length === 0) this.write(print(value ?? "<no value>"), 0);
+        if (statement.pipeline.variables.length === 0) this.write(print(value ?? "<no value>"), "value");
         return undefined;
       }
       default:
@@ -129,7 +130,9 @@ class Evaluation implements Cursor {
   }
 
   /** Appends text to the output. A line's origin is where its first visible character comes from. */
-  private write(text: string, linesPerNewline: number): void {
+  private write(text: string, source: "template" | "value"): void {
+    // All lines of a printed value come from the line of its action.
+    const linesPerNewline = source === "template" ? 1 : 0;
     const lines = this.charge(text.split("\n"));
     for (const [index, line] of lines.entries()) {
       if (index > 0) this.origins.push(undefined);
@@ -140,6 +143,7 @@ class Evaluation implements Cursor {
   }
 
   private evaluate(pipeline: Pipeline, scopes: Scopes): GoValue {
+    // The previous command's result, which becomes the last argument of the next. Empty for the first command.
     let piped: GoValue[] = [];
     for (const [first, ...operands] of pipeline.commands) {
       if (first.kind === "function") piped = [this.apply(first.name, operands, piped, scopes)];

@@ -13,6 +13,7 @@ export function semverCompare(constraints: string, text: string): boolean {
   const version = parseVersion(text);
   if (version === undefined) throw new GoTemplateError(`"${text}" isn't a version`);
 
+  // `>= 1.12, <1.14 || ^2` gives [[">=1.12", "<1.14"], ["^2"]].
   const groups = constraints.split("||").map((group) =>
     group
       .replace(/(?<=[<>=~^]) +/g, "")
@@ -40,10 +41,11 @@ function satisfies(version: Version, constraint: string): boolean {
     throw unsupportedGoFeature(`the constraint "${constraint}"`);
 
   /** Compares the first `count` numbers of the version and the bound. */
-  const upTo = (count: number) =>
+  const compareFirst = (count: number) =>
     [0, 1, 2].slice(0, count).reduce((order, at) => order || (version.numbers[at] ?? 0) - (bound.numbers[at] ?? 0), 0);
-  const order = upTo(3) || comparePrereleases(version.prerelease, bound.prerelease);
-  const rangeOrder = isPartial ? upTo(bound.numbers.length) : order;
+  const order = compareFirst(3) || comparePrereleases(version.prerelease, bound.prerelease);
+  // A partial bound is a range: 1.14.3 is after `1.14` in `order`, but equal to it in `rangeOrder`.
+  const rangeOrder = isPartial ? compareFirst(bound.numbers.length) : order;
 
   const results: Readonly<Record<string, boolean>> = {
     "!=": order !== 0,
@@ -51,9 +53,10 @@ function satisfies(version: Version, constraint: string): boolean {
     "<": order < 0,
     ">": rangeOrder > 0,
     "<=": rangeOrder <= 0,
-    "^": order >= 0 && upTo(1) === 0,
-    "~": order >= 0 && upTo(Math.min(2, bound.numbers.length)) === 0,
+    "^": order >= 0 && compareFirst(1) === 0,
+    "~": order >= 0 && compareFirst(Math.min(2, bound.numbers.length)) === 0,
   };
+  // With `=` or no operator, the version must be in the range.
   return results[operator] ?? (order >= 0 && rangeOrder === 0);
 }
 
@@ -63,6 +66,7 @@ function comparePrereleases(a: string | undefined, b: string | undefined): numbe
   if (a === undefined) return 1;
   if (b === undefined) return -1;
 
+  // `!` sorts before digits and letters, so padded numbers sort numerically, and before words: `rc.2` < `rc.10`.
   const sortable = (text: string) =>
     text
       .split(".")

@@ -15,7 +15,7 @@ export interface Part {
 /** The four whitespace characters of Go templates. `\s` would match too much. */
 const space = String.raw`[ \t\r\n]`;
 
-/** A dash trims the text beside it only if a space separates it from the action: `{{- 1}}` trims, but `{{-1}}` is -1. */
+/** A dash trims the adjacent text only if a space separates it from the action: `{{- 1}}` trims, but `{{-1}}` is -1. */
 const opening = String.raw`\{\{(?<trim>-${space})?`;
 const closing = String.raw`\}\}`;
 const trimmingClosing = `${space}-${closing}${space}*`;

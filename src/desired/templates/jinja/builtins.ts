@@ -33,10 +33,10 @@ const filters: Readonly<Record<string, Filter>> = {
   ...scalarFilters,
   ...listFilters,
   map,
-  reject: (value, args) => select(value, args, false),
-  rejectattr: (value, args) => select(value, args, false, args.text(args.required())),
-  select: (value, args) => select(value, args, true),
-  selectattr: (value, args) => select(value, args, true, args.text(args.required())),
+  reject: (value, args) => select(value, args, { keepIf: false }),
+  rejectattr: (value, args) => select(value, args, { keepIf: false, path: args.text(args.required()) }),
+  select: (value, args) => select(value, args, { keepIf: true }),
+  selectattr: (value, args) => select(value, args, { keepIf: true, path: args.text(args.required()) }),
 };
 
 const tests: Readonly<Record<string, Filter>> = {
@@ -44,6 +44,7 @@ const tests: Readonly<Record<string, Filter>> = {
   defined: (value) => !isUndefined(value),
   divisibleby: isDivisible,
   endingwith: (value, args) => args.text(value).endsWith(args.text(args.required())),
+  // The fallbacks in `even` and `odd` make both false for anything but an integer.
   even: (value) => (integerOf(value) ?? 1n) % 2n === 0n,
   false: (value) => value === false,
   float: (value) => typeof value === "number",
@@ -128,11 +129,11 @@ function map(value: Value, args: Arguments): Value {
   });
 }
 
-function select(value: Value, args: Arguments, keep: boolean, path?: string): Value {
+function select(value: Value, args: Arguments, { keepIf, path }: { keepIf: boolean; path?: string }): Value {
   const test = args.optional((name) => bind("test", name, args)) ?? isTrue;
   return args
     .items(value)
-    .filter((item) => test(path === undefined ? item : followPath(item, path, args.meter)) === keep);
+    .filter((item) => test(path === undefined ? item : followPath(item, path, args.meter)) === keepIf);
 }
 
 /** Binds the remaining arguments to a filter or test. */

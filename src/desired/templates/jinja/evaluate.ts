@@ -43,7 +43,7 @@ export function holds(condition: Expression, context: Evaluation): boolean {
 /** Evaluates the arguments of a call, and passes them with `value` to the filter, test or function. */
 export function callBuiltin(kind: BuiltinKind, call: Call, value: Value, context: Evaluation): Value {
   const builtin = findBuiltin(kind, call.name);
-  if (!keepsReference.test(call.name)) requirePlain(value);
+  if (!keepsReference.test(call.name)) requireNoSecret(value);
 
   const keywords = new Map([...call.keywords].map(([name, argument]) => [name, evaluate(argument, context)]));
   return new Arguments(context, evaluateAll(call.positional, context), keywords).passTo(builtin, value);
@@ -57,7 +57,7 @@ const keepsReference = /^(d|default|defined|undefined|none|safe|string|trim|inde
  *
  * A filter such as `urlencode` would corrupt the reference, and the corrupted text would be applied to the node.
  */
-function requirePlain(value: Value): Value {
+function requireNoSecret(value: Value): Value {
   const hasReference = typeof value === "string" && !value.includes("\n") && /ref\+op:\/\/[\w./%-]+\+/.test(value);
   if (!hasReference) return value;
 
@@ -79,7 +79,7 @@ function evaluateNode(expression: Expression, context: Evaluation): Value {
       return evaluateLookup(expression, context);
     case "Slice":
       return slice(
-        requirePlain(evaluateDefined(expression.target, context)),
+        requireNoSecret(evaluateDefined(expression.target, context)),
         evaluateAll(expression.bounds, context),
         context.meter,
       );
@@ -172,14 +172,14 @@ function evaluateComparison({ first, rest }: SyntaxNode<"Compare">, context: Eva
   for (const [operator, operand] of rest) {
     const right = evaluateDefined(operand, context);
     // Comparing with "" is allowed, because neither a secret nor its reference is ever empty.
-    if (left !== "" && right !== "") [left, right].forEach(requirePlain);
+    if (left !== "" && right !== "") [left, right].forEach(requireNoSecret);
     if (!comparisons[operator](left, right, context.meter)) return false;
     left = right;
   }
   return true;
 }
 
-/** Lists the undefined names that end up in an expression's value. Skips names that are only tested or have a default. */
+/** Lists the undefined names that end up in an expression's value. Skips those only tested, or with a default. */
 export function findUndefined(expression: Expression, context: Evaluation): readonly string[] {
   const within = (part: Expression | undefined) => (part === undefined ? [] : findUndefined(part, context));
   switch (expression.typename) {

@@ -16,6 +16,7 @@ interface Scope {
   readonly texts: ReadonlyMap<string, string>;
   readonly visited: Set<string>;
   readonly file: string;
+  /** The names that aren't inputs: globals, and what the template has assigned so far. */
   readonly bound: Set<string>;
 }
 
@@ -54,12 +55,14 @@ function visit(value: unknown, scope: Scope): readonly TemplateInput[] {
     return [...visit([node.items, node.otherwise], scope), ...inBody];
   }
 
+  // Bind the target only after visiting the value, so that `a` in `{% set a = a + 1 %}` is still an input.
   const target = node.typename === "Set" || node.typename === "Capture" ? node.target : undefined;
   const inputs = Object.values(node).flatMap((child) => (child === target ? [] : visit(child, scope)));
   for (const name of namesOf(target)) scope.bound.add(name);
   return inputs;
 }
 
+/** Recognizes `ENV.A`, `"A" in ENV`, an include, or a free name. Any other use of `ENV` is `unknown`. */
 function inputOf(node: Expression | JinjaStatement, { file, bound }: Scope): TemplateInput | undefined {
   const isEnv = (operand: Expression | JinjaStatement | undefined) =>
     operand?.typename === "Name" && operand.name === "ENV";

@@ -21,13 +21,14 @@ import {
   mapEntries,
   textOf,
   type Value,
+  wrongType,
 } from "./values.ts";
 
 export const listFilters: Readonly<Record<string, Filter>> = {
   attr: (value, args) => lookUpMember(value, args.required(), args.meter),
   count: length,
   dictsort,
-  first: (value) => presentItems(value)[0],
+  first: (value) => requireItems(value)[0],
   items: (value, args) => iterator(args.items(mapEntries(asMap(value)))),
   last,
   length,
@@ -51,16 +52,18 @@ export function followPath(value: Value, path: string, meter: Meter, onMissing?:
   return current;
 }
 
-function presentItems(value: Value): List {
-  return isAbsent(value) ? asList(value) : itemsOf(value);
+function requireItems(value: Value): List {
+  return isAbsent(value) ? wrongType("a list", value) : itemsOf(value);
 }
 
 function length(value: Value): Value {
-  return BigInt(isMap(value) ? value.size : presentItems(value).length);
+  return BigInt(isMap(value) ? value.size : requireItems(value).length);
 }
 
 function last(value: Value): Value {
-  const item = (isMap(value) ? asList(value) : presentItems(value)).at(-1);
+  if (isMap(value)) return wrongType("a list", value);
+
+  const item = requireItems(value).at(-1);
   return typeof item === "string" ? keepSafety(value, item) : item;
 }
 

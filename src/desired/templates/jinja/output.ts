@@ -40,8 +40,10 @@ export class TemplateOutput implements RenderedText {
         this.origins.push(undefined);
         this.#lineIsBlank = true;
       }
-      if (!this.#lineIsBlank || (line === "" && index === lines.length - 1)) return;
+      const isAfterFinalNewline = line === "" && index === lines.length - 1;
+      if (!this.#lineIsBlank || isAfterFinalNewline) return;
 
+      // Whitespace gives a line a provisional origin, which the first visible character replaces.
       this.#lineIsBlank = !/\S/.test(line);
       const last = this.origins.length - 1;
       if (!this.#lineIsBlank || this.origins[last] === undefined) this.origins[last] = originOf(index);
@@ -61,9 +63,9 @@ export class CapturedOrigins extends Map<string, readonly Origin[]> {
   remember(text: string, origins: readonly Origin[] | undefined): void {
     if (origins === undefined || !text.includes("\n")) return;
 
-    const known = this.get(text) ?? origins;
+    const earlier = this.get(text) ?? origins;
     const common = origins.map((origin, index) =>
-      origin?.file === known[index]?.file && origin?.line === known[index]?.line ? origin : undefined,
+      origin?.file === earlier[index]?.file && origin?.line === earlier[index]?.line ? origin : undefined,
     );
     this.set(text, common);
   }

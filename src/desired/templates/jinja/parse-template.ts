@@ -1,4 +1,4 @@
-/** Parses a template into a syntax tree. nunjucks drives the parse and calls back for each statement and expression. */
+/** Parses a template into a syntax tree. nunjucks drives the parse, and calls back for statements and expressions. */
 import { constants, ExpressionParser } from "./expression-parser.ts";
 import { type AssignmentTarget, type Body, type Call, type JinjaStatement, node, type SyntaxNode } from "./nodes.ts";
 import { type Position, TemplateError, unsupported } from "./template-error.ts";
@@ -95,7 +95,7 @@ class StatementParser extends ExpressionParser {
   }
 
   #for(at: Position): JinjaStatement {
-    const target = this.#targets(false);
+    const target = this.#targets({ allowAttributes: false });
     this.require("in");
     const items = this.parseCondition();
     const condition = this.accept("if") && this.parseExpression();
@@ -128,7 +128,7 @@ class StatementParser extends ExpressionParser {
   }
 
   #set(at: Position): JinjaStatement {
-    const target = this.#targets(true);
+    const target = this.#targets({ allowAttributes: true });
     if (this.isNext("%}", "|")) return this.#capture(at, target, []);
     this.require("=");
     return node("Set", at, { target, value: this.parseTuple("%}") });
@@ -143,7 +143,7 @@ class StatementParser extends ExpressionParser {
     const assignments: JinjaStatement[] = [];
     while (!this.accept("%}")) {
       if (assignments.length > 0) this.require(",");
-      const target = this.#target(false);
+      const target = this.#target({ allowAttributes: false });
       this.require("=");
       assignments.push(node("Set", at, { target, value: this.parseExpression() }));
     }
@@ -161,17 +161,18 @@ class StatementParser extends ExpressionParser {
     return node("Include", at, { name, ignoreMissing });
   }
 
-  #targets(allowAttributes: boolean): AssignmentTarget {
-    const first = this.#target(allowAttributes);
+  /** Parses the left side of an assignment, such as `a, b`. `allowAttributes` also allows `ns.a`. */
+  #targets(options: { allowAttributes: boolean }): AssignmentTarget {
+    const first = this.#target(options);
     if (!this.isNext(",")) return first;
     const targets = [first];
-    while (this.accept(",") && !this.isNext(")", "in", "%}")) targets.push(this.#target(allowAttributes));
+    while (this.accept(",") && !this.isNext(")", "in", "%}")) targets.push(this.#target(options));
     return targets;
   }
 
-  #target(allowAttributes: boolean): AssignmentTarget {
+  #target({ allowAttributes }: { allowAttributes: boolean }): AssignmentTarget {
     if (this.accept("(")) {
-      const targets = this.nested(() => this.#targets(allowAttributes));
+      const targets = this.nested(() => this.#targets({ allowAttributes }));
       this.require(")");
       return targets;
     }

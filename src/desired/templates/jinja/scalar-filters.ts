@@ -73,14 +73,15 @@ function capitalize(text: string): string {
   return first.toUpperCase() + text.slice(first.length).toLowerCase();
 }
 
+/** Implements `default(fallback = "", replaceFalse = false)`. */
 function withDefault(value: Value, args: Arguments): Value {
-  const given = args.rest();
-  if (given.length > 2) throw new TemplateError("too many arguments");
+  const parameters = args.rest();
+  if (parameters.length > 2) throw new TemplateError("too many arguments");
 
-  const replaceFalse = given.length === 2 && isTrue(args.defined(given[1]));
+  const replaceFalse = parameters.length === 2 && isTrue(args.defined(parameters[1]));
   const keepsValue = replaceFalse ? isTrue(value) : !isUndefined(value);
   if (keepsValue) return value;
-  return given.length === 0 ? "" : given[0];
+  return parameters.length === 0 ? "" : parameters[0];
 }
 
 function toFloat(value: Value): number {
@@ -96,6 +97,7 @@ function toInteger(value: Value): bigint {
   if (typeof value === "bigint") return value;
   const float = toFloat(value);
   if (!(Math.abs(float) < 2 ** 127)) throw unsupported("an integer of more than 127 bits");
+  // Convert a string of digits directly, because a float would lose precision.
   return BigInt(/^[-+]?\d+$/.exec(textOf(value) ?? "")?.[0] ?? Math.trunc(float));
 }
 
@@ -105,6 +107,7 @@ function format(value: Value, args: Arguments): Value {
   const text = asText(value).replace(/%(?:%|s|(0\d+)?([dx]))?/g, (field, width = "0", type?: string) => {
     if (field === "%%") return "%";
 
+    // A lone `%` starts an unsupported directive, and ends in the error below.
     const item = field === "%" ? undefined : args.required();
     const plain = field === "%s" && typeof item !== "number" ? display(item, args.meter) : undefined;
     args.meter.allocate(plain?.length ?? Number(width));
@@ -197,7 +200,8 @@ function splitAt(text: string, separator: string): string[] {
 }
 
 function title(value: Value, args: Arguments): Value {
-  const startsWord = (before = " ") => whitespace.test(before) || /[!-/:-@[-`{-~]/.test(before);
+  const asciiPunctuation = /[!-/:-@[-`{-~]/;
+  const startsWord = (before = " ") => whitespace.test(before) || asciiPunctuation.test(before);
   return [...args.text(value)]
     .map((letter, index, letters) => (startsWord(letters[index - 1]) ? letter.toUpperCase() : letter.toLowerCase()))
     .join("");

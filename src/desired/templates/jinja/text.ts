@@ -40,6 +40,7 @@ export function compareText(left: string, right: string): number {
 /** Resolves the escapes of a string literal. An unknown escape keeps its backslash. */
 export function resolveEscapes(text: string): string {
   const resolved = text.replace(/\\(u[\da-fA-F]{4}|x[\da-fA-F]{2}|[0-7]{1,3}|.)/gs, (sequence, body: string) => {
+    // `\u` or `\x` without enough digits, or an octal value above 255.
     if (/^([ux]|[4-7]..)$/.test(body)) throw new TemplateError(`invalid escape ${sequence} in a string`);
     if (/^[ux]/.test(body)) return String.fromCharCode(Number.parseInt(body.slice(1), 16));
     if (/^[0-7]/.test(body)) return String.fromCharCode(Number.parseInt(body, 8));

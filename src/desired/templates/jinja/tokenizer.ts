@@ -10,6 +10,8 @@ export interface WhitespaceRules {
 
 const BaseTokenizer = lexer.lex("").constructor as typeof Tokenizer; // nunjucks doesn't export the class
 
+// `([-+]?)` captures a tag's whitespace control: `-` trims the adjacent text, `+` keeps it, and with "",
+// `WhitespaceRules` decide. Patterns with `g` search ahead, and those with `y` match only at the current position.
 const tagStart = /(\{[{%#])([-+]?)/g;
 const tagEnd = /([-+]?)([%}]\})/y;
 const commentEnd = /([-+]?)#\}/g;
@@ -62,11 +64,11 @@ export class TemplateTokenizer extends BaseTokenizer {
 
     const end = tag?.index ?? this.str.length;
     const before = trimLineEnd(this.str.slice(0, end)).at(-1) ?? "\n";
-    return this.#text(end, control, opening !== "{{" && "\r\n".includes(before));
+    return this.#text(end, control, { mayStrip: opening !== "{{" && "\r\n".includes(before) });
   }
 
   /** Takes the text up to `end`. `control` is the `-` or `+` of the tag that follows. */
-  #text(end: number, control: string | undefined, mayStrip: boolean): Token {
+  #text(end: number, control: string | undefined, { mayStrip }: { mayStrip: boolean }): Token {
     const text = this.str.slice(this.index, end);
     if (control === "-") return this.#take(lexer.TOKEN_DATA, text, trimEnd(text));
 
@@ -94,14 +96,16 @@ export class TemplateTokenizer extends BaseTokenizer {
     const end = this.#match(rawEnd);
     if (end === null) throw new TemplateError("the raw block is not closed", "Add {% endraw %}.").at(this);
 
+    const [, controlBeforeEnd, controlAfterEnd] = end;
     this.#skipTag(start, start[1]);
-    const token = this.#text(end.index, end[1], true);
-    this.#skipTag(end, end[2]);
+    const token = this.#text(end.index, controlBeforeEnd, { mayStrip: true });
+    this.#skipTag(end, controlAfterEnd);
     return token;
   }
 
   #tagEnd(): Token | undefined {
     const end = this.#match(tagEnd);
+    // Inside brackets, `}}` closes maps instead of the tag, as in `{{ {"a": {"b": 1}} }}`.
     if (end === null || end[2] !== this.#closing || this.#openBrackets !== 0) return undefined;
 
     const token = this.#take(lexer.TOKEN_OPERATOR, end[0], end[2]);

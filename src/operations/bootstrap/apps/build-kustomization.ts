@@ -10,6 +10,9 @@ import { collectInputs } from "./collect-inputs.ts";
 import type { Kustomization } from "./read-kustomization.ts";
 import { textAt } from "./to-object.ts";
 
+/** The start of a template expression such as `{{ ENV.TOKEN }}`, which kustomize doesn't render. */
+const templateVariable = /\{\{[- ]*ENV\b/;
+
 /**
  * Builds a kustomization's objects. Secret references stay unresolved, so kustomize never sees their values.
  * @returns undefined if neither kustomize nor kubectl is installed
@@ -23,7 +26,7 @@ export async function buildKustomization(
   const text = await kustomize(folder, new Map([...included, ...inputs]), context);
   if (text === undefined) return undefined;
 
-  if (/\{\{[- ]*ENV\b/.test(text)) {
+  if (templateVariable.test(text)) {
     throw invalid(folder, "it has a template variable", "Write a secret reference, or move the object to a template.");
   }
 

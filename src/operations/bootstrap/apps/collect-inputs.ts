@@ -27,29 +27,32 @@ export async function collectInputs(releases: readonly Release[], { files, appsD
 /** Lists the files and folders that helmfile gets. */
 async function inputRoots(releases: readonly Release[], { files, appsDirectory, include }: InputOptions) {
   const folders = releases.map(({ file }) => (file.includes("/") ? posix.dirname(file) : file));
-  const named = [...(await readAll(folders, files))].flatMap(([file, text]) => namedPaths(file, text));
+  const referenced = [...(await readAll(folders, files))].flatMap(([file, text]) => namedPaths(file, text));
   const apps = releases.map(({ id }) => `${appsDirectory}/${id}`);
-  return [...folders, ...named, ...apps, ...include];
+  return [...folders, ...referenced, ...apps, ...include];
 }
 
+/** A literal path such as `./values.yaml` or `../apps/`, but not part of a templated one: `../{{ .Release.Name }}`. */
 const relativePath = /(?<![\w./}-])\.\.?\/[\w./-]*\w\/?(?=["'\s,\]}]|$)/g;
+/** The `apps/values.yaml` in `{{ requiredEnv "ROOT_DIR" }}/apps/values.yaml`. */
 const pathFromRoot = /(?<="ROOT_DIR" *\}\}\/)\w[\w./-]*(?=["'\s,\]}]|$)/g;
+const yamlOrTemplateComment = /^ *#.*|\{\{-? *\/\*[\s\S]*?\*\//gm;
 
 /** Lists the repository paths that a helmfile or template references as `./x`, `../x` or below `ROOT_DIR`. */
 export function namedPaths(file: string, text: string): readonly string[] {
   if (!/\.(ya?ml|gotmpl)$/.test(file)) return [];
-  const code = text.replace(/^ *#.*|\{\{-? *\/\*[\s\S]*?\*\//gm, "");
+  const code = text.replace(yamlOrTemplateComment, "");
   return [
     ...(code.match(relativePath) ?? []).flatMap((path) => resolveFrom(file, path) ?? []),
     ...(code.match(pathFromRoot) ?? []).flatMap((path) => resolveFrom("", path) ?? []),
   ];
 }
 
-const ignored = /\.(png|jpe?g|gif|webp|ico|pdf|swp|DS_Store)$/;
+const binaryFile = /\.(png|jpe?g|gif|webp|ico|pdf|swp|DS_Store)$/;
 
 async function readAll(roots: readonly string[], files: RepositoryFiles): Promise<ReadonlyMap<string, string>> {
   const below = await Promise.all([...new Set(roots)].map((root) => files.list(root)));
-  const paths = [...new Set([...roots, ...below.flat().filter((path) => !ignored.test(path))])].sort();
+  const paths = [...new Set([...roots, ...below.flat().filter((path) => !binaryFile.test(path))])].sort();
   const texts = await pMap(paths, async (path) => [path, await files.read(path)] as const, { concurrency: 8 });
   return new Map(texts.flatMap(([path, text]) => (text === undefined ? [] : [[path, text]])));
 }

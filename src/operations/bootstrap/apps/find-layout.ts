@@ -18,6 +18,12 @@ interface LayoutSettings {
   readonly config: { readonly base: string };
 }
 
+/** In the bootstrap folder: `helmfile.yaml`, `helmfile.d/01-apps.yaml` or `helmfile/apps.yaml.gotmpl`. */
+const helmfilePath = /^helmfile((\.d)?\/[^/]+)?\.ya?ml(\.gotmpl)?$/;
+/** In the bootstrap folder: `secrets.yaml.j2` or `age.sops.yaml`, also below `resources/` or `kustomize/`. */
+const resourcePath = /^((resources|kustomize)\/)?[^/]+\.(ya?ml\.j2|sops\.ya?ml)$/;
+const crdInFileName = /crd[^/]*$/i;
+
 /**
  * Finds the bootstrap folders, resources and helmfiles: from the settings, or else by their usual names.
  * @throws UserError `file_missing` if a folder from the settings has no files
@@ -38,13 +44,13 @@ export async function findAppsLayout(
   const appsFolders = candidatesFor(bootstrap.appsDirectory, ["kubernetes/apps", "apps"], config.base);
   const all = await files.list(directory);
   const matching = (pattern: RegExp) => all.filter((path) => pattern.test(path.slice(directory.length + 1)));
-  const helmfiles = matching(/^helmfile((\.d)?\/[^/]+)?\.ya?ml(\.gotmpl)?$/);
-  const crds = helmfiles.filter((path) => /crd[^/]*$/i.test(path) && !bootstrap.apps?.includes(path));
+  const helmfiles = matching(helmfilePath);
+  const crds = helmfiles.filter((path) => crdInFileName.test(path) && !bootstrap.apps?.includes(path));
 
   return {
     directory,
     appsDirectory: (await findFolder(bootstrap.appsDirectory, appsFolders)) ?? "kubernetes/apps",
-    resources: bootstrap.resources ?? matching(/^((resources|kustomize)\/)?[^/]+\.(ya?ml\.j2|sops\.ya?ml)$/),
+    resources: bootstrap.resources ?? matching(resourcePath),
     crds: bootstrap.crds ?? crds,
     apps: bootstrap.apps ?? helmfiles.filter((path) => !crds.includes(path) && !bootstrap.crds?.includes(path)),
   };

@@ -1,4 +1,8 @@
-/** Finds the parts of the repository's own bootstrap procedure that no stage covers, so that the plan can warn. */
+/**
+ * Finds the parts of the repository's own bootstrap procedure that no stage covers, so that the plan can warn.
+ *
+ * A *recipe* is a shell script, or a task of a task runner such as just. The search is a heuristic that only warns.
+ */
 import { posix } from "node:path";
 import pMap from "p-map";
 import type { RepositoryFiles } from "../../../desired/cluster/repository-files.ts";
@@ -10,7 +14,9 @@ import { namedPaths } from "./collect-inputs.ts";
 import { type AppsLayout, findAppsLayout } from "./find-layout.ts";
 import { kustomizationNames, readKustomization } from "./read-kustomization.ts";
 
-/** Warns of objects in the bootstrap folder that no stage uses, and of recipes that change the cluster in other ways. */
+/**
+ * Warns of objects in the bootstrap folder that no stage uses, and of recipes that change the cluster in other ways.
+ */
 export async function findLeftovers({ cluster, context: { files } }: StageSource): Promise<readonly GateFinding[]> {
   const layout = await findAppsLayout(cluster, files);
   const isUsed = await readUses(layout, cluster.bootstrap?.include ?? [], files);
@@ -77,7 +83,7 @@ async function findOtherSteps(layout: AppsLayout, isUsed: IsUsed, files: Reposit
 
   return readRecipes(await readAll(notHooks, files)).flatMap((recipe) => {
     const commands = pipelinesOf(recipe)
-      .filter((pipeline) => !isReplaced(pipeline, layout))
+      .filter((pipeline) => !isCoveredByStage(pipeline, layout))
       .flatMap((pipeline) => [...pipeline.matchAll(changingCommand)].map(([, tool, verb]) => `${tool} ${verb}`));
     if (commands.length === 0) return [];
 
@@ -86,24 +92,31 @@ async function findOtherSteps(layout: AppsLayout, isUsed: IsUsed, files: Reposit
   });
 }
 
+/** Captures the tool and the verb of a command that changes the cluster: `kubectl -n flux-system apply`. */
 const changingCommand =
   /\b(kubectl|helm|flux)(?: +-\S+(?: +[^\s|;&-]\S*)?){0,6}? +(apply|create|replace|patch|delete|label|annotate|scale|exec|install|upgrade|bootstrap)\b/g;
 
+/** A task's text is JSON, where a line ends with an escaped `\n` or with the `","` between two commands. */
+const jsonLineBreak = /\\n|(?<!\\)","/g;
+/** A line break inside a pipeline: after `|`, or after a backslash that doesn't follow `;`, `do` or `then`. */
+const lineContinuation = /(?<!(?:;|\bdo|\bthen) *)\\\n|(?<=\|) *\n/g;
+
 function pipelinesOf({ tool, text }: Recipe): readonly string[] {
-  // The text of a task is JSON.
-  const script = tool === "task" ? text.replace(/\\n|(?<!\\)","/g, "\n") : text;
-  return withoutComments(script)
-    .replace(/(?<!(?:;|\bdo|\bthen) *)\\\n|(?<=\|) *\n/g, " ")
-    .split("\n");
+  const script = tool === "task" ? text.replace(jsonLineBreak, "\n") : text;
+  return withoutComments(script).replace(lineContinuation, " ").split("\n");
 }
 
-/** Checks whether a pipeline applies what a stage applies too: CRDs, Namespaces or one of the resources. */
-function isReplaced(pipeline: string, { resources }: AppsLayout): boolean {
-  if (/\bhelmfile\b|\bcrds?\b|"Namespace\b|\bcreate (namespace|ns)\b/.test(pipeline)) return true;
+const mentionsHelmfileCrdOrNamespace = /\bhelmfile\b|\bcrds?\b|"Namespace\b|\bcreate (namespace|ns)\b/;
+/** The `secrets.yaml` in `kubectl apply -f "$DIR/secrets.yaml"`. */
+const lastPathSegment = /(?<=\/)[\w.-]+(?=\/?(?:[\s"'\\]|$))/g;
 
-  const named = pipeline.match(/(?<=\/)[\w.-]+(?=\/?(?:[\s"'\\]|$))/g) ?? [];
+/** Checks whether a pipeline applies what a stage applies too: CRDs, Namespaces or one of the resources. */
+function isCoveredByStage(pipeline: string, { resources }: AppsLayout): boolean {
+  if (mentionsHelmfileCrdOrNamespace.test(pipeline)) return true;
+
+  const mentionedNames = pipeline.match(lastPathSegment) ?? [];
   return resources.some((path) =>
-    named.some((name) => path.endsWith(`/${name}`) || path.includes(`/${name}/kustomization.`)),
+    mentionedNames.some((name) => path.endsWith(`/${name}`) || path.includes(`/${name}/kustomization.`)),
   );
 }
 

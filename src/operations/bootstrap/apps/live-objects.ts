@@ -62,6 +62,7 @@ function asStored({ stringData, status: _, ...object }: ManifestObject): object 
   return stringData ? { ...object, data: { ...Object(object["data"]), ...Object.fromEntries(encoded) } } : object;
 }
 
+/** Checks that `live` has every value of `desired`. Maps may have further keys, but lists must be equally long. */
 function contains(live: unknown, desired: unknown): boolean {
   if (typeof desired !== "object") return live === desired;
   if (Array.isArray(desired) && desired.length !== (Array.isArray(live) ? live.length : 0)) return false;

@@ -12,11 +12,11 @@ import { readNotes, writeNotes } from "./stage-notes.ts";
 export async function planApps(source: StageSource): Promise<Stage> {
   const plan = await planHelmfiles("apps", source);
   const { directory, helmfiles, releases, digestText, findings } = plan;
-  const all = countOf(releases, "release");
+  const releaseCount = countOf(releases, "release");
   const ids = releases.map(({ id }) => id);
 
   return {
-    summary: `install ${all} from ${helmfiles.join(", ")}`,
+    summary: `install ${releaseCount} from ${helmfiles.join(", ")}`,
     graph: releases.map(({ id, needs }) => ({
       name: id,
       needs: ids.filter((other) => needs.some((need) => need.id === other)),
@@ -26,17 +26,17 @@ export async function planApps(source: StageSource): Promise<Stage> {
     timeoutSeconds: timeoutOf(source.cluster) ?? 1800,
     async whyDone(view) {
       for (const release of releases) {
-        const { isDone } = await observe(release, source.cluster, view);
+        const { isDone } = await readInstallStatus(release, source.cluster, view);
         if (!isDone) return undefined;
       }
-      return releases.length === 0 ? `no helmfile for apps in ${directory}` : `${all} already installed`;
+      return releases.length === 0 ? `no helmfile for apps in ${directory}` : `${releaseCount} already installed`;
     },
     async run(context) {
       let installed = 0;
       for (const release of await listEnabled(plan, context)) {
         if (await retryOutage(() => install(release, plan, context), context)) installed += 1;
       }
-      return `${installed} of ${all} installed`;
+      return `${installed} of ${releaseCount} installed`;
     },
   };
 }
@@ -62,14 +62,15 @@ async function listEnabled({ helmfiles, releases, callFor }: HelmfilePlan, conte
 /** Installs one release. Returns false if there was nothing to do. */
 async function install(release: Release, { callFor }: HelmfilePlan, context: StageContext): Promise<boolean> {
   const onLine = (line: string) => context.detail(`${release.name}: ${line}`);
-  const { isDone, isInterrupted, pending } = await observe(release, context.cluster, context);
+  const { isDone, isInterrupted, pending } = await readInstallStatus(release, context.cluster, context);
   onLine(isDone ? "already installed" : "installing");
   if (isDone) return false;
 
-  if (pending && !isInterrupted) throw busy(release, pending.name);
+  if (pending && !isInterrupted) throw pendingInstallError(release, pending.name);
   // A killed Helm leaves a pending revision that blocks retries. Once it is deleted, Helm adopts the objects.
   if (pending) await underLock(() => context.ports.kubernetesControl.removeObject(pending, context), context);
 
+  // Record the start first: after an interruption, only this note shows that a pending revision is ours to delete.
   await writeNotes({ [noteKey(release)]: "started" }, context);
   const helmfile = await context.ports.openHelmfile();
   await helmfile.sync(release, { ...(await callFor(release.file, context)), onLine });
@@ -82,7 +83,7 @@ async function install(release: Release, { callFor }: HelmfilePlan, context: Sta
  *
  * The notes are needed because Helm reports `deployed` before helmfile has run the release's hooks.
  */
-async function observe(release: Release, cluster: Cluster, reader: ObjectReader) {
+async function readInstallStatus(release: Release, cluster: Cluster, reader: ObjectReader) {
   const secrets = { kind: "Secret", namespace: namespaceOf(release) };
   const revisions = await listLive({ ...secrets, apiVersion: "v1", labels: `owner=helm,name=${release.name}` }, reader);
   const find = (status: string) => revisions.find(({ metadata }) => metadata.labels["status"]?.startsWith(status));
@@ -100,7 +101,7 @@ const namespaceOf = ({ namespace }: Release) => namespace || "default";
 const noteKey = (release: Release) => `release.${namespaceOf(release)}.${release.name}`;
 
 /** Creates the error for another client's pending install. The hint avoids `helm uninstall`, which deletes volumes. */
-function busy(release: Release, secret: string): UserError {
+function pendingInstallError(release: Release, secret: string): UserError {
   return new UserError(`Cannot install ${release.name}: another Helm client has started to install it`, {
     code: "helmfile_failed",
     hint: `Wait for it to finish. If it was interrupted, run \`kubectl -n ${namespaceOf(release)} delete secret ${secret}\`.`,

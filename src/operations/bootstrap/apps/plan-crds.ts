@@ -39,6 +39,7 @@ export async function planCrds(source: StageSource): Promise<Stage> {
 
       const applied = await applyObjects(crds, context);
       const names = crds.map(({ metadata }) => metadata.name);
+      // The stage's own timeout ends this wait. The notes come last, so that an interrupted stage runs again.
       await waitWhile(() => findProblem(names, context), context, Infinity, context.detail);
       await writeNotes({ crdsDigest: digestText, crds: names.join("\n") }, context);
       return `${applied} of ${countOf(crds, "CRD")} applied`;

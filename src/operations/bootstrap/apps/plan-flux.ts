@@ -32,7 +32,10 @@ export async function planFlux({ cluster, context: { files } }: StageSource): Pr
 /** Lists the top-level Kustomizations. Their children aren't awaited, because restoring app data can take hours. */
 async function listRoots(reader: ObjectReader): Promise<readonly LiveObject[]> {
   const all = await listLive({ apiVersion: "kustomize.toolkit.fluxcd.io/v1", kind: "Kustomization" }, reader);
-  return all.filter(({ metadata: { name, labels } }) => (labels["kustomize.toolkit.fluxcd.io/name"] ?? name) === name);
+  return all.filter(({ metadata: { name, labels } }) => {
+    const parent = labels["kustomize.toolkit.fluxcd.io/name"];
+    return parent === undefined || parent === name;
+  });
 }
 
 async function findProblem(reader: ObjectReader): Promise<string | undefined> {

@@ -36,7 +36,10 @@ export async function planNamespaces({ cluster, context: { files } }: StageSourc
   };
 }
 
-/** Plans the stage `resources`: renders or builds its files, and resolves their secrets. The digest has no secret values. */
+/**
+ * Plans the stage `resources`: renders or builds its files, and resolves their secrets. The digest has no secret
+ * values.
+ */
 export async function planResources(source: StageSource): Promise<Stage> {
   const { cluster, context } = source;
   const { directory, resources } = await findAppsLayout(cluster, context.files);
@@ -60,6 +63,7 @@ export async function planResources(source: StageSource): Promise<Stage> {
   if (unbuilt.length > 0) return withoutKustomize(unbuilt);
 
   const documents = rendered.flatMap((found) => found ?? []);
+  // The digest is public, so it must be computed before the secrets are resolved.
   const digestText = JSON.stringify(documents.map(toObject));
 
   const resolved = await resolveDocuments(documents, source);
@@ -107,14 +111,14 @@ function requireBase64(document: ConfigNode): void {
 }
 
 function applyStage(objects: readonly ManifestObject[], noun: string, place: string): Omit<Stage, "digestText"> {
-  const all = countOf(objects, noun);
+  const objectCount = countOf(objects, noun);
   return {
-    summary: `apply ${all} from ${place}`,
+    summary: `apply ${objectCount} from ${place}`,
     timeoutSeconds: 300,
     async whyDone(view) {
       for (const object of objects) if (await needsApply(object, view)) return undefined;
-      return objects.length === 0 ? `no ${noun}s in ${place}` : `${all} already applied`;
+      return objects.length === 0 ? `no ${noun}s in ${place}` : `${objectCount} already applied`;
     },
-    run: async (context) => `${await applyObjects(objects, context)} of ${all} applied`,
+    run: async (context) => `${await applyObjects(objects, context)} of ${objectCount} applied`,
   };
 }

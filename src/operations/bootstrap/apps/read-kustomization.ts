@@ -42,6 +42,7 @@ export async function readKustomization(path: string, files: RepositoryFiles): P
   const collection: Collection = { files, texts: new Map(), kustomizations: new Map() };
   if (!(await addFolder(folder, collection))) return undefined;
 
+  // The checked JSON must come last, so that it replaces a kustomization that was also included as a plain file.
   return { folder, inputs: new Map([...collection.texts, ...collection.kustomizations]) };
 }
 
@@ -56,6 +57,7 @@ async function addFolder(folder: string, collection: Collection): Promise<boolea
   const [root] = parseYaml((await files.read(file)) ?? "", { file });
   requireKnownFields(root);
   const transformers = await readTransformers(root, file, collection);
+  // Record the file before following its paths, so that a cycle ends.
   kustomizations.set(file, JSON.stringify(Object.assign({}, root && toPlain(root), { transformers })));
 
   for (const entry of listPaths(root)) {
@@ -117,6 +119,7 @@ function requireOnly(fields: readonly string[], node: ConfigNode | undefined): v
 /** Lists the values that name a file or a folder. */
 function listPaths(root: ConfigNode | undefined): readonly ScalarNode[] {
   const generators = entriesOf(root, generatorLists);
+  // A generator's file can be written as `key=path`.
   const withoutKey = (entry: ScalarNode) => ({ ...entry, text: entry.text.replace(/^[^=]*=/, "") });
 
   return [

@@ -22,8 +22,8 @@ type Namespaces = readonly ManifestObject[];
 /** Reads the Namespace objects of each folder in `directory`. `problems` lists what it couldn't find or evaluate. */
 export async function readNamespaces(directory: string, files: RepositoryFiles) {
   const paths = (await files.list(directory)).filter((path) => /\.ya?ml$/.test(path));
-  const steps = paths.map((path) => path.slice(directory.length + 1).split("/"));
-  const folders = new Set(steps.filter(({ length }) => length > 1).map(([first]) => `${directory}/${first}`));
+  const pathSegments = paths.map((path) => path.slice(directory.length + 1).split("/"));
+  const folders = new Set(pathSegments.filter(({ length }) => length > 1).map(([first]) => `${directory}/${first}`));
 
   const problems = new Set<string>();
   const search: Search = { files, parents: [], warn: (problem) => problems.add(problem) };
@@ -44,10 +44,10 @@ export async function readNamespaces(directory: string, files: RepositoryFiles) 
 
 /**
  * Evaluates a folder's kustomization, but only for Namespaces.
- * @param given what a component receives from its parent
+ * @param inherited the Namespaces that a component receives from its parent
  * @returns undefined if the folder has no kustomization
  */
-async function build(folder: string, given: Namespaces, search: Search): Promise<Namespaces | undefined> {
+async function build(folder: string, inherited: Namespaces, search: Search): Promise<Namespaces | undefined> {
   for (const file of kustomizationNames.map((name) => `${folder}/${name}`)) {
     const text = await search.files.read(file);
     if (text === undefined) continue;
@@ -57,28 +57,29 @@ async function build(folder: string, given: Namespaces, search: Search): Promise
 
     const [root] = parseYaml(text, { file });
     const inner = { ...search, parents: [...search.parents, file] };
-    let found = given;
+    let namespaces = inherited;
     for (const entry of [...scalarsAt(root, "resources"), ...scalarsAt(root, "bases")]) {
-      found = [...found, ...(await include(entry, file, [], inner))];
+      namespaces = [...namespaces, ...(await include(entry, file, [], inner))];
     }
-    for (const entry of scalarsAt(root, "components")) found = await include(entry, file, found, inner);
+    for (const entry of scalarsAt(root, "components")) namespaces = await include(entry, file, namespaces, inner);
 
-    const patches = found.length > 0 ? itemsAt(root, "patches") : [];
-    for (const patch of patches) found = await applyPatch(patch, file, found, search);
-    return found.map((namespace) => transform(namespace, root));
+    const patches = namespaces.length > 0 ? itemsAt(root, "patches") : [];
+    for (const patch of patches) namespaces = await applyPatch(patch, file, namespaces, search);
+    return namespaces.map((namespace) => transform(namespace, root));
   }
   return undefined;
 }
 
-async function include(entry: ScalarNode, file: string, given: Namespaces, search: Search): Promise<Namespaces> {
+/** Evaluates one entry of `resources` or `components`. Returns `inherited` if the entry is skipped or missing. */
+async function include(entry: ScalarNode, file: string, inherited: Namespaces, search: Search): Promise<Namespaces> {
   const path = resolveFrom(file, entry.text);
   // Skip ks.yaml to save a GitHub API call. The file only holds an app's Flux Kustomization.
-  if (path?.endsWith("/ks.yaml")) return given;
+  if (path?.endsWith("/ks.yaml")) return inherited;
 
   const isFile = path !== undefined && /\.(ya?ml|json)$/.test(path);
-  const found = path && (isFile ? await readFile(path, search) : await build(path, given, search));
+  const found = path && (isFile ? await readFile(path, search) : await build(path, inherited, search));
   if (!found) search.warn(`${file} includes ${entry.text}, which isn't in the repository`);
-  return found || given;
+  return found || inherited;
 }
 
 async function readPlain(paths: readonly string[], search: Search): Promise<Namespaces> {
@@ -99,27 +100,37 @@ const isNamespace = (node: ConfigNode | undefined) => textAt(node, "kind") === "
  *
  * Supports changes to labels and annotations. Pod security labels are often set this way, and a CNI needs them.
  */
-async function applyPatch(patch: ConfigNode, file: string, found: Namespaces, search: Search): Promise<Namespaces> {
+async function applyPatch(
+  patch: ConfigNode,
+  file: string,
+  namespaces: Namespaces,
+  search: Search,
+): Promise<Namespaces> {
   const target = nodeAt(patch, "target");
-  if (target && !isNamespace(target)) return found;
+  if (target && !isNamespace(target)) return namespaces;
 
   const path = resolveFrom(file, textAt(patch, "path") ?? "");
-  const [content] = parseYaml(textAt(patch, "patch") ?? (path && (await search.files.read(path))) ?? "", { file });
-  if (!isNamespace(target ?? content)) return found;
+  const patchText = textAt(patch, "patch") ?? (path && (await search.files.read(path)));
+  const [content] = parseYaml(patchText ?? "", { file });
+  if (!isNamespace(target ?? content)) return namespaces;
 
+  // A list is a JSON patch, and a map is a strategic merge patch.
   const changes: readonly MetadataChange[] =
-    content?.kind === "list" ? content.items.map(toChange) : [plainAt(content, "metadata")];
+    content?.kind === "list" ? content.items.map(parseJsonPatchOperation) : [plainAt(content, "metadata")];
   const name = target ? textAt(target, "name") : textAt(content, "metadata.name");
   const hasSelector = nodeAt(target, "labelSelector") ?? nodeAt(target, "annotationSelector");
-  const matching = found.filter(({ metadata }) => [undefined, ".*", metadata.name].includes(name));
+  const targetsAll = name === undefined || name === ".*";
+  const matching = namespaces.filter(({ metadata }) => targetsAll || metadata.name === name);
   const needsKustomize =
     hasSelector || nodeAt(content, "$patch") || matching.length === 0 || changes.includes(undefined);
   if (needsKustomize) {
     search.warn(`${file} has a patch for a Namespace that only kustomize can apply`);
-    return found;
+    return namespaces;
   }
 
-  return found.map((namespace) => (matching.includes(namespace) ? changes.reduce(withMetadata, namespace) : namespace));
+  return namespaces.map((namespace) =>
+    matching.includes(namespace) ? changes.reduce(withMetadata, namespace) : namespace,
+  );
 }
 
 /**
@@ -130,8 +141,11 @@ type MetadataChange =
   | { readonly labels?: object; readonly annotations?: object; readonly replaces?: string }
   | undefined;
 
-function toChange(operation: ConfigNode): MetadataChange {
-  const [, field, key] = /^\/metadata\/(labels|annotations)(?:\/(.+))?$/.exec(textAt(operation, "path") ?? "") ?? [];
+/** Captures the field and the optional key of `/metadata/labels/example.com~1team`, where `~1` is an escaped `/`. */
+const metadataPointer = /^\/metadata\/(labels|annotations)(?:\/(.+))?$/;
+
+function parseJsonPatchOperation(operation: ConfigNode): MetadataChange {
+  const [, field, key] = metadataPointer.exec(textAt(operation, "path") ?? "") ?? [];
   const supported = key === undefined ? ["add", "replace"] : ["add", "replace", "remove"];
   if (field === undefined || !supported.includes(textAt(operation, "op") ?? "")) return undefined;
 

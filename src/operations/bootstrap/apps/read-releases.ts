@@ -21,9 +21,10 @@ export const releaseId = ({ namespace, name }: HelmRelease) => (namespace === ""
 
 /** Reads the releases to install, in dependency order. @throws UserError `helmfile_invalid` */
 export async function readReleases(helmfiles: readonly string[], files: RepositoryFiles): Promise<readonly Release[]> {
-  const states = await Promise.all(helmfiles.map((file) => readState(file, files)));
-  const releases = states
-    .filter(({ file }) => !states.some(({ bases }) => bases.includes(file)))
+  const parsedFiles = await Promise.all(helmfiles.map((file) => readHelmfileWithBases(file, files)));
+  const isBaseOfAnother = (file: string) => parsedFiles.some(({ bases }) => bases.includes(file));
+  const releases = parsedFiles
+    .filter(({ file }) => !isBaseOfAnother(file))
     .flatMap(({ file, documents }) => {
       // A later list replaces an earlier one.
       const lastWithReleases = documents.findLast((document) => nodeAt(document, "releases"));
@@ -35,15 +36,15 @@ export async function readReleases(helmfiles: readonly string[], files: Reposito
   return releases.filter(({ installed }) => installed);
 }
 
-async function readState(file: string, files: RepositoryFiles) {
+async function readHelmfileWithBases(file: string, files: RepositoryFiles) {
   const text = await files.read(file);
   if (text === undefined) throw missingPath(file);
 
-  const declared = parseState(text, file);
+  const declared = parseHelmfile(text, file);
   const bases = declared
     .flatMap((document) => scalarsAt(document, "bases"))
     .flatMap((base) => resolveFrom(file, base.text) ?? []);
-  const inherited = await Promise.all(bases.map(async (base) => parseState((await files.read(base)) ?? "", base)));
+  const inherited = await Promise.all(bases.map(async (base) => parseHelmfile((await files.read(base)) ?? "", base)));
   const documents = [...inherited.flat(), ...declared];
 
   const [nested] = documents.flatMap((document) => itemsAt(document, "helmfiles"));
@@ -52,11 +53,17 @@ async function readState(file: string, files: RepositoryFiles) {
 }
 
 const templateMark = "_TEMPLATE_";
+/** A Go template action, `{{ … }}`. A raw string in backticks can contain `}}`. */
+const templateAction = /\{\{(?:`[^`]*`|[^`])*?\}\}/g;
+/** A line that had nothing but actions, such as `{{ end }}`. */
+const lineOfMarks = new RegExp(`^ *(${templateMark} *)+$`, "gm");
+/** `kube-system/cilium` or `cilium`. This must not match `templateMark`, so that templated names are rejected. */
+const literalReleaseId = /^([a-z0-9-]+\/)?[a-z0-9.-]+$/;
 
 /** Parses a helmfile. Go templates aren't valid YAML. They are replaced without changing line numbers. */
-function parseState(text: string, file: string): readonly ConfigNode[] {
-  const marked = text.replace(/\{\{(?:`[^`]*`|[^`])*?\}\}/g, (action) => templateMark + action.replace(/[^\n]/g, ""));
-  return parseYaml(marked.replace(new RegExp(`^ *(${templateMark} *)+$`, "gm"), ""), { file });
+function parseHelmfile(text: string, file: string): readonly ConfigNode[] {
+  const marked = text.replace(templateAction, (action) => templateMark + action.replace(/[^\n]/g, ""));
+  return parseYaml(marked.replace(lineOfMarks, ""), { file });
 }
 
 function toRelease(entry: ConfigNode, documents: readonly ConfigNode[], file: string): Release {
@@ -72,7 +79,7 @@ function toRelease(entry: ConfigNode, documents: readonly ConfigNode[], file: st
   }));
 
   const id = releaseId({ name, namespace });
-  if ([{ id }, ...needs].every((release) => /^([a-z0-9-]+\/)?[a-z0-9.-]+$/.test(release.id))) {
+  if ([{ id }, ...needs].every((release) => literalReleaseId.test(release.id))) {
     return { id, name, namespace, file, needs, origin: entry.origin, installed: installed !== "false" };
   }
   const hint = "Write name, namespace and needs in lower case, without templates.";
@@ -118,11 +125,11 @@ function suggest(unknown: string, releases: readonly Release[]): string {
 
 /** Throws if two releases can't be told apart. A release without a namespace can only be selected by its name. */
 function refuseDuplicates(releases: readonly Release[]): void {
-  const second = releases.findLast((a) => releases.some((b) => a !== b && (a.id === b.id || a.id === b.name)));
-  if (!second) return;
+  const duplicate = releases.findLast((a) => releases.some((b) => a !== b && (a.id === b.id || a.id === b.name)));
+  if (!duplicate) return;
 
   const hint = "Remove one, or choose the files with bootstrap.apps in the settings.";
-  throw invalid(`there are two releases ${second.id}`, second, hint);
+  throw invalid(`there are two releases ${duplicate.id}`, duplicate, hint);
 }
 
 function invalid(problem: string, { origin }: Pick<ConfigNode, "origin">, hint: string): UserError {

@@ -40,32 +40,32 @@ export async function withCommonGates(
   ports: PreparePorts,
 ): Promise<ExecutablePlan> {
   const { revision, observation, found } = inputs;
-  const failing = await findFailingChecks(draft, spec.cluster, ports.access.kubernetes, revision.context);
+  const failingChecks = await findFailingChecks(draft, spec.cluster, ports.access.kubernetes, revision.context);
   const plan = withJobs(draft, spec);
   const { intent, prepared } = plan;
   const snapshotProblem = plan.takesSnapshot ? await ports.access.storedSnapshots.whyNotSaved() : undefined;
   // Don't redact the branch name, because redacting it could confirm a guess at a secret.
   prepared.redactor.addVisible(noteOtherBase(spec.otherBase).map(({ message }) => message));
-  const own = gateUnhealthyNodes(plan, prepared.findings);
+  const plannerFindings = gateUnhealthyNodes(plan, prepared.findings);
 
   const settings = {
     verification: describeVerification(plan, spec),
     silences: listSilences(plan, spec),
-    testPod: listTestPod(plan, spec, found),
+    testPod: describeTestPod(plan, spec, found),
   };
-  const verified = { ...plan, prepared: { ...prepared, ...settings } };
-  return replaceFindings(verified, [
+  const withSettings = { ...plan, prepared: { ...prepared, ...settings } };
+  return replaceFindings(withSettings, [
     ...gateOtherTools(plan),
     ...noteOtherBase(spec.otherBase).map((note) => ({ ...note, evidence: [] })),
     ...gateUnidentified(revision.nodes),
     ...gateRole(observation.access, prepared.command.name, intent.traits),
-    ...own,
-    ...(await gateKnownFaults(plan, own, inputs, ports)),
+    ...plannerFindings,
+    ...(await gateKnownFaults(plan, plannerFindings, inputs, ports)),
     ...inputs.absences.map(describeAbsence),
     ...gateLock(plan, inputs.lock),
     ...(await gateTakeover(plan, found, { kubernetes: ports.access.kubernetes, signal: revision.context.signal })),
     ...gateBadChanges(plan, inputs.lock),
-    ...gateSuspects(plan, own, spec, inputs),
+    ...gateSuspects(plan, plannerFindings, spec, inputs),
     ...(await gateDangers(plan, inputs, ports)),
     ...gateFirewall(plan, inputs),
     ...(await gateTrustdOrder(plan, inputs, ports)),
@@ -78,7 +78,7 @@ export async function withCommonGates(
     ...gateNewerTalos(plan),
     ...(await gateConfigOwner(plan, revision)),
     ...gateExpiry(observation.access),
-    ...failing.map((check) => gateCheck(check, plan)),
+    ...failingChecks.map((check) => gateCheck(check, plan)),
   ]);
 }
 
@@ -111,7 +111,7 @@ async function gateConfigOwner({ rollouts = [] }: ExecutablePlan, { cluster, con
 }
 
 /** Returns the test pod's settings if the plan has a change to verify, including an inherited change. */
-function listTestPod(
+function describeTestPod(
   { rollouts = [], intent }: ExecutablePlan,
   { cluster, previous }: OperationSpec,
   found = previous,

@@ -48,21 +48,21 @@ export async function gateDangers(
   });
   const examined = await pMap(nodes, examine, { concurrency: concurrencyOf(ports) });
 
-  const unanswered = examined.filter(({ risks }) => risks === undefined);
-  const found = examined.flatMap(({ node, risks }) => risks?.dangers.map((danger) => ({ ...danger, node })) ?? []);
+  const unreachable = examined.filter(({ risks }) => risks === undefined);
+  const allDangers = examined.flatMap(({ node, risks }) => risks?.dangers.map((danger) => ({ ...danger, node })) ?? []);
   const grants = examined.flatMap(({ node, risks }) => risks?.grants.map((grant) => ({ ...grant, node })) ?? []);
   const notes = examined.flatMap(({ node, risks }) => risks?.releaseNotes.map((note) => ({ ...note, node })) ?? []);
-  const findings = [...Map.groupBy(found, ({ rule }) => rule)].flatMap(([rule, dangers]) => {
+  const findings = [...Map.groupBy(allDangers, ({ rule }) => rule)].flatMap(([rule, dangers]) => {
     const evidence = dangers.map(({ node, place }) => `${node.name}: ${place}`);
     return gateRule(rule, evidence, intent.consents);
   });
 
   return [
-    ...unanswered.map(({ node }) => unplannable(node.name, unread(node))),
+    ...unreachable.map(({ node }) => unplannable(node.name, unread(node))),
     ...gateGrants(grants, intent.consents, prepared.redactor),
     ...findings,
     ...gateReleaseNotes(notes),
-    ...gateStranded(found, inputs),
+    ...gateStranded(allDangers, inputs),
     ...gateKubernetesDowngrade(plan, inputs),
   ];
 }
@@ -120,12 +120,12 @@ async function dangersOf(
   { access }: PreparePorts,
   architecturesOf: (image: string) => Promise<readonly string[] | undefined>,
 ) {
-  const { desired, live: known } = bound.configs.get(node.name) ?? {};
-  const config = known && plan.intent.traits.appliesConfig ? desired?.config : undefined;
+  const { desired, live: plannedLive } = bound.configs.get(node.name) ?? {};
+  const config = plannedLive && plan.intent.traits.appliesConfig ? desired?.config : undefined;
   if (config === undefined && target?.image === undefined) return { dangers: [], grants: [], releaseNotes: [] };
 
-  const reading: LiveReading = known
-    ? { kind: "read", live: known }
+  const reading: LiveReading = plannedLive
+    ? { kind: "read", live: plannedLive }
     : await access.liveNodes.read(node, revision.context);
   if (reading.kind === "problem") return undefined;
 
@@ -161,7 +161,10 @@ async function findUnreadableConfig(
 function bootsWithDesired(name: string, { rounds = [] }: ExecutablePlan): boolean {
   const kinds = rounds.filter(({ nodes, isRevert }) => nodes.includes(name) && !isRevert).map(({ kind }) => kind);
   const first = kinds.find((kind) => kind !== "kubernetes");
-  return first === "config" || (first === "nodes" && kinds[kinds.indexOf(first) + 1] !== "config");
+  if (first !== "nodes") return first === "config";
+
+  // A `nodes` round changes both Talos and the config, unless the config follows in a round of its own.
+  return kinds[kinds.indexOf(first) + 1] !== "config";
 }
 
 /**

@@ -97,7 +97,7 @@ function describeClosed(
   cluster: ClusterObservation,
 ): readonly string[] {
   const { title, protocol, port } = flow;
-  const isShutOut = (from: ObservedNode) => {
+  const isNewlyBlocked = (from: ObservedNode) => {
     const connections = flow
       .sourcesOf(from, cluster)
       .filter(isIp)
@@ -105,16 +105,24 @@ function describeClosed(
     return connections.some(before) && !connections.some(after);
   };
 
-  const users = cluster.nodes.filter(({ node }) => node.name !== to.name && flow.isUsed(node, to, cluster));
-  const names = users.filter(isShutOut).map(({ node }) => node.name);
+  const clients = cluster.nodes.filter(({ node }) => node.name !== to.name && flow.isUsed(node, to, cluster));
+  const names = clients.filter(isNewlyBlocked).map(({ node }) => node.name);
   if (names.length === 0) return [];
 
   return [`${to.name}: ${title} (${port}/${protocol}) is closed to ${shortList(names, maxNames)}`];
 }
 
-/** Checks whether our Talos API calls to `to` may be proxied by `from`, whose apid keeps its connection open. */
+/** Matches everything but the host in `10.0.0.1:50000` or `[fd00::1]:50000`. */
+const aroundEndpointHost = /^\[|\]?:\d+$/g;
+/** Matches everything but the host in `https://10.0.0.1:2380` or `https://[fd00::1]:2380`. */
+const aroundUrlHost = /^\w+:\/\/\[?|\]?:\d+$/g;
+
+/**
+ * Checks whether our Talos API calls to `to` may be proxied by `from`, whose apid keeps its connection open.
+ * See Talos v1.13.9, internal/app/apid/pkg/backend/apid.go.
+ */
 function isForwarded(from: Node, to: Node, { access: { endpoints }, nodes }: ClusterObservation): boolean {
-  const isListed = endpoints.some((endpoint) => endpoint.replace(/^\[|\]?:\d+$/g, "") === to.address);
+  const isListed = endpoints.some((endpoint) => endpoint.replace(aroundEndpointHost, "") === to.address);
   // Endpoints can be DNS names. If there are enough endpoints, assume that each control plane node has its own.
   const hasOwnName = isControlPlane(to) && endpoints.length >= nodes.filter(({ node }) => isControlPlane(node)).length;
   return isControlPlane(from) && !isListed && !hasOwnName;
@@ -127,7 +135,7 @@ function kubernetesAddresses(observed: ObservedNode, { kubernetes }: ClusterObse
 function etcdAddresses({ node, reading }: ObservedNode): readonly string[] {
   const etcd = reading.kind === "read" ? reading.facts.etcd : undefined;
   const urls = etcd?.members?.find(({ id }) => id === etcd.memberId)?.peerUrls;
-  return urls?.map((url) => url.replace(/^\w+:\/\/\[?|\]?:\d+$/g, "")) ?? [node.address];
+  return urls?.map((url) => url.replace(aroundUrlHost, "")) ?? [node.address];
 }
 
 function runsFlannel({ kubernetes }: ClusterObservation): boolean {

@@ -29,13 +29,14 @@ export async function withHandChanges(
   const deliveries = findDeliveries(spec.previous ?? inputs.found, configs, observation);
   const compared = { ...draft, prepared: { ...draft.prepared, deliveries } };
 
-  const handChanges = await findHandChanges(compared, spec, inputs, ports);
+  const handChanges = await findManualChanges(compared, spec, inputs, ports);
   const plan = { ...compared, prepared: { ...compared.prepared, handChanges } };
-  const news = handChanges.filter(({ id }) => !spec.previous?.overriddenManualChanges.includes(id));
-  return news.length === 0 ? plan : replaceFindings(plan, [describeFinding(news, plan, spec), ...findings]);
+  const unaccepted = handChanges.filter(({ id }) => !spec.previous?.overriddenManualChanges.includes(id));
+  return unaccepted.length === 0 ? plan : replaceFindings(plan, [describeFinding(unaccepted, plan, spec), ...findings]);
 }
 
-async function findHandChanges(
+/** Compares the live values that the plan changes with `LastApplied`, the record of the values that we last set. */
+async function findManualChanges(
   { intent, prepared, nodes }: ExecutablePlan,
   { cluster, previous }: OperationSpec,
   { lock, signal }: Inputs,
@@ -57,8 +58,8 @@ async function findHandChanges(
     node,
     fields: fields.filter((field) => isChange(field) && setsParts.includes(field.part)),
   }));
-  const known = previous ? withUnrecorded(recordFor(stored, hash), changes) : recordFor(stored, hash);
-  const conflicts = findConflicts(withDeliveries(known, changes, deliveries), changes, deliveries);
+  const lastApplied = previous ? withUnrecorded(recordFor(stored, hash), changes) : recordFor(stored, hash);
+  const conflicts = findConflicts(withDeliveries(lastApplied, changes, deliveries), changes, deliveries);
   return conflicts.filter(({ cause }) => cause === "by_hand");
 }
 
@@ -68,8 +69,8 @@ function describeFinding(changes: readonly Conflict[], { prepared }: ExecutableP
   const keep = "To keep that change, commit it first.";
   if (spec.isReviewed) return { ...finding, severity: "warning", hint: keep };
 
-  const undo = spec.previous
+  const overwrite = spec.previous
     ? "For a new plan that overwrites it, run `<command>`."
     : "To overwrite it, run `<command>`.";
-  return { ...finding, severity: "error", hint: `${keep} ${undo}` };
+  return { ...finding, severity: "error", hint: `${keep} ${overwrite}` };
 }

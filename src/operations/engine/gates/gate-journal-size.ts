@@ -24,7 +24,7 @@ const typicalHashes = Array.from({ length: 16 }, (_, index) => sha256(`ability $
 
 /** Reports an error if the plan's journal could exceed the size limit. */
 export function gateJournalSize(plan: JournalPlan): readonly GateFinding[] {
-  const json = JSON.stringify(fullestRecord(plan));
+  const json = JSON.stringify(worstCaseJournal(plan));
   if (json.length <= maxPlainBytes) return [];
 
   const usedShare = Math.max(
@@ -41,13 +41,13 @@ export function gateJournalSize(plan: JournalPlan): readonly GateFinding[] {
 }
 
 /** Builds a synthetic journal that is as large as the real journal can become. */
-function fullestRecord({ prepared, intent, rounds = [] }: JournalPlan) {
+function worstCaseJournal({ prepared, intent, rounds = [] }: JournalPlan) {
   const readings = new Map(prepared.observation.nodes.map(({ node, reading }) => [node.name, reading]));
   const nodes = intent.nodes.map((planned, index): NodeRecord => {
     const reading = readings.get(planned.node.name);
     const facts = reading?.kind === "read" ? reading.facts : undefined;
     const pods = podsOn(facts?.kubernetesName ?? planned.node.name, prepared.observation.kubernetes);
-    const entry = fullestEntry(planned, facts, pods, rounds.length);
+    const entry = worstCaseEntry(planned, facts, pods, rounds.length);
     // With n nodes done, at most n + 1 are in progress, so only half of the nodes have a baseline at once.
     return index % 2 === 0 ? entry : transition(entry, { kind: "checks-passed" });
   });
@@ -76,7 +76,7 @@ function listEvicted({ prepared: { observation, batches }, intent }: JournalPlan
 }
 
 /** Fills a node's entry with values that compress no better than the real ones. */
-function fullestEntry(
+function worstCaseEntry(
   { node, target }: NodeIntent,
   facts: NodeFacts | undefined,
   pods: readonly KubernetesPod[],
@@ -94,10 +94,10 @@ function fullestEntry(
   const start = { bootTime: time("boot"), system, lastSave: hash("save").slice(0, 8) };
   const at = time("disrupted");
   const config = sent[0] ?? "";
-  const small = { config: shortHash(config), system, symptoms: [], passedChecks: true };
+  const shortBaseline = { config: shortHash(config), system, symptoms: [], passedChecks: true };
   const probeTargets = { keys: [...typicalHashes, hashWorkloads(pods.filter(isApp))], at };
   const before = {
-    ...small,
+    ...shortBaseline,
     config,
     probeTargets,
     kubernetesName: facts?.kubernetesName,
@@ -112,7 +112,7 @@ function fullestEntry(
       kind: "complete",
       hasWorked: true,
       verified: { boot: hash("boot id").slice(-8), passedPodProbes: typicalHashes.slice(0, 2) },
-      revertible: { before: small, system, hasRebooted: true },
+      revertible: { before: shortBaseline, system, hasRebooted: true },
     },
   ];
   return events.reduce(transition, newEntry(name, "nodes"));

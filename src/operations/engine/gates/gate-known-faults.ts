@@ -8,11 +8,11 @@ import type { PreparePorts } from "../planning/operation-spec.ts";
 /**
  * Warns about problems that exist before the rollout, so that the approver sees what `status` would report.
  *
- * @param named the plan's existing findings, which aren't repeated
+ * @param existing the plan's findings, which aren't repeated
  */
 export async function gateKnownFaults(
   { rollouts = [], nodes, intent }: ExecutablePlan,
-  named: readonly GateFinding[],
+  existing: readonly GateFinding[],
   { observation, revision }: PlanInputs,
   { access }: PreparePorts,
 ): Promise<readonly GateFinding[]> {
@@ -26,9 +26,9 @@ export async function gateKnownFaults(
     signal: revision.context.signal,
   });
 
-  const told = new Set(named.flatMap(({ evidence }) => evidence));
-  const down = errorsOf(gateNodeHealth(present, observation)).filter(
-    ({ evidence }) => !evidence.every((line) => told.has(line)),
+  const reportedEvidence = new Set(existing.flatMap(({ evidence }) => evidence));
+  const unreportedErrors = errorsOf(gateNodeHealth(present, observation)).filter(
+    ({ evidence }) => !evidence.every((line) => reportedEvidence.has(line)),
   );
-  return [...down, ...gateDegraded(present, observation), ...errorsOf(failedProbes)].map(asWarning);
+  return [...unreportedErrors, ...gateDegraded(present, observation), ...errorsOf(failedProbes)].map(asWarning);
 }

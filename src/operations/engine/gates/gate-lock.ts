@@ -45,13 +45,13 @@ export const invalidJournal = {
 export function gateLock(plan: ExecutablePlan, lock: LockReading): readonly GateFinding[] {
   if (plan.intent.traits.lock === "none") return [];
   if (lock.kind === "unreadable") return gateUnreadable(plan, lock.cause);
-  if (lock.kind === "person") return [gatePerson(plan, lock.holder.name)];
+  if (lock.kind === "person") return [gateManualLock(plan, lock.holder.name)];
   if (isOutOfSpace(plan.prepared.observation.nodes)) return gateUnwritable(plan);
   if (lock.kind === "operation" && !lock.expired) return [];
   return lock.hasInvalidJournal ? [invalidJournal] : gateUnfinished(plan, lock.record);
 }
 
-/** Checks whether the plan may run despite a manual lock. See `gatePerson`. */
+/** Checks whether the plan may run despite a manual lock. See `gateManualLock`. */
 export function passesPersonLock({ prepared }: ExecutablePlan): boolean {
   return prepared.findings.some(({ code, severity }) => code === "lock_held" && severity === "warning");
 }
@@ -60,7 +60,7 @@ export function passesPersonLock({ prepared }: ExecutablePlan): boolean {
  * Reports a manual lock as an error.
  * The exception is `etcd defrag --without-lock` while etcd is out of space, because `unlock` can't write in that state.
  */
-function gatePerson({ prepared: { command, observation } }: ExecutablePlan, name: string): GateFinding {
+function gateManualLock({ prepared: { command, observation } }: ExecutablePlan, name: string): GateFinding {
   const finding = { code: "lock_held", message: `${name} has locked the cluster`, evidence: [] } as const;
   if (!isOutOfSpace(observation.nodes))
     return { ...finding, severity: "error", hint: "Contact the lock holder, or run `unlock`." };

@@ -6,15 +6,17 @@ import type { ExecutablePlan } from "../planning/executable-plan.ts";
 
 /** Warns about the checks that are skipped because an upgrade involves a Talos version that we have no data for. */
 export function gateNewerTalos({ intent, prepared, rounds = [] }: ExecutablePlan): readonly GateFinding[] {
-  const steps = rounds.flatMap((round) => (round.kind === "talos" ? [round.version] : []));
+  const intermediateVersions = rounds.flatMap((round) => (round.kind === "talos" ? [round.version] : []));
   const changesKubernetes = intent.kubernetesVersion !== undefined || rounds.some(({ kind }) => kind === "kubernetes");
-  const reached = intent.nodes.flatMap(({ node, target }) => {
+  const finalVersions = intent.nodes.flatMap(({ node, target }) => {
     if (target?.image !== undefined) return parseImageReference(target.image)?.tag ?? [];
     return changesKubernetes ? (factsIn(prepared.observation, node.name)?.version ?? []) : [];
   });
 
-  const unchecked = [...new Set([...steps, ...reached])].filter((version) => kubernetesRange(version) === undefined);
-  const guessed = steps.filter(isNewerMinor);
+  const unchecked = [...new Set([...intermediateVersions, ...finalVersions])].filter(
+    (version) => kubernetesRange(version) === undefined,
+  );
+  const guessed = intermediateVersions.filter(isNewerMinor);
 
   const base = { code: "version_unchecked", severity: "warning", evidence: [] } as const;
   return [

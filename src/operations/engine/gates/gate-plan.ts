@@ -81,8 +81,9 @@ function gatePowerCycle(
   facts: NodeFacts,
   { ignoresRebootMode }: TalosLimits,
 ): readonly GateFinding[] {
-  const discards = target !== undefined && pendingInstall(facts) !== undefined && !isStaged(facts, target);
-  const usesKexec = discards || (ignoresRebootMode && disrupts);
+  const discardsPendingInstall =
+    target !== undefined && pendingInstall(facts) !== undefined && !isStaged(facts, target);
+  const usesKexec = discardsPendingInstall || (ignoresRebootMode && disrupts);
   if (!usesKexec) return [];
 
   const message = `${node.name} may reboot with kexec: Talos has no power cycle option for this ${command.name}`;

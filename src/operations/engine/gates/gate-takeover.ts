@@ -75,7 +75,7 @@ export function withRevertHints(
   if (first?.severity !== "error" || obstacleOf(first) === undefined || nodesToRevert.length > 0) return findings;
 
   // Don't suggest running `sync` while a node is unreachable, because the sync would be refused too.
-  const hasSilentNode = errorsOf(findings).some(({ code }) => code === "node_unreachable");
-  const advice = hasSilentNode ? "If a commit caused this, revert it before the next sync." : undefined;
+  const hasUnreachableNode = errorsOf(findings).some(({ code }) => code === "node_unreachable");
+  const advice = hasUnreachableNode ? "If a commit caused this, revert it before the next sync." : undefined;
   return [{ ...first, hint: withRevertHint(first.hint, unfinished, advice) }, ...others];
 }

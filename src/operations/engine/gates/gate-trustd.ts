@@ -38,11 +38,11 @@ export function listOlderTrustds(
   if (live !== undefined && hasValue(parseLiveConfig(node, live).config, "true", field)) return [];
 
   return observation.nodes
-    .filter((one) => one.node.role === "controlplane" && isOlder(versionOf(one, observation)))
+    .filter((one) => one.node.role === "controlplane" && hasOldTrustd(versionOf(one, observation)))
     .map((one) => one.node.name);
 }
 
-const isOlder = (version: string | undefined) => version !== undefined && !hasFeature(version, "trustd-key-usage");
+const hasOldTrustd = (version: string | undefined) => version !== undefined && !hasFeature(version, "trustd-key-usage");
 
 /** Returns a node's Talos version. For an unreachable node, falls back to the version in its Node object. */
 function versionOf(observed: ObservedNode, { kubernetes }: ClusterObservation): string | undefined {
@@ -59,18 +59,18 @@ export async function gateTrustdOrder(
   inputs: PlanInputs,
   ports: PreparePorts,
 ): Promise<readonly GateFinding[]> {
-  return [...gateWayUp(plan, inputs), ...(await gateWayBack(plan, inputs, ports))];
+  return [...gateEnabling(plan, inputs), ...(await gateDowngrade(plan, inputs, ports))];
 }
 
 /** Refuses to enable the field on a worker before all control plane nodes have been upgraded. */
-function gateWayUp(
+function gateEnabling(
   { rollouts = [], intent: { repairs } }: ExecutablePlan,
   { bound, observation }: PlanInputs,
 ): readonly GateFinding[] {
   const upgraded = new Set<string>();
   for (const { intent, changes = [] } of rollouts.flatMap(({ tasks }) => tasks)) {
     const { node, target } = intent;
-    if (target?.version && !isOlder(target.version)) upgraded.add(node.name);
+    if (target?.version && !hasOldTrustd(target.version)) upgraded.add(node.name);
 
     const { desired, live } = bound.configs.get(node.name) ?? {};
     if (changes.length === 0 || desired === undefined) continue;
@@ -85,25 +85,28 @@ function gateWayUp(
  * Requires consent to downgrade a control plane node while a worker has the field enabled, or is unreachable.
  * The downgrade isn't refused outright, because it may be a repair.
  */
-async function gateWayBack(
+async function gateDowngrade(
   { rollouts = [], intent, prepared }: ExecutablePlan,
   { bound, observation, revision }: PlanInputs,
   ports: PreparePorts,
 ): Promise<readonly GateFinding[]> {
   const tasks = rollouts.flatMap((rollout) => rollout.tasks);
-  const firstBack = tasks.findIndex((task) => bringsOlderTrustd(task.intent, prepared));
-  if (firstBack === -1) return [];
+  const firstDowngrade = tasks.findIndex((task) => bringsOlderTrustd(task.intent, prepared));
+  if (firstDowngrade === -1) return [];
 
-  const configured = tasks.slice(0, firstBack).flatMap((task) => (task.changes?.length ? task.intent.node.name : []));
-  const nameIfStrict = async (node: Node) => {
-    const next = configured.includes(node.name) ? bound.configs.get(node.name)?.desired?.config : undefined;
-    const reading = next ? undefined : await ports.access.liveNodes.read(node, revision.context);
-    const config = reading?.kind === "read" ? parseLiveConfig(node, reading.live).config : next;
+  // These nodes will have their desired config by the time of the downgrade. The others keep their live config.
+  const configured = tasks
+    .slice(0, firstDowngrade)
+    .flatMap((task) => (task.changes?.length ? task.intent.node.name : []));
+  const nameIfMayHaveField = async (node: Node) => {
+    const desiredConfig = configured.includes(node.name) ? bound.configs.get(node.name)?.desired?.config : undefined;
+    const reading = desiredConfig ? undefined : await ports.access.liveNodes.read(node, revision.context);
+    const config = reading?.kind === "read" ? parseLiveConfig(node, reading.live).config : desiredConfig;
     return config === undefined || hasValue(config, "true", field) ? [node.name] : [];
   };
-  const newer = observation.nodes.filter((one) => !isOlder(versionOf(one, observation))).map(({ node }) => node);
+  const newer = observation.nodes.filter((one) => !hasOldTrustd(versionOf(one, observation))).map(({ node }) => node);
   const workers = newer.filter(({ role }) => role === "worker");
-  const evidence = (await pMap(workers, nameIfStrict, { concurrency: concurrencyOf(ports) })).flat();
+  const evidence = (await pMap(workers, nameIfMayHaveField, { concurrency: concurrencyOf(ports) })).flat();
   if (evidence.length === 0) return [];
 
   const message = `A worker with ${field} can't obtain a certificate from the older Talos version`;
@@ -113,8 +116,8 @@ async function gateWayBack(
 
 function bringsOlderTrustd({ node, target }: NodeIntent, { command, observation }: OperationPlan): boolean {
   const facts = node.role === "controlplane" ? factsIn(observation, node.name) : undefined;
-  if (facts === undefined || isOlder(facts.version)) return false;
-  return isOlder(command.name === "rollback" ? versionAfterRollback(facts) : target?.version);
+  if (facts === undefined || hasOldTrustd(facts.version)) return false;
+  return hasOldTrustd(command.name === "rollback" ? versionAfterRollback(facts) : target?.version);
 }
 
 /** Checks the first config of a new worker. */

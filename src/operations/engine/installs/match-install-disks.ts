@@ -11,7 +11,8 @@ import { type MachineConfig, rootDocument } from "../../../talos/tree/machine-co
 /**
  * Lists the disks that a config selects for the install. Talos installs on the first match.
  *
- * See Talos v1.13.9, internal/app/machined/pkg/runtime/v1alpha1/v1alpha1_sequencer_tasks.go.
+ * See Talos v1.13.9, internal/app/machined/pkg/runtime/v1alpha1/v1alpha1_sequencer_tasks.go, and
+ * v1.14.0-rc.1, internal/app/machined/pkg/controllers/runtime/unattended_install.go.
  * @throws UserError `config_invalid`
  */
 export function matchInstallDisks(config: MachineConfig, disks: readonly MachineDisk[]): readonly MachineDisk[] {
@@ -52,7 +53,10 @@ function matchesSelector(selector: ConfigNode, disk: DiskSpec): boolean {
   return size === undefined || matchesSize(size, disk.size);
 }
 
-/** Matches a pattern with `*`. In Talos, `?` is an ordinary character. */
+/**
+ * Matches a pattern with `*`. In Talos, `?` is an ordinary character, so NUL stands in for it.
+ * See Talos v1.13.9, pkg/machinery/cel/celenv/celenv.go, which uses ryanuber/go-glob.
+ */
 const glob = (pattern: string, text: string) => matchGlob(pattern.replaceAll("?", "\0"), text.replaceAll("?", "\0"));
 
 /** Checks a size against a condition such as `>= 500GB`. */

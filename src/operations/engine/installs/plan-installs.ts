@@ -53,15 +53,15 @@ export async function planInstalls(observed: readonly ObservedNode[], source: In
   const inspected = await Promise.all(
     unread.map(async (candidate) => ({ ...candidate, found: await access.machines.inspect(candidate.node, context) })),
   );
-  const bare = inspected.flatMap(({ node, found }) =>
+  const inMaintenance = inspected.flatMap(({ node, found }) =>
     found.kind === "maintenance" ? [{ node, machine: found.machine }] : [],
   );
 
-  const bareNodes = bare.map(({ node }) => node);
-  const built = await desireNodes(cluster, bareNodes, context, { concurrency: 8 });
+  const nodesToInstall = inMaintenance.map(({ node }) => node);
+  const built = await desireNodes(cluster, nodesToInstall, context, { concurrency: 8 });
   const desired = await resolveDesired(built, access.stores, context.signal);
   const plans = await Promise.all(
-    bare.map(async ({ node, machine }, index): Promise<Partial<InstallPlan>> => {
+    inMaintenance.map(async ({ node, machine }, index): Promise<Partial<InstallPlan>> => {
       try {
         const result = desired[index];
         if (result?.kind !== "built") throw result?.error;

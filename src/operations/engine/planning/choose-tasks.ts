@@ -45,10 +45,10 @@ export function extraParts(
   saving: readonly { readonly node: Node }[],
 ) {
   const drain = toDrainPolicy(cluster.operations, command);
-  const cycled = nodes.filter(({ node }) => chooseRebootMode(command, node, cluster) === "powercycle");
+  const powerCycled = nodes.filter(({ node }) => chooseRebootMode(command, node, cluster) === "powercycle");
 
   const parts: (readonly [name: string, text: string])[] = [];
-  for (const { node } of cycled) parts.push([`reboot/${node.name}`, "powercycle"]);
+  for (const { node } of powerCycled) parts.push([`reboot/${node.name}`, "powercycle"]);
   for (const name of repairs) parts.push([`repair/${name}`, "damaged"]);
   for (const { node, wipes } of nodes) {
     if (wipes) parts.push([`wipe/${node.name}`, wipes.partitions.join()]);

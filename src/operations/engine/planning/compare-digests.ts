@@ -8,7 +8,7 @@ import type { ApprovedPlan } from "./operation-spec.ts";
 /** Lists the digest parts that differ, such as `live/talos-m01`. Returns `["digest"]` if no part can be identified. */
 export function changedParts({ digest, parts }: ApprovedPlan, now: PlanDigest): readonly string[] {
   if (digest === now.value) return [];
-  const changed = parts === undefined ? [] : differing(parts, now.parts);
+  const changed = parts === undefined ? [] : listDifferingParts(parts, now.parts);
   return changed.length === 0 ? ["digest"] : changed;
 }
 
@@ -43,7 +43,7 @@ export function withCurrentJobs(record: OperationRecord, { parts }: PlanDigest):
  */
 export function changedSince({ digestParts, nodes }: OperationRecord, now: PlanDigest): readonly string[] {
   const started = changedNodes(nodes);
-  return differing(digestParts, now.parts).filter((part) => {
+  return listDifferingParts(digestParts, now.parts).filter((part) => {
     const slash = part.indexOf("/");
     const kind = part.slice(0, slash);
     const node = part.slice(slash + 1);
@@ -69,7 +69,10 @@ export function changedNodes(nodes: OperationRecord["nodes"]): ReadonlySet<strin
   return new Set(nodes.filter(hasBeenChanged).map(({ name }) => name));
 }
 
-function differing(before: Readonly<Record<string, string>>, now: Readonly<Record<string, string>>): readonly string[] {
+function listDifferingParts(
+  before: Readonly<Record<string, string>>,
+  now: Readonly<Record<string, string>>,
+): readonly string[] {
   const names = new Set([...Object.keys(before), ...Object.keys(now)]);
   return [...names].filter((name) => !isSameHash(before[name], now[name])).sort();
 }

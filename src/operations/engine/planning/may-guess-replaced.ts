@@ -45,19 +45,21 @@ export async function mayGuessReplaced(
 
   const fields = configs.flatMap((node) => listComparedFields(node, failed));
   const paths = new Map(fields.map(({ path }) => [JSON.stringify(path), path]));
-  const unknown = new Set(await listWritten(fields, spec.files, signal));
-  if (unknown.size === 0) return false;
+  const possibleGuesses = new Set(await serializeGitValues(fields, spec.files, signal));
+  if (possibleGuesses.size === 0) return false;
 
-  for await (const files of listTrusted(spec)) {
+  for await (const files of listTrustedRevisions(spec)) {
     const documents = await renderDocuments({ ...spec, files }, ports, signal);
-    const known = documents.flatMap((document) => [...paths.values()].map((path) => ({ document, path })));
-    for (const text of await listWritten(known, files, signal)) unknown.delete(text);
-    if (unknown.size === 0) return false;
+    const trustedFields = documents.flatMap((document) => [...paths.values()].map((path) => ({ document, path })));
+    for (const text of await serializeGitValues(trustedFields, files, signal)) possibleGuesses.delete(text);
+    if (possibleGuesses.size === 0) return false;
   }
   return true;
 }
 
-/** Lists the fields that replace a failed value, and the names of new documents, because a removed name can be secret. */
+/**
+ * Lists the fields that replace a failed value, and the names of new documents, because a removed name can be secret.
+ */
 function listComparedFields({ desired, live }: NodeConfigs, failed: ChangedValues): readonly Field[] {
   if (desired?.config === undefined || live === undefined) return [];
 
@@ -73,7 +75,7 @@ function listComparedFields({ desired, live }: NodeConfigs, failed: ChangedValue
 }
 
 /** Serializes each value's location and text in Git. Skips switches and official images, which aren't secret. */
-function listWritten(fields: readonly Field[], files: RepositoryFiles, signal: AbortSignal): Promise<string[]> {
+function serializeGitValues(fields: readonly Field[], files: RepositoryFiles, signal: AbortSignal): Promise<string[]> {
   const describing = fields.flatMap(({ document, path }) => {
     const value = path.reduce(childOf, document.root);
     const scalars = value ? scalarsOf(value).filter((node) => !isPlainSetting(node, undefined)) : [];
@@ -100,7 +102,7 @@ function readCiphertexts(node: ScalarNode, files: RepositoryFiles, signal: Abort
   return Promise.all(places.map((place) => readCiphertext(place, files, signal)));
 }
 
-async function* listTrusted({ defaultBranch, listEarlier }: OperationSpec): AsyncIterable<RepositoryFiles> {
+async function* listTrustedRevisions({ defaultBranch, listEarlier }: OperationSpec): AsyncIterable<RepositoryFiles> {
   if (defaultBranch) yield defaultBranch;
   if (listEarlier) yield* listEarlier();
 }

@@ -25,14 +25,26 @@ export function findRunnerNode(runner: RunnerPlace | undefined, observation: Clu
 
 function namesOf(observed: ObservedNode, { kubernetes }: ClusterObservation): ReadonlySet<string | undefined> {
   const { node, reading } = observed;
-  const known = findKubernetesNode(observed, kubernetes);
+  const kubernetesNode = findKubernetesNode(observed, kubernetes);
   const facts = reading.kind === "read" ? [reading.facts.hostname, reading.facts.kubernetesName] : [];
-  return new Set([node.name, node.address, ...facts, known?.name, ...(known?.addresses ?? [])]);
+  return new Set([node.name, node.address, ...facts, kubernetesNode?.name, ...(kubernetesNode?.addresses ?? [])]);
 }
 
 /**
- * Orders nodes: unhealthy ones, workers, control plane nodes, the etcd leader, the runner's node. Ties keep their order.
+ * Lower ranks go first. A failed etcd member is first, because no other member may reboot without it. Unhealthy workers
+ * follow the unhealthy control plane nodes, because workers need the control plane.
  */
+const ranks = {
+  failedEtcdMember: 0,
+  unhealthyControlPlane: 1,
+  unhealthyWorker: 2,
+  worker: 3,
+  controlPlane: 4,
+  etcdLeader: 5,
+  runnerNode: 6,
+};
+
+/** Sorts nodes into execution order, by `ranks`. Ties keep their order. */
 export function orderNodes(
   nodes: readonly Node[],
   observation: ClusterObservation,
@@ -41,24 +53,19 @@ export function orderNodes(
 ): readonly Node[] {
   const rank = (node: Node) => {
     if (unhealthy.includes(node.name)) return rankUnhealthy(node, observation);
-    if (node.name === place.name) return 3;
-    if (node.role === "worker") return 0;
+    if (node.name === place.name) return ranks.runnerNode;
+    if (node.role === "worker") return ranks.worker;
 
     const etcd = factsIn(observation, node.name)?.etcd;
     const isLeader = etcd !== undefined && etcd.memberId === etcd.leaderId;
-    return isLeader ? 2 : 1;
+    return isLeader ? ranks.etcdLeader : ranks.controlPlane;
   };
   return nodes.toSorted((a, b) => rank(a) - rank(b));
 }
 
-/**
- * Ranks an unhealthy node before all healthy ones.
- *
- * A failed etcd member is first, because no other member may reboot without it. Workers need the control plane.
- */
 function rankUnhealthy(node: Node, { nodes }: ClusterObservation): number {
-  if (node.role === "worker") return -1;
+  if (node.role === "worker") return ranks.unhealthyWorker;
 
   const isFailedMember = etcdMembers(nodes).some((member) => member.problem && member.node?.name === node.name);
-  return isFailedMember ? -3 : -2;
+  return isFailedMember ? ranks.failedEtcdMember : ranks.unhealthyControlPlane;
 }

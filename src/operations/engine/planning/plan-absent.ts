@@ -3,7 +3,6 @@
 import type { OperationCommand } from "../../../chatops/command.ts";
 import { findCommand } from "../../../chatops/command-table.ts";
 import { formatCommand } from "../../../chatops/format-command.ts";
-import type { Node } from "../../../desired/cluster/cluster.ts";
 import { findOptionalWorkers, selectWorkers } from "../../../desired/cluster/optional-workers.ts";
 import type { IdentifiedNode } from "../../../desired/layouts/identify-nodes.ts";
 import { sha256 } from "../../../diff/digest-plan.ts";
@@ -37,23 +36,24 @@ export interface AbsenceInputs {
  * A resumed operation skips the same workers as the approved plan, even if their availability has changed.
  * @throws UserError for a control plane node, an unknown node, or if no node is left
  */
-export function findAbsent({ command, cluster, previous }: OperationSpec, known: AbsenceInputs): readonly Absence[] {
+export function findAbsent({ command, cluster, previous }: OperationSpec, inputs: AbsenceInputs): readonly Absence[] {
   if (!canLeaveOut(command)) return [];
 
-  const { nodes, chosen, observation } = known;
-  const flagged = selectWorkers(cluster.name, nodes, command.exclude, "--exclude");
-  const { excluded, mayBeOff } = findOptionalWorkers(cluster, nodes);
-  const isSuspect = suspectsOf(known);
+  const { nodes, chosen, observation } = inputs;
+  const excludedByFlag = selectWorkers(cluster.name, nodes, command.exclude, "--exclude");
+  const { excluded: excludedBySettings, mayBeOff } = findOptionalWorkers(cluster, nodes);
+  const isSuspect = suspectsOf(inputs);
 
+  // In order of precedence: the approved plan, the command, the settings, and then the worker's current state.
   const reasonFor = (observed: ObservedNode): Absence["reason"] | undefined => {
     const { name } = observed.node;
     const approved = absenceReasons.find((reason) =>
       isSameHash(previous?.digestParts[`absent/${name}`], sha256(reason)),
     );
     if (approved !== undefined) return approved;
-    if (flagged.includes(name)) return "excluded";
-    if (isNamed(name, known)) return undefined;
-    if (excluded.includes(name)) return "excluded";
+    if (excludedByFlag.includes(name)) return "excluded";
+    if (isSelectedByName(name, inputs)) return undefined;
+    if (excludedBySettings.includes(name)) return "excluded";
 
     if (previous !== undefined || isSuspect(name)) return undefined;
     if (mayBeOff.includes(name) && isOff(observed, observation)) return "off";
@@ -74,7 +74,7 @@ export function canLeaveOut({ name }: OperationCommand): boolean {
   return findCommand(name)?.flags.some(({ field }) => field === "exclude") === true;
 }
 
-function isNamed(name: string, { selectors }: AbsenceInputs): boolean {
+function isSelectedByName(name: string, { selectors }: AbsenceInputs): boolean {
   return selectors.some((selector) => selector === name || selector.endsWith(`/${name}`));
 }
 
@@ -83,6 +83,7 @@ function isNamed(name: string, { selectors }: AbsenceInputs): boolean {
  * Skipping such a worker could hide a faulty change, and let it spread.
  */
 export function suspectsOf({ unfinished, observation }: AbsenceInputs): (name: string) => boolean {
+  // Without a readable journal, every worker is a suspect, unless the whole Kubernetes API is unreachable.
   if (unfinished === "unknown") return () => observation.kubernetes.kind === "read";
 
   const entries = unfinished?.nodes ?? [];
@@ -155,12 +156,15 @@ export function bindAbsent(bound: BoundPlan, absent: readonly Absence[]): BoundP
 export function withAbsenceHints(
   findings: readonly GateFinding[],
   { command }: OperationSpec,
-  known: AbsenceInputs,
+  inputs: AbsenceInputs,
 ): readonly GateFinding[] {
   const isDown = ({ code }: GateFinding) => code === "node_unreachable" || code === "node_not_ready";
   const blocking = errorsOf(findings).filter(isDown);
-  const workers = known.observation.nodes.filter(
-    ({ node }) => node.role === "worker" && !isNamed(node.name, known) && blocking.some(isAbout(node)),
+  const workers = inputs.observation.nodes.filter(
+    ({ node }) =>
+      node.role === "worker" &&
+      !isSelectedByName(node.name, inputs) &&
+      blocking.some((finding) => finding.node === node.name),
   );
   if (workers.length === 0 || !canLeaveOut(command)) return findings;
 
@@ -169,34 +173,29 @@ export function withAbsenceHints(
   return findings.map((finding) => {
     const worker = blocking.includes(finding) ? workers.find(({ node }) => node.name === finding.node) : undefined;
     if (worker === undefined) return finding;
-    return { ...finding, hint: [finding.hint, describeWorkaround(worker, line, known)].filter(Boolean).join(" ") };
+    return { ...finding, hint: [finding.hint, describeWorkaround(worker, line, inputs)].filter(Boolean).join(" ") };
   });
 }
 
-const isAbout =
-  ({ name }: Node) =>
-  (finding: GateFinding) =>
-    finding.node === name;
-
-function describeWorkaround(worker: ObservedNode, line: string, known: AbsenceInputs): string {
+function describeWorkaround(worker: ObservedNode, line: string, inputs: AbsenceInputs): string {
   const { name } = worker.node;
-  const kubernetesNode = findKubernetesNode(worker, known.observation.kubernetes);
-  const without = `To proceed without it, run \`${line}\`.`;
+  const kubernetesNode = findKubernetesNode(worker, inputs.observation.kubernetes);
+  const excludeHint = `To proceed without it, run \`${line}\`.`;
 
   if (kubernetesNode && hasOurCordon(kubernetesNode)) {
-    const { unfinished } = known;
+    const { unfinished } = inputs;
     const isBlocked = typeof unfinished === "object" && unfinished.status.kind !== "discarded";
-    const steps = isBlocked ? `To proceed without it, run \`abort\` and then \`${line}\`.` : without;
+    const steps = isBlocked ? `To proceed without it, run \`abort\` and then \`${line}\`.` : excludeHint;
     return `An operation left ${name} cordoned, and may have broken it. ${steps}`;
   }
-  if (known.unfinished !== "unknown" && suspectsOf(known)(name)) {
-    return `An unfinished operation changed ${name}. Check whether that change broke the node. ${without}`;
+  if (inputs.unfinished !== "unknown" && suspectsOf(inputs)(name)) {
+    return `An unfinished operation changed ${name}. Check whether that change broke the node. ${excludeHint}`;
   }
   if (kubernetesNode?.ready && worker.reading.kind === "problem") {
-    return `Kubernetes shows ${name} as Ready, so check the route to it. ${without}`;
+    return `Kubernetes shows ${name} as Ready, so check the route to it. ${excludeHint}`;
   }
-  if (!isOff(worker, known.observation)) return without;
+  if (!isOff(worker, inputs.observation)) return excludeHint;
 
   const join = kubernetesNode === undefined ? `If ${name} is a new node, boot it and run \`join ${name}\`. ` : "";
-  return `${join}${without} If it is often off, add it to \`operations.mayBeOff\` in the settings.`;
+  return `${join}${excludeHint} If it is often off, add it to \`operations.mayBeOff\` in the settings.`;
 }

@@ -1,4 +1,9 @@
-/** Predicts the batches of an operation. */
+/**
+ * Predicts the *batches* of an operation: the groups of nodes that change at the same time.
+ *
+ * The prediction simulates the rollout with the same rules that the real rollout uses. The real rollout doesn't follow
+ * the prediction, and decides again from each observation.
+ */
 
 import type { Node, OperationSettings, WorkerLimit } from "../../../desired/cluster/cluster.ts";
 import { gateTopologyKey } from "../../../health/gates/gate-topology-key.ts";
@@ -40,9 +45,12 @@ export function withBatches(plan: ExecutablePlan, spec: OperationSpec): Executab
     topologyKey: operations.topologyKey,
     list,
   };
-  const others = prepared.canaries?.filter(({ role }) => role !== "worker") ?? [];
+  const controlPlaneCanaries = prepared.canaries?.filter(({ role }) => role !== "worker") ?? [];
   const nodes = inOrderOf(list, prepared.nodes);
-  const batched = { ...plan, prepared: { ...prepared, batches, nodes, canaries: [...canaries, ...others] } };
+  const batched = {
+    ...plan,
+    prepared: { ...prepared, batches, nodes, canaries: [...canaries, ...controlPlaneCanaries] },
+  };
   return replaceFindings(batched, [...prepared.findings, ...gateTopologyKey(prepared.observation, operations)]);
 }
 
@@ -53,18 +61,18 @@ function predictBatches(
   { cluster, previous }: OperationSpec,
 ) {
   const verified = { ...previous?.verifiedCountByKind };
-  const back = new Set<string>();
+  const finishedWorkers = new Set<string>();
   const list: PlannedBatch[] = [];
   const canaries = new Set<Node>();
 
-  const finish = (rolloutNode: RolloutNode<PlannedTask>) => {
+  const simulateSuccess = (rolloutNode: RolloutNode<PlannedTask>) => {
     const { node } = rolloutNode.task.intent;
     if (node.role !== "worker") return;
 
     const change = changeOf(rolloutNode);
     if (rolloutNode.task.revertible && !verified[change]) canaries.add(node);
     verified[change] = (verified[change] ?? 0) + 1;
-    back.add(node.name);
+    finishedWorkers.add(node.name);
   };
 
   for (const rollout of rollouts) {
@@ -74,11 +82,11 @@ function predictBatches(
     const { survey, ...limits } = capacityOf(scope);
     for (let pending of groupUnfinished(scope)) {
       while (pending.length > 0) {
-        const down = survey.down.filter((name) => !back.has(name));
+        const down = survey.down.filter((name) => !finishedWorkers.has(name));
         const capacity = { ...limits, survey: { ...survey, down }, verified };
         const batch = chooseBatch(selectNextNodes(pending, 0, capacity, scope), capacity);
         list.push({ ...describeBatch(batch, rollout, survey), round });
-        batch.forEach(finish);
+        batch.forEach(simulateSuccess);
         pending = pending.filter((node) => !batch.includes(node));
       }
     }
@@ -86,6 +94,7 @@ function predictBatches(
   return { list, canaries };
 }
 
+/** Builds the rules' input for a rollout that is about to start, with a synthetic journal. */
 function scopeOf(
   rollout: PlannedRollout,
   plan: ExecutablePlan,

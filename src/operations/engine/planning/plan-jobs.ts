@@ -12,7 +12,7 @@ import type { OperationSpec } from "./operation-spec.ts";
 import { repairsApi } from "./plan-repair.ts";
 
 /** The `--allow` value that skips each kind of Job. */
-const consents = { check: "failing-checks", before: "no-hooks", after: "no-hooks" } as const;
+const consentToSkip = { check: "failing-checks", before: "no-hooks", after: "no-hooks" } as const;
 
 const droppedJobs: GateFinding = {
   code: "job_skipped",
@@ -26,29 +26,29 @@ const droppedJobs: GateFinding = {
 /** Adds the Jobs to a plan. An invalid manifest is reported as a finding. */
 export function withJobs(plan: ExecutablePlan, spec: OperationSpec): ExecutablePlan {
   const { jobs: settings = [] } = spec.cluster;
-  const { traits, consents: given } = plan.intent;
+  const { traits, consents: givenConsents } = plan.intent;
   // An operation without the lock doesn't replace the journal, so pending Jobs aren't affected.
   if (traits.lock === "none") return plan;
 
-  const isOwed = plan.carryover?.afterJobsDue === true;
+  const inheritsAfterJobs = plan.carryover?.afterJobsDue === true;
   // An operation that acquires the lock late can't rely on Kubernetes.
   const runsJobs = traits.lock !== "late" && settings.length > 0;
   const runsAfterJobs = runsJobs && settings.some(({ when }) => when === "after");
-  const known = [...plan.prepared.findings, ...(isOwed && !runsAfterJobs ? [droppedJobs] : [])];
-  if (!runsJobs) return replaceFindings(plan, known);
+  const baseFindings = [...plan.prepared.findings, ...(inheritsAfterJobs && !runsAfterJobs ? [droppedJobs] : [])];
+  if (!runsJobs) return replaceFindings(plan, baseFindings);
 
   // While the Kubernetes API is down, the journal is unreadable, so assume that the `when: after` Jobs are due.
-  const afterJobsDue = runsAfterJobs && (isOwed || repairsApi(plan));
+  const afterJobsDue = runsAfterJobs && (inheritsAfterJobs || repairsApi(plan));
   const takesNodeDown = isDisruptive(plan);
   const due = { check: needsChecks(plan, spec), before: takesNodeDown, after: takesNodeDown || afterJobsDue };
   const wanted = settings.filter((job) => due[job.when] && (guardsAll(job) || hasDisruptiveWork(plan)));
-  const skipped = wanted.filter(({ when }) => given.allow?.includes(consents[when]));
+  const skipped = wanted.filter(({ when }) => givenConsents.allow?.includes(consentToSkip[when]));
 
   const parsed = wanted.filter((setting) => !skipped.includes(setting)).map(tryParse);
   const jobs = parsed.flatMap((one) => ("manifest" in one ? [one] : []));
   const findings = [
     ...parsed.flatMap((one) => ("code" in one ? [one] : [])),
-    ...skipped.map((setting) => requireConsent(consents[setting.when], describeSkipped(setting), given)),
+    ...skipped.map((setting) => requireConsent(consentToSkip[setting.when], describeSkipped(setting), givenConsents)),
   ];
 
   // The digest covers all Jobs, because the set of due Jobs changes as the operation progresses.
@@ -59,7 +59,7 @@ export function withJobs(plan: ExecutablePlan, spec: OperationSpec): ExecutableP
   prepared.redactor.addVisible(jobs.flatMap(({ namespace, name, images }) => [namespace, name, ...images]));
   const kubernetesJobs = jobs.map(({ when, namespace, name, images }) => ({ when, namespace, name, images }));
   const planned = { ...plan, jobs, afterJobsDue, prepared: { ...prepared, kubernetesJobs } };
-  return replaceFindings(planned, [...known, ...findings]);
+  return replaceFindings(planned, [...baseFindings, ...findings]);
 }
 
 /** Checks whether the check Jobs run: a rollout has work, or is resumed and may still have to check its last node. */
@@ -82,7 +82,7 @@ function tryParse(setting: JobSetting): KubernetesJob | GateFinding {
 
     const { message, location, hint = "" } = error;
     const evidence = location === undefined ? [] : [formatLocation(location)];
-    const skip = `To proceed without the Job, run \`<command> --allow ${consents[setting.when]}\`.`;
+    const skip = `To proceed without the Job, run \`<command> --allow ${consentToSkip[setting.when]}\`.`;
     return { code: "job_invalid", severity: "error", message, evidence, hint: `${hint} ${skip}`.trim() };
   }
 }

@@ -92,11 +92,12 @@ function isPlainUpdate(diff: NodeDiff | undefined): boolean {
 
   const { documents = [], kubernetes = [] } = diff.kind === "changed" ? diff : {};
   const talos = { live: diff.image?.liveVersion, desired: diff.image?.desiredVersion };
-  const rises = [talos, ...kubernetes].flatMap(({ live, desired }) =>
-    live && desired && live !== desired ? [atLeast(desired, live)] : [],
-  );
+  const directions = [talos, ...kubernetes].flatMap(({ live, desired }) => {
+    if (!live || !desired || live === desired) return [];
+    return atLeast(desired, live) ? "upgrade" : "downgrade";
+  });
   const hasOnlyImages = documents.every(({ changes }) => changes.every(({ path }) => path.at(-1) === "image"));
-  return hasOnlyImages && rises.length > 0 && !rises.includes(false);
+  return hasOnlyImages && directions.includes("upgrade") && !directions.includes("downgrade");
 }
 
 /** Sets `intent.repairs` to the repairable nodes that the plan changes. */

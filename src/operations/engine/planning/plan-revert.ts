@@ -32,9 +32,9 @@ import type { OperationSpec } from "./operation-spec.ts";
 export function failedChangeOf(found: OperationRecord | undefined): OperationRecord["changedValues"] | undefined {
   if (found === undefined) return undefined;
 
-  const hasHarm =
+  const mayHaveDegradedCluster =
     found.nodes.some(hasUnverifiedChange) || found.carryover.evictedApps.length > 0 || found.nodesToRevert.length > 0;
-  return hasHarm || stateOf(found) === "failed" || isWaiting(found) ? found.changedValues : undefined;
+  return mayHaveDegradedCluster || stateOf(found) === "failed" || isWaiting(found) ? found.changedValues : undefined;
 }
 
 /** Returns the values that a plan may revert. A resumed operation has none, unless it was approved as a revert. */

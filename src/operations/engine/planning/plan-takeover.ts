@@ -37,7 +37,9 @@ import { failedChangeOf, findReverts } from "./plan-revert.ts";
 
 interface TakeoverContext {
   readonly cluster: Pick<Cluster, "checks">;
-  /** The hashes of `Inheritance.failedChange`, unless a pull request could use a comparison with them to guess a secret. */
+  /**
+   * The hashes of `Inheritance.failedChange`, unless a pull request could use a comparison with them to guess a secret.
+   */
   readonly failedValues: ChangedValues | undefined;
   /** The new operation is an automatic sync. */
   readonly isUnattended: boolean | undefined;
@@ -101,8 +103,8 @@ function inheritApps(found: OperationRecord, isRevert: boolean, { isUnattended }
 /**
  * Returns the old operation's check baseline if its unverified changes may have broken a check.
  *
- * For example, a sysctl on m01 makes Ceph unhealthy, and the sync pauses. With a new baseline, the next sync would treat
- * that as an existing problem, and apply the sysctl to m02. With the old baseline, it waits for Ceph.
+ * For example, a sysctl on m01 makes Ceph unhealthy, and the sync pauses. With a new baseline, the next sync would
+ * treat that as an existing problem, and apply the sysctl to m02. With the old baseline, it waits for Ceph.
  *
  * A change that drains nodes can't spread in this way, because it waits for every failing check. It only needs the old
  * baseline if a check has `onFailure: revert`, which compares with the baseline to blame the change.
@@ -141,12 +143,12 @@ function findReplacedNodes({ intent, prepared }: ExecutablePlan, reverts: readon
 /**
  * Returns a new journal entry for each node that the old operation changed but didn't verify.
  *
- * Two kinds of unhealthy node aren't inherited: one outside the plan, which the gates deal with, and one that the command
- * accepts with `--allow unhealthy-nodes`.
+ * Two kinds of unhealthy node aren't inherited: one outside the plan, which the gates deal with, and one that the
+ * command accepts with `--allow unhealthy-nodes`.
  */
 function inheritNodes(plan: ExecutablePlan, found: OperationRecord): readonly NodeRecord[] {
   const accepted = findAccepted(plan);
-  const verifiable = new Set([...plan.intent.nodes.map(({ node }) => node.name), ...findWatchable(plan)]);
+  const verifiable = new Set([...plan.intent.nodes.map(({ node }) => node.name), ...findVerifiableNodes(plan)]);
 
   return found.nodes.flatMap((entry) => {
     const { name } = entry;
@@ -172,8 +174,8 @@ function toInheritEvent(name: string, before: Baseline, plan: ExecutablePlan): N
   if (nodesToRevert.length === 0 || (isOnlyStep && onlyReverts(plan))) return { kind: "inherit", before };
 
   // `mustLead` would test the new version of a controller, which the revert removes.
-  const meanwhile = { ...before, probeTargets: undefined, mustLead: undefined };
-  return { kind: "inherit", before: meanwhile, deferredBaseline: { ...before, mustLead: undefined } };
+  const duringRevert = { ...before, probeTargets: undefined, mustLead: undefined };
+  return { kind: "inherit", before: duringRevert, deferredBaseline: { ...before, mustLead: undefined } };
 }
 
 /**
@@ -195,8 +197,8 @@ function inheritProbes(entry: NodeRecord, { probeTargets }: Baseline, plan: Exec
   }
   if (!onlyReverts(plan)) return { probeTargets: kept };
 
-  const owed = parseProbeTargets(kept.keys).filter(({ probe }) => probe !== apps && probe !== resources);
-  return { probeTargets: { ...kept, keys: owed.map(({ key }) => key) } };
+  const required = parseProbeTargets(kept.keys).filter(({ probe }) => probe !== apps && probe !== resources);
+  return { probeTargets: { ...kept, keys: required.map(({ key }) => key) } };
 }
 
 /** Checks whether all of the plan's work is a revert. Any other work could spread part of the failed change. */
@@ -221,10 +223,10 @@ function getsOtherKubernetes(entry: NodeRecord, { prepared, rounds = [] }: Execu
 
   const versionsIn = (some: readonly Round[]) =>
     some.flatMap((round) => (round.kind === "kubernetes" ? round.version : []));
-  const [tried] = versionsIn(found.rounds ?? []);
+  const [failedVersion] = versionsIn(found.rounds ?? []);
   const wanted = versionsIn(rounds);
   // `upgrade-k8s` has no rounds, so its version is unknown, and any other desired state counts.
-  return tried === undefined || (wanted.length > 0 && !wanted.includes(tried));
+  return failedVersion === undefined || (wanted.length > 0 && !wanted.includes(failedVersion));
 }
 
 /**
@@ -232,7 +234,7 @@ function getsOtherKubernetes(entry: NodeRecord, { prepared, rounds = [] }: Execu
  *
  * An operation without a rollout, such as `restore`, can verify none.
  */
-function findWatchable({ rollouts, prepared: { observation } }: ExecutablePlan): ReadonlySet<string> {
+function findVerifiableNodes({ rollouts, prepared: { observation } }: ExecutablePlan): ReadonlySet<string> {
   const healthy = observation.nodes.filter((observed) => findSymptoms(observed, observation.kubernetes).length === 0);
   return new Set(rollouts === undefined ? [] : healthy.map(({ node }) => node.name));
 }

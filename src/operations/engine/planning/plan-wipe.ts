@@ -33,7 +33,7 @@ export async function planWipe(
     const present = volumes.filter(({ hasDevice }) => hasDevice).map(({ label }) => label);
     const etcd = hasPartition(volumes, "ETCD") ? "ETCD" : "EPHEMERAL";
 
-    const partitions = wanted === "etcd" ? [etcd] : withParts(wanted, volumes);
+    const partitions = wanted === "etcd" ? [etcd] : withImpliedPartitions(wanted, volumes);
     const missing = partitions.filter((label) => !present.includes(label));
     return { node, partitions, findings: missing.map((label) => unknownPartition(node, label, present)) };
   } catch (error) {
@@ -52,7 +52,7 @@ function hasPartition(volumes: readonly NodeVolume[], label: string): boolean {
  * ETCD is always added, because old etcd data keeps a node from joining. If the config in STATE is wiped too, the node
  * must also lose its kubelet's keys and its pods.
  */
-function withParts(labels: readonly string[], volumes: readonly NodeVolume[]): readonly string[] {
+function withImpliedPartitions(labels: readonly string[], volumes: readonly NodeVolume[]): readonly string[] {
   if (!labels.includes("EPHEMERAL")) return labels;
 
   const implied = labels.includes("STATE") ? partsOfEphemeral : ["ETCD"];

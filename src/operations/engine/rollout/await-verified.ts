@@ -16,15 +16,15 @@ import { watchRegressions } from "../../steps/watch-regressions.ts";
  * the failure looks like an existing policy. Only m01, whose test pod worked earlier, shows that the failure is new. A
  * node without room for the test pod is skipped.
  *
- * @param lacking the probes that the next node doesn't pass before its change
+ * @param failingProbes the probes that the next node doesn't pass before its change
  * @returns whether a verified node had the regression too, and has recovered
  * @throws UserError `waiting` if the verified node doesn't recover
  */
-export async function awaitVerified(lacking: readonly ProbeTarget[], execution: Execution): Promise<boolean> {
+export async function awaitVerified(failingProbes: readonly ProbeTarget[], execution: Execution): Promise<boolean> {
   const { journal, nodes } = execution;
   for (const entry of journal.nodes().filter((one) => openChangeOf(one) === undefined)) {
     const node = nodes.find(({ name }) => name === entry.name);
-    const keys = entry.verified?.passedPodProbes.filter((key) => lacking.some((one) => one.key === key)) ?? [];
+    const keys = entry.verified?.passedPodProbes.filter((key) => failingProbes.some((one) => one.key === key)) ?? [];
     if (node === undefined || keys.length === 0) continue;
 
     const result = await testAgain(node, keys, execution);

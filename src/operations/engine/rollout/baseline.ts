@@ -56,13 +56,13 @@ export async function readBaseline(
   ]);
 
   // The state left by an interrupted or failed change is only worth restoring if the node is healthy.
-  const isAsBefore = earlier === undefined || (earlier.config === config && earlier.system === system);
-  const isWorking = symptoms.length === 0 && passedChecks && !wasDrained && (servesApi || !earlier?.servedApi);
+  const matchesEarlierBaseline = earlier === undefined || (earlier.config === config && earlier.system === system);
+  const isHealthy = symptoms.length === 0 && passedChecks && !wasDrained && (servesApi || !earlier?.servedApi);
   const keepsExtensions =
     isCustomUpgrade(facts, task.intent) && !execution.intent.consents.allow?.includes("extensions");
   const leaders = isFirst ? await readCandidates(task, live, execution) : [];
   const before: Baseline = {
-    config: isAsBefore || isWorking ? config : undefined,
+    config: matchesEarlierBaseline || isHealthy ? config : undefined,
     image: task.previousImage,
     system,
     kubernetesName: earlier?.kubernetesName ?? facts.kubernetesName,
@@ -95,17 +95,18 @@ async function readEffects(task: NodeTask, view: NodeView, execution: Execution)
   const kubernetesName = findKubernetesNode(view, observation.kubernetes)?.name;
   const source = mismatchSourceOf({ ...execution, node, kubernetesName }, facts);
   const readOnce = () => retry(() => findMismatches(source, effects.names), execution, apiSeconds);
-  const hasLostAnswer = (mismatches: readonly Mismatch[]) => mismatches.some(({ needsBaseline }) => needsBaseline);
-  const read = async () => (await readUntilSure(readOnce, hasLostAnswer, execution)).at(-1) ?? [];
+  const isIncomplete = (mismatches: readonly Mismatch[]) => mismatches.some(({ needsBaseline }) => needsBaseline);
+  const read = async () => (await readUntilSure(readOnce, isIncomplete, execution)).at(-1) ?? [];
   // An error from an earlier config mustn't hide the same error when that config is sent again.
-  const readCurrent = async () => {
+  const readUnlessBackingOff = async () => {
     const mismatches = await read();
     return mismatches.some(({ state }) => state.kind === "backing-off") ? undefined : mismatches;
   };
 
   // Compare errors by name only if Talos changes, which can reword them, or if no new config is applied.
   const byName = intent.target !== undefined || task.effects === undefined;
-  const mismatches = (byName ? undefined : await poll(readCurrent, execution, backOffSeconds)) ?? (await read());
+  const settled = byName ? undefined : await poll(readUnlessBackingOff, execution, backOffSeconds);
+  const mismatches = settled ?? (await read());
   return toBaseline(effects, mismatches, byName);
 }
 

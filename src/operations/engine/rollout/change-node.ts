@@ -63,10 +63,11 @@ export async function changeNode(change: NodeChange, execution: Execution): Prom
 
   try {
     await progress.step(name, "check", () => begin(change, execution));
+    // The context reads the baseline from the journal, so `begin` has to come first.
     const first = startOf(task, view, status);
     const context = createNodeContext(task, view, { first, isWatched, awaitCordons, requireFreshDecision }, execution);
     const isVerified = await runAndVerify(context, change, execution).catch((error) =>
-      explain(error, context, execution),
+      rethrowWithDiagnosis(error, context, execution),
     );
     const isRevert = isRevertOf(name, journal.current());
     if (isRevert && task.config) noteStalePods(context, journal.current().changedValues.since, execution);
@@ -113,8 +114,8 @@ async function begin(action: NodeChange, execution: Execution) {
   if (status === "started" || !takesEffect(task)) return journal.note(name, { kind: "begin", changeKind });
 
   const { before, config } = await readBaseline(task, view, action, execution);
-  const known = findKubernetesNode(view, view.observation.kubernetes);
-  if (known && admits(known)) {
+  const kubernetesNode = findKubernetesNode(view, view.observation.kubernetes);
+  if (kubernetesNode && admits(kubernetesNode)) {
     const formerPodHosts = [...new Set([...journal.current().carryover.formerPodHosts, name])];
     journal.update({ carryover: { formerPodHosts } });
   }
@@ -126,27 +127,28 @@ async function begin(action: NodeChange, execution: Execution) {
 async function runAndVerify(context: NodeContext, { status }: NodeChange, execution: Execution): Promise<boolean> {
   const { node, task, before, observation } = context;
   const { journal } = execution;
+  // A task may verify the node itself, for example before it confirms a config in try mode.
   let verifying: Promise<void> | undefined;
-  const verify = (options?: Verification) => {
+  const verifyOnce = (options?: Verification) => {
     verifying ??= context.verify(options);
     return verifying;
   };
 
   try {
-    if (status !== "done") await task.run({ ...context, verify }, status);
+    if (status !== "done") await task.run({ ...context, verify: verifyOnce }, status);
     // A repair that has brought the Kubernetes API back acquires the lock.
     if (observation.kubernetes.kind !== "read") await journal.open(execution);
     const hasUncordoned = status !== "done" && journal.entry(node.name)?.attempt?.cordon === "removed";
     if (!hasUncordoned && verifying === undefined) await returnToService(context, execution);
     if (before === undefined || !takesEffect(task)) return false;
 
-    await verify();
+    await verifyOnce();
     return true;
   } catch (error) {
     // All writes are done once the verification starts, unless a config in Talos' try mode has yet to be confirmed.
     const isWritten = verifying !== undefined && openChangeOf(journal.entry(node.name))?.revertsAt === undefined;
     const symptoms = isWritten ? findUnhealthy(error)?.symptoms : undefined;
-    if (symptoms && goesOnDespite(symptoms, node.name, execution)) return false;
+    if (symptoms && mayContinueDespite(symptoms, node.name, execution)) return false;
     throw error;
   }
 }
@@ -155,7 +157,7 @@ async function runAndVerify(context: NodeContext, { status }: NodeChange, execut
  * Checks whether the rollout may continue despite a node's symptoms, either with consent or during a revert.
  * A node with deferred verification may keep its earlier symptoms, because reverting the next node may fix them.
  */
-function goesOnDespite(symptoms: readonly Symptom[], name: string, { journal, intent }: Execution): boolean {
+function mayContinueDespite(symptoms: readonly Symptom[], name: string, { journal, intent }: Execution): boolean {
   const entry = journal.entry(name);
   const obstacle = obstacleOfSymptoms(symptoms, entry);
   return (
@@ -183,7 +185,11 @@ async function returnToService(context: NodeContext, { owned }: Execution): Prom
 }
 
 /** Rethrows the error. If the node is unhealthy, adds a hint and the log of the failed component. */
-async function explain(error: unknown, context: NodeContext, { journal, isPublished }: Execution): Promise<never> {
+async function rethrowWithDiagnosis(
+  error: unknown,
+  context: NodeContext,
+  { journal, isPublished }: Execution,
+): Promise<never> {
   const symptoms = findUnhealthy(error)?.symptoms;
   if (symptoms === undefined || !(error instanceof UserError) || context.signal.aborted) throw error;
 

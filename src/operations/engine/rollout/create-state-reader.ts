@@ -54,6 +54,7 @@ export function createStateReader(plan: Rollout, activity: Activity, execution: 
   const readHold = createHoldReader(execution);
   let readAllAt = startedAt;
 
+  // `trustsCommit` skips the check for a newer commit. It also limits the recursion below to one repeat.
   const readAll = async ({ trustsCommit = false } = {}): Promise<ObservedState> => {
     readAllAt = clock.now();
     const running = new Set(actions.running.keys());
@@ -166,18 +167,18 @@ async function readChecks(
 
 /** Returns a function that finds a reason not to start new work, such as a closed window or a newer commit. */
 function createHoldReader({ reasonToPause, clock }: Execution) {
-  let clearedAt = Number.NEGATIVE_INFINITY;
+  let lastFoundNoHoldAt = Number.NEGATIVE_INFINITY;
 
   return async (
     next: readonly RolloutNode<PlannedTask>[],
     scope: RolloutScope<ClusterAndActions>,
     trustsCommit: boolean,
   ) => {
-    const isRecent = trustsCommit || (scope.state.running.size > 0 && clock.now() - clearedAt < holdValidMs);
+    const isRecent = trustsCommit || (scope.state.running.size > 0 && clock.now() - lastFoundNoHoldAt < holdValidMs);
     const disrupts = next.some((node) => needsWindow(node, scope));
     const reason = await reasonToPause?.({ disrupts, trustsCommit: isRecent });
-    if (reason !== undefined) clearedAt = Number.NEGATIVE_INFINITY;
-    else if (!isRecent) clearedAt = clock.now();
+    if (reason !== undefined) lastFoundNoHoldAt = Number.NEGATIVE_INFINITY;
+    else if (!isRecent) lastFoundNoHoldAt = clock.now();
     return reason;
   };
 }

@@ -16,9 +16,9 @@ export function findKeptChange(task: NodeTask, live: LiveNode, boot: string | un
   if (config === undefined) return undefined;
 
   const changed = { ...live, config };
-  const back = listRebootFields(intent.node, changed, live.config);
-  const forth = back.length > 0 ? listRebootFields(intent.node, live, config) : [];
-  const fields = back.filter((field) => !forth.includes(field));
+  const rebootsToRevert = listRebootFields(intent.node, changed, live.config);
+  const rebootsToApply = rebootsToRevert.length > 0 ? listRebootFields(intent.node, live, config) : [];
+  const fields = rebootsToRevert.filter((field) => !rebootsToApply.includes(field));
   if (fields.length === 0) return undefined;
 
   const [note] = explainReboot(compare(intent.node, changed, live.config), live.version);

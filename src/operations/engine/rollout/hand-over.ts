@@ -12,10 +12,11 @@ import { retryKubernetes } from "../../execution/poll.ts";
 /** Removes our cordon. */
 export async function uncordonNode(view: NodeView, execution: Execution): Promise<void> {
   const { journal, ports, signal } = execution;
-  const known = findKubernetesNode(view, view.observation.kubernetes);
-  if (known === undefined) return;
+  const kubernetesNode = findKubernetesNode(view, view.observation.kubernetes);
+  if (kubernetesNode === undefined) return;
 
-  const uncordon = () => journal.hold(execution).then(() => ports.kubernetesControl.uncordon(known.name, { signal }));
+  const uncordon = () =>
+    journal.hold(execution).then(() => ports.kubernetesControl.uncordon(kubernetesNode.name, { signal }));
   await guardedWrite(execution, { name: view.node.name, step: "uncordon" }, () => retryKubernetes(uncordon, execution));
 }
 
@@ -40,23 +41,24 @@ export async function prepareHandover(
 async function keepRunnersAway(view: NodeView, execution: Execution): Promise<void> {
   const { journal, ports, id, clock, signal } = execution;
   const { name } = view.node;
-  const known = findKubernetesNode(view, view.observation.kubernetes);
-  if (known === undefined) throw stuck(name);
+  const kubernetesNode = findKubernetesNode(view, view.observation.kubernetes);
+  if (kubernetesNode === undefined) throw runnerStuckError(name);
 
+  // The runner has come back despite our cordon, so another handover wouldn't help.
   if (journal.entry(name)?.attempt?.cordon === "set") {
     await uncordonNode(view, execution);
-    throw stuck(name);
+    throw runnerStuckError(name);
   }
 
-  if (!canRunnerMove(name, view.observation, execution.runnerPod)) throw stuck(name);
+  if (!canRunnerMove(name, view.observation, execution.runnerPod)) throw runnerStuckError(name);
 
   const mark = { operation: id, at: new Date(clock.now()).toISOString() };
   await guardedWrite(execution, { name, step: "cordon" }, () =>
-    ports.kubernetesControl.cordon(known.name, mark, { signal }),
+    ports.kubernetesControl.cordon(kubernetesNode.name, mark, { signal }),
   );
 }
 
-function stuck(name: string): UserError {
+function runnerStuckError(name: string): UserError {
   return new UserError(`Cannot change ${name}: the runner is on that node again and would go down with it`, {
     code: "operation_refused",
     hint: "Run `continue` from another node, or from outside the cluster.",

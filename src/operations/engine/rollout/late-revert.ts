@@ -32,20 +32,20 @@ export async function readRevertible(context: WaitContext, execution: Execution)
   const { node, before } = context;
   const entry = execution.journal.entry(node.name);
   const risks = mayHaveRebooted(entry) ? [...lastingRisks, ...risksAfterBoot] : lastingRisks;
-  const isLasting = execution.intent.consents.allow?.some((name) => risks.includes(name));
+  const isRiskyToRevert = execution.intent.consents.allow?.some((name) => risks.includes(name));
   // The plan doesn't cover the revert of a change that another operation has made.
-  if (!entry?.attempt?.hasChanged || before?.config === undefined || isLasting) return undefined;
+  if (!entry?.attempt?.hasChanged || before?.config === undefined || isRiskyToRevert) return undefined;
 
-  const live = await readPatiently(node, execution);
+  const live = await readLiveWithReconnect(node, execution);
   if (live === undefined) return undefined;
 
   const config = findPreviousConfig(node.name, live, execution) ?? live.config;
-  if (mayUpgradeEtcd(node, { ...live, version: parseBootedSystem(before.system).version, config }, live))
-    return undefined;
+  const previous = { ...live, version: parseBootedSystem(before.system).version, config };
+  if (mayUpgradeEtcd(node, previous, live)) return undefined;
 
   const { image, system, symptoms, passedChecks, keptUntilReboot } = before;
-  const small = { config: shortHash(before.config), image, system, symptoms, passedChecks, keptUntilReboot };
-  return { before: small, system: bootedSystem(live), hasRebooted: mayHaveRebooted(entry) };
+  const shortBaseline = { config: shortHash(before.config), image, system, symptoms, passedChecks, keptUntilReboot };
+  return { before: shortBaseline, system: bootedSystem(live), hasRebooted: mayHaveRebooted(entry) };
 }
 
 /**
@@ -62,11 +62,12 @@ export async function beginLateRevert(
   const { journal, previousStates } = execution;
   const entry = journal.entry(node.name);
   const before = previousStates.get(node.name)?.before ?? entry?.revertible?.before;
+  // An upgrade can be rolled back even without the previous config.
   const canRestore = (live: LiveNode) =>
     !runsSystem(live, parseBootedSystem(before?.system)) ||
     findPreviousConfig(node.name, live, execution) !== undefined;
 
-  const live = await readPatiently(node, execution);
+  const live = await readLiveWithReconnect(node, execution);
   const isPossible = live !== undefined && isUntouched(live, entry) && canRestore(live);
   journal.note(node.name, isPossible ? { kind: "revert", cause, failure, before } : { kind: "keep" });
   return isPossible;
@@ -85,7 +86,7 @@ function isUntouched(live: LiveNode, entry: NodeRecord | undefined): boolean {
  * Reads a node's configs, or returns undefined if the node is unreachable.
  * Retries after a lost connection, because an unreadable node permanently loses its chance of a revert.
  */
-function readPatiently(node: Node, execution: Execution): Promise<LiveNode | undefined> {
+function readLiveWithReconnect(node: Node, execution: Execution): Promise<LiveNode | undefined> {
   return withReconnect(() => readLive({ ...execution, node }), execution).catch(ignoreUserError);
 }
 

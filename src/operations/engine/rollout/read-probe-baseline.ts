@@ -1,4 +1,9 @@
-/** Finds the probes that a node passes before its change. Only those probes must pass afterward. */
+/**
+ * Finds the probes that a node passes before its change. Only those probes must pass afterward.
+ *
+ * A *probe* tests one ability of a node, such as resolving a name, and some probes run in a short-lived *test pod*. The
+ * journal stores the keys of the passed probes. Keys are *inherited* if an earlier change to the node is unverified.
+ */
 
 import { podStart, searchList } from "../../../health/node-probes/new-pod.ts";
 import { openSource, type ProbeSubject } from "../../../health/node-probes/open-source.ts";
@@ -24,7 +29,7 @@ import { awaitVerified } from "./await-verified.ts";
 /** How long a pod must have run without crashing. A less stable pod may crash again regardless of the change. */
 const steadySeconds = 600;
 /** How long an admission webhook or a DNS pod may take to restart. */
-const hiccupMs = 20_000;
+const podRestartMs = 20_000;
 
 const downNote =
   "New pods weren't checked on every node, because the kubelet or Kubernetes was down before the change.";
@@ -38,7 +43,7 @@ const downNote =
 export async function readProbeBaseline(task: NodeTask, view: NodeView, servesApi: boolean, execution: Execution) {
   const { node, reading, observation } = view;
   const at = execution.clock.now();
-  const owed = listOwed(execution.journal.entry(node.name));
+  const inheritedKeys = listInheritedKeys(execution.journal.entry(node.name));
   const runTestPod = concernsPods(task) ? openTestPods(execution) : undefined;
   const canRunPods = canDrain(observation, node.name);
   const isSecondTry = execution.journal
@@ -54,22 +59,24 @@ export async function readProbeBaseline(task: NodeTask, view: NodeView, servesAp
   };
 
   // Only wait for a transient failure on the first node, because a policy may block test pods permanently.
-  const awaitsHiccup = owed.length === 0 && !execution.journal.nodes().some(({ verified }) => verified);
-  const test = () => testUntilSure(subject, { owed, observation, awaitsHiccup }, execution);
+  const awaitsPodRestart = inheritedKeys.length === 0 && !execution.journal.nodes().some(({ verified }) => verified);
+  const test = () => runProbesWithRetries(subject, { inheritedKeys, observation, awaitsPodRestart }, execution);
   const first = await test();
-  const isNew = ({ key }: ProbeTarget) => !owed.includes(key);
-  const hasWaited = await awaitVerified([...first.lacking, ...first.withoutRoom].filter(isNew), execution);
-  const { keys, lacking, withoutRoom, withoutRoute } = hasWaited ? await test() : first;
-  noteLeftOut(lacking.filter(isNew), withoutRoute.filter(isNew), execution);
+  const isNew = ({ key }: ProbeTarget) => !inheritedKeys.includes(key);
+  // If a node that passed these probes earlier fails them too, wait for it to recover, and then test this node again.
+  const hasWaited = await awaitVerified([...first.failing, ...first.withoutRoom].filter(isNew), execution);
+  const { keys, failing, withoutRoom, withoutRoute } = hasWaited ? await test() : first;
+  noteLeftOut(failing.filter(isNew), withoutRoute.filter(isNew), execution);
 
-  const unchecked = lacking.filter(isNew);
+  const unchecked = failing.filter(isNew);
   noteUnchecked(unchecked, execution);
-  if (runTestPod && !canRunPods && owed.length === 0) execution.progress.note(downNote);
+  if (runTestPod && !canRunPods && inheritedKeys.length === 0) execution.progress.note(downNote);
   const lacksRoom = withoutRoom.some(isNew) || undefined;
   return {
-    keys: [...new Set([...owed, ...keys])],
+    keys: [...new Set([...inheritedKeys, ...keys])],
     at,
-    hasOlderRegression: unchecked.length < lacking.length,
+    // An inherited probe fails, so the earlier change has already broken the node.
+    hasOlderRegression: unchecked.length < failing.length,
     lacksRoom,
   };
 }
@@ -78,7 +85,7 @@ export async function readProbeBaseline(task: NodeTask, view: NodeView, servesAp
  * Lists the keys of the probes that the node must still pass for an earlier, unverified change.
  * After a reboot, `apps` is omitted: the drain has moved the apps away, and the rollout waits for them separately.
  */
-function listOwed(entry: NodeRecord | undefined): readonly string[] {
+function listInheritedKeys(entry: NodeRecord | undefined): readonly string[] {
   const { keys = [], hasRebooted } = baselineOf(entry)?.probeTargets ?? {};
   if (!hasRebooted && !mayHaveRebooted(entry)) return keys;
   return parseProbeTargets(keys).flatMap(({ key, probe }) => (probe === apps ? [] : key));
@@ -99,9 +106,9 @@ export async function completeProbeBaseline({ node, reading, observation }: Node
     runTestPod: openTestPods(execution),
   };
   // The drain may just have moved a webhook or a DNS pod.
-  const options = { owed: [], observation, awaitsHiccup: true, onlyTestPod: true };
-  const { keys, lacking, withoutRoom } = await testUntilSure(subject, options, execution);
-  noteUnchecked(lacking, execution);
+  const options = { inheritedKeys: [], observation, awaitsPodRestart: true, onlyTestPod: true };
+  const { keys, failing, withoutRoom } = await runProbesWithRetries(subject, options, execution);
+  noteUnchecked(failing, execution);
 
   const completed = {
     ...probeTargets,
@@ -112,9 +119,9 @@ export async function completeProbeBaseline({ node, reading, observation }: Node
 }
 
 interface BaselineTest {
-  readonly owed: readonly string[];
+  readonly inheritedKeys: readonly string[];
   readonly observation: ClusterObservation;
-  readonly awaitsHiccup: boolean;
+  readonly awaitsPodRestart: boolean;
   readonly onlyTestPod?: boolean;
 }
 
@@ -122,38 +129,40 @@ interface BaselineTest {
  * Runs the probes and retries the failures, because a probe that fails now is skipped after the change.
  *
  * For example, one lost DNS response would let a config with a dead nameserver pass. A failing probe therefore gets two
- * attempts, and a probe without a response gets four if Kubernetes is reachable. With `awaitsHiccup`, a failing test
- * pod is retried for 20 seconds, in case a webhook or a DNS pod is restarting.
+ * attempts, and a probe without a response gets four if Kubernetes is reachable. With `awaitsPodRestart`, a failing
+ * test pod is retried for 20 seconds, in case a webhook or a DNS pod is restarting.
+ * @returns the `keys` that passed, the probes that failed or have no result, and those that couldn't run: for lack of
+ * room for the test pod, or of a route to the node's API server
  */
-async function testUntilSure(
+async function runProbesWithRetries(
   subject: ProbeSubject,
-  { owed, observation: { kubernetes }, awaitsHiccup, onlyTestPod }: BaselineTest,
+  { inheritedKeys, observation: { kubernetes }, awaitsPodRestart, onlyTestPod }: BaselineTest,
   execution: Execution,
 ) {
   const { clock, signal } = execution;
   const keys: string[] = [];
   const lacksRoute = ({ probe }: ProbeTarget) => probe.needsRoute && subject.server === undefined;
-  const isOpen = (one: ProbeTarget) => !keys.includes(one.key) && !lacksRoute(one);
-  const hiccupEndsAt = clock.now() + hiccupMs;
+  const needsRun = (one: ProbeTarget) => !keys.includes(one.key) && !lacksRoute(one);
+  const restartEndsAt = clock.now() + podRestartMs;
 
-  const needsAnother = (one: ProbeResult, attempts: number) => {
+  const needsRetry = (one: ProbeResult, attempts: number) => {
     // Don't wait for probes that need an external host, because many clusters never resolve external names.
-    const mayBeHiccup = one.state === "fails" && one.probe.podChecks && !one.probe.needsOtherHost;
-    if (mayBeHiccup && awaitsHiccup && clock.now() < hiccupEndsAt) return true;
+    const mayBeTransient = one.state === "fails" && one.probe.podChecks && !one.probe.needsOtherHost;
+    if (mayBeTransient && awaitsPodRestart && clock.now() < restartEndsAt) return true;
     return attempts < (isUnanswered(one) && kubernetes.kind === "read" ? 4 : 2);
   };
 
   for (let attempts = 1; ; attempts++) {
     const source = await openSource(subject, execution);
-    const all = parseProbeTargets([...new Set([...listProbeTargets(source).map(({ key }) => key), ...owed])]);
+    const all = parseProbeTargets([...new Set([...listProbeTargets(source).map(({ key }) => key), ...inheritedKeys])]);
     const wanted = all.filter(({ probe }) => probe.podChecks || !onlyTestPod);
-    const tested = await runProbes(source, wanted.filter(isOpen));
+    const tested = await runProbes(source, wanted.filter(needsRun));
     keys.push(...tested.filter(({ state }) => state === "works").map(({ key }) => key));
 
-    const lacking = tested.filter(({ state }) => state === "fails" || state === "unknown");
+    const failing = tested.filter(({ state }) => state === "fails" || state === "unknown");
     const withoutRoom = tested.filter(({ state }) => state === "no-room");
     const withoutRoute = all.filter(lacksRoute);
-    if (!lacking.some((one) => needsAnother(one, attempts))) return { keys, lacking, withoutRoom, withoutRoute };
+    if (!failing.some((one) => needsRetry(one, attempts))) return { keys, failing, withoutRoom, withoutRoute };
     if (attempts > 1) await clock.sleep(sampleMs, signal);
   }
 }
@@ -178,8 +187,8 @@ function isUnanswered({ state, probe, text, whyUntested }: ProbeResult): boolean
 }
 
 /** Notes which test pod probes are skipped. The text omits the node name, so that the report shows it only once. */
-function noteUnchecked(lacking: readonly ProbeResult[], { progress, cluster }: Execution): void {
-  const first = lacking.find(({ probe }) => probe.podChecks);
+function noteUnchecked(failing: readonly ProbeResult[], { progress, cluster }: Execution): void {
+  const first = failing.find(({ probe }) => probe.podChecks);
   if (first !== undefined) progress.note(describeUnchecked(first, cluster.operations.lockNamespace));
 }
 

@@ -53,7 +53,7 @@ export async function restorePreviousState(revert: Restoration, execution: Execu
   try {
     await restore(revert, execution);
   } catch (error) {
-    if (!(error instanceof UserError) || !(await waitForTry(node, execution))) throw error;
+    if (!(error instanceof UserError) || !(await waitForTryModeExpiry(node, execution))) throw error;
   }
 }
 
@@ -69,8 +69,8 @@ async function restore({ task, cause, failure }: Restoration, execution: Executi
   const isOwn = isOwnConfig(live.persistentConfig ?? live.config, entry?.sentConfigs, before?.config);
   if (entry?.phase.kind === "reverting" && !isOwn) throw changedSincePlan(node);
 
-  const found = findPreviousConfig(node.name, live, execution);
-  const config = found ?? live.config;
+  const previousConfig = findPreviousConfig(node.name, live, execution);
+  const config = previousConfig ?? live.config;
 
   const hasRebooted = context.task.intent.disrupts;
   const strategy = chooseRevertStrategy({
@@ -80,22 +80,23 @@ async function restore({ task, cause, failure }: Restoration, execution: Executi
   });
   const rollsBack = strategy === "rollback";
   const hasRolledBack = entry?.attempt?.disruption?.by === "rollback";
-  if (found === undefined && !rollsBack && !hasRolledBack) throw new LostConfigError(node.name, execution);
+  // Without the previous config, only a rollback of Talos can help. `verifyRevert` then reports the lost config.
+  if (previousConfig === undefined && !rollsBack && !hasRolledBack) throw new LostConfigError(node.name, execution);
 
   // Update the hash, because a config rebuilt from the previous image may be formatted differently than the original.
-  const target = before && found ? { ...before, config: sha256(found) } : before;
-  if (rollsBack) requirePassed(toGateResult(errorsOf(await gateRollback(node, facts, config, target))));
+  const baseline = before && previousConfig ? { ...before, config: sha256(previousConfig) } : before;
+  if (rollsBack) requirePassed(toGateResult(errorsOf(await gateRollback(node, facts, config, baseline))));
 
-  const isInPlace = Buffer.compare(config, live.config) === 0 && !facts.stagedConfig;
-  execution.journal.note(node.name, { kind: "revert", cause, failure, before: target });
+  const isAlreadyActive = Buffer.compare(config, live.config) === 0 && !facts.stagedConfig;
+  execution.journal.note(node.name, { kind: "revert", cause, failure, before: baseline });
   // Send the previous config before the drain, so that an interruption can no longer lose the config.
-  await context.write({ step: "revert", config: isInPlace ? undefined : config }, async (detail) => {
+  await context.write({ step: "revert", config: isAlreadyActive ? undefined : config }, async (detail) => {
     detail(rollsBack ? "to its previous Talos" : "to its previous config");
     const mode = strategy === "apply" ? "no-reboot" : "staged";
-    if (!isInPlace) await ports.nodeControl.apply(node, { config, mode }, { signal });
+    if (!isAlreadyActive) await ports.nodeControl.apply(node, { config, mode }, { signal });
   });
 
-  if (rollsBack) await rollbackNode(node, facts).run({ ...context, before: target }, "pending");
+  if (rollsBack) await rollbackNode(node, facts).run({ ...context, before: baseline }, "pending");
   if (strategy === "reboot") await drainAndReboot(context, task.rebootMode ?? context.limits.rebootMode);
 }
 
@@ -133,19 +134,19 @@ async function observeWithKubernetes(execution: Execution): Promise<ClusterObser
 }
 
 /** Waits for try mode to expire. Returns true if the node was in try mode and now runs its previous config. */
-async function waitForTry(node: Node, execution: Execution): Promise<boolean> {
+async function waitForTryModeExpiry(node: Node, execution: Execution): Promise<boolean> {
   const { journal, progress, ports, clock, signal } = execution;
   const { revertsAt, before } = openChangeOf(journal.entry(node.name)) ?? {};
   if (revertsAt === undefined) return false;
 
-  const isBack = async () => {
+  const runsPreviousConfig = async () => {
     const reading = await ports.liveNodes.read(node, { signal });
     return reading.kind === "read" && sha256(reading.live.config) === before?.config ? true : undefined;
   };
   return progress.step(node.name, "wait", async (detail) => {
     detail("for Talos to restore the previous config");
     const seconds = (revertsAt - clock.now()) / 1000 + graceSeconds;
-    return (await poll(isBack, execution, seconds)) ?? false;
+    return (await poll(runsPreviousConfig, execution, seconds)) ?? false;
   });
 }
 
@@ -155,7 +156,7 @@ async function waitForTry(node: Node, execution: Execution): Promise<boolean> {
  * @returns a sentence about the node's state, and a hint if it still has the new config
  */
 export async function verifyRevert(task: NodeTask, execution: Execution): Promise<Problem> {
-  const reverted = withoutEffects(await openNodeContext(task, execution));
+  const reverted = verifyingOnlyControllers(await openNodeContext(task, execution));
   noteStalePods(reverted, reverted.before?.probeTargets?.at, execution);
 
   const findAll = watchRegressions(reverted.node, reverted.before, execution);
@@ -179,7 +180,7 @@ export async function verifyRevert(task: NodeTask, execution: Execution): Promis
 }
 
 /** Limits the verification of effects to the controllers, because the previous config may never have taken effect. */
-function withoutEffects(context: NodeContext): NodeContext {
+function verifyingOnlyControllers(context: NodeContext): NodeContext {
   const { before } = context;
   return before?.effects ? { ...context, before: { ...before, effects: { ...before.effects, names: [] } } } : context;
 }

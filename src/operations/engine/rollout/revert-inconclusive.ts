@@ -1,4 +1,16 @@
-/** Reverts a config in try mode that couldn't be verified, and finds out whether the config was the cause. */
+/**
+ * Reverts a config after an *inconclusive* failure, which may have another cause, and uses the revert as an experiment.
+ * Such a config is always in Talos' try mode, so Talos would restore the previous config anyway.
+ *
+ * For example, an app on m02 stops being ready after a new sysctl, and the sysctl is reverted:
+ * - If the app recovers, the change is to blame, and the operation fails.
+ * - Otherwise, the journal records an inconclusive attempt, and the operation pauses. `continue` retries the sysctl.
+ * - If that retry is inconclusive too, on any node, the change is to blame.
+ *
+ * The journal event and the error code of an outcome must agree. The code ends this run, and the event steers the next:
+ * - Blamed: `canary_failed` fails the operation. The event `revert` with the cause `harm` stops a resumed run too.
+ * - Not blamed: `waitingCode` pauses the operation. The event `restored` lets a resumed run retry the change.
+ */
 
 import { resources } from "../../../health/node-probes/pods.ts";
 import { UserError } from "../../../shared/errors.ts";
@@ -7,38 +19,35 @@ import type { NodeTask, NodeView } from "../../execution/node-task.ts";
 import { poll } from "../../execution/poll.ts";
 import { hasOtherRebooted } from "../../rules/attribute-regressions.ts";
 import type { Failure } from "../../rules/rollout.ts";
-import { type Baseline, baselineOf, type NodeRecord, waitingCode } from "../../state/operation-record.ts";
+import { type Baseline, baselineOf, waitingCode } from "../../state/operation-record.ts";
 import { watchRegressions } from "../../steps/watch-regressions.ts";
 import { createNodeContext } from "./create-node-context.ts";
 import { restorePreviousState, verifyRevert } from "./restore-node.ts";
 import { needsReboot, notReverted, storedFailure } from "./revert-node.ts";
 
 /** How long to wait for recovery after the revert. In a longer wait, more problems would disappear by coincidence. */
-const healSeconds = 60;
+const recoverySeconds = 60;
 /** The longest time that the kubelet takes to restart a crashed container, or to clear a pressure condition. */
-const backOffSeconds = 300;
+const kubeletBackOffSeconds = 300;
 
 /**
- * Reverts a config in try mode after a failure that may have another cause. Returns the error that ends the operation.
+ * Reverts the node, and returns the error that ends the operation. The caller throws it.
  *
- * For example, an app on m02 stops being ready after a new sysctl. If the app recovers without the sysctl, the change
- * is to blame. Otherwise, the operation pauses, and the journal records an inconclusive attempt. `continue` then
- * retries the sysctl, and a second inconclusive attempt, on any node, blames the change too. Nothing is proven if
- * another node has rebooted meanwhile.
- * @param failure undefined if an earlier run began the revert. Too much time has then passed for a recovery to be
- * proof.
+ * @param failure undefined if an earlier run began the revert. A recovery after so much time proves nothing.
  */
 export async function revertInconclusive(
   view: NodeView,
   task: NodeTask,
   failure: Failure | undefined,
   execution: Execution,
-) {
+): Promise<UserError> {
   const { name } = view.node;
   const { journal } = execution;
   const { message = storedFailure(view.entry), log } = failure ?? {};
   const revert = { task, cause: "inconclusive", failure: message, log } as const;
-  const entry = journal.entry(name);
+  // The node's state before the change. The revert's journal events replace or remove this baseline.
+  const before = baselineOf(journal.entry(name));
+  // The config may have broken the Kubernetes API, so the revert's writes must not depend on the lock.
   journal.beginRepair();
 
   try {
@@ -47,63 +56,83 @@ export async function revertInconclusive(
     return notReverted(revert, error, execution);
   }
 
-  const unfinished = await needsReboot(revert, execution);
-  if (unfinished !== undefined) return unfinished;
+  // If part of the change stays in effect until a reboot, the experiment can't run.
+  const pendingRebootError = await needsReboot(revert, execution);
+  if (pendingRebootError !== undefined) return pendingRebootError;
 
-  const back = `${message}. ${name} was rolled back to its previous config`;
-  const before = baselineOf(entry);
+  const rolledBackMessage = `${message}. ${name} was rolled back to its previous config`;
+  // A probe already failed before this change, so the node can't recover fully, and the attempt isn't counted.
   if (before?.probeTargets?.hasOlderRegression) {
     journal.note(name, { kind: "restored" });
-    return new UserError(`${back}. An earlier change to the node still hasn't passed verification`, {
+    return new UserError(`${rolledBackMessage}. An earlier change to the node still hasn't passed verification`, {
       code: waitingCode,
       hint: failure?.hint,
       log,
     });
   }
 
-  const proof = failure && (await findProof(view, task, entry, execution));
-  if (proof !== undefined) {
+  // This must precede the event `restored`, which drops the baseline that `verifyRevert` reads from the journal.
+  const evidence = failure && (await findEvidence(view, task, before, execution));
+  if (evidence !== undefined) {
     journal.note(name, { kind: "revert", cause: "harm", failure: message, before });
     const hint = "Fix or revert the change, then run `<command>`.";
-    return new UserError(`${back}. ${proof}, so the change is the cause`, { code: "canary_failed", hint, log });
+    return new UserError(`${rolledBackMessage}. ${evidence}, so the change is the cause`, {
+      code: "canary_failed",
+      hint,
+      log,
+    });
   }
 
   journal.note(name, { kind: "restored" });
   const earlier = journal.current().carryover.inconclusiveAttempts;
   journal.update({ carryover: { inconclusiveAttempts: [...earlier, { node: name, at: execution.clock.now() }] } });
   const hint = "Run `continue` to retry the change when the cluster is healthy.";
-  return new UserError(`${back}. There is no evidence that the change is the cause`, { code: waitingCode, hint, log });
+  return new UserError(`${rolledBackMessage}. There is no evidence that the change is the cause`, {
+    code: waitingCode,
+    hint,
+    log,
+  });
 }
 
 /** Returns the evidence that the change caused the failure, as a sentence without a period, or undefined. */
-async function findProof(view: NodeView, task: NodeTask, entry: NodeRecord | undefined, execution: Execution) {
-  const before = baselineOf(entry);
-  const isHealed = await hasHealed(view, task, before, execution);
+async function findEvidence(view: NodeView, task: NodeTask, before: Baseline | undefined, execution: Execution) {
+  const hasRecovered = await waitForRecovery(view, task, before, execution);
+
+  // The baseline's probes ran right before the change. Without them, 0 makes every boot count as a later reboot.
   const changedAt = before?.probeTargets?.at ?? 0;
+  // Another node's reboot could explain both the failure and the recovery. Observe after the wait, to cover all of it.
   if (hasOtherRebooted(view.node, changedAt, await execution.observer.all())) return undefined;
 
-  if (isHealed) return "The problem disappeared after the rollback";
+  if (hasRecovered) return "The problem disappeared after the rollback";
 
   // Only count attempts that ended before this change began, because one outage can fail a whole batch of workers.
   const isRepeat = execution.journal.current().carryover.inconclusiveAttempts.some(({ at }) => at <= changedAt);
   return isRepeat ? "An earlier attempt failed too" : undefined;
 }
 
-async function hasHealed(view: NodeView, task: NodeTask, before: Baseline | undefined, execution: Execution) {
+/**
+ * Verifies and uncordons the reverted node, then waits for its gates and for every probe that passed before the change.
+ * Returns false if any of these fails. The probes get extra time if the kubelet was seen backing off.
+ */
+async function waitForRecovery(view: NodeView, task: NodeTask, before: Baseline | undefined, execution: Execution) {
   const findRegressions = watchRegressions(view.node, before, execution);
   let isBackingOff = false;
-  const hasAllBack = async () => {
+  // Returns undefined to keep polling.
+  const passesAllProbes = async () => {
     const reading = await execution.ports.probes.nodes.observe(view.node, execution);
-    const regressions = reading.kind === "read" ? await findRegressions(reading.facts) : undefined;
-    isBackingOff ||= regressions?.some(({ pod, probe }) => pod?.trouble === "crashes" || probe === resources) === true;
-    return regressions?.length === 0 ? true : undefined;
+    if (reading.kind !== "read") return undefined;
+
+    const regressions = await findRegressions(reading.facts);
+    isBackingOff ||= regressions.some(({ pod, probe }) => pod?.trouble === "crashes" || probe === resources);
+    return regressions.length === 0 ? true : undefined;
   };
 
   try {
     await verifyRevert(task, execution);
-    await createNodeContext(task, view, {}, execution).gate(healSeconds);
-    if (await poll(hasAllBack, execution, healSeconds)) return true;
-    return isBackingOff && (await poll(hasAllBack, execution, backOffSeconds)) === true;
+    // `verifyRevert` ignores problems that other nodes share, but those may be what failed the change.
+    await createNodeContext(task, view, {}, execution).gate(recoverySeconds);
+    if (await poll(passesAllProbes, execution, recoverySeconds)) return true;
+    return isBackingOff && (await poll(passesAllProbes, execution, kubeletBackOffSeconds)) === true;
   } catch (error) {
     if (error instanceof UserError) return false;
     throw error;

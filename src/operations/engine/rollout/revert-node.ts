@@ -1,4 +1,9 @@
-/** Reverts a change on the node where it failed, and on the nodes that received the same config earlier. */
+/**
+ * Reverts a change on the node where it failed, and on the nodes that received the same config earlier.
+ *
+ * The rules act on the code of the returned error. `canary_failed` means that the node is healthy again, which counts
+ * as proof against the change. `canary_not_reverted` means that the revert failed, is incomplete, or didn't help.
+ */
 
 import { isMismatch, isRegression, type Symptom } from "../../../health/node-symptoms.ts";
 import { ignoreUserError, UserError } from "../../../shared/errors.ts";
@@ -44,8 +49,8 @@ export async function revertHarm(
   const { message = storedFailure(entry), log, limit, symptoms } = failure ?? {};
   const revert = { task, cause: "harm", failure: message, log, limit, symptom: symptoms?.[0] } as const;
 
-  const isLate = failure?.action === "watch" && entry?.phase.kind !== "reverting";
-  if (isLate && !(await beginLateRevert(node, revert, execution))) {
+  const failedAfterVerification = failure?.action === "watch" && entry?.phase.kind !== "reverting";
+  if (failedAfterVerification && !(await beginLateRevert(node, revert, execution))) {
     const hint = `${gitRevertHint([node.name], execution.journal.current())} If the change isn't the cause, fix the node and run \`continue\`.`;
     return new UserError(message, { code: "node_failed", hint, log });
   }
@@ -89,15 +94,16 @@ export async function undoChange(
 
 async function revertNode(revert: Revert, execution: Execution): Promise<UserError> {
   const { task, failure, log } = revert;
+  // The change may have broken the Kubernetes API, so the revert's writes must not depend on the lock.
   execution.journal.beginRepair();
 
   try {
     await restorePreviousState(revert, execution);
-    const unfinished = await needsReboot(revert, execution);
-    if (unfinished !== undefined) return unfinished;
+    const pendingRebootError = await needsReboot(revert, execution);
+    if (pendingRebootError !== undefined) return pendingRebootError;
 
     const state = await verifyRevert(task, execution);
-    const message = `${failure}. ${state.message}. ${describeExtent(revert, execution)}`;
+    const message = `${failure}. ${state.message}. ${describeStop(revert, execution)}`;
     // The pod that has failed is healthy or gone by now, so its log would show nothing.
     const hint = [revert.symptom?.advice, state.hint ?? fixHint(revert)].filter(Boolean).join(" ");
     return new UserError(message, { code: "canary_failed", hint, log });
@@ -119,7 +125,7 @@ export async function needsReboot(revert: Revert, execution: Execution): Promise
   // The node needs its reboot in any case, but what the rest of the config has broken can recover now.
   await verifyRevert(revert.task, execution).catch(ignoreUserError);
   const { message, hint } = describePendingReboot(node.name, pending);
-  return new UserError(`${revert.failure}. ${message}. ${describeExtent(revert, execution)}`, {
+  return new UserError(`${revert.failure}. ${message}. ${describeStop(revert, execution)}`, {
     code: "canary_not_reverted",
     hint: `${hint} Then revert the commit, and run \`sync\`.`,
     log: revert.log,
@@ -130,11 +136,11 @@ export async function needsReboot(revert: Revert, execution: Execution): Promise
 export function notReverted(revert: Revert, error: unknown, execution: Execution): UserError {
   if (!(error instanceof UserError)) throw error;
   const { state, hint } = describeFailedRevert(revert.task.intent.node.name, error, execution);
-  const message = `${revert.failure}. ${state}. ${describeExtent(revert, execution)}`;
+  const message = `${revert.failure}. ${state}. ${describeStop(revert, execution)}`;
   return new UserError(message, { code: "canary_not_reverted", hint, log: revert.log, cause: error });
 }
 
-function describeExtent({ task }: Revert, { journal }: Execution): string {
+function describeStop({ task }: Revert, { journal }: Execution): string {
   const { name } = task.intent.node;
   const brokeBoot = baselineOf(journal.entry(name))?.effects?.brokeBoot;
   return `${brokeBoot ? `Talos rejects the previous config too, so don't reboot ${name}. ` : ""}The rollout was stopped`;

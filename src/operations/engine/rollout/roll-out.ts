@@ -41,7 +41,7 @@ export async function rollOut(
   }
 
   await checkJobs.reset();
-  waiting.end(result.state !== "succeeded" && result.state !== "handed-over");
+  waiting.end({ hasFailed: result.state !== "succeeded" && result.state !== "handed-over" });
   if (result.state === "handed-over") {
     for (const { intent } of tasks) execution.journal.note(intent.node.name, { kind: "hand-over" });
   }
@@ -57,7 +57,7 @@ async function runUntilEnd(plan: Rollout, activity: Activity, execution: Executi
   for (;;) {
     const next = decide(plan, journal.current(), state, clock.now());
     if (givesUpOnApps(next, journal.current())) updateApps(journal, (apps) => withOverdue(apps, state.apps));
-    if (next.kind === "finish" && next.warning) waiting.end(true);
+    if (next.kind === "finish" && next.warning) waiting.end({ hasFailed: true });
     if (isEnding(next)) return end(next, state, execution);
 
     if (next.kind === "settle" || next.kind === "settle-apps") {
@@ -67,6 +67,7 @@ async function runUntilEnd(plan: Rollout, activity: Activity, execution: Executi
 
     await act(next, state, { ...activity, plan, reader }, execution);
     signal.throwIfAborted();
+    // Collect before reading, so that the observation is never older than the results in the journal.
     actions.collect();
     state = await reader.readAll();
   }
@@ -131,9 +132,8 @@ async function keepWaiting(firstWaits: readonly Wait[], state: ObservedState, lo
  */
 function needsFullReading(waits: readonly Wait[], { running, cluster }: ObservedState, execution: Execution): boolean {
   if (waits.length === 0 || running.size > 0) return true;
-  return (
-    !waits.every((wait) => isForCheck(wait) || wait.obstacle === "apps_missing") && !hasDownNode(cluster, execution)
-  );
+  const hasOnlyCheapWaits = waits.every((wait) => isForCheck(wait) || wait.obstacle === "apps_missing");
+  return !hasOnlyCheapWaits && !hasDownNode(cluster, execution);
 }
 
 function isEnding(decision: Decision): decision is RolloutEnd {

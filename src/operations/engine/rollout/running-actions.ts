@@ -152,8 +152,8 @@ export class RunningActions {
     if (this.#reconnected.has(key) || !(await isLostConnection(cause, execution, node))) throw error;
 
     this.#reconnected.add(key);
-    await reconnect(execution, node).catch((lasting: unknown) => {
-      throw kind === "revert" && lasting instanceof UserError ? error : lasting;
+    await reconnect(execution, node).catch((reconnectError: unknown) => {
+      throw kind === "revert" && reconnectError instanceof UserError ? error : reconnectError;
     });
     return () => undefined;
   }

@@ -10,18 +10,18 @@ export class Waiting {
   /** When each current wait began. See `ObservedState.waitingSince`. */
   since: ReadonlyMap<string, number> = new Map();
   readonly #execution: Execution;
-  #shown: OpenStep | undefined;
+  #progressStep: OpenStep | undefined;
 
   constructor(execution: Execution) {
     this.#execution = execution;
   }
 
   /** Waits until an action ends. New actions restart the timeouts, except for the uncordon that precedes a pause. */
-  async during(actions: readonly Action[], oneEnds: Promise<void> | undefined): Promise<void> {
+  async during(actions: readonly Action[], anyActionEnds: Promise<void> | undefined): Promise<void> {
     const isProgress = actions.some(({ kind }) => kind !== "uncordon");
     if (isProgress) this.since = new Map();
-    this.end(actions.some(({ kind }) => kind === "uncordon" || kind === "revert"));
-    await oneEnds;
+    this.end({ hasFailed: actions.some(({ kind }) => kind === "uncordon" || kind === "revert") });
+    await anyActionEnds;
   }
 
   /** Runs cluster-wide work. The work counts as progress, so all timeouts restart. */
@@ -31,15 +31,19 @@ export class Waiting {
     await work();
   }
 
-  /** Sleeps until the next poll is due or an action ends. The interval grows over time, and doubles with `readsAll`. */
-  async until(waits: readonly Wait[], oneEnds: Promise<void> | undefined, { readsAll = true }): Promise<void> {
+  /**
+   * Sleeps until the next poll is due or an action ends. The interval grows over time, and doubles with `readsAll`.
+   * @param anyActionEnds undefined if no action is running
+   */
+  async until(waits: readonly Wait[], anyActionEnds: Promise<void> | undefined, { readsAll = true }): Promise<void> {
     const { clock, signal } = this.#execution;
     const [first] = waits;
     if (first === undefined) this.end();
     else this.#show(describeWait(first));
-    if (first === undefined && oneEnds !== undefined) return oneEnds;
+    if (first === undefined && anyActionEnds !== undefined) return anyActionEnds;
 
     const now = clock.now();
+    // Each wait is timed twice: by its message, which changes with progress, and by its subject, which doesn't.
     const keys = waits.flatMap((wait) => [wait.message, subjectOf(wait)]);
     this.since = new Map(keys.map((key) => [key, this.since.get(key) ?? now]));
     const passedMs = now - Math.min(now, ...this.since.values());
@@ -47,19 +51,20 @@ export class Waiting {
 
     const woken = new AbortController();
     const sleeping = clock.sleep(ms, AbortSignal.any([signal, woken.signal]));
-    await Promise.race([sleeping, oneEnds ?? sleeping]).finally(() => woken.abort());
-    if (oneEnds !== undefined) this.since = new Map();
+    await Promise.race([sleeping, anyActionEnds ?? sleeping]).finally(() => woken.abort());
+    // A running action is progress, so this time doesn't count against any timeout.
+    if (anyActionEnds !== undefined) this.since = new Map();
   }
 
-  /** Ends the progress step for the wait. @param isInVain the problem persists, so the step is shown as failed */
-  end(isInVain = false): void {
-    if (!isInVain) this.#shown?.detail("the cluster is ready");
-    this.#shown?.end(isInVain ? "failed" : "done");
-    this.#shown = undefined;
+  /** Ends the progress step for the wait. `hasFailed` means that the problem persists. */
+  end({ hasFailed = false } = {}): void {
+    if (!hasFailed) this.#progressStep?.detail("the cluster is ready");
+    this.#progressStep?.end(hasFailed ? "failed" : "done");
+    this.#progressStep = undefined;
   }
 
   #show(text: string): void {
-    this.#shown ??= this.#execution.progress.open(undefined, "wait");
-    this.#shown.detail(text);
+    this.#progressStep ??= this.#execution.progress.open(undefined, "wait");
+    this.#progressStep.detail(text);
   }
 }

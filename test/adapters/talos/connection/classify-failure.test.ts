@@ -27,10 +27,10 @@ const coded = (code: string) => Object.assign(new Error("secret-text-of-the-node
 describe("classifyFailure() of an endpoint's status", () => {
   test.each([
     { error: status(Code.Unauthenticated), kind: "credential", about: "endpoint" },
-    { error: status(Code.PermissionDenied, "not authorized"), kind: "credential", about: "node", absent: true },
+    { error: status(Code.PermissionDenied, "not authorized"), kind: "credential", about: "node", isMissing: true },
     { error: status(Code.PermissionDenied, "no request forwarding"), kind: "unreachable", about: "endpoint" },
-    { error: status(Code.Unimplemented), kind: "unsupported", about: "node", absent: true },
-    { error: status(Code.NotFound), kind: "maintenance", about: "node", absent: true },
+    { error: status(Code.Unimplemented), kind: "unsupported", about: "node", isMissing: true },
+    { error: status(Code.NotFound), kind: "maintenance", about: "node", isMissing: true },
     { error: status(Code.FailedPrecondition), kind: "refused", about: "node" },
     { error: status(Code.InvalidArgument), kind: "refused", about: "node" },
     { error: status(Code.Internal), kind: "refused", about: "node" },
@@ -39,8 +39,8 @@ describe("classifyFailure() of an endpoint's status", () => {
     { error: status(Code.Unavailable), kind: "unreachable", about: "node" },
     { error: status(Code.Canceled), kind: "unreachable", about: "node" },
   ])("classifyFailure() of $error returns $kind", ({ error, ...expected }) => {
-    const { problem, about, absent } = classifyFailure(error, attempt);
-    expect({ kind: problem.kind, about, absent }).toEqual({ absent: false, ...expected });
+    const { problem, about, isMissing } = classifyFailure(error, attempt);
+    expect({ kind: problem.kind, about, isMissing }).toEqual({ isMissing: false, ...expected });
   });
 
   test.each([
@@ -60,7 +60,7 @@ describe("classifyFailure() of an endpoint's status", () => {
     },
   ])("classifyFailure() maps Unavailable with '$text' to $kind", ({ text, kind }) => {
     const failure = classifyFailure(status(Code.Unavailable, `connection error: desc = "${text}"`), attempt);
-    expect(failure).toMatchObject({ problem: { kind }, about: "node", elsewhere: true });
+    expect(failure).toMatchObject({ problem: { kind }, about: "node", canFailOver: true });
   });
 });
 
@@ -86,7 +86,7 @@ describe("classifyFailure() of a connection", () => {
     expect(classifyFailure(dialling(code), attempt)).toMatchObject({
       problem: { kind },
       about: "endpoint",
-      elsewhere: true,
+      canFailOver: true,
     });
   });
 
@@ -95,37 +95,37 @@ describe("classifyFailure() of a connection", () => {
       name: "silence while connecting",
       error: new DialError("silent", attempt.endpoint),
       kind: "unreachable",
-      lost: false,
+      isConnectionLost: false,
     },
     {
       name: "maintenance mode",
       error: new DialError("maintenance", attempt.endpoint),
       kind: "maintenance",
-      lost: false,
+      isConnectionLost: false,
     },
-    { name: "a stream cut off", error: new ConnectError("closed", Code.Canceled), kind: "rebooting", lost: true },
+    { name: "a stream cut off", error: new ConnectError("closed", Code.Canceled), kind: "rebooting", isConnectionLost: true },
     {
       name: "a ping without answer",
       error: new ConnectError("x", Code.Internal, {}, [], coded("ERR_TALOS_PEER_SILENT")),
       kind: "unreachable",
-      lost: true,
+      isConnectionLost: true,
     },
-    { name: "our own deadline", error: new ConnectError("late", Code.DeadlineExceeded), kind: "timeout", lost: false },
+    { name: "our own deadline", error: new ConnectError("late", Code.DeadlineExceeded), kind: "timeout", isConnectionLost: false },
     {
       name: "an answer that is too large",
       error: new ConnectError("big", Code.ResourceExhausted),
       kind: "refused",
-      lost: false,
+      isConnectionLost: false,
     },
     {
       name: "a web server's answer",
       error: new ConnectError("HTTP 404", Code.Unimplemented),
       kind: "unreachable",
-      lost: false,
+      isConnectionLost: false,
     },
-    { name: "something that cannot be decoded", error: new TypeError("x"), kind: "unsupported", lost: false },
-  ])("classifyFailure() of $name returns $kind", ({ error, kind, lost }) => {
-    expect(classifyFailure(error, attempt)).toMatchObject({ problem: { kind }, lost });
+    { name: "something that cannot be decoded", error: new TypeError("x"), kind: "unsupported", isConnectionLost: false },
+  ])("classifyFailure() of $name returns $kind", ({ error, kind, isConnectionLost }) => {
+    expect(classifyFailure(error, attempt)).toMatchObject({ problem: { kind }, isConnectionLost });
   });
 
   test("classifyFailure() suspects the client certificate if the endpoint sent nothing", () => {

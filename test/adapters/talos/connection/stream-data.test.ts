@@ -12,9 +12,9 @@ const closeSilently = (stream: ServerHttp2Stream) => stream.close();
 const servePage = (stream: ServerHttp2Stream) => stream.respond({ "content-type": "text/html" }, { endStream: true });
 
 test.each([
-  { name: "a stream that ends without a response", serve: closeSilently, kind: "rebooting", lost: true },
-  { name: "a web server", serve: servePage, kind: "unreachable", lost: false },
-])("streamData() fails as $kind for $name", async ({ serve, kind, lost }) => {
+  { name: "a stream that ends without a response", serve: closeSilently, kind: "rebooting", isConnectionLost: true },
+  { name: "a web server", serve: servePage, kind: "unreachable", isConnectionLost: false },
+])("streamData() fails as $kind for $name", async ({ serve, kind, isConnectionLost }) => {
   const server = createServer().on("stream", serve);
   await once(server.listen(0, "127.0.0.1"), "listening");
   const { address: host, port } = server.address() as AddressInfo;
@@ -38,5 +38,5 @@ test.each([
     authenticated: true,
   });
 
-  expect(failure).toMatchObject({ problem: { kind }, lost });
+  expect(failure).toMatchObject({ problem: { kind }, isConnectionLost });
 });

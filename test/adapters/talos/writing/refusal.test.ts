@@ -11,7 +11,7 @@ const status = (code: Code, text = secret) => new ConnectError(text, code, { "gr
 const known = {
   code: Code.FailedPrecondition,
   text: /in progress/,
-  as: "node_busy",
+  errorCode: "node_busy",
   message: "is busy with another installation",
 } as const;
 
