@@ -5,7 +5,7 @@ import { recordCheckRuns } from "../src/adapters/github/check-run.ts";
 import { readIdentity } from "../src/adapters/github/own-comments.ts";
 import { queryFile } from "../src/adapters/github/query-repository.ts";
 import { readBlob } from "../src/adapters/github/read-blobs.ts";
-import { readContents } from "../src/adapters/github/read-contents.ts";
+import { readFingerprints } from "../src/adapters/github/read-fingerprints.ts";
 import { readOverview } from "../src/adapters/github/read-overview.ts";
 import { isOriginalComment } from "../src/adapters/github/read-request.ts";
 import { judgeQueries, type Sender } from "./judge-queries.ts";
@@ -28,7 +28,7 @@ const senders: readonly Sender[] = [
   (github) => isOriginalComment(github, "IC_1", options),
   (github) => readIdentity(github, options),
   (github) => queryFile(github, "HEAD:settings.yaml", options),
-  (github) => readContents(github, [sha], [".", file.path], options),
+  (github) => readFingerprints(github, [sha], [".", file.path], options),
   (github) => readBlob(github, file, tree, options),
   (github) =>
     readOverview(github, { number: 1, settingsPath: "settings.yaml", files: [`${sha}:${file.path}`] }, options),

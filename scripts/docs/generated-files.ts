@@ -107,7 +107,7 @@ function conditionTables(): Tables {
 }
 
 function probeTables(): Tables {
-  const rows = [...probes.values()].map(({ seen, isSlow, use, onlyWarns, consents = [] }) => [
+  const rows = [...probes.values()].map(({ description: seen, isSlow, use, onlyWarns, consents = [] }) => [
     seen,
     isSlow ? "`restartTimeout`" : `${quickSeconds} s`,
     { always: "error", health: onlyWarns ? "warning" : "error", change: "" }[use],

@@ -21,7 +21,7 @@ export async function reportTask(task: Task, failures: readonly SafeText[], job:
   // `planMerges` and present-diff.ts start a cluster's failure with its name, as in `prod: …`.
   const isAlreadyReported = (failure: string) =>
     issuesDisabledErrors.includes(failure) ||
-    [...publisher.called].some((cluster) => failure.startsWith(`${cluster}: `));
+    [...publisher.notifiedClusters].some((cluster) => failure.startsWith(`${cluster}: `));
   if (failures.length > 0 && failures.every(isAlreadyReported)) return markReported("task");
 
   const notice = describeTask({ topic, cluster: inputs.cluster, url: publisher.links.runUrl }, failures);

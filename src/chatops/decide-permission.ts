@@ -4,7 +4,7 @@ import type { Role } from "../talos/role.ts";
 import type { Command, CommandName } from "./command.ts";
 import { commandTable, findCommand, riskOf } from "./command-table.ts";
 import {
-  isRuled,
+  isSubjectToRules,
   type Person,
   type RepositoryRole,
   type ResolvedRule,
@@ -36,7 +36,7 @@ export function decidePermission(
 ): PermissionDecision {
   const subject = { name: command.name, risk: riskOf(command) };
   if (subject.risk === "none") return decideRiskFreeCommand(person, rules);
-  if (!isRuled(subject)) return denyApprovalCommand(subject.name);
+  if (!isSubjectToRules(subject)) return denyApprovalCommand(subject.name);
 
   const decisions = rolesToCheck(subject.name, nodeRoles).map((role) =>
     decideForNodeRole(subject, person, rules, role),
@@ -170,7 +170,7 @@ function unmetCondition(rule: ResolvedRule, person: Person): string | undefined 
 /** Allows a command such as `help` to anyone who may run some other command. */
 function decideRiskFreeCommand(person: Person, rules: readonly ResolvedRule[]): PermissionDecision {
   const allowed = commandTable
-    .filter(isRuled)
+    .filter(isSubjectToRules)
     .flatMap((entry) => [undefined, ...bothRoles].map((role) => decideForNodeRole(entry, person, rules, role)))
     .find(({ kind }) => kind === "allowed");
   if (allowed === undefined) {

@@ -2,7 +2,7 @@
 import type { CommandName } from "./command.ts";
 import { commandTable } from "./command-table.ts";
 import { decidePermission } from "./decide-permission.ts";
-import { isRuled, type Person, type ResolvedRule } from "./permission.ts";
+import { isSubjectToRules, type Person, type ResolvedRule } from "./permission.ts";
 
 export type NeededApproval =
   | { readonly kind: "none" }
@@ -39,7 +39,7 @@ export interface AllowedCommands {
 /** Lists the commands that a user may run on a cluster, by node role, and the required approvals. */
 export function describeRights(person: Person, cluster: ClusterRules): AllowedCommands {
   const { rules } = cluster;
-  const rights = commandTable.filter(isRuled).map(({ name, risk, args }) => {
+  const rights = commandTable.filter(isSubjectToRules).map(({ name, risk, args }) => {
     const mayRunOn = (role: "controlplane" | "worker") =>
       decidePermission({ name }, person, rules, [role]).kind === "allowed";
     const isForNodes = args.some(({ kind }) => kind === "node" || kind === "nodes");

@@ -13,7 +13,7 @@ import {
   type Span,
   spanOf,
 } from "./parsed-command.ts";
-import { type CommandFields, readFlags, requireCompatibleFlags, sortWords } from "./read-flags.ts";
+import { type CommandFields, partitionWords, readFlags, requireCompatibleFlags } from "./read-flags.ts";
 import { readFlagValue, valueReaders } from "./read-value.ts";
 import { splitWords, type Word } from "./split-words.ts";
 import { adviseOnTerminal } from "./terminal-commands.ts";
@@ -90,7 +90,7 @@ function unknownCommandError(first: Word, second: Word | undefined): ParseError 
 }
 
 function readFields(spec: CommandSpec, words: readonly Word[], nameSpan: Span): ValidCommand {
-  const { flags, args, commits } = sortWords(spec, words);
+  const { flags, args, commits } = partitionWords(spec, words);
   const flagFields = readFlags(spec, flags);
   const commit = readCommit(spec, commits);
   const { fields, selectors } = readArguments(spec, args, nameSpan);

@@ -52,14 +52,16 @@ const permissionRisks = ["read", "change", "destroy"] as const satisfies readonl
 export type RuledRisk = (typeof permissionRisks)[number];
 
 /** Checks whether permission rules apply to a command with this risk. */
-export function isRuled<T extends { readonly risk: Risk }>(entry: T): entry is T & { readonly risk: RuledRisk } {
+export function isSubjectToRules<T extends { readonly risk: Risk }>(
+  entry: T,
+): entry is T & { readonly risk: RuledRisk } {
   return permissionRisks.some((risk) => risk === entry.risk);
 }
 
 /** The valid values of a rule's `commands`. */
 export const permissionNames: readonly (CommandName | RuledRisk)[] = [
   ...permissionRisks,
-  ...commandTable.filter(isRuled).map(({ name }) => name),
+  ...commandTable.filter(isSubjectToRules).map(({ name }) => name),
 ];
 
 /** Checks whether a rule applies to a command on nodes with this role, regardless of the user. */

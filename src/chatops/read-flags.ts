@@ -23,7 +23,7 @@ interface ParsedFlag {
  *
  * @throws ParseError if a flag is unknown, repeated or malformed
  */
-export function sortWords(command: CommandSpec, words: readonly Word[]) {
+export function partitionWords(command: CommandSpec, words: readonly Word[]) {
   const flags: ParsedFlag[] = [];
   const args: Word[] = [];
   const commits: Word[] = [];

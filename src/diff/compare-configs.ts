@@ -45,20 +45,20 @@ export function pairDocuments(
 }
 
 function compareDocument(desired: ConfigDocument, live: ConfigDocument | undefined): readonly DocumentDiff[] {
-  const tree = normaliseDocument(desired);
+  const tree = normalizeDocument(desired);
   if (live === undefined) {
     const change = { kind: "added", path: [], desired: tree, origin: tree.origin } as const;
     return [{ id: desired.id, kind: "added", desired: tree, changes: [change] }];
   }
 
-  const liveTree = normaliseDocument(live);
+  const liveTree = normalizeDocument(live);
   const changes = compareTrees(tree, liveTree);
   if (changes.length === 0) return [];
   return [{ id: desired.id, kind: "changed", desired: tree, live: orderLike(liveTree, tree), changes }];
 }
 
 function removedDocument(document: ConfigDocument): DocumentDiff {
-  const live = normaliseDocument(document);
+  const live = normalizeDocument(document);
   return { id: document.id, kind: "removed", live, changes: [{ kind: "removed", path: [], live }] };
 }
 
@@ -84,7 +84,7 @@ function orderNode(node: ConfigNode, model: ConfigNode | undefined): ConfigNode 
  * Each value gets one spelling, and fields that are equivalent to being unset are dropped. A field that is missing from
  * the field table is treated as free-form YAML, so that none of its changes are hidden.
  */
-export function normaliseDocument(document: ConfigDocument): MapNode {
+export function normalizeDocument(document: ConfigDocument): MapNode {
   return normalizeMap(withoutUnusedImage(document), findField(document.id.kind) ?? freeYaml);
 }
 

@@ -10,7 +10,7 @@ import { type Component, componentPlaces, imagePlace } from "../talos/images/kub
 import { type ConfigNode, formatPath, scalarAt } from "../talos/tree/config-node.ts";
 import { type ConfigDocument, documentKey, type MachineConfig, resolvedKey } from "../talos/tree/machine-config.ts";
 import { Secret } from "../talos/tree/secret.ts";
-import { normaliseDocument, pairDocuments } from "./compare-configs.ts";
+import { normalizeDocument, pairDocuments } from "./compare-configs.ts";
 import { compareImages } from "./compare-images.ts";
 import { componentsOf, desiredVersionOf, readVersion } from "./compare-kubernetes.ts";
 import { parseLiveConfig } from "./compare-node.ts";
@@ -231,7 +231,7 @@ export function leavesOf(documents: readonly ConfigDocument[], keyOf: (document:
   const leaves = new Map<string, Leaf>();
   for (const document of documents) {
     const key = keyOf(document);
-    for (const [path, value] of walk(normaliseDocument(document), [])) {
+    for (const [path, value] of walk(normalizeDocument(document), [])) {
       const name = [document.id.kind, formatPath(path)].filter(Boolean).join(" ");
       leaves.set(`${key}${JSON.stringify(path)}`, { name, document, path, value });
     }

@@ -8,7 +8,7 @@
 import { childField, findField } from "../talos/fields/find-field.ts";
 import { effectiveConfig, formPairs, pairsFor } from "../talos/forms/effective-config.ts";
 import type { FormPair } from "../talos/forms/form.ts";
-import { byDefault, textOf } from "../talos/forms/values.ts";
+import { byDefault, revealText } from "../talos/forms/values.ts";
 import { type ConfigNode, type ConfigPath, type Origin, scalarsOf } from "../talos/tree/config-node.ts";
 import { type DocumentId, documentKey, type MachineConfig } from "../talos/tree/machine-config.ts";
 import { compareConfigs } from "./compare-configs.ts";
@@ -175,11 +175,11 @@ function isDefault(node: ConfigNode | undefined): boolean {
 }
 
 function classify(id: DocumentId, { kind, path, desired, live }: Change): Difference["kind"] {
-  if (isNewVersion(id, path, textOf(desired), textOf(live))) return "version";
+  if (isNewVersion(id, path, revealText(desired), revealText(live))) return "version";
   if (kind === "added") return path.length === 0 && isDefault(desired) ? "turned-on" : "new";
   if (kind === "removed") return path.length === 0 && isDefault(live) ? "turned-off" : "lost";
 
-  const [before, after] = [textOf(live), textOf(desired)];
+  const [before, after] = [revealText(live), revealText(desired)];
   if (before === "false" && after === "true") return "turned-on";
   return before === "true" && after === "false" ? "turned-off" : "different";
 }

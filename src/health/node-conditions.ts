@@ -9,7 +9,7 @@ import { describeDaemon, findFailedDaemons, isNetworkAgent } from "./daemon-pods
 import { whyUnhealthy } from "./etcd-members.ts";
 import { errorsOf, type GateCode, type GateFinding } from "./gate.ts";
 import { findKubernetesNode, podsOn, workloadOf } from "./kubernetes-objects.ts";
-import { apiServerClosed, kubernetesSilent, type Symptom } from "./node-symptoms.ts";
+import { apiServerClosed, kubernetesUnreachableSymptom, type Symptom } from "./node-symptoms.ts";
 import type { KubernetesPod, KubernetesReading, NodeFacts, ObservedNode, StaticPodFacts } from "./observation.ts";
 import { failedPods, findMirror, withMirrorPods } from "./static-pods.ts";
 
@@ -158,7 +158,7 @@ function kubernetesConditions(
 ): readonly Condition[] {
   if (kubernetes.kind === "problem") {
     if (facts.reachesApi === false) return [{ ...apiServerClosed, type: "StaticPodsReady" }];
-    return [{ ...kubernetesSilent, type: "NodeReady", isUnknown: true }];
+    return [{ ...kubernetesUnreachableSymptom, type: "NodeReady", isUnknown: true }];
   }
 
   const kubernetesNode = findKubernetesNode(observed, kubernetes);

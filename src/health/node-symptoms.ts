@@ -39,7 +39,10 @@ export interface Symptom {
   readonly consequences?: readonly string[];
 }
 
-export const kubernetesSilent: Symptom = { kind: "kubernetes-silent", text: "the Kubernetes API is unreachable" };
+export const kubernetesUnreachableSymptom: Symptom = {
+  kind: "kubernetes-silent",
+  text: "the Kubernetes API is unreachable",
+};
 
 export const apiServerClosed: Symptom = {
   kind: "static-pod",
@@ -48,7 +51,7 @@ export const apiServerClosed: Symptom = {
 };
 
 /** Checks whether the node or Kubernetes is unreachable, which proves neither that the node is healthy nor broken. */
-export const isMissingAnswer = ({ kind }: Symptom) => kind === "silent" || kind === "kubernetes-silent";
+export const isUnreachableSymptom = ({ kind }: Symptom) => kind === "silent" || kind === "kubernetes-silent";
 
 /** Checks for a symptom of a node that may be healthy, but whose config isn't in effect. */
 export const isMismatch = (symptom: Symptom | undefined) =>

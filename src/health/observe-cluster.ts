@@ -65,7 +65,7 @@ export async function hasSameStatus(
 }
 
 /** Reads Kubernetes, and retries once if the first read fails. */
-export async function observeTwice(
+export async function observeWithRetry(
   kubernetes: Pick<KubernetesProbe, "observe">,
   options: Abortable & KubernetesScope,
 ): Promise<KubernetesReading> {

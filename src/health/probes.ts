@@ -67,7 +67,7 @@ export interface NodeEndpoints {
   /** The talosconfig endpoints that lead directly to the node with the given hostname, and accept a new connection. */
   readonly own: readonly string[];
   /** Another endpoint was unreachable, and might lead to the node too. */
-  readonly hasSilent: boolean;
+  readonly hasUnreachable: boolean;
 }
 
 export interface ControllerFailure {

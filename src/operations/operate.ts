@@ -10,7 +10,7 @@ import { planIdOf } from "../diff/digest-plan.ts";
 import { withoutUselessOffers } from "../health/require-consent.ts";
 import { acquireLock, awaitLock } from "./engine/acquire-lock.ts";
 import { executePlan, openOperation, refuse } from "./engine/execute-plan.ts";
-import { passesPersonLock } from "./engine/gates/gate-lock.ts";
+import { mayIgnoreManualLock } from "./engine/gates/gate-lock.ts";
 import { beforeApproval } from "./engine/planning/before-approval.ts";
 import { changedParts, jobsPart, planChanged } from "./engine/planning/compare-digests.ts";
 import type {
@@ -64,7 +64,7 @@ function withPlanId(plan: OperationPlan, spec: OperationSpec): OperationPlan {
   const extraIdParts = [
     plan.digest.parts[jobsPart],
     plan.objects?.map(objectTitle).sort(),
-    ...(plan.handChanges ?? []).map(({ id }) => id),
+    ...(plan.manualChanges ?? []).map(({ id }) => id),
   ];
   const id = planIdOf(plan.configs, extraIdParts, spec.defaultBranch && spec.files.revision);
   if (id !== undefined) plan.redactor.allow(id);
@@ -103,7 +103,7 @@ export async function operate(
     openOperation({ id, spec, plan, ports, options, startedAt, hasQueued }),
   );
   // Two plans may start anyway: `etcd defrag` when a full etcd can't release a manual lock, and a repair of the API.
-  const isLockRefused = lock.kind === "refused" && !passesPersonLock(plan);
+  const isLockRefused = lock.kind === "refused" && !mayIgnoreManualLock(plan);
   const isLockUnreachable = lock.kind === "unreachable" && !repairsApi(plan);
   if (isLockRefused || isLockUnreachable) return refuse(context, reasonOf(lock.error, options.signal));
 

@@ -7,7 +7,7 @@
 
 import pMap from "p-map";
 import type { Cluster, Node } from "../desired/cluster/cluster.ts";
-import { isBranchApproval } from "../desired/cluster/follows-branch.ts";
+import { isBranchApproval } from "../desired/cluster/is-branch-approval.ts";
 import type { OptionalWorkers } from "../desired/cluster/optional-workers.ts";
 import { configsOf, type DesiredResult, desireStates, resolveDesired } from "../desired/layouts/desire-nodes.ts";
 import type { IdentifiedNode } from "../desired/layouts/identify-nodes.ts";

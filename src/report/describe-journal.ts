@@ -4,7 +4,7 @@ import { type Cluster, usesSyncWorkflow } from "../desired/cluster/cluster.ts";
 import { nextWindow, type WindowOpening } from "../desired/cluster/windows.ts";
 import { expiryOf } from "../operations/state/approval.ts";
 import { isLostAgain } from "../operations/state/lost-runs.ts";
-import { wasCordoned, wasTouched } from "../operations/state/node-attempt.ts";
+import { isUnfinishedAfterCordon, wasTouched } from "../operations/state/node-attempt.ts";
 import {
   awaitsNextRun,
   isScheduled,
@@ -68,7 +68,7 @@ function onNodes({ nodes }: OperationRecord, ...phases: readonly NodePhase["kind
 /** Describes an interrupted operation. A node that was left cordoned requires action before the next scheduled run. */
 function describeInterruption(text: string, record: OperationRecord, { cluster, now }: JournalContext): JournalSummary {
   const willResume =
-    resumesAutomatically(record, cluster, now) && !isLostAgain(record) && !record.nodes.some(wasCordoned);
+    resumesAutomatically(record, cluster, now) && !isLostAgain(record) && !record.nodes.some(isUnfinishedAfterCordon);
   return willResume
     ? { kind: "waiting", text: `${text}, continues with the next scheduled run` }
     : { kind: "stopped", text };

@@ -60,7 +60,7 @@ export type Status = keyof typeof meanings;
 export const statuses: Readonly<Record<Status, Meaning>> = meanings;
 
 /** Checks whether a notice or a status requires a user's action, rather than being informational. */
-export function needsPerson({ event }: Pick<Meaning, "event">): boolean {
+export function isActionRequired({ event }: Pick<Meaning, "event">): boolean {
   return event === "warning" || event === "failed" || event === "paused" || event === "blocked";
 }
 
@@ -79,7 +79,7 @@ export type Verdict<Item> =
 export function judgeCluster<Item extends { readonly status: Status }>(items: readonly Item[]): Verdict<Item> {
   const find = (...wanted: readonly Status[]) => items.find(({ status }) => wanted.includes(status));
   const isExcused = (status: Status) => find(...(excusedBy[status] ?? [])) !== undefined;
-  const actionItem = items.find(({ status }) => needsPerson(statuses[status]) && !isExcused(status));
+  const actionItem = items.find(({ status }) => isActionRequired(statuses[status]) && !isExcused(status));
   if (actionItem) return { kind: "needs-you", reason: actionItem };
 
   const unknownItem = find("unknown");

@@ -59,7 +59,7 @@ export function pendingOperation(
 }
 
 /** Checks whether the push failed or required approval, and can be considered resolved once the nodes match Git. */
-export function endsWithMatch({ push, lock }: SyncState): boolean {
+export function resolvesWhenInSync({ push, lock }: SyncState): boolean {
   // Matching Git isn't enough while a journal remains: an operation can fail after changing its last node.
   const isIdle = lock?.kind === "free" && (lock.record === undefined || lock.record.status.kind === "discarded");
   return isIdle && (push?.state === "asks" || push?.state === "failed");

@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import {
   type Explanations,
   explainDifferences,
-  findUnexplainedSilence,
+  findUnexplainedOutages,
 } from "../../src/action/plan-phase/judge-drift.ts";
 import type { Conflict } from "../../src/operations/rules/last-applied.ts";
 import type { PendingOperation, PendingPush } from "../../src/report/sync-state.ts";
@@ -43,5 +43,5 @@ it.each<[string, Partial<Explanations>, string, string]>([
 ])("the nightly news after %s", (_, given, differing, silent) => {
   const known = { conflicts: [], changes: new Map(), pulls: new Map(), ...given };
   const news = explainDifferences(names, known).flatMap((one) => ("isNews" in one && one.isNews ? one.node : []));
-  expect([news.join(" "), findUnexplainedSilence(names, known).join(" ")]).toEqual([differing, silent]);
+  expect([news.join(" "), findUnexplainedOutages(names, known).join(" ")]).toEqual([differing, silent]);
 });

@@ -5,7 +5,13 @@ import type { CommandName } from "../../src/chatops/command.ts";
 import { commandTable } from "../../src/chatops/command-table.ts";
 import { decidePermission } from "../../src/chatops/decide-permission.ts";
 import { describeRights } from "../../src/chatops/explain-permission.ts";
-import { isRuled, type People, type Person, permissionNames, type ResolvedRule } from "../../src/chatops/permission.ts";
+import {
+  isSubjectToRules,
+  type People,
+  type Person,
+  permissionNames,
+  type ResolvedRule,
+} from "../../src/chatops/permission.ts";
 import { toPermissions } from "../../src/desired/cluster/operation-settings.ts";
 
 const usual = toPermissions(undefined);
@@ -140,7 +146,7 @@ const arbitraryPerson = fc.record({
 const arbitraryNodes = fc.array(fc.constantFrom("controlplane" as const, "worker" as const, undefined), {
   maxLength: 3,
 });
-const arbitraryName = fc.constantFrom(...commandTable.filter(isRuled).map(({ name }) => name));
+const arbitraryName = fc.constantFrom(...commandTable.filter(isSubjectToRules).map(({ name }) => name));
 const ranks = ["none", "read", "triage", "write", "maintain", "admin"];
 
 describe("permission rules", () => {

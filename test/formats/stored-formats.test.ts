@@ -100,7 +100,7 @@ describe("the samples of version 1 are readable", () => {
   test("a plan receipt, unless its version is changed", () => {
     const subject = { cluster: "main", pullRequest: 12, headSha: "abc" };
     const read = (text: string) =>
-      readReceipt(text, subject, { desired: "d", sign: (...fields) => sha256(JSON.stringify(fields)) });
+      readReceipt(text, subject, { desiredStateHash: "d", sign: (...fields) => sha256(JSON.stringify(fields)) });
     expect(read(stored.receipt)).toEqual({ ...records.receipt, matches: true });
     expect(read(stored.receipt.replace("v1", "v2"))).toBeUndefined();
   });

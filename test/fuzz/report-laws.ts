@@ -8,7 +8,7 @@ import { inComment, inTerminal } from "../../src/report/complete-hint.ts";
 import { describeEnding } from "../../src/report/notice/describe-ending.ts";
 import { eventOf } from "../../src/report/operation/ending-status.ts";
 import { renderProgress } from "../../src/report/operation/render-progress.ts";
-import { needsPerson, statuses } from "../../src/report/status.ts";
+import { isActionRequired, statuses } from "../../src/report/status.ts";
 import { pendingOperation } from "../../src/report/sync-state.ts";
 import type { World, WorldNode } from "../support/world/world.ts";
 
@@ -45,7 +45,7 @@ function checkAgreement(progress: Progress, world: World, cluster: Cluster): voi
   const { record, lease } = world;
   const isOwnJournal = record?.id === progress.id && lease === undefined;
   const notice = describeEnding(progress, { reader: inComment });
-  const inNotice = notice !== undefined && needsPerson(notice);
+  const inNotice = notice !== undefined && isActionRequired(notice);
 
   const inReport = /\[!(CAUTION|IMPORTANT)\]|done with a warning/.test(renderProgress(progress, { now }));
   assert.equal(inReport, inNotice, `the comment and the notification disagree after "${progress.state}"`);
@@ -56,9 +56,9 @@ function checkAgreement(progress: Progress, world: World, cluster: Cluster): voi
 
   // Only a workflow run has an approval or a time limit.
   const reader = record?.approval || isBetweenJobs(record) ? inComment : inTerminal;
-  const isNotified = needsPerson({ event: eventOf(progress, reader) });
+  const isNotified = isActionRequired({ event: eventOf(progress, reader) });
   assert.equal(
-    needsPerson(statuses[shown.state]),
+    isActionRequired(statuses[shown.state]),
     isNotified,
     `the dashboard and the notification disagree: ${shown.text}`,
   );

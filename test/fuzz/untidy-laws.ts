@@ -107,8 +107,8 @@ export class UntidyLaws {
     const isThere = (trouble: Trouble) => this.#troubles.secondsSince(trouble, startedAt - 1) > 0;
     const isOff = this.#schedule.workers.some((name) => message.includes(name) && isThere(`off ${name}`));
     const isBlocked = this.#world.nodes.length === 1 && message.includes("default/app") && isThere("budget");
-    const needsPerson = line === "continue" ? isOff && code === "unreachable" : isOff || isBlocked;
-    assert(needsPerson || isThere("silence"), `without a cause, ${message}`);
+    const requiresAction = line === "continue" ? isOff && code === "unreachable" : isOff || isBlocked;
+    assert(requiresAction || isThere("silence"), `without a cause, ${message}`);
   }
 
   /** Requires the change on every node, with exactly the reboots that it needs. */

@@ -4,7 +4,7 @@ import fc from "fast-check";
 import { expect, it } from "vitest";
 import { assessAvailability } from "../../src/health/assess-availability.ts";
 import { composeNodes } from "../../src/report/dashboard/compose-nodes.ts";
-import { describeService } from "../../src/report/describe-service.ts";
+import { describeAvailability } from "../../src/report/describe-availability.ts";
 import { renderHealthTerminal, renderStatusTerminal } from "../../src/report/health/render-health-terminal.ts";
 import { inspect } from "../support/world/inspect-scene.ts";
 import type { Skill } from "../support/world/node-work.ts";
@@ -79,7 +79,7 @@ async function askViews(scene: Scene) {
         { cluster: scene.request("sync").cluster, redactor: plan.redactor, isPublished: false, now: 0 },
       ).includes("✋"),
     },
-    phoneSaysAllWork: describeService(service, { needsPerson: true }).includes("4 of 4"),
+    phoneSaysAllWork: describeAvailability(service, { requiresAction: true }).includes("4 of 4"),
   };
 }
 

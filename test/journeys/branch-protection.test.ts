@@ -2,7 +2,7 @@
 
 import { expect, test } from "vitest";
 import { pushEvent } from "../../simulators/github/event-payloads.ts";
-import { describeStops, mergersAreAdmins } from "../../src/cli/doctor/examine-credentials.ts";
+import { describeBranchRuleEffects, mergersAreAdmins } from "../../src/cli/doctor/examine-credentials.ts";
 import { storeEnvironment } from "../support/action-scene.ts";
 import { type FirstDay, startFirstDay } from "../support/first-day-scene.ts";
 import { appRelease, homeOpsFiles, runnerRoles } from "../support/home-ops-files.ts";
@@ -50,7 +50,7 @@ test("the rule for a reviewer lets an app's update through, and says what it sto
 
   expect([setup.code, doctor.code]).toEqual([0, 0]);
   // Both come before the first change.
-  const stops = describeStops("main", { reviewsAll: false });
+  const stops = describeBranchRuleEffects("main", { reviewsAll: false });
   const [beforeChanges] = setup.text.split(" Completed ");
   expect(setup.text).toContain(runnerRoles);
   expect(beforeChanges).toContain(stops);

@@ -281,9 +281,9 @@ test.each<{ route: string; probes: (isClosed: () => boolean) => RunOptions["prob
       ({ nodes }) => ({
         nodes: {
           ...nodes,
-          endpointsOf: losingOnce(async (): Promise<NodeEndpoints> => ({ own: ["m2"], hasSilent: false }), {
+          endpointsOf: losingOnce(async (): Promise<NodeEndpoints> => ({ own: ["m2"], hasUnreachable: false }), {
             own: [],
-            hasSilent: true,
+            hasUnreachable: true,
           }),
           acceptsConnection: async (_, endpoints) => endpoints.length === 0 || !isClosed(),
         },

@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import type { GateFinding } from "../../src/health/gate.ts";
 import { gateCluster } from "../../src/health/gates/gate-cluster.ts";
 import type { Upgrader } from "../../src/health/observation.ts";
-import { describePreparation } from "../../src/report/operation/operation-plan.ts";
+import { buildPlanView } from "../../src/report/operation/operation-plan.ts";
 import { renderOperationPlan } from "../../src/report/operation/render-operation-plan.ts";
 import { renderProgress } from "../../src/report/operation/render-progress.ts";
 import { atStep } from "../support/world/at-step.ts";
@@ -116,7 +116,7 @@ describe("another upgrader that is idle", () => {
     const scene = await operateScene();
     addTuppr(scene.world);
     const details = { commandText: upgrade, requester: "ann", risk: "change", next: { kind: "starts" } } as const;
-    const [comment = ""] = renderOperationPlan(describePreparation(await scene.prepare(upgrade), details), {});
+    const [comment = ""] = renderOperationPlan(buildPlanView(await scene.prepare(upgrade), details), {});
 
     expect(comment.split("> [!")[1]).toContain("`kubectl annotate talosupgrade cluster ");
     expect((await scene.operate(upgrade))?.progress.state).toBe("succeeded");

@@ -1,6 +1,6 @@
 import { Code, ConnectError } from "@connectrpc/connect";
 import { describe, expect, it, vi } from "vitest";
-import { refusalIn } from "../../src/adapters/talos/writing/execute.ts";
+import { explainNodeError } from "../../src/adapters/talos/writing/execute.ts";
 import { pullRefusals } from "../../src/adapters/talos/writing/images.ts";
 import { continueOperation, type OperatePorts, operate } from "../../src/operations/operate.ts";
 import { NameTakenError, UserError } from "../../src/shared/errors.ts";
@@ -24,7 +24,7 @@ async function start(change: Parameters<typeof syncing>[1] = { talos: "v1.13.9" 
     return vi.spyOn(ports.write.nodes, "pullImage").mockImplementation(async (node, ...rest) => {
       if (world.time.now() >= endsAt) return pullImage(node, ...rest);
       const error = new ConnectError(text, code, { "grpc-status": String(code) });
-      throw refusalIn(error, { node, action: "pull the image", refusals: pullRefusals });
+      throw explainNodeError(error, { node, action: "pull the image", refusals: pullRefusals });
     });
   };
   const changes = () => world.log.filter((write) => /^(cordon|apply|install)/.test(write));

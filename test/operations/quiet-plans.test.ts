@@ -9,7 +9,7 @@ import type { SafePlan } from "../../src/diff/redaction/redacted.ts";
 import { openSopsStore } from "../../src/open-cluster.ts";
 import { transitionStatus } from "../../src/operations/state/operation-status.ts";
 import { type PlanRequest, planChanges } from "../../src/plan/plan-changes.ts";
-import { describePreparation } from "../../src/report/operation/operation-plan.ts";
+import { buildPlanView } from "../../src/report/operation/operation-plan.ts";
 import { renderOperationPlan } from "../../src/report/operation/render-operation-plan.ts";
 import { renderTerminalOperation } from "../../src/report/operation/render-terminal.ts";
 import { collectNotes } from "../../src/report/plan/plan-facts.ts";
@@ -145,7 +145,7 @@ async function start(layout: Layout, files: Texts) {
     }),
     plan: async (commandText: string) => {
       const details = { commandText, requester: "octocat", risk: "change", next: { kind: "starts" } } as const;
-      return describePreparation(await scene.prepare(commandText, { stores }), details);
+      return buildPlanView(await scene.prepare(commandText, { stores }), details);
     },
   };
 }

@@ -4,7 +4,7 @@ import { expect, it } from "vitest";
 import type { SecretStore } from "../../src/desired/secrets/secret-store.ts";
 import { revertsPart } from "../../src/operations/engine/planning/compare-digests.ts";
 import { prepareOperation } from "../../src/operations/operate.ts";
-import { describePreparation } from "../../src/report/operation/operation-plan.ts";
+import { buildPlanView } from "../../src/report/operation/operation-plan.ts";
 import { memoryFiles } from "../support/memory-files.ts";
 import { lacking, nodesNamed } from "../support/world/lacking-scene.ts";
 import { portsOf } from "../support/world/operate-scene.ts";
@@ -63,7 +63,7 @@ async function planAfterFailure({ line = "sync", layout = inField, replaced, hea
     { signal },
   );
 
-  const view = describePreparation({ ...plan, id: undefined }, { ...spec, risk: "change", next: { kind: "dry-run" } });
+  const view = buildPlanView({ ...plan, id: undefined }, { ...spec, risk: "change", next: { kind: "dry-run" } });
   return { isRevert: revertsPart in plan.digest.parts, shown: { ...view, plan: view.plan.nodes } };
 }
 

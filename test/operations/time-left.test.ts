@@ -4,7 +4,7 @@ import { createRedactor } from "../../src/diff/redaction/create-redactor.ts";
 import { recordedCommand } from "../../src/operations/continue-operation.ts";
 import type { OperationProgress } from "../../src/operations/state/operation.ts";
 import { definitionOf } from "../../src/operations/table.ts";
-import { describePreparation } from "../../src/report/operation/operation-plan.ts";
+import { buildPlanView } from "../../src/report/operation/operation-plan.ts";
 import { renderOperationPlan } from "../../src/report/operation/render-operation-plan.ts";
 import { renderTerminalOperation } from "../../src/report/operation/render-terminal.ts";
 import { timeLeftText } from "../../src/report/operation/summarize-progress.ts";
@@ -17,7 +17,7 @@ const settings = "    operations: { maxUnavailable: 4 }\n";
 
 async function planTexts(scene: Scene, commandText: string) {
   const details = { commandText, requester: "octocat", risk: "change", next: { kind: "starts" } } as const;
-  const view = describePreparation(await scene.prepare(commandText), details);
+  const view = buildPlanView(await scene.prepare(commandText), details);
   return {
     comment: renderOperationPlan(view, context).join(""),
     terminal: renderTerminalOperation(view, { color: false, width: 200 }),

@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import { talosFileKind } from "../../src/desired/config/talos-files.ts";
 import { assumeValue } from "../../src/desired/layouts/base-and-patches/assume-values.ts";
-import { namedBy } from "../../src/desired/layouts/programs/program.ts";
+import { referencedBy } from "../../src/desired/layouts/programs/program.ts";
 import { readJust } from "../../src/desired/recipes/read-just.ts";
 import { escapeMarkdown } from "../../src/report/text/escape-markdown.ts";
 
@@ -16,8 +16,8 @@ test("talosFileKind() still knows a talosconfig with blank lines", () => {
   expect(talosFileKind("notes.yaml", "contexts:\n\n  main:\n\n    endpoints: []\n")).toBe("secrets");
 });
 
-test.each(["${", "{{", "$(", "a"])("namedBy() reads a flood of %s", (text) => {
-  const isInput = namedBy(["main.tf"], new Map([["main.tf", `${flood(text)}.x\nfile("talos/a.yaml")`]]));
+test.each(["${", "{{", "$(", "a"])("referencedBy() reads a flood of %s", (text) => {
+  const isInput = referencedBy(["main.tf"], new Map([["main.tf", `${flood(text)}.x\nfile("talos/a.yaml")`]]));
   expect(isInput("talos/a.yaml")).toBe(true);
 });
 

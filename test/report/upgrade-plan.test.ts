@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { describePreparation } from "../../src/report/operation/operation-plan.ts";
+import { buildPlanView } from "../../src/report/operation/operation-plan.ts";
 import { renderOperationPlan } from "../../src/report/operation/render-operation-plan.ts";
 import { renderTerminalOperation } from "../../src/report/operation/render-terminal.ts";
 import { renderComment } from "../../src/report/plan/render-comment.ts";
@@ -11,7 +11,7 @@ const patch = { config: versionedConfig(), desired: versionedConfig({ talos: "v1
 async function planPatch() {
   const scene = await operateScene(patch);
   const details = { commandText: "upgrade m2", requester: "ann", risk: "change", next: { kind: "starts" } } as const;
-  return describePreparation(await scene.prepare(details.commandText), details);
+  return buildPlanView(await scene.prepare(details.commandText), details);
 }
 
 test("the plan of an upgrade recommends no other command if only the installer differs", async () => {

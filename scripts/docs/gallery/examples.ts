@@ -12,7 +12,7 @@ import {
 } from "../../../src/report/dashboard/compose-sections.ts";
 import { renderDashboard } from "../../../src/report/dashboard/render-dashboard.ts";
 import { renderDrift } from "../../../src/report/notice/describe-drift.ts";
-import { describePreparation } from "../../../src/report/operation/operation-plan.ts";
+import { buildPlanView } from "../../../src/report/operation/operation-plan.ts";
 import { renderOperationPlan } from "../../../src/report/operation/render-operation-plan.ts";
 import { renderProgress } from "../../../src/report/operation/render-progress.ts";
 import { renderComment } from "../../../src/report/plan/render-comment.ts";
@@ -40,7 +40,7 @@ export async function plan(): Promise<Example> {
   const commandText = "upgrade talos-m02";
   const prepared = await (await startCluster()).prepare(commandText, { revision });
   const next = { kind: "approval", environment: prepared.redactor.text("talos-main"), warnings: [] } as const;
-  const view = describePreparation(prepared, { commandText, requester: "alice", risk: "change", next });
+  const view = buildPlanView(prepared, { commandText, requester: "alice", risk: "change", next });
   return { comment: renderOperationPlan(view, {}).join("") };
 }
 

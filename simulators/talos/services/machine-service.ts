@@ -53,7 +53,7 @@ export function createMachineService(
     version: () => ({ messages: [describeVersion(machine, controls.rbac())] }),
     hostname: () => ({ messages: [{ hostname: machine.name }] }),
     systemStat: () => ({ messages: [{ bootTime: BigInt(Math.floor(machine.bootTime.getTime() / 1000)) }] }),
-    serviceList: () => ({ messages: [{ services: machine.services.map(describeService) }] }),
+    serviceList: () => ({ messages: [{ services: machine.services.map(describeAvailability) }] }),
     applyConfiguration: (request, context) => applyRequest(machine, request, context),
     events: (request, context) => streamEvents(machine, request, context.signal),
     read: async function* (request) {
@@ -118,7 +118,7 @@ function platformMode(platform: string): string {
   return platform === "metal" || platform === "container" ? platform : "cloud";
 }
 
-function describeService(service: ServiceState): MessageInitShape<typeof ServiceInfoSchema> {
+function describeAvailability(service: ServiceState): MessageInitShape<typeof ServiceInfoSchema> {
   const ts = timestampFromDate(service.since);
   const { id, state, healthy, message, events } = service;
   return {

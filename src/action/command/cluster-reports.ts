@@ -23,7 +23,7 @@ export interface BranchHead {
 type Access = Pick<Job, "connector" | "publisher" | "repository">;
 
 /** Creates a `ReadReport` that looks up the reports from another job. */
-export function givenReports(reports: readonly FleetReport[] = []): ReadReport {
+export function lookUpReports(reports: readonly FleetReport[] = []): ReadReport {
   return async (name) => reports.find(({ cluster }) => cluster === name);
 }
 
@@ -36,7 +36,7 @@ export function openReports(
   ownClusters: readonly Cluster[],
   sha: string,
   job: Access,
-  others = givenReports(),
+  others = lookUpReports(),
 ): ReadReport {
   const cache = new Map<string, FleetReport>();
   const readReport: ReadReport = async (name, soakMs) => {

@@ -39,7 +39,7 @@ export async function verifyCommentApproval(
   subject: ApprovalSubject,
   context: CommandContext,
 ): Promise<string> {
-  const refusal = await refuseDecision({ name: "approve", author: comment.author }, subject, context);
+  const refusal = await findDecisionRefusal({ name: "approve", author: comment.author }, subject, context);
   if (refusal !== undefined) throw refusal;
 
   const id = await expectedId(subject.cluster, subject.digest);
@@ -57,7 +57,7 @@ export interface Decision extends Pick<CommandEvent, "author"> {
 }
 
 /** Returns the reason why a user may not approve or reject the context's request, if there is one. */
-export async function refuseDecision(
+export async function findDecisionRefusal(
   { name, author }: Decision,
   { command, cluster }: Omit<ApprovalSubject, "digest">,
   context: CommandContext,

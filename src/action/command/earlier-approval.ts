@@ -35,7 +35,7 @@ export interface ResumeSubject {
  *
  * The caller checks the permission of the user who resumes, and the engine compares the nodes with the approved plan.
  */
-export async function verifyEarlierApproval(
+export async function whyNeedsNewApproval(
   subject: ResumeSubject,
   context: CommandContext,
 ): Promise<string | undefined> {
@@ -50,7 +50,7 @@ export async function verifyEarlierApproval(
 }
 
 /** Builds the error for a run that the earlier approval doesn't cover. */
-export function approvalEnded(reason: string): UserError {
+export function approvalEndedError(reason: string): UserError {
   const hint = "Run `continue`. It requests a new approval if the remaining steps require one.";
   return new UserError(`Cannot resume under the earlier approval. ${reason}`, { code: "approval_missing", hint });
 }

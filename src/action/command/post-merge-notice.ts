@@ -15,13 +15,13 @@ import type { MergeNotice } from "../../operations/on-merge/merge-notice.ts";
 import type { Recipient } from "../../operations/on-merge/merge-ports.ts";
 import { withConsents, withPlanId } from "../../report/complete-hint.ts";
 import { beforeChanges } from "../../report/notice/read-aftermath.ts";
-import { describePreparation } from "../../report/operation/operation-plan.ts";
+import { buildPlanView } from "../../report/operation/operation-plan.ts";
 import {
-  callPerson,
+  buildMergeNotification,
   describeNotice,
   type MergeNoticeContext,
   mergeHeading,
-  needsPerson,
+  noticeRequiresAction,
   renderMergeNotice,
 } from "../../report/operation/render-merge-notice.ts";
 import { hintText } from "../../report/text/escape-markdown.ts";
@@ -56,7 +56,7 @@ export async function postMergeNotice(post: Post, repository: JobRepository, pub
   if (kind === "succeeded" || kind === "failed") return;
   const context = await describeContext(post, repository, publisher);
   const isRepeat = await showOnCommit(post, context, publisher);
-  if (to.pull === undefined && !needsPerson(notice)) {
+  if (to.pull === undefined && !noticeRequiresAction(notice)) {
     if (kind === "unchanged" || kind === "cancelled") await removeMergeNotice(undefined, cluster, publisher);
     return;
   }
@@ -65,7 +65,7 @@ export async function postMergeNotice(post: Post, repository: JobRepository, pub
   const number = to.pull?.number ?? (await publisher.post(() => openThread(cluster, repository, publisher)));
   const place = number === undefined ? undefined : mergeNoticePlace(number, cluster);
   const clusterState = plan && { ...beforeChanges(plan, cluster), findings: plan.findings };
-  const notification = callPerson(notice, { ...context, pullRequest: number }, clusterState);
+  const notification = buildMergeNotification(notice, { ...context, pullRequest: number }, clusterState);
 
   // Compare with the earlier comment before `writeNotice` overwrites it. Without a comment, the check decides.
   let isNewState = !isRepeat;
@@ -73,7 +73,7 @@ export async function postMergeNotice(post: Post, repository: JobRepository, pub
 
   await writeNotice(place, post, context, publisher);
   if (notification && isNewState) await publisher.notify(notification, [cluster]);
-  if (notification) publisher.called.add(cluster.name);
+  if (notification) publisher.notifiedClusters.add(cluster.name);
 
   // Throw only for an approval request: a failed sync must get its outcome, or it would be retried. If Issues are
   // disabled, a later run couldn't post either.
@@ -91,10 +91,10 @@ async function describeContext(
     ...publisher.links,
     cluster: cluster.name,
     hasNeighbors: hasNeighbors(cluster),
-    mention: needsPerson(notice) ? (await publisher.whomToCall([to.by.login]))[0] : undefined,
+    mention: noticeRequiresAction(notice) ? (await publisher.usersToMention([to.by.login]))[0] : undefined,
     pushed: to.pull ? undefined : to.sha,
     command: withPlanId(withConsents(`sync ${cluster.name}/all`, plan?.findings ?? []), plan),
-    environment: notice.kind === "asked" && offersReview ? await findReviewers(cluster, repository) : undefined,
+    environment: notice.kind === "asked" && offersReview ? await findReviewEnvironment(cluster, repository) : undefined,
     redactor: plan?.redactor ?? publisher.redactor,
   };
 }
@@ -104,7 +104,7 @@ async function showOnCommit({ cluster, to, notice }: Post, context: MergeNoticeC
   const sha = to.pull?.headSha ?? to.sha;
   if (sha === undefined || !["blocked", "waiting", "held"].includes(notice.kind)) return false;
 
-  const state = needsPerson(notice) ? "blocked" : "delayed";
+  const state = noticeRequiresAction(notice) ? "blocked" : "delayed";
   const reason = "reason" in notice ? `${hintText(context.redactor.text(notice.reason ?? ""))}. ` : "";
   const summary = `${reason}See ${link("the run", links.runUrl)}.`;
   const wasUpdated = await post((github, abortable) => showRemark(github, { cluster, sha, state, summary }, abortable));
@@ -128,7 +128,7 @@ async function writeNotice(
 
   const { redactor } = plan;
   const next = { kind: "notice", ...describeNotice(notice, context) } as const;
-  const view = describePreparation(plan, { commandText: "sync", requester: to.by.login, risk: "change", next });
+  const view = buildPlanView(plan, { commandText: "sync", requester: to.by.login, risk: "change", next });
   if (context.environment) requireWholePlan(view, redactor, publisher);
   await writeSummary((await publishPlan(view, { place, redactor }, publisher)).summary);
 }
@@ -173,7 +173,7 @@ export async function removeMergeNotice(pullRequest: number | undefined, cluster
 }
 
 /** Returns the environment whose reviewers can approve a sync in this run, if any. */
-export async function findReviewers({ approvals, environment }: Cluster, { github, signal }: JobRepository) {
+export async function findReviewEnvironment({ approvals, environment }: Cluster, { github, signal }: JobRepository) {
   if (approvals.change !== "environment" || environment === undefined) return undefined;
   const protection = await readEnvironment(github, environment, { signal });
   return protection.kind === "found" && protection.reviewers > 0 ? environment : undefined;

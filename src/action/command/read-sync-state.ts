@@ -13,12 +13,12 @@
 
 import { syncsAll } from "../../chatops/command-table.ts";
 import type { Cluster, Node } from "../../desired/cluster/cluster.ts";
-import { isBranchApproval } from "../../desired/cluster/follows-branch.ts";
+import { isBranchApproval } from "../../desired/cluster/is-branch-approval.ts";
 import { openRenderContext } from "../../desired/config/open-render-context.ts";
 import { identifyNodes } from "../../desired/layouts/identify-nodes.ts";
 import { openInspectAccess } from "../../open-cluster.ts";
 import { recordedCommand } from "../../operations/continue-operation.ts";
-import { isFor, nameOf, readPushes } from "../../operations/on-merge/find-push.ts";
+import { formatPush, isApprovalFor, readPushes } from "../../operations/on-merge/find-push.ts";
 import { checkedSha, type Pushes, type StoredBranch } from "../../operations/on-merge/merge-ports.ts";
 import type { LockState } from "../../operations/ports/cluster-lock.ts";
 import { suspendedSince } from "../../operations/rules/suspension.ts";
@@ -90,14 +90,14 @@ function appliesDesiredState(journal: OperationRecord): boolean {
 /** Returns the latest push and its state, if its sync is waiting, is blocked, requires approval or has failed. */
 async function readPendingPush(
   { cluster, history }: StoredBranch,
-  { open: unfinishedPush, recent, stored }: Pushes,
+  { openPush: unfinishedPush, recent, stored }: Pushes,
   lock: LockState,
   now: number,
 ): Promise<PendingPush | undefined> {
   const [push] = recent;
   if (push === undefined || isAborted(push.at, lock.abortedAt)) return undefined;
 
-  const subject = { name: nameOf(push), sha: checkedSha(push) };
+  const subject = { name: formatPush(push), sha: checkedSha(push) };
   const journal = journalOf(lock);
   // GitHub deletes old checks. Without this fallback, the operation that the push superseded would look resumable.
   const fallbackCheck = journal && endedUnsynced(push, stored) ? { state: "asked", at: push.at } : undefined;
@@ -112,7 +112,7 @@ async function readPendingPush(
   if (unfinishedPush === undefined) return undefined;
 
   // Once the push's operation has started, the journal has the more accurate state.
-  if (isFor(journal?.approval, push)) return undefined;
+  if (isApprovalFor(journal?.approval, push)) return undefined;
   if (check?.state === "blocked") return { ...subject, state: "blocked" };
 
   // A push or merge counts as the approval of its own sync, but only for a limited time.

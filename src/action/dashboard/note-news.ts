@@ -10,7 +10,7 @@ import {
   type SectionContext,
 } from "../../report/dashboard/compose-sections.ts";
 import type { Sections } from "../../report/dashboard/render-dashboard.ts";
-import { composeTold } from "../../report/dashboard/render-dashboard.ts";
+import { composeNotifiedNodes } from "../../report/dashboard/render-dashboard.ts";
 import type { Job } from "../job/open-job.ts";
 import { describeError } from "../job/outputs.ts";
 
@@ -33,8 +33,8 @@ export function noteFailedDiff(cluster: Cluster, error: unknown, job: Publishing
 }
 
 /** Records which unreachable nodes users were already notified about, to avoid a second notification. */
-export function noteTold(cluster: Cluster, nodes: readonly string[], job: PublishingJob): void {
-  addSections(cluster, { told: composeTold(nodes) }, job);
+export function noteNotifiedNodes(cluster: Cluster, nodes: readonly string[], job: PublishingJob): void {
+  addSections(cluster, { told: composeNotifiedNodes(nodes) }, job);
 }
 
 export function noteSnapshot(cluster: Cluster, snapshot: KeptSnapshot, job: PublishingJob): void {
@@ -45,8 +45,8 @@ export function noteSnapshot(cluster: Cluster, snapshot: KeptSnapshot, job: Publ
   );
 }
 
-function addSections({ name }: Cluster, sections: Sections, { publisher: { news } }: PublishingJob): void {
-  news.set(name, { ...news.get(name), ...sections });
+function addSections({ name }: Cluster, sections: Sections, { publisher: { dashboardSections } }: PublishingJob): void {
+  dashboardSections.set(name, { ...dashboardSections.get(name), ...sections });
 }
 
 export function sectionContext(cluster: Cluster, { publisher }: PublishingJob): SectionContext {

@@ -68,14 +68,14 @@ export function openJob({ context, environment }: Runner, options: PublisherOpti
   });
   const notify: Publisher["notify"] = (notice, clusters) =>
     connector.notify(notice, clusters, repository.filesAt(run.sha));
-  const usersToMention: Publisher["whomToCall"] = async (involved = []) =>
+  const usersToMention: Publisher["usersToMention"] = async (involved = []) =>
     involved.some(isPerson) ? involved.filter(isPerson) : [await findMaintainer(context, github)];
 
   return {
     inputs,
     repository,
     connector,
-    publisher: createPublisher(github, links, { ...options, whomToCall: usersToMention, isPublished, notify }),
+    publisher: createPublisher(github, links, { ...options, usersToMention, isPublished, notify }),
   };
 }
 

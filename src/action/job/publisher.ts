@@ -24,17 +24,17 @@ export interface Publisher {
   /** The failure messages for the notice about a scheduled run. `conclude` adds to this list. */
   readonly failures: SafeText[];
   /** The numbers of the operations whose outcome this job has handled. */
-  readonly concluded: Set<number>;
+  readonly reportedOperations: Set<number>;
   /** The dashboard sections that this job has collected, by cluster name. */
-  readonly news: Map<string, Sections>;
+  readonly dashboardSections: Map<string, Sections>;
   /** The operations that this job passes to the operate phase. */
   readonly planned: { readonly cluster: string; readonly command: string; readonly environment: string }[];
   /** Anyone can read what the job posts. */
   readonly isPublished: boolean;
   /** The clusters that this job has already notified a user about. Their errors don't need a second notice. */
-  readonly called: Set<string>;
+  readonly notifiedClusters: Set<string>;
   /** Returns the logins to mention: the humans in `involved`, or else a maintainer of the repository. */
-  whomToCall(involved?: readonly string[]): Promise<readonly string[]>;
+  usersToMention(involved?: readonly string[]): Promise<readonly string[]>;
   /** Sends a notice to the clusters' `notifications`. A failure is a warning. */
   notify(notice: Notice, clusters: readonly Cluster[]): Promise<void>;
   /** Writes to GitHub. After a `UserError` or a timeout of `signal`, records the problem and returns undefined. */
@@ -72,7 +72,7 @@ const finalPostMs = 600_000;
 /** The timeout for a post after a cancellation. The runner kills a cancelled job within seconds. */
 const cancelledPostMs = 2_000;
 
-type Recipients = Pick<Publisher, "whomToCall" | "isPublished" | "notify">;
+type Recipients = Pick<Publisher, "usersToMention" | "isPublished" | "notify">;
 
 /** The replacement for a text that fails `isClean`. */
 export const redactionFailed = "> [!CAUTION]\n> Details are omitted because their secrets couldn't be redacted.\n";
@@ -83,7 +83,7 @@ export function createPublisher(
   links: Publisher["links"],
   options: PublisherOptions & Recipients,
 ): Publisher {
-  const { log, readOnly, whomToCall, notify } = options;
+  const { log, readOnly, usersToMention, notify } = options;
   const { redactor } = log;
   const problems: UserError[] = [];
   const failures: SafeText[] = [];
@@ -117,12 +117,12 @@ export function createPublisher(
     links,
     problems,
     failures,
-    concluded: new Set(),
-    news: new Map(),
+    reportedOperations: new Set(),
+    dashboardSections: new Map(),
     planned: [],
     isPublished: options.isPublished,
-    called: new Set(),
-    whomToCall,
+    notifiedClusters: new Set(),
+    usersToMention,
     notify,
     post,
     async postProgress(write) {
@@ -149,7 +149,9 @@ export function createPublisher(
     finalSignal: () => AbortSignal.timeout(options.signal.aborted ? cancelledPostMs : finalPostMs),
     isClean(texts, planRedactor) {
       const except = [links.docsUrl ?? "", links.runUrl, links.repositoryUrl];
-      const isClean = texts.every((text) => log.credentials.isClean(text, { except }) && !planRedactor?.hasKey(text));
+      const isClean = texts.every(
+        (text) => log.credentials.isClean(text, { except }) && !planRedactor?.containsRandomSecret(text),
+      );
       if (!isClean) log.warn("A result is omitted because its secrets couldn't be redacted. Please report this.");
       return isClean;
     },

@@ -9,7 +9,7 @@ import type { Cluster } from "../../desired/cluster/cluster.ts";
 import type { Abortable } from "../../health/probes.ts";
 import type { Notice } from "../../operations/ports/notifier.ts";
 import { renderNotice } from "../../report/notice/render-notice.ts";
-import { needsPerson } from "../../report/status.ts";
+import { isActionRequired } from "../../report/status.ts";
 import { UserError } from "../../shared/errors.ts";
 import { writeSummary } from "./outputs.ts";
 import { postProblem } from "./post-problem.ts";
@@ -43,7 +43,7 @@ export interface Message {
 export async function tell(message: Message, publisher: Publisher): Promise<boolean> {
   const notice = withoutSecrets(message.notice, publisher);
   const { audience, clusters } = message;
-  if (!needsPerson(notice)) {
+  if (!isActionRequired(notice)) {
     await publisher.notify({ ...notice, threadUrl: threadOf(audience, publisher), isRepeat: false }, clusters);
     await resolveProblem(problemOf(notice, clusters), renderNotice(notice, { people: [] }), publisher);
     return true;
@@ -57,7 +57,7 @@ export async function tell(message: Message, publisher: Publisher): Promise<bool
   if (posted === undefined) await writeSummary(renderNotice(notice, { people: [] }));
 
   const isRepeat = posted?.isNew === false;
-  if (!isRepeat && notice.cluster) publisher.called.add(notice.cluster);
+  if (!isRepeat && notice.cluster) publisher.notifiedClusters.add(notice.cluster);
 
   const threadUrl = posted?.url ?? threadOf(audience, publisher);
   await publisher.notify({ ...notice, threadUrl, isRepeat }, clusters);
@@ -79,10 +79,10 @@ function withoutSecrets(notice: Notice, { isClean }: Publisher): Notice {
 async function postNotice(
   { notice, audience, incident, clusters, detailsUrl }: Message,
   github: GitHub,
-  { whomToCall, links, log }: Publisher,
+  { usersToMention, links, log }: Publisher,
   abortable: Abortable,
 ): Promise<{ readonly isNew: boolean; readonly url: string | undefined }> {
-  const people = await whomToCall(audience.people);
+  const people = await usersToMention(audience.people);
   const body = renderNotice(notice, { people, detailsUrl, docsUrl: links.docsUrl });
 
   if (audience.pullRequest !== undefined) {
@@ -110,10 +110,10 @@ export function endOperationProblem(cluster: Cluster, closingMessage: string, pu
 /** Resolves a problem. A `UserError` is only logged, so that a successful job doesn't fail over an open notice. */
 async function resolveProblem(
   problem: ReturnType<typeof problemOf>,
-  farewell: string,
+  closingMessage: string,
   publisher: Publisher,
 ): Promise<void> {
-  const post = postProblem({ ...problem, body: undefined, farewell }, publisher);
+  const post = postProblem({ ...problem, body: undefined, closingMessage }, publisher);
   const close = (github: GitHub, abortable: Abortable) =>
     post(github, abortable).catch((error: unknown) => {
       if (!(error instanceof UserError)) throw error;

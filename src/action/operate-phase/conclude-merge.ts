@@ -3,7 +3,7 @@
 import { syncsAll } from "../../chatops/command-table.ts";
 import { concludeCommand, concludeSync } from "../../operations/on-merge/on-merge.ts";
 import { ignoreUserError } from "../../shared/errors.ts";
-import { givenReports } from "../command/cluster-reports.ts";
+import { lookUpReports } from "../command/cluster-reports.ts";
 import { openMergeHistory, withMergeContext } from "../command/merge-history.ts";
 import { removeMergeNotice } from "../command/post-merge-notice.ts";
 import type { Job } from "../job/open-job.ts";
@@ -25,7 +25,7 @@ export async function concludeMerge(
   await publisher.post(async () => {
     const history = openMergeHistory(cluster, repository, publisher);
     const { settingsSha: sha, isMerged } = await context.target();
-    const branch = { cluster, history, sha, readReport: givenReports(), signal: repository.signal };
+    const branch = { cluster, history, sha, readReport: lookUpReports(), signal: repository.signal };
     await withMergeContext(branch, connector, async (opened) => {
       if (pushApproval) await concludeSync({ origin: pushApproval, resumes: progress.id }, progress, opened);
       else await concludeCommand(opened).catch(ignoreUserError);

@@ -53,7 +53,7 @@ export async function reportEnding<Written extends { readonly commentUrl?: strin
 
   // The first mark stops this job from also reporting a refusal. The second stops the job `close` from reporting, so
   // it is only set if the notice was delivered.
-  publisher.concluded.add(number);
+  publisher.reportedOperations.add(number);
   const isDelivered = notice === undefined || (await tell({ ...message, notice }, publisher));
   if (isDelivered) markReported(number);
   if (cluster) await showEndingOnDashboard(ending, cluster, job);
@@ -73,14 +73,14 @@ function pauseIncidentOf(ending: Ending, { isContinued }: EndingContext): string
  *
  * It does nothing if the job has already reported the operation's ending.
  */
-export async function tellRefusal(
+export async function notifyOfRefusal(
   error: unknown,
   job: Job,
   verified?: VerifiedOperation,
   writeComment = async () => ({}),
 ): Promise<void> {
   const operation = parseOperation(job.inputs.operation);
-  if (job.publisher.concluded.has(operation.number)) return;
+  if (job.publisher.reportedOperations.has(operation.number)) return;
 
   const cluster = verified?.cluster ?? (await findCluster(operation.cluster, job));
   const audience = audienceOfPlanned(operation, verified?.approvedBy);

@@ -13,7 +13,7 @@ import type { PauseOutlook } from "../../report/operation/describe-outlook.ts";
 import { describeSnapshot } from "../../report/operation/describe-snapshot.ts";
 import { requiresAction } from "../../report/operation/ending-status.ts";
 import { operationJson } from "../../report/operation/operation-json.ts";
-import { describePreparation } from "../../report/operation/operation-plan.ts";
+import { buildPlanView } from "../../report/operation/operation-plan.ts";
 import { completeProgress } from "../../report/operation/progress-events.ts";
 import { operationStates } from "../../report/operation/render-progress.ts";
 import { shownState } from "../../report/operation/shown-state.ts";
@@ -65,7 +65,7 @@ export async function reportResult(
   const { state, reason } = progress;
   if (state === "running") throw new Error("the operation returned while it was still running");
 
-  const view = describePreparation(prepared, {
+  const view = buildPlanView(prepared, {
     commandText: operation.command.replace(/ @plan-\w+$/, ""),
     requester: context.event.author.login,
     risk: riskOf(prepared.command),

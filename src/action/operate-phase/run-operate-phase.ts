@@ -16,7 +16,7 @@ import { reasonToYield } from "../../operations/on-merge/on-merge.ts";
 import { withDesired } from "../../operations/on-merge/signatures.ts";
 import { operate } from "../../operations/operate.ts";
 import type { ClusterLock, LockHolder, LockState } from "../../operations/ports/cluster-lock.ts";
-import { rulesOf } from "../../operations/state/approval.ts";
+import { serializeApprovalSettings } from "../../operations/state/approval.ts";
 import {
   isBetweenJobs,
   isScheduled,
@@ -54,7 +54,7 @@ import { findOutlook } from "./find-outlook.ts";
 import { nextRunPorts } from "./next-run.ts";
 import { readOperationEvent } from "./read-operation-event.ts";
 import { refuseRecordedAbort, relayAbort } from "./relay-abort.ts";
-import { type EndingContext, reportEnding, tellRefusal } from "./report-ending.ts";
+import { type EndingContext, notifyOfRefusal, reportEnding } from "./report-ending.ts";
 import {
   isSuccess,
   type OperateOutcome,
@@ -115,7 +115,7 @@ export async function runOperatePhase(
     const event = operation.request ?? (task.kind === "command" ? task.event : {});
     const place = commandPlace({ event, repository }, operation.number);
     outcome = { state: cancel.stop.aborted ? "cancelled" : "refused", error };
-    await tellRefusal(error, job, verified, async () => {
+    await notifyOfRefusal(error, job, verified, async () => {
       await reportRefusal(error, operation, place, publisher);
       return {};
     });
@@ -382,7 +382,7 @@ function approvalPort(verified: VerifiedOperation, resumed: OperationRecord | un
 
   const { cluster, command, approvedBy } = verified;
   const { author: requester, pullRequest } = verified.context.event;
-  const approvalSettings = rulesOf(cluster);
+  const approvalSettings = serializeApprovalSettings(cluster);
   const approval: JournalApproval = {
     kind: "command",
     at: Date.now(),

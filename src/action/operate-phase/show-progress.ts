@@ -18,8 +18,8 @@ import { commandPlace } from "../command/command-context.ts";
 import { describeError } from "../job/outputs.ts";
 import type { Publisher } from "../job/publisher.ts";
 import { redactionFailed } from "../job/publisher.ts";
-import type { Held, SafeProgress } from "./saved-state.ts";
-import { createProgressSaver, removeProgress, saveHeld } from "./saved-state.ts";
+import type { CleanupState, SafeProgress } from "./saved-state.ts";
+import { createProgressSaver, removeProgress, saveCleanupState } from "./saved-state.ts";
 import type { PacedUpdates } from "./throttle-updates.ts";
 import { commentPacing, throttleUpdates } from "./throttle-updates.ts";
 import type { VerifiedOperation } from "./verify-operation.ts";
@@ -77,13 +77,13 @@ export function showProgress(verified: VerifiedOperation, holder: LockHolder, pu
     await comment.finish(id, text);
 
     // Clear the state last, so that the post step still finishes the comment if this step is killed while writing.
-    saveHeld(undefined);
+    saveCleanupState(undefined);
     removeProgress(id);
     return text;
   };
 
   // From here on, this job may hold the lock.
-  saveHeld(cleanupState);
+  saveCleanupState(cleanupState);
   return {
     finish,
     async amend(progress, extras, planRedactor) {
@@ -96,7 +96,7 @@ export function showProgress(verified: VerifiedOperation, holder: LockHolder, pu
     },
     update(progress) {
       for (const event of progressEvents(latest, progress)) log.info(event);
-      if (latest === undefined) saveHeld({ ...cleanupState, operation: progress.id });
+      if (latest === undefined) saveCleanupState({ ...cleanupState, operation: progress.id });
       latest = progress;
       comment.update(progress.id, () => render(progress));
       saveProgress(progress);
@@ -104,7 +104,7 @@ export function showProgress(verified: VerifiedOperation, holder: LockHolder, pu
     fail(error, state) {
       // The engine has already released the lock.
       if (latest === undefined) {
-        saveHeld(undefined);
+        saveCleanupState(undefined);
         return undefined;
       }
 
@@ -119,7 +119,7 @@ export function showProgress(verified: VerifiedOperation, holder: LockHolder, pu
  * A run that resumes the operation finds the same comment by the operation's id, and keeps the failure in it.
  */
 export function openProgressComment(
-  { audience: { pullRequest: number }, planKey }: Held,
+  { audience: { pullRequest: number }, planKey }: CleanupState,
   { post, postProgress, finalSignal }: Publisher,
 ) {
   let live: LiveComment | undefined;

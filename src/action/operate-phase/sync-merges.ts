@@ -12,13 +12,13 @@ import { isCurrent } from "../../operations/on-merge/find-hold.ts";
 import { readPushes } from "../../operations/on-merge/find-push.ts";
 import type { Branch, StoredBranch } from "../../operations/on-merge/merge-ports.ts";
 import { concludeSync, followMerges, isTransient, syncPorts } from "../../operations/on-merge/on-merge.ts";
-import { rulesOf } from "../../operations/state/approval.ts";
+import { serializeApprovalSettings } from "../../operations/state/approval.ts";
 import { isOutage, UserError } from "../../shared/errors.ts";
-import { givenReports } from "../command/cluster-reports.ts";
+import { lookUpReports } from "../command/cluster-reports.ts";
 import { openCommand } from "../command/command-context.ts";
 import { openMergeHistory, readBranch, withMergeContext } from "../command/merge-history.ts";
 import { type PlannedOperation, parseOperation } from "../command/planned-operation.ts";
-import { findReviewers } from "../command/post-merge-notice.ts";
+import { findReviewEnvironment } from "../command/post-merge-notice.ts";
 import { requireApproval } from "../command/require-approval.ts";
 import { planChangedError } from "../command/verify-command.ts";
 import type { Cancel } from "../job/listen-for-cancel.ts";
@@ -37,7 +37,7 @@ export async function syncMerges(job: Job, cancel: Cancel, triesLeft = 2): Promi
   const { sha, settings } = await readBranch(repository);
   const cluster = chooseCluster(settings, { name: planned.cluster });
   const history = openMergeHistory(cluster, repository, publisher);
-  const branch = { cluster, sha, history, readReport: givenReports(planned.reports), signal: repository.signal };
+  const branch = { cluster, sha, history, readReport: lookUpReports(planned.reports), signal: repository.signal };
 
   // A sync is approved either by a review of this job's environment, or by the merge itself.
   const isReviewed = planned.environment !== "";
@@ -103,7 +103,7 @@ async function verifyReview(
   if (push === undefined || push.id !== planned.push) {
     throw planChangedError("this is no longer the latest push");
   }
-  if (environment !== (await findReviewers(cluster, repository))) {
+  if (environment !== (await findReviewEnvironment(cluster, repository))) {
     throw planChangedError("the cluster's settings have changed since the plan");
   }
 
@@ -113,7 +113,13 @@ async function verifyReview(
 
   const people = { pullRequest: push.pull?.number, requester: push.by, approvedBy };
   return {
-    origin: { kind: "review", at: Date.now(), push: push.id, ...people, approvalSettings: rulesOf(cluster) },
+    origin: {
+      kind: "review",
+      at: Date.now(),
+      push: push.id,
+      ...people,
+      approvalSettings: serializeApprovalSettings(cluster),
+    },
     command: "sync",
     sha,
     validAt: sha,

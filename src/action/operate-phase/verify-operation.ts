@@ -12,7 +12,7 @@ import type { OperationRecord } from "../../operations/state/operation-record.ts
 import { type ApprovalPolicy, choosePolicy, environmentOf } from "../command/approval-policy.ts";
 import type { CommandContext } from "../command/command-context.ts";
 import { requirePermission } from "../command/command-context.ts";
-import { approvalEnded, type ResumeSubject, verifyEarlierApproval } from "../command/earlier-approval.ts";
+import { approvalEndedError, type ResumeSubject, whyNeedsNewApproval } from "../command/earlier-approval.ts";
 import { authorizeResume, requireResumable } from "../command/lock-state.ts";
 import type { PlannedOperation } from "../command/planned-operation.ts";
 import { refuseOutdated } from "../command/refuse-outdated.ts";
@@ -106,8 +106,8 @@ export async function verifyResume(
 
   const { command, cluster } = await authorizeResume(record, verified.cluster, context);
   if (keepsApproval(verified)) {
-    const obstacle = await verifyEarlierApproval({ state, record, command, cluster, lock }, context);
-    if (obstacle !== undefined) throw approvalEnded(obstacle);
+    const obstacle = await whyNeedsNewApproval({ state, record, command, cluster, lock }, context);
+    if (obstacle !== undefined) throw approvalEndedError(obstacle);
   }
 
   const risk = riskOf(command);

@@ -24,7 +24,7 @@ export async function announceExpiry(cluster: Cluster, { connector, publisher, r
   const command = terminalCommand(repository.run, "renew");
   const hasExpired = certificate.daysLeft < 0;
   const title = `The talosconfig of ${cluster.name} ${hasExpired ? "expired" : "expires"} on ${day}`;
-  const headline = isDue && `${mention(await publisher.whomToCall())} **${escapeMarkdown(title)}.**`;
+  const headline = isDue && `${mention(await publisher.usersToMention())} **${escapeMarkdown(title)}.**`;
   const problem = {
     cluster,
     key: `talosconfig of ${cluster.name}`,
@@ -32,7 +32,7 @@ export async function announceExpiry(cluster: Cluster, { connector, publisher, r
     // The incident changes on expiry, so that users are notified a second time.
     incident: `${hasExpired ? "expired" : "due"}-${day}`,
     body: headline ? `${headline} ${explainRenewal(certificate, day, command)}` : undefined,
-    farewell: "The talosconfig was renewed.",
+    closingMessage: "The talosconfig was renewed.",
   };
 
   const posted = await publisher.post(postProblem(problem, publisher));

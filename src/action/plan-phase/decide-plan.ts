@@ -15,7 +15,7 @@ import type { CommentApproval } from "../command/command-event.ts";
 import {
   type ApprovalSubject,
   type Decision,
-  refuseDecision,
+  findDecisionRefusal,
   verifyCommentApproval,
   withApproval,
 } from "../command/comment-approval.ts";
@@ -130,12 +130,12 @@ async function openRequest(plan: PendingPlan, decision: Decision, { inputs, repo
 
   const context = openCommand(event, repository, inputs.cluster).forCommand(command);
   const subject = { command, cluster: await context.clusterOf(command) };
-  const refusal = await refuseDecision(decision, subject, context);
+  const refusal = await findDecisionRefusal(decision, subject, context);
   if (refusal !== undefined) throw refusal;
 
   // Runs can overlap or start out of order, so the order of the comments decides.
   for (const earlier of plan.earlierDecisions) {
-    if ((await refuseDecision(earlier, subject, context)) === undefined) throw alreadyDecided(earlier);
+    if ((await findDecisionRefusal(earlier, subject, context)) === undefined) throw alreadyDecided(earlier);
   }
   return {
     event,

@@ -4,7 +4,7 @@ import { listChangedFiles, readDefaultBranch, readKeptCommit, readMergeBase } fr
 import { listBranchPulls } from "../../adapters/github/pull-request.ts";
 import { removeStickyComment } from "../../adapters/github/sticky-comment.ts";
 import type { Cluster } from "../../desired/cluster/cluster.ts";
-import { isBranchApproval } from "../../desired/cluster/follows-branch.ts";
+import { isBranchApproval } from "../../desired/cluster/is-branch-approval.ts";
 import { noteOtherBase } from "../../plan/note-other-base.ts";
 import type { PlanResult } from "../../plan/plan-changes.ts";
 import { aboutCluster, completeHints, inComment } from "../../report/complete-hint.ts";
@@ -242,7 +242,7 @@ async function diffClusters(selection: Selection, placesOf: (cluster: string) =>
       const { reportDrift } = await import("./report-drift.ts");
       await reportDrift(
         published,
-        { cluster, sha: selection.target.sha, callsPerson: places.seeksDrift === true },
+        { cluster, sha: selection.target.sha, notifiesUsers: places.seeksDrift === true },
         job,
       );
     }

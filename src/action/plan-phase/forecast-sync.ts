@@ -7,7 +7,7 @@ import type { GateFinding } from "../../health/gate.ts";
 import { isUpgraderConflict } from "../../health/gates/gate-upgraders.ts";
 import { recordedCommand } from "../../operations/continue-operation.ts";
 import { compareStates } from "../../operations/on-merge/compare-states.ts";
-import { whyPlanAsks } from "../../operations/on-merge/decide-sync.ts";
+import { whyPlanNeedsConfirmation } from "../../operations/on-merge/decide-sync.ts";
 import {
   type OperationPlan,
   type OperationSpec,
@@ -140,7 +140,7 @@ function whyNeedsConfirmation(
   abortedAt: number | undefined,
 ): string | undefined {
   if (suspendedSince(applied, abortedAt) !== undefined) return "Automatic sync has been suspended since the last abort";
-  return whyPlanAsks(plan, compareStates(plan, applied).conflicts);
+  return whyPlanNeedsConfirmation(plan, compareStates(plan, applied).conflicts);
 }
 
 /** Summarizes a sync's plan for the forecast: its work, and what blocks or delays it. */

@@ -84,7 +84,7 @@ function explainRest(node: string, conflicts: readonly Conflict[], explanations:
 }
 
 /** Returns the unreachable nodes whose outage isn't explained by an unfinished operation. */
-export function findUnexplainedSilence(nodes: readonly string[], explanations: Pick<Explanations, "operation">) {
+export function findUnexplainedOutages(nodes: readonly string[], explanations: Pick<Explanations, "operation">) {
   const record = unfinishedOf(explanations);
   const unsettled = record ? listUnsettled(record) : [];
   return nodes.filter((name) => !unsettled.includes(name));

@@ -8,10 +8,10 @@ import type { FleetReport, ReadReport } from "../../operations/on-merge/merge-po
 import { followMerges } from "../../operations/on-merge/on-merge.ts";
 import { UserError } from "../../shared/errors.ts";
 import { audienceOfApproval } from "../command/audience.ts";
-import { type BranchHead, givenReports, openReports, reportForOthers } from "../command/cluster-reports.ts";
+import { type BranchHead, lookUpReports, openReports, reportForOthers } from "../command/cluster-reports.ts";
 import { openMergeHistory, readBranch, withMergeContext } from "../command/merge-history.ts";
 import { encodeOperations, encodeReport, type PlannedOperation, parseReports } from "../command/planned-operation.ts";
-import { findReviewers } from "../command/post-merge-notice.ts";
+import { findReviewEnvironment } from "../command/post-merge-notice.ts";
 import type { Job } from "../job/open-job.ts";
 import { writeOutputs } from "../job/outputs.ts";
 
@@ -25,7 +25,7 @@ export async function planMerges(job: Job): Promise<boolean> {
   }
 
   const clusters = chooseClusters(settings, { name: inputs.cluster, selectors: ["all"] });
-  const readReport = openReports(clusters, sha, job, givenReports(parseReports(inputs.reports)));
+  const readReport = openReports(clusters, sha, job, lookUpReports(parseReports(inputs.reports)));
   const operations: PlannedOperation[] = [];
   const failures: string[] = [];
 
@@ -102,7 +102,7 @@ async function planCluster(cluster: Cluster, sha: string, read: ReadReport, { co
   }
 
   const { notice, plan, to } = decision;
-  const environment = notice.kind === "asked" && (await findReviewers(cluster, repository));
+  const environment = notice.kind === "asked" && (await findReviewEnvironment(cluster, repository));
   if (!environment || plan === undefined) return undefined;
 
   const { value: digest, parts } = plan.digest;

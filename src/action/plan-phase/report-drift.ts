@@ -8,31 +8,31 @@ import type { SafeNodeDiff } from "../../diff/redaction/redacted.ts";
 import type { Availability } from "../../health/assess-availability.ts";
 import { planSync } from "../../operations/on-merge/plan-sync.ts";
 import { aboutCluster } from "../../report/complete-hint.ts";
-import { isTold } from "../../report/dashboard/render-dashboard.ts";
-import { describeSilence, renderDrift } from "../../report/notice/describe-drift.ts";
+import { wasNotifiedAbout } from "../../report/dashboard/render-dashboard.ts";
+import { describeUnreachableNodes, renderDrift } from "../../report/notice/describe-drift.ts";
 import { beforeChanges, listUnreachable } from "../../report/notice/read-aftermath.ts";
 import { hasDrifted, isMatch, isMissing, isSettled, lacksOnlyInstaller } from "../../report/plan/plan-facts.ts";
-import { type Difference, endsWithMatch, groupDifferences } from "../../report/sync-state.ts";
+import { type Difference, groupDifferences, resolvesWhenInSync } from "../../report/sync-state.ts";
 import { link } from "../../report/text/markdown.ts";
 import { ignoreUserError, UserError } from "../../shared/errors.ts";
 import { shortList } from "../../shared/plain-text.ts";
-import { givenReports } from "../command/cluster-reports.ts";
+import { lookUpReports } from "../command/cluster-reports.ts";
 import { openMergeHistory, withMergeContext } from "../command/merge-history.ts";
 import { readSyncState } from "../command/read-sync-state.ts";
 import { showRemark } from "../command/sync-check.ts";
-import { noteDiff, noteFailedDiff, noteTold } from "../dashboard/note-news.ts";
+import { noteDiff, noteFailedDiff, noteNotifiedNodes } from "../dashboard/note-news.ts";
 import type { Job } from "../job/open-job.ts";
 import { postProblem } from "../job/post-problem.ts";
 import { tell } from "../job/tell.ts";
 import { diffCluster } from "./diff-cluster.ts";
-import { compareWithRecord, type Explanations, explainDifferences, findUnexplainedSilence } from "./judge-drift.ts";
+import { compareWithRecord, type Explanations, explainDifferences, findUnexplainedOutages } from "./judge-drift.ts";
 import { type ClusterDiff, presentDiff } from "./present-diff.ts";
 
 interface Comparison {
   readonly cluster: Cluster;
   readonly sha: string;
   /** Whether to notify users. Only the scheduled check does: otherwise a user is watching, or gets a sync's notice. */
-  readonly callsPerson: boolean;
+  readonly notifiesUsers: boolean;
 }
 
 type PlannedDiff = Extract<ClusterDiff, { readonly kind: "planned" }>;
@@ -41,7 +41,7 @@ type PlannedDiff = Extract<ClusterDiff, { readonly kind: "planned" }>;
 export async function reportDrift(diff: ClusterDiff, comparison: Comparison, job: Job): Promise<void> {
   const { cluster } = comparison;
   const { publisher } = job;
-  if (comparison.callsPerson && diff.failure) await suppressKnownFailure(comparison, job).catch(ignoreUserError);
+  if (comparison.notifiesUsers && diff.failure) await suppressKnownFailure(comparison, job).catch(ignoreUserError);
   if (diff.kind === "failed") return noteFailedDiff(cluster, diff.error, job);
 
   const { safe } = diff.result;
@@ -49,7 +49,7 @@ export async function reportDrift(diff: ClusterDiff, comparison: Comparison, job
 
   const differing = namesOf(safe.nodes.filter(hasDrifted));
   const unreachable = namesOf(safe.nodes.filter(isMissing));
-  const needsReasons = differing.length > 0 || (comparison.callsPerson && unreachable.length > 0);
+  const needsReasons = differing.length > 0 || (comparison.notifiesUsers && unreachable.length > 0);
   const explanations =
     (needsReasons && (await readExplanations(diff, comparison, job).catch(ignoreUserError))) || noExplanations;
   const differences = explainDifferences(differing, explanations);
@@ -60,14 +60,14 @@ export async function reportDrift(diff: ClusterDiff, comparison: Comparison, job
 
   const alreadyNotified = await listNotifiedNodes(namesOf(safe.nodes.filter(mayBeUnreachable)), cluster, job);
   const newlyUnreachable = unreachable.filter((name) => !alreadyNotified.includes(name));
-  if (comparison.callsPerson) {
-    await reportUnreachable(findUnexplainedSilence(newlyUnreachable, explanations), comparison, job);
+  if (comparison.notifiesUsers) {
+    await reportUnreachable(findUnexplainedOutages(newlyUnreachable, explanations), comparison, job);
     await reportNewDrift(differences, { ...diff, push: explanations.push }, cluster, job);
   }
 
   // Test this after the reports above. The notice of a failed or blocked sync counts too, as it lists the same nodes.
-  const hasNotified = publisher.called.has(cluster.name) && publisher.problems.length === 0;
-  noteTold(cluster, hasNotified ? [...alreadyNotified, ...newlyUnreachable] : alreadyNotified, job);
+  const hasNotified = publisher.notifiedClusters.has(cluster.name) && publisher.problems.length === 0;
+  noteNotifiedNodes(cluster, hasNotified ? [...alreadyNotified, ...newlyUnreachable] : alreadyNotified, job);
 }
 
 const noExplanations: Explanations = { conflicts: [], changes: new Map(), pulls: new Map() };
@@ -95,7 +95,7 @@ async function resolveProblems(nodes: readonly SafeNodeDiff[], comparison: Compa
 /** Suppresses the failure notice if a blocked push, such as a broken template, has already notified a user. */
 async function suppressKnownFailure({ cluster, sha }: Comparison, job: Job): Promise<void> {
   const { push } = await readSyncState(cluster, sha, job);
-  if (push?.state === "blocked") job.publisher.called.add(cluster.name);
+  if (push?.state === "blocked") job.publisher.notifiedClusters.add(cluster.name);
 }
 
 /**
@@ -112,7 +112,7 @@ async function listNotifiedNodes(
   if (unreachable.length === 0 || !cluster.dashboard) return [];
 
   const body = await readDashboard(repository.github, cluster.name, repository).catch(ignoreUserError);
-  return unreachable.filter((name) => isTold(name, body ?? ""));
+  return unreachable.filter((name) => wasNotifiedAbout(name, body ?? ""));
 }
 
 function driftProblem(cluster: Cluster) {
@@ -120,7 +120,7 @@ function driftProblem(cluster: Cluster) {
     cluster,
     key: cluster.name,
     title: `Drift in ${cluster.name}`,
-    farewell: "These nodes match the repository again.",
+    closingMessage: "These nodes match the repository again.",
   };
 }
 
@@ -131,7 +131,7 @@ async function resolvePushCheck({ cluster, sha }: Comparison, job: Job): Promise
 
   const state = await readSyncState(cluster, sha, job);
   const { push } = state;
-  if (!push || !endsWithMatch(state)) return;
+  if (!push || !resolvesWhenInSync(state)) return;
 
   const summary = `See ${link("the drift check", publisher.links.runUrl)}.`;
   await showRemark(repository.github, { cluster, sha: push.sha, state: "resolved", summary }, repository);
@@ -159,7 +159,7 @@ async function reportNewDrift(
   );
   const requesters = abandoned.map(({ requester }) => requester);
   const wasNotifiedByPush = stuckPush && requesters.length === 0;
-  const people = wasNotifiedByPush ? [] : await publisher.whomToCall(requesters);
+  const people = wasNotifiedByPush ? [] : await publisher.usersToMention(requesters);
   const report = { nodes: differing, abandoned, people, stuckPush, diff: publisher.isPublished ? undefined : issue };
   const incident = abandoned.map(({ pullRequest }) => pullRequest).join() || undefined;
   const body = renderDrift(report, { ...aboutCluster(cluster), ...publisher.links });
@@ -195,7 +195,7 @@ async function reportUnreachable(nodes: readonly string[], { cluster, sha }: Com
   if (nodes.length === 0) return;
 
   const history = openMergeHistory(cluster, repository, publisher);
-  const branch = { cluster, sha, history, readReport: givenReports(), signal: repository.signal };
+  const branch = { cluster, sha, history, readReport: lookUpReports(), signal: repository.signal };
   const plan = await withMergeContext(branch, connector, planSync).catch(ignoreUserError);
   // The notice must describe one observation, and a node may have recovered since the diff.
   const unreachable = plan ? listUnreachable(plan) : nodes;
@@ -212,7 +212,7 @@ async function updateUnreachableNotice(
   { publisher }: Job,
 ) {
   const notice = {
-    ...describeSilence(nodes, cluster, availability ?? { kind: "unknown" }),
+    ...describeUnreachableNodes(nodes, cluster, availability ?? { kind: "unknown" }),
     url: publisher.links.runUrl,
   };
   const incident = shortList(nodes, 10);
@@ -230,7 +230,7 @@ export async function compareAgain(job: Job): Promise<void> {
     const request = { ...selection, cluster, changedPaths: [], seeksDrift: true, onStarted: () => undefined };
     try {
       const diff = presentDiff(await diffCluster(request, repository, connector, publisher.log), inputs, publisher);
-      await reportDrift(diff, { cluster, sha, callsPerson: false }, job);
+      await reportDrift(diff, { cluster, sha, notifiesUsers: false }, job);
     } catch (error) {
       if (!(error instanceof UserError)) throw error;
       noteFailedDiff(cluster, error, job);

@@ -1,6 +1,6 @@
 import { createHash } from "node:crypto";
 import { completeHints, inComment } from "../../report/complete-hint.ts";
-import { listRebooting, resultJson } from "../../report/plan/result-json.ts";
+import { listRebootingOnApply, resultJson } from "../../report/plan/result-json.ts";
 import { writeOutputs } from "../job/outputs.ts";
 import type { Publisher } from "../job/publisher.ts";
 import type { ClusterDiff } from "./present-diff.ts";
@@ -17,7 +17,8 @@ export function writeDiffOutputs(diffs: readonly ClusterDiff[], { log, redactor 
     error: completeHints(redactor.error(error), {}, inComment),
   }));
   const json = encodeResult(plans, errors);
-  const isClean = log.credentials.isClean(json) && !results.some((result) => result.redactor.hasKey(json));
+  const isClean =
+    log.credentials.isClean(json) && !results.some((result) => result.redactor.containsRandomSecret(json));
 
   writeOutputs({
     changed: String(diffs.some(({ drift }) => drift === "drifted")),
@@ -25,7 +26,9 @@ export function writeDiffOutputs(diffs: readonly ClusterDiff[], { log, redactor 
       plans,
       ({ state, image }) => ["changed", "withheld"].includes(state) || (image?.upgrade ?? "none") !== "none",
     ),
-    reboot: JSON.stringify(results.flatMap(({ safe }) => listRebooting(safe).map((name) => `${safe.cluster}/${name}`))),
+    reboot: JSON.stringify(
+      results.flatMap(({ safe }) => listRebootingOnApply(safe).map((name) => `${safe.cluster}/${name}`)),
+    ),
     digest: combineDigests(plans.map(({ digest }) => digest)),
     result: isClean ? json : JSON.stringify({ version: 1, kind: "run", plans: [], errors, omitted: true }),
   });

@@ -35,13 +35,19 @@ export async function checkWorkflow({ publisher, repository }: Job): Promise<voi
     ...noteUnwatchedFiles(managed, clusters).map(() => movedFiles),
   ];
   const paragraphs = [
-    `${mention(await publisher.whomToCall())} **${title}.**`,
+    `${mention(await publisher.usersToMention())} **${title}.**`,
     ...reasons,
     "Run this in a clone of the repository, and merge its pull request:",
     codeBlock(setupCommand(run)),
   ];
   const body = reasons.length === 0 ? undefined : paragraphs.join("\n\n");
 
-  const problem = { key: "workflow", incident: "outdated", title, body, farewell: "The workflows are up to date." };
+  const problem = {
+    key: "workflow",
+    incident: "outdated",
+    title,
+    body,
+    closingMessage: "The workflows are up to date.",
+  };
   await publisher.post(postProblem({ ...problem, cluster: clusters[0] }, publisher));
 }

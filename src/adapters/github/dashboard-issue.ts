@@ -6,10 +6,10 @@ import { awaitApi, ignoreStatus } from "./github-error.ts";
 import { listComments, listOwnComments, markedKey } from "./own-comments.ts";
 import { publishStickyComment, retireStickyComment } from "./sticky-comment.ts";
 import {
+  affectsNewNode,
   createIssue,
-  hasSpread,
   listOwnIssues,
-  mayLast,
+  mayStillAffectListedNode,
   nodesMarker,
   type PublishedIssue,
   type StickyIssue,
@@ -112,15 +112,16 @@ export async function publishProblem(
   { number, ...problem }: StickyIssue & { readonly number: number },
   options: GitHubCallOptions,
 ): Promise<PublishedIssue> {
-  const { key, body, incident = "", farewell } = problem;
+  const { key, body, incident = "", closingMessage } = problem;
   const target = { number, key: `problem ${key}` };
   const [existing] = await listOwnComments(github, target, options);
   // A problem without a body is resolved.
   if (body === undefined) {
-    if (existing === undefined || mayLast(problem, existing.body)) return { action: "untouched", number };
+    if (existing === undefined || mayStillAffectListedNode(problem, existing.body))
+      return { action: "untouched", number };
 
     const markResolved = (text: string) =>
-      `✅ ${farewell}\n\n<details><summary>Previous content</summary>\n\n${text}\n\n</details>`;
+      `✅ ${closingMessage}\n\n<details><summary>Previous content</summary>\n\n${text}\n\n</details>`;
     return {
       action: (await retireStickyComment(github, target, markResolved, options)) ? "closed" : "untouched",
       number,
@@ -128,7 +129,7 @@ export async function publishProblem(
   }
 
   const marker = issueMarker(incident);
-  const isAlreadyReported = existing?.body.includes(marker) === true && !hasSpread(problem, existing.body);
+  const isAlreadyReported = existing?.body.includes(marker) === true && !affectsNewNode(problem, existing.body);
   // An incident is reported once. A problem without an incident ID keeps its comment up to date.
   if (isAlreadyReported && incident !== "") return { action: "untouched", number, url: existing?.url };
 

@@ -9,7 +9,7 @@ import type { DefaultBranch } from "./commits.ts";
 import { type GitHub, type GitHubCallOptions, openApi } from "./connect-github.ts";
 import { awaitApi } from "./github-error.ts";
 import { readPullRequest } from "./pull-request.ts";
-import { readContents } from "./read-contents.ts";
+import { readFingerprints } from "./read-fingerprints.ts";
 
 type Head = Pick<DefaultBranch, "name" | "sha">;
 
@@ -43,7 +43,7 @@ export async function* listPushes(
 
   const pushes = latest.slice(latest.findIndex(isHead));
   const commits = pushes.flatMap(({ sha, before }) => (before === undefined ? [sha] : [sha, before]));
-  const fingerprints = await readContents(github, [...new Set(commits)], search.paths, options);
+  const fingerprints = await readFingerprints(github, [...new Set(commits)], search.paths, options);
   for (const { kind, ...push } of pushes) {
     const fingerprintBefore = push.before === undefined ? undefined : fingerprints.get(push.before);
     if (fingerprints.get(push.sha) === fingerprintBefore) continue;

@@ -16,7 +16,7 @@ export interface StickyIssue {
   /** The description in Markdown, or undefined if the problem is resolved. */
   readonly body: string | undefined;
   /** The message to post when the problem is resolved. */
-  readonly farewell?: string;
+  readonly closingMessage?: string;
   /** Identifies one occurrence. An issue about the same incident is left alone, and a new incident adds a comment. */
   readonly incident?: string;
   /**
@@ -45,7 +45,7 @@ async function publish(github: GitHub, problem: StickyIssue, options: GitHubCall
   const { rest, repo } = await openApi(github, options);
   const [issue] = await listOwnIssues(github, problem.key, options);
   if (problem.body === undefined) {
-    if (issue === undefined || mayLast(problem, issue.body)) return { action: "untouched" };
+    if (issue === undefined || mayStillAffectListedNode(problem, issue.body)) return { action: "untouched" };
     return close(github, issue.number, problem, options);
   }
 
@@ -62,7 +62,7 @@ async function publish(github: GitHub, problem: StickyIssue, options: GitHubCall
   if (isUnchanged || isSameIncident) return { action: "untouched", number, url };
 
   // Post a comment too, because GitHub sends no notification for an edit.
-  if (problem.incident || hasSpread(problem, issue.body)) await comment(github, number, problem.body, options);
+  if (problem.incident || affectsNewNode(problem, issue.body)) await comment(github, number, problem.body, options);
   await rest.issues.update({ ...repo, issue_number: number, ...text });
   return { action: "updated", number, url };
 }
@@ -111,11 +111,11 @@ export async function listOwnIssues(github: GitHub, key: string, options: GitHub
 async function close(
   github: GitHub,
   number: number,
-  { farewell = "This is resolved." }: StickyIssue,
+  { closingMessage = "This is resolved." }: StickyIssue,
   options: GitHubCallOptions,
 ): Promise<PublishedIssue> {
   const { rest, repo } = await openApi(github, options);
-  await comment(github, number, farewell, options);
+  await comment(github, number, closingMessage, options);
   const { data } = await rest.issues.update({
     ...repo,
     issue_number: number,
@@ -142,11 +142,11 @@ export function nodesMarker(problem: StickyIssue): string {
 }
 
 /** Checks whether the problem affects a node that the earlier text doesn't list. */
-export function hasSpread(problem: StickyIssue, earlier?: string | null): boolean {
+export function affectsNewNode(problem: StickyIssue, earlier?: string | null): boolean {
   return listedNodes(problem).some((node) => !parseNodesMarker(earlier).includes(node));
 }
 
 /** Checks whether the earlier text lists a node that may still have the problem. */
-export function mayLast({ nodes = [] }: StickyIssue, earlier?: string | null): boolean {
+export function mayStillAffectListedNode({ nodes = [] }: StickyIssue, earlier?: string | null): boolean {
   return nodes.some((node) => parseNodesMarker(earlier).includes(encodeURIComponent(node)));
 }

@@ -4,7 +4,7 @@ import type { Abortable } from "../../health/probes.ts";
 import type { Retry } from "../../operations/ports/clock.ts";
 import { UserError } from "../../shared/errors.ts";
 import { findDailySnapshots, isIntact } from "./daily-snapshots.ts";
-import { listLoneSignatures, listSigned, type SnapshotFile, type SnapshotPlace } from "./list-snapshots.ts";
+import { listOrphanedSignatures, listSigned, type SnapshotFile, type SnapshotPlace } from "./list-snapshots.ts";
 
 type Retention = NonNullable<SnapshotSettings["keep"]>;
 
@@ -32,7 +32,7 @@ export async function deleteOld(
       deleted += 1;
     }
     // The store has room again. Remove the leftover signatures, which stop `freeSpace` from deleting a second time.
-    for (const signature of await listLoneSignatures(place, abortable)) await signature.remove(abortable);
+    for (const signature of await listOrphanedSignatures(place, abortable)) await signature.remove(abortable);
   };
 
   try {

@@ -3,7 +3,7 @@ import type { Abortable } from "../../health/probes.ts";
 import { type StoreFullError, UserError } from "../../shared/errors.ts";
 import { plural } from "../../shared/plain-text.ts";
 import { findDailySnapshots, isIntact } from "./daily-snapshots.ts";
-import { listLoneSignatures, listSigned, type SnapshotFile, type SnapshotPlace } from "./list-snapshots.ts";
+import { listOrphanedSignatures, listSigned, type SnapshotFile, type SnapshotPlace } from "./list-snapshots.ts";
 import { isBeforeRestore } from "./parse-file-name.ts";
 
 /**
@@ -24,7 +24,7 @@ export async function freeSpace(
   const sentences = [storeFullError.message];
   let deleted = 0;
   try {
-    const hasFreedSpace = (await listLoneSignatures(place, abortable)).length > 0;
+    const hasFreedSpace = (await listOrphanedSignatures(place, abortable)).length > 0;
     if (hasFreedSpace)
       sentences.push("Old snapshots were already deleted since the last backup, so the remaining ones are kept");
 

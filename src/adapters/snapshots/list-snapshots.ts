@@ -44,7 +44,7 @@ export async function listSigned(newest: string, place: SnapshotPlace, abortable
 }
 
 /** Lists this cluster's signatures whose snapshots were deleted. */
-export async function listLoneSignatures({ cluster, destination, signer }: SnapshotPlace, abortable: Abortable) {
+export async function listOrphanedSignatures({ cluster, destination, signer }: SnapshotPlace, abortable: Abortable) {
   const files = await destination.list(abortable);
   const names = new Set(files.map(({ name }) => name));
 

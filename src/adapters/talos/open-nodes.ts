@@ -6,9 +6,9 @@ import type { ComponentProbe, NodeProbe } from "../../health/probes.ts";
 import { type Caller, createCallNode } from "./connection/call-node.ts";
 import { type ChannelOptions, createChannel } from "./connection/channel.ts";
 import type { OpenControl } from "./open-control.ts";
-import { createOutboundProbe } from "./reading/call-out.ts";
 import { acceptsConnection, type Dialler, findEndpointsOf } from "./reading/new-connections.ts";
 import { observeNode, readMachineStatus } from "./reading/observe-node.ts";
+import { createOutboundProbe } from "./reading/outbound-probes.ts";
 import {
   queryOrThrow,
   readComponents,

@@ -15,9 +15,9 @@ import { logText } from "../../shared/plain-text.ts";
 import { findUpgraders } from "../init/find-upgraders.ts";
 import { noteUnreadFiles } from "../init/note-unread-files.ts";
 import {
+  type InitialSettings,
   type ProposedSettings,
   proposeSettings,
-  type Start,
   surveyRepository,
   withNewFiles,
 } from "../init/propose-settings.ts";
@@ -89,7 +89,7 @@ interface SettingsFile {
   readonly old: string | undefined;
 }
 
-type FoundSettings = ProposedSettings & Partial<Start & UpdatedSettings>;
+type FoundSettings = ProposedSettings & Partial<InitialSettings & UpdatedSettings>;
 
 async function findSettings(
   call: CommandCall,
@@ -158,7 +158,7 @@ function showUpdate(call: CommandCall, file: Readonly<Record<"path" | "old" | "t
   if (!call.options.flag("dryRun")) call.output.write(`updated ${file.path}\n`);
 }
 
-function describeNewFile({ path, text }: Start["newFiles"][number], isDryRun: boolean): string {
+function describeNewFile({ path, text }: InitialSettings["newFiles"][number], isDryRun: boolean): string {
   const lead = isDryRun ? `init would also write ${path}` : `wrote ${path}. Commit it too`;
   return `${lead}. setup asks whether Renovate should update it.\n${logText(text)}`;
 }

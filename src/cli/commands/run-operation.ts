@@ -11,7 +11,7 @@ import { renderTerminalOperation } from "../../report/operation/render-terminal.
 import { UserError } from "../../shared/errors.ts";
 import type { CommandCall, ExitCode } from "../terminal/command.ts";
 import { confirm } from "../terminal/confirm.ts";
-import { type GivenCommand, readCommand } from "../terminal/read-command.ts";
+import { type ParsedCliCommand, readCommand } from "../terminal/read-command.ts";
 import { describeOperation, executeWithProgress } from "../terminal/show-operation.ts";
 import { type ClusterSession, requesterOf, withCluster } from "../terminal/with-cluster.ts";
 
@@ -23,7 +23,7 @@ export async function runOperation(call: CommandCall, name: OperationCommand["na
 }
 
 /** Throws if a destructive command has `--yes`, but no matching `--confirm`. */
-function requireConfirmFlag({ options }: CommandCall, parsed: GivenCommand): void {
+function requireConfirmFlag({ options }: CommandCall, parsed: ParsedCliCommand): void {
   if (parsed.kind !== "unconfirmed" || !options.flag("yes")) return;
   throw new UserError(`Nothing was changed: ${parsed.problem.message}`, {
     code: "confirmation_missing",
@@ -31,9 +31,9 @@ function requireConfirmFlag({ options }: CommandCall, parsed: GivenCommand): voi
   });
 }
 
-async function planAndExecute(call: CommandCall, parsed: GivenCommand, session: ClusterSession): Promise<ExitCode> {
+async function planAndExecute(call: CommandCall, parsed: ParsedCliCommand, session: ClusterSession): Promise<ExitCode> {
   const { output, signal } = call;
-  const { cluster, repository, isChanged } = session;
+  const { cluster, repository, hasUncommittedChanges } = session;
   const command = parsed.command as OperationCommand; // runOperation() only accepts operation names
   const ports = { ...session.ports, ...(await kubeconfigPort(call, command, session)) };
   const requester = requesterOf(call);
@@ -46,7 +46,7 @@ async function planAndExecute(call: CommandCall, parsed: GivenCommand, session: 
     requester,
     isReviewed: !call.options.flag("yes"),
   };
-  if (isChanged && definitionOf(command).traits.deploysRepository) {
+  if (hasUncommittedChanges && definitionOf(command).traits.deploysRepository) {
     output.say("note: the plan includes changes that are not committed");
   }
 
@@ -76,7 +76,7 @@ async function kubeconfigPort(call: CommandCall, command: OperationCommand, sess
   return { kubeconfigFile: await openKubeconfigFile(call, call.options.text("kubeconfig"), session) };
 }
 
-async function confirmCommand(call: CommandCall, parsed: GivenCommand, cluster: string): Promise<void> {
+async function confirmCommand(call: CommandCall, parsed: ParsedCliCommand, cluster: string): Promise<void> {
   // `requireConfirmFlag` has already refused --yes for a destructive command without --confirm.
   if (call.options.flag("yes")) return;
 

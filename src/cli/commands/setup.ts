@@ -15,13 +15,13 @@ import { readSetupState, type SetupState } from "../setup/setup-state.ts";
 import type { SetupStep } from "../setup/setup-step.ts";
 import type { CommandCall, ExitCode } from "../terminal/command.ts";
 import { openRepository } from "../terminal/open-repository.ts";
-import { planTakeBack } from "../uninstall/plan-take-back.ts";
+import { planUnneededRemoval } from "../uninstall/plan-unneeded-removal.ts";
 import { examine } from "./doctor.ts";
 
 /** Plans the setup, applies it after one confirmation, and checks the result with `doctor`. */
 export async function run(call: CommandCall): Promise<ExitCode> {
   const state = await readSetupState(call, "setup");
-  const plan = await planSetup(call, state, planTakeBack);
+  const plan = await planSetup(call, state, planUnneededRemoval);
   const changes = plan.steps.filter(({ apply }) => apply);
 
   call.output.say(describeSetup(call, state, plan));

@@ -1,6 +1,6 @@
 import type { BranchRules } from "../../adapters/github/branch-rules.ts";
 import type { Cluster, Settings } from "../../desired/cluster/cluster.ts";
-import { isBranchApproval } from "../../desired/cluster/follows-branch.ts";
+import { isBranchApproval } from "../../desired/cluster/is-branch-approval.ts";
 import type { RepositoryFiles } from "../../desired/cluster/repository-files.ts";
 import { watchedPaths } from "../../desired/layouts/watched-paths.ts";
 import type { Abortable } from "../../health/probes.ts";

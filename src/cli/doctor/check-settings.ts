@@ -1,7 +1,7 @@
 import { decidePermission } from "../../chatops/decide-permission.ts";
 import { type PermissionRule, type Person, ruleMatches } from "../../chatops/permission.ts";
 import type { Cluster, Settings } from "../../desired/cluster/cluster.ts";
-import { isBranchApproval } from "../../desired/cluster/follows-branch.ts";
+import { isBranchApproval } from "../../desired/cluster/is-branch-approval.ts";
 import { plural } from "../../shared/plain-text.ts";
 import { type Findings, findingsOf } from "./finding.ts";
 

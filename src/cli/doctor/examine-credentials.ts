@@ -52,7 +52,7 @@ export const mergersAreAdmins = ok(
 );
 
 /** Describes which pushes and merges the branch rule blocks. */
-export function describeStops(branch: string, { reviewsAll }: { readonly reviewsAll: boolean }): string {
+export function describeBranchRuleEffects(branch: string, { reviewsAll }: { readonly reviewsAll: boolean }): string {
   const blocksPushes = `The rule blocks direct pushes to the branch ${branch}`;
   if (reviewsAll) return `${blocksPushes} and all of Renovate's automerge, because every pull request needs a review`;
   return `${blocksPushes}, so Renovate needs automergeType "pr" instead of "branch". Pull requests require a review only if they change a file that has a code owner`;
@@ -108,7 +108,7 @@ async function examineBranch(
   if (rules.kind === "open") return [explainUnprotectedBranch(rules, branch)];
 
   const ownership = await readOwnership(github, { settings: subject, files, reviews }, options);
-  const ruleEffects = describeStops(branch, { reviewsAll: rules.reviewsAll || ownsEverything(ownership) });
+  const ruleEffects = describeBranchRuleEffects(branch, { reviewsAll: rules.reviewsAll || ownsEverything(ownership) });
   const bots = await checkBotMerges(rules, subject, options);
   return [checkBypassList(rules, branch), ok("rule_stops", ruleEffects), ...checkOwners(ownership), ...bots];
 }

@@ -3,7 +3,7 @@
 import { posix } from "node:path";
 import type { VersionSource } from "../../desired/cluster/cluster.ts";
 import type { RepositoryFiles } from "../../desired/cluster/repository-files.ts";
-import { isForOthers } from "../../desired/config/talos-files.ts";
+import { cannotAffectNodes } from "../../desired/config/talos-files.ts";
 import { findBuilders } from "../../desired/layouts/programs/find-programs.ts";
 import { findTupprFiles } from "../../desired/layouts/programs/tuppr.ts";
 import { readTexts } from "../../desired/layouts/read-texts.ts";
@@ -39,7 +39,7 @@ export function findVersions(texts: Texts): readonly VersionMention[] {
     provisioningFile.test(file) || playbook.test(text) || builders.some(({ isInput }) => isInput(file));
 
   const mentions = [...texts].flatMap(([file, text]) => {
-    if (!maySetVersion(file) || isForOthers(file)) return [];
+    if (!maySetVersion(file) || cannotAffectNodes(file)) return [];
 
     // `findNewVersions` compares two texts, so an empty old text makes it return every version.
     // Append the word "talos" to a `.tfvars` file, which may set a version without mentioning Talos.

@@ -111,7 +111,7 @@ function findValue(name: string, traces: readonly Trace[], layout: AppsLayout): 
     trace.environments.flatMap((variables) => {
       const passed = variables.get(name);
       if (passed === undefined) return [];
-      return [trace.known(passed) ?? findReference(trace.describe(passed), trace.texts, layout)];
+      return [trace.toPlainText(passed) ?? findReference(trace.describe(passed), trace.texts, layout)];
     }),
   );
 

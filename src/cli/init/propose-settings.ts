@@ -33,7 +33,7 @@ export interface ProposedSettings {
 }
 
 /** The settings for a repository that has none yet. */
-export interface Start extends ProposedSettings {
+export interface InitialSettings extends ProposedSettings {
   readonly hasConfigs: boolean;
   /** If `text` only manages versions: draft settings for the detected configs, which can't be built yet. */
   readonly alternative?: ProposedSettings;
@@ -73,7 +73,7 @@ export async function proposeSettings(
   context: RenderContext,
   readLive: () => Promise<LiveCluster | undefined>,
   { workTree = context.files, repositoryName }: Surroundings = {},
-): Promise<Start> {
+): Promise<InitialSettings> {
   const survey = await surveyRepository(context, readLive, workTree);
   const drafts = await proposeDrafts(survey.texts, context);
   const withConfigs =

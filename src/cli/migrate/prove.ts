@@ -72,7 +72,7 @@ export async function prove(
         `The node ${name} is only in the old files, or only in the new files`,
         "List the same nodes in both.",
       );
-      remarks.refuse(after?.kind === "failed" ? after.error : unmatched, { origin: { file: cluster.config.base } });
+      remarks.addError(after?.kind === "failed" ? after.error : unmatched, { origin: { file: cluster.config.base } });
       proofs.push({ name, result: "invalid", explained: [], accepted: false });
       continue;
     }

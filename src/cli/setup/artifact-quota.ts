@@ -7,7 +7,7 @@ const artifactQuotaMB = 500;
 const snapshotMB = 100;
 
 /** The smallest number of days for which `snapshots.keep` retains snapshots. */
-export const minLast = 2;
+export const minRetentionDays = 2;
 
 /**
  * Returns the largest `keep.last` at which all clusters' artifacts fit the quota, or undefined if they never fit.
@@ -15,10 +15,10 @@ export const minLast = 2;
  * Each cluster keeps one snapshot per day, plus its newest snapshot. One more must fit, because a new snapshot is
  * stored before an old snapshot is deleted.
  */
-export function lastWithinQuota(clusterCount: number): number | undefined {
+export function retentionDaysWithinQuota(clusterCount: number): number | undefined {
   const storableSnapshots = artifactQuotaMB / snapshotMB - 1;
   const days = Math.floor(storableSnapshots / clusterCount) - 1;
-  return days < minLast ? undefined : days;
+  return days < minRetentionDays ? undefined : days;
 }
 
 /** Describes the quota in parentheses, for use after the word "artifacts". Empty for a public repository. */

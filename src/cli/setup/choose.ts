@@ -26,7 +26,7 @@ export function hasRunner({ workflows }: SetupState): boolean {
 }
 
 /** Returns the label of the runner that currently connects to the nodes (the last of several), or the default. */
-export function currentLabel({ workflows }: SetupState): string {
+export function currentRunnerLabel({ workflows }: SetupState): string {
   return workflows.map(({ nodeRunner }) => nodeRunner).find(Boolean) ?? defaultRunner;
 }
 
@@ -62,7 +62,7 @@ export async function chooseRunner(dialog: Dialog, known: KnownRunners) {
 function defaultRunnerAnswer(dialog: Dialog, { scaleSets, composeLabel }: KnownRunners): string {
   const { call, state } = dialog;
   if (state.workflows.some(({ usesTailscale }) => usesTailscale)) return "tailscale";
-  if (hasRunner(state)) return currentLabel(state);
+  if (hasRunner(state)) return currentRunnerLabel(state);
   if (call.options.flag("compose")) return composeLabel ?? defaultRunner;
 
   // If the repository only shows diffs, don't add credentials by default, unless a flag requires a runner.
@@ -73,7 +73,7 @@ function defaultRunnerAnswer(dialog: Dialog, { scaleSets, composeLabel }: KnownR
 }
 
 /** The placeholder for the current user in a list of reviewers. */
-export const you = "me";
+export const currentUserAlias = "me";
 
 /** Chooses who approves a cluster's changes. */
 export function chooseApprovers(dialog: Dialog, cluster: string, defaultAnswer: string): Promise<Approvers> {
@@ -83,7 +83,7 @@ export function chooseApprovers(dialog: Dialog, cluster: string, defaultAnswer: 
     question: `Who should approve changes to the cluster ${cluster}?`,
     menu: [
       ["none", "Changes don't require approval."],
-      [you, "You approve each change on GitHub."],
+      [currentUserAlias, "You approve each change on GitHub."],
       ["ann,bob", "One of these users or teams approves each change."],
       ["comment", "A second user approves with a comment (works in private repositories)."],
     ],
@@ -178,7 +178,7 @@ export function chooseRenovate(dialog: Dialog, defaultAnswer: RenovateAnswer): P
 }
 
 /** Chooses a notification service in addition to GitHub, or `none`. */
-export function choosePhone(dialog: Dialog): Promise<string> {
+export function chooseNotificationService(dialog: Dialog): Promise<string> {
   return choose(dialog, {
     flag: "phone",
     question: "Where should notifications be sent, in addition to GitHub?",

@@ -1,5 +1,5 @@
 import { type Cluster, defaultSettingsPath } from "../../desired/cluster/cluster.ts";
-import { isBranchApproval } from "../../desired/cluster/follows-branch.ts";
+import { isBranchApproval } from "../../desired/cluster/is-branch-approval.ts";
 import { hasBackups } from "../../desired/cluster/runner-needs.ts";
 import { checkTitle } from "../../health/gates/run-checks.ts";
 import { escapeMarkdown } from "../../report/text/escape-markdown.ts";

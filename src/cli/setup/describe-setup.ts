@@ -1,7 +1,7 @@
 /** Summarizes the configuration that `setup` will create, and who can then change the cluster. */
 
 import type { Cluster } from "../../desired/cluster/cluster.ts";
-import { isBranchApproval } from "../../desired/cluster/follows-branch.ts";
+import { isBranchApproval } from "../../desired/cluster/is-branch-approval.ts";
 import { logLine, wrapText } from "../../report/text/terminal.ts";
 import { plural } from "../../shared/plain-text.ts";
 import { writersAreAdmins } from "../doctor/examine-credentials.ts";

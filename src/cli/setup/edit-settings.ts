@@ -6,19 +6,19 @@ import { readEnvironmentRules } from "../../adapters/github/environment.ts";
 import type { Cluster } from "../../desired/cluster/cluster.ts";
 import { hasBackups } from "../../desired/cluster/runner-needs.ts";
 import type { CommandCall } from "../terminal/command.ts";
-import { lastWithinQuota, minLast } from "./artifact-quota.ts";
+import { minRetentionDays, retentionDaysWithinQuota } from "./artifact-quota.ts";
 import {
   type Approvers,
   chooseApprovers,
   chooseBackups,
   chooseDowntime,
+  chooseNotificationService,
   chooseOnMerge,
-  choosePhone,
   chooseWindows,
+  currentUserAlias,
   type Dialog,
   hasFlag,
   hasRunner,
-  you,
 } from "./choose.ts";
 import { findContext } from "./find-context.ts";
 import { type BotPlan, planBot } from "./plan-bot.ts";
@@ -80,7 +80,7 @@ async function findApprovers({ name, approvals, environment }: Cluster, { call, 
   if (found?.kind === "found" && found.value.reviewers.length > 0) return found.value.reviewers.join();
 
   const isChosen = hasRunner(state) || document.hasIn(["clusters", name, "approvals"]);
-  if (isChosen) return you;
+  if (isChosen) return currentUserAlias;
 
   // Only explicit answers are saved. If any cluster has a saved answer, the other clusters kept the default.
   if ([...state.answers.keys()].some((key) => key.startsWith("reviewers "))) return "none";
@@ -163,7 +163,7 @@ async function editDowntime(editing: Editing, nodes: SetupLayout["nodes"]): Prom
 async function editNotifications(editing: Editing): Promise<void> {
   const { document } = editing;
   const affected = clustersFor("phone", editing, ({ notifications = [] }) => notifications.length === 0);
-  const type = affected.length > 0 ? await choosePhone(editing) : "none";
+  const type = affected.length > 0 ? await chooseNotificationService(editing) : "none";
   if (type === "none") return;
 
   for (const { name } of affected) {
@@ -180,12 +180,12 @@ async function editNotifications(editing: Editing): Promise<void> {
 async function editSnapshots({ call, state, clusters, document }: Editing): Promise<SnapshotKey | undefined> {
   const withoutBackups = clusters.filter((cluster) => !hasBackups(cluster));
   const hasQuota = !state.remote?.branch.isPublic;
-  const daysWithinQuota = lastWithinQuota(
+  const daysWithinQuota = retentionDaysWithinQuota(
     withoutBackups.length + clusters.filter(({ snapshots }) => snapshots.artifact).length,
   );
   const defaultAnswer = hasRunner(state) || (hasQuota && daysWithinQuota === undefined) ? "none" : "artifact";
   const storage = withoutBackups.length > 0 ? await chooseBackups({ call, state }, defaultAnswer) : "none";
-  const retentionDays = hasQuota && storage === "artifact" ? (daysWithinQuota ?? minLast) : 7;
+  const retentionDays = hasQuota && storage === "artifact" ? (daysWithinQuota ?? minRetentionDays) : 7;
 
   const withNewBackups = storage === "none" ? [] : withoutBackups;
   for (const { name, snapshots } of withNewBackups) {

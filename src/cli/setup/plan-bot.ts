@@ -11,7 +11,7 @@ export interface BotPlan {
   /** The plan for the App, if this machine has the App's key or is about to receive it. */
   readonly app?: AppPlan;
   /** Replaces the placeholder in the settings text with the new App's ID. Call this after the App's steps. */
-  readonly complete?: (text: string) => string;
+  readonly fillInAppId?: (text: string) => string;
 }
 
 /** The placeholder for the App ID in the settings, until GitHub has assigned the real ID. */
@@ -38,8 +38,8 @@ export async function planBot(
     describeEvents(webhookUrl),
   ];
   const app = await planApp(call, state, { kind: botApp, webhookUrl, details });
-  const complete = (text: string) => text.replace(`appId: ${pendingAppId}`, `appId: ${app.appId()}`);
-  return { appId: app.appId() ?? pendingAppId, app, complete };
+  const fillInAppId = (text: string) => text.replace(`appId: ${pendingAppId}`, `appId: ${app.appId()}`);
+  return { appId: app.appId() ?? pendingAppId, app, fillInAppId };
 }
 
 /** Reads `--bot-url`, and adds the default webhook path if it has no path. */

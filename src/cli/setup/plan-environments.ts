@@ -10,7 +10,7 @@ import { reviewedEnvironment } from "../../desired/cluster/reviewed-environment.
 import { UserError } from "../../shared/errors.ts";
 import type { Review } from "../doctor/examine-owners.ts";
 import type { CommandCall } from "../terminal/command.ts";
-import { you } from "./choose.ts";
+import { currentUserAlias } from "./choose.ts";
 import { hasEnvironments, type RemoteState, type SetupState } from "./setup-state.ts";
 import type { SetupStep } from "./setup-step.ts";
 import type { SecretPlace } from "./why-unguarded.ts";
@@ -64,7 +64,7 @@ async function planEnvironment(call: CommandCall, state: SetupState, name: strin
   if (remote === undefined || found?.kind === "forbidden") {
     return {
       steps: [createStep, restrictStep],
-      review: reviewBy(chosen ?? [you], remote?.login),
+      review: reviewBy(chosen ?? [currentUserAlias], remote?.login),
       branches: [defaultBranch],
     };
   }
@@ -97,7 +97,7 @@ async function planEnvironment(call: CommandCall, state: SetupState, name: strin
  * Returns the `current` object itself if no change is needed, because the caller compares by identity.
  */
 function chooseReview(current: Review, chosen: readonly string[] | undefined, login: string): Review {
-  const desired = reviewBy(chosen ?? [you], login);
+  const desired = reviewBy(chosen ?? [currentUserAlias], login);
   const keyOf = ({ reviewers }: Review) =>
     reviewers
       .map((name) => name.toLowerCase())
@@ -108,8 +108,8 @@ function chooseReview(current: Review, chosen: readonly string[] | undefined, lo
 }
 
 /** Builds the review rule for a list of names. Self-review is allowed only if the user is the only reviewer. */
-function reviewBy(names: readonly string[], login = you): Review {
-  const reviewers = [...new Set(names.map((name) => (name === you ? login : name)))];
+function reviewBy(names: readonly string[], login = currentUserAlias): Review {
+  const reviewers = [...new Set(names.map((name) => (name === currentUserAlias ? login : name)))];
   return { reviewers, preventsSelfReview: reviewers.join().toLowerCase() !== login.toLowerCase() };
 }
 

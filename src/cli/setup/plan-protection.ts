@@ -1,7 +1,7 @@
 /** Plans the ruleset and CODEOWNERS entries, which together require reviews only for the cluster's files. */
 import { findRuleset, protectDefaultBranch, readBranchRules, rulesetName } from "../../adapters/github/branch-rules.ts";
 import { covers, ownersOf } from "../doctor/code-owners.ts";
-import { describeStops } from "../doctor/examine-credentials.ts";
+import { describeBranchRuleEffects } from "../doctor/examine-credentials.ts";
 import {
   needsSecondPerson,
   type Ownership,
@@ -47,7 +47,7 @@ export async function planProtection(
   const text = withOwners(ownership, await chooseOwners(call, remote, ownership));
 
   const details = [
-    `${describeStops(defaultBranch, { reviewsAll: currentOwnership.needed.includes("/") || ownsEverything(ownership) })}.`,
+    `${describeBranchRuleEffects(defaultBranch, { reviewsAll: currentOwnership.needed.includes("/") || ownsEverything(ownership) })}.`,
     `Renovate can't automerge changes to these paths: ${currentOwnership.needed.join(", ")}`,
     `Admins can bypass the rule. Until you merge ${currentOwnership.path}, anyone with write access can still merge a workflow that reads the secrets.`,
   ];

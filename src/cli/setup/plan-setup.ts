@@ -64,7 +64,7 @@ export interface Transition {
 }
 
 /** The removal of resources that an earlier `setup` created and that are no longer needed. */
-export interface TakeBackPlan extends ProtectionPlan {
+export interface UnneededRemovalPlan extends ProtectionPlan {
   /** The receipt lines of the resources that no longer exist after the steps. */
   readonly removed: readonly string[];
   /** The receipt lines of the resources that can only be removed after the merge. */
@@ -77,7 +77,7 @@ type PlanUnneededRemoval = (
   state: SetupState,
   receipt: readonly string[],
   transition: Transition,
-) => Promise<TakeBackPlan>;
+) => Promise<UnneededRemovalPlan>;
 
 /** Asks the questions, and compares the repository with what the answers need. */
 export async function planSetup(
@@ -118,7 +118,7 @@ export async function planSetup(
     renovate: renovate?.answer,
     warnings: access?.warnings ?? [],
   });
-  const proposed = await planFiles(call, state, files, { complete: edited?.bot?.complete, effects });
+  const proposed = await planFiles(call, state, files, { complete: edited?.bot?.fillInAppId, effects });
 
   const steps = [
     ...(access?.steps ?? []),
@@ -160,7 +160,7 @@ async function readNeeds(state: SetupState, { text }: SetupLayout, desired: Need
   };
 }
 
-function planSecondRun({ proposal }: FilesPlan, { waiting }: TakeBackPlan): readonly SetupStep[] {
+function planSecondRun({ proposal }: FilesPlan, { waiting }: UnneededRemovalPlan): readonly SetupStep[] {
   if (proposal === undefined || waiting.length === 0) return [];
 
   const manual = `Until then, the default branch needs: ${waiting.join(", ")}.`;

@@ -7,7 +7,7 @@ import { type Note, UserError } from "../../shared/errors.ts";
 import { isIpAddress } from "../../talos/fields/parse-scalar.ts";
 import type { CommandCall } from "../terminal/command.ts";
 import { clusterOptions } from "../terminal/open-repository.ts";
-import { chooseRunner, currentLabel } from "./choose.ts";
+import { chooseRunner, currentRunnerLabel } from "./choose.ts";
 import { findScaleSets } from "./find-scale-sets.ts";
 import type { SetupLayout } from "./plan-settings.ts";
 import { readSavedApp, type SetupState } from "./setup-state.ts";
@@ -62,7 +62,7 @@ export async function findRunner(
 async function throughTailscale(call: CommandCall, state: SetupState, layout: SetupLayout): Promise<Runner> {
   const endpoints = await Promise.all(layout.clusters.map((cluster) => readEndpointHosts(cluster, call, state)));
   // Renovate may have moved the jobs to a newer Ubuntu.
-  const current = currentLabel(state);
+  const current = currentRunnerLabel(state);
   return {
     kind: "tailscale",
     label: isSelfHosted([current]) ? "ubuntu-24.04" : current,

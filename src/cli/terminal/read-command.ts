@@ -8,14 +8,14 @@ import { UserError } from "../../shared/errors.ts";
 import { underlineWord } from "../../shared/plain-text.ts";
 import type { CommandCall, CommandOptions } from "./command.ts";
 
-export type GivenCommand = Exclude<ParsedCommand, { readonly kind: "problem" }> & { readonly line: string };
+export type ParsedCliCommand = Exclude<ParsedCommand, { readonly kind: "problem" }> & { readonly line: string };
 
 /**
  * Writes the call as a command line, and parses that like a comment.
  *
  * @throws UserError `command_invalid`
  */
-export function readCommand(call: CommandCall, name: Command["name"]): GivenCommand {
+export function readCommand(call: CommandCall, name: Command["name"]): ParsedCliCommand {
   const line = commandLine(name, call);
   const parsed = parseCommand(line);
   if (parsed.kind === "problem") throw commandError(call, line, parsed.problem);

@@ -19,7 +19,7 @@ import { readAftermath } from "../../report/notice/read-aftermath.ts";
 import { describeSnapshot } from "../../report/operation/describe-snapshot.ts";
 import { operationJson } from "../../report/operation/operation-json.ts";
 import {
-  describePreparation,
+  buildPlanView,
   hasWork,
   type NextStep,
   type OperationPlanView,
@@ -136,7 +136,7 @@ function suggestionLines({ changes, unplaced }: SuggestedChange): readonly strin
 export function describeOperation(prepared: OperationPlan, requester: string, reader: Reader): OperationPlanView {
   const { command } = prepared;
   const details = { commandText: formatCommand(command), requester, risk: riskOf(command), next: nextStep(prepared) };
-  return describePreparation(prepared, { ...details, reader });
+  return buildPlanView(prepared, { ...details, reader });
 }
 
 function nextStep(plan: OperationPlan): NextStep {

@@ -19,12 +19,12 @@ import type { CommandCall, ExitCode } from "./command.ts";
 import { confirmBranch } from "./confirm-branch.ts";
 import { clusterOptions, openRepository, type Repository, readCluster } from "./open-repository.ts";
 import { progressLine } from "./output.ts";
-import { commandError, type GivenCommand } from "./read-command.ts";
+import { commandError, type ParsedCliCommand } from "./read-command.ts";
 
 export interface ClusterSession {
   readonly cluster: Cluster;
   readonly repository: Repository;
-  readonly isChanged: boolean;
+  readonly hasUncommittedChanges: boolean;
   readonly ports: Omit<OperatePorts, "onOperation">;
   readonly announcer: Announcer;
 }
@@ -32,11 +32,11 @@ export interface ClusterSession {
 /** Opens the command's cluster with write access, calls `work`, and closes the connections. */
 export async function withCluster(
   call: CommandCall,
-  parsed: GivenCommand,
+  parsed: ParsedCliCommand,
   work: (session: ClusterSession) => Promise<ExitCode>,
   traits?: Pick<OperationTraits, "runsHelmfile">,
 ): Promise<ExitCode> {
-  const { repository, isChanged } = await atCommit(await openRepository(call));
+  const { repository, hasUncommittedChanges } = await atCommit(await openRepository(call));
   const selectors = parsed.selectors.map(({ selector }) => selector);
   const cluster = await readCluster(call, repository, selectors);
 
@@ -72,14 +72,17 @@ export async function withCluster(
     warn: (message) => call.output.say(`warning: ${logText(message)}`),
   };
 
-  return work({ cluster, repository, isChanged, ports, announcer }).finally(close);
+  return work({ cluster, repository, hasUncommittedChanges, ports, announcer }).finally(close);
 }
 
 /** Labels the working tree's files with the HEAD commit as their revision, unless there are uncommitted changes. */
 async function atCommit({ root, files }: Repository) {
   const head = await readHead(root);
   const revision = head === undefined || head.isChanged ? files.revision : head.commit;
-  return { repository: { root, files: { ...files, revision } }, isChanged: head?.isChanged ?? false };
+  return {
+    repository: { root, files: { ...files, revision } },
+    hasUncommittedChanges: head?.isChanged ?? false,
+  };
 }
 
 /** Replaces the snapshot destination with `--output`. Retention is disabled, so nothing in that folder is deleted. */

@@ -77,7 +77,7 @@ export async function planCredentials(
 }
 
 /** Returns the name of an environment whose remaining secrets would be exposed without our branch protection. */
-export function findGuardedByRule(
+export function findEnvironmentNeedingRuleset(
   { inUse }: CredentialsRemoval,
   { branch }: RemoteState,
   { trustsWriters }: { readonly trustsWriters: boolean },

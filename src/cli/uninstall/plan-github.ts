@@ -12,7 +12,7 @@ import { receiptVariable, writeReceipt } from "../setup/receipt.ts";
 import type { RemoteState } from "../setup/setup-state.ts";
 import { readBranchGuard, whyUnguarded } from "../setup/why-unguarded.ts";
 import type { CommandCall } from "../terminal/command.ts";
-import { type CredentialsRemoval, findGuardedByRule, planCredentials } from "./plan-credentials.ts";
+import { type CredentialsRemoval, findEnvironmentNeedingRuleset, planCredentials } from "./plan-credentials.ts";
 import { planFileRemoval } from "./plan-file-removal.ts";
 import { joinRemovals, notCreated, type Removal } from "./removal.ts";
 import { type RemovalState, type UninstallState, validSettings } from "./uninstall-state.ts";
@@ -28,7 +28,7 @@ export async function planGitHub(call: CommandCall, state: UninstallState): Prom
   }
 
   const credentials = await planCredentials(call, state, remote);
-  const environmentInUse = findGuardedByRule(credentials, remote, { trustsWriters: false });
+  const environmentInUse = findEnvironmentNeedingRuleset(credentials, remote, { trustsWriters: false });
   const removal = joinRemovals([
     credentials,
     await planExposed(call, state, remote, credentials),

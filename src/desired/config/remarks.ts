@@ -31,7 +31,7 @@ export class Remarks {
   }
 
   /** Records an error without throwing it. `place` is used if the error has no location. */
-  refuse({ code, message, hint, location }: UserError, place?: RemarkLocation): void {
+  addError({ code, message, hint, location }: UserError, place?: RemarkLocation): void {
     const problem = { code, hint, location: location ?? place?.origin };
     this.firstError ??= new UserError(message, problem);
     this.add({ ...problem, severity: "error", message });
@@ -47,7 +47,7 @@ export class Remarks {
       return await step();
     } catch (error) {
       if (!(error instanceof UserError)) throw error;
-      this.refuse(error, place);
+      this.addError(error, place);
       return undefined;
     }
   }

@@ -31,7 +31,7 @@ const documentationPath =
   /\.(md|mdx|rst|adoc|html|png|jpe?g|gif|svg|webp|pdf|drawio|excalidraw)$|(^|\/)(docs?\/|licen[sc]e|\.git\w+$)/i;
 
 /** Checks by path whether a file is documentation, test data, or editor or CI setup, which can't affect a node. */
-export function isForOthers(path: string): boolean {
+export function cannotAffectNodes(path: string): boolean {
   return documentationPath.test(path) || unrelatedFolder.test(path);
 }
 

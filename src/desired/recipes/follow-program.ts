@@ -64,7 +64,7 @@ const programs: readonly (readonly [RegExp, Program])[] = [
   // These leave a single line unchanged.
   [
     /^(head -(n ?)?1|sort) $/,
-    (_, input, { trace }) => (trace.known(input)?.trim().includes("\n") === false ? success(input) : undefined),
+    (_, input, { trace }) => (trace.toPlainText(input)?.trim().includes("\n") === false ? success(input) : undefined),
   ],
   [/^cat /, (args, input, shell) => success(args.map((file) => read(file, input, shell)).join("") || input)],
   [/^echo /, (args) => success(`${args.filter((arg) => !/^-[ne]$/.test(arg)).join(" ")}\n`)],
@@ -95,15 +95,16 @@ function unknownProgram(words: readonly string[], input: string, { trace, folder
 
   const hasNonConfigInput = input !== "" && trace.layers(input).length === 0;
   const editsInPlace = /^(g?sed|yq|perl) (.* )?(-[a-zA-Z]?i|--in-?place)/.test(command);
-  const isConfig = (path: string) => trace.layers(trace.written.get(path) ?? "").length > 0;
+  const isConfig = (path: string) => trace.layers(trace.writtenFiles.get(path) ?? "").length > 0;
   // Paths are relative to `root`, so the files from `trace.temporary` are in `../tmp/`.
   const files = words
     .map((word) => trace.path(folder, word))
     .filter((path) => isConfig(path) || path.startsWith("../tmp/") || (editsInPlace && trace.texts.has(path)));
-  const contentOf = (path: string) => trace.written.get(path) ?? (trace.texts.has(path) ? trace.read("", path) : "");
+  const contentOf = (path: string) =>
+    trace.writtenFiles.get(path) ?? (trace.texts.has(path) ? trace.read("", path) : "");
   const layers = hasNonConfigInput ? [] : trace.layers(input + files.map(contentOf).join(""));
 
-  for (const path of files) trace.written.set(path, contentOf(path) + unknown);
+  for (const path of files) trace.writtenFiles.set(path, contentOf(path) + unknown);
   // Patching a live node also changes the configs that the recipe has already applied.
   if (/^talosctl .*patch (mc|machineconfig)/.test(command)) {
     for (const applied of trace.applied) applied.config += unknown;
@@ -203,7 +204,7 @@ function patchConfig(args: readonly string[], input: string, shell: Shell): Shel
 
   trace.applied.push({
     config,
-    address: values("nodes").map((address) => trace.known(address)?.match(hostOrIpv4)?.[0])[0],
+    address: values("nodes").map((address) => trace.toPlainText(address)?.match(hostOrIpv4)?.[0])[0],
   });
   return success();
 }
@@ -270,7 +271,7 @@ function grep(
 }
 
 function find(args: readonly string[], _: string, { trace, folder }: Shell): ShellResult | undefined {
-  if (trace.known(args.join()) === undefined) return undefined;
+  if (trace.toPlainText(args.join()) === undefined) return undefined;
 
   const start = posix.join(root, trace.path(folder, args[0] ?? ""), "/");
   const name = args[args.indexOf("-name") + 1] ?? "";

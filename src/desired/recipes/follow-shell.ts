@@ -214,13 +214,13 @@ function followFor({ name, wordlist, body }: For, shell: Shell): ShellResult {
 /** Evaluates the arguments of `test`. Returns undefined if it can't tell. */
 function testCondition(words: readonly string[], shell: Shell): ShellResult["ok"] {
   const { trace } = shell;
-  const [first = "", second = "", third = ""] = words.map((word) => trace.known(word) ?? word);
+  const [first = "", second = "", third = ""] = words.map((word) => trace.toPlainText(word) ?? word);
   if (first === "!") return not(testCondition(words.slice(1), shell));
 
   if (words.length > 3 || trace.marks(words.join()).some(({ kind }) => kind === "unknown")) return undefined;
   // Any other mark is enough to tell that a value isn't empty, but not to compare it.
   if (first === "-z" || first === "-n") return (second === "") === (first === "-z");
-  if (trace.known(words.join()) === undefined) return undefined;
+  if (trace.toPlainText(words.join()) === undefined) return undefined;
 
   const isSimpleComparison = /^(==?|!=)$/.test(second) && !/[[(]/.test(third);
   if (isSimpleComparison) return matchGlob(third, first) === (second !== "!=");
@@ -228,9 +228,9 @@ function testCondition(words: readonly string[], shell: Shell): ShellResult["ok"
   if (!isFileTest) return undefined;
 
   const path = trace.path(shell.folder, second);
-  trace.probed.push(path);
+  trace.testedPaths.push(path);
   if (first === "-d") return [...trace.texts.keys()].some((file) => file.startsWith(`${path}/`));
-  return trace.texts.has(path) || trace.written.has(path);
+  return trace.texts.has(path) || trace.writtenFiles.has(path);
 }
 
 /** Follows a step with its redirections of stdin and stdout. Other file descriptors are ignored. */
@@ -261,7 +261,7 @@ function redirect(
 /** Records output as a file in the trace, or returns it if it goes to stdout. */
 export function write(file: string | undefined, output: string, { trace, folder, uncertain }: Shell): ShellResult {
   if (file === undefined || file === "-" || file === "/dev/stdout") return success(output);
-  trace.written.set(trace.path(folder, file), output + (uncertain ? trace.unknown(conditional) : ""));
+  trace.writtenFiles.set(trace.path(folder, file), output + (uncertain ? trace.unknown(conditional) : ""));
   return success();
 }
 

@@ -30,8 +30,8 @@ export function followYq(args: readonly string[], input: string, { trace, folder
   const value = role ?? lookUp(layer.file, path, trace);
   if (value === undefined) return undefined;
 
-  const result = equals === undefined ? value : String(trace.known(value) === equals);
-  if (!/^(null|false)$/.test(trace.known(result) ?? "")) return success(result);
+  const result = equals === undefined ? value : String(trace.toPlainText(value) === equals);
+  if (!/^(null|false)$/.test(trace.toPlainText(result) ?? "")) return success(result);
 
   // For null and false, yq prints the default if there is one. Otherwise, it fails if it was called with `-e`.
   const setsExitStatus = args.some((arg) => /^-(\w*e|-exit)/.test(arg));

@@ -2,7 +2,7 @@
 import { posix } from "node:path";
 import { loadDotenv } from "./follow-program.ts";
 import { exportVariable, followShell, type Shell, subshell, success } from "./follow-shell.ts";
-import { type Recipe, typedArguments } from "./recipe.ts";
+import { guessArguments, type Recipe } from "./recipe.ts";
 import { root, type Texts } from "./trace.ts";
 
 /**
@@ -97,7 +97,7 @@ function assignVariables(text: string, scope: Scope): void {
 function bindParameters(text: string, args: readonly string[] | undefined, scope: Scope): readonly string[] {
   const { trace } = scope.shell;
   const parameters = [...text.matchAll(parameterPattern)];
-  const guessed = typedArguments(
+  const guessed = guessArguments(
     parameters.map(([, _variadic, _exported, name = ""]) => name),
     trace,
   );

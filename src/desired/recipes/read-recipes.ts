@@ -5,7 +5,7 @@ import { exportedVariables, exportVariable, followShell, type Shell, subshell } 
 import { dataListAt, dataTextAt, entriesAt, readData } from "./read-data.ts";
 import { followLines, readJust } from "./read-just.ts";
 import { readTaskfile } from "./read-taskfile.ts";
-import { type Recipe, typedArguments } from "./recipe.ts";
+import { guessArguments, type Recipe } from "./recipe.ts";
 import { root, type Texts, type Trace } from "./trace.ts";
 
 const miseFiles = [
@@ -110,7 +110,7 @@ function readMakefile(texts: Texts, file: string): readonly Recipe[] {
 
 /** Evaluates a Makefile's assignments, adds its exports to `shell`, and returns a function that expands variables. */
 function loadMakeVariables(source: string, shell: Shell): (text: string) => string {
-  const guessed = typedArguments(source.match(/(?<=\$[({])\w+/g) ?? [], shell.trace);
+  const guessed = guessArguments(source.match(/(?<=\$[({])\w+/g) ?? [], shell.trace);
   const values = new Map(
     Object.entries({ $: "$", "*": shell.trace.node.name, MAKE: "make", CURDIR: posix.join(root, shell.folder) }),
   );
@@ -178,7 +178,7 @@ function readScript(texts: Texts, file: string): readonly Recipe[] {
 }
 
 function followScript(text: string, args: readonly string[], shell: Shell, input: string) {
-  for (const [name, value] of typedArguments(text.match(/(?<=usage_)\w+/g) ?? [], shell.trace))
+  for (const [name, value] of guessArguments(text.match(/(?<=usage_)\w+/g) ?? [], shell.trace))
     shell.variables.set(`usage_${name}`, value);
   for (const name of ["MISE_PROJECT_ROOT", "MISE_CONFIG_ROOT"]) exportVariable(shell, name, root);
   return followShell(text, { ...shell, args }, input);

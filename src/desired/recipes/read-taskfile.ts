@@ -5,7 +5,7 @@ import type { InlineValue } from "../templates/jinja/index.ts";
 import { loadDotenv } from "./follow-program.ts";
 import { exportVariable, followShell, type Shell, subshell, success } from "./follow-shell.ts";
 import { dataListAt, dataTextAt, entriesAt, readData, valueAt } from "./read-data.ts";
-import { type Recipe, typedArguments } from "./recipe.ts";
+import { guessArguments, type Recipe } from "./recipe.ts";
 import { root, type Texts } from "./trace.ts";
 
 type Values = Map<string, string>;
@@ -29,7 +29,7 @@ export function readTaskfile(texts: Texts, file: string): readonly Recipe[] {
     const follow: Recipe["follow"] = (shell, input, args) => {
       const callArguments =
         args?.map((arg) => [arg.replace(/=.*/s, ""), arg.replace(/^.*?=/m, "")] as const) ??
-        typedArguments(parameters, shell.trace);
+        guessArguments(parameters, shell.trace);
 
       shell.folder = posix.dirname(main);
       const folders = { ROOT_DIR: posix.join(root, shell.folder), TASKFILE_DIR: posix.join(root, posix.dirname(file)) };
@@ -88,7 +88,7 @@ function followCommand(command: InlineValue, values: Values, shell: Shell, input
     name,
     renderTaskTemplate(dataTextAt(value) ?? shell.trace.unknown(name), values, shell),
   ]);
-  const args = [...typedArguments([...values.keys()], shell.trace), ...passed].map((entry) => entry.join("="));
+  const args = [...guessArguments([...values.keys()], shell.trace), ...passed].map((entry) => entry.join("="));
   return shell.program(["task", task, ...args], input, shell);
 }
 
@@ -117,7 +117,7 @@ function chooseBranch({ keyword, condition, body }: Block, values: Values, shell
 
   // `if .A` is read as `if ne .A ""`.
   const [operator, ...operands] = /^(eq|ne) (\S+) (\S+)$/.exec(condition)?.slice(1) ?? ["ne", condition, '""'];
-  const [left, right] = operands.map((word) => shell.trace.known(evaluateOperand(word, values, shell)));
+  const [left, right] = operands.map((word) => shell.trace.toPlainText(evaluateOperand(word, values, shell)));
   if (keyword !== "if" || body.includes("else if") || left === undefined || right === undefined)
     return shell.trace.unknown(`${keyword} ${condition}: ${body}`);
 

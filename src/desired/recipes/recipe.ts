@@ -19,7 +19,7 @@ const nodeParameterPatterns = [/^(node|host|machine)_?(name)?$/i, /^(node_?)?(ip
  *
  * At most one parameter gets the node's name. If there is a `cluster` parameter, also sets `trace.cluster`.
  */
-export function typedArguments(names: readonly string[], trace: Trace): Map<string, string> {
+export function guessArguments(names: readonly string[], trace: Trace): Map<string, string> {
   const { node } = trace;
   const nodeParameter = nodeParameterPatterns.flatMap((pattern) =>
     names.filter((parameter) => pattern.test(parameter)),

@@ -53,9 +53,9 @@ export class Trace {
   readonly texts: Texts;
   readonly node: NodeFile;
   /** The content of the files that the recipe would write, by path. Nothing is written to disk. */
-  readonly written = new Map<string, string>();
+  readonly writtenFiles = new Map<string, string>();
   /** The paths whose existence the recipe tests. */
-  readonly probed: string[] = [];
+  readonly testedPaths: string[] = [];
   readonly applied: { config: string; readonly address: string | undefined }[] = [];
   /** The environment of each call of helmfile or `kubectl apply`. */
   readonly environments: ReadonlyMap<string, string>[] = [];
@@ -105,7 +105,7 @@ export class Trace {
   }
 
   /** Fills in the values from data files. Returns undefined if there is any other mark. */
-  known(value: string): string | undefined {
+  toPlainText(value: string): string | undefined {
     return this.replace(value, (mark) => (mark.kind === "lookup" ? mark.value : undefined));
   }
 
@@ -127,20 +127,20 @@ export class Trace {
 
   /** Resolves a name in a folder to its path from the repository root. */
   path(folder: string, name: string): string {
-    return posix.relative(root, posix.resolve(root, folder, this.known(name) ?? name));
+    return posix.relative(root, posix.resolve(root, folder, this.toPlainText(name) ?? name));
   }
 
   /** Returns what the recipe wrote to a file, or else a placeholder for the file. */
   read(folder: string, name: string): string {
     const file = this.path(folder, name);
-    if (this.known(file) === undefined) return this.written.get(file) ?? this.unknown(name);
-    return this.written.get(file) ?? this.mark({ kind: "config", layers: [{ file }] });
+    if (this.toPlainText(file) === undefined) return this.writtenFiles.get(file) ?? this.unknown(name);
+    return this.writtenFiles.get(file) ?? this.mark({ kind: "config", layers: [{ file }] });
   }
 
   /** Records a temporary file, and returns its name. */
   temporary(content: string): string {
-    const name = `/tmp/${this.written.size}`;
-    this.written.set(this.path("", name), content);
+    const name = `/tmp/${this.writtenFiles.size}`;
+    this.writtenFiles.set(this.path("", name), content);
     return name;
   }
 }

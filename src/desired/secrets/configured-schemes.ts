@@ -1,7 +1,7 @@
-import { wellKnownSchemes } from "../../talos/references/find-references.ts";
+import { builtInSchemes } from "../../talos/references/find-references.ts";
 import type { SecretSettings } from "../cluster/cluster.ts";
 
 /** Lists the built-in schemes and those that the settings add. */
 export function configuredSchemes({ file, commands }: SecretSettings): readonly string[] {
-  return [...wellKnownSchemes, "ref+sops", ...(file ? ["file"] : []), ...Object.keys(commands)];
+  return [...builtInSchemes, "ref+sops", ...(file ? ["file"] : []), ...Object.keys(commands)];
 }

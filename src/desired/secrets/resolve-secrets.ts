@@ -2,11 +2,11 @@ import { formatLocation, type Note, type SourceLocation, UserError } from "../..
 import { firstFew } from "../../shared/plain-text.ts";
 import { checkReferences, formatField } from "../../talos/references/check-references.ts";
 import {
+  builtInSchemes,
   type FoundReference,
   findReferences,
   knownSchemes,
   type SecretReference,
-  wellKnownSchemes,
 } from "../../talos/references/find-references.ts";
 import {
   type ConfigNode,
@@ -47,7 +47,7 @@ export async function resolveSecrets(
   options: ResolveOptions,
 ): Promise<readonly ResolvedConfig[]> {
   const { stores, signal, timeoutMs = 30_000 } = options;
-  const schemes = [...new Set([...wellKnownSchemes, ...stores.map((store) => store.scheme)])];
+  const schemes = [...new Set([...builtInSchemes, ...stores.map((store) => store.scheme)])];
 
   const problems = configs.map((config) => checkReferences(config, schemes)[0]);
   const accepted = configs.filter((_, index) => problems[index] === undefined);

@@ -3,7 +3,7 @@
 import type { Problem } from "../../shared/errors.ts";
 import { nearestName } from "../../shared/nearest-name.ts";
 import type { Cluster } from "../cluster/cluster.ts";
-import { isBranchApproval } from "../cluster/follows-branch.ts";
+import { isBranchApproval } from "../cluster/is-branch-approval.ts";
 import { type SettingsDocument, settingsError } from "./settings-problem.ts";
 
 /** How long a merge counts as an approval: two weekly maintenance windows. */

@@ -1,6 +1,6 @@
 import { commandTable } from "../../chatops/command-table.ts";
 import { rolesToCheck } from "../../chatops/decide-permission.ts";
-import { isRuled, ruleMatches } from "../../chatops/permission.ts";
+import { isSubjectToRules, ruleMatches } from "../../chatops/permission.ts";
 import type { RawCluster } from "../cluster/settings-schema.ts";
 
 type RawRule = NonNullable<RawCluster["permissions"]>[number];
@@ -24,7 +24,7 @@ export function findWrongRule(rules: readonly RawRule[]) {
 }
 
 function reachedRules(rules: readonly RawRule[]): ReadonlySet<number> {
-  const commands = commandTable.filter(isRuled);
+  const commands = commandTable.filter(isSubjectToRules);
   return new Set(
     commands.flatMap((command) => {
       const isForNodes = command.args.some(({ kind }) => kind === "node" || kind === "nodes");

@@ -9,7 +9,7 @@ import { findChangedFiles } from "../cluster/find-changed-files.ts";
 import { configPaths } from "../cluster/neighbors.ts";
 import { layerPath } from "../cluster/node-sources.ts";
 import type { RepositoryFiles, Revisions } from "../cluster/repository-files.ts";
-import { isForOthers, mayBeTalosFile } from "../config/talos-files.ts";
+import { cannotAffectNodes, mayBeTalosFile } from "../config/talos-files.ts";
 import { findPrograms } from "../layouts/programs/find-programs.ts";
 import { formatSettings } from "../layouts/proposal.ts";
 import { layoutOf } from "../layouts/table.ts";
@@ -200,7 +200,7 @@ async function mayBeReplaced(own: RepositoryFiles, other: RepositoryFiles, signa
   const { builders, mayBeInput } = await findPrograms(other, signal);
   const isTalosFile = (path: string) => mayBeTalosFile(path) && /talos/i.test(path);
   const isProgramInput = (path: string) => mayBeInput(path) || builders.some(({ isInput }) => isInput(path));
-  const includes = (path: string) => isTalosFile(path) || (!isForOthers(path) && isProgramInput(path));
+  const includes = (path: string) => isTalosFile(path) || (!cannotAffectNodes(path) && isProgramInput(path));
 
   const ownPaths = new Set(await own.list("", { signal }));
   return (await findChangedFiles(other, own, { includes, signal })).some((path) => !ownPaths.has(path));

@@ -1,6 +1,6 @@
 import { parseNumber } from "../../talos/fields/parse-scalar.ts";
 import { effectiveSettings } from "../../talos/forms/effective-config.ts";
-import { byDefault, flagOf, textOf, writtenAt } from "../../talos/forms/values.ts";
+import { byDefault, flagOf, revealText, writtenAt } from "../../talos/forms/values.ts";
 import type { Schematic } from "../../talos/schematic/parse-schematic.ts";
 import { type ConfigNode, itemsAt, type MapNode, nodeAt, scalarAt } from "../../talos/tree/config-node.ts";
 import type { MachineConfig } from "../../talos/tree/machine-config.ts";
@@ -171,7 +171,7 @@ function compareRoutes(old: MapNode | undefined, link: MapNode | undefined, { pl
 function matchBy<Item extends ConfigNode>(key: string, desired: readonly Item[], live: readonly Item[]) {
   return matchItems(desired, live, {
     groupOf: () => undefined,
-    keyOf: (item) => textOf(nodeAt(item, key)),
+    keyOf: (item) => revealText(nodeAt(item, key)),
     isProposed: (item) => hasProposal(nodeAt(item, key)),
     isExclusive: true,
   });
@@ -193,7 +193,7 @@ function flannelMtu(config: MachineConfig): Mtu | undefined {
  */
 function mtuAt(settings: ConfigNode | undefined, key = "mtu"): Mtu | undefined {
   const node = scalarAt(settings, key);
-  const text = textOf(node);
+  const text = revealText(node);
   if (node === undefined || text === "" || node.text === "0") return undefined;
 
   const bytes = node.value instanceof Secret ? undefined : parseNumber(text);

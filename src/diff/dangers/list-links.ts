@@ -1,7 +1,7 @@
 import { listLinkKinds } from "../../talos/fields/network-fields.ts";
 import { effectiveConfig } from "../../talos/forms/effective-config.ts";
 import { linkForms } from "../../talos/forms/link-forms.ts";
-import { build, overlay, textOf, writtenAt } from "../../talos/forms/values.ts";
+import { build, overlay, revealText, writtenAt } from "../../talos/forms/values.ts";
 import { type ConfigNode, itemsAt, type MapNode, nodeAt } from "../../talos/tree/config-node.ts";
 import type { MachineConfig } from "../../talos/tree/machine-config.ts";
 import { hasProposal } from "../limit-guesses.ts";
@@ -22,7 +22,7 @@ export function listLinks(config: MachineConfig): Links {
 }
 
 /** Returns a link's key within a config. Names from a pull request never match secret names, to prevent guessing. */
-export const linkKey = (name: ConfigNode | undefined) => `${hasProposal(name)} ${textOf(name)}`;
+export const linkKey = (name: ConfigNode | undefined) => `${hasProposal(name)} ${revealText(name)}`;
 
 /** Lists the links that a link is built on: the ports of a bond or bridge, or the parent of a VLAN. */
 export function lowerLinkNames(link: MapNode): readonly ConfigNode[] {

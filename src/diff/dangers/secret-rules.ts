@@ -13,7 +13,7 @@ import { resolvesFromGit } from "../limit-guesses.ts";
 import { documentPlace, isInProgram, placeBelow } from "../redaction/classify-path.ts";
 import type { ConfigPair, ConfigRule } from "./config-rule.ts";
 import { nameReference, writtenPieces } from "./read-host.ts";
-import { spellPlaces, valuesAt, type WatchedValue } from "./watched-value.ts";
+import { valuesAt, type WatchedValue, withDocumentPlaces } from "./watched-value.ts";
 
 /** The tokens that every node has. */
 const tokenPlaces = ["machine.token", "cluster.token", "cluster.secret"];
@@ -31,7 +31,7 @@ const keyPlaces = [
 /** The places of the cluster's keys and tokens, in the syntax of `valuesAt`. */
 export const clusterKeyPlaces = [...tokenPlaces, ...keyPlaces];
 
-const idPlaces = spellPlaces(["cluster.id"]);
+const idPlaces = withDocumentPlaces(["cluster.id"]);
 
 export const unreadableRule: ConfigRule = {
   change: "An unreadable encrypted value in a changed manifest, file or pod",
@@ -87,7 +87,7 @@ interface SecretUse {
 
 /** Lists the references in the values that change, apart from those in the fields for the cluster's keys. */
 function listChanged({ live, desired, role }: ConfigPair): readonly SecretUse[] {
-  const expectedPlaces = spellPlaces(role === "worker" ? tokenPlaces : clusterKeyPlaces);
+  const expectedPlaces = withDocumentPlaces(role === "worker" ? tokenPlaces : clusterKeyPlaces);
   const uses = compareConfigs(desired, live).flatMap(({ id, changes }) =>
     changes.flatMap((change) =>
       listUses(id, change.desired, change.path).map((use) => ({ ...use, replaces: change.live })),

@@ -1,7 +1,7 @@
 /** Reads normalized values from a config, so that rules don't depend on a value's document or spelling. */
 
 import { once } from "../../shared/memoize.ts";
-import { canonicalSpelling, spellKey } from "../../talos/fields/canonical-spelling.ts";
+import { canonicalSpelling, normalizePemKey } from "../../talos/fields/canonical-spelling.ts";
 import type { Field } from "../../talos/fields/field.ts";
 import { childField, findField } from "../../talos/fields/find-field.ts";
 import { placeInDocument } from "../../talos/forms/spellings.ts";
@@ -47,7 +47,7 @@ type Parent = Omit<FoundValue, "text">;
  */
 export function valuesAt({ documents }: MachineConfig, ...places: readonly string[]): readonly FoundValue[] {
   const found: FoundValue[] = [];
-  for (const place of spellPlaces(places)) {
+  for (const place of withDocumentPlaces(places)) {
     const { kind, path, title } = once(parsedPlaces, place, () => parsePlace(place));
     for (const { id, root } of documents) {
       if (id.kind !== kind) continue;
@@ -59,7 +59,7 @@ export function valuesAt({ documents }: MachineConfig, ...places: readonly strin
 }
 
 /** Returns the places, plus the multi-document equivalent of each place in the root document. */
-export function spellPlaces(places: readonly string[]): readonly string[] {
+export function withDocumentPlaces(places: readonly string[]): readonly string[] {
   return places.flatMap((place) =>
     // `KubeClusterConfig.clusterName` becomes `KubeClusterConfig:clusterName`.
     once(equivalentPlaces, place, () => [place, placeInDocument(place)?.replace(".", ":") ?? []].flat()),
@@ -123,5 +123,5 @@ function comparable(node: ConfigNode, field: Field | undefined): string {
   if (field === undefined) return text;
   if (field.kind === "cel") return text.replace(/\s/g, "").replaceAll("'", '"');
   const isKey = field.shown === "certificate" || /^(base64|pem)-(certificate|key)$/.test(field.kind);
-  return isKey ? spellKey(text) : canonicalSpelling(text, field);
+  return isKey ? normalizePemKey(text) : canonicalSpelling(text, field);
 }

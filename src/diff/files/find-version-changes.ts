@@ -1,6 +1,6 @@
 /** Finds new versions of Talos and Kubernetes in a file of any language, by the name that each number belongs to. */
 
-import { buildsConfigs, isForOthers } from "../../desired/config/talos-files.ts";
+import { buildsConfigs, cannotAffectNodes } from "../../desired/config/talos-files.ts";
 import type { Product, SourceLocation } from "../../shared/errors.ts";
 import { findProduct } from "./find-product.ts";
 
@@ -31,7 +31,7 @@ const toolFile = /(^|\/)(aqua|devbox|flake|package|renovate|\.pre-commit)[^/]*$|
 
 /** Checks by its path whether a file can set a version for the nodes. */
 export function maySetVersion(path: string): boolean {
-  return textFile.test(path) && !toolFile.test(path) && !isForOthers(path);
+  return textFile.test(path) && !toolFile.test(path) && !cannotAffectNodes(path);
 }
 
 /** Lists the versions in the head that replace a version in the base. */
@@ -43,7 +43,7 @@ export function findVersionChanges(file: string, base: string, head: string): re
 export function findNewVersions(file: string, base: string, head: string): readonly NewVersion[] {
   const isAboutTalos = /talos|talconfig|talenv|topf|tuppr|siderolabs/i.test(file + head);
   const installsTool = head.includes("talos/releases/download") && !buildsConfigs.test(head);
-  if (!isAboutTalos || installsTool || isForOthers(file)) return [];
+  if (!isAboutTalos || installsTool || cannotAffectNodes(file)) return [];
 
   const [old, now] = [listMentions(base), listMentions(head)];
   return (["Talos", "Kubernetes"] as const).flatMap((product) => {

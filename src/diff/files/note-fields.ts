@@ -11,10 +11,10 @@ import {
   type ConfigNode,
   type ConfigPath,
   childrenOf,
+  comparisonKey,
   type MapNode,
   mapChildren,
   mapScalars,
-  meaning,
   type ScalarNode,
   scalarsOf,
 } from "../../talos/tree/config-node.ts";
@@ -83,8 +83,8 @@ function readEdit(change: FileChange): Edit | undefined {
 }
 
 function onlyIn(documents: Edit["now"], others: Edit["now"]): Edit["now"] {
-  const otherKeys = new Set(others.map(({ root }) => meaning(root)));
-  return documents.filter(({ root }) => !otherKeys.has(meaning(root)));
+  const otherKeys = new Set(others.map(({ root }) => comparisonKey(root)));
+  return documents.filter(({ root }) => !otherKeys.has(comparisonKey(root)));
 }
 
 /** Checks whether the change adds or removes the file of a whole node, which doesn't affect any running node. */

@@ -8,7 +8,7 @@ import {
 import type { MachineConfig } from "../../talos/tree/machine-config.ts";
 import { Secret } from "../../talos/tree/secret.ts";
 import { SubtreeCache } from "../../talos/tree/subtree-cache.ts";
-import { normaliseDocument } from "../compare-configs.ts";
+import { normalizeDocument } from "../compare-configs.ts";
 import { documentPlace, isForSecrets, type Place, placeBelow } from "./classify-path.ts";
 import { writtenText } from "./placeholders.ts";
 
@@ -37,7 +37,7 @@ export class ConfigSourceIndex {
     this.kinds.add(source);
     for (const document of documents) {
       this.addPaths(document.root, [], source);
-      this.addPlaces(normaliseDocument(document), documentPlace(document.id), source);
+      this.addPlaces(normalizeDocument(document), documentPlace(document.id), source);
     }
   }
 

@@ -51,7 +51,7 @@ export interface Redactor {
    * Checks a plan for learned secrets before publishing. Only long random values count, so that withholding a plan
    * can't confirm a guess.
    */
-  hasKey(text: string): boolean;
+  containsRandomSecret(text: string): boolean;
 }
 
 interface RedactorOptions {
@@ -96,7 +96,7 @@ export function createRedactor({ isPosted = false, onVisible }: RedactorOptions 
       );
       return withoutMarkup(checked).every((variant) => secrets.find(variant).length === 0);
     },
-    hasKey: (published) =>
+    containsRandomSecret: (published) =>
       withoutMarkup(published).some((variant) =>
         secrets.find(variant).some(({ start, end }) => looksRandom(variant.slice(start, end))),
       ),

@@ -61,7 +61,7 @@ export class KnownSecrets implements Scrubber {
   }
 
   /** Records a value in a scope, such as a field's path, and returns true only the first time. */
-  isNew(value: string, scope: string): boolean {
+  markSeen(value: string, scope: string): boolean {
     const values = this.seenByScope.get(scope) ?? new Set<string>();
     if (values.has(value)) return false;
     this.seenByScope.set(scope, values.add(value));
@@ -97,7 +97,7 @@ export class KnownSecrets implements Scrubber {
 
   /** Records a secret that a pull request controls. It is only used to hide whole live values that aren't in Git. */
   addProposed(value: string): void {
-    if (!isDistinctive(value) || !this.isNew(value, "proposed")) return;
+    if (!isDistinctive(value) || !this.markSeen(value, "proposed")) return;
     for (const part of [value, ...secretParts(value)]) this.addForms(this.proposed, part, value);
   }
 

@@ -78,7 +78,8 @@ function learnSecret(value: string, place: Place, secrets: KnownSecrets): void {
 
 function learnScalar(node: ScalarNode, place: Place, secrets: KnownSecrets): void {
   const text = scalarText(node);
-  if (typeof node.value === "boolean" || text === "" || !secrets.isNew(text, place.path) || isReference(text)) return;
+  if (typeof node.value === "boolean" || text === "" || !secrets.markSeen(text, place.path) || isReference(text))
+    return;
 
   // A live config has no references. If Git has a reference here instead of this text, assume that it gave the text.
   const wasResolved = secrets.sources.hasReferenceAt(place) && !secrets.sources.hasValue(text, place);

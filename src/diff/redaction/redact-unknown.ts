@@ -8,14 +8,14 @@ import { isNamedSecret, namesSecret } from "./looks-secret.ts";
 import type { ValueMatch } from "./match-values.ts";
 import { placeholder, scalarText } from "./placeholders.ts";
 import { redactUrl, urlSecrets } from "./redact-url.ts";
-import { isSwitch } from "./redact-written.ts";
+import { isBooleanOrEmpty } from "./redact-written.ts";
 
 /** Redacts a value by its place and shape, and removes the known secrets. */
 export function redactUnknown(node: ScalarNode, place: Place, secrets: KnownSecrets): string {
   const text = scalarText(node);
   const hidden = placeholder("", placeholderKind(place));
   if (secrets.isWhole(text, place.key)) return hidden;
-  if (isSwitch(node) || isReference(text)) return secrets.forLive.replace(text, "setting");
+  if (isBooleanOrEmpty(node) || isReference(text)) return secrets.forLive.replace(text, "setting");
   if (isHidden(node, place)) return hidden;
 
   if (place.class === "arguments") return redactArgument(text, place.key, secrets.forLive);
@@ -25,7 +25,7 @@ export function redactUnknown(node: ScalarNode, place: Place, secrets: KnownSecr
 
 /** Checks whether the place alone hides the value. An opaque structure shows its numbers, names and kinds. */
 export function isHidden(node: ScalarNode, place: Place): boolean {
-  if (isSwitch(node)) return false;
+  if (isBooleanOrEmpty(node)) return false;
   if (place.class === "opaque") return typeof node.value === "string" && !namingKeys.has(place.key);
   return isForSecrets(place) || place.class === "text";
 }

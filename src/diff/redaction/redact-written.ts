@@ -15,12 +15,12 @@ import { piecesOf, placeholder, replaceRanges, scalarText, showPieces } from "./
 
 /** Redacts a value by its place and shape. Searching it for known secrets would confirm a guess. */
 export function redactWritten(node: ScalarNode, place: Place, secrets: KnownSecrets): string {
-  if (isSwitch(node)) return scalarText(node);
+  if (isBooleanOrEmpty(node)) return scalarText(node);
   return showPieces(piecesOf(node), (text) => redactWrittenText(text, place, secrets));
 }
 
 /** Checks for a value that is shown even in a secret field: a boolean, null or an empty string. */
-export function isSwitch({ value }: ScalarNode): boolean {
+export function isBooleanOrEmpty({ value }: ScalarNode): boolean {
   return !(value instanceof Secret) && (value === "" || value === null || typeof value === "boolean");
 }
 

@@ -13,7 +13,7 @@ export const noRoute: Outcome = { state: "unknown", whyUntested: "the runner can
 
 export const apiClients: Probe = {
   topic: "the node's own API server",
-  seen: "Its own API server lets kubelets, controller managers and schedulers read what they need",
+  description: "Its own API server lets kubelets, controller managers and schedulers read what they need",
   subjects: ({ node }) => (node.role === "controlplane" ? Object.keys(clients) : []),
   use: "always",
   needsRoute: true,
@@ -42,7 +42,7 @@ const failedRequest: Outcome = {
  */
 export const kubeletRoute: Probe = {
   topic: "access to the kubelet",
-  seen: "The API server reaches the node's kubelet, as `kubectl logs` requires",
+  description: "The API server reaches the node's kubelet, as `kubectl logs` requires",
   isSlow: true,
   use: "health",
   describeProbeFailure: () => "the API server cannot reach its kubelet",

@@ -9,7 +9,7 @@ import { type Probe, type ProbeSource, toOutcome } from "./probe.ts";
 
 export const names: Probe = {
   topic: "nameservers",
-  seen: "The node can reach a nameserver",
+  description: "The node can reach a nameserver",
   needsOtherHost: true,
   use: "health",
   onlyWarns: true,
@@ -22,7 +22,7 @@ const maxRegistries = 5;
 /** Tests access to registries. Each subject is a repository that the node uses, as registries deny access to others. */
 export const registries: Probe = {
   topic: "registries",
-  seen: `The node can reach the registries of its pods through its mirrors (up to ${maxRegistries})`,
+  description: `The node can reach the registries of its pods through its mirrors (up to ${maxRegistries})`,
   needsOtherHost: true,
   use: "health",
   onlyWarns: true,
@@ -88,7 +88,7 @@ const serversSchema = z.object({ timeServers: z.nullish(z.array(z.string())), us
  */
 export const time: Probe = {
   topic: "time servers",
-  seen: "The node can reach at least one of its time servers",
+  description: "The node can reach at least one of its time servers",
   needsOtherHost: true,
   use: "health",
   onlyWarns: true,

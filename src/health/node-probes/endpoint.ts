@@ -16,7 +16,7 @@ const onControlPlane = ({ node }: ProbeSource) => (node.role === "controlplane" 
 
 export const endpoint: Probe = {
   topic: "the cluster's endpoint",
-  seen: "The runner can reach the cluster's endpoint",
+  description: "The runner can reach the cluster's endpoint",
   needsOtherHost: true,
   isShared: true,
   use: "health",
@@ -34,7 +34,7 @@ export const endpoint: Probe = {
 /** Tests that the node could hold its virtual IPs. It passes if there are none, so that adding one is tested too. */
 export const virtualIpLink: Probe = {
   topic: "virtual IPs",
-  seen: "The link of each virtual IP exists and is up, so that the node could hold it",
+  description: "The link of each virtual IP exists and is up, so that the node could hold it",
   use: "always",
   subjects: onControlPlane,
   describeProbeFailure: () => "it can't hold the virtual IP, because the configured link is missing or down",
@@ -49,7 +49,7 @@ export const virtualIpLink: Probe = {
 
 export const virtualIpHolder: Probe = {
   topic: "virtual IPs",
-  seen: "Each virtual IP has a holder",
+  description: "Each virtual IP has a holder",
   use: "always",
   needsOtherHost: true,
   isShared: true,

@@ -24,7 +24,7 @@ const startOutcomes: Readonly<Record<TestPodResult["kind"], Outcome>> = {
 };
 
 export const podStart: Probe = {
-  seen: "Its own API server admits a new pod, and the pod starts on the node",
+  description: "Its own API server admits a new pod, and the pod starts on the node",
   use: "change",
   isSlow: true,
   podChecks: () => [],
@@ -33,12 +33,12 @@ export const podStart: Probe = {
 };
 
 const podEgress = inTestPod(
-  ({ farDns, peers }) => [...toChecks("dns", farDns), ...toChecks("peer", peers)],
+  ({ remoteDns, peers }) => [...toChecks("dns", remoteDns), ...toChecks("peer", peers)],
   (passed) => toOutcome(passed.includes(true)),
 );
 
 export const podNetwork: Probe = {
-  seen: "A new pod reaches a pod on another node, by its address",
+  description: "A new pod reaches a pod on another node, by its address",
   use: "change",
   isSlow: true,
   describeProbeFailure: () => "new pods can't reach pods on other nodes",
@@ -66,22 +66,22 @@ async function testInbound({ runTestPod, server }: ProbeSource, { neighbor, ownD
  * pod on the changed m02, because the Service may have sent the lookup there.
  */
 export const clusterNames: Probe = {
-  seen: "A new pod resolves `kubernetes.default`",
+  description: "A new pod resolves `kubernetes.default`",
   use: "change",
   isSlow: true,
   describeProbeFailure: () => "new pods can't resolve Service names",
   ...inTestPod(
-    ({ farDns, suspectDns }) => ["service", ...toChecks("dns", [...farDns, ...suspectDns])],
-    ([resolves, ...reaches], { ownDns, farDns, suspectDns }) => {
+    ({ remoteDns, suspectDns }) => ["service", ...toChecks("dns", [...remoteDns, ...suspectDns])],
+    ([resolves, ...reaches], { ownDns, remoteDns, suspectDns }) => {
       // The results are in the order of the checks above.
-      const reachesFar = reaches.slice(0, farDns.length);
-      const reachesSuspects = reaches.slice(farDns.length);
-      const mayHaveUsedOwnDns = farDns.length > 0 && !reachesFar.includes(true) && ownDns.length > 0;
+      const reachesFar = reaches.slice(0, remoteDns.length);
+      const reachesSuspects = reaches.slice(remoteDns.length);
+      const mayHaveUsedOwnDns = remoteDns.length > 0 && !reachesFar.includes(true) && ownDns.length > 0;
       if (resolves) return { state: mayHaveUsedOwnDns ? "unknown" : "works" };
       // The Service may have sent this node's lookups to the changed node.
       if (reachesSuspects.includes(false)) return { state: "unknown" };
 
-      const hasDns = [...ownDns, ...farDns, ...suspectDns].length > 0;
+      const hasDns = [...ownDns, ...remoteDns, ...suspectDns].length > 0;
       return { state: "fails", otherCause: hasDns ? undefined : "and no DNS pod is ready" };
     },
   ),
@@ -92,15 +92,15 @@ export const clusterNames: Probe = {
  * A DNS pod forwards queries through its own node, and a drain may have moved the pod to a changed node.
  */
 export const outsideNames: Probe = {
-  seen: "The DNS pods resolve a name outside the cluster for a new pod",
+  description: "The DNS pods resolve a name outside the cluster for a new pod",
   use: "change",
   isSlow: true,
   needsOtherHost: true,
   describeProbeFailure: () => "new pods can't resolve names outside the cluster",
   ...inTestPod(
-    ({ ownDns, farDns }) => toChecks("upstream", [...ownDns, ...farDns]),
-    (passed, { ownDns, farDns }) => {
-      const failing = [...ownDns, ...farDns][passed.indexOf(false)];
+    ({ ownDns, remoteDns }) => toChecks("upstream", [...ownDns, ...remoteDns]),
+    (passed, { ownDns, remoteDns }) => {
+      const failing = [...ownDns, ...remoteDns][passed.indexOf(false)];
       if (failing === undefined) return { state: "works" };
       if (ownDns.includes(failing)) return { state: "fails" };
       return { state: "fails", otherCause: `through the DNS pod on ${failing.node}` };
@@ -115,7 +115,7 @@ export const outsideNames: Probe = {
  * `github.com` resolves to the address of `github.com.home.example`.
  */
 export const searchList: Probe = {
-  seen: "A new pod gets the right address for a name through its search domains",
+  description: "A new pod gets the right address for a name through its search domains",
   use: "change",
   isSlow: true,
   needsOtherHost: true,

@@ -3,7 +3,7 @@ import type { LiveNodes } from "../../diff/live-nodes.ts";
 import { readLiveConfig } from "../effects/network-mismatches.ts";
 import { findKubernetesNode, noNode, podsOn } from "../kubernetes-objects.ts";
 import type { NodeFacts } from "../observation.ts";
-import { type ClusterProbes, observeTwice } from "../observe-cluster.ts";
+import { type ClusterProbes, observeWithRetry } from "../observe-cluster.ts";
 import type { Abortable } from "../probes.ts";
 import type { ProbeSource } from "./probe.ts";
 
@@ -28,13 +28,13 @@ export async function openSource(subject: ProbeSubject, access: ProbeAccess): Pr
   const source = { ...subject, nodes: components, liveNodes, kubernetes: probes.kubernetes, signal: access.signal };
   const nodeName = facts.kubernetesName ?? node.name;
   const scope = { node: nodeName, podsOn: [nodeName, noNode], signal: access.signal };
-  const reading = subject.reading ?? (await observeTwice(probes.kubernetes, scope));
+  const reading = subject.reading ?? (await observeWithRetry(probes.kubernetes, scope));
   let config: ReturnType<typeof readLiveConfig> | undefined;
 
   return {
     ...source,
     reading,
-    known: findKubernetesNode({ node, reading: { kind: "read", facts } }, reading),
+    kubernetesNode: findKubernetesNode({ node, reading: { kind: "read", facts } }, reading),
     pods: reading.kind === "read" ? podsOn(nodeName, reading) : undefined,
     readConfig: () => {
       config ??= readLiveConfig(source);

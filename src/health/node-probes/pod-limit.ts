@@ -5,17 +5,23 @@ import type { Probe } from "./probe.ts";
 
 /** Tests the pod limit. The subject is the required limit: the pod count plus one, or the current limit if lower. */
 export const podLimit: Probe = {
-  seen: "A lower `maxPods` leaves room for the pods that the node had, and for one more",
+  description: "A lower `maxPods` leaves room for the pods that the node had, and for one more",
   use: "change",
-  subjects: ({ known, pods = [] }) =>
-    known?.maxPods === undefined ? [] : [String(Math.min(known.maxPods, pods.filter(takesRoom).length + 1))],
+  subjects: ({ kubernetesNode, pods = [] }) =>
+    kubernetesNode?.maxPods === undefined
+      ? []
+      : [String(Math.min(kubernetesNode.maxPods, pods.filter(takesRoom).length + 1))],
   describeProbeFailure: () => "its maxPods is too low",
-  test: async ({ known }, needed) => {
-    if (known?.maxPods === undefined) return { state: "unknown" };
-    if (known.maxPods >= Number(needed)) return { state: "works" };
+  test: async ({ kubernetesNode }, needed) => {
+    if (kubernetesNode?.maxPods === undefined) return { state: "unknown" };
+    if (kubernetesNode.maxPods >= Number(needed)) return { state: "works" };
 
     // `since: 0` marks the failure as old: a smaller reference node's limit says nothing about the changed node.
-    return { state: "fails", since: 0, text: `its maxPods is ${known.maxPods}, but it needs room for ${needed} pods` };
+    return {
+      state: "fails",
+      since: 0,
+      text: `its maxPods is ${kubernetesNode.maxPods}, but it needs room for ${needed} pods`,
+    };
   },
 };
 

@@ -3,7 +3,7 @@
 import { UserError } from "../../shared/errors.ts";
 import { isDaemon } from "../daemon-pods.ts";
 import type { KubernetesPod } from "../observation.ts";
-import { observeTwice } from "../observe-cluster.ts";
+import { observeWithRetry } from "../observe-cluster.ts";
 import type { Abortable, KubernetesProbe, KubernetesScope } from "../probes.ts";
 
 /** The pods that a test pod connects to. All are ready, and have an address on the pod network. */
@@ -13,7 +13,7 @@ export interface PodTargets {
   /** The DNS pods on nodes with an unverified change. Failing to reach them says nothing about the tested node. */
   readonly suspectDns: readonly KubernetesPod[];
   /** The DNS pods on the remaining nodes. */
-  readonly farDns: readonly KubernetesPod[];
+  readonly remoteDns: readonly KubernetesPod[];
   /** Other pods on those nodes. Only used if `remoteDns` is empty, because network policies block them more often. */
   readonly peers: readonly KubernetesPod[];
   /** Set with `peers`: the name of another Node that is Ready, if there is one. */
@@ -43,7 +43,7 @@ export async function findPodTargets(nodeName: string, search: TargetSearch): Pr
 
   const dns = await read({ node: nodeName, podsOn: [], systemApps: dnsApps }, search);
   const { own = [], suspect = [], far = [] } = Object.groupBy(dns.pods.filter(isTarget), ({ node }) => placeOf(node));
-  const targets: PodTargets = { ownDns: own, suspectDns: suspect, farDns: far.slice(0, maxTargets), peers: [] };
+  const targets: PodTargets = { ownDns: own, suspectDns: suspect, remoteDns: far.slice(0, maxTargets), peers: [] };
   if (far.length > 0) return targets;
 
   const { nodes, pods } = await read({}, search);
@@ -57,7 +57,7 @@ export async function findPodTargets(nodeName: string, search: TargetSearch): Pr
 }
 
 async function read(scope: KubernetesScope, { kubernetes, signal }: TargetSearch) {
-  const reading = await observeTwice(kubernetes, { ...scope, signal });
+  const reading = await observeWithRetry(kubernetes, { ...scope, signal });
   if (reading.kind === "problem") throw new UserError(reading.problem.message, { code: "kubernetes_unreachable" });
   return reading.facts;
 }

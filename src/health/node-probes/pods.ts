@@ -11,7 +11,7 @@ import type { Outcome, Probe, ProbeSource } from "./probe.ts";
 
 /** Tests the node's DaemonSet pods. Each subject is a DaemonSet and its pod's revision: `kube-system/cilium@5f7d9c`. */
 export const daemonSets: Probe = {
-  seen: "The pod of each DaemonSet is ready, and hasn't just crashed",
+  description: "The pod of each DaemonSet is ready, and hasn't just crashed",
   use: "change",
   isSlow: true,
   subjects: ({ pods = [] }) => pods.filter(isDaemon).map(subjectOf),
@@ -59,7 +59,7 @@ async function probeMissingPod({ kubernetes, signal }: ProbeSource, workload: st
  * A failure never proves that the change is faulty: a new eviction threshold can cause pressure, but so can an app.
  */
 export const resources: Probe = {
-  seen: conditionTypes.ResourcesAvailable.holds,
+  description: conditionTypes.ResourcesAvailable.holds,
   use: "change",
   isSlow: true,
   describeProbeFailure: () => "it is low on disk, memory or processes",
@@ -83,7 +83,7 @@ const maxNames = 5;
  * The subject lists the workloads that were healthy, as hashes to keep the journal small.
  */
 export const apps: Probe = {
-  seen: "Without a reboot, the other workloads stay ready",
+  description: "Without a reboot, the other workloads stay ready",
   use: "change",
   isSlow: true,
   subjects: (source) => {

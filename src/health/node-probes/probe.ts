@@ -11,7 +11,7 @@ import type { PodCheck, TestPodRequest, TestPodResult } from "./test-pod.ts";
 
 export interface Probe {
   /** What a passing probe shows, for the generated reference docs. */
-  readonly seen: string;
+  readonly description: string;
   /** Completes "Not tested: …". Default: "pods". */
   readonly topic?: string;
   /**
@@ -85,7 +85,7 @@ export interface ProbeSource extends MismatchSource {
   readonly kubernetes: KubernetesProbe;
   /** A reading that includes the node's pods and all unscheduled pods. */
   readonly reading: KubernetesReading;
-  readonly known: KubernetesNode | undefined;
+  readonly kubernetesNode: KubernetesNode | undefined;
   /** The pods on the node. Undefined if Kubernetes can't be read. */
   readonly pods: readonly KubernetesPod[] | undefined;
   /** Reads and caches the node's active config. Undefined if the talosconfig's role may not read it. */

@@ -13,7 +13,7 @@ import { encodeMachineConfig } from "../../talos/tree/machine-config.ts";
 import { gateConfigs } from "../engine/gates/gate-configs.ts";
 import { type NodeInputs, planNodes } from "../engine/plan-nodes.ts";
 import { type ComparedNode, leftUndoneNote } from "../engine/planning/bind-plan.ts";
-import { unread } from "../engine/planning/choose-tasks.ts";
+import { cannotPlanUnreadableError } from "../engine/planning/choose-tasks.ts";
 import type { OperationDefinition } from "../engine/planning/operation-definition.ts";
 import { type ConfigChange, listChanges } from "../steps/verify-config.ts";
 import { applyConfig } from "./apply-config.ts";
@@ -55,7 +55,7 @@ export const applyOperation: OperationDefinition<OperationCommandOf<"apply">> = 
 
 function configChange(node: Node, nodeInputs: NodeInputs): ConfigChange {
   const { diff, configs } = nodeInputs;
-  if (configs?.desired?.config === undefined || configs.live === undefined) throw unread(node);
+  if (configs?.desired?.config === undefined || configs.live === undefined) throw cannotPlanUnreadableError(node);
 
   const documents = diff?.kind === "changed" ? diff.documents : [];
   const awaitsImage = compareImages(configs.desired, configs.live).upgrade !== "none";

@@ -62,11 +62,11 @@ export async function prepareBootstrap(
   for (const name of selectedNames) {
     const stage = await planners[name]();
     // The Kubernetes API may not exist yet. `whyDone` is called again before the stage runs.
-    const done = await stage.whyDone({ observation, probes: access, signal }).catch(ignoreKubernetesError);
-    stages.push({ name, stage, done });
+    const skipReason = await stage.whyDone({ observation, probes: access, signal }).catch(ignoreKubernetesError);
+    stages.push({ name, stage, skipReason });
   }
 
-  const pending = stages.filter(({ done }) => done === undefined);
+  const pending = stages.filter(({ skipReason }) => skipReason === undefined);
   const intent = intentOf(command, { traits, absences: [] }, []);
   const appliesResources = pending.length > 0 && selectedNames.includes("resources");
   const findings = [
@@ -151,8 +151,8 @@ function digestPartsOf({ name, stage }: SelectedStage): readonly (readonly [stri
   return [[`stage/${name}`, stage.digestText], ...pending];
 }
 
-function describeStage({ name, stage, done }: SelectedStage): PlannedStage {
+function describeStage({ name, stage, skipReason }: SelectedStage): PlannedStage {
   const { summary, details = [], graph = [], consequences = [] } = stage;
-  if (done === undefined) return { name, summary, details, unchanged: false, graph, consequences };
-  return { name, summary: done, details: [], unchanged: true, graph: [], consequences: [] };
+  if (skipReason === undefined) return { name, summary, details, unchanged: false, graph, consequences };
+  return { name, summary: skipReason, details: [], unchanged: true, graph: [], consequences: [] };
 }

@@ -11,7 +11,7 @@ export interface SelectedStage {
   readonly name: StageName;
   readonly stage: Stage;
   /** Why the plan skips the stage. A skipped stage doesn't run, as the approver didn't see its work or findings. */
-  readonly done: string | undefined;
+  readonly skipReason: string | undefined;
 }
 
 /** The stages that can start without a Kubernetes API. All other stages need the lock. */
@@ -28,7 +28,7 @@ export async function runStages(stages: readonly SelectedStage[], execution: Exe
     for (const selected of stages) {
       const stop = checkStop(execution)?.reason;
       if (stop) return cancelled(`Stopped before the stage ${selected.name}`, stop.by);
-      const skipReason = selected.done ?? (await runUnlessDone(selected, execution));
+      const skipReason = selected.skipReason ?? (await runUnlessDone(selected, execution));
       if (skipReason !== undefined) execution.progress.skip(undefined, selected.name, skipReason);
     }
 

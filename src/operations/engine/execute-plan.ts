@@ -13,11 +13,11 @@ import { observeCluster } from "../../health/observe-cluster.ts";
 import { isOutage, UnhandledError, UserError } from "../../shared/errors.ts";
 import {
   checkStop,
-  conclude,
   type Execution,
   type ExecutionResult,
   fail,
   type NextWork,
+  pauseOrFail,
   reasonOf,
 } from "../execution/execution.ts";
 import { type Journal, openJournal, releaseOnError, releaseUnused } from "../execution/journal.ts";
@@ -26,7 +26,7 @@ import { type ProgressRecorder, recordProgress } from "../execution/record-progr
 import type { HeldLock } from "../ports/cluster-lock.ts";
 import { ownedBy } from "../rules/rollout-scope.ts";
 import { isLostAgain } from "../state/lost-runs.ts";
-import { wasCordoned } from "../state/node-attempt.ts";
+import { isUnfinishedAfterCordon } from "../state/node-attempt.ts";
 import { isFinal, type OperationProgress, type Reason } from "../state/operation.ts";
 import {
   type NodeRecord,
@@ -51,7 +51,7 @@ import { createJobRedactor } from "./redact-job-text.ts";
 import { createLogRedactor, withRedactedWarnings } from "./redact-logs.ts";
 import { withReconnect } from "./resume.ts";
 import { newJournal, resumeJournal } from "./start-journal.ts";
-import { reasonToChangeRuns } from "./time-limit.ts";
+import { reasonToPauseForTimeLimit } from "./time-limit.ts";
 
 interface OperationInputs {
   readonly id: string;
@@ -211,7 +211,7 @@ function createExecution(context: OperationContext, held: HeldLock | undefined):
       const reason = await readPauseReason(next);
       // Without the lock, there is no journal that another run could resume.
       if (reason !== undefined || ports.timeLimit === undefined || held === undefined) return reason;
-      return reasonToChangeRuns(next, execution, { timeLimit: ports.timeLimit, hasQueued: context.hasQueued });
+      return reasonToPauseForTimeLimit(next, execution, { timeLimit: ports.timeLimit, hasQueued: context.hasQueued });
     },
   };
   return execution;
@@ -349,7 +349,7 @@ async function changeNodes(
 
     // Without the lock, there is no journal that `continue` could resume.
     const canResume = plan.intent.traits.lock !== "none" && plan.prepared.observation.kubernetes.kind === "read";
-    return isOutage(error) && canResume ? conclude(error, execution) : fail(error, execution);
+    return isOutage(error) && canResume ? pauseOrFail(error, execution) : fail(error, execution);
   }
 }
 
@@ -373,7 +373,7 @@ function withCordons(reason: Reason, { journal }: Execution): Reason {
     return writes.some(({ step }) => step === "revert") ? [] : [`${name} is uncordoned`];
   };
 
-  const cordoned = journal.nodes().filter(wasCordoned);
+  const cordoned = journal.nodes().filter(isUnfinishedAfterCordon);
   return { ...reason, message: [reason.message, ...cordoned.flatMap(describe)].join(". ") };
 }
 

@@ -19,7 +19,13 @@ import { type ImagePull, pullFirst } from "../steps/pull-first.ts";
 import { gateRunnerNode, gateTalosLimits, type TalosLimits, unplannable } from "./gates/gate-plan.ts";
 import { needsSnapshot } from "./gates/gate-snapshots.ts";
 import { type BoundPlan, bindParts } from "./planning/bind-plan.ts";
-import { blockedNode, type ChosenTask, chooseRebootMode, extraParts, unread } from "./planning/choose-tasks.ts";
+import {
+  blockedNode,
+  type ChosenTask,
+  cannotPlanUnreadableError,
+  chooseRebootMode,
+  extraParts,
+} from "./planning/choose-tasks.ts";
 import { type ExecutablePlan, intentOf, type PlanInputs, toPrepared } from "./planning/executable-plan.ts";
 import type { OperationSpec, PreparePorts } from "./planning/operation-spec.ts";
 import { batchParts } from "./planning/plan-batches.ts";
@@ -116,7 +122,7 @@ async function planOrBlock(
 ): Promise<ChosenTask> {
   const diff = bound.diffs.get(node.name);
   if (diff?.kind === "invalid") return blockedNode(node, diff.error);
-  if (diff?.kind === "unreachable") return blockedNode(node, unread(node));
+  if (diff?.kind === "unreachable") return blockedNode(node, cannotPlanUnreadableError(node));
 
   try {
     return await planner.planNode(node, {

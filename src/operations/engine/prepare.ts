@@ -14,10 +14,10 @@ import { isNewerFormat, requireKnownFormat } from "../../shared/stored-format.ts
 import { retryOutage } from "../execution/poll.ts";
 import { tolerateTransientErrors } from "../rules/obstacles.ts";
 import { withCommonGates } from "./gates/common-gates.ts";
-import { withHandChanges } from "./gates/gate-hand-changes.ts";
 import { type LockReading, readLock } from "./gates/gate-lock.ts";
+import { withManualChanges } from "./gates/gate-manual-changes.ts";
 import { withRevertHints } from "./gates/gate-takeover.ts";
-import { type BoundPlan, bind, planFromRepository } from "./planning/bind-plan.ts";
+import { type BoundPlan, bindWithoutDiff, planFromRepository } from "./planning/bind-plan.ts";
 import { type ExecutablePlan, isNode, type PlanInputs } from "./planning/executable-plan.ts";
 import { mayGuessReplaced } from "./planning/may-guess-replaced.ts";
 import type { OperationDefinition } from "./planning/operation-definition.ts";
@@ -63,7 +63,7 @@ export async function prepare(
   });
 
   const checked = await withCommonGates(await withNewSchematics(plan, inputs, ports), spec, inputs, ports);
-  const gated = await withHandChanges(checked, spec, { ...inputs, ...abortable }, ports);
+  const gated = await withManualChanges(checked, spec, { ...inputs, ...abortable }, ports);
   const hinted = withAbsenceHints(gated.prepared.findings, spec, inputs.absenceInputs);
   // Only a rollout or a resumed operation waits for temporary problems. Other operations are refused.
   const hasStarted = spec.previous !== undefined;
@@ -105,7 +105,7 @@ async function readInputs(
   const chosen = selectors.length === 0 ? nodes : selectNodes(cluster.name, revision.nodes, selectors);
 
   const [bound, observed] = await Promise.all([
-    definition.usesDiff?.(command) ? planFromRepository(spec, selectors, ports, signal) : bind(spec, chosen),
+    definition.usesDiff?.(command) ? planFromRepository(spec, selectors, ports, signal) : bindWithoutDiff(spec, chosen),
     observeCluster(nodes, access, { signal, concurrency: ports.concurrency }),
   ]);
   for (const token of publicTokens(observed)) bound.redactor.allow(token);

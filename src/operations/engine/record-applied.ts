@@ -19,9 +19,9 @@ import { type KeyedHash, openKeyedHash } from "../../diff/keyed-hash.ts";
 import { bugOf, type Execution, type ExecutionResult } from "../execution/execution.ts";
 import { retryKubernetes } from "../execution/poll.ts";
 import type { ClusterLock } from "../ports/cluster-lock.ts";
-import { withFailed, withoutCommanded } from "../rules/failed-changes.ts";
+import { withFailed, withoutRetried } from "../rules/failed-changes.ts";
 import { findDeliveries } from "../rules/interrupted-change.ts";
-import { recordFor, withArrivals, withDeliveries, withLeft, withSent } from "../rules/last-applied.ts";
+import { recordFor, withArrivals, withDeliveries, withFinalValues, withSent } from "../rules/last-applied.ts";
 import { withCancel, withResumption } from "../rules/suspension.ts";
 import { withoutMerged, withTrial } from "../rules/trials.ts";
 import { isFromGit } from "../state/approval.ts";
@@ -137,7 +137,7 @@ function recordStart(attempt: Attempt, execution: Execution): Promise<void> {
     const nodes = recordable(before, applied, attempt);
     const settled = withDeliveries(applied, nodes, plan.prepared.deliveries);
     const sent = withSent(settled, nodes, plan.intent.traits.setsParts ?? []);
-    const failures = withoutCommanded(applied.failures, tried);
+    const failures = withoutRetried(applied.failures, tried);
     return withResumption({ ...sent, failures }, manualSyncApprovedAt(attempt, execution));
   });
 }
@@ -176,7 +176,7 @@ async function recordEnd(attempt: Attempt, { state }: ExecutionResult, execution
 
   const save = () =>
     updateLastApplied(attempt, execution, (applied) => {
-      const withValues = withLeft(
+      const withValues = withFinalValues(
         withDeliveries(applied, after, deliveries),
         recordable(after, applied, attempt),
         createOwnValueTest(attempt, execution),

@@ -15,13 +15,13 @@
 import type { Node, OperationSettings } from "../../desired/cluster/cluster.ts";
 import { isRunnerCutOff } from "../../health/api-outage.ts";
 import { isSettled } from "../../health/node-state.ts";
-import { isMissingAnswer } from "../../health/node-symptoms.ts";
+import { isUnreachableSymptom } from "../../health/node-symptoms.ts";
 import type { NodeProbe } from "../../health/probes.ts";
 import { UserError } from "../../shared/errors.ts";
 import { checkStop, type Execution } from "../execution/execution.ts";
 import { poll, retry, type Timing } from "../execution/poll.ts";
 import { findUnhealthy } from "../execution/unhealthy-node.ts";
-import { wasReplacedByHand } from "../rules/interrupted-change.ts";
+import { wasReplacedManually } from "../rules/interrupted-change.ts";
 import { limitOf, obstacleOf } from "../rules/obstacles.ts";
 import { bootSecondsLeft, isFinished, type NodeRecord, openChangeOf } from "../state/operation-record.ts";
 import { changedSincePlan } from "../steps/read-own-config.ts";
@@ -68,7 +68,7 @@ export async function isLostConnection(error: unknown, execution: Execution, nod
   if (symptoms === undefined && (isUnanswered(error) || error.code === "lock_held")) return true;
 
   // An unreachable node may be broken. Only blame the connection if everything else is unreachable too.
-  const hasSeenProblem = symptoms?.some((symptom) => !isMissingAnswer(symptom) && symptom.kind !== "elsewhere");
+  const hasSeenProblem = symptoms?.some((symptom) => !isUnreachableSymptom(symptom) && symptom.kind !== "elsewhere");
   return !hasSeenProblem && isRunnerCutOff(await execution.observer.around([]), node);
 }
 
@@ -103,7 +103,7 @@ async function requireNoManualChange(node: Node, { journal, ports, signal }: Exe
   if (entry === undefined || configs.kind !== "read" || reading.kind !== "read") return;
 
   const live = { ...configs.live, lastSave: reading.facts.lastSave };
-  if (wasReplacedByHand(entry, live, journal.current())) throw changedSincePlan(node);
+  if (wasReplacedManually(entry, live, journal.current())) throw changedSincePlan(node);
 }
 
 /** Runs cluster-wide work, and retries once after a lost connection. `work` must observe before it writes. */

@@ -26,7 +26,7 @@ export type JournalHeader = Pick<
 /** Creates the journal of a new operation, including what its plan inherits from an unfinished one. */
 export function newJournal(header: JournalHeader, plan: ExecutablePlan): OperationRecord {
   const { rounds, nodesToRevert = [], replacedNodes = [], carryover = emptyCarryover, afterJobsDue = false } = plan;
-  const { digest, handChanges = [], observation } = plan.prepared;
+  const { digest, manualChanges = [], observation } = plan.prepared;
   return {
     version: 1,
     ...header,
@@ -42,14 +42,14 @@ export function newJournal(header: JournalHeader, plan: ExecutablePlan): Operati
     nodesToRevert,
     replacedNodes,
     carryover: { ...carryover, afterJobsDue },
-    overriddenManualChanges: [...new Set(handChanges.map(({ id }) => id))],
+    overriddenManualChanges: [...new Set(manualChanges.map(({ id }) => id))],
     interruptedSteps: [],
   };
 }
 
 /** Prepares an operation's stored journal for another run. */
 export function resumeJournal(record: OperationRecord, plan: ExecutablePlan): OperationRecord {
-  const { configs, handChanges = [], observation } = plan.prepared;
+  const { configs, manualChanges = [], observation } = plan.prepared;
   const afterStop = isStopped(record);
   const entries = record.nodes.map((entry) => {
     const boot = shortBootId(factsIn(observation, entry.name) ?? {});
@@ -63,7 +63,7 @@ export function resumeJournal(record: OperationRecord, plan: ExecutablePlan): Op
     nodes: withPlannedNodes(entries, plan, workOf(record.rounds)),
     carryover: { ...record.carryover, afterJobsDue: plan.afterJobsDue ?? false },
     firstUnplannedBootAt: afterStop ? undefined : record.firstUnplannedBootAt,
-    overriddenManualChanges: [...new Set([...record.overriddenManualChanges, ...handChanges.map(({ id }) => id)])],
+    overriddenManualChanges: [...new Set([...record.overriddenManualChanges, ...manualChanges.map(({ id }) => id)])],
     interruptedSteps: listLostRuns(record),
   };
 }

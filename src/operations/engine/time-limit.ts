@@ -21,7 +21,7 @@ const timeIsUp: Reason = {
  * A run only pauses after making progress, so that a short limit can't cause an endless chain of runs.
  * @param hasQueued the run spent time waiting for the lock. It may pause at once, because the next run won't wait.
  */
-export function reasonToChangeRuns(
+export function reasonToPauseForTimeLimit(
   next: NextWork,
   execution: Execution,
   { timeLimit, hasQueued }: { readonly timeLimit: TimeLimit; readonly hasQueued?: boolean },

@@ -7,7 +7,7 @@ import type { ClusterLock, LockState } from "../ports/cluster-lock.ts";
 import { suspensionText } from "../state/approval.ts";
 import type { OperationRecord } from "../state/operation-record.ts";
 import { isStopped } from "../state/operation-status.ts";
-import { describeGivenUp, giveUp } from "./give-up.ts";
+import { describeDiscardedOperation, discardOperation } from "./discard-operation.ts";
 
 export interface WatchOptions extends Timing {
   /** Receives the countdown, one line every 10 seconds. */
@@ -85,9 +85,9 @@ async function abortIdle(
   if (record === undefined) throw nothingToAbort(state, options);
 
   const { signal, clock, onCancel } = options;
-  if (!(await giveUp(lock, record.id, requester, { signal }))) throw notConfirmed("another operation ran");
+  if (!(await discardOperation(lock, record.id, requester, { signal }))) throw notConfirmed("another operation ran");
   if (!isStopped(record)) await onCancel?.(record);
-  return describeGivenUp(record, clock.now());
+  return describeDiscardedOperation(record, clock.now());
 }
 
 function nothingToAbort(state: LockState, { suspends }: AbortOptions): UserError {

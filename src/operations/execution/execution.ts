@@ -7,8 +7,8 @@ import type { KubernetesJob } from "../../desired/config/parse-job.ts";
 import type { OperationIntent } from "../../health/intent.ts";
 import { isOutage, UserError } from "../../shared/errors.ts";
 import type { KeptSnapshot } from "../ports/snapshot-store.ts";
-import { isOnlyLate } from "../rules/classify-failure.ts";
-import { tooLong } from "../rules/wait-or-pause.ts";
+import { isOnlyTimeout } from "../rules/classify-failure.ts";
+import { timeoutReason } from "../rules/wait-or-pause.ts";
 import { mayBeCordoned } from "../state/node-attempt.ts";
 import type { Reason } from "../state/operation.ts";
 import { type Baseline, waitingCode } from "../state/operation-record.ts";
@@ -111,7 +111,7 @@ export function reasonOf(error: unknown, signal: AbortSignal): Reason {
 /** Returns the reason for an error as `reasonOf` does, but turns an outage into a reason to pause. */
 export function reasonToEnd(error: unknown, signal: AbortSignal): Reason {
   const reason = reasonOf(error, signal);
-  return isOutage(error) ? tooLong(reason.message, reason.hint) : reason;
+  return isOutage(error) ? timeoutReason(reason.message, reason.hint) : reason;
 }
 
 /**
@@ -135,10 +135,12 @@ export function fail(error: unknown, execution: Execution, node?: Node): Executi
  *
  * A temporary problem pauses the operation, unless a node may still be cordoned. Any other error is passed to `fail`.
  */
-export function conclude(error: unknown, execution: Execution, node?: Node): ExecutionResult {
+export function pauseOrFail(error: unknown, execution: Execution, node?: Node): ExecutionResult {
   const reason = reasonToEnd(error, execution.signal);
-  const mayPause = isOnlyLate(reason) && !execution.signal.aborted && !execution.journal.nodes().some(mayBeCordoned);
-  return mayPause ? { state: "paused", reason: tooLong(reason.message, reason.hint) } : fail(error, execution, node);
+  const mayPause = isOnlyTimeout(reason) && !execution.signal.aborted && !execution.journal.nodes().some(mayBeCordoned);
+  return mayPause
+    ? { state: "paused", reason: timeoutReason(reason.message, reason.hint) }
+    : fail(error, execution, node);
 }
 
 /** Returns the error if it is internal: neither a `UserError` nor the result of a cancellation. */

@@ -7,7 +7,7 @@
  * *scheduled* if this workflow may resume it. A *hold* is a wait for another cluster that is listed under `after`.
  */
 
-import { isBranchApproval } from "../../desired/cluster/follows-branch.ts";
+import { isBranchApproval } from "../../desired/cluster/is-branch-approval.ts";
 import { isWindowOpen } from "../../desired/cluster/windows.ts";
 import { compareConfigs } from "../../diff/compare-configs.ts";
 import { parseLiveConfig } from "../../diff/compare-node.ts";
@@ -21,10 +21,16 @@ import { recordedCommand } from "../continue-operation.ts";
 import { changedSince, jobsPart } from "../engine/planning/compare-digests.ts";
 import type { OperationPlan } from "../engine/planning/operation-spec.ts";
 import { obstacleOf } from "../rules/obstacles.ts";
-import { describeInvalidReason, findInvalidReason, isAborted, isFromGit, rulesOf } from "../state/approval.ts";
+import {
+  describeInvalidReason,
+  findInvalidReason,
+  isAborted,
+  isFromGit,
+  serializeApprovalSettings,
+} from "../state/approval.ts";
 import { nodeStateOf } from "../state/derive-progress.ts";
 import type { Push } from "../state/merge-schema.ts";
-import { wasCordoned } from "../state/node-attempt.ts";
+import { isUnfinishedAfterCordon } from "../state/node-attempt.ts";
 import {
   awaitsNextRun,
   isScheduled,
@@ -35,7 +41,7 @@ import {
 import { isStopped, pauseReasonOf, stateOf } from "../state/operation-status.ts";
 import { type Comparison, compareStates, recordComparison } from "./compare-states.ts";
 import { findHold } from "./find-hold.ts";
-import { isFor, keepUnreachable, recipientOf } from "./find-push.ts";
+import { isApprovalFor, keepUnreachable, recipientOf } from "./find-push.ts";
 import { describeConflicts, type MergeNotice } from "./merge-notice.ts";
 import type { Recipient, SyncContext } from "./merge-ports.ts";
 import { planSync, tryPlanSync } from "./plan-sync.ts";
@@ -66,7 +72,7 @@ export interface ApprovedSync {
 
 /** Decides whether to start or resume a sync, notify a user, or do nothing. Changes no node and posts nothing. */
 export async function decideSync(branch: SyncContext): Promise<SyncDecision> {
-  const { cluster, open: openPush, ports } = branch;
+  const { cluster, openPush, ports } = branch;
   const state = await branch.lock.read(branch).catch(keepUnreachable);
   if (state instanceof UserError) return decideRepair(state, branch);
   if (state.kind === "operation" && !state.expired) return idle(`${state.holder.name} is running an operation`);
@@ -82,7 +88,8 @@ export async function decideSync(branch: SyncContext): Promise<SyncDecision> {
   if (!isScheduled(journal) && awaitsNextRun(journal, ports.clock.now()))
     return idle("An operation continues in another run");
 
-  const pushJournal = openPush && isScheduled(journal) && isFor(journal?.approval, openPush) ? journal : undefined;
+  const pushJournal =
+    openPush && isScheduled(journal) && isApprovalFor(journal?.approval, openPush) ? journal : undefined;
   const nodes = pushJournal?.nodes.map((entry) => ({ name: entry.name, state: nodeStateOf(entry, pushJournal) })) ?? [];
   if (openPush && isAborted(openPush.at, state.abortedAt))
     return notifyOrIdle(openPush, { kind: "cancelled", reason: "The sync was aborted", nodes });
@@ -101,7 +108,7 @@ const nothingWaits = "No push or merge is waiting";
  * @param existingPlan the plan, if the caller already has one
  */
 async function decideNew(context: SyncContext, existingPlan?: OperationPlan): Promise<SyncDecision> {
-  const { cluster, open: openPush, sha, stored } = context;
+  const { cluster, openPush, sha, stored } = context;
   if (!openPush && (cluster.onMerge !== "sync" || stored?.applied?.syncedCommit === sha)) return idle(nothingWaits);
 
   if (!openPush && context.suspendedAt !== undefined) return idle("Automatic sync is suspended after an abort");
@@ -131,7 +138,7 @@ const maxRepairAgeMs = 3_600_000;
  * the flag. If a node has a value that is in neither commit, the sync requires confirmation.
  */
 async function decideRepair(unreachable: UserError, context: SyncContext): Promise<SyncDecision> {
-  const { open: openPush, ports } = context;
+  const { openPush, ports } = context;
   if (openPush?.before === undefined || ports.clock.now() - openPush.at > maxRepairAgeMs) throw unreachable;
 
   const hold = await findHold(context);
@@ -149,7 +156,7 @@ async function decideRepair(unreachable: UserError, context: SyncContext): Promi
 
 /** Decides whether a new sync starts, is blocked, has nothing to do, or requires confirmation. */
 async function decidePlan(plan: OperationPlan, comparison: Comparison, context: SyncContext): Promise<SyncDecision> {
-  const { journal, open: openPush, sha } = context;
+  const { journal, openPush, sha } = context;
   const errors = errorsOf(plan.findings);
   // After a revert, a sync without changes must still remove the earlier sync's cordon and journal.
   const hasLeftovers = journal !== undefined && isScheduled(journal) && (hasCordon(journal) || !isStopped(journal));
@@ -199,15 +206,19 @@ async function findApproval(
   { applied, conflicts }: Comparison,
   context: SyncContext,
 ): Promise<JournalApproval | string> {
-  const { cluster, open: openPush, recent, startedAt } = context;
+  const { cluster, openPush, recent, startedAt } = context;
   if (cluster.onMerge !== "sync") return "The settings require a separate approval (`onMerge: ask`)";
   if (applied === undefined) return "Cannot read the approval signing key from any control plane node";
 
-  const reason = whyPlanAsks(plan, conflicts);
+  const reason = whyPlanNeedsConfirmation(plan, conflicts);
   if (reason !== undefined) return reason;
 
   const [push] = recent;
-  const common = { push: push?.id, pullRequest: push?.pull?.number, approvalSettings: rulesOf(cluster) };
+  const common = {
+    push: push?.id,
+    pullRequest: push?.pull?.number,
+    approvalSettings: serializeApprovalSettings(cluster),
+  };
   if (isBranchApproval(cluster) || onlyEndsJournal(plan, context))
     return { ...common, kind: "branch", at: startedAt, requester: push?.by ?? workflowIdentity, approvedBy: [] };
   if (openPush === undefined) return nothingWaits;
@@ -220,7 +231,7 @@ async function findApproval(
 }
 
 /** Returns why the plan's content requires confirmation, regardless of who merged it, or undefined if it doesn't. */
-export function whyPlanAsks(plan: OperationPlan, conflicts: Comparison["conflicts"]): string | undefined {
+export function whyPlanNeedsConfirmation(plan: OperationPlan, conflicts: Comparison["conflicts"]): string | undefined {
   if (conflicts.length > 0) return describeConflicts(conflicts, plan);
   const unknown = "The sync changes a document or field that talos-chatops doesn't know";
   return describeOtherInstalls(plan)[0] ?? (changesUnknown(plan) ? unknown : undefined);
@@ -253,7 +264,8 @@ function changesUnknown({ configs }: OperationPlan): boolean {
  * This happens when a commit is reverted while its sync is still waiting.
  */
 function onlyEndsJournal({ nodes, objects, kubernetesJobs }: OperationPlan, { journal }: SyncContext): boolean {
-  const isUntouched = journal?.nodes.every((node) => !wasCordoned(node) && !unverifiedBaseline(node)) === true;
+  const isUntouched =
+    journal?.nodes.every((node) => !isUnfinishedAfterCordon(node) && !unverifiedBaseline(node)) === true;
   return isUntouched && nodes.every(({ unchanged }) => unchanged) && !objects?.length && !kubernetesJobs?.length;
 }
 
@@ -270,11 +282,11 @@ type SignedJournal = OperationRecord & { readonly approval: JournalApproval };
  */
 async function decideUnfinished(journal: SignedJournal, context: SyncContext): Promise<SyncDecision> {
   const { approval, revision } = journal;
-  const { open: openPush } = context;
+  const { openPush } = context;
   const invalidReason = await whyInvalid(journal, context);
   if (invalidReason !== undefined) return decideReplacement(approval, invalidReason, context);
 
-  const newerPush = openPush && !isFor(approval, openPush) ? openPush : undefined;
+  const newerPush = openPush && !isApprovalFor(approval, openPush) ? openPush : undefined;
   const windowWait = decideWindowWait(journal, newerPush, context);
   if (windowWait && !newerPush) return windowWait;
 
@@ -311,7 +323,7 @@ function decideResume(
   const { id, approval: origin, command, revision: sha, digest } = journal;
   const upgrader = plan.findings.find(isUpgraderConflict)?.message;
   if (upgrader !== undefined && !hasLeftDrained(journal)) {
-    return { kind: "notify", to: context.open ?? recipientOf(origin), notice: { kind: "blocked" }, plan };
+    return { kind: "notify", to: context.openPush ?? recipientOf(origin), notice: { kind: "blocked" }, plan };
   }
   return {
     kind: "execute",
@@ -341,7 +353,7 @@ async function decideReplacement(
  * The push's check runs count too, because they are the only record of an abort or failure during an API outage.
  */
 async function whyInvalid({ approval, command }: Pick<SignedJournal, "approval" | "command">, context: SyncContext) {
-  const { cluster, history, open: openPush, ports, recent } = context;
+  const { cluster, history, openPush, ports, recent } = context;
   const push = recent.find(({ id }) => id === approval.push);
   const stops = push ? await listStops(push, context) : [];
   const invalidReason = await findInvalidReason(approval, {
@@ -366,7 +378,8 @@ async function whyChanged(
 
   const isLatestPlan = sha === context.sha && command === "sync";
   const plan = isLatestPlan ? latest : await tryPlanSync({ ...context, sha }, command);
-  if (!plan || openSigner(plan.configs)?.desired !== approval.desiredStateHash) return "The desired state has changed";
+  if (!plan || openSigner(plan.configs)?.desiredStateHash !== approval.desiredStateHash)
+    return "The desired state has changed";
 
   // Ignore the digest parts that differ for every commit. The desired state hash already covers the secrets.
   const dependsOnCommit = (part: string) => part === "revision" || part.startsWith("secrets/");
@@ -378,11 +391,11 @@ async function whyChanged(
   const conflicts =
     isFromGit(approval) && status.kind === "paused"
       ? (await recordComparison(plan, context)).conflicts
-      : (plan.handChanges ?? []).filter(({ id }) => !overriddenManualChanges.includes(id));
+      : (plan.manualChanges ?? []).filter(({ id }) => !overriddenManualChanges.includes(id));
   return conflicts.length === 0 ? undefined : describeConflicts(conflicts, plan);
 }
 
-const hasCordon = ({ nodes }: OperationRecord) => nodes.some(wasCordoned);
+const hasCordon = ({ nodes }: OperationRecord) => nodes.some(isUnfinishedAfterCordon);
 
 /** Checks whether an interrupted run left a node drained. */
 const hasLeftDrained = (journal: OperationRecord) => stateOf(journal) === "running" && hasCordon(journal);

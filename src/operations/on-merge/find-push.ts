@@ -16,7 +16,7 @@ export async function readPushes(branch: StoredBranch): Promise<Pushes> {
 
   const [latest] = recent;
   const isWaiting = latest && (stored ? isOpen(latest, stored) : await seemsOpen(latest, branch));
-  return { stored, recent, open: isWaiting ? latest : undefined };
+  return { stored, recent, openPush: isWaiting ? latest : undefined };
 }
 
 /** Lists the pushes from the newest back to `lastHandled`, inclusive. Without it, lists only the newest push. */
@@ -63,12 +63,12 @@ export async function findPush({ history, sha }: Branch, test = (_: Push) => tru
 }
 
 /** Checks whether an approval belongs to this push, or to a command on the push's pull request. */
-export function isFor(approval: JournalApproval | undefined, { id, pull }: Push): boolean {
+export function isApprovalFor(approval: JournalApproval | undefined, { id, pull }: Push): boolean {
   return approval?.push === id || (pull !== undefined && approval?.pullRequest === pull.number);
 }
 
 /** Formats a push for messages: `#12`, or `the push of 3f9a1c2`. */
-export function nameOf({ pull, sha }: Pick<Push, "pull" | "sha">): string {
+export function formatPush({ pull, sha }: Pick<Push, "pull" | "sha">): string {
   return pull === undefined ? `the push of ${sha.slice(0, 7)}` : `#${pull.number}`;
 }
 

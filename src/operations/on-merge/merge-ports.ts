@@ -117,7 +117,7 @@ export interface Pushes {
   /** The pushes that no run has handled, newest first, followed by the last handled push. */
   readonly recent: readonly Push[];
   /** The latest push, unless it has a final outcome. */
-  readonly open: Push | undefined;
+  readonly openPush: Push | undefined;
 }
 
 /** The input for a sync decision. Times are Unix milliseconds. */

@@ -14,7 +14,16 @@ import type { MergeState, Push } from "../state/merge-schema.ts";
 import type { OperationProgress, Reason } from "../state/operation.ts";
 import { timeLimitCode, waitingCode } from "../state/operation-record.ts";
 import { type ApprovedSync, decideSync, type SyncDecision } from "./decide-sync.ts";
-import { findPush, isFor, isOpen, lastRefusal, nameOf, readPushes, recipientOf, seemsOpen } from "./find-push.ts";
+import {
+  findPush,
+  formatPush,
+  isApprovalFor,
+  isOpen,
+  lastRefusal,
+  readPushes,
+  recipientOf,
+  seemsOpen,
+} from "./find-push.ts";
 import type { MergeNotice } from "./merge-notice.ts";
 import type { Branch, MergeOutcome, OnMergeContext, StoredBranch } from "./merge-ports.ts";
 import { withDesired } from "./signatures.ts";
@@ -36,14 +45,14 @@ export async function followMerges(context: OnMergeContext): Promise<SyncDecisio
   const { history } = context;
   const decision = await decideWithRetries(context).catch(async (thrown: unknown) => {
     const error = context.redactError?.(thrown) ?? thrown;
-    const { open: openPush } = await readPushes(context);
+    const { openPush } = await readPushes(context);
     if (openPush && error instanceof UserError)
       await history.notify(openPush, { kind: "waiting", reason: error.message, isError: true });
     throw error;
   });
   if (decision.kind === "idle") return decision;
 
-  const { open: openPush } = await readPushes(context);
+  const { openPush } = await readPushes(context);
   if (decision.kind === "notify") {
     const { to, notice, plan } = decision;
     if (openPush && openPush.id === to.id) await report(openPush, notice, context, plan);
@@ -123,7 +132,7 @@ export async function reasonToYield(branch: Branch): Promise<Reason | undefined>
 
     const push = await findPush({ ...branch, sha });
     if (push === undefined || push.id === (await findPush(branch))?.id) return undefined;
-    return { code: "superseded", message: `The default branch received ${nameOf(push)} in the meantime`, hint };
+    return { code: "superseded", message: `The default branch received ${formatPush(push)} in the meantime`, hint };
   } catch (error) {
     if (!(error instanceof UserError)) throw error;
     return { code: "superseded", message: "Cannot read the default branch", hint: "Run `continue`." };
@@ -152,13 +161,13 @@ export async function concludeSync(sync: EndedSync, end: SyncEnd, branch: Stored
   }
 
   const sha = (await history.readHead()) ?? branch.sha;
-  const { open: openPush } = await readPushes({ ...branch, sha });
+  const { openPush } = await readPushes({ ...branch, sha });
   // Run again for a newer push, which may be the revert. If the failed change remains, it requires confirmation.
   if (notice?.kind === "failed") return openPush !== undefined;
   if (notice?.kind === "cancelled" && openPush) await report(openPush, notice, { ...branch, sha });
 
   // Notify a newer push with the same desired state. It has no comment yet, and the pause can last for days.
-  if (end.reason?.code === waitingCode && openPush && !isFor(origin, openPush)) {
+  if (end.reason?.code === waitingCode && openPush && !isApprovalFor(origin, openPush)) {
     await history.notify(openPush, { kind: "waiting", reason: `An earlier sync is paused. ${end.reason.message}` });
   }
 
@@ -166,13 +175,13 @@ export async function concludeSync(sync: EndedSync, end: SyncEnd, branch: Stored
   if (end.reason?.code === timeLimitCode) return false;
   // The run for a newer commit may have found the cluster locked.
   if (end.state === "paused") return sha !== branch.sha || end.reason?.code === "superseded";
-  const waitsForWorkers = notice?.kind === "partial" && openPush !== undefined && isFor(origin, openPush);
+  const waitsForWorkers = notice?.kind === "partial" && openPush !== undefined && isApprovalFor(origin, openPush);
   return end.state === "succeeded" && openPush !== undefined && !waitsForWorkers;
 }
 
 /** Marks the open push as succeeded if a command has left nothing to sync. */
 export async function concludeCommand(context: OnMergeContext): Promise<void> {
-  const { open: push } = await readPushes(context);
+  const { openPush: push } = await readPushes(context);
   const decision = push && (await decideNow(context));
   if (push && decision?.kind === "notify" && decision.notice.kind === "unchanged") {
     await report(push, { kind: "succeeded" }, context);
@@ -210,9 +219,9 @@ function successNotice(findings: SyncEnd["findings"] = []): MergeNotice {
  * @returns the push's name, or undefined if no push was open
  */
 export async function cancelOpenPush(requester: string, branch: StoredBranch): Promise<string | undefined> {
-  const { open: push } = await readPushes(branch);
+  const { openPush: push } = await readPushes(branch);
   if (push) await report(push, { kind: "cancelled", reason: `${requester} aborted the sync`, nodes: [] }, branch);
-  return push && nameOf(push);
+  return push && formatPush(push);
 }
 
 /**
@@ -267,7 +276,7 @@ async function recordCurrentPush(push: Push, branch: StoredBranch): Promise<Merg
 
   for (const earlier of recent.slice(position + 1)) {
     if (!isOpen(earlier, stored) || !(await seemsOpen(earlier, branch))) continue;
-    await branch.history.notify(earlier, { kind: "superseded", by: nameOf(push) });
+    await branch.history.notify(earlier, { kind: "superseded", by: formatPush(push) });
     await branch.history.showOutcome(earlier, "superseded");
   }
 

@@ -99,7 +99,7 @@ async function recordFailure({ at, sha, isTrial }: Stop, context: SyncContext): 
  * they match the commit before her push, so the abort left nothing unfinished.
  */
 async function resumeIfEqual(since: number, context: SyncContext): Promise<boolean> {
-  const { history, lock, open: openPush, ports, recent } = context;
+  const { history, lock, openPush, ports, recent } = context;
   const formerHeads = openPush ? recent.flatMap(({ at, before }) => (at > since && before ? before : [])) : [];
   // Only use this run's commit if it is still the head. The run may predate both the aborted push and the abort.
   const isHead = (await history.readHead()) === context.sha;

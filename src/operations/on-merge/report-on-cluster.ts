@@ -18,7 +18,7 @@ import type { Push, Soak } from "../state/merge-schema.ts";
 import { baselineOf, isScheduled, type OperationRecord } from "../state/operation-record.ts";
 import { isStopped, stateOf } from "../state/operation-status.ts";
 import { findHold } from "./find-hold.ts";
-import { isFor, nameOf, readPushes } from "./find-push.ts";
+import { formatPush, isApprovalFor, readPushes } from "./find-push.ts";
 import { checkedSha, type FleetReport, type OnMergeContext, type SoakStatus } from "./merge-ports.ts";
 import { planSync } from "./plan-sync.ts";
 import { openSigner } from "./signatures.ts";
@@ -53,7 +53,7 @@ async function updateSoakStatus(context: OnMergeContext, soakMs: number): Promis
 
   const { handled, soak } = stored;
   const isSyncPending = push && (push.id !== handled?.push.id || handled.status.kind === "open");
-  if (isSyncPending) return held(`hasn't finished the sync of ${nameOf(push)}`);
+  if (isSyncPending) return held(`hasn't finished the sync of ${formatPush(push)}`);
 
   // Only pushes that change the cluster's files are listed, so other commits don't affect the soak.
   const isSoaking = soak && soak.push?.id === push?.id && ports.clock.now() < soak.since + soakMs;
@@ -97,7 +97,7 @@ function checkLock(lock: LockState): Obstacle | undefined {
 
 /** Finds obstacles that only the journal shows, such as failed check Jobs, which only run during an operation. */
 function checkLastOperation(record: OperationRecord, push: Push | undefined, { cluster, sha }: OnMergeContext) {
-  if (push && isFor(approvalOfFailedSync(record), push)) return failedSync;
+  if (push && isApprovalFor(approvalOfFailedSync(record), push)) return failedSync;
   if (stateOf(record) === "failed" && [sha, push?.sha].includes(record.revision)) return failedSync;
 
   const awaitsCheckJobs = checkJobsOf(cluster).some(guardsAll) && record.nodes.some(baselineOf);
@@ -130,7 +130,7 @@ async function checkHealth({ observation }: OperationPlan, ignored: readonly str
 }
 
 function compareWithGit(plan: OperationPlan, ignored: readonly string[], record?: OperationRecord): Examination {
-  const desiredStateHash = openSigner(plan.configs)?.desired;
+  const desiredStateHash = openSigner(plan.configs)?.desiredStateHash;
   const isCompared = plan.configs.every(({ name, desired, live }) => (desired && live) || ignored.includes(name));
   const isSynced = isCompared && plan.nodes.every(({ unchanged }) => unchanged) && errorsOf(plan.findings).length === 0;
   if (!isSynced || desiredStateHash === undefined) return broken("doesn't match the default branch");

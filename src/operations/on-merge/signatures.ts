@@ -9,7 +9,7 @@ import type { JournalApproval } from "../state/operation-record.ts";
 
 export interface Signer {
   /** The keyed hash of the desired state. See `JournalApproval.desiredStateHash`. */
-  readonly desired: string;
+  readonly desiredStateHash: string;
   readonly sign: KeyedHash;
 }
 
@@ -37,7 +37,7 @@ export function openSigner(configs: readonly NodeConfigs[]): Signer | undefined 
       rendered?.schematic?.id,
     ];
   });
-  return { desired: sign("desired", desired), sign };
+  return { desiredStateHash: sign("desired", desired), sign };
 }
 
 interface PlanSubject {
@@ -114,11 +114,11 @@ export function readReceipt(text: string, subject: PlanSubject, signer: Signer) 
 }
 
 /** Signs a receipt. The commit is included, so that comparing two pushes can't confirm a guessed secret. */
-function signatureOf({ at, ids }: Receipt, subject: PlanSubject, { desired: desiredStateHash, sign }: Signer): string {
+function signatureOf({ at, ids }: Receipt, subject: PlanSubject, { desiredStateHash, sign }: Signer): string {
   return sign(receiptName, subject.cluster, subject.pullRequest, subject.headSha, desiredStateHash, at, ids);
 }
 
 /** Binds an approval to the desired state of its plan, so that the sync workflow can resume the operation. */
 export function withDesired(approval: JournalApproval, configs: readonly NodeConfigs[]): JournalApproval {
-  return { ...approval, desiredStateHash: openSigner(configs)?.desired };
+  return { ...approval, desiredStateHash: openSigner(configs)?.desiredStateHash };
 }

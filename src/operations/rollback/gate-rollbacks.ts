@@ -6,7 +6,7 @@ import type { GateFinding } from "../../health/gate.ts";
 import { factsIn } from "../../health/observe-cluster.ts";
 import type { Abortable } from "../../health/probes.ts";
 import { unplannable } from "../engine/gates/gate-plan.ts";
-import { unread } from "../engine/planning/choose-tasks.ts";
+import { cannotPlanUnreadableError } from "../engine/planning/choose-tasks.ts";
 import type { PlanInputs } from "../engine/planning/executable-plan.ts";
 import { gateRollback } from "../steps/gate-rollback.ts";
 
@@ -19,7 +19,8 @@ export async function gateRollbacks(
   const gate = async (node: Node) => {
     const facts = factsIn(observation, node.name);
     const reading = facts && (await liveNodes.read(node, abortable));
-    if (facts === undefined || reading?.kind !== "read") return [unplannable(node.name, unread(node))];
+    if (facts === undefined || reading?.kind !== "read")
+      return [unplannable(node.name, cannotPlanUnreadableError(node))];
 
     const { config, persistent } = parseLiveConfig(node, reading.live);
     bound.redactor.learn(persistent ?? config);

@@ -49,7 +49,7 @@ function explains(cause: ProbeResult, effect: ProbeResult): boolean {
 }
 
 /** Removes the failures that another failure explains, leaving only the root causes. */
-export function withoutEffects(failed: readonly ProbeResult[]): readonly ProbeResult[] {
+export function onlyRootCauses(failed: readonly ProbeResult[]): readonly ProbeResult[] {
   return failed.filter((effect) => !failed.some((cause) => explains(cause, effect)));
 }
 
@@ -105,7 +105,7 @@ export interface Comparison {
 export function attributeRegressions(failed: readonly ProbeResult[], comparison: Comparison): readonly Regression[] {
   // Without DNS, a lookup through the search list fails too, but not because of a search domain.
   const failing = failed.filter(({ state, probe }) => state === "fails" && probe !== searchList);
-  const byProbe = [...Map.groupBy(withoutEffects(failed), ({ probe }) => probe).values()];
+  const byProbe = [...Map.groupBy(onlyRootCauses(failed), ({ probe }) => probe).values()];
   const causes = byProbe.flatMap((alike) => alike.sort(byPods));
 
   const regressions = causes.map((cause) => ({

@@ -46,7 +46,7 @@ export function withoutSettled(apps: readonly EvictedApp[], settled: readonly Ap
 }
 
 /** Checks whether a decision stops waiting for the missing apps, by pausing or by starting a revert anyway. */
-export function givesUpOnApps(next: Decision, journal: RolloutJournal): boolean {
+export function stopsWaitingForApps(next: Decision, journal: RolloutJournal): boolean {
   if (next.kind === "pause") return next.reason.code === waitingCode;
   return next.kind === "start" && next.actions.some(({ kind, node }) => kind === "change" && isRevertOf(node, journal));
 }
@@ -61,7 +61,7 @@ export function withOverdue(apps: readonly EvictedApp[], statuses: readonly AppS
 }
 
 /** Returns one wait for all missing apps, or none. */
-export function awaitApps(statuses: readonly AppStatus[] | undefined): readonly Wait[] {
+export function waitsForApps(statuses: readonly AppStatus[] | undefined): readonly Wait[] {
   const missing = listMissing(statuses);
   if (missing.length === 0) return [];
 

@@ -2,7 +2,7 @@
 
 import { findSymptoms } from "../../health/node-conditions.ts";
 import { isSettled } from "../../health/node-state.ts";
-import { isMissingAnswer, type Symptom } from "../../health/node-symptoms.ts";
+import { isUnreachableSymptom, type Symptom } from "../../health/node-symptoms.ts";
 import { isUnplannedBoot, openChangeOf, shortBootId } from "../state/operation-record.ts";
 import type { Decision, Wait } from "./rollout.ts";
 import { idleNodes, type RolloutNode, type RolloutScope } from "./rollout-scope.ts";
@@ -12,7 +12,7 @@ import { waitOrPause } from "./wait-or-pause.ts";
 export function findBroken(scope: RolloutScope): ReadonlyMap<string, Symptom> {
   const broken = new Map<string, Symptom>();
   for (const [{ name }, symptoms] of findDegraded(scope)) {
-    const symptom = symptoms.find((candidate) => !isMissingAnswer(candidate));
+    const symptom = symptoms.find((candidate) => !isUnreachableSymptom(candidate));
     if (symptom !== undefined && !scope.state.failures.has(name)) broken.set(name, symptom);
   }
   return broken;
@@ -44,12 +44,12 @@ function listVerified(scope: RolloutScope): readonly RolloutNode[] {
 }
 
 /** Builds the message for a node that failed after its verification. */
-export function describeLate(name: string, symptom: string | undefined): string {
+export function describeLateFailure(name: string, symptom: string | undefined): string {
   return `${name} became unhealthy after the change: ${symptom}`;
 }
 
 /** Returns a wait for each unreachable verified node, which may just be powered off. Rule out `findBroken` first. */
-export function awaitSilent(scope: RolloutScope): readonly Wait[] {
+export function waitsForUnreachable(scope: RolloutScope): readonly Wait[] {
   return [...findDegraded(scope)].map(([{ name, observed }, symptoms]) => {
     const isWorker = observed.node.role === "worker";
     const leaveOut = isWorker ? ` If it is off on purpose, run \`<command> --exclude ${name}\`.` : "";
@@ -101,6 +101,6 @@ export function blameRestart(scope: RolloutScope, now: number): Decision | undef
 
   const text = `it rebooted unexpectedly${entry.verified?.hasRestarted ? " twice" : ", as an earlier node did"}`;
   const hint = "If the change makes nodes crash, revert its commit and run `sync`. Otherwise run `continue`.";
-  const failure = { code: "node_failed", message: describeLate(name, text), hint, action: "watch" } as const;
+  const failure = { code: "node_failed", message: describeLateFailure(name, text), hint, action: "watch" } as const;
   return { kind: "blame", nodes: [name], failure: { ...failure, symptoms: [{ kind: "crash", text }] } };
 }

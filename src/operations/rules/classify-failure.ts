@@ -1,7 +1,7 @@
 /** Maps a failed action to an obstacle (see obstacles.ts), and decides whether to revert the change. */
 
 import { quorumOf } from "../../health/etcd-members.ts";
-import { isMissingAnswer, type Symptom } from "../../health/node-symptoms.ts";
+import { isUnreachableSymptom, type Symptom } from "../../health/node-symptoms.ts";
 import type { ClusterObservation } from "../../health/observation.ts";
 import { hasSentConfig, mayHaveRebooted } from "../state/node-attempt.ts";
 import { type Baseline, baselineOf, type NodeRecord, openChangeOf, waitingCode } from "../state/operation-record.ts";
@@ -46,16 +46,16 @@ export function obstacleOfSymptoms(symptoms: readonly Symptom[], entry: NodeReco
 
   // A node that was verified may just have been switched off.
   if (openChange !== undefined && symptoms.some(({ kind }) => kind === "silent")) return "node_lost";
-  return symptoms.some(isMissingAnswer) ? "no_answer" : "damaged";
+  return symptoms.some(isUnreachableSymptom) ? "no_answer" : "damaged";
 }
 
 function isCausedByChange(symptom: Symptom, before: Baseline | undefined): boolean {
-  const isUndecided = isMissingAnswer(symptom) || symptom.kind === "backing-off" || symptom.kind === "elsewhere";
+  const isUndecided = isUnreachableSymptom(symptom) || symptom.kind === "backing-off" || symptom.kind === "elsewhere";
   return !isUndecided && !before?.symptoms.includes(keyOf(symptom));
 }
 
 /** Checks whether a failure is only a timeout that isn't blamed on the change, which pauses the operation. */
-export function isOnlyLate(failure: Failure, entry?: NodeRecord): boolean {
+export function isOnlyTimeout(failure: Failure, entry?: NodeRecord): boolean {
   if (failure.action === "undo" || failure.action === "uncordon") return false;
   if (failure.code === waitingCode) return true;
   if (failure.action === "revert") return false;
@@ -72,7 +72,7 @@ export function isOnlyLate(failure: Failure, entry?: NodeRecord): boolean {
  */
 export function isTolerated(name: string, failure: Failure, { nodes, state }: RolloutScope): boolean {
   const entry = nodes.get(name)?.entry;
-  if (isOnlyLate(failure, entry)) return true;
+  if (isOnlyTimeout(failure, entry)) return true;
   if (failure.symptoms === undefined || failure.action === "revert") return false;
   return obstacleOfSymptoms(failure.symptoms, entry) === "node_broken" && othersTookQuorum(name, state.cluster);
 }

@@ -6,15 +6,15 @@
 
 import { isDeepStrictEqual } from "node:util";
 import { isFinished, openChangeOf } from "../state/operation-record.ts";
-import { awaitApps, settleApps } from "./await-apps.ts";
-import { awaitSilent, blameRestart, findDegraded, findRestarted, firstBroken } from "./changed-nodes.ts";
+import { settleApps, waitsForApps } from "./await-apps.ts";
+import { blameRestart, findDegraded, findRestarted, firstBroken, waitsForUnreachable } from "./changed-nodes.ts";
 import {
-  awaitChecks,
   findBrokenChecks,
   findSuspects,
   findWorseChecks,
   hashFailures,
   toWait,
+  waitsForChecks,
 } from "./failing-checks.ts";
 import { finishDespiteChecks } from "./finish-despite-checks.ts";
 import { findNext, priorityOf } from "./order-work.ts";
@@ -104,7 +104,7 @@ function cancel(head: RolloutNode | undefined, scope: RolloutScope): Decision | 
 
   const problems = [
     ...[...findDegraded(scope)].map(([{ name }, [symptom]]) => `${name} isn't healthy: ${symptom?.text}`),
-    ...[...findWorseChecks(scope).map(toWait), ...awaitApps(scope.state.apps)].map(({ message }) => message),
+    ...[...findWorseChecks(scope).map(toWait), ...waitsForApps(scope.state.apps)].map(({ message }) => message),
   ];
   if (head === undefined && problems.length === 0) return undefined;
 
@@ -119,7 +119,7 @@ function cancel(head: RolloutNode | undefined, scope: RolloutScope): Decision | 
 function watchChanged(scope: RolloutScope, now: number): Decision | undefined {
   const node = firstBroken(scope) ?? findRestarted(scope)[0]?.name ?? firstUnverified(scope);
   if (node === undefined) {
-    const waits = awaitSilent(scope);
+    const waits = waitsForUnreachable(scope);
     return waits.length === 0 ? undefined : waitOrPause(waits, scope, now);
   }
 
@@ -158,8 +158,8 @@ function finish(scope: RolloutScope, now: number): Decision {
   if (isReverting(scope)) return { kind: "finish" };
 
   const hasChanged = [...scope.nodes.values()].some(({ entry }) => entry.verified);
-  const forApps = awaitApps(scope.state.apps);
-  const forChecks = hasChanged ? awaitChecks(scope, { isDisruptive: false }) : [];
+  const forApps = waitsForApps(scope.state.apps);
+  const forChecks = hasChanged ? waitsForChecks(scope, { isDisruptive: false }) : [];
   if (forApps.length === 0 && forChecks.length === 0) return { kind: "finish" };
   if (scope.state.hold) return pause(scope.state.hold, scope);
   if (forApps.length > 0) return waitOrPause(forApps, scope, now);

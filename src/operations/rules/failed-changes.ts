@@ -6,7 +6,7 @@
  */
 
 import { type ComparedField, isChange, isSchematic, type NodeFields, unset } from "../../diff/compare-fields.ts";
-import type { Failure } from "../state/merge-schema.ts";
+import type { FailedChange } from "../state/merge-schema.ts";
 
 /** The most records to keep for pull requests, which would accumulate if they are never merged. */
 export const maxTrials = 20;
@@ -15,7 +15,7 @@ export const maxTrials = 20;
  * The fields that are blocked together.
  * The schematic has its own group, because a new release won't fix an extension.
  */
-const groups: readonly (readonly [Failure["part"], (field: ComparedField) => boolean])[] = [
+const groups: readonly (readonly [FailedChange["part"], (field: ComparedField) => boolean])[] = [
   ["talos", ({ part }) => part === "talos"],
   ["talos", isSchematic],
   ["kubernetes", ({ part }) => part === "kubernetes"],
@@ -24,10 +24,10 @@ const groups: readonly (readonly [Failure["part"], (field: ComparedField) => boo
 
 /** Records the nodes' planned changes as failed, with one entry for each group. */
 export function withFailed(
-  failures: readonly Failure[],
+  failures: readonly FailedChange[],
   nodes: readonly NodeFields[],
-  { wasInGit }: Pick<Failure, "wasInGit">,
-): readonly Failure[] {
+  { wasInGit }: Pick<FailedChange, "wasInGit">,
+): readonly FailedChange[] {
   const added = groups.flatMap(([part, isInGroup]) => {
     const inGroup = nodes.map(({ node, fields }) => ({ node, fields: fields.filter(isInGroup) }));
     const values = listValues(inGroup, "written");
@@ -42,7 +42,7 @@ export function withFailed(
  * Lists the new values of the fields that change, by the node's address and the field's id.
  * @param form `written` is the value as Git has it, and `wanted` is the value with its secrets resolved
  */
-export function listValues(nodes: readonly NodeFields[], form: "written" | "wanted"): Failure["values"] {
+export function listValues(nodes: readonly NodeFields[], form: "written" | "wanted"): FailedChange["values"] {
   const values = nodes.flatMap(({ node, fields }) => {
     const changes = fields.filter(isChange).map((field) => [field.id, field[form]] as const);
     return changes.length === 0 ? [] : [[node.address, Object.fromEntries(changes)] as const];
@@ -51,7 +51,10 @@ export function listValues(nodes: readonly NodeFields[], form: "written" | "want
 }
 
 /** Removes the nodes on which a user retries a failed change. The change stays blocked while other nodes remain. */
-export function withoutCommanded(failures: readonly Failure[], nodes: readonly NodeFields[]): readonly Failure[] {
+export function withoutRetried(
+  failures: readonly FailedChange[],
+  nodes: readonly NodeFields[],
+): readonly FailedChange[] {
   return failures.flatMap((failure) => {
     if (!nodes.some(({ fields }) => fields.some(({ part }) => part === failure.part))) return failure;
 
@@ -68,7 +71,7 @@ export function withoutCommanded(failures: readonly Failure[], nodes: readonly N
  * try v1.13.9 again. But if the upgrade failed on an open pull request, it was never on the default branch. That
  * failure is kept, so that the merge doesn't repeat it.
  */
-export function followGit(failures: readonly Failure[], nodes: readonly NodeFields[]): readonly Failure[] {
+export function followGit(failures: readonly FailedChange[], nodes: readonly NodeFields[]): readonly FailedChange[] {
   return failures.flatMap((failure) => {
     if (!nodes.some(({ node }) => node.address in failure.values)) return failure;
     if (isStillInGit(failure, nodes)) return { ...failure, wasInGit: true };
@@ -77,7 +80,7 @@ export function followGit(failures: readonly Failure[], nodes: readonly NodeFiel
 }
 
 /** Returns a function that checks whether a field's new value has failed. A failure on one node blocks all nodes. */
-export function matchFailures(failures: readonly Failure[], nodes: readonly NodeFields[]) {
+export function matchFailures(failures: readonly FailedChange[], nodes: readonly NodeFields[]) {
   const wanted = failures.filter((failure) => isStillInGit(failure, nodes));
   const entries = wanted.flatMap(({ values }) => Object.values(values).flatMap(Object.entries));
   const failed = new Set(entries.map(([id, value]) => `${id} ${value}`));
@@ -85,7 +88,7 @@ export function matchFailures(failures: readonly Failure[], nodes: readonly Node
 }
 
 /** Checks whether Git still has all values of a failed change. Assumes so if none of the change's nodes was read. */
-function isStillInGit({ values }: Failure, nodes: readonly NodeFields[]): boolean {
+function isStillInGit({ values }: FailedChange, nodes: readonly NodeFields[]): boolean {
   return nodes.every(({ node, fields }) => {
     const writtenOf = (id: string) => fields.find((field) => field.id === id)?.written ?? unset;
     return Object.entries(values[node.address] ?? {}).every(([id, value]) => writtenOf(id) === value);

@@ -79,7 +79,7 @@ export function findSuspects(scope: RolloutScope): readonly string[] {
 }
 
 /** Returns the waits for the next work: all failing checks for disruptive work, and otherwise only the worse checks. */
-export function awaitChecks(
+export function waitsForChecks(
   scope: RolloutScope,
   { isDisruptive }: { readonly isDisruptive: boolean },
 ): readonly Wait[] {

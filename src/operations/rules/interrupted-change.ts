@@ -47,7 +47,7 @@ export function findDeliveries(
 }
 
 /** Checks whether the node received the operation's latest config, and a user has replaced that config since. */
-export function wasReplacedByHand(
+export function wasReplacedManually(
   entry: NodeRecord,
   live: LiveNode & Pick<NodeFacts, "lastSave">,
   journal: OperationRecord,

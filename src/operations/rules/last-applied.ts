@@ -164,7 +164,7 @@ export function withSent(
  * revert, only 10 is kept. If a user has set 7 meanwhile, 10 is kept too, so the next sync detects the manual change.
  * @param isOurs checks whether the operation set a value that it didn't plan, such as an intermediate version
  */
-export function withLeft(
+export function withFinalValues(
   applied: LastApplied,
   nodes: readonly NodeFields[],
   isOurs: (node: string, field: ComparedField, value: string) => boolean,

@@ -4,12 +4,12 @@ import { isFinal, type Reason } from "../state/operation.ts";
 import { isUndoing, openChangeOf } from "../state/operation-record.ts";
 import { revertHint } from "../state/revert-hint.ts";
 import { describeAffectedNodes, nextToUndo, summarizeAffectedNodes } from "./affected-nodes.ts";
-import { describeLate, findBroken, firstBroken } from "./changed-nodes.ts";
+import { describeLateFailure, findBroken, firstBroken } from "./changed-nodes.ts";
 import { canRevert, isTolerated, revertRebootsRunner } from "./classify-failure.ts";
 import { findBrokenChecks, toWait } from "./failing-checks.ts";
 import type { Action, Decision, Failure } from "./rollout.ts";
 import { idleNodes, isReachable, type RolloutNode, type RolloutScope } from "./rollout-scope.ts";
-import { findOverdue, pause, tooLong, waitForActions } from "./wait-or-pause.ts";
+import { findOverdue, pause, timeoutReason, waitForActions } from "./wait-or-pause.ts";
 
 /** Returns the next decision after a failed action or an interrupted revert, and otherwise undefined. */
 export function reconcileFailures(scope: RolloutScope, now: number): Decision | undefined {
@@ -26,7 +26,7 @@ export function reconcileFailures(scope: RolloutScope, now: number): Decision | 
   const [first] = failures.values();
   if (serious.size > 0 || first === undefined) return handleEarlierNodes(serious, scope) ?? stop(serious, scope, now);
   // Check the earlier nodes before pausing. The timeout may be due to an earlier node that the change broke.
-  return watchBroken(scope) ?? pause(tooLong(first.message, first.hint), scope);
+  return watchBroken(scope) ?? pause(timeoutReason(first.message, first.hint), scope);
 }
 
 /**
@@ -122,7 +122,7 @@ function listFailed(failures: ReadonlyMap<string, Failure>, scope: RolloutScope)
   const failed = new Map<string, Reason>();
   for (const [name, { code, message, hint }] of failures) failed.set(name, { code, message, hint });
   for (const [name, { text }] of findBroken(scope)) {
-    failed.set(name, { code: "node_failed", message: describeLate(name, text) });
+    failed.set(name, { code: "node_failed", message: describeLateFailure(name, text) });
   }
   return failed;
 }

@@ -7,8 +7,8 @@
 
 import type { NodeIntent } from "../../health/intent.ts";
 import { isFinished } from "../state/operation-record.ts";
-import { awaitApps } from "./await-apps.ts";
-import { awaitChecks, toWait } from "./failing-checks.ts";
+import { waitsForApps } from "./await-apps.ts";
+import { toWait, waitsForChecks } from "./failing-checks.ts";
 import type { Decision, FailedCheck, Wait } from "./rollout.ts";
 import { type ClusterAndActions, idleNodes, isFixOf, isRevertOf, type RolloutScope } from "./rollout-scope.ts";
 import { findOverdue } from "./wait-or-pause.ts";
@@ -45,9 +45,9 @@ const guardHint =
  * A check may protect data. For example, m03 was just reverted, and Ceph is still recovering from that reboot. Only
  * checks with `onFailure: revert` are ignored, because they are known to fail as a result of a faulty change.
  */
-export function awaitBeforeRevert(scope: RolloutScope, now: number): readonly Wait[] {
+export function waitsBeforeRevert(scope: RolloutScope, now: number): readonly Wait[] {
   const { checks } = scope.state;
-  if (checks === undefined) return awaitChecks(scope, { isDisruptive: true });
+  if (checks === undefined) return waitsForChecks(scope, { isDisruptive: true });
 
   const guards = checks.filter(({ check }) => guardsRevert(check));
   if (guards.length === 0) return waitsForMovedApps(scope, now);
@@ -60,7 +60,7 @@ export function awaitBeforeRevert(scope: RolloutScope, now: number): readonly Wa
  */
 function waitsForMovedApps(scope: RolloutScope, now: number): readonly Wait[] {
   const mayRecover = scope.state.apps?.filter(({ app, pod }) => !app.isOverdue && !awaitsRevert(pod?.node, scope));
-  const waits = awaitApps(mayRecover);
+  const waits = waitsForApps(mayRecover);
   // The timeout is applied here. The infinite timeout keeps the caller from pausing.
   return findOverdue(waits, scope, now) ? [] : waits.map((wait) => ({ ...wait, seconds: Number.POSITIVE_INFINITY }));
 }

@@ -13,12 +13,12 @@ import {
   resumeSeconds,
 } from "../state/operation-record.ts";
 import { isDisruptive, type PlannedTask, type TaskStatus } from "../state/planned-task.ts";
-import { awaitApps } from "./await-apps.ts";
+import { waitsForApps } from "./await-apps.ts";
 import { evaluateGates, type GateResult } from "./evaluate-gates.ts";
-import { awaitChecks, findWorseChecks } from "./failing-checks.ts";
+import { findWorseChecks, waitsForChecks } from "./failing-checks.ts";
 import { obstacleOf } from "./obstacles.ts";
 import { canRunConcurrently, changeOf, priorityOf, type Queue } from "./order-work.ts";
-import { awaitBeforeRevert, isRemedy, isReverting } from "./revert-first.ts";
+import { isRemedy, isReverting, waitsBeforeRevert } from "./revert-first.ts";
 import type { ChangeAction, Decision, Wait } from "./rollout.ts";
 import { isRevertOf, type RolloutNode, type RolloutScope } from "./rollout-scope.ts";
 import { pause, waitForActions, waitOrPause } from "./wait-or-pause.ts";
@@ -94,7 +94,7 @@ function checkReadiness(
  * That pause sends no notification, so missing apps would otherwise go unreported.
  */
 function holdOrAwaitApps(reason: Reason, scope: RolloutScope): Readiness {
-  const waits = reason.code === "outside_window" && !isReverting(scope) ? awaitApps(scope.state.apps) : [];
+  const waits = reason.code === "outside_window" && !isReverting(scope) ? waitsForApps(scope.state.apps) : [];
   return waits.length > 0 ? { kind: "wait", waits } : { kind: "hold", reason };
 }
 
@@ -130,10 +130,10 @@ function mayRemediate({ name, task }: RolloutNode<PlannedTask>, { plan, state, j
 }
 
 function waitsForRecovery(node: RolloutNode<PlannedTask>, scope: RolloutScope, now: number): readonly Wait[] {
-  if (isRevertOf(node.name, scope.journal)) return awaitBeforeRevert(scope, now);
+  if (isRevertOf(node.name, scope.journal)) return waitsBeforeRevert(scope, now);
 
-  const forApps = isDisruptive(node.task) ? awaitApps(scope.state.apps) : [];
-  return [...forApps, ...awaitChecks(scope, { isDisruptive: isDisruptive(node.task) })];
+  const forApps = isDisruptive(node.task) ? waitsForApps(scope.state.apps) : [];
+  return [...forApps, ...waitsForChecks(scope, { isDisruptive: isDisruptive(node.task) })];
 }
 
 /**

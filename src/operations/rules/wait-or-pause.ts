@@ -1,7 +1,7 @@
 /** Turns a wait that times out into a pause. A paused operation never leaves a node cordoned. */
 
 import type { ErrorCode } from "../../shared/errors.ts";
-import { mayBeCordoned, wasCordoned } from "../state/node-attempt.ts";
+import { isUnfinishedAfterCordon, mayBeCordoned } from "../state/node-attempt.ts";
 import type { Reason } from "../state/operation.ts";
 import { waitingCode } from "../state/operation-record.ts";
 import { revertHint } from "../state/revert-hint.ts";
@@ -26,7 +26,7 @@ export function waitOrPause(waits: readonly Wait[], scope: RolloutScope, now: nu
   const limit = hasLasted(overdue.message, seconds, scope, now)
     ? `Timed out after ${formatLimit(seconds)}`
     : `The status kept changing, and the wait timed out after ${formatLimit(maxTimeoutFactor * seconds)}`;
-  return pause({ ...tooLong(`${describeWait(overdue)}. ${limit}`, overdue.hint), log: overdue.log }, scope);
+  return pause({ ...timeoutReason(`${describeWait(overdue)}. ${limit}`, overdue.hint), log: overdue.log }, scope);
 }
 
 /** Blames the changes that were made since the checks last passed. */
@@ -84,7 +84,7 @@ export function pause(reason: Reason, scope: RolloutScope): Decision {
 
 /** Checks whether a node may still be cordoned, from the journal and the failures, when Kubernetes is unreachable. */
 function mayHaveCordon({ name, entry }: RolloutNode, { state }: RolloutScope): boolean {
-  const hasLostUncordon = wasCordoned(entry) && state.failures.get(name)?.code === "kubernetes_unreachable";
+  const hasLostUncordon = isUnfinishedAfterCordon(entry) && state.failures.get(name)?.code === "kubernetes_unreachable";
   return mayBeCordoned(entry) || hasLostUncordon;
 }
 
@@ -102,6 +102,9 @@ export function describeWait({ message, evidence }: Wait): string {
 }
 
 /** Creates the reason for a pause after a timeout. */
-export function tooLong(message: string, hint = "Fix the cause, or wait until the cluster has recovered."): Reason {
+export function timeoutReason(
+  message: string,
+  hint = "Fix the cause, or wait until the cluster has recovered.",
+): Reason {
   return { code: waitingCode, message, hint };
 }

@@ -33,7 +33,7 @@ export async function findInvalidReason(
   const { kind, at, approvalSettings } = approval;
   if (isAborted(at, facts.abortedAt)) return "aborted";
   if (facts.now > expiryOf(approval)) return "expired";
-  if (approvalSettings !== rulesOf(facts.cluster)) return "rules_changed";
+  if (approvalSettings !== serializeApprovalSettings(facts.cluster)) return "rules_changed";
   if (isFromGit(approval) && facts.cluster.onMerge !== "sync") return "on_merge_changed";
   if (kind === "merge" && facts.hasPushEnded) return "push_ended";
 
@@ -68,7 +68,7 @@ export const isAborted = (at: number, abortedAt: number | undefined): boolean =>
   abortedAt !== undefined && abortedAt >= at;
 
 /** Serializes the settings that decide who must approve, so that a later change can be detected. */
-export function rulesOf({ approvals, environment = "" }: ApprovalFacts["cluster"]): string {
+export function serializeApprovalSettings({ approvals, environment = "" }: ApprovalFacts["cluster"]): string {
   return `${approvals.change} ${approvals.destroy} ${environment}`;
 }
 

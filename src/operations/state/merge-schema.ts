@@ -93,7 +93,7 @@ export const soakSchema = storedObject({
 });
 
 export type FieldRecord = Stored<typeof fieldSchema>;
-export type Failure = Stored<typeof failureSchema>;
+export type FailedChange = Stored<typeof failureSchema>;
 export type Trial = Stored<typeof trialSchema>;
 export type LastApplied = Stored<typeof lastAppliedSchema>;
 export type MergedPull = Stored<typeof pullSchema>;

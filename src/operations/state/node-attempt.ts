@@ -81,7 +81,7 @@ export function isComponent(work: WorkName | undefined): boolean {
 }
 
 /** Checks whether the current work has had the node cordoned at any time. */
-export function hasCordoned(entry: Attempted): boolean {
+export function hasRecordedCordon(entry: Attempted): boolean {
   return entry?.attempt !== undefined && entry.attempt.cordon !== "none";
 }
 
@@ -91,13 +91,13 @@ export function wasTouched(entry: NodeRecord | undefined): boolean {
 }
 
 /** Checks whether the node's unfinished work has recorded a cordon, even if the cordon was removed since. */
-export function wasCordoned(record: NodeRecord): boolean {
-  return !isFinished(record) && hasCordoned(record);
+export function isUnfinishedAfterCordon(record: NodeRecord): boolean {
+  return !isFinished(record) && hasRecordedCordon(record);
 }
 
 /** Checks by the journal whether the node may still be cordoned. Use this when Kubernetes is unreachable. */
 export function mayBeCordoned(record: NodeRecord): boolean {
-  return wasCordoned(record) && record.attempt?.cordon !== "removed";
+  return isUnfinishedAfterCordon(record) && record.attempt?.cordon !== "removed";
 }
 
 /** Checks whether the operation may have changed the node's config or Talos version, or taken it down. */

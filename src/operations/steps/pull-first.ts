@@ -3,7 +3,7 @@
 import pMap from "p-map";
 import type { Node } from "../../desired/cluster/cluster.ts";
 import { ignoreCodes } from "../../shared/errors.ts";
-import { checkStop, conclude, type Execution } from "../execution/execution.ts";
+import { checkStop, type Execution, pauseOrFail } from "../execution/execution.ts";
 import type { Detail } from "../execution/record-progress.ts";
 import type { PullOptions } from "../ports/node-control.ts";
 import { pullWithRetries } from "./pull-image.ts";
@@ -35,7 +35,7 @@ export async function pullFirst(wanted: readonly ImagePull[], execution: Executi
     await progress.step(undefined, "pull", (detail) => pullAll(pulls, execution, failures, detail));
     return undefined;
   } catch (error) {
-    return conclude(error, execution, failures[0]?.node);
+    return pauseOrFail(error, execution, failures[0]?.node);
   }
 }
 

@@ -3,7 +3,7 @@
 import { findBlockingMismatches } from "../../health/effects/blocking-mismatches.ts";
 import { findMismatches } from "../../health/effects/find-mismatches.ts";
 import type { Mismatch, MismatchSource } from "../../health/effects/mismatch.ts";
-import { kubernetesSilent, type Symptom } from "../../health/node-symptoms.ts";
+import { kubernetesUnreachableSymptom, type Symptom } from "../../health/node-symptoms.ts";
 import type { NodeFacts } from "../../health/observation.ts";
 import { UserError } from "../../shared/errors.ts";
 import type { WaitContext } from "../execution/node-task.ts";
@@ -36,7 +36,7 @@ export async function sampleEffects(
   } catch (error) {
     if (!(error instanceof UserError)) throw error;
     const symptom: Symptom = error.code.startsWith("kubernetes_")
-      ? kubernetesSilent
+      ? kubernetesUnreachableSymptom
       : { kind: "silent", text: error.message };
     return { symptoms: [symptom], mismatches: [] };
   }

@@ -4,7 +4,7 @@
  */
 
 import type { Node } from "../../desired/cluster/cluster.ts";
-import { kubernetesSilent } from "../../health/node-symptoms.ts";
+import { kubernetesUnreachableSymptom } from "../../health/node-symptoms.ts";
 import type { NodeFacts } from "../../health/observation.ts";
 import type { ElectedComponent } from "../../health/probes.ts";
 import { ignoreKubernetesError } from "../../shared/errors.ts";
@@ -51,6 +51,6 @@ function watchLeader(node: Node, component: ElectedComponent, execution: Executi
   return (facts) =>
     advance(facts).catch((error: unknown) => {
       ignoreKubernetesError(error);
-      return [{ ...kubernetesSilent, seconds: cluster.operations.restartSeconds }];
+      return [{ ...kubernetesUnreachableSymptom, seconds: cluster.operations.restartSeconds }];
     });
 }

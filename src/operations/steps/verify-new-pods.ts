@@ -3,7 +3,7 @@
 import { noNode, podsOn } from "../../health/kubernetes-objects.ts";
 import { takesRoom } from "../../health/node-probes/pod-limit.ts";
 import type { NodeFacts } from "../../health/observation.ts";
-import { observeTwice } from "../../health/observe-cluster.ts";
+import { observeWithRetry } from "../../health/observe-cluster.ts";
 import { hasOtherHost } from "../../health/pod-hosts.ts";
 import type { Execution } from "../execution/execution.ts";
 import type { NodeView } from "../execution/node-task.ts";
@@ -32,7 +32,7 @@ export function watchNewPods(view: NodeView, execution: Execution): FindRegressi
 async function hasBacklog({ kubernetesName: node }: NodeFacts, { ports, signal }: Execution): Promise<boolean> {
   if (node === undefined) return false;
 
-  const reading = await observeTwice(ports.probes.kubernetes, { signal, node, podsOn: [node, noNode] });
+  const reading = await observeWithRetry(ports.probes.kubernetes, { signal, node, podsOn: [node, noNode] });
   if (reading.kind !== "read") return false;
 
   const { nodes, pods } = reading.facts;

@@ -18,9 +18,9 @@ import { findSymptoms } from "../../health/node-conditions.ts";
 import { hasRebooted } from "../../health/node-state.ts";
 import {
   isMismatch,
-  isMissingAnswer,
   isRegression,
-  kubernetesSilent,
+  isUnreachableSymptom,
+  kubernetesUnreachableSymptom,
   type Symptom,
   stateOf,
 } from "../../health/node-symptoms.ts";
@@ -296,7 +296,7 @@ type HealthSample =
 async function sampleHealth(context: NodeWatch, { attempts }: { readonly attempts: number }): Promise<HealthSample> {
   const { node, ports, signal } = context;
   const { symptoms, reading } = await examine(context, await ports.probes.nodes.observe(node, { signal }));
-  if (attempts > 1 && symptoms.some(isMissingAnswer)) return sampleHealth(context, { attempts: attempts - 1 });
+  if (attempts > 1 && symptoms.some(isUnreachableSymptom)) return sampleHealth(context, { attempts: attempts - 1 });
   if (symptoms.length > 0 || reading.kind !== "read") return { kind: "unhealthy", symptoms };
 
   // The task started without the Kubernetes API. This node may have restored the API, so try to get the lock.
@@ -362,7 +362,7 @@ async function findUnusableApi({ node, before, ports, signal }: NodeWatch): Prom
 
   // This runner may just have lost its connection.
   const kubernetes = await ports.probes.kubernetes.observe({ signal, node: before.kubernetesName, podsOn: [] });
-  return [kubernetes.kind === "read" ? unusableApi : kubernetesSilent];
+  return [kubernetes.kind === "read" ? unusableApi : kubernetesUnreachableSymptom];
 }
 
 /**

@@ -3,7 +3,7 @@ import type { Node } from "../../desired/cluster/cluster.ts";
 import type { NodeTarget } from "../../health/intent.ts";
 import { findKubernetesNode, hasAddress } from "../../health/kubernetes-objects.ts";
 import { hasRebooted, isSettled, runsTarget } from "../../health/node-state.ts";
-import { isMissingAnswer, isRegression, type Symptom, stateOf } from "../../health/node-symptoms.ts";
+import { isRegression, isUnreachableSymptom, type Symptom, stateOf } from "../../health/node-symptoms.ts";
 import type { KubernetesReading, NodeFacts, NodeReading, ObservedNode } from "../../health/observation.ts";
 import { hasSameStatus } from "../../health/observe-cluster.ts";
 import { describeOtherAddress } from "../../health/other-address.ts";
@@ -61,7 +61,7 @@ export async function waitUntilBack(context: WaitContext, options: BackOptions):
     `${node.name} didn't come back within ${durationText(seconds * 1000)}: ${symptoms[0]?.text}`,
     {
       code: "node_timeout",
-      hint: symptoms.some(isMissingAnswer)
+      hint: symptoms.some(isUnreachableSymptom)
         ? "Check the node's console. Run `continue` when the node is back."
         : unhealthyHint,
       limit: "rebootTimeout",

@@ -20,8 +20,8 @@ import {
   chooseReferenceNodes,
   mustStillPass,
   needsReferenceNode,
+  onlyRootCauses,
   type Regression,
-  withoutEffects,
 } from "../rules/attribute-regressions.ts";
 import { mayHaveRebooted } from "../state/node-attempt.ts";
 import { type Baseline, openChangeOf } from "../state/operation-record.ts";
@@ -72,7 +72,7 @@ export function watchRegressions(
     failed = tested.map((one) => keepFailure(one, failed)).filter(countsAsFailure);
     targetsToTest = failed;
 
-    const targetsToCompare = withoutEffects(failed).filter(needsReferenceNode);
+    const targetsToCompare = onlyRootCauses(failed).filter(needsReferenceNode);
     const elsewhere = await testOnReferenceNodes(node, facts, targetsToCompare, execution);
     return attributeRegressions(failed, { elsewhere, changedAt, hasRebooted, settings: cluster.operations });
   });

@@ -16,13 +16,14 @@ import type { Round } from "../state/operation-record.ts";
 import { readOwnConfig } from "../steps/read-own-config.ts";
 import type { ConfigChange } from "../steps/verify-config.ts";
 import { type UpgradeTarget, upgradeNode } from "../upgrade/upgrade-node.ts";
-import { configChangeOf, type NodeDrift, timeConfig } from "./node-goal.ts";
+import { chooseConfigTiming, configChangeOf, type NodeDrift } from "./node-goal.ts";
 
 /** Chooses a node's work in a round: a Talos upgrade, a config change, or both with one reboot. */
 export async function chooseSyncTask(round: Round, drift: NodeDrift): Promise<NodeTask> {
   const { desired, target, facts, rebootMode } = drift;
   const awaitsImage = round.kind !== "nodes" && target !== undefined && !runsTarget(facts, target);
-  const configComesLater = round.kind === "talos" || (round.kind === "nodes" && (await timeConfig(drift)) === "after");
+  const configComesLater =
+    round.kind === "talos" || (round.kind === "nodes" && (await chooseConfigTiming(drift)) === "after");
   const change = configComesLater ? keepConfig(drift) : configChangeOf(drift, awaitsImage);
   const hasPendingInstall = pendingInstall(facts) !== undefined;
 

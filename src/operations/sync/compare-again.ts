@@ -5,7 +5,7 @@ import { compareKubernetes } from "../../diff/compare-kubernetes.ts";
 import { describePending, pendingInstall } from "../../diff/install-record.ts";
 import { runsTarget } from "../../health/node-state.ts";
 import { UserError } from "../../shared/errors.ts";
-import { conclude, type Execution, type ExecutionResult } from "../execution/execution.ts";
+import { type Execution, type ExecutionResult, pauseOrFail } from "../execution/execution.ts";
 import { type NodeDrift, type NodeGoal, replacesStaged } from "./node-goal.ts";
 import { readDrifts } from "./read-drifts.ts";
 
@@ -25,7 +25,7 @@ export async function compareAgain(sync: SyncGoals, execution: Execution): Promi
     await execution.progress.step(undefined, "diff", async (detail) => detail(await requireMatch(sync, execution)));
     return { state: "succeeded" };
   } catch (error) {
-    return conclude(error, execution);
+    return pauseOrFail(error, execution);
   }
 }
 

@@ -201,7 +201,7 @@ export function configChangeOf(drift: NodeDrift, awaitsImage: boolean): ConfigCh
  * - `before`: the installer needs the config, such as a registry mirror. That is also so for a downgrade to an older
  *   minor version.
  */
-export async function timeConfig(drift: NodeDrift): Promise<"before" | "with" | "after"> {
+export async function chooseConfigTiming(drift: NodeDrift): Promise<"before" | "with" | "after"> {
   const { config, desired, documents, facts, live, target } = drift;
   if (drift.awaitsControlPlane && documents.length > 0) return "after";
   if (target === undefined || runsTarget(facts, target) || documents.length === 0) return "with";

@@ -23,7 +23,7 @@ import type { NodeTask } from "../execution/node-task.ts";
 import type { Round } from "../state/operation-record.ts";
 import { findRefused } from "../upgrade-kubernetes/gate-upgrade.ts";
 import { chooseSyncTask } from "./choose-task.ts";
-import { afterKubernetes, type NodeDrift, timeConfig } from "./node-goal.ts";
+import { afterKubernetes, chooseConfigTiming, type NodeDrift } from "./node-goal.ts";
 import { driftIn, listRevertDrifts } from "./split-revert.ts";
 
 export interface KubernetesDrift {
@@ -165,7 +165,7 @@ async function dropsRefusedOption(drift: NodeDrift, version: string): Promise<bo
   const { desired, current, documents } = drift;
   if (documents.length === 0 || findRefused({ node: desired.node, config: current }, version).length === 0)
     return false;
-  return (await timeConfig(drift)) !== "after";
+  return (await chooseConfigTiming(drift)) !== "after";
 }
 
 /** Predicts a node's versions and config after a round. */
@@ -174,7 +174,8 @@ async function predictDrift(round: Round, drift: NodeDrift): Promise<NodeDrift> 
   if (round.kind === "kubernetes") return afterKubernetes(drift, round.version);
   if (round.isRevert) return predictRevert(round, drift);
 
-  const isApplied = round.kind === "config" || (round.kind === "nodes" && (await timeConfig(drift)) !== "after");
+  const isApplied =
+    round.kind === "config" || (round.kind === "nodes" && (await chooseConfigTiming(drift)) !== "after");
   const upgraded = withVersionAfter(round, drift);
   return isApplied ? { ...upgraded, current: drift.config, documents: [] } : upgraded;
 }
@@ -238,11 +239,11 @@ async function talosRounds(drifts: readonly NodeDrift[]): Promise<Round[]> {
 async function placeConfig(start: NodeDrift, steps: readonly Round[]): Promise<number | undefined> {
   let drift = start;
   for (const [index, step] of steps.entries()) {
-    if (step.nodes.includes(nameOf(drift)) && (await timeConfig(drift)) === "before") return index;
+    if (step.nodes.includes(nameOf(drift)) && (await chooseConfigTiming(drift)) === "before") return index;
     drift = withVersionAfter(step, drift);
   }
 
-  const timing = await timeConfig(drift);
+  const timing = await chooseConfigTiming(drift);
   if (timing === "before") return steps.length;
   if (timing === "after") return steps.length + 1;
   return undefined;

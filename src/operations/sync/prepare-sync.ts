@@ -21,7 +21,13 @@ import { gateConfigs } from "../engine/gates/gate-configs.ts";
 import { gateRunnerNode, gateTalosLimits, unplannable } from "../engine/gates/gate-plan.ts";
 import { needsSnapshot } from "../engine/gates/gate-snapshots.ts";
 import { bindParts } from "../engine/planning/bind-plan.ts";
-import { blockedNode, type ChosenTask, chooseRebootMode, extraParts, unread } from "../engine/planning/choose-tasks.ts";
+import {
+  blockedNode,
+  type ChosenTask,
+  cannotPlanUnreadableError,
+  chooseRebootMode,
+  extraParts,
+} from "../engine/planning/choose-tasks.ts";
 import {
   type ExecutablePlan,
   intentOf,
@@ -231,7 +237,7 @@ async function findDrifts(
     const diff = bound.diffs.get(node.name);
     const { desired, live } = bound.configs.get(node.name) ?? {};
     try {
-      if (desired === undefined) throw diff?.kind === "invalid" ? diff.error : unread(node);
+      if (desired === undefined) throw diff?.kind === "invalid" ? diff.error : cannotPlanUnreadableError(node);
       const target = desiredUpgrade(desired);
       const goal = {
         desired,
@@ -243,7 +249,7 @@ async function findDrifts(
       };
       goals.push(goal);
 
-      if (live === undefined) throw unread(node);
+      if (live === undefined) throw cannotPlanUnreadableError(node);
       drifts.push(findDrift(goal, live, observation));
     } catch (error) {
       if (!(error instanceof UserError)) throw error;

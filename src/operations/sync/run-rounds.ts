@@ -4,7 +4,7 @@ import type { Node } from "../../desired/cluster/cluster.ts";
 import type { OperationIntent, OperationTraits } from "../../health/intent.ts";
 import type { ClusterObservation } from "../../health/observation.ts";
 import { rollOut } from "../engine/rollout/roll-out.ts";
-import { conclude, type Execution, type ExecutionResult } from "../execution/execution.ts";
+import { type Execution, type ExecutionResult, pauseOrFail } from "../execution/execution.ts";
 import { type NodeTask, unplanned } from "../execution/node-task.ts";
 import { isOwnConfig } from "../rules/own-config.ts";
 import { baselineOf, type Round, workOf } from "../state/operation-record.ts";
@@ -49,7 +49,7 @@ export async function runRounds(plan: SyncPlan, execution: Execution): Promise<E
       : await pullFirst(planPulls(rounds, plan.forecasts), execution);
     if (pullFailure !== undefined) return pullFailure;
 
-    const result = await runRound(round, plan, execution).catch((error: unknown) => conclude(error, execution));
+    const result = await runRound(round, plan, execution).catch((error: unknown) => pauseOrFail(error, execution));
     if (result.state !== "succeeded") return result;
     journal.update({ rounds: later });
     journal.noteAll({ kind: "advance", work: workOf(later) });

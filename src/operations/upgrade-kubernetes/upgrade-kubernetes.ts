@@ -9,7 +9,7 @@ import { UserError } from "../../shared/errors.ts";
 import { type Component, components } from "../../talos/images/kubernetes-images.ts";
 import { withReconnect } from "../engine/resume.ts";
 import { rollOut } from "../engine/rollout/roll-out.ts";
-import { checkStop, conclude, type Execution, type ExecutionResult } from "../execution/execution.ts";
+import { checkStop, type Execution, type ExecutionResult, pauseOrFail } from "../execution/execution.ts";
 import { poll, retryKubernetes, waitInStages } from "../execution/poll.ts";
 import { hasSentComponent, isComponent } from "../state/node-attempt.ts";
 import type { WorkName } from "../state/operation.ts";
@@ -56,7 +56,7 @@ export async function upgradeKubernetes(
   };
 
   return runSteps({ plan, observation, execution, snapshot }, repositoryNote).catch((error: unknown) =>
-    conclude(error, execution),
+    pauseOrFail(error, execution),
   );
 }
 

@@ -5,7 +5,7 @@ import type { SafeNodeDiff } from "../../diff/redaction/redacted.ts";
 import { createSchematicLookup } from "../../talos/schematic/create-schematic-lookup.ts";
 import { planNodes } from "../engine/plan-nodes.ts";
 import { type ComparedNode, leftUndoneNote } from "../engine/planning/bind-plan.ts";
-import { unread } from "../engine/planning/choose-tasks.ts";
+import { cannotPlanUnreadableError } from "../engine/planning/choose-tasks.ts";
 import type { OperationDefinition } from "../engine/planning/operation-definition.ts";
 import { keepRunning, upgradeNode } from "./upgrade-node.ts";
 import { upgradeTarget } from "./upgrade-target.ts";
@@ -21,7 +21,7 @@ export const upgradeOperation: OperationDefinition<OperationCommandOf<"upgrade">
     const lookUp = createSchematicLookup(ports.factory, abortable);
     return planNodes(spec, inputs, ports, abortable, {
       async planNode(node, { facts, configs, rebootMode }) {
-        if (facts === undefined) throw unread(node);
+        if (facts === undefined) throw cannotPlanUnreadableError(node);
 
         const options = { ...spec.command, mode: rebootMode, facts };
         // The node already runs Git's version, with an image that isn't from a factory. See `withImageForNode`.

@@ -2,7 +2,7 @@
 
 import type { Cluster } from "../../desired/cluster/cluster.ts";
 import type { Revisions } from "../../desired/cluster/repository-files.ts";
-import { isForOthers } from "../../desired/config/talos-files.ts";
+import { cannotAffectNodes } from "../../desired/config/talos-files.ts";
 import { findPrograms } from "../../desired/layouts/programs/find-programs.ts";
 import { listTupprVariables } from "../../desired/layouts/programs/tuppr.ts";
 import { watchedPaths } from "../../desired/layouts/watched-paths.ts";
@@ -47,7 +47,7 @@ export async function findUnevaluated(
     variables: found.flatMap(({ texts }) => listTupprVariables(texts)),
     programOf,
     isInput: (path) =>
-      !isForOthers(path) &&
+      !cannotAffectNodes(path) &&
       (programOf(path) !== undefined || isWatched(path) || inputTests.some((reads) => reads(path))),
   };
 }

@@ -1,7 +1,7 @@
 import type { Rights } from "../../chatops/authorize-command.ts";
 import { describeRights } from "../../chatops/explain-permission.ts";
 import type { Cluster } from "../../desired/cluster/cluster.ts";
-import { isBranchApproval } from "../../desired/cluster/follows-branch.ts";
+import { isBranchApproval } from "../../desired/cluster/is-branch-approval.ts";
 import type { Redactor } from "../../diff/redaction/create-redactor.ts";
 import type { SafeAnswer } from "./render-answers.ts";
 

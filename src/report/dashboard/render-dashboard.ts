@@ -66,12 +66,12 @@ function composeVerdict(parts: readonly string[]): string {
 }
 
 /** Renders the hidden section `told`, with at most 100 nodes. */
-export function composeTold(nodes: readonly string[]): string {
+export function composeNotifiedNodes(nodes: readonly string[]): string {
   return nodes.length === 0 ? "" : `<!-- ${nodes.slice(0, 100).map(encodeURIComponent).join(" ")} -->`;
 }
 
 /** Checks whether the section `told` of a dashboard's body lists a node. */
-export function isTold(node: string, body: string): boolean {
+export function wasNotifiedAbout(node: string, body: string): boolean {
   return findSection("told", body)?.includes(` ${encodeURIComponent(node)} `) === true;
 }
 

@@ -5,7 +5,7 @@ import type { Availability } from "../../health/assess-availability.ts";
 import type { Notice } from "../../operations/ports/notifier.ts";
 import { shortList } from "../../shared/plain-text.ts";
 import { aboutCluster, commandBlock, completeHint, type HintSubject, inComment } from "../complete-hint.ts";
-import { describeService } from "../describe-service.ts";
+import { describeAvailability } from "../describe-availability.ts";
 import { statuses } from "../status.ts";
 import { escapeMarkdown } from "../text/escape-markdown.ts";
 import { link, mention, type ReportContext } from "../text/markdown.ts";
@@ -49,7 +49,11 @@ export function describeTrial(nodes: readonly string[], pullRequest: number, sta
 }
 
 /** Builds the notice about unreachable nodes. If `nodes` is empty, the notice resolves the earlier one. */
-export function describeSilence(nodes: readonly string[], cluster: Cluster, availability: Availability): Notice {
+export function describeUnreachableNodes(
+  nodes: readonly string[],
+  cluster: Cluster,
+  availability: Availability,
+): Notice {
   const subject = { topic: "nodes", cluster: cluster.name } as const;
   if (nodes.length === 0) return { ...subject, event: "resolved", title: "The nodes are reachable again", text: "" };
 
@@ -58,7 +62,7 @@ export function describeSilence(nodes: readonly string[], cluster: Cluster, avai
     ...subject,
     event: "failed",
     title: `${shortList(nodes, 4)} ${nodes.length === 1 ? "is" : "are"} unreachable in cluster ${cluster.name}`,
-    text: describeService(availability, { needsPerson: true }),
+    text: describeAvailability(availability, { requiresAction: true }),
     hint: completeHint(hint, aboutCluster(cluster), inComment),
   };
 }

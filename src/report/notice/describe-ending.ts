@@ -5,11 +5,11 @@ import type { Notice } from "../../operations/ports/notifier.ts";
 import { workedMs } from "../../operations/state/worked-time.ts";
 import { durationText, plural, shorten, shortList } from "../../shared/plain-text.ts";
 import { completeHint, type Reader } from "../complete-hint.ts";
-import { describeService } from "../describe-service.ts";
+import { describeAvailability } from "../describe-availability.ts";
 import { type Ending, statusOf, unsettledNodesOf, warningsOf } from "../operation/ending-status.ts";
 import { canResume, resumesByRerun } from "../operation/progress-events.ts";
 import { shortenHint } from "../shorten-hint.ts";
-import { needsPerson, type Status, statuses } from "../status.ts";
+import { isActionRequired, type Status, statuses } from "../status.ts";
 
 export interface NoticeOrigin {
   readonly reader: Reader;
@@ -44,7 +44,7 @@ export function describeEnding(ending: Ending, origin: NoticeOrigin, aftermath: 
   const messages = problems.map(({ message }) => `${shorten(message, 300)}.`);
   if (reason && aftermath.recovered?.length)
     messages.push(`Now reachable again: ${shortList(aftermath.recovered, 4)}.`);
-  const summary = [...messages, needsPerson({ event }) ? undefined : describeChange(aftermath)]
+  const summary = [...messages, isActionRequired({ event }) ? undefined : describeChange(aftermath)]
     .filter(Boolean)
     .join(" ");
   const state = [describeCluster(ending, event, aftermath), listNodesByState(ending)].filter(Boolean).join(" ");
@@ -87,10 +87,10 @@ function findStoppedNode(ending: Ending): string | undefined {
 
 /** Describes the cluster's availability. If it wasn't checked after an operation went wrong, reports it as unknown. */
 function describeCluster({ state }: Ending, event: Notice["event"], { service }: Aftermath): string | undefined {
-  const urgency = { needsPerson: needsPerson({ event }) };
-  if (service !== undefined) return describeService(service, urgency);
-  if (!urgency.needsPerson) return undefined;
-  return state === "refused" ? undefined : describeService({ kind: "unknown" }, urgency);
+  const urgency = { requiresAction: isActionRequired({ event }) };
+  if (service !== undefined) return describeAvailability(service, urgency);
+  if (!urgency.requiresAction) return undefined;
+  return state === "refused" ? undefined : describeAvailability({ kind: "unknown" }, urgency);
 }
 
 /** Describes the planned change of the first node. */

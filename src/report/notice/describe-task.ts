@@ -3,7 +3,7 @@
 import type { SafeText } from "../../diff/redaction/redacted.ts";
 import type { Notice } from "../../operations/ports/notifier.ts";
 import { shorten } from "../../shared/plain-text.ts";
-import { notObserved } from "../describe-service.ts";
+import { notObserved } from "../describe-availability.ts";
 
 export type TaskTopic = Exclude<Notice["topic"], "operation" | "nodes">;
 

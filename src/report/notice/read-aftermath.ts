@@ -11,7 +11,7 @@ import { UserError } from "../../shared/errors.ts";
 import type { Reader } from "../complete-hint.ts";
 import { describeJournal } from "../describe-journal.ts";
 import { eventOf } from "../operation/ending-status.ts";
-import { needsPerson } from "../status.ts";
+import { isActionRequired } from "../status.ts";
 import type { Aftermath } from "./describe-ending.ts";
 
 interface AftermathContext extends Pick<OperatePorts, "access" | "clock"> {
@@ -29,7 +29,7 @@ export async function readAftermath(result: OperationResult, options: AftermathC
   const { cluster, reader } = options;
   const event = eventOf(result.progress, reader);
   const hasSubscriber = cluster.notifications?.some(({ also }) => also.some((wanted) => wanted === event));
-  if (event === undefined || !(needsPerson({ event }) || hasSubscriber)) return {};
+  if (event === undefined || !(isActionRequired({ event }) || hasSubscriber)) return {};
 
   const context = { ...options, signal: AbortSignal.any([options.signal, AbortSignal.timeout(observeMs)]) };
   const ignoreUnreachable = (error: unknown) => {

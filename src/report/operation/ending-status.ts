@@ -5,7 +5,7 @@ import type { Notice } from "../../operations/ports/notifier.ts";
 import { isLateWarning, type OperationProgress } from "../../operations/state/operation.ts";
 import { timeLimitCode } from "../../operations/state/operation-record.ts";
 import { inComment, type Reader } from "../complete-hint.ts";
-import { needsPerson, type Status, statuses } from "../status.ts";
+import { isActionRequired, type Status, statuses } from "../status.ts";
 
 /** An operation's progress, or only its command, state and reason if no progress is available. */
 export type Ending =
@@ -24,7 +24,7 @@ export function eventOf(ending: Ending, reader: Reader): Notice["event"] | undef
 
 /** Checks whether an operation that ended in a workflow run requires a user's action. */
 export function requiresAction(ending: Ending): boolean {
-  return needsPerson({ event: eventOf(ending, inComment) });
+  return isActionRequired({ event: eventOf(ending, inComment) });
 }
 
 /** Classifies an operation's start or ending. `statuses` says what each status means for the user. */

@@ -87,7 +87,7 @@ export interface CommandDetails {
 const needsPlanId = ({ code }: { readonly code: string }) => code === "plan_outdated" || code === "changed_by_hand";
 
 /** Redacts an operation's plan into the view that comments, the terminal and JSON show. */
-export function describePreparation(
+export function buildPlanView(
   plan: UnredactedPlan,
   { commandText, requester, risk, next, approvalNote, reader = inComment }: CommandDetails,
 ): OperationPlanView {

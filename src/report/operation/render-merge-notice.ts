@@ -8,9 +8,9 @@ import type { Notice } from "../../operations/ports/notifier.ts";
 import type { Problem } from "../../shared/errors.ts";
 import { shorten } from "../../shared/plain-text.ts";
 import { completeHint, inComment } from "../complete-hint.ts";
-import { describeService, notObserved } from "../describe-service.ts";
+import { describeAvailability, notObserved } from "../describe-availability.ts";
 import { shortenHint } from "../shorten-hint.ts";
-import { type Status, statuses, needsPerson as statusRequiresAction } from "../status.ts";
+import { type Status, statuses, isActionRequired as statusRequiresAction } from "../status.ts";
 import { codeSpan, escapeMarkdown, hintText } from "../text/escape-markdown.ts";
 import { codeBlock, footerLine, isPerson, type ReportContext, tableText } from "../text/markdown.ts";
 import { openStates, reviewText } from "./command-status.ts";
@@ -90,20 +90,22 @@ function statusOf(notice: MergeNotice): Status {
 }
 
 /** Checks whether the notice requires a user's action. */
-export const needsPerson = (notice: MergeNotice): boolean => statusRequiresAction(statuses[statusOf(notice)]);
+export const noticeRequiresAction = (notice: MergeNotice): boolean => statusRequiresAction(statuses[statusOf(notice)]);
 
 /** Builds the message for the notification targets. Undefined if no action is required. */
-export function callPerson(
+export function buildMergeNotification(
   notice: MergeNotice,
   context: MergeNoticeContext & { pullRequest: number | undefined },
   clusterState?: { readonly service: Availability; readonly findings: readonly GateFinding[] },
 ): Notice | undefined {
   const { cluster, pullRequest, repositoryUrl, redactor } = context;
   const { event, phrase } = statuses[statusOf(notice)];
-  if (event === undefined || !needsPerson(notice)) return undefined;
+  if (event === undefined || !noticeRequiresAction(notice)) return undefined;
 
   const { message, hint = "", node } = findCause(notice, clusterState?.findings ?? [], context);
-  const availability = clusterState ? describeService(clusterState.service, { needsPerson: true }) : notObserved;
+  const availability = clusterState
+    ? describeAvailability(clusterState.service, { requiresAction: true })
+    : notObserved;
   const subject = { ...context, command: "sync" };
   return {
     event,
@@ -151,7 +153,7 @@ export function describeNotice(notice: MergeNotice, context: MergeNoticeContext)
 
 function paragraphsOf(notice: MergeNotice, context: MergeNoticeContext): readonly (string | undefined)[] {
   const { environment, mention = "", redactor } = context;
-  const mentionPrefix = needsPerson(notice) && isPerson(mention) ? `@${mention} ` : "";
+  const mentionPrefix = noticeRequiresAction(notice) && isPerson(mention) ? `@${mention} ` : "";
   const advise = (hint: string) => hintText(completeHint(redactor.text(hint), context, inComment));
   const reason = "reason" in notice && notice.reason ? `${advise(notice.reason)}.` : "";
   const cancel = advise("To cancel, comment `abort`.");

@@ -83,7 +83,7 @@ export function resultJson(plan: SafePlan): PlanJson {
     mode,
     headline: summarizePlan(plan).headline,
     changed: files !== undefined || plan.nodes.some((node) => differs(node) || node.kind === "withheld"),
-    reboot: listRebooting(plan).length > 0,
+    reboot: listRebootingOnApply(plan).length > 0,
     nodes,
     files,
     digest,
@@ -92,7 +92,7 @@ export function resultJson(plan: SafePlan): PlanJson {
 }
 
 /** Lists the nodes that reboot on `apply`. An offline plan has no command, so every cause of a reboot counts. */
-export function listRebooting({ mode, nodes }: SafePlan): readonly string[] {
+export function listRebootingOnApply({ mode, nodes }: SafePlan): readonly string[] {
   const rebootsOnApply = (node: SafeNodeDiff) => node.kind === "changed" && node.reboot.kind === "automatic";
   return nodes.filter(mode === "offline" ? rebootCause : rebootsOnApply).map(({ name }) => name);
 }

@@ -2,7 +2,7 @@
 
 import { effectiveConfig } from "../forms/effective-config.ts";
 import { linkForms } from "../forms/link-forms.ts";
-import { textOf } from "../forms/values.ts";
+import { revealText } from "../forms/values.ts";
 import { type ConfigNode, type MapNode, nodeAt, scalarAt } from "../tree/config-node.ts";
 import type { MachineConfig } from "../tree/machine-config.ts";
 import { Secret } from "../tree/secret.ts";
@@ -38,7 +38,7 @@ export function dropsLinkSetting({ live, desired }: Transition, field: string): 
   const before = listLinks(live, kind).flatMap((link) => listSettings(link, steps));
   const after = links.flatMap((link) => listSettings(link, steps));
 
-  const lost = subtract(before, after).filter(({ value }) => textOf(value) !== bootValues[field]);
+  const lost = subtract(before, after).filter(({ value }) => revealText(value) !== bootValues[field]);
   if (!physicalKinds.includes(kind)) return lost.some(({ link }) => links.some((other) => isSameLink(link, other)));
 
   // The config doesn't say which link a selector matches. If a selector is involved, assume that each added setting
@@ -62,7 +62,8 @@ function subtract(settings: readonly Setting[], others: readonly Setting[]): rea
   return settings.filter(({ link, key }) => !others.some((other) => other.key === key && isSameLink(link, other.link)));
 }
 
-const isSameLink = (one: MapNode, other: MapNode) => textOf(nodeAt(one, "name")) === textOf(nodeAt(other, "name"));
+const isSameLink = (one: MapNode, other: MapNode) =>
+  revealText(nodeAt(one, "name")) === revealText(nodeAt(other, "name"));
 
 /** Checks whether a selector identifies the link. `nameComparedBy` stores that selector as a `Secret` in the name. */
 const usesSelector = ({ link }: Setting) => scalarAt(link, "name")?.value instanceof Secret;

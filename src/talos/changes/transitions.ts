@@ -4,8 +4,8 @@ import { isDeepStrictEqual } from "node:util";
 import { isInSubnet } from "../fields/parse-scalar.ts";
 import { effectiveConfig, effectiveSettings } from "../forms/effective-config.ts";
 import { etcdForms } from "../forms/kubernetes-forms.ts";
-import { flagOf, textOf, without } from "../forms/values.ts";
-import { childrenOf, isEmpty, meaning, nodeAt, type ScalarNode, scalarsOf } from "../tree/config-node.ts";
+import { flagOf, revealText, without } from "../forms/values.ts";
+import { childrenOf, comparisonKey, isEmpty, nodeAt, type ScalarNode, scalarsOf } from "../tree/config-node.ts";
 import { type MachineConfig, rootDocument } from "../tree/machine-config.ts";
 import { toPlain } from "../tree/to-plain.ts";
 
@@ -29,7 +29,7 @@ function listIpv6Sysctls(config: MachineConfig): readonly string[] {
   const sysctls = nodeAt(effectiveSettings(config, "SysctlConfig"), "params");
   return [...(sysctls ? childrenOf(sysctls) : [])]
     .filter(([key]) => ipv6Key.test(String(key)))
-    .map(([key, value]) => `${key}=${meaning(value)}`)
+    .map(([key, value]) => `${key}=${comparisonKey(value)}`)
     .sort();
 }
 
@@ -77,7 +77,7 @@ export function keepsEtcdAddresses({ live, desired, etcdAddresses = [] }: Transi
 
   return subnetKeys.every((key) => {
     const [before, after] = [subnetsAt(live, key), subnetsAt(desired, key)];
-    if (before.length > 0) return before.map(textOf).join() === after.map(textOf).join();
+    if (before.length > 0) return before.map(revealText).join() === after.map(revealText).join();
 
     // For a secret, `text` is the reference. Using the value would let a pull request probe the secret.
     return after.length === 0 || matchCurrentAddresses(after.map(({ text }) => text));

@@ -15,7 +15,7 @@ export function canonicalSpelling(text: string, field: Field): string {
  * The root document stores keys as base64, and typed documents store plain PEM. In an offline diff, both are secret
  * references that differ only by `|b64dec`.
  */
-export function spellKey(text: string): string {
+export function normalizePemKey(text: string): string {
   const bytes = Buffer.from(text, "base64");
   const decoded = bytes.toString("base64") === text.replace(/\s/g, "") ? bytes.toString("latin1") : text;
   return decoded.replace(/\s/g, "").replace(/\|b64dec$/, "");

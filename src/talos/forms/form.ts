@@ -9,7 +9,7 @@
 import type { Feature } from "../releases.ts";
 import { buildScalar, type MapData } from "../tree/build-map.ts";
 import { type ConfigNode, isEmpty, type MapNode, mapChildren, nodeAt, type ScalarNode } from "../tree/config-node.ts";
-import { build, flagOf, isOn, overlay, textOf, withValue } from "./values.ts";
+import { build, flagOf, isOn, overlay, revealText, withValue } from "./values.ts";
 
 export interface FormPair {
   /** The document kinds that `read` consumes and returns. */
@@ -72,7 +72,7 @@ interface SingleOptions extends Pick<FormPair, "affectedByKinds" | "isControlPla
 }
 
 /** Declares a pair with a single, unnamed document. If `enabled` is false, the other settings are dropped. */
-export function single(kind: string, moves: readonly FieldMove[], options: SingleOptions = {}): FormPair {
+export function singleDocumentPair(kind: string, moves: readonly FieldMove[], options: SingleOptions = {}): FormPair {
   const { alsoReads = [], inRoot = () => true, rootAdds, defaults = {}, normalize, ...pairOptions } = options;
   const read = (source: Source) => {
     const [document] = source.documents(kind);
@@ -119,7 +119,7 @@ interface NamedOptions extends Pick<FormPair, "isControlPlaneOnly"> {
 }
 
 /** Declares a pair with one document per name, such as `KernelModuleConfig`. */
-export function named(kind: string, fields: readonly string[], options: NamedOptions): FormPair {
+export function namedDocumentsPair(kind: string, fields: readonly string[], options: NamedOptions): FormPair {
   const { fromRoot, defaults = {}, normalize = (settings) => settings, replaces, isControlPlaneOnly } = options;
   const read = ({ root, documents }: Source) => {
     const all = [...fromRoot(root).map(build), ...documents(kind)];
@@ -131,7 +131,7 @@ export function named(kind: string, fields: readonly string[], options: NamedOpt
 
 /** Keeps the last document of each name. Secret names never match, or a pull request could use them to test guesses. */
 function lastOfEachName(documents: readonly MapNode[]): readonly MapNode[] {
-  const isSecretName = (name: ScalarNode | undefined) => name !== undefined && name.text !== textOf(name);
+  const isSecretName = (name: ScalarNode | undefined) => name !== undefined && name.text !== revealText(name);
   const keyOf = (document: MapNode) => {
     const name = nodeAt(document, "name");
     return name?.kind === "scalar" && !isSecretName(name) ? name.text : document;
@@ -144,7 +144,11 @@ function lastOfEachName(documents: readonly MapNode[]): readonly MapNode[] {
  *
  * While active, the behavior appears in the effective config as an empty pseudo-document whose kind is `title`.
  */
-export function behaviour(title: string, options: Partial<FormPair>, isActive: (source: Source) => boolean): FormPair {
+export function implicitBehavior(
+  title: string,
+  options: Partial<FormPair>,
+  isActive: (source: Source) => boolean,
+): FormPair {
   return {
     kinds: [title],
     fields: [],

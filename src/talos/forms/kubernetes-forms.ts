@@ -6,16 +6,26 @@
 import { probePaths } from "../fields/kubernetes-fields.ts";
 import type { MapData } from "../tree/build-map.ts";
 import { type ConfigNode, itemsAt, type MapNode, mapScalars, nodeAt, scalarAt } from "../tree/config-node.ts";
-import { behaviour, enabled, type FormPair, implied, keep, named, type Source, same, single } from "./form.ts";
+import {
+  enabled,
+  type FormPair,
+  implicitBehavior,
+  implied,
+  keep,
+  namedDocumentsPair,
+  type Source,
+  same,
+  singleDocumentPair,
+} from "./form.ts";
 import {
   asKey,
   asSet,
   build,
   derive,
   flagOf,
-  hiddenName,
+  nameComparedBy,
   overlay,
-  textOf,
+  revealText,
   update,
   updateItems,
   without,
@@ -39,12 +49,15 @@ const isEnabled = (path: string) => (root: MapNode | undefined) => flagOf(root, 
 const withoutType = (path: string) => (settings: MapNode) => without(settings, `${path}.apiVersion`, `${path}.kind`);
 
 const nodeForms: readonly FormPair[] = [
-  single("KubeClusterConfig", [...keep("cluster", "clusterName"), ...keep("cluster.controlPlane", "endpoint")]),
-  single("KubePrismConfig", [implied(`${prism}.enabled`), ...keep(prism, "port")], {
+  singleDocumentPair("KubeClusterConfig", [
+    ...keep("cluster", "clusterName"),
+    ...keep("cluster.controlPlane", "endpoint"),
+  ]),
+  singleDocumentPair("KubePrismConfig", [implied(`${prism}.enabled`), ...keep(prism, "port")], {
     inRoot: isEnabled(prism),
     defaults: { port: 7445, readinessCheck: false },
   }),
-  single(
+  singleDocumentPair(
     "KubeNetworkConfig",
     [
       implied("cluster.network.cni.name", "none"),
@@ -61,7 +74,7 @@ const nodeForms: readonly FormPair[] = [
       inRoot: has("cluster.network"),
     },
   ),
-  single(
+  singleDocumentPair(
     "KubeletConfig",
     [
       ...keep("machine.kubelet", "image", "clusterDNS", "extraArgs", "defaultRuntimeSeccompProfileEnabled"),
@@ -69,14 +82,16 @@ const nodeForms: readonly FormPair[] = [
     ],
     { defaults: { defaultRuntimeSeccompProfileEnabled: false } },
   ),
-  behaviour(
+  implicitBehavior(
     "static pods from /etc/kubernetes/manifests",
     { affectedByKinds: ["KubeletConfig"], fields: ["machine.kubelet.disableManifestsDirectory"] },
     ({ root, documents }) =>
       documents("KubeletConfig").length === 0 && !flagOf(root, "machine.kubelet.disableManifestsDirectory"),
   ),
-  single("KubeCredentialProviderConfig", [same("machine.kubelet.credentialProviderConfig", "configuration")]),
-  single(
+  singleDocumentPair("KubeCredentialProviderConfig", [
+    same("machine.kubelet.credentialProviderConfig", "configuration"),
+  ]),
+  singleDocumentPair(
     "KubeNodeConfig",
     [
       ...keep("machine.kubelet", "skipNodeRegistration", "registerWithFQDN", "nodeIP"),
@@ -93,7 +108,7 @@ const nodeForms: readonly FormPair[] = [
         ),
     },
   ),
-  named("KubeStaticPodConfig", ["machine.pods"], {
+  namedDocumentsPair("KubeStaticPodConfig", ["machine.pods"], {
     fromRoot: (root) => itemsAt(root, "machine.pods").map((pod) => ({ pod })),
     normalize: (settings) => comparedBy(settings, "(a pod)", nodeAt(settings, "pod.metadata.name")),
   }),
@@ -114,11 +129,11 @@ const normalizeTaint = (taint: ConfigNode) => derive([taint], (text) => text.rep
 
 /** Makes a document compare by `key`, because Talos ignores its name. `fallback` is shown if it has no name. */
 function comparedBy(settings: MapNode, fallback: string, key: ConfigNode | undefined): MapNode {
-  return withValue(settings, "name", hiddenName(scalarAt(settings, "name")?.text ?? fallback, key));
+  return withValue(settings, "name", nameComparedBy(scalarAt(settings, "name")?.text ?? fallback, key));
 }
 
 const componentForms: readonly FormPair[] = [
-  single(
+  singleDocumentPair(
     "KubeAPIServerConfig",
     [
       ...keep("cluster.apiServer", ...componentFields),
@@ -133,7 +148,7 @@ const componentForms: readonly FormPair[] = [
         without(withSets("certExtraSANs")(settings), "startupProbes", "extraArgs.anonymous-auth"),
     },
   ),
-  behaviour(
+  implicitBehavior(
     "anonymous requests to the API server",
     { affectedByKinds: ["KubeAPIServerConfig", "KubeAuthenticationConfig"], isControlPlaneOnly },
     allowsAnonymous,
@@ -146,27 +161,27 @@ const componentForms: readonly FormPair[] = [
     isControlPlaneOnly,
     read: authorizers,
   },
-  named("KubeAdmissionControlConfig", ["cluster.apiServer.admissionControl"], {
+  namedDocumentsPair("KubeAdmissionControlConfig", ["cluster.apiServer.admissionControl"], {
     isControlPlaneOnly,
     fromRoot: (root) => itemsAt(root, "cluster.apiServer.admissionControl").map(pick("name", "configuration")),
   }),
-  single("KubeAuditPolicyConfig", [same("cluster.apiServer.auditPolicy", "configuration")], {
+  singleDocumentPair("KubeAuditPolicyConfig", [same("cluster.apiServer.auditPolicy", "configuration")], {
     isControlPlaneOnly,
     rootAdds: () => ({
       configuration: { apiVersion: "audit.k8s.io/v1", kind: "Policy", rules: [{ level: "Metadata" }] },
     }),
   }),
-  single(
+  singleDocumentPair(
     "KubeControllerManagerConfig",
     [...keep("cluster.controllerManager", ...componentFields), enabled("machine.controlPlane.controllerManager")],
     { isControlPlaneOnly, defaults: { enabled: true } },
   ),
-  single(
+  singleDocumentPair(
     "KubeSchedulerConfig",
     [...keep("cluster.scheduler", ...componentFields, "config"), enabled("machine.controlPlane.scheduler")],
     { isControlPlaneOnly, defaults: { enabled: true }, normalize: withoutType("config") },
   ),
-  single(
+  singleDocumentPair(
     "KubeTalosAPIAccessConfig",
     [implied(`${access}.enabled`), ...keep(access, "allowedRoles", "allowedKubernetesNamespaces")],
     {
@@ -197,7 +212,7 @@ export function opensToAnonymous(document: ConfigNode): boolean {
   const anonymous = nodeAt(document, "configuration.anonymous");
   if (anonymous === undefined) return true;
 
-  const paths = itemsAt(anonymous, "conditions").map((condition) => textOf(nodeAt(condition, "path")));
+  const paths = itemsAt(anonymous, "conditions").map((condition) => revealText(nodeAt(condition, "path")));
   const isLimited = paths.length > 0 && paths.every((path) => [...probePaths, "/healthz"].includes(path));
   return flagOf(anonymous, "enabled") === true && !isLimited;
 }
@@ -226,7 +241,7 @@ function authorizers(source: Source): readonly MapNode[] {
   const kind = "KubeAuthorizerConfig";
   const documents = source.documents(kind);
   const all = [...(documents.length > 0 ? documents : itemsAt(source.root, "cluster.apiServer.authorizationConfig"))];
-  const typeOf = (authorizer: ConfigNode) => textOf(nodeAt(authorizer, "type"));
+  const typeOf = (authorizer: ConfigNode) => revealText(nodeAt(authorizer, "type"));
 
   for (const [position, type] of ["Node", "RBAC"].entries()) {
     const isAdded = !hasApiServerDocument(source) && !all.some((one) => typeOf(one) === type);
@@ -240,30 +255,38 @@ function authorizers(source: Source): readonly MapNode[] {
 }
 
 const manifestForms: readonly FormPair[] = [
-  single("KubeCoreDNSConfig", [enabled("cluster.coreDNS"), ...keep("cluster.coreDNS", "image")], {
+  singleDocumentPair("KubeCoreDNSConfig", [enabled("cluster.coreDNS"), ...keep("cluster.coreDNS", "image")], {
     isControlPlaneOnly,
     defaults: { enabled: true },
   }),
-  single("KubeProxyConfig", [enabled("cluster.proxy"), ...keep("cluster.proxy", "image", "mode", "extraArgs")], {
-    isControlPlaneOnly,
-    defaults: { enabled: true, mode: "nftables" },
-    normalize: withoutType("config"),
-  }),
-  behaviour(
+  singleDocumentPair(
+    "KubeProxyConfig",
+    [enabled("cluster.proxy"), ...keep("cluster.proxy", "image", "mode", "extraArgs")],
+    {
+      isControlPlaneOnly,
+      defaults: { enabled: true, mode: "nftables" },
+      normalize: withoutType("config"),
+    },
+  ),
+  implicitBehavior(
     "a config file for kube-proxy, which then ignores most flags",
     { affectedByKinds: ["KubeProxyConfig"], isControlPlaneOnly },
     ({ documents }) =>
       documents("KubeProxyConfig").some((proxy) => flagOf(proxy, "enabled") !== false && has("extraArgs")(proxy)),
   ),
-  single("KubeFlannelCNIConfig", keep("cluster.network.cni.flannel", "extraArgs", "kubeNetworkPoliciesEnabled"), {
-    isControlPlaneOnly,
-    affectedByKinds: ["KubeNetworkConfig"],
-    alsoReads: ["cluster.network.cni.name"],
-    inRoot: (root) => has("cluster.network")(root) && ["", "flannel"].includes(cniOf(root)),
-    rootAdds: () => ({ backendType: "vxlan", backendPort: 4789 }),
-    defaults: { kubeNetworkPoliciesEnabled: false },
-  }),
-  named("KubeInlineManifestConfig", ["cluster.inlineManifests"], {
+  singleDocumentPair(
+    "KubeFlannelCNIConfig",
+    keep("cluster.network.cni.flannel", "extraArgs", "kubeNetworkPoliciesEnabled"),
+    {
+      isControlPlaneOnly,
+      affectedByKinds: ["KubeNetworkConfig"],
+      alsoReads: ["cluster.network.cni.name"],
+      inRoot: (root) => has("cluster.network")(root) && ["", "flannel"].includes(cniOf(root)),
+      rootAdds: () => ({ backendType: "vxlan", backendPort: 4789 }),
+      defaults: { kubeNetworkPoliciesEnabled: false },
+    },
+  ),
+  namedDocumentsPair("KubeInlineManifestConfig", ["cluster.inlineManifests"], {
     isControlPlaneOnly,
     fromRoot: (root) =>
       itemsAt(root, "cluster.inlineManifests").map((one) => ({
@@ -272,7 +295,7 @@ const manifestForms: readonly FormPair[] = [
       })),
     normalize: (settings) => update(settings, "manifest", (text) => derive([text], (manifest) => manifest.trim())),
   }),
-  named(
+  namedDocumentsPair(
     "KubeExternalManifestConfig",
     ["cluster.extraManifests", "cluster.extraManifestHeaders", "cluster.network.cni.urls"],
     {
@@ -290,25 +313,25 @@ const manifestForms: readonly FormPair[] = [
   ),
 ];
 
-const cniOf = (root: MapNode | undefined) => textOf(nodeAt(root, "cluster.network.cni.name"));
+const cniOf = (root: MapNode | undefined) => revealText(nodeAt(root, "cluster.network.cni.name"));
 
 const keyForms: readonly FormPair[] = [
   authority("KubeAPIServerCAConfig", "cluster.ca", "cluster.acceptedCAs"),
   { ...authority("KubeAggregatorCAConfig", "cluster.aggregatorCA"), isControlPlaneOnly },
-  single("KubeServiceAccountConfig", [same("cluster.serviceAccount.key", "issuer.privateKey")], {
+  singleDocumentPair("KubeServiceAccountConfig", [same("cluster.serviceAccount.key", "issuer.privateKey")], {
     isControlPlaneOnly,
     inRoot: has("cluster.serviceAccount"),
     rootAdds: ({ root }) => ({ issuer: { issuerURL: nodeAt(root, "cluster.controlPlane.endpoint") } }),
     normalize: (settings) => withDefaultAudience(update(settings, "issuer.privateKey", asKey)),
   }),
-  single("KubeEtcdEncryptionConfig", [], {
+  singleDocumentPair("KubeEtcdEncryptionConfig", [], {
     isControlPlaneOnly,
     alsoReads: encryptionSecrets,
     inRoot: (root) => encryptionSecrets.some((path) => writtenAt(root, path) !== ""),
     rootAdds: ({ root }) => ({ config: { resources: [{ resources: ["secrets"], providers: providersOf(root) }] } }),
     normalize: (settings) => updateItems(withoutType("config")(settings), "config.resources", withoutFallback),
   }),
-  behaviour(
+  implicitBehavior(
     "reading of Secrets that were stored without encryption",
     { affectedByKinds: ["KubeEtcdEncryptionConfig"], isControlPlaneOnly },
     ({ documents }) =>
@@ -375,19 +398,27 @@ function providersOf(root: MapNode | undefined): readonly MapData[] {
  */
 export const etcdForms: readonly FormPair[] = [
   { ...authority("EtcdCAConfig", "cluster.etcd.ca"), isControlPlaneOnly },
-  single("EtcdMemberConfig", keep("cluster.etcd", "image", "extraArgs", "advertisedSubnets", "listenSubnets"), {
-    isControlPlaneOnly,
-  }),
+  singleDocumentPair(
+    "EtcdMemberConfig",
+    keep("cluster.etcd", "image", "extraArgs", "advertisedSubnets", "listenSubnets"),
+    {
+      isControlPlaneOnly,
+    },
+  ),
 ];
 
 const usesRegistry = (root: MapNode | undefined, registry: string) =>
   isEnabled("cluster.discovery")(root) && !flagOf(root, `cluster.discovery.registries.${registry}.disabled`);
 
 const discoveryForms: readonly FormPair[] = [
-  single("DiscoveryIdentityConfig", [same("cluster.id", "clusterID"), same("cluster.secret", "clusterSecret")], {
-    inRoot: has("cluster.id"),
-  }),
-  named("DiscoveryServiceConfig", ["cluster.discovery"], {
+  singleDocumentPair(
+    "DiscoveryIdentityConfig",
+    [same("cluster.id", "clusterID"), same("cluster.secret", "clusterSecret")],
+    {
+      inRoot: has("cluster.id"),
+    },
+  ),
+  namedDocumentsPair("DiscoveryServiceConfig", ["cluster.discovery"], {
     fromRoot: (root) =>
       usesRegistry(root, "service")
         ? [{ endpoint: scalarAt(root, "cluster.discovery.registries.service.endpoint") }]
@@ -398,7 +429,7 @@ const discoveryForms: readonly FormPair[] = [
       return without(comparedBy(settings, "(of cluster.discovery)", endpoint), "endpoint");
     },
   }),
-  behaviour("discovery through Kubernetes", {}, ({ root }) => usesRegistry(root, "kubernetes")),
+  implicitBehavior("discovery through Kubernetes", {}, ({ root }) => usesRegistry(root, "kubernetes")),
 ];
 
 export const kubernetesForms = [

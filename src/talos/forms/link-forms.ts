@@ -4,16 +4,16 @@ import { createHash } from "node:crypto";
 import { listLinkKinds } from "../fields/network-fields.ts";
 import type { MapData } from "../tree/build-map.ts";
 import { type ConfigNode, itemsAt, type MapNode, nodeAt, scalarAt, scalarsOf } from "../tree/config-node.ts";
-import { behaviour, type FormPair, moveFields, type Source, same } from "./form.ts";
-import { spellLinkSelector, spellMatch } from "./selectors.ts";
+import { type FormPair, implicitBehavior, moveFields, type Source, same } from "./form.ts";
+import { linkSelectorToCel, normalizeCel } from "./selectors.ts";
 import {
   asSet,
   build,
   derive,
   flagOf,
-  hiddenName,
+  nameComparedBy,
   overlay,
-  textOf,
+  revealText,
   update,
   updateItems,
   without,
@@ -36,7 +36,7 @@ export const defaultDhcp = "DHCP on the links that the config doesn't name";
 
 export const linkForms: readonly FormPair[] = [
   { kinds: [...kinds, "LinkAliasConfig"], fields: [interfaces], isLossy: true, read: readLinks },
-  behaviour(defaultDhcp, { affectedByKinds: kindsDisablingDefaultDhcp }, ({ documents }) =>
+  implicitBehavior(defaultDhcp, { affectedByKinds: kindsDisablingDefaultDhcp }, ({ documents }) =>
     kindsDisablingDefaultDhcp.every((kind) => documents(kind).length === 0),
   ),
 ];
@@ -67,7 +67,7 @@ function hasOnlyDefaults(document: MapNode): boolean {
   return !hasItems && ["mtu", "multicast", "bridgePort", "ignore"].every((key) => nodeAt(document, key) === undefined);
 }
 
-const bySelector = (selector: ConfigNode) => hiddenName("(of a deviceSelector)", spellLinkSelector(selector));
+const bySelector = (selector: ConfigNode) => nameComparedBy("(of a deviceSelector)", linkSelectorToCel(selector));
 
 /** Converts one entry of `machine.network.interfaces` to the equivalent documents. */
 function convertDevice(device: ConfigNode): readonly MapNode[] {
@@ -179,14 +179,14 @@ function resolveName(name: ConfigNode, { documents }: Source): ConfigNode {
   const title = name.kind === "scalar" ? name.text : "";
   const selectorOf = (link: string) => {
     const alias = documents("LinkAliasConfig").find((one) => aliasNamesOf(link).includes(nameOf(one)));
-    return alias && spellMatch(nodeAt(alias, "selector.match"));
+    return alias && normalizeCel(nodeAt(alias, "selector.match"));
   };
 
   // The root form names a VLAN after its parent. A selected parent's real name is unknown, so use its selector.
   const vlan = documents("VLANConfig").find((one) => nameOf(one) === title);
   const parent = selectorOf(writtenAt(vlan, "parent"));
   const key = parent === undefined ? selectorOf(title) : vlanName(parent, nodeAt(vlan, "vlanID"));
-  return key === undefined ? name : hiddenName(title, key);
+  return key === undefined ? name : nameComparedBy(title, key);
 }
 
 const dhcpDefaults = { routeMetric: 1024, ignoreHostname: false, clientIdentifier: "mac" };
@@ -218,7 +218,7 @@ const defaults: Readonly<Record<string, MapData>> = {
 /** Normalizes a link document by filling in defaults and sorting the lists whose order doesn't matter. */
 function normalizeLink(document: MapNode): MapNode {
   const kind = writtenAt(document, "kind");
-  const written = textOf(nodeAt(document, "routeMetric")) === "0" ? without(document, "routeMetric") : document;
+  const written = revealText(nodeAt(document, "routeMetric")) === "0" ? without(document, "routeMetric") : document;
   const settings = overlay(build({ ...defaults[kind], up: linkKinds.includes(kind) || undefined }), written);
   const normalizePorts = kind === "BondConfig" ? normalizeBond : withSets("links");
   const withRoutes = withSortedRoutes(updateItems(settings, "routes", normalizeRoute));
@@ -236,7 +236,7 @@ function normalizeBond(bond: MapNode): MapNode {
 
 /** Fills in a route's defaults, and writes a default route without a destination. */
 function normalizeRoute(route: MapNode): MapNode {
-  const isDefault = /^(0\.0\.0\.0|::)\/0$/.test(textOf(nodeAt(route, "destination")));
+  const isDefault = /^(0\.0\.0\.0|::)\/0$/.test(revealText(nodeAt(route, "destination")));
   const hasGateway = scalarAt(route, "gateway") !== undefined;
   return overlay(
     build({ metric: 1024, table: "main" }),

@@ -51,11 +51,11 @@ const linkTerms: TermBuilders = {
 };
 
 /** Converts `machine.install.diskSelector` to normalized CEL. */
-export const spellDiskSelector = (selector: ConfigNode) => selectorToCel(selector, diskTerms, diskGuards);
+export const diskSelectorToCel = (selector: ConfigNode) => selectorToCel(selector, diskTerms, diskGuards);
 /** Converts a `deviceSelector` to normalized CEL. */
-export const spellLinkSelector = (selector: ConfigNode) => selectorToCel(selector, linkTerms);
+export const linkSelectorToCel = (selector: ConfigNode) => selectorToCel(selector, linkTerms);
 /** Normalizes a CEL expression. */
-export const spellMatch = (match: ConfigNode | undefined): ScalarNode => derive([match], normalizeExpression);
+export const normalizeCel = (match: ConfigNode | undefined): ScalarNode => derive([match], normalizeExpression);
 
 function selectorToCel(selector: ConfigNode, builders: TermBuilders, extraTerms: readonly string[] = []): ScalarNode {
   const fields = Object.keys(builders).map((key) => nodeAt(selector, key));

@@ -4,8 +4,18 @@ import { parse as parseToml, TomlError } from "smol-toml";
 import type { MapData } from "../tree/build-map.ts";
 import { type ConfigNode, itemsAt, type MapNode, nodeAt, scalarAt, scalarsOf } from "../tree/config-node.ts";
 import { Secret } from "../tree/secret.ts";
-import { behaviour, enabled, type FormPair, keep, moveFields, named, type Source, same, single } from "./form.ts";
-import { spellDiskSelector, spellMatch } from "./selectors.ts";
+import {
+  enabled,
+  type FormPair,
+  implicitBehavior,
+  keep,
+  moveFields,
+  namedDocumentsPair,
+  type Source,
+  same,
+  singleDocumentPair,
+} from "./form.ts";
+import { diskSelectorToCel, normalizeCel } from "./selectors.ts";
 import {
   asKey,
   build,
@@ -13,7 +23,7 @@ import {
   entriesAt,
   flagOf,
   overlay,
-  textOf,
+  revealText,
   update,
   updateItems,
   without,
@@ -23,14 +33,14 @@ import {
 } from "./values.ts";
 
 const hostForms: readonly FormPair[] = [
-  single("HostnameConfig", keep("machine.network", "hostname"), {
+  singleDocumentPair("HostnameConfig", keep("machine.network", "hostname"), {
     alsoReads: ["machine.features.stableHostname"],
     rootAdds: ({ root }) => ({ auto: flagOf(root, "machine.features.stableHostname") ? "stable" : "addr" }),
     defaults: { auto: "off" },
     normalize: (settings) =>
       build({ kind: "HostnameConfig", hostname: scalarAt(settings, "hostname") ?? nodeAt(settings, "auto") }),
   }),
-  single(
+  singleDocumentPair(
     "ResolverConfig",
     [
       { kind: "addresses", from: "machine.network.nameservers", to: "nameservers" },
@@ -47,12 +57,12 @@ const hostForms: readonly FormPair[] = [
       },
     },
   ),
-  single(
+  singleDocumentPair(
     "TimeSyncConfig",
     [enabled("machine.time"), ...keep("machine.time", "bootTimeout"), same("machine.time.servers", "ntp.servers")],
     { defaults: { enabled: true, ntp: { useNTS: false } }, normalize: withClocksAsServers },
   ),
-  single(
+  singleDocumentPair(
     "KubeSpanConfig",
     keep(
       "machine.network.kubespan",
@@ -69,23 +79,23 @@ const hostForms: readonly FormPair[] = [
       },
     },
   ),
-  named("StaticHostConfig", ["machine.network.extraHostEntries"], {
+  namedDocumentsPair("StaticHostConfig", ["machine.network.extraHostEntries"], {
     fromRoot: staticHosts,
     normalize: withSets("hostnames"),
   }),
-  single("SysctlConfig", [same("machine.sysctls", "params")]),
-  single("SysfsConfig", [same("machine.sysfs", "params")]),
-  single("UdevRulesConfig", keep("machine.udev", "rules")),
-  single("EnvironmentConfig", [same("machine.env", "variables")]),
-  named("KernelModuleConfig", ["machine.kernel.modules"], { fromRoot: modules }),
-  named("SeccompProfileConfig", ["machine.seccompProfiles"], {
+  singleDocumentPair("SysctlConfig", [same("machine.sysctls", "params")]),
+  singleDocumentPair("SysfsConfig", [same("machine.sysfs", "params")]),
+  singleDocumentPair("UdevRulesConfig", keep("machine.udev", "rules")),
+  singleDocumentPair("EnvironmentConfig", [same("machine.env", "variables")]),
+  namedDocumentsPair("KernelModuleConfig", ["machine.kernel.modules"], { fromRoot: modules }),
+  namedDocumentsPair("SeccompProfileConfig", ["machine.seccompProfiles"], {
     fromRoot: (root) =>
       itemsAt(root, "machine.seccompProfiles").map((one) => ({
         name: nodeAt(one, "name"),
         profile: nodeAt(one, "value"),
       })),
   }),
-  single("SecurityProfileConfig", [], { defaults: { workloadIsolation: false } }),
+  singleDocumentPair("SecurityProfileConfig", [], { defaults: { workloadIsolation: false } }),
 ];
 
 /** Moves PTP devices to `ntp.servers`, because the root document lists them as time servers. */
@@ -110,11 +120,11 @@ function staticHosts(root: MapNode | undefined): readonly MapData[] {
 }
 
 const registryForms: readonly FormPair[] = [
-  single("ImageCacheConfig", [same("machine.features.imageCache.localEnabled", "local.enabled")], {
+  singleDocumentPair("ImageCacheConfig", [same("machine.features.imageCache.localEnabled", "local.enabled")], {
     defaults: { local: { enabled: false } },
   }),
-  single("CRIBaseRuntimeSpecConfig", [same("machine.baseRuntimeSpecOverrides", "overrides")]),
-  named("RegistryMirrorConfig", ["machine.registries.mirrors"], {
+  singleDocumentPair("CRIBaseRuntimeSpecConfig", [same("machine.baseRuntimeSpecOverrides", "overrides")]),
+  namedDocumentsPair("RegistryMirrorConfig", ["machine.registries.mirrors"], {
     fromRoot: (root) =>
       entriesAt(root, "machine.registries.mirrors").map(([name, mirror]) => ({
         name,
@@ -125,8 +135,11 @@ const registryForms: readonly FormPair[] = [
     defaults: { skipFallback: false },
     normalize: (settings) => updateItems(settings, "endpoints", (one) => overlay(build({ overridePath: false }), one)),
   }),
-  named("RegistryAuthConfig", ["machine.registries.config"], { fromRoot: ofRegistries("auth"), replaces: true }),
-  named("RegistryTLSConfig", ["machine.registries.config"], {
+  namedDocumentsPair("RegistryAuthConfig", ["machine.registries.config"], {
+    fromRoot: ofRegistries("auth"),
+    replaces: true,
+  }),
+  namedDocumentsPair("RegistryTLSConfig", ["machine.registries.config"], {
     fromRoot: ofRegistries("tls"),
     replaces: true,
     defaults: { insecureSkipVerify: false },
@@ -153,7 +166,7 @@ const fileForms: readonly FormPair[] = [
   { kinds: ["CRICustomizationConfig"], fields: ["machine.files"], read: customization },
 ];
 
-const pathOf = (file: ConfigNode) => textOf(nodeAt(file, "path"));
+const pathOf = (file: ConfigNode) => revealText(nodeAt(file, "path"));
 
 /**
  * Returns the configured files. An entry of `machine.files` that writes a whole file in /etc becomes an EtcFileConfig.
@@ -163,7 +176,7 @@ function files({ root, documents }: Source): readonly MapNode[] {
   const inRoot = itemsAt(root, "machine.files").flatMap((file) => {
     if (file.kind !== "map" || pathOf(file) === criCustomization) return [];
     const path = nodeAt(file, "path");
-    const isWhole = pathOf(file).startsWith("/etc/") && textOf(nodeAt(file, "op")) !== "append";
+    const isWhole = pathOf(file).startsWith("/etc/") && revealText(nodeAt(file, "op")) !== "append";
     if (!isWhole) return [overlay(build({ kind: "machine.files", name: path }), without(file, "path"))];
 
     const name = derive([path], (text) => text.replace(/^\/etc\//, ""));
@@ -216,7 +229,7 @@ function flatten(value: unknown, path = ""): readonly (readonly [string, string]
 }
 
 const diskForms: readonly FormPair[] = [
-  single(
+  singleDocumentPair(
     "UnattendedInstallConfig",
     [same("machine.install.image", "installer.image"), same("machine.install.wipe", "provisioning.wipe")],
     {
@@ -224,18 +237,18 @@ const diskForms: readonly FormPair[] = [
       inRoot: (root) => nodeAt(root, "machine.install") !== undefined,
       rootAdds: ({ root }) => ({ provisioning: { wipe: false, diskSelector: { match: installDisk(root) } } }),
       defaults: { provisioning: { wipe: true } },
-      normalize: (settings) => update(settings, "provisioning.diskSelector.match", spellMatch),
+      normalize: (settings) => update(settings, "provisioning.diskSelector.match", normalizeCel),
     },
   ),
   // `grubUseUKICmdline` makes a difference only if there are extra kernel arguments.
-  behaviour(
+  implicitBehavior(
     "machine.install.extraKernelArgs for GRUB",
     { fields: ["machine.install.grubUseUKICmdline"] },
     ({ root }) =>
       itemsAt(root, "machine.install.extraKernelArgs").length > 0 && !flagOf(root, "machine.install.grubUseUKICmdline"),
   ),
   { kinds: ["VolumeConfig"], fields: ["machine.systemDiskEncryption"], read: systemVolumes },
-  behaviour(
+  implicitBehavior(
     "nosuid and nodev for /var",
     { affectedByKinds: ["VolumeConfig"], since: "secures-var-by-document" },
     ({ documents }) =>
@@ -247,7 +260,7 @@ const diskForms: readonly FormPair[] = [
 
 function installDisk(root: MapNode | undefined): ConfigNode | undefined {
   const selector = nodeAt(root, "machine.install.diskSelector");
-  if (selector !== undefined) return spellDiskSelector(selector);
+  if (selector !== undefined) return diskSelectorToCel(selector);
 
   const disk = scalarAt(root, "machine.install.disk");
   const select = (path: string) =>

@@ -1,6 +1,6 @@
 /** Tree helpers for building effective configs. The values can contain secrets, so compare them but never show them. */
 
-import { spellKey } from "../fields/canonical-spelling.ts";
+import { normalizePemKey } from "../fields/canonical-spelling.ts";
 import { parseBoolean } from "../fields/parse-scalar.ts";
 import { buildMap, type MapData } from "../tree/build-map.ts";
 import {
@@ -25,7 +25,7 @@ export const byDefault: Origin = { file: "", basis: "default" };
 export const build = (data: MapData): MapNode => buildMap(data, byDefault);
 
 /** Returns a scalar's text, revealing it if it is a secret. Returns "" for null and for anything but a scalar. */
-export function textOf(node: ConfigNode | undefined): string {
+export function revealText(node: ConfigNode | undefined): string {
   if (node?.kind !== "scalar" || isNull(node)) return "";
   return node.value instanceof Secret ? node.value.reveal() : node.text;
 }
@@ -38,10 +38,10 @@ export function textOf(node: ConfigNode | undefined): string {
 export const writtenAt = (parent: ConfigNode | undefined, path: string): string => scalarAt(parent, path)?.text ?? "";
 
 /** Checks whether a value is `true`, in any spelling. */
-export const isOn = (node: ConfigNode | undefined): boolean => parseBoolean(textOf(node)) === true;
+export const isOn = (node: ConfigNode | undefined): boolean => parseBoolean(revealText(node)) === true;
 
 /** Reads the boolean at a path. Undefined if it is absent or unreadable. */
-export const flagOf = (parent: ConfigNode | undefined, path: string) => parseBoolean(textOf(nodeAt(parent, path)));
+export const flagOf = (parent: ConfigNode | undefined, path: string) => parseBoolean(revealText(nodeAt(parent, path)));
 
 /**
  * Computes a scalar from the texts of others. The result is a secret, or `isProposed`, if any input is.
@@ -55,7 +55,7 @@ export function derive(from: readonly (ConfigNode | undefined)[], write: (...tex
   return {
     kind: "scalar",
     text,
-    value: hasSecret ? new Secret(write(...scalars.map(textOf)), []) : text,
+    value: hasSecret ? new Secret(write(...scalars.map(revealText)), []) : text,
     quoted: true,
     isProposed: scalars.some((node) => node?.isProposed),
     origin: scalars.find((node) => node?.origin)?.origin,
@@ -63,11 +63,11 @@ export function derive(from: readonly (ConfigNode | undefined)[], write: (...tex
 }
 
 /** Normalizes a key or certificate, so that base64 and plain PEM compare equal. */
-export const asKey = (node: ConfigNode | undefined) => derive([node], spellKey);
+export const asKey = (node: ConfigNode | undefined) => derive([node], normalizePemKey);
 
 /** Builds a document's name that is compared by `key`, and shown as `title`. A `Secret` keeps the two apart. */
-export function hiddenName(title: string, key: ConfigNode | undefined): ScalarNode {
-  return { ...derive([key], () => title), value: new Secret(textOf(key), []) };
+export function nameComparedBy(title: string, key: ConfigNode | undefined): ScalarNode {
+  return { ...derive([key], () => title), value: new Secret(revealText(key), []) };
 }
 
 /** Lists a map's entries with their keys as scalars. Every key is marked `isProposed`, because its author is unknown. */

@@ -1,10 +1,10 @@
 import {
   type ConfigNode,
+  comparisonKey,
   equalNodes,
   type ListNode,
   type MapNode,
   mapChildren,
-  meaning,
   nodeAt,
   scalarAt,
 } from "../tree/config-node.ts";
@@ -37,7 +37,7 @@ export function mergeLists(base: ListNode, patch: ListNode, place: MergePlace, m
 /** Warns if an unmatched item or its list has a secret key. Two different references may stand for the same key. */
 function checkSecretKeys({ items }: ListNode, item: ConfigNode, place: MergePlace): void {
   const keys = typeof place.rule === "object" ? [place.rule.key] : ["interface", "deviceSelector"];
-  const isSecret = (node: ConfigNode) => keys.some((key) => meaning(nodeAt(node, key)).includes("ref+"));
+  const isSecret = (node: ConfigNode) => keys.some((key) => comparisonKey(nodeAt(node, key)).includes("ref+"));
   if (items.length === 0 || ![item, ...items].some(isSecret)) return;
 
   const hint = `To change an existing entry, write ${keys.join(" or ")} as plain text.`;
@@ -52,8 +52,8 @@ export function isKeyed(place: MergePlace): boolean {
 function append(base: ListNode, patch: ListNode, place: MergePlace): ListNode {
   if (base.items.length === 0) return patch;
 
-  const baseItems = new Set(base.items.map(meaning));
-  const repeated = place.isFreeYaml ? undefined : patch.items.find((item) => baseItems.has(meaning(item)));
+  const baseItems = new Set(base.items.map(comparisonKey));
+  const repeated = place.isFreeYaml ? undefined : patch.items.find((item) => baseItems.has(comparisonKey(item)));
   if (repeated !== undefined) {
     const hint = "Talos appends this list: keep the entry in one layer only.";
     place.warn("duplicate_list_entry", repeated, "contains the same entry twice after this patch", hint);

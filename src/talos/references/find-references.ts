@@ -18,11 +18,11 @@ export interface FoundReference extends SecretReference {
 }
 
 /** Schemes with a built-in store. */
-export const wellKnownSchemes: readonly string[] = ["ak", "op", "env"];
+export const builtInSchemes: readonly string[] = ["ak", "op", "env"];
 
 /** Schemes of secret tools. They mean nothing else in a config, unlike `tcp://` or `proxmox://`. */
 export const knownSchemes: readonly string[] = [
-  ...wellKnownSchemes,
+  ...builtInSchemes,
   ...["1password", "akeyless", "bitwarden", "bw", "bws", "conjur", "doppler", "gopass", "infisical", "keeper"],
   ...["bao", "onepassword", "onepasswordconnect", "openbao", "pass", "sops", "vault"],
   ...["akv", "awssecrets", "awssm", "awsssm", "azkv", "azurekeyvault", "gcpsecrets", "gcpsm", "gsm", "ssm"],

@@ -141,11 +141,11 @@ export function isEmpty(node: MapNode | ListNode): boolean {
 
 /** Compares two trees. It ignores key order, quotes and origins. Null equals an absent node. */
 export function equalNodes(a: ConfigNode | undefined, b: ConfigNode | undefined): boolean {
-  return meaning(a) === meaning(b);
+  return comparisonKey(a) === comparisonKey(b);
 }
 
 /** Serializes a tree for comparison, so that equal trees give equal text. Secrets appear as their references. */
-export function meaning(node: ConfigNode | undefined): string {
+export function comparisonKey(node: ConfigNode | undefined): string {
   return JSON.stringify(toComparable(node));
 }
 

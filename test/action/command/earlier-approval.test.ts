@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { startRun } from "../../../simulators/github/runs/run-lifecycle.ts";
 import { openCommand } from "../../../src/action/command/command-context.ts";
 import type { CommandEvent } from "../../../src/action/command/command-event.ts";
-import { notNextRun, verifyEarlierApproval } from "../../../src/action/command/earlier-approval.ts";
+import { notNextRun, whyNeedsNewApproval } from "../../../src/action/command/earlier-approval.ts";
 import { recordedCommand } from "../../../src/operations/continue-operation.ts";
 import type { OperationRecord } from "../../../src/operations/state/operation-record.ts";
 import { emptyJournal, pausedFor } from "../../support/journals.ts";
@@ -51,7 +51,7 @@ async function paused() {
       const lock = {
         readMerges: async () => ({ handled: { push, status: { kind: hasEnded ? "ended" : "open" } as const } }),
       };
-      return verifyEarlierApproval({ state: { kind: "free", abortedAt }, record, command, cluster, lock }, context);
+      return whyNeedsNewApproval({ state: { kind: "free", abortedAt }, record, command, cluster, lock }, context);
     },
   };
 }
@@ -59,7 +59,7 @@ async function paused() {
 type Scene = Awaited<ReturnType<typeof paused>>;
 type Change = (scene: Scene) => unknown;
 
-describe("verifyEarlierApproval() for a command", () => {
+describe("whyNeedsNewApproval() for a command", () => {
   it.each<[string, Change]>([
     ["nothing has changed", () => undefined],
     ["it paused for the time limit", ({ edit }) => edit({ status: pausedFor("time_limit") })],
@@ -108,7 +108,7 @@ describe("verifyEarlierApproval() for a command", () => {
   });
 });
 
-describe("verifyEarlierApproval() for a merge", () => {
+describe("whyNeedsNewApproval() for a merge", () => {
   it("keeps the approval if nothing has changed", async () => {
     const { merge, verify } = await paused();
     merge();
@@ -151,7 +151,7 @@ describe("verifyEarlierApproval() for a merge", () => {
   });
 });
 
-describe("verifyEarlierApproval() for the next run of an operation", () => {
+describe("whyNeedsNewApproval() for the next run of an operation", () => {
   it.each<[string, Change, unknown]>([
     ["accepts a run that was created at the pause", () => undefined, undefined],
     [

@@ -21,13 +21,13 @@ it.each([
   const ports = portsOf(world, world.process("runner"), {});
   const job: Job = {
     ...opened,
-    publisher: { ...opened.publisher, whomToCall: async () => ["alice"] },
+    publisher: { ...opened.publisher, usersToMention: async () => ["alice"] },
     repository: { ...opened.repository, filesAt: () => files },
     connector: { ...opened.connector, withCluster: (_cluster, _files, work) => work(Object(ports), Object({})) },
   };
   const notify = vi.spyOn(job.publisher, "notify");
   // Only the plan is read from the diff.
-  await reportDrift({ kind: "planned", result } as unknown as ClusterDiff, { cluster, sha, callsPerson: true }, job);
+  await reportDrift({ kind: "planned", result } as unknown as ClusterDiff, { cluster, sha, notifiesUsers: true }, job);
 
   expect(notify.mock.calls.map(([{ text }]) => text)).toEqual(texts);
 });

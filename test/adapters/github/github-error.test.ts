@@ -5,7 +5,7 @@ import { convertManifest, readAppHome } from "../../../src/adapters/github/conne
 import { connectToolkit } from "../../../src/adapters/github/connect-toolkit.ts";
 import { readEnvironmentRules } from "../../../src/adapters/github/environment.ts";
 import { queryFile } from "../../../src/adapters/github/query-repository.ts";
-import { readContents } from "../../../src/adapters/github/read-contents.ts";
+import { readFingerprints } from "../../../src/adapters/github/read-fingerprints.ts";
 import { describeError } from "../../../src/bot/telemetry/describe-error.ts";
 import { createRedactor } from "../../../src/diff/redaction/create-redactor.ts";
 import { renderErrorComment } from "../../../src/report/render-error.ts";
@@ -65,7 +65,9 @@ describe("awaitApi()", () => {
 
   test("reports GraphQL errors", async () => {
     const { github } = await connectTo(graphqlFailure);
-    await expect(readContents(github, ["a"], ["."], calm)).rejects.toThrow(/POST \/graphql returned 200: Too complex$/);
+    await expect(readFingerprints(github, ["a"], ["."], calm)).rejects.toThrow(
+      /POST \/graphql returned 200: Too complex$/,
+    );
   });
 
   test("hides the manifest code, which is a credential", async () => {

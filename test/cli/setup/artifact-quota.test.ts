@@ -1,10 +1,10 @@
 import { expect, test } from "vitest";
 import { parse } from "yaml";
-import { lastWithinQuota } from "../../../src/cli/setup/artifact-quota.ts";
+import { retentionDaysWithinQuota } from "../../../src/cli/setup/artifact-quota.ts";
 import { cloneExample } from "../../support/setup-scene.ts";
 
-test("lastWithinQuota() shares the quota between the clusters", () => {
-  expect([1, 2, 3].map(lastWithinQuota)).toEqual([3, undefined, undefined]);
+test("retentionDaysWithinQuota() shares the quota between the clusters", () => {
+  expect([1, 2, 3].map(retentionDaysWithinQuota)).toEqual([3, undefined, undefined]);
 });
 
 test.each([

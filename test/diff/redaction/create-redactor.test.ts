@@ -233,12 +233,12 @@ describe("redactor.allow()", () => {
 });
 
 it.each([
-  { name: "a random secret", secret: "k8vZ3nQ0Jw2m9XcT1yUe4rPb7LsD5fGh", hasKey: true },
-  { name: "a secret that a person could guess", secret: "summer-2024", hasKey: false },
-])("redactor.hasKey() is $hasKey for $name", ({ secret, hasKey }) => {
+  { name: "a random secret", secret: "k8vZ3nQ0Jw2m9XcT1yUe4rPb7LsD5fGh", containsRandomSecret: true },
+  { name: "a secret that a person could guess", secret: "summer-2024", containsRandomSecret: false },
+])("redactor.containsRandomSecret() is $containsRandomSecret for $name", ({ secret, containsRandomSecret }) => {
   const redactor = createRedactor();
   redactor.learnValue(secret);
-  expect(redactor.hasKey(`+ a: ${secret}`)).toBe(hasKey);
+  expect(redactor.containsRandomSecret(`+ a: ${secret}`)).toBe(containsRandomSecret);
 });
 
 describe("redactor.isClean()", () => {

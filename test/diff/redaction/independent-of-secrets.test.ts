@@ -53,7 +53,7 @@ async function publish({ head, main, live, values = {}, isPosted, revision }: Sc
 
   const shown = { ...safe, digest: "", digestParts: {} };
   const text = [...renderComment(shown, {}), JSON.stringify([resultJson(shown), checkRunOutput(shown, {})])].join("\n");
-  return { text, isWithheld: redactor.hasKey(text), parts: safe.digestParts, redactor };
+  return { text, isWithheld: redactor.containsRandomSecret(text), parts: safe.digestParts, redactor };
 }
 
 function secretsOf(seed: number) {

@@ -7,7 +7,7 @@ import type { SecretStore } from "../../../src/desired/secrets/secret-store.ts";
 import { createRedactor } from "../../../src/diff/redaction/create-redactor.ts";
 import { withSecretScope } from "../../../src/diff/redaction/secret-scope.ts";
 import { operate, prepareOperation } from "../../../src/operations/operate.ts";
-import { describePreparation } from "../../../src/report/operation/operation-plan.ts";
+import { buildPlanView } from "../../../src/report/operation/operation-plan.ts";
 import { failedCall, UserError } from "../../../src/shared/errors.ts";
 import { budgetFor } from "../../support/fake-kubernetes.ts";
 import { memoryFiles } from "../../support/memory-files.ts";
@@ -77,10 +77,7 @@ it.each(Object.entries(layouts))("prepareOperation() confirms no guess at %s", a
       const { spec, ports } = await openPullRequest(line, layout, layout([first, ...guesses]), secret);
       const plan = await prepareOperation(spec, ports, { signal });
       // Like the digest, the id is a hash that covers the whole live config, with its keys.
-      const view = describePreparation(
-        { ...plan, id: undefined },
-        { ...spec, risk: "change", next: { kind: "dry-run" } },
-      );
+      const view = buildPlanView({ ...plan, id: undefined }, { ...spec, risk: "change", next: { kind: "dry-run" } });
       expect(view.plan.nodes[0]?.kind).toBe("changed");
       return { ...view, plan: view.plan.nodes };
     };
@@ -289,7 +286,7 @@ it.each(["v1.34.1", "v1.34.2"])(
       const head = inImages(`{{ "{{" }} ${reference} }}`, to);
       const { spec, ports } = await openPullRequest("sync", () => inImages("registry.example"), head, secret);
       const plan = await prepareOperation(spec, ports, { signal });
-      const view = describePreparation(plan, { ...spec, risk: "change", next: { kind: "dry-run" } });
+      const view = buildPlanView(plan, { ...spec, risk: "change", next: { kind: "dry-run" } });
       expect(view.findings.filter(({ severity }) => severity === "error")).toEqual([]);
       return { ...view, plan: view.plan.nodes };
     };

@@ -3,7 +3,7 @@
 import fc from "fast-check";
 import { expect, it } from "vitest";
 import { parse, stringify } from "yaml";
-import { describePreparation } from "../../../src/report/operation/operation-plan.ts";
+import { buildPlanView } from "../../../src/report/operation/operation-plan.ts";
 import { sampleRuns } from "../../support/sample-in-fast-run.ts";
 import { plainSettings, secretPlaces, secretValue, urlPlaces } from "../../support/secret-plans.ts";
 import { versionedConfig } from "../../support/world/sync-configs.ts";
@@ -39,7 +39,7 @@ it.each(["upgrade all", "upgrade-k8s", "sync"])(
       const publish = async (secret: string, registry: string) => {
         const scene = await versionsScene(files, { config: configWith(chosen, secret, registry) });
         const [diff, plan] = [await scene.diff(), await scene.prepare(line)];
-        const view = describePreparation(plan, { ...scene.request(line), risk: "change", next: { kind: "dry-run" } });
+        const view = buildPlanView(plan, { ...scene.request(line), risk: "change", next: { kind: "dry-run" } });
         expect(diff.nodes[0]?.kind).toBe("changed");
         // A digest changes with the whole config, which confirms no guess at one value.
         return JSON.stringify([diff, view]).replace(/\b[0-9a-f]{64}\b|\b[0-9a-f]{12}\b/g, "");

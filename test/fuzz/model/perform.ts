@@ -4,7 +4,7 @@ import { findSymptoms } from "../../../src/health/node-conditions.ts";
 import { viewOf } from "../../../src/operations/execution/node-task.ts";
 import { evaluateGates } from "../../../src/operations/rules/evaluate-gates.ts";
 import type { Action, Failure } from "../../../src/operations/rules/rollout.ts";
-import { hasCordoned, mayHaveRebooted } from "../../../src/operations/state/node-attempt.ts";
+import { hasRecordedCordon, mayHaveRebooted } from "../../../src/operations/state/node-attempt.ts";
 import { type NodeEvent, transition } from "../../../src/operations/state/node-lifecycle.ts";
 import type { WriteStep } from "../../../src/operations/state/operation.ts";
 import { baselineOf, openChangeOf } from "../../../src/operations/state/operation-record.ts";
@@ -193,7 +193,7 @@ function fail({ kind, node: name }: Action, failure: Failure, model: Model, stat
   const { process, machines } = state;
   const entry = entryOf(state, name);
   const isHealthy = symptomsOf(model, state, name).length === 0;
-  if (isHealthy && hasCordoned(entry) && openChangeOf(entry)) {
+  if (isHealthy && hasRecordedCordon(entry) && openChangeOf(entry)) {
     machines[name] = { ...machines[name], isCordoned: undefined };
     note(state, name, write("uncordon"));
   }

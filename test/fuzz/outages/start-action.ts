@@ -11,7 +11,7 @@ import { openJob } from "../../../src/action/job/open-job.ts";
 import { readRunner } from "../../../src/action/main.ts";
 import { runTask } from "../../../src/action/run-task.ts";
 import { realClock } from "../../../src/adapters/clock/real-clock.ts";
-import { refusalIn } from "../../../src/adapters/talos/writing/execute.ts";
+import { explainNodeError } from "../../../src/adapters/talos/writing/execute.ts";
 import { pullRefusals } from "../../../src/adapters/talos/writing/images.ts";
 import type { NodeControl } from "../../../src/operations/ports/node-control.ts";
 import type { SnapshotStore } from "../../../src/operations/ports/snapshot-store.ts";
@@ -106,7 +106,7 @@ function combine(real: ClusterPorts, cluster: World, network: Network): ClusterP
 
       if (fault === "hang" || fault === "late") await realClock.sleep(120_000, options.signal);
       const error = new ConnectError(`failed to pull image: ${fault}`, Code.Unknown, { "grpc-status": "2" });
-      throw refusalIn(error, { node, action: "pull the image", refusals: pullRefusals });
+      throw explainNodeError(error, { node, action: "pull the image", refusals: pullRefusals });
     },
     async *snapshot() {
       yield makeSnapshot(1);

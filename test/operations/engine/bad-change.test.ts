@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { parse } from "yaml";
 import type { OperationResult } from "../../../src/operations/operate.ts";
-import { describePreparation } from "../../../src/report/operation/operation-plan.ts";
+import { buildPlanView } from "../../../src/report/operation/operation-plan.ts";
 import { mergeScene } from "../../support/world/merge-scene.ts";
 import { operateScene, type Scene, type SceneOptions } from "../../support/world/operate-scene.ts";
 import { needsNoReboot, needsReboot, syncing, versionedConfig } from "../../support/world/sync-configs.ts";
@@ -446,7 +446,7 @@ it.each(["sync", "apply all", "upgrade all", "upgrade-k8s v1.34.2"])(
   "the plan of %s names the canary",
   async (line) => {
     const plan = await (await operateScene(syncing({}, { talos: "v1.13.9", machine: needsNoReboot }))).prepare(line);
-    const { safeguard } = describePreparation(plan, {
+    const { safeguard } = buildPlanView(plan, {
       commandText: line,
       requester: "ann",
       risk: "change",

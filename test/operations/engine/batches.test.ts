@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import type { OperationPlan, OperationResult } from "../../../src/operations/operate.ts";
 import { describeBatches } from "../../../src/report/operation/describe-batches.ts";
 import { plannedJson } from "../../../src/report/operation/operation-json.ts";
-import { describePreparation, describeScope } from "../../../src/report/operation/operation-plan.ts";
+import { buildPlanView, describeScope } from "../../../src/report/operation/operation-plan.ts";
 import { operateScene, type RunOptions, type Scene, type SceneOptions } from "../../support/world/operate-scene.ts";
 import { needsNoReboot, needsReboot, syncing } from "../../support/world/sync-configs.ts";
 import type { WorldNode } from "../../support/world/world.ts";
@@ -100,7 +100,7 @@ describe("maxUnavailable", () => {
       risk: "change",
       next: { kind: "starts" },
     } as const;
-    const view = describePreparation(await scene.prepare("reboot all"), details);
+    const view = buildPlanView(await scene.prepare("reboot all"), details);
 
     expect(describeScope(view)).toBe("100 nodes, up to 10 workers at a time; 100 go down");
     expect(view.batches && describeBatches(view.batches)).toContain(
@@ -122,7 +122,7 @@ describe("maxUnavailable", () => {
   it("doesn't announce more workers at a time than there are", async () => {
     const scene = await fleet("-----", "maxUnavailable: 500");
     const details = { commandText: "reboot all", requester: "", risk: "change", next: { kind: "starts" } } as const;
-    expect(describeScope(describePreparation(await scene.prepare("reboot all"), details))).toContain("up to 5 workers");
+    expect(describeScope(buildPlanView(await scene.prepare("reboot all"), details))).toContain("up to 5 workers");
   });
 
   it.each([

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { bind } from "../../../src/operations/engine/planning/bind-plan.ts";
+import { bindWithoutDiff } from "../../../src/operations/engine/planning/bind-plan.ts";
 import { changedParts, describeParts } from "../../../src/operations/engine/planning/compare-digests.ts";
 import { operateScene } from "../../support/world/operate-scene.ts";
 
@@ -10,7 +10,7 @@ describe("bind()", () => {
   ] as const)("detects that an approved node became a $role at $address", async (other) => {
     const { request } = await operateScene();
     const approved = { name: "m2", role: "controlplane", address: "10.0.0.2" } as const;
-    const digest = (node: { readonly name: string }) => bind(request("reboot m2"), [node]).digest;
+    const digest = (node: { readonly name: string }) => bindWithoutDiff(request("reboot m2"), [node]).digest;
     const { value, parts } = digest(approved);
     const changed = changedParts({ digest: value, parts }, digest({ ...approved, ...other }));
     expect(changed).toEqual(["place/m2"]);

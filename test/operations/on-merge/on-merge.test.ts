@@ -5,7 +5,7 @@ import { cancelOpenPush, followMerges, reasonToYield, syncPorts } from "../../..
 import { planSync } from "../../../src/operations/on-merge/plan-sync.ts";
 import { withDesired } from "../../../src/operations/on-merge/signatures.ts";
 import { type OperatePorts, operate } from "../../../src/operations/operate.ts";
-import { rulesOf } from "../../../src/operations/state/approval.ts";
+import { serializeApprovalSettings } from "../../../src/operations/state/approval.ts";
 import { UserError } from "../../../src/shared/errors.ts";
 import { calm } from "../../support/github.ts";
 import { jobManifest } from "../../support/job-manifest.ts";
@@ -31,7 +31,7 @@ function commandApproval({ cluster, world }: MergeScene) {
     at: world.time.now(),
     requester,
     approvedBy: ["bob"],
-    approvalSettings: rulesOf(cluster),
+    approvalSettings: serializeApprovalSettings(cluster),
   } as const;
 }
 

@@ -66,7 +66,10 @@ describe("the receipt of a plan", () => {
   it("can't be made with a key that a worker reports as its own", () => {
     const worker = { name: "a-worker", caKey: "bWluZQ==" };
     const signer = openSigner([...configsFor({ ...worker, isWorker: true }), ...configsFor({ caKey: "a2V5" })]);
-    const forged = formatReceipt(shown, subject, { ...signerFor(worker), desired: signer?.desired ?? "" });
+    const forged = formatReceipt(shown, subject, {
+      ...signerFor(worker),
+      desiredStateHash: signer?.desiredStateHash ?? "",
+    });
 
     expect(signer && readReceipt(forged, subject, signer)?.matches).toBe(false);
   });

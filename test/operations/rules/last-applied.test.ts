@@ -1,13 +1,14 @@
 /** What a sync may change without asking. */
 import { describe, expect, it } from "vitest";
 import type { ComparedField } from "../../../src/diff/compare-fields.ts";
+import { followGit, matchFailures, withFailed, withoutRetried } from "../../../src/operations/rules/failed-changes.ts";
 import {
-  followGit,
-  matchFailures,
-  withFailed,
-  withoutCommanded,
-} from "../../../src/operations/rules/failed-changes.ts";
-import { findConflicts, recordFor, withGit, withLeft, withSent } from "../../../src/operations/rules/last-applied.ts";
+  findConflicts,
+  recordFor,
+  withFinalValues,
+  withGit,
+  withSent,
+} from "../../../src/operations/rules/last-applied.ts";
 import { node } from "../../support/observed-cluster.ts";
 
 /** A field that Git changes from 10 to 20. */
@@ -25,7 +26,7 @@ describe("findConflicts()", () => {
     reverted,
   );
   const sent = withSent(withGit(inSync, change), change, ["config"]);
-  const left = (value: string) => withLeft(sent, on("c-w1", field({ live: [value] })), () => false);
+  const left = (value: string) => withFinalValues(sent, on("c-w1", field({ live: [value] })), () => false);
 
   it.each([
     { name: "a change in Git", causes: [] },
@@ -76,6 +77,6 @@ describe("a failed change", () => {
 
   it("is freed only by a command for the same change on the same node", () => {
     const commands = [change, reverted, on("c-w2", field())];
-    expect(commands.map((nodes) => withoutCommanded(failed, nodes))).toEqual([[], failed, failed]);
+    expect(commands.map((nodes) => withoutRetried(failed, nodes))).toEqual([[], failed, failed]);
   });
 });

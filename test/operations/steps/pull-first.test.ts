@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { describePreparation } from "../../../src/report/operation/operation-plan.ts";
+import { buildPlanView } from "../../../src/report/operation/operation-plan.ts";
 import { operateScene, type Scene } from "../../support/world/operate-scene.ts";
 import { syncing } from "../../support/world/sync-configs.ts";
 
@@ -99,7 +99,7 @@ describe("pulling images first", () => {
     const plan = await (await operateScene(newTalos)).prepare(line);
 
     const details = { commandText: line, requester: "", risk: "change", next: { kind: "refused" } } as const;
-    const { safeguard = "" } = describePreparation(plan, details);
+    const { safeguard = "" } = buildPlanView(plan, details);
 
     expect(safeguard.includes("Images are pulled on all nodes first")).toBe(isSaid);
     expect(safeguard.includes("is tested on")).toBe(isSaid);

@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import type { ManifestObject } from "../../../src/health/probes.ts";
 import type { OperationPlan } from "../../../src/operations/operate.ts";
 import { plannedJson } from "../../../src/report/operation/operation-json.ts";
-import { describePreparation } from "../../../src/report/operation/operation-plan.ts";
+import { buildPlanView } from "../../../src/report/operation/operation-plan.ts";
 import { renderOperationPlanSummary } from "../../../src/report/operation/render-operation-plan.ts";
 import { renderTerminalOperation } from "../../../src/report/operation/render-terminal.ts";
 import { operateScene } from "../../support/world/operate-scene.ts";
@@ -132,7 +132,7 @@ describe("operate() with manifests that change first", () => {
       risk: "change",
       next: { kind: "dry-run" },
     } as const;
-    const view = describePreparation(await prepare("upgrade-k8s"), details);
+    const view = buildPlanView(await prepare("upgrade-k8s"), details);
     const terminal = renderTerminalOperation(view, { color: false, width: 120 });
     for (const text of [terminal, renderOperationPlanSummary(view, {}), JSON.stringify(plannedJson(view))]) {
       expect(text).toMatch(/change.*ConfigMap.*net.*data\W+value/);

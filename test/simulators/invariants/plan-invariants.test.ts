@@ -3,7 +3,7 @@ import { requireLock } from "../../../simulators/invariants/lock-invariants.ts";
 import { requirePlan } from "../../../simulators/invariants/plan-invariants.ts";
 import { operate, prepareOperation } from "../../../src/operations/operate.ts";
 import { plannedJson } from "../../../src/report/operation/operation-json.ts";
-import { describePreparation } from "../../../src/report/operation/operation-plan.ts";
+import { buildPlanView } from "../../../src/report/operation/operation-plan.ts";
 import { connectClient } from "../../support/kubernetes-client.ts";
 import { openOperator } from "../../support/open-operator.ts";
 import { startCluster } from "../../support/start-cluster.ts";
@@ -31,10 +31,7 @@ describe("requirePlan()", () => {
 
     const spec = request("reset talos-w01 --partitions EPHEMERAL --confirm talos-w01");
     const plan = await prepareOperation(spec, ports, signals);
-    requirePlan(
-      cluster,
-      plannedJson(describePreparation(plan, { ...spec, risk: "destroy", next: { kind: "starts" } })),
-    );
+    requirePlan(cluster, plannedJson(buildPlanView(plan, { ...spec, risk: "destroy", next: { kind: "starts" } })));
 
     expect(plan.findings.find(({ code }) => code === "drain_loses_data")?.evidence).toHaveLength(2);
     expect((await operate(request(executed), ports, undefined, signals)).progress.state).toBe("succeeded");

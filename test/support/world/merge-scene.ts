@@ -31,11 +31,11 @@ import {
   operate,
   prepareOperation,
 } from "../../../src/operations/operate.ts";
-import { rulesOf } from "../../../src/operations/state/approval.ts";
+import { serializeApprovalSettings } from "../../../src/operations/state/approval.ts";
 import type { Push } from "../../../src/operations/state/merge-schema.ts";
 import { writeIds } from "../../../src/operations/state/object-change.ts";
 import { planChanges } from "../../../src/plan/plan-changes.ts";
-import { needsPerson } from "../../../src/report/operation/render-merge-notice.ts";
+import { noticeRequiresAction } from "../../../src/report/operation/render-merge-notice.ts";
 import { UserError } from "../../../src/shared/errors.ts";
 import { memoryFiles } from "../memory-files.ts";
 import { variablesFile, variablesWith } from "../terraform-versions.ts";
@@ -268,7 +268,7 @@ export class MergeScene {
     const approval = {
       kind: "command",
       at: this.world.time.now(),
-      approvalSettings: rulesOf(this.cluster),
+      approvalSettings: serializeApprovalSettings(this.cluster),
       ...people,
     } as const;
     const approvalFor: OperatePorts["approvalFor"] = ({ configs }) =>
@@ -386,7 +386,7 @@ export class MergeScene {
       mayRun: async ({ login }) => this.permitted.has(login),
       notify: (recipient, notice) => {
         const isRemark = ["blocked", "waiting", "held"].includes(notice.kind);
-        const latest = { state: needsPerson(notice) ? "blocked" : "delayed", at: this.world.time.now() };
+        const latest = { state: noticeRequiresAction(notice) ? "blocked" : "delayed", at: this.world.time.now() };
         return write(recipient, isRemark ? { notice, latest } : { notice });
       },
     };

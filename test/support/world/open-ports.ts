@@ -136,7 +136,7 @@ export function openPorts(world: World, process: Process): WorldPorts {
           ...world.talosResources(world.at(node.name), type),
           ...world.work.resourcesOf(world.at(node.name), type),
         ]),
-      endpointsOf: () => read(() => ({ own: [], hasSilent: false })),
+      endpointsOf: () => read(() => ({ own: [], hasUnreachable: false })),
       acceptsConnection: ({ name }) => read(() => !world.isCutOff(name)),
       reachesNameserver: can("names"),
       reachesTimeServer: can("time"),

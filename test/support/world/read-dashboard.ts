@@ -8,7 +8,7 @@ import { readStatusLines } from "../../../src/report/dashboard/status-line.ts";
 import { inspectCluster } from "../../../src/report/inspect/inspect-cluster.ts";
 import { hasDrifted } from "../../../src/report/plan/plan-facts.ts";
 import { judgeCluster } from "../../../src/report/status.ts";
-import { endsWithMatch } from "../../../src/report/sync-state.ts";
+import { resolvesWhenInSync } from "../../../src/report/sync-state.ts";
 import type { MergeScene } from "./merge-scene.ts";
 
 /** Writes the dashboard's sections on the nodes and on Git as the nightly run does, and judges them. */
@@ -22,7 +22,7 @@ export async function readDashboard(scene: MergeScene, pull: "trial" | "abandone
   const { configs, safe } = await planSync(branch);
   const differing = safe.nodes.filter(hasDrifted).map(({ name }) => name);
   const read = await readBranchState(branch, context.now);
-  const state = differing.length === 0 && endsWithMatch(read) ? { ...read, push: undefined } : read;
+  const state = differing.length === 0 && resolvesWhenInSync(read) ? { ...read, push: undefined } : read;
   const known = { ...compareWithRecord(configs, state, context), pulls: new Map([[scene.trialNumber, pull]]) };
   const differences = explainDifferences(differing, known);
 

@@ -6,7 +6,7 @@ import type { OperatePorts } from "../../../src/operations/operate.ts";
 import type { KubernetesControl } from "../../../src/operations/ports/kubernetes-control.ts";
 import type { NodeControl } from "../../../src/operations/ports/node-control.ts";
 import { plannedJson } from "../../../src/report/operation/operation-json.ts";
-import { describePreparation } from "../../../src/report/operation/operation-plan.ts";
+import { buildPlanView } from "../../../src/report/operation/operation-plan.ts";
 import type { Process, World } from "./world.ts";
 
 export function requirePlan(ports: OperatePorts, world: World, process: Process): OperatePorts {
@@ -26,7 +26,7 @@ export function requirePlan(ports: OperatePorts, world: World, process: Process)
       const details = { commandText: command, requester: "", risk: "change", next: { kind: "starts" } } as const;
       // On the virtual clock, two operations can start in the same millisecond, and then get the same id.
       const isResumed = world.plans.get(operation)?.command === command;
-      if (!isResumed) world.plans.set(operation, plannedJson(describePreparation(plan, details)));
+      if (!isResumed) world.plans.set(operation, plannedJson(buildPlanView(plan, details)));
       return ports.approvalFor?.(plan);
     },
     onOperation: (progress) => {

@@ -6,7 +6,7 @@ import {
   classifyAttempts,
   classifyCredentialFailure,
   type FailedAttempt,
-  isBroken,
+  isConnectionReset,
   isRefusedCredential,
 } from "./classify-failure.ts";
 import type { Access, Credentials } from "./credentials.ts";
@@ -140,7 +140,7 @@ async function tryServer(
 
   // A pooled connection may have died unnoticed. The second attempt opens a new one.
   return attempt().catch((error: unknown) => {
-    if (isBroken(error)) return attempt().catch(toFailedAttempt);
+    if (isConnectionReset(error)) return attempt().catch(toFailedAttempt);
     return toFailedAttempt(error);
   });
 }

@@ -41,7 +41,7 @@ export function classifyAttempts(tries: readonly FailedAttempt[], limits: Reques
 export const isRefusedCredential = (error: unknown): boolean => isRejectedCertificate(systemErrorCode(error));
 
 /** Tells whether the peer closed the connection. */
-export const isBroken = (error: unknown): boolean => ["ECONNRESET", "EPIPE"].includes(systemErrorCode(error));
+export const isConnectionReset = (error: unknown): boolean => ["ECONNRESET", "EPIPE"].includes(systemErrorCode(error));
 
 /** Tells whether the runner's DNS has no address for the server's name. */
 export const isUnresolved = (error: unknown): boolean => failuresByCode[systemErrorCode(error)] === unresolved;

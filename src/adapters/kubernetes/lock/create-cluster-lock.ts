@@ -181,7 +181,7 @@ class LeaseLock {
 
   async #readLease(abortable: Abortable): Promise<Lease | undefined> {
     const { lease, date } = await this.#store.read(abortable);
-    this.#clock.learn(date);
+    this.#clock.recordServerTime(date);
     return lease;
   }
 
@@ -224,12 +224,12 @@ class LeaseLock {
     if (person !== undefined)
       return { kind: "person", holder, since, abortedAt, badChanges, suspended: record, ...person };
 
-    const expiresInMs = this.#clock.untilExpiry(lease);
+    const expiresInMs = this.#clock.msUntilExpiry(lease);
     return { kind: "operation", holder, since, expired: expiresInMs === 0, expiresInMs, renewedAt, ...journalState };
   }
 
   #isOperationRunning(lease: Lease | undefined): boolean {
-    return lease?.holder !== undefined && lease.person === undefined && this.#clock.untilExpiry(lease) > 0;
+    return lease?.holder !== undefined && lease.person === undefined && this.#clock.msUntilExpiry(lease) > 0;
   }
 
   /**
@@ -241,7 +241,7 @@ class LeaseLock {
     if (lease === undefined || holder === undefined) return;
 
     const heldAs = lease.person === undefined ? "operation" : "person";
-    const isExpired = heldAs === "operation" && this.#clock.untilExpiry(lease) === 0;
+    const isExpired = heldAs === "operation" && this.#clock.msUntilExpiry(lease) === 0;
     const isOurs = heldAs === wantedAs && holder.identity === identity;
     if (!isExpired && !isOurs) throw this.#heldError(lease, holder);
   }

@@ -20,7 +20,14 @@ import type { CheckpointStore } from "./checkpoint-store.ts";
 import type { Lease } from "./lease.ts";
 import { describeHolder } from "./lease.ts";
 import { type LeaseChange, released, renewed, saved } from "./lease-change.ts";
-import { heartbeatMs, heartbeatTimeoutMs, type LeaseClock, loseAfterMs, retryMs, type Timers } from "./lease-clock.ts";
+import {
+  heartbeatMs,
+  heartbeatRetryMs,
+  heartbeatTimeoutMs,
+  type LeaseClock,
+  loseAfterMs,
+  type Timers,
+} from "./lease-clock.ts";
 import type { LeaseStore } from "./lease-store.ts";
 import type { PermitStore } from "./permit-store.ts";
 import { hasEnded, signJournal } from "./signed-journal.ts";
@@ -154,7 +161,7 @@ class LockSession {
       this.#scheduleHeartbeat(heartbeatMs);
     } catch {
       // If no retry succeeds in time, the loss timer fires.
-      this.#scheduleHeartbeat(retryMs);
+      this.#scheduleHeartbeat(heartbeatRetryMs);
     }
   }
 
@@ -241,7 +248,7 @@ class LockSession {
 
       // Either someone else changed the Lease, or our write succeeded, lost its response and was sent again.
       const { lease, date } = await store.read(callOptions);
-      clock.learn(date);
+      clock.recordServerTime(date);
 
       // Check this before the ownership, because a released Lease is no longer ours.
       const isAlreadyReleased = isRelease && lease?.holder === undefined;

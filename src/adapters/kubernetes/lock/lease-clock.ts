@@ -30,7 +30,7 @@ export class LeaseClock {
   }
 
   /** Records the server's time, from the `Date` header of a response. */
-  learn(date: Date | undefined): void {
+  recordServerTime(date: Date | undefined): void {
     if (date !== undefined) this.#serverOffsetMs = date.getTime() - this.#timers.elapsedMs();
   }
 
@@ -43,7 +43,7 @@ export class LeaseClock {
   }
 
   /** Returns the milliseconds until the Lease expires, or 0 if it has expired. */
-  untilExpiry(lease: Lease): number {
+  msUntilExpiry(lease: Lease): number {
     const durationMs = lease.durationSeconds * 1000;
     const remainingByObservation = durationMs - this.#unchangedForMs(lease);
     if (lease.renewedAt === undefined) return Math.max(0, remainingByObservation);
@@ -68,7 +68,7 @@ export class LeaseClock {
 }
 
 export const heartbeatMs = 10_000;
-export const retryMs = 4_000;
+export const heartbeatRetryMs = 4_000;
 /** The timeout for one heartbeat, including failover to other servers. */
 export const heartbeatTimeoutMs = 12_000;
 /** The holder stops after this long without a heartbeat, well before the lock expires. */

@@ -15,14 +15,14 @@ export interface Dialler {
 
 /**
  * Finds the endpoints that lead to the node itself, including DNS names and virtual IPs, and accept a new connection.
- * Returns their labels as `own`. `hasSilent` is true if a candidate endpoint was unreachable.
+ * Returns their labels as `own`. `hasUnreachable` is true if a candidate endpoint was unreachable.
  */
 export async function findEndpointsOf(node: Node, hostname: string, dialler: Dialler, signal: AbortSignal) {
   // A worker forwards no calls, so it is an endpoint only for itself.
   const candidates = dialler.endpoints.filter(({ host }) => node.role === "controlplane" || host === node.address);
   const hostnames = await Promise.all(candidates.map((endpoint) => askEndpoint(node, endpoint, dialler, signal)));
   const own = candidates.filter((_, index) => hostnames[index] === hostname).map(({ label }) => label);
-  return { own, hasSilent: hostnames.includes(undefined) };
+  return { own, hasUnreachable: hostnames.includes(undefined) };
 }
 
 /** Checks that each endpoint in `labels` accepts a new connection, and that a new run would reach the node. */

@@ -81,7 +81,7 @@ async function runCatchingRefusal<Value>(
     return { kind: "done", value: await run(...connection) };
   } catch (error) {
     const refusalError =
-      error instanceof UserError ? error : refusalIn(error, { node, action, refusals: refusals ?? [] });
+      error instanceof UserError ? error : explainNodeError(error, { node, action, refusals: refusals ?? [] });
     if (refusalError === undefined) throw error;
     return { kind: "refused", error: refusalError };
   }
@@ -142,7 +142,7 @@ interface FailedCall {
 }
 
 /** Explains an error status from the node. Returns undefined for connection and permission failures. */
-export function refusalIn(error: unknown, { node, action, refusals }: FailedCall): UserError | undefined {
+export function explainNodeError(error: unknown, { node, action, refusals }: FailedCall): UserError | undefined {
   if (!(error instanceof ConnectError)) return undefined;
   const isFromNode = error.metadata.has("grpc-status") && !connectionOrAuthCodes.has(error.code);
   if (!isFromNode) return undefined;

@@ -42,7 +42,7 @@ export async function convertToDocuments(
   const rendered = await renderAll(cluster, files, signal);
   const otherClustersNodes = (await Promise.all(others.map((other) => renderAll(other, files, signal)))).flat();
   for (const node of [...rendered, ...otherClustersNodes])
-    if (node.kind === "failed") remarks.refuse(node.error, baseLocation);
+    if (node.kind === "failed") remarks.addError(node.error, baseLocation);
   const built = rendered.flatMap((node) => (node.kind === "built" ? node.desired : []));
   for (const note of built.flatMap(({ notes }) => notes.filter(isError))) remarks.add(note);
   if (remarks.hasErrors) return undefined;

@@ -15,12 +15,12 @@ export function checkSource(source: string, file: string, remarks: Remarks): voi
       Scalar(position, { type, value, source: written, range }) {
         const place = { origin: { file, line: lineCounter.linePos(range?.[0] ?? 0).line } };
         if (type === "BLOCK_FOLDED" && indentedOrExtraEmptyLine.test(String(value)))
-          remarks.refuse(
+          remarks.addError(
             refusal(place, "talhelper adds empty lines to this folded text", "Start it with | instead of >."),
           );
         // For example, the key `0x10` parses as the number 16.
         if (position === "key" && typeof value !== "string" && String(value) !== written)
-          remarks.refuse(refusal(place, "talhelper may rewrite this key", "Put it in quotes."));
+          remarks.addError(refusal(place, "talhelper may rewrite this key", "Put it in quotes."));
       },
     });
   }
@@ -29,5 +29,5 @@ export function checkSource(source: string, file: string, remarks: Remarks): voi
 /** Refuses the texts in a config that start with an empty line, which talhelper may drop. */
 export function checkResult({ documents }: MachineConfig, remarks: Remarks): void {
   for (const node of documents.flatMap(({ root }) => scalarsOf(root)).filter(({ text }) => text.startsWith("\n")))
-    remarks.refuse(refusal(node, "talhelper may drop the empty line at the start of this text", "Remove that line."));
+    remarks.addError(refusal(node, "talhelper may drop the empty line at the start of this text", "Remove that line."));
 }

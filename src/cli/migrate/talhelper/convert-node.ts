@@ -11,7 +11,7 @@ import { requiredAt } from "../../../desired/layouts/topf/topf-file.ts";
 import { findField } from "../../../talos/fields/find-field.ts";
 import type { SecretsBundle } from "../../../talos/generate/secrets-bundle.ts";
 import { buildMap, type MapData } from "../../../talos/tree/build-map.ts";
-import { type ConfigNode, equalNodes, meaning, nodeAt, scalarAt } from "../../../talos/tree/config-node.ts";
+import { type ConfigNode, comparisonKey, equalNodes, nodeAt, scalarAt } from "../../../talos/tree/config-node.ts";
 import type { MachineConfig } from "../../../talos/tree/machine-config.ts";
 import { parseYaml } from "../../../talos/tree/parse-yaml.ts";
 import { checkResult, checkSource } from "./check-reencoding.ts";
@@ -124,7 +124,7 @@ function copyEncrypted(text: string, file: string): string {
  * After a block scalar, the newline would become part of the value, so the header `|` or `>` becomes `|-` or `>-`.
  */
 function withFinalNewline(text: string): string {
-  const meaningOf = (candidate: string) => parseYaml(candidate, { file: "" }).map(meaning).join();
+  const meaningOf = (candidate: string) => parseYaml(candidate, { file: "" }).map(comparisonKey).join();
   const candidates = [`${text}\n`, `${text.replace(/^(.*[:-] [|>])\n/s, "$1-\n")}\n`];
   return text.endsWith("\n")
     ? text

@@ -59,7 +59,7 @@ export async function convertTalhelper(
   checkInexact(talconfig);
   await checkEncrypted(talconfig, request.readAgeKeys);
   for (const file of await request.findIgnored([...talconfig.plain]))
-    remarks.refuse(
+    remarks.addError(
       refusal(
         { origin: { file } },
         `Git ignores ${file}, so it may hold secrets that must not be copied`,
@@ -136,7 +136,7 @@ async function checkNodes(nodes: readonly ConvertedNode[], talconfig: Talconfig)
   if (nodes.length === 0) throw refusal(root, "There are no nodes", "List them under nodes.");
   for (const [, duplicate] of Map.groupBy(nodes, ({ host }) => usableName(host)).values())
     if (duplicate)
-      remarks.refuse(refusal(duplicate.declaration, `Two nodes are named ${duplicate.host}`, "Rename one of them."));
+      remarks.addError(refusal(duplicate.declaration, `Two nodes are named ${duplicate.host}`, "Rename one of them."));
 
   for (const { config } of nodes) {
     const notes = await validateConfig(config, { talosVersion: talosVersion(talconfig).text });
@@ -149,7 +149,7 @@ async function checkNodes(nodes: readonly ConvertedNode[], talconfig: Talconfig)
 }
 
 function shellVariables({ variables }: Talconfig): readonly string[] {
-  return [...variables.known].filter(([, { kind }]) => kind === "shell").map(([name]) => name);
+  return [...variables.byName].filter(([, { kind }]) => kind === "shell").map(([name]) => name);
 }
 
 /**

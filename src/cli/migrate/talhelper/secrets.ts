@@ -8,7 +8,7 @@ import { decryptSops } from "../../../desired/sops/decrypt-sops.ts";
 import { parseSopsFile } from "../../../desired/sops/sops-file.ts";
 import { UserError } from "../../../shared/errors.ts";
 import { isReference } from "../../../talos/references/find-references.ts";
-import { meaning, type ScalarNode, scalarsOf } from "../../../talos/tree/config-node.ts";
+import { comparisonKey, type ScalarNode, scalarsOf } from "../../../talos/tree/config-node.ts";
 import { parseYaml } from "../../../talos/tree/parse-yaml.ts";
 
 /**
@@ -42,7 +42,7 @@ export async function convertBundle(talconfig: Talconfig) {
   if (!hasMark(marked)) return { bundle, file };
 
   const text = replaceMarks(marked, (name) => {
-    const variable = variables.known.get(name);
+    const variable = variables.byName.get(name);
     return variable?.kind === "shell" ? `ref+envsubst://$${name}` : variable?.text;
   });
   return { bundle, file: posix.join(talconfig.folder, "secret-references.yaml"), text };
@@ -60,8 +60,8 @@ export async function checkEncrypted(
 ): Promise<void> {
   for (const [file, source] of encrypted) {
     const place = { origin: { file } };
-    if (!meaning(source.metadata).includes("AGE ENCRYPTED FILE")) {
-      remarks.refuse(
+    if (!comparisonKey(source.metadata).includes("AGE ENCRYPTED FILE")) {
+      remarks.addError(
         refusal(
           source.metadata ?? place,
           `${file} has no age recipient`,
@@ -76,7 +76,7 @@ export async function checkEncrypted(
       const values = (await decryptSops(source, await readKeys())).flatMap(scalarsOf);
       const hint = "Change the secret first. See docs/guides/layouts.md#secrets.";
       for (const node of values.filter((value) => mayBeAlteredByTalhelper(value, variables)))
-        remarks.refuse(refusal(node, "talhelper may change this secret, because it has special characters", hint));
+        remarks.addError(refusal(node, "talhelper may change this secret, because it has special characters", hint));
     } catch (error) {
       if (!(error instanceof UserError)) throw error;
       remarks.warn(
@@ -94,9 +94,9 @@ const specialInPatch = /\$[\w{$]|\{\{/;
 /** Matches a variable, a backslash, line break or `'`, leading YAML syntax, a comment, or surrounding whitespace. */
 const specialInEnvFile = /\$[A-Z\d_{]|[\\\n']|^[[{"&*!#\s]|\s#|\s$/;
 
-function mayBeAlteredByTalhelper({ text, origin }: ScalarNode, { known, uses }: Variables): boolean {
+function mayBeAlteredByTalhelper({ text, origin }: ScalarNode, { byName, uses }: Variables): boolean {
   const isInFile = (variable: Variable) => variable.origin?.file === origin?.file;
-  const isEnvFile = [...known.values()].some(isInFile);
+  const isEnvFile = [...byName.values()].some(isInFile);
   if (!isEnvFile) return specialInPatch.test(text);
 
   const isUsed = uses.some(({ variable }) => isInFile(variable) && variable.origin?.line === origin?.line);

@@ -113,7 +113,7 @@ const literalBraces = /\{\{+|\{(?=\uE000)/g;
 /** Turns marks into Go template expressions, and adds the variables that they read to `data`. */
 function toTemplate(text: string, data: Record<string, ScalarNode>, talconfig: Talconfig): string {
   const expression = (name: string) => {
-    const variable = talconfig.variables.known.get(name);
+    const variable = talconfig.variables.byName.get(name);
     // A mark without a variable is already a topf field, such as `.Node.Host`.
     if (variable === undefined) return name;
     if (variable.kind === "shell") return `env "${name}"`;
@@ -140,7 +140,7 @@ function variableNameAt(key: string, { written }: Talconfig): string | undefined
 function withVariableOrigin(node: ScalarNode | undefined, key: string, talconfig: Talconfig): ScalarNode | undefined {
   if (node === undefined) return undefined;
 
-  const variable = talconfig.variables.known.get(variableNameAt(key, talconfig) ?? "");
+  const variable = talconfig.variables.byName.get(variableNameAt(key, talconfig) ?? "");
   return { ...node, origin: variable?.origin ?? node.origin };
 }
 

@@ -14,7 +14,7 @@ import { renovateSources } from "../../init/versions-file.ts";
 import type { RenovateAnswer } from "../choose.ts";
 import { insertItem, parseJson, removeItem } from "./edit-json.ts";
 import type { VersionPattern } from "./find-versions.ts";
-import { type Entry, marker, type RenovateRules } from "./renovate-rules.ts";
+import { type Entry, managedEntryPrefix, type RenovateRules } from "./renovate-rules.ts";
 
 export interface ConfigFile {
   readonly path: string;
@@ -29,7 +29,7 @@ export async function readConfig(files: RepositoryFiles, options: Abortable): Pr
 
 /** Lists the patterns of our custom managers, with one item for each combination of file and pattern. */
 export function readPatterns(config: ConfigFile): readonly VersionPattern[] {
-  if (!config.text.includes(marker)) return [];
+  if (!config.text.includes(managedEntryPrefix)) return [];
 
   const managers = readList(config, "customManagers").entries.filter(isManaged);
   return managers.flatMap((manager) => {
@@ -43,7 +43,7 @@ export function readPatterns(config: ConfigFile): readonly VersionPattern[] {
 
 /** Infers from the managed rules how the user answered `setup`'s question about Renovate. */
 export function readAnswer(file: ConfigFile): RenovateAnswer {
-  if (!file.text.includes(marker)) return "none";
+  if (!file.text.includes(managedEntryPrefix)) return "none";
   return readList(file, "packageRules").entries.some((rule) => isManaged(rule) && rule["automerge"])
     ? "merge"
     : "propose";
@@ -107,7 +107,7 @@ function formatEntry(entry: Entry): string {
 }
 
 function isManaged(entry: Entry): boolean {
-  return String(entry["description"]).startsWith(marker);
+  return String(entry["description"]).startsWith(managedEntryPrefix);
 }
 
 /** Reads a top-level list as a syntax node and as data. For a missing key, `listNode` is undefined. */

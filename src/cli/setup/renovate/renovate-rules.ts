@@ -8,7 +8,7 @@ export type Entry = Record<string, string | number | boolean | string[]>;
 export type RenovateRules = Readonly<Record<"customManagers" | "packageRules", readonly Entry[]>>;
 
 /** The description prefix that identifies the entries that `setup` maintains. */
-export const marker = "talos-chatops setup: ";
+export const managedEntryPrefix = "talos-chatops setup: ";
 
 /** The package names under which the user's managers may find the same version, to group in one pull request. */
 const packages: Readonly<Record<Product, string[]>> = {
@@ -19,7 +19,7 @@ const packages: Readonly<Record<Product, string[]>> = {
 const kubernetesPackages = ["registry.k8s.io/kube-*", "kubernetes/kubernetes"];
 
 const neverAutomergeActions: Entry = {
-  description: `${marker}never automerge these actions, because they have admin access to the nodes`,
+  description: `${managedEntryPrefix}never automerge these actions, because they have admin access to the nodes`,
   matchManagers: ["github-actions"],
   matchPackageNames: ["*/talos-chatops", "tailscale/github-action", "1password/install-cli-action"],
   groupName: "talos-chatops",
@@ -32,7 +32,7 @@ const neverAutomergeActions: Entry = {
  * packages, such as talosctl, could never reach the minimum.
  */
 const resetMinimumGroupSize: Entry = {
-  description: `${marker}don't hold other update groups for the node versions, which have their own pull requests`,
+  description: `${managedEntryPrefix}don't hold other update groups for the node versions, which have their own pull requests`,
   matchPackageNames: [...Object.values(packages).flat(), ...kubernetesPackages, "/(talosctl|kubectl)$/"],
   minimumGroupSize: 1,
 };
@@ -68,7 +68,7 @@ function customManagersFor(product: Product, versions: readonly VersionPattern[]
   const filesByPatterns = Map.groupBy(filesOf(versions), (file) => patternsOf(file).join("\n"));
 
   return [...filesByPatterns].map(([patterns, files]) => ({
-    description: `${marker}find the ${product} version`,
+    description: `${managedEntryPrefix}find the ${product} version`,
     customType: "regex",
     managerFilePatterns: files,
     matchStrings: patterns.split("\n"),
@@ -81,7 +81,7 @@ function customManagersFor(product: Product, versions: readonly VersionPattern[]
 
 function proposeReleases(product: Product, versions: readonly VersionPattern[]): Entry {
   return {
-    description: `${marker}propose each minor and patch release of ${product} separately`,
+    description: `${managedEntryPrefix}propose each minor and patch release of ${product} separately`,
     matchFileNames: filesOf(versions),
     matchPackageNames: packages[product],
     // The group name determines the branch. Sharing a branch with a user's "talos" group would disable automerge.
@@ -103,7 +103,7 @@ function proposeReleases(product: Product, versions: readonly VersionPattern[]):
  */
 function disableSeparateImageUpdates(versions: readonly VersionPattern[]): readonly Entry[] {
   const rule = {
-    description: `${marker}update all Kubernetes images with the kubelet image, which is published last`,
+    description: `${managedEntryPrefix}update all Kubernetes images with the kubelet image, which is published last`,
     matchFileNames: filesOf(versions.filter(({ product }) => product === "Kubernetes")),
     matchPackageNames: kubernetesPackages,
     enabled: false,
@@ -113,7 +113,7 @@ function disableSeparateImageUpdates(versions: readonly VersionPattern[]): reado
 
 function automergePatchReleases(versions: readonly VersionPattern[]): Entry {
   return {
-    description: `${marker}merge patch releases once their checks pass`,
+    description: `${managedEntryPrefix}merge patch releases once their checks pass`,
     matchFileNames: filesOf(versions),
     matchPackageNames: Object.values(packages).flat(),
     matchUpdateTypes: ["patch"],

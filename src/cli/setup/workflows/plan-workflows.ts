@@ -9,7 +9,7 @@ import { UserError } from "../../../shared/errors.ts";
 import { versionVariable, workflowVersion } from "../../../shared/workflow-version.ts";
 import { workflowPath } from "../../doctor/check-workflows.ts";
 import type { CommandCall } from "../../terminal/command.ts";
-import { currentLabel } from "../choose.ts";
+import { currentRunnerLabel } from "../choose.ts";
 import type { ActionSource } from "../find-action.ts";
 import type { Runner } from "../runner.ts";
 import { hasEnvironments, type SetupState } from "../setup-state.ts";
@@ -130,7 +130,7 @@ function update(workflow: Workflow, state: SetupState, choices: WorkflowChoices,
 
   const { runner } = choices;
   const keepsRunner = purpose === "diff" || runner === undefined;
-  const moved = keepsRunner ? workflow.text : moveJobs(workflow, currentLabel(state), runner.label);
+  const moved = keepsRunner ? workflow.text : moveJobs(workflow, currentRunnerLabel(state), runner.label);
   const { text, replaced } = updateWorkflow(moved, rendered);
   for (const { path, was } of replaced) note(`setup replaces ${path} in ${workflow.path}. It was ${was}.`);
   return pin(text, choices.action);

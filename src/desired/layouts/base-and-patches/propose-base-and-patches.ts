@@ -20,7 +20,7 @@ import { findTalconfigs } from "../talhelper/find-talconfigs.ts";
 import { findTopfFiles } from "../topf/propose-topf.ts";
 import { type ClusterBuild, filesOf, findBuilds, folderOf, isLayer, type NodeBuild, roleWords } from "./find-builds.ts";
 import { proposeValues } from "./propose-values.ts";
-import { isFollowedOption, templateSettingsOf } from "./read-template-options.ts";
+import { isReproducibleOption, templateSettingsOf } from "./read-template-options.ts";
 
 /** Proposes a cluster for each folder with a base and per-node files, unless topf or talhelper owns the files. */
 export function proposeBaseAndPatches({ texts, context, inTime }: Survey): readonly Proposal[] {
@@ -139,7 +139,7 @@ function listOtherExpectedFiles(
 function checkRecipe({ recipe, nodes, questions }: ClusterBuild, texts: Texts, templates: TemplateSettings) {
   const stepQuestions = recipe ? nodes.flatMap(checkSteps) : [];
   const { reproduced = [], unsupported = [] } = Object.groupBy(checkOptions(nodes, templates), ({ option }) =>
-    isFollowedOption(option, texts) ? "reproduced" : "unsupported",
+    isReproducibleOption(option, texts) ? "reproduced" : "unsupported",
   );
   return {
     doubts: [...new Set([...questions, ...stepQuestions, ...unsupported.map(({ question }) => question)])],
@@ -203,7 +203,7 @@ function toPattern(file: string, { name, assumedRole, role = assumedRole, file: 
 
 /** Derives `base`, `patches` and `roleNames` from the layers. `misbuilt` lists the nodes that these don't reproduce. */
 function proposePaths(nodes: readonly NodeBuild[], texts: Texts) {
-  const paths = [...nodes.flatMap(filesOf), ...nodes.flatMap(({ trace }) => trace.probed)];
+  const paths = [...nodes.flatMap(filesOf), ...nodes.flatMap(({ trace }) => trace.testedPaths)];
   // A node name such as `master-1` must not be taken for the name of a role.
   const withoutNodeNames = nodes.reduce((text, { name }) => text.replaceAll(`/${name}.`, "/"), paths.join(" "));
   const roleNames = {

@@ -5,7 +5,7 @@ const settingOption = /^(autoescape=(auto|html|json|none)|trim-blocks|lstrip-blo
 const fileOption = "config-file=";
 
 /** Checks whether `templateSettingsOf` can reproduce a minijinja-cli option. */
-export function isFollowedOption(option: string, texts: Texts): boolean {
+export function isReproducibleOption(option: string, texts: Texts): boolean {
   return settingOption.test(option) || texts.has(option.replace(fileOption, ""));
 }
 

@@ -1,5 +1,5 @@
 import { posix } from "node:path";
-import { type FindInputs, filesWith, namedBy } from "./program.ts";
+import { type FindInputs, filesWith, referencedBy } from "./program.ts";
 
 const yaml = /\.ya?ml$/;
 const taskLine = /^ *- +(name|hosts|ansible\.builtin\.\w+):/m;
@@ -24,7 +24,7 @@ export const findAnsibleInputs: FindInputs = (texts) => {
       ?.some((word) => roleNames.includes(word));
   const plays = [...files, ...filesWith(texts, yaml, /^[ -]+hosts:/m).filter(usesRole)];
 
-  const isReferenced = namedBy(plays, texts);
+  const isReferenced = referencedBy(plays, texts);
   return (path) =>
     plays.includes(path) ||
     roleFolders.some((role) => path.startsWith(role)) ||

@@ -32,7 +32,7 @@ const configFolder = /talos|patch|node|machine|template|manifest|schematic/i;
  * A path may be relative to the referring file or to the repository root. A reference to a whole folder only counts if
  * the folder's name suggests configs.
  */
-export function namedBy(files: readonly string[], texts: Texts): IsInput {
+export function referencedBy(files: readonly string[], texts: Texts): IsInput {
   const words = files.flatMap((file) => listPaths(texts.get(file)).map((word) => ({ file, word })));
   const paths = words.flatMap(({ file, word }) => {
     const path = word.replace(/^\*\//, "");

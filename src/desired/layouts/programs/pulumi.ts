@@ -1,5 +1,5 @@
 import { posix } from "node:path";
-import { type FindInputs, filesWith, foldersOf, isInProject, namedBy } from "./program.ts";
+import { type FindInputs, filesWith, foldersOf, isInProject, referencedBy } from "./program.ts";
 
 const sourceFile =
   /\.(ts|mts|js|mjs|py|go|cs|fs|java)$|(^|\/)(Pulumi(\.[\w-]+)?\.ya?ml|package\.json|go\.mod|requirements\.txt|pyproject\.toml)$/;
@@ -14,7 +14,7 @@ export const findPulumiInputs: FindInputs = (texts) => {
   if (files.length === 0) return undefined;
 
   const talosProjects = new Set(files.map(projectOf));
-  const isReferenced = namedBy(files, texts);
+  const isReferenced = referencedBy(files, texts);
   return (path) =>
     isReferenced(path) ||
     isInProject(talosProjects, path) ||

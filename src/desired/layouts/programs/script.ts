@@ -1,6 +1,6 @@
 import { buildsConfigs, isScript } from "../../config/talos-files.ts";
 import type { Texts } from "../../recipes/trace.ts";
-import { filesWith, type IsInput, namedBy } from "./program.ts";
+import { filesWith, type IsInput, referencedBy } from "./program.ts";
 
 const sourceFile = /\.(py|go|ts|js|mjs|nix|ps1|nu|rb|cue|jsonnet|k)$/;
 /** Matches a file from `talosctl gen config` with one more extension, such as `worker.yaml.enc`. */
@@ -12,7 +12,7 @@ const anyPath = /^/;
 /** Finds the files that config-building scripts refer to. They can hold values even though no layout reads them. */
 export function findScriptInputs(texts: Texts): IsInput {
   const scripts = findScripts(texts);
-  const isReferenced = namedBy(scripts, texts);
+  const isReferenced = referencedBy(scripts, texts);
   return (path) => !scripts.includes(path) && isReferenced(path);
 }
 

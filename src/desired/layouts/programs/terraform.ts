@@ -1,6 +1,6 @@
 import { posix } from "node:path";
 import type { Texts } from "../../recipes/trace.ts";
-import { type FindInputs, filesWith, foldersOf, isInProject, namedBy } from "./program.ts";
+import { type FindInputs, filesWith, foldersOf, isInProject, referencedBy } from "./program.ts";
 
 /** Matches HCL source files, except for those of Packer, which uses the same language. */
 const hclFile = /(?<!\.pkr|\.pkrvars)\.(tf|tofu|hcl)(\.json)?$/;
@@ -23,7 +23,7 @@ export const findTerraformInputs: FindInputs = (texts) => {
   const unrelatedModules = filesWith(texts, hclFile, /required_providers|^provider +"/m)
     .map((file) => posix.dirname(file))
     .filter((folder) => !talosModules.has(folder));
-  const isReferenced = namedBy(
+  const isReferenced = referencedBy(
     [...texts.keys()].filter((file) => hclFile.test(file) && talosModules.has(posix.dirname(file))),
     texts,
   );

@@ -61,7 +61,7 @@ export function dropIgnored(node: ConfigNode, remarks: Remarks, field: Field = t
     if (isNull(child)) return undefined;
     if (childSchema !== undefined) return dropIgnored(child, remarks, childSchema);
 
-    if (typeof key === "number") remarks.refuse(refusal(place, "Expected a map, found a list", "Remove the dash."));
+    if (typeof key === "number") remarks.addError(refusal(place, "Expected a map, found a list", "Remove the dash."));
     else if (!/^(x-|[._])/.test(key))
       remarks.warn("key_ignored", place, `talhelper ignores ${key}, so it has no effect`);
     return undefined;

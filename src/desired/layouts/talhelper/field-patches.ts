@@ -61,7 +61,7 @@ async function clusterDrafts(node: TalhelperNode, talconfig: Talconfig): Promise
   const { domain, clusterPodNets, clusterSvcNets, cniConfig, additionalMachineCertSans } = entriesOf(root);
   const network = { dnsDomain: domain, podSubnets: clusterPodNets, serviceSubnets: clusterSvcNets, cni: cniConfig };
   const inlineManifests = await withContents(talconfigItemsAt(root, "inlineManifests"), "contents", talconfig);
-  const aescbcEncryptionSecret = variables.known.has(aescbcVariable) ? mark(aescbcVariable) : undefined;
+  const aescbcEncryptionSecret = variables.byName.has(aescbcVariable) ? mark(aescbcVariable) : undefined;
 
   // A mark is a token for a value that is filled in later (see variables.ts). Any secret domain follows it unchanged.
   const declaredHostname = scalarAt(node.declaration, "hostname");

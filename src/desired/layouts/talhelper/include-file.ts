@@ -6,7 +6,7 @@ import { placeholder } from "../../../talos/tree/placeholder.ts";
 import { refusal } from "../../config/remarks.ts";
 import { readRequired } from "../../sops/read-with-references.ts";
 import { sopsVersionOf } from "../../sops/sops-file.ts";
-import { isLeftOut, patchPathOf } from "./read-patch.ts";
+import { patchPathOf, skipIfGitIgnored } from "./read-patch.ts";
 import { isEncrypted, type Talconfig } from "./talconfig.ts";
 
 /** The code of the warning that an included file may be formatted differently than by talhelper. */
@@ -25,7 +25,7 @@ export async function includeFile(
   const { files, variables, remarks, allowsPlaceholders } = talconfig;
   const file = patchPathOf(entry, talconfig);
   const origin = { file, line: 1 };
-  if (await isLeftOut(file, talconfig)) return buildScalar(placeholder(file), entry.origin);
+  if (await skipIfGitIgnored(file, talconfig)) return buildScalar(placeholder(file), entry.origin);
 
   const content = buildScalar(await readRequired(file, files), origin);
   // A working tree may hold keys that aren't in Git.

@@ -28,7 +28,7 @@ export async function readBundle(talconfig: Talconfig): Promise<{ bundle: Secret
 
   const { aescbc } = bundle;
   if (aescbc)
-    variables.known.set(aescbcVariable, {
+    variables.byName.set(aescbcVariable, {
       kind: "plain",
       text: variables.withReferences(aescbc.text),
       origin: aescbc.origin,

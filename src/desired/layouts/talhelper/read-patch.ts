@@ -61,7 +61,7 @@ export async function readPatch(source: PatchEntry, node: TalhelperNode, talconf
   }
 
   const file = patchPathOf(entry, talconfig);
-  if (await isLeftOut(file, talconfig)) return { ...patch, documents: [] };
+  if (await skipIfGitIgnored(file, talconfig)) return { ...patch, documents: [] };
 
   const name = posix.basename(file).replace(/^\d+[-_]|\.(ya?ml|json|tpl)\b/g, "");
   const content = await readTalhelperFile(file, talconfig.files);
@@ -82,7 +82,10 @@ export async function readPatch(source: PatchEntry, node: TalhelperNode, talconf
 }
 
 /** Checks whether an offline diff can skip a missing file because Git ignores it. If so, also adds a note. */
-export async function isLeftOut(file: string, { files, remarks, allowsPlaceholders }: Talconfig): Promise<boolean> {
+export async function skipIfGitIgnored(
+  file: string,
+  { files, remarks, allowsPlaceholders }: Talconfig,
+): Promise<boolean> {
   const isMissing = allowsPlaceholders && (await files.read(file)) === undefined;
   if (!isMissing || !(await isIgnored(file, files))) return false;
 

@@ -100,7 +100,7 @@ async function findDeclaration(
 }
 
 function listPlaceholders({ variables }: Talconfig): readonly Note[] {
-  const names = [...variables.known].filter(([, { text }]) => hasPlaceholder(text)).map(([name]) => name);
+  const names = [...variables.byName].filter(([, { text }]) => hasPlaceholder(text)).map(([name]) => name);
   if (names.length === 0) return [];
 
   const message = `No env file sets ${names.join(", ")}. Placeholders are used instead`;

@@ -108,7 +108,7 @@ function markEncrypted(source: SopsFile, variables: Variables): ConfigNode {
   return mapScalars(root, (node, path) => {
     if (!node.text.startsWith("ref+sops://")) return node;
     const name = `/${path.join("/")}`;
-    variables.known.set(name, {
+    variables.byName.set(name, {
       kind: "secret",
       text: node.text,
       origin: node.origin,

@@ -53,16 +53,16 @@ const nameWithDefault = /^([A-Za-z_]\w*)(?::?[-=]([^${]*))?$/;
 
 /** Collects talhelper's variables, and converts between `${NAME}`, marks and values. */
 export class Variables {
-  readonly known: Map<string, Variable>;
+  readonly byName: Map<string, Variable>;
   /** Every use of a known variable that has been marked so far. */
   readonly uses: { readonly variable: Variable; readonly origin: Origin }[] = [];
-  private inserted = 0;
+  private insertedCharacters = 0;
   private readonly folder: string;
   private readonly remarks: Remarks;
   private readonly shell: TalhelperEnvironment;
 
   constructor(folder: string, shell: TalhelperEnvironment, remarks: Remarks) {
-    this.known = new Map(shell.variables);
+    this.byName = new Map(shell.variables);
     this.shell = shell;
     this.folder = folder;
     this.remarks = remarks;
@@ -75,13 +75,13 @@ export class Variables {
       if (node.kind === "map") for (const [key, child] of node.entries) read(child, [...path, key]);
       else if (node.kind === "list" || !/^[\w./]+$/.test(path.join("/"))) throw invalidLineError(node);
       else if (/^ENC\[|[$\\]/.test(node.text)) this.addEncrypted(name, file, path.join("/"), node);
-      else this.known.set(name, { kind: "plain", text: node.text, origin: node.origin });
+      else this.byName.set(name, { kind: "plain", text: node.text, origin: node.origin });
     };
     for (const root of documents) read(root, []);
   }
 
   addEncrypted(name: string, file: string, path: string, node: ScalarNode): void {
-    this.known.set(name, {
+    this.byName.set(name, {
       kind: "secret",
       text: `ref+sops://${posix.relative(this.folder, file)}#/${path}+`,
       origin: node.origin,
@@ -93,7 +93,7 @@ export class Variables {
     for (const { name, text, isReference, line } of parseEnvFile(source)) {
       const origin = { file, line };
       if (name === undefined) throw invalidLineError({ origin });
-      this.known.set(name, { kind: isReference ? "secret" : "plain", text, origin });
+      this.byName.set(name, { kind: isReference ? "secret" : "plain", text, origin });
     }
   }
 
@@ -116,10 +116,10 @@ export class Variables {
   /** Returns the mark for `NAME` or `NAME:-default`, or the default if it applies. Errors go to `remarks`. */
   markOne(expression: string, origin: Origin): string {
     const [, name, fallback] = nameWithDefault.exec(expression) ?? [];
-    const variable = this.known.get(name ?? "");
+    const variable = this.byName.get(name ?? "");
     if (name === undefined || (variable?.text === "" && !fallback)) {
       const message = name ? `The variable ${name} is empty` : "Cannot read this use of $";
-      this.remarks.refuse(refusal({ origin }, message, "Write the value itself. For a dollar sign, write $$."));
+      this.remarks.addError(refusal({ origin }, message, "Write the value itself. For a dollar sign, write $$."));
       return "";
     }
 
@@ -142,8 +142,8 @@ export class Variables {
    * TrueCharts' clustertool derives NAME_IP, NAME_CIDR and NAME_NETMASK from NAME, so they must change with NAME.
    */
   private addUnset(name: string, origin: Origin): void {
-    const source = this.known.get(name.replace(/_(IP|CIDR|NETMASK)$/, ""));
-    this.known.set(name, { kind: "shell", text: this.shell.referTo(name, { origin }, source), origin });
+    const source = this.byName.get(name.replace(/_(IP|CIDR|NETMASK)$/, ""));
+    this.byName.set(name, { kind: "shell", text: this.shell.referTo(name, { origin }, source), origin });
   }
 
   /** Replaces the marks of plain variables with their values. Other marks stay. */
@@ -170,10 +170,10 @@ export class Variables {
 
   private expand(text: string, replace: (variable: Variable, name: string) => string | undefined): string {
     return replaceMarks(text, (name) => {
-      const variable = this.known.get(name);
+      const variable = this.byName.get(name);
       const value = variable && replace(variable, name);
-      this.inserted += value?.length ?? 0;
-      if (this.inserted <= maxInsertedCharacters) return value;
+      this.insertedCharacters += value?.length ?? 0;
+      if (this.insertedCharacters <= maxInsertedCharacters) return value;
       throw refusal(variable ?? {}, "The variables insert too much text", "Use a large value less often.");
     });
   }

@@ -36,7 +36,7 @@ export function evaluateDefined(expression: Expression, context: Evaluation): Va
 }
 
 /** Evaluates a condition to true or false. */
-export function holds(condition: Expression, context: Evaluation): boolean {
+export function evaluateCondition(condition: Expression, context: Evaluation): boolean {
   return isTrue(evaluateDefined(condition, context));
 }
 
@@ -90,11 +90,11 @@ function evaluateNode(expression: Expression, context: Evaluation): Value {
     case "Test":
       return callBuiltin("test", expression.call, evaluate(expression.target, context), context);
     case "InlineIf": {
-      const branch = holds(expression.condition, context) ? expression.value : expression.otherwise;
+      const branch = evaluateCondition(expression.condition, context) ? expression.value : expression.otherwise;
       return branch === undefined ? new Omitted() : evaluate(branch, context);
     }
     case "Unary":
-      if (expression.operator === "not") return !holds(expression.target, context);
+      if (expression.operator === "not") return !evaluateCondition(expression.target, context);
       return negate(evaluate(expression.target, context));
     case "Binary":
       return evaluateBinary(expression, context);
@@ -193,7 +193,7 @@ export function findUndefined(expression: Expression, context: Evaluation): read
     case "Binary":
       return /^(and|or)$/.test(expression.operator) ? [] : [expression.left, expression.right].flatMap(within);
     case "InlineIf":
-      return within(holds(expression.condition, context) ? expression.value : expression.otherwise);
+      return within(evaluateCondition(expression.condition, context) ? expression.value : expression.otherwise);
     default:
       return [];
   }

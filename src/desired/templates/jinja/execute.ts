@@ -5,14 +5,14 @@ import {
   callBuiltin,
   type Evaluation,
   evaluate,
+  evaluateCondition,
   evaluateDefined,
   findTested,
   findUndefined,
-  holds,
 } from "./evaluate.ts";
 import { type Limits, Meter } from "./limits.ts";
 import type { AssignmentTarget, Body, Expression, JinjaStatement, SyntaxNode } from "./nodes.ts";
-import { type Blank, CapturedOrigins, type RenderedText, TemplateOutput } from "./output.ts";
+import { CapturedOrigins, type RenderedText, TemplateOutput, type UndefinedUse } from "./output.ts";
 import { parseTemplate } from "./parse-template.ts";
 import { type AutoEscape, escapeValue } from "./print.ts";
 import { limitExceeded, TemplateError } from "./template-error.ts";
@@ -50,7 +50,7 @@ interface Execution extends Template, ExecuteOptions, Evaluation {
   readonly output: TemplateOutput;
   readonly includeDepth: number;
   /** The uses of undefined variables, keyed by line and name so that a loop records each use only once. */
-  readonly blanks: Map<string, Blank>;
+  readonly blanks: Map<string, UndefinedUse>;
 }
 
 type Jump = "break" | "continue" | undefined;
@@ -64,7 +64,7 @@ export function executeTemplate(
   const output = new TemplateOutput(options.limits.outputLength);
   const meter = new Meter(options.limits);
   const captured = new CapturedOrigins();
-  const blanks = new Map<string, Blank>();
+  const blanks = new Map<string, UndefinedUse>();
 
   executeFile({ ...options, ...template, output, meter, captured, blanks, scope: { variables }, includeDepth: 0 });
   return { ...output.finish(options.newline), blanks: [...blanks.values()] };
@@ -102,7 +102,7 @@ function executeStatement(statement: JinjaStatement, context: Execution): Jump {
       return writeOutput(statement, context);
     case "If":
       noteTested(statement.condition, statement, context);
-      return execute(holds(statement.condition, context) ? statement.body : statement.otherwise, context);
+      return execute(evaluateCondition(statement.condition, context) ? statement.body : statement.otherwise, context);
     case "For":
       return executeFor(statement, context);
     case "Jump":
@@ -164,7 +164,7 @@ function executeFor({ target, items, condition, body, otherwise }: SyntaxNode<"F
   const selected = iterate(value, context.meter).filter((item) => {
     if (condition === undefined) return true;
     assign(target, item, context);
-    return holds(condition, context);
+    return evaluateCondition(condition, context);
   });
 
   // minijinja doesn't know the length of a loop over a string.

@@ -13,7 +13,7 @@ export const defaultTemplateLimits = {
   includes: 64,
   includeDepth: 49,
   /** The time limit, which stops work that the other limits miss. */
-  tookMs: 5_000,
+  timeoutMs: 5_000,
 };
 
 export type Limits = Readonly<typeof defaultTemplateLimits>;

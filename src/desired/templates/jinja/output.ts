@@ -4,7 +4,7 @@ import { limitExceeded } from "./template-error.ts";
 type Origin = SourceLocation | undefined;
 
 /** A use of an undefined variable on a template line. */
-export interface Blank {
+export interface UndefinedUse {
   /** The name as written in the template, such as `ENV.SITE`. */
   readonly name: string;
   readonly location: SourceLocation;
@@ -16,7 +16,7 @@ export interface RenderedText {
   readonly text: string;
   /** For each line of the text, the template line that wrote it. */
   readonly origins: readonly Origin[];
-  readonly blanks?: readonly Blank[];
+  readonly blanks?: readonly UndefinedUse[];
 }
 
 /** Collects text. A line's origin is the template line that wrote its first visible character. */

@@ -31,7 +31,7 @@ export interface RenderOptions {
 export async function renderTemplate(path: string, options: RenderOptions): Promise<RenderedText> {
   const { files, settings, signal } = options;
   const limits = { ...defaultTemplateLimits, ...options.limits };
-  const withTimeLimit = createTimeLimit(limits.tookMs);
+  const withTimeLimit = createTimeLimit(limits.timeoutMs);
   const templates: Templates = new Map();
 
   let next = path;

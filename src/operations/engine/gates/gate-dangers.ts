@@ -21,7 +21,7 @@ import { isCustomInstaller } from "../../../talos/images/image-reference.ts";
 import { atLeast, minorsBetween } from "../../../talos/images/talos-version.ts";
 import type { MachineConfig } from "../../../talos/tree/machine-config.ts";
 import { findUnreadableParts } from "../../../talos/validation/find-new-errors.ts";
-import { unread } from "../planning/choose-tasks.ts";
+import { cannotPlanUnreadableError } from "../planning/choose-tasks.ts";
 import type { ExecutablePlan, PlanInputs } from "../planning/executable-plan.ts";
 import type { PreparePorts } from "../planning/operation-spec.ts";
 import { unplannable } from "./gate-plan.ts";
@@ -58,7 +58,7 @@ export async function gateDangers(
   });
 
   return [
-    ...unreachable.map(({ node }) => unplannable(node.name, unread(node))),
+    ...unreachable.map(({ node }) => unplannable(node.name, cannotPlanUnreadableError(node))),
     ...gateGrants(grants, intent.consents, prepared.redactor),
     ...findings,
     ...gateReleaseNotes(notes),

@@ -52,7 +52,7 @@ export function gateLock(plan: ExecutablePlan, lock: LockReading): readonly Gate
 }
 
 /** Checks whether the plan may run despite a manual lock. See `gateManualLock`. */
-export function passesPersonLock({ prepared }: ExecutablePlan): boolean {
+export function mayIgnoreManualLock({ prepared }: ExecutablePlan): boolean {
   return prepared.findings.some(({ code, severity }) => code === "lock_held" && severity === "warning");
 }
 

@@ -10,7 +10,7 @@ import { findOptionalWorkers } from "../../../desired/cluster/optional-workers.t
 import { errorsOf, type GateFinding } from "../../../health/gate.ts";
 import type { ExecutablePlan, PlanInputs } from "../planning/executable-plan.ts";
 import type { OperationSpec } from "../planning/operation-spec.ts";
-import { type AbsenceInputs, canLeaveOut, suspectsOf } from "../planning/plan-absent.ts";
+import { type AbsenceInputs, supportsExcludeFlag, suspectsOf } from "../planning/plan-absent.ts";
 import type { LockReading } from "./gate-lock.ts";
 
 /**
@@ -44,7 +44,8 @@ export function gateSuspects(
   const finding = { code: "operation_unfinished", message, evidence: [] } as const;
   const ruleOut =
     "Check whether the change broke the worker, because a later sync can apply the same change to other workers.";
-  if (intent.repairs?.length || !canLeaveOut(command)) return [{ ...finding, severity: "warning", hint: ruleOut }];
+  if (intent.repairs?.length || !supportsExcludeFlag(command))
+    return [{ ...finding, severity: "warning", hint: ruleOut }];
 
   const line = formatCommand({ ...command, exclude: [...(command.exclude ?? []), ...names] });
   return [{ ...finding, severity: "error", hint: `${ruleOut} To proceed, run \`${line}\`.` }];

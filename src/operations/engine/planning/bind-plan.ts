@@ -53,7 +53,7 @@ export function bindParts<Bound extends Pick<BoundPlan, "safe" | "digest" | "red
 }
 
 /** Binds an approval without a diff: to the commit, the command, and each node's name, role and address. */
-export function bind(
+export function bindWithoutDiff(
   { cluster, files, commandText: command }: OperationSpec,
   chosen: readonly (Pick<Node, "name"> & Partial<Node>)[],
 ): BoundPlan {

@@ -14,7 +14,7 @@ export interface ChosenTask extends NodeTask {
 }
 
 /** Creates the error for a node that can't be read for the plan. */
-export function unread({ name }: Node): UserError {
+export function cannotPlanUnreadableError({ name }: Node): UserError {
   return new UserError(`Cannot plan for ${name}: the node cannot be read`, { code: "unreachable" });
 }
 

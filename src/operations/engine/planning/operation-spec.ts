@@ -142,7 +142,7 @@ export interface OperationPlan {
   /** Which nodes have received the change of an unfinished operation. */
   readonly deliveries?: Deliveries;
   /** The manual changes that the operation overwrites. */
-  readonly handChanges?: readonly Conflict[];
+  readonly manualChanges?: readonly Conflict[];
   /** Any error blocks the operation. */
   readonly findings: readonly GateFinding[];
   readonly redactor: Redactor;

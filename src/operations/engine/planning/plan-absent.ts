@@ -37,7 +37,7 @@ export interface AbsenceInputs {
  * @throws UserError for a control plane node, an unknown node, or if no node is left
  */
 export function findAbsent({ command, cluster, previous }: OperationSpec, inputs: AbsenceInputs): readonly Absence[] {
-  if (!canLeaveOut(command)) return [];
+  if (!supportsExcludeFlag(command)) return [];
 
   const { nodes, chosen, observation } = inputs;
   const excludedByFlag = selectWorkers(cluster.name, nodes, command.exclude, "--exclude");
@@ -70,7 +70,7 @@ export function findAbsent({ command, cluster, previous }: OperationSpec, inputs
 }
 
 /** Checks whether the command supports `--exclude`. */
-export function canLeaveOut({ name }: OperationCommand): boolean {
+export function supportsExcludeFlag({ name }: OperationCommand): boolean {
   return findCommand(name)?.flags.some(({ field }) => field === "exclude") === true;
 }
 
@@ -166,7 +166,7 @@ export function withAbsenceHints(
       !isSelectedByName(node.name, inputs) &&
       blocking.some((finding) => finding.node === node.name),
   );
-  if (workers.length === 0 || !canLeaveOut(command)) return findings;
+  if (workers.length === 0 || !supportsExcludeFlag(command)) return findings;
 
   const exclude = [...(command.exclude ?? []), ...workers.map(({ node }) => node.name)];
   const line = formatCommand({ ...command, exclude });

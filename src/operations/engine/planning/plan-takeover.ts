@@ -13,7 +13,7 @@ import { findSymptoms } from "../../../health/node-conditions.ts";
 import { apps, resources } from "../../../health/node-probes/pods.ts";
 import { parseProbeTargets } from "../../../health/node-probes/probe-node.ts";
 import { isRevertOf } from "../../rules/rollout-scope.ts";
-import { hasCordoned, hasSentComponent, mayHaveRebooted } from "../../state/node-attempt.ts";
+import { hasRecordedCordon, hasSentComponent, mayHaveRebooted } from "../../state/node-attempt.ts";
 import { type NodeEvent, newEntry, transition } from "../../state/node-lifecycle.ts";
 import {
   type Baseline,
@@ -111,7 +111,7 @@ function inheritApps(found: OperationRecord, isRevert: boolean, { isUnattended }
  */
 function inheritCheckBaseline(found: OperationRecord, { cluster }: TakeoverContext): Carryover["checkBaseline"] {
   const canBlame = cluster.checks.some(({ onFailure }) => onFailure === "revert");
-  const isNeeded = found.nodes.filter(hasUnverifiedChange).some((entry) => canBlame || !hasCordoned(entry));
+  const isNeeded = found.nodes.filter(hasUnverifiedChange).some((entry) => canBlame || !hasRecordedCordon(entry));
   return isNeeded ? found.carryover.checkBaseline : { kind: "not-recorded" };
 }
 

@@ -113,7 +113,7 @@ async function readEffects(task: NodeTask, view: NodeView, execution: Execution)
 /** Lists the endpoints that lead to the node. Only the loss of these endpoints causes a revert. */
 async function readEndpoints(node: Node, hostname: string, execution: Execution): Promise<readonly string[]> {
   const read = () => execution.ports.components.endpointsOf(node, hostname, execution);
-  const readings = await readUntilSure(read, ({ hasSilent }) => hasSilent, execution);
+  const readings = await readUntilSure(read, ({ hasUnreachable }) => hasUnreachable, execution);
   return [...new Set(readings.flatMap(({ own }) => own))];
 }
 

@@ -23,7 +23,7 @@ import { type Baseline, baselineOf, waitingCode } from "../../state/operation-re
 import { watchRegressions } from "../../steps/watch-regressions.ts";
 import { createNodeContext } from "./create-node-context.ts";
 import { restorePreviousState, verifyRevert } from "./restore-node.ts";
-import { needsReboot, notReverted, storedFailure } from "./revert-node.ts";
+import { failedRevertError, findPendingRebootError, storedFailure } from "./revert-node.ts";
 
 /** How long to wait for recovery after the revert. In a longer wait, more problems would disappear by coincidence. */
 const recoverySeconds = 60;
@@ -53,11 +53,11 @@ export async function revertInconclusive(
   try {
     await restorePreviousState(revert, execution);
   } catch (error) {
-    return notReverted(revert, error, execution);
+    return failedRevertError(revert, error, execution);
   }
 
   // If part of the change stays in effect until a reboot, the experiment can't run.
-  const pendingRebootError = await needsReboot(revert, execution);
+  const pendingRebootError = await findPendingRebootError(revert, execution);
   if (pendingRebootError !== undefined) return pendingRebootError;
 
   const rolledBackMessage = `${message}. ${name} was rolled back to its previous config`;

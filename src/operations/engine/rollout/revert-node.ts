@@ -99,7 +99,7 @@ async function revertNode(revert: Revert, execution: Execution): Promise<UserErr
 
   try {
     await restorePreviousState(revert, execution);
-    const pendingRebootError = await needsReboot(revert, execution);
+    const pendingRebootError = await findPendingRebootError(revert, execution);
     if (pendingRebootError !== undefined) return pendingRebootError;
 
     const state = await verifyRevert(task, execution);
@@ -108,12 +108,12 @@ async function revertNode(revert: Revert, execution: Execution): Promise<UserErr
     const hint = [revert.symptom?.advice, state.hint ?? fixHint(revert)].filter(Boolean).join(" ");
     return new UserError(message, { code: "canary_failed", hint, log });
   } catch (error) {
-    return notReverted(revert, error, execution);
+    return failedRevertError(revert, error, execution);
   }
 }
 
 /** Returns an error if the restored config needs a reboot to take effect, and otherwise undefined. */
-export async function needsReboot(revert: Revert, execution: Execution): Promise<UserError | undefined> {
+export async function findPendingRebootError(revert: Revert, execution: Execution): Promise<UserError | undefined> {
   const { node } = revert.task.intent;
   const before = baselineOf(execution.journal.entry(node.name));
   if (before?.keptUntilReboot === undefined) return undefined;
@@ -133,7 +133,7 @@ export async function needsReboot(revert: Revert, execution: Execution): Promise
 }
 
 /** Creates the error for a revert that has failed, or hasn't helped. */
-export function notReverted(revert: Revert, error: unknown, execution: Execution): UserError {
+export function failedRevertError(revert: Revert, error: unknown, execution: Execution): UserError {
   if (!(error instanceof UserError)) throw error;
   const { state, hint } = describeFailedRevert(revert.task.intent.node.name, error, execution);
   const message = `${revert.failure}. ${state}. ${describeStop(revert, execution)}`;

@@ -2,10 +2,10 @@
 
 import { checkJobsOf, guardsAll } from "../../../desired/cluster/cluster.ts";
 import { findOptionalWorkers } from "../../../desired/cluster/optional-workers.ts";
-import { conclude, type Execution, type ExecutionResult, recordFault } from "../../execution/execution.ts";
+import { type Execution, type ExecutionResult, pauseOrFail, recordFault } from "../../execution/execution.ts";
 import type { NodeTask } from "../../execution/node-task.ts";
 import { hasDownNode } from "../../execution/poll-cluster.ts";
-import { givesUpOnApps, withOverdue, withoutSettled } from "../../rules/await-apps.ts";
+import { stopsWaitingForApps, withOverdue, withoutSettled } from "../../rules/await-apps.ts";
 import { decide } from "../../rules/decide.ts";
 import { isForCheck, outdatesChecks } from "../../rules/failing-checks.ts";
 import type { Decision, ObservedState, Rollout, RolloutEnd, SettleDecision, Wait } from "../../rules/rollout.ts";
@@ -36,7 +36,7 @@ export async function rollOut(
   try {
     result = await runUntilEnd(plan, { actions, waiting, checkJobs }, execution);
   } catch (error) {
-    result = conclude(error, execution);
+    result = pauseOrFail(error, execution);
     await actions.abandon();
   }
 
@@ -56,7 +56,7 @@ async function runUntilEnd(plan: Rollout, activity: Activity, execution: Executi
 
   for (;;) {
     const next = decide(plan, journal.current(), state, clock.now());
-    if (givesUpOnApps(next, journal.current())) updateApps(journal, (apps) => withOverdue(apps, state.apps));
+    if (stopsWaitingForApps(next, journal.current())) updateApps(journal, (apps) => withOverdue(apps, state.apps));
     if (next.kind === "finish" && next.warning) waiting.end({ hasFailed: true });
     if (isEnding(next)) return end(next, state, execution);
 

@@ -1,7 +1,7 @@
 import type { Execution } from "../../execution/execution.ts";
 import type { NodeView } from "../../execution/node-task.ts";
 import { UnhealthyNodeError } from "../../execution/unhealthy-node.ts";
-import { describeLate } from "../../rules/changed-nodes.ts";
+import { describeLateFailure } from "../../rules/changed-nodes.ts";
 import { baselineOf, isUnplannedBoot, openChangeOf } from "../../state/operation-record.ts";
 import { watchLeaders } from "../../steps/verify-leader.ts";
 import { readFailureLog, waitUntilStable } from "../../steps/verify-node.ts";
@@ -37,7 +37,7 @@ export async function watchNode(view: NodeView, hasTask: boolean, execution: Exe
     if (!(error instanceof UnhealthyNodeError)) throw error;
     const { symptoms, hint, limit } = error;
     const log = await readFailureLog(watch, symptoms);
-    throw new UnhealthyNodeError(describeLate(node.name, symptoms[0]?.text), {
+    throw new UnhealthyNodeError(describeLateFailure(node.name, symptoms[0]?.text), {
       code: "node_failed",
       hint,
       limit,

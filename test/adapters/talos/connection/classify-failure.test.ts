@@ -103,14 +103,24 @@ describe("classifyFailure() of a connection", () => {
       kind: "maintenance",
       isConnectionLost: false,
     },
-    { name: "a stream cut off", error: new ConnectError("closed", Code.Canceled), kind: "rebooting", isConnectionLost: true },
+    {
+      name: "a stream cut off",
+      error: new ConnectError("closed", Code.Canceled),
+      kind: "rebooting",
+      isConnectionLost: true,
+    },
     {
       name: "a ping without answer",
       error: new ConnectError("x", Code.Internal, {}, [], coded("ERR_TALOS_PEER_SILENT")),
       kind: "unreachable",
       isConnectionLost: true,
     },
-    { name: "our own deadline", error: new ConnectError("late", Code.DeadlineExceeded), kind: "timeout", isConnectionLost: false },
+    {
+      name: "our own deadline",
+      error: new ConnectError("late", Code.DeadlineExceeded),
+      kind: "timeout",
+      isConnectionLost: false,
+    },
     {
       name: "an answer that is too large",
       error: new ConnectError("big", Code.ResourceExhausted),
@@ -123,7 +133,12 @@ describe("classifyFailure() of a connection", () => {
       kind: "unreachable",
       isConnectionLost: false,
     },
-    { name: "something that cannot be decoded", error: new TypeError("x"), kind: "unsupported", isConnectionLost: false },
+    {
+      name: "something that cannot be decoded",
+      error: new TypeError("x"),
+      kind: "unsupported",
+      isConnectionLost: false,
+    },
   ])("classifyFailure() of $name returns $kind", ({ error, kind, isConnectionLost }) => {
     expect(classifyFailure(error, attempt)).toMatchObject({ problem: { kind }, isConnectionLost });
   });

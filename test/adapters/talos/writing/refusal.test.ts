@@ -1,6 +1,6 @@
 import { Code, ConnectError } from "@connectrpc/connect";
 import { describe, expect, test } from "vitest";
-import { refusalIn } from "../../../../src/adapters/talos/writing/execute.ts";
+import { explainNodeError } from "../../../../src/adapters/talos/writing/execute.ts";
 
 const node = { name: "talos-m02", role: "controlplane", address: "192.168.5.202" } as const;
 const secret = "secret-text-of-the-node";
@@ -17,7 +17,7 @@ const known = {
 
 const asked = { node, action: "install the image", refusals: [known] };
 
-describe("refusalIn()", () => {
+describe("explainNodeError()", () => {
   test.each([
     Code.InvalidArgument,
     Code.NotFound,
@@ -30,17 +30,17 @@ describe("refusalIn()", () => {
     Code.Unknown,
     Code.DataLoss,
   ])("treats status %i as a refusal without quoting it", (code) => {
-    const refusal = refusalIn(status(code), asked);
+    const refusal = explainNodeError(status(code), asked);
     expect(refusal).toMatchObject({ code: "operation_refused" });
     expect(JSON.stringify([refusal?.message, refusal?.hint, refusal?.cause])).not.toContain(secret);
   });
 
   test("reports an unsupported call", () => {
-    expect(refusalIn(status(Code.Unimplemented), asked)).toMatchObject({ code: "operation_unsupported" });
+    expect(explainNodeError(status(Code.Unimplemented), asked)).toMatchObject({ code: "operation_unsupported" });
   });
 
   test("recognizes a refusal by its text", () => {
-    const refusal = refusalIn(status(Code.FailedPrecondition, `another is in progress: ${secret}`), asked);
+    const refusal = explainNodeError(status(Code.FailedPrecondition, `another is in progress: ${secret}`), asked);
     expect(refusal).toMatchObject({
       code: "node_busy",
       message: "Cannot install the image: talos-m02 is busy with another installation",
@@ -54,6 +54,6 @@ describe("refusalIn()", () => {
     { name: "a connection that was lost", error: new ConnectError(secret, Code.Unknown) },
     { name: "a bug", error: new TypeError("x") },
   ])("ignores $name", ({ error }) => {
-    expect(refusalIn(error, asked)).toBeUndefined();
+    expect(explainNodeError(error, asked)).toBeUndefined();
   });
 });

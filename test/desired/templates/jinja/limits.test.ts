@@ -7,7 +7,7 @@ describe("renderTemplate() stops", () => {
     { name: "parsing", template: `{% if 0 %}${"{{ 1 }}".repeat(140_000)}{% endif %}` },
     { name: "in one filter", template: "{{ ('a b' * 790000)|title }}" },
   ])("at the time limit while it is $name", async ({ template }) => {
-    const limits = { tookMs: 5, steps: Infinity, allocated: Infinity };
+    const limits = { timeoutMs: 5, steps: Infinity, allocated: Infinity };
     await expect(renderText(template, { limits })).rejects.toThrow("takes longer than 5 ms");
   });
 

@@ -6,16 +6,17 @@ import { plural } from "../shared/plain-text.ts";
 /** The text for a failure outside an operation, when the cluster's health is unknown. */
 export const notObserved = "The cluster's health wasn't checked. If your apps are working, this isn't urgent.";
 
-/** Describes the cluster's availability. With `needsPerson`, also says whether the required action is urgent. */
-export function describeService(
+/** Describes the cluster's availability. With `requiresAction`, also says whether the required action is urgent. */
+export function describeAvailability(
   availability: Availability,
-  { needsPerson }: { readonly needsPerson: boolean },
+  { requiresAction }: { readonly requiresAction: boolean },
 ): string {
-  if (availability.kind !== "serves") return `${describeTrouble(availability)}${needsPerson ? " This is urgent." : ""}`;
+  if (availability.kind !== "serves")
+    return `${describeTrouble(availability)}${requiresAction ? " This is urgent." : ""}`;
 
   const { working, total, isAtQuorum } = availability;
-  const state = `The cluster is ${needsPerson ? "still " : ""}available (${working} of ${plural(total, "node")} ready)`;
-  const urgency = needsPerson ? "so this isn't urgent." : "and no action is required.";
+  const state = `The cluster is ${requiresAction ? "still " : ""}available (${working} of ${plural(total, "node")} ready)`;
+  const urgency = requiresAction ? "so this isn't urgent." : "and no action is required.";
   return `${state}, ${urgency}${isAtQuorum ? " Don't reboot another control plane node until etcd has recovered." : ""}`;
 }
 

@@ -12,10 +12,10 @@ import { environmentsOf } from "../setup/plan-environments.ts";
 import { type ProtectionPlan, restoreOwners } from "../setup/plan-protection.ts";
 import { labelsOf } from "../setup/plan-repository.ts";
 import { listPlaces } from "../setup/plan-secrets.ts";
-import type { Needs, TakeBackPlan, Transition } from "../setup/plan-setup.ts";
+import type { Needs, Transition, UnneededRemovalPlan } from "../setup/plan-setup.ts";
 import { hasEnvironments, type RemoteState, type SetupState } from "../setup/setup-state.ts";
 import type { CommandCall } from "../terminal/command.ts";
-import { type CredentialsRemoval, findGuardedByRule, planCredentials } from "./plan-credentials.ts";
+import { type CredentialsRemoval, findEnvironmentNeedingRuleset, planCredentials } from "./plan-credentials.ts";
 import { planLabels, planRuleset } from "./plan-github.ts";
 import { joinRemovals } from "./removal.ts";
 import type { RemovalState } from "./uninstall-state.ts";
@@ -29,12 +29,12 @@ const rulesetLine = `ruleset ${rulesetName}`;
  * merged. For example, after `setup --bot none`, the label `talos/diff` is `waiting`. The first run after the merge
  * deletes it.
  */
-export async function planTakeBack(
+export async function planUnneededRemoval(
   call: CommandCall,
   state: SetupState,
   receipt: readonly string[],
   transition: Transition,
-): Promise<TakeBackPlan> {
+): Promise<UnneededRemovalPlan> {
   const { remote } = state;
   const { current, desired, settings } = transition;
   const movedSecrets = await listMovedSecrets(call, state, receipt, transition);
@@ -81,7 +81,7 @@ async function planRulesetRemoval(
   { current, desired }: Transition,
 ) {
   const protectedEnvironment = (needs: Needs) =>
-    findGuardedByRule(credentials, remote, { trustsWriters: trustsWriters(needs) });
+    findEnvironmentNeedingRuleset(credentials, remote, { trustsWriters: trustsWriters(needs) });
 
   const removal = await planRuleset(call, state, remote, protectedEnvironment(desired));
   const isObsoleteAfterMerge = removal.kept === undefined && protectedEnvironment(desired) === undefined;

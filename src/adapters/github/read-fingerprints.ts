@@ -3,7 +3,7 @@ import { awaitApi } from "./github-error.ts";
 import { sendRepositoryQuery } from "./query-repository.ts";
 
 /** Returns a fingerprint of `paths` for each commit. Equal fingerprints mean that the paths have the same content. */
-export async function readContents(
+export async function readFingerprints(
   github: GitHub,
   commits: readonly string[],
   paths: readonly string[],

@@ -19,7 +19,7 @@ type Inputs = Pick<PlanInputs, "found"> & Abortable & { readonly lock: LockReadi
  *
  * @throws UserError if the lock could be read, but the `LastApplied` record couldn't
  */
-export async function withHandChanges(
+export async function withManualChanges(
   draft: ExecutablePlan,
   spec: OperationSpec,
   inputs: Inputs,
@@ -29,9 +29,9 @@ export async function withHandChanges(
   const deliveries = findDeliveries(spec.previous ?? inputs.found, configs, observation);
   const compared = { ...draft, prepared: { ...draft.prepared, deliveries } };
 
-  const handChanges = await findManualChanges(compared, spec, inputs, ports);
-  const plan = { ...compared, prepared: { ...compared.prepared, handChanges } };
-  const unaccepted = handChanges.filter(({ id }) => !spec.previous?.overriddenManualChanges.includes(id));
+  const manualChanges = await findManualChanges(compared, spec, inputs, ports);
+  const plan = { ...compared, prepared: { ...compared.prepared, manualChanges } };
+  const unaccepted = manualChanges.filter(({ id }) => !spec.previous?.overriddenManualChanges.includes(id));
   return unaccepted.length === 0 ? plan : replaceFindings(plan, [describeFinding(unaccepted, plan, spec), ...findings]);
 }
 

@@ -20,7 +20,12 @@ import { transitionStatus } from "../state/operation-status.ts";
  * @returns false if the Lease no longer holds this operation's journal
  * @throws UserError `lock_held`, `kubernetes_unreachable`
  */
-export async function giveUp(lock: ClusterLock, id: string, by: string, abortable: Abortable): Promise<boolean> {
+export async function discardOperation(
+  lock: ClusterLock,
+  id: string,
+  by: string,
+  abortable: Abortable,
+): Promise<boolean> {
   const held = await lock.acquire({ name: by, identity: `abort-${id}` }, abortable);
   if (held.previous?.id !== id) {
     await releaseUnused(held);
@@ -32,7 +37,10 @@ export async function giveUp(lock: ClusterLock, id: string, by: string, abortabl
 }
 
 /** Describes a discarded operation and what it leaves behind. The last sentence has no period. */
-export function describeGivenUp({ id, nodes, carryover, rounds = [] }: OperationRecord, now: number): string {
+export function describeDiscardedOperation(
+  { id, nodes, carryover, rounds = [] }: OperationRecord,
+  now: number,
+): string {
   const unfinished = nodes.filter((node) => !isFinished(node) || rounds.length > 1).map(({ name }) => name);
   const cordoned = nodes.filter(mayBeCordoned).map(({ name }) => name);
   const inTryMode = nodes.filter((node) => (openChangeOf(node)?.revertsAt ?? 0) > now).map(({ name }) => name);
