@@ -1,7 +1,7 @@
-import { describe, expect, test } from "vitest";
+import { assert, describe, expect, test } from "vitest";
 import { unreadableConfigRule } from "../../src/diff/dangers/image-rules.ts";
 import { errorsOf } from "../../src/health/gate.ts";
-import { operateScene, type Scene } from "../support/world/operate-scene.ts";
+import { nextImage, operateScene, type RunOptions, type Scene } from "../support/world/operate-scene.ts";
 import { syncing } from "../support/world/sync-configs.ts";
 
 const future = "---\n{apiVersion: v1alpha1, kind: FutureConfig, speed: 3}\n";
@@ -75,6 +75,41 @@ describe("trustdCheckExtKeyUsage", () => {
   ])("reaches no worker before the control plane has Talos 1.15: %s", async (command, errors) => {
     const { findings } = await (await start()).prepare(command);
     expect(errorsOf(findings)).toMatchObject(errors);
+  });
+
+  test("keeps waiting for a control plane that is only upgraded to another release before Talos 1.15", async () => {
+    const scene = await operateScene({
+      ...syncing({ talos: "v1.14.1" }, { talos: "v1.14.2" }),
+      settings: '      patches: ["talos/{node}.yaml?"]\n',
+      files: {
+        "talos/w1.yaml": `machine: {features: {trustdCheckExtKeyUsage: true}, install: {image: ${nextImage.replace("v1.13.9", "v1.15.0")}}}`,
+      },
+    });
+
+    expect(errorsOf((await scene.prepare("sync")).findings)).toContainEqual(expect.objectContaining(refusal[0]));
+  });
+
+  test("waits for a control plane node whose version is unknown", async () => {
+    const scene = await start();
+    await scene.operate("upgrade all");
+    scene.world.goDown(scene.world.at("m3"), "off");
+    const probes: RunOptions["probes"] = ({ kubernetes }) => ({
+      kubernetes: {
+        ...kubernetes,
+        async observe(scope) {
+          const reading = await kubernetes.observe(scope);
+          assert(reading.kind === "read");
+          return {
+            ...reading,
+            facts: { ...reading.facts, nodes: reading.facts.nodes.filter(({ name }) => name !== "m3") },
+          };
+        },
+      },
+    });
+
+    const { findings } = await scene.prepare("apply w1 --allow unhealthy-nodes", { probes });
+
+    expect(errorsOf(findings)).toContainEqual(expect.objectContaining({ code: "config_invalid", node: "w1" }));
   });
 
   test("waits for the control plane also on a worker that is ahead", async () => {

@@ -38,9 +38,12 @@ export function listOlderTrustds(
   if (live !== undefined && hasValue(parseLiveConfig(node, live).config, "true", field)) return [];
 
   return observation.nodes
-    .filter((one) => one.node.role === "controlplane" && hasOldTrustd(versionOf(one, observation)))
+    .filter((one) => one.node.role === "controlplane" && mayHaveOldTrustd(versionOf(one, observation)))
     .map((one) => one.node.name);
 }
+
+/** A node whose version neither Talos nor Kubernetes reports could come back with an old trustd. */
+const mayHaveOldTrustd = (version: string | undefined) => version === undefined || hasOldTrustd(version);
 
 const hasOldTrustd = (version: string | undefined) => version !== undefined && !hasFeature(version, "trustd-key-usage");
 
