@@ -7,17 +7,21 @@ import { syncing } from "../support/world/sync-configs.ts";
 
 const minute = 60_000;
 
-/** Three nodes get a new Talos. The storage is unhealthy from the first reboot until `recoveryMs` after the uncordon. */
-async function sceneOf(recoveryMs: number) {
+/** Upgrades Talos. Once `afterReboots` nodes are back, the storage is unhealthy for `recoveryMs`. */
+async function sceneOf(recoveryMs: number, { nodes = 3, afterReboots = 1 } = {}) {
   const settings = '    checks: [{ apiVersion: v1, kind: Storage, expr: "status.ok", timeout: 30m }]\n';
-  const { world, operate } = await operateScene({ nodes: nodesOf(3), settings, ...syncing({}, { talos: "v1.13.9" }) });
+  const { world, operate } = await operateScene({
+    nodes: nodesOf(nodes),
+    settings,
+    ...syncing({}, { talos: "v1.13.9" }),
+  });
   const rebooted = () => world.log.flatMap((line) => /^reboot (\w+)/.exec(line)?.[1] ?? []);
   const counts = { nodeReadings: 0, podLists: 0, gitHubCalls: 0 };
   const recovery = { endsAt: 0, onStart: () => {} };
 
   world.resources = () => [{ metadata: { name: "one" }, status: { ok: world.time.now() >= recovery.endsAt } }];
   const afterWrite = (what: string) => {
-    if (!what.startsWith("uncordon ") || recovery.endsAt > 0) return;
+    if (!what.startsWith("uncordon ") || rebooted().length < afterReboots || recovery.endsAt > 0) return;
     recovery.endsAt = world.time.now() + recoveryMs;
     recovery.onStart();
   };
@@ -95,6 +99,24 @@ describe("a wait for a check", () => {
 
     expect(await sync()).toBe("failed");
     expect(rebooted()).toHaveLength(1);
+  });
+
+  it("keeps checking the machine status of a fleet's first changed node", async () => {
+    const { world, sync, recovery, rebooted } = await sceneOf(3 * minute, { nodes: 9, afterReboots: 5 });
+    const checked = new Set<string>();
+    const probes: RunOptions["probes"] = ({ nodes }) => ({
+      nodes: {
+        ...nodes,
+        machineStatus(node, options) {
+          if (world.time.now() < recovery.endsAt) checked.add(node.name);
+          return nodes.machineStatus(node, options);
+        },
+      },
+    });
+
+    expect(await sync({ probes })).toBe("succeeded");
+    const [first, , ...later] = rebooted();
+    expect(checked).toEqual(new Set([first, ...later.slice(0, 3)]));
   });
 
   it("ends within seconds of a stop", async () => {

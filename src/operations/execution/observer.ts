@@ -15,7 +15,7 @@ import { type ClusterProbes, observeCluster } from "../../health/observe-cluster
 import type { Timing } from "./poll.ts";
 
 /** How many recently changed nodes are read in every observation, because a faulty change can take a while to show. */
-export const recentCount = 3;
+const recentCount = 3;
 /** How many additional workers are read in rotation in each observation: changed workers first, and then any others. */
 const changedPerRotation = 4;
 const othersPerRotation = 8;
@@ -100,6 +100,16 @@ export class Observer {
     this.#outdated.add(name);
   }
 
+  /**
+   * Picks the changed nodes to check every time: the first one and the most recent ones.
+   * @param changed node names. Nodes that were changed before the last full observation count as the oldest.
+   */
+  watchedNodes(changed: readonly string[]): readonly string[] {
+    const older = changed.filter((name) => !this.#changed.has(name));
+    const ordered = [...older, ...[...this.#changed].filter((name) => changed.includes(name))];
+    return [...ordered.slice(0, 1), ...ordered.slice(-recentCount)];
+  }
+
   /** Returns the most recent observation, without reading anything. */
   latest(): ClusterObservation | undefined {
     return this.#latest;
@@ -156,8 +166,7 @@ export class Observer {
 
   /** Returns the names of the workers to read even if their Kubernetes Node is unchanged. */
   #dueWorkers(workers: readonly Node[]): ReadonlySet<string> {
-    const changed = [...this.#changed];
-    const due = new Set([...this.#outdated, ...changed.slice(0, 1), ...changed.slice(-recentCount)]);
+    const due = new Set([...this.#outdated, ...this.watchedNodes([...this.#changed])]);
     const readings = workers.map((node) => this.#lastOf(node));
     const now = this.#timing.clock.now();
     for (const last of readings) if (needsReread(last, now)) due.add(last.observed.node.name);

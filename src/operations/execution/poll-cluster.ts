@@ -6,7 +6,6 @@ import { isSettled } from "../../health/node-state.ts";
 import type { ClusterObservation, KubernetesReading, ObservedNode } from "../../health/observation.ts";
 import { hasSameStatus } from "../../health/observe-cluster.ts";
 import type { Execution } from "./execution.ts";
-import { recentCount } from "./observer.ts";
 import { poll } from "./poll.ts";
 
 /**
@@ -55,17 +54,17 @@ function isDown(observed: ObservedNode, { kubernetes }: ClusterObservation, { in
 /**
  * Checks whether a new observation is needed, because a Node or a machine's status has changed, or a minute has passed.
  *
- * The most recently changed nodes are checked too. For example, the new kubelet on m01 fails for ten seconds in every
+ * Changed nodes are checked too. For example, the new kubelet on m01 fails for ten seconds in every
  * minute while Ceph recovers. One observation a minute could miss that, and the change would spread to m02.
  * @param readAt when `last` was read, in Unix milliseconds
  */
 export async function isRereadDue(last: ClusterObservation, readAt: number, execution: Execution): Promise<boolean> {
-  const { journal, ports, clock, signal } = execution;
+  const { journal, observer, ports, clock, signal } = execution;
   if (clock.now() - readAt >= rereadMs) return true;
 
-  const changed = journal.nodes().flatMap(({ name, verified }) => (verified ? [name] : []));
+  const changed = observer.watchedNodes(journal.nodes().flatMap(({ name, verified }) => (verified ? [name] : [])));
   const isWatched = (observed: ObservedNode) =>
-    changed.slice(-recentCount).includes(observed.node.name) || isDown(observed, last, execution);
+    changed.includes(observed.node.name) || isDown(observed, last, execution);
   const [kubernetes, areSame] = await Promise.all([
     ports.probes.kubernetes.observe({ signal, podsOn: [] }),
     pMap(last.nodes.filter(isWatched), (one) => hasSameStatus(one, ports.probes, { signal }), { concurrency }),
