@@ -122,6 +122,9 @@ export function gateLastMembers(
     .map((finding) => requireConsent("unhealthy-nodes", { ...finding, message }, intent.consents));
 }
 
+/** The advice for a problem that a change may have caused. Reuse it, so that `withRevertHint` doesn't repeat it. */
+export const revertHint = "If a commit caused this, revert it and run `sync`.";
+
 /** Requires consent to apply a config to healthy nodes while another is unhealthy, as the config may be the cause. */
 export function gateSpread(cluster: ClusterObservation, { consents, absent }: OperationIntent): readonly GateFinding[] {
   const observation = { ...cluster, nodes: presentIn(cluster.nodes, absent) };
@@ -132,7 +135,7 @@ export function gateSpread(cluster: ClusterObservation, { consents, absent }: Op
     code: "node_damaged" as const,
     message: `Healthy nodes won't be updated while ${unhealthy.join(", ")} ${unhealthy.length === 1 ? "is" : "are"} unhealthy`,
     evidence: findHealthErrors(observation).flatMap(({ evidence }) => evidence),
-    hint: "If a change caused this, revert its commit and run `sync`.",
+    hint: revertHint,
   };
   return [requireConsent("unhealthy-nodes", finding, consents)];
 }

@@ -3,6 +3,7 @@
 import { findSymptoms } from "../../health/node-conditions.ts";
 import { isSettled } from "../../health/node-state.ts";
 import { isUnreachableSymptom, type Symptom } from "../../health/node-symptoms.ts";
+import { revertHint } from "../../health/repair.ts";
 import { isUnplannedBoot, openChangeOf, shortBootId } from "../state/operation-record.ts";
 import type { Decision, Wait } from "./rollout.ts";
 import { idleNodes, type RolloutNode, type RolloutScope } from "./rollout-scope.ts";
@@ -56,7 +57,7 @@ export function waitsForUnreachable(scope: RolloutScope): readonly Wait[] {
     return {
       obstacle: "no_answer",
       message: `Cannot check ${name}, which was changed: ${symptoms[0]?.text}`,
-      hint: `Check the node's console. If the change is the cause, revert its commit and run \`sync\`.${leaveOut}`,
+      hint: `Check the node's console. ${revertHint}${leaveOut}`,
     };
   });
 }
@@ -100,7 +101,7 @@ export function blameRestart(scope: RolloutScope, now: number): Decision | undef
   }
 
   const text = `it rebooted unexpectedly${entry.verified?.hasRestarted ? " twice" : ", as an earlier node did"}`;
-  const hint = "If the change makes nodes crash, revert its commit and run `sync`. Otherwise run `continue`.";
+  const hint = `${revertHint} Otherwise run \`continue\`.`;
   const failure = { code: "node_failed", message: describeLateFailure(name, text), hint, action: "watch" } as const;
   return { kind: "blame", nodes: [name], failure: { ...failure, symptoms: [{ kind: "crash", text }] } };
 }

@@ -1,8 +1,8 @@
 /** Handles failures in a rollout: start no new work, revert the broken nodes, and then end the rollout. */
 
+import { revertHint } from "../../health/repair.ts";
 import { isFinal, type Reason } from "../state/operation.ts";
 import { isUndoing, openChangeOf } from "../state/operation-record.ts";
-import { revertHint } from "../state/revert-hint.ts";
 import { describeAffectedNodes, nextToUndo, summarizeAffectedNodes } from "./affected-nodes.ts";
 import { describeLateFailure, findBroken, firstBroken } from "./changed-nodes.ts";
 import { canRevert, isTolerated, revertRebootsRunner } from "./classify-failure.ts";

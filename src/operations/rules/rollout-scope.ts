@@ -4,6 +4,7 @@ import type { OperationIntent } from "../../health/intent.ts";
 import { findKubernetesNode } from "../../health/kubernetes-objects.ts";
 import type { ClusterObservation, ObservedNode } from "../../health/observation.ts";
 import type { NodeRecord, OperationRecord } from "../state/operation-record.ts";
+import { isRevertRound } from "../state/operation-record.ts";
 import type { PlannedTask } from "../state/planned-task.ts";
 import type { ObservedState, Rollout } from "./rollout.ts";
 
@@ -81,11 +82,8 @@ export function idleNodes({ nodes, state }: RolloutScope<ClusterAndActions>): re
 }
 
 /** Checks whether the node's work in the current round reverts a failed change. */
-export function isRevertOf(
-  name: string,
-  { nodesToRevert, rounds }: Pick<RolloutJournal, "nodesToRevert" | "rounds">,
-): boolean {
-  return nodesToRevert.includes(name) && (rounds === undefined || rounds[0]?.isRevert === true);
+export function isRevertOf(name: string, journal: Pick<RolloutJournal, "nodesToRevert" | "rounds">): boolean {
+  return isRevertRound(journal) && journal.nodesToRevert.includes(name);
 }
 
 /** Checks whether the node's current work replaces its unverified change. Rounds after its revert don't count. */

@@ -1,10 +1,10 @@
 /** Turns a wait that times out into a pause. A paused operation never leaves a node cordoned. */
 
+import { revertHint } from "../../health/repair.ts";
 import type { ErrorCode } from "../../shared/errors.ts";
 import { isUnfinishedAfterCordon, mayBeCordoned } from "../state/node-attempt.ts";
 import type { Reason } from "../state/operation.ts";
 import { waitingCode } from "../state/operation-record.ts";
-import { revertHint } from "../state/revert-hint.ts";
 import { findSuspects } from "./failing-checks.ts";
 import { limitOf, obstacles } from "./obstacles.ts";
 import type { Decision, Wait } from "./rollout.ts";

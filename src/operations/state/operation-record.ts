@@ -155,3 +155,8 @@ export function awaitsNextRun(record: OperationRecord | undefined, now: number):
 export function workOf(rounds: readonly Round[] | undefined): WorkName {
   return rounds?.[0]?.kind ?? "command";
 }
+
+/** Checks whether the current round reverts a failed change. An operation without rounds counts as one round. */
+export function isRevertRound({ nodesToRevert, rounds }: Pick<OperationRecord, "nodesToRevert" | "rounds">): boolean {
+  return rounds === undefined ? nodesToRevert.length > 0 : rounds[0]?.isRevert === true;
+}

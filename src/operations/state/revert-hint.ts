@@ -1,23 +1,35 @@
 /** Builds hints on how to revert. Whenever an operation stops, an unverified change may be the cause. */
 
+import { revertHint } from "../../health/repair.ts";
 import { shortList } from "../../shared/plain-text.ts";
 import { hasActivated } from "./node-attempt.ts";
-import { type NodeRecord, type OperationRecord, openChangeOf, unverifiedBaseline } from "./operation-record.ts";
-
-export const revertHint = "If a commit caused this, revert it and run `sync`.";
+import {
+  isRevertRound,
+  type NodeRecord,
+  type OperationRecord,
+  openChangeOf,
+  unverifiedBaseline,
+} from "./operation-record.ts";
 
 export const missingAppsHint = `${revertHint} To proceed without these apps, run \`abort\` and then \`<command>\`.`;
 
-/** Adds the advice to a hint that doesn't mention a revert, if a node of the journal has an unverified change. */
+/**
+ * Appends the advice to revert, if the journal has an unverified change that may have caused the problem.
+ * @param advice replaces `revertHint`, also in a hint that already has that sentence
+ */
 export function withRevertHint(
   hint: string | undefined,
   record: OperationRecord | undefined,
   advice = revertHint,
 ): string | undefined {
-  const isRevert = record?.rounds ? record.rounds[0]?.isRevert : Boolean(record?.nodesToRevert.length);
-  const mayBeCause =
-    !isRevert && Boolean(record?.changedValues.hashes.length) && record?.nodes.some(hasActiveUnverifiedChange);
-  return mayBeCause && !/revert|the rollback/i.test(hint ?? "") ? [hint, advice].filter(Boolean).join(" ") : hint;
+  if (record === undefined || !mayHaveCausedProblem(record)) return hint;
+  if (hint === undefined) return advice;
+  return hint.includes(revertHint) ? hint.replace(revertHint, advice) : `${hint} ${advice}`;
+}
+
+function mayHaveCausedProblem(record: OperationRecord): boolean {
+  const hasChangedValues = record.changedValues.hashes.length > 0;
+  return hasChangedValues && !isRevertRound(record) && record.nodes.some(hasActiveUnverifiedChange);
 }
 
 function hasActiveUnverifiedChange(entry: NodeRecord): boolean {

@@ -27,6 +27,7 @@ import {
 import type { KubernetesReading, NodeFacts, NodeReading, ObservedNode } from "../../health/observation.ts";
 import { observeInKubernetes } from "../../health/observe-cluster.ts";
 import type { LogSource } from "../../health/probes.ts";
+import { revertHint } from "../../health/repair.ts";
 import { unknownPods, withMirrorPods } from "../../health/static-pods.ts";
 import { UserError } from "../../shared/errors.ts";
 import { durationText, shortList } from "../../shared/plain-text.ts";
@@ -37,7 +38,6 @@ import type { Detail } from "../execution/record-progress.ts";
 import { UnhealthyNodeError } from "../execution/unhealthy-node.ts";
 import { keyOf } from "../rules/classify-failure.ts";
 import type { Baseline } from "../state/operation-record.ts";
-import { revertHint } from "../state/revert-hint.ts";
 import { sampleEffects } from "./verify-effects.ts";
 import type { FindRegressions } from "./watch-regressions.ts";
 
@@ -201,8 +201,7 @@ function leadAndHintFor(name: string, symptom: Symptom | undefined) {
 
 export const intendedRegressionHint = "If the loss of functionality is intended, run `<command> --allow no-effect`.";
 
-export const elsewhereHint =
-  "Run `continue` when the problem is resolved. To proceed anyway, run `<command> --allow no-effect`. If a commit caused it, revert the commit and run `sync`.";
+export const elsewhereHint = `Run \`continue\` when the problem is resolved. To proceed anyway, run \`<command> --allow no-effect\`. ${revertHint}`;
 
 /**
  * How many times `restartTimeout` a try lasts if it restarts Kubernetes components.
