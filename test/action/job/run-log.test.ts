@@ -1,4 +1,4 @@
-import { describe, expect, it } from "vitest";
+import { describe, expect, it, vi } from "vitest";
 import { createRunLog } from "../../../src/action/job/run-log.ts";
 import { UserError } from "../../../src/shared/errors.ts";
 
@@ -32,6 +32,18 @@ describe("createRunLog()", () => {
     redactor.learnValue("correct-horse-battery");
     log.info("it is correct-horse-battery");
     expect(text()).not.toContain("correct-horse");
+  });
+
+  it("redacts known secrets in a warning, which the toolkit writes to stdout", () => {
+    const write = vi.spyOn(process.stdout, "write").mockReturnValue(true);
+    const { log, redactor } = open();
+    redactor.learnValue("correct-horse-battery");
+
+    log.warn("it is correct-horse-battery");
+
+    const output = write.mock.calls.join();
+    expect(output).toContain("::warning::it is");
+    expect(output).not.toContain("correct-horse");
   });
 
   it("shows a UserError with code and hint", () => {
