@@ -4,7 +4,7 @@ import type { Cluster, Node } from "../desired/cluster/cluster.ts";
 import { findOptionalWorkers } from "../desired/cluster/optional-workers.ts";
 import { hasConfigs } from "../desired/cluster/require-configs.ts";
 import { reviewedEnvironment } from "../desired/cluster/reviewed-environment.ts";
-import { credentialsOf, hasBackups } from "../desired/cluster/runner-needs.ts";
+import { credentialsOf, hasBackups, storeCredentials } from "../desired/cluster/runner-needs.ts";
 import { openRenderContext } from "../desired/config/open-render-context.ts";
 import { identifyNodes } from "../desired/layouts/identify-nodes.ts";
 import type { Abortable } from "../health/probes.ts";
@@ -16,12 +16,9 @@ import type { UnverifiedSetup } from "./find-setup.ts";
 import { isHostedRunner } from "./job/inputs.ts";
 import type { Job } from "./job/open-job.ts";
 import { takeSnapshot } from "./operate-phase/scheduled-snapshot.ts";
-import { diffCluster } from "./plan-phase/diff-cluster.ts";
+import { diffCluster, selectDefaultBranch } from "./plan-phase/diff-cluster.ts";
 
 type Result = Omit<ReadinessCheck, "subject">;
-
-/** Matches the credentials of a secret store, such as `SOPS_AGE_KEY`. */
-const storeCredential = /^(SOPS|OP|AKEYLESS)_/;
 
 /** Checks that this runner can render a cluster's configs, reach its nodes and API servers, and store its backup. */
 export async function checkReadiness(
@@ -33,19 +30,11 @@ export async function checkReadiness(
   const unset = listUnsetSecrets(cluster, job);
   if (!job.connector.hasTalosconfig) return { name: cluster.name, checks: checkSecrets(["TALOSCONFIG", ...unset]) };
 
-  const checkNodes = (check: (nodes: readonly Node[], access: ReadAccess) => Promise<Result>) =>
-    withNodes(cluster, branch, job, check);
   const configs = await attempt(hasConfigs(cluster) ? "Configs" : "Versions", () => renderNodes(cluster, branch, job));
-  const checks = [
-    configs,
-    await attempt("Talos API", () => checkNodes((nodes, access) => reachNodes(cluster, nodes, access, job.repository))),
-    await attempt("Kubernetes API", () =>
-      checkNodes((nodes, access) => reachApiServers(nodes, access, job.repository)),
-    ),
-  ];
+  const checks = [configs, ...(await checkApis(cluster, branch, job))];
 
   // A runner may have other access to a secret store, so only report missing store credentials if a config fails.
-  const missingSecrets = hasPassed(configs) ? unset.filter((name) => !storeCredential.test(name)) : unset;
+  const missingSecrets = hasPassed(configs) ? unset.filter((name) => !storeCredentials.has(name)) : unset;
   checks.unshift(...checkSecrets(missingSecrets));
 
   // Each push repeats the checks until they pass, and a snapshot for each would fill the store.
@@ -55,13 +44,16 @@ export async function checkReadiness(
   return { name: cluster.name, checks, otherRunner: cluster.runner, otherEnvironment: reviewedEnvironment(cluster) };
 }
 
-async function attempt(subject: string, check: () => Promise<Result>): Promise<ReadinessCheck> {
-  try {
-    return { subject, ...(await check()) };
-  } catch (error) {
-    if (!(error instanceof UserError)) throw error;
-    return { subject, summary: "failed", problems: [{ message: error.message, hint: error.hint }] };
-  }
+function attempt(subject: string, check: () => Promise<Result>): Promise<ReadinessCheck> {
+  return check().then(
+    (result) => ({ subject, ...result }),
+    (error) => failedCheck(subject, error),
+  );
+}
+
+function failedCheck(subject: string, error: unknown): ReadinessCheck {
+  if (!(error instanceof UserError)) throw error;
+  return { subject, summary: "failed", problems: [{ message: error.message, hint: error.hint }] };
 }
 
 async function renderNodes(
@@ -69,9 +61,8 @@ async function renderNodes(
   { sha }: DefaultBranch,
   { connector, publisher, repository }: Job,
 ): Promise<Result> {
-  const target = { sha, settingsSha: sha, trusted: true, readBase: async () => undefined };
-  const selection = await repository.select(target, ["all"]);
-  const request = { ...selection, cluster, changedPaths: [], seeksDrift: false, onStarted: () => undefined };
+  const selection = await selectDefaultBranch(sha, repository);
+  const request = { ...selection, cluster, seeksDrift: false };
   const { nodes } = (await diffCluster(request, repository, connector, publisher.log)).safe;
 
   const problems = nodes.flatMap((node) => {
@@ -81,24 +72,21 @@ async function renderNodes(
   return { summary: `${countOf(nodes, problems, "node")} rendered successfully`, problems };
 }
 
-/** Opens the cluster and checks its nodes. Skips nodes without a role or address, which `renderNodes` reports. */
-function withNodes(
-  cluster: Cluster,
-  { sha }: DefaultBranch,
-  { connector, repository }: Job,
-  check: (nodes: readonly Node[], access: ReadAccess) => Promise<Result>,
-): Promise<Result> {
+/** Checks the Talos API and the Kubernetes API. Skips nodes without a role or address, which `renderNodes` reports. */
+async function checkApis(cluster: Cluster, { sha }: DefaultBranch, { connector, repository }: Job) {
   const files = repository.filesAt(sha);
-  return connector.withCluster(cluster, files, async ({ access, factory }) => {
-    const identified = await identifyNodes(
-      cluster,
-      await openRenderContext(files, { signal: repository.signal, factory }),
-    );
-    return check(
-      identified.flatMap((node) => ("error" in node ? [] : [node])),
-      access,
-    );
-  });
+  try {
+    return await connector.withCluster(cluster, files, async ({ access, factory }) => {
+      const context = await openRenderContext(files, { signal: repository.signal, factory });
+      const nodes = (await identifyNodes(cluster, context)).flatMap((node) => ("error" in node ? [] : [node]));
+      return [
+        await attempt("Talos API", () => reachNodes(cluster, nodes, access, repository)),
+        await attempt("Kubernetes API", () => reachApiServers(nodes, access, repository)),
+      ];
+    });
+  } catch (error) {
+    return [failedCheck("Talos API", error), failedCheck("Kubernetes API", error)];
+  }
 }
 
 async function reachNodes(

@@ -1,7 +1,7 @@
 import type { DefaultBranch } from "../adapters/github/commits.ts";
 import { listPushes } from "../adapters/github/merges.ts";
 import { listOwnComments } from "../adapters/github/own-comments.ts";
-import { setupBranch } from "../adapters/github/setup-pull-request.ts";
+import { branchName } from "../adapters/github/setup-pull-request.ts";
 import { readReadiness } from "../report/render-readiness.ts";
 import type { Job } from "./job/open-job.ts";
 import type { CommentPlace } from "./job/publisher.ts";
@@ -24,7 +24,7 @@ export async function findUnverifiedSetup(
   const paths = [settingsPath, `.github/workflows/${run.workflow}`];
 
   for await (const { pull } of listPushes(github, { ...branch, paths, warn: publisher.log.info }, repository)) {
-    if (!pull?.headRef?.startsWith(setupBranch)) continue;
+    if (!pull?.headRef?.startsWith(branchName("setup"))) continue;
 
     const place = { number: pull.number, key: `first-run ${inputs.cluster ?? ""}`.trim() };
     const [comment] = await listOwnComments(github, place, repository);

@@ -2,6 +2,7 @@
 
 import type { Note } from "../shared/errors.ts";
 import type { Field } from "../talos/fields/field.ts";
+import { isEnumChoice } from "../talos/fields/field.ts";
 import { childField, findField } from "../talos/fields/find-field.ts";
 import { without } from "../talos/forms/values.ts";
 import { type ConfigNode, childrenOf } from "../talos/tree/config-node.ts";
@@ -31,12 +32,12 @@ function isUnknown(kind: string | undefined, { path, desired, live }: Change): b
 
 function hasUnknown(node: ConfigNode, field: Field | undefined): boolean {
   if (field === undefined) return true;
-  if (field.kind === "enum") return !isChoice(node, field.values);
+  if (field.kind === "enum") return !isKnownEnumValue(node, field.values);
   return [...childrenOf(node)].some(([step, child]) => hasUnknown(child, childField(field, step)));
 }
 
 /** Checks whether a value is empty or one of the enum's choices. A secret always passes, so that it isn't read. */
-function isChoice(node: ConfigNode, choices: readonly string[]): boolean {
+function isKnownEnumValue(node: ConfigNode, choices: readonly string[]): boolean {
   if (node.kind !== "scalar" || node.value instanceof Secret) return true;
-  return ["", ...choices].some((choice) => choice.toLowerCase() === node.text.toLowerCase());
+  return node.text === "" || isEnumChoice(node.text, choices);
 }

@@ -21,6 +21,12 @@ interface DiffRequest extends Omit<Selection, "clusters"> {
   onStarted(): void;
 }
 
+/** Builds the part of a `DiffRequest` that selects all nodes at a commit of the default branch. */
+export async function selectDefaultBranch(sha: string, repository: JobRepository) {
+  const target = { sha, settingsSha: sha, trusted: true, readBase: async () => undefined };
+  return { ...(await repository.select(target, ["all"])), changedPaths: [], onStarted: () => undefined };
+}
+
 /**
  * Computes a cluster's diff. It is live only with a trusted commit, reviewed settings and a talosconfig.
  *

@@ -24,7 +24,7 @@ import { noteDiff, noteFailedDiff, noteNotifiedNodes } from "../dashboard/note-n
 import type { Job } from "../job/open-job.ts";
 import { postProblem } from "../job/post-problem.ts";
 import { tell } from "../job/tell.ts";
-import { diffCluster } from "./diff-cluster.ts";
+import { diffCluster, selectDefaultBranch } from "./diff-cluster.ts";
 import { compareWithRecord, type Explanations, explainDifferences, findUnexplainedOutages } from "./judge-drift.ts";
 import { type ClusterDiff, presentDiff } from "./present-diff.ts";
 
@@ -223,11 +223,10 @@ async function updateUnreachableNotice(
 export async function compareAgain(job: Job): Promise<void> {
   const { connector, inputs, publisher, repository } = job;
   const { sha } = await readDefaultBranch(repository.github, repository);
-  const target = { sha, settingsSha: sha, trusted: true, readBase: async () => undefined };
-  const selection = await repository.select(target, ["all"]);
+  const selection = await selectDefaultBranch(sha, repository);
 
   for (const cluster of selection.clusters.filter(({ name, dashboard }) => dashboard && connector.opened.has(name))) {
-    const request = { ...selection, cluster, changedPaths: [], seeksDrift: true, onStarted: () => undefined };
+    const request = { ...selection, cluster, seeksDrift: true };
     try {
       const diff = presentDiff(await diffCluster(request, repository, connector, publisher.log), inputs, publisher);
       await reportDrift(diff, { cluster, sha, notifiesUsers: false }, job);

@@ -32,10 +32,11 @@ export interface ProposedFiles {
   readonly files: readonly { readonly path: string; readonly text: string | undefined }[];
 }
 
-const branchPrefix = (command: ProposedFiles["command"]) => `talos-chatops/${command}-`;
+/** Returns how a command's branch names start. A user who commits the files manually uses this name as it is. */
+export const branchName = (command: ProposedFiles["command"]) => `talos-chatops/${command}`;
 
-/** The name prefix of all branches with the files of `setup`, including branches that the user committed manually. */
-export const setupBranch = "talos-chatops/setup";
+/** The branches that we create add the commit, as in `talos-chatops/setup-1a2b3c4`. */
+const branchPrefix = (command: ProposedFiles["command"]) => `${branchName(command)}-`;
 
 /** Finds the pull request into the branch `into` that this user has opened with the command. */
 export async function findOpenProposal(

@@ -1,4 +1,6 @@
 import { isAbsolute } from "node:path";
+import { isDeepStrictEqual } from "node:util";
+import { opInject } from "../../desired/layouts/propose-secrets.ts";
 import type { SecretLookup, SecretStore } from "../../desired/secrets/secret-store.ts";
 import { UserError } from "../../shared/errors.ts";
 import { installStep, renderingJobs } from "../../shared/install-step.ts";
@@ -160,7 +162,7 @@ function programFailed(options: CommandStoreOptions, reason: string): UserError 
 
 /** Recognizes `op inject`, which reads no files and only needs its own environment variables. */
 function isOpInject(command: readonly string[]): boolean {
-  return command.join(" ") === "op inject";
+  return isDeepStrictEqual(command, opInject);
 }
 
 type Reading =

@@ -34,3 +34,12 @@ export function programsOf(cluster: Cluster): readonly string[] {
 export function hasBackups({ snapshots: { artifact, directory, s3 } }: Cluster): boolean {
   return Boolean(artifact || directory || s3);
 }
+
+/** The credentials of the secret stores, each with the scheme of the references that it gives access to. */
+export const storeCredentials: ReadonlyMap<string, string> = new Map([
+  ["SOPS_AGE_KEY", "ref+sops"],
+  ["OP_SERVICE_ACCOUNT_TOKEN", "op"],
+  ["OP_CONNECT_TOKEN", "op"],
+  ["AKEYLESS_ACCESS_ID", "ak"],
+  ["AKEYLESS_ACCESS_KEY", "ak"],
+]);

@@ -7,6 +7,7 @@ import type { Note } from "../../shared/errors.ts";
 import { effectiveConfig, effectiveSettings } from "../../talos/forms/effective-config.ts";
 import { defaultDhcp, linkForms } from "../../talos/forms/link-forms.ts";
 import { flagOf, writtenAt } from "../../talos/forms/values.ts";
+import { isSecureBootInstaller } from "../../talos/images/image-reference.ts";
 import { parseTalosVersion } from "../../talos/images/talos-version.ts";
 import { extensionName } from "../../talos/schematic/compare-schematics.ts";
 import { itemsAt, nodeAt, scalarsOf } from "../../talos/tree/config-node.ts";
@@ -58,7 +59,8 @@ const releaseNotes: readonly ReleaseNote[] = [
     minor: 14,
     text: "lowers the kernel lockdown of Secure Boot images. To keep it, add `lockdown=confidentiality` to the schematic",
     concerns: ({ image, schematic }) =>
-      image.reference.includes("-secureboot") && !schematic?.extraKernelArgs.some((one) => one.includes("lockdown")),
+      isSecureBootInstaller(image.reference) === true &&
+      !schematic?.extraKernelArgs.some((one) => one.includes("lockdown")),
   },
   {
     minor: 14,

@@ -2,6 +2,7 @@
 
 import type { OperationCommand } from "../../chatops/command.ts";
 import { selectNodes } from "../../chatops/select-nodes.ts";
+import type { Node } from "../../desired/cluster/cluster.ts";
 import { hasNeighbors } from "../../desired/cluster/neighbors.ts";
 import { hasConfigs } from "../../desired/cluster/require-configs.ts";
 import { errorsFirst } from "../../health/gate.ts";
@@ -117,12 +118,7 @@ async function readInputs(
   const absences = findAbsent(spec, absenceInputs);
   const absent = absences.map(({ name }) => name);
   const present = chosen.filter(isNode).filter(({ name }) => !absent.includes(name));
-  if (traits.lock !== "none")
-    requireKnownFormats(
-      lock,
-      present.map(({ name }) => name),
-      observation,
-    );
+  if (traits.lock !== "none") requireKnownFormats(lock, present, observation);
 
   const place = findRunnerNode(runner, observation);
   const repairable = findRepairable(spec, { traits, observation, bound, unfinished, isUnattended: ports.isUnattended });
@@ -151,9 +147,9 @@ async function readInputs(
 }
 
 /** Throws if a newer version of talos-chatops has written the lock, or the install record of one of these nodes. */
-function requireKnownFormats(lock: LockReading, names: readonly string[], observation: PlanInputs["observation"]) {
+function requireKnownFormats(lock: LockReading, nodes: readonly Node[], observation: PlanInputs["observation"]) {
   if (lock.kind === "unreadable" && isNewerFormat(lock.error)) throw lock.error;
-  for (const name of names) {
+  for (const { name } of nodes) {
     requireKnownFormat("install record", factsIn(observation, name)?.newerInstallFormat, `on ${name}`);
   }
 }

@@ -254,6 +254,7 @@ function describeOtherInstalls({ configs }: OperationPlan): readonly string[] {
 function changesUnknown({ configs }: OperationPlan): boolean {
   return configs.some(({ desired, live }) => {
     if (desired?.config === undefined || live === undefined) return false;
+    // The plan has these notes only in its redacted diffs, and a decision must not depend on what redaction removes.
     return noteUnknownChanges(compareConfigs(desired.config, parseLiveConfig(desired.node, live).config)).length > 0;
   });
 }

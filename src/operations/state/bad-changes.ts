@@ -9,7 +9,7 @@ import type { Problem } from "../../shared/errors.ts";
 import type { Stored } from "../../shared/stored-schema.ts";
 import type { affectedNodeSchema, badChangeSchema } from "./bad-change-schema.ts";
 import { shortHash } from "./operation-record.ts";
-import { describePendingReboot, pendingReboot } from "./pending-reboot.ts";
+import { pendingReboot, pendingRebootFinding } from "./pending-reboot.ts";
 
 export type BadChange = Stored<typeof badChangeSchema>;
 export type AffectedNode = Stored<typeof affectedNodeSchema>;
@@ -53,7 +53,7 @@ export function describeBadChanges(
         return [{ ...finding, code: "node_keeps_bad_change", ...describeAffectedNode(name, failedOn) }];
 
       const pending = pendingReboot({ keptUntilReboot }, factsIn(observation, name));
-      return pending ? [{ ...finding, code: "revert_needs_reboot", ...describePendingReboot(name, pending) }] : [];
+      return pending ? [pendingRebootFinding(name, pending, finding.evidence)] : [];
     }),
   );
 }

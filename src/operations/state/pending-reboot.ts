@@ -6,6 +6,7 @@
  * See Talos v1.13.9, internal/app/machined/pkg/controllers/network/link_spec.go.
  */
 
+import type { GateFinding } from "../../health/gate.ts";
 import type { Problem } from "../../shared/errors.ts";
 import { type Baseline, shortBootId } from "./operation-record.ts";
 
@@ -29,4 +30,13 @@ export function describePendingReboot(name: string, { reason }: PendingReboot): 
     message: `The rollback of ${name} isn't in effect yet. ${reason}`,
     hint: `Run \`reboot ${name}\` to finish the rollback.`,
   };
+}
+
+/** Builds the finding for a revert that still needs a reboot. Plans show it as a warning. */
+export function pendingRebootFinding(
+  node: string,
+  pending: PendingReboot,
+  evidence: readonly string[] = [],
+): GateFinding {
+  return { code: "revert_needs_reboot", severity: "error", node, evidence, ...describePendingReboot(node, pending) };
 }

@@ -63,11 +63,18 @@ async function tryOlderForms(
     return undefined;
 
   let best: { readonly form: string; readonly nodes: readonly Desired[] } | undefined;
-  for (const form of forms) {
+  for (const form of forms.filter((candidate) => initial.some((node) => mayUseNewerForm(node, candidate)))) {
     const nodes = await render({ ...revision, context: { ...context, newestForm: form } });
     if (countErrors(nodes) < countErrors(best?.nodes ?? initial)) best = { form, nodes };
   }
   return best;
+}
+
+/** Checks whether a node's own form is newer than `form`. The form of a node that failed to render is unknown. */
+function mayUseNewerForm(node: Desired, form: string): boolean {
+  const version = versionOf([node]);
+  const minorsAhead = version === undefined ? undefined : minorsBetween(form, version);
+  return minorsAhead === undefined || minorsAhead > 0;
 }
 
 /** The error count for a node that can't be built, which ranks it below any node that can. */

@@ -129,3 +129,8 @@ export const shorthand = (key: string, spec: FieldSpec) => mark(spec, { shorthan
 export const immediate = (spec: FieldSpec) => mark(spec, { immediate: true });
 
 export const requiredString = required(kept("string"));
+
+/** Checks whether a text is one of an enum's choices, ignoring case. */
+export function isEnumChoice(text: string, choices: readonly string[]): boolean {
+  return choices.some((choice) => choice.toLowerCase() === text.toLowerCase());
+}

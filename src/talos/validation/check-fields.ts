@@ -3,6 +3,7 @@
 import type { Suggestion } from "../../shared/nearest-name.ts";
 import { nearestName } from "../../shared/nearest-name.ts";
 import type { Field } from "../fields/field.ts";
+import { isEnumChoice } from "../fields/field.ts";
 import { existsIn, findField } from "../fields/find-field.ts";
 import { parseNumber } from "../fields/parse-scalar.ts";
 import { type Feature, firstWith, knownOnlyUpTo } from "../releases.ts";
@@ -195,7 +196,7 @@ function checkEnum(value: ConfigValue, names: readonly string[]): void {
   const isNamedField = typeof value.path.at(-1) === "string";
   const mayBeEmpty = isNamedField && (isString || value.kind === "v1alpha1");
   if (value.text === "" && mayBeEmpty) return;
-  if (names.some((name) => (isString ? name === value.text : value.is(name.toLowerCase())))) return;
+  if (isString ? names.includes(value.text) : isEnumChoice(value.text, names)) return;
 
   const nearest = nearestName(value.text, names);
   reportUnknown(value, "value_invalid", `must be ${alternatives(names)}`, { nearest });

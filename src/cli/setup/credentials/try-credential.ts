@@ -3,7 +3,7 @@
 import { createSecretStores } from "../../../adapters/secret-stores/create-secret-stores.ts";
 import { onlyTracked } from "../../../adapters/workspace/tracked-files.ts";
 import { type Cluster, defaultSettingsPath, type SecretSettings } from "../../../desired/cluster/cluster.ts";
-import { credentialsOf } from "../../../desired/cluster/runner-needs.ts";
+import { credentialsOf, storeCredentials } from "../../../desired/cluster/runner-needs.ts";
 import { opInject } from "../../../desired/layouts/propose-secrets.ts";
 import { lookUpReferences } from "../../../desired/secrets/look-up-references.ts";
 import { collectReferences } from "../../../desired/secrets/resolve-secrets.ts";
@@ -31,15 +31,6 @@ export interface CredentialContext {
   readonly layout: SetupLayout;
 }
 
-/** The scheme of the secret references that each credential gives access to. */
-const schemes = new Map([
-  ["SOPS_AGE_KEY", "ref+sops"],
-  ["OP_SERVICE_ACCOUNT_TOKEN", "op"],
-  ["OP_CONNECT_TOKEN", "op"],
-  ["AKEYLESS_ACCESS_ID", "ak"],
-  ["AKEYLESS_ACCESS_KEY", "ak"],
-]);
-
 /**
  * Tests a secret store's credential. In each cluster that uses the store, at least one node's secrets must all be
  * readable.
@@ -52,7 +43,7 @@ export async function tryCredential(
   context: CredentialContext,
 ): Promise<CredentialResult | undefined> {
   const [name = ""] = Object.keys(values);
-  const scheme = schemes.get(name);
+  const scheme = storeCredentials.get(name);
   if (scheme === undefined) return undefined;
   if (scheme === "ref+sops" && listIdentities(values[name] ?? "").length === 0)
     return { kind: "fails", reason: "An age key starts with AGE-SECRET-KEY-" };
@@ -101,7 +92,7 @@ function listReferences(cluster: Cluster, scheme: string, { nodes }: SetupLayout
 }
 
 async function whyUntestable(cluster: Cluster, scheme: string, values: SecretValues, { state }: CredentialContext) {
-  const lacking = credentialsOf(cluster).find((name) => schemes.get(name) === scheme && !(name in values));
+  const lacking = credentialsOf(cluster).find((name) => storeCredentials.get(name) === scheme && !(name in values));
   if (lacking !== undefined) return `$${lacking} isn't set`;
   if (scheme === "ak" && cluster.secrets.akeyless?.accessType === "github")
     return "OIDC login only works in a workflow job";
@@ -136,6 +127,7 @@ function openStoresWith(
 ): readonly SecretStore[] {
   const { akeyless, onepassword } = secrets;
   const commands: SecretSettings["commands"] = onepassword ? {} : { op: opInject };
+  // This removes more than `storeCredentials`, because a local login uses variables such as `OP_SESSION_<account>`.
   const withoutLogins = Object.entries(call.environment).filter(([name]) => !/^(OP|AKEYLESS)_/.test(name));
   const environment = { ...Object.fromEntries(withoutLogins), ...values };
 

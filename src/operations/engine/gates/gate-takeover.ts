@@ -9,7 +9,7 @@ import type { Abortable, KubernetesProbe } from "../../../health/probes.ts";
 import { shortList } from "../../../shared/plain-text.ts";
 import { obstacleOf } from "../../rules/obstacles.ts";
 import { type OperationRecord, unverifiedBaseline } from "../../state/operation-record.ts";
-import { describePendingReboot, pendingReboot } from "../../state/pending-reboot.ts";
+import { pendingReboot, pendingRebootFinding } from "../../state/pending-reboot.ts";
 import { missingAppsHint, withRevertHint } from "../../state/revert-hint.ts";
 import type { ExecutablePlan } from "../planning/executable-plan.ts";
 
@@ -42,8 +42,7 @@ function gatePendingReboots({ prepared }: ExecutablePlan, found: OperationRecord
     const reboots = prepared.nodes.some(({ node, disruptive }) => node.name === name && disruptive);
     if (reboots || live === undefined || sha256(live.config) !== pending.config) return [];
 
-    const problem = describePendingReboot(name, pending);
-    return [{ code: "revert_needs_reboot", severity: "warning", ...problem, evidence: [], node: name }];
+    return [asWarning(pendingRebootFinding(name, pending))];
   });
 }
 

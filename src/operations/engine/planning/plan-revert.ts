@@ -1,5 +1,6 @@
 /** Finds the parts of a plan that revert a failed operation's change. `rules/revert-first.ts` runs them first. */
 
+import type { Node } from "../../../desired/cluster/cluster.ts";
 import {
   type ChangedValues,
   configChanges,
@@ -57,7 +58,7 @@ export function findReverts(
 
 /** Checks whether a node's work does nothing but undo the failed change, with a config, a rollback or a reboot. */
 function onlyReverts(planned: NodeIntent, plan: ExecutablePlan, found: OperationRecord, failed: ChangedValues) {
-  const changes = listNodeChanges(planned, plan);
+  const changes = listNodeChanges(planned.node, [planned], plan);
   if (changes.length > 0) return changes.every((change) => isRevert(change, failed));
 
   const { name } = planned.node;
@@ -75,8 +76,11 @@ const maxNodes = 200;
 /** Returns `changedValues` for a new journal, including the values of a failed operation that is taken over. */
 export function recordChange(plan: ExecutablePlan, startedAt: number) {
   const { hashes = [], since = startedAt } = plan.failedChange ?? {};
-  const onNodes = listWork(plan).slice(0, maxNodes);
-  const changes = [...listKubernetesChanges(plan), ...onNodes.flatMap((planned) => listNodeChanges(planned, plan))];
+  const workByNode = [...Map.groupBy(listWork(plan), ({ node }) => node)].slice(0, maxNodes);
+  const changes = [
+    ...listKubernetesChanges(plan),
+    ...workByNode.flatMap(([node, work]) => listNodeChanges(node, work, plan)),
+  ];
   return { hashes: withChanges(hashes, changes), since };
 }
 
@@ -84,12 +88,17 @@ function listWork({ rollouts = [] }: ExecutablePlan): readonly NodeIntent[] {
   return rollouts.flatMap(({ tasks }) => tasks.flatMap(({ intent, unchanged }) => (unchanged ? [] : intent)));
 }
 
-function listNodeChanges({ node, target }: NodeIntent, { intent, prepared }: ExecutablePlan): readonly ValueChange[] {
+/** Lists the values that change on a node. `work` has one entry for each round that includes the node. */
+function listNodeChanges(
+  node: Node,
+  work: readonly NodeIntent[],
+  { intent, prepared }: ExecutablePlan,
+): readonly ValueChange[] {
   const facts = factsIn(prepared.observation, node.name);
   const { live, desired } = prepared.configs.find(({ name }) => name === node.name) ?? {};
   const config = intent.traits.appliesConfig ? desired?.config : undefined;
 
-  const talos = facts && target?.image ? talosChanges(facts, target) : [];
+  const talos = work.flatMap(({ target }) => (facts && target?.image ? talosChanges(facts, target) : []));
   const fields = live && config ? configChanges(parseLiveConfig(node, live).config, config) : [];
   return [...talos, ...fields].filter(({ from, to }) => from !== to);
 }
