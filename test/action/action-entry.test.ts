@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { describe, expect, it } from "vitest";
-import { main } from "../support/drive-action.ts";
+import { main } from "../support/action-scene.ts";
 
 /** The files that are imported statically. */
 function loadedAtStart(file: string, seen = new Set<string>()): ReadonlySet<string> {

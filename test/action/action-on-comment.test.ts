@@ -1,12 +1,12 @@
 import { describe, expect, it } from "vitest";
 import { commentEvent, pullRequestEvent } from "../../simulators/github/event-payloads.ts";
-import { comment, drifted, expectNoSecrets, openPull, shows, start } from "../support/drive-action.ts";
+import { comment, drifted, expectNoSecrets, openPull, shows, startActionScene } from "../support/action-scene.ts";
 
 describe.concurrent("action on issue_comment", () => {
   it.each(["/talos diff", "Let us see:\r\n/talos\u00a0plan all\r\n"])(
     "answers %j with the plan comment",
     async (body) => {
-      const scene = await start();
+      const scene = await startActionScene();
       const { issue, event } = comment(scene, body);
       const run = await scene.run(event);
       expect(run).toMatchObject({ exitCode: 0, outputs: { changed: "true" } });
@@ -18,7 +18,7 @@ describe.concurrent("action on issue_comment", () => {
   );
 
   it("keeps a plan of some nodes apart from the plan of all", async () => {
-    const scene = await start();
+    const scene = await startActionScene();
     const { issue, event } = comment(scene, "/talos diff talos-m02");
     await scene.run(pullRequestEvent(scene.from, { issue, action: "opened" }));
     await scene.run(event);
@@ -26,7 +26,7 @@ describe.concurrent("action on issue_comment", () => {
   });
 
   it("denies a collaborator without permissions in one reply", async () => {
-    const scene = await start();
+    const scene = await startActionScene();
     const { issue, event } = comment(scene, "/talos diff", { author: "mallory", role: "triage" });
     const run = await scene.run(event);
     expect(run).toMatchObject({ exitCode: 0, outputs: { operate: "false", operations: "" } });
@@ -36,7 +36,7 @@ describe.concurrent("action on issue_comment", () => {
   });
 
   it.each(["none", "read"] as const)("doesn't reply to the role %s", async (role) => {
-    const scene = await start();
+    const scene = await startActionScene();
     const { issue, event } = comment(scene, "/talos diff", { author: "mallory", role });
     const run = await scene.run(event);
     expect(run.exitCode).toBe(0);
@@ -47,7 +47,7 @@ describe.concurrent("action on issue_comment", () => {
   });
 
   it("renders a node with its secrets redacted, without reading a secret", async () => {
-    const scene = await start();
+    const scene = await startActionScene();
     const { issue, event } = comment(scene, "/talos render talos-m02");
     const run = await scene.run(event);
     const answer = issue.comments[1]?.body ?? "";
@@ -58,7 +58,7 @@ describe.concurrent("action on issue_comment", () => {
   });
 
   it("refuses to render a node for a cluster that doesn't have it", async () => {
-    const scene = await start();
+    const scene = await startActionScene();
     const { issue, event } = comment(scene, "/talos render talos-m02 --cluster other");
     await scene.run(event);
     expect(issue.comments[1]?.body).toContain("cluster_unknown");
@@ -66,7 +66,7 @@ describe.concurrent("action on issue_comment", () => {
   });
 
   it("answers several commands in one comment, once", async () => {
-    const scene = await start();
+    const scene = await startActionScene();
     const { issue, event } = comment(
       scene,
       "/talos schematic talos-m01\n/talos help\n/talos upgrde all\n/talos render talos-m9",
@@ -82,7 +82,7 @@ describe.concurrent("action on issue_comment", () => {
   });
 
   it("answers status, health and etcd status without changing anything", async () => {
-    const scene = await start({ drift: { "talos-m02": { version: "v1.11.3" } } });
+    const scene = await startActionScene({ drift: { "talos-m02": { version: "v1.11.3" } } });
     const { issue, event } = comment(scene, "/talos status\n/talos health\n/talos etcd status");
     const run = await scene.run(event);
     const answer = issue.comments[1]?.body ?? "";
@@ -95,7 +95,7 @@ describe.concurrent("action on issue_comment", () => {
   });
 
   it("answers a maintainer's status on a fork from the default branch's nodes, without secrets", async () => {
-    const scene = await start();
+    const scene = await startActionScene();
     const change = (text: string) => text.replace("192.168.5.202", "127.0.0.66");
     const head = scene.world.fork(scene.repository, "mallory");
     const issue = openPull(scene, { head, change, path: ".github/talos-chatops.yaml" });
@@ -106,7 +106,7 @@ describe.concurrent("action on issue_comment", () => {
   });
 
   it("compares a fork offline even for a maintainer", async () => {
-    const scene = await start({ drift: drifted });
+    const scene = await startActionScene({ drift: drifted });
     const fork = scene.world.fork(scene.repository, "mallory");
     const issue = openPull(scene, { head: fork });
     const said = scene.world.comment(issue, { author: "alice", body: "/talos diff" });
@@ -120,7 +120,7 @@ describe.concurrent("action on issue_comment", () => {
     { name: "without a command", body: "Looks good" },
     { name: "with a command in code", body: "```\n/talos diff\n```" },
   ])("exits at once for a comment $name", async ({ body }) => {
-    const scene = await start();
+    const scene = await startActionScene();
     const { event } = comment(scene, body);
     const run = await scene.run(event);
     expect(run).toMatchObject({ exitCode: 0, summary: "", outputs: {} });

@@ -1,11 +1,19 @@
 import { describe, expect, it } from "vitest";
 import { dispatchEvent, pushEvent, scheduleEvent } from "../../simulators/github/event-payloads.ts";
+import {
+  type ActionScene,
+  drifted,
+  everything,
+  expectNoSecrets,
+  node,
+  settings,
+  startActionScene,
+} from "../support/action-scene.ts";
 import { problemsOf } from "../support/dashboard.ts";
-import { drifted, everything, expectNoSecrets, node, type Scene, settings, start } from "../support/drive-action.ts";
 
 describe.concurrent("action on push and workflow_dispatch", () => {
   it("plans a push to the default branch with its own settings, on the commit's check run", async () => {
-    const scene = await start();
+    const scene = await startActionScene();
     const before = scene.repository.branches.get("main") ?? "";
     scene.world.push(scene.repository, "main", { "README.md": "new\n" });
     const run = await scene.run(pushEvent(scene.from, { branch: "main", before }));
@@ -16,7 +24,7 @@ describe.concurrent("action on push and workflow_dispatch", () => {
   });
 
   it("shows the value that a push replaces, also in public", async () => {
-    const scene = await start();
+    const scene = await startActionScene();
     Object.assign(scene.repository, { isPrivate: false });
     const before = scene.repository.branches.get("main") ?? "";
     const path = "talos/machineconfig.yaml.j2";
@@ -30,7 +38,7 @@ describe.concurrent("action on push and workflow_dispatch", () => {
   it.each<Record<string, string>>([{}, { command: "sync --dry-run" }])(
     "hides a value that only a node has, also in private: %o",
     async (inputs) => {
-      const scene = await start({ drift: { "talos-m02": { edits: [['"8192"', "zebra"]] } } });
+      const scene = await startActionScene({ drift: { "talos-m02": { edits: [['"8192"', "zebra"]] } } });
       Object.assign(scene.repository, { isPrivate: true });
 
       const run = await scene.run(dispatchEvent(scene.from), { inputs });
@@ -43,7 +51,7 @@ describe.concurrent("action on push and workflow_dispatch", () => {
     { name: "offline", hasTalosconfig: false, shown: "force push" },
     { name: "live", hasTalosconfig: true, shown: "<not in Git>" },
   ])("shows no value that a force push has removed, $name", async ({ hasTalosconfig, shown }) => {
-    const scene = await start({ drift: { "talos-m02": { edits: [['"8192"', "zebra"]] } } });
+    const scene = await startActionScene({ drift: { "talos-m02": { edits: [['"8192"', "zebra"]] } } });
     const clean = scene.repository.branches.get("main") ?? "";
     const path = "talos/machineconfig.yaml.j2";
     const text = String(scene.repository.objects.files(clean)[path]?.content);
@@ -56,7 +64,7 @@ describe.concurrent("action on push and workflow_dispatch", () => {
   });
 
   it("takes the settings from the default branch for other branches", async () => {
-    const scene = await start();
+    const scene = await startActionScene();
     scene.world.push(scene.repository, "evil", { [settings]: "clusters: { stolen: {} }\n" });
     const run = await scene.run(pushEvent(scene.from, { branch: "evil", before: "" }));
     expect(JSON.parse(run.outputs["result"] ?? "")).toMatchObject({ plans: [{ cluster: "main" }], errors: [] });
@@ -67,7 +75,7 @@ describe.concurrent("action on push and workflow_dispatch", () => {
     { name: "a branch", branch: "mtu" },
     { name: "a repository without settings", branch: "main", files: { [settings]: null } },
   ])("gives a push to $name an offline diff, once", async ({ branch, files = {} }) => {
-    const scene = await start();
+    const scene = await startActionScene();
     const before = scene.world.push(scene.repository, "main", files);
     scene.world.push(scene.repository, branch, { [node]: mtu1500(scene) });
     const push = () => scene.run(pushEvent(scene.from, { branch, before }), { hasTalosconfig: false });
@@ -84,7 +92,7 @@ describe.concurrent("action on push and workflow_dispatch", () => {
     { name: "a cancelled diff", earlier: { externalId: "live", conclusion: "cancelled" }, checks: 2 },
     { name: "its own failure", earlier: { conclusion: "failure" }, checks: 2 },
   ])("has $checks checks if an offline diff follows $name", async ({ earlier, checks }) => {
-    const scene = await start();
+    const scene = await startActionScene();
     const before = scene.repository.branches.get("main") ?? "";
     scene.world.push(scene.repository, "main", { [node]: mtu1500(scene) });
     const push = () => scene.run(pushEvent(scene.from, { branch: "main", before }), { hasTalosconfig: false });
@@ -95,7 +103,7 @@ describe.concurrent("action on push and workflow_dispatch", () => {
   });
 
   it("gives no check to an unrelated push, or to one that gets it as a pull request", async () => {
-    const { from, repository, run, world } = await start();
+    const { from, repository, run, world } = await startActionScene();
     const before = repository.branches.get("main") ?? "";
     world.push(repository, "mtu", { [node]: mtu1500({ repository }) });
     world.openPullRequest({ base: repository, branch: "mtu", author: "alice" });
@@ -108,7 +116,7 @@ describe.concurrent("action on push and workflow_dispatch", () => {
   });
 
   it("fails on changes with fail-on-changes", async () => {
-    const scene = await start({ drift: drifted });
+    const scene = await startActionScene({ drift: drifted });
     const run = await scene.run(dispatchEvent(scene.from), { inputs: { "fail-on-changes": "true" } });
     expect(run.exitCode).toBe(1);
     const [check] = scene.repository.checkRuns.values();
@@ -116,7 +124,7 @@ describe.concurrent("action on push and workflow_dispatch", () => {
   });
 
   it("plans only the selected nodes", async () => {
-    const scene = await start({ drift: drifted });
+    const scene = await startActionScene({ drift: drifted });
     const run = await scene.run(dispatchEvent(scene.from), { inputs: { nodes: "talos-m01, talos-m03" } });
     expect(run.outputs["changed"]).toBe("false");
     const names = JSON.parse(run.outputs["result"] ?? "").plans[0].nodes.map(({ name }: { name: string }) => name);
@@ -128,7 +136,7 @@ describe.concurrent("action on push and workflow_dispatch", () => {
     { name: "missing settings", inputs: { "config-path": "none.yaml" }, code: "settings_missing" },
     { name: "an invalid input", inputs: { mode: "apply" }, code: "input_invalid" },
   ])("ends with the reason code for $name", async ({ inputs, code }) => {
-    const scene = await start();
+    const scene = await startActionScene();
     const run = await scene.run(dispatchEvent(scene.from), { inputs });
     expect(run.exitCode).toBe(1);
     expect(JSON.parse(run.outputs["result"] ?? "")).toMatchObject({ plans: [], errors: [{ error: { code } }] });
@@ -138,7 +146,7 @@ describe.concurrent("action on push and workflow_dispatch", () => {
 
 describe.concurrent("action on schedule", () => {
   it("reports drift once, and then its end", async () => {
-    const scene = await start({ drift: drifted });
+    const scene = await startActionScene({ drift: drifted });
     const permissions = { contents: "read", issues: "write" } as const;
     const look = () => scene.run(scheduleEvent(scene.from), { permissions, inputs: { check: "false" } });
     const first = await look();
@@ -154,7 +162,7 @@ describe.concurrent("action on schedule", () => {
   });
 
   it("reports drift for a node that has the repository's config, but doesn't run it", async () => {
-    const scene = await start();
+    const scene = await startActionScene();
     const sysctl = (text: string) => text.replace(/^( +)sysctls:\n( +)/m, '$&net.no_such: "1"\n$2');
     const base = "talos/machineconfig.yaml.j2";
     const files = scene.repository.objects.files(scene.repository.branches.get("main") ?? "");
@@ -173,7 +181,7 @@ describe.concurrent("action on schedule", () => {
   });
 
   it("reports a silent node once, and no drift", async () => {
-    const scene = await start();
+    const scene = await startActionScene();
     await scene.cluster.node("talos-m03").stop();
     const run = await scene.run(scheduleEvent(scene.from), { inputs: { "fail-on-unreachable": "true" } });
     expect(run.exitCode).toBe(1);
@@ -183,7 +191,7 @@ describe.concurrent("action on schedule", () => {
   });
 
   it("fails without a talosconfig", async () => {
-    const scene = await start();
+    const scene = await startActionScene();
     const run = await scene.run(scheduleEvent(scene.from), { hasTalosconfig: false });
     expect(run.exitCode).toBe(1);
     expect(JSON.parse(run.outputs["result"] ?? "")).toMatchObject({
@@ -192,7 +200,7 @@ describe.concurrent("action on schedule", () => {
   });
 });
 
-function mtu1500({ repository }: Pick<Scene, "repository">): string {
+function mtu1500({ repository }: Pick<ActionScene, "repository">): string {
   const files = repository.objects.files(repository.branches.get("main") ?? "");
   return files[node]?.content.toString("utf8").replace("mtu: 9000", "mtu: 1500") ?? "";
 }

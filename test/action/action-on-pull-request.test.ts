@@ -1,10 +1,19 @@
 import { describe, expect, it } from "vitest";
 import { pullRequestEvent } from "../../simulators/github/event-payloads.ts";
-import { calls, drifted, expectNoSecrets, node, openPull, settings, shows, start } from "../support/drive-action.ts";
+import {
+  calls,
+  drifted,
+  expectNoSecrets,
+  node,
+  openPull,
+  settings,
+  shows,
+  startActionScene,
+} from "../support/action-scene.ts";
 
 describe.concurrent("action on pull_request", () => {
   it("posts the live diff as comment, check run, summary and outputs, without a secret", async () => {
-    const scene = await start({ drift: drifted });
+    const scene = await startActionScene({ drift: drifted });
     const issue = openPull(scene, { change: (text) => text });
     const run = await scene.run(pullRequestEvent(scene.from, { issue, action: "opened" }));
     expect(run).toMatchObject({ exitCode: 0, outputs: { changed: "true", nodes: '["main/talos-m02"]' } });
@@ -21,7 +30,7 @@ describe.concurrent("action on pull_request", () => {
   });
 
   it("updates its comment instead of posting a second one", async () => {
-    const scene = await start();
+    const scene = await startActionScene();
     const issue = openPull(scene);
     await scene.run(pullRequestEvent(scene.from, { issue, action: "opened" }));
     const [before] = issue.comments.map(({ body }) => body);
@@ -33,7 +42,7 @@ describe.concurrent("action on pull_request", () => {
   });
 
   it("lists the nodes that an offline upgrade reboots", async () => {
-    const scene = await start();
+    const scene = await startActionScene();
     const fork = scene.world.fork(scene.repository, "bob");
     const image = "  install:\n    image: ghcr.io/siderolabs/installer:v1.13.99\n";
     const issue = openPull(scene, { head: fork, change: () => `machine:\n  type: controlplane\n${image}` });
@@ -42,7 +51,7 @@ describe.concurrent("action on pull_request", () => {
   });
 
   it("compares a fork offline: no secret store, no node, no settings of the fork", async () => {
-    const scene = await start({ drift: drifted });
+    const scene = await startActionScene({ drift: drifted });
     const fork = scene.world.fork(scene.repository, "mallory");
     scene.world.push(fork, "change", { [settings]: "clusters: { stolen: {} }\n" });
     const issue = openPull(scene, { head: fork });
@@ -57,7 +66,7 @@ describe.concurrent("action on pull_request", () => {
   });
 
   it("treats a deleted fork as a fork, and uses the job summary if the token is read-only", async () => {
-    const scene = await start();
+    const scene = await startActionScene();
     const fork = scene.world.fork(scene.repository, "mallory");
     const issue = openPull(scene, { head: fork });
     scene.world.removeRepository(fork);
@@ -70,7 +79,7 @@ describe.concurrent("action on pull_request", () => {
   });
 
   it("compares offline if the run has no talosconfig", async () => {
-    const scene = await start();
+    const scene = await startActionScene();
     const issue = openPull(scene);
     const run = await scene.run(pullRequestEvent(scene.from, { issue, action: "opened" }), { hasTalosconfig: false });
     expect(JSON.parse(run.outputs["result"] ?? "")).toMatchObject({ plans: [{ mode: "offline" }] });
@@ -78,7 +87,7 @@ describe.concurrent("action on pull_request", () => {
   });
 
   it("plans the commit of the event, even if the branch moved on", async () => {
-    const scene = await start();
+    const scene = await startActionScene();
     const issue = openPull(scene);
     const event = pullRequestEvent(scene.from, { issue, action: "opened" });
     const sha = issue.pull?.headSha;
@@ -88,7 +97,7 @@ describe.concurrent("action on pull_request", () => {
   });
 
   it("neutralises hostile names and contents", async () => {
-    const scene = await start();
+    const scene = await startActionScene();
     const hostile = "::set-output name=changed::hacked";
     const change = (text: string) =>
       text.replace(
@@ -106,7 +115,7 @@ describe.concurrent("action on pull_request", () => {
   });
 
   it("redacts a secret whose reference is misplaced or removed", async () => {
-    const scene = await start();
+    const scene = await startActionScene();
     const change = (text: string) =>
       text.replace("hostname: talos-m02", "hostname: ak://talos/CLUSTER_TOKEN").concat(`
   sysctls: { net.core.somaxconn: ak://talos/MACHINE_TOKEN, a.b: "x ak://talos/CLUSTER_SECRET y" }
@@ -129,7 +138,7 @@ parent: ak://talos/CLUSTER_ETCD_CA_KEY
   });
 
   it("reports a broken template on its line and fails", async () => {
-    const scene = await start();
+    const scene = await startActionScene();
     const issue = openPull(scene, { change: (text) => `${text}\n{% if %}\n` });
     const run = await scene.run(pullRequestEvent(scene.from, { issue, action: "opened" }));
     expect(run.exitCode).toBe(1);
@@ -142,7 +151,7 @@ parent: ak://talos/CLUSTER_ETCD_CA_KEY
   });
 
   it("names an unreachable node and fails only with fail-on-unreachable", async () => {
-    const scene = await start();
+    const scene = await startActionScene();
     await scene.cluster.node("talos-m03").stop();
     const issue = openPull(scene);
     const event = pullRequestEvent(scene.from, { issue, action: "opened" });
@@ -156,7 +165,7 @@ parent: ak://talos/CLUSTER_ETCD_CA_KEY
   });
 
   it("names a missing permission, and still shows the plan in the summary", async () => {
-    const scene = await start();
+    const scene = await startActionScene();
     const issue = openPull(scene);
     const event = pullRequestEvent(scene.from, { issue, action: "opened" });
     const run = await scene.run(event, { permissions: { contents: "read", checks: "write" } });
@@ -167,7 +176,7 @@ parent: ak://talos/CLUSTER_ETCD_CA_KEY
   });
 
   it("survives faults of the API", async () => {
-    const scene = await start();
+    const scene = await startActionScene();
     const issue = openPull(scene);
     scene.server.faults.add({ path: /trees/, fault: { kind: "status", status: 502 } });
     scene.server.faults.add({ path: /graphql/, fault: { kind: "status", status: 502 }, times: 2 });
@@ -185,7 +194,7 @@ parent: ak://talos/CLUSTER_ETCD_CA_KEY
   });
 
   it("marks the check run as cancelled, also if the run never learned its id", async () => {
-    const scene = await start();
+    const scene = await startActionScene();
     const issue = openPull(scene);
     const cancel = new AbortController();
     const { objects } = scene.repository;

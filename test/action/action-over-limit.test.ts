@@ -1,13 +1,13 @@
 import { describe, expect, it } from "vitest";
 import { commentEvent, pullRequestEvent } from "../../simulators/github/event-payloads.ts";
-import { comment, openPull, type Scene, start } from "../support/drive-action.ts";
+import { type ActionScene, comment, openPull, startActionScene } from "../support/action-scene.ts";
 import { withSpentCpu } from "../support/with-spent-cpu.ts";
 
 const options = { environment: withSpentCpu(60), hasPostStep: true };
 
 /** The diff waits for its files, so it can't end before the limit is noticed. */
-async function startSlow(): Promise<Scene> {
-  const scene = await start();
+async function startSlow(): Promise<ActionScene> {
+  const scene = await startActionScene();
   scene.server.faults.add({ path: /trees/, fault: { kind: "slow", delayMs: 600_000 }, times: 99 });
   return scene;
 }
@@ -26,7 +26,7 @@ describe.concurrent("a diff over its limit", () => {
   });
 
   it("replies to `/talos diff`, and leaves no check run open", async () => {
-    const scene = await start();
+    const scene = await startActionScene();
     await scene.cluster.node("talos-m03").setFault({ kind: "hang" });
     const { issue, event } = comment(scene, "/talos diff");
 
@@ -36,7 +36,7 @@ describe.concurrent("a diff over its limit", () => {
   });
 
   it("ends `/talos render` of a small file whose aliases make a huge text", async () => {
-    const scene = await start();
+    const scene = await startActionScene();
     const copies = Array.from({ length: 900 }, (_, index) => `{ name: m${index}, contents: *text }`);
     const manifests = `[{ name: first, contents: &text "${"a\\n".repeat(8000)}" }, ${copies.join(", ")}]`;
     const issue = openPull(scene, { change: (text) => `${text}cluster:\n  inlineManifests: ${manifests}\n` });

@@ -4,15 +4,15 @@ import { describe, expect, it } from "vitest";
 import { pullRequestEvent } from "../../simulators/github/event-payloads.ts";
 import { type HttpService, startHttpService } from "../../simulators/services/start-http-service.ts";
 import { escapeMarkdown } from "../../src/report/text/escape-markdown.ts";
+import { type ActionScene, node, openPull, settings, shows, startActionScene } from "../support/action-scene.ts";
 import { atEnd } from "../support/at-end.ts";
-import { node, openPull, type Scene, settings, shows, start } from "../support/drive-action.ts";
 import { editFile } from "../support/example-repository.ts";
 import { jobManifest } from "../support/job-manifest.ts";
 import { temporaryFolder } from "../support/temporary-folder.ts";
 
 describe.concurrent("action settings and inputs", () => {
   it("comments why planning failed, until it succeeds", async () => {
-    const scene = await start();
+    const scene = await startActionScene();
     const text = scene.repository.objects.files(scene.repository.branches.get("main") ?? "")[settings]?.content;
     scene.world.push(scene.repository, "main", { [settings]: "clusters: 5\n" });
     const issue = openPull(scene);
@@ -31,7 +31,7 @@ describe.concurrent("action settings and inputs", () => {
   });
 
   it("reads from the folder that the workflow names, but never for a fork", async () => {
-    const scene = await start();
+    const scene = await startActionScene();
     const root = resolve("examples/talos-v1.11");
     const own = openPull(scene);
     const event = pullRequestEvent(scene.from, { issue: own, action: "opened" });
@@ -48,7 +48,7 @@ describe.concurrent("action settings and inputs", () => {
   });
 
   it("hides what looks like a secret in a manifest of that folder, because an earlier step may have put it there", async () => {
-    const scene = await start();
+    const scene = await startActionScene();
     const root = await temporaryFolder({});
     await cp("examples/talos-v1.11", root, { recursive: true });
     const manifest = '$&  inlineManifests: [{ name: rendered, contents: "password: plumtree" }]\n';
@@ -62,7 +62,7 @@ describe.concurrent("action settings and inputs", () => {
   });
 
   it("plans a pull request that changes the settings with the old ones, and says so", async () => {
-    const scene = await start();
+    const scene = await startActionScene();
     const issue = openPull(scene, { path: settings, change: () => "clusters: { stolen: {} }\n" });
     const run = await scene.run(pullRequestEvent(scene.from, { issue, action: "opened" }));
     const { plans } = JSON.parse(run.outputs["result"] ?? "");
@@ -71,7 +71,7 @@ describe.concurrent("action settings and inputs", () => {
   });
 
   it("shows a Job that only the pull request's settings name", async () => {
-    const scene = await start();
+    const scene = await startActionScene();
     const issue = openPull(scene, {
       path: settings,
       change: (text) => `${text}    jobs: [{ file: hack/new.yaml, when: before }]\n`,
@@ -83,7 +83,7 @@ describe.concurrent("action settings and inputs", () => {
   });
 
   it("names a changed patch that no node reads in a live plan", async () => {
-    const scene = await start();
+    const scene = await startActionScene();
     const issue = openPull(scene, { path: "extra/time.yaml", change: () => "machine:\n  time:\n    disabled: true\n" });
     const run = await scene.run(pullRequestEvent(scene.from, { issue, action: "opened" }));
     expect(JSON.parse(run.outputs["result"] ?? "")).toMatchObject({
@@ -92,7 +92,7 @@ describe.concurrent("action settings and inputs", () => {
   });
 
   it("shows one comment for each cluster", async () => {
-    const scene = await start();
+    const scene = await startActionScene();
     scene.world.push(scene.repository, "main", { [settings]: twoClusters(scene) });
     const issue = openPull(scene);
     const run = await scene.run(pullRequestEvent(scene.from, { issue, action: "opened" }));
@@ -111,7 +111,7 @@ describe.concurrent("action settings and inputs", () => {
     { from: "its own branch", states: ["unreachable", "changed"], mode: "live" },
     { from: "a fork", states: ["changed", "changed"], mode: "offline" },
   ])("plans a node that a pull request from $from adds, where the settings list none", async ({ states, mode }) => {
-    const scene = await start();
+    const scene = await startActionScene();
     const { repository, world } = scene;
     world.push(repository, "main", { [settings]: withoutNodes(scene) });
     const head = mode === "live" ? repository : world.fork(repository, "mallory");
@@ -128,7 +128,7 @@ describe.concurrent("action settings and inputs", () => {
   });
 
   it("logs in to the secret store with the run's OIDC token", async () => {
-    const scene = await start();
+    const scene = await startActionScene();
     const issuer = await startIssuer("jwt-of-this-run");
     const issue = openPull(scene);
     const run = await scene.run(pullRequestEvent(scene.from, { issue, action: "opened" }), {
@@ -144,16 +144,16 @@ describe.concurrent("action settings and inputs", () => {
   });
 });
 
-function fileOf({ repository }: Scene, path: string): string {
+function fileOf({ repository }: ActionScene, path: string): string {
   return repository.objects.files(repository.branches.get("main") ?? "")[path]?.content.toString("utf8") ?? "";
 }
 
-function withoutNodes(scene: Scene): string {
+function withoutNodes(scene: ActionScene): string {
   return fileOf(scene, settings).replace(/^ {4}nodes:\n(?: {6}.*\n)+/m, "");
 }
 
 /** The same nodes as a second cluster, through the same talosconfig. */
-function twoClusters(scene: Scene): string {
+function twoClusters(scene: ActionScene): string {
   const text = fileOf(scene, settings);
   const main = /^ {2}main:\n(?: {4}.*\n)+/m.exec(text)?.[0] ?? "";
   return text + main.replace("  main:", "  twin:");

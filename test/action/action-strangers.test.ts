@@ -2,8 +2,7 @@
 import { expect, test } from "vitest";
 import { commentEvent, type EventPayload, pullRequestEvent } from "../../simulators/github/event-payloads.ts";
 import { runAction } from "../../simulators/runner/run-action.ts";
-import { defaultInputs } from "../support/action-scene.ts";
-import { main } from "../support/drive-action.ts";
+import { defaultInputs, main } from "../support/action-scene.ts";
 import { allPermissions, startTestGitHub } from "../support/github.ts";
 
 const path = ".github/talos-chatops.yaml";

@@ -3,8 +3,8 @@
 import { assert, describe, expect, it } from "vitest";
 import { pullRequestEvent } from "../../simulators/github/event-payloads.ts";
 import { installUpgrader, tupprObject } from "../../simulators/kubernetes/install-upgraders.ts";
+import { expectNoSecrets, openPull, shows } from "../support/action-scene.ts";
 import { type ChatopsScene, startChatops } from "../support/chatops-scene.ts";
-import { expectNoSecrets, openPull, shows } from "../support/drive-action.ts";
 import { beforeUpdate } from "../support/renovate-scene.ts";
 
 const path = "talos/machineconfig.yaml.j2";

@@ -1,12 +1,12 @@
 import { appendFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { start } from "../support/cli-scene.ts";
+import { startCliScene } from "../support/cli-scene.ts";
 import { jobManifest } from "../support/job-manifest.ts";
 import { runCli } from "../support/run-cli.ts";
 
 async function startWithJobs(times: readonly string[]) {
-  const scene = await start();
+  const scene = await startCliScene();
   const jobs = times.map((when) => ({ file: `${when}.yaml`, when }));
   await appendFile(join(scene.root, ".github/talos-chatops.yaml"), `    jobs: ${JSON.stringify(jobs)}\n`);
   for (const when of times) {

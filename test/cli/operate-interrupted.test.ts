@@ -1,13 +1,13 @@
 import { once } from "node:events";
 import { describe, expect, test } from "vitest";
 import { leaseSchema, viewAs } from "../../simulators/kubernetes/objects/shapes.ts";
-import { runCopied, start } from "../support/cli-scene.ts";
+import { runCopied, startCliScene } from "../support/cli-scene.ts";
 import { startCli } from "../support/run-cli.ts";
 import { copyCommand } from "../support/shown-commands.ts";
 
 describe("talos-chatops, changing a cluster", () => {
   test("stops after the current node on Ctrl-C, and resumes with continue", async () => {
-    const { reach, run, cluster } = await start();
+    const { reach, run, cluster } = await startCliScene();
     const child = startCli(["reboot", "k8s-1", "k8s-2", "--yes", ...reach]);
     let [stderr, stdout] = ["", ""];
     child.stdout.setEncoding("utf8").on("data", (chunk: string) => {
@@ -32,7 +32,7 @@ describe("talos-chatops, changing a cluster", () => {
   });
 
   test("finishes the current node and releases the lock after a closed pipe and an unhandled rejection", async () => {
-    const { reach, cluster } = await start();
+    const { reach, cluster } = await startCliScene();
     const preload = 'process.on("SIGUSR2", () => Promise.reject(new Error("a bug")))';
     const NODE_OPTIONS = `--import=data:text/javascript,${encodeURIComponent(preload)}`;
     const child = startCli(["reboot", "k8s-1", "k8s-2", "--yes", ...reach], { environment: { NODE_OPTIONS } });
@@ -50,7 +50,7 @@ describe("talos-chatops, changing a cluster", () => {
   });
 
   test("resumes a destructive operation only with the node's name", async () => {
-    const { run, cluster } = await start();
+    const { run, cluster } = await startCliScene();
     cluster.kubernetes.addFault({ kind: "error", code: 403, verbs: ["patch"], resources: ["nodes"] });
     await run("reset", "gpu-1", "--confirm", "gpu-1", "--yes");
     const refused = await run("continue", "--yes", "--json");
@@ -60,7 +60,7 @@ describe("talos-chatops, changing a cluster", () => {
   });
 
   test("waits for the lock of a killed process to expire", async () => {
-    const { run, reach, cluster } = await start();
+    const { run, reach, cluster } = await startCliScene();
     const child = startCli(["reboot", "gpu-1", "--yes", ...reach]);
     cluster.view.writes.onWrite(() => child.kill("SIGKILL"));
     await once(child, "exit");

@@ -1,6 +1,6 @@
 import { existsSync } from "node:fs";
 import { expect, test } from "vitest";
-import { start } from "../support/cli-scene.ts";
+import { startCliScene } from "../support/cli-scene.ts";
 import { runCli } from "../support/run-cli.ts";
 import { temporaryFolder } from "../support/temporary-folder.ts";
 
@@ -8,7 +8,7 @@ test.each([
   { line: "reboot k8s-1", stays: false },
   { line: "etcd snapshot", stays: true },
 ])("after $line, the temporary snapshot stays: $stays", async ({ line, stays }) => {
-  const { reach } = await start();
+  const { reach } = await startCliScene();
   const environment = { TMPDIR: await temporaryFolder() };
   const { stdout } = await runCli([...line.split(" "), "--yes", "--json", ...reach], { environment });
 

@@ -2,13 +2,13 @@ import { execFileSync } from "node:child_process";
 import { readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { base, raise, runCopied, start } from "../support/cli-scene.ts";
+import { base, raise, runCopied, startCliScene } from "../support/cli-scene.ts";
 import { editFile } from "../support/example-repository.ts";
 import { copyCommand } from "../support/shown-commands.ts";
 
 describe("talos-chatops, changing a cluster", () => {
   test("shows and applies the diff, then has nothing to do", async () => {
-    const { root, run, cluster } = await start();
+    const { root, run, cluster } = await startCliScene();
     await editFile(join(root, base), raise);
     const dry = await run("apply", "gpu-1", "--dry-run", "--json");
     expect(dry.code).toBe(2);
@@ -25,7 +25,7 @@ describe("talos-chatops, changing a cluster", () => {
   });
 
   test("requires confirmation, and the node's name for a destructive command", async () => {
-    const { run, cluster } = await start();
+    const { run, cluster } = await startCliScene();
     for (const args of [
       ["reboot", "gpu-1"],
       ["reset", "gpu-1"],
@@ -43,14 +43,14 @@ describe("talos-chatops, changing a cluster", () => {
   });
 
   test("underlines a node that does not exist", async () => {
-    const { run } = await start();
+    const { run } = await startCliScene();
     const { code, stderr } = await run("reboot", "gpu-1,k8s-9", "--yes");
     expect(code).toBe(1);
     expect(stderr).toMatch(/ {2}reboot gpu-1,k8s-9\n {15}\^{5}\nerror: .*k8s-9\nhint: .*k8s-1/);
   });
 
   test("is blocked by a manual lock", async () => {
-    const { run } = await start();
+    const { run } = await startCliScene();
     expect(await run("lock", "--reason", "switch is being replaced")).toMatchObject({ code: 0 });
     const refused = await run("reboot", "gpu-1", "--yes", "--json");
     expect(refused.code).toBe(1);
@@ -64,7 +64,7 @@ describe("talos-chatops, changing a cluster", () => {
   });
 
   test("names the commit if the working tree is clean", async () => {
-    const { root, run } = await start();
+    const { root, run } = await startCliScene();
     const git = (...args: string[]) =>
       execFileSync("git", ["-C", root, "-c", "user.name=t", "-c", "user.email=t@example.com", ...args], {
         encoding: "utf8",
@@ -84,7 +84,7 @@ describe("talos-chatops, changing a cluster", () => {
   });
 
   test("refuses a file name for a snapshot, instead of making a folder of it", async () => {
-    const { root, run } = await start();
+    const { root, run } = await startCliScene();
     const { code, stdout } = await run("etcd", "snapshot", "--yes", "--json", "--output", join(root, "etcd.db"));
     const error = { code: "input_invalid", hint: expect.stringContaining(`--output ${root}`) };
     expect([code, JSON.parse(stdout)]).toMatchObject([1, { error }]);
@@ -92,7 +92,7 @@ describe("talos-chatops, changing a cluster", () => {
   });
 
   test("saves a snapshot to --output and warns that it isn't encrypted", async () => {
-    const { root, run } = await start();
+    const { root, run } = await startCliScene();
     const folder = join(root, "..", "backup");
     const { code, stdout, stderr } = await run("etcd", "snapshot", "--yes", "--json", "--output", folder);
     expect(code).toBe(0);

@@ -4,8 +4,7 @@ import { basename, resolve } from "node:path";
 import { stripVTControlCharacters } from "node:util";
 import { expect, test } from "vitest";
 import { wrapText } from "../../src/report/text/terminal.ts";
-import { storeEnvironment } from "../support/action-scene.ts";
-import { start } from "../support/drive-action.ts";
+import { startActionScene, storeEnvironment } from "../support/action-scene.ts";
 import { startTestGitHub } from "../support/github.ts";
 import { cloneExample, cloneForSetup } from "../support/setup-scene.ts";
 import { replacing, smallTalhelper, type Texts, talenv } from "../support/talhelper-repository.ts";
@@ -26,7 +25,7 @@ function wrap(transcript: string): string {
 }
 
 test("the quick start's transcript and pull request", async () => {
-  const scene = await start();
+  const scene = await startActionScene();
   const { setup, write, root } = await cloneForSetup(scene);
   await write(".talos/config", scene.cluster.talosconfig);
   const flags = "--bot new --compose --reviewers me";

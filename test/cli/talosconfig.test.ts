@@ -4,11 +4,11 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { parseTalosconfig } from "../../src/adapters/talos/talosconfig/parse-talosconfig.ts";
 import { parseCommand } from "../../src/chatops/parse-command.ts";
-import { start } from "../support/cli-scene.ts";
+import { startCliScene } from "../support/cli-scene.ts";
 import { runCli } from "../support/run-cli.ts";
 
 test("talosconfig writes a private file that works, and has only the requested rights", async () => {
-  const { root, reach, run } = await start();
+  const { root, reach, run } = await startCliScene();
   const path = join(root, ".talos", "main-reader");
   const issued = await runCli(["talosconfig", "--hours", "2", ...reach], { environment: { HOME: root } });
   expect(issued).toMatchObject({ code: 0, stderr: "", stdout: expect.stringMatching(/^.*main-reader.*Z\n$/) });

@@ -2,7 +2,6 @@
 import { execFile } from "node:child_process";
 import { appendFile, symlink, writeFile } from "node:fs/promises";
 import { delimiter, dirname, join, resolve } from "node:path";
-import { PassThrough, Writable } from "node:stream";
 import { promisify } from "node:util";
 import { onTestFinished, vi } from "vitest";
 import { type ExampleOptions, startExampleCluster } from "../../playground/example-cluster.ts";
@@ -12,6 +11,7 @@ import { createOutput } from "../../src/cli/terminal/output.ts";
 import { showError } from "../../src/cli/terminal/show-error.ts";
 import { cliBundle } from "../support/bundles.ts";
 import { calm } from "../support/github.ts";
+import { scriptedTerminal } from "../support/scripted-terminal.ts";
 import { temporaryFolder } from "../support/temporary-folder.ts";
 import { readerFiles, settingsPath } from "./reader-files.ts";
 
@@ -82,15 +82,7 @@ async function runInBash(line: string, { directory, environment, bashrc }: Termi
 async function runInProcess(line: string, { directory, environment }: Terminal): Promise<Result> {
   const invocation = readCommandLine(splitWords(line).slice(1), 100);
   if (invocation.kind !== "run") return { code: invocation.kind === "help" ? 0 : 1, text: invocation.text };
-  // The CLI only reads lines from it.
-  const stdin = Object.assign(new PassThrough(), { isTTY: true }) as unknown as NodeJS.ReadStream;
-  let text = "";
-  const write = (chunk: Buffer, _: string, done: () => void) => {
-    text += chunk;
-    if (String(chunk).endsWith(": ")) stdin.push(`${answerTo(String(chunk))}\n`);
-    done();
-  };
-  const stdout = Object.assign(new Writable({ write }), { isTTY: true });
+  const { stdin, stdout, text } = scriptedTerminal({ isTTY: true, answer: answerTo });
   const json = invocation.options.flag("json");
   const output = createOutput({ stdout, stderr: stdout, environment, color: false, json, verbose: false });
   const { run } = await invocation.command.load();
@@ -104,10 +96,10 @@ async function runInProcess(line: string, { directory, environment }: Terminal):
       ...calm,
       deferInterrupt: () => calm.signal,
     });
-    return { code, text };
+    return { code, text: text() };
   } catch (error) {
     showError(error, output);
-    return { code: 1, text };
+    return { code: 1, text: text() };
   }
 }
 

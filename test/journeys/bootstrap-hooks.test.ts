@@ -6,7 +6,7 @@ import { expect, onTestFinished, test } from "vitest";
 import { stringify } from "yaml";
 import { simulatedPath } from "../support/apps-scene.ts";
 import { startChatops } from "../support/chatops-scene.ts";
-import { start } from "../support/cli-scene.ts";
+import { startCliScene } from "../support/cli-scene.ts";
 import { startCli } from "../support/run-cli.ts";
 import { temporaryFolder } from "../support/temporary-folder.ts";
 
@@ -33,7 +33,7 @@ test("the action runs the default branch's hooks after the approval, and never t
 });
 
 test("killing the CLI also ends a running hook, and removes the kubeconfig", async () => {
-  const { root, reach } = await start();
+  const { root, reach } = await startCliScene();
   const temporary = await temporaryFolder();
   const socket = join(root, "..", "hook");
   const server = createServer().listen(socket);

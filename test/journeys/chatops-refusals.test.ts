@@ -3,9 +3,9 @@
 import { describe, expect, it } from "vitest";
 import { commentEvent } from "../../simulators/github/event-payloads.ts";
 import { connectTalos } from "../../src/adapters/talos/connect-talos.ts";
+import { changeMtu, node, openPull } from "../support/action-scene.ts";
 import { type Answer, type ChatopsScene, startChatops } from "../support/chatops-scene.ts";
 import { statesIn } from "../support/comment-facts.ts";
-import { changeMtu, node, openPull } from "../support/drive-action.ts";
 
 const states = ({ jobs }: Answer) => jobs.map(({ job, state }) => `${job} ${state}`);
 const shown = ({ comments }: Answer) => comments.at(-1) ?? "";

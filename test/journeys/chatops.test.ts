@@ -1,9 +1,9 @@
 /** From a comment to a changed cluster, through the shipped workflow and the built bundle. */
 
 import { describe, expect, it } from "vitest";
+import { expectNoSecrets, postedStates } from "../support/action-scene.ts";
 import { type Answer, type ChatopsScene, startChatops } from "../support/chatops-scene.ts";
 import { approvalBy, statesIn } from "../support/comment-facts.ts";
-import { expectNoSecrets, postedStates } from "../support/drive-action.ts";
 
 const states = ({ jobs }: Answer) => jobs.map(({ job, state }) => `${job} ${state}`);
 const shown = ({ comments }: Answer) => comments.at(-1) ?? "";

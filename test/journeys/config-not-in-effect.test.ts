@@ -4,7 +4,7 @@ import { minimalConfig } from "../../simulators/talos/state/minimal-config.ts";
 import { createRedactor } from "../../src/diff/redaction/create-redactor.ts";
 import { describeMismatches } from "../../src/health/effects/describe-mismatches.ts";
 import { effectNames } from "../../src/talos/changes/effect-table.ts";
-import { start } from "../support/cli-scene.ts";
+import { startCliScene } from "../support/cli-scene.ts";
 import { openOperator } from "../support/open-operator.ts";
 import { startFreeCluster } from "../support/start-cluster.ts";
 import { placeOf, signals } from "../support/upgrade-scene.ts";
@@ -106,7 +106,7 @@ it.each([
 });
 
 it("status and health name a node whose kubelet config Talos refuses", async () => {
-  const { cluster, run } = await start();
+  const { cluster, run } = await startCliScene();
   const node = cluster.node("k8s-2");
   const live = Buffer.from(node.config ?? []).toString();
   node.setConfig(live.replace(/^( +)extraConfig:\n( +)/m, "$&maxPod: 200\n$2"));

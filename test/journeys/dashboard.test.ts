@@ -8,8 +8,7 @@ import { commentEvent, type EventPayload, pushEvent, scheduleEvent } from "../..
 import type { Issue } from "../../simulators/github/state.ts";
 import { bundles } from "../support/bundles.ts";
 import { approvalBy, statesIn } from "../support/comment-facts.ts";
-import { verdictOf } from "../support/dashboard.ts";
-import { nightly } from "../support/notice-scene.ts";
+import { nightly, verdictOf } from "../support/dashboard.ts";
 import { startWhole, type WholeOptions } from "../support/whole-scene.ts";
 
 const nodeFile = "talos/nodes/talos-m02.yaml.j2";

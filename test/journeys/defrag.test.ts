@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import type { SimulatedCluster } from "../../simulators/talos/start-simulated-cluster.ts";
 import { startChatops } from "../support/chatops-scene.ts";
-import { start as startCli } from "../support/cli-scene.ts";
-import { defragmented } from "../support/defrag-scene.ts";
+import { startCliScene } from "../support/cli-scene.ts";
+import { defragmented } from "../support/upgrade-scene.ts";
 
 const [m1, m2, m3] = ["talos-m01", "talos-m02", "talos-m03"] as const;
 
@@ -27,7 +27,7 @@ test("a comment is planned and approved, and then shows the sizes before and aft
 });
 
 test("if etcd is out of space, the hint of health leads to a healthy cluster", async () => {
-  const { cluster, run } = await startCli();
+  const { cluster, run } = await startCliScene();
   fragment(cluster);
   runOutOfSpace(cluster);
 
@@ -48,7 +48,7 @@ test("if etcd is out of space, the hint of health leads to a healthy cluster", a
 });
 
 test("the NOSPACE alarm lets only its own repair past a person's lock, and the hint of unlock leads there", async () => {
-  const { cluster, run } = await startCli();
+  const { cluster, run } = await startCliScene();
   fragment(cluster);
   await run("lock");
   expect((await run("etcd", "defrag", "--without-lock", "--yes")).code).toBe(1);

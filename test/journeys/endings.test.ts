@@ -3,14 +3,9 @@
 import { describe, expect, it } from "vitest";
 import type { Notice } from "../../src/operations/ports/notifier.ts";
 import { isUnderWay } from "../../src/report/operation/command-status.ts";
+import { nightly } from "../support/dashboard.ts";
 import { dashboardRequiresAction } from "../support/dashboard-verdict.ts";
-import {
-  type NoticeOptions,
-  type NoticeScene,
-  nightly,
-  type Source,
-  startNoticeScene,
-} from "../support/notice-scene.ts";
+import { type NoticeOptions, type NoticeScene, type Source, startNoticeScene } from "../support/notice-scene.ts";
 
 interface Ending extends NoticeOptions {
   readonly name: string;

@@ -5,9 +5,8 @@ import { expect, test } from "vitest";
 import { pushEvent, scheduleEvent, workflowRunEvent } from "../../simulators/github/event-payloads.ts";
 import type { Issue } from "../../simulators/github/state.ts";
 import { runWorkflow } from "../../simulators/runner/run-workflow.ts";
-import { storeEnvironment } from "../support/action-scene.ts";
+import { calls, openPull, shows, storeEnvironment } from "../support/action-scene.ts";
 import { approvalCommandIn, livePlanFooter } from "../support/comment-facts.ts";
-import { calls, openPull, shows } from "../support/drive-action.ts";
 import { type FirstDay, startFirstDay } from "../support/first-day-scene.ts";
 import { listsIn, severitiesIn } from "../support/shown-steps.ts";
 

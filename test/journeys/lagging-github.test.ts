@@ -6,10 +6,9 @@
 import { describe, expect, it } from "vitest";
 import { startLag } from "../../simulators/github/start-lag.ts";
 import type { Issue } from "../../simulators/github/state.ts";
-import { storeEnvironment } from "../support/action-scene.ts";
+import { openPull, storeEnvironment } from "../support/action-scene.ts";
 import { atEnd } from "../support/at-end.ts";
 import { statesIn } from "../support/comment-facts.ts";
-import { openPull } from "../support/drive-action.ts";
 import { startFirstDay } from "../support/first-day-scene.ts";
 import { startWhole, type WholeScene } from "../support/whole-scene.ts";
 

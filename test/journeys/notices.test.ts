@@ -9,8 +9,8 @@ import { findHelp } from "../../src/report/help-entries.ts";
 import { atEnd } from "../support/at-end.ts";
 import { type AnswerOptions, type ChatopsScene, startChatops } from "../support/chatops-scene.ts";
 import { statesIn } from "../support/comment-facts.ts";
-import { problemsOf } from "../support/dashboard.ts";
-import { nightly, shortWait, startNoticeScene } from "../support/notice-scene.ts";
+import { nightly, problemsOf } from "../support/dashboard.ts";
+import { shortWait, startNoticeScene } from "../support/notice-scene.ts";
 import { beforeUpdate } from "../support/renovate-scene.ts";
 
 const noticesOf = (scene: Pick<ChatopsScene, "repository">) => problemsOf(scene, "@alice");

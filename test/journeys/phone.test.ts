@@ -4,7 +4,8 @@ import { describe, expect, it } from "vitest";
 import { timeLapseVariables } from "../../simulators/process/spawn-node.ts";
 import { startHttpService } from "../../simulators/services/start-http-service.ts";
 import { atEnd } from "../support/at-end.ts";
-import { type NoticeOptions, nightly, shortWait, startNoticeScene } from "../support/notice-scene.ts";
+import { nightly } from "../support/dashboard.ts";
+import { type NoticeOptions, shortWait, startNoticeScene } from "../support/notice-scene.ts";
 
 const hourMs = 3_600_000;
 const clockIn = (hours: number) => new Date(Date.now() + hours * hourMs).toISOString().slice(11, 16);

@@ -12,10 +12,10 @@ import { createAuthority } from "../../simulators/certificates/authority.ts";
 import { spawnNode } from "../../simulators/process/spawn-node.ts";
 import { connectTalos } from "../../src/adapters/talos/connect-talos.ts";
 import { loginRefused } from "../../src/shared/proxy/open-tunnel.ts";
+import { comment, everything, startActionScene } from "../support/action-scene.ts";
 import { atEnd } from "../support/at-end.ts";
 import { bundles } from "../support/bundles.ts";
 import { nodeOf } from "../support/connect-nodes.ts";
-import { comment, everything, start } from "../support/drive-action.ts";
 import { editFile, exampleRepository } from "../support/example-repository.ts";
 import { runCli } from "../support/run-cli.ts";
 import { startTestBot } from "../support/start-bot.ts";
@@ -43,7 +43,7 @@ function withProxyUrl(talosconfig: string, url: string | undefined): string {
 
 describe("the action", () => {
   async function runDiff(variables: (url: string) => Record<string, string>) {
-    const scene = await start();
+    const scene = await startActionScene();
     const proxy = await startProxy({ routes: { "github.test:80": new URL(scene.server.url).host } });
     const { issue, event } = comment(scene, "/talos diff");
     const run = await scene.run(event, {

@@ -10,10 +10,9 @@ import { type Authority, createAuthority, loadAuthority } from "../../simulators
 import { scheduleEvent } from "../../simulators/github/event-payloads.ts";
 import { startAkeyless } from "../../simulators/services/start-akeyless.ts";
 import { startSimulatedCluster } from "../../simulators/talos/start-simulated-cluster.ts";
-import { storeEnvironment } from "../support/action-scene.ts";
+import { type ActionScene, settings, startActionScene, storeEnvironment } from "../support/action-scene.ts";
 import { atEnd } from "../support/at-end.ts";
 import { problemsOf } from "../support/dashboard.ts";
-import { type Scene, settings, start } from "../support/drive-action.ts";
 import { readFolder } from "../support/render-repository.ts";
 import { runCli } from "../support/run-cli.ts";
 import { cloneForSetup, textsOf } from "../support/setup-scene.ts";
@@ -23,7 +22,7 @@ import { temporaryFolder } from "../support/temporary-folder.ts";
 const dayMs = 86_400_000;
 const environments = ["talos-main", "talos-chatops"];
 
-const withDaysLeft = ({ cluster }: Scene, days: number, roles = ["os:admin"]) =>
+const withDaysLeft = ({ cluster }: ActionScene, days: number, roles = ["os:admin"]) =>
   cluster.createTalosconfig({
     roles,
     notBefore: new Date(Date.now() - 300 * dayMs),
@@ -35,17 +34,17 @@ const lastDayOf = (talosconfig: string) => certificateOf(talosconfig).validToDat
 const daysLeftOf = (talosconfig: string) =>
   Math.round((certificateOf(talosconfig).validToDate.getTime() - Date.now()) / dayMs);
 
-function runNightly(scene: Scene, talosconfig: string) {
+function runNightly(scene: ActionScene, talosconfig: string) {
   const permissions = { contents: "read", issues: "write" } as const;
   const inputs = { mode: "drift", check: "false", "fail-on-unreachable": "true", talosconfig };
   const environment = { GITHUB_ACTION_REPOSITORY: "tools/talos-chatops", GITHUB_ACTION_REF: "v1" };
   return scene.run(scheduleEvent(scene.from), { permissions, inputs, environment });
 }
 
-const expiryNotices = (scene: Scene) => problemsOf(scene, " renew'\n");
+const expiryNotices = (scene: ActionScene) => problemsOf(scene, " renew'\n");
 
 /** Lets the repository's secrets have this CA. */
-async function storeAuthority(scene: Scene, { certificate, talosKey }: Authority): Promise<void> {
+async function storeAuthority(scene: ActionScene, { certificate, talosKey }: Authority): Promise<void> {
   const example = JSON.parse(readFileSync("examples/secrets/talos.json", "utf8"));
   const values = { ...example, MACHINE_CA_CRT: btoa(certificate), MACHINE_CA_KEY: btoa(talosKey) };
   const gateway = await startAkeyless({
@@ -61,7 +60,7 @@ async function storeAuthority(scene: Scene, { certificate, talosKey }: Authority
 
 /** Runs `setup`, and lets the time pass until the secrets have this many days left. */
 async function startAged(days: number, authority?: Authority, reviewers = "alice") {
-  const scene = await start();
+  const scene = await startActionScene();
   scene.world.setRole(scene.repository, "bob", "write");
   await storeAuthority(scene, authority ?? scene.cluster.authority);
   const clone = await cloneForSetup(scene);
@@ -100,7 +99,7 @@ async function startAnother(name: string, texts: Texts, config: object) {
 
 describe.concurrent("the nightly run", () => {
   test("tells people once, 30 days before the expiry, with the date and the command", async () => {
-    const scene = await start();
+    const scene = await startActionScene();
     await runNightly(scene, withDaysLeft(scene, 30.5));
     expect(expiryNotices(scene)).toEqual([]);
 

@@ -6,13 +6,24 @@ import { expect, test } from "vitest";
 import { keepMainJobs } from "../../playground/example-workflow.ts";
 import { commentEvent, type EventPayload, pullRequestEvent } from "../../simulators/github/event-payloads.ts";
 import { runWorkflow } from "../../simulators/runner/run-workflow.ts";
-import { defaultInputs, storeEnvironment } from "../support/action-scene.ts";
-import { calls, drifted, main, openPull, post, type Scene, settings, shows, start } from "../support/drive-action.ts";
+import {
+  type ActionScene,
+  calls,
+  defaultInputs,
+  drifted,
+  main,
+  openPull,
+  post,
+  settings,
+  shows,
+  startActionScene,
+  storeEnvironment,
+} from "../support/action-scene.ts";
 import { runCli } from "../support/run-cli.ts";
 import { cloneForSetup, textsOf } from "../support/setup-scene.ts";
 import { severitiesIn } from "../support/shown-steps.ts";
 
-async function trigger({ world, repository, from }: Scene, name: string, event: EventPayload, environment = {}) {
+async function trigger({ world, repository, from }: ActionScene, name: string, event: EventPayload, environment = {}) {
   const path = `.github/workflows/${name}.yaml`;
   const workflow = { path, text: keepMainJobs(textsOf(repository)[path] ?? ""), secrets: repository.secrets };
   const action = { main, post, defaults: defaultInputs() };
@@ -20,7 +31,7 @@ async function trigger({ world, repository, from }: Scene, name: string, event: 
   return jobs.map(({ job, state }) => `${job} ${state}`);
 }
 
-async function changeConfig(scene: Scene, environment = {}) {
+async function changeConfig(scene: ActionScene, environment = {}) {
   const issue = openPull(scene);
   const jobs = await trigger(
     scene,
@@ -39,7 +50,7 @@ const justfile = `apply node:
 `;
 
 /** Replaces the settings by a recipe. Only they know the value of IS_NVIDIA, so that goes too. */
-function removeSettings({ world, repository }: Scene): void {
+function removeSettings({ world, repository }: ActionScene): void {
   const texts = Object.entries(textsOf(repository)).map(([path, text]) => [
     path,
     text.replace("ENV.IS_NVIDIA", "false"),
@@ -48,7 +59,7 @@ function removeSettings({ world, repository }: Scene): void {
 }
 
 test("with approval: a command that waits for its reviewer; then alone", async () => {
-  const scene = await start({ drift: drifted, speed: 40 });
+  const scene = await startActionScene({ drift: drifted, speed: 40 });
   const { world, repository, cluster } = scene;
   world.setRole(repository, "bob", "read");
   const { root, environment, write, merge, setup } = await cloneForSetup(scene);
@@ -93,7 +104,7 @@ test("with approval: a command that waits for its reviewer; then alone", async (
 });
 
 test("diffs only: setup finds the layout, and needs no secret", async () => {
-  const scene = await start();
+  const scene = await startActionScene();
   removeSettings(scene);
   const { setup, merge } = await cloneForSetup(scene);
   expect(severitiesIn(await setup("--runner none --yes", storeEnvironment))).toEqual([]);
@@ -106,7 +117,7 @@ test("diffs only: setup finds the layout, and needs no secret", async () => {
 });
 
 test("diffs only: a fork's new node is detected in the fork's own files", async () => {
-  const scene = await start();
+  const scene = await startActionScene();
   const { world, repository } = scene;
   removeSettings(scene);
   const workflow = readFileSync("examples/workflows/diff-only.yaml", "utf8");
@@ -124,7 +135,7 @@ test("diffs only: a fork's new node is detected in the fork's own files", async 
 });
 
 test("diffs only: one copied file is enough in a large repository, and reaches no node", async () => {
-  const scene = await start();
+  const scene = await startActionScene();
   removeSettings(scene);
   const { root, write } = await cloneForSetup(scene);
   await write("talosconfig", scene.cluster.talosconfig);

@@ -10,10 +10,9 @@ import { pushEvent, scheduleEvent } from "../../simulators/github/event-payloads
 import { startRun } from "../../simulators/github/runs/run-lifecycle.ts";
 import type { Issue } from "../../simulators/github/state.ts";
 import { startHttpService } from "../../simulators/services/start-http-service.ts";
-import { storeEnvironment } from "../support/action-scene.ts";
+import { openPull, settings, storeEnvironment } from "../support/action-scene.ts";
 import { atEnd } from "../support/at-end.ts";
 import { dashboardsOf } from "../support/dashboard.ts";
-import { openPull, settings } from "../support/drive-action.ts";
 import { type FirstDay, startFirstDay } from "../support/first-day-scene.ts";
 import { beforeUpdate } from "../support/renovate-scene.ts";
 import { renovateTo } from "../support/renovate-to.ts";

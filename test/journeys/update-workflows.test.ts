@@ -4,9 +4,8 @@ import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { pushEvent, scheduleEvent } from "../../simulators/github/event-payloads.ts";
 import { workflowVersion } from "../../src/shared/workflow-version.ts";
-import { storeEnvironment } from "../support/action-scene.ts";
+import { calls, openPull, storeEnvironment } from "../support/action-scene.ts";
 import { dashboardsOf } from "../support/dashboard.ts";
-import { calls, openPull } from "../support/drive-action.ts";
 import { type FirstDay, startFirstDay } from "../support/first-day-scene.ts";
 
 const commands = ".github/workflows/talos-chatops.yaml";

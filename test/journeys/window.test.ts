@@ -3,9 +3,8 @@
 import { expect, test, vi } from "vitest";
 import { scheduleEvent } from "../../simulators/github/event-payloads.ts";
 import { startRun } from "../../simulators/github/runs/run-lifecycle.ts";
-import { storeEnvironment } from "../support/action-scene.ts";
+import { settings, storeEnvironment } from "../support/action-scene.ts";
 import { dashboardsOf } from "../support/dashboard.ts";
-import { settings } from "../support/drive-action.ts";
 import { type FirstDay, startFirstDay } from "../support/first-day-scene.ts";
 import { textsOf } from "../support/setup-scene.ts";
 

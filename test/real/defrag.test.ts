@@ -1,7 +1,8 @@
 import { randomBytes } from "node:crypto";
 import { expect, test } from "vitest";
-import { defragmented, openDefrag, sizesOf } from "../support/defrag-scene.ts";
+import { openDefrag, sizesOf } from "../support/defrag-scene.ts";
 import { startCluster } from "../support/start-cluster.ts";
+import { defragmented } from "../support/upgrade-scene.ts";
 import { attachMembers } from "./support/real-members.ts";
 
 const mebibyte = 2 ** 20;

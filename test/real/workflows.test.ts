@@ -8,10 +8,9 @@ import { recordNodes } from "../../playground/record-nodes.ts";
 import { pushEvent, scheduleEvent, workflowRunEvent } from "../../simulators/github/event-payloads.ts";
 import { startRun } from "../../simulators/github/runs/run-lifecycle.ts";
 import type { Issue } from "../../simulators/github/state.ts";
-import { storeEnvironment } from "../support/action-scene.ts";
+import { calls, openPull, shows, storeEnvironment } from "../support/action-scene.ts";
 import { approvalBy, livePlanFooter, statesIn } from "../support/comment-facts.ts";
 import { problemsOf } from "../support/dashboard.ts";
-import { calls, openPull, shows } from "../support/drive-action.ts";
 import { type FirstDay, startFirstDay } from "../support/first-day-scene.ts";
 import { runWithAct } from "./support/run-with-act.ts";
 

@@ -7,14 +7,22 @@ import { recordNodes } from "../../playground/record-nodes.ts";
 import { commentEvent, dispatchEvent, type EventPayload } from "../../simulators/github/event-payloads.ts";
 import type { Comment, Issue, Role, User, WorkflowRun } from "../../simulators/github/state.ts";
 import { type JobResult, type RunnerOptions, runWorkflow } from "../../simulators/runner/run-workflow.ts";
-import { defaultInputs, storeEnvironment } from "./action-scene.ts";
-import { main, openPull, post, type Scene, settings, start } from "./drive-action.ts";
-import type { WatchOptions } from "./watch-cluster.ts";
+import {
+  type ActionScene,
+  type ActionSceneOptions,
+  defaultInputs,
+  main,
+  openPull,
+  post,
+  settings,
+  startActionScene,
+  storeEnvironment,
+} from "./action-scene.ts";
 
 const base = "talos/machineconfig.yaml.j2";
 const example = readFileSync("examples/workflows/chatops.yaml", "utf8");
 
-export interface ChatopsScene extends Scene {
+export interface ChatopsScene extends ActionScene {
   readonly issue: Issue;
   say(body: string, options?: { readonly author?: string; readonly role?: Role }): Comment;
   /** Runs the workflow for a comment. Default approver: bob. */
@@ -45,9 +53,7 @@ export interface Answer {
   readonly notices: readonly string[];
 }
 
-export interface ChatopsOptions extends Pick<WatchOptions, "violations"> {
-  readonly drift?: Parameters<typeof start>[0] extends { readonly drift?: infer D } | undefined ? D : never;
-  readonly speed?: number;
+export interface ChatopsOptions extends ActionSceneOptions {
   readonly settings?: (text: string) => string;
   /** Edits the shared template on the default branch. */
   readonly template?: (text: string) => string;
@@ -60,7 +66,7 @@ export interface ChatopsOptions extends Pick<WatchOptions, "violations"> {
 
 export async function startChatops(options: ChatopsOptions = {}): Promise<ChatopsScene> {
   const { drift, speed = 40, change, reviewers = ["bob"], violations = [] } = options;
-  const scene = await start({ speed, violations, ...(drift && { drift }) });
+  const scene = await startActionScene({ speed, violations, ...(drift && { drift }) });
   const { world, repository } = scene;
   const recipient = await identityToRecipient(await generateIdentity());
   const text =

@@ -1,14 +1,14 @@
-import { writeFile } from "node:fs/promises";
-import { join, resolve } from "node:path";
+import { resolve } from "node:path";
 import { onTestFinished } from "vitest";
 import { type Drift, startExampleCluster } from "../../playground/example-cluster.ts";
 import { splitWords } from "../../src/chatops/split-words.ts";
 import { exampleRepository } from "./example-repository.ts";
 import { runCli } from "./run-cli.ts";
+import { saveTalosconfig } from "./save-talosconfig.ts";
 import { watchCluster } from "./watch-cluster.ts";
 
-/** A cluster with a fast clock and a talosconfig on disk. */
-export async function start(options: { readonly drift?: Readonly<Record<string, Drift>> } = {}) {
+/** Copies the example repository and starts its simulated cluster. `run` starts the built CLI against both. */
+export async function startCliScene(options: { readonly drift?: Readonly<Record<string, Drift>> } = {}) {
   const { root, secretValues } = await exampleRepository("talos-v1.13");
   const { simulated: cluster } = await startExampleCluster({
     root,
@@ -18,9 +18,7 @@ export async function start(options: { readonly drift?: Readonly<Record<string, 
     ...options,
   });
   onTestFinished(watchCluster(cluster));
-  const talosconfig = join(root, "..", "talosconfig");
-  await writeFile(talosconfig, cluster.talosconfig);
-  const reach = ["--root", root, "--talosconfig", talosconfig];
+  const reach = await saveTalosconfig(root, cluster.talosconfig);
   return { cluster, root, secretValues, reach, run: (...args: string[]) => runCli([...args, ...reach]) };
 }
 

@@ -22,3 +22,6 @@ export function problemsOf(scene: Scene, about = ""): readonly ShownProblem[] {
 
 /** Returns the sign of the first line that people see: ✋ if they are needed, and ✅ if not. */
 export const verdictOf = ({ body }: Pick<Issue, "body">): string | undefined => body.split("\n")[1]?.split(" ")[0];
+
+/** The cron entry of the nightly run that updates the dashboard. */
+export const nightly = "17 5 * * *";

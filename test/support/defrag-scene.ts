@@ -21,11 +21,6 @@ export async function openDefrag(cluster: SimulatedCluster) {
   };
 }
 
-/** Lists the nodes that were asked to defragment, in order. */
-export function defragmented(cluster: SimulatedCluster): readonly string[] {
-  return cluster.writes().flatMap(({ method, node }) => (method === "EtcdDefragment" ? [node] : []));
-}
-
 /** Lists what each node reports as its sizes before and after. */
 export function sizesOf({ nodes }: OperationProgress): readonly (string | undefined)[] {
   return nodes.map(({ steps }) => steps.findLast(({ name }) => name === "verify")?.detail);

@@ -18,10 +18,10 @@ import { clockAheadVariables } from "../../simulators/process/spawn-node.ts";
 import { type JobResult, type RunnerOptions, runWorkflow } from "../../simulators/runner/run-workflow.ts";
 import { startRunner } from "../../simulators/runner/start-runner.ts";
 import { startArtifactService } from "../../simulators/services/start-artifact-service.ts";
-import type { SceneOptions } from "./action-scene.ts";
+import type { ActionSceneOptions } from "./action-scene.ts";
+import { settings, startActionScene } from "./action-scene.ts";
 import { atEnd } from "./at-end.ts";
 import { bundles } from "./bundles.ts";
-import { settings, start } from "./drive-action.ts";
 import { beforeUpdate } from "./renovate-scene.ts";
 import { cloneForSetup, textsOf } from "./setup-scene.ts";
 import { type Versions, variablesFile, variablesWith, withoutConfigs } from "./terraform-versions.ts";
@@ -36,9 +36,9 @@ interface TriggerOptions extends Pick<RunnerOptions, "review"> {
   readonly laterMs?: number;
 }
 
-const oneOldNode: SceneOptions["drift"] = { "talos-m02": beforeUpdate["talos-m02"] };
+const oneOldNode: ActionSceneOptions["drift"] = { "talos-m02": beforeUpdate["talos-m02"] };
 
-interface FirstDayOptions extends Pick<SceneOptions, "drift"> {
+interface FirstDayOptions extends Pick<ActionSceneOptions, "drift"> {
   readonly isPrivate?: boolean;
   readonly plan?: string;
   readonly runner?: typeof runWorkflow;
@@ -54,7 +54,7 @@ export async function startFirstDay({
   runner = runWorkflow,
   terraform,
 }: FirstDayOptions = {}) {
-  const scene = await start({ drift, speed: 200 });
+  const scene = await startActionScene({ drift, speed: 200 });
   const { world, repository, server, from } = scene;
   Object.assign(repository, { isPrivate, plan });
   Object.assign(repository.owner, { type: "Organization" });

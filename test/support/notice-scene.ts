@@ -9,12 +9,11 @@ import { letTimePass } from "../../playground/playground-repository.ts";
 import { playgroundStore, readShippedAction } from "../../playground/start-playground.ts";
 import type { RunningScript } from "../../simulators/process/run-script.ts";
 import type { ActionRun } from "../../simulators/runner/run-action.ts";
-import { startHttpService } from "../../simulators/services/start-http-service.ts";
-import type { Notice } from "../../src/operations/ports/notifier.ts";
-import { atEnd } from "./at-end.ts";
 import { bundles } from "./bundles.ts";
 import { beforeUpdate, openRenovatePull } from "./renovate-scene.ts";
 import { type CliRun, runCli, startCli } from "./run-cli.ts";
+import { saveTalosconfig } from "./save-talosconfig.ts";
+import { startPhone } from "./start-phone.ts";
 import { startWhole } from "./whole-scene.ts";
 
 export type Source = "comment" | "label" | "merge" | "schedule" | "terminal";
@@ -36,12 +35,9 @@ export const shortWait = {
   settings: ["snapshots: { beforeControlPlanes: false }"],
 };
 
-export const nightly = "17 5 * * *";
-
 export async function startNoticeScene(options: NoticeOptions = {}) {
-  const phone = await startHttpService(() => ({ status: 200 }));
-  atEnd(phone.close);
-  const environment = { TALOS_WEBHOOK_URL: `${phone.url}/secret-path`, ...options.environment };
+  const phone = await startPhone();
+  const environment = { ...phone.variables, ...options.environment };
   const processes = watchProcesses();
 
   const scene = await startWhole({
@@ -54,13 +50,11 @@ export async function startNoticeScene(options: NoticeOptions = {}) {
   const { cluster, repository, root, world } = scene;
   const pull = await openRenovatePull(scene, bundles);
   letTimePass(repository);
-  const talosconfig = join(root, "..", "talosconfig");
-  await writeFile(talosconfig, cluster.talosconfig);
+  const reach = await saveTalosconfig(root, cluster.talosconfig);
 
   const action = { ...(await readShippedAction(bundles)), onStart: processes.onStart };
   const review: ExampleOptions["review"] = async (run, name) => void world.review(run, name, "bob", "approved");
   const runner = { action, environment, review, closes: true };
-  const reach = ["--root", root, "--talosconfig", talosconfig];
   const cliOptions = { environment: { ...playgroundStore, ...environment } };
 
   const starters: Readonly<Record<Source, () => Promise<unknown>>> = {
@@ -96,7 +90,7 @@ export async function startNoticeScene(options: NoticeOptions = {}) {
     reviveRunner: processes.revive,
     cli: (...args: string[]): Promise<CliRun> => runCli([...args, ...reach], cliOptions),
     /** What the phone has got. */
-    messages: (): readonly Notice[] => phone.requests.map(({ text }) => JSON.parse(text)),
+    messages: phone.messages,
     /** The comments and issues of talos-chatops that notify a person by a mention. */
     mentions: () =>
       [...repository.issues.values()]

@@ -5,14 +5,12 @@ import { join } from "node:path";
 import { pushEvent } from "../../simulators/github/event-payloads.ts";
 import { clockAheadVariables } from "../../simulators/process/spawn-node.ts";
 import { runWorkflow } from "../../simulators/runner/run-workflow.ts";
-import { startHttpService } from "../../simulators/services/start-http-service.ts";
 import { startImageFactory } from "../../simulators/services/start-image-factory.ts";
-import type { Notice } from "../../src/operations/ports/notifier.ts";
-import { storeEnvironment } from "./action-scene.ts";
+import { settings, storeEnvironment } from "./action-scene.ts";
 import { atEnd } from "./at-end.ts";
-import { settings } from "./drive-action.ts";
 import { type FirstDay, routeToApiServers, startFirstDay } from "./first-day-scene.ts";
 import { textsOf } from "./setup-scene.ts";
+import { startPhone } from "./start-phone.ts";
 
 export type Owner = Awaited<ReturnType<typeof startOwner>>;
 
@@ -26,8 +24,7 @@ const template = "talos/machineconfig.yaml.j2";
 
 /** Starts with nodes that match the default branch, on Talos v1.11.5. */
 export async function startOwner({ moreSettings = "", runner = runWorkflow }: OwnerOptions = {}) {
-  const phone = await startHttpService(() => ({ status: 200 }));
-  atEnd(phone.close);
+  const phone = await startPhone();
 
   // GitHub, the Kubernetes API and the action share one date. The machines keep their own, faster clock.
   const clock = { kind: "clock" as const, offsetMs: 0 };
@@ -46,9 +43,9 @@ export async function startOwner({ moreSettings = "", runner = runWorkflow }: Ow
     ...scene,
     clock,
     /** The secrets that `setup` finds in its environment. */
-    variables: { ...storeEnvironment, TALOS_WEBHOOK_URL: `${phone.url}/secret-path` },
+    variables: { ...storeEnvironment, ...phone.variables },
     /** What the phone has got. */
-    messages: (): readonly Notice[] => phone.requests.map(({ text }) => JSON.parse(text)),
+    messages: phone.messages,
     /** Changes the default branch, and runs the workflows that this starts. */
     changeMain(change: () => unknown, sender = from.sender) {
       const before = repository.branches.get("main") ?? "";

@@ -1,14 +1,14 @@
 /** A user's clone of a repository on the simulated GitHub, and `setup` in this process. */
 import { execFileSync } from "node:child_process";
 import { join } from "node:path";
-import { PassThrough, Writable } from "node:stream";
 import type { Repository, TokenPermissions } from "../../simulators/github/state.ts";
-import { openWorkspace } from "../../src/adapters/workspace/open-workspace.ts";
 import { writeFileAtomically } from "../../src/adapters/workspace/write-file.ts";
 import { readCommandLine } from "../../src/cli/program.ts";
 import { createOutput } from "../../src/cli/terminal/output.ts";
+import { exampleFiles } from "./example-files.ts";
 import { calm, startTestGitHub, type TestGitHub } from "./github.ts";
 import { findSetupPage, registerInBrowser } from "./register-in-browser.ts";
+import { scriptedTerminal } from "./scripted-terminal.ts";
 import { temporaryFolder } from "./temporary-folder.ts";
 
 export const adminPermissions: TokenPermissions = Object.fromEntries(
@@ -31,12 +31,6 @@ export function textsOf({ objects, branches }: Repository, branch = "main"): Rec
     Object.entries(objects.files(branches.get(branch) ?? "")).map(([path, { content }]) => [path, String(content)]),
   );
 }
-
-const example = await openWorkspace("examples/talos-v1.11");
-
-export const exampleFiles = Object.fromEntries(
-  await Promise.all((await example.list("")).map(async (path) => [path, await example.read(path)])),
-);
 
 /** Starts a GitHub with the example as `acme/lab`, and clones it. */
 export async function cloneExample(
@@ -116,18 +110,9 @@ async function runCommand(
   if (invocation.kind !== "run") throw new Error(invocation.text);
   const isTTY = answers !== undefined;
   const left = [...(answers ?? [])];
-  // setup only reads lines from it
-  const stdin = Object.assign(new PassThrough(), { isTTY }) as unknown as NodeJS.ReadStream;
-  let text = "";
-  const write = (chunk: Buffer, _: string, done: () => void) => {
-    text += chunk;
-    onOutput?.(String(chunk));
-    if (String(chunk).endsWith(": ")) stdin.push(left.length > 0 ? `${left.shift()}\n` : null);
-    done();
-  };
-  const stdout = Object.assign(new Writable({ write }), { isTTY, columns });
+  const { stdin, stdout, text } = scriptedTerminal({ isTTY, columns, onOutput, answer: () => left.shift() });
   const output = createOutput({ stdout, stderr: stdout, environment, color: false, json: false, verbose: false });
   const { run } = await invocation.command.load();
   await run({ ...invocation, output, environment, directory, stdin, signal, deferInterrupt: () => calm.signal });
-  return text;
+  return text();
 }

@@ -1,4 +1,4 @@
-/** Upgrades simulated machines through the real adapters. */
+/** Arguments and checks for tests that use `openOperator` on a simulated cluster. */
 
 import type { SimulatedCluster } from "../../simulators/talos/start-simulated-cluster.ts";
 import type { OperatorOptions } from "./open-operator.ts";
@@ -18,4 +18,7 @@ export async function placeOf(cluster: SimulatedCluster): Promise<OperatorOption
   };
 }
 
-export const versions = (cluster: SimulatedCluster) => cluster.nodes.map(({ machine }) => machine.version);
+/** Lists the nodes that were asked to defragment, in order. */
+export function defragmented(cluster: SimulatedCluster): readonly string[] {
+  return cluster.writes().flatMap(({ method, node }) => (method === "EtcdDefragment" ? [node] : []));
+}

@@ -17,9 +17,9 @@ import {
 } from "../../simulators/github/event-payloads.ts";
 import type { Comment, Issue } from "../../simulators/github/state.ts";
 import { bundles } from "./bundles.ts";
-import { dashboardsOf } from "./dashboard.ts";
-import { nightly } from "./notice-scene.ts";
+import { dashboardsOf, nightly } from "./dashboard.ts";
 import { runCli } from "./run-cli.ts";
+import { saveTalosconfig } from "./save-talosconfig.ts";
 import { startWhole } from "./whole-scene.ts";
 
 export interface WayIn {
@@ -111,8 +111,8 @@ export async function startWayScene({ hasBot, patience }: { readonly hasBot: boo
       `$&  sysctls: { ${changedField}: "11" }\n  env: { GRPC_GO_LOG_SEVERITY_LEVEL: info }\n`,
     ),
   };
-  const talosconfig = join(root, "..", "talosconfig");
-  await Promise.all([writeFile(talosconfig, cluster.talosconfig), writeFile(join(root, nodeFile), change[nodeFile])]);
+  const reach = await saveTalosconfig(root, cluster.talosconfig);
+  await writeFile(join(root, nodeFile), change[nodeFile]);
 
   const origin = { repository, apiUrl: server.url, sender: world.addUser("alice") };
   const renovate = world.addUser("renovate[bot]", { type: "Bot" });
@@ -159,7 +159,7 @@ export async function startWayScene({ hasBot, patience }: { readonly hasBot: boo
       return answer(issue, scene.say(body, { on: issue }));
     },
     async cli(...args: string[]) {
-      const { stdout, stderr } = await runCli([...args, "--root", root, "--talosconfig", talosconfig], {
+      const { stdout, stderr } = await runCli([...args, ...reach], {
         environment: playgroundStore,
       });
       printed.push(stdout + stderr);

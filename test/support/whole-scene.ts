@@ -1,8 +1,3 @@
-/**
- * The end-to-end setup: the bot's bundle in its own process, webhooks over HTTP, runners that run the shipped workflows
- * with the action's bundle, and simulated nodes.
- */
-import { readFileSync } from "node:fs";
 import { setTimeout } from "node:timers/promises";
 import { expect } from "vitest";
 import { letTimePass } from "../../playground/playground-repository.ts";
@@ -18,6 +13,7 @@ import { atEnd } from "./at-end.ts";
 import { busyBotMs, isBotIdle } from "./bot-metrics.ts";
 import { bundles } from "./bundles.ts";
 import { approvalCommandIn } from "./comment-facts.ts";
+import { findLeaks, listClusterSecrets } from "./example-secrets.ts";
 import { type WatchOptions, watchCluster } from "./watch-cluster.ts";
 import { checkDeliveries } from "./webhook-schemas.ts";
 
@@ -191,14 +187,11 @@ function expectNoSecrets(playground: Playground): void {
       ({ step }) => `${step?.log} ${step?.summary} ${JSON.stringify(step?.outputs)} ${step?.post?.log}`,
     ),
   ].join("\n");
-  const values: Readonly<Record<string, string>> = JSON.parse(readFileSync("examples/secrets/talos.json", "utf8"));
-  const keys = [...cluster.talosconfig.matchAll(/key: (\S+)/g)].map(([, key = ""]) => key);
   const secrets = [
-    ...Object.values(values),
-    ...keys,
+    ...listClusterSecrets(cluster.talosconfig),
     ...[playgroundStore.AKEYLESS_ACCESS_KEY, app.webhookSecret],
     ...app.privateKey.split("\n").filter((line) => line.length > 40),
   ];
   expect(published.length).toBeGreaterThan(1000);
-  expect(secrets.filter((secret) => published.includes(secret) || published.includes(btoa(secret)))).toEqual([]);
+  expect(findLeaks(published, secrets)).toEqual([]);
 }

@@ -5,9 +5,10 @@ import { readAnswer, withRules } from "../../../src/cli/setup/renovate/edit-conf
 import { renovateRules } from "../../../src/cli/setup/renovate/renovate-rules.ts";
 import type { Note } from "../../../src/shared/errors.ts";
 import { callCli } from "../../support/call-cli.ts";
+import { exampleFiles as files } from "../../support/example-files.ts";
 import { renovateTo } from "../../support/renovate-to.ts";
 import { temporaryFolder } from "../../support/temporary-folder.ts";
-import { base, files } from "../setup/protection-scene.ts";
+import { base } from "../setup/protection-scene.ts";
 
 const path = "renovate.json";
 const stranded = withRules(

@@ -1,8 +1,9 @@
 /** `setup` and `doctor` for a person who works alone, with Renovate and a scale set. */
 import { expect, test } from "vitest";
 import { parse } from "yaml";
+import { exampleFiles as files } from "../../support/example-files.ts";
 import { homeOpsFiles, runnerRelease } from "../../support/home-ops-files.ts";
-import { base, files, owners, settings, setUp } from "./protection-scene.ts";
+import { base, owners, settings, setUp } from "./protection-scene.ts";
 
 const renovate = { ".renovaterc.json5": "{}" };
 const unattended = "--reviewers none --on-merge sync";

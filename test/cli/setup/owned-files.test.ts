@@ -1,8 +1,9 @@
 import { describe, expect, test } from "vitest";
 import { bootstrapFolders } from "../../../src/operations/bootstrap/apps/find-layout.ts";
+import { exampleFiles as files } from "../../support/example-files.ts";
 import { appRelease } from "../../support/home-ops-files.ts";
 import { jobManifest } from "../../support/job-manifest.ts";
-import { base, files, owners, settings, setUp } from "./protection-scene.ts";
+import { base, owners, settings, setUp } from "./protection-scene.ts";
 
 test("an app that bootstrap installs gets no code owner", async () => {
   const { mergeAlone, text } = await setUp();

@@ -1,8 +1,9 @@
 /** GitHub's own runner, through the owner's Tailscale network. */
 import { expect, test } from "vitest";
 import { parse } from "yaml";
+import { exampleFiles as files } from "../../support/example-files.ts";
 import { cloneExample } from "../../support/setup-scene.ts";
-import { files, settings, setUp } from "./protection-scene.ts";
+import { settings, setUp } from "./protection-scene.ts";
 
 const client = { TS_OAUTH_CLIENT_ID: "k123", TS_OAUTH_SECRET: "tskey-client-k123" };
 const chatops = ".github/workflows/talos-chatops.yaml";

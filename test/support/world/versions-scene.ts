@@ -3,14 +3,12 @@
 import { readSettings } from "../../../src/desired/settings/read-settings.ts";
 import { planChanges } from "../../../src/plan/plan-changes.ts";
 import { memoryFiles } from "../memory-files.ts";
+import { versionSources } from "../terraform-versions.ts";
 import { operateScene, portsOf, type SceneOptions } from "./operate-scene.ts";
 import { versionedConfig } from "./sync-configs.ts";
 import { World } from "./world.ts";
 
-const bothVersions = `    versions:
-      talos: { file: infra/variables.tf, key: talos_version }
-      kubernetes: { file: infra/variables.tf, key: kubernetes_version }
-`;
+const bothVersions = `    versions: ${JSON.stringify(versionSources)}\n`;
 
 /** The defaults are what a new world runs. */
 export function terraformFiles({ talos = "v1.13.8", kubernetes = "1.34.1" } = {}) {
