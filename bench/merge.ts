@@ -1,7 +1,7 @@
 /** GitHub API calls for one merge that upgrades three nodes, through the example workflows and the action's bundle. */
 import { join } from "node:path";
 import { startPlayground } from "../playground/start-playground.ts";
-import { beforeUpdate, openRenovatePull } from "../test/support/renovate-scene.ts";
+import { beforeUpdate, openRenovatePull } from "../test/support/open-renovate-pull.ts";
 import { report } from "./measure.ts";
 
 const bundles = join(import.meta.dirname, "..", "dist");

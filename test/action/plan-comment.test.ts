@@ -4,12 +4,12 @@ import { assert, describe, expect, it } from "vitest";
 import { pullRequestEvent } from "../../simulators/github/event-payloads.ts";
 import { installUpgrader, tupprObject } from "../../simulators/kubernetes/install-upgraders.ts";
 import { expectNoSecrets, openPull, shows } from "../support/action-scene.ts";
-import { type ChatopsScene, startChatops } from "../support/chatops-scene.ts";
-import { beforeUpdate } from "../support/renovate-scene.ts";
+import { beforeUpdate } from "../support/open-renovate-pull.ts";
+import { type Chatops, startChatops } from "../support/start-chatops.ts";
 
 const path = "talos/machineconfig.yaml.j2";
 
-async function plan(scene: ChatopsScene, issue = scene.issue, options = {}) {
+async function plan(scene: Chatops, issue = scene.issue, options = {}) {
   expectNoSecrets(scene, await scene.run(pullRequestEvent(scene.from, { issue, action: "opened" }), options));
   const body = issue.comments.find((comment) => comment.body.startsWith("<!-- talos-chatops plan"))?.body ?? "";
   const [own, pending] = body.split(/<details><summary><b>[^<]*<\/b> · /);

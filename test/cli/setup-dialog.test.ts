@@ -5,8 +5,8 @@ import { stripVTControlCharacters } from "node:util";
 import { expect, test } from "vitest";
 import { wrapText } from "../../src/report/text/terminal.ts";
 import { startActionScene, storeEnvironment } from "../support/action-scene.ts";
+import { cloneExample, cloneForSetup } from "../support/clone-for-setup.ts";
 import { startTestGitHub } from "../support/github.ts";
-import { cloneExample, cloneForSetup } from "../support/setup-scene.ts";
 import { replacing, smallTalhelper, type Texts, talenv } from "../support/talhelper-repository.ts";
 
 /** Returns what stays on the screen: the answers are echoed, and progress lines are overwritten. */

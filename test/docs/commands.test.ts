@@ -10,7 +10,7 @@ import { readCommandLine } from "../../src/cli/program.ts";
 import { docPages } from "../support/doc-pages.ts";
 import { findCommands } from "./find-commands.ts";
 import { notRun } from "./not-run.ts";
-import { openReader, splitWords } from "./reader-scene.ts";
+import { openReader, splitWords } from "./open-reader.ts";
 import { placeholders, situations } from "./situations.ts";
 
 const commandsOf = (page: string) => findCommands(readFileSync(page, "utf8"));

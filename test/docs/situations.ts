@@ -2,12 +2,12 @@
 import { readdir, readFile, rename, rm, writeFile } from "node:fs/promises";
 import { resolve } from "node:path";
 import { expect, onTestFinished } from "vitest";
+import { adminPermissions } from "../support/clone-for-setup.ts";
 import { startTestGitHub } from "../support/github.ts";
 import { readFolder } from "../support/render-repository.ts";
-import { adminPermissions } from "../support/setup-scene.ts";
 import { temporaryFolder } from "../support/temporary-folder.ts";
+import type { Reader } from "./open-reader.ts";
 import { nodeNames, settingsPath } from "./reader-files.ts";
-import type { Reader } from "./reader-scene.ts";
 
 interface Situation {
   /** Matches the line without the leading `talos-chatops`. The first matching row is used. */

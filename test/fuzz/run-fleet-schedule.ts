@@ -1,6 +1,6 @@
 /** Random merges, bad changes, kills and scheduled runs for a chain of three clusters. */
 import fc from "fast-check";
-import { type FleetScene, fleetScene } from "../support/world/fleet-scene.ts";
+import { createFleet, type Fleet } from "../support/world/fleet.ts";
 import type { MergeScene } from "../support/world/merge-scene.ts";
 
 const names = ["lab", "staging", "production"];
@@ -28,7 +28,7 @@ interface Period {
 }
 
 interface Model {
-  readonly fleet: FleetScene;
+  readonly fleet: Fleet;
   readonly periods: Map<MergeScene, Period[]>;
   readonly failures: string[];
 }
@@ -37,7 +37,7 @@ interface Model {
 export async function runFleetSchedule(seed: number) {
   const [schedule] = fc.sample(schedules, { seed, numRuns: 1, unbiased: true });
   if (schedule === undefined) throw new Error("fast-check returned no sample");
-  const fleet = await fleetScene<string>({
+  const fleet = await createFleet<string>({
     lab: {},
     staging: { after: ["lab"], soakSeconds: schedule.soakSeconds[0] },
     production: { after: ["staging"], soakSeconds: schedule.soakSeconds[1] },

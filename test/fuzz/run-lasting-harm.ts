@@ -2,8 +2,8 @@
 
 import assert from "node:assert/strict";
 import fc from "fast-check";
-import { inspect } from "../support/world/inspect-scene.ts";
-import { hasChange, lacking, nodesNamed } from "../support/world/lacking-scene.ts";
+import { inspect } from "../support/world/inspect.ts";
+import { hasChange, lacking, nodesNamed } from "../support/world/lacking.ts";
 import { breakVolumes, findVictim, jumboFrames, keepMtu } from "../support/world/lasting-harm.ts";
 import { needsNoReboot, syncing } from "../support/world/sync-configs.ts";
 import { followHints } from "./follow-hints.ts";

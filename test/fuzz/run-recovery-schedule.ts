@@ -7,8 +7,8 @@ import fc from "fast-check";
 import { errorsOf } from "../../src/health/gate.ts";
 import type { OperationProgress } from "../../src/operations/state/operation.ts";
 import { UserError } from "../../src/shared/errors.ts";
+import { clusterToRecover, type RecoveryOptions } from "../support/world/cluster-to-recover.ts";
 import type { RunOptions, Scene } from "../support/world/operate-scene.ts";
-import { type RecoveryOptions, recoveryScene } from "../support/world/recovery-scene.ts";
 import type { Fault, World } from "../support/world/world.ts";
 import { type ProcessFaults, processFaults } from "./create-schedule.ts";
 import { injectFaults } from "./inject-faults.ts";
@@ -65,7 +65,7 @@ interface Trial {
 export async function runRecoverySchedule(seed: number): Promise<ScheduleResult> {
   const schedule = sample(schedules, seed);
   const { scenario, faults, attempts } = schedule;
-  const scene = await recoveryScene({ ...scenario, faults });
+  const scene = await clusterToRecover({ ...scenario, faults });
   const { world } = scene;
   const trial: Trial = { scene, command: scenario.command, approved: new Map(), hadQuorum: world.hasQuorum };
   world.log.push(JSON.stringify(schedule));

@@ -6,7 +6,7 @@ import { assessAvailability } from "../../src/health/assess-availability.ts";
 import { composeNodes } from "../../src/report/dashboard/compose-nodes.ts";
 import { describeAvailability } from "../../src/report/describe-availability.ts";
 import { renderHealthTerminal, renderStatusTerminal } from "../../src/report/health/render-health-terminal.ts";
-import { inspect } from "../support/world/inspect-scene.ts";
+import { inspect } from "../support/world/inspect.ts";
 import type { Skill } from "../support/world/node-work.ts";
 import { operateScene, type Scene } from "../support/world/operate-scene.ts";
 import { syncing } from "../support/world/sync-configs.ts";

@@ -6,7 +6,7 @@ import { describeAbsence } from "../../src/health/absent-workers.ts";
 import { bundles } from "../support/bundles.ts";
 import { forecastOf } from "../support/comment-facts.ts";
 import { dashboardsOf } from "../support/dashboard.ts";
-import { beforeUpdate, openRenovatePull } from "../support/renovate-scene.ts";
+import { beforeUpdate, openRenovatePull } from "../support/open-renovate-pull.ts";
 import { startWhole } from "../support/whole-scene.ts";
 
 function withDesktop(settings: string): string {

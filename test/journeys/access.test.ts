@@ -5,8 +5,8 @@ import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { pushEvent, workflowRunEvent } from "../../simulators/github/event-payloads.ts";
 import { recordingVariables } from "../../simulators/process/spawn-node.ts";
-import { type AnswerOptions, type ChatopsOptions, startChatops } from "../support/chatops-scene.ts";
 import { statesIn } from "../support/comment-facts.ts";
+import { type AnswerOptions, type ChatopsOptions, startChatops } from "../support/start-chatops.ts";
 import { temporaryFolder } from "../support/temporary-folder.ts";
 
 const template = "talos/machineconfig.yaml.j2";

@@ -3,8 +3,8 @@ import type { SimulatedCluster } from "../../simulators/talos/start-simulated-cl
 import { minimalConfig } from "../../simulators/talos/state/minimal-config.ts";
 import { operate } from "../../src/operations/operate.ts";
 import { openOperator } from "../support/open-operator.ts";
+import { placeOf, signals } from "../support/operator-fixtures.ts";
 import { startCluster } from "../support/start-cluster.ts";
-import { placeOf, signals } from "../support/upgrade-scene.ts";
 
 const config = minimalConfig("controlplane");
 const flag = "{ extraArgs: { no-such-flag: x } }";

@@ -4,10 +4,10 @@ import { createServer } from "node:net";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { stringify } from "yaml";
-import { simulatedPath } from "../support/apps-scene.ts";
-import { startChatops } from "../support/chatops-scene.ts";
 import { startCliScene } from "../support/cli-scene.ts";
 import { startCli } from "../support/run-cli.ts";
+import { simulatedPath } from "../support/start-apps.ts";
+import { startChatops } from "../support/start-chatops.ts";
 import { temporaryFolder } from "../support/temporary-folder.ts";
 
 const withHook = (command: string, ...args: readonly string[]) =>

@@ -4,9 +4,9 @@ import { expect, test } from "vitest";
 import { pushEvent } from "../../simulators/github/event-payloads.ts";
 import { describeBranchRuleEffects, mergersAreAdmins } from "../../src/cli/doctor/examine-credentials.ts";
 import { storeEnvironment } from "../support/action-scene.ts";
-import { type FirstDay, startFirstDay } from "../support/first-day-scene.ts";
 import { appRelease, homeOpsFiles, runnerRoles } from "../support/home-ops-files.ts";
 import { runCli } from "../support/run-cli.ts";
+import { type FirstDay, startFirstDay } from "../support/start-first-day.ts";
 
 const renovate = "renovate[bot]";
 const update = { [appRelease]: homeOpsFiles[appRelease].replace("10.11.0", "10.11.1") };

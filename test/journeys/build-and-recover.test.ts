@@ -11,8 +11,8 @@ import { changesCluster } from "../../simulators/invariants/lock-invariants.ts";
 import { asObject } from "../../simulators/kubernetes/objects/json.ts";
 import type { SimulatedCluster } from "../../simulators/talos/start-simulated-cluster.ts";
 import { type StageName, stageNames } from "../../src/chatops/command.ts";
-import { startChatops } from "../support/chatops-scene.ts";
 import { startCli } from "../support/run-cli.ts";
+import { startChatops } from "../support/start-chatops.ts";
 import { temporaryFolder } from "../support/temporary-folder.ts";
 import { startWhole, type WholeScene } from "../support/whole-scene.ts";
 

@@ -2,17 +2,17 @@
 
 import { describe, expect, it } from "vitest";
 import { dispatchEvent } from "../../simulators/github/event-payloads.ts";
-import { type Answer, type ChatopsScene, startChatops } from "../support/chatops-scene.ts";
 import { approvalBy, isProgress, operationId, statesIn } from "../support/comment-facts.ts";
 import { dashboardRequiresAction } from "../support/dashboard-verdict.ts";
 import { copyCommand } from "../support/shown-commands.ts";
+import { type Answer, type Chatops, startChatops } from "../support/start-chatops.ts";
 
 const states = ({ jobs }: Answer) => jobs.map(({ job, state }) => `${job} ${state}`);
 const outputs = ({ jobs }: Answer) => jobs.at(-1)?.step?.outputs ?? {};
-const bootsOf = ({ cluster }: ChatopsScene) => cluster.nodes.map(({ machine }) => machine.bootTime.getTime());
+const bootsOf = ({ cluster }: Chatops) => cluster.nodes.map(({ machine }) => machine.bootTime.getTime());
 
 /** Cancels the run when a node goes down. */
-function cancelAtReboot(scene: ChatopsScene, name: string): AbortSignal {
+function cancelAtReboot(scene: Chatops, name: string): AbortSignal {
   const controller = new AbortController();
   void scene.cluster
     .node(name)

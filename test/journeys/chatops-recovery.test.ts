@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { parseDocument } from "yaml";
 import { settings } from "../support/action-scene.ts";
-import { startChatops } from "../support/chatops-scene.ts";
+import { startChatops } from "../support/start-chatops.ts";
 
 test("a comment replaces a node, and a rule for control plane nodes denies a dispatch that would wipe the cluster", async () => {
   const { cluster, world, repository, say, answer, dispatch } = await startChatops({

@@ -4,15 +4,15 @@ import { describe, expect, it } from "vitest";
 import { commentEvent } from "../../simulators/github/event-payloads.ts";
 import { connectTalos } from "../../src/adapters/talos/connect-talos.ts";
 import { changeMtu, node, openPull } from "../support/action-scene.ts";
-import { type Answer, type ChatopsScene, startChatops } from "../support/chatops-scene.ts";
 import { statesIn } from "../support/comment-facts.ts";
+import { type Answer, type Chatops, startChatops } from "../support/start-chatops.ts";
 
 const states = ({ jobs }: Answer) => jobs.map(({ job, state }) => `${job} ${state}`);
 const shown = ({ comments }: Answer) => comments.at(-1) ?? "";
 const outputs = ({ jobs }: Answer) => jobs.at(-1)?.step?.outputs ?? {};
 
 /** Another client changes a node, as a person with talosctl would. */
-async function changeNode({ cluster }: ChatopsScene, name: string): Promise<void> {
+async function changeNode({ cluster }: Chatops, name: string): Promise<void> {
   const talos = await connectTalos({ talosconfig: { text: cluster.talosconfig }, now: () => new Date() });
   const { machine } = cluster.node(name);
   const text = Buffer.from(machine.activeConfig ?? []).toString("utf8");

@@ -2,13 +2,13 @@
 
 import { describe, expect, it } from "vitest";
 import { expectNoSecrets, postedStates } from "../support/action-scene.ts";
-import { type Answer, type ChatopsScene, startChatops } from "../support/chatops-scene.ts";
 import { approvalBy, statesIn } from "../support/comment-facts.ts";
+import { type Answer, type Chatops, startChatops } from "../support/start-chatops.ts";
 
 const states = ({ jobs }: Answer) => jobs.map(({ job, state }) => `${job} ${state}`);
 const shown = ({ comments }: Answer) => comments.at(-1) ?? "";
 const outputs = ({ jobs }: Answer) => jobs.at(-1)?.step?.outputs ?? {};
-const kindsOfWrites = (scene: ChatopsScene) => scene.cluster.writes().map(({ method }) => method);
+const kindsOfWrites = (scene: Chatops) => scene.cluster.writes().map(({ method }) => method);
 
 describe.concurrent("a command in a comment", () => {
   it("plans, waits for approval, executes and shows the outcome", async () => {

@@ -1,8 +1,8 @@
 /** A second user approves a plan by commenting the ID from its job summary, with and without the bot. */
 
 import { describe, expect, it } from "vitest";
-import { startChatops } from "../support/chatops-scene.ts";
 import { approvalBy, approvalCommandIn, statesIn } from "../support/comment-facts.ts";
+import { startChatops } from "../support/start-chatops.ts";
 import { startWhole, type WholeScene } from "../support/whole-scene.ts";
 
 const byComment = (text: string) => `${text}    approvals: { change: comment }\n`;

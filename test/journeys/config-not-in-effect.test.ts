@@ -6,8 +6,8 @@ import { describeMismatches } from "../../src/health/effects/describe-mismatches
 import { effectNames } from "../../src/talos/changes/effect-table.ts";
 import { startCliScene } from "../support/cli-scene.ts";
 import { openOperator } from "../support/open-operator.ts";
+import { placeOf, signals } from "../support/operator-fixtures.ts";
 import { startFreeCluster } from "../support/start-cluster.ts";
-import { placeOf, signals } from "../support/upgrade-scene.ts";
 
 const config = minimalConfig("controlplane");
 const inMachine = (line: string) => config.replace("cluster:", `    ${line}\ncluster:`);

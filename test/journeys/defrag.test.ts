@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import type { SimulatedCluster } from "../../simulators/talos/start-simulated-cluster.ts";
-import { startChatops } from "../support/chatops-scene.ts";
 import { startCliScene } from "../support/cli-scene.ts";
-import { defragmented } from "../support/upgrade-scene.ts";
+import { defragmented } from "../support/operator-fixtures.ts";
+import { startChatops } from "../support/start-chatops.ts";
 
 const [m1, m2, m3] = ["talos-m01", "talos-m02", "talos-m03"] as const;
 

@@ -2,13 +2,13 @@
 
 import { expect, test } from "vitest";
 import { letTimePass } from "../../playground/playground-repository.ts";
-import { type ChatopsScene, startChatops } from "../support/chatops-scene.ts";
 import { operationId, statesIn } from "../support/comment-facts.ts";
+import { type Chatops, startChatops } from "../support/start-chatops.ts";
 
 const metadata = { name: "talos-chatops", namespace: "talos-chatops" };
 const inHours = (hours: number) => new Date(Date.now() + hours * 3_600_000).toISOString().slice(11, 16);
 
-async function pausedSync(): Promise<ChatopsScene> {
+async function pausedSync(): Promise<Chatops> {
   const windows = `    windows: [{ from: "${inHours(3)}", to: "${inHours(5)}", timezone: UTC }]\n`;
   const template = (text: string) => text.replace("nconnect=16", "nconnect=8");
   const scene = await startChatops({ settings: (text) => text + windows, template });
@@ -22,7 +22,7 @@ async function pausedSync(): Promise<ChatopsScene> {
   return scene;
 }
 
-function editJournal({ cluster: { kubernetes } }: ChatopsScene, edit: object): void {
+function editJournal({ cluster: { kubernetes } }: Chatops, edit: object): void {
   const stored = kubernetes.get("leases", metadata.name, metadata.namespace)?.metadata.annotations ?? {};
   const record = JSON.stringify({ ...JSON.parse(stored["talos-chatops/record"] ?? ""), ...edit });
   const annotations = { ...stored, "talos-chatops/record": record };

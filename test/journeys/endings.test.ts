@@ -5,13 +5,18 @@ import type { Notice } from "../../src/operations/ports/notifier.ts";
 import { isUnderWay } from "../../src/report/operation/command-status.ts";
 import { nightly } from "../support/dashboard.ts";
 import { dashboardRequiresAction } from "../support/dashboard-verdict.ts";
-import { type NoticeOptions, type NoticeScene, type Source, startNoticeScene } from "../support/notice-scene.ts";
+import {
+  type PendingUpgrade,
+  type PendingUpgradeOptions,
+  type Source,
+  startPendingUpgrade,
+} from "./support/start-pending-upgrade.ts";
 
-interface Ending extends NoticeOptions {
+interface Ending extends PendingUpgradeOptions {
   readonly name: string;
   readonly source: Exclude<Source, "terminal">;
   /** It can go on until the operation has started. */
-  readonly cause: (scene: NoticeScene) => unknown;
+  readonly cause: (scene: PendingUpgrade) => unknown;
   readonly event?: Notice["event"];
   /** The code of the notice that a workflow sends. */
   readonly code?: string;
@@ -23,11 +28,11 @@ const check = (timeout: string) =>
   `checks: [{ apiVersion: v1, kind: ConfigMap, namespace: default, name: backup, expr: "true", timeout: ${timeout} }]`;
 
 /** Kills after the node has accepted the call. A call that is still under way could outlast the lock. */
-function killAtUpgrade({ cluster, kill }: NoticeScene, what: "process" | "runner"): void {
+function killAtUpgrade({ cluster, kill }: PendingUpgrade, what: "process" | "runner"): void {
   cluster.view.writes.onWrite(({ method }) => method === "Upgrade" && kill(what));
 }
 
-function breakNewVersion({ node }: NoticeScene): void {
+function breakNewVersion({ node }: PendingUpgrade): void {
   node.machine.faults.set({ kind: "rolled-back" });
 }
 
@@ -74,7 +79,7 @@ const people = { comment: "@alice @bob", label: "@alice @bob", merge: "@bob", sc
 describe.concurrent("an operation", () => {
   it.each(endings)("from a $source that $name", async (ending) => {
     const { source, cause, event, code, says = /\*\*/, outcome, ...options } = ending;
-    const scene = await startNoticeScene(options);
+    const scene = await startPendingUpgrade(options);
     await Promise.all([cause(scene), scene.upgrade(source)]);
 
     const mention = expect.stringMatching(new RegExp(`${people[source]} \\*\\*.*${says.source}`, "s"));
@@ -92,9 +97,9 @@ describe.concurrent("an operation", () => {
 
   it.each([
     { name: "is rolled back", cause: breakNewVersion, outcome: "failed" },
-    { name: "is killed", cause: (scene: NoticeScene) => killAtUpgrade(scene, "process"), outcome: "interrupted" },
+    { name: "is killed", cause: (scene: PendingUpgrade) => killAtUpgrade(scene, "process"), outcome: "interrupted" },
   ])("from a terminal that $name", async ({ cause, outcome }) => {
-    const scene = await startNoticeScene();
+    const scene = await startPendingUpgrade();
     await Promise.all([cause(scene), scene.upgrade("terminal")]);
     scene.expireLock();
     const { operations } = JSON.parse((await scene.cli("history", "--json")).stdout);

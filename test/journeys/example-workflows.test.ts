@@ -6,8 +6,8 @@ import { scheduleEvent, workflowRunEvent } from "../../simulators/github/event-p
 import { readMasks } from "../../simulators/runner/workflow-commands.ts";
 import { startHttpService } from "../../simulators/services/start-http-service.ts";
 import { atEnd } from "../support/at-end.ts";
-import { type Answer, type ChatopsScene, startChatops } from "../support/chatops-scene.ts";
 import { approvalBy, statesIn } from "../support/comment-facts.ts";
+import { type Answer, type Chatops, startChatops } from "../support/start-chatops.ts";
 
 const states = ({ jobs }: Answer) => jobs.map(({ job, state }) => `${job} ${state}`);
 const example = (name: string) => readFileSync(`examples/workflows/${name}.yaml`, "utf8");
@@ -21,7 +21,7 @@ async function startWithLogin() {
   return { scene, idTokenUrl: `${issuer.url}/token?run=1` };
 }
 
-function setLockHolder({ cluster }: ChatopsScene, holderIdentity: string): void {
+function setLockHolder({ cluster }: Chatops, holderIdentity: string): void {
   cluster.kubernetes.apply({ apiVersion: "v1", kind: "Namespace", metadata: { name: "talos-chatops" } });
   cluster.kubernetes.apply({
     apiVersion: "coordination.k8s.io/v1",

@@ -7,8 +7,8 @@ import type { Issue } from "../../simulators/github/state.ts";
 import { runWorkflow } from "../../simulators/runner/run-workflow.ts";
 import { calls, openPull, shows, storeEnvironment } from "../support/action-scene.ts";
 import { approvalCommandIn, livePlanFooter } from "../support/comment-facts.ts";
-import { type FirstDay, startFirstDay } from "../support/first-day-scene.ts";
 import { listsIn, severitiesIn } from "../support/shown-steps.ts";
+import { type FirstDay, startFirstDay } from "../support/start-first-day.ts";
 
 const upgrade = "/talos upgrade talos-m02";
 const textOf = ({ comments }: Issue) => comments.map(({ body }) => body).join("\n");

@@ -3,8 +3,8 @@
 import { expect, test } from "vitest";
 import { dispatchEvent, pushEvent } from "../../simulators/github/event-payloads.ts";
 import { storeEnvironment } from "../support/action-scene.ts";
-import { routeToApiServers, startFirstDay } from "../support/first-day-scene.ts";
-import { textsOf } from "../support/setup-scene.ts";
+import { textsOf } from "../support/clone-for-setup.ts";
+import { routeToApiServers, startFirstDay } from "../support/start-first-day.ts";
 
 const workflow = ".github/workflows/talos-chatops.yaml";
 

@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 import type { Comment, Issue } from "../../simulators/github/state.ts";
 import { statesIn } from "../support/comment-facts.ts";
 import { dashboardsOf } from "../support/dashboard.ts";
-import { type Month, type NightlyJob, startMonth } from "../support/month-scene.ts";
+import { type Month, type NightlyJob, startMonth } from "./support/start-month.ts";
 
 /** What happens at noon. Day 1 is a Monday, so the window opens early on days 6, 13, 20 and 27. */
 const events: Readonly<Record<number, (month: Month) => unknown>> = {

@@ -4,8 +4,8 @@ import { factsIn } from "../../src/health/observe-cluster.ts";
 import { operate, prepareOperation } from "../../src/operations/operate.ts";
 import { records, stored } from "../formats/samples.ts";
 import { openOperator } from "../support/open-operator.ts";
+import { imageOf, placeOf, signals } from "../support/operator-fixtures.ts";
 import { startCluster } from "../support/start-cluster.ts";
-import { imageOf, placeOf, signals } from "../support/upgrade-scene.ts";
 
 const upgrade = `upgrade w1 --image ${imageOf("v1.13.9")} --allow kubernetes-version`;
 

@@ -9,7 +9,7 @@ import type { Issue } from "../../simulators/github/state.ts";
 import { openPull, storeEnvironment } from "../support/action-scene.ts";
 import { atEnd } from "../support/at-end.ts";
 import { statesIn } from "../support/comment-facts.ts";
-import { startFirstDay } from "../support/first-day-scene.ts";
+import { startFirstDay } from "../support/start-first-day.ts";
 import { startWhole, type WholeScene } from "../support/whole-scene.ts";
 
 const [count = 1, first = 1] = process.env["LAG_SEEDS"]?.split(" ").map(Number) ?? [];

@@ -5,9 +5,9 @@ import { commentEvent, pushEvent, workflowRunEvent } from "../../simulators/gith
 import type { Issue } from "../../simulators/github/state.ts";
 import { recordCheckRun } from "../../src/adapters/github/check-run.ts";
 import { connectGitHub } from "../../src/adapters/github/connect-github.ts";
-import { type AnswerOptions, isNotice, startChatops } from "../support/chatops-scene.ts";
 import { forecastOf, leadOf, mentionIn, statesIn } from "../support/comment-facts.ts";
 import { calm } from "../support/github.ts";
+import { type AnswerOptions, isNotice, startChatops } from "../support/start-chatops.ts";
 
 const nodeFile = "talos/nodes/talos-m03.yaml.j2";
 const rules = "    onMerge: sync\n    permissions: [{ commands: [sync], users: [bob] }, { role: write }]\n";

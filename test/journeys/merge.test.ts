@@ -6,7 +6,7 @@ import type { JobResult, RunnerOptions } from "../../simulators/runner/run-workf
 import { bundles } from "../support/bundles.ts";
 import { approvalBy, forecastOf, mentionIn, statesIn } from "../support/comment-facts.ts";
 import { dashboardsOf } from "../support/dashboard.ts";
-import { beforeUpdate, openRenovatePull } from "../support/renovate-scene.ts";
+import { beforeUpdate, openRenovatePull } from "../support/open-renovate-pull.ts";
 import { startWhole } from "../support/whole-scene.ts";
 
 const hourMs = 3_600_000;

@@ -1,7 +1,7 @@
 /** A pull request can't turn a control plane node into a worker to get around the permission rules. */
 import { describe, expect, it } from "vitest";
 import { settings } from "../support/action-scene.ts";
-import { startChatops } from "../support/chatops-scene.ts";
+import { startChatops } from "../support/start-chatops.ts";
 
 const byPath = (text: string) =>
   `${text.replace("nodes/{node}", "{role}/{node}").replace(/ {4}nodes:\n( {6}.*\n)+/, "")}    permissions:

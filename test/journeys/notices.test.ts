@@ -7,13 +7,13 @@ import { installAlertmanager } from "../../simulators/kubernetes/install-alertma
 import { startHttpService } from "../../simulators/services/start-http-service.ts";
 import { findHelp } from "../../src/report/help-entries.ts";
 import { atEnd } from "../support/at-end.ts";
-import { type AnswerOptions, type ChatopsScene, startChatops } from "../support/chatops-scene.ts";
 import { statesIn } from "../support/comment-facts.ts";
 import { nightly, problemsOf } from "../support/dashboard.ts";
-import { shortWait, startNoticeScene } from "../support/notice-scene.ts";
-import { beforeUpdate } from "../support/renovate-scene.ts";
+import { beforeUpdate } from "../support/open-renovate-pull.ts";
+import { type AnswerOptions, type Chatops, startChatops } from "../support/start-chatops.ts";
+import { shortWait, startPendingUpgrade } from "./support/start-pending-upgrade.ts";
 
-const noticesOf = (scene: Pick<ChatopsScene, "repository">) => problemsOf(scene, "@alice");
+const noticesOf = (scene: Pick<Chatops, "repository">) => problemsOf(scene, "@alice");
 
 /** A runner that dies later has the same help, but another sign. */
 const noRunner = new RegExp(`✋ @alice @bob.*${findHelp("runner_lost").path}`, "s");
@@ -42,7 +42,7 @@ describe.concurrent("without a pull request", () => {
   });
 
   it("a scheduled run whose runner dies is reported, and the next one resolves that", async () => {
-    const scene = await startNoticeScene();
+    const scene = await startPendingUpgrade();
     const backup = () => scene.pull.schedule(scene.runner, "43 2 * * *");
     scene.kill("runner");
     await backup();
@@ -109,7 +109,7 @@ describe.concurrent("an operation", () => {
 
   it("is silenced while its node is down, an alert until it is resumed, and in the history and the Events", async () => {
     const silence = "[{ alertname: KubeNodeNotReady }]";
-    const scene = await startNoticeScene({
+    const scene = await startPendingUpgrade({
       ...shortWait,
       targets: [`{ type: alertmanager, service: observability/alertmanager-operated, silence: ${silence} }`],
     });

@@ -9,8 +9,8 @@ import { operateDriver } from "../support/bundles.ts";
 import { memoryFiles } from "../support/memory-files.ts";
 import { type OperatorOptions, openOperator } from "../support/open-operator.ts";
 import type { DriverOptions } from "../support/operate-driver.ts";
+import { imageOf, placeOf, signals } from "../support/operator-fixtures.ts";
 import { startCluster } from "../support/start-cluster.ts";
-import { imageOf, placeOf, signals } from "../support/upgrade-scene.ts";
 
 const nodes = ["m1", "m2", "m3"].map((name) => ({ name, role: "controlplane" as const }));
 const line = `upgrade m1 --image ${imageOf("v1.13.9")} --allow kubernetes-version`;

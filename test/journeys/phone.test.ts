@@ -5,16 +5,16 @@ import { timeLapseVariables } from "../../simulators/process/spawn-node.ts";
 import { startHttpService } from "../../simulators/services/start-http-service.ts";
 import { atEnd } from "../support/at-end.ts";
 import { nightly } from "../support/dashboard.ts";
-import { type NoticeOptions, shortWait, startNoticeScene } from "../support/notice-scene.ts";
+import { type PendingUpgradeOptions, shortWait, startPendingUpgrade } from "./support/start-pending-upgrade.ts";
 
 const hourMs = 3_600_000;
 const clockIn = (hours: number) => new Date(Date.now() + hours * hourMs).toISOString().slice(11, 16);
 
-async function start(options: NoticeOptions) {
+async function start(options: PendingUpgradeOptions) {
   const ntfy = await startHttpService(() => ({ status: 200 }));
   atEnd(ntfy.close);
   const targets = ["{ type: ntfy, also: [started] }"];
-  const scene = await startNoticeScene({ ...options, targets, environment: { TALOS_NTFY_URL: ntfy.url } });
+  const scene = await startPendingUpgrade({ ...options, targets, environment: { TALOS_NTFY_URL: ntfy.url } });
 
   const shown = () =>
     ntfy.requests.map(({ query, text }) => ({ title: query.get("title"), tap: query.get("click"), text }));

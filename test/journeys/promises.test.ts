@@ -12,7 +12,7 @@ import { describe, expect, it } from "vitest";
 import type { Issue } from "../../simulators/github/state.ts";
 import { isProgress, statesIn } from "../support/comment-facts.ts";
 import { dashboardsOf, verdictOf } from "../support/dashboard.ts";
-import { changedField, startWayScene, type WayIn, type WayScene, waysIn } from "../support/ways-in.ts";
+import { changedField, type HeldChange, startHeldChange, type WayIn, waysIn } from "../support/ways-in.ts";
 
 /** Every second way through GitHub has the bot. */
 const rows = waysIn.map((way, index) => ({
@@ -25,7 +25,7 @@ const abortRows = new Map(rows.map((row) => [`${row.place} ${row.hasBot}`, row])
 
 describe.concurrent.each([...abortRows.values()])("$name (bot: $hasBot)", ({ start, place, hasBot }) => {
   it("shows its diff, and stops for abort", async () => {
-    const scene = await startWayScene({ hasBot, patience: "1h" });
+    const scene = await startHeldChange({ hasBot, patience: "1h" });
     const owner = ownerAt(place, scene);
     const running = start(scene);
     await scene.until(() => scene.hasStarted() && owner.canComment());
@@ -41,7 +41,7 @@ describe.concurrent.each([...abortRows.values()])("$name (bot: $hasBot)", ({ sta
 
 describe.concurrent.each(rows)("$name (bot: $hasBot)", ({ start, place, hasBot }) => {
   it("calls its owner once, takes the command that it offers, and keeps the diff", async () => {
-    const scene = await startWayScene({ hasBot, patience: "1s" });
+    const scene = await startHeldChange({ hasBot, patience: "1s" });
     const owner = ownerAt(place, scene);
     await start(scene);
     await scene.night();
@@ -59,7 +59,7 @@ describe.concurrent.each(rows)("$name (bot: $hasBot)", ({ start, place, hasBot }
 
 const diffLine = new RegExp(`^ *\\+.*${changedField}`, "m");
 
-function mentionsIn({ repository }: WayScene): readonly string[] {
+function mentionsIn({ repository }: HeldChange): readonly string[] {
   const texts = [...repository.issues.values()].flatMap((issue) => [issue, ...issue.comments]).map(({ body }) => body);
   return texts.filter((text) => text.includes("@alice"));
 }
@@ -74,14 +74,14 @@ interface Owner {
   followsAdvice(): Promise<string>;
 }
 
-function ownerAt(place: WayIn["place"], scene: WayScene): Owner {
+function ownerAt(place: WayIn["place"], scene: HeldChange): Owner {
   if (place === "terminal") return inTerminal(scene);
 
   const owner = inThread(place === "pull request" ? () => scene.pull : scene.dashboard, scene);
   return place === "commit" ? { ...owner, ...onCommit(scene) } : owner;
 }
 
-function inThread(thread: () => Issue, scene: WayScene): Owner {
+function inThread(thread: () => Issue, scene: HeldChange): Owner {
   const comments = () => thread().comments.map(({ body }) => body);
   return {
     canComment: () => dashboardsOf(scene).length > 0,
@@ -102,7 +102,7 @@ function inThread(thread: () => Issue, scene: WayScene): Owner {
 
 const results: Readonly<Record<string, string>> = { success: "done", succeeded: "done", cancelled: "stopped" };
 
-function onCommit({ head, repository }: WayScene): Pick<Owner, "reads" | "result"> {
+function onCommit({ head, repository }: HeldChange): Pick<Owner, "reads" | "result"> {
   // GitHub shows only the newest check of a name.
   const checks = () =>
     new Map(
@@ -114,7 +114,7 @@ function onCommit({ head, repository }: WayScene): Pick<Owner, "reads" | "result
   };
 }
 
-function inTerminal({ cli, printed }: WayScene): Owner {
+function inTerminal({ cli, printed }: HeldChange): Owner {
   return {
     canComment: () => true,
     reads: () => printed.join("\n"),

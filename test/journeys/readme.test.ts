@@ -9,12 +9,12 @@ import type { Issue } from "../../simulators/github/state.ts";
 import { clockAheadVariables, spawnNode } from "../../simulators/process/spawn-node.ts";
 import { atEnd } from "../support/at-end.ts";
 import { bundles } from "../support/bundles.ts";
+import { adminPermissions } from "../support/clone-for-setup.ts";
 import { statesIn } from "../support/comment-facts.ts";
 import { readService } from "../support/compose-file.ts";
 import { dashboardsOf, verdictOf } from "../support/dashboard.ts";
-import { type Owner, startOwner } from "../support/owner-scene.ts";
-import { adminPermissions } from "../support/setup-scene.ts";
 import { severitiesIn } from "../support/shown-steps.ts";
+import { type Owner, startOwner } from "./support/start-owner.ts";
 
 const [, flags] = /^\$ .* setup (.+)/m.exec(readFileSync("README.md", "utf8")) ?? [];
 const [old, next] = ["v1.11.5", "v1.11.6"];

@@ -12,10 +12,10 @@ import { startAkeyless } from "../../simulators/services/start-akeyless.ts";
 import { startSimulatedCluster } from "../../simulators/talos/start-simulated-cluster.ts";
 import { type ActionScene, settings, startActionScene, storeEnvironment } from "../support/action-scene.ts";
 import { atEnd } from "../support/at-end.ts";
+import { cloneForSetup, textsOf } from "../support/clone-for-setup.ts";
 import { problemsOf } from "../support/dashboard.ts";
 import { readFolder } from "../support/render-repository.ts";
 import { runCli } from "../support/run-cli.ts";
-import { cloneForSetup, textsOf } from "../support/setup-scene.ts";
 import { smallTalhelper, type Texts } from "../support/talhelper-repository.ts";
 import { temporaryFolder } from "../support/temporary-folder.ts";
 

@@ -1,7 +1,7 @@
 /** Repairs simulated machines on which no API server runs, through the example workflows and the built bundles. */
 
 import { describe, expect, it, vi } from "vitest";
-import { startChatops } from "../support/chatops-scene.ts";
+import { startChatops } from "../support/start-chatops.ts";
 
 const names = ["talos-m01", "talos-m02", "talos-m03"] as const;
 const badLabel = ["  nodeLabels:\n", "  nodeLabels:\n        test: breaks-kube-apiserver\n"] as const;

@@ -19,8 +19,8 @@ import {
   startActionScene,
   storeEnvironment,
 } from "../support/action-scene.ts";
+import { cloneForSetup, textsOf } from "../support/clone-for-setup.ts";
 import { runCli } from "../support/run-cli.ts";
-import { cloneForSetup, textsOf } from "../support/setup-scene.ts";
 import { severitiesIn } from "../support/shown-steps.ts";
 
 async function trigger({ world, repository, from }: ActionScene, name: string, event: EventPayload, environment = {}) {

@@ -6,7 +6,7 @@ import type { JobResult } from "../../simulators/runner/run-workflow.ts";
 import { startArtifactService } from "../../simulators/services/start-artifact-service.ts";
 import { startImageFactory } from "../../simulators/services/start-image-factory.ts";
 import { atEnd } from "../support/at-end.ts";
-import { startChatops } from "../support/chatops-scene.ts";
+import { startChatops } from "../support/start-chatops.ts";
 
 const workflow = readFileSync("examples/workflows/schedule.yaml", "utf8");
 const started = (jobs: readonly JobResult[]) => jobs.filter(({ state }) => state !== "skipped");

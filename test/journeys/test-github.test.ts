@@ -15,9 +15,9 @@ import { labWorkflow, startNodes } from "../real-github/lab.ts";
 import { steps } from "../real-github/steps.ts";
 import { atEnd } from "../support/at-end.ts";
 import { bundles } from "../support/bundles.ts";
+import { adminPermissions, textsOf } from "../support/clone-for-setup.ts";
 import { calm, startTestGitHub } from "../support/github.ts";
 import { findSetupPage, registerInBrowser } from "../support/register-in-browser.ts";
-import { adminPermissions, textsOf } from "../support/setup-scene.ts";
 import { temporaryFolder } from "../support/temporary-folder.ts";
 
 async function start({ scopes = ["repo", "workflow", "delete_repo"] } = {}) {

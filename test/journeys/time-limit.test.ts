@@ -5,9 +5,9 @@ import { describe, expect, it } from "vitest";
 import { dispatchEvent } from "../../simulators/github/event-payloads.ts";
 import type { WorkflowRun } from "../../simulators/github/state.ts";
 import { bundles } from "../support/bundles.ts";
-import { type Answer, type AnswerOptions, type ChatopsScene, startChatops } from "../support/chatops-scene.ts";
 import { approvalBy, isProgress, statesIn } from "../support/comment-facts.ts";
-import { beforeUpdate, openRenovatePull } from "../support/renovate-scene.ts";
+import { beforeUpdate, openRenovatePull } from "../support/open-renovate-pull.ts";
+import { type Answer, type AnswerOptions, type Chatops, startChatops } from "../support/start-chatops.ts";
 import { startWhole } from "../support/whole-scene.ts";
 
 const example = readFileSync("examples/workflows/chatops.yaml", "utf8");
@@ -16,9 +16,9 @@ const slowDrains = (text: string) => text.replace("operations: { ", "operations:
 
 const states = ({ jobs }: Answer) => jobs.map(({ job, state }) => `${job} ${state}`);
 const outcomeOf = ({ jobs }: Answer) => jobs.at(-1)?.step?.outputs["outcome"];
-const reboots = ({ cluster }: Pick<ChatopsScene, "cluster">) =>
+const reboots = ({ cluster }: Pick<Chatops, "cluster">) =>
   cluster.writes().filter(({ method }) => method.includes("Reboot")).length;
-const progressOf = ({ issue }: ChatopsScene) => issue.comments.find(({ body }) => isProgress(body))?.body;
+const progressOf = ({ issue }: Chatops) => issue.comments.find(({ body }) => isProgress(body))?.body;
 const daysLater = (days: number) => ({
   environment: {
     NODE_OPTIONS: `--import=data:text/javascript,const{now}=Date;Date.now=()=>now()+${days * 86_400_000}`,
@@ -29,20 +29,20 @@ const daysLater = (days: number) => ({
 const needsThreeJobs = /\d min\b[^\d\n]*\b3\b/;
 const hasExpired = /\b14 .*approval_missing/s;
 
-function latestRun({ repository }: Pick<ChatopsScene, "repository">): WorkflowRun {
+function latestRun({ repository }: Pick<Chatops, "repository">): WorkflowRun {
   const run = [...repository.runs.values()].at(-1);
   if (run === undefined) throw new Error("no run was started");
   return run;
 }
 
 /** Runs the workflow as `github-actions[bot]`, which any workflow can do. Nobody reviews it. */
-function runAsBot(scene: ChatopsScene, inputs: WorkflowRun["inputs"], options: AnswerOptions = {}) {
+function runAsBot(scene: Chatops, inputs: WorkflowRun["inputs"], options: AnswerOptions = {}) {
   const sender = scene.world.addUser("github-actions[bot]", { type: "Bot" });
   const event = dispatchEvent({ ...scene.origin, sender }, inputs);
   return scene.dispatch({}, { event, workflow, approver: undefined, ...options });
 }
 
-function runNext(scene: ChatopsScene, run = latestRun(scene), options: AnswerOptions = {}) {
+function runNext(scene: Chatops, run = latestRun(scene), options: AnswerOptions = {}) {
   return runAsBot(scene, run.inputs, { run, ...options });
 }
 

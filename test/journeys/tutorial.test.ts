@@ -12,12 +12,12 @@ import type { Issue } from "../../simulators/github/state.ts";
 import { startHttpService } from "../../simulators/services/start-http-service.ts";
 import { openPull, settings, storeEnvironment } from "../support/action-scene.ts";
 import { atEnd } from "../support/at-end.ts";
+import { textsOf } from "../support/clone-for-setup.ts";
 import { dashboardsOf } from "../support/dashboard.ts";
-import { type FirstDay, startFirstDay } from "../support/first-day-scene.ts";
-import { beforeUpdate } from "../support/renovate-scene.ts";
+import { beforeUpdate } from "../support/open-renovate-pull.ts";
 import { renovateTo } from "../support/renovate-to.ts";
-import { textsOf } from "../support/setup-scene.ts";
 import { namesIn } from "../support/shown-steps.ts";
+import { type FirstDay, startFirstDay } from "../support/start-first-day.ts";
 
 const page = readFileSync("docs/getting-started/automatic-upgrades.md", "utf8");
 const reviewerPage = readFileSync("docs/guides/approvals.md", "utf8");

@@ -8,9 +8,9 @@ import { formatInstallRecord } from "../../src/adapters/talos/reading/read-meta.
 import { factsOf } from "../../src/operations/execution/node-task.ts";
 import { openPull, settings, storeEnvironment } from "../support/action-scene.ts";
 import { connectNodes, nodeOf } from "../support/connect-nodes.ts";
-import { type FirstDay, startFirstDay } from "../support/first-day-scene.ts";
 import { runCli } from "../support/run-cli.ts";
 import { listsIn, namesIn } from "../support/shown-steps.ts";
+import { type FirstDay, startFirstDay } from "../support/start-first-day.ts";
 import { changedValues, clusterState, githubState, homeState } from "../support/whole-state.ts";
 
 const managedBy = { "app.kubernetes.io/managed-by": "talos-chatops" };

@@ -6,7 +6,7 @@ import { pushEvent, scheduleEvent } from "../../simulators/github/event-payloads
 import { workflowVersion } from "../../src/shared/workflow-version.ts";
 import { calls, openPull, storeEnvironment } from "../support/action-scene.ts";
 import { dashboardsOf } from "../support/dashboard.ts";
-import { type FirstDay, startFirstDay } from "../support/first-day-scene.ts";
+import { type FirstDay, startFirstDay } from "../support/start-first-day.ts";
 
 const commands = ".github/workflows/talos-chatops.yaml";
 const schedule = ".github/workflows/talos-schedule.yaml";

@@ -5,11 +5,11 @@ import { recordNodes } from "../../playground/record-nodes.ts";
 import { pushEvent, scheduleEvent } from "../../simulators/github/event-payloads.ts";
 import type { Issue } from "../../simulators/github/state.ts";
 import { settings } from "../support/action-scene.ts";
+import { textsOf } from "../support/clone-for-setup.ts";
 import { approvalBy, forecastOf, livePlanFooter, statesIn } from "../support/comment-facts.ts";
 import { problemsOf } from "../support/dashboard.ts";
-import { type FirstDay, startFirstDay } from "../support/first-day-scene.ts";
-import { textsOf } from "../support/setup-scene.ts";
 import { severitiesIn } from "../support/shown-steps.ts";
+import { type FirstDay, startFirstDay } from "../support/start-first-day.ts";
 import { variablesFile, variablesWith } from "../support/terraform-versions.ts";
 
 const running = { talos: "v1.11.4", kubernetes: "v1.34.3" };

@@ -3,9 +3,9 @@
 import { describe, expect, it } from "vitest";
 import { describeOutlook } from "../../src/report/operation/describe-outlook.ts";
 import { bundles } from "../support/bundles.ts";
-import { isNotice, startChatops } from "../support/chatops-scene.ts";
 import { approvalBy, operationId, statesIn } from "../support/comment-facts.ts";
-import { beforeUpdate, openRenovatePull } from "../support/renovate-scene.ts";
+import { beforeUpdate, openRenovatePull } from "../support/open-renovate-pull.ts";
+import { isNotice, startChatops } from "../support/start-chatops.ts";
 import { startWhole } from "../support/whole-scene.ts";
 
 const check = `{ apiVersion: v1, kind: ConfigMap, namespace: default, name: backup, expr: "object.data.state == 'idle'", timeout: 1s }`;

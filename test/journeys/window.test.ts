@@ -4,9 +4,9 @@ import { expect, test, vi } from "vitest";
 import { scheduleEvent } from "../../simulators/github/event-payloads.ts";
 import { startRun } from "../../simulators/github/runs/run-lifecycle.ts";
 import { settings, storeEnvironment } from "../support/action-scene.ts";
+import { textsOf } from "../support/clone-for-setup.ts";
 import { dashboardsOf } from "../support/dashboard.ts";
-import { type FirstDay, startFirstDay } from "../support/first-day-scene.ts";
-import { textsOf } from "../support/setup-scene.ts";
+import { type FirstDay, startFirstDay } from "../support/start-first-day.ts";
 
 const hourMs = 3_600_000;
 const patiently = { timeout: 120_000, interval: 200 };

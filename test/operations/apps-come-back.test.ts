@@ -6,16 +6,8 @@ import { transitionStatus } from "../../src/operations/state/operation-status.ts
 import { nodesHeadline } from "../../src/report/health/summarize-cluster.ts";
 import { UserError } from "../../src/shared/errors.ts";
 import { starting } from "../support/world/app-scheduler.ts";
-import { inspect } from "../support/world/inspect-scene.ts";
-import {
-  changedIn,
-  hasChange,
-  lacking,
-  nodesNamed,
-  outcomeOf,
-  upgrade,
-  writesIn,
-} from "../support/world/lacking-scene.ts";
+import { inspect } from "../support/world/inspect.ts";
+import { changedIn, hasChange, lacking, nodesNamed, outcomeOf, upgrade, writesIn } from "../support/world/lacking.ts";
 import { breakVolumes } from "../support/world/lasting-harm.ts";
 import { addLookAlikeApps } from "../support/world/look-alike-apps.ts";
 import { mergeScene } from "../support/world/merge-scene.ts";

@@ -11,7 +11,7 @@ import {
   sysctl,
   upgrade,
   writesIn,
-} from "../support/world/lacking-scene.ts";
+} from "../support/world/lacking.ts";
 import { operateScene } from "../support/world/operate-scene.ts";
 import { pod, type World, type WorldNode } from "../support/world/world.ts";
 

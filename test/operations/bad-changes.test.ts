@@ -7,7 +7,7 @@ import { hasWork } from "../../src/report/operation/operation-plan.ts";
 import { renderProgress } from "../../src/report/operation/render-progress.ts";
 import { renderTerminalResult } from "../../src/report/operation/render-terminal.ts";
 import { context, progress, progressNode } from "../report/operation/operation-cases.ts";
-import { inspect } from "../support/world/inspect-scene.ts";
+import { inspect } from "../support/world/inspect.ts";
 import { operateScene, type Scene } from "../support/world/operate-scene.ts";
 import { needsNoReboot, needsReboot, syncing, versionedConfig } from "../support/world/sync-configs.ts";
 

@@ -1,7 +1,7 @@
 /** A kubelet at its `maxPods` rejects the test pod. The nodes change in the order m2, m3, m1. */
 
 import { describe, expect, it } from "vitest";
-import { changedIn, hasChange, lacking, outcomeOf, sysctl, upgrade } from "../support/world/lacking-scene.ts";
+import { changedIn, hasChange, lacking, outcomeOf, sysctl, upgrade } from "../support/world/lacking.ts";
 import { pod, type WorldNode } from "../support/world/world.ts";
 
 const untilDrained = (one: WorldNode) => one.cordon === undefined && !hasChange(one);

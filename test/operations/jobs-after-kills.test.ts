@@ -1,19 +1,19 @@
 import { describe, expect, it } from "vitest";
 import { sampleRange } from "../support/sample-in-fast-run.ts";
-import { sceneWith, story } from "../support/world/scene-with-jobs.ts";
+import { clusterWithJobs, story } from "./cluster-with-jobs.ts";
 
 const minute = 60_000;
 const hooks = ["before", "after"];
 
 describe("the Job after", () => {
   it.each([false, true])("is the last Job, and runs alone, after a kill at any write (after it: %s)", async (after) => {
-    const whole = await sceneWith(hooks);
+    const whole = await clusterWithJobs(hooks);
     const counted = whole.world.process("laptop");
     await whole.operate("reboot workers", { process: counted });
 
     // The first two writes acquire the lock and open the journal, and the last one releases the lock.
     for (const at of sampleRange(3, counted.writes - 1)) {
-      const { world, operate, continue: resume } = await sceneWith(hooks);
+      const { world, operate, continue: resume } = await clusterWithJobs(hooks);
       const others: number[] = [];
       world.runsJob = () => {
         others.push(world.jobs.size);

@@ -6,10 +6,10 @@ import { hasWork } from "../../src/report/operation/operation-plan.ts";
 import { jobManifest } from "../support/job-manifest.ts";
 import { memoryFiles } from "../support/memory-files.ts";
 import { atStep } from "../support/world/at-step.ts";
-import { inspect } from "../support/world/inspect-scene.ts";
-import { sceneWith, story } from "../support/world/scene-with-jobs.ts";
+import { inspect } from "../support/world/inspect.ts";
 import { needsNoReboot, needsReboot, syncing, versionedConfig } from "../support/world/sync-configs.ts";
 import type { JobScript, World } from "../support/world/world.ts";
+import { clusterWithJobs, story } from "./cluster-with-jobs.ts";
 
 const minute = 60_000;
 const hooks = ["before", "after"];
@@ -28,7 +28,7 @@ const having = ({ nodes }: World, text: string) =>
 
 describe("the log of a Job", () => {
   const logOf = async (prepare: (world: World) => void, line: string) => {
-    const { world, operate } = await sceneWith(["before"]);
+    const { world, operate } = await clusterWithJobs(["before"]);
     script(world, { before: { ...fails, log: [line] } });
     prepare(world);
     return (await operate("reboot w1"))?.progress.reason?.log;
@@ -48,7 +48,7 @@ machine:
   });
 
   it("hides a credential of the run", async () => {
-    const { world, operate } = await sceneWith(["before"]);
+    const { world, operate } = await clusterWithJobs(["before"]);
     script(world, { before: { ...fails, log: ["denied purplemonkeydishwasher"] } });
     const result = await operate("reboot w1", { probes: () => ({ credentials: ["purplemonkeydishwasher"] }) });
 
@@ -56,7 +56,7 @@ machine:
   });
 
   it("isn't shown if the secrets of a node are unknown", async () => {
-    const { world, operate } = await sceneWith(["before"]);
+    const { world, operate } = await clusterWithJobs(["before"]);
     script(world, { before: fails });
     const onOperation = (progress: unknown) => {
       if (JSON.stringify(progress).includes("job-before")) world.unreachable.add("w2");
@@ -77,7 +77,7 @@ describe("a published report", () => {
     { when: "check", job: { ...fails, log } },
     { when: "after", job: { ...fails, log } },
   ])("has no line of the log of a $when Job: $job", async ({ when, job }) => {
-    const { world, operate } = await sceneWith(all);
+    const { world, operate } = await clusterWithJobs(all);
     script(world, { [when]: job });
     const reports: unknown[] = [];
     await operate("reboot w1", { isPublished: true, onOperation: (progress) => reports.push(progress) });
@@ -87,7 +87,7 @@ describe("a published report", () => {
   });
 
   it.each(all)("has only the first word of why the pod of a %s Job doesn't start", async (when) => {
-    const { world, operate } = await sceneWith(all);
+    const { world, operate } = await clusterWithJobs(all);
     script(world, { [when]: { ms: 0, end: { kind: "pending", reason: 'RunContainerError: exec: "plum"' } } });
     const reports: unknown[] = [];
     await operate("reboot w1", { isPublished: true, onOperation: (progress) => reports.push(progress) });
@@ -99,7 +99,7 @@ describe("a published report", () => {
   it.each(all)(
     "has the command for the log of the last failed %s Job, which is the only one that stays",
     async (when) => {
-      const { world, operate } = await sceneWith(all);
+      const { world, operate } = await clusterWithJobs(all);
       script(world, { [when]: fails });
       const { progress } = (await operate("reboot w1", { isPublished: true })) ?? {};
 
@@ -121,7 +121,7 @@ describe("a plan", () => {
     { line: "reboot workers --allow no-hooks", change: {}, listed: ["check"] },
     { line: "reboot workers --allow failing-checks", change: {}, listed: hooks },
   ])("of $line lists $listed, and only those run (%#)", async ({ line, change, listed }) => {
-    const { world, prepare, operate } = await sceneWith(all, change);
+    const { world, prepare, operate } = await clusterWithJobs(all, change);
     const { kubernetesJobs = [] } = await prepare(line);
     expect(kubernetesJobs).toEqual(
       listed.map((when) => ({ when, namespace: "default", name: when, images: [`${when}:v1`] })),
@@ -134,8 +134,10 @@ describe("a plan", () => {
   });
 
   it("isn't executed if a manifest has changed since its approval", async () => {
-    const { digest } = await (await sceneWith(hooks)).prepare("reboot w1");
-    const edited = await sceneWith(hooks, { files: { "after.yaml": `${jobManifest("after")}          args: [x]\n` } });
+    const { digest } = await (await clusterWithJobs(hooks)).prepare("reboot w1");
+    const edited = await clusterWithJobs(hooks, {
+      files: { "after.yaml": `${jobManifest("after")}          args: [x]\n` },
+    });
 
     const result = await edited.operate("reboot w1", { approval: { digest: digest.value, parts: digest.parts } });
     expect(result?.progress.reason?.message).toBe("The plan differs from the approved one in the Kubernetes Jobs");
@@ -150,7 +152,7 @@ describe("a plan", () => {
   });
 
   it("is refused for a broken manifest, until the command does without that Job", async () => {
-    const { prepare, operate } = await sceneWith(hooks, { files: { "after.yaml": "\nkind: Pod\n" } });
+    const { prepare, operate } = await clusterWithJobs(hooks, { files: { "after.yaml": "\nkind: Pod\n" } });
     expect(errorsOf((await prepare("reboot w1")).findings)).toMatchObject([
       { code: "job_invalid", evidence: ["after.yaml:2"], hint: expect.stringContaining("--allow no-hooks") },
     ]);
@@ -160,13 +162,13 @@ describe("a plan", () => {
 
 describe("a check Job", () => {
   it("passes once after each change, also between the hooks", async () => {
-    const { world, operate } = await sceneWith(all);
+    const { world, operate } = await clusterWithJobs(all);
     await operate("reboot workers");
     expect(story(world)).toBe("check before check w1 check w2 check after");
   });
 
   it("gets our labels, and ends by itself", async () => {
-    const { world, operate } = await sceneWith(["check"]);
+    const { world, operate } = await clusterWithJobs(["check"]);
     const process = world.process("laptop");
     const manifests = new Set();
     process.afterWrite = () => [...world.jobs.values()].map(({ manifest }) => manifests.add(manifest));
@@ -179,7 +181,7 @@ describe("a check Job", () => {
   });
 
   it("is tried again until it passes", async () => {
-    const { world, operate } = await sceneWith(["check"]);
+    const { world, operate } = await clusterWithJobs(["check"]);
     const results = [{}, fails];
     world.runsJob = () => results.shift() ?? {};
     expect((await operate("reboot workers"))?.progress.state).toBe("succeeded");
@@ -187,7 +189,7 @@ describe("a check Job", () => {
   });
 
   it("pauses the operation with its log if it keeps failing, after a few tries", async () => {
-    const { world, operate, continue: resume } = await sceneWith(all);
+    const { world, operate, continue: resume } = await clusterWithJobs(all);
     world.runsJob = (name) => (name === "check" && story(world).includes("w1") ? fails : {});
 
     expect((await operate("reboot workers"))?.progress).toMatchObject({
@@ -205,7 +207,7 @@ describe("a check Job", () => {
   });
 
   it("that can't start holds up even a change without a reboot, and says why", async () => {
-    const { world, operate } = await sceneWith(["check"], sysctl);
+    const { world, operate } = await clusterWithJobs(["check"], sysctl);
     script(world, { check: unpullable });
     const { state, reason } = (await operate("sync workers"))?.progress ?? {};
     expect([state, having(world, "max_map"), world.jobs.size]).toEqual(["paused", [], 0]);
@@ -213,13 +215,13 @@ describe("a check Job", () => {
   });
 
   it("that has failed before doesn't hold up a change without a reboot", async () => {
-    const { world, operate } = await sceneWith(["check"], sysctl);
+    const { world, operate } = await clusterWithJobs(["check"], sysctl);
     script(world, { check: fails });
     expect((await operate("sync workers"))?.progress.state).toBe("succeeded");
   });
 
   it("stops a bad config at its first node, and lets the revert through", async () => {
-    const { world, operate, options } = await sceneWith(["check"], sysctl);
+    const { world, operate, options } = await clusterWithJobs(["check"], sysctl);
     world.runsJob = () => (having(world, "max_map").length > 0 ? fails : {});
     await operate("sync workers");
     await operate("sync workers");
@@ -231,7 +233,7 @@ describe("a check Job", () => {
 
   it("doesn't count a pass that began before a node changed", async () => {
     const settings = "    checks: [{ apiVersion: v1, kind: Backup, expr: status.ok }]\n";
-    const { world, operate } = await sceneWith(["check"], { settings });
+    const { world, operate } = await clusterWithJobs(["check"], { settings });
     // The second copy starts during the backup, and would pass after the first node is back.
     const results: JobScript[] = [{}, { ms: 8 * minute }];
     world.runsJob = () => results.shift() ?? fails;
@@ -249,7 +251,7 @@ describe("the Job before", () => {
     { before: unpullable, state: "paused", text: "hasn't started within 600 seconds (ErrImagePull: not found)" },
     { before: { end: { kind: "gone" } } as const, state: "paused", text: "has no result (something else deleted" },
   ])("lets no node change if it $text", async ({ before, state, text }) => {
-    const { world, operate, continue: resume } = await sceneWith(hooks);
+    const { world, operate, continue: resume } = await clusterWithJobs(hooks);
     script(world, { before });
     const { progress } = (await operate("reboot workers")) ?? {};
     expect([progress?.state, story(world)]).toEqual([state, "before after"]);
@@ -261,26 +263,26 @@ describe("the Job before", () => {
   });
 
   it("doesn't run while the operation waits for its first checks", async () => {
-    const { world, operate } = await sceneWith(all);
+    const { world, operate } = await clusterWithJobs(all);
     script(world, { check: fails });
     await operate("reboot workers");
     expect(story(world)).toMatch(/^check( check)+$/);
   });
 
   it("doesn't use up the time of a slow check", async () => {
-    const { world, operate } = await sceneWith(all);
+    const { world, operate } = await clusterWithJobs(all);
     script(world, { check: { ms: 6 * minute }, before: { ms: 6 * minute } });
     expect((await operate("reboot w1"))?.progress.state).toBe("succeeded");
   });
 
   it("runs once for all rounds of a sync", async () => {
-    const { world, operate } = await sceneWith(hooks, syncing({}, { talos: "v1.13.9", kubernetes: "v1.34.2" }));
+    const { world, operate } = await clusterWithJobs(hooks, syncing({}, { talos: "v1.13.9", kubernetes: "v1.34.2" }));
     expect((await operate("sync --accept-downtime"))?.progress.state).toBe("succeeded");
     expect(story(world)).toMatch(/^before( [mw]\d)+ after$/);
   });
 
   it("doesn't hold up a repair while Kubernetes is down", async () => {
-    const { world, operate } = await sceneWith(all, syncing({}, { machine: needsReboot }));
+    const { world, operate } = await clusterWithJobs(all, syncing({}, { machine: needsReboot }));
     const machine = "  nodeLabels: { a: breaks-kube-apiserver }\n";
     world.at("m1").config = Buffer.from(versionedConfig({ machine }));
     world.follow(world.at("m1"));
@@ -294,7 +296,7 @@ describe("the Job before", () => {
 
 describe("the Job after", () => {
   it("runs after a failure, which stays the reason", async () => {
-    const { world, operate } = await sceneWith(hooks, { faults: { w1: "never-returns" } });
+    const { world, operate } = await clusterWithJobs(hooks, { faults: { w1: "never-returns" } });
     script(world, { after: fails });
     expect((await operate("reboot workers"))?.progress.reason).toMatchObject({
       code: "node_timeout",
@@ -305,14 +307,14 @@ describe("the Job after", () => {
   });
 
   it("runs after a stop", async () => {
-    const { world, operate } = await sceneWith(hooks);
+    const { world, operate } = await clusterWithJobs(hooks);
     const stop = new AbortController();
     const result = await operate("reboot workers", { stop: stop.signal, ...atStep("w1", "drain", () => stop.abort()) });
     expect([result?.progress.state, story(world)]).toEqual(["cancelled", "before w1 after"]);
   });
 
   it("is named if the process has to end at once, and continue runs it", async () => {
-    const { world, operate, continue: resume } = await sceneWith(hooks);
+    const { world, operate, continue: resume } = await clusterWithJobs(hooks);
     const end = new AbortController();
     const result = await operate("reboot w1", { signal: end.signal, ...atStep("w1", "verify", () => end.abort()) });
     expect(result?.progress.reason?.message).toContain("The Job default/after after the operation hasn't run yet");
@@ -328,7 +330,7 @@ describe("the Job after", () => {
     { line: "shutdown w1 --confirm w1", change: {} },
     { line: "reset w1 --confirm w1", change: {} },
   ])("fails $line if it fails, and continue repeats nothing else", async ({ line, change }) => {
-    const { world, operate, continue: resume } = await sceneWith(hooks, change);
+    const { world, operate, continue: resume } = await clusterWithJobs(hooks, change);
     script(world, { after: fails });
     expect((await operate(line))?.progress).toMatchObject({ state: "failed", reason: { code: "job_failed" } });
 
@@ -339,7 +341,7 @@ describe("the Job after", () => {
   });
 
   it("makes the cluster unhealthy for as long as it is due", async () => {
-    const scene = await sceneWith(hooks);
+    const scene = await clusterWithJobs(hooks);
     script(scene.world, { after: fails });
     await scene.operate("reboot w1");
     expect(await inspect(scene)).toMatchObject({ healthy: false, findings: [{ code: "job_due" }] });
@@ -350,14 +352,14 @@ describe("the Job after", () => {
   });
 
   it("turns a pause into a failure if it fails", async () => {
-    const { world, operate } = await sceneWith(hooks, { faults: { w1: "drain-stuck" } });
+    const { world, operate } = await clusterWithJobs(hooks, { faults: { w1: "drain-stuck" } });
     script(world, { after: fails });
     expect((await operate("reboot w1"))?.progress).toMatchObject({ state: "failed", reason: { code: "job_failed" } });
   });
 
   it("is run by the next operation, even if a revert has left nothing else to do", async () => {
     const options = syncing({}, { machine: `${needsReboot}  nodeLabels: { a: breaks-kubelet }\n` });
-    const { world, prepare, operate } = await sceneWith(hooks, options);
+    const { world, prepare, operate } = await clusterWithJobs(hooks, options);
     script(world, { after: fails });
     expect((await operate("sync w1"))?.progress.reason?.code).toBe("canary_failed");
 
@@ -369,7 +371,7 @@ describe("the Job after", () => {
   });
 
   it("doesn't run under an approval from before it became due", async () => {
-    const { world, prepare, operate } = await sceneWith(hooks, sysctl);
+    const { world, prepare, operate } = await clusterWithJobs(hooks, sysctl);
     const { digest } = await prepare("apply w2");
     script(world, { after: fails });
     await operate("reboot w1");
@@ -382,7 +384,7 @@ describe("the Job after", () => {
   it.each(["bootstrap", "reset-cluster"])(
     "that is due gets a warning in the plan of %s, which drops it",
     async (line) => {
-      const { world, prepare, operate } = await sceneWith(hooks);
+      const { world, prepare, operate } = await clusterWithJobs(hooks);
       const warnings = async () => (await prepare(line)).findings.filter(({ code }) => code === "job_skipped");
       expect(await warnings()).toEqual([]);
 
@@ -396,7 +398,7 @@ describe("the Job after", () => {
     { namespace: "games", name: "before-0123abcd" },
     { namespace: "default", name: "backup-0123abcd" },
   ])("leaves $namespace/$name alone, whatever its labels and the journal say", async (other) => {
-    const { world, operate, continue: resume } = await sceneWith(hooks);
+    const { world, operate, continue: resume } = await clusterWithJobs(hooks);
     script(world, { after: fails });
     await operate("reboot w1");
 
@@ -411,7 +413,7 @@ describe("the Job after", () => {
   });
 
   it("doesn't start while the pod of the Job before still runs", async () => {
-    const { world, operate } = await sceneWith(hooks);
+    const { world, operate } = await clusterWithJobs(hooks);
     script(world, { before: { ms: 60 * minute, stopMs: 60 * minute } });
     const result = await operate("reboot w1");
     expect(result?.progress.reason?.message).toMatch(/can't start \(the pod of the earlier Job \S+ doesn't stop/);

@@ -1,7 +1,7 @@
 /** A new pod proves a change. In these tests, every Node is Ready, and the pods that already run notice nothing. */
 
 import { describe, expect, it } from "vitest";
-import { inspect } from "../support/world/inspect-scene.ts";
+import { inspect } from "../support/world/inspect.ts";
 import {
   changedIn,
   hasChange,
@@ -12,7 +12,7 @@ import {
   sysctl,
   upgrade,
   writesIn,
-} from "../support/world/lacking-scene.ts";
+} from "../support/world/lacking.ts";
 import type { Scene } from "../support/world/operate-scene.ts";
 import { pod, type WorldNode } from "../support/world/world.ts";
 

@@ -4,8 +4,8 @@ import { explainNodeError } from "../../src/adapters/talos/writing/execute.ts";
 import { pullRefusals } from "../../src/adapters/talos/writing/images.ts";
 import { continueOperation, type OperatePorts, operate } from "../../src/operations/operate.ts";
 import { NameTakenError, UserError } from "../../src/shared/errors.ts";
+import { clusterToRecover } from "../support/world/cluster-to-recover.ts";
 import { operateScene, portsOf } from "../support/world/operate-scene.ts";
-import { recoveryScene } from "../support/world/recovery-scene.ts";
 import { syncing } from "../support/world/sync-configs.ts";
 
 const { signal } = new AbortController();
@@ -194,7 +194,7 @@ it("obeys an abort during the second slow pull on a node", async () => {
 });
 
 it("a restore retries both downloads of its snapshot", async () => {
-  const { world, request } = await recoveryScene({ lost: ["m1", "m2", "m3"] });
+  const { world, request } = await clusterToRecover({ lost: ["m1", "m2", "m3"] });
   const ports = portsOf(world, world.process("laptop"), {});
   vi.spyOn(ports.access.storedSnapshots, "fetch").mockRejectedValueOnce(outage);
   vi.spyOn(ports.write.nodes, "uploadSnapshot").mockRejectedValueOnce(outage);

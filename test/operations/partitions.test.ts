@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { recoveryScene } from "../support/world/recovery-scene.ts";
+import { clusterToRecover } from "../support/world/cluster-to-recover.ts";
 
 const volume = (kind: string, name: string) =>
   `---\napiVersion: v1alpha1\nkind: ${kind}\nname: ${name}\nprovisioning: { minSize: 4GB }\n`;
@@ -20,7 +20,7 @@ describe("operate() on nodes with an ETCD partition", () => {
     },
     { line: "restore latest --confirm main", lost: ["m1", "m3"], wipes: "ETCD" },
   ])("$line wipes $wipes", async ({ line, lost, wipes, violations = [] }) => {
-    const { world, operate } = await recoveryScene({ ...dedicated, lost, violations });
+    const { world, operate } = await clusterToRecover({ ...dedicated, lost, violations });
     const process = world.process("laptop");
     const etcdData = new Map<string, unknown>();
     process.afterWrite = (what) => etcdData.set(what, world.at("m2").etcdData ?? "wiped");
@@ -32,7 +32,7 @@ describe("operate() on nodes with an ETCD partition", () => {
   });
 
   it.each(["EPHEMERAL,u-typo", "LOG"])("refuses the partitions %s in the plan", async (labels) => {
-    const { prepare } = await recoveryScene(dedicated);
+    const { prepare } = await clusterToRecover(dedicated);
     const { findings } = await prepare(`reset w1 --partitions ${labels}`);
     expect(findings).toMatchObject([{ code: "partition_unknown", severity: "error" }]);
   });

@@ -27,7 +27,7 @@ import {
 } from "../support/talhelper-repository.ts";
 import { operateScene, portsOf } from "../support/world/operate-scene.ts";
 import { firstVersions, needsNoReboot, versionedConfig } from "../support/world/sync-configs.ts";
-import { terraformFiles } from "../support/world/versions-scene.ts";
+import { terraformFiles } from "../support/world/versions-only-cluster.ts";
 import { World, type WorldOptions } from "../support/world/world.ts";
 
 interface Layout {

@@ -3,7 +3,12 @@ import { errorsOf } from "../../src/health/gate.ts";
 import type { OperationProgress } from "../../src/operations/state/operation.ts";
 import { UserError } from "../../src/shared/errors.ts";
 import { makeSnapshot } from "../support/snapshot.ts";
-import { installConfig, type RecoveryOptions, recoveryScene, snapshotName } from "../support/world/recovery-scene.ts";
+import {
+  clusterToRecover,
+  installConfig,
+  type RecoveryOptions,
+  snapshotName,
+} from "../support/world/cluster-to-recover.ts";
 import type { World } from "../support/world/world.ts";
 
 const restore = "restore latest --confirm main";
@@ -45,7 +50,7 @@ test.each<RecoveryOptions & { line: string; writes: string }>([
     writes: "apply-first m1, apply-first m2, apply-first m3, apply-first w1, upload m1, recover m1",
   },
 ])("$line after losing $lost", async ({ line, writes, ...options }) => {
-  const { world, operate } = await recoveryScene(options);
+  const { world, operate } = await clusterToRecover(options);
   expect((await operate(line))?.progress).toMatchObject({ state: "succeeded" });
   expect([changes(world), world.healthy.length, world.record]).toEqual([writes, 3, undefined]);
 });
@@ -91,7 +96,7 @@ test.each<RecoveryOptions & { line: string; code: string; arrange?: (world: Worl
   { line: restore, code: "machine_not_found", lost: ["m1"], arrange: cutOff("m2", "m3", "kubernetes") },
   { line: restore, code: "machine_not_found", arrange: powerOff("m2", "m3") },
 ])("$line is refused with $code (%#)", async ({ line, code, arrange, ...options }) => {
-  const { world, operate } = await recoveryScene(options);
+  const { world, operate } = await clusterToRecover(options);
   arrange?.(world);
   await world.time.elapse(60_000);
   const result = await operate(line);
@@ -114,7 +119,7 @@ describe.each([
     { version: "v1.11.5", errors: ["machine_too_old"] },
     { version: undefined, errors: ["machine_too_old"] },
   ])("with $version has the errors $errors in its plan", async ({ version, errors }) => {
-    const { world, prepare } = await recoveryScene({ ...options, desired: needs112 });
+    const { world, prepare } = await clusterToRecover({ ...options, desired: needs112 });
     const machine = world.at("m2");
     Object.assign(machine, { runs: { ...machine.runs, version } });
 
@@ -126,7 +131,7 @@ describe.each([
 });
 
 test("an approval doesn't cover another machine at the same address", async () => {
-  const { world, prepare, operate } = await recoveryScene({ lost: ["m2"] });
+  const { world, prepare, operate } = await clusterToRecover({ lost: ["m2"] });
   const { value: digest, parts } = (await prepare("replace m2")).digest;
   world.swapMachine(world.at("m2"));
   expect((await operate("replace m2", { approval: { digest, parts } }))?.progress.reason?.code).toBe("plan_changed");
@@ -134,14 +139,14 @@ test("an approval doesn't cover another machine at the same address", async () =
 });
 
 test("join removes the cordon of an operation that the old machine died in", async () => {
-  const { world, operate } = await recoveryScene({ lost: ["w1"] });
+  const { world, operate } = await clusterToRecover({ lost: ["w1"] });
   world.at("w1").cordon = { operation: "upgrade", at: "2026-11-22T03:00:00Z" };
   await operate("join w1");
   expect(changes(world)).toBe("apply-first w1, uncordon w1");
 });
 
 test.each([2, 3, 4, 5, 6, 7, 8, 9])("continue finishes a replace that was killed after write %i", async (at) => {
-  const { world, operate, continue: resume } = await recoveryScene({ lost: ["m2"] });
+  const { world, operate, continue: resume } = await clusterToRecover({ lost: ["m2"] });
   expect(await operate("replace m2", { process: world.process("killed", { at, after: true }) })).toBeUndefined();
   expect((await resume())?.progress).toMatchObject({ state: "succeeded" });
   expect(changes(world).replaceAll("keep, ", "")).toBe("remove-member via m1, remove Node, apply-first m2");
@@ -149,7 +154,7 @@ test.each([2, 3, 4, 5, 6, 7, 8, 9])("continue finishes a replace that was killed
 
 describe("restore", () => {
   test("takes a snapshot of talosctl by its name, with a warning", async () => {
-    const { world, operate } = await recoveryScene({ lost: ["m2", "m3"] });
+    const { world, operate } = await clusterToRecover({ lost: ["m2", "m3"] });
     world.snapshotFiles.set("db.snapshot", makeSnapshot(4));
     const result = await operate(restore.replace("latest", "db.snapshot"));
     expect(result?.prepared.findings).toContainEqual(expect.objectContaining({ code: "snapshot_unsigned" }));
@@ -161,7 +166,7 @@ describe("restore", () => {
     { taken: "20200101T030000Z", asked: "main-20200101T030000Z", warns: false },
     { taken: "20800101T030000Z", asked: "latest", warns: false },
   ])("warns that newer backups than $taken may be missing for $asked: $warns", async ({ taken, asked, warns }) => {
-    const { world, prepare } = await recoveryScene({ lost: ["m2", "m3"] });
+    const { world, prepare } = await clusterToRecover({ lost: ["m2", "m3"] });
     world.snapshotFiles.clear();
     world.snapshotFiles.set(`main-${taken}.db`, makeSnapshot(4));
     const { findings } = await prepare(restore.replace("latest", asked));
@@ -169,20 +174,20 @@ describe("restore", () => {
   });
 
   test("changes nothing if the snapshot is damaged", async () => {
-    const { world, operate } = await recoveryScene({ lost: ["m2", "m3"] });
+    const { world, operate } = await clusterToRecover({ lost: ["m2", "m3"] });
     world.snapshotFiles.set(`${snapshotName}.db`, makeSnapshot(4).fill(1, 100, 101));
     expect([(await operate(restore))?.progress.reason?.code, changes(world)]).toEqual(["gate_refused", ""]);
   });
 
   test("doesn't take a newer snapshot than the approved one for latest", async () => {
-    const { world, prepare, operate } = await recoveryScene({ lost: ["m2", "m3"] });
+    const { world, prepare, operate } = await clusterToRecover({ lost: ["m2", "m3"] });
     const digest = (await prepare(restore)).digest.value;
     world.snapshotFiles.set("main-20261123T030000Z.db", makeSnapshot(4));
     expect((await operate(restore, { approval: { digest } }))?.progress.reason?.code).toBe("plan_changed");
   });
 
   test.each(["approval", "plan"])("refuses other content of the same name and size after the %s", async (moment) => {
-    const { world, prepare, operate } = await recoveryScene({ lost: ["m2", "m3"] });
+    const { world, prepare, operate } = await clusterToRecover({ lost: ["m2", "m3"] });
     const approval = { digest: (await prepare(restore)).digest.value };
     const swap = () => void world.snapshotFiles.set(`${snapshotName}.db`, makeSnapshot(4, 9));
     if (moment === "approval") swap();
@@ -191,7 +196,7 @@ describe("restore", () => {
   });
 
   test("takes its own snapshot of the survivor by name, but not for latest", async () => {
-    const { prepare, operate } = await recoveryScene({ lost: ["m2", "m3"], faults: { m3: "never-returns" } });
+    const { prepare, operate } = await clusterToRecover({ lost: ["m2", "m3"], faults: { m3: "never-returns" } });
     const { snapshot, progress } = (await operate(restore)) ?? {};
     expect(progress?.steps.at(-1)?.detail).toContain(snapshot?.name);
     expect((await prepare(restore)).consequences?.[0]).toContain(snapshotName);
@@ -199,7 +204,7 @@ describe("restore", () => {
   });
 
   test("leaves no operation from the snapshot to continue, even if it is killed before it has the lock", async () => {
-    const { world, operate, continue: resume } = await recoveryScene();
+    const { world, operate, continue: resume } = await clusterToRecover();
     await operate("reset w1", { process: world.process("old", { at: 2, after: true }) });
     const { record } = world;
     expect(record?.command).toBe("reset w1");
@@ -212,12 +217,12 @@ describe("restore", () => {
   });
 
   test("keeps the survivor's data while a new machine doesn't boot", async () => {
-    const { world, operate } = await recoveryScene({ lost: ["m2", "m3"], faults: { m3: "never-returns" } });
+    const { world, operate } = await clusterToRecover({ lost: ["m2", "m3"], faults: { m3: "never-returns" } });
     expect([(await operate(restore))?.progress.reason?.code, world.at("m1").etcdData]).toEqual(["node_timeout", 1]);
   });
 
   test("wipes nothing if the nodes were only booting after a power cut", async () => {
-    const { world, operate } = await recoveryScene();
+    const { world, operate } = await clusterToRecover();
     powerOff("m1", "m2", "m3")(world);
     for (const name of ["m1", "m2", "m3"]) world.boot(world.at(name));
     await world.time.elapse(31_000);
@@ -230,7 +235,7 @@ describe("reset-cluster", () => {
   const violations = ["control-planes-down", "quorum-lost", "went-undrained", "write-before-gate"] as const;
 
   test.each([4, 5, 6, 7])("wipes workers first and the endpoint last, also after a kill at write %i", async (at) => {
-    const { world, operate } = await recoveryScene({ violations });
+    const { world, operate } = await clusterToRecover({ violations });
     expect(await operate("reset-cluster", { process: world.process("killed", { at, after: true }) })).toBeUndefined();
     const progress = (await operate("reset-cluster"))?.progress;
     expect([progress?.state, progress?.reason]).toEqual(["succeeded", undefined]);
@@ -240,7 +245,7 @@ describe("reset-cluster", () => {
   test.each(["unreachable", "credential_invalid"] as const)(
     "survives a lost answer (%s) and a cut-off",
     async (code) => {
-      const { world, operate } = await recoveryScene({ violations });
+      const { world, operate } = await clusterToRecover({ violations });
       const process = world.process("laptop");
       process.afterWrite = (what) => {
         if (what !== "reset m2") return;
@@ -254,21 +259,21 @@ describe("reset-cluster", () => {
   );
 
   test("isn't resumed from the journal in its own snapshot", async () => {
-    const { world, operate, continue: resume } = await recoveryScene();
+    const { world, operate, continue: resume } = await clusterToRecover();
     await operate("reset-cluster", { process: world.process("killed", { at: 3, after: true }) });
     await expect(resume()).rejects.toMatchObject({ code: "nothing_to_continue" });
     expect([world.record?.command, changes(world)]).toEqual(["reset-cluster", "keep"]);
   });
 
   test("fails if a node goes silent, and keeps the control plane that leads to it", async () => {
-    const { world, operate } = await recoveryScene({ violations });
+    const { world, operate } = await clusterToRecover({ violations });
     const afterWrite = (what: string) => what === "reset w1" && cutOff("w1")(world);
     const result = await operate("reset-cluster", { process: { ...world.process("laptop"), afterWrite } });
     expect([result?.progress.reason?.code, changes(world)]).toEqual(["node_timeout", "keep, reset w1"]);
   });
 
   test("lists the PersistentVolumes, or says that it can't", async () => {
-    const { world, prepare } = await recoveryScene();
+    const { world, prepare } = await clusterToRecover();
     const spec = { capacity: { storage: "50Gi" }, claimRef: { namespace: "media", name: "photos" } };
     world.resources = () => [
       { metadata: { name: "pvc-1" }, spec },
@@ -280,7 +285,7 @@ describe("reset-cluster", () => {
   });
 
   test("is refused on a runner in the cluster", async () => {
-    const { prepare } = await recoveryScene();
+    const { prepare } = await clusterToRecover();
     const { findings } = await prepare("reset-cluster", { runner: { inCluster: true, node: "w1" } });
     expect(errorsOf(findings)).toMatchObject([{ code: "runner_in_cluster" }]);
   });
@@ -290,7 +295,7 @@ test.each([
   { line: "join w1", lost: ["w1"] },
   { line: restore, lost: ["m1", "m2", "m3", "w1"] },
 ])("$line fails if a node breaks within the stabilization time", async ({ line, lost }) => {
-  const { world, operate } = await recoveryScene({ lost });
+  const { world, operate } = await clusterToRecover({ lost });
   const onOperation = ({ nodes }: OperationProgress) => {
     const steps = nodes.find(({ name }) => name === "w1")?.steps ?? [];
     if (!steps.some(({ detail }) => detail?.includes("must stay healthy"))) return;
@@ -302,6 +307,6 @@ test.each([
 
 test("join warns of a config that can break the boot", async () => {
   const desired = `${installConfig}  files: [{ op: append, path: /var/absent, content: x }]\n`;
-  const { findings } = await (await recoveryScene({ lost: ["w1"], desired })).prepare("join w1");
+  const { findings } = await (await clusterToRecover({ lost: ["w1"], desired })).prepare("join w1");
   expect(findings).toContainEqual(expect.objectContaining({ code: "dangerous_change", severity: "warning" }));
 });

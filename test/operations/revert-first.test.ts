@@ -1,7 +1,7 @@
 /** Taking a failed change back comes first, and a revert that can't take effect says so. */
 
 import { describe, expect, it } from "vitest";
-import { inspect } from "../support/world/inspect-scene.ts";
+import { inspect } from "../support/world/inspect.ts";
 import {
   changedIn,
   hasChange,
@@ -11,7 +11,7 @@ import {
   sysctl,
   upgrade,
   writesIn,
-} from "../support/world/lacking-scene.ts";
+} from "../support/world/lacking.ts";
 import { breakVolumes, findVictim, jumboFrames, keepMtu } from "../support/world/lasting-harm.ts";
 import type { SceneOptions } from "../support/world/operate-scene.ts";
 import { syncing } from "../support/world/sync-configs.ts";

@@ -6,7 +6,7 @@ import { revertsPart } from "../../src/operations/engine/planning/compare-digest
 import { prepareOperation } from "../../src/operations/operate.ts";
 import { buildPlanView } from "../../src/report/operation/operation-plan.ts";
 import { memoryFiles } from "../support/memory-files.ts";
-import { lacking, nodesNamed } from "../support/world/lacking-scene.ts";
+import { lacking, nodesNamed } from "../support/world/lacking.ts";
 import { portsOf } from "../support/world/operate-scene.ts";
 import { versionedConfig } from "../support/world/sync-configs.ts";
 

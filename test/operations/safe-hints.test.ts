@@ -1,7 +1,7 @@
 /** A hint's command works when it is read, and can't lose data. */
 import { describe, expect, it } from "vitest";
 import { budgetFor } from "../support/fake-kubernetes.ts";
-import { hasChange, lacking, nodesNamed, sysctl, upgrade } from "../support/world/lacking-scene.ts";
+import { hasChange, lacking, nodesNamed, sysctl, upgrade } from "../support/world/lacking.ts";
 import { pod } from "../support/world/world.ts";
 
 describe.each([

@@ -1,15 +1,7 @@
 /** Pods inherit the search domains of their node, and try most names there first. */
 
 import { describe, expect, it } from "vitest";
-import {
-  changedIn,
-  hasChange,
-  lacking,
-  nodesNamed,
-  outcomeOf,
-  sysctl,
-  upgrade,
-} from "../support/world/lacking-scene.ts";
+import { changedIn, hasChange, lacking, nodesNamed, outcomeOf, sysctl, upgrade } from "../support/world/lacking.ts";
 
 describe("a new search domain", () => {
   it.each([

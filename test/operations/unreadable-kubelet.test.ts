@@ -4,7 +4,7 @@ import { defaultRequestLimits } from "../../src/adapters/kubernetes/connection/s
 import { kubeconfig, type ScriptedResponse, startApi, status } from "../adapters/kubernetes/scripted-api.ts";
 import { codesOf } from "../support/observed-cluster.ts";
 import { signer } from "../support/signer.ts";
-import { inspect } from "../support/world/inspect-scene.ts";
+import { inspect } from "../support/world/inspect.ts";
 import { operateScene, type SceneOptions } from "../support/world/operate-scene.ts";
 import { needsNoReboot, needsReboot, syncing, versionedConfig } from "../support/world/sync-configs.ts";
 

@@ -4,7 +4,7 @@ import { createRedactor } from "../../src/diff/redaction/create-redactor.ts";
 import { renderHealthTerminal } from "../../src/report/health/render-health-terminal.ts";
 import { inspectCluster } from "../../src/report/inspect/inspect-cluster.ts";
 import { UserError } from "../../src/shared/errors.ts";
-import { hasChange, lacking, sysctl } from "../support/world/lacking-scene.ts";
+import { hasChange, lacking, sysctl } from "../support/world/lacking.ts";
 import { portsOf } from "../support/world/operate-scene.ts";
 
 function refuse(): never {

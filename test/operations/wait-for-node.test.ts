@@ -3,7 +3,7 @@ import { gateCluster } from "../../src/health/gates/gate-cluster.ts";
 import { atStep } from "../support/world/at-step.ts";
 import { operateScene } from "../support/world/operate-scene.ts";
 import { needsReboot, versionedConfig } from "../support/world/sync-configs.ts";
-import { versionsScene } from "../support/world/versions-scene.ts";
+import { versionsOnlyCluster } from "../support/world/versions-only-cluster.ts";
 import type { World } from "../support/world/world.ts";
 
 const other = "192.0.2.177";
@@ -35,7 +35,7 @@ describe("a node that can't come back by itself", () => {
   });
 
   it("gets back into service with the same command, once the settings have its new address", async () => {
-    const { world, cluster, operate } = await versionsScene({}, { settings: "" });
+    const { world, cluster, operate } = await versionsOnlyCluster({}, { settings: "" });
     const command = "upgrade w1 --version v1.13.9";
     await operate(command, moveInReboot(world));
 

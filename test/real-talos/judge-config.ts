@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import type { CliResult, Removal } from "./create-repository.ts";
 import type { SuiteNode, Throwaway } from "./open-throwaway.ts";
-import { assertOriginalConfigs, assertSucceeded, namesOf, type Scenario, type Scene } from "./scenario.ts";
+import { assertOriginalConfigs, assertSucceeded, namesOf, type Scenario, type ScenarioContext } from "./scenario.ts";
 
 export interface Change extends Pick<Scenario, "role" | "needs"> {
   patch(node: SuiteNode, cluster: Throwaway): readonly object[];
@@ -40,7 +40,10 @@ export function hidden(name: string, change: HiddenChange): Scenario {
   return { ...change, name: `hidden-${name}`, run: (scene) => syncHidden(change, scene) };
 }
 
-async function applyGood({ patch, removals, isInEffect, removalFlag = "" }: GoodChange, scene: Scene): Promise<void> {
+async function applyGood(
+  { patch, removals, isInEffect, removalFlag = "" }: GoodChange,
+  scene: ScenarioContext,
+): Promise<void> {
   const { cluster, repository } = scene;
   const nodes = [...new Map(scene.nodes.map((node) => [node.role, node])).values()];
   for (const node of nodes) assert(!(await isInEffect(node, cluster)), `${node.name} has the effect before the change`);
@@ -60,7 +63,7 @@ async function applyGood({ patch, removals, isInEffect, removalFlag = "" }: Good
 }
 
 /** Runs a command that must fail with the change, and leave it on no node. Returns the nodes that had it meanwhile. */
-export async function failWith(change: Change, command: string, { cluster, repository, nodes }: Scene) {
+export async function failWith(change: Change, command: string, { cluster, repository, nodes }: ScenarioContext) {
   const before = await Promise.all(cluster.nodes.map(cluster.configVersion));
   await repository.patch(nodes, (node) => change.patch(node, cluster), change.removals);
   const result = await repository.run(command);
@@ -72,13 +75,13 @@ export async function failWith(change: Change, command: string, { cluster, repos
   return { result, reached: cluster.nodes.filter((_, index) => before[index] !== after[index]) };
 }
 
-async function syncHidden(change: HiddenChange, scene: Scene): Promise<void> {
+async function syncHidden(change: HiddenChange, scene: ScenarioContext): Promise<void> {
   const { result, reached } = await failWith(change, `sync --yes ${change.flag ?? ""}`.trim(), scene);
   if (reached.length > 0) assert(result.state === "failed", `the command ended as ${result.state}`);
   else assert(change.cause.test(reasonOf(result)), `the reason for the refusal lacks ${change.cause}`);
 }
 
-async function applyBad(change: BadChange, scene: Scene): Promise<void> {
+async function applyBad(change: BadChange, scene: ScenarioContext): Promise<void> {
   const { result, reached } = await failWith(change, `apply ${namesOf(scene.nodes)} --yes`, scene);
   const reason = reasonOf(result);
   if ("refused" in change) {

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { staticPods, versionOf } from "../../src/talos/images/kubernetes-images.ts";
 import { kubeletConfig, labels, nodeHas } from "./config-scenarios.ts";
 import { type SuiteNode, valueAt } from "./open-throwaway.ts";
-import { assertOriginalConfigs, assertSucceeded, type Scenario, type Scene } from "./scenario.ts";
+import { assertOriginalConfigs, assertSucceeded, type Scenario, type ScenarioContext } from "./scenario.ts";
 import { waitUntil } from "./wait-until.ts";
 
 export const operationScenarios: readonly Scenario[] = [
@@ -18,7 +18,7 @@ export const operationScenarios: readonly Scenario[] = [
 ];
 
 /** Applies a config with a typo behind the CLI's back. */
-async function nameRefusedConfig({ cluster, repository, node }: Scene): Promise<void> {
+async function nameRefusedConfig({ cluster, repository, node }: ScenarioContext): Promise<void> {
   await repository.patch([node], kubeletConfig({ maxPod: 200 }));
   const config = await repository.readPatched(node);
   await repository.patch([]);
@@ -36,7 +36,7 @@ async function nameRefusedConfig({ cluster, repository, node }: Scene): Promise<
 }
 
 /** Kills the CLI while the first node tries the config. */
-async function resumeApply(scene: Scene): Promise<void> {
+async function resumeApply(scene: ScenarioContext): Promise<void> {
   const { cluster, repository, nodes } = scene;
   const label = "example.com/resumed";
   await repository.patch(nodes, labels({ [label]: "yes" }));
@@ -48,7 +48,7 @@ async function resumeApply(scene: Scene): Promise<void> {
   }
 }
 
-async function reboot(scene: Scene): Promise<void> {
+async function reboot(scene: ScenarioContext): Promise<void> {
   const { repository, node } = scene;
   const before = await readBoot(scene);
   assertSucceeded(await repository.run(`reboot ${node.name} --yes --accept-downtime`));
@@ -57,7 +57,7 @@ async function reboot(scene: Scene): Promise<void> {
   await assertInService(scene, node.original.version);
 }
 
-async function upgradeKubernetesAndReturn(scene: Scene): Promise<void> {
+async function upgradeKubernetesAndReturn(scene: ScenarioContext): Promise<void> {
   const { repository, node, kubernetesTo } = scene;
   const original = await readKubeletVersion(scene, node);
 
@@ -70,12 +70,12 @@ async function upgradeKubernetesAndReturn(scene: Scene): Promise<void> {
 /** Prefers the patch version before, because the next one may not exist yet. */
 const neighbourOf = (version: string) => version.replace(/\d+$/, (patch) => String(Math.abs(Number(patch) - 1)));
 
-async function readKubeletVersion({ cluster }: Scene, { name }: SuiteNode): Promise<string> {
+async function readKubeletVersion({ cluster }: ScenarioContext, { name }: SuiteNode): Promise<string> {
   const object = await cluster.object({ apiVersion: "v1", kind: "Node", name });
   return String(valueAt(object, "status.nodeInfo.kubeletVersion"));
 }
 
-async function assertKubernetes(scene: Scene, node: SuiteNode, expected: string): Promise<void> {
+async function assertKubernetes(scene: ScenarioContext, node: SuiteNode, expected: string): Promise<void> {
   const kubelet = await readKubeletVersion(scene, node);
   assert(kubelet === expected, `the kubelet of ${node.name} runs ${kubelet} instead of ${expected}`);
   if (node.role === "worker") return;
@@ -88,7 +88,7 @@ async function assertKubernetes(scene: Scene, node: SuiteNode, expected: string)
   }
 }
 
-async function upgradeAndRollBack(scene: Scene): Promise<void> {
+async function upgradeAndRollBack(scene: ScenarioContext): Promise<void> {
   const { repository, node, upgradeTo } = scene;
   assertSucceeded(await repository.run(upgradeOf(node, upgradeTo)));
   await assertInService(scene, upgradeTo);
@@ -97,7 +97,7 @@ async function upgradeAndRollBack(scene: Scene): Promise<void> {
   await assertInService(scene, node.original.version);
 }
 
-async function stage(scene: Scene): Promise<void> {
+async function stage(scene: ScenarioContext): Promise<void> {
   const { repository, node, upgradeTo } = scene;
   const before = await readBoot(scene);
   assertSucceeded(await repository.run(`${upgradeOf(node, upgradeTo)} --stage`));
@@ -111,7 +111,7 @@ async function stage(scene: Scene): Promise<void> {
 }
 
 /** Kills the CLI after the install. A second install would delete the old Talos, so the rollback would fail. */
-async function resumeUpgrade(scene: Scene): Promise<void> {
+async function resumeUpgrade(scene: ScenarioContext): Promise<void> {
   const { repository, node, upgradeTo } = scene;
   await killAndContinue(scene, upgradeOf(node, upgradeTo), /: (install done|wait)/);
   await assertInService(scene, upgradeTo);
@@ -124,19 +124,19 @@ async function resumeUpgrade(scene: Scene): Promise<void> {
 export const upgradeOf = ({ name }: SuiteNode, version: string | undefined) =>
   `upgrade ${name} --version ${version} --yes --allow downgrade`;
 
-async function killAndContinue({ repository }: Scene, command: string, killAt: RegExp): Promise<void> {
+async function killAndContinue({ repository }: ScenarioContext, command: string, killAt: RegExp): Promise<void> {
   const { exitCode } = await repository.run(command, killAt);
   assert(exitCode === null, `the command exited with ${exitCode} before it could be killed`);
   assertSucceeded(await repository.run("continue --yes"));
 }
 
 /** Returns a value that changes with each boot. Talos creates this resource once in each boot. */
-export async function readBoot({ cluster, node }: Scene): Promise<number | undefined> {
+export async function readBoot({ cluster, node }: ScenarioContext): Promise<number | undefined> {
   return (await cluster.resources(node, "runtime/MachineStatuses.runtime.talos.dev"))[0]?.createdAt;
 }
 
 /** Checks that the node runs this version, is ready and isn't cordoned. */
-export async function assertInService({ cluster, node }: Scene, expected: string | undefined): Promise<void> {
+export async function assertInService({ cluster, node }: ScenarioContext, expected: string | undefined): Promise<void> {
   const { version } = await cluster.read(node);
   assert(version === expected, `${node.name} runs ${version} instead of ${expected}`);
 

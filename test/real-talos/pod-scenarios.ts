@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { document, hasResource, kubeletConfig, machine, moved, root } from "./config-scenarios.ts";
 import { type Change, failWith } from "./judge-config.ts";
 import { assertInService, readBoot } from "./operation-scenarios.ts";
-import { assertNoTestPods, assertSucceeded, type Scenario, type Scene } from "./scenario.ts";
+import { assertNoTestPods, assertSucceeded, type Scenario, type ScenarioContext } from "./scenario.ts";
 
 /** An address for documentation, where nothing answers. */
 const clusterDNS = ["203.0.113.53"];
@@ -35,7 +35,7 @@ export const podScenarios: readonly Scenario[] = [
 ];
 
 /** The consent gets the change past the plan. All pods stay ready, so only a test pod can find the fault. */
-async function stopAtFirstNode(change: Change, scene: Scene): Promise<void> {
+async function stopAtFirstNode(change: Change, scene: ScenarioContext): Promise<void> {
   const { result, reached } = await failWith(change, "sync --yes --allow=network", scene);
 
   assert(reached.length === 1, `the config has reached ${reached.length} nodes instead of one`);
@@ -44,7 +44,7 @@ async function stopAtFirstNode(change: Change, scene: Scene): Promise<void> {
 }
 
 /** The test pod reaches nothing, before and after a good change. Flannel needs `kubeNetworkPoliciesEnabled` for that. */
-async function changeUnderDefaultDeny({ cluster, repository, node }: Scene): Promise<void> {
+async function changeUnderDefaultDeny({ cluster, repository, node }: ScenarioContext): Promise<void> {
   const [group, kind] = ["networking.k8s.io", "NetworkPolicy"];
   const metadata = { namespace: "talos-chatops", name: "suite-default-deny" };
   const spec = { podSelector: {}, policyTypes: ["Ingress", "Egress"] };
@@ -61,7 +61,7 @@ async function changeUnderDefaultDeny({ cluster, repository, node }: Scene): Pro
 }
 
 /** Applied live, this setting cuts the connections that use `::1`. */
-async function disableIpv6(scene: Scene): Promise<void> {
+async function disableIpv6(scene: ScenarioContext): Promise<void> {
   const { cluster, repository, node } = scene;
   const key = "net.ipv6.conf.all.disable_ipv6";
   const isInEffect = hasResource("runtime/KernelParamStatuses.runtime.talos.dev", {

@@ -8,7 +8,7 @@ import {
   assertSucceeded,
   needs,
   type Scenario,
-  type Scene,
+  type ScenarioContext,
 } from "./scenario.ts";
 import { waitUntil } from "./wait-until.ts";
 
@@ -18,7 +18,7 @@ export type Outcome = { readonly name: string } & (
   | { readonly kind: "not run"; readonly reason: string }
 );
 
-interface Suite extends Omit<Scene, "node" | "nodes"> {
+interface Suite extends Omit<ScenarioContext, "node" | "nodes"> {
   /** Gets the name of each scenario, and of the work between two. */
   readonly onStart: (name: string) => void;
 }

@@ -13,10 +13,10 @@ export interface Scenario {
   readonly role?: Role;
   readonly needs?: readonly (keyof typeof needs)[];
   /** @throws if the scenario fails */
-  run(scene: Scene): Promise<void>;
+  run(scene: ScenarioContext): Promise<void>;
 }
 
-export interface Scene {
+export interface ScenarioContext {
   readonly cluster: Throwaway;
   readonly repository: Repository;
   /** The nodes that have the scenario's role and all that it needs. */

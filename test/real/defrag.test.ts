@@ -1,8 +1,8 @@
 import { randomBytes } from "node:crypto";
 import { expect, test } from "vitest";
-import { openDefrag, sizesOf } from "../support/defrag-scene.ts";
+import { defragmented } from "../support/operator-fixtures.ts";
 import { startCluster } from "../support/start-cluster.ts";
-import { defragmented } from "../support/upgrade-scene.ts";
+import { openDefrag, sizesOf } from "./support/open-defrag.ts";
 import { attachMembers } from "./support/real-members.ts";
 
 const mebibyte = 2 ** 20;

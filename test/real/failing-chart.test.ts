@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { localChart } from "../../simulators/helm/programs.ts";
-import { documents, startApps } from "../support/apps-scene.ts";
+import { documents, startApps } from "../support/start-apps.ts";
 import { startStubApi } from "../support/stub-api.ts";
 
 test.for(["./chart", "oci://REGISTRY/chart"])("bootstrap crds names the release that fails with %s", async (source) => {

@@ -1,7 +1,7 @@
 import { join } from "node:path";
 import { beforeAll, expect, test } from "vitest";
 import { describeContract } from "../adapters/kubernetes/contract/describe-contract.ts";
-import { abortable, openScene } from "../adapters/kubernetes/contract/open-scene.ts";
+import { abortable, openNamespace } from "../adapters/kubernetes/contract/open-namespace.ts";
 import { addNode } from "../adapters/kubernetes/contract/play-kubelets.ts";
 import { temporaryFolder } from "../support/temporary-folder.ts";
 import { runAlertmanager } from "./support/run-alertmanager.ts";
@@ -40,7 +40,7 @@ describeContract(async () => ({
 }));
 
 test("kubectl describe node shows our Events", async () => {
-  const scene = await openScene(openServer);
+  const scene = await openNamespace(openServer);
   const node = await addNode(scene);
   const event = { node, type: "Normal", reason: "TalosCordon", message: "Started the step cordon" } as const;
   await scene.audit.postEvent({ ...event, at: Date.now() }, abortable);
@@ -53,7 +53,7 @@ test("kubectl describe node shows our Events", async () => {
 
 // The simulator doesn't know the fields of a container.
 test("JobControl refuses a misspelled field", async () => {
-  const { control, namespace } = await openScene(openServer);
+  const { control, namespace } = await openNamespace(openServer);
   const pod = { restartPolicy: "Never", containers: [{ name: "main", image: "app", comand: ["false"] }] };
   const job = {
     apiVersion: "batch/v1",
@@ -66,7 +66,7 @@ test("JobControl refuses a misspelled field", async () => {
 
 // These controllers run without an election, so the test writes the leader's Lease.
 test("startElection() replaces the holder of a leader's Lease, and keeps its duration", async () => {
-  const { probe, control, apply, read } = await openScene(openServer);
+  const { probe, control, apply, read } = await openNamespace(openServer);
   const name = "kube-scheduler";
   await control.startElection(name, abortable);
   expect(await probe.leaderLease(name, abortable)).toBeUndefined();

@@ -1,7 +1,7 @@
 import { readdirSync } from "node:fs";
 import { inspect } from "node:util";
 import { describe, expect, test } from "vitest";
-import { documents, secrets, startApps } from "../support/apps-scene.ts";
+import { documents, secrets, startApps } from "../support/start-apps.ts";
 
 const path = process.env["PATH"];
 const bootstrap = { resources: ["bootstrap/kustomize/site"] };

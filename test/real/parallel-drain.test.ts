@@ -11,7 +11,7 @@ import { expect, onTestFinished, test } from "vitest";
 import { stringify } from "yaml";
 import { startExampleCluster } from "../../playground/example-cluster.ts";
 import { budget, deployment } from "../adapters/kubernetes/contract/objects.ts";
-import { openScene, type Scene } from "../adapters/kubernetes/contract/open-scene.ts";
+import { openNamespace, type TestNamespace } from "../adapters/kubernetes/contract/open-namespace.ts";
 import {
   type ListedPod,
   listPods,
@@ -93,7 +93,7 @@ async function startCluster() {
     },
   });
   simulated.view.kubernetesEndpoint = controlPlane.url;
-  const scene = await openScene(async () => ({ ...controlPlane, compact: controlPlane.etcd.compact }));
+  const scene = await openNamespace(async () => ({ ...controlPlane, compact: controlPlane.etcd.compact }));
 
   const talosconfig = join(root, "..", "talosconfig");
   await writeFile(talosconfig, simulated.talosconfig);
@@ -116,7 +116,7 @@ async function addWorkers(root: string): Promise<void> {
   );
 }
 
-async function startApps(scene: Scene): Promise<void> {
+async function startApps(scene: TestNamespace): Promise<void> {
   const admit = (app: string, node: string) => scene.patch(nodeObject(node), { metadata: { labels: { [app]: "" } } });
 
   const objects = [];
@@ -134,7 +134,7 @@ async function startApps(scene: Scene): Promise<void> {
 }
 
 /** While this holds, no evicted pod stops. So the drains of a batch overlap at any speed, or they never end. */
-async function isDrainBehind(pods: readonly ListedPod[], scene: Scene): Promise<boolean> {
+async function isDrainBehind(pods: readonly ListedPod[], scene: TestNamespace): Promise<boolean> {
   const { items }: { items: V1Node[] } = await scene.succeed("GET", "/api/v1/nodes");
   const cordoned = items.filter(isCordoned).map(nameOf);
   const web = pods.filter(({ app, node = "" }) => app === "web" && cordoned.includes(node));

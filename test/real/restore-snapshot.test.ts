@@ -4,7 +4,7 @@ import { generateX25519Identity, identityToRecipient } from "age-encryption";
 import { expect, test } from "vitest";
 import { openSnapshots } from "../../src/adapters/snapshots/open-snapshots.ts";
 import { configMap } from "../adapters/kubernetes/contract/objects.ts";
-import { abortable, openScene } from "../adapters/kubernetes/contract/open-scene.ts";
+import { abortable, openNamespace } from "../adapters/kubernetes/contract/open-namespace.ts";
 import { ManualClock } from "../support/manual-clock.ts";
 import { signer } from "../support/signer.ts";
 import { inChunks } from "../support/snapshot.ts";
@@ -17,7 +17,7 @@ const secret = { apiVersion: "v1", kind: "Secret", metadata: { name: "login" }, 
 test("a snapshot of etcd goes through the store, is restored, and serves its objects and its lock again", async () => {
   const controlPlane = await startControlPlane();
   const { kubeconfig, etcd } = controlPlane;
-  const { apply, read, connect } = await openScene(async () => ({ kubeconfig, compact: etcd.compact }));
+  const { apply, read, connect } = await openNamespace(async () => ({ kubeconfig, compact: etcd.compact }));
   const store = await openStore();
 
   /** A process whose time stands still until the test advances its clock. */

@@ -11,7 +11,7 @@ import type { Issue } from "../../simulators/github/state.ts";
 import { calls, openPull, shows, storeEnvironment } from "../support/action-scene.ts";
 import { approvalBy, livePlanFooter, statesIn } from "../support/comment-facts.ts";
 import { problemsOf } from "../support/dashboard.ts";
-import { type FirstDay, startFirstDay } from "../support/first-day-scene.ts";
+import { type FirstDay, startFirstDay } from "../support/start-first-day.ts";
 import { runWithAct } from "./support/run-with-act.ts";
 
 const upgrade = "/talos upgrade talos-m02";

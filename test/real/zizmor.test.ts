@@ -2,7 +2,7 @@
 import { basename } from "node:path";
 import { expect, test } from "vitest";
 import { storeEnvironment } from "../support/action-scene.ts";
-import { startFirstDay } from "../support/first-day-scene.ts";
+import { startFirstDay } from "../support/start-first-day.ts";
 import { temporaryFolder } from "../support/temporary-folder.ts";
 import { outputOf } from "./support/run-program.ts";
 

@@ -13,11 +13,11 @@ import { startExampleCluster } from "../../playground/example-cluster.ts";
 import { buildOptions } from "../../scripts/bundles.ts";
 import { loopbackFlag } from "../../simulators/process/spawn-node.ts";
 import { bundles } from "../support/bundles.ts";
+import { cloneExample, cloneForSetup } from "../support/clone-for-setup.ts";
 import { exampleRepository } from "../support/example-repository.ts";
 import { calm, startTestGitHub } from "../support/github.ts";
 import { findPrograms, runScript } from "../support/installed-programs.ts";
 import { readFolder } from "../support/render-repository.ts";
-import { cloneExample, cloneForSetup } from "../support/setup-scene.ts";
 import { temporaryFolder } from "../support/temporary-folder.ts";
 import { watchCluster } from "../support/watch-cluster.ts";
 

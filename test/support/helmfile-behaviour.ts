@@ -3,8 +3,8 @@ import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { localChart } from "../../simulators/helm/programs.ts";
-import { documents, startApps } from "./apps-scene.ts";
 import type { connectClient } from "./kubernetes-client.ts";
+import { documents, startApps } from "./start-apps.ts";
 
 const file = "bootstrap/helmfile.d/01-apps.yaml";
 export const release = (name: string, more = {}) => ({ name, namespace: "default", chart: localChart("app"), ...more });

@@ -26,7 +26,7 @@ export interface WayIn {
   readonly name: string;
   readonly needsBot?: boolean;
   /** Brings the change to talos-m02, and returns when nothing runs any more. */
-  start(scene: WayScene): Promise<unknown>;
+  start(scene: HeldChange): Promise<unknown>;
   /** Where its owner reads about it. */
   readonly place: "pull request" | "dashboard" | "commit" | "terminal";
 }
@@ -88,10 +88,10 @@ export const changedField = "vm.dirty_ratio";
 const nodeFile = "talos/nodes/talos-m02.yaml.j2";
 const backup = { apiVersion: "v1", kind: "ConfigMap", namespace: "default", name: "backup" };
 
-export type WayScene = Awaited<ReturnType<typeof startWayScene>>;
+export type HeldChange = Awaited<ReturnType<typeof startHeldChange>>;
 
 /** Starts a lone owner's cluster with one runner. A check holds up every change for `patience`, until `finishBackup`. */
-export async function startWayScene({ hasBot, patience }: { readonly hasBot: boolean; readonly patience: string }) {
+export async function startHeldChange({ hasBot, patience }: { readonly hasBot: boolean; readonly patience: string }) {
   const check = JSON.stringify({ ...backup, expr: "true", timeout: patience });
   const solo = `    onMerge: sync\n    approvals: { change: none }\n    checks: [${check}]\n    snapshots: { beforeControlPlanes: false }\n`;
   const editExample = (root: string) => appendFile(join(root, ".github", "talos-chatops.yaml"), solo);

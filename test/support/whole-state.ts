@@ -6,7 +6,7 @@
 import { readdirSync } from "node:fs";
 import type { Repository, State } from "../../simulators/github/state.ts";
 import type { SimulatedCluster } from "../../simulators/talos/start-simulated-cluster.ts";
-import { textsOf } from "./setup-scene.ts";
+import { textsOf } from "./clone-for-setup.ts";
 
 /** Leaves out the record of the past: commits, closed issues and pull requests, runs, checks and deployments. */
 export function githubState(state: State, repository: Repository): readonly string[] {

@@ -10,7 +10,7 @@ import { describeEnding } from "../../../src/report/notice/describe-ending.ts";
 import { readAftermath } from "../../../src/report/notice/read-aftermath.ts";
 import { describeSnapshot } from "../../../src/report/operation/describe-snapshot.ts";
 import { renderProgress } from "../../../src/report/operation/render-progress.ts";
-import { announcerFor, commandApproval } from "../../../test/support/world/announce-scene.ts";
+import { announcerFor, commandApproval } from "../../../test/support/world/announcer-for.ts";
 import { operateScene, portsOf, type Scene, type SceneOptions } from "../../../test/support/world/operate-scene.ts";
 import { syncing } from "../../../test/support/world/sync-configs.ts";
 

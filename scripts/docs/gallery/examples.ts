@@ -17,7 +17,7 @@ import { renderOperationPlan } from "../../../src/report/operation/render-operat
 import { renderProgress } from "../../../src/report/operation/render-progress.ts";
 import { renderComment } from "../../../src/report/plan/render-comment.ts";
 import { renderReadiness } from "../../../src/report/render-readiness.ts";
-import { inspect } from "../../../test/support/world/inspect-scene.ts";
+import { inspect } from "../../../test/support/world/inspect.ts";
 import { changing, revision, runCommand, startCluster } from "./example-cluster.ts";
 
 export interface Example {

@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
-import { feedPath, minuteMs, startRelayScene } from "../../support/relay-scene.ts";
+import { feedPath, minuteMs, startRelay } from "../start-relay.ts";
 
 describe("pollRepositories()", () => {
   it("uses less than half of the rate limit in an idle hour, even if 304s counted, and renews its token", async () => {
-    const { world, server, time, app, say, runs, errors } = await startRelayScene();
+    const { world, server, time, app, say, runs, errors } = await startRelay();
     await time.pass(60 * minuteMs);
 
     const calls = server.requests.filter(({ actor }) => actor === app.bot.login);
@@ -15,7 +15,7 @@ describe("pollRepositories()", () => {
   });
 
   it("finds the requests of the last 15 minutes after a downtime, oldest first", async () => {
-    const { time, stopBots, restart, say, label, dispatched, replies } = await startRelayScene();
+    const { time, stopBots, restart, say, label, dispatched, replies } = await startRelay();
     await stopBots();
     await say("/talos reboot all");
     await label("talos/sync");
@@ -28,7 +28,7 @@ describe("pollRepositories()", () => {
   });
 
   it("finds requests behind a flood, and doesn't read the flood again", async () => {
-    const { world, repository, server, pull, comment, wait, runs } = await startRelayScene();
+    const { world, repository, server, pull, comment, wait, runs } = await startRelay();
     const spam = world.openIssue(repository, { author: "mallory", title: "Spam" });
     const flood = () => {
       comment("/talos reboot all", "mallory", spam);
@@ -49,7 +49,7 @@ describe("pollRepositories()", () => {
   });
 
   it("finds a comment and a label that GitHub lists later than newer ones", async () => {
-    const { world, pull, comment, label, wait, runs } = await startRelayScene();
+    const { world, pull, comment, label, wait, runs } = await startRelay();
     comment("/talos status");
     world.addLabel(pull, "talos/health", "alice");
     const late = { comments: pull.comments.splice(0), events: pull.events.splice(0) };
@@ -69,7 +69,7 @@ describe("pollRepositories()", () => {
     { kind: "secondary-limit", retryAfterSeconds: 10 },
     { kind: "primary-limit", resetInSeconds: 10 },
   ] as const)("reports an outage with the fault $kind, and then catches up", async (fault) => {
-    const { server, time, comment, metric, runs } = await startRelayScene();
+    const { server, time, comment, metric, runs } = await startRelay();
     server.faults.add({ fault, times: Infinity });
     comment("/talos status");
     await time.pass(2 * minuteMs);
@@ -82,7 +82,7 @@ describe("pollRepositories()", () => {
   });
 
   it("loses nothing if only a later page fails", async () => {
-    const { server, time, comment, runs, errors } = await startRelayScene();
+    const { server, time, comment, runs, errors } = await startRelay();
     server.faults.add({ path: /&page=2/, fault: { kind: "status", status: 502 }, times: 4 });
     comment("/talos status");
     for (let count = 0; count < 30; count++) comment("Looks good");
@@ -92,7 +92,7 @@ describe("pollRepositories()", () => {
   });
 
   it("abandons a poll that hangs, and catches up", async () => {
-    const { time, say, runs } = await startRelayScene();
+    const { time, say, runs } = await startRelay();
     time.hangOnce(feedPath);
     await say("/talos status");
     expect(runs()).toEqual([]);
@@ -102,7 +102,7 @@ describe("pollRepositories()", () => {
   });
 
   it("relays comments while the list of issue events is refused", async () => {
-    const { server, say, runs } = await startRelayScene();
+    const { server, say, runs } = await startRelay();
     server.faults.add({ path: /\/issues\/events\?/, fault: { kind: "status", status: 403 }, times: Infinity });
     await say("/talos status");
 
@@ -110,7 +110,7 @@ describe("pollRepositories()", () => {
   });
 
   it("stops retrying a request once it has expired", async () => {
-    const { server, time, stopBots, restart, comment, callsDuring, errors } = await startRelayScene();
+    const { server, time, stopBots, restart, comment, callsDuring, errors } = await startRelay();
     server.faults.add({ path: /\/dispatches$/, fault: { kind: "status", status: 502 }, times: Infinity });
     await stopBots();
     comment("/talos status");
@@ -123,7 +123,7 @@ describe("pollRepositories()", () => {
   });
 
   it("finds a new installation within a minute", async () => {
-    const { world, app, time, say, replies } = await startRelayScene();
+    const { world, app, time, say, replies } = await startRelay();
     const other = world.addRepository("bob/lab");
     world.install(app, other);
     const pull = world.openPullRequest({ base: other, branch: "main", author: "bob" });

@@ -1,10 +1,10 @@
 import { describe, expect, it } from "vitest";
 import { issueMarker } from "../../../src/shared/own-issue.ts";
-import { clusterSettings, minuteMs, reactionsOf, settingsPath, startRelayScene } from "../../support/relay-scene.ts";
+import { clusterSettings, minuteMs, reactionsOf, settingsPath, startRelay } from "../start-relay.ts";
 
 describe("a comment", () => {
   it.each(["polling", "webhook"] as const)("gets a reaction and a run within ten seconds by %s", async (source) => {
-    const { say, runs, replies } = await startRelayScene(source);
+    const { say, runs, replies } = await startRelay(source);
     const comment = await say("/talos reboot talos-w01");
 
     const inputs = { "request-id": String(comment.id), command: "reboot talos-w01" };
@@ -13,7 +13,7 @@ describe("a comment", () => {
   });
 
   it("starts one run for all its commands, and keeps other text out of the run's title", async () => {
-    const { say, runs, replies } = await startRelayScene();
+    const { say, runs, replies } = await startRelay();
     await say("request 1\n/talos status\n/talos rebot request 2\n/talos health");
 
     expect(runs()).toMatchObject([{ inputs: { command: "status; health" } }]);
@@ -21,7 +21,7 @@ describe("a comment", () => {
   });
 
   it("gets help without a run", async () => {
-    const { say, runs, replies } = await startRelayScene();
+    const { say, runs, replies } = await startRelay();
     const comment = await say("/talos help");
 
     expect(replies()).toEqual([expect.stringContaining("/talos upgrade")]);
@@ -35,7 +35,7 @@ describe("a comment", () => {
     { author: "alice", body: "/talos reboot mian/talos-m01", code: "node_unknown", hint: "`main`" },
     { author: "root", body: "/talos reset talos-w01", code: "confirmation_missing", hint: "EPHEMERAL" },
   ])("is refused with $code for $body by $author", async ({ author, body, code, hint }) => {
-    const { say, runs, replies } = await startRelayScene();
+    const { say, runs, replies } = await startRelay();
     const comment = await say(body, author);
 
     expect(replies()).toEqual([expect.stringContaining(code)]);
@@ -44,7 +44,7 @@ describe("a comment", () => {
   });
 
   it("doesn't reveal node names to a user who may not run the command", async () => {
-    const { say, replies, outcomes } = await startRelayScene();
+    const { say, replies, outcomes } = await startRelay();
     await say("/talos reset talos-m1");
     await say("/talos reset talos-m1 --confirm talos-m1");
 
@@ -53,7 +53,7 @@ describe("a comment", () => {
   });
 
   it("costs no API call unless a person has written a command", async () => {
-    const { app, world, pull, comment, callsDuring, wait } = await startRelayScene("both");
+    const { app, world, pull, comment, callsDuring, wait } = await startRelay("both");
     comment("What does `/talos reboot all` do?");
     comment("```\n/talos reboot all\n```");
     comment("> /talos reboot all");
@@ -69,7 +69,7 @@ describe("a comment", () => {
     { name: "an ordinary issue", author: "alice", body: "A node is down", count: 0 },
     { name: "a stranger's copy of the dashboard", author: "mallory", body: issueMarker("dashboard"), count: 0 },
   ])("starts $count runs on $name", async ({ author, body, count }) => {
-    const { world, repository, say, runs, replies } = await startRelayScene();
+    const { world, repository, say, runs, replies } = await startRelay();
     const issue = world.openIssue(repository, { author, body, title: "Talos" });
     const comment = await say("/talos status", "alice", issue);
 
@@ -79,7 +79,7 @@ describe("a comment", () => {
 
 describe("an edited comment", () => {
   it("is refused if another writer has put a command into it", async () => {
-    const { world, say, wait, runs, replies } = await startRelayScene("both");
+    const { world, say, wait, runs, replies } = await startRelay("both");
     world.editComment(await say("Looks good", "root"), "/talos reboot all", { person: "alice" });
     await wait();
 
@@ -87,7 +87,7 @@ describe("an edited comment", () => {
   });
 
   it("has no effect once it was relayed, even after a restart", async () => {
-    const { world, say, wait, restart, runs, replies } = await startRelayScene("both");
+    const { world, say, wait, restart, runs, replies } = await startRelay("both");
     world.editComment(await say("/talos status"), "/talos reboot all");
     await wait();
     await restart();
@@ -102,7 +102,7 @@ describe("the settings", () => {
     { name: "are invalid", text: "clusters:\n  main: 3\n", code: "settings_invalid" },
     { name: "have no bot", text: clusterSettings, code: "settings_invalid" },
   ])("cause $code if they $name, but only for a writer", async ({ text, code }) => {
-    const { world, repository, comment, say, runs, replies } = await startRelayScene();
+    const { world, repository, comment, say, runs, replies } = await startRelay();
     world.push(repository, "main", { [settingsPath]: text });
     comment("/talos status", "mallory");
     await say("/talos status");
@@ -111,7 +111,7 @@ describe("the settings", () => {
   });
 
   it("silence the bot if they name another App", async () => {
-    const { app, world, repository, say, runs, replies } = await startRelayScene();
+    const { app, world, repository, say, runs, replies } = await startRelay();
     world.push(repository, "main", { [settingsPath]: `bot: { appId: ${app.id + 1} }\n${clusterSettings}` });
     const comment = await say("/talos status");
 
@@ -122,7 +122,7 @@ describe("the settings", () => {
     { branch: "change", count: 0 },
     { branch: "main", count: 1 },
   ])("allow $count runs if they grant access on the branch $branch", async ({ branch, count }) => {
-    const { app, world, repository, say, runs } = await startRelayScene();
+    const { app, world, repository, say, runs } = await startRelay();
     const bot = `bot: { appId: ${app.id}, workflow: talos.yaml }\n`;
     world.push(repository, branch, {
       [settingsPath]: `${bot}${clusterSettings}    permissions: [{ role: triage }]\n`,
@@ -135,14 +135,14 @@ describe("the settings", () => {
 
 describe("a stranger", () => {
   it.each(["/talos reboot all", "/talos rebot", "/talos help"])("gets no response to %s", async (body) => {
-    const { say, runs, replies } = await startRelayScene();
+    const { say, runs, replies } = await startRelay();
     const comment = await say(body, "mallory");
 
     expect([runs(), replies(), reactionsOf(comment)]).toEqual([[], [], []]);
   });
 
   it("is looked up only once a minute", async () => {
-    const { world, repository, time, say, callsDuring, dispatched } = await startRelayScene("both");
+    const { world, repository, time, say, callsDuring, dispatched } = await startRelay("both");
     const ask = () => say("/talos status", "mallory");
     await say("/talos help");
 
@@ -156,7 +156,7 @@ describe("a stranger", () => {
   });
 
   it("is looked up once for simultaneous comments on many issues", async () => {
-    const { world, repository, comment, wait, callsDuring } = await startRelayScene();
+    const { world, repository, comment, wait, callsDuring } = await startRelay();
     for (let count = 0; count < 16; count++) {
       comment("/talos status", "mallory", world.openIssue(repository, { author: "mallory", title: "Spam" }));
     }
@@ -165,7 +165,7 @@ describe("a stranger", () => {
   });
 
   it("costs one lookup for each team and user, however many clusters name them", async () => {
-    const { app, world, repository, say, callsDuring } = await startRelayScene();
+    const { app, world, repository, say, callsDuring } = await startRelay();
     const permissions = "permissions: [{ teams: [acme/infra], users: [alice] }]";
     const cluster = (name: string) =>
       `  ${name}: { config: { base: a.j2 }, nodes: { n: { address: 10.0.0.1, role: worker } }, ${permissions} }\n`;
@@ -180,7 +180,7 @@ describe("a stranger", () => {
 
 describe("the limit of 20 commands in 10 minutes", () => {
   async function startAtLimit() {
-    const scene = await startRelayScene("both");
+    const scene = await startRelay("both");
     for (const _ of [1, 2]) await scene.say("/talos help\n".repeat(10));
     return scene;
   }

@@ -2,12 +2,12 @@
 import { describe, expect, it } from "vitest";
 import { copyState } from "../../../simulators/github/copy-state.ts";
 import { startRun } from "../../../simulators/github/runs/run-lifecycle.ts";
-import { minuteMs, type RelayScene, reactionsOf, startRelayScene, workflowPath } from "../../support/relay-scene.ts";
+import { minuteMs, type Relay, reactionsOf, startRelay, workflowPath } from "../start-relay.ts";
 
 const dispatchPath = /\/dispatches$/;
 
 /** Posts a command, a typo and a label, and returns a function that checks that each was handled exactly once. */
-function postRequests({ world, pull, comment, dispatched, replies }: RelayScene) {
+function postRequests({ world, pull, comment, dispatched, replies }: Relay) {
   const { id } = comment("/talos status");
   comment("/talos rebot");
   world.addLabel(pull, "talos/health", "alice");
@@ -17,7 +17,7 @@ function postRequests({ world, pull, comment, dispatched, replies }: RelayScene)
 
 describe("a request is handled once", () => {
   it("if its webhook arrives twice, and is then replayed with a new delivery ID", async () => {
-    const scene = await startRelayScene("webhook");
+    const scene = await startRelay("webhook");
     scene.server.webhooks.faults.add({ fault: { kind: "duplicate" }, times: 3 });
     const expectOnce = postRequests(scene);
     await scene.wait();
@@ -27,7 +27,7 @@ describe("a request is handled once", () => {
   });
 
   it("if it arrives by webhook and by polling", async () => {
-    const scene = await startRelayScene("both");
+    const scene = await startRelay("both");
     const expectOnce = postRequests(scene);
     await scene.wait();
 
@@ -36,7 +36,7 @@ describe("a request is handled once", () => {
   });
 
   it("if its webhook is lost", async () => {
-    const scene = await startRelayScene("both");
+    const scene = await startRelay("both");
     scene.server.webhooks.faults.add({ fault: { kind: "never-sent" }, times: 3 });
     const expectOnce = postRequests(scene);
     await scene.wait();
@@ -45,7 +45,7 @@ describe("a request is handled once", () => {
   });
 
   it("if its webhook arrives before the API shows it", async () => {
-    const scene = await startRelayScene("both");
+    const scene = await startRelay("both");
     const fault = { kind: "stale", state: copyState(scene.world.state) } as const;
     for (const path of [/comments\/\d+$/, /\d+\/events/, /events\/\d+$/]) scene.server.faults.add({ path, fault });
     const expectOnce = postRequests(scene);
@@ -55,7 +55,7 @@ describe("a request is handled once", () => {
   });
 
   it("by two replicas that poll at the same moment", async () => {
-    const scene = await startRelayScene();
+    const scene = await startRelay();
     await scene.stopBots();
     await scene.addBot();
     await scene.addBot();
@@ -68,7 +68,7 @@ describe("a request is handled once", () => {
   });
 
   it("if the bot restarts afterwards", async () => {
-    const scene = await startRelayScene();
+    const scene = await startRelay();
     const expectOnce = postRequests(scene);
     await scene.wait();
     await scene.restart();
@@ -78,7 +78,7 @@ describe("a request is handled once", () => {
   });
 
   it("if the bot restarts between the reaction and the dispatch", async () => {
-    const scene = await startRelayScene();
+    const scene = await startRelay();
     scene.server.faults.add({ path: dispatchPath, fault: { kind: "drop" }, times: 2 });
     const expectOnce = postRequests(scene);
     await scene.wait();
@@ -91,7 +91,7 @@ describe("a request is handled once", () => {
   it.each([{ kind: "status", status: 502 }, { kind: "drop" }, { kind: "drop-answer" }] as const)(
     "if the dispatch fails with the fault $kind",
     async (fault) => {
-      const scene = await startRelayScene();
+      const scene = await startRelay();
       scene.server.faults.add({ path: dispatchPath, fault, times: 2 });
       const expectOnce = postRequests(scene);
       await scene.time.pass(minuteMs);
@@ -101,7 +101,7 @@ describe("a request is handled once", () => {
   );
 
   it("if the first response to each other write is lost", async () => {
-    const scene = await startRelayScene();
+    const scene = await startRelay();
     for (const path of [/\/reactions$/, /\/labels\//, /\/comments$/]) {
       scene.server.faults.add({ path, fault: { kind: "drop-answer" } });
     }
@@ -112,7 +112,7 @@ describe("a request is handled once", () => {
   });
 
   it("if GitHub refuses the reactions", async () => {
-    const scene = await startRelayScene();
+    const scene = await startRelay();
     scene.server.faults.add({ path: /\/reactions$/, fault: { kind: "status", status: 403 }, times: Infinity });
     const expectOnce = postRequests(scene);
     await scene.time.pass(minuteMs);
@@ -122,7 +122,7 @@ describe("a request is handled once", () => {
 });
 
 describe("a refused dispatch", () => {
-  it.each<{ state: string; reason: RegExp; cause: (scene: RelayScene) => unknown }>([
+  it.each<{ state: string; reason: RegExp; cause: (scene: Relay) => unknown }>([
     {
       state: "missing",
       reason: /404.*Not Found/s,
@@ -134,7 +134,7 @@ describe("a refused dispatch", () => {
       cause: ({ world, repository }) => world.disableWorkflow(repository, workflowPath),
     },
   ])("is answered with GitHub's reason if the workflow is $state", async ({ cause, reason }) => {
-    const scene = await startRelayScene();
+    const scene = await startRelay();
     cause(scene);
     const comment = await scene.say("/talos status");
 
@@ -143,7 +143,7 @@ describe("a refused dispatch", () => {
   });
 
   it("isn't repeated after a restart, even if it would now succeed", async () => {
-    const { world, repository, say, restart, runs, replies } = await startRelayScene();
+    const { world, repository, say, restart, runs, replies } = await startRelay();
     world.disableWorkflow(repository, workflowPath);
     await say("/talos reboot all");
     repository.disabledWorkflows.clear();
@@ -155,7 +155,7 @@ describe("a refused dispatch", () => {
 
 describe("another account can't suppress a request", () => {
   it.each(["root", "github-actions[bot]"])("by imitating the bot's run and reply as %s", async (login) => {
-    const { app, world, repository, comment, wait, runs } = await startRelayScene();
+    const { app, world, repository, comment, wait, runs } = await startRelay();
     const { id } = comment("/talos abort");
     const actor = world.addUser(login);
     const inputs = { "request-id": String(id), command: "abort" };

@@ -1,7 +1,7 @@
 /** The attacker knows the webhook secret. */
 import { describe, expect, it } from "vitest";
 import type { Comment, User } from "../../../simulators/github/state.ts";
-import { minuteMs, startRelayScene } from "../../support/relay-scene.ts";
+import { minuteMs, startRelay } from "../start-relay.ts";
 
 const asPerson = ({ id, login }: User) => ({ id, login, type: "User" });
 
@@ -18,7 +18,7 @@ function labeled(sender: User, eventId?: number) {
 
 /** Starts a bot that only learns what the attacker tells it. */
 async function startAttack() {
-  const scene = await startRelayScene("webhook");
+  const scene = await startRelay("webhook");
   scene.app.isWebhookActive = false;
   return { ...scene, root: scene.world.addUser("root") };
 }
@@ -132,7 +132,7 @@ describe("a forged label webhook", () => {
 
 describe("a bot without a webhook secret", () => {
   it.each(["", "development"])("refuses a webhook that is signed with %j", async (secret) => {
-    const { comment, forge, outcomes } = await startRelayScene("polling");
+    const { comment, forge, outcomes } = await startRelay("polling");
 
     expect(await forge("issue_comment", commented(comment("Looks good")), { secret })).toBe(401);
     expect(outcomes()).toEqual(["unsigned"]);

@@ -3,13 +3,13 @@ import { enterEnvironment } from "../../../simulators/github/runs/gate.ts";
 import { addJob, beginJob, completeJob } from "../../../simulators/github/runs/job-lifecycle.ts";
 import { completeRun } from "../../../simulators/github/runs/run-lifecycle.ts";
 import type { Job } from "../../../simulators/github/runs/run-state.ts";
-import { minuteMs, startRelayScene } from "../../support/relay-scene.ts";
+import { minuteMs, startRelay } from "../start-relay.ts";
 
 const runner = { id: 1, name: "runner", labels: [], version: "2.330.0", isOnline: true, isBusy: false };
 
 /** Starts a run whose plan job is queued. Each job asks for a runner with the label `<job>-runner`. */
 async function startQueuedRun() {
-  const scene = await startRelayScene();
+  const scene = await startRelay();
   await scene.say("/talos reboot talos-w01");
   const run = scene.runs()[0] ?? expect.unreachable();
   const site = { state: scene.world.state, repository: scene.repository, run };

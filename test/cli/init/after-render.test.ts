@@ -8,7 +8,7 @@ import { callCli } from "../../support/call-cli.ts";
 import { exampleFiles as files } from "../../support/example-files.ts";
 import { renovateTo } from "../../support/renovate-to.ts";
 import { temporaryFolder } from "../../support/temporary-folder.ts";
-import { base } from "../setup/protection-scene.ts";
+import { base } from "../setup/protected-repository.ts";
 
 const path = "renovate.json";
 const stranded = withRules(

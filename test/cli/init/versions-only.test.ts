@@ -11,7 +11,7 @@ import { callCli } from "../../support/call-cli.ts";
 import { memoryFiles } from "../../support/memory-files.ts";
 import { startCluster } from "../../support/start-cluster.ts";
 import { temporaryFolder } from "../../support/temporary-folder.ts";
-import { terraformFiles } from "../../support/world/versions-scene.ts";
+import { terraformFiles } from "../../support/world/versions-only-cluster.ts";
 
 const live: LiveCluster = {
   context: "orchard",

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { parse } from "yaml";
 import { retentionDaysWithinQuota } from "../../../src/cli/setup/artifact-quota.ts";
-import { cloneExample } from "../../support/setup-scene.ts";
+import { cloneExample } from "../../support/clone-for-setup.ts";
 
 test("retentionDaysWithinQuota() shares the quota between the clusters", () => {
   expect([1, 2, 3].map(retentionDaysWithinQuota)).toEqual([3, undefined, undefined]);

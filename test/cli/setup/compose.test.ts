@@ -7,8 +7,8 @@ import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { promisify } from "node:util";
 import { describe, expect, test } from "vitest";
+import { cloneExample } from "../../support/clone-for-setup.ts";
 import { readService, services } from "../../support/compose-file.ts";
-import { cloneExample } from "../../support/setup-scene.ts";
 import { startStubApi } from "../../support/stub-api.ts";
 import { temporaryFolder } from "../../support/temporary-folder.ts";
 

@@ -9,8 +9,8 @@ import { installOp } from "../../../simulators/services/install-op.ts";
 import { startAkeyless } from "../../../simulators/services/start-akeyless.ts";
 import { defaultSettingsPath as settings } from "../../../src/desired/cluster/cluster.ts";
 import { atEnd } from "../../support/at-end.ts";
+import { cloneForSetup } from "../../support/clone-for-setup.ts";
 import { startTestGitHub } from "../../support/github.ts";
-import { cloneForSetup } from "../../support/setup-scene.ts";
 
 const sopsFile = "talos/secrets.sops.yaml";
 const [ageKey = ""] = /AGE-SECRET-KEY-\w+/.exec(readFileSync("examples/secrets/age.txt", "utf8")) ?? [];

@@ -1,6 +1,6 @@
 /** The steps that `setup` leaves to you. */
 import { expect, test } from "vitest";
-import { cloneExample } from "../../support/setup-scene.ts";
+import { cloneExample } from "../../support/clone-for-setup.ts";
 import { listsIn } from "../../support/shown-steps.ts";
 
 const entry = (name: string) => `- { name: "${name}", color: "ffffff" }\n`;

@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { parse } from "yaml";
 import { exampleFiles as files } from "../../support/example-files.ts";
 import { homeOpsFiles, runnerRelease } from "../../support/home-ops-files.ts";
-import { base, owners, settings, setUp } from "./protection-scene.ts";
+import { base, owners, settings, setUp } from "./protected-repository.ts";
 
 const renovate = { ".renovaterc.json5": "{}" };
 const unattended = "--reviewers none --on-merge sync";

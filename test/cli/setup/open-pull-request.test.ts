@@ -2,9 +2,9 @@
 import { describe, expect, test } from "vitest";
 import type { Repository } from "../../../simulators/github/state.ts";
 import { removeAnswers } from "../../../src/cli/setup/answers.ts";
+import { cloneExample, textsOf } from "../../support/clone-for-setup.ts";
 import { exampleFiles as files } from "../../support/example-files.ts";
-import { cloneExample, textsOf } from "../../support/setup-scene.ts";
-import { owners, settings, setUp } from "./protection-scene.ts";
+import { owners, settings, setUp } from "./protected-repository.ts";
 
 const chatops = ".github/workflows/talos-chatops.yaml";
 const key = { AKEYLESS_ACCESS_KEY: "key" };

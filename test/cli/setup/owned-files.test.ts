@@ -3,7 +3,7 @@ import { bootstrapFolders } from "../../../src/operations/bootstrap/apps/find-la
 import { exampleFiles as files } from "../../support/example-files.ts";
 import { appRelease } from "../../support/home-ops-files.ts";
 import { jobManifest } from "../../support/job-manifest.ts";
-import { base, owners, settings, setUp } from "./protection-scene.ts";
+import { base, owners, settings, setUp } from "./protected-repository.ts";
 
 test("an app that bootstrap installs gets no code owner", async () => {
   const { mergeAlone, text } = await setUp();

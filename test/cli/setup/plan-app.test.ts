@@ -3,8 +3,8 @@ import { existsSync, readFileSync, statSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { parse } from "yaml";
 import { appFileOf, readAppFile } from "../../../src/adapters/workspace/app-file.ts";
+import { cloneExample } from "../../support/clone-for-setup.ts";
 import { createInBrowser, findSetupPage, installInBrowser } from "../../support/register-in-browser.ts";
-import { cloneExample } from "../../support/setup-scene.ts";
 import { listsIn } from "../../support/shown-steps.ts";
 
 async function start() {

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { exampleFiles as files } from "../../support/example-files.ts";
 import { appRelease, homeOpsFiles, runnerRelease, runnerRoles } from "../../support/home-ops-files.ts";
-import { owners, settings, setUp } from "./protection-scene.ts";
+import { owners, settings, setUp } from "./protected-repository.ts";
 
 describe("the code owners", () => {
   const comments = "    approvals: { change: comment, destroy: cli }\n    permissions: [{ users: [carol] }]\n";

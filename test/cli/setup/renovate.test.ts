@@ -4,11 +4,11 @@ import { expect, test } from "vitest";
 import { readAnswer, withRules } from "../../../src/cli/setup/renovate/edit-config.ts";
 import { parseJson } from "../../../src/cli/setup/renovate/edit-json.ts";
 import { renovateRules } from "../../../src/cli/setup/renovate/renovate-rules.ts";
+import { cloneExample } from "../../support/clone-for-setup.ts";
 import { exampleFiles as files } from "../../support/example-files.ts";
 import { renovateTo } from "../../support/renovate-to.ts";
-import { cloneExample } from "../../support/setup-scene.ts";
 import { withoutConfigs } from "../../support/terraform-versions.ts";
-import { base, settings, setUp } from "./protection-scene.ts";
+import { base, settings, setUp } from "./protected-repository.ts";
 
 const flags = "--reviewers none --renovate merge";
 

@@ -6,8 +6,8 @@ import { parse } from "yaml";
 import packageJson from "../../../package.json" with { type: "json" };
 import { unsealSecret } from "../../../simulators/github/routes/settings.ts";
 import type { Repository } from "../../../simulators/github/state.ts";
+import { adminPermissions, cloneExample as start } from "../../support/clone-for-setup.ts";
 import { exampleFiles as files } from "../../support/example-files.ts";
-import { adminPermissions, cloneExample as start } from "../../support/setup-scene.ts";
 import { listsIn } from "../../support/shown-steps.ts";
 import { temporaryFolder } from "../../support/temporary-folder.ts";
 

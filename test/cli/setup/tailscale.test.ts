@@ -1,9 +1,9 @@
 /** GitHub's own runner, through the owner's Tailscale network. */
 import { expect, test } from "vitest";
 import { parse } from "yaml";
+import { cloneExample } from "../../support/clone-for-setup.ts";
 import { exampleFiles as files } from "../../support/example-files.ts";
-import { cloneExample } from "../../support/setup-scene.ts";
-import { settings, setUp } from "./protection-scene.ts";
+import { settings, setUp } from "./protected-repository.ts";
 
 const client = { TS_OAUTH_CLIENT_ID: "k123", TS_OAUTH_SECRET: "tskey-client-k123" };
 const chatops = ".github/workflows/talos-chatops.yaml";

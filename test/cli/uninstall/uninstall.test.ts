@@ -5,7 +5,7 @@ import { expect, test } from "vitest";
 import { parse } from "yaml";
 import { startRun } from "../../../simulators/github/runs/run-lifecycle.ts";
 import { storeEnvironment } from "../../support/action-scene.ts";
-import { adminPermissions, cloneExample, textsOf } from "../../support/setup-scene.ts";
+import { adminPermissions, cloneExample, textsOf } from "../../support/clone-for-setup.ts";
 import { changedValues, githubState } from "../../support/whole-state.ts";
 
 const chatops = ".github/workflows/talos-chatops.yaml";

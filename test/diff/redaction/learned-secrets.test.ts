@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import { createRedactor } from "../../../src/diff/redaction/create-redactor.ts";
 import { rewriteError, withSecretScope } from "../../../src/diff/redaction/secret-scope.ts";
 import { UserError } from "../../../src/shared/errors.ts";
-import { machineConfig, redactScene, resolveWith } from "../../support/redaction-scene.ts";
+import { machineConfig, redactConfigs, resolveWith } from "../../support/redact-configs.ts";
 
 const hex = (text: string) => Buffer.from(text).toString("hex");
 
@@ -88,7 +88,7 @@ describe("redactor.learn()", () => {
     ["a very long URL", { env: { A: longUrl } }, longUrl],
     ["a phrase of plain words", { env: { A: "open the gate" } }, "open the gate"],
   ])("hides the secret of %s in messages", async (_, live, quoted = secret) => {
-    const { redactor } = await redactScene({ live });
+    const { redactor } = await redactConfigs({ live });
     expect(redactor.text(`got ${quoted} here`)).toBe("got <secret> here");
   });
 
@@ -98,12 +98,12 @@ describe("redactor.learn()", () => {
     ["a pod's name", { pods: [{ metadata: { name: "vip-manager" } }] }, "vip-manager"],
     ["a node's name in a URL", { nodeAnnotations: { a: "https://a.example/talos001" } }, "talos001"],
   ])("keeps %s readable", async (_, live, quoted) => {
-    expect((await redactScene({ live })).redactor.text(quoted)).toBe(quoted);
+    expect((await redactConfigs({ live })).redactor.text(quoted)).toBe(quoted);
   });
 
   it("hides a live value in the place of a reference", async () => {
     const scene = { main: { certSANs: ["ak://talos/DOMAIN"] }, head: {}, live: { certSANs: ["vpn.family.example"] } };
-    expect((await redactScene(scene)).redactor.text("vpn.family.example")).toBe("<secret>");
+    expect((await redactConfigs(scene)).redactor.text("vpn.family.example")).toBe("<secret>");
   });
 
   it("hides a resolved value in a plain setting, and each of its parts", async () => {
@@ -117,13 +117,13 @@ describe("redactor.learn()", () => {
   it("hides a plain word only if its field is for secrets", async () => {
     const values = { "ak://talos/TOKEN": "sunshine", "ak://talos/NAME": "kubernetes" };
     const main = { token: "ak://talos/TOKEN", sysctls: { a: "ak://talos/NAME" } };
-    const { redactor } = await redactScene({ main, values });
+    const { redactor } = await redactConfigs({ main, values });
     expect(redactor.text("sunshine, kubernetes")).toBe("<secret>, kubernetes");
   });
 
   it("takes only an image's digest for public", async () => {
     const [digest, key] = ["4f1d8a2b".repeat(8), "9c3e7f60".repeat(8)];
-    const { redactor } = await redactScene({
+    const { redactor } = await redactConfigs({
       main: { install: { image: `a.example/${digest}:v1` }, sysctls: { key } },
     });
     expect(redactor.text(`${digest}, ${key}`)).toBe(`${digest}, <secret>`);
@@ -135,44 +135,44 @@ describe("a pull request's guess", () => {
   const sops = "ref+sops://s.yaml#/a";
 
   it("doesn't uncover a secret in a node's text", async () => {
-    const { redactor } = await redactScene({ head: { certSANs: [secret] }, live: { token: secret } });
+    const { redactor } = await redactConfigs({ head: { certSANs: [secret] }, live: { token: secret } });
     expect(redactor.liveText(secret)).toBe("<secret>");
   });
 
   it("doesn't uncover a secret if it is in a field for secrets itself", async () => {
-    const { redactor } = await redactScene({ head: { ca: { key: secret } }, live: { token: secret } });
+    const { redactor } = await redactConfigs({ head: { ca: { key: secret } }, live: { token: secret } });
     expect(redactor.text(secret)).toBe("<secret>");
   });
 
   it("isn't confirmed by a message that quotes it", async () => {
-    const { redactor } = await redactScene({ head: { certSANs: [secret] }, live: { token: secret } });
+    const { redactor } = await redactConfigs({ head: { certSANs: [secret] }, live: { token: secret } });
     expect(redactor.text(secret)).toBe(secret);
   });
 
   it("hides no message if it is plain text in a field for secrets", async () => {
-    expect((await redactScene({ head: { token: secret } })).redactor.text(secret)).toBe(secret);
+    expect((await redactConfigs({ head: { token: secret } })).redactor.text(secret)).toBe(secret);
   });
 
   it("isn't confirmed by a message that joins its keys", async () => {
     const head = { kubelet: { extraConfig: { orchard: { example: 1 } } } };
-    const { redactor } = await redactScene({ head, live: { token: "orchard.example" } });
+    const { redactor } = await redactConfigs({ head, live: { token: "orchard.example" } });
     const path = "machine.kubelet.extraConfig.orchard.example";
     expect(redactor.text(path)).toBe(path);
   });
 
   it("hides no message if its author has encrypted it", async () => {
-    const { redactor } = await redactScene({ head: { token: sops }, values: { [sops]: secret } });
+    const { redactor } = await redactConfigs({ head: { token: sops }, values: { [sops]: secret } });
     expect(redactor.text(secret)).toBe(secret);
   });
 
   it("isn't what a store outside the repository holds", async () => {
-    const { redactor } = await redactScene({ head: { token: "ak://talos/A" }, values: { "ak://talos/A": secret } });
+    const { redactor } = await redactConfigs({ head: { token: "ak://talos/A" }, values: { "ak://talos/A": secret } });
     expect(redactor.text(secret)).toBe("<secret>");
   });
 
   it("isn't an encrypted part of a value that the node has already", async () => {
     const main = { sysctls: { a: `to ${sops}` } };
-    const { redactor } = await redactScene({
+    const { redactor } = await redactConfigs({
       main,
       live: { sysctls: { a: `to ${secret}` } },
       values: { [sops]: secret },
@@ -192,7 +192,7 @@ describe("redactor.log()", () => {
     ["a right guess", { head: { sysctls: { b: "plum" } }, live: { sysctls: { a: "plum" } } }, "plum"],
     ["a wrong guess", { head: { sysctls: { b: "pear" } }, live: { sysctls: { a: "plum" } } }, "pear"],
   ])("hides %s", async (_, scene, quoted) => {
-    const { redactor, configs } = await redactScene(scene);
+    const { redactor, configs } = await redactConfigs(scene);
     expect(redactor.log(`cannot use ${quoted} here`, configs)).toBe("cannot use <value> here");
   });
 
@@ -200,18 +200,18 @@ describe("redactor.log()", () => {
     ["got plum to tree instead", "got <value> <value> <value> instead"],
     ["cannot unmarshal !!str `plum to...` into int", "cannot unmarshal !!str `<value>...` into int"],
   ])("hides a passphrase of short words in: %s", async (log, shown) => {
-    const { redactor, configs } = await redactScene({ live: { sysctls: { a: "key plum to tree ladder" } } });
+    const { redactor, configs } = await redactConfigs({ live: { sysctls: { a: "key plum to tree ladder" } } });
     expect(redactor.log(log, configs)).toBe(shown);
   });
 
   it("hides a passphrase in any alphabet", async () => {
-    const { redactor, configs } = await redactScene({ live: { sysctls: { a: "key слива на дереве" } } });
+    const { redactor, configs } = await redactConfigs({ live: { sysctls: { a: "key слива на дереве" } } });
     expect(redactor.log("İzmir got слива на дереве", configs)).toBe("İzmir got <value> <value> <value>");
   });
 
   it("keeps an error that shares its words with a file, but not that file's passphrase", async () => {
     const content = "# if it failed to connect\ntimeoutSeconds: 5\npassword = key plum to tree\n";
-    const { redactor, configs } = await redactScene({ live: { files: [{ content }] } });
+    const { redactor, configs } = await redactConfigs({ live: { files: [{ content }] } });
     expect(redactor.log("failed to connect: timeout, got plum to tree", configs)).toBe(
       "failed to connect: timeout, got <value> <value> <value>",
     );
@@ -220,7 +220,7 @@ describe("redactor.log()", () => {
   it("keeps trusted values, switches, short values and the plain words of a file", async () => {
     const main = { certSANs: ["plain.example"] };
     const live = { ...main, sysctls: { a: "true", b: "1", c: "reach v1.2 if you cannot" } };
-    const { redactor, configs } = await redactScene({ main, live });
+    const { redactor, configs } = await redactConfigs({ main, live });
     const log = "cannot reach plain.example: true after 1 try with v1.2";
     expect(redactor.log(log, configs)).toBe(log);
   });

@@ -7,7 +7,7 @@ import { buildPlanView } from "../../../src/report/operation/operation-plan.ts";
 import { sampleRuns } from "../../support/sample-in-fast-run.ts";
 import { plainSettings, secretPlaces, secretValue, urlPlaces } from "../../support/secret-plans.ts";
 import { versionedConfig } from "../../support/world/sync-configs.ts";
-import { terraformFiles, versionsScene } from "../../support/world/versions-scene.ts";
+import { terraformFiles, versionsOnlyCluster } from "../../support/world/versions-only-cluster.ts";
 
 type Place = readonly [kind: string, path: string, ...unknown[]];
 
@@ -37,7 +37,7 @@ it.each(["upgrade all", "upgrade-k8s", "sync"])(
     const files = terraformFiles({ talos: "v1.13.9", kubernetes: "1.34.2" });
     const property = fc.asyncProperty(places, secretValue, secretValue, async (chosen, one, other) => {
       const publish = async (secret: string, registry: string) => {
-        const scene = await versionsScene(files, { config: configWith(chosen, secret, registry) });
+        const scene = await versionsOnlyCluster(files, { config: configWith(chosen, secret, registry) });
         const [diff, plan] = [await scene.diff(), await scene.prepare(line)];
         const view = buildPlanView(plan, { ...scene.request(line), risk: "change", next: { kind: "dry-run" } });
         expect(diff.nodes[0]?.kind).toBe("changed");

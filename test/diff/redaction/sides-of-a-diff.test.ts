@@ -2,7 +2,7 @@
 import { describe, expect, it } from "vitest";
 import { createRedactor } from "../../../src/diff/redaction/create-redactor.ts";
 import { changedNode, invalidNode, plan, unreachableNode } from "../../support/plans.ts";
-import { redactScene } from "../../support/redaction-scene.ts";
+import { redactConfigs } from "../../support/redact-configs.ts";
 
 const secret = "summer-2024";
 const reference = "ak://talos/A";
@@ -27,7 +27,7 @@ describe("the desired side", () => {
     ["a random word", setting("key k8vZ3nQ0Jw2m9XcT1yUe/rP end"), "key <secret> end"],
     ["the login of a URL", setting("https://ann:plum@a.example/"), "https://<secret>@a.example/"],
   ])("hides %s", async (_, head, shown) => {
-    expect((await redactScene({ head, values })).after).toContain(shown);
+    expect((await redactConfigs({ head, values })).after).toContain(shown);
   });
 
   it.each([
@@ -68,25 +68,25 @@ describe("the desired side", () => {
     ["a disk's serial number", { install: { disk: "/dev/S6P2NL0T9x1y3K7z4Q8w" } }, "/dev/S6P2NL0T9x1y3K7z4Q8w"],
     ["a UUID", setting("0b5a1f0e-7c3d-4e2b-9a1f-3c5d7e9f1a2b"), "0b5a1f0e-7c3d-4e2b-9a1f-3c5d7e9f1a2b"],
   ])("shows %s", async (_, head, shown) => {
-    expect((await redactScene({ head })).after).toContain(shown);
+    expect((await redactConfigs({ head })).after).toContain(shown);
   });
 
   it("hides a password in a file if another program may have rendered it", async () => {
-    expect((await redactScene({ head: file("password = plum"), mayBeRendered: true })).after).toContain("= <secret>");
+    expect((await redactConfigs({ head: file("password = plum"), mayBeRendered: true })).after).toContain("= <secret>");
   });
 
   it("shows a right guess like a wrong one", async () => {
     const scene = { main: { token: reference }, head: { certSANs: [secret] }, live: { token: secret } };
-    const wrong = await redactScene({ ...scene, live: { token: "winter-1999" } });
-    expect((await redactScene(scene)).after).toBe(wrong.after);
+    const wrong = await redactConfigs({ ...scene, live: { token: "winter-1999" } });
+    expect((await redactConfigs(scene)).after).toBe(wrong.after);
   });
 
   it("shows a file that has no secret", async () => {
-    expect((await redactScene({ head: file("plum") })).after).toContain("content: plum");
+    expect((await redactConfigs({ head: file("plum") })).after).toContain("content: plum");
   });
 
   it("keeps two entries whose keys are both hidden", async () => {
-    const { after } = await redactScene({ head: { sysctls: { "pass=plum": "1", "pass=pear": "2" } } });
+    const { after } = await redactConfigs({ head: { sysctls: { "pass=plum": "1", "pass=pear": "2" } } });
     expect(after.match(/pass=<secret>/g)).toHaveLength(2);
   });
 });
@@ -101,7 +101,7 @@ describe("the live side", () => {
     ],
     ["that the pull request encrypts elsewhere", { head: { token: sops }, live: setting(`to ${secret}`) }],
   ])("hides a value %s", async (_, scene) => {
-    const { before } = await redactScene({ live: setting("plum"), values: { ...values, [sops]: secret }, ...scene });
+    const { before } = await redactConfigs({ live: setting("plum"), values: { ...values, [sops]: secret }, ...scene });
     expect(before).toMatch(/sysctls:\s+a: <old secret>/);
   });
 
@@ -114,28 +114,28 @@ describe("the live side", () => {
     ["a segment with letters and digits", "https://a.example/plum42"],
     ["a token below a repository", "https://github.com/a.example/b/plum42"],
   ])("hides %s in a URL that Git lacks", async (_, url) => {
-    const { before } = await redactScene({ live: setting(url) });
+    const { before } = await redactConfigs({ live: setting(url) });
     expect(before).toContain("a.example/");
     expect(before).not.toMatch(/plum|pear|\bfig/);
   });
 
   it("hides a value at any position of a list that had a reference", async () => {
     const scene = { main: { certSANs: [reference] }, head: {}, live: { certSANs: ["plum", "pear"] } };
-    expect((await redactScene(scene)).before).not.toMatch(/plum|pear/);
+    expect((await redactConfigs(scene)).before).not.toMatch(/plum|pear/);
   });
 
   it("shows a value that the default branch has", async () => {
     const scene = { main: setting("plum"), head: setting("pear"), live: setting("plum"), isPosted: true };
-    expect((await redactScene(scene)).before).toContain("a: plum");
+    expect((await redactConfigs(scene)).before).toContain("a: plum");
   });
 
   it("hides a value in public that the default branch has only at another key", async () => {
     const scene = { main: { env: { A: "plum" } }, live: setting("plum"), isPosted: true };
-    expect((await redactScene(scene)).before).toContain("a: <not in Git>");
+    expect((await redactConfigs(scene)).before).toContain("a: <not in Git>");
   });
 
   it("shows a value that Git lacks in private", async () => {
-    expect((await redactScene({ head: setting("pear"), live: setting("plum") })).before).toContain("a: plum");
+    expect((await redactConfigs({ head: setting("pear"), live: setting("plum") })).before).toContain("a: plum");
   });
 
   it.each([
@@ -146,7 +146,7 @@ describe("the live side", () => {
     ["an image of a private registry", image("family.example/kubelet:v1.34.3"), image("a.example/kubelet:v1.35.0")],
     ["a guessed image without a release", image("family.example/kubelet"), image("family.example/kubelet:v1.35.0")],
   ])("hides %s that Git lacks in public", async (_, live, head) => {
-    expect((await redactScene({ head, live, isPosted: true })).before).toContain(": <not in Git>");
+    expect((await redactConfigs({ head, live, isPosted: true })).before).toContain(": <not in Git>");
   });
 
   it.each([
@@ -154,25 +154,25 @@ describe("the live side", () => {
     ["an official image", image("ghcr.io/siderolabs/kubelet:v1.34.3"), {}],
     ["another release of the desired image", image("a.example/kubelet:v1.34.3"), image("a.example/kubelet:v1.35.0")],
   ])("shows %s in public", async (_, live, head) => {
-    expect((await redactScene({ head, live, isPosted: true })).before).not.toContain("<");
+    expect((await redactConfigs({ head, live, isPosted: true })).before).not.toContain("<");
   });
 
   it("shows a change to a value that imitates the placeholder", async () => {
     const scene = { main: setting(reference), head: setting("<old secret>"), live: setting(secret) };
-    expect((await redactScene(scene)).before).toContain("a: <old> <old secret>");
+    expect((await redactConfigs(scene)).before).toContain("a: <old> <old secret>");
   });
 
   it("hides a guessed secret in the path of a removal", async () => {
     const main = { token: reference, sysfs: { a: "1" } };
     const live = { token: secret, sysfs: { a: "1", [secret]: "1" } };
-    const { safe } = await redactScene({ main, head: { ...main, certSANs: [secret] }, live, values });
+    const { safe } = await redactConfigs({ main, head: { ...main, certSANs: [secret] }, live, values });
     expect(safe.documents[0]?.changes.map(({ path }) => path)).toContainEqual(["machine", "sysfs", "<secret>"]);
   });
 
   it("hides a guessed secret in the path that needs a reboot", async () => {
     const main = { token: reference, env: { A: "1" } };
     const live = { token: secret, env: { A: "1", [secret]: "1" } };
-    const { safe } = await redactScene({ main, head: { ...main, certSANs: [secret] }, live, values });
+    const { safe } = await redactConfigs({ main, head: { ...main, certSANs: [secret] }, live, values });
     expect(safe.reboot.paths).toEqual([expect.stringContaining("<secret>")]);
   });
 
@@ -180,7 +180,7 @@ describe("the live side", () => {
     ["adds", { [secret]: "1" }, { a: "1" }, [secret]],
     ["keeps", { [secret]: { a: 1 } }, { [secret]: { a: 1, b: 1 } }, [secret, "b"]],
   ])("confirms no guess in a key that the pull request %s", async (_, desired, live, path) => {
-    const { safe } = await redactScene({
+    const { safe } = await redactConfigs({
       head: { kubelet: { extraConfig: desired } },
       live: { token: secret, kubelet: { extraConfig: live } },
     });
@@ -189,7 +189,7 @@ describe("the live side", () => {
 
   it("doesn't show whether a value in the place of a reference looks like one", async () => {
     const scene = { main: setting(reference), head: {}, live: setting("op://family/door/pin") };
-    expect((await redactScene(scene)).before).toContain("a: <old secret>");
+    expect((await redactConfigs(scene)).before).toContain("a: <old secret>");
   });
 
   it("hides a guessed secret in the path of another document that needs a reboot", () => {
@@ -222,19 +222,19 @@ describe("a live file", () => {
 
   it.each(["plum\n", "plum\npear\n", "plum\n\npear\n"])("doesn't show how many lines %j has", async (lines) => {
     const scene = { main: file("[a]\n\n[b]\n"), live: file(`[a]\n${lines}[b]\n`) };
-    expect(contentOf((await redactScene(scene)).before)).toEqual(["[a]", "<old secret>", "[b]"]);
+    expect(contentOf((await redactConfigs(scene)).before)).toEqual(["[a]", "<old secret>", "[b]"]);
   });
 
   it("labels a hidden word as old only in a line that changes", async () => {
     const [main, head] = ["a", "b"].map((letter) =>
       file(`token: ghp_${"c".repeat(36)}\npassword: ghp_${letter.repeat(36)}\n`),
     );
-    const { before } = await redactScene({ main, head, live: main });
+    const { before } = await redactConfigs({ main, head, live: main });
     expect(contentOf(before)).toEqual(["token: <secret>", "password: <old secret>"]);
   });
 
   it("doesn't show how a wholly hidden file ends", async () => {
-    const { before } = await redactScene({ main: file("[a]\n"), live: file("plum\n") });
+    const { before } = await redactConfigs({ main: file("[a]\n"), live: file("plum\n") });
     expect(before).toContain("content: <old secret>");
   });
 
@@ -242,14 +242,14 @@ describe("a live file", () => {
     ["a pull request guesses", { main: file("[a]\n"), head: file("[a]\nplum\n[b]\n") }],
     ["Git has only in another field", { main: { ...file("[a]\n"), env: { A: "plum" } } }],
   ])("hides a line that %s", async (_, scene) => {
-    const { before } = await redactScene({ ...scene, live: file("[a]\nplum\n") });
+    const { before } = await redactConfigs({ ...scene, live: file("[a]\nplum\n") });
     expect(contentOf(before)).toEqual(["[a]", "<old secret>"]);
   });
 
   it("doesn't show that the node has the first line of a resolved value", async () => {
     const main = file(`[a]\n${sops}\n`);
     const scene = { main, live: file("[a]\nplum\npear\n"), values: { [sops]: "plum\nfig" } };
-    expect(contentOf((await redactScene(scene)).before)).toEqual(["[a]", "<old secret>"]);
+    expect(contentOf((await redactConfigs(scene)).before)).toEqual(["[a]", "<old secret>"]);
   });
 });
 

@@ -1,8 +1,8 @@
 import { chmodSync, existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { simulatedPath, startApps } from "../../support/apps-scene.ts";
 import { helmfile, hook, release, revisions, testHelmfile } from "../../support/helmfile-behaviour.ts";
+import { simulatedPath, startApps } from "../../support/start-apps.ts";
 import { temporaryFolder } from "../../support/temporary-folder.ts";
 
 const record = (status: string) => ({

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { documents, startApps } from "../../support/apps-scene.ts";
+import { documents, startApps } from "../../support/start-apps.ts";
 
 const secret = documents({ apiVersion: "v1", kind: "Secret", metadata: { name: "login", namespace: "default" } });
 const helmfile = (more = {}) =>

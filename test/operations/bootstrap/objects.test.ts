@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
-import { documents, secrets, startApps } from "../../support/apps-scene.ts";
+import { documents, secrets, startApps } from "../../support/start-apps.ts";
 
 const namespace = (name: string, labels = {}) => ({ apiVersion: "v1", kind: "Namespace", metadata: { name, labels } });
 const file = "bootstrap/resources.yaml.j2";

@@ -3,8 +3,8 @@ import { describe, expect, it } from "vitest";
 import { operate } from "../../../src/operations/operate.ts";
 import type { OperationProgress, StepName } from "../../../src/operations/state/operation.ts";
 import { memoryFiles } from "../../support/memory-files.ts";
+import { clusterToRecover, installConfig } from "../../support/world/cluster-to-recover.ts";
 import { operateScene, portsOf, type Scene } from "../../support/world/operate-scene.ts";
-import { installConfig, recoveryScene } from "../../support/world/recovery-scene.ts";
 import { needsNoReboot, syncing, versionedConfig } from "../../support/world/sync-configs.ts";
 
 const { signal } = new AbortController();
@@ -191,7 +191,7 @@ describe("bootstrap", () => {
   const lost = ["m1", "m2", "m3", "w1"];
 
   it("installs no node if a secret of the config is missing", async () => {
-    const scene = await recoveryScene({ lost, desired: `${installConfig}  token: op://vault/talos/token\n` });
+    const scene = await clusterToRecover({ lost, desired: `${installConfig}  token: op://vault/talos/token\n` });
 
     const result = await scene.operate("bootstrap --confirm main");
 
@@ -203,7 +203,7 @@ describe("bootstrap", () => {
   });
 
   it("applies no object while it can't observe Kubernetes, and so has no lock", async () => {
-    const { world, request } = await recoveryScene({ lost });
+    const { world, request } = await clusterToRecover({ lost });
     const files = memoryFiles({
       "talos/base.yaml": installConfig,
       "apps/home/namespace.yaml": "{ apiVersion: v1, kind: Namespace, metadata: { name: home } }",

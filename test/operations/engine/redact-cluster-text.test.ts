@@ -10,7 +10,7 @@ import { createLogRedactor } from "../../../src/operations/engine/redact-logs.ts
 import { failedCall, UserError } from "../../../src/shared/errors.ts";
 import { calm } from "../../support/github.ts";
 import { type ClusterChanges, observedCluster } from "../../support/observed-cluster.ts";
-import { redactScene } from "../../support/redaction-scene.ts";
+import { redactConfigs } from "../../support/redact-configs.ts";
 import { operateScene, portsOf } from "../../support/world/operate-scene.ts";
 import { pod } from "../../support/world/world.ts";
 
@@ -33,7 +33,7 @@ describe("a secret that the pull request has guessed", () => {
   const withPod = (more: object) => ({ kubernetes: { pods: [{ ...pod("c-w1", "app"), ...more }] } });
 
   async function planWith(cluster: ClusterChanges) {
-    const { redactor } = await redactScene({ live: { token: secret }, head: { nodeLabels: { guess: secret } } });
+    const { redactor } = await redactConfigs({ live: { token: secret }, head: { nodeLabels: { guess: secret } } });
     const plan = await (await operateScene()).prepare("reboot w1");
     return { ...plan, redactor, observation: observedCluster(["c-w1"], cluster) };
   }

@@ -2,8 +2,8 @@ import { describe, expect, it } from "vitest";
 import { createSnapshotChecks } from "../../../src/adapters/snapshots/check-snapshots.ts";
 import { type OperationPlan, prepareOperation } from "../../../src/operations/operate.ts";
 import { makeSnapshot, snapshotsInMemory } from "../../support/snapshot.ts";
+import { clusterToRecover, snapshotName } from "../../support/world/cluster-to-recover.ts";
 import { nextImage, operateScene, portsOf } from "../../support/world/operate-scene.ts";
-import { recoveryScene, snapshotName } from "../../support/world/recovery-scene.ts";
 import { needsNoReboot, needsReboot, since112, syncing } from "../../support/world/sync-configs.ts";
 
 const severities = ({ findings }: OperationPlan, code: string) =>
@@ -83,7 +83,7 @@ describe("prepareOperation() and snapshots", () => {
   });
 
   it("refuses to restore without the key, and only warns where the approved job may get it", async () => {
-    const { world, prepare } = await recoveryScene({ lost: ["m1", "m2", "m3"] });
+    const { world, prepare } = await clusterToRecover({ lost: ["m1", "m2", "m3"] });
     world.snapshotFiles.clear();
     world.snapshotFiles.set(`${snapshotName}.db.age`, makeSnapshot(4));
     expect(severities(await prepare("restore latest"), "snapshot_refused")).toEqual(["error"]);

@@ -2,8 +2,8 @@
 import { describe, expect, it } from "vitest";
 import { operate as operateWith, prepareOperation } from "../../../src/operations/operate.ts";
 import { atStep } from "../../support/world/at-step.ts";
+import { clusterToRecover } from "../../support/world/cluster-to-recover.ts";
 import { operateScene, portsOf } from "../../support/world/operate-scene.ts";
-import { recoveryScene } from "../../support/world/recovery-scene.ts";
 import { needsNoReboot, syncing } from "../../support/world/sync-configs.ts";
 import type { World } from "../../support/world/world.ts";
 
@@ -17,7 +17,7 @@ function stealLock(world: World): void {
 
 describe("restore keeps a survivor's data", () => {
   it("if another control plane node has gone silent", async () => {
-    const { world, operate } = await recoveryScene({ lost: ["m2", "m3"] });
+    const { world, operate } = await clusterToRecover({ lost: ["m2", "m3"] });
     const result = await operate(
       restore,
       atStep("m1", "check", () => world.unreachable.add("m3")),
@@ -26,7 +26,7 @@ describe("restore keeps a survivor's data", () => {
   });
 
   it("if it has rebooted since the plan", async () => {
-    const { world, operate } = await recoveryScene({ lost: ["m2", "m3"] });
+    const { world, operate } = await clusterToRecover({ lost: ["m2", "m3"] });
     const survivor = world.at("m1");
     const result = await operate(
       restore,
@@ -37,7 +37,7 @@ describe("restore keeps a survivor's data", () => {
 });
 
 it("replace keeps the old member if the new machine has disappeared", async () => {
-  const { world, operate } = await recoveryScene({ lost: ["m2"] });
+  const { world, operate } = await clusterToRecover({ lost: ["m2"] });
   const result = await operate(
     "replace m2",
     atStep("m2", "check", () => world.unreachable.add("m2")),
@@ -47,7 +47,7 @@ it("replace keeps the old member if the new machine has disappeared", async () =
 
 describe("the plan of bootstrap", () => {
   async function newCluster() {
-    const { world, request } = await recoveryScene({ lost: ["m1", "m2", "m3", "w1"] });
+    const { world, request } = await clusterToRecover({ lost: ["m1", "m2", "m3", "w1"] });
     const ports = portsOf(world, world.process("laptop"), {});
     const findings = async () => (await prepareOperation(request("bootstrap"), ports, { signal })).findings;
     return { world, access: ports.access, findings };
@@ -69,7 +69,7 @@ describe("the plan of bootstrap", () => {
 
 describe("a lock that is lost right after a journal write", () => {
   it("stops reset-cluster", async () => {
-    const { world, operate } = await recoveryScene();
+    const { world, operate } = await clusterToRecover();
     const result = await operate(
       "reset-cluster --confirm main",
       atStep("w1", "reset", () => stealLock(world)),
@@ -78,7 +78,7 @@ describe("a lock that is lost right after a journal write", () => {
   });
 
   it("stops replace", async () => {
-    const { world, operate } = await recoveryScene({ lost: ["m2"] });
+    const { world, operate } = await clusterToRecover({ lost: ["m2"] });
     const result = await operate(
       "replace m2",
       atStep("m2", "leave-etcd", () => stealLock(world)),

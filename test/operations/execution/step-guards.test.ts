@@ -3,8 +3,8 @@ import { describe, expect, it } from "vitest";
 import type { NodeFacts } from "../../../src/health/observation.ts";
 import { type OperatePorts, operate as operateWith, prepareOperation } from "../../../src/operations/operate.ts";
 import { afterPlan, atStep } from "../../support/world/at-step.ts";
+import { clusterToRecover } from "../../support/world/cluster-to-recover.ts";
 import { operateScene, portsOf, type RunOptions, type Scene } from "../../support/world/operate-scene.ts";
-import { recoveryScene } from "../../support/world/recovery-scene.ts";
 import { needsNoReboot, needsReboot, since112, syncing, versionedConfig } from "../../support/world/sync-configs.ts";
 import type { World } from "../../support/world/world.ts";
 
@@ -112,7 +112,7 @@ describe("an etcd member doesn't count as removed", () => {
   });
 
   it("if etcd still lists it, so replace sends no config", async () => {
-    const { world, ports, operate } = withPorts(await recoveryScene({ lost: ["m2"] }));
+    const { world, ports, operate } = withPorts(await clusterToRecover({ lost: ["m2"] }));
     ports.write.nodes.removeMember = async () => undefined;
 
     const reason = (await operate("replace m2"))?.progress.reason;
@@ -191,7 +191,7 @@ describe("rollback", () => {
 
 describe("a request to stop", () => {
   it("keeps reset-cluster from the control plane", async () => {
-    const { world, operate } = await recoveryScene({ violations: ["went-undrained"] });
+    const { world, operate } = await clusterToRecover({ violations: ["went-undrained"] });
     const stop = new AbortController();
     const options = { stop: stop.signal, ...atStep("w1", "reset", () => stop.abort()) };
 
@@ -204,7 +204,7 @@ describe("a request to stop", () => {
     { during: "m2", writes: ["apply-first m2"] },
     { during: "m3", writes: ["apply-first m2", "apply-first m3"] },
   ])("ends restore after $during, and keeps the survivor's data", async ({ during, writes }) => {
-    const { world, operate } = await recoveryScene({ lost: ["m2", "m3"] });
+    const { world, operate } = await clusterToRecover({ lost: ["m2", "m3"] });
     const stop = new AbortController();
 
     const result = await operate(restore, { stop: stop.signal, ...atStep(during, "apply", () => stop.abort()) });
@@ -214,7 +214,7 @@ describe("a request to stop", () => {
 });
 
 it("restore fails if etcd rejects the snapshot", async () => {
-  const { world, ports, operate } = withPorts(await recoveryScene({ lost: ["m1", "m2", "m3"] }));
+  const { world, ports, operate } = withPorts(await clusterToRecover({ lost: ["m1", "m2", "m3"] }));
   const services = [{ id: "etcd", state: "Failed", healthy: false }];
   changeFacts(ports, (facts) => (world.log.includes("recover m1") ? { ...facts, services, etcd: undefined } : facts));
 
@@ -222,7 +222,7 @@ it("restore fails if etcd rejects the snapshot", async () => {
 });
 
 it("join says why it can't identify the node", async () => {
-  const scene = await recoveryScene({ lost: ["w1"] });
+  const scene = await clusterToRecover({ lost: ["w1"] });
   const spec = scene.request("join w1");
   const nodes = spec.cluster.nodes.map((node) => (node.name === "w1" ? { ...node, address: undefined } : node));
 

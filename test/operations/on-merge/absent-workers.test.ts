@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { cancelOpenPush } from "../../../src/operations/on-merge/on-merge.ts";
 import { planChanges } from "../../../src/plan/plan-changes.ts";
 import { memoryFiles } from "../../support/memory-files.ts";
-import { fleetScene } from "../../support/world/fleet-scene.ts";
+import { createFleet } from "../../support/world/fleet.ts";
 import { type MergeScene, mergeScene } from "../../support/world/merge-scene.ts";
 import { portsOf } from "../../support/world/operate-scene.ts";
 import { versionedConfig } from "../../support/world/sync-configs.ts";
@@ -144,7 +144,10 @@ describe("a worker in staging that may be off", () => {
   ])(
     "gives production $outcome if it goes off $when its sync, beside $others others",
     async ({ when, nodes, outcome }) => {
-      const fleet = await fleetScene({ staging: {}, production: { after: ["staging"], soakSeconds: 3600 } }, { nodes });
+      const fleet = await createFleet(
+        { staging: {}, production: { after: ["staging"], soakSeconds: 3600 } },
+        { nodes },
+      );
       const staging = fleet.at("staging");
       staging.cluster = { ...staging.cluster, operations: { ...staging.cluster.operations, mayBeOff: ["w1"] } };
       const delayMs = when === "before" ? 0 : 30 * 60_000;

@@ -4,10 +4,10 @@ import { findHold } from "../../../src/operations/on-merge/find-hold.ts";
 import type { FleetReport } from "../../../src/operations/on-merge/merge-ports.ts";
 import type { LockState } from "../../../src/operations/ports/cluster-lock.ts";
 import { jobManifest } from "../../support/job-manifest.ts";
-import { type FleetScene, fleetScene } from "../../support/world/fleet-scene.ts";
+import { createFleet, type Fleet } from "../../support/world/fleet.ts";
 import type { MergeScene, Values } from "../../support/world/merge-scene.ts";
 
-type Fleet = FleetScene<"staging" | "production">;
+type TestFleet = Fleet<"staging" | "production">;
 
 const soak = { soakSeconds: 7200 };
 const upgrade = { talos: "v1.13.9" };
@@ -16,18 +16,18 @@ const atNoon = { windows: [{ from: "12:00", to: "13:00", timezone: "UTC" }] };
 
 const both = (change: Values) => ({ staging: change, production: change });
 const start = (production: Partial<Cluster> = {}, staging: Partial<Cluster> = {}) =>
-  fleetScene({ staging, production: { after: ["staging"], ...production } });
+  createFleet({ staging, production: { after: ["staging"], ...production } });
 
 function changes({ world }: MergeScene): readonly string[] {
   return world.log.filter((line) => /^(apply|install|reboot|cordon)/.test(line));
 }
 
-function expectHeld(fleet: Fleet, reason: string): void {
+function expectHeld(fleet: TestFleet, reason: string): void {
   expect(fleet.lastPull("production")?.notice).toEqual({ kind: "held", reason: expect.stringContaining(reason) });
   expect(changes(fleet.at("production"))).toEqual([]);
 }
 
-function expectSynced(fleet: Fleet): void {
+function expectSynced(fleet: TestFleet): void {
   expect(fleet.lastPull("production")?.outcome).toBe("succeeded");
   expect(changes(fleet.at("production"))).not.toEqual([]);
 }
@@ -41,7 +41,7 @@ function setLock(scene: MergeScene, state: LockState): void {
 }
 
 /** Counts the uses of the ports for nodes and secret stores in each later decision. The lock isn't one of them. */
-function countReads({ scenes }: Fleet) {
+function countReads({ scenes }: TestFleet) {
   const reads = { count: 0 };
   for (const scene of scenes) {
     const contextOf = scene.contextOf.bind(scene);
@@ -222,7 +222,7 @@ describe("a cluster with `after`", () => {
   });
 
   it("follows a chain, also if the cluster in the middle has nothing to do", async () => {
-    const fleet = await fleetScene({
+    const fleet = await createFleet({
       lab: { onMerge: "ask" },
       staging: { after: ["lab"] },
       production: { after: ["staging"] },
@@ -237,7 +237,11 @@ describe("a cluster with `after`", () => {
   });
 
   it("waits for each of several clusters", async () => {
-    const fleet = await fleetScene({ staging: {}, lab: { onMerge: "ask" }, production: { after: ["staging", "lab"] } });
+    const fleet = await createFleet({
+      staging: {},
+      lab: { onMerge: "ask" },
+      production: { after: ["staging", "lab"] },
+    });
     await fleet.merge({ ...both({ sysctl: 2 }), lab: { sysctl: 2 } });
     await fleet.run();
     expectHeld(fleet, "is waiting for lab");
@@ -272,7 +276,7 @@ describe("a cluster with `after`", () => {
 });
 
 describe("a soak", () => {
-  async function soaking(): Promise<Fleet> {
+  async function soaking(): Promise<TestFleet> {
     const fleet = await start(soak);
     await fleet.merge(both({ sysctl: 2 }));
     await fleet.run();

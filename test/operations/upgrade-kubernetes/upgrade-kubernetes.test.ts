@@ -3,14 +3,14 @@ import { transition } from "../../../src/operations/state/node-lifecycle.ts";
 import { write } from "../../support/entry-after.ts";
 import type { Scene } from "../../support/world/operate-scene.ts";
 import type { Fault } from "../../support/world/world.ts";
-import { configOf, expectDone, line, scene } from "./scene.ts";
+import { clusterToUpgrade, configOf, expectDone, line } from "./cluster-to-upgrade.ts";
 
 const states = (result: Awaited<ReturnType<Scene["operate"]>>) =>
   result?.progress.nodes.map(({ name, state }) => `${name} ${state}`);
 
 describe("operate() upgrade-k8s", () => {
   it.each(["kubernetes", "w1"])("doesn't resume with a plan that lacks nodes because %s didn't answer", async (api) => {
-    const interrupted = await scene();
+    const interrupted = await clusterToUpgrade();
     const { world } = interrupted;
     const [first, second] = [world.process("first"), world.process("second")];
     first.afterWrite = (what) => {
@@ -28,7 +28,7 @@ describe("operate() upgrade-k8s", () => {
   });
 
   it("writes no manifest after the lock was lost", async () => {
-    const { world, operate } = await scene();
+    const { world, operate } = await clusterToUpgrade();
     const lease = { process: world.process("other"), lost: new AbortController(), abort: new AbortController() };
     const onOperation = () => {
       if (world.log.includes("put ConfigMap")) world.lease = lease;
@@ -38,7 +38,7 @@ describe("operate() upgrade-k8s", () => {
   });
 
   it("upgrades each component on each node, and suggests a commit", async () => {
-    const cluster = await scene();
+    const cluster = await clusterToUpgrade();
     const result = await cluster.operate(line);
     expect(result?.progress.reason).toBeUndefined();
     expect(states(result)).toEqual(["m2 done", "m3 done", "m1 done", "w1 done"]);
@@ -60,14 +60,14 @@ describe("operate() upgrade-k8s", () => {
   });
 
   it("suggests nothing if the repository is up to date", async () => {
-    const cluster = await scene({ desired: configOf("v1.34.2") });
+    const cluster = await clusterToUpgrade({ desired: configOf("v1.34.2") });
     const result = await cluster.operate(line);
     expect(result?.suggestedChange).toBeUndefined();
     expect(result?.prepared.findings.map(({ code }) => code)).not.toContain("repository_behind");
   });
 
   it("writes nothing for a plan, and finds nothing to do the second time", async () => {
-    const cluster = await scene();
+    const cluster = await clusterToUpgrade();
     const prepared = await cluster.prepare(line);
     expect(prepared.nodes[0]?.summary).toMatch(/kube-apiserver, .*: v1.34.1 → v1.34.2/);
     expect(prepared.findings.map(({ code, severity }) => `${code} ${severity}`)).toContain("repository_behind warning");
@@ -78,7 +78,7 @@ describe("operate() upgrade-k8s", () => {
   });
 
   it("binds the approval to the running versions", async () => {
-    const cluster = await scene();
+    const cluster = await clusterToUpgrade();
     const { digest } = await cluster.prepare(line);
     const one = cluster.world.at("w1");
     one.config = Buffer.from(configOf("v1.34.0"));
@@ -93,7 +93,10 @@ describe("operate() upgrade-k8s", () => {
   ] as const satisfies readonly { fault: Fault; code: string; untouched: readonly string[] }[])(
     "stops at $fault with every node's state",
     async ({ fault, code, untouched }) => {
-      const cluster = await scene({ faults: { m3: fault }, settings: "    operations: { autoRevert: false }\n" });
+      const cluster = await clusterToUpgrade({
+        faults: { m3: fault },
+        settings: "    operations: { autoRevert: false }\n",
+      });
       const result = await cluster.operate(line);
       expect(result?.progress).toMatchObject({ state: "failed", reason: { code } });
       expect(states(result)?.find((one) => one.startsWith("m3"))).toBe("m3 failed");
@@ -104,7 +107,7 @@ describe("operate() upgrade-k8s", () => {
   );
 
   it("doesn't overwrite a config that changed since the plan", async () => {
-    const cluster = await scene();
+    const cluster = await clusterToUpgrade();
     let isChanged = false;
     const result = await cluster.operate(line, {
       onOperation: ({ nodes }) => {
@@ -120,7 +123,7 @@ describe("operate() upgrade-k8s", () => {
   });
 
   it("stops after the current node, and can be resumed", async () => {
-    const cluster = await scene();
+    const cluster = await clusterToUpgrade();
     const stop = new AbortController();
     const stopped = await cluster.operate(line, {
       stop: stop.signal,
@@ -139,7 +142,7 @@ describe("operate() upgrade-k8s", () => {
     { line: "upgrade-k8s v1.33.9", code: "kubernetes_version" },
     { line: "upgrade-k8s v1.38.0", code: "kubernetes_version" },
   ])("refuses $line", async ({ line: asked, code }) => {
-    const cluster = await scene();
+    const cluster = await clusterToUpgrade();
     const result = await cluster.operate(asked);
     expect(result?.progress).toMatchObject({ state: "refused", reason: { code: "gate_refused" } });
     expect(result?.prepared.findings.filter(({ severity }) => severity === "error").map((one) => one.code)).toContain(
@@ -150,7 +153,7 @@ describe("operate() upgrade-k8s", () => {
 
   it("refuses settings that the next minor version has removed", async () => {
     const flags = "  apiServer:\n    extraArgs: { feature-gates: SizeMemoryBackedVolumes=true }\n";
-    const cluster = await scene({ config: configOf("v1.34.1").replace("  apiServer:\n", flags) });
+    const cluster = await clusterToUpgrade({ config: configOf("v1.34.1").replace("  apiServer:\n", flags) });
     const { findings } = await cluster.prepare("upgrade-k8s v1.35.0");
     expect(findings.find(({ code }) => code === "kubernetes_removed_feature")).toMatchObject({
       severity: "error",
@@ -159,7 +162,7 @@ describe("operate() upgrade-k8s", () => {
   });
 
   it("refuses while a control plane node is down", async () => {
-    const cluster = await scene();
+    const cluster = await clusterToUpgrade();
     cluster.world.goDown(cluster.world.at("m3"), "off");
     const result = await cluster.operate(line);
     expect(result?.progress).toMatchObject({ state: "refused", reason: { code: "gate_refused" } });

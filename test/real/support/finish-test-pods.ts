@@ -1,5 +1,5 @@
 import type { V1Pod } from "@kubernetes/client-node";
-import { mergePatch, type Scene } from "../../adapters/kubernetes/contract/open-scene.ts";
+import { mergePatch, type TestNamespace } from "../../adapters/kubernetes/contract/open-namespace.ts";
 
 const path = "/api/v1/namespaces/talos-chatops/pods";
 
@@ -8,7 +8,7 @@ const path = "/api/v1/namespaces/talos-chatops/pods";
  *
  * @returns the nodes of those pods
  */
-export async function finishTestPods({ succeed, send }: Scene): Promise<readonly string[]> {
+export async function finishTestPods({ succeed, send }: TestNamespace): Promise<readonly string[]> {
   const { items }: { items: V1Pod[] } = await succeed("GET", path);
   const pending = items.filter(({ status }) => status?.phase === "Pending");
 

@@ -3,7 +3,7 @@ import { once } from "node:events";
 import { get } from "node:https";
 import { createInterface } from "node:readline";
 import type { V1Node, V1Pod } from "@kubernetes/client-node";
-import type { Scene } from "../../adapters/kubernetes/contract/open-scene.ts";
+import type { TestNamespace } from "../../adapters/kubernetes/contract/open-namespace.ts";
 import type { ControlPlane } from "./start-control-plane.ts";
 
 /** The objects after one write. */
@@ -22,7 +22,7 @@ interface WatchEvent {
  *
  * @returns a function that reads each moment from then until now
  */
-export async function recordHistory(controlPlane: ControlPlane, scene: Scene) {
+export async function recordHistory(controlPlane: ControlPlane, scene: TestNamespace) {
   const paths = ["/api/v1/nodes", scene.collectionOf({ apiVersion: "v1", kind: "Pod" })];
   const starts = await Promise.all(paths.map(async (path) => ({ path, list: await scene.succeed("GET", path) })));
 
@@ -53,7 +53,7 @@ const byUid = (object: WatchEvent["object"]) => [object.metadata?.uid, object] a
 const revisionOf = ({ object }: WatchEvent) => Number(object.metadata?.resourceVersion);
 
 /** A watch has no end of its own, so a label on any object marks one. */
-async function markEnd(path: string, { succeed }: Scene): Promise<void> {
+async function markEnd(path: string, { succeed }: TestNamespace): Promise<void> {
   const { items } = await succeed("GET", path);
   const change = { metadata: { labels: { history: "end" } } };
   await succeed("PATCH", `${path}/${items[0].metadata.name}`, change, "application/merge-patch+json");

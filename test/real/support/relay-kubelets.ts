@@ -1,6 +1,6 @@
 /** Lets the simulated kubelets of a cluster report to a real API server. */
 import type { SimulatedKubernetes } from "../../../simulators/kubernetes/simulated-kubernetes.ts";
-import { mergePatch, type Scene } from "../../adapters/kubernetes/contract/open-scene.ts";
+import { mergePatch, type TestNamespace } from "../../adapters/kubernetes/contract/open-namespace.ts";
 import { nodeObject } from "../../adapters/kubernetes/contract/play-kubelets.ts";
 
 /**
@@ -8,7 +8,7 @@ import { nodeObject } from "../../adapters/kubernetes/contract/play-kubelets.ts"
  *
  * @returns a function that posts the status of each Node that has changed since its last call
  */
-export async function relayKubelets(simulated: SimulatedKubernetes, scene: Scene) {
+export async function relayKubelets(simulated: SimulatedKubernetes, scene: TestNamespace) {
   const { succeed, patch } = scene;
   for (const { metadata, spec, status } of simulated.list("nodes")) {
     await succeed("POST", "/api/v1/nodes", {
@@ -29,7 +29,7 @@ export async function relayKubelets(simulated: SimulatedKubernetes, scene: Scene
   };
 }
 
-async function mirrorStaticPods(simulated: SimulatedKubernetes, { succeed }: Scene): Promise<void> {
+async function mirrorStaticPods(simulated: SimulatedKubernetes, { succeed }: TestNamespace): Promise<void> {
   const path = "/api/v1/namespaces/kube-system/pods";
   for (const { metadata, spec, status } of simulated.list("pods", "kube-system")) {
     const { name, labels, annotations } = metadata;

@@ -24,7 +24,7 @@ import { tokenPermissions } from "../../../simulators/runner/run-job.ts";
 import type { JobResult, RunnerOptions, Workflow } from "../../../simulators/runner/run-workflow.ts";
 import { parseWorkflow } from "../../../simulators/runner/workflow-jobs.ts";
 import { atEnd } from "../../support/at-end.ts";
-import { textsOf } from "../../support/setup-scene.ts";
+import { textsOf } from "../../support/clone-for-setup.ts";
 import { temporaryFolder } from "../../support/temporary-folder.ts";
 import { followActLog } from "./follow-act-log.ts";
 

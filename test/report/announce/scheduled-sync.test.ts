@@ -16,7 +16,7 @@ import { describeEnding } from "../../../src/report/notice/describe-ending.ts";
 import { renderProgress } from "../../../src/report/operation/render-progress.ts";
 import { renderTerminalResult } from "../../../src/report/operation/render-terminal.ts";
 import { durationText } from "../../../src/shared/plain-text.ts";
-import { announcerFor, commandApproval } from "../../support/world/announce-scene.ts";
+import { announcerFor, commandApproval } from "../../support/world/announcer-for.ts";
 import { operateScene, portsOf } from "../../support/world/operate-scene.ts";
 import { syncing } from "../../support/world/sync-configs.ts";
 import { context } from "../operation/operation-cases.ts";

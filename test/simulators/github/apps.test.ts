@@ -5,7 +5,7 @@ import { startGitHub } from "../../../simulators/github/start-github.ts";
 import { createWorld } from "../../../simulators/github/world.ts";
 import { appManifest } from "../../../src/cli/setup/app-pages.ts";
 import { botApp } from "../../../src/shared/app-needs.ts";
-import { home, startAppScene } from "../../support/github-app.ts";
+import { home, startInstalledApp } from "./start-installed-app.ts";
 
 type Claims = Readonly<Record<string, unknown>>;
 
@@ -107,7 +107,7 @@ describe("an App whose clock is wrong", () => {
     ["behind", 86_400_000],
     ["ahead", -86_400_000],
   ])("corrects its time from the error response (a day %s)", async (_name, offset) => {
-    const { asApp, app } = await startAppScene({ now: () => new Date(Date.now() + offset) });
+    const { asApp, app } = await startInstalledApp({ now: () => new Date(Date.now() + offset) });
     expect((await asApp.rest.apps.getAuthenticated()).data).toMatchObject({ id: app.id });
   });
 });
@@ -193,7 +193,7 @@ describe("an installation token", () => {
 
 describe("an App on the simulated GitHub", () => {
   it("is named as the author of its writes", async () => {
-    const { world, repository, app, asInstallation } = await startAppScene();
+    const { world, repository, app, asInstallation } = await startInstalledApp();
     world.push(repository, "change", { "a.yaml": "a: 1\n" });
     const { number: issue_number } = world.openPullRequest({ base: repository, branch: "change", author: "alice" });
     const comment = await asInstallation.rest.issues.createComment({ ...home, issue_number, body: "Hello" });
@@ -210,7 +210,7 @@ describe("an App on the simulated GitHub", () => {
   });
 
   it("finds its installations", async () => {
-    const { world, installation, asApp, app } = await startAppScene();
+    const { world, installation, asApp, app } = await startInstalledApp();
     world.addRepository("acme/other");
     const own = await asApp.rest.apps.getAuthenticated();
     const all = await asApp.rest.apps.listInstallations();
@@ -225,7 +225,7 @@ describe("an App on the simulated GitHub", () => {
   });
 
   it("is created once from a confirmed manifest", async () => {
-    const { world, server } = await startAppScene();
+    const { world, server } = await startInstalledApp();
     const webhookUrl = "https://bot.example.test/hook";
     const manifest = appManifest({
       kind: botApp,
@@ -250,7 +250,7 @@ describe("an App on the simulated GitHub", () => {
   });
 
   it("works with Probot, which creates its own tokens", async () => {
-    const { world, repository, app, server, receiver } = await startAppScene();
+    const { world, repository, app, server, receiver } = await startInstalledApp();
     const probot = new Probot({
       appId: app.id,
       privateKey: app.privateKey,
@@ -284,7 +284,7 @@ describe("an App on the simulated GitHub", () => {
 
 describe("lists of check runs", () => {
   it("include only the newest for each name and App by default", async () => {
-    const { repository, app, world, server, asInstallation } = await startAppScene();
+    const { repository, app, world, server, asInstallation } = await startInstalledApp();
     const head_sha = repository.branches.get("main") ?? "";
     const other = world.addToken({
       actor: world.addUser("other[bot]", { type: "Bot" }),

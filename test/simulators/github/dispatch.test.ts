@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { startRunnerScene } from "../../support/runner-scene.ts";
+import { startEchoRunner } from "../start-echo-runner.ts";
 
 const workflow = `
 name: Talos
@@ -14,7 +14,7 @@ jobs: {}
 const path = "/actions/workflows/talos.yaml";
 
 async function start() {
-  const scene = await startRunnerScene({
+  const scene = await startEchoRunner({
     files: {
       ".github/workflows/talos.yaml": workflow,
       ".github/workflows/push.yaml": "on: push\njobs: {}\n",

@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
 import type { Issue } from "../../../simulators/github/state.ts";
-import { type AppScene, home, startAppScene } from "../../support/github-app.ts";
+import { home, type InstalledApp, startInstalledApp } from "./start-installed-app.ts";
 
-interface Scene extends AppScene {
+interface Scene extends InstalledApp {
   readonly issue: Issue;
   readonly pull: Issue;
   readonly headSha: string;
@@ -11,7 +11,7 @@ interface Scene extends AppScene {
 /** Creates an issue, a pull request and an App that gets all later events. Payloads are validated after the test. */
 async function start(): Promise<Scene> {
   const moreEvents = ["check_run", "check_suite", "issues", "push"];
-  const scene = await startAppScene({ moreEvents });
+  const scene = await startInstalledApp({ moreEvents });
   const { world, repository, server, receiver } = scene;
   const headSha = world.push(repository, "change", { "a.yaml": "a: 1\n" });
   const pull = world.openPullRequest({ base: repository, branch: "change", author: "alice" });

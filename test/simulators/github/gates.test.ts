@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import type { EnvironmentSettings } from "../../../simulators/github/world/runs.ts";
-import { permissions, startRunnerScene } from "../../support/runner-scene.ts";
+import { permissions, startEchoRunner } from "../start-echo-runner.ts";
 
 const workflow = `
 on: workflow_dispatch
@@ -12,10 +12,10 @@ jobs:
       - uses: OWNER/action@0000000
 `;
 
-type Scene = Awaited<ReturnType<typeof startRunnerScene>>;
+type Scene = Awaited<ReturnType<typeof startEchoRunner>>;
 
 async function start(settings: (scene: Scene) => EnvironmentSettings) {
-  const scene = await startRunnerScene({ files: { ".github/workflows/run.yaml": workflow } });
+  const scene = await startEchoRunner({ files: { ".github/workflows/run.yaml": workflow } });
   const environment = scene.world.addEnvironment(scene.repository, "talos-main", settings(scene));
   const dispatch = async () => {
     const run = scene.repository.runs.get(await scene.dispatch());

@@ -4,7 +4,7 @@ import { mintToken } from "../../../simulators/github/apps.ts";
 import { copyState } from "../../../simulators/github/copy-state.ts";
 import { startGitHub } from "../../../simulators/github/start-github.ts";
 import { createWorld } from "../../../simulators/github/world.ts";
-import { home, startAppScene } from "../../support/github-app.ts";
+import { home, startInstalledApp } from "./start-installed-app.ts";
 
 /** Starts GitHub with two issues. Each gets a comment and a label, at 12:01 and at 12:02. */
 async function startWithActivity() {
@@ -73,7 +73,7 @@ describe("a repository's issue events", () => {
   });
 
   it("can be read by ID after the label is removed, but only in their own repository", async () => {
-    const { world, repository, asInstallation } = await startAppScene();
+    const { world, repository, asInstallation } = await startInstalledApp();
     const issue = world.openIssue(repository, { author: "alice", title: "Upgrade" });
     world.addLabel(issue, "talos/sync", "alice");
     world.removeLabel(issue, "talos/sync", "bob");
@@ -144,7 +144,7 @@ describe.each(["comments", "events"])("polling the %s", (path) => {
 });
 
 it("an App finds its installations, newest first, and the repositories of each", async () => {
-  const { world, app, installation, asApp, asInstallation } = await startAppScene();
+  const { world, app, installation, asApp, asInstallation } = await startInstalledApp();
   const newer = world.install(app, world.addRepository("bob/lab"));
   world.install(app, world.addRepository("acme/staging"));
 
@@ -176,7 +176,7 @@ describe("an App's webhook", () => {
   });
 
   it("has no configuration while it is inactive", async () => {
-    const { app, asApp } = await startAppScene();
+    const { app, asApp } = await startInstalledApp();
     app.isWebhookActive = false;
 
     await expect(asApp.apps.getWebhookConfigForApp()).rejects.toMatchObject({ status: 404 });

@@ -1,22 +1,22 @@
 import { describe, expect, it } from "vitest";
 import type { DeliveryFault } from "../../../simulators/github/webhooks/delivery-faults.ts";
-import { type AppScene, startAppScene } from "../../support/github-app.ts";
 import { startReceiver } from "../../support/webhook-receiver.ts";
+import { type InstalledApp, startInstalledApp } from "./start-installed-app.ts";
 
 /** Waits for the installation event, and opens an issue to comment on. */
 async function start() {
-  const scene = await startAppScene();
+  const scene = await startInstalledApp();
   const issue = scene.world.openIssue(scene.repository, { author: "alice", title: "Hello" });
   await scene.server.webhooks.settled();
   return { ...scene, issue, say: (body: string) => scene.world.comment(issue, { author: "alice", body }) };
 }
 
 /** The outcomes of the deliveries, newest first, without the installation event. */
-function outcomesOf({ app }: AppScene) {
+function outcomesOf({ app }: InstalledApp) {
   return app.deliveries.filter(({ event }) => event === "issue_comment").flatMap(({ outcome }) => outcome ?? []);
 }
 
-const bodies = ({ receiver }: AppScene) =>
+const bodies = ({ receiver }: InstalledApp) =>
   receiver.received
     .filter(({ event }) => event === "issue_comment")
     .map(({ payload }) => JSON.stringify(payload).match(/"body":"(\w+)","user"/)?.[1]);
@@ -44,7 +44,7 @@ describe("a delivery", () => {
   });
 
   it("is sent only for installed repositories and subscribed events", async () => {
-    const { world, server, receiver, repository } = await startAppScene();
+    const { world, server, receiver, repository } = await startInstalledApp();
     const other = world.addRepository("acme/other");
     world.comment(world.openIssue(other, { author: "alice", title: "Hello" }), { author: "alice", body: "Hello" });
     world.openIssue(repository, { author: "alice", title: "Hello" });
@@ -112,7 +112,7 @@ describe("a delivery fault", () => {
   });
 
   it("is also logged for a late response", async () => {
-    const scene = await startAppScene({ webhookTimeoutMs: 50 });
+    const scene = await startInstalledApp({ webhookTimeoutMs: 50 });
     await scene.server.webhooks.settled();
     scene.receiver.status = undefined;
     const issue = scene.world.openIssue(scene.repository, { author: "alice", title: "Hello" });

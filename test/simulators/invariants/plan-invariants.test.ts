@@ -6,9 +6,9 @@ import { plannedJson } from "../../../src/report/operation/operation-json.ts";
 import { buildPlanView } from "../../../src/report/operation/operation-plan.ts";
 import { connectClient } from "../../support/kubernetes-client.ts";
 import { openOperator } from "../../support/open-operator.ts";
+import { placeOf, signals } from "../../support/operator-fixtures.ts";
 import { startCluster } from "../../support/start-cluster.ts";
 import { openTalosApi } from "../../support/talos-api.ts";
-import { placeOf, signals } from "../../support/upgrade-scene.ts";
 
 const barePod = {
   ...{ apiVersion: "v1", kind: "Pod", metadata: { name: "bare", namespace: "default" } },

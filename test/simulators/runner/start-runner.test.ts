@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
-import { type RunnerScene, startRunnerScene } from "../../support/runner-scene.ts";
 import { checkPayload } from "../../support/webhook-schemas.ts";
+import { type EchoRunner, startEchoRunner } from "../start-echo-runner.ts";
 
 const inputs = `
       request-id: { type: string }
@@ -52,18 +52,18 @@ const files = {
 };
 
 async function start() {
-  const scene = await startRunnerScene({ files, labels: ["talos-plan"] });
+  const scene = await startEchoRunner({ files, labels: ["talos-plan"] });
   scene.world.addEnvironment(scene.repository, "talos-main", { reviewers: [scene.world.addUser("bob")] });
   return scene;
 }
 
-const runOf = ({ repository }: RunnerScene, id: number) => {
+const runOf = ({ repository }: EchoRunner, id: number) => {
   const run = repository.runs.get(id);
   if (run === undefined) throw new Error(`no run ${id}`);
   return run;
 };
 
-const jobsOf = async ({ ask }: RunnerScene, id: number) => {
+const jobsOf = async ({ ask }: EchoRunner, id: number) => {
   const { body } = await ask("GET", `/actions/runs/${id}/jobs`);
   return body.jobs.map((job: { name: string; status: string; conclusion: string | null }) =>
     [job.name, job.status, job.conclusion].join(" "),
@@ -182,7 +182,7 @@ describe("startRunner()", () => {
   });
 
   it("leaves a job queued if no runner has its labels", async () => {
-    const scene = await startRunnerScene({ files });
+    const scene = await startEchoRunner({ files });
     const id = await scene.dispatch();
     expect(await jobsOf(scene, id)).toEqual(["plan queued "]);
     expect((await scene.ask("POST", `/actions/runs/${id}/cancel`)).status).toBe(202);
@@ -233,7 +233,7 @@ describe("startRunner()", () => {
     { file: "queued.yaml", ended: ["first cancelled", "second success", "third success"] },
     { file: "single.yaml", ended: ["first cancelled", "second cancelled", "third success"] },
   ])("keeps a concurrency group in order ($file)", async ({ file, ended }) => {
-    const scene = await startRunnerScene({ files, atOnce: 3 });
+    const scene = await startEchoRunner({ files, atOnce: 3 });
     const first = await scene.dispatch({ print: "first", wait: "true" }, file);
     await scene.until(() => runOf(scene, first).status === "in_progress");
     const second = await scene.dispatch({ print: "second" }, file);
@@ -265,14 +265,14 @@ describe("startRunner()", () => {
     { print: btoa("reboot   talos-m02"), outputs: {} },
     { print: "hunter2\n::add-mask::hunter2", outputs: {} },
   ])("drops job outputs that contain a masked value (%#)", async ({ print, outputs }) => {
-    const scene = await startRunnerScene({ files, labels: ["talos-plan"], secrets: { KEY: "talos-m02\n }" } });
+    const scene = await startEchoRunner({ files, labels: ["talos-plan"], secrets: { KEY: "talos-m02\n }" } });
     await scene.dispatch({ print });
     await scene.runner.settled();
     expect(scene.runner.finished[0]?.outputs).toEqual(outputs);
   });
 
   it("runs examples/workflows/bot.yaml on a scale set", async () => {
-    const scene = await startRunnerScene({
+    const scene = await startEchoRunner({
       files: { ".github/workflows/bot.yaml": readFileSync("examples/workflows/bot.yaml", "utf8") },
       scaleSet: "talos",
     });

@@ -1,11 +1,11 @@
 import { describe, expect, it } from "vitest";
-import { startControllerScene } from "../../support/controller-scene.ts";
+import { startNodePair } from "./start-node-pair.ts";
 
 const podStatuses = ["k8s", "StaticPodStatuses.kubernetes.talos.dev"] as const;
 
 describe("the only control plane node", () => {
   it("keeps its old mirror pod for a while after the API server is back", async () => {
-    const { configure, pass, cluster } = await startControllerScene({ role: "controlplane" });
+    const { configure, pass, cluster } = await startNodePair({ role: "controlplane" });
     const mirrorVersion = () =>
       cluster.kubernetes.get("pods", "kube-apiserver-m1", "kube-system")?.metadata.annotations?.[
         "talos.dev/config-version"
@@ -19,7 +19,7 @@ describe("the only control plane node", () => {
   });
 
   it("has a scheduler that exits without an API server, and backs off for longer each time", async () => {
-    const { node, pass, cluster } = await startControllerScene({ role: "controlplane" });
+    const { node, pass, cluster } = await startNodePair({ role: "controlplane" });
     const readScheduler = () => cluster.kubernetes.get("pods", "kube-scheduler-m1", "kube-system")?.["status"];
 
     // It exits after 10, 30 and 60 seconds, and then waits for 40.
@@ -33,7 +33,7 @@ describe("the only control plane node", () => {
   });
 
   it("gets no pod status after a boot until an API server answers", async () => {
-    const { node, pass, read } = await startControllerScene({ role: "controlplane" });
+    const { node, pass, read } = await startNodePair({ role: "controlplane" });
     await node.setFault({ kind: "defect", part: "kube-apiserver" });
     await pass(30);
     expect(Object.keys(await read(...podStatuses))).toHaveLength(3);
@@ -50,7 +50,7 @@ describe("the only control plane node", () => {
 
 describe("a crashing kubelet", () => {
   it("is started again every ten seconds", async () => {
-    const { node, machine, pass } = await startControllerScene();
+    const { node, machine, pass } = await startNodePair();
     const readKubelet = () => machine.services.find(({ id }) => id === "kubelet");
     await node.setFault({ kind: "defect", part: "kubelet" });
     await pass(1);
@@ -61,7 +61,7 @@ describe("a crashing kubelet", () => {
   });
 
   it("passes its health check in between if it fails late", async () => {
-    const { node, machine, pass } = await startControllerScene();
+    const { node, machine, pass } = await startNodePair();
     const healthAfter = async (seconds: number) => {
       await pass(seconds);
       return machine.services.find(({ id }) => id === "kubelet")?.healthy;

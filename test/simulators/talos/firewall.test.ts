@@ -1,7 +1,7 @@
 import { setTimeout } from "node:timers/promises";
 import { describe, expect, it } from "vitest";
-import { startControllerScene } from "../../support/controller-scene.ts";
 import { forNode, openTalosApi } from "../../support/talos-api.ts";
+import { startNodePair } from "./start-node-pair.ts";
 
 const block = { kind: "NetworkDefaultActionConfig", ingress: "block" };
 const client = { subnet: "192.0.2.254/32" };
@@ -22,7 +22,7 @@ describe("the firewall of a simulated node", () => {
     { name: "lists it", documents: [block, allow(office), allow(client, ["49000-50001"])] },
     { name: "is for another port", documents: [allow(office, [6443])] },
   ])("accepts a client if a rule $name", async ({ documents }) => {
-    const { configure, connect } = await startControllerScene();
+    const { configure, connect } = await startNodePair();
     configure({}, ...documents);
 
     expect((await connect().machine.hostname({})).messages).toMatchObject([{ hostname: "w1" }]);
@@ -33,7 +33,7 @@ describe("the firewall of a simulated node", () => {
     { name: "another subnet", documents: [block, allow(office)] },
     { name: "an exception", documents: [block, allow({ subnet: "192.0.2.0/24", except: "192.0.2.254/32" })] },
   ])("keeps open connections with `ingress: block` and $name, but answers no new one", async ({ documents }) => {
-    const { configure, connect } = await startControllerScene();
+    const { configure, connect } = await startNodePair();
     const open = connect();
     await open.machine.version({});
 
@@ -44,7 +44,7 @@ describe("the firewall of a simulated node", () => {
   });
 
   it("cuts open connections without `ingress: block`, until the rule is gone", async () => {
-    const { configure, connect } = await startControllerScene();
+    const { configure, connect } = await startNodePair();
     const open = connect();
     await open.machine.version({});
 
@@ -61,7 +61,7 @@ describe("the firewall of a simulated node", () => {
       { name: "m1", role: "controlplane", address: "198.51.100.1" },
       { name: "w1", role: "worker" },
     ] as const;
-    const { configure, cluster, pass } = await startControllerScene({}, { nodes });
+    const { configure, cluster, pass } = await startNodePair({}, { nodes });
     const forward = () => openTalosApi(cluster, { endpoint: "m1" }).machine.version({}, forNode("w1"));
 
     configure({}, block, allow(office));

@@ -1,7 +1,7 @@
 /** Bad changes that pass on the first node, and whose harm outlasts the revert of one node. */
 
 import { starting } from "./app-scheduler.ts";
-import { hasChange } from "./lacking-scene.ts";
+import { hasChange } from "./lacking.ts";
 import type { World, WorldNode } from "./world.ts";
 
 /** A `LinkConfig` disables the default DHCP client, so this adds one. */

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { budget, configMap, deployment } from "./objects.ts";
-import { applyPatch, mergePatch, type OpenServer, openScene } from "./open-scene.ts";
+import { applyPatch, mergePatch, type OpenServer, openNamespace } from "./open-namespace.ts";
 
 const configMaps = { apiVersion: "v1", kind: "ConfigMap" };
 const namesOf = ({ items }: { items: { metadata: { name: string } }[] }) => items.map(({ metadata }) => metadata.name);
@@ -25,7 +25,7 @@ function describeRequests(openServer: OpenServer): void {
     { path: "/api/v1/nodes/nobody", code: 404, text: '"reason":"NotFound"' },
     { path: "/api/v1/nodes?fieldSelector=spec.color=red", code: 400, text: '"reason":"BadRequest"' },
   ])("for $path gets $code", async ({ path, code, text }) => {
-    const { send } = await openScene(openServer);
+    const { send } = await openNamespace(openServer);
     expect(await send("GET", path)).toMatchObject({ code, text: expect.stringContaining(text) });
   });
 
@@ -46,7 +46,7 @@ function describeRequests(openServer: OpenServer): void {
     ["a value of the wrong type", "PUT", "configmaps/taken", named("taken", { data: 1 }), 400, "BadRequest"],
     ["the uid of another object", "DELETE", "configmaps/taken", { preconditions: { uid: "x" } }, 409, "Conflict"],
   ])("is refused for %s", async (_, method, path, body, code, reason) => {
-    const { send, apply, namespace } = await openScene(openServer);
+    const { send, apply, namespace } = await openNamespace(openServer);
     await apply(configMap("taken"));
 
     // A real server refuses all pods until a controller has created the namespace's service account.
@@ -56,7 +56,7 @@ function describeRequests(openServer: OpenServer): void {
   });
 
   test("writes nothing if it changes nothing, or is a dry run", async () => {
-    const { succeed, pathOf, read, apply } = await openScene(openServer);
+    const { succeed, pathOf, read, apply } = await openNamespace(openServer);
     const same = configMap("same", { a: "1" });
     const stored = await apply(same);
 
@@ -67,7 +67,7 @@ function describeRequests(openServer: OpenServer): void {
   });
 
   test("needs six fractional digits in a Lease's time, and the Lease's revision to replace it", async () => {
-    const { send, collectionOf } = await openScene(openServer);
+    const { send, collectionOf } = await openNamespace(openServer);
     const leases = collectionOf({ apiVersion: "coordination.k8s.io/v1", kind: "Lease" });
     const renewed = (fraction: string) => named("lock", { spec: { renewTime: `2026-01-02T03:04:05.${fraction}Z` } });
 
@@ -77,7 +77,7 @@ function describeRequests(openServer: OpenServer): void {
   });
 
   test("to create an object is refused for duplicates, and loses unknown fields but gains defaults", async () => {
-    const { send, collectionOf } = await openScene(openServer);
+    const { send, collectionOf } = await openNamespace(openServer);
     const create = (object: ReturnType<typeof withContainers>) => send("POST", collectionOf(object), object);
     expect((await create(withContainers({}, {}))).text).toContain("containers[1].name: Duplicate value");
 
@@ -89,7 +89,7 @@ function describeRequests(openServer: OpenServer): void {
 
 function describeLists(openServer: OpenServer): void {
   async function withFirstPage() {
-    const scene = await openScene(openServer);
+    const scene = await openNamespace(openServer);
     const secret = (name: string) => ({ apiVersion: "v1", kind: "Secret", metadata: { name } });
     for (const name of ["a", "b", "c", "d", "e"]) await scene.apply(secret(name));
     const secrets = scene.collectionOf(secret(""));
@@ -124,7 +124,7 @@ function describeLists(openServer: OpenServer): void {
     { selector: "!app", names: ["three"] },
     { selector: "app==b,tier=front", names: ["two"] },
   ])("selects labels by $selector", async ({ selector, names }) => {
-    const { apply, succeed, collectionOf } = await openScene(openServer);
+    const { apply, succeed, collectionOf } = await openNamespace(openServer);
     await apply(configMap("one", {}, { labels: { app: "a", tier: "back" } }));
     await apply(configMap("two", {}, { labels: { app: "b", tier: "front" } }));
     await apply(configMap("three", {}, { labels: { tier: "back" } }));
@@ -137,7 +137,7 @@ function describeLists(openServer: OpenServer): void {
 function describeApplying(openServer: OpenServer): void {
   /** The manager `first` has applied `a` and `b`. */
   async function withApplied() {
-    const scene = await openScene(openServer);
+    const scene = await openNamespace(openServer);
     const path = scene.pathOf(configMap("applied"));
     const applyData = (data: Record<string, string>, query: string) =>
       scene.send("PATCH", `${path}?${query}`, configMap("applied", data), applyPatch);
@@ -193,7 +193,7 @@ function describeApplying(openServer: OpenServer): void {
     { code: 422, text: "may not change once set", object: service({ clusterIP: "10.96.0.77" }) },
     { code: 422, text: "cannot be both set", object: budget("web", "web", { minAvailable: 1, maxUnavailable: 1 }) },
   ])("is refused with $code $text", async ({ code, text, object }) => {
-    const { apply, send, pathOf } = await openScene(openServer);
+    const { apply, send, pathOf } = await openNamespace(openServer);
     await apply(web);
     await apply(service({}));
 

@@ -4,7 +4,7 @@ import { readAppStatuses } from "../../../../src/health/apps/read-app-statuses.t
 import type { ManifestObject } from "../../../../src/health/probes.ts";
 import { observedCluster } from "../../../support/observed-cluster.ts";
 import { workload } from "./objects.ts";
-import { abortable, type OpenServer, openScene, type Scene } from "./open-scene.ts";
+import { abortable, type OpenServer, openNamespace, type TestNamespace } from "./open-namespace.ts";
 import { addNode, listPods, nodeObject, runPods, syncPods } from "./play-kubelets.ts";
 
 /** What the controllers make of an app after a drain, and what we conclude from that. */
@@ -74,7 +74,7 @@ export function describeApps(openServer: OpenServer): void {
 
 /** Runs an app with one pod, notes it as a drain does, and adds a second node. No later pod starts by itself. */
 async function startApp(openServer: OpenServer, kind: string) {
-  const scene = await openScene(openServer);
+  const scene = await openNamespace(openServer);
   const { probe, namespace } = scene;
   const node = await addNode(scene);
   const app = workload(scene, kind, "web", { replicas: 1 });
@@ -95,7 +95,7 @@ async function startApp(openServer: OpenServer, kind: string) {
   return { scene, app, other, drain, readStatus };
 }
 
-async function refusePods(scene: Scene): Promise<void> {
+async function refusePods(scene: TestNamespace): Promise<void> {
   const hard = { pods: "0" };
   const quota = { apiVersion: "v1", kind: "ResourceQuota", metadata: { name: "none" }, spec: { hard } };
   await scene.apply(quota);
@@ -103,7 +103,7 @@ async function refusePods(scene: Scene): Promise<void> {
   await scene.patch(quota, { status: { hard, used: { pods: "1" } } }, "/status");
 }
 
-async function changeTemplate(scene: Scene, app: ManifestObject): Promise<void> {
+async function changeTemplate(scene: TestNamespace, app: ManifestObject): Promise<void> {
   await scene.patch(app, { spec: { template: { metadata: { annotations: { config: "new" } } } } });
   await expect.poll(() => scene.read(app)).toMatchObject({ status: { observedGeneration: 2 } });
 }

@@ -2,7 +2,7 @@ import { describe, expect, test } from "vitest";
 import { keyOf } from "../../../../src/adapters/kubernetes/audit/history-entry.ts";
 import type { HistoryEntry } from "../../../../src/operations/state/history.ts";
 import { configMap } from "./objects.ts";
-import { abortable, type OpenServer, openScene } from "./open-scene.ts";
+import { abortable, type OpenServer, openNamespace } from "./open-namespace.ts";
 
 const history = configMap("talos-chatops-history");
 const labels = { "app.kubernetes.io/managed-by": "talos-chatops" };
@@ -31,7 +31,7 @@ export function describeAudit(openServer: OpenServer): void {
   });
 
   test("AuditTrail.postEvent() creates an Event for the Node in the namespace default", async () => {
-    const { audit, namespace: node, succeed } = await openScene(openServer);
+    const { audit, namespace: node, succeed } = await openNamespace(openServer);
     const event = { type: "Warning", reason: "TalosChangeFailed", message: "It didn't come back" } as const;
     await audit.postEvent({ ...event, node, at: Date.now() }, abortable);
 
@@ -42,7 +42,7 @@ export function describeAudit(openServer: OpenServer): void {
 }
 
 async function withHistory(openServer: OpenServer) {
-  const scene = await openScene(openServer);
+  const scene = await openNamespace(openServer);
   return {
     ...scene,
     save: (entry: HistoryEntry) => scene.audit.saveEntry(entry, abortable),

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { abortable, mergePatch, type OpenServer, openScene, type Scene } from "./open-scene.ts";
+import { abortable, mergePatch, type OpenServer, openNamespace, type TestNamespace } from "./open-namespace.ts";
 import { addNode, listPods, syncPods } from "./play-kubelets.ts";
 
 /** Creating, reading and deleting Jobs. Their logs need a kubelet, so test/real/whole-cluster.test.ts reads those. */
@@ -9,7 +9,7 @@ export function describeJobs(openServer: OpenServer): void {
       { phase: "Succeeded", exitCode: 0, state: { kind: "passed" } },
       { phase: "Failed", exitCode: 3, state: { kind: "failed", reason: "exit code 3" } },
     ])("reads the end of a Job whose pod has $phase", async ({ phase, exitCode, state }) => {
-      const scene = await openScene(openServer);
+      const scene = await openNamespace(openServer);
       const { job, pod, read } = await startJob(scene);
 
       const container = { name: "main", image: "app", imageID: "", ready: false, restartCount: 0 };
@@ -22,12 +22,12 @@ export function describeJobs(openServer: OpenServer): void {
     });
 
     test("says why a pod can't be scheduled", async () => {
-      const { read } = await createJob(await openScene(openServer));
+      const { read } = await createJob(await openNamespace(openServer));
       await expect.poll(read).toEqual({ kind: "pending", reason: expect.stringMatching(/^Unschedulable: .*nodes/) });
     });
 
     test("says why a pod is refused", async () => {
-      const scene = await openScene(openServer);
+      const scene = await openNamespace(openServer);
       const spec = { hard: { pods: "0" } };
       await scene.apply({ apiVersion: "v1", kind: "ResourceQuota", metadata: { name: "none" }, spec });
       const { read } = await createJob(scene);
@@ -35,7 +35,7 @@ export function describeJobs(openServer: OpenServer): void {
     });
 
     test("doesn't take a pod with a Job's label for one of its pods", async () => {
-      const scene = await openScene(openServer);
+      const scene = await openNamespace(openServer);
       const metadata = { name: "decoy", labels: { "job-name": "hook" } };
       await scene.apply({
         apiVersion: "v1",
@@ -47,7 +47,7 @@ export function describeJobs(openServer: OpenServer): void {
     });
 
     test("finds a deleted Job until its pod has stopped", async () => {
-      const scene = await openScene(openServer);
+      const scene = await openNamespace(openServer);
       const { job, read } = await startJob(scene);
       const find = () => scene.control.hasJob(job, abortable);
       expect(await find()).toBe(true);
@@ -64,7 +64,7 @@ export function describeJobs(openServer: OpenServer): void {
 }
 
 /** Creates it twice, as a retry would. */
-async function createJob({ control, namespace }: Scene) {
+async function createJob({ control, namespace }: TestNamespace) {
   const job = { namespace, name: "hook" };
   const labels = { test: namespace };
   const pod = { restartPolicy: "Never", nodeSelector: labels, containers: [{ name: "main", image: "app" }] };
@@ -76,7 +76,7 @@ async function createJob({ control, namespace }: Scene) {
   return { job, read: () => control.readJob(job, abortable) };
 }
 
-async function startJob(scene: Scene) {
+async function startJob(scene: TestNamespace) {
   await addNode(scene);
   const created = await createJob(scene);
   await expect.poll(() => syncPods(scene).then(created.read)).toEqual({ kind: "running" });

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { configMap, defineThings, definition } from "./objects.ts";
-import { abortable, type OpenServer, openScene } from "./open-scene.ts";
+import { abortable, type OpenServer, openNamespace } from "./open-namespace.ts";
 
 const laptop = { name: "mona on a laptop", identity: "laptop-4711" };
 const labels = { "app.kubernetes.io/managed-by": "talos-chatops" };
@@ -10,7 +10,7 @@ const namespaceNamed = (name: string) => ({ apiVersion: "v1", kind: "Namespace",
 export function describeLeftovers(openServer: OpenServer): void {
   describe("leftovers", () => {
     test("a namespace that the lock has created goes only while it has nothing of anyone else", async () => {
-      const scene = await openScene(openServer);
+      const scene = await openNamespace(openServer);
       const namespace = `${scene.namespace}-lock`;
       const { lock, leftovers } = scene.connect({ lockNamespace: namespace });
       const findOthers = async () =>
@@ -37,7 +37,7 @@ export function describeLeftovers(openServer: OpenServer): void {
     });
 
     test("a Job isn't ours because it has our label", async () => {
-      const scene = await openScene(openServer);
+      const scene = await openNamespace(openServer);
       const { namespace } = scene;
       const pod = { restartPolicy: "Never", containers: [{ name: "main", image: "app" }] };
       const spec = { suspend: true, template: { spec: pod } };
@@ -48,7 +48,7 @@ export function describeLeftovers(openServer: OpenServer): void {
     });
 
     test("an owner's object counts even if the preferred version of its group lacks its kind", async () => {
-      const scene = await openScene(openServer);
+      const scene = await openNamespace(openServer);
       const namespace = `${scene.namespace}-lock`;
       const { lock, leftovers } = scene.connect({ lockNamespace: namespace });
       await (await lock.acquire(laptop, abortable)).release({});
@@ -67,7 +67,7 @@ export function describeLeftovers(openServer: OpenServer): void {
     });
 
     test("the lock goes only while it is free, and leaves the owner's namespace as it was", async () => {
-      const { namespace, lock, leftovers, read } = await openScene(openServer);
+      const { namespace, lock, leftovers, read } = await openNamespace(openServer);
       const refusal = { code: "kubernetes_failed", hint: expect.stringContaining("uninstall") };
       const held = await lock.acquire(laptop, abortable);
       await expect(leftovers.removeLock(abortable)).rejects.toMatchObject(refusal);

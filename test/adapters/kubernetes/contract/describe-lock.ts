@@ -11,7 +11,7 @@ import { emptyJournal, pausedFor } from "../../../support/journals.ts";
 import { ManualClock } from "../../../support/manual-clock.ts";
 import { signerFor } from "../../../support/signer.ts";
 import { configMap } from "./objects.ts";
-import { abortable, applyPatch, mergePatch, type OpenServer, openScene, patientLimits } from "./open-scene.ts";
+import { abortable, applyPatch, mergePatch, type OpenServer, openNamespace, patientLimits } from "./open-namespace.ts";
 
 const octocat: LockHolder = {
   name: "octocat via run 123",
@@ -41,7 +41,7 @@ export function describeLock(openServer: OpenServer): void {
 }
 
 async function withLock(openServer: OpenServer) {
-  const scene = await openScene(openServer);
+  const scene = await openNamespace(openServer);
 
   /** A separate process. Its time stands still until the test advances its clock. */
   const start = ({ aheadMs = 0, lockNamespace = scene.namespace } = {}) => {

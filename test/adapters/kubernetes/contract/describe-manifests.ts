@@ -8,7 +8,7 @@ import { inventoryName, objectName } from "../../../../src/operations/upgrade-ku
 import { planManifests } from "../../../../src/operations/upgrade-kubernetes/plan-manifests.ts";
 import { syncManifests } from "../../../../src/operations/upgrade-kubernetes/sync-manifests.ts";
 import { configMap, defineThings, definition, deployment, workload } from "./objects.ts";
-import { abortable, mergePatch, type OpenServer, openScene, type Scene } from "./open-scene.ts";
+import { abortable, mergePatch, type OpenServer, openNamespace, type TestNamespace } from "./open-namespace.ts";
 import { addNode, listPods, nodeObject, runPods, syncPods } from "./play-kubelets.ts";
 
 const writers = ["applyObject", "putObject"] as const;
@@ -22,14 +22,14 @@ export function describeManifests(openServer: OpenServer): void {
 }
 
 function describeLists(openServer: OpenServer): void {
-  async function findNames({ probe }: Scene, query: Parameters<Scene["probe"]["resources"]>[0]) {
+  async function findNames({ probe }: TestNamespace, query: Parameters<TestNamespace["probe"]["resources"]>[0]) {
     const found = await probe.resources(query, abortable);
     expect(found).toMatchObject(found.map(() => ({ apiVersion: query.apiVersion, kind: query.kind })));
     return found.map((object): string => Object(object).metadata.name);
   }
 
   test("finds custom resources by namespace, name and label, with their status", async () => {
-    const scene = await openScene(openServer);
+    const scene = await openNamespace(openServer);
     const { namespace, apply } = scene;
     const thing = await defineThings(scene);
     const status = { ceph: { health: "HEALTH_OK" } };
@@ -52,18 +52,18 @@ function describeLists(openServer: OpenServer): void {
     { title: "a subresource", apiVersion: "v1", kind: "Eviction" },
     { title: "an invalid group", apiVersion: "v1?watch=true", kind: "Node" },
   ])("finds nothing for $title", async ({ apiVersion, kind }) => {
-    expect(await findNames(await openScene(openServer), { apiVersion, kind })).toEqual([]);
+    expect(await findNames(await openNamespace(openServer), { apiVersion, kind })).toEqual([]);
   });
 
   test("ignores the namespace for a kind that has none", async () => {
-    const scene = await openScene(openServer);
+    const scene = await openNamespace(openServer);
     const query = { apiVersion: "v1", kind: "Namespace", name: "kube-system" };
     expect(await findNames(scene, query)).toEqual(["kube-system"]);
     expect(await findNames(scene, { ...query, namespace: "default" })).toEqual(["kube-system"]);
   });
 
   test("reads all pages of a long list", async () => {
-    const scene = await openScene(openServer);
+    const scene = await openNamespace(openServer);
     const names = Array.from({ length: 520 }, (_, index) => `page-${1000 + index}`);
     await pMap(names, (name) => scene.apply(configMap(name, {}, { labels: { paged: "yes" } })), { concurrency: 8 });
 
@@ -74,14 +74,14 @@ function describeLists(openServer: OpenServer): void {
 
 function describeWrites(openServer: OpenServer): void {
   async function withSettings() {
-    const scene = await openScene(openServer);
+    const scene = await openNamespace(openServer);
     const settings = (data = {}, metadata = {}) =>
       configMap("settings", data, { namespace: scene.namespace, ...metadata });
     return { ...scene, settings };
   }
 
   test.each(writers)("%s() creates an object, skips it if unchanged, and updates it", async (method) => {
-    const { control, namespace } = await openScene(openServer);
+    const { control, namespace } = await openNamespace(openServer);
     // Role names can contain colons and uppercase letters.
     const name = { group: "rbac.authorization.k8s.io", kind: "ClusterRole", name: `${namespace}:Watcher` };
     const role = (verbs: readonly string[]) => ({
@@ -97,7 +97,7 @@ function describeWrites(openServer: OpenServer): void {
   });
 
   test.each(writers)("%s() does nothing for an unknown kind", async (method) => {
-    const { control } = await openScene(openServer);
+    const { control } = await openNamespace(openServer);
     const object = { apiVersion: "example.org/v1", kind: "Thing", metadata: { name: "one" } };
     expect(await control[method](object, abortable)).toBe("unknown-kind");
     expect(await control.readObject({ group: "example.org", kind: "Thing", name: "one" }, abortable)).toBeUndefined();
@@ -112,7 +112,7 @@ function describeWrites(openServer: OpenServer): void {
   });
 
   test("applyObject() writes a definition of more than a megabyte, whose kind is then served", async () => {
-    const scene = await openScene(openServer);
+    const scene = await openNamespace(openServer);
     const field = { type: "string", description: "x".repeat(1000) };
     const properties = Object.fromEntries(Array.from({ length: 1200 }, (_, index) => [`field${index}`, field]));
     const large = definition(scene, { type: "object", properties });
@@ -125,7 +125,7 @@ function describeWrites(openServer: OpenServer): void {
   });
 
   test("applyObject() doesn't show the value that Kubernetes refuses in a Secret", async () => {
-    const { control, namespace } = await openScene(openServer);
+    const { control, namespace } = await openNamespace(openServer);
     const secret = { apiVersion: "v1", kind: "Secret", metadata: { name: "login", namespace } };
     const wrongFields = [{ stringData: "hunter2" }, { stringData: { a: ["hunter2"] } }, { data: { a: "hunter2!" } }];
 
@@ -156,7 +156,7 @@ function describeWrites(openServer: OpenServer): void {
 
 function describeSyncs(openServer: OpenServer): void {
   async function withSync(applies: boolean) {
-    const scene = await openScene(openServer);
+    const scene = await openNamespace(openServer);
     // A cluster has only one inventory, so an earlier test may have left it.
     await scene.control.removeObject(inventoryName, abortable);
     await addNode(scene);
@@ -238,7 +238,7 @@ function describeSyncs(openServer: OpenServer): void {
 function describeHeldRollouts(openServer: OpenServer): void {
   /** Runs a DaemonSet on three nodes, of which one has died since. Returns its next version. */
   async function withDeadNode(tolerates: boolean, rollingUpdate: object) {
-    const scene = await openScene(openServer);
+    const scene = await openNamespace(openServer);
     await scene.control.removeObject(inventoryName, abortable);
     const [dead = ""] = await Promise.all(["a", "b", "c"].map((suffix) => addNode(scene, suffix)));
 

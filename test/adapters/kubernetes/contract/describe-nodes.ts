@@ -3,7 +3,7 @@ import { describe, expect, test } from "vitest";
 import type { ApiClient, KubernetesScope } from "../../../../src/health/probes.ts";
 import { drainNode } from "../../../../src/operations/steps/drain-node.ts";
 import { budget, deployment, workload } from "./objects.ts";
-import { abortable, mergePatch, type OpenServer, openScene, type Scene } from "./open-scene.ts";
+import { abortable, mergePatch, type OpenServer, openNamespace, type TestNamespace } from "./open-namespace.ts";
 import { addNode, listPods, nodeObject, runPods, syncPods } from "./play-kubelets.ts";
 
 const mark = { operation: "20261123-084026-upgrade-1f3c", at: "2026-01-02T03:04:05.000Z" };
@@ -36,7 +36,7 @@ function describeAdmission(openServer: OpenServer): void {
 }
 
 async function withNode(openServer: OpenServer) {
-  const scene = await openScene(openServer);
+  const scene = await openNamespace(openServer);
   const node = await addNode(scene);
   return { ...scene, node, readNode: () => scene.read(nodeObject(node)) };
 }
@@ -108,13 +108,13 @@ function describeCordons(openServer: OpenServer): void {
   });
 
   test("fails for a node that does not exist; uncordon() has nothing to do then", async () => {
-    const { control } = await openScene(openServer);
+    const { control } = await openNamespace(openServer);
     await expect(control.cordon("nobody", mark, abortable)).rejects.toMatchObject({ code: "kubernetes_failed" });
     await control.uncordon("nobody", abortable);
   });
 }
 
-async function observe({ probe }: Scene, scope: KubernetesScope = {}) {
+async function observe({ probe }: TestNamespace, scope: KubernetesScope = {}) {
   const reading = await probe.observe({ ...abortable, ...scope });
   if (reading.kind !== "read") throw new Error(reading.problem.message);
   return reading.facts;
@@ -252,7 +252,7 @@ function describeDeletions(openServer: OpenServer): void {
 }
 
 /** Lets the kubelets work while the drain waits. Only `isCounting` makes its deadline come nearer. */
-function drain(scene: Scene & { readonly node: string }, isCounting: boolean, onWait = async () => {}) {
+function drain(scene: TestNamespace & { readonly node: string }, isCounting: boolean, onWait = async () => {}) {
   let now = 0;
   const sleep = async (ms: number) => {
     await onWait();

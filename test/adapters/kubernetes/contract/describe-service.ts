@@ -3,7 +3,7 @@ import { createNotifier } from "../../../../src/adapters/notifications/create-no
 import { alertmanagerClient } from "../../notifications/alertmanager-client.ts";
 import { failed, problemsOf } from "../../notifications/notices.ts";
 import { deployment } from "./objects.ts";
-import { type ApiServer, abortable, mergePatch, openScene, type Scene } from "./open-scene.ts";
+import { type ApiServer, abortable, mergePatch, openNamespace, type TestNamespace } from "./open-namespace.ts";
 import { addNode, runPods } from "./play-kubelets.ts";
 
 interface PodPort {
@@ -67,7 +67,7 @@ export function describeService(openServer: () => Promise<ServerWithPods>): void
     });
 
     test("names a Service that doesn't exist", async () => {
-      const scene = await openScene(openServer);
+      const scene = await openNamespace(openServer);
 
       const problems = await problemsOf(notifierOf(scene).send(failed));
       expect(problems).toEqual([expect.stringMatching(scene.namespace + withoutPod.source)]);
@@ -94,7 +94,7 @@ const service = {
 };
 
 async function withAlertmanager(server: ServerWithPods) {
-  const scene = await openScene(async () => server);
+  const scene = await openNamespace(async () => server);
   await addNode(scene);
   const running = runPods(scene, 2, [deployment(scene, "alertmanager", 2), service]);
   const [urls, pods] = await Promise.all([server.startReplicas(), running]);
@@ -117,7 +117,7 @@ async function withAlertmanager(server: ServerWithPods) {
   return { ...scene, replicas, countPods, notifier: notifierOf(scene) };
 }
 
-function notifierOf({ namespace, reachService }: Scene) {
+function notifierOf({ namespace, reachService }: TestNamespace) {
   const address = { service: `${namespace}/alertmanager` };
   const target = { type: "alertmanager", address, also: [], silence: [{ alertname: "KubeletDown" }] } as const;
   return createNotifier({ name: "main", notifications: [target] }, { environment: {}, reachService });

@@ -1,7 +1,7 @@
 /** Objects for the contract's tests. Without a namespace, the scene's client puts them into its own. */
 import { expect } from "vitest";
 import type { ManifestObject } from "../../../../src/health/probes.ts";
-import type { Scene } from "./open-scene.ts";
+import type { TestNamespace } from "./open-namespace.ts";
 
 type Texts = Readonly<Record<string, string>>;
 
@@ -20,7 +20,12 @@ export const budget = (name: string, app: string, limits: Readonly<Record<string
 });
 
 /** Its pods run only on the nodes of the test that has this namespace. */
-export function workload({ namespace }: Pick<Scene, "namespace">, kind: string, name: string, spec: object = {}) {
+export function workload(
+  { namespace }: Pick<TestNamespace, "namespace">,
+  kind: string,
+  name: string,
+  spec: object = {},
+) {
   const pod = { nodeSelector: { test: namespace }, containers: [{ name, image: `example.org/${name}:1` }] };
   const template = { metadata: { labels: { app: name } }, spec: pod };
   return {
@@ -31,13 +36,13 @@ export function workload({ namespace }: Pick<Scene, "namespace">, kind: string, 
   };
 }
 
-export const deployment = (scene: Pick<Scene, "namespace">, name: string, replicas: number) =>
+export const deployment = (scene: Pick<TestNamespace, "namespace">, name: string, replicas: number) =>
   workload(scene, "Deployment", name, { replicas });
 
 const anyFields = { type: "object", "x-kubernetes-preserve-unknown-fields": true };
 
 /** Defines the kind `Thing` in a group that only this test uses. */
-export function definition({ namespace }: Pick<Scene, "namespace">, openAPIV3Schema: object = anyFields) {
+export function definition({ namespace }: Pick<TestNamespace, "namespace">, openAPIV3Schema: object = anyFields) {
   const group = `${namespace}.example.org`;
   return {
     apiVersion: "apiextensions.k8s.io/v1",
@@ -53,7 +58,7 @@ export function definition({ namespace }: Pick<Scene, "namespace">, openAPIV3Sch
 }
 
 /** Applies `definition` and waits until its kind is served. Returns a function that builds objects of that kind. */
-export async function defineThings(scene: Scene) {
+export async function defineThings(scene: TestNamespace) {
   const { spec } = await scene.apply(definition(scene));
   const apiVersion = `${spec.group}/v1`;
   await expect.poll(async () => (await scene.send("GET", `/apis/${apiVersion}`)).text).toContain('"things"');

@@ -2,14 +2,14 @@
 import type { V1Pod } from "@kubernetes/client-node";
 import { expect } from "vitest";
 import type { ManifestObject } from "../../../../src/health/probes.ts";
-import { mergePatch, type Scene } from "./open-scene.ts";
+import { mergePatch, type TestNamespace } from "./open-namespace.ts";
 
 const podKind = { apiVersion: "v1", kind: "Pod" };
 
 export const nodeObject = (name: string) => ({ apiVersion: "v1", kind: "Node", metadata: { name } });
 
 /** Registers a node that is Ready, and returns its name. */
-export async function addNode({ namespace, succeed }: Scene, suffix = "a"): Promise<string> {
+export async function addNode({ namespace, succeed }: TestNamespace, suffix = "a"): Promise<string> {
   const name = `${namespace}-${suffix}`;
   const room = { cpu: "4", memory: "8Gi", pods: "110" };
   const ready = { type: "Ready", status: "True", lastHeartbeatTime: new Date().toISOString() };
@@ -19,7 +19,7 @@ export async function addNode({ namespace, succeed }: Scene, suffix = "a"): Prom
   return name;
 }
 
-export async function listPods(scene: Scene) {
+export async function listPods(scene: TestNamespace) {
   const { items }: { items: V1Pod[] } = await scene.succeed("GET", scene.collectionOf(podKind));
   return items.map(({ metadata: { name = "", uid = "", labels, deletionTimestamp } = {}, spec, status }) => ({
     namespace: scene.namespace,
@@ -40,7 +40,7 @@ export type ListedPod = Awaited<ReturnType<typeof listPods>>[number];
  *
  * @param pods default: all
  */
-export async function syncPods(scene: Scene, pods?: readonly ListedPod[]): Promise<void> {
+export async function syncPods(scene: TestNamespace, pods?: readonly ListedPod[]): Promise<void> {
   const status = { phase: "Running", conditions: [{ type: "Ready", status: "True" }] };
   for (const { path, node, isRunning, isDeleted } of pods ?? (await listPods(scene))) {
     if (isDeleted) await scene.send("DELETE", path, { gracePeriodSeconds: 0 });
@@ -49,7 +49,7 @@ export async function syncPods(scene: Scene, pods?: readonly ListedPod[]): Promi
 }
 
 /** Applies the objects, and returns the pods once `count` of them run and all budgets have counted theirs. */
-export async function runPods(scene: Scene, count: number, objects: readonly ManifestObject[] = []) {
+export async function runPods(scene: TestNamespace, count: number, objects: readonly ManifestObject[] = []) {
   const budgets = objects.filter(({ kind }) => kind === "PodDisruptionBudget");
   for (const object of objects) if (!budgets.includes(object)) await scene.apply(object);
   const running = async () => (await listPods(scene)).filter(({ isRunning, isDeleted }) => isRunning && !isDeleted);

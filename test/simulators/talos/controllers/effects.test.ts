@@ -1,12 +1,12 @@
 import { describe, expect, it } from "vitest";
-import { startControllerScene } from "../../../support/controller-scene.ts";
+import { startNodePair } from "../start-node-pair.ts";
 
 const services = ["runtime", "Services.v1alpha1.talos.dev"] as const;
 const podStatuses = ["k8s", "StaticPodStatuses.kubernetes.talos.dev"] as const;
 
 describe("the controllers of a simulated machine", () => {
   it("stamp the config, the kubelet's spec and its start with the time of the change", async () => {
-    const { configure, pass, read, clock } = await startControllerScene();
+    const { configure, pass, read, clock } = await startNodePair();
     const startMs = clock.now().getTime();
 
     configure({ "machine.kubelet.extraArgs.v": "2" });
@@ -19,7 +19,7 @@ describe("the controllers of a simulated machine", () => {
   });
 
   it("keep a removed MTU until the next boot", async () => {
-    const { configure, read, pass, node } = await startControllerScene();
+    const { configure, read, pass, node } = await startNodePair();
     const readMtu = async () => (await read("network", "LinkStatuses.net.talos.dev"))["eth0"]?.spec.mtu;
 
     configure({}, { kind: "LinkConfig", name: "eth0", mtu: 9000 });
@@ -32,7 +32,7 @@ describe("the controllers of a simulated machine", () => {
   });
 
   it("keep the node's IP if no address is in the valid subnets", async () => {
-    const { configure, read, node } = await startControllerScene();
+    const { configure, read, node } = await startNodePair();
     configure({ "machine.kubelet.nodeIP.validSubnets": ["203.0.113.0/24"] });
 
     expect((await read("k8s", "NodeIPConfigs.kubernetes.talos.dev"))["kubelet"]?.spec.validSubnets).toEqual([
@@ -42,7 +42,7 @@ describe("the controllers of a simulated machine", () => {
   });
 
   it.each(["v1.13.8", "v1.14.0"])("restart the API server of %s for a change to the scheduler", async (version) => {
-    const { configure, pass, cluster, readFailures, readLog } = await startControllerScene({
+    const { configure, pass, cluster, readFailures, readLog } = await startNodePair({
       role: "controlplane",
       version,
     });
@@ -61,7 +61,7 @@ describe("the controllers of a simulated machine", () => {
   });
 
   it("run the user's static pods, unless they have no containers", async () => {
-    const { configure, read } = await startControllerScene({ role: "controlplane" });
+    const { configure, read } = await startNodePair({ role: "controlplane" });
     const web = { metadata: { name: "web" }, spec: { containers: [{ name: "web", image: "nginx" }] } };
     configure({ "machine.pods": [web, { metadata: { name: "empty", namespace: "a" } }] });
 
@@ -70,7 +70,7 @@ describe("the controllers of a simulated machine", () => {
   });
 
   it("write the manifests of a worker's static pods, but no statuses", async () => {
-    const { configure, read } = await startControllerScene();
+    const { configure, read } = await startNodePair();
     const web = { metadata: { name: "web" }, spec: { containers: [{ name: "web", image: "nginx" }] } };
     configure({ "machine.pods": [web, { metadata: { name: "empty", namespace: "a" } }] });
 
@@ -79,7 +79,7 @@ describe("the controllers of a simulated machine", () => {
   });
 
   it("add labels, annotations and taints to the Node, and remove them again", async () => {
-    const { configure, cluster } = await startControllerScene({ role: "controlplane" });
+    const { configure, cluster } = await startNodePair({ role: "controlplane" });
     const readNode = () => cluster.kubernetes.get("nodes", "m1");
     const before = readNode();
 
@@ -100,7 +100,7 @@ describe("the controllers of a simulated machine", () => {
   });
 
   it("set the sysctls that exist", async () => {
-    const { configure, read } = await startControllerScene();
+    const { configure, read } = await startNodePair();
     configure({ "machine.sysctls": { "vm.swappiness": 7, no_such: 1 } });
 
     const statuses = await read("runtime", "KernelParamStatuses.runtime.talos.dev");
@@ -108,7 +108,7 @@ describe("the controllers of a simulated machine", () => {
   });
 
   it("configure the links that exist, and don't fail for the others", async () => {
-    const { configure, read, readFailures } = await startControllerScene({ address: "192.0.2.7" });
+    const { configure, read, readFailures } = await startNodePair({ address: "192.0.2.7" });
     const routes = [{ network: "0.0.0.0/0", gateway: "10.0.0.1" }];
     configure(
       {
@@ -141,14 +141,14 @@ describe("the controllers of a simulated machine", () => {
       status: { phase: "failed", errorMessage: "no disks matched selector for volume" },
     },
   ])("report a user volume on $match", async ({ match, status }) => {
-    const { configure, read } = await startControllerScene();
+    const { configure, read } = await startNodePair();
     configure({}, { kind: "UserVolumeConfig", name: "data", provisioning: { diskSelector: { match } } });
 
     expect((await read("runtime", "VolumeStatuses.block.talos.dev"))["u-data"]?.spec).toMatchObject(status);
   });
 
   it("restart an extension's service only when its config changes", async () => {
-    const { configure, read } = await startControllerScene({ extensions: [{ name: "nut", version: "1" }] });
+    const { configure, read } = await startNodePair({ extensions: [{ name: "nut", version: "1" }] });
     const startWith = async (environment: readonly string[]) => {
       configure({}, { kind: "ExtensionServiceConfig", name: "nut", environment });
       return (await read(...services))["ext-nut"]?.createdMs ?? Number.NaN;
@@ -163,7 +163,7 @@ describe("the controllers of a simulated machine", () => {
   });
 
   it("apply the extra manifests that they can download", async () => {
-    const { configure, read } = await startControllerScene({ role: "controlplane" });
+    const { configure, read } = await startNodePair({ role: "controlplane" });
     configure({ "cluster.extraManifests": ["https://example.com/a", "https://example.com/no-such"] });
 
     const { manifests } = await read("controlplane", "ManifestStatuses.kubernetes.talos.dev");

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { startControllerScene } from "../../../support/controller-scene.ts";
+import { startNodePair } from "../start-node-pair.ts";
 
 const typo = { "machine.kubelet.extraConfig.maxPod": 200 };
 const managedFlag = { "cluster.apiServer.extraArgs.tls-cert-file": "/x" };
@@ -62,7 +62,7 @@ describe("a controller that refuses a config", () => {
       error: "error downloading",
     },
   ])("logs $error, and leaves the machine ready", async ({ version = "v1.13.8", values, controller, error }) => {
-    const { configure, pass, readFailures, machine } = await startControllerScene({ role: "controlplane", version });
+    const { configure, pass, readFailures, machine } = await startNodePair({ role: "controlplane", version });
 
     configure(values);
     await pass(5);
@@ -72,7 +72,7 @@ describe("a controller that refuses a config", () => {
   });
 
   it("logs in Talos' format, after the config's update", async () => {
-    const { configure, pass, read, readLog } = await startControllerScene();
+    const { configure, pass, read, readLog } = await startNodePair();
     configure({ "machine.kernel.modules": [{ name: "no-such" }] });
     await pass(1);
 
@@ -88,7 +88,7 @@ describe("a controller that refuses a config", () => {
   });
 
   it("ignores a good config until its retry, and then forgets its back-off", async () => {
-    const { configure, pass, read, readLog } = await startControllerScene();
+    const { configure, pass, read, readLog } = await startNodePair();
     configure(typo);
     await pass(135);
     expect((await readLog(1))[0]).toContain("restarting controller in 1m0s");
@@ -107,7 +107,7 @@ describe("a controller that refuses a config", () => {
   });
 
   it("keeps the kubelet from starting after a reboot, until a good config comes", async () => {
-    const { configure, pass, node, machine } = await startControllerScene();
+    const { configure, pass, node, machine } = await startNodePair();
     configure(typo);
     void node.reboot();
     await pass(200);
@@ -120,7 +120,7 @@ describe("a controller that refuses a config", () => {
   });
 
   it("leaves no static pods after a reboot, until a good config comes", async () => {
-    const { configure, pass, read, readLog, node, cluster } = await startControllerScene({ role: "controlplane" });
+    const { configure, pass, read, readLog, node, cluster } = await startNodePair({ role: "controlplane" });
     configure({ "machine.sysctls": { no_such: "1" } });
     configure(managedFlag);
     void node.reboot();
@@ -142,7 +142,7 @@ describe("a controller that refuses a config", () => {
       error: "is not allowed to modify labels",
     },
   ])("applies nothing to the Node of a worker that $error", async ({ values, error }) => {
-    const { configure, pass, readFailures, cluster } = await startControllerScene();
+    const { configure, pass, readFailures, cluster } = await startNodePair();
 
     configure({ ...values, "machine.nodeAnnotations.rack": "7" });
     await pass(9);

@@ -1,6 +1,6 @@
-import { jobManifest } from "../job-manifest.ts";
-import { operateScene, type SceneOptions } from "./operate-scene.ts";
-import type { World } from "./world.ts";
+import { jobManifest } from "../support/job-manifest.ts";
+import { operateScene, type SceneOptions } from "../support/world/operate-scene.ts";
+import type { World } from "../support/world/world.ts";
 
 export const nodes = [
   { name: "m1", role: "controlplane" },
@@ -9,7 +9,7 @@ export const nodes = [
 ] as const;
 
 /** Each Job is named after its time. */
-export async function sceneWith(times: readonly string[], { settings = "", files, ...given }: SceneOptions = {}) {
+export async function clusterWithJobs(times: readonly string[], { settings = "", files, ...given }: SceneOptions = {}) {
   const jobs = times.map((when) => ({ file: `${when}.yaml`, when }));
   const options = {
     nodes,

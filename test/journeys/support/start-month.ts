@@ -1,11 +1,11 @@
 import { expect } from "vitest";
 import { parse, parseDocument } from "yaml";
-import { commentEvent, scheduleEvent, workflowRunEvent } from "../../simulators/github/event-payloads.ts";
-import { runWorkflow } from "../../simulators/runner/run-workflow.ts";
-import { dashboardsOf } from "./dashboard.ts";
-import type { FirstDay } from "./first-day-scene.ts";
-import { editTemplate, startOwner } from "./owner-scene.ts";
-import { textsOf } from "./setup-scene.ts";
+import { commentEvent, scheduleEvent, workflowRunEvent } from "../../../simulators/github/event-payloads.ts";
+import { runWorkflow } from "../../../simulators/runner/run-workflow.ts";
+import { textsOf } from "../../support/clone-for-setup.ts";
+import { dashboardsOf } from "../../support/dashboard.ts";
+import type { FirstDay } from "../../support/start-first-day.ts";
+import { editTemplate, startOwner } from "./start-owner.ts";
 
 export type Month = Awaited<ReturnType<typeof startMonth>>;
 

@@ -1,10 +1,10 @@
 import { timestampMs } from "@bufbuild/protobuf/wkt";
 import { parse, parseDocument, stringify } from "yaml";
-import type { NodeOptions } from "../../simulators/talos/start-simulated-cluster.ts";
-import { minimalConfig } from "../../simulators/talos/state/minimal-config.ts";
-import { ManualClock } from "./manual-clock.ts";
-import { startFreeCluster, type TestClusterOptions } from "./start-cluster.ts";
-import { openTalosApi } from "./talos-api.ts";
+import type { NodeOptions } from "../../../simulators/talos/start-simulated-cluster.ts";
+import { minimalConfig } from "../../../simulators/talos/state/minimal-config.ts";
+import { ManualClock } from "../../support/manual-clock.ts";
+import { startFreeCluster, type TestClusterOptions } from "../../support/start-cluster.ts";
+import { openTalosApi } from "../../support/talos-api.ts";
 
 /** Values by their path in the v1alpha1 document. */
 export type ConfigValues = Readonly<Record<string, unknown>>;
@@ -12,9 +12,9 @@ export type ConfigValues = Readonly<Record<string, unknown>>;
 /**
  * Starts the control plane node `m1` and the worker `w1` on a manual clock.
  *
- * The scene changes and reads the one with the given role. Default: the worker.
+ * The returned functions change and read the node with the given role. Default: the worker.
  */
-export async function startControllerScene(options: Partial<NodeOptions> = {}, more: TestClusterOptions = {}) {
+export async function startNodePair(options: Partial<NodeOptions> = {}, more: TestClusterOptions = {}) {
   const { role = "worker" } = options;
   const clock = new ManualClock();
   const pair: readonly NodeOptions[] = [

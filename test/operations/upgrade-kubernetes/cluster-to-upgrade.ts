@@ -19,7 +19,7 @@ cluster:
     image: registry.k8s.io/kube-proxy:${version}
 `;
 
-export const scene = (options: SceneOptions = {}) =>
+export const clusterToUpgrade = (options: SceneOptions = {}) =>
   operateScene({
     config: configOf("v1.34.1"),
     settings: "    snapshots: { beforeControlPlanes: false }\n",

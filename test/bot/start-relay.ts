@@ -6,8 +6,8 @@ import type { Comment } from "../../simulators/github/state.ts";
 import { createWorld, type World } from "../../simulators/github/world.ts";
 import { type RunningBot, startBot } from "../../src/bot/start-bot.ts";
 import { createLog } from "../../src/bot/telemetry/create-log.ts";
-import { addBotApp, optionsFor, readMetric, realClock, type SentDelivery, sendDelivery } from "./start-bot.ts";
-import { useVirtualTime } from "./virtual-time.ts";
+import { addBotApp, optionsFor, readMetric, realClock, type SentDelivery, sendDelivery } from "../support/start-bot.ts";
+import { useVirtualTime } from "../support/virtual-time.ts";
 
 export const settingsPath = ".github/talos-chatops.yaml";
 export const workflowPath = ".github/workflows/talos.yaml";
@@ -23,7 +23,7 @@ export const clusterSettings = `clusters:
 
 /** How the bot learns about events. With `webhook`, every poll fails, so that polling can't hide a broken webhook. */
 export type EventSource = "polling" | "webhook" | "both";
-export type RelayScene = Awaited<ReturnType<typeof startRelayScene>>;
+export type Relay = Awaited<ReturnType<typeof startRelay>>;
 
 export const feedPath = /\/issues\/(comments|events)\?/;
 const listingPath = /^\/(app|installation)\b/;
@@ -31,7 +31,7 @@ const listingPath = /^\/(app|installation)\b/;
 export const reactionsOf = ({ reactions }: Comment) => reactions.map(({ content }) => content);
 
 /** Starts one bot for a public repository with an open pull request. root is an admin, alice writes, and tina triages. */
-export async function startRelayScene(source: EventSource = "polling") {
+export async function startRelay(source: EventSource = "polling") {
   const world = createWorld(() => new Date());
   const server = await startGitHub(world);
   // The first `fetch` creates a timer that the whole process shares, which must be a real one.

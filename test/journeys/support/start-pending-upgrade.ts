@@ -4,22 +4,22 @@ import type { ChildProcess } from "node:child_process";
 import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect } from "vitest";
-import type { ExampleOptions } from "../../playground/example-workflow.ts";
-import { letTimePass } from "../../playground/playground-repository.ts";
-import { playgroundStore, readShippedAction } from "../../playground/start-playground.ts";
-import type { RunningScript } from "../../simulators/process/run-script.ts";
-import type { ActionRun } from "../../simulators/runner/run-action.ts";
-import { bundles } from "./bundles.ts";
-import { beforeUpdate, openRenovatePull } from "./renovate-scene.ts";
-import { type CliRun, runCli, startCli } from "./run-cli.ts";
-import { saveTalosconfig } from "./save-talosconfig.ts";
-import { startPhone } from "./start-phone.ts";
-import { startWhole } from "./whole-scene.ts";
+import type { ExampleOptions } from "../../../playground/example-workflow.ts";
+import { letTimePass } from "../../../playground/playground-repository.ts";
+import { playgroundStore, readShippedAction } from "../../../playground/start-playground.ts";
+import type { RunningScript } from "../../../simulators/process/run-script.ts";
+import type { ActionRun } from "../../../simulators/runner/run-action.ts";
+import { bundles } from "../../support/bundles.ts";
+import { beforeUpdate, openRenovatePull } from "../../support/open-renovate-pull.ts";
+import { type CliRun, runCli, startCli } from "../../support/run-cli.ts";
+import { saveTalosconfig } from "../../support/save-talosconfig.ts";
+import { startPhone } from "../../support/start-phone.ts";
+import { startWhole } from "../../support/whole-scene.ts";
 
 export type Source = "comment" | "label" | "merge" | "schedule" | "terminal";
-export type NoticeScene = Awaited<ReturnType<typeof startNoticeScene>>;
+export type PendingUpgrade = Awaited<ReturnType<typeof startPendingUpgrade>>;
 
-export interface NoticeOptions {
+export interface PendingUpgradeOptions {
   /** Further lines for the cluster's settings. */
   readonly settings?: readonly string[];
   /** Further fields of `operations`. */
@@ -35,7 +35,7 @@ export const shortWait = {
   settings: ["snapshots: { beforeControlPlanes: false }"],
 };
 
-export async function startNoticeScene(options: NoticeOptions = {}) {
+export async function startPendingUpgrade(options: PendingUpgradeOptions = {}) {
   const phone = await startPhone();
   const environment = { ...phone.variables, ...options.environment };
   const processes = watchProcesses();
@@ -110,7 +110,10 @@ export async function startNoticeScene(options: NoticeOptions = {}) {
   };
 }
 
-async function editSettings(root: string, { settings = [], operations, targets = [] }: NoticeOptions): Promise<void> {
+async function editSettings(
+  root: string,
+  { settings = [], operations, targets = [] }: PendingUpgradeOptions,
+): Promise<void> {
   const file = join(root, ".github", "talos-chatops.yaml");
   const text = await readFile(file, "utf8");
   const lines = ["onMerge: sync", `notifications: [${["{ type: webhook }", ...targets].join(", ")}]`, ...settings];

@@ -24,7 +24,7 @@ const settings = `      variables: { ROLE: "{{ node.role }}" }
     operations: { rebootTimeout: 2m, installTimeout: 1m }
 `;
 
-export async function recoveryScene({
+export async function clusterToRecover({
   lost = [],
   partitions,
   haveLeft,

@@ -22,7 +22,7 @@ import {
 const base = "talos/machineconfig.yaml.j2";
 const example = readFileSync("examples/workflows/chatops.yaml", "utf8");
 
-export interface ChatopsScene extends ActionScene {
+export interface Chatops extends ActionScene {
   readonly issue: Issue;
   say(body: string, options?: { readonly author?: string; readonly role?: Role }): Comment;
   /** Runs the workflow for a comment. Default approver: bob. */
@@ -64,7 +64,7 @@ export interface ChatopsOptions extends ActionSceneOptions {
   readonly reviewers?: readonly string[];
 }
 
-export async function startChatops(options: ChatopsOptions = {}): Promise<ChatopsScene> {
+export async function startChatops(options: ChatopsOptions = {}): Promise<Chatops> {
   const { drift, speed = 40, change, reviewers = ["bob"], violations = [] } = options;
   const scene = await startActionScene({ speed, violations, ...(drift && { drift }) });
   const { world, repository } = scene;

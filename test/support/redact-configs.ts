@@ -10,7 +10,7 @@ import { type MachineConfig, parseMachineConfig } from "../../src/talos/tree/mac
 import { node, plan } from "./plans.ts";
 
 /** Each config is its `machine` section. */
-export interface RedactionScene {
+export interface RedactionInput {
   /** On the default branch. */
   readonly main?: object;
   /** In the pull request (default: `main`). */
@@ -28,7 +28,7 @@ export function machineConfig(machine: object): MachineConfig {
 }
 
 /** Resolves the `ak://` and `ref+sops://` references of a config. */
-export async function resolveWith(config: MachineConfig, values: RedactionScene["values"] = {}) {
+export async function resolveWith(config: MachineConfig, values: RedactionInput["values"] = {}) {
   const read: SecretStore["read"] = async (all) =>
     all.map(({ text }) => ({ kind: "found", value: values[text] ?? "" }));
   const stores = ["ak", "ref+sops"].map((scheme) => ({ scheme, read }));
@@ -39,8 +39,8 @@ export async function resolveWith(config: MachineConfig, values: RedactionScene[
 }
 
 /** Returns the redactor, and what its plan shows. `before` and `after` are the two sides of the diff. */
-export async function redactScene(scene: RedactionScene) {
-  const { main = {}, head = main, live = {}, values, isPosted, mayBeRendered } = scene;
+export async function redactConfigs(input: RedactionInput) {
+  const { main = {}, head = main, live = {}, values, isPosted, mayBeRendered } = input;
   const proposed = createProposalMarker([machineConfig(main)])(machineConfig(head));
   const configs = { live: machineConfig(live), desired: await resolveWith(proposed, values) };
 

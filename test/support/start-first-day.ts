@@ -22,8 +22,8 @@ import type { ActionSceneOptions } from "./action-scene.ts";
 import { settings, startActionScene } from "./action-scene.ts";
 import { atEnd } from "./at-end.ts";
 import { bundles } from "./bundles.ts";
-import { beforeUpdate } from "./renovate-scene.ts";
-import { cloneForSetup, textsOf } from "./setup-scene.ts";
+import { cloneForSetup, textsOf } from "./clone-for-setup.ts";
+import { beforeUpdate } from "./open-renovate-pull.ts";
 import { type Versions, variablesFile, variablesWith, withoutConfigs } from "./terraform-versions.ts";
 
 export type FirstDay = Awaited<ReturnType<typeof startFirstDay>>;

@@ -2,15 +2,15 @@
 
 import { appendFile } from "node:fs/promises";
 import { join } from "node:path";
-import { pushEvent } from "../../simulators/github/event-payloads.ts";
-import { clockAheadVariables } from "../../simulators/process/spawn-node.ts";
-import { runWorkflow } from "../../simulators/runner/run-workflow.ts";
-import { startImageFactory } from "../../simulators/services/start-image-factory.ts";
-import { settings, storeEnvironment } from "./action-scene.ts";
-import { atEnd } from "./at-end.ts";
-import { type FirstDay, routeToApiServers, startFirstDay } from "./first-day-scene.ts";
-import { textsOf } from "./setup-scene.ts";
-import { startPhone } from "./start-phone.ts";
+import { pushEvent } from "../../../simulators/github/event-payloads.ts";
+import { clockAheadVariables } from "../../../simulators/process/spawn-node.ts";
+import { runWorkflow } from "../../../simulators/runner/run-workflow.ts";
+import { startImageFactory } from "../../../simulators/services/start-image-factory.ts";
+import { settings, storeEnvironment } from "../../support/action-scene.ts";
+import { atEnd } from "../../support/at-end.ts";
+import { textsOf } from "../../support/clone-for-setup.ts";
+import { type FirstDay, routeToApiServers, startFirstDay } from "../../support/start-first-day.ts";
+import { startPhone } from "../../support/start-phone.ts";
 
 export type Owner = Awaited<ReturnType<typeof startOwner>>;
 

@@ -13,7 +13,7 @@ import { VirtualTime } from "./virtual-time.ts";
 import type { Process } from "./world.ts";
 
 /** @param settings by cluster. Each comes after those under its `after`. */
-export async function fleetScene<Name extends string>(
+export async function createFleet<Name extends string>(
   settings: Readonly<Record<Name, Partial<Cluster>>>,
   options: SceneOptions = {},
 ) {
@@ -25,10 +25,10 @@ export async function fleetScene<Name extends string>(
     scene.cluster = { ...scene.cluster, ...own, name, isAwaited };
     scenes.push(scene);
   }
-  return new FleetScene<Name>(scenes, time);
+  return new Fleet<Name>(scenes, time);
 }
 
-export class FleetScene<Name extends string = string> {
+export class Fleet<Name extends string = string> {
   readonly scenes: readonly MergeScene[];
   readonly time: VirtualTime;
   /** Creates the process of a job. */

@@ -1,12 +1,12 @@
 /** An App installed on a simulated repository, with a webhook receiver. */
 import { createAppAuth } from "@octokit/auth-app";
 import { Octokit } from "@octokit/rest";
-import type { App, Installation } from "../../simulators/github/state.ts";
-import { eventNeeds, permissionNeeds } from "../../src/shared/app-needs.ts";
-import { startTestGitHub, type TestGitHub, type TestGitHubOptions } from "./github.ts";
-import { type Receiver, startReceiver } from "./webhook-receiver.ts";
+import type { App, Installation } from "../../../simulators/github/state.ts";
+import { eventNeeds, permissionNeeds } from "../../../src/shared/app-needs.ts";
+import { startTestGitHub, type TestGitHub, type TestGitHubOptions } from "../../support/github.ts";
+import { type Receiver, startReceiver } from "../../support/webhook-receiver.ts";
 
-export interface AppScene extends TestGitHub {
+export interface InstalledApp extends TestGitHub {
   readonly app: App;
   readonly installation: Installation;
   readonly receiver: Receiver;
@@ -16,13 +16,16 @@ export interface AppScene extends TestGitHub {
   readonly asInstallation: Octokit;
 }
 
-export interface AppSceneOptions extends TestGitHubOptions {
+export interface InstalledAppOptions extends TestGitHubOptions {
   /** Subscriptions in addition to the default ones. */
   readonly moreEvents?: readonly string[];
 }
 
 /** An App with the bot's permissions and events, and those for checks, deployments and runs. */
-export async function startAppScene({ moreEvents = [], ...options }: AppSceneOptions = {}): Promise<AppScene> {
+export async function startInstalledApp({
+  moreEvents = [],
+  ...options
+}: InstalledAppOptions = {}): Promise<InstalledApp> {
   const github = await startTestGitHub(options);
   const { world, server, repository } = github;
   const app = world.addApp({

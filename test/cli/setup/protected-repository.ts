@@ -1,4 +1,4 @@
-import { cloneExample } from "../../support/setup-scene.ts";
+import { cloneExample } from "../../support/clone-for-setup.ts";
 
 export const settings = ".github/talos-chatops.yaml";
 export const owners = ".github/CODEOWNERS";

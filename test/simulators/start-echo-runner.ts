@@ -5,8 +5,8 @@ import { commonFields } from "../../simulators/github/event-fields.ts";
 import { waitUntil } from "../../simulators/github/runs/repository-changes.ts";
 import type { WorldEvent } from "../../simulators/github/state.ts";
 import { type RunnerService, type RunnerServiceOptions, startRunner } from "../../simulators/runner/start-runner.ts";
-import { calm, startTestGitHub, type TestGitHub } from "./github.ts";
-import { temporaryFolder } from "./temporary-folder.ts";
+import { calm, startTestGitHub, type TestGitHub } from "../support/github.ts";
+import { temporaryFolder } from "../support/temporary-folder.ts";
 
 export interface RecordedEvent {
   /** `workflow_job.queued` */
@@ -15,7 +15,7 @@ export interface RecordedEvent {
   readonly payload: Readonly<Record<string, unknown>>;
 }
 
-export interface RunnerScene extends TestGitHub {
+export interface EchoRunner extends TestGitHub {
   readonly runner: RunnerService;
   /** The events since the start. */
   readonly heard: readonly RecordedEvent[];
@@ -60,12 +60,12 @@ export const permissions = {
   administration: "read",
 } as const;
 
-export interface SceneOptions
+export interface EchoRunnerOptions
   extends Partial<Pick<RunnerServiceOptions, "atOnce" | "labels" | "scaleSet" | "secrets">> {
   readonly files: Readonly<Record<string, string>>;
 }
 
-export async function startRunnerScene({ files, ...options }: SceneOptions): Promise<RunnerScene> {
+export async function startEchoRunner({ files, ...options }: EchoRunnerOptions): Promise<EchoRunner> {
   const test = await startTestGitHub({ files });
   const { world, server, repository } = test;
   const folder = await temporaryFolder({ "main.mjs": script, "post.mjs": "" });
@@ -79,7 +79,7 @@ export async function startRunnerScene({ files, ...options }: SceneOptions): Pro
   world.state.listeners.add((event) => void heard.push(hear(event, server.url)));
   const tokenOf = (login: string) =>
     world.addToken({ actor: world.addUser(login), permissions, repositories: [repository] }).value;
-  const ask: RunnerScene["ask"] = async (method, path, { body, as = "alice", token = tokenOf(as) } = {}) => {
+  const ask: EchoRunner["ask"] = async (method, path, { body, as = "alice", token = tokenOf(as) } = {}) => {
     const answer = await fetch(`${server.url}/repos/acme/home-ops${path}`, {
       method,
       headers: { authorization: `Bearer ${token}` },

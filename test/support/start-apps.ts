@@ -12,7 +12,7 @@ import { createSecretStores } from "../../src/adapters/secret-stores/create-secr
 import type { BootstrapSettings } from "../../src/desired/cluster/cluster.ts";
 import { openSopsStore } from "../../src/open-cluster.ts";
 import { type ApprovedPlan, type OperatePorts, operate, prepareOperation } from "../../src/operations/operate.ts";
-import { patientLimits } from "../adapters/kubernetes/contract/open-scene.ts";
+import { patientLimits } from "../adapters/kubernetes/contract/open-namespace.ts";
 import { connectClient } from "./kubernetes-client.ts";
 import { memoryFiles } from "./memory-files.ts";
 import { type Operator, openOperator } from "./open-operator.ts";
@@ -27,7 +27,7 @@ export const simulatedPath = [simulatedHelmPath, process.env["PATH"]].join(delim
 
 export const documents = (...objects: readonly object[]) => objects.map((one) => stringify(one)).join("\n---\n");
 
-interface SceneOptions {
+interface AppsOptions {
   readonly bootstrap?: BootstrapSettings;
   readonly path?: string;
   /** Of another API server, which gets the lock and the stages' objects. Only the node stays in the simulator. */
@@ -37,7 +37,7 @@ interface SceneOptions {
 }
 
 /** Tests can edit `files` between commands. */
-export async function startApps(files: Record<string, string>, options: SceneOptions = {}) {
+export async function startApps(files: Record<string, string>, options: AppsOptions = {}) {
   const { bootstrap = {}, path = simulatedPath, timeoutAt } = options;
   const nodes = [{ name: "m1", role: "controlplane", address: "10.0.0.1" }] as const;
   const simulated = await startSimulatedCluster({ name: "main", nodes, speed: 1000 });

@@ -1,11 +1,11 @@
 /** Runs `etcd defrag` on simulated machines, through the real adapters. */
 
 import { onTestFinished } from "vitest";
-import type { SimulatedCluster } from "../../simulators/talos/start-simulated-cluster.ts";
-import { operate, prepareOperation } from "../../src/operations/operate.ts";
-import type { OperationProgress } from "../../src/operations/state/operation.ts";
-import { openOperator } from "./open-operator.ts";
-import { placeOf, signals } from "./upgrade-scene.ts";
+import type { SimulatedCluster } from "../../../simulators/talos/start-simulated-cluster.ts";
+import { operate, prepareOperation } from "../../../src/operations/operate.ts";
+import type { OperationProgress } from "../../../src/operations/state/operation.ts";
+import { openOperator } from "../../support/open-operator.ts";
+import { placeOf, signals } from "../../support/operator-fixtures.ts";
 
 export async function openDefrag(cluster: SimulatedCluster) {
   const operator = await openOperator(await placeOf(cluster), "laptop");

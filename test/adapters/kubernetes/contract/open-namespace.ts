@@ -16,7 +16,7 @@ export interface ApiServer {
 }
 
 export type OpenServer = () => Promise<ApiServer>;
-export type Scene = Awaited<ReturnType<typeof openScene>>;
+export type TestNamespace = Awaited<ReturnType<typeof openNamespace>>;
 
 export const abortable = { signal: new AbortController().signal };
 export const mergePatch = "application/merge-patch+json";
@@ -26,7 +26,7 @@ export const applyPatch = "application/apply-patch+yaml";
 export const patientLimits = { connectMs: 60_000, callMs: 60_000, totalMs: 120_000 };
 
 /** Names outside a namespace must contain `namespace`, which is different for each test. */
-export async function openScene(openServer: OpenServer) {
+export async function openNamespace(openServer: OpenServer) {
   const server = await openServer();
   const kubeconfig = server.kubeconfig();
   const namespace = `test-${randomBytes(4).toString("hex")}`;

@@ -26,7 +26,7 @@ variable "kubernetes_version" {
 }
 
 /** @param options.settings takes the place of the setting `versions` */
-export async function versionsScene(files: Readonly<Record<string, string>>, given: SceneOptions = {}) {
+export async function versionsOnlyCluster(files: Readonly<Record<string, string>>, given: SceneOptions = {}) {
   const { settings = bothVersions, ...options } = { config: versionedConfig(), version: "v1.13.8", ...given };
   const nodes = new World(options).nodes.map(
     ({ node: { name, address, role } }) => `      ${name}: { address: ${address}, role: ${role} }\n`,
