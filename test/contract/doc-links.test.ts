@@ -16,7 +16,7 @@ function anchorsOf(page: string): readonly string[] {
   );
 }
 
-const folderPages = globSync("src/*/README.md");
+const folderPages = globSync(["src/*/README.md", "test/README.md"]);
 
 const links = [...docPages, ...folderPages].flatMap((page) =>
   [...readFileSync(page, "utf8").matchAll(/\]\((?!https?:)([^)#\s]*)(?:#([^)\s]*))?\)/g)].map(
