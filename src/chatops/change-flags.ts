@@ -21,7 +21,6 @@ type Flag = readonly [Word, ...Word[]];
  * Returns the command with changed flags. List flags are extended, and other flags are overwritten.
  * It formats the command, edits the words and parses them again, so that the parser validates the result.
  *
- *
  * @returns undefined if the result isn't a valid command, such as `upgrade-k8s` with `--now`
  */
 export function changeFlags(command: Command, { add = "", remove = "" }: FlagChange): Command | undefined {

@@ -50,8 +50,8 @@ export function pendingOperation(
   const isRunning = lock.kind === "operation" && !lock.expired;
   const { kind, text } = describeJournal(record, { cluster, now, isRunning });
   if (kind === "running") return { record, text, state: kind };
-  // `isStuck` comes before `waiting`: an operation that has waited too long requires action, even if it is retried.
   if (record.status.kind === "discarded") return { record, text, state: "ended" };
+  // `isStuck` comes before `waiting`: an operation that has waited too long requires action, even if it is retried.
   if (isStuck(record)) return { record, text, state: "stuck" };
   if (kind === "waiting")
     return { record, text: lock.kind === "person" ? "waiting for the lock" : text, state: "waits" };
