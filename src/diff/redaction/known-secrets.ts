@@ -29,9 +29,16 @@ export interface Scrubber {
  * guesses at a password. If the report hid one of them, the author would know the password. Text from a node goes
  * through `forLive`, which spares only the text of a trusted revision. Otherwise a right guess would uncover the
  * password in the node's text.
+ *
+ * | Method             | For a value that is                       | Effect                                   |
+ * |--------------------|-------------------------------------------|------------------------------------------|
+ * | `addSecret`        | secret. Use this method by default        | hidden everywhere, or by key if short    |
+ * | `addEvenIfCommon`  | secret, and has no key to be hidden under | hidden everywhere, or ignored if short   |
+ * | `addSuspect`       | possibly secret                           | hidden unless it looks ordinary          |
+ * | `addProposed`      | a secret that a pull request chose        | only reported by `hasProposed`           |
  */
 export class KnownSecrets implements Scrubber {
-  readonly sources: ConfigSourceIndex;
+  private readonly sourceIndex: ConfigSourceIndex;
   /** The `valueKey` of each live value in the place of a reference. */
   readonly liveValues = new Set<string>();
   /** The subtrees that were already scanned for secrets (`learnedTrees`) and for image digests (`searchedTrees`). */
@@ -44,7 +51,7 @@ export class KnownSecrets implements Scrubber {
   /** The *forms* (plain, base64, URL-encoded and so on) of the secrets that are redacted everywhere. */
   private readonly index = new ValueIndex();
   /** The forms of the secrets that a pull request controls. */
-  private readonly proposed = new ValueIndex();
+  private readonly proposedIndex = new ValueIndex();
   /** Caches the forms that occur in a set of texts from Git. */
   private readonly formsInGit = new Map<ReadonlySet<string>, ReadonlySet<string>>();
   /** Caches `text`, because the progress of an operation repeats the same words with each update. */
@@ -56,8 +63,13 @@ export class KnownSecrets implements Scrubber {
   private readonly seenByScope = new Map<string, Set<string>>();
 
   constructor(hidesUnknown: boolean, onVisible?: (text: string) => void) {
-    this.sources = new ConfigSourceIndex(onVisible);
+    this.sourceIndex = new ConfigSourceIndex(onVisible);
     this.hidesUnknown = hidesUnknown;
+  }
+
+  /** What Git contains. Only `addSource` and `addVisible` can extend it, because they also clear the caches. */
+  get sources(): Omit<ConfigSourceIndex, "add" | "addVisible"> {
+    return this.sourceIndex;
   }
 
   /** Records a value in a scope, such as a field's path, and returns true only the first time. */
@@ -69,12 +81,12 @@ export class KnownSecrets implements Scrubber {
   }
 
   addSource(config: MachineConfig, source: ConfigSource): void {
-    this.sources.add(config, source);
+    this.sourceIndex.add(config, source);
     this.clearCaches();
   }
 
   addVisible(texts: readonly string[]): void {
-    for (const text of texts) this.sources.addVisible(text, "proposed");
+    for (const text of texts) this.sourceIndex.addVisible(text, "proposed");
     this.clearCaches();
   }
 
@@ -85,11 +97,11 @@ export class KnownSecrets implements Scrubber {
       this.shortSecrets.add(`${key}=${value}`);
       return;
     }
-    this.addEverywhere(value, kind);
+    this.addEvenIfCommon(value, kind);
   }
 
   /** Redacts a value of six or more characters everywhere, even if it is a plain word or number. */
-  addEverywhere(value: string, kind: PlaceholderKind = "secret"): void {
+  addEvenIfCommon(value: string, kind: PlaceholderKind = "secret"): void {
     if (squeeze(value).length < minSearchLength) return;
     this.kindByValue.set(value, kind);
     for (const part of [value, ...secretParts(value)]) this.addForms(this.index, part, value);
@@ -98,11 +110,11 @@ export class KnownSecrets implements Scrubber {
   /** Records a secret that a pull request controls. It is only used to hide whole live values that aren't in Git. */
   addProposed(value: string): void {
     if (!isDistinctive(value) || !this.markSeen(value, "proposed")) return;
-    for (const part of [value, ...secretParts(value)]) this.addForms(this.proposed, part, value);
+    for (const part of [value, ...secretParts(value)]) this.addForms(this.proposedIndex, part, value);
   }
 
   hasProposed(text: string): boolean {
-    return this.proposed.find(text).length > 0;
+    return this.proposedIndex.find(text).length > 0;
   }
 
   /**
@@ -118,7 +130,7 @@ export class KnownSecrets implements Scrubber {
     this.redactedTexts.clear();
   }
 
-  /** Redacts a message. */
+  /** Redacts one of our own messages. Use `forLive` for text from a node. */
   text = (text: string) => {
     const cached = this.redactedTexts.get(text);
     if (cached !== undefined) return cached;
@@ -147,6 +159,7 @@ export class KnownSecrets implements Scrubber {
       this.byShape.replace(text, context, [...this.find(text, this.sources.trustedTexts), ...more]),
   };
 
+  /** Redacts text from Git or from us. Use `forLive` for text from a node. */
   replace(text: string, context: Context, more: readonly ValueMatch[] = []): string {
     return this.byShape.replace(text, context, [...this.find(text), ...more]);
   }

@@ -25,7 +25,7 @@ export async function withSecretScope<T>(work: (scope: SecretScope) => Promise<T
 
   try {
     return await work({
-      onResolved: (value) => secrets.addEverywhere(value),
+      onResolved: (value) => secrets.addEvenIfCommon(value),
       onVisible: (text) => secrets.addVisible([text]),
       redactError,
     });

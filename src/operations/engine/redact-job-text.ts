@@ -56,6 +56,6 @@ function join(configs: readonly MachineConfig[]): MachineConfig {
  */
 function withoutCredentials(text: string, credentials: readonly string[]): string {
   const secrets = new KnownSecrets(false);
-  for (const value of credentials) secrets.addEverywhere(value);
+  for (const value of credentials) secrets.addEvenIfCommon(value);
   return secrets.replace(text, "public");
 }
