@@ -35,6 +35,28 @@ describe("accelerate()", () => {
     ]);
   });
 
+  test("doesn't build up a backlog if a repeating timer takes longer than its period", () => {
+    let nowMs = 0;
+    let wake: () => void = () => undefined;
+    const after = (_delayMs: number, action: () => void) => {
+      wake = action;
+      return () => undefined;
+    };
+    const fast = accelerate({ now: () => new Date(nowMs), after }, 200);
+    const crash = () => {
+      nowMs += 50;
+      fast.after(5000, crash);
+    };
+    fast.after(0, crash);
+
+    const blockedMs = Array.from({ length: 6 }, () => {
+      const startedAt = nowMs;
+      wake();
+      return nowMs - startedAt;
+    });
+    expect(blockedMs).toEqual([50, 100, 200, 200, 200, 200]);
+  });
+
   test("doesn't run a cancelled timer", () => {
     const base = new ManualClock();
     const fast = accelerate(base, 10);
