@@ -33,7 +33,14 @@ const limitMs = 600_000;
 const realFiles = "test/real/**/*.test.ts";
 
 // Tests must not depend on the machine: no ambient talosconfig, no GitHub context.
-const env = { TALOSCONFIG: "", GITHUB_ACTIONS: "", GITHUB_EVENT_PATH: "", FAST_RUN: "", QUICK_RETRIES: "1" };
+const env = {
+  TALOSCONFIG: "",
+  GITHUB_ACTIONS: "",
+  GITHUB_EVENT_PATH: "",
+  FAST_RUN: "",
+  QUICK_RETRIES: "1",
+  FAIR_TIMEOUTS: "1",
+};
 
 /** Without earlier results, Vitest starts small files last. Journeys are small, but take longest. */
 class JourneysFirst extends BaseSequencer {

@@ -3,7 +3,14 @@ import { type ChildProcess, fork } from "node:child_process";
 import { once } from "node:events";
 import { Socket } from "node:net";
 import type { Readable } from "node:stream";
-import { clockAheadVariables, loopbackFlag, quickRetriesFlag, recordingVariables, spawnNode } from "./spawn-node.ts";
+import {
+  clockAheadVariables,
+  fairTimeoutsFlags,
+  loopbackFlag,
+  quickRetriesFlag,
+  recordingVariables,
+  spawnNode,
+} from "./spawn-node.ts";
 
 type Environment = Readonly<Record<string, string>>;
 
@@ -80,7 +87,7 @@ function takeIdle(apiUrl: string, aheadMs: number): IdleProcess | undefined {
 }
 
 function startProcess(): ChildProcess {
-  const preloads = [loopbackFlag, ...optionalPreloads, quickRetriesFlag];
+  const preloads = [loopbackFlag, ...optionalPreloads, quickRetriesFlag, ...fairTimeoutsFlags];
   const execArgv = [...preloads, ...heapFlags];
   const env = { NODE_COMPILE_CACHE: process.env["NODE_COMPILE_CACHE"] };
   return fork(new URL("serve-scripts.js", import.meta.url), { execArgv, env, silent: true });

@@ -11,6 +11,11 @@ export const loopbackFlag = `--import=${new URL("loopback-only.js", import.meta.
 /** The Node.js flag that shortens the pauses between retries while `QUICK_RETRIES` is set. */
 export const quickRetriesFlag = `--import=${new URL("quick-retries.js", import.meta.url)}`;
 
+/** The Node.js flags that keep a stall from causing timeouts. Only the tests set `FAIR_TIMEOUTS`. */
+export const fairTimeoutsFlags = process.env["FAIR_TIMEOUTS"]
+  ? [`--import=${new URL("fair-timeouts.js", import.meta.url)}`]
+  : [];
+
 /** Returns the variables that make the operations of a Node.js program run `factor` times as fast. */
 export function timeLapseVariables(factor: number): Readonly<Record<string, string>> {
   return { NODE_OPTIONS: `--import=${new URL("time-lapse.js", import.meta.url)}`, TIME_LAPSE: String(factor) };
@@ -46,7 +51,7 @@ export function spawnNode(
 ): ChildProcessWithoutNullStreams {
   const { PATH, NODE_COMPILE_CACHE, QUICK_RETRIES, SPAWNED_NODE_FLAGS } = process.env;
   const flags = SPAWNED_NODE_FLAGS?.split(" ") ?? [];
-  return spawn(process.execPath, [loopbackFlag, quickRetriesFlag, ...flags, ...args], {
+  return spawn(process.execPath, [loopbackFlag, quickRetriesFlag, ...fairTimeoutsFlags, ...flags, ...args], {
     cwd: directory,
     env: { PATH, NODE_COMPILE_CACHE, QUICK_RETRIES, ...environment },
   });
