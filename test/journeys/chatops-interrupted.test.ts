@@ -26,7 +26,11 @@ describe.concurrent("an interrupted operation", () => {
     const scene = await startChatops();
     const before = bootsOf(scene);
     const signal = cancelAtReboot(scene, "talos-m02");
-    const answer = await scene.answer(scene.say("/talos reboot talos-m01 talos-m02"), { signal });
+    // A busy machine needs more than the real grace period, whose length is checked in listen-for-cancel.test.ts.
+    const environment = { MIN_TIMEOUT_MS: "300000" };
+    const cancelTimes = { terminateMs: 310_000, killMs: 320_000 };
+    const command = scene.say("/talos reboot talos-m01 talos-m02");
+    const answer = await scene.answer(command, { signal, environment, cancelTimes });
     expect(states(answer)).toEqual(["plan done", "operate failed"]);
     expect(outputs(answer)).toMatchObject({ outcome: "cancelled" });
     expect(JSON.parse(outputs(answer)["result"] ?? "")).toMatchObject({
