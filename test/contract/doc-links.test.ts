@@ -54,7 +54,7 @@ test.each([...Object.values(symptoms).flat(), ...Object.keys(errorCodes)])("the 
   expect(anchorsOf(page).includes(anchor) || readFileSync(page, "utf8").includes(`<a id="${anchor}">`)).toBe(true);
 });
 
-test("every page and section that a message refers to exists", { timeout: 120_000 }, () => {
+test("every page and section that a message refers to exists", () => {
   const references = globSync("src/**/*.ts")
     .flatMap(textsIn)
     .flatMap((text) => text.match(/(?<!\/)\bdocs\/\S+?\.md(#[\w-]+)?/g) ?? []);

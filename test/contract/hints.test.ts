@@ -85,7 +85,7 @@ it.each([
   expect(problemsIn(text)).toHaveLength(1);
 });
 
-it("every command and flag that src/ suggests parses", { timeout: 120_000 }, () => {
+it("every command and flag that src/ suggests parses", () => {
   const problems = globSync("src/**/*.ts").flatMap((file) =>
     textsIn(file).flatMap((text) => problemsIn(text).map((problem) => `${file}: ${problem} in: ${text}`)),
   );
@@ -102,7 +102,7 @@ it.each([
   expect(partialCommands(text)).toHaveLength(1);
 });
 
-it("every hint about an operation names a whole command", { timeout: 120_000 }, () => {
+it("every hint about an operation names a whole command", () => {
   const problems = globSync("src/{health,operations}/**/*.ts").flatMap((file) =>
     textsIn(file).flatMap((text) => partialCommands(text).map((problem) => `${file}: ${problem} in: ${text}`)),
   );

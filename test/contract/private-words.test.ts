@@ -33,7 +33,7 @@ it.each([
   expect(privateWordsIn(text)).toEqual(words);
 });
 
-it("no text of the product or the demo has a private word", { timeout: 120_000 }, () => {
+it("no text of the product or the demo has a private word", () => {
   const problems = globSync("{src,playground}/**/*.ts").flatMap((file) =>
     textsIn(file).flatMap((text) => privateWordsIn(text).map((problem) => `${file}: ${problem} in: ${text}`)),
   );

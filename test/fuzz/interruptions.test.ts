@@ -6,20 +6,16 @@ import { subjects } from "./interruptions/subjects.ts";
 /** It shares no factor with the ten kinds and delays, so it goes through them in turn. `npm run interrupt` tries all. */
 const stride = 69;
 
-it.each(subjects)(
-  "an interrupted operation ends as an undisturbed one does: $name",
-  { timeout: 300_000 },
-  async (subject) => {
-    const expected = await runSubject(subject);
-    // Short operations get only a few kinds each, so they start at different ones.
-    const first = (subjects.indexOf(subject) * 23) % stride;
-    const sample = listInterruptions(expected).filter((_, index) => index % stride === first);
+it.each(subjects)("an interrupted operation ends as an undisturbed one does: $name", async (subject) => {
+  const expected = await runSubject(subject);
+  // Short operations get only a few kinds each, so they start at different ones.
+  const first = (subjects.indexOf(subject) * 23) % stride;
+  const sample = listInterruptions(expected).filter((_, index) => index % stride === first);
 
-    const results = [];
-    for (const interruption of sample) results.push(await checkLaw(subject, interruption, expected));
-    expect(results.filter(({ kind }) => kind === "broken")).toEqual([]);
-  },
-);
+  const results = [];
+  for (const interruption of sample) results.push(await checkLaw(subject, interruption, expected));
+  expect(results.filter(({ kind }) => kind === "broken")).toEqual([]);
+});
 
 it.each([
   { name: "config", kind: "lost request", write: "save", end: "same" },

@@ -60,8 +60,8 @@ it("a machine that its config has cut off answers again with its previous config
   const observe = async () => (await operator.ports.access.nodes.observe(node, signals)).kind;
 
   node.setConfig(`${config}# breaks-network\n`);
-  await expect.poll(observe, { timeout: 60_000 }).toBe("problem");
+  await expect.poll(observe).toBe("problem");
 
   node.setConfig(config);
-  await expect.poll(observe, { timeout: 60_000 }).toBe("read");
+  await expect.poll(observe).toBe("read");
 });

@@ -49,5 +49,5 @@ test("killing the CLI also ends a running hook, and removes the kubeconfig", asy
   expect(readdirSync(temporary)).toHaveLength(1);
   cli.kill("SIGKILL");
   await once(hook.resume(), "close");
-  await expect.poll(() => readdirSync(temporary), { timeout: 60_000 }).toEqual([]);
+  await expect.poll(() => readdirSync(temporary)).toEqual([]);
 });

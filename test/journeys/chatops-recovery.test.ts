@@ -21,7 +21,7 @@ test("a comment replaces a node, and a rule for control plane nodes denies a dis
   const node = cluster.node("talos-m02");
   node.swapMachine({ partitions: ["windows"], isMbr: true });
   const readNode = () => (node.machine.apiUp ? JSON.stringify(cluster.kubernetes.get("nodes", node.name)) : "");
-  await expect.poll(readNode, { timeout: 60_000 }).toContain("NodeStatusUnknown");
+  await expect.poll(readNode).toContain("NodeStatusUnknown");
 
   const { comments } = await answer(say("/talos replace talos-m02 --confirm talos-m02"), {
     meanwhile: () => expect(cluster.writes()).toEqual([]),

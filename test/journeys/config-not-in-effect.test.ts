@@ -99,10 +99,10 @@ it.each([
   };
 
   node.setConfig(good);
-  await expect.poll(describe, { timeout: 60_000 }).toBe("");
+  await expect.poll(describe).toBe("");
 
   node.setConfig(bad);
-  await expect.poll(describe, { timeout: 60_000 }).toMatch(names);
+  await expect.poll(describe).toMatch(names);
 });
 
 it("status and health name a node whose kubelet config Talos refuses", async () => {
@@ -111,7 +111,7 @@ it("status and health name a node whose kubelet config Talos refuses", async () 
   const live = Buffer.from(node.config ?? []).toString();
   node.setConfig(live.replace(/^( +)extraConfig:\n( +)/m, "$&maxPod: 200\n$2"));
 
-  await expect.poll(async () => (await run("health")).stdout, { timeout: 60_000 }).toContain('unknown field "maxPod"');
+  await expect.poll(async () => (await run("health")).stdout).toContain('unknown field "maxPod"');
   const { stdout, code } = await run("status");
 
   expect(stdout).toMatch(/k8s-2.*config refused/);

@@ -1,6 +1,6 @@
 /** A sync waits for its window, through the workflows that `setup` writes and the built action. */
 
-import { expect, test, vi } from "vitest";
+import { expect, test } from "vitest";
 import { scheduleEvent } from "../../simulators/github/event-payloads.ts";
 import { startRun } from "../../simulators/github/runs/run-lifecycle.ts";
 import { settings, storeEnvironment } from "../support/action-scene.ts";
@@ -9,7 +9,6 @@ import { dashboardsOf } from "../support/dashboard.ts";
 import { type FirstDay, startFirstDay } from "../support/start-first-day.ts";
 
 const hourMs = 3_600_000;
-const patiently = { timeout: 120_000, interval: 200 };
 const clockIn = (hours: number) => new Date(Date.now() + hours * hourMs).toISOString().slice(11, 16);
 const runsOf = ({ repository }: FirstDay) => [...repository.runs.values()];
 const lastRun = (day: FirstDay) => runsOf(day).at(-1) ?? expect.fail("there is no run");
@@ -73,7 +72,7 @@ test("the only runner answers a command while a run waits", async () => {
     runsOf(day).filter(({ jobs }) => jobs.some((job) => job.name === "wait" && job.status === "in_progress"));
   const first = lastRun(day);
   day.startRunner();
-  await vi.waitUntil(() => waiting().length > 0, patiently);
+  await expect.poll(() => waiting().length > 0).toBe(true);
 
   const command = startRun(day.world.state, day.repository, {
     path: ".github/workflows/talos-chatops.yaml",
@@ -82,7 +81,7 @@ test("the only runner answers a command while a run waits", async () => {
     actor: day.from.sender,
     inputs: { command: "status" },
   });
-  await vi.waitUntil(() => command.status === "completed" && waiting().length > 0, patiently);
+  await expect.poll(() => command.status === "completed" && waiting().length > 0).toBe(true);
 
   expect([first.conclusion, command.conclusion]).toEqual(["success", "success"]);
   expect(waiting().map(({ inputs }) => inputs)).toEqual([first.inputs]);

@@ -5,7 +5,7 @@ import { emptyJournal, pausedFor } from "../../support/journals.ts";
 it.each([
   ["a handover", { kind: "handed-over", at: 0 } as const],
   ["a pause for the time limit", pausedFor("time_limit")],
-])("an abort after %s ends the next run without a failure", { timeout: 60_000 }, async (_, status) => {
+])("an abort after %s ends the next run without a failure", async (_, status) => {
   const { action } = await prepareSubject("upgrade");
   action.cluster.record = {
     ...emptyJournal,

@@ -9,10 +9,10 @@ const { signal } = new AbortController();
 const text = "customization: {}\n";
 const id = createHash("sha256").update(text).digest("hex");
 
-async function start(options: Partial<ImageFactoryOptions> = {}) {
+async function start(options: Partial<ImageFactoryOptions> = {}, timeoutMs = 60_000) {
   const service = await startImageFactory({ versions: ["v1.13.8"], ...options });
   onTestFinished(() => service.close());
-  const factory = createImageFactory({ url: `${service.url}/`, timeoutMs: 300, retryDelayMs: 1 });
+  const factory = createImageFactory({ url: `${service.url}/`, timeoutMs, retryDelayMs: 1 });
   const image = (name: string) => `${new URL(service.url).host}/${name}`;
   return { service, factory, image };
 }
@@ -46,7 +46,7 @@ describe("createImageFactory()", () => {
     ["a redirect", { status: 302, headers: { location: "https://example.test/" } }],
     ["silence", noAnswer],
   ])("readSchematic() fails for %s", async (_, answer) => {
-    const { factory } = await start({ fault: () => answer });
+    const { factory } = await start({ fault: () => answer }, answer === noAnswer ? 300 : undefined);
     await expect(factory.readSchematic(id, { signal })).rejects.toMatchObject({ code: "factory_failed" });
   });
 
@@ -100,7 +100,7 @@ describe("createImageFactory()", () => {
     { name: "redirects", answer: { status: 302, headers: { location: "https://example.com/" } } },
     { name: "hangs", answer: noAnswer },
   ] as const)("submit() reports that a factory $name, without quoting it", async ({ answer }) => {
-    const { factory } = await start({ fault: () => answer });
+    const { factory } = await start({ fault: () => answer }, answer === noAnswer ? 300 : undefined);
     const error: unknown = await factory.submit(text, { signal }).catch((thrown: unknown) => thrown);
     expect(error).toMatchObject({ code: "factory_failed" });
     expect(String(error)).not.toContain("s3cret");
@@ -121,7 +121,7 @@ describe("createImageFactory()", () => {
     { name: "redirects without end", answer: { status: 307, headers: { location: "/again" } } },
     { name: "hangs", answer: noAnswer },
   ])("hasImage() reports that a registry $name", async ({ answer }) => {
-    const { factory, image } = await start({ fault: () => answer });
+    const { factory, image } = await start({ fault: () => answer }, answer === noAnswer ? 300 : undefined);
     const asking = factory.hasImage(image(`installer/${id}:v1.13.8`), { signal });
     await expect(asking).rejects.toMatchObject({ code: "factory_failed" });
   });

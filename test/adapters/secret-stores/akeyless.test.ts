@@ -14,14 +14,14 @@ const items = {
   "/a/b/c": "deep",
 };
 
-async function start(options: Partial<AkeylessOptions> = {}) {
+async function start(options: Partial<AkeylessOptions> = {}, timeoutMs = 60_000) {
   const service = await startAkeyless({ items, ...account, ...options });
   onTestFinished(() => service.close());
   const read = (paths: readonly string[], how: AkeylessLogin = login): Promise<readonly SecretLookup[]> => {
     const store = createAkeylessStore({
       gateway: `${service.url}/`,
       login: () => how,
-      timeoutMs: 500,
+      timeoutMs,
       retryDelayMs: 1,
     });
     return store.read(
@@ -126,7 +126,7 @@ describe("createAkeylessStore()", () => {
     },
     { name: "hangs", answer: noAnswer, code: "secret_store_unreachable" },
   ] as const)("fails on a service that $name, without quoting it", async ({ answer, code }) => {
-    const { read } = await start({ fault: () => answer });
+    const { read } = await start({ fault: () => answer }, answer === noAnswer ? 500 : undefined);
     const error: unknown = await read(["plain"]).catch((thrown: unknown) => thrown);
     expect(error).toMatchObject({ code });
     expect(String(error)).not.toContain("t0k3n");

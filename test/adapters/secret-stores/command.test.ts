@@ -1,7 +1,7 @@
 import { chmod, mkdtemp, readFile, realpath, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { describe, expect, onTestFinished, test, vi } from "vitest";
+import { describe, expect, onTestFinished, test } from "vitest";
 import { createCommandStore } from "../../../src/adapters/secret-stores/command.ts";
 import type { SecretLookup } from "../../../src/desired/secrets/secret-store.ts";
 
@@ -144,7 +144,7 @@ describe("createCommandStore()", () => {
   test("kills a program that times out", async () => {
     const root = await makeFolder();
     const pidFile = join(root, "pid");
-    const command = ["/bin/sh", "-c", 'trap "" TERM; echo $$ > "$0"; exec sleep 120', pidFile];
+    const command = ["/bin/sh", "-c", 'trap "" TERM; echo $$ > "$0"; exec sleep 600', pidFile];
     const store = createCommandStore({ scheme: "op", command, root, environment: {}, variables: [] });
     const timeout = new AbortController();
     const reading = store.read([{ scheme: "op", path: "a", text: "op://a" }], { signal: timeout.signal });
@@ -156,7 +156,8 @@ describe("createCommandStore()", () => {
 
     await expect(reading).rejects.toMatchObject({ name: "TimeoutError" });
     // The signal 0 only asks whether the process exists. This wait must end before the program ends by itself.
-    await vi.waitFor(() => expect(() => process.kill(pid, 0)).toThrow("ESRCH"), 30_000);
+    const probe = async () => process.kill(pid, 0);
+    await expect.poll(() => probe().catch(({ code }) => code)).toBe("ESRCH");
   });
 
   test("reports that there is no such program", async () => {

@@ -250,7 +250,8 @@ describe("images", () => {
 
     await simulated.reboot();
     await simulated.until(({ isUp }) => isUp);
-    const rebooted = await vi.waitFor(read, 30_000);
+    await expect.poll(read).toBeDefined();
+    const rebooted = await read();
     expect([rebooted.install, pendingInstall(rebooted)]).toEqual([install, undefined]);
   });
 

@@ -286,7 +286,7 @@ test.each([
 
   const readState = async () =>
     (await factsOf(cluster, "talos-m01")).staticPods?.find(({ name }) => name === "kube-scheduler")?.state;
-  await expect.poll(readState, { timeout: 30_000 }).toBe(state);
+  await expect.poll(readState).toBe(state);
 });
 
 test.each([
@@ -299,5 +299,5 @@ test.each([
   await cluster.node("talos-m01").setFault({ kind: "kubelet-unreadable" });
 
   const readStates = async () => (await factsOf(cluster, "talos-m01")).staticPods?.map((pod) => pod.state);
-  await expect.poll(readStates, { timeout: 30_000 }).toEqual(["unknown", "unknown", state]);
+  await expect.poll(readStates).toEqual(["unknown", "unknown", state]);
 });

@@ -85,7 +85,7 @@ describe("a faulty node behind a healthy endpoint", () => {
   const faults: readonly { readonly fault: Fault; readonly kind: string }[] = [
     { fault: { kind: "refuse" }, kind: "rebooting" },
     { fault: { kind: "hang" }, kind: "timeout" },
-    { fault: { kind: "slow", delayMs: 60_000 }, kind: "timeout" },
+    { fault: { kind: "slow", delayMs: 600_000 }, kind: "timeout" },
     { fault: { kind: "cut", messages: 0 }, kind: "rebooting" },
     { fault: { kind: "certificate", problem: "other-authority" }, kind: "maintenance" },
   ];
