@@ -91,11 +91,24 @@ describe("findConfigDangers() for an MTU", () => {
     expect(consentsFor(live + named, desired + named)).toEqual([]);
   });
 
+  test.each(["eth0", "eth2"])("asks for a jumbo bridge if the MTU of its port %s is unknown", (port) => {
+    const links = link(jumbo, "eth1") + link("mtu: ak://net/MTU", port);
+    expect(consentsFor(links, links + doc("Bridge", `name: br0, links: [eth1, ${port}], ${jumbo}`))).toEqual([
+      "network",
+    ]);
+  });
+
   test.each([
     ["quiet", "bond=bond0:eth0::9000", ["network"]],
     ["bond=bond0:eth0::9000", "bond=bond0:eth0,eth1::9000", ["network"]],
     ["bond=bond0:eth0::1400", "bond=bond0:eth0", ["network"]],
     ["bond=bond0:eth0::9000", "bond=bond0:eth0:mode=802.3ad:4000", []],
+    ["quiet", "quiet bond=bond0:eth0::9000", ["network"]],
+    ["quiet", "bond=bond0:eth0::1500 quiet", []],
+    ["quiet", "quiet talos.experimental.wipe=system", ["disks"]],
+    ["quiet", "quiet init=/bin/sh", ["boot"]],
+    ["quiet", "talos.halt_if_installed quiet", ["boot"]],
+    ["quiet", "quiet init_on_alloc=1 vendor.init=1", []],
     ["quiet", "bond=bond0:eth0", []],
   ])("compares the kernel arguments %s and %s in a config and in a schematic", (before, after, consents) => {
     const install = (argument: string) => `machine: {install: {extraKernelArgs: ["${argument}"]}}`;

@@ -8,6 +8,7 @@ import { Secret } from "../../talos/tree/secret.ts";
 import { hasProposal, matchItems } from "../limit-guesses.ts";
 import type { ConfigPair } from "./config-rule.ts";
 import { type Links, linkKey, listLinks, lowerLinkNames } from "./list-links.ts";
+import { splitKernelArguments } from "./split-kernel-arguments.ts";
 import { valuesAt, type WatchedValue } from "./watched-value.ts";
 
 interface Mtu extends Pick<WatchedValue, "text" | "origin"> {
@@ -44,20 +45,20 @@ export function findRaisedMtus({ live, desired }: ConfigPair): readonly WatchedV
   });
 
   const [oldBond, bond] = [live, desired].map((config) =>
-    valuesAt(config, kernelArguments).find(({ text }) => isBond(text)),
+    valuesAt(config, kernelArguments).find(({ text }) => findBond(text)),
   );
-  if (!raisesBondMtu(oldBond?.text, bond?.text)) return raised;
+  if (!raisesBondMtu(findBond(oldBond?.text), findBond(bond?.text))) return raised;
   return [...raised, { text: "", place: "the kernel argument bond", origin: bond?.origin }];
 }
 
 /** Finds a higher MTU in the kernel arguments of a new schematic. */
 export function findRaisedBondMtu(live: Schematic | undefined, desired: Schematic | undefined): string | undefined {
-  const [oldBond, bond] = [live, desired].map((schematic) => schematic?.extraKernelArgs.find(isBond));
+  const [oldBond, bond] = [live, desired].map((schematic) => findBond(schematic?.extraKernelArgs.join(" ")));
   return desired && raisesBondMtu(oldBond, bond) ? "extraKernelArgs in the schematic" : undefined;
 }
 
 const kernelArguments = "machine.install.extraKernelArgs.*";
-const isBond = (argument: string) => argument.startsWith("bond=");
+const findBond = (text = "") => splitKernelArguments(text).find((argument) => argument.startsWith("bond="));
 
 /**
  * Checks whether a kernel argument of the form `bond=NAME:PORTS:OPTIONS:MTU` raises the MTU.
@@ -203,7 +204,14 @@ function mtuAt(settings: ConfigNode | undefined, key = "mtu"): Mtu | undefined {
 const lowerLinks = (link: MapNode, links: Links) =>
   lowerLinkNames(link).flatMap((name) => links.get(linkKey(name)) ?? []);
 
-const smallest = (mtus: readonly Mtu[]) => mtus.toSorted((a, b) => a.bytes - b.bytes)[0];
+/** Returns the smallest MTU. If any is unknown, so is the result, whose text then changes with any of the values. */
+function smallest(mtus: readonly Mtu[]): Mtu | undefined {
+  const unknown = mtus.find(({ bytes }) => Number.isNaN(bytes));
+  if (unknown === undefined) return mtus.toSorted((a, b) => a.bytes - b.bytes)[0];
+
+  const texts = new Set(mtus.map(({ text }) => text));
+  return { ...unknown, text: [...texts].sort().join() };
+}
 
 const defaultMtu = (link: MapNode) =>
   writtenAt(link, "kind") === "WireguardConfig" ? wireguardDefault : ethernetDefault;

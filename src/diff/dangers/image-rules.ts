@@ -9,9 +9,10 @@ import { defaultKubernetes, describeDefaultKubernetes } from "../../talos/releas
 import type { Schematic } from "../../talos/schematic/parse-schematic.ts";
 import type { MachineConfig } from "../../talos/tree/machine-config.ts";
 import type { LiveExtension } from "../live-nodes.ts";
-import { added, type ConfigRule, lost, readMatching } from "./config-rule.ts";
+import { added, type ConfigRule, lost } from "./config-rule.ts";
 import type { DangerRule } from "./danger.ts";
 import { findRaisedBondMtu, findRaisedMtus } from "./find-raised-mtus.ts";
+import { splitKernelArguments } from "./split-kernel-arguments.ts";
 import { valuesAt, type WatchedValue } from "./watched-value.ts";
 
 /** A node's running system and the image that it is upgraded to. Undefined fields are unknown. */
@@ -118,10 +119,11 @@ export const unreadableConfigRule: DangerRule = {
 };
 
 function kernelArgument(pattern: RegExp): Pick<ConfigRule & ImageRule, "find" | "findInUpgrade"> {
+  const matches = (item: string) => splitKernelArguments(item).some((argument) => pattern.test(argument));
   return {
-    find: added(readMatching(pattern, "machine.install.extraKernelArgs.*")),
+    find: added((config) => valuesAt(config, "machine.install.extraKernelArgs.*").filter(({ text }) => matches(text))),
     findInUpgrade: ({ live, schematic }) => {
-      const isNew = (argument: string) => pattern.test(argument) && !live.schematic?.extraKernelArgs.includes(argument);
+      const isNew = (item: string) => matches(item) && !live.schematic?.extraKernelArgs.includes(item);
       return schematic?.extraKernelArgs.some(isNew) ? "extraKernelArgs in the schematic" : undefined;
     },
   };
