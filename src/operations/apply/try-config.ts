@@ -132,14 +132,14 @@ export async function resumeTry(context: NodeContext, config: Uint8Array): Promi
 
   await context.verify({ config, endsAt });
   await requireGates(context);
-  await confirm(context, config);
+  await confirm(context, config, revertsAt);
 }
 
 /**
  * Makes the tried config permanent.
  * @param revertsAt when Talos rolls the config back, in milliseconds by `clock.now()`
  */
-async function confirm(context: StepContext, config: Uint8Array, revertsAt = noDeadline): Promise<void> {
+async function confirm(context: StepContext, config: Uint8Array, revertsAt: number): Promise<void> {
   const { node, ports, signal } = context;
   await context.write({ step: "confirm", config }, async () => {
     const seconds = Math.min(reconnectSeconds, (revertsAt - context.clock.now()) / 1000);

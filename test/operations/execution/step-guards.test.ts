@@ -286,6 +286,30 @@ it("a try isn't confirmed on an answer that arrives after the node has reverted 
   expect(Buffer.from(world.at("w1").config).toString()).toBe(versionedConfig());
 });
 
+it("a resumed try isn't confirmed on an answer that arrives after the node has reverted it", async () => {
+  const scene = await operateScene(syncing({}, { machine: needsNoReboot }));
+  const { world } = scene;
+  const process = world.process("first");
+  await scene.operate("apply w1", { process, ...atStep("w1", "verify", () => Object.assign(process, { dead: true })) });
+
+  const delaysMs: number[] = [];
+  const result = await scene.continue({
+    ...atStep("w1", "confirm", () => delaysMs.push(600_000)),
+    probes: ({ liveNodes }) => ({
+      liveNodes: {
+        ...liveNodes,
+        read: async (node, abortable) => {
+          const reading = await liveNodes.read(node, abortable);
+          await world.time.sleep(delaysMs.pop() ?? 0, signal);
+          return reading;
+        },
+      },
+    }),
+  });
+
+  expect([result?.progress.reason?.code, nodeWrites(world)]).toEqual(["node_failed", ["apply-try w1"]]);
+});
+
 it("a repair without the lock stops if it was suspended since it saw the outage", async () => {
   const nodes = [{ name: "m1", role: "controlplane" }] as const;
   const scene = await operateScene({ nodes, config: versionedConfig() });
