@@ -1,4 +1,5 @@
 import { shortList } from "../../shared/plain-text.ts";
+import { isNewWorker } from "../absent-workers.ts";
 import { adviseOnPod } from "../daemon-pods.ts";
 import type { GateFinding } from "../gate.ts";
 import { findKubernetesNode } from "../kubernetes-objects.ts";
@@ -10,7 +11,7 @@ import { servingCertificateHint, unknownPods } from "../static-pods.ts";
 
 /** Reports the nodes that are down or cordoned. Unhealthy etcd members are left to the etcd gates, which count votes. */
 export function gateNodeHealth(nodes: readonly ObservedNode[], cluster: ClusterObservation): readonly GateFinding[] {
-  return nodes.flatMap((observed) => findProblems(observed, cluster.kubernetes));
+  return nodes.flatMap((observed) => findProblems(observed, cluster));
 }
 
 /** Warns of Kubernetes nodes that are neither Ready nor in the settings. */
@@ -56,7 +57,8 @@ function toEvidence(name: string, faults: readonly Condition[]): readonly string
   return faults.flatMap(({ text, evidence }) => evidence ?? text).map((line) => `${name}: ${line}`);
 }
 
-function findProblems(observed: ObservedNode, kubernetes: ClusterObservation["kubernetes"]): readonly GateFinding[] {
+function findProblems(observed: ObservedNode, cluster: ClusterObservation): readonly GateFinding[] {
+  const { kubernetes } = cluster;
   const kubernetesNode = findKubernetesNode(observed, kubernetes);
   const { node, reading } = observed;
   if (reading.kind === "problem") {
@@ -69,7 +71,7 @@ function findProblems(observed: ObservedNode, kubernetes: ClusterObservation["ku
       ...gateCordon(node.name, kubernetesNode),
     ];
   }
-  if (reading.kind === "maintenance") return [gateMaintenance(observed, kubernetesNode)];
+  if (reading.kind === "maintenance") return [gateMaintenance(observed, cluster)];
 
   const faults = faultsIn(findSymptoms(observed, kubernetes));
   return [
@@ -85,8 +87,9 @@ function findProblems(observed: ObservedNode, kubernetes: ClusterObservation["ku
  *
  * A new worker that waits for its first config is harmless. A node that lost its config isn't.
  */
-function gateMaintenance({ node }: ObservedNode, kubernetesNode: KubernetesNode | undefined): GateFinding {
-  const isNew = kubernetesNode === undefined && node.role === "worker";
+function gateMaintenance(observed: ObservedNode, cluster: ClusterObservation): GateFinding {
+  const { node } = observed;
+  const isNew = isNewWorker(observed, cluster);
   const message = `${node.name} is in maintenance mode${isNew ? ", and hasn't joined Kubernetes yet" : ""}`;
   const evidence = [`${node.name}: reachable, but has no config`];
   return { code: "node_unreachable", severity: isNew ? "warning" : "error", message, evidence, node: node.name };

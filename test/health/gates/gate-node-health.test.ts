@@ -39,6 +39,11 @@ describe("gateNodeHealth()", () => {
     expect(codesOf(judge(observation))).toEqual(["error node_unreachable"]);
   });
 
+  test("doesn't take a worker in maintenance mode for a new one while Kubernetes is unreadable", () => {
+    const observation = observedCluster(["talos-w01"], { readings: { "talos-w01": { kind: "maintenance" } } });
+    expect(codesOf(judge({ ...observation, kubernetes: silentKubernetes }))).toEqual(["error node_unreachable"]);
+  });
+
   test("names the operation that left a cordon", () => {
     const cordon = { operation: "a1", at: "2026-01-02T03:04:05Z" };
     const observation = cluster({ kubernetesNodes: { "talos-m01": { unschedulable: true, cordon } } });
