@@ -5,7 +5,9 @@
  * - `findWrittenShapes` is for values in Git, where hiding too much would keep a change from its reviewer.
  * - `findCertainShapes` finds the least. It is for manifests, files and pods in Git, where any word can be code.
  */
+
 import { isOpaqueWord, isPassword, looksRandom } from "./looks-secret.ts";
+import { dottedHost } from "./redact-url.ts";
 
 /** A range of text that looks like a secret. */
 export interface Shape {
@@ -147,8 +149,14 @@ const likelyFormats: readonly RegExp[] = [
 /** Captures `me:pw` in `https://me:pw@host`. */
 const urlUser = /\b[a-z][a-z0-9+.-]{0,20}:\/\/([^\s/?#@]+)@/dgi;
 
+const passwordText = String.raw`[^\s@"',]{1,200}`;
+/** Digits before a `/` are a port, as in `https://host:8443/app@main`, unless a host follows the `@`. */
+const notAPort = String.raw`(?:(?!\d+[/?#,])|(?=${passwordText}@${dottedHost}))`;
 /** Matches URL credentials with an unescaped `/`, `?` or `#`, but not `host:port`. See also redact-url.ts. */
-const unescapedLogin = /\b[a-z][a-z0-9+.-]{0,20}:\/\/([\w.~%-]{1,100}:(?!\d+[/?#,])[^\s@"',]{1,200})@/dgi;
+const unescapedLogin = new RegExp(
+  String.raw`\b[a-z][a-z0-9+.-]{0,20}://([\w.~%-]{1,100}:${notAPort}${passwordText})@`,
+  "dgi",
+);
 
 const namedFormats: readonly RegExp[] = [
   // Authorization: Bearer value

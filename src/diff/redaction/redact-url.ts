@@ -51,7 +51,7 @@ const url = new RegExp(`^${scheme}${optionalLogin}${hostAndPath}${optionalQuery}
 /** A bracket starts an IPv6 address, and a comma starts the next URL of a list. */
 const user = "[^/?#:[,]*";
 /** A domain or an IPv4 address, unlike the `main` or `v1.2` in `app@main` and `app@v1.2`. */
-const dottedHost = String.raw`(?:[\w.-]+\.[a-z]{2,}|\d+(?:\.\d+){3})(?![\w.-])`;
+export const dottedHost = String.raw`(?:[\w.-]+\.[a-z]{2,}|\d+(?:\.\d+){3})(?!\.?[\w-])`;
 const notAPort = String.raw`(?:(?!\d+[/?#,])|(?=[^@,]*@${dottedHost}))`;
 const unescapedPassword = "[^@/?#]*[/?#][^@]*";
 /**

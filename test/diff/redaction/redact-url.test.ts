@@ -13,6 +13,8 @@ describe("redactUrl()", () => {
     ["https://me:12/w@host.example", "https://<secret>@host.example"],
     ["me:p/w@host:3128", "<secret>@host:3128"],
     ["see https://me:p/w@host", "see https://<secret>@host"],
+    ["see https://me:12/w@host.example", "see https://<secret>@host.example"],
+    ["see https://me:12/w@192.0.2.1.", "see https://<secret>@192.0.2.1."],
     ["https://host/token/plum.yaml", "https://host/token/<secret>"],
     ["https://me:p#w@host", "https://<secret>"],
     ["https://me:p?w@host", "https://<secret>"],
@@ -33,6 +35,7 @@ describe("redactUrl()", () => {
 
   test.each([
     "https://host:8443/app@main",
+    "see https://host:8443/app@main or ask me@host.example",
     "https://[fd00::1]/app@main",
     "https://server01",
     "https://github.com/onedr0p/cluster01",
