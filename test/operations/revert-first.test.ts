@@ -246,6 +246,20 @@ describe("the revert of an MTU", () => {
     expect([outcomes, scene.jumbo()]).toEqual([["succeeded", "succeeded"], []]);
   });
 
+  it.each([
+    { name: "another change", change: otherSysctl, codes: ["revert_needs_reboot"] },
+    { name: "the same MTU", change: { documents: jumboFrames }, codes: [] },
+  ])("reports $codes after a later sync of $name", async ({ change, codes }) => {
+    const scene = await failedMtu();
+    scene.commit();
+    await scene.operate("sync");
+    scene.world.work.lacks = () => false;
+
+    scene.commit(change);
+    expect(outcomeOf(await scene.operate("sync --allow network"))).toBe("succeeded");
+    expect((await inspect(scene)).findings.map(({ code }) => code)).toEqual(codes);
+  });
+
   it("gets in from Git before that reboot, and asks for it again", async () => {
     const scene = await failedMtu();
     const { operate, commit, jumbo } = scene;

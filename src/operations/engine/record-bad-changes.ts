@@ -2,12 +2,13 @@
 
 import pMap from "p-map";
 import { sha256 } from "../../diff/digest-plan.ts";
+import { factsIn } from "../../health/observe-cluster.ts";
 import { bugOf, type Execution, type ExecutionResult } from "../execution/execution.ts";
 import { retryKubernetes } from "../execution/poll.ts";
 import type { ClusterLock } from "../ports/cluster-lock.ts";
 import { type AffectedNode, type BadChange, hashState, listAffectedNodes, withoutNodes } from "../state/bad-changes.ts";
-import { hasBeenChanged } from "../state/node-attempt.ts";
 import { baselineOf, namesWithFault } from "../state/operation-record.ts";
+import { pendingReboot } from "../state/pending-reboot.ts";
 import type { OperationPlan } from "./planning/operation-spec.ts";
 
 const concurrency = 8;
@@ -38,17 +39,23 @@ export async function recordBadChanges(
 async function forgetSynced(lock: ClusterLock, plan: OperationPlan, execution: Execution): Promise<void> {
   const planned = new Set(plan.nodes.map(({ node }) => node.name));
   const { badChanges = [] } = await lock.read(execution);
-  // A node whose revert still needs a reboot already matches Git, so the sync hasn't resolved its bad change.
-  const awaitReboot = badChanges.flatMap(({ nodes }) =>
-    nodes.flatMap(({ name, keptUntilReboot }) => (keptUntilReboot ? name : [])),
-  );
+  const awaitReboot = badChanges
+    .flatMap(({ nodes }) => nodes.filter((node) => stillNeedsReboot(node, plan, execution)))
+    .map(({ name }) => name);
   const synced = execution.journal
     .nodes()
-    .filter((entry) => planned.has(entry.name) && (hasBeenChanged(entry) || !awaitReboot.includes(entry.name)))
+    .filter(({ name }) => planned.has(name) && !awaitReboot.includes(name))
     .map(({ name }) => name);
   if (!listAffectedNodes(badChanges).some((name) => synced.includes(name))) return;
 
   await lock.saveBadChanges(withoutNodes(badChanges, synced), execution);
+}
+
+/** Checks whether a node's revert needed a reboot before the sync, and the sync hasn't applied that setting again. */
+function stillNeedsReboot(node: AffectedNode, { observation }: OperationPlan, { journal }: Execution): boolean {
+  const pending = pendingReboot(node, factsIn(observation, node.name));
+  const applied = journal.entry(node.name)?.revertible?.before.keptUntilReboot;
+  return pending !== undefined && pending.reason !== applied?.reason;
 }
 
 async function addAffectedNodes(lock: ClusterLock, execution: Execution): Promise<void> {

@@ -33,6 +33,7 @@ export function withoutNodes(changes: readonly BadChange[], names: readonly stri
 
 /**
  * Reports each node that still has its bad change, which is assumed until its config or Talos system changes.
+ * A setting that Talos keeps after a revert is reported until the node reboots.
  *
  * @param nodes the nodes to evaluate, by name. The value is undefined if the node couldn't be read.
  */
@@ -41,9 +42,10 @@ export function describeBadChanges(
   nodes: ReadonlyMap<string, LiveNode | undefined>,
   observation: ClusterObservation,
 ): readonly GateFinding[] {
-  const stillHas = ({ name, nodeStateHash }: AffectedNode) => {
+  const stillHas = ({ name, nodeStateHash, keptUntilReboot }: AffectedNode) => {
     const live = nodes.get(name);
-    return nodes.has(name) && (live === undefined || nodeStateHash === undefined || hashState(live) === nodeStateHash);
+    const mayBeUnchanged = live === undefined || nodeStateHash === undefined || hashState(live) === nodeStateHash;
+    return nodes.has(name) && (mayBeUnchanged || keptUntilReboot !== undefined);
   };
 
   return changes.flatMap(({ operation, failedOn, nodes: affectedNodes }) =>
