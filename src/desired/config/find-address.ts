@@ -11,9 +11,7 @@ export type AddressFinding =
  * Prefers the link with the default route, then the one with the VIP, then one with DHCP.
  */
 export function findAddress(nodeDocuments: readonly ConfigNode[], shared: readonly ConfigNode[]): AddressFinding {
-  const subnets = [...nodeDocuments, ...shared].flatMap((document) =>
-    textsAt(document, "machine.kubelet.nodeIP.validSubnets"),
-  );
+  const subnets = [...nodeDocuments, ...shared].flatMap(readValidSubnets);
   const nodeAddresses = new Set(readLinks(nodeDocuments).flatMap((link) => link.addresses));
   const links = readLinks([...shared, ...nodeDocuments]);
   const usableAddresses = (link: Link) =>
@@ -35,6 +33,11 @@ export function findAddress(nodeDocuments: readonly ConfigNode[], shared: readon
   const [only] = rest;
   if (only === undefined || (hasMainLink && subnets.length === 0)) return { kind: "none" };
   return { kind: "found", address: only };
+}
+
+function readValidSubnets(document: ConfigNode): readonly string[] {
+  const section = textAt(document, "kind") === "KubeNodeConfig" ? "nodeIP" : "machine.kubelet.nodeIP";
+  return textsAt(document, `${section}.validSubnets`);
 }
 
 /** The signs that a link carries the node's main address, in order of preference. */

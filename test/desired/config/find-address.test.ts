@@ -95,6 +95,12 @@ describe("findAddress()", () => {
       expected: "192.0.2.1",
     },
     {
+      name: "the only one in the subnets of a KubeNodeConfig",
+      own: interfaces("interface: eth1, addresses: [198.51.100.1/24]", "interface: eth0, addresses: [192.0.2.1/24]"),
+      shared: "{ apiVersion: v1alpha1, kind: KubeNodeConfig, nodeIP: { validSubnets: [192.0.2.0/24] } }",
+      expected: "192.0.2.1",
+    },
+    {
       name: "none that the kubelet's subnets exclude",
       own: interfaces("interface: eth1, addresses: [198.51.100.1/24]", "interface: eth0, addresses: [192.0.2.1/24]"),
       shared: "machine: { kubelet: { nodeIP: { validSubnets: ['!198.51.100.0/24'] } } }",
