@@ -78,6 +78,8 @@ const earlierContracts = [
         "generates-dns-forwarding",
         /** A generated config labels control plane nodes as excluded from external load balancers. */
         "generates-load-balancer-label",
+        /** A generated worker config has the cluster's name. See Talos v1.13.9, pkg/machinery/config/contract.go. */
+        "generates-worker-cluster-name",
       ],
     },
   },

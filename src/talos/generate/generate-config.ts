@@ -119,7 +119,7 @@ function singleDocumentForm(input: GeneratorInput, has: Contract): readonly MapD
     id: bundle.clusterId,
     secret: bundle.clusterSecret,
     controlPlane: { endpoint: input.endpoint },
-    clusterName: input.clusterName,
+    clusterName: role === "controlplane" || has("generates-worker-cluster-name") ? input.clusterName : undefined,
     network,
     token: bundle.bootstrapToken,
     ca: authority(bundle.kubernetes, role),

@@ -76,6 +76,14 @@ describe("config.generate", () => {
     expect(machine).not.toHaveProperty("nodeLabels");
   });
 
+  test.each([
+    ["controlplane", "lab"],
+    ["worker", undefined],
+  ])("gives a %s of Talos 1.7 the cluster name %s", async (role, name) => {
+    const [{ cluster }] = await render("1.7", role);
+    expect(cluster.clusterName).toBe(name);
+  });
+
   test.each(["env://KEY", "ref+envsubst://$KEY"])("decodes a key from %s for Talos 1.14", async (reference) => {
     const { key } = parse(bundle).certs.k8s;
     expect(await render("1.14", "controlplane", bundle.replace(key, reference), { KEY: key })).toEqual(
