@@ -18,7 +18,8 @@ export const optionCode = "component_refuses";
  * text after an upgrade.
  */
 export function checkOptions(config: MachineConfig, talosVersion: string | undefined, role?: Role): readonly Note[] {
-  const isWorker = scalarAt(rootDocument(config)?.root, "machine.type")?.text === "worker";
+  const type = scalarAt(rootDocument(config)?.root, "machine.type")?.text;
+  const isWorker = type === "worker" || type === "join";
 
   return readOptions(config, role ?? (isWorker ? "worker" : "controlplane")).flatMap((option) => {
     const image = imagePlace(config, option.component).node;

@@ -38,6 +38,11 @@ describe("validateConfig() judges options by the version of their component", ()
     expect(await check(write(35))).toMatchObject([{ severity: "error", location: { line: 4 } }]);
   });
 
+  test.each(["worker", "join"])("except for the control plane's options on the machine type %s", async (type) => {
+    const apiServer = root("cluster.apiServer", 35, gates(`${removed}=true`));
+    expect(await check(`machine: { type: ${type} }\n${apiServer}`)).toEqual([]);
+  });
+
   test.each([
     [
       35,
