@@ -52,9 +52,11 @@ export async function openApi(github: GitHub, { signal }: GitHubCallOptions) {
 }
 
 /** Passes request options such as the abort signal to every page. Octokit's own `paginate` drops them. */
-function paginateWith({ paginate }: GitHubClient, request: object): GitHubClient["paginate"] {
-  return new Proxy(paginate, {
-    apply: (target, _, [route, ...rest]) =>
-      Reflect.apply(target, undefined, [typeof route === "string" ? route : route.defaults({ request }), ...rest]),
+function paginateWith(client: GitHubClient, request: object): GitHubClient["paginate"] {
+  return new Proxy(client.paginate, {
+    apply: (target, _, [route, ...rest]) => {
+      const method = typeof route === "string" ? client.request.defaults(client.request.endpoint.merge(route)) : route;
+      return Reflect.apply(target, undefined, [method.defaults({ request }), ...rest]);
+    },
   });
 }

@@ -1,4 +1,5 @@
 import { describe, expect, it } from "vitest";
+import { listEnvironments } from "../../../src/adapters/github/clean-repository.ts";
 import { readDefaultBranch } from "../../../src/adapters/github/commits.ts";
 import { connectGitHub } from "../../../src/adapters/github/connect-github.ts";
 import { readIdentity } from "../../../src/adapters/github/own-comments.ts";
@@ -56,6 +57,12 @@ describe("connectGitHub()", () => {
     const refused = expect(asked).rejects.toMatchObject({ name: "AbortError" });
     setImmediate(() => abort.abort(new Error("cancelled")));
     await refused;
+  });
+
+  it("does not list environments after an abort", async () => {
+    const { connect, server } = await startTestGitHub();
+    await expect(listEnvironments(connect(), { signal: AbortSignal.abort() })).rejects.toThrow();
+    expect(server.requests).toEqual([]);
   });
 
   it("names an unknown token", async () => {
