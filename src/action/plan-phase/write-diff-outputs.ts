@@ -34,8 +34,8 @@ export function writeDiffOutputs(diffs: readonly ClusterDiff[], { log, redactor 
   });
 }
 
-// GitHub accepts 1 MB of outputs per job.
-const maxResultLength = 800_000;
+// GitHub accepts 1 MB of outputs per job, counted in UTF-16 with two bytes per character.
+const maxResultLength = 400_000;
 
 /** Encodes the output `result`. A result that is too long keeps its counts and codes, but not its changes. */
 function encodeResult(plans: readonly PlanJson[], errors: readonly unknown[]): string {

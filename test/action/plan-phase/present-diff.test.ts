@@ -1,10 +1,14 @@
-import { describe, expect, it } from "vitest";
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { presentDiff, presentFailure } from "../../../src/action/plan-phase/present-diff.ts";
+import { writeDiffOutputs } from "../../../src/action/plan-phase/write-diff-outputs.ts";
 import type { Plan } from "../../../src/diff/plan.ts";
 import { createRedactor } from "../../../src/diff/redaction/create-redactor.ts";
 import { UserError } from "../../../src/shared/errors.ts";
 import { changedNode, plan, unchangedNode, unreachableNode } from "../../support/plans.ts";
 import { quietJob } from "../../support/quiet-job.ts";
+import { temporaryFolder } from "../../support/temporary-folder.ts";
 
 function present(made: Plan, inputs: Readonly<Record<string, string>> = {}) {
   const redactor = createRedactor();
@@ -50,6 +54,22 @@ describe("presentDiff()", () => {
     expect(shown).toMatchObject({ drift: "drifted", check: { annotations: [] } });
     expect(shown.comment[0]).toContain("1 of 1 node");
   });
+});
+
+it("writeDiffOutputs() stays below 1 MB of UTF-16", async () => {
+  const file = join(await temporaryFolder({ output: "" }), "output");
+  vi.stubEnv("GITHUB_OUTPUT", file);
+  onTestFinished(() => void vi.unstubAllEnvs());
+  const labels = Array.from({ length: 100 }, (_, index) => `label${index}`);
+  const config = (value: string) => `machine: { nodeLabels: { ${labels.map((name) => `${name}: ${value}`)} } }`;
+  const diff = present(plan([changedNode("a", { live: config("old"), desired: config("new") })]));
+  const write = (count: number) => {
+    writeDiffOutputs(Array(count).fill({ ...diff, cluster: "main" }), quietJob().publisher);
+    return Buffer.byteLength(readFileSync(file, "utf8"), "utf16le");
+  };
+
+  const bytesPerDiff = write(1);
+  expect(write(Math.ceil(1_300_000 / bytesPerDiff))).toBeLessThan(1_000_000);
 });
 
 describe("presentFailure()", () => {
