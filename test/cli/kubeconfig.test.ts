@@ -47,6 +47,7 @@ test("kubeconfig keeps other clusters, and uses a node's address until the endpo
   cluster.view.kubernetesEndpoint = String(cluster.kubernetes.endpoint);
   expect(await run("bootstrap kubeconfig --yes --confirm main")).toMatchObject({ code: 0 });
   expect(parse(await readFile(path, "utf8"))).toMatchObject(withOwn(cluster.kubernetes.endpoint));
+  expect(await run("kubeconfig -o main.age")).toMatchObject({ code: 0 });
   expect(parse((await run("kubeconfig -o -")).stdout)).toMatchObject({ "current-context": "admin@main" });
 });
 

@@ -1,6 +1,7 @@
 import type { EnvironmentRules } from "../../adapters/github/environment.ts";
 import type { Lookup } from "../../adapters/github/github-error.ts";
 import type { Cluster } from "../../desired/cluster/cluster.ts";
+import { isOnePerson } from "./examine-owners.ts";
 import { type Finding, findingsOf } from "./finding.ts";
 
 const { ok, unknown, warning, error } = findingsOf("environment");
@@ -45,7 +46,7 @@ function checkReviewers(
       "approval_environment",
       `Changes to the cluster ${name} require approval in ${environment} by: ${reviewers.join(", ")}`,
     );
-    if (reviewers.length > 1 || !preventsSelfReview) return [found];
+    if (!isOnePerson(reviewers) || !preventsSelfReview) return [found];
     const message = `${environment} has only one reviewer, who can't approve their own requests`;
     return [found, warning("reviewer_single", message, `${page}, and add a second reviewer.`)];
   }

@@ -138,6 +138,6 @@ export function* checkOwners(ownership: Ownership): Findings {
 }
 
 /** Checks for exactly one user. A name with a slash is a team. */
-function isOnePerson(owners: readonly string[]): boolean {
+export function isOnePerson(owners: readonly string[]): boolean {
   return new Set(owners).size === 1 && !owners.join().includes("/");
 }

@@ -47,7 +47,7 @@ export async function withCluster(
 
   const options = clusterOptions(call, confirmed);
   const { read, write, factory, audit, notifier, close } = await openCluster(
-    withSnapshotFolder(cluster, call),
+    parsed.command.name === "etcd snapshot" ? withSnapshotFolder(cluster, call) : cluster,
     repository.files,
     options,
   );

@@ -109,7 +109,7 @@ function skipOrThrow(call: CommandCall, subject: string, error: unknown): SetupS
 
   const command = formatCommandLine(call, "uninstall", "--skip-unreachable");
   throw new UserError(
-    `Nothing was changed: ${subject.toLowerCase()} can't be read, so an operation may be running. ${error.message}`,
+    `Nothing was changed: ${subject.replace(/^The/, "the")} can't be read, so an operation may be running. ${error.message}`,
     {
       code: error.code,
       location: error.location,

@@ -105,6 +105,11 @@ describe("checkEnvironment()", () => {
       rules: { reviewers: ["ann"] },
       gives: ["ok approval_environment", "warning reviewer_single", "ok branches_limited"],
     },
+    {
+      what: "one team",
+      rules: { reviewers: ["acme/infra"] },
+      gives: ["ok approval_environment", "ok branches_limited"],
+    },
     { what: "all branches", rules: { branches: "all" }, gives: ["ok approval_environment", "error branches_open"] },
     {
       what: "protected branches",

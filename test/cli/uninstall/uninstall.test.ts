@@ -37,6 +37,13 @@ async function install({ isMerged = true } = {}) {
   return { ...clone, left, finish, append, addSecret };
 }
 
+test("the error for an unreadable cluster keeps the case of its name", async () => {
+  const { uninstall, world, repository } = await cloneExample();
+  const path = ".github/talos-chatops.yaml";
+  world.push(repository, "main", { [path]: textsOf(repository)[path]?.replace("  main:", "  Lab:") ?? "" });
+  await expect(uninstall()).rejects.toThrow("the cluster Lab can't be read");
+});
+
 test("a cluster that can't be read stops it, and the hint removes the rest without calling the cluster clean", async () => {
   const { uninstall, writes, merge, left } = await install();
   const { length } = writes();
