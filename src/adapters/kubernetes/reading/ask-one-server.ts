@@ -69,6 +69,9 @@ function isAdmitted({ status, text }: ApiResponse): boolean | undefined {
  * Limits the credentials to the chosen servers, and disables connection pooling.
  * Only a new connection proves that the port is open, because Talos' firewall accepts established connections.
  * See Talos v1.13.9, internal/app/machined/pkg/controllers/network/nftables_chain_config.go.
+ *
+ * A 401 doesn't renew the kubeconfig, because `renew` ignores this copy of the access. Otherwise, each probe of a
+ * broken server would close the pooled connections, including the lock's. Calls through the pool do renew it.
  */
 function withNewConnections(credentials: Credentials, choose: ServerFilter): Credentials {
   const access = async () => {

@@ -80,7 +80,7 @@ export function gateFirewall(
 
   const message = "The firewall blocks other nodes of the cluster";
   const hint =
-    "Existing connections stay open, so the cluster would break later, when they close. Add the nodes' subnet to the rules.";
+    "The cluster can break immediately, or only later when existing connections close. Add the nodes' subnet to the rules.";
   return [requireConsent("network", { code: "dangerous_change", message, evidence, hint }, intent.consents)];
 }
 
