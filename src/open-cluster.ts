@@ -245,8 +245,8 @@ async function connect(cluster: Cluster, nodes: readonly Node[], options: Cluste
   const kubernetes = connectKubernetes({
     kubeconfig: () => readKubeconfig(talos, controlPlane, options),
     servers: controlPlane.map(({ address }) => address),
-    addressesOf: async (name, signal) => {
-      const node = controlPlane.find(({ address }) => address === name);
+    addressesOf: async (server, signal) => {
+      const node = controlPlane.find(({ address }) => address === server);
       return node ? readOwnAddresses(node, talos.nodes, { signal }) : [];
     },
     route: talos.route,

@@ -22,12 +22,13 @@ async function isAdmitted(task: Task, payload: Fields, repository: JobRepository
   if (!mayBeStranger(payload)) return true;
   await requireCallsToSpare(repository);
 
-  // In a personal repository, a comment event shows any role, so `mayBeStranger` has ruled that out. The role is
-  // hidden for a private organization member, and in the event of a branch, from which anyone can open a pull request.
-  const ownerType = fieldsOf(fieldsOf(payload["repository"])["owner"])["type"];
-  const mayHaveRole = task.kind === "branch" || ownerType !== "User";
   const author = task.kind === "command" ? task.event.author : task.actor;
-  return (mayHaveRole && (await hasRole(author, repository))) || isListedInPermissions(author, repository);
+  const isPersonalRepository = fieldsOf(fieldsOf(payload["repository"])["owner"])["type"] === "User";
+  // The payload showed no role. That is only conclusive for a comment in a personal repository: a branch's event never
+  // shows a role, and a comment hides the role of a private organization member.
+  const mayHaveHiddenRole = task.kind === "branch" || !isPersonalRepository;
+  if (mayHaveHiddenRole && (await hasRole(author, repository))) return true;
+  return isListedInPermissions(author, repository);
 }
 
 /** Checks whether the user's role is higher than `read`, which everyone has in a public repository. */
@@ -40,7 +41,7 @@ async function hasRole(author: Identity, { github, signal }: JobRepository): Pro
 async function isListedInPermissions(author: Identity, { github, settingsPath, settingsAt, signal }: JobRepository) {
   const login = author.login.toLowerCase();
   const file = await queryFile(github, `HEAD:${settingsPath}`, { signal });
-  const hasQuerySucceeded = file !== undefined;
+  const hasQuerySucceeded = file !== undefined; // A missing file is null.
   if (hasQuerySucceeded && !file?.text?.toLowerCase().includes(login)) return false;
 
   const { clusters } = await settingsAt((await readDefaultBranch(github, { signal })).sha);

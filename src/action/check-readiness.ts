@@ -69,7 +69,7 @@ async function renderNodes(
     const error = node.kind === "invalid" ? node : node.notes.find(({ severity }) => severity === "error");
     return error ? { node: node.name, message: error.message, hint: error.hint } : [];
   });
-  return { summary: `${countOf(nodes, problems, "node")} rendered successfully`, problems };
+  return { summary: `${countSuccesses(nodes, problems, "node")} rendered successfully`, problems };
 }
 
 /** Checks the Talos API and the Kubernetes API. Skips nodes without a role or address, which `renderNodes` reports. */
@@ -106,7 +106,7 @@ async function reachNodes(
 
   const { excluded, mayBeOff } = findOptionalWorkers(cluster, nodes);
   const problems = unreachable.filter(({ node }) => !excluded.includes(node) && !mayBeOff.includes(node));
-  return { summary: `${countOf(nodes, unreachable, "node")} responded`, problems };
+  return { summary: `${countSuccesses(nodes, unreachable, "node")} responded`, problems };
 }
 
 async function reachApiServers(
@@ -120,7 +120,7 @@ async function reachApiServers(
   const problems = servers
     .filter((_, index) => !isServing[index])
     .map(({ name }) => ({ node: name, message: "The API server is unreachable", hint: networkHint(6443) }));
-  return { summary: `${countOf(servers, problems, "API server")} responded`, problems };
+  return { summary: `${countSuccesses(servers, problems, "API server")} responded`, problems };
 }
 
 function networkHint(port: number): string {
@@ -130,7 +130,7 @@ function networkHint(port: number): string {
   return `Check that each node is running, and that ${requirement} port ${port}.`;
 }
 
-function countOf(all: readonly unknown[], failed: readonly unknown[], noun: string): string {
+function countSuccesses(all: readonly unknown[], failed: readonly unknown[], noun: string): string {
   return `${all.length - failed.length} of ${plural(all.length, noun)}`;
 }
 

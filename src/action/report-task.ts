@@ -14,24 +14,28 @@ export async function reportTask(task: Task, failures: readonly SafeText[], job:
   const topic = topicOf(task, inputs.mode);
   if (topic === undefined) return;
 
-  // If Issues are disabled, the failed run itself serves as the notice.
-  const issuesDisabledErrors = publisher.problems.flatMap(({ code, message }) =>
-    code === "issues_disabled" ? message : [],
-  );
-  // `planMerges` and present-diff.ts start a cluster's failure with its name, as in `prod: …`.
-  const isAlreadyReported = (failure: string) =>
-    issuesDisabledErrors.includes(failure) ||
-    [...publisher.notifiedClusters].some((cluster) => failure.startsWith(`${cluster}: `));
-  if (failures.length > 0 && failures.every(isAlreadyReported)) return markReported("task");
+  if (failures.length > 0 && failures.every((failure) => isAlreadyReported(failure, job))) return markReported("task");
 
+  // Without failures, this notice resolves the earlier one.
   const notice = describeTask({ topic, cluster: inputs.cluster, url: publisher.links.runUrl }, failures);
   const clusters = await findClusters(inputs.cluster, job);
-  if (await tell({ notice, audience: { people: [] }, incident: topic, clusters }, publisher)) markReported("task");
+  const isDelivered = await tell({ notice, audience: { people: [] }, incident: topic, clusters }, publisher);
+  if (isDelivered) markReported("task");
+}
+
+function isAlreadyReported(failure: string, { publisher }: Job): boolean {
+  // If Issues are disabled, the failed run itself serves as the notice.
+  if (publisher.problems.some(({ code, message }) => code === "issues_disabled" && message === failure)) return true;
+
+  // `planMerges` and present-diff.ts start a cluster's failure with its name, as in `prod: …`.
+  return [...publisher.notifiedClusters].some((cluster) => failure.startsWith(`${cluster}: `));
 }
 
 /** Returns the notice topic of a scheduled task. Manual runs count too, because a user may be testing a fix. */
 function topicOf(task: Task, mode: Inputs["mode"]): TaskTopic | undefined {
   if (task.kind !== "commit" || task.trigger === "push" || !task.onDefaultBranch) return undefined;
-  if (mode === "auto") return task.trigger === "schedule" ? "drift" : undefined;
-  return ({ snapshot: "backup", drift: "drift", sync: "sync", plan: undefined } as const)[mode];
+  if (mode === "snapshot") return "backup";
+  if (mode === "drift" || mode === "sync") return mode;
+  // `auto` only checks for drift on a schedule. A manual run shows a plan, which has no notice.
+  return mode === "auto" && task.trigger === "schedule" ? "drift" : undefined;
 }

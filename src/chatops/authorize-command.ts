@@ -26,8 +26,9 @@ export function authorizeCommand(
   { person, rules }: Rights,
 ): PermissionDecision {
   const selectors = selectorsOf(command);
-  const defaultNodes = "nodes" in command ? cluster.nodes : [];
-  const nodes = selectors.length === 0 ? defaultNodes : selectNodes(cluster.name, cluster.nodes, selectors);
+  // Without selectors, `sync` means all nodes. A command that takes no list of nodes, such as `lock`, means none.
+  const impliedNodes = "nodes" in command ? cluster.nodes : [];
+  const nodes = selectors.length === 0 ? impliedNodes : selectNodes(cluster.name, cluster.nodes, selectors);
 
   // A role that differs from the default branch becomes undefined, which `decidePermission` treats as both roles.
   const trustedRoles = new Map(cluster.defaultBranchNodes.map(({ name, role }) => [name, role]));
@@ -79,7 +80,7 @@ export async function resolvePermissions(
   identity: Identity,
   people: People,
   options: { readonly signal: AbortSignal },
-): Promise<{ readonly person: Person; readonly rules: readonly ResolvedRule[] }> {
+): Promise<Rights> {
   const logins = unique(rules.flatMap(({ users = [] }) => users));
   const teams = unique(rules.flatMap((rule) => rule.teams ?? []));
   const [role, ids, memberships] = await Promise.all([

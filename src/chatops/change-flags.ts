@@ -2,7 +2,7 @@
 
 import type { Command } from "./command.ts";
 import type { FlagSpec } from "./command-spec.ts";
-import { findCommandOfLine, flagsOf } from "./command-table.ts";
+import { findCommandOfLine, flagsOf, isRepeatable } from "./command-table.ts";
 import { formatCommand } from "./format-command.ts";
 import { parseWords } from "./parse-command.ts";
 import { splitWords, type Word } from "./split-words.ts";
@@ -33,7 +33,7 @@ export function changeFlags(command: Command, { add = "", remove = "" }: FlagCha
   const added = splitFlags(add).flags;
   const removed = splitFlags(remove).flags;
 
-  const isRemoved = (flag: Flag) => removed.some((other) => other.every(({ text }, at) => text === flag[at]?.text));
+  const isRemoved = (flag: Flag) => removed.some((prefix) => startsWithWords(flag, prefix));
   const isReplaced = (flag: Flag) => !isRepeatable(specOf(flag)) && added.some((other) => isSameName(flag, other));
   const kept = existing.filter((flag) => !isRemoved(flag) && !isReplaced(flag));
   const flags = [...kept, ...added.map((flag) => mergeExcludedWorkers(flag, specOf(flag), existing))];
@@ -61,15 +61,17 @@ function splitFlags(line: string) {
   return { start, flags };
 }
 
-function isRepeatable(spec: FlagSpec | undefined): boolean {
-  return spec?.value.kind === "risks" || spec?.value.kind === "selector";
+/** For example, `--mode try` starts with `--mode` and with `--mode try`, but not with `--mode auto`. */
+function startsWithWords(flag: Flag, prefix: Flag): boolean {
+  return prefix.every(({ text }, index) => text === flag[index]?.text);
 }
 
 /** Merges the existing `--exclude` list into a new `--exclude`, which can't be repeated. Other flags are unchanged. */
 function mergeExcludedWorkers(flag: Flag, spec: FlagSpec | undefined, existing: readonly Flag[]): Flag {
   const [name, value] = flag;
-  const earlier = existing.find((other) => isSameName(flag, other))?.[1];
-  if (spec?.value.kind !== "workers" || earlier === undefined || value === undefined) return flag;
+  const [, earlier] = existing.find((other) => isSameName(flag, other)) ?? [];
+  const isExclude = spec?.value.kind === "workers";
+  if (!isExclude || earlier === undefined || value === undefined) return flag;
   return [name, { ...value, text: `${earlier.text},${value.text}` }];
 }
 

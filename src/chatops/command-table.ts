@@ -32,6 +32,11 @@ export function flagsOf({ flags }: CommandSpec): readonly FlagSpec[] {
   return [...flags, clusterFlag];
 }
 
+/** Checks for `--allow` or a drain selector. They can be repeated, because several hints may each add one. */
+export function isRepeatable(flag: FlagSpec | undefined): boolean {
+  return flag?.value.kind === "risks" || flag?.value.kind === "selector";
+}
+
 /** Finds a command by its name or an alias. */
 export function findCommand(name: string): CommandSpec | undefined {
   return commandTable.find((spec) => namesOf(spec).includes(name));

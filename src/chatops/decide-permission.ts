@@ -1,4 +1,8 @@
-/** Applies the permission rules. The first matching rule decides. If no rule matches, the command is denied. */
+/**
+ * Applies the permission rules. The first matching rule decides. If no rule matches, the command is denied.
+ *
+ * `sync` and `join --confirm` include other commands, which must be allowed too.
+ */
 
 import type { Role } from "../talos/role.ts";
 import type { Command, CommandName } from "./command.ts";
@@ -25,8 +29,8 @@ type CommandOrName = Command | { readonly name: CommandName };
 /**
  * Decides whether a user may run a command on nodes with the given roles.
  *
- * Every role in `nodeRoles` must be allowed, and an unknown role counts as both. `approve` and `reject` are always
- * denied here, so callers must check the command being approved instead.
+ * Every role in `nodeRoles` must be allowed, and an unknown (undefined) role counts as both. `approve` and `reject` are
+ * always denied here, so callers must check the command being approved instead.
  */
 export function decidePermission(
   command: CommandOrName,
@@ -38,9 +42,8 @@ export function decidePermission(
   if (subject.risk === "none") return decideRiskFreeCommand(person, rules);
   if (!isSubjectToRules(subject)) return denyApprovalCommand(subject.name);
 
-  const decisions = rolesToCheck(subject.name, nodeRoles).map((role) =>
-    decideForNodeRole(subject, person, rules, role),
-  );
+  const scopes = rolesToCheck(subject.name, nodeRoles);
+  const decisions = scopes.map((scope) => decideForScope(subject, person, rules, scope));
   return decisions.find(({ kind }) => kind === "denied") ?? decisions[0] ?? noRuleMatches(subject.name);
 }
 
@@ -51,18 +54,19 @@ function denyApprovalCommand(name: CommandName): PermissionDecision {
 
 const bothRoles: readonly Role[] = ["controlplane", "worker"];
 
-/**
- * Lists the node roles that a command needs permission for.
- *
- * In the result, undefined stands for the rules without `nodes`.
- */
-export function rolesToCheck(
-  name: CommandName,
-  nodeRoles: readonly (Role | undefined)[],
-): readonly (Role | undefined)[] {
-  if (findCommand(name)?.changesAllNodes) return [undefined, ...bothRoles];
-  if (nodeRoles.length === 0) return [undefined];
-  return [...new Set(nodeRoles.flatMap((role) => (role === undefined ? bothRoles : [role])))];
+/** The scope of the cluster as a whole, which only the rules without `nodes` match. */
+const wholeCluster = undefined;
+
+/** What a permission is checked for: the nodes of one role, or the cluster as a whole. */
+type Scope = Role | typeof wholeCluster;
+
+const allScopes: readonly Scope[] = [wholeCluster, ...bothRoles];
+
+/** Lists the scopes that a command needs permission for. A node with an unknown role counts as both roles. */
+export function rolesToCheck(name: CommandName, nodeRoles: readonly (Role | undefined)[]): readonly Scope[] {
+  if (findCommand(name)?.changesAllNodes) return allScopes;
+  if (nodeRoles.length === 0) return [wholeCluster];
+  return [...new Set(nodeRoles.flatMap((role) => role ?? bothRoles))];
 }
 
 /** A command that the permission rules apply to. */
@@ -71,22 +75,20 @@ export interface RuledCommand {
   readonly risk: RuledRisk;
 }
 
-/** Decides for one node role, by the first rule that matches. */
-function decideForNodeRole(
+function decideForScope(
   subject: RuledCommand,
   person: Person,
   rules: readonly ResolvedRule[],
-  nodeRole: Role | undefined,
+  scope: Scope,
 ): PermissionDecision {
-  // Permission for `join` covers only empty disks. Overwriting a disk also requires permission for `replace`.
+  // Permission for `join` covers only empty disks. With `--confirm`, it may overwrite one, so it needs `replace` too.
   if (subject.name === "join" && subject.risk === "destroy") {
-    const join = decideForNodeRole({ name: "join", risk: "change" }, person, rules, nodeRole);
-    return join.kind === "denied"
-      ? join
-      : decideForNodeRole({ name: "replace", risk: "destroy" }, person, rules, nodeRole);
+    const join = decideForScope({ name: "join", risk: "change" }, person, rules, scope);
+    if (join.kind === "denied") return join;
+    return decideForScope({ name: "replace", risk: "destroy" }, person, rules, scope);
   }
 
-  const index = rules.findIndex((rule) => ruleMatches(rule, subject, nodeRole));
+  const index = rules.findIndex((rule) => ruleMatches(rule, subject, scope));
   const rule = rules[index];
   if (rule === undefined) return noRuleMatches(subject.name);
 
@@ -98,29 +100,23 @@ function decideForNodeRole(
   }
 
   if (subject.name === "sync") {
-    // The commands that a sync includes must be allowed too. A rule that explicitly lists `sync` overrides denials from
-    // later rules, but not from earlier ones.
-    const isOverridden = (part: PermissionDecision) => {
-      const isFromEarlierRule = part.rule !== undefined && part.rule < position;
-      return rule.commands?.includes("sync") && !isFromEarlierRule;
-    };
-    const denied = partsOfSync(nodeRole)
-      .map(([name, role]) => decideForNodeRole({ ...subject, name }, person, rules, role))
-      .find((part) => part.kind === "denied" && !isOverridden(part));
+    // Any denied part denies the sync. But if this rule lists `sync` by name, only an earlier rule can deny a part.
+    const listsSync = rule.commands?.includes("sync") === true;
+    const isFromEarlierRule = (part: PermissionDecision) => part.rule !== undefined && part.rule < position;
+    const denials = partsOfSync(scope)
+      .map(([name, partScope]) => decideForScope({ ...subject, name }, person, rules, partScope))
+      .filter(({ kind }) => kind === "denied");
+    const denied = listsSync ? denials.find(isFromEarlierRule) : denials[0];
     if (denied) return { ...denied, reason: `sync includes apply, upgrade and upgrade-k8s. ${denied.reason}` };
   }
 
   return { kind: "allowed", rule: position, reason: `Permission rule ${position} allows ${what}` };
 }
 
-/**
- * Lists the commands that a sync includes, each with the node role to check.
- *
- * A sync of only workers doesn't upgrade Kubernetes.
- */
-function partsOfSync(role: Role | undefined): readonly (readonly [CommandName, Role | undefined])[] {
-  const kubernetes = role === "worker" ? [] : rolesToCheck("upgrade-k8s", []);
-  return [["apply", role], ["upgrade", role], ...kubernetes.map((nodeRole) => ["upgrade-k8s", nodeRole] as const)];
+/** Lists the commands that a sync includes, each with its scope. A sync of only workers doesn't upgrade Kubernetes. */
+function partsOfSync(scope: Scope): readonly (readonly [CommandName, Scope])[] {
+  const kubernetesScopes = scope === "worker" ? [] : rolesToCheck("upgrade-k8s", []);
+  return [["apply", scope], ["upgrade", scope], ...kubernetesScopes.map((each) => ["upgrade-k8s", each] as const)];
 }
 
 const nodeRoleLabels = { controlplane: "control plane nodes", worker: "workers" };
@@ -141,37 +137,35 @@ const ranks: Readonly<Record<RepositoryRole | "none", number>> = {
 /** The minimum role for a rule without `role`, so that a rule without conditions doesn't allow everyone. */
 const defaultRole: RepositoryRole = "write";
 
-/**
- * Returns the minimum repository role that a rule requires of this user, or undefined if it requires none.
- *
- * Without an explicit `role`, listed users still need `defaultRole`, because anyone can register an abandoned login.
- * Apps are exempt because they have no role, and team members because their membership is managed.
- */
-function minRoleOf({ role, users, userIds, teams }: ResolvedRule, person: Person): RepositoryRole | undefined {
-  const isApp = users !== undefined && person.login.endsWith("[bot]");
-  const isListed = userIds?.includes(person.id) === true;
-  const isDecidedByTeam = teams !== undefined && (!isListed || teams.some((team) => person.teams.includes(team)));
-  return role ?? (isApp || isDecidedByTeam ? undefined : defaultRole);
+/** Returns the minimum repository role that a rule requires of this user. `unmetCondition` checks who is listed. */
+function minRoleOf(rule: ResolvedRule, person: Person): RepositoryRole | "none" {
+  if (rule.role !== undefined) return rule.role;
+  // Apps have no role, and a team's membership is managed, so being listed is enough for both.
+  if (rule.users !== undefined && person.login.endsWith("[bot]")) return "none";
+  if (isInListedTeam(rule, person)) return "none";
+  // Being listed as a user isn't enough, because anyone can register an abandoned login.
+  if (isListedUser(rule, person)) return defaultRole;
+  // Outside the rule's teams, no role would help: the user is denied for not being listed.
+  return rule.teams !== undefined ? "none" : defaultRole;
 }
+
+const isListedUser = ({ userIds = [] }: ResolvedRule, person: Person) => userIds.includes(person.id);
+const isInListedTeam = ({ teams = [] }: ResolvedRule, person: Person) =>
+  teams.some((team) => person.teams.includes(team));
 
 /** Returns why a rule denies a user, as the end of a sentence. Returns undefined if the rule allows the user. */
 function unmetCondition(rule: ResolvedRule, person: Person): string | undefined {
-  const { users, userIds = [], teams } = rule;
-  const listsUsersOrTeams = users !== undefined || teams !== undefined;
-  const minRole = minRoleOf(rule, person) ?? "none";
-  if (ranks[person.role] < ranks[minRole]) {
-    return `requires the role ${minRole}. Your role is ${person.role}`;
-  }
-
-  const isListed = userIds.includes(person.id) || (teams ?? []).some((team) => person.teams.includes(team));
-  return !listsUsersOrTeams || isListed ? undefined : "doesn't list you or your teams";
+  const minRole = minRoleOf(rule, person);
+  if (ranks[person.role] < ranks[minRole]) return `requires the role ${minRole}. Your role is ${person.role}`;
+  if (rule.users === undefined && rule.teams === undefined) return undefined;
+  return isListedUser(rule, person) || isInListedTeam(rule, person) ? undefined : "doesn't list you or your teams";
 }
 
 /** Allows a command such as `help` to anyone who may run some other command. */
 function decideRiskFreeCommand(person: Person, rules: readonly ResolvedRule[]): PermissionDecision {
   const allowed = commandTable
     .filter(isSubjectToRules)
-    .flatMap((entry) => [undefined, ...bothRoles].map((role) => decideForNodeRole(entry, person, rules, role)))
+    .flatMap((entry) => allScopes.map((scope) => decideForScope(entry, person, rules, scope)))
     .find(({ kind }) => kind === "allowed");
   if (allowed === undefined) {
     return { kind: "denied", rule: undefined, reason: "No permission rule allows you to run any command" };

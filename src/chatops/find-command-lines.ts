@@ -13,7 +13,7 @@ export interface CommandLine {
   readonly text: string;
 }
 
-/** The most commands that are read from one comment, because each becomes a separate request. */
+/** The most commands that are read from one comment. Further lines are ignored. */
 export const maxCommands = 10;
 
 /** Finds the lines of visible prose that start with `/talos`. Case is ignored, because phones capitalize words. */
@@ -106,6 +106,7 @@ function textOf(node: DefaultTreeAdapterTypes.ChildNode): string {
   const text = node.childNodes.map(textOf).join("");
   // Apart from a list's first number, any attribute might hide the element.
   if (node.attrs.some(({ name }) => name !== "start")) return toInlineCode(text);
+  // A list item keeps a marker, so `- /talos reboot all` isn't a command.
   if (node.tagName === "li") return `- ${text.trimStart()}`;
   return proseTags.has(node.tagName) ? text : toInlineCode(text);
 }

@@ -24,9 +24,9 @@ export function guessCommand(word: string, commands: readonly KnownCommand[]): s
     [command.name, ...(command.aliases ?? [])].filter(isPlausible).map((name) => ({ name, impact: impactOf(command) })),
   );
 
-  // Capping at `impacts.cluster` is what excludes the destructive commands.
-  const leastImpact = Math.min(impacts.cluster, ...candidates.map(({ impact }) => impact));
-  const names = candidates.filter(({ impact }) => impact === leastImpact).map(({ name }) => name);
+  const safe = candidates.filter(({ impact }) => impact < impacts.data);
+  const leastImpact = Math.min(...safe.map(({ impact }) => impact));
+  const names = safe.filter(({ impact }) => impact === leastImpact).map(({ name }) => name);
   return nearestName(typed, names) ?? names.find((name) => spellsSubcommand(typed, name));
 }
 
@@ -51,6 +51,7 @@ const impacts = { nothing: 0, nodes: 1, cluster: 2, data: 3 } as const;
 
 function impactOf({ name, risk = "read", changesAllNodes, installsMachines }: KnownCommand): number {
   if (risk === "destroy" || installsMachines) return impacts.data;
+  // `sync` takes nodes, so it lacks `changesAllNodes`, but its default is all nodes.
   if (changesAllNodes || name === "sync") return impacts.cluster;
   // A snapshot needs approval, because it holds secrets, but it changes no node.
   const changesNothing = risk === "read" || risk === "none" || name === "etcd snapshot";

@@ -100,6 +100,7 @@ function readFields(spec: CommandSpec, words: readonly Word[], nameSpan: Span): 
   const command = { name: spec.name, ...flagFields, ...fields, ...commit } as Command;
   requireOneCluster(spec, command, selectors);
 
+  // `join` is destructive only with `--confirm`.
   const isDestructive = spec.risk === "destroy" || "confirm" in command;
   if (!isDestructive) return { kind: "command", command, selectors };
 
@@ -130,47 +131,37 @@ function readCommit(
  * Only a read-only command without `--cluster` may name several clusters.
  */
 function requireOneCluster({ risk }: CommandSpec, { cluster }: Command, selectors: readonly PlacedSelector[]): void {
+  if (risk === "read" && cluster === undefined) return;
+
   const qualified = selectors.filter(({ selector }) => selector.includes("/"));
-  const expectedCluster = cluster ?? (risk === "read" ? undefined : qualified[0]?.selector.split("/")[0]);
-  const conflicting = expectedCluster && qualified.find(({ selector }) => !selector.startsWith(`${expectedCluster}/`));
+  const expectedCluster = cluster ?? qualified[0]?.selector.split("/")[0];
+  const conflicting = qualified.find(({ selector }) => !selector.startsWith(`${expectedCluster}/`));
   if (!conflicting) return;
   throw new ParseError("flag_conflict", "This is a different cluster", conflicting, {
     hint: "Use one command per cluster.",
   });
 }
 
-/** Compares `--confirm` with the node's name. A dry run may omit it. */
+/** Checks that `--confirm` repeats the name of the node or cluster. A dry run may omit it. */
 function checkConfirmation(command: DestroyCommand, selectors: readonly PlacedSelector[], span: Span): ValidCommand {
-  if (!("node" in command)) return checkClusterConfirmation(command, span);
-
-  const { name, node, confirm, dryRun } = command;
-  const nameWithoutCluster = node.slice(node.indexOf("/") + 1);
-  const isConfirmed = confirm === node || confirm === nameWithoutCluster;
-  if (isConfirmed || (confirm === undefined && dryRun)) return { kind: "command", command, selectors };
-  if (confirm !== undefined) {
-    throw new ParseError("confirmation_wrong", "--confirm doesn't match the node's name", span, {
-      nearest: nameWithoutCluster,
-    });
+  const { name, confirm, dryRun } = command;
+  if (confirm === undefined && !dryRun) {
+    const message = `${name} must be confirmed with the ${"node" in command ? "node" : "cluster"}'s name`;
+    const hint = `Type: ${confirmedLine(command)}`;
+    const problem = { code: "confirmation_missing", message, ...spanOf(span), hint } as const;
+    return { kind: "unconfirmed", command, selectors, problem };
   }
 
-  const message = `${name} must be confirmed with the node's name`;
-  const hint = `Type: ${confirmedLine(command)}`;
-  const problem = { code: "confirmation_missing", message, ...spanOf(span), hint } as const;
-  return { kind: "unconfirmed", command, selectors, problem };
-}
-
-/**
- * Checks that `--confirm` is given, unless this is a dry run.
- *
- * The parser doesn't know the cluster's name, so the value is checked during planning.
- */
-function checkClusterConfirmation(command: DestroyCommand, span: Span): ValidCommand {
-  if (command.confirm !== undefined || command.dryRun) return { kind: "command", command, selectors: [] };
-
-  const message = `${command.name} must be confirmed with the cluster's name`;
-  const hint = `Type: ${confirmedLine(command)}`;
-  const problem = { code: "confirmation_missing", message, ...spanOf(span), hint } as const;
-  return { kind: "unconfirmed", command, selectors: [], problem };
+  // Only a node's name is compared here. The parser doesn't know the cluster's name, which is checked during planning.
+  if (confirm !== undefined && "node" in command) {
+    const bareName = command.node.slice(command.node.indexOf("/") + 1);
+    if (confirm !== command.node && confirm !== bareName) {
+      throw new ParseError("confirmation_wrong", "--confirm doesn't match the node's name", span, {
+        nearest: bareName,
+      });
+    }
+  }
+  return { kind: "command", command, selectors };
 }
 
 /** Returns the comment that a user must post to run a destructive command, including `--confirm`. */
@@ -184,7 +175,7 @@ interface Arguments {
   readonly selectors: readonly PlacedSelector[];
 }
 
-/** Reads the words that aren't flags: nodes, a version, a plan digest or a help topic. */
+/** Reads the words that aren't flags. A command has at most one `ArgumentSpec`, which may take several words. */
 function readArguments({ args: [spec], name }: CommandSpec, all: readonly Word[], nameSpan: Span): Arguments {
   const words = spec?.kind === "nodes" ? all.flatMap(splitAtCommas) : all;
   const [first, second] = words;

@@ -91,6 +91,7 @@ export function formatLabel(command: Command): string | undefined {
   const label = segments.join("/");
   if (label.length > maxLabelLength) return undefined;
 
+  // A label can't express everything, so use it only if it parses back to the same command.
   const parsed = parseLabel(label);
   const isSame = parsed?.kind === "command" && formatCommand(parsed.command) === formatCommand(command);
   return isSame ? label : undefined;

@@ -3,7 +3,7 @@
 import { nearestName } from "../shared/nearest-name.ts";
 import type { WriteFlags } from "./command.ts";
 import type { CommandSpec, FlagSpec } from "./command-spec.ts";
-import { flagsOf } from "./command-table.ts";
+import { flagsOf, isRepeatable } from "./command-table.ts";
 import { flagForm } from "./format-command.ts";
 import { ParseError, type Span } from "./parsed-command.ts";
 import { readFlagValue } from "./read-value.ts";
@@ -39,10 +39,7 @@ export function partitionWords(command: CommandSpec, words: readonly Word[]) {
 
     const flag = takeFlag(word, rest, flagsOf(command));
     const isRepeated = flags.some(({ spec }) => spec === flag.spec);
-    // `--allow` and the drain selectors can be repeated, because several hints may each tell the user to add one.
-    if (isRepeated && !["risks", "selector"].includes(flag.spec.value.kind)) {
-      throw new ParseError("flag_repeated", "Duplicate flag", flag.name);
-    }
+    if (isRepeated && !isRepeatable(flag.spec)) throw new ParseError("flag_repeated", "Duplicate flag", flag.name);
     flags.push(flag);
   }
   return { flags, args, commits };
@@ -65,11 +62,9 @@ function takeFlag(word: Word, rest: Word[], specs: readonly FlagSpec[]): ParsedF
     return { spec, name, value: word };
   }
 
-  const inline = {
-    text: text.slice(equalsIndex + 1),
-    offset: offset + equalsIndex + 1,
-    length: length - equalsIndex - 1,
-  };
+  const valueStart = equalsIndex + 1;
+  // `quoted` lets the value in `--reason=-x` start with a dash.
+  const inline = { text: text.slice(valueStart), offset: offset + valueStart, length: length - valueStart };
   const value = equalsIndex === -1 ? rest.shift() : { ...inline, quoted: true };
   if (value !== undefined && !isFlag(value)) return { spec, name, value };
 
@@ -98,6 +93,7 @@ const writeFlags: WriteFlags = {
  * @throws ParseError `value_invalid`
  */
 export function readFlags({ flags }: CommandSpec, parsedFlags: readonly ParsedFlag[]): CommandFields {
+  // Every operation has `--dry-run`, and no other command does.
   const isOperation = flags.some(({ field }) => field === "dryRun");
   const fields: Record<string, unknown> = isOperation ? { ...writeFlags } : {};
   for (const { field, value } of flags) {
@@ -112,6 +108,7 @@ export function readFlags({ flags }: CommandSpec, parsedFlags: readonly ParsedFl
 /** Reads a flag's value. `--allow` and the drain selectors extend the earlier value, and other flags replace it. */
 function addValue({ spec, value }: ParsedFlag, earlier: unknown): unknown {
   if (!Array.isArray(earlier)) return readFlagValue(value, spec.value);
+  // Risks are parsed again as one list, which sorts them and removes duplicates.
   if (spec.value.kind === "risks")
     return readFlagValue({ ...value, text: [...earlier, value.text].join() }, spec.value);
 

@@ -23,6 +23,7 @@ export async function main(read: ReadInvocation = readCommandLine): Promise<void
 
   const code = await run(process.argv.slice(2), read, interrupts);
 
+  // Flush stdout, because `process.exit` drops pending writes.
   await new Promise<void>((resolve) => process.stdout.write("", () => resolve()));
   process.exit(interrupts.code ?? code);
 }
@@ -30,7 +31,8 @@ export async function main(read: ReadInvocation = readCommandLine): Promise<void
 async function run(argv: readonly string[], read: ReadInvocation, interrupts: Interrupts): Promise<ExitCode> {
   let output = outputFor(earlyOptions(argv));
   process.on("uncaughtException", (error) => {
-    showError(error, outputFor(earlyOptions(argv.filter((argument) => argument !== "--json"))));
+    const textOutput = outputFor(earlyOptions(argv.filter((argument) => argument !== "--json")));
+    showError(error, textOutput);
     interrupts.crash(error);
   });
 

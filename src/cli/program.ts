@@ -82,8 +82,10 @@ function joinName(argv: readonly string[], nameIndex: number): readonly string[]
   if (group.length === 0) return argv;
 
   const second = argv[nameIndex + 1] ?? "";
-  const name = `${argv[nameIndex]} ${second.startsWith("-") ? "" : second}`;
-  if (!group.includes(name)) throw unknownCommand(name.trim(), name.endsWith(" ") ? group[0] : nearestCommand(name));
+  const subcommand = second.startsWith("-") ? "" : second;
+  const name = `${argv[nameIndex]} ${subcommand}`;
+  const lacksSubcommand = name.endsWith(" ");
+  if (!group.includes(name)) throw unknownCommand(name.trim(), lacksSubcommand ? group[0] : nearestCommand(name));
   return [...argv.slice(0, nameIndex), name, ...argv.slice(nameIndex + 2)];
 }
 
@@ -104,6 +106,7 @@ function refuseUnknownName(name: string | undefined): void {
 
   const chatCommand = findChatCommand(name);
   if (chatCommand === undefined) throw unknownCommand(name, nearestCommand(name));
+  // The name is an alias that only comments accept, so suggest the command's own name.
   if (chatCommand.sources.includes("cli")) throw unknownCommand(name, chatCommand.name);
   throw usageError(`Unknown command '${name}'`, onlyInComments(chatCommand));
 }

@@ -21,7 +21,7 @@ export interface ValueChange {
 /** Hashes of the old and the new value of each change. */
 export type ChangedValues = readonly string[];
 
-/** Keeps the journal small. Nodes with the same change share their hashes. */
+/** Keeps the journal small. The revert of a change whose hashes don't fit counts as an ordinary change. */
 const maxHashes = 1000;
 
 const hashOf = (side: "old" | "new", id: string, value: string) =>
@@ -37,9 +37,9 @@ const hashOf = (side: "old" | "new", id: string, value: string) =>
 export function withChanges(failed: ChangedValues, changes: readonly ValueChange[]): ChangedValues {
   const nonReverts = changes.filter((change) => change.from !== change.to && !isRevert(change, failed));
   const added = nonReverts.flatMap(({ id, from, to }) => {
-    const wouldSpread =
-      hasFailedValue({ id, from }, failed) && nonReverts.some((one) => one.id === id && one.from !== from);
-    return [...(wouldSpread ? [] : [hashOf("old", id, from)]), hashOf("new", id, to)];
+    const differsBetweenNodes = () => nonReverts.some((other) => other.id === id && other.from !== from);
+    const wouldSpread = hasFailedValue({ id, from }, failed) && differsBetweenNodes();
+    return wouldSpread ? [hashOf("new", id, to)] : [hashOf("old", id, from), hashOf("new", id, to)];
   });
   return [...new Set([...failed, ...added])].slice(0, maxHashes);
 }
@@ -97,7 +97,8 @@ export function configChanges(live: MachineConfig, desired: MachineConfig): read
  * Returns a config that reverts a failed change on a node, and changes nothing else.
  *
  * If `desired` contains only reverts, it is returned as is. Otherwise the result is `live` with the reverts applied.
- * @returns undefined if a failed value would remain, giving a mix that neither Git nor the node has ever had
+ * @returns undefined if the result would be such a mix and still have a failed value. Neither Git nor the node has ever
+ * had that config.
  */
 export function revertedConfig(
   live: MachineConfig,
@@ -111,6 +112,7 @@ export function revertedConfig(
   const changes = fields.filter(({ from, to }) => from !== to);
   if (changes.every(({ reverts }) => reverts)) return desired;
 
+  // Check unchanged fields too, because Git may still have a failed value.
   // Ignore images: versions change in separate rounds, so any config may be combined with either version.
   const unrevertedFields = fields.filter(({ reverts, path }) => !reverts && path.at(-1) !== "image");
   if (unrevertedFields.some((field) => hasFailedValue(field, failed))) return undefined;

@@ -24,14 +24,14 @@ import type { DocumentDiff } from "./node-diff.ts";
 /** Returns the changed documents in the desired order, then the removed ones. Reordering isn't a change. */
 export function compareConfigs(desired: MachineConfig, live: MachineConfig): readonly DocumentDiff[] {
   const pairs = pairDocuments(desired, live);
-  const kept = desired.documents.flatMap((document) => compareDocument(document, pairs.get(document)));
+  const addedOrChanged = desired.documents.flatMap((document) => compareDocument(document, pairs.get(document)));
 
   const paired = new Set(pairs.values());
   const removed = live.documents.filter((document) => !paired.has(document));
-  return [...kept, ...removed.map(removedDocument)];
+  return [...addedOrChanged, ...removed.map(removedDocument)];
 }
 
-/** Maps each desired document to the live one of the same kind and name. */
+/** Maps desired documents to the live ones of the same kind and name. `matchItems` limits guesses at secret names. */
 export function pairDocuments(
   desired: MachineConfig,
   live: MachineConfig,
@@ -110,6 +110,7 @@ function normalizeMap(map: MapNode, field: Field): MapNode {
   return mapChildren(map, (value, key) => {
     const child = childField(field, key) ?? freeYaml;
     const normal = normalize(value, child);
+    // Only the fields of a struct can be unset. In a map such as `nodeLabels`, an empty value is still an entry.
     const isUnset = field.kind === "object" && (isNull(value) || equalsAbsent(normal, child));
     return isUnset ? undefined : normal;
   });
@@ -157,7 +158,10 @@ function typedValue(text: string, { kind }: Field): ScalarNode["value"] {
   return isNumeric && text !== "" && Number.isSafeInteger(Number(text)) ? Number(text) : text;
 }
 
-/** Checks whether Talos treats a value like an omitted field. For a Go pointer, even `false` or `{}` counts as set. */
+/**
+ * Checks whether Talos treats a value like an omitted field.
+ * For a Go pointer, even `false` or `{}` counts as set, unless the field table marks it as `offByDefault`.
+ */
 function equalsAbsent(node: ConfigNode, field: Field): boolean {
   if (field.kind === "any" || (field.pointer && !field.offByDefault)) return false;
   if (node.kind === "scalar") return revealScalar(node) === zeroSpelling(field) || revealScalar(node) === "";

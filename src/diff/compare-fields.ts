@@ -30,7 +30,7 @@ export interface ComparedField {
   /** The display name. Redact it before showing it, because it can contain text from the node. */
   readonly name: string;
   readonly part: "talos" | "kubernetes" | "config";
-  /** The wanted value can have several parts (such as a list or free text), and more than a version differs. */
+  /** One change of the value can combine several edits, as in a list or free text. See the function `isCompound`. */
   readonly isCompound?: boolean;
   /** The desired value, with its secrets resolved. */
   readonly wanted: string;
@@ -99,18 +99,19 @@ function createFieldHasher(hash: KeyedHash) {
 /** Lists the fields in plain text, with their secrets. */
 function listFields(desired: DesiredState, live: LiveNode, limitsGuesses: boolean): readonly ComparedField[] {
   const { config, persistent } = parseLiveConfig(desired.node, live);
-  const configs = persistent ? [config, persistent] : [config];
+  const liveConfigs = persistent ? [config, persistent] : [config];
 
   const guesses = desired.config && limitsGuesses ? findGuesses(desired.config, config) : [];
   const kubernetes = componentsOf({ node: desired.node, config }).flatMap((component) => {
     const wanted = desiredVersionOf(desired, component).desired;
-    const running = configs.map((one) => readVersion(imagePlace(one, component).node) ?? unset);
+    const running = liveConfigs.map((one) => readVersion(imagePlace(one, component).node) ?? unset);
+    // A config without an image asks for Talos' default. With neither a config nor a version, Git asks for nothing.
     return wanted || desired.config ? versionField(component, wanted ?? unset, running) : [];
   });
   return [
     ...talosFields(desired, live),
     ...kubernetes,
-    ...(desired.config ? configFields(desired.config, configs, guesses) : []),
+    ...(desired.config ? configFields(desired.config, liveConfigs, guesses) : []),
   ];
 }
 
@@ -126,16 +127,18 @@ function versionField(of: "Talos" | Component, wanted: string, live: readonly st
 function talosFields(desired: DesiredState, live: LiveNode): readonly ComparedField[] {
   const image = compareImages(desired, live);
   const { upgrade, desiredVersion = live.version, liveSchematic = unset, desiredSchematic = liveSchematic } = image;
+  const needsVersion = upgrade === "version" || upgrade === "version-and-schematic";
+  const needsSchematic = upgrade === "schematic" || upgrade === "version-and-schematic";
+
   const install = pendingInstall(live);
   // Include a staged install of the desired version too, so a later commit doesn't mistake it for a manual change.
-  const isStaged = install && (!isInstallOf(install, desired) || upgrade.startsWith("version"));
-  const staged = isStaged ? [install.version] : [];
+  const staged = install && (!isInstallOf(install, desired) || needsVersion) ? [install.version] : [];
 
   const version = versionField("Talos", desiredVersion, [live.version, ...staged]);
   const name = schematicName;
-  const wanted = upgrade.endsWith("schematic") ? desiredSchematic : liveSchematic;
+  const wanted = needsSchematic ? desiredSchematic : liveSchematic;
   return [
-    upgrade.startsWith("version") ? version : { ...version, wanted: live.version },
+    needsVersion ? version : { ...version, wanted: live.version },
     { id: name, name, part: "talos", wanted, written: desiredSchematic, live: [liveSchematic] },
   ];
 }
@@ -154,17 +157,17 @@ function findGuesses(desired: MachineConfig, live: MachineConfig): readonly Conf
   return desired.documents.filter((one) => !pairs.has(one) && hasProposal(one.root.entries.get("name")));
 }
 
-/** @param configs the node's active config, followed by its config on disk if the two differ */
+/** @param liveConfigs the node's active config, followed by its config on disk if the two differ */
 function configFields(
   { documents }: MachineConfig,
-  configs: readonly MachineConfig[],
+  liveConfigs: readonly MachineConfig[],
   guesses: readonly ConfigDocument[],
 ): readonly ComparedField[] {
   // A guess gets an id that no live field has, so a right guess looks the same as a wrong one.
   const desiredLeaves = leavesOf(documents, (one) =>
     guesses.includes(one) ? `guess ${documentKey(one.id)}` : resolvedKey(one),
   );
-  const liveLeaves = configs.map((config) => leavesOf(config.documents, resolvedKey));
+  const liveLeaves = liveConfigs.map((config) => leavesOf(config.documents, resolvedKey));
   const textOf = (leaf: Leaf | undefined) => (leaf ? canonicalText(leaf.value) : unset);
 
   // The desired leaves come last, so `value` is the desired value whenever there is one.
@@ -184,10 +187,11 @@ function configFields(
   });
   return [
     ...fields,
-    ...documents.filter((one) => !guesses.includes(one)).flatMap((one) => secretNameField(one, configs)),
+    ...documents.filter((one) => !guesses.includes(one)).flatMap((one) => secretNameField(one, liveConfigs)),
   ];
 }
 
+/** Returns false only for a single word or number, and for an image of which at most the version changes. */
 function isCompound(value: ConfigNode, { part, wanted, live }: ComparedField): boolean {
   if (value.kind !== "scalar" || value.value instanceof Secret) return true;
 
@@ -206,12 +210,12 @@ function isCompound(value: ConfigNode, { part, wanted, live }: ComparedField): b
  * contains only the reference. The field therefore differs from the node without a commit, and the sync requires
  * confirmation.
  */
-function secretNameField(document: ConfigDocument, configs: readonly MachineConfig[]): readonly ComparedField[] {
+function secretNameField(document: ConfigDocument, liveConfigs: readonly MachineConfig[]): readonly ComparedField[] {
   const name = scalarAt(document.root, "name");
   if (!(name?.value instanceof Secret) || !name.value.references.some(isFromStore)) return [];
 
   const wanted = resolvedKey(document);
-  const live = configs.map(({ documents }) => (documents.map(resolvedKey).includes(wanted) ? wanted : unset));
+  const live = liveConfigs.map(({ documents }) => (documents.map(resolvedKey).includes(wanted) ? wanted : unset));
   const written = writtenText(name);
   return [
     { id: `${document.id.kind} ${written}`, name: `${document.id.kind} name`, part: "config", wanted, written, live },
@@ -253,9 +257,10 @@ function writtenText(node: ConfigNode): string {
   if (!(node.value instanceof Secret) || !node.value.references.some(isFromStore)) return canonicalText(node);
 
   const pieces = node.value.revealPieces();
-  const isDerived = !pieces.some(({ reference }) => reference);
-  const parts = pieces.map(({ text, reference }) => (reference && isFromStore(reference) ? reference : text));
-  return JSON.stringify(isDerived ? node.value.references : parts);
+  const isSplit = pieces.some(({ reference }) => reference);
+  // If no piece is marked as the secret, any of the text can come from the store.
+  if (!isSplit) return JSON.stringify(node.value.references);
+  return JSON.stringify(pieces.map(({ text, reference }) => (reference && isFromStore(reference) ? reference : text)));
 }
 
 /** Checks for a reference to an external store. SOPS doesn't count, because its values only change with a commit. */

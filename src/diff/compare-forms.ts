@@ -3,6 +3,7 @@
  *
  * Many settings have two *forms*: a field of the root (v1alpha1) document, or a separate document. The forms have
  * different defaults, so a plain diff doesn't show the effect of moving a setting from one form to the other.
+ * A *pair* lists the root fields and the document kinds that hold the same settings.
  */
 
 import { childField, findField } from "../talos/fields/find-field.ts";
@@ -50,10 +51,9 @@ export function compareForms(
   const moved = countMoved(documents);
   if (moved.out + moved.back > 0) return { moved, differences: compareSettings(desired, live) };
 
-  const affectedPairs = formPairs.filter((pair) =>
-    documents.some(
-      ({ id, kind }) => kind !== "changed" && [...pair.kinds, ...(pair.affectedByKinds ?? [])].includes(id.kind ?? ""),
-    ),
+  const addedOrRemovedKinds = documents.filter(({ kind }) => kind !== "changed").map(({ id }) => id.kind ?? "");
+  const affectedPairs = formPairs.filter(({ kinds, affectedByKinds = [] }) =>
+    [...kinds, ...affectedByKinds].some((kind) => addedOrRemovedKinds.includes(kind)),
   );
   if (affectedPairs.length === 0) return { moved, differences: [] };
 
@@ -81,9 +81,12 @@ export function withoutPureMoves(documents: readonly DocumentDiff[]): readonly D
 
   const [desired, live] = [sideOf(documents, "desired"), sideOf(documents, "live")];
   const differences = compareSettings(desired, live).filter(({ kind }) => kind !== "version");
-  const removed = back === 0 ? [] : documents.filter(({ kind }) => kind === "removed");
-  const changedPairs = formPairs.filter((pair) =>
-    [...differences, ...(pair.needsBootToMoveBack ? removed : [])].some(({ id }) => includesKind(pair, id)),
+  const changesSettings = (pair: FormPair) => differences.some(({ id }) => includesKind(pair, id));
+  const movesBack = (pair: FormPair) =>
+    back > 0 && documents.some(({ id, kind }) => kind === "removed" && includesKind(pair, id));
+  // A move that needs a boot isn't pure: Talos undoes the document at once, but only reads the root fields at boot.
+  const changedPairs = formPairs.filter(
+    (pair) => changesSettings(pair) || (pair.needsBootToMoveBack && movesBack(pair)),
   );
   const sharesField = (pair: FormPair) =>
     changedPairs.some(({ fields }) => fields.some((one) => pair.fields.includes(one)));
@@ -94,11 +97,11 @@ export function withoutPureMoves(documents: readonly DocumentDiff[]): readonly D
 /** Returns the source lines of the desired documents whose effective settings are unchanged. */
 export function listKeptLines(desired: MachineConfig, live: MachineConfig): ReadonlySet<Origin | undefined> {
   const differences = compareSettings(desired, live);
-  const keys = new Set(differences.filter(({ kind }) => kind !== "version").map(({ id }) => documentKey(id)));
+  const changedKeys = new Set(differences.filter(({ kind }) => kind !== "version").map(({ id }) => documentKey(id)));
   const { documents } = effectiveConfig(desired, pairsFor(desired, live));
-  const kept = documents.filter(({ id }) => !keys.has(documentKey(id))).flatMap(({ root }) => scalarsOf(root));
+  const kept = documents.filter(({ id }) => !changedKeys.has(documentKey(id))).flatMap(({ root }) => scalarsOf(root));
 
-  // The tag of a new image may hold a secret.
+  // A document with only a new version is kept, but not the line of its image, because the new tag may hold a secret.
   const changedLines = new Set(differences.map(({ origin }) => origin));
   return new Set(kept.flatMap(({ origin }) => (origin === undefined || changedLines.has(origin) ? [] : origin)));
 }
@@ -162,8 +165,9 @@ function toDifference(id: DocumentId, change: Change): Difference {
   const { desired, live } = change;
   const path = settingPath(id, change.path);
   const isImplicit = isDefault(desired ?? live) || desired?.origin?.basis === "default";
+  const isInsideSetting = path.length < change.path.length;
   // Omit the origin: sets are sorted by value, so an item's line would reveal how the item compares with a secret.
-  if (path.length < change.path.length) return { kind: "different", id, path, isImplicit };
+  if (isInsideSetting) return { kind: "different", id, path, isImplicit };
 
   const origin = desired?.origin === byDefault ? undefined : desired?.origin;
   const isForgotten = live !== undefined && !isDefault(live) && (desired === undefined || isDefault(desired));
@@ -192,7 +196,8 @@ function isNewVersion({ kind = "" }: DocumentId, path: ConfigPath, desired: stri
   if (!kindWithVersion.test(kind) || !["image", "installer.image"].includes(path.join("."))) return false;
 
   const [after, before] = [splitImage(desired), splitImage(live)];
-  if (desired === "" || live === "") return defaultImage.test(after.rest + before.rest);
+  if (desired === "") return defaultImage.test(before.rest);
+  if (live === "") return defaultImage.test(after.rest);
   return after.version !== before.version && after.rest === before.rest;
 }
 

@@ -24,8 +24,9 @@ export function compareImages(desired: DesiredState, live: LiveNode): ImageCompa
 
   const versionDiffers =
     desiredVersion !== undefined && !runsVersion(live, { version: desiredVersion, image: image?.reference });
-  const text = desired.schematic?.id === desiredSchematic ? desired.schematic?.text : undefined;
-  const schematicDiffers = !runsSchematic(live, { schematicId: desiredSchematic, schematic: text });
+  // The repository's schematic file says nothing about an image that names another schematic.
+  const schematicText = desired.schematic?.id === desiredSchematic ? desired.schematic?.text : undefined;
+  const schematicDiffers = !runsSchematic(live, { schematicId: desiredSchematic, schematic: schematicText });
   const isPending = image !== undefined && pendingInstall(live) !== undefined;
 
   return {
@@ -35,7 +36,7 @@ export function compareImages(desired: DesiredState, live: LiveNode): ImageCompa
     desiredSchematic,
     desiredImage: image?.reference,
     upgrade: nameUpgrade({ version: versionDiffers, schematic: schematicDiffers, isPending }),
-    reasons: schematicDiffers ? explainSchematics(text, live) : [],
+    reasons: schematicDiffers ? explainSchematics(schematicText, live) : [],
   };
 }
 

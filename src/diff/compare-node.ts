@@ -33,11 +33,11 @@ export function compareNode(
 ): NodeDiff {
   const documents = desired.config ? compareConfigs(desired.config, liveConfig.config) : [];
   const kubernetes = compareKubernetes(desired, liveConfig.config);
-  // A newly set image might just pin the running version. The gate for `apply` checks that against Kubernetes.
-  const versionNotes = describeKubernetesChanges(
-    kubernetes.filter((change) => change.live !== undefined || leavesDefault(desired, change, live)),
-    { hasConfig: desired.config !== undefined },
-  );
+  // An image that Git's config newly sets might just pin the running version. The gate for `apply` checks that.
+  const isCertain = (change: KubernetesChange) => change.live !== undefined || leavesDefault(desired, change, live);
+  const versionNotes = describeKubernetesChanges(kubernetes.filter(isCertain), {
+    hasConfig: desired.config !== undefined,
+  });
   const image = compareImages(desired, live);
   const version = image.desiredVersion ?? live.version;
   const differs = { config: documents.length > 0, image: image.upgrade !== "none" };
@@ -72,7 +72,8 @@ export function compareNode(
     ],
   };
 
-  if (documents.length + versionNotes.length === 0) return { kind: "unchanged", ...common };
+  // A node without a config in Git has no documents, but its Kubernetes version can still change.
+  if (documents.length === 0 && versionNotes.length === 0) return { kind: "unchanged", ...common };
   return {
     kind: "changed",
     documents,

@@ -1,6 +1,7 @@
 import { diffArrays } from "diff";
 import { parseNumber } from "../talos/fields/parse-scalar.ts";
 import type { ConfigNode, ConfigPath, ListNode, MapNode, ScalarNode } from "../talos/tree/config-node.ts";
+import { Secret } from "../talos/tree/secret.ts";
 import { SubtreeCache } from "../talos/tree/subtree-cache.ts";
 import { hasProposal } from "./limit-guesses.ts";
 import type { Change } from "./node-diff.ts";
@@ -50,7 +51,7 @@ function plainValue({ value, text: written, quoted }: ScalarNode): unknown {
   if (value === null) return null;
 
   let text: string;
-  if (typeof value === "object") text = value.reveal();
+  if (value instanceof Secret) text = value.reveal();
   else if (typeof value === "number") text = written;
   else text = String(value);
   return quoted && needsQuotes(text) ? { quoted: text } : text;
@@ -62,7 +63,7 @@ export function needsQuotes(text: string): boolean {
 }
 
 function withoutSecret(node: ScalarNode): unknown {
-  return typeof node.value === "object" && node.value !== null ? [node.value.references] : plainValue(node);
+  return node.value instanceof Secret ? [node.value.references] : plainValue(node);
 }
 
 function compareMaps(desired: MapNode, live: MapNode, path: ConfigPath): readonly Change[] {
@@ -84,11 +85,7 @@ function compareMaps(desired: MapNode, live: MapNode, path: ConfigPath): readonl
 function compareLists(desired: ListNode, live: ListNode, path: ConfigPath): readonly Change[] {
   if (canonicalText(desired) === canonicalText(live)) return [];
 
-  // Items from a pull request are paired only by position. Otherwise one list could test many guesses at a secret.
-  const desiredKeys = desired.items.map((item) => (hasProposal(item) ? "proposed" : canonicalText(item)));
-  const liveKeys = live.items.map((item) => canonicalText(item));
-  const ranges = pairRanges(desired, live, [desiredKeys, liveKeys]);
-  return ranges.flatMap(({ desiredStart, liveStart, desiredItems, liveItems }) => [
+  return pairRanges(desired, live).flatMap(({ desiredStart, liveStart, desiredItems, liveItems }) => [
     ...desiredItems.flatMap((item, offset) => {
       const old = liveItems[offset];
       const below = [...path, desiredStart + offset];
@@ -104,39 +101,32 @@ function compareLists(desired: ListNode, live: ListNode, path: ConfigPath): read
 const maxEditLength = 1000;
 
 /**
- * Splits both lists into pairs of ranges: the runs of equal keys, and what lies between them.
+ * Splits both lists into pairs of ranges: the runs of equal items, and what lies between them.
  *
  * Desired `a x c` and live `a b b c` give `a` with `a`, `x` with `b b`, and `c` with `c`, plus some empty pairs.
- * @param keys the keys of the desired items, then of the live items. So `diffArrays` calls a live-only run `added`.
  */
-function pairRanges(desired: ListNode, live: ListNode, keys: [string[], string[]]) {
-  let desiredStart = 0;
-  let liveStart = 0;
-  let desiredEnd = 0;
-  let liveEnd = 0;
-  const rangeUpTo = (desiredStop?: number, liveStop?: number) => ({
-    desiredStart,
-    liveStart,
-    desiredItems: desired.items.slice(desiredStart, desiredStop),
-    liveItems: live.items.slice(liveStart, liveStop),
-  });
+function pairRanges(desired: ListNode, live: ListNode) {
+  // Items from a pull request get a key that no live item has, and so are paired only by position. Otherwise one list
+  // could test many guesses at a secret.
+  const desiredKeys = desired.items.map((item) => (hasProposal(item) ? "proposed" : canonicalText(item)));
+  const liveKeys = live.items.map((item) => canonicalText(item));
+  const runs = diffArrays(desiredKeys, liveKeys, { maxEditLength }) ?? [];
 
-  const ranges = [];
-  for (const part of diffArrays(...keys, { maxEditLength }) ?? []) {
-    if (!part.added) desiredEnd += part.count;
-    if (!part.removed) liveEnd += part.count;
-    if (part.added || part.removed) continue;
-
-    // This part is an equal run. Add the differing items before the run, and then the run itself.
-    ranges.push(rangeUpTo(desiredEnd - part.count, liveEnd - part.count));
-    desiredStart = desiredEnd - part.count;
-    liveStart = liveEnd - part.count;
-
-    ranges.push(rangeUpTo(desiredEnd, liveEnd));
-    desiredStart = desiredEnd;
-    liveStart = liveEnd;
+  // Cut both lists at the start and at the end of each equal run.
+  let position = { desired: 0, live: 0 };
+  const cuts = [position];
+  for (const { added: isOnlyLive, removed: isOnlyDesired, count } of runs) {
+    const start = position;
+    position = { desired: start.desired + (isOnlyLive ? 0 : count), live: start.live + (isOnlyDesired ? 0 : count) };
+    if (!isOnlyLive && !isOnlyDesired) cuts.push(start, position);
   }
-  return [...ranges, rangeUpTo()];
+
+  return cuts.map((cut, index) => ({
+    desiredStart: cut.desired,
+    liveStart: cut.live,
+    desiredItems: desired.items.slice(cut.desired, cuts[index + 1]?.desired),
+    liveItems: live.items.slice(cut.live, cuts[index + 1]?.live),
+  }));
 }
 
 function addition(desired: ConfigNode, path: ConfigPath): Change {

@@ -2,7 +2,7 @@
 
 import { type DelayRule, delayRules, type Trigger } from "../talos/changes/delay-rules.ts";
 import { hasFeature } from "../talos/releases.ts";
-import type { ConfigNode, ConfigPath } from "../talos/tree/config-node.ts";
+import { type ConfigNode, type ConfigPath, childrenOf } from "../talos/tree/config-node.ts";
 import type { MachineConfig } from "../talos/tree/machine-config.ts";
 import type { Change, DocumentDiff } from "./node-diff.ts";
 
@@ -44,8 +44,8 @@ function delaysOf(document: DocumentDiff, change: Change, rules: readonly DelayR
 function isExemptAsNew({ fields, unlessNew }: DelayRule, document: DocumentDiff, change: Change): boolean {
   // Removing a volume's document takes effect immediately, just like adding one.
   if (unlessNew === "document") return document.kind !== "changed";
-  if (change.kind !== "added") return false;
-  if (unlessNew !== "parent") return unlessNew === "value";
+  if (unlessNew === undefined || change.kind !== "added") return false;
+  if (unlessNew === "value") return true;
 
   // A new parent is added as a whole, so the path ends above the field: at `modules[0]`, not `modules[0].parameters`.
   const lastKeys = fields.map((field) => field.replace(/.*\./, ""));
@@ -71,9 +71,7 @@ export function touchedBy({ id: { kind } }: DocumentDiff, change: Change, key?: 
 
 function leafPaths(node: ConfigNode, path: ConfigPath): readonly ConfigPath[] {
   if (node.kind === "scalar") return [path];
-
-  const children = node.kind === "map" ? [...node.entries] : [...node.items.entries()];
-  return children.flatMap(([step, child]) => leafPaths(child, [...path, step]));
+  return [...childrenOf(node)].flatMap(([step, child]) => leafPaths(child, [...path, step]));
 }
 
 function covers(field: string, path: ConfigPath): boolean {

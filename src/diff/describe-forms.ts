@@ -52,14 +52,14 @@ function describeDifference(difference: Difference): Note {
   const { kind, id, path, origin } = difference;
   const isFromNode = kind === "lost" || kind === "turned-off";
   // A whole document is only `turned-off` if it consists of defaults, so its name doesn't come from the node.
-  const name = kind === "turned-off" && path.length === 0 ? undefined : id.name;
+  const nameFromNode = kind === "turned-off" && path.length === 0 ? undefined : id.name;
   const value = kind === "new" || kind === "different" ? showValue(difference) : "";
   return {
     code: settingCode,
     severity: "warning",
     message: `${verbs[kind]}: ${nameSetting(difference)}${value}`,
     location: origin,
-    subject: isFromNode ? { kind: "live-setting", name } : undefined,
+    subject: isFromNode ? { kind: "live-setting", name: nameFromNode } : undefined,
   };
 }
 
@@ -96,8 +96,8 @@ const plainValue = /^(true|false|(Prefer)?NoSchedule|NoExecute|\d{1,10}([KMGT]i?
 
 /** Checks whether a value is safe to show in a note: a non-secret boolean, number, duration or enum value. */
 function isSafeToShow({ text, value }: ScalarNode, { class: visibility, key, field }: Place): boolean {
-  if (value instanceof Secret || (visibility !== undefined && visibility !== "arguments") || namesSecret(key))
-    return false;
+  const isOrdinaryPlace = visibility === undefined || visibility === "arguments";
+  if (value instanceof Secret || !isOrdinaryPlace || namesSecret(key)) return false;
   return field?.kind === "enum" ? field.values.includes(text) : plainValue.test(text);
 }
 

@@ -16,12 +16,13 @@ export interface InactiveNote {
 export interface InactiveOptions {
   readonly role: Role;
   readonly version: string;
-  /** What the operation does after it has applied the config. */
+  /** The events that need no warning, such as those that the operation causes after it has applied the config. */
   readonly planned?: readonly Trigger[];
   /** Uses hints that don't mention our commands, which the reader of an offline diff may not have. */
   readonly isOffline?: boolean;
 }
 
+/** Only these events get a note. `reboot` is missing, because `forecastReboot` makes it a part of the plan. */
 const hints: ReadonlyMap<Trigger, string> = new Map([
   ["restart", "Run `reboot <nodes>`. Until then, running services and mounted volumes can keep the old value."],
   ["dns-restart", `Run \`${restartCoreDns}\` afterwards. CoreDNS keeps its old upstream until it restarts.`],

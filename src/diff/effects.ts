@@ -29,11 +29,14 @@ export function expectEffects(documents: readonly DocumentDiff[], options: Effec
   const { version, platform, awaitsImage } = options;
   const isVerifiable = (name: EffectName) => {
     const { needsImage, needsMachine } = effectTable[name];
-    return name !== "none" && !(needsImage && awaitsImage) && !(needsMachine && platform === "container");
+    if (needsImage !== undefined && awaitsImage) return false;
+    if (needsMachine && platform === "container") return false;
+    return name !== "none";
   };
 
   const names = [...new Set(listEffects(documents, version).map(({ name }) => name))];
   const unused = listUnusedFields(documents, options);
+  // A setting that only moves to its other form is still verified, but isn't reported if it can't be.
   const unverified = listEffects(withoutPureMoves(documents), version).filter(
     ({ name, field, isInactive }) => !isVerifiable(name) && !isInactive && !unused.includes(field),
   );

@@ -7,7 +7,8 @@ import { findDelays } from "./delayed-changes.ts";
 import type { Change, DocumentDiff, RebootForecast } from "./node-diff.ts";
 
 /**
- * Predicts whether a node with `talosVersion` reboots, or needs to, when these changes are applied in mode auto.
+ * Predicts whether a node with `talosVersion` reboots when these changes are applied in mode auto. With `automatic`,
+ * Talos reboots it. With `manual`, Talos doesn't, but a change needs a reboot to take effect.
  * See Talos v1.13.9, internal/app/machined/internal/server/v1alpha1/v1alpha1_server.go.
  */
 export function forecastReboot(
@@ -33,18 +34,22 @@ export function explainReboot(documents: readonly DocumentDiff[], talosVersion: 
   return [...reasons].map((reason) => ({ code: "reboot_needed", severity: "info", ...reason }));
 }
 
+/** Formats a change's path for `RebootForecast.paths`. */
+export function formatRebootPath({ kind }: DocumentDiff["id"], path: ConfigPath): string {
+  return formatPath(kind === undefined ? path : [kind, ...path]);
+}
+
 function pathsOf(documents: readonly DocumentDiff[], matches: (document: DocumentDiff, change: Change) => boolean) {
   return documents.flatMap((document) => {
-    const { kind } = document.id;
     const changes = document.changes.filter((change) => matches(document, change));
-    return changes.map(({ path }) => formatPath(kind === undefined ? path : [kind, ...path]));
+    return changes.map(({ path }) => formatRebootPath(document.id, path));
   });
 }
 
+/** Checks for a field of the root document that isn't `immediate`, and isn't inside such a field either. */
 function forcesReboot(kind: string | undefined, path: ConfigPath): boolean {
-  return kind === undefined && !fieldsAlong(kind, path).some((field) => field?.immediate);
-}
+  if (kind !== undefined) return false;
 
-function fieldsAlong(kind: string | undefined, path: ConfigPath) {
-  return Array.from({ length: path.length + 1 }, (_, depth) => findField(kind, path.slice(0, depth)));
+  const fieldsAlongPath = Array.from({ length: path.length + 1 }, (_, depth) => findField(kind, path.slice(0, depth)));
+  return !fieldsAlongPath.some((field) => field?.immediate);
 }

@@ -51,21 +51,22 @@ export function describePending(node: string, { state, version }: InstallRecord)
 /**
  * Checks whether a node runs this system.
  *
- * The boot entry can be stale after kexec, whereas version and schematic come from what runs. So the entry counts
- * only if the node's last install may have kept its version and schematic.
+ * The boot entry can be stale after kexec, whereas version and schematic come from what runs. So the entry is ignored
+ * if our last install changed the release or the schematic, which then tell the node's two systems apart.
  * Talos infers the entry from EFI variables. See Talos v1.13.9,
  * internal/app/machined/pkg/controllers/runtime/booted_entry.go.
  */
 export function runsSystem(facts: TalosSystem & BootFacts, system: TalosSystem): boolean {
-  const needsEntry = facts.install === undefined || mayShareReleaseAndSchematic(facts.install, facts.install.previous);
-  const isOtherEntry = needsEntry && areKnownToDiffer(facts.entry, system.entry);
-  return !isOtherEntry && facts.version === system.version && facts.schematicId === system.schematicId;
+  if (facts.version !== system.version || facts.schematicId !== system.schematicId) return false;
+  if (facts.install !== undefined && changesReleaseOrSchematic(facts.install)) return true;
+  return !areKnownToDiffer(facts.entry, system.entry);
 }
 
-/** Returns the system before the node's last upgrade. Undefined if another tool made that upgrade. */
+/** Returns the system before our last install. Undefined unless the node runs that install's release and schematic. */
 export function previousSystem({ install, version, schematicId }: TalosSystem & BootFacts): TalosSystem | undefined {
   if (install === undefined || releaseOf(install.version) !== releaseOf(version)) return undefined;
-  return (install.schematicId ?? schematicId) === schematicId ? install.previous : undefined;
+  const runsOtherSchematic = install.schematicId !== undefined && install.schematicId !== schematicId;
+  return runsOtherSchematic ? undefined : install.previous;
 }
 
 /**
@@ -79,8 +80,8 @@ export function revertsUpgrade(facts: TalosSystem & BootFacts, version: string):
   return previous !== undefined && releaseOf(previous.version) === releaseOf(version);
 }
 
-function mayShareReleaseAndSchematic(a: TalosSystem, b: TalosSystem): boolean {
-  return releaseOf(a.version) === releaseOf(b.version) && !areKnownToDiffer(a.schematicId, b.schematicId);
+function changesReleaseOrSchematic({ version, schematicId, previous }: InstallRecord): boolean {
+  return releaseOf(version) !== releaseOf(previous.version) || areKnownToDiffer(schematicId, previous.schematicId);
 }
 
 const areKnownToDiffer = (a: string | undefined, b: string | undefined) =>

@@ -41,7 +41,10 @@ interface Matching<Item> {
   groupOf(item: Item): string | undefined;
   keyOf(item: Item): string;
   isProposed(item: Item): boolean;
-  /** Matches each live item only once. Set this if more than keys are compared, or each duplicate could test a guess. */
+  /**
+   * Lets each live item match only one desired item. Set this if the caller also compares the matched items' values, or
+   * many items with the same key could each test a guess. By default, they all match the last live item with that key.
+   */
   readonly isExclusive?: true;
 }
 
@@ -75,8 +78,9 @@ export function matchItems<Item>(
     match(trusted, candidates);
 
     const trustedKeys = new Set(trusted.map(keyOf));
-    const replaced = candidates.filter((item) => !trustedKeys.has(keyOf(item)));
-    match(items.filter(isProposed).slice(0, replaced.length), replaced);
+    const unmatched = candidates.filter((item) => !trustedKeys.has(keyOf(item)));
+    const allowedGuesses = items.filter(isProposed).slice(0, unmatched.length);
+    match(allowedGuesses, unmatched);
   }
   return matches;
 }

@@ -27,13 +27,15 @@ export function markPending(diff: NodeDiff, head: DesiredState, base: DesiredSta
   return { ...diff, documents, isUpgradePending };
 }
 
+const hasReference = (name: string | number | undefined) => typeof name === "string" && name.includes("://");
+
 /**
  * Checks whether two diffs may be about the same document.
  *
  * A name can be a secret, which only one side has resolved.
  */
 function mayBeSame({ id }: DocumentDiff, { id: unresolved }: DocumentDiff): boolean {
-  return unresolved.name?.includes("://") ? id.kind === unresolved.kind : documentKey(id) === documentKey(unresolved);
+  return hasReference(unresolved.name) ? id.kind === unresolved.kind : documentKey(id) === documentKey(unresolved);
 }
 
 /** Checks for a value from SOPS. A pull request can change such a value without changing its reference. */
@@ -48,10 +50,11 @@ function isEncrypted({ desired }: Change): boolean {
  * `machine.files[0]` overlaps `machine.files[2]`, because the items can have other positions on the node. A key that is
  * a secret reference may stand for any key.
  */
-function overlaps({ path }: Change, { path: other }: Change): boolean {
-  const fork = path.findIndex((step, index) => typeof step === "number" || step !== other[index]);
-  const isPrefixOrInList = typeof path[fork] !== "string";
-  const isBelowOther = fork >= other.length;
-  const forksAtReference = String(other[fork]).includes("://");
-  return isPrefixOrInList || isBelowOther || forksAtReference;
+function overlaps({ path }: Change, { path: unresolvedPath }: Change): boolean {
+  for (const [depth, step] of path.entries()) {
+    const otherStep = unresolvedPath[depth];
+    if (otherStep === undefined || typeof step === "number") return true;
+    if (step !== otherStep) return hasReference(otherStep);
+  }
+  return true;
 }

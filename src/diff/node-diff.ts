@@ -60,7 +60,7 @@ export type NodeDiff =
 
 export interface UnchangedNode {
   readonly kind: "unchanged";
-  /** The default branch has the same image. */
+  /** The default branch has the same desired image, so the pull request isn't the cause of an upgrade. */
   readonly isUpgradePending?: boolean;
   readonly node: Node;
   readonly image?: ImageComparison;

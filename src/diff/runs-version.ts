@@ -8,9 +8,8 @@ import { type BootFacts, isInstallOf } from "./install-record.ts";
  * A custom build need not report its tag: `v1.13.9` can report `v1.13.9-2-gabc1234`, and `v1.13.9-rpi` can report
  * `v1.13.9`.
  *
- * If the tag is a plain release, any build of that release counts. If the tag names a build, such as `v1.13.9-rpi2`,
- * the node may report the same version with `-rpi1`. Then our record has to show that this very image was installed
- * before the current boot, and the node must not show the boot entry or the build that it had before.
+ * If its tag is a plain release, any build of that release counts. If the tag names a build, such as `v1.13.9-rpi2`,
+ * the reported version can't tell it from `-rpi1`, so our record of the last install decides.
  */
 export function runsVersion(
   node: BootFacts & { readonly version: string },
@@ -22,15 +21,16 @@ export function runsVersion(
   const isCustomBuild = target.image !== undefined && isCustomInstaller(target.image);
   if (!isCustomBuild || releaseOf(node.version) !== release) return false;
 
-  const hasBuildSuffix = !release.endsWith(target.version);
-  if (!hasBuildSuffix) return true;
+  const isPlainRelease = target.version === release || `v${target.version}` === release;
+  if (isPlainRelease) return true;
 
   // A `started` install has an unknown result.
   const { install, bootId, version, entry } = node;
   if (install === undefined || install.state === "started" || !isInstallOf(install, target)) return false;
-  if (entry !== undefined && entry === install.previous.entry) return false;
 
-  const hasRebooted = install.bootId !== bootId;
-  const reportsOldBuild = version !== release && version === install.previous.version;
-  return hasRebooted && !reportsOldBuild;
+  const awaitsReboot = install.bootId === bootId;
+  const bootedOldEntry = entry !== undefined && entry === install.previous.entry;
+  // An unchanged `v1.13.9-2-gabc1234` reveals the old build. An unchanged `v1.13.9` doesn't, as both may report it.
+  const reportsOldBuild = version === install.previous.version && version !== release;
+  return !awaitsReboot && !bootedOldEntry && !reportsOldBuild;
 }

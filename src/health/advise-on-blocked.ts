@@ -14,28 +14,34 @@ export interface DrainedNode {
 
 /** Returns a hint on how to unblock the eviction, followed by the flags to delete the pods if that can't lose data. */
 export function adviseOnBlocked(blocked: readonly KubernetesPod[], node: DrainedNode): string {
-  const isGuarded = (pod: KubernetesPod) => hasGuardedData(pod, node.budgets);
   const exclusions = new Set(blocked.flatMap((pod) => findHoldingExclusions(pod, node)));
-  if (exclusions.size > 0) {
-    const deleteFlags = toFlags("--drain-delete", exclusions);
-    const excludeFlags = toFlags("--drain-exclude", exclusions);
-    const excluded = node.pods.filter((pod) => matchesAny([...exclusions], pod));
-    const flags = excluded.some(isGuarded) ? `without ${excludeFlags}` : `${deleteFlags} without ${excludeFlags}`;
-    return (
-      "Stop excluding pods that use a volume, because the budget stays until their volumes are detached. " +
-      `Remove them from \`operations.drainExclude\` if they are there, and run \`<command> ${flags}\`.`
-    );
-  }
+  if (exclusions.size > 0) return adviseOnExclusions(exclusions, node);
 
   const fixes = new Set(blocked.map((pod) => adviseOnCause(pod, node.budgets)));
   // Don't offer to delete just the unguarded pods: a drain deletes nothing while another pod is still blocked.
-  if (blocked.some(isGuarded)) return [...fixes].join(" ");
+  if (blocked.some((pod) => hasGuardedData(pod, node.budgets))) return [...fixes].join(" ");
   return [...fixes, offerDeletion(blocked, node.budgets)].join(" ");
 }
 
-/** Finds the exclusions that keep a volume on the node, if the pod's operator waits for those volumes. */
-export function findHoldingExclusions(guarded: KubernetesPod, { pods, exclude = [] }: DrainedNode): readonly string[] {
-  if (!findBudgetOperator(guarded)?.waitsForVolumes) return [];
+/** Advises to drop the exclusions, and to delete their pods instead if that can't lose data. */
+function adviseOnExclusions(exclusions: ReadonlySet<string>, { pods, budgets }: DrainedNode): string {
+  const canLoseData = pods.some((pod) => matchesAny([...exclusions], pod) && hasGuardedData(pod, budgets));
+  const withoutExclusions = `without ${toFlags("--drain-exclude", exclusions)}`;
+  const flags = canLoseData ? withoutExclusions : `${toFlags("--drain-delete", exclusions)} ${withoutExclusions}`;
+  return (
+    "Stop excluding pods that use a volume, because the budget stays until their volumes are detached. " +
+    `Remove them from \`operations.drainExclude\` if they are there, and run \`<command> ${flags}\`.`
+  );
+}
+
+/**
+ * Finds the `exclude` selectors that keep an operator from lifting the budget of a blocked pod.
+ *
+ * For example, Longhorn protects its own pod until the node's volumes are detached, and an excluded app never releases
+ * its volume. A pod without a list of `claims` is assumed to have one.
+ */
+export function findHoldingExclusions(blocked: KubernetesPod, { pods, exclude = [] }: DrainedNode): readonly string[] {
+  if (!findBudgetOperator(blocked)?.waitsForVolumes) return [];
 
   const holders = pods.filter((pod) => whyRemaining(pod, { exclude }) === "excluded" && pod.claims?.length !== 0);
   return exclude.filter((selector) => holders.some((pod) => matchesSelector(selector, pod)));

@@ -17,8 +17,8 @@ export function isApiDown({ nodes, kubernetes }: ClusterObservation): boolean {
 /**
  * Checks whether the runner has lost its own connection, judging by all nodes and Kubernetes being unreachable.
  *
- * With a single control plane node, a failure of that node looks the same, so the result is normally false.
- * @param changed the node being changed. If it is a worker, the change can't have broken the control plane node.
+ * If the only control plane node fails, it looks the same. Such a cluster therefore counts only while the `changed`
+ * node is a worker, whose change can't have broken the control plane node.
  */
 export function isRunnerCutOff({ nodes, kubernetes }: ClusterObservation, changed?: Node): boolean {
   const controlPlanes = nodes.filter(({ node }) => node.role === "controlplane");

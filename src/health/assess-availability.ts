@@ -18,7 +18,7 @@ export type Availability =
   | { readonly kind: "serves"; readonly working: number; readonly total: number; readonly isAtQuorum: boolean };
 
 export interface KnownNodes {
-  /** The workers that are optional according to the settings. */
+  /** The workers that are optional according to the settings. They are only counted while they work. */
   readonly optional?: readonly string[];
   /** The nodes that still have a change that has failed. */
   readonly harmed?: readonly string[];

@@ -23,10 +23,9 @@ interface DrainFlags {
 export function toDrainPolicy(settings: OperationSettings, flags: DrainFlags = {}): DrainPolicy | undefined {
   if (flags.noDrain || settings.drain === false) return { skip: true };
 
-  const [exclude, deletable] = (["drainExclude", "drainDelete"] as const).map((name) => {
-    const selectors = [...(settings[name] ?? []), ...(flags[name] ?? [])];
-    return selectors.length === 0 ? undefined : selectors;
-  });
+  const unlessEmpty = (selectors: readonly string[]) => (selectors.length === 0 ? undefined : selectors);
+  const exclude = unlessEmpty([...(settings.drainExclude ?? []), ...(flags.drainExclude ?? [])]);
+  const deletable = unlessEmpty([...(settings.drainDelete ?? []), ...(flags.drainDelete ?? [])]);
   return exclude || deletable ? { exclude, delete: deletable } : undefined;
 }
 

@@ -16,7 +16,10 @@ export interface OperationIntent {
   /** The planned work for each node, in execution order. */
   readonly nodes: readonly NodeIntent[];
   readonly consents: Consents;
-  /** The unhealthy nodes to change first. Undefined if the operation doesn't apply the repository's config. */
+  /**
+   * The unhealthy nodes to change first. Empty if the operation applies the repository's config but repairs no node.
+   * Undefined if it doesn't apply that config. The gates rely on this difference.
+   */
   readonly repairs?: readonly string[];
   /** The changes of a failed operation, if an earlier run has started to revert them. */
   readonly unfinishedRevert?: ChangedValues;
@@ -91,8 +94,8 @@ export interface NodeIntent {
   readonly restartsApiServer?: boolean;
   /** The node's etcd member is briefly unresponsive while the node stays up. */
   readonly pausesEtcd?: boolean;
-  /** The work reverts a failed change, so unhealthy nodes don't block it. */
-  readonly repairs?: boolean;
+  /** The work is the automatic revert of a failed change, so unhealthy nodes don't block it. */
+  readonly isAutomaticRevert?: boolean;
   /** The node doesn't come back automatically. */
   readonly staysAway?: boolean;
   /** What a `reset` wipes. Undefined for other commands. */

@@ -7,9 +7,9 @@ export const pinEtcdHint =
   "In the machine config, set etcd's `image` to the running version before you downgrade Talos.";
 
 /** Checks whether the default etcd of an older Talos may be unable to start on the node. */
-export function isEtcdTooOld(talosVersion: string, { version, etcd, services }: NodeFacts): boolean {
-  const targetEtcdMinor = defaultEtcd(talosVersion);
-  if (targetEtcdMinor >= defaultEtcd(version)) return false;
+export function isEtcdTooOld(targetTalos: string, { version: runningTalos, etcd, services }: NodeFacts): boolean {
+  const targetEtcdMinor = defaultEtcd(targetTalos);
+  if (targetEtcdMinor >= defaultEtcd(runningTalos)) return false;
 
   const storageMinor = /^3\.(\d+)\./.exec(etcd?.storageVersion ?? "")?.[1];
   if (storageMinor !== undefined) return Number(storageMinor) > targetEtcdMinor;

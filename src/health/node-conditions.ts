@@ -88,29 +88,29 @@ export function whyNoPods(observed: ObservedNode, kubernetes: KubernetesReading)
   return nodeConditions(observed, kubernetes).filter((condition) => !hasImpact(condition, "none"));
 }
 
-function failing(type: ConditionType, text: string, more: Partial<Condition> = {}): Condition {
+function unmet(type: ConditionType, text: string, more: Partial<Condition> = {}): Condition {
   return { type, kind: "machine", text, ...more };
 }
 
 function machineConditions(observed: ObservedNode, kubernetes: KubernetesReading | undefined): readonly Condition[] {
   const { node, reading } = observed;
   if (reading.kind === "maintenance") {
-    return [failing("Reachable", "it is in maintenance mode", { kind: "silent", evidence: ["has no config"] })];
+    return [unmet("Reachable", "it is in maintenance mode", { kind: "silent", evidence: ["has no config"] })];
   }
   if (reading.kind === "problem") {
     const text = reading.problem.kind === "rebooting" ? "it is rebooting" : "it is unreachable";
-    return [failing("Reachable", text, { kind: "silent", evidence: [reading.problem.message] })];
+    return [unmet("Reachable", text, { kind: "silent", evidence: [reading.problem.message] })];
   }
 
   const { facts } = reading;
   return [
-    ...(facts.stage === "running" ? [] : [failing("MachineReady", `stage ${facts.stage}`)]),
+    ...(facts.stage === "running" ? [] : [unmet("MachineReady", `stage ${facts.stage}`)]),
     ...serviceConditions(facts),
     ...(node.role === "controlplane" ? etcdConditions(observed, facts) : []),
     ...failedPods(facts).map(({ name, state, restarts }) => failingPod(name, `is ${state}`, restarts)),
     ...(kubernetes ? kubernetesConditions(observed, facts, kubernetes) : []),
     ...readinessConditions(facts),
-    ...(pendingInstall(facts) ? [failing("InstallBooted", "a staged upgrade is waiting for a reboot")] : []),
+    ...(pendingInstall(facts) ? [unmet("InstallBooted", "a staged upgrade is waiting for a reboot")] : []),
   ];
 }
 
@@ -130,11 +130,11 @@ function serviceConditions({ services, ready }: NodeFacts): readonly Condition[]
   const unhealthy = services.filter(({ healthy, state }) => !healthy && state !== "Finished" && state !== "Skipped");
   return unhealthy.map(({ id, state, failedStarts = 0 }) => {
     const isEssential = essentialServices.includes(id);
-    // The service of an extension may fail until its device or the network is there.
+    // Only an essential service's crash loop is final. An extension may fail until its device or the network is there.
     const isFinal = (isEssential && failedStarts >= maxFailedStarts) || undefined;
     const type = isEssential || !ready ? "ServicesHealthy" : "OtherServicesHealthy";
     const text = `${id} ${isFinal ? "is crash-looping" : "is not healthy"}`;
-    return failing(type, text, { kind: "service", name: id, isFinal, evidence: [`${id} is ${state}`] });
+    return unmet(type, text, { kind: "service", name: id, isFinal, evidence: [`${id} is ${state}`] });
   });
 }
 
@@ -144,11 +144,11 @@ function etcdConditions(observed: ObservedNode, { etcd }: NodeFacts): readonly C
   if (problem === undefined) return [];
 
   const text = problem.startsWith("etcd") ? problem : `its etcd member isn't healthy (${problem})`;
-  return [failing("EtcdMemberHealthy", text, { kind: "service", name: "etcd" })];
+  return [unmet("EtcdMemberHealthy", text, { kind: "service", name: "etcd" })];
 }
 
 function failingPod(name: string, problem: string, restarts?: number): Condition {
-  return failing("StaticPodsReady", `${name} ${problem}`, { kind: "static-pod", name, restarts });
+  return unmet("StaticPodsReady", `${name} ${problem}`, { kind: "static-pod", name, restarts });
 }
 
 function kubernetesConditions(
@@ -157,6 +157,7 @@ function kubernetesConditions(
   kubernetes: KubernetesReading,
 ): readonly Condition[] {
   if (kubernetes.kind === "problem") {
+    // If the node's own KubePrism reaches no API server either, the problem isn't just our connection.
     if (facts.reachesApi === false) return [{ ...apiServerClosed, type: "StaticPodsReady" }];
     return [{ ...kubernetesUnreachableSymptom, type: "NodeReady", isUnknown: true }];
   }
@@ -168,7 +169,7 @@ function kubernetesConditions(
     const detail = kubernetesNode
       ? `Kubernetes node ${kubernetesNode.name} is not Ready`
       : `Kubernetes has no node ${facts.kubernetesName}`;
-    return [failing("NodeReady", "its Kubernetes node is not Ready", { kind: "node", evidence: [detail] })];
+    return [unmet("NodeReady", "its Kubernetes node is not Ready", { kind: "node", evidence: [detail] })];
   }
 
   const readyForTalos = facts.staticPods?.filter(({ state }) => state === "ready") ?? [];
@@ -190,7 +191,7 @@ function readinessConditions({ ready, unmetConditions }: NodeFacts): readonly Co
 
   const names = unmetConditions.map(({ name }) => name).join(", ");
   const evidence = ["Talos is not ready", ...unmetConditions.map(({ name, reason }) => `${name}: ${reason}`)];
-  return [failing("MachineReady", `waiting for ${names || "its services"}`, { evidence })];
+  return [unmet("MachineReady", `waiting for ${names || "its services"}`, { evidence })];
 }
 
 /** Lists the faults that affect a node's pods even though its Node can still be Ready. */
@@ -202,12 +203,12 @@ function hostConditions(observed: ObservedNode, kubernetes: KubernetesReading): 
   const daemons = kubernetesNode.ready ? findFailedDaemons(podsOn(kubernetesNode.name, kubernetes)) : [];
   return [
     ...daemons.map((pod) =>
-      failing(isNetworkAgent(pod) ? "PodNetworkReady" : "DaemonSetsReady", describeDaemon(workloadOf(pod)), { pod }),
+      unmet(isNetworkAgent(pod) ? "PodNetworkReady" : "DaemonSetsReady", describeDaemon(workloadOf(pod)), { pod }),
     ),
     ...(kubernetesNode.pressure
-      ? [failing("ResourcesAvailable", `it reports ${kubernetesNode.pressure.join(" and ")}`)]
+      ? [unmet("ResourcesAvailable", `it reports ${kubernetesNode.pressure.join(" and ")}`)]
       : []),
-    ...(kubernetesNode.unschedulable ? [failing("Schedulable", "it is cordoned")] : []),
+    ...(kubernetesNode.unschedulable ? [unmet("Schedulable", "it is cordoned")] : []),
   ];
 }
 
@@ -231,6 +232,6 @@ function toCondition(
   const isAboutNode = name === undefined ? node.role === "controlplane" : name === node.name;
   if (type === undefined || !isAboutNode) return undefined;
 
-  const facts = evidence.length === 0 ? message : `${message} (${evidence.join("; ")})`;
-  return failing(type, message, { evidence: [hint ? `${facts}. ${hint}` : facts] });
+  const description = evidence.length === 0 ? message : `${message} (${evidence.join("; ")})`;
+  return unmet(type, message, { evidence: [hint ? `${description}. ${hint}` : description] });
 }

@@ -69,14 +69,15 @@ export function nodeState(
   faults: readonly Condition[],
   { kubernetesNode, target }: { readonly kubernetesNode?: KubernetesNode; readonly target?: NodeTarget },
 ): ObservedState {
-  const phase = phaseOf(reading);
+  const notRunningState = notRunningStateOf(reading);
   const states = faults.map(({ type }) => {
-    if (type !== "Schedulable") return phase ?? statesByType[type];
-    return kubernetesNode?.cordon === undefined ? statesByType[type] : "cordoned-by-us";
+    if (type !== "Schedulable") return notRunningState ?? statesByType[type];
+    return kubernetesNode?.cordon === undefined ? statesByType.Schedulable : "cordoned-by-us";
   });
 
-  const isRunning = reading.kind === "read" && phase === undefined;
+  const isRunning = reading.kind === "read" && notRunningState === undefined;
   const versionState = isRunning && target ? compareWithTarget(reading.facts, target) : undefined;
+  // A node without faults is `ready` if it runs its target or, by the default below, if it has no target.
   if (faults.length === 0 && versionState === "running-target") states.push("ready");
   if (versionState !== undefined) states.push(versionState);
 
@@ -85,13 +86,14 @@ export function nodeState(
 }
 
 /** Returns the single state that replaces the many faults of a node that isn't running. Undefined if it is running. */
-function phaseOf(reading: NodeReading): LiveState | undefined {
+function notRunningStateOf(reading: NodeReading): LiveState | undefined {
   if (reading.kind === "maintenance") return "maintenance";
-
-  const stage = reading.kind === "read" ? reading.facts.stage : reading.problem.kind;
-  if (stage === "maintenance") return "maintenance";
-  if (reading.kind === "problem") return stage === "rebooting" ? "booting" : "unreachable";
-  return stage === "running" ? undefined : "booting";
+  if (reading.kind === "problem") {
+    if (reading.problem.kind === "maintenance") return "maintenance";
+    return reading.problem.kind === "rebooting" ? "booting" : "unreachable";
+  }
+  if (reading.facts.stage === "maintenance") return "maintenance";
+  return reading.facts.stage === "running" ? undefined : "booting";
 }
 
 function compareWithTarget(facts: NodeFacts, target: NodeTarget): LiveState {

@@ -18,7 +18,7 @@ export interface Symptom {
     | "machine" // Any other problem, such as Talos not being ready.
     | "node" // The Kubernetes Node isn't Ready.
     | "service" // A Talos service is unhealthy.
-    | "silent" // The node is unreachable.
+    | "silent" // The node can't be read, is shutting down, or is in maintenance mode.
     | "static-pod" // A control plane pod is unhealthy.
     | "system"; // The node booted the wrong Talos version or schematic.
   /** The service or static pod. */
@@ -50,7 +50,7 @@ export const apiServerClosed: Symptom = {
   text: "kube-apiserver isn't accepting connections",
 };
 
-/** Checks whether the node or Kubernetes is unreachable, which proves neither that the node is healthy nor broken. */
+/** Checks for a symptom that leaves the node's health unknown, because the node or Kubernetes isn't available. */
 export const isUnreachableSymptom = ({ kind }: Symptom) => kind === "silent" || kind === "kubernetes-silent";
 
 /** Checks for a symptom of a node that may be healthy, but whose config isn't in effect. */

@@ -206,6 +206,7 @@ export interface KubernetesNode {
   readonly unschedulable: boolean;
   /** The taints that repel pods, except those caused by a cordon or a condition. Undefined if there are none. */
   readonly taints?: readonly Taint[];
+  /** Set if talos-chatops has marked the cordon as its own. */
   readonly cordon?: CordonMark;
   /** Set if the node has cordoned itself, or if a client such as talosctl has marked the cordon as its own. */
   readonly talosCordon?: "node" | "client";

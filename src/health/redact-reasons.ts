@@ -15,7 +15,7 @@ import type { Abortable } from "./probes.ts";
  */
 export async function withRedactedReasons(
   observation: ClusterObservation,
-  { liveNodes, redactor }: { readonly liveNodes: LiveNodes; readonly redactor: Redactor },
+  { liveNodes, redactor: sharedRedactor }: { readonly liveNodes: LiveNodes; readonly redactor: Redactor },
   abortable: Abortable,
 ): Promise<ClusterObservation> {
   const redactNode = async (observed: ObservedNode): Promise<ObservedNode> => {
@@ -26,14 +26,17 @@ export async function withRedactedReasons(
     for (const token of publicTokens(observation)) nodeRedactor?.allow(token);
     const unmetConditions = reading.facts.unmetConditions.map(({ name, reason }) => ({
       name,
-      reason: nodeRedactor?.liveText(redactor.liveText(reason)) ?? "details withheld",
+      reason: nodeRedactor?.liveText(sharedRedactor.liveText(reason)) ?? "details withheld",
     }));
     return { node, reading: { ...reading, facts: { ...reading.facts, unmetConditions } } };
   };
   return { ...observation, nodes: await pMap(observation.nodes, redactNode, { concurrency: 8 }) };
 }
 
-/** Creates a redactor for one node's secrets. The shared redactor could confirm a pull request's guess by hiding it. */
+/**
+ * Creates a separate redactor for one node's secrets. If the shared redactor learned them, a pull request could guess
+ * a secret, and see from the redacted output that the guess is right.
+ */
 async function learnConfig(node: Node, liveNodes: LiveNodes, abortable: Abortable): Promise<Redactor | undefined> {
   const reading = await liveNodes.read(node, abortable);
   if (reading.kind !== "read") return undefined;

@@ -15,7 +15,7 @@ import type { ClusterObservation } from "./observation.ts";
 import { factsIn } from "./observe-cluster.ts";
 import { requireConsent } from "./require-consent.ts";
 
-/** Lists the reachable nodes that are unhealthy. An unreachable node can't be repaired, and may just be powered off. */
+/** Lists the unhealthy nodes that are booting or running. An unreachable node can't be repaired. */
 export function findUnhealthyNodes(observation: ClusterObservation): readonly string[] {
   return [...new Set(findHealthErrors(observation).flatMap(({ node }) => node ?? []))];
 }
@@ -27,10 +27,14 @@ function findHealthErrors(observation: ClusterObservation): readonly GateFinding
   return errorsOf(gateNodeHealth(idle, observation));
 }
 
-/** Checks whether the node's work is a repair. A node that has recovered since the plan has to pass all gates. */
+/**
+ * Checks whether the node's work is a repair. The rollback of a failed change always is. A planned repair only counts
+ * while the node is unhealthy, so a node that has recovered since the plan has to pass all gates.
+ */
 export function isRepair(observation: ClusterObservation, name: string, intent: OperationIntent): boolean {
-  if (intent.nodes.some(({ node, repairs }) => repairs && node.name === name)) return true;
-  return intent.repairs?.includes(name) === true && findUnhealthyNodes(observation).includes(name);
+  const isRollback = intent.nodes.some(({ node, isAutomaticRevert }) => isAutomaticRevert && node.name === name);
+  const isPlannedRepair = intent.repairs?.includes(name) === true;
+  return isRollback || (isPlannedRepair && findUnhealthyNodes(observation).includes(name));
 }
 
 /** Checks that evicted pods can terminate. That needs the Kubernetes API and the node's kubelet. */
@@ -52,7 +56,8 @@ const unhealthyCodes: ReadonlySet<GateCode> = new Set([
 const etcdOutageCodes: ReadonlySet<GateCode> = new Set(["etcd_quorum_lost", "etcd_unreadable"]);
 
 /**
- * Turns the errors that only report unhealthy nodes into warnings. The gates that protect etcd's quorum stay errors.
+ * Turns the errors that must not block a repair into warnings, which the operation doesn't wait for. The gates that
+ * protect etcd's quorum stay errors, unless the only member is down already.
  *
  * @param changing the nodes about to be changed, which still have to be reachable and idle
  */
@@ -61,17 +66,18 @@ export function tolerateForRepair(
   observation: ClusterObservation,
   changing: readonly string[],
 ): readonly GateFinding[] {
-  const unhealthy = findUnhealthyNodes(observation);
+  const repairable = findUnhealthyNodes(observation);
   const isTolerated = ({ code, node = "" }: GateFinding) => {
+    // An API that is down has no uptime to lose, and a budget doesn't matter on a node that can't be drained.
     if (code === "downtime_not_accepted") return isApiDown(observation);
     if (code === "budget_blocks_drain") return !canDrain(observation, node);
     if (code === "drain_without_target") return true;
     // The other tool may be waiting for the very node that needs the repair.
     if (code === "upgrader_at_work" || code === "upgrader_unreadable") return true;
     if (etcdOutageCodes.has(code)) return isSoleMemberDown(observation);
-    // A finding about no node has the name "", which is in neither list.
-    const isUnavailableTarget = changing.includes(node) && !unhealthy.includes(node);
-    return unhealthyCodes.has(code) && !isUnavailableTarget;
+    if (!unhealthyCodes.has(code)) return false;
+    // A node that has a health error but isn't repairable is unreachable or busy, so it can't be changed.
+    return !changing.includes(node) || repairable.includes(node);
   };
   return findings.map((finding) => (isTolerated(finding) ? { ...asWarning(finding), isAwaited: undefined } : finding));
 }

@@ -16,8 +16,8 @@ export function requireConsent(
   const accepted = `Accepted with \`--allow ${consent}\`.`;
   if (allow.includes(consent)) return { ...finding, consent, severity: "warning", hint: accepted };
 
-  const accept = offerOf(consent);
-  return { ...finding, consent, severity: "error", hint: hint === undefined ? accept : `${hint} ${accept}` };
+  const offer = offerOf(consent);
+  return { ...finding, consent, severity: "error", hint: hint === undefined ? offer : `${hint} ${offer}` };
 }
 
 const offerOf = (consent: ConsentName) => `To accept the risk, run \`<command> --allow ${consent}\`.`;

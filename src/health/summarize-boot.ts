@@ -32,13 +32,17 @@ export function summarizeBoot(
   const others = presentIn(observation.nodes, absent).filter(({ node }) => !booting.includes(node.name));
   if (booting.length === 0 || errorsOf(gateNodeHealth(others, observation)).length > 0) return findings;
 
-  const healthyMembers = etcdMembers(observation.nodes)
+  // The etcd gates list the healthy members in their evidence too, in the words of `describeMember`.
+  const healthyMemberLines = etcdMembers(observation.nodes)
     .filter(({ problem }) => problem === undefined)
     .map(describeMember);
-  // A line of evidence starts with the name of its node.
-  const isExpected = (line: string) => healthyMembers.includes(line) || booting.includes(line.split(/[: ]/)[0] ?? "");
-  const isAboutBoot = ({ code, severity, evidence, isAwaited }: GateFinding) =>
-    severity === "warning" && bootCodes.has(code) && (evidence.length === 0 ? isAwaited : evidence.every(isExpected));
+  // A line of evidence starts with the name of its node: `m02: stage booting`.
+  const isAboutBootingNode = (line: string) => booting.includes(line.split(/[: ]/)[0] ?? "");
+  const isAboutBoot = ({ code, severity, evidence, isAwaited }: GateFinding) => {
+    if (severity !== "warning" || !bootCodes.has(code)) return false;
+    if (evidence.length === 0) return isAwaited;
+    return evidence.every((line) => healthyMemberLines.includes(line) || isAboutBootingNode(line));
+  };
 
   const rest = findings.filter((finding) => !isAboutBoot(finding));
   if (rest.length === findings.length) return findings;

@@ -10,7 +10,7 @@ import type { ClusterObservation, ObservedNode } from "./observation.ts";
 export interface WorkerSurvey {
   /** How many workers may be down: `maxUnavailable` minus the absent workers that are down, but at least 1. */
   readonly allowed: number;
-  /** The workers that are down, and aren't absent. */
+  /** The workers that are down, except the *absent* ones, which the approved plan skips. */
   readonly down: readonly string[];
   /** The zone of each worker, by node name. Empty without a topology key. */
   readonly zones: ReadonlyMap<string, Zone>;
@@ -41,13 +41,13 @@ export function surveyWorkers(
   const workers = observation.nodes.filter(({ node }) => node.role === "worker");
   const unhealthy = new Set(errorsOf(gateNodeHealth(workers, observation)).flatMap(({ node }) => node ?? []));
   const down = [...unhealthy].filter((name) => !absent.includes(name));
-  const absentCount = unhealthy.size - down.length;
+  const absentAndDown = unhealthy.size - down.length;
 
   const limit = countMaxUnavailable(
     workerLimit,
     workers.map(({ node }) => node),
   );
-  return { allowed: Math.max(1, limit - absentCount), down, zones: findZones(workers, observation, workerLimit) };
+  return { allowed: Math.max(1, limit - absentAndDown), down, zones: findZones(workers, observation, workerLimit) };
 }
 
 function findZones(workers: readonly ObservedNode[], { kubernetes }: ClusterObservation, { topologyKey }: WorkerLimit) {

@@ -1,4 +1,10 @@
-/** Resumes an unfinished operation. The journal and a new observation show what is left to do. */
+/**
+ * Resumes an unfinished operation. The journal and a new observation show what is left to do.
+ *
+ * The command is planned again, and two comparisons of digests can refuse the new plan:
+ * 1. The plan's own digest must match the first plan's, which is in the journal, except for the operation's changes.
+ * 2. If a user has approved the resumption, the approval must match `resumeDigest`, which covers plan and journal.
+ */
 
 import type { OperationCommand } from "../chatops/command.ts";
 import { parseCommand } from "../chatops/parse-command.ts";
@@ -51,7 +57,7 @@ export interface ContinueRequest {
   readonly defaultBranch?: RepositoryFiles;
   /** The user who asked to resume. Reports still show the operation's original requester. */
   readonly requester: string;
-  /** Only the operation with this ID is resumed. A failed or aborted operation also requires `approval`. */
+  /** If set, only this operation is resumed, and it needs `approval` if it has failed or was aborted. */
   readonly id?: string;
   /** See `OperationSpec.isReviewed`. */
   readonly isReviewed?: boolean;
@@ -73,10 +79,11 @@ export async function prepareResume(
 ): Promise<OperationPlan> {
   if (record.cluster !== request.cluster.name) throw nothingToContinue();
 
-  const { plan, digest, refusal } = await planRemainingWork(record, request, ports, abortable);
+  const { plan, resumeDigest, refusal } = await planRemainingWork(record, request, ports, abortable);
   if (isFromSnapshot(record, plan)) throw restoredSince(record);
 
   const blocking = blockingErrors(plan, record);
+  // A plan with blocking errors is returned even if there is a refusal, so that the user sees those errors.
   if (refusal !== undefined && blocking.length === 0) {
     const isUnreachable = refusal.code === "unreachable";
     throw new UserError(refusal.message, {
@@ -95,10 +102,10 @@ export async function prepareResume(
   const shownFindings = summarizeBoot(findings, plan.prepared.observation, { booting, absent: plan.intent.absent });
   const { prepared } = replaceFindings(plan, shownFindings);
 
-  for (const hash of [digest.value, ...Object.values(digest.parts)]) prepared.redactor.allow(hash);
-  const safe = { ...prepared.safe, digest: digest.value, digestParts: digest.parts };
+  for (const hash of [resumeDigest.value, ...Object.values(resumeDigest.parts)]) prepared.redactor.allow(hash);
+  const safe = { ...prepared.safe, digest: resumeDigest.value, digestParts: resumeDigest.parts };
   const nodes = prepared.nodes.map((planned) => withProgress(planned, record));
-  return { ...prepared, digest, safe, nodes, resumes: record };
+  return { ...prepared, digest: resumeDigest, safe, nodes, resumes: record };
 }
 
 /** Updates a node's plan summary from the journal: the node is already done, or may still be rolled back. */
@@ -107,6 +114,7 @@ function withProgress(planned: OperationPlan["nodes"][number], record: Operation
   const mayReboot = entry?.revertible?.hasRebooted && !isStopped(record);
   const caveat = mayReboot ? "; if the node fails later, the rollback can drain and reboot it" : "";
 
+  // In other work, such as one round of a sync, a node that is done may still have further work ahead.
   if (isDone(entry) && entry?.phase.work === "command") {
     return { ...planned, summary: `already done${caveat}`, disruptive: false, unchanged: true };
   }
@@ -202,16 +210,17 @@ async function reopen(
   if (record === undefined || record.id !== found.id || stateOf(record) !== stateOf(found)) throw nothingToContinue();
 
   const { approval } = request;
-  const { spec, plan, digest, refusal } = await planRemainingWork(record, request, ports, options);
+  const { spec, plan, resumeDigest, updatedRecord, refusal } = await planRemainingWork(record, request, ports, options);
 
   const { id, startedAt } = record;
-  // A handover inherits the latest approval.
-  const previous = { ...withCurrentJobs(record, plan.prepared.digest), digest: approval?.digest ?? record.digest };
+  // Store the digest of the latest approval, which the next run inherits if this run hands the operation over.
+  const previous = { ...updatedRecord, digest: approval?.digest ?? record.digest };
   const context = openOperation({ id, spec, plan, ports, options, startedAt, previous });
-  return { context, refusal: refusal ?? (approval && planChanged(changedParts(approval, digest))) };
+  if (refusal !== undefined || approval === undefined) return { context, refusal };
+  return { context, refusal: planChanged(changedParts(approval, resumeDigest)) };
 }
 
-/** Plans the recorded command at its original commit, and compares that with the first plan. */
+/** Plans the recorded command at its original commit. `refusal` is set if that deviates from the first plan. */
 async function planRemainingWork(
   record: OperationRecord,
   request: ContinueRequest,
@@ -236,9 +245,11 @@ async function planRemainingWork(
     signal: options.signal,
     lock: { kind: "free" },
   });
-  const digest = extendDigest(plan.prepared.digest.parts, { journal: JSON.stringify(record) });
+  const resumeDigest = extendDigest(plan.prepared.digest.parts, { journal: JSON.stringify(record) });
+  // A failed or aborted operation may resume with corrected Jobs, because it needs a new approval anyway.
+  const updatedRecord = withCurrentJobs(record, plan.prepared.digest);
 
-  return { spec, plan, digest, refusal: compareWithFirst(plan, withCurrentJobs(record, plan.prepared.digest)) };
+  return { spec, plan, resumeDigest, updatedRecord, refusal: compareWithFirst(plan, updatedRecord) };
 }
 
 /**
@@ -246,19 +257,21 @@ async function planRemainingWork(
  * An unreachable node is reported as `unreachable` instead of `plan_changed`, because its state is unknown.
  */
 function compareWithFirst({ intent, prepared }: ExecutablePlan, record: OperationRecord): Reason | undefined {
-  const isMissing = ({ name }: NodeRecord) => !intent.nodes.some(({ node }) => node.name === name);
-  const missing = intent.traits.omitsUnreadableNodes ? record.nodes.find(isMissing) : undefined;
-  const parts = changedSince(record, prepared.digest);
+  const isLeftOut = ({ name }: NodeRecord) => !intent.nodes.some(({ node }) => node.name === name);
+  const leftOutNode = intent.traits.omitsUnreadableNodes ? record.nodes.find(isLeftOut) : undefined;
+  const differingParts = changedSince(record, prepared.digest);
 
   const unreachable = prepared.observation.nodes.flatMap(({ node, reading }) =>
     reading.kind === "problem" ? node.name : [],
   );
-  const unreachableCause = unreachable.find((name) => name === missing?.name || parts.includes(`live/${name}`));
+  const unreachableCause = unreachable.find(
+    (name) => name === leftOutNode?.name || differingParts.includes(`live/${name}`),
+  );
   if (unreachableCause !== undefined) {
     const hint = "Run `continue` when the node is reachable again.";
     return { code: "unreachable", message: `Cannot resume: ${unreachableCause} is unreachable`, hint };
   }
-  return missing === undefined ? planChanged(parts) : unplanned(missing.name);
+  return leftOutNode === undefined ? planChanged(differingParts) : unplanned(leftOutNode.name);
 }
 
 function unplanned(name: string): Reason {
@@ -300,6 +313,7 @@ function nothingToContinue(): UserError {
  */
 export function recordedCommand({ command }: Pick<OperationRecord, "command">): OperationCommand {
   const parsed = parseCommand(command);
+  // A destructive command without `--confirm` parses as `unconfirmed`. Only operations have a `dryRun` field.
   if (parsed.kind === "unconfirmed") return parsed.command;
   if (parsed.kind === "command" && "dryRun" in parsed.command) return parsed.command;
   throw new UserError("Cannot resume: this version of talos-chatops doesn't know the operation's command", {

@@ -48,6 +48,7 @@ export async function prepareOperation(
   const access = { ...ports.access, registry: beforeApproval(ports.access.registry, spec) };
   const unapprovedPorts = { ...ports, access };
   const command: Command = spec.command;
+  // A plan ID shows that the user has read this plan, including the manual changes that it overwrites.
   const isReviewed = spec.isReviewed || command.planId !== undefined;
   const { prepared } = await prepare(definitionOf(spec.command), { ...spec, isReviewed }, unapprovedPorts, { signal });
   const plan = await withWorkaround(prepared, spec, unapprovedPorts, { signal });
@@ -66,7 +67,8 @@ function withPlanId(plan: OperationPlan, spec: OperationSpec): OperationPlan {
     plan.objects?.map(objectTitle).sort(),
     ...(plan.manualChanges ?? []).map(({ id }) => id),
   ];
-  const id = planIdOf(plan.configs, extraIdParts, spec.defaultBranch && spec.files.revision);
+  const pullRequestCommit = spec.defaultBranch && spec.files.revision;
+  const id = planIdOf(plan.configs, extraIdParts, pullRequestCommit);
   if (id !== undefined) plan.redactor.allow(id);
   if (command.planId === undefined || command.planId === id) return { ...plan, id };
 

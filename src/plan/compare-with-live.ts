@@ -2,7 +2,7 @@
  * Renders and reads the nodes in parallel, resolves the secrets, then compares each node.
  *
  * `request.defaultBranch` is set if the files aren't trusted, as in a pull request. Their configs are then *proposed*.
- * The lists `nodes`, `readings`, `built` and `desired` are matched by index, so none may be filtered or sorted.
+ * The lists of results match `nodes` and `readings` by index, so none may be filtered or sorted.
  */
 
 import pMap from "p-map";
@@ -47,7 +47,7 @@ export async function compareWithLive(
 
   const firstRendered = Promise.withResolvers<void>();
   const building = desireStates(cluster, nodes, context, desireOptions(ports, nodes.length, firstRendered.resolve));
-  // If no node renders, don't contact nodes or stores.
+  // If no node renders, don't contact nodes or stores, unless a node may still render for the Talos that it runs.
   const hasRenderedNode = await Promise.race([
     firstRendered.promise.then(() => true),
     building.then((built) => built.some(isBuilt)),
@@ -64,33 +64,35 @@ export async function compareWithLive(
       access.then(({ stores }) => learnDefaultBranch(request, stores, ports, redactor, context.signal)),
     ]);
 
-    const trusted = request.defaultBranch && base;
-    const built = usesRunningVersion
+    const isProposed = request.defaultBranch !== undefined;
+    // After a push, `base` is the previous commit, and the files themselves are the trusted revision.
+    const baseOfProposal = isProposed ? base : undefined;
+    const withReferences = usesRunningVersion
       ? await desireForRunning(request, { cluster, nodes, context }, builtForGitVersion, readings)
       : builtForGitVersion;
     const { stores, liveNodes } = await access;
-    const marked = request.defaultBranch ? markProposals(built, trusted?.built ?? []) : built;
+    const marked = isProposed ? markProposals(withReferences, baseOfProposal?.built ?? []) : withReferences;
     const resolved = await resolveDesired(marked, stores, context.signal);
 
     // The diff has to recognize the cluster's keys, and only control plane configs have them all.
-    const others = trusted?.built ?? (await renderControlPlane(built, context, cluster));
+    const keySources = baseOfProposal?.built ?? (await renderControlPlane(withReferences, context, cluster));
     const readingOf = async (node: Node) =>
       readings[nodes.findIndex(({ name }) => name === node.name)] ?? liveNodes.read(node, context);
-    const live = await readKeyHolder([...built, ...others], readingOf);
+    const liveKeyHolder = await readKeyHolder([...withReferences, ...keySources], readingOf);
     const withImages = resolved.map((result, index) => withImage(result, readings[index], cluster));
-    const desired = withKeys(withImages, { others, live, isProposed: request.defaultBranch !== undefined });
+    const withSecrets = withKeys(withImages, { others: keySources, live: liveKeyHolder, isProposed });
 
-    // Sources must come from `built`, which still has references where `desired` has the secret values.
-    // They must be added before `compareLiveNode` lets the redactor learn the live configs.
-    const source = request.defaultBranch ? "proposed" : "trusted";
-    for (const config of configsOf(built)) redactor.addSource(markReferences(config, stores), source);
-    redactor.addVisible([...built, ...desired].flatMap(renderedTexts));
+    // The redactor's sources must have no secret values, and must be added before `compareLiveNode` lets the redactor
+    // learn the live configs.
+    const source = isProposed ? "proposed" : "trusted";
+    for (const config of configsOf(withReferences)) redactor.addSource(markReferences(config, stores), source);
+    redactor.addVisible([...withReferences, ...withSecrets].flatMap(renderedTexts));
 
     const lookUp = createSchematicLookup(ports.factory, context);
     const schematics = await Promise.all(
-      desired.map((result, index) => lookUpSchematic(result, readings[index], lookUp)),
+      withSecrets.map((result, index) => lookUpSchematic(result, readings[index], lookUp)),
     );
-    const withAllNotes = desired
+    const withAllNotes = withSecrets
       .map((result, index) => compareLiveNode(result, readings[index], redactor, schematics[index]))
       .map(({ diff, configs }) => ({ diff: noteAbsent(diff, optional), configs }));
     const compared = await dropStandingNotes(withAllNotes, {
@@ -98,8 +100,11 @@ export async function compareWithLive(
       bases: base && byName(base.built),
       isStepFromBase: request.marksPending === true || request.beforePush !== undefined,
     });
-    for (const config of configsOf(desired)) redactor.learnProposed(config);
-    if (trusted && request.marksPending) return await withPending(compared, built, trusted, request, stores);
+    for (const config of configsOf(withSecrets)) redactor.learnProposed(config);
+
+    // `marksPending` is set for the diff of a pull request.
+    if (baseOfProposal && request.marksPending)
+      return await withPending(compared, withReferences, baseOfProposal, request, stores);
     return await noteNotInEffect(compared, await access, redactor, context);
   } finally {
     access.then(({ close }) => close()).catch(() => undefined);
@@ -133,7 +138,7 @@ function renderedTexts(result: DesiredResult): readonly string[] {
 }
 
 /**
- * Renders the default branch, and registers the positions of its secret references with the redactor.
+ * Renders the default branch (after a push, its previous commit), and shows the redactor its secret references.
  *
  * Removing a reference from a template must not reveal the live value at that position. All nodes are rendered, because
  * a node may have been renamed. If any node fails to render, all unknown values are hidden.
@@ -163,7 +168,10 @@ async function learnDefaultBranch(
 
 type RenderedRevision = Revision & { readonly built: readonly DesiredResult[] };
 
-/** Marks the changes that the default branch would make too. */
+/**
+ * Marks the changes that the default branch would make too.
+ * If a reviewer can approve the sync by merging, also sets `configs.base` to the default branch's desired state.
+ */
 async function withPending(
   compared: readonly Compared[],
   heads: readonly DesiredResult[],
@@ -187,7 +195,8 @@ async function withPending(
     return { diff: head && base ? markPending(diff, head, base) : diff, configs };
   });
   const { cluster } = request;
-  if (cluster.onMerge !== "sync" || isBranchApproval(cluster)) return marked;
+  const needsReviewedMerge = cluster.onMerge === "sync" && !isBranchApproval(cluster);
+  if (!needsReviewedMerge) return marked;
 
   // Resolve the default branch's secrets separately, because a pull request can change them, as in a SOPS file.
   const { files, signal } = trusted.context;
@@ -232,6 +241,7 @@ async function lookUpSchematic(result: DesiredResult, reading: LiveReading | und
   return lookUp<SchematicFacts>({ schematicId }, reading.live.schematicId);
 }
 
+/** Compares one node, and lets the redactor learn the secrets of its live configs. */
 function compareLiveNode(
   result: DesiredResult,
   reading: LiveReading | undefined,

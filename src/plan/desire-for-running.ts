@@ -19,7 +19,8 @@ import type { PlanRequest } from "./plan-request.ts";
  * `sync` applies the config after the upgrade. If merging approves a sync, the diff has to show that config too.
  */
 export function followsRunningVersion({ cluster, command }: PlanRequest): boolean {
-  if (!layoutOf(cluster.config).hasNodeList) return false;
+  const isTopfOrTalhelper = layoutOf(cluster.config).hasNodeList;
+  if (!isTopfOrTalhelper) return false;
   return /^apply\b/.test(command) || (/^diff\b/.test(command) && cluster.onMerge !== "sync");
 }
 
@@ -46,8 +47,10 @@ export function desireForRunning(
     const problemAfterUpgrade = problemOf(forGit);
     if (problemAfterUpgrade && !problemNow) return withNote(forNode, invalidAfterUpgrade(problemAfterUpgrade));
     if (problemNow && !problemAfterUpgrade) {
+      // `diff` shows the config that will work after the upgrade. `apply` doesn't upgrade, so it keeps the error.
       const result = /^diff\b/.test(command) ? forGit : forNode;
-      return isNewerMinor(version) ? result : withNote(result, needsUpgrade(version));
+      const isNewerThanOurTables = isNewerMinor(version);
+      return isNewerThanOurTables ? result : withNote(result, needsUpgrade(version));
     }
     return forNode;
   };

@@ -24,24 +24,26 @@ interface Revisions {
 }
 
 /**
- * Drops the warnings that are known to predate the change.
+ * Drops the warnings that predate the change.
  *
- * Other warnings stay. For example, "talhelper ignores this key" may explain why a plan has no changes.
+ * A warning that the base doesn't have always stays. The others are dropped if the change is measured against the base,
+ * if it is only a patch update, or if the node's live config causes the same warning. Otherwise they stay: for example,
+ * "talhelper ignores this key" may explain why a plan has no changes.
  */
 export function dropStandingNotes(
   compared: readonly Compared[],
   { heads, bases, isStepFromBase }: Revisions,
 ): Promise<readonly Compared[]> {
-  const isPatch = isPatchUpdate(compared.map(({ diff }) => diff));
+  const isOnlyPatchUpdate = isPatchUpdate(compared.map(({ diff }) => diff));
 
   const findStanding = async (node: Compared): Promise<readonly Note[]> => {
     const rendered = heads.get(node.configs.name)?.notes ?? [];
     // Without a base, any warning may be old.
     const inBase = bases ? (bases.get(node.configs.name)?.notes ?? []) : rendered;
     const candidates = rendered.filter((note) => isOldWarning(note, inBase));
-    if (candidates.length === 0 || isPatch || (bases && isStepFromBase)) return candidates;
+    if (candidates.length === 0 || isOnlyPatchUpdate || (bases && isStepFromBase)) return candidates;
 
-    // Skip the slow validation, which can't find variable warnings in a live config.
+    // A live config has no undefined variables, so skip the slow validation if all warnings are about those.
     if (candidates.every(({ code }) => code === blankCode)) return [];
 
     const onNode = await validateLive(node);
@@ -57,27 +59,32 @@ export function dropStandingNotes(
   return Promise.all(compared.map(drop));
 }
 
-/** Drops the warnings about Jinja's settings, unless the change may have edited those settings. */
+/**
+ * Drops the warnings about Jinja's settings, unless the change may have edited those settings.
+ * @param notes only the notes about `.minijinja.toml`
+ */
 export async function dropStandingTemplateNotes(
   notes: readonly Note[],
   { files, base, defaultBranch, beforePush }: PlanRequest,
   diffs: readonly NodeDiff[],
   { signal }: { readonly signal: AbortSignal },
 ): Promise<readonly Note[]> {
-  const others = notes.filter(({ severity }) => severity !== "warning");
-  if (others.length === notes.length) return notes;
+  const withoutWarnings = notes.filter(({ severity }) => severity !== "warning");
+  if (withoutWarnings.length === notes.length) return notes;
 
   const before = base ?? defaultBranch ?? beforePush;
-  if (before === undefined) return isPatchUpdate(diffs) ? others : notes;
+  if (before === undefined) return isPatchUpdate(diffs) ? withoutWarnings : notes;
 
   const read = (revision: RepositoryFiles) => revision.read(".minijinja.toml", { signal }).catch(ignoreUserError);
-  return (await read(before)) === (await read(files)) ? others : notes;
+  return (await read(before)) === (await read(files)) ? withoutWarnings : notes;
 }
 
 /** Checks whether the only change is a patch update of Talos or Kubernetes. */
 function isPatchUpdate(diffs: readonly NodeDiff[]): boolean {
   const changed = diffs.filter((diff) => diff.kind === "changed");
-  const images = diffs.flatMap((diff) => ("image" in diff && diff.image?.upgrade !== "none" ? (diff.image ?? []) : []));
+  const images = diffs
+    .flatMap((diff) => ("image" in diff && diff.image ? [diff.image] : []))
+    .filter(({ upgrade }) => upgrade !== "none");
   const steps = [
     ...images.map(({ liveVersion, desiredVersion }) => ({ live: liveVersion, desired: desiredVersion })),
     ...changed.flatMap(({ kubernetes = [] }) => kubernetes),

@@ -40,9 +40,11 @@ export async function findStrayVersions(change: FileChange, built: BuiltCluster)
   if (head === undefined || ownerOf(built.cluster, head.path) !== "own") return [];
   if (head.kind === "secrets" || head.kind === "job") return [];
 
+  // A rendered file's versions reach the nodes through their configs.
   const isRendered = hasConfigs(built.cluster) && built.read.has(head.path);
   if (isRendered && head.kind !== "tuppr") return [];
 
+  // In tuppr's objects, an added version counts too. In other files, only a version that replaces another does.
   const versions = head.kind === "tuppr" ? findNewVersions(head.path, base?.text ?? "", head.text) : versionsOf(change);
   const strays: StrayVersion[] = [];
   for (const version of versions) {
@@ -52,6 +54,7 @@ export async function findStrayVersions(change: FileChange, built: BuiltCluster)
   return strays;
 }
 
+/** Lists the followed versions, without a leading `v`. */
 async function listFollowed(product: Product, built: BuiltCluster): Promise<readonly string[]> {
   if (hasConfigs(built.cluster)) return listVersions(product, built.nodes);
 

@@ -20,7 +20,7 @@ const leftToOwner = {
   hint: "Apply the change with the tool that builds your configs.",
 };
 
-/** Warns about changed Talos files and versions that a live plan didn't read. Only tuppr could apply them. */
+/** Warns about changed Talos files and versions that a live plan didn't read, and so won't apply. */
 export async function noteUnusedFiles(
   { cluster, files, defaultBranch, selectors, changedPaths = [] }: PlanRequest,
   { nodes, built, read }: Coverage,
@@ -32,7 +32,8 @@ export async function noteUnusedFiles(
   const noteFile = async (file: string): Promise<readonly Note[]> => {
     // The path of an unreadable file can still show that it is a Talos file.
     const text = await files.read(file, { signal }).catch((error: unknown) => ignoreUserError(error) ?? "");
-    if (text === undefined) return [];
+    const isDeleted = text === undefined;
+    if (isDeleted) return [];
 
     const kind = talosFileKind(file, text);
     const hasVersion = findNewVersions(file, "", text).length > 0;
@@ -41,10 +42,12 @@ export async function noteUnusedFiles(
     const change = { head: { path: file, text, kind }, base: { path: file, text: baseText ?? "", kind } };
     const versionNotes = await noteUpgrades([change], { cluster, nodes: built, files, read, signal });
     if (read.has(file)) return versionNotes;
+    // tuppr may apply its own objects, so report their versions instead of calling the file unused.
     if (kind === "tuppr") return [...versionsOf(change).flatMap(noteVersionChange), ...versionNotes];
 
     const isExplained = versionNotes.length > 0 && differsOnlyInVersions(change.base.text, text);
-    if (kind === undefined || isExplained) return versionNotes;
+    const isTalosFile = kind !== undefined;
+    if (!isTalosFile || isExplained) return versionNotes;
 
     return [
       ...versionNotes,

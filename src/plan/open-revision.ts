@@ -49,9 +49,11 @@ export async function openOffline(
     context = await openContext(cluster.detected?.templateSettings);
   } catch (error) {
     if (!isAboutFiles(error)) throw error;
+    // Empty settings take the place of the broken `.minijinja.toml`.
     return { cluster, context: await openContext(""), nodes: cluster.nodes.map(({ name }) => ({ name, error })) };
   }
 
+  // A detected layout imitates the repository's own build script (its recipe), and may not fit every node.
   const error = new UserError("Its recipe combines different files than those of the other nodes", {
     code: "layout_unknown",
   });
@@ -133,9 +135,9 @@ export function concurrencyOf({ concurrency = 8 }: PlanPorts): number {
 }
 
 /** Creates the options for rendering, which report each rendered node as progress. */
-export function desireOptions(ports: PlanPorts, total: number, onFirst?: () => void): DesireOptions {
+export function desireOptions(ports: PlanPorts, total: number, onEachNode?: () => void): DesireOptions {
   const onRendered = (node: string) => {
-    onFirst?.();
+    onEachNode?.();
     ports.onProgress?.({ step: "rendered", node, total });
   };
   return { concurrency: concurrencyOf(ports), onRendered };

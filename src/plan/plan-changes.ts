@@ -49,18 +49,19 @@ export async function planChanges(
   const reads = new Map<string, string | undefined>();
   const files = recordReads(request.files, reads);
   const base = request.base && recordReads(request.base, reads);
+  const isLive = base === undefined;
   const redactor = createRedactor(ports);
   if (ports.mayBeRendered) redactor.expectRendered();
-  if (cluster.detected && base === undefined) throw new Error("a detected cluster must not reach nodes or secrets");
+  if (cluster.detected && isLive) throw new Error("a detected cluster must not reach nodes or secrets");
 
   // The node count of a live diff can be trusted, because forks don't get live diffs.
-  if (base === undefined) ports.allowNodes?.(cluster.nodes.length);
-  const openHead = base === undefined ? openRevision : openOffline;
+  if (isLive) ports.allowNodes?.(cluster.nodes.length);
+  const openHead = isLive ? openRevision : openOffline;
   const head = await openHead(cluster, files, withoutUploads(ports, request), signal);
   redactor.addVisible([cluster.name, command, ...head.nodes.map(({ name }) => name)]);
 
   const planning = { request, head, ports, redactor, reads };
-  const comparison = await (base === undefined ? compareLive(planning) : compareOffline(planning, base));
+  const comparison = await (isLive ? compareLive(planning) : compareOffline(planning, base));
 
   const configs = comparison.compared.map((node) => node.configs);
   const diffs = comparison.compared.map(({ diff }) => diff);
@@ -69,7 +70,7 @@ export async function planChanges(
     cluster: cluster.name,
     revision: files.revision,
     command,
-    mode: base === undefined ? "live" : "offline",
+    mode: isLive ? "live" : "offline",
     nodes: diffs,
     uncompared: comparison.uncompared,
     files: comparison.files,
@@ -81,11 +82,12 @@ export async function planChanges(
 
   // Keep notes that only quote Git visible, because redacting them would confirm a guessed secret.
   const notes = [...plan.nodes, ...(plan.files ?? [])].flatMap((diff) => ("notes" in diff ? diff.notes : []));
+  // A note about a setting has a `subject` if it quotes the node's live config.
   const quotingOnlyGit = notes.filter(({ code, subject }) => code === grantCode || (code === settingCode && !subject));
   redactor.addVisible([...new Set(quotingOnlyGit.map(({ message }) => message))]);
 
   // An offline plan's configs may hold placeholders, so they don't leave this function.
-  return { plan, safe: redactor.plan(plan), configs: base === undefined ? configs : [], redactor };
+  return { plan, safe: redactor.plan(plan), configs: isLive ? configs : [], redactor };
 }
 
 interface Planning {
@@ -110,8 +112,9 @@ async function compareLive({ request, head, ports, redactor, reads }: Planning):
   const unused = await noteUnusedFiles(request, coverage, head.context);
   const upgraded = listUpgraded(coverage.nodes);
   const owner = await noteConfigOwner(request.cluster, upgraded, head.context);
-  const isExplained = upgraded.length > 0 || unused.some(({ code }) => code === "version_differs");
-  const followed = isExplained ? [] : noteFollowedKeys(request.cluster);
+  // If the plan mentions no version, say which keys set the versions. The user may have edited another key.
+  const mentionsVersion = upgraded.length > 0 || unused.some(({ code }) => code === "version_differs");
+  const followed = mentionsVersion ? [] : noteFollowedKeys(request.cluster);
   const files = await compareJobs(request, head.context);
   return { compared, files, notes: [...notes, ...unused, ...owner, ...followed] };
 }
@@ -152,6 +155,7 @@ async function compareOffline(planning: Planning, base: RepositoryFiles): Promis
 
   const coverage = { ...coverageOf(compared, reads), isPartial: uncompared > 0, placeholders };
   const byFile = await compareByFile(request, coverage, head.context);
+  // Unlike `base`, the request's own revisions don't add to `reads`.
   const revisions = { head: request.files, base: request.base ?? base };
   const unreadable = await noteUnreadable(coverage.built, revisions, head.context.signal);
   return { ...byFile, compared, uncompared, notes: [...unreadable, ...notes, ...byFile.notes] };

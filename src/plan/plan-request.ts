@@ -49,9 +49,9 @@ export interface PlanPorts {
   readonly factory?: ImageFactory;
   /** The plan is posted to GitHub, so live text that isn't in Git is hidden. Readers may lack access to secrets. */
   readonly isPosted?: boolean;
-  /** If true, the plan calls `Redactor.expectRendered`. */
+  /** The files may contain rendered secrets, because earlier workflow steps wrote to their folder. */
   readonly mayBeRendered?: boolean;
-  /** See `SecretScope.onVisible`. */
+  /** Called with each text that the redactor records as visible, such as a node's name. */
   readonly onVisible?: (text: string) => void;
   readonly onProgress?: (progress: PlanProgress) => void;
   /** Scales the diff's time and memory limit. `count` excludes nodes that an untrusted author could have added. */

@@ -15,6 +15,7 @@ interface KeySources {
   readonly others: readonly DesiredResult[];
   /** The live config of one control plane node. Empty if none is reachable. */
   readonly live: readonly MachineConfig[];
+  /** The nodes come from a pull request, so only the configs in `others` are trusted. */
   readonly isProposed: boolean;
 }
 
@@ -23,13 +24,13 @@ export function withKeys(
   nodes: readonly DesiredResult[],
   { others, live, isProposed }: KeySources,
 ): readonly DesiredResult[] {
-  const written = configsOf([...nodes, ...others]);
-  const keys = collectKeys(written, live);
-  const configs = new Map(others.flatMap(builtOf).map(({ node, config }) => [node.name, config]));
+  const configsInGit = configsOf([...nodes, ...others]);
+  const keys = collectKeys(configsInGit, live);
+  const otherConfigs = new Map(others.flatMap(builtOf).map(({ node, config }) => [node.name, config]));
 
   return nodes.map((result) => {
     if (result.kind === "failed") return result;
-    const trusted = isProposed ? (configs.get(result.name) ?? { documents: [] }) : undefined;
+    const trusted = isProposed ? (otherConfigs.get(result.name) ?? { documents: [] }) : undefined;
     return { ...result, desired: { ...result.desired, keys, trusted } };
   });
 }

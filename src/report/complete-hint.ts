@@ -58,8 +58,8 @@ export function aboutCluster(cluster: Cluster): HintSubject {
  */
 export function completeHint<Text extends string>(hint: Text, subject: HintSubject, reader: Reader): Text {
   const completed = hint.replace(/`([^`]+)`/g, (span, code: string) => {
-    // A hint can quote text from a pull request. None of our own commands has a quote that is left open.
-    if (hasOpenQuote(code)) return span;
+    // A hint can quote text from a pull request. None of our own commands is malformed.
+    if (isMalformed(code)) return span;
     if (code.startsWith("<command>")) return repeatCommand(code, subject, reader);
     if (code === "continue" && subject.resumesByRerun) return repeatCommand("<command>", subject, reader);
 
@@ -84,12 +84,13 @@ export function completeCommand(text: string, subject: HintSubject, reader: Read
   const hasPlaceholder = /<[a-z]+>/.test(line);
   if (command === undefined && !hasPlaceholder) return undefined;
 
-  const lacksCluster = takesCluster(spec) && !line.includes(" --cluster ") && !(command && clusterNamedBy(command));
-  const cluster = lacksCluster ? clusterToName(subject) : undefined;
+  // A line with a placeholder may not parse, so its text is searched too.
+  const namesCluster = line.includes(" --cluster ") || (command && clusterNamedBy(command));
+  const cluster = takesCluster(spec) && !namesCluster ? clusterToName(subject) : undefined;
   const scoped = cluster === undefined ? line : `${line} --cluster ${cluster}`;
   const hasCommentPrefix = text !== line;
-  const isComment = hasCommentPrefix || reader.kind === "comment" || !spec.sources.includes("cli");
-  if (isComment && spec.sources.includes("comment")) return `/talos ${scoped}`;
+  const prefersComment = hasCommentPrefix || reader.kind === "comment" || !spec.sources.includes("cli");
+  if (prefersComment && spec.sources.includes("comment")) return `/talos ${scoped}`;
 
   const options = reader.kind === "terminal" ? reader.options : [];
   // The CLI uses the working tree, and takes no `@<commit>`.
@@ -134,7 +135,7 @@ function maySendKeysUnseen(line: string): boolean {
   return command !== undefined && installsMachines(command) && riskOf(command) !== "destroy";
 }
 
-function hasOpenQuote(code: string): boolean {
+function isMalformed(code: string): boolean {
   const parsed = parseCommand(code);
   return parsed.kind === "problem" && ["quote_open", "line_too_long"].includes(parsed.problem.code);
 }

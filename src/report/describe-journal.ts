@@ -83,15 +83,16 @@ function describePause(record: OperationRecord, { cluster, now }: JournalContext
   if (awaitsNextRun(record, now)) return { kind: "waiting", text: "approved, continues in the next run" };
 
   const pausedFor = pauseReasonOf(record) ?? "";
-  const window = pausedFor === "outside_window" ? nextWindow(cluster.windows, now) : undefined;
-  if (!resumesAutomatically(record, cluster, window?.opensAt ?? now)) {
+  const needsWindow = pausedFor === "outside_window";
+  const window = needsWindow ? nextWindow(cluster.windows, now) : undefined;
+  const earliestResumeAt = window?.opensAt ?? now;
+  if (!resumesAutomatically(record, cluster, earliestResumeAt)) {
     return { kind: "stopped", text: window ? `paused, the next window opens ${openingText(window)}` : "paused" };
   }
 
-  const hasBegun = record.nodes.some(wasTouched);
-  const verb = hasBegun ? "continues" : "starts";
+  const verb = record.nodes.some(wasTouched) ? "continues" : "starts";
   if (window) return { kind: "waiting", text: `scheduled, ${verb} ${openingText(window)}` };
-  if (pausedFor === "outside_window") return { kind: "waiting", text: `scheduled, ${verb} with the next run` };
+  if (needsWindow) return { kind: "waiting", text: `scheduled, ${verb} with the next run` };
   if (pausedFor in waitsFor) return { kind: "waiting", text: `approved, waiting for ${waitsFor[pausedFor]}` };
   return { kind: "waiting", text: `approved, ${verb} with the next scheduled run` };
 }

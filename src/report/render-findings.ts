@@ -53,10 +53,10 @@ function foldFindings(expanded: Safe<GateFinding>, findings: Findings): readonly
       ...shortLines(evidence, 12).map(escapeMarkdown),
       hint === expanded.hint ? "" : hintText(hint ?? ""),
     ];
-    const sameFor = Map.groupBy(others, (_, index) => Math.floor(index / namesPerItem));
+    const nameChunks = Map.groupBy(others, (_, index) => Math.floor(index / namesPerItem));
     return [
       [escapeMarkdown(message), ...details].filter(Boolean).join("<br>"),
-      ...[...sameFor.values()].map((names) => `Also affects ${listNames(names, codeSpan)}`),
+      ...[...nameChunks.values()].map((names) => `Also affects ${listNames(names, codeSpan)}`),
     ];
   });
   return foldedList(`${findings.length} more of <code>${htmlText(expanded.code)}</code>`, items, "errors and warnings");
@@ -80,13 +80,12 @@ function groupAlike(findings: Findings) {
   const otherNodesByFinding = new Map<Safe<GateFinding>, readonly string[]>();
   for (const group of groups.values()) {
     const [first, ...rest] = group;
-    if (first && (isLarge(group) || isAbsence(first)))
-      otherNodesByFinding.set(
-        first,
-        rest.flatMap(({ node }) => node ?? []),
-      );
-    else for (const finding of group) otherNodesByFinding.set(finding, []);
+    if (first && (isLarge(group) || isAbsence(first))) {
+      const otherNodes = rest.flatMap(({ node }) => node ?? []);
+      otherNodesByFinding.set(first, otherNodes);
+    } else for (const finding of group) otherNodesByFinding.set(finding, []);
   }
+  // Restore the original order. A finding that was merged into another has no entry.
   return findings.flatMap((finding) => {
     const others = otherNodesByFinding.get(finding);
     return others ? [{ finding, others }] : [];

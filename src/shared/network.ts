@@ -87,7 +87,7 @@ export async function fetchRetrying(url: URL | string, init: RequestInit, option
     if (response !== undefined && (isLast || !isOutageStatus(response.status))) return response;
 
     await response?.body?.cancel();
-    await sleep(delayBefore(attempt + 1, response, options), undefined, { signal: options.signal });
+    await sleep(delayAfter(attempt, response, options), undefined, { signal: options.signal });
   }
 }
 
@@ -112,9 +112,9 @@ export function isOutageStatus(status: number): boolean {
   return status === 408 || status === 429 || status >= 500;
 }
 
-function delayBefore(attempt: number, response: Response | undefined, { delayMs = 250 }: RetryOptions): number {
+function delayAfter(attempt: number, response: Response | undefined, { delayMs = 250 }: RetryOptions): number {
   const requestedMs = Number(response?.headers.get("retry-after") ?? Number.NaN) * 1000;
-  const backOffMs = delayMs * 2 ** (attempt - 2);
+  const backOffMs = delayMs * 2 ** (attempt - 1);
   const waitMs = Number.isFinite(requestedMs) ? Math.max(requestedMs, backOffMs) : backOffMs;
   return Math.min(maxDelayMs, waitMs);
 }

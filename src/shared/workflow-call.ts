@@ -43,7 +43,8 @@ function whyRefused(call: WorkflowCall, called: Workflow | undefined): string | 
   if (called === undefined) return "is missing or invalid";
   if (!called.triggers.includes("workflow_call")) return "has no workflow_call trigger";
 
-  const needed = Object.entries(widest([call.permissions, called.permissions]));
-  const lacking = needed.find(([name, access]) => call.permissions[name] !== access);
+  // Joining changes only the permissions that the caller doesn't grant, or grants as `read` where `write` is needed.
+  const joined = Object.entries(widest([call.permissions, called.permissions]));
+  const lacking = joined.find(([name, access]) => call.permissions[name] !== access);
   return lacking && `also needs the permission ${lacking.join(": ")}`;
 }

@@ -17,7 +17,7 @@ interface Release<Name extends string = Feature> extends FeatureRow<Name> {
   readonly defaultPatches: readonly (number | undefined)[];
   /** The default etcd minor version: 6 means 3.6. Source: `DefaultEtcdVersion` in the same file. */
   readonly etcd: number;
-  /** The oldest minor version that the installer upgrades: `MinimumHostUpgradeVersion` in pkg/machinery/compatibility/. */
+  /** The oldest minor version that the installer upgrades. Source: `MinimumHostUpgradeVersion` in compatibility/. */
   readonly upgradesFrom: number;
   /** The first patch release whose own source we haven't compared with `fields/`. */
   readonly unreadFrom?: number;
@@ -237,7 +237,7 @@ const table = [
     },
   },
   {
-    // Read at commit 987903dc of siderolabs/talos, which is from the time of the betas. docs/status.md lists later sources.
+    // Read at commit 987903dc of siderolabs/talos, from the time of the betas. docs/status.md lists later sources.
     minor: 15,
     kubernetes: { oldest: 33, newest: 38 },
     defaultPatches: [0],
@@ -299,7 +299,8 @@ export function hasFeature(version: string, feature: Feature): boolean {
 /**
  * Returns the Talos version that introduces a feature, such as `1.13` or `1.13.4`.
  *
- * For a backported feature, prefers the minor release of `version`, then the next newer release with the feature.
+ * For a backported feature, returns the threshold that applies to `version`. `hostname-optional` came in 1.12.9 and
+ * 1.13.3, so the result is `1.12.9` up to Talos 1.12 or without a version, and `1.13.3` from Talos 1.13 on.
  */
 export function firstWith(feature: Feature, version = ""): string {
   const minor = parseTalosVersion(version)?.minor ?? 0;
@@ -311,7 +312,7 @@ export function firstWith(feature: Feature, version = ""): string {
 
 const newestMinor = Math.max(...releases.map(({ minor }) => minor));
 
-/** The newest release that all our tables cover, such as `v1.14.1`. */
+/** The last known patch release of the newest minor version in the table, such as `v1.15.0`. */
 export const newestTalos = lastKnownPatch(newestMinor);
 
 /** The newest version for which we can generate a config, such as `v1.15`. */
@@ -336,8 +337,9 @@ export function knownOnlyUpTo(version: string): string | undefined {
   if (isNewerMinor(version)) return newestTalos;
 
   const release = findRelease(version);
-  const last = release && lastKnownPatch(release.minor);
-  return last === undefined || atLeast(last, version) ? undefined : last;
+  if (release === undefined) return undefined;
+  const lastKnown = lastKnownPatch(release.minor);
+  return atLeast(lastKnown, version) ? undefined : lastKnown;
 }
 
 /** Checks whether a version of a known minor release may have fields that are missing from `fields/`. */
@@ -356,7 +358,7 @@ export function kubernetesRange(version: string): Release["kubernetes"] | undefi
   return findRelease(version)?.kubernetes;
 }
 
-/** Returns the Kubernetes version that Talos uses if the config sets no image. Undefined for an unknown release. */
+/** Returns the Kubernetes version that Talos uses if the config sets no image. Undefined if we don't know it. */
 export function defaultKubernetes(version: string): string | undefined {
   const talos = parseTalosVersion(releaseOf(version));
   const release = findRelease(version);

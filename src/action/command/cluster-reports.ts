@@ -20,7 +20,7 @@ export interface BranchHead {
   readonly settings: Settings;
 }
 
-type Access = Pick<Job, "connector" | "publisher" | "repository">;
+type ReportingJob = Pick<Job, "connector" | "publisher" | "repository">;
 
 /** Creates a `ReadReport` that looks up the reports from another job. */
 export function lookUpReports(reports: readonly FleetReport[] = []): ReadReport {
@@ -35,7 +35,7 @@ export function lookUpReports(reports: readonly FleetReport[] = []): ReadReport 
 export function openReports(
   ownClusters: readonly Cluster[],
   sha: string,
-  job: Access,
+  job: ReportingJob,
   others = lookUpReports(),
 ): ReadReport {
   const cache = new Map<string, FleetReport>();
@@ -54,7 +54,7 @@ export function openReports(
 async function makeReport(
   subject: Pick<OnMergeContext, "cluster" | "sha" | "readReport">,
   soakMs: number,
-  { connector, publisher, repository }: Access,
+  { connector, publisher, repository }: ReportingJob,
 ): Promise<FleetReport> {
   const { cluster, sha } = subject;
   try {
@@ -68,8 +68,11 @@ async function makeReport(
   }
 }
 
-/** Returns the cluster's report if a later cluster may have a pending merge, and undefined otherwise. */
-export async function reportForOthers(cluster: Cluster, head: BranchHead, readReport: ReadReport, job: Access) {
+/**
+ * Returns the cluster's report if a later cluster may have a pending merge, and undefined otherwise.
+ * The report is for the shortest soak time of those clusters.
+ */
+export async function reportForOthers(cluster: Cluster, head: BranchHead, readReport: ReadReport, job: ReportingJob) {
   const soakTimesMs: number[] = [];
   for (const later of clustersAfter(cluster, head.settings.clusters)) {
     if (await mayHavePendingMerge(later, head, job)) soakTimesMs.push((later.soakSeconds ?? 0) * 1000);
@@ -82,7 +85,7 @@ export async function reportForOthers(cluster: Cluster, head: BranchHead, readRe
  *
  * The job can't read that cluster's state, so it relies on check runs. A forged check run can only withhold a report.
  */
-async function mayHavePendingMerge(cluster: Cluster, head: BranchHead, job: Access): Promise<boolean> {
+async function mayHavePendingMerge(cluster: Cluster, head: BranchHead, job: ReportingJob): Promise<boolean> {
   const history = openMergeHistory(cluster, job.repository, job.publisher);
   const branch = { cluster, history, sha: head.sha };
   const push = await findPush(branch);

@@ -63,7 +63,9 @@ export async function findDecisionRefusal(
   context: CommandContext,
 ): Promise<UserError | undefined> {
   const hint = `Ask another user who may run this command to ${name} it.`;
-  if (author.id === context.event.author.id) {
+  const isRequester = author.id === context.event.author.id;
+  if (isRequester) {
+    // Requesters may always withdraw their own commands.
     if (name === "reject") return undefined;
     return new UserError("You can't approve your own command", { code: "self_approval", hint });
   }

@@ -14,7 +14,7 @@ import type { Cluster } from "../../desired/cluster/cluster.ts";
 import type { ClusterLock, LockState } from "../../operations/ports/cluster-lock.ts";
 import { describeInvalidReason, findInvalidReason, isFromGit } from "../../operations/state/approval.ts";
 import type { OperationState } from "../../operations/state/operation.ts";
-import type { JournalApproval, OperationRecord } from "../../operations/state/operation-record.ts";
+import type { OperationRecord } from "../../operations/state/operation-record.ts";
 import { pauseTimeOf, stateOf } from "../../operations/state/operation-status.ts";
 import { UserError } from "../../shared/errors.ts";
 import { shortList } from "../../shared/plain-text.ts";
@@ -39,14 +39,12 @@ export async function whyNeedsNewApproval(
   subject: ResumeSubject,
   context: CommandContext,
 ): Promise<string | undefined> {
-  const { record } = subject;
-  const isNextRun = context.event.handOver !== undefined;
-  const notResumableReason = isNextRun ? undefined : whyNotResumable(subject);
-  if (notResumableReason !== undefined) return notResumableReason;
-  if (record.approval === undefined) return "The operation wasn't approved on GitHub";
-
-  const invalidReason = await whyApprovalInvalid(record.approval, subject, context);
-  return invalidReason ?? (isNextRun ? whyNotNextRun(record, context) : whyCommitOutdated(subject, context));
+  if (context.event.handOver !== undefined) {
+    return (await whyApprovalInvalid(subject, context)) ?? whyNotNextRun(subject.record, context);
+  }
+  return (
+    whyUserCannotResume(subject) ?? (await whyApprovalInvalid(subject, context)) ?? whyCommitOutdated(subject, context)
+  );
 }
 
 /** Builds the error for a run that the earlier approval doesn't cover. */
@@ -61,19 +59,21 @@ const whyNotPaused: Partial<Record<OperationState, string>> = {
   "handed-over": "The operation was left for another runner",
 };
 
-function whyNotResumable({ record, command }: ResumeSubject): string | undefined {
+function whyUserCannotResume({ record, command }: ResumeSubject): string | undefined {
   if (stateOf(record) !== "paused") return whyNotPaused[stateOf(record)] ?? "The operation was interrupted";
   // The approver only agreed to lose the data that existed at the time of the approval.
   return riskOf(command) === "destroy" ? "The command is destructive" : undefined;
 }
 
 /** Returns why the approval can't be used, regardless of who resumes. Undefined if the approval is still valid. */
-async function whyApprovalInvalid(approval: JournalApproval, subject: ResumeSubject, context: CommandContext) {
-  const { state, command, cluster, lock } = subject;
+async function whyApprovalInvalid({ state, record, command, cluster, lock }: ResumeSubject, context: CommandContext) {
+  const { approval } = record;
+  if (approval === undefined) return "The operation wasn't approved on GitHub";
 
-  // Only the sync workflow has the reports of the clusters under `after`.
-  const earlierClusters = isFromGit(approval) && cluster.after?.join(", ");
-  if (earlierClusters) return `Merges are synced to ${cluster.name} only after ${earlierClusters}`;
+  // An automatic sync has to wait for the clusters under `after`, and only the sync workflow can check those.
+  const earlierClusters = cluster.after?.join(", ");
+  if (isFromGit(approval) && earlierClusters)
+    return `Merges are synced to ${cluster.name} only after ${earlierClusters}`;
 
   const { handled } = await lock.readMerges(context.repository);
   const rights = () => context.rightsOf(approval.requester, cluster);
@@ -93,17 +93,18 @@ const maxDispatchMs = 180_000;
 export const notNextRun = "The operation didn't start this run";
 
 /**
- * Returns a reason to refuse, unless GitHub created this run when the operation paused, for the same pull request.
+ * Returns a reason to refuse, unless this run is for the same pull request, and was created no later than
+ * `maxDispatchMs` after the operation paused.
  *
  * The creation time is used because the run may have waited for a runner. Any user with write access can start such a
  * run from a workflow, but at that moment the run only does what was about to happen anyway.
  */
 async function whyNotNextRun(record: OperationRecord, { event, repository }: CommandContext) {
   const run = await readRun(repository.github, Number(repository.run.id), repository);
-  const startedAtPause = run !== undefined && Date.parse(run.createdAt) <= pauseTimeOf(record) + maxDispatchMs;
+  const wasCreatedInTime = run !== undefined && Date.parse(run.createdAt) <= pauseTimeOf(record) + maxDispatchMs;
   // Closing the pull request stops the run, so the run must not be able to pick a different pull request.
   const hasSamePullRequest = event.pullRequest === record.approval?.pullRequest;
-  return startedAtPause && hasSamePullRequest ? undefined : notNextRun;
+  return wasCreatedInTime && hasSamePullRequest ? undefined : notNextRun;
 }
 
 /** Returns a reason to refuse if the pull request was closed, or Git no longer matches the operation's commit. */
@@ -114,10 +115,12 @@ async function whyCommitOutdated({ record, command, cluster }: ResumeSubject, { 
   const isClosedUnmerged = pull && !pull.open && !pull.defaultSince;
   if (isClosedUnmerged) return `Pull request ${number} was closed`;
 
+  // An install uses the default branch even on an open pull request.
   const usesPullRequest = pull?.open && !installsMachines(command);
   if (usesPullRequest && pull.headSha !== record.revision) return `Pull request ${number} has new commits`;
 
   const commits = { sha: record.revision, settingsSha: (await target()).settingsSha, pullRequest: number };
+  // A pull request only has to include the default branch's changes. Any other commit must have the same files.
   const findChanges = usesPullRequest ? findMissingChanges : findChangedFiles;
   const changed = await findChanges(commits, cluster, repository);
   return changed.length === 0 ? undefined : `The default branch has other changes to ${shortList(changed, 3)}`;

@@ -19,6 +19,7 @@ import {
 } from "../../operations/on-merge/merge-ports.ts";
 import { memoize } from "../../shared/memoize.ts";
 import type { Connector } from "../job/connector.ts";
+import { planCheckName } from "../job/diff-names.ts";
 import type { Publisher } from "../job/publisher.ts";
 import { branchOf, type JobRepository } from "../job/repository.ts";
 import { environmentUnreadable } from "./approval-policy.ts";
@@ -58,6 +59,8 @@ export function openMergeHistory(
 ): MergeHistory {
   const { github, teams, filesAt, run, signal } = repository;
   const syncCheck = syncCheckOf(cluster);
+  // diff-event.ts posts this check, whose summary has the receipt of what reviewers saw.
+  const planCheck = planCheckName(cluster.name);
   const listFrom = memoize((sha) => replayable(readPushes(sha, cluster, repository, publisher)));
 
   return {
@@ -65,7 +68,7 @@ export function openMergeHistory(
     list: (sha) => listFrom(sha)(),
     async showOutcome(push, state) {
       const details = push.pull ? `the comments on #${push.pull.number}` : `[the run](${publisher.links.runUrl})`;
-      const summary = `See ${details}. The check \`talos plan / ${cluster.name}\` has the diff.`;
+      const summary = `See ${details}. The check \`${planCheck}\` has the diff.`;
       await showOutcome(
         github,
         { cluster, sha: checkedSha(push), state, summary },
@@ -78,7 +81,7 @@ export function openMergeHistory(
     },
     readShown: (push) => readShownState(github, cluster, push, { signal }),
     async listPlans({ headSha: sha }) {
-      const found = await listCheckRuns(github, { name: `talos plan / ${cluster.name}`, sha }, { signal });
+      const found = await listCheckRuns(github, { name: planCheck, sha }, { signal });
       return found.map(({ summary }) => summary);
     },
     async listReviews({ number, headSha: sha }) {
@@ -96,8 +99,9 @@ export function openMergeHistory(
     readReviewers: () => readReviewers(cluster, repository, publisher),
     async readHead(number) {
       const pull = number === undefined ? undefined : await readThread(github, number, { signal });
-      if (pull && !pull.defaultSince) return pull.open && !pull.fork ? pull.headSha : undefined;
-      return readBranchHead(github, branchOf(run), { signal });
+      const usesDefaultBranch = !pull || pull.defaultSince;
+      if (usesDefaultBranch) return readBranchHead(github, branchOf(run), { signal });
+      return pull.open && !pull.fork ? pull.headSha : undefined;
     },
     async mayRun(person, command) {
       const rights = await resolvePermissions(cluster.permissions, person, connectPeople(github, { teams }), {

@@ -35,7 +35,7 @@ import { problemOf } from "../job/tell.ts";
 import { publishPlan, requireWholePlan } from "./operation-plan.ts";
 import { showRemark } from "./sync-check.ts";
 
-interface Post {
+interface NoticeRequest {
   readonly cluster: Cluster;
   readonly to: Recipient;
   readonly notice: MergeNotice;
@@ -49,14 +49,20 @@ interface Post {
  *
  * @throws UserError if a request for approval wasn't posted, so that the next run tries again
  */
-export async function postMergeNotice(post: Post, repository: JobRepository, publisher: Publisher): Promise<void> {
-  const { cluster, to, notice, plan } = post;
+export async function postMergeNotice(
+  request: NoticeRequest,
+  repository: JobRepository,
+  publisher: Publisher,
+): Promise<void> {
+  const { cluster, to, notice, plan } = request;
   const { kind } = notice;
   // The job that executed the sync has already reported these outcomes.
   if (kind === "succeeded" || kind === "failed") return;
-  const context = await describeContext(post, repository, publisher);
-  const isRepeat = await showOnCommit(post, context, publisher);
-  if (to.pull === undefined && !noticeRequiresAction(notice)) {
+  const context = await describeContext(request, repository, publisher);
+  const wasShownInCheck = await showOnCommit(request, context, publisher);
+  const isDirectPush = to.pull === undefined;
+  if (isDirectPush && !noticeRequiresAction(notice)) {
+    // These two end the sync, so an earlier notice on the dashboard is obsolete.
     if (kind === "unchanged" || kind === "cancelled") await removeMergeNotice(undefined, cluster, publisher);
     return;
   }
@@ -67,11 +73,14 @@ export async function postMergeNotice(post: Post, repository: JobRepository, pub
   const clusterState = plan && { ...beforeChanges(plan, cluster), findings: plan.findings };
   const notification = buildMergeNotification(notice, { ...context, pullRequest: number }, clusterState);
 
-  // Compare with the earlier comment before `writeNotice` overwrites it. Without a comment, the check decides.
-  let isNewState = !isRepeat;
-  if (notification && place) isNewState = await deleteOutdatedNotice(place, mergeHeading(notice, context), publisher);
+  // Notify once per state. The earlier comment shows the last state until `writeNotice` overwrites it.
+  let isNewState = !wasShownInCheck;
+  if (notification && place) {
+    const { isRepeat } = await deleteOutdatedNotice(place, mergeHeading(notice, context), publisher);
+    isNewState = !isRepeat;
+  }
 
-  await writeNotice(place, post, context, publisher);
+  await writeNotice(place, request, context, publisher);
   if (notification && isNewState) await publisher.notify(notification, [cluster]);
   if (notification) publisher.notifiedClusters.add(cluster.name);
 
@@ -82,11 +91,11 @@ export async function postMergeNotice(post: Post, repository: JobRepository, pub
 }
 
 async function describeContext(
-  post: Post,
+  request: NoticeRequest,
   repository: JobRepository,
   publisher: Publisher,
 ): Promise<MergeNoticeContext> {
-  const { cluster, to, notice, plan, offersReview } = post;
+  const { cluster, to, notice, plan, offersReview } = request;
   return {
     ...publisher.links,
     cluster: cluster.name,
@@ -100,7 +109,11 @@ async function describeContext(
 }
 
 /** Shows in the commit's check why a sync hasn't started. Returns true if the check already showed that state. */
-async function showOnCommit({ cluster, to, notice }: Post, context: MergeNoticeContext, { links, post }: Publisher) {
+async function showOnCommit(
+  { cluster, to, notice }: NoticeRequest,
+  context: MergeNoticeContext,
+  { links, post }: Publisher,
+) {
   const sha = to.pull?.headSha ?? to.sha;
   if (sha === undefined || !["blocked", "waiting", "held"].includes(notice.kind)) return false;
 
@@ -114,11 +127,11 @@ async function showOnCommit({ cluster, to, notice }: Post, context: MergeNoticeC
 
 async function writeNotice(
   place: CommentPlace | undefined,
-  post: Post,
+  request: NoticeRequest,
   context: MergeNoticeContext,
   publisher: Publisher,
 ) {
-  const { to, notice, plan } = post;
+  const { to, notice, plan } = request;
   if (plan === undefined || notice.kind === "unchanged" || notice.kind === "partial") {
     const text = renderMergeNotice(notice, context);
     if (place) await publisher.comment(place, [text]);
@@ -129,6 +142,7 @@ async function writeNotice(
   const { redactor } = plan;
   const next = { kind: "notice", ...describeNotice(notice, context) } as const;
   const view = buildPlanView(plan, { commandText: "sync", requester: to.by.login, risk: "change", next });
+  // The environment's reviewers approve this plan, so they must be able to read all of it.
   if (context.environment) requireWholePlan(view, redactor, publisher);
   await writeSummary((await publishPlan(view, { place, redactor }, publisher)).summary);
 }
@@ -147,17 +161,12 @@ async function openThread(cluster: Cluster, repository: JobRepository, publisher
   return (await publishStickyIssue(github, { ...problem, body }, repository)).number ?? 0;
 }
 
-/**
- * Deletes an earlier notice with another state, because an edit notifies nobody.
- *
- * @returns false if the pull request shows this state already
- */
-async function deleteOutdatedNotice(place: CommentPlace, heading: string, { post }: Publisher): Promise<boolean> {
-  const earlier = await post((github, abortable) => listOwnComments(github, place, abortable));
-  if (earlier?.some(({ body }) => body.includes(heading))) return false;
-
-  if (earlier?.length) await post((github, abortable) => removeStickyComment(github, place, abortable));
-  return true;
+/** Deletes an earlier notice unless it has the same heading (`isRepeat`), because an edit would notify nobody. */
+async function deleteOutdatedNotice(place: CommentPlace, heading: string, { post }: Publisher) {
+  const earlier = (await post((github, abortable) => listOwnComments(github, place, abortable))) ?? [];
+  const isRepeat = earlier.some(({ body }) => body.includes(heading));
+  if (earlier.length > 0 && !isRepeat) await post((github, abortable) => removeStickyComment(github, place, abortable));
+  return { isRepeat };
 }
 
 /**

@@ -7,8 +7,8 @@
  * - The stored merge state says which push to the default branch was handled last.
  * - The push's sync check on GitHub shows what became of the push.
  *
- * For example, #12 is merged, and its check says that the sync requires approval. The push is pending in the state
- * `asks`. While the journal of a later `/talos sync` exists, only that operation is reported.
+ * For example, #12 is merged, and its check has the state `asked`: the sync requires approval. The result is a pending
+ * push in the state `asks`. While the journal of a later `/talos sync` exists, only that operation is reported.
  */
 
 import { syncsAll } from "../../chatops/command-table.ts";
@@ -68,13 +68,14 @@ function isAbortInEffect({ cluster, sha }: StoredBranch, lock: LockState, { stor
   if (cluster.onMerge === "sync") return suspendedSince(stored?.applied, lock.abortedAt) !== undefined;
 
   const journal = journalOf(lock);
-  if (journal === undefined) {
-    const [latestPush] = recent;
-    return latestPush !== undefined && isAborted(latestPush.at, lock.abortedAt) && endedUnsynced(latestPush, stored);
+  if (journal !== undefined) {
+    const appliesHead = journal.revision === sha && appliesDesiredState(journal);
+    return appliesHead && isStopped(journal) && isAborted(journal.startedAt, lock.abortedAt);
   }
 
-  const appliesHead = journal.revision === sha && appliesDesiredState(journal);
-  return appliesHead && isStopped(journal) && isAborted(journal.startedAt, lock.abortedAt);
+  // The abort may have stopped the latest push before its operation started.
+  const [latestPush] = recent;
+  return latestPush !== undefined && isAborted(latestPush.at, lock.abortedAt) && endedUnsynced(latestPush, stored);
 }
 
 /** Checks whether a push's sync required approval, failed or was stopped. `refusedAt` is that push's own timestamp. */
@@ -99,9 +100,12 @@ async function readPendingPush(
 
   const subject = { name: formatPush(push), sha: checkedSha(push) };
   const journal = journalOf(lock);
-  // GitHub deletes old checks. Without this fallback, the operation that the push superseded would look resumable.
-  const fallbackCheck = journal && endedUnsynced(push, stored) ? { state: "asked", at: push.at } : undefined;
-  const check = (await history.readShown(push)) ?? fallbackCheck;
+  let check = await history.readShown(push);
+  if (check === undefined && journal !== undefined && endedUnsynced(push, stored)) {
+    // GitHub deletes old checks. Assume that this one required approval, or else the journal of the operation that
+    // the push superseded would look resumable.
+    check = { state: "asked", at: push.at };
+  }
 
   // A later sync of all nodes makes the check obsolete, whatever state the check shows.
   if (check && journal && isFullSyncApprovedAfter(journal, check.at)) return undefined;
@@ -115,10 +119,13 @@ async function readPendingPush(
   if (isApprovalFor(journal?.approval, push)) return undefined;
   if (check?.state === "blocked") return { ...subject, state: "blocked" };
 
-  // A push or merge counts as the approval of its own sync, but only for a limited time.
+  return willStartAutomatically(push, cluster, now) ? { ...subject, state: "waits" } : undefined;
+}
+
+/** With `onMerge: sync`, a push or merge counts as the approval of its own sync, but only for a limited time. */
+function willStartAutomatically(push: Push, cluster: Cluster, now: number): boolean {
   const approvalExpiresAt = expiryOf({ kind: isBranchApproval(cluster) ? "branch" : "merge", at: push.at });
-  const startsAutomatically = cluster.onMerge === "sync" && now <= approvalExpiresAt;
-  return startsAutomatically ? { ...subject, state: "waits" } : undefined;
+  return cluster.onMerge === "sync" && now <= approvalExpiresAt;
 }
 
 function isFullSyncApprovedAfter(journal: OperationRecord, time: number): boolean {

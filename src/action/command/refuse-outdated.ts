@@ -48,17 +48,17 @@ export async function findMissingChanges(commits: Commits, cluster: Cluster, rep
   const base = await readMergeBase(github, { base: settingsSha, head: sha }, { signal });
   if (base === settingsSha) return [];
 
-  const changedSince = await compareWithDefaultBranch(cluster, settingsSha, repository);
-  const [sinceBase, sincePull] = await Promise.all([changedSince(base), changedSince(sha)]);
-  return sinceBase.filter((path) => sincePull.includes(path));
+  const listDifferences = await compareWithDefaultBranch(cluster, settingsSha, repository);
+  const [changedOnDefaultBranch, differentInPull] = await Promise.all([listDifferences(base), listDifferences(sha)]);
+  return changedOnDefaultBranch.filter((path) => differentInPull.includes(path));
 }
 
 /** Lists the cluster's files that differ between a commit and the default branch. */
 export async function findChangedFiles({ sha, settingsSha }: Commits, cluster: Cluster, repository: JobRepository) {
   if (sha === settingsSha) return [];
 
-  const changedSince = await compareWithDefaultBranch(cluster, settingsSha, repository);
-  return changedSince(sha);
+  const listDifferences = await compareWithDefaultBranch(cluster, settingsSha, repository);
+  return listDifferences(sha);
 }
 
 /** Returns a function that lists the cluster's files that a commit doesn't share with the default branch. */
@@ -68,7 +68,7 @@ async function compareWithDefaultBranch(cluster: Cluster, settingsSha: string, r
   const idsAt = (commit: string) => listFileIds(github, commit, [...watched, ...read], { signal });
   const defaultBranchIds = await idsAt(settingsSha);
 
-  // The settings always come from the default branch.
+  // Unless a template reads them, ignore Markdown files and the settings, which always come from the default branch.
   const isConfig = (path: string) => read.includes(path) || (path !== settingsPath && !path.endsWith(".md"));
   return async (commit: string) => {
     const ids = await idsAt(commit);

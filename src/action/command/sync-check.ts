@@ -73,6 +73,7 @@ export async function showRemark(github: GitHub, check: SyncCheck<keyof typeof r
 /** Reads the state of a push's check. Anyone with write access can forge a check, so use this only for display. */
 export async function readShownState(github: GitHub, cluster: Cluster, push: Push, abortable: Abortable) {
   const checks = await listCheckRuns(github, { name: syncCheckOf(cluster), sha: checkedSha(push) }, abortable);
+  // An `outage` check only restarts the soak time, and says nothing about the push's sync.
   const shown = checks.find(({ at, externalId }) => at >= push.at && externalId !== "outage");
   return shown && { state: shown.externalId, at: shown.at };
 }

@@ -23,7 +23,11 @@ export interface Connector {
   readonly hasTalosconfig: boolean;
   /** The names of the clusters whose credentials the job has used. */
   readonly opened: ReadonlySet<string>;
-  /** @throws UserError `talosconfig_invalid` */
+  /**
+   * Returns the options to open a cluster with, and adds the cluster to `opened`.
+   *
+   * @throws UserError `talosconfig_invalid`
+   */
   optionsFor(cluster: Cluster): ClusterOptions;
   /**
    * Opens the cluster, runs `work`, and closes the cluster. Resolved secrets are redacted from any thrown error.
@@ -90,8 +94,14 @@ export function createConnector(
     try {
       const runner = findRunnerPlace(environment);
       const { onVisible } = scope;
-      const job = { runner, clock: realClock, isPosted: true, isPublished, timeLimitSeconds: inputs.timeLimitSeconds };
-      return await work({ ...job, ...opened, access: read, onVisible }, scope);
+      const jobPorts = {
+        runner,
+        clock: realClock,
+        isPosted: true,
+        isPublished,
+        timeLimitSeconds: inputs.timeLimitSeconds,
+      };
+      return await work({ ...jobPorts, ...opened, access: read, onVisible }, scope);
     } finally {
       openNotifiers.delete(cluster.name);
       close();
@@ -109,10 +119,10 @@ export function createConnector(
     if (notifier !== undefined) return notifier.send(notice, retry);
 
     const { openNotifier } = await import("../../open-cluster.ts");
-    const sendFromOutside = async () => (await openNotifier(cluster, { environment })).send(notice, retry);
+    const sendWithoutCluster = async () => (await openNotifier(cluster, { environment })).send(notice, retry);
     const hasInClusterTarget = cluster.notifications?.some(({ address }) => "service" in address);
-    if (!hasInClusterTarget) return sendFromOutside();
-    return withCluster(cluster, files, (ports) => ports.notifier.send(notice, retry)).catch(sendFromOutside);
+    if (!hasInClusterTarget) return sendWithoutCluster();
+    return withCluster(cluster, files, (ports) => ports.notifier.send(notice, retry)).catch(sendWithoutCluster);
   };
 
   return {
@@ -132,7 +142,8 @@ export function createConnector(
 function withDistinctTargets(clusters: readonly Cluster[]): readonly Cluster[] {
   const seen = new Set<string>();
   const isFirst = ({ address }: NotificationTarget) => {
-    if (!("secret" in address)) return true;
+    const isUrl = "secret" in address; // The settings name the secret that holds the URL.
+    if (!isUrl) return true;
     if (seen.has(address.secret)) return false;
     seen.add(address.secret);
     return true;

@@ -18,43 +18,47 @@ const graceMs = 6_500;
 
 /**
  * Turns the runner's cancellation into abort signals, until you call `end`.
- * An unhandled exception or rejection also stops the job, but lets the current nodes finish.
+ * An unhandled exception or rejection also stops the job. After `enableGracePeriod`, it lets the current nodes finish.
  *
  * The runner cancels a job with SIGINT, sends SIGTERM 7.5 s later, and kills it after another 2.5 s.
  * https://docs.github.com/actions/reference/workflows-and-actions/workflow-cancellation
  */
 export function listenForCancel(log: RunLog): Cancel {
-  const stop = new AbortController();
-  const abort = new AbortController();
-  let isGraceful = false;
+  const newWork = new AbortController();
+  const runningWork = new AbortController();
+  let hasGracePeriod = false;
   let isCancelled = false;
   let timer: NodeJS.Timeout | undefined;
 
   const cancel = () => {
     // A second signal ends the grace period.
-    if (isCancelled) return abort.abort();
-    if (!isGraceful) abort.abort();
+    if (isCancelled) return runningWork.abort();
     isCancelled = true;
 
-    if (isGraceful) log.info("Cancelled: stopping after the current nodes");
-    else log.info("Cancelled: nothing on the cluster was changed");
-    stop.abort();
-    if (isGraceful) timer = setTimeout(() => abort.abort(), graceMs).unref();
+    if (hasGracePeriod) {
+      log.info("Cancelled: stopping after the current nodes");
+      newWork.abort();
+      timer = setTimeout(() => runningWork.abort(), graceMs).unref();
+    } else {
+      runningWork.abort();
+      log.info("Cancelled: nothing on the cluster was changed");
+      newWork.abort();
+    }
   };
 
   const crash = (cause: unknown) => {
     log.failure(cause);
-    stop.abort(new UnhandledError("Internal error", { cause }));
-    if (!isGraceful) abort.abort(stop.signal.reason);
+    newWork.abort(new UnhandledError("Internal error", { cause }));
+    if (!hasGracePeriod) runningWork.abort(newWork.signal.reason);
   };
 
   process.on("uncaughtException", crash);
   for (const signal of signals) process.on(signal, cancel);
   return {
-    stop: stop.signal,
-    signal: abort.signal,
+    stop: newWork.signal,
+    signal: runningWork.signal,
     enableGracePeriod() {
-      isGraceful = true;
+      hasGracePeriod = true;
     },
     end() {
       clearTimeout(timer);

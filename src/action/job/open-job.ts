@@ -45,6 +45,7 @@ export function openJob({ context, environment }: Runner, options: PublisherOpti
   const name = `${repo.owner}/${repo.repo}`;
   // These aren't warnings, because some failures are expected, such as a 404 for a label that was already removed.
   const onFailure = (description: string) => log.info(`GitHub API: ${description}`);
+  // These jobs keep retrying for several minutes if GitHub or a notification target is down.
   const outlastsOutages = ["operate", "close"].includes(inputs.phase) || ["snapshot", "sync"].includes(inputs.mode);
   const connect = (token: string) =>
     connectToolkit({ token, apiUrl, repository: name, log, onFailure, outlastsOutages });
@@ -56,6 +57,7 @@ export function openJob({ context, environment }: Runner, options: PublisherOpti
   const links = { repositoryUrl, runUrl: `${repositoryUrl}/actions/runs/${run.id}`, docsUrl };
   const openArtifacts = async () => (await import("../../adapters/github/artifacts.ts")).openArtifacts(github, links);
   const workflow = { isPublic: async () => (await readDefaultBranch(github, { signal })).isPublic };
+  // If the payload doesn't say, assume that anyone can read what the job posts.
   const isPublished = payload.repository?.["private"] !== true;
 
   const repository = openJobRepository({ github, teams, run, signal }, inputs);

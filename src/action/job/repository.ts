@@ -108,21 +108,23 @@ export function openJobRepository(
       const files = root !== undefined && target.trusted ? await openWorkspace(root) : filesAt(target.sha);
       const settingsFiles = target.sha === target.settingsSha ? files : filesAt(target.settingsSha);
       const mayDetect = options?.mayDetect === true && path === defaultSettingsPath;
-      const isDetected = mayDetect && (await settingsFiles.read(path, { signal })) === undefined;
+      const lacksSettings = mayDetect && (await settingsFiles.read(path, { signal })) === undefined;
+      const selection = { target, selectors, files, isDetected: lacksSettings };
 
-      // For example, the pull request from `setup` adds the settings.
-      const addsSettings = isDetected && target.trusted && (await files.read(path, { signal })) !== undefined;
-      if (isDetected && !addsSettings) {
+      // If the default branch has no settings, use those that the commit adds, as the `setup` pull request does.
+      // Without those, detect the clusters from the files.
+      const addsSettings = lacksSettings && target.trusted && (await files.read(path, { signal })) !== undefined;
+      if (lacksSettings && !addsSettings) {
         const { pairClusters } = await import("../../desired/settings/pair-clusters.ts");
         const base = filesAt((await target.readBase()) ?? target.settingsSha);
         const pairs = await pairClusters({ base, head: files }, { name: cluster, selectors, signal });
         const baseClusters = new Map(pairs.map((pair) => [pair.cluster.name, pair.baseCluster]));
-        return { target, selectors, files, clusters: pairs.map((pair) => pair.cluster), baseClusters, isDetected };
+        return { ...selection, clusters: pairs.map((pair) => pair.cluster), baseClusters };
       }
 
       const settings = await readSettings(addsSettings ? files : settingsFiles, { path, nodesFrom: files, signal });
       const clusters = chooseClusters(settings, { name: cluster, selectors });
-      return { target, selectors, files, clusters, isDetected, hasOthers: settings.clusters.length > 1 };
+      return { ...selection, clusters, hasOthers: settings.clusters.length > 1 };
     },
   };
 }

@@ -16,7 +16,8 @@ export function requireCurrentWorkflow({
   workflowVersion: found,
   action,
 }: CurrentRun): void {
-  if (found === undefined || [workflowVersion, workflowVersion - 1].includes(Number(found))) return;
+  const isMaintainedByOwner = found === undefined;
+  if (isMaintainedByOwner || [workflowVersion, workflowVersion - 1].includes(Number(found))) return;
 
   const age = Number(found) > workflowVersion ? "an older" : "a newer";
   throw new UserError(`Nothing was started: this version of talos-chatops needs ${age} version of ${workflow}`, {

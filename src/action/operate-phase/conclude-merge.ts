@@ -16,11 +16,13 @@ export async function concludeMerge(
   { cluster, command, context }: VerifiedOperation,
   { connector, publisher, repository }: Job,
 ): Promise<void> {
+  if (progress === undefined) return;
+
   // Either `continue` has resumed the push's own sync, or a separate `sync` command may have applied the same changes.
-  const pushApproval = origin && origin.kind !== "command" ? origin : undefined;
-  const mayHaveSynced =
-    progress?.state === "succeeded" && /^sync\b/.test(progress.command) && cluster.onMerge !== "plan";
-  if (progress === undefined || !(pushApproval || mayHaveSynced)) return;
+  const pushApproval = origin?.kind === "command" ? undefined : origin;
+  const isSuccessfulSync = progress.state === "succeeded" && /^sync\b/.test(progress.command);
+  const mayHaveSynced = isSuccessfulSync && cluster.onMerge !== "plan";
+  if (!pushApproval && !mayHaveSynced) return;
 
   await publisher.post(async () => {
     const history = openMergeHistory(cluster, repository, publisher);

@@ -19,7 +19,8 @@ export async function findOutlook(
   if (progress.state !== "paused") return undefined;
 
   const state = await lock.read({ signal: AbortSignal.timeout(10_000) }).catch((error: unknown) => {
-    if (error instanceof UserError || error instanceof DOMException) return undefined;
+    const isTimeout = error instanceof DOMException;
+    if (error instanceof UserError || isTimeout) return undefined;
     throw error;
   });
 

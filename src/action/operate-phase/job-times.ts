@@ -1,5 +1,5 @@
 import { isPlanJob, listJobs } from "../../adapters/github/workflow-run.ts";
-import { UserError } from "../../shared/errors.ts";
+import { ignoreUserError } from "../../shared/errors.ts";
 import type { JobRepository } from "../job/repository.ts";
 /** Reads when this run's plan job started and ended, in Unix milliseconds. */
 export async function readPlanJob({ github, run, signal }: JobRepository) {
@@ -13,11 +13,8 @@ export async function readPlanJob({ github, run, signal }: JobRepository) {
  * If several jobs of the run are in progress, the oldest is used, because pausing too early is safe.
  */
 export async function findJobStart({ github, run, signal }: JobRepository): Promise<number> {
-  const jobs = await listJobs(github, Number(run.id), { signal }).catch((error: unknown) => {
-    if (error instanceof UserError) return [];
-    throw error;
-  });
-
+  const jobs = (await listJobs(github, Number(run.id), { signal }).catch(ignoreUserError)) ?? [];
   const starts = jobs.filter(({ status }) => status === "in_progress").map(({ startedAt }) => Date.parse(startedAt));
-  return Math.min(Date.now() - process.uptime() * 1000, ...starts.filter(Number.isFinite));
+  const stepStartedAt = Date.now() - process.uptime() * 1000;
+  return Math.min(stepStartedAt, ...starts.filter(Number.isFinite));
 }

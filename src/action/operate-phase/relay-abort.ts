@@ -1,6 +1,9 @@
 /**
  * Lets the operate job read `/talos abort` comments itself. The operation may occupy the only runner, and then the
  * abort's own job couldn't start until the operation had ended.
+ *
+ * Before an operation starts, `refuseCommentedAbort` looks for an abort on GitHub, and `refuseRecordedAbort` checks the
+ * one that the cluster has stored. While it runs, `relayAbort` polls GitHub and passes an abort on to the cluster.
  */
 
 import { type CommentCursor, listNewComments, type NewComment } from "../../adapters/github/comments.ts";
@@ -39,17 +42,22 @@ const pollEveryMs = 15_000;
 /** The timeout for one poll. After this long, polling again is faster than waiting for the client's retries. */
 const pollTimeoutMs = 45_000;
 
-/** How many users may be denied before lookups depend on the rate limit. Private org members look like strangers. */
-const maxFreeLookups = 10;
+/**
+ * After this many denied users, unknown users are only looked up while the API rate limit has calls to spare.
+ * They can't simply be ignored, because a private organization member looks like a stranger.
+ */
+const floodThreshold = 10;
 
 /** What the polls have found so far. */
 interface Inbox {
-  cursor?: CommentCursor;
-  /** The aborts that are neither denied nor delivered, by their author and their issue. */
+  cursor: CommentCursor;
+  /** The aborts that haven't been discarded, by `keyOf`. A denied author's aborts on other issues may remain. */
   readonly waiting: Map<string, Abort>;
   /** The ids of the people who may not abort. Each is looked up once, however often they ask. */
   readonly denied: Set<number>;
 }
+
+const openInbox = (cursor: CommentCursor): Inbox => ({ cursor, waiting: new Map(), denied: new Set() });
 
 interface Abort extends Omit<NewComment, "body"> {
   readonly command: Command;
@@ -75,12 +83,13 @@ export async function refuseCommentedAbort(cluster: Cluster, context: CommandCon
 
   // GitHub's times are whole seconds, so the IDs order the comments within the same second.
   const cursor = { since: new Date(triggeredAt - 1_000).toISOString(), lastId: trigger.commentId ?? 0 };
-  const inbox: Inbox = { cursor, waiting: new Map(), denied: new Set() };
+  const inbox = openInbox(cursor);
   const hasReadAll = await readAborts(inbox, { cluster, context }, repository.signal);
 
   const abort = await findPermitted(inbox, { cluster, context }, repository.signal);
   if (abort !== undefined) throw abortedError(`${abort.author.login} aborted it`);
 
+  // A flood of comments must not hide an abort, so refuse if any comment or author is left unchecked.
   const hasCheckedAll = [...inbox.waiting.values()].every(({ author }) => inbox.denied.has(author.id));
   if (hasReadAll && hasCheckedAll) return;
   throw new UserError("Command not run: the remaining API rate limit is too low to check later comments for an abort", {
@@ -108,7 +117,8 @@ export async function refuseRecordedAbort(abortedAt: number | undefined, context
 /**
  * Reads the earliest time at which the plan can have been approved, in Unix milliseconds.
  *
- * The request's time would be too early: after `/talos abort` and a new command, the abort reaches the cluster last.
+ * Prefers the end of the plan job to the time of the command. If a user comments `/talos abort` and then `/talos sync`,
+ * the cluster may record the abort after the second comment, and that abort must not cancel the sync.
  */
 async function readEarliestApproval({ event, repository }: CommandContext): Promise<number | undefined> {
   if (event.approval !== undefined) return readRequestTime(event.approval.comment, repository);
@@ -124,12 +134,12 @@ function abortedError(reason: string): UserError {
 
 /** Passes the first permitted abort to the cluster lock. It ends with `signal`, and never throws. */
 export async function relayAbort(relay: Relay, { clock, signal }: Timing): Promise<void> {
-  const inbox: Inbox = { waiting: new Map(), denied: new Set() };
+  let inbox: Inbox | undefined;
 
   while (!signal.aborted) {
     try {
       await clock.sleep(pollEveryMs, signal);
-      inbox.cursor ??= await findFirstCursor(relay, signal);
+      inbox ??= openInbox(await findFirstCursor(relay, signal));
       await readAborts(inbox, relay, AbortSignal.any([signal, AbortSignal.timeout(pollTimeoutMs)]));
       const abort = await findPermitted(inbox, relay, signal);
       if (abort !== undefined && (await deliver(abort, relay, signal))) return;
@@ -141,8 +151,6 @@ export async function relayAbort(relay: Relay, { clock, signal }: Timing): Promi
 
 /** Adds the aborts in new comments to the inbox. Returns whether all new comments were read. */
 async function readAborts(inbox: Inbox, { cluster, context }: AbortScope, signal: AbortSignal): Promise<boolean> {
-  if (inbox.cursor === undefined) return false;
-
   const { github } = context.repository;
   const { comments, cursor, isComplete } = await listNewComments(github, inbox.cursor, { signal });
   inbox.cursor = cursor;
@@ -195,7 +203,7 @@ async function findPermitted({ waiting, denied }: Inbox, { cluster, context }: A
   for (const abort of knownUsersFirst) {
     if (denied.has(abort.author.id)) continue;
 
-    const mayBeFlood = !isKnownUser(abort) && denied.size >= maxFreeLookups;
+    const mayBeFlood = !isKnownUser(abort) && denied.size >= floodThreshold;
     if (mayBeFlood && !(await hasCallsToSpare(context.repository.github, { signal }))) break;
 
     // Use a new context, because a context caches failed lookups.
@@ -210,16 +218,17 @@ async function findPermitted({ waiting, denied }: Inbox, { cluster, context }: A
   return undefined;
 }
 
+/** Keeps only an author's latest abort for each issue, and one for all pull requests, which have no `issue`. */
 const keyOf = ({ author, issue }: Pick<Abort, "author" | "issue">) => `${author.id} ${issue}`;
 
 /** Checks that an abort's thread applies to this cluster. On another cluster's dashboard, it must name this cluster. */
 async function isForThisCluster({ command, issue }: Abort, { cluster, context }: AbortScope, signal: AbortSignal) {
-  if (issue === undefined) return true;
-  return isIssueFor(
-    context.repository.github,
-    { number: issue, cluster: command.cluster ? undefined : cluster.name },
-    { signal },
-  );
+  const isOnPullRequest = issue === undefined;
+  if (isOnPullRequest) return true;
+
+  // If the command names a cluster, `findAbort` has checked the name, and any cluster's dashboard is accepted.
+  const dashboardCluster = command.cluster ? undefined : cluster.name;
+  return isIssueFor(context.repository.github, { number: issue, cluster: dashboardCluster }, { signal });
 }
 
 /** Writes the abort to the lock. Returns false if the operation doesn't hold the lock yet. */

@@ -51,10 +51,10 @@ export async function reportEnding<Written extends { readonly commentUrl?: strin
   const incident = pauseIncidentOf(ending, context) ?? incidentOf(repository, number);
   const message = { audience, incident, clusters: cluster ? [cluster] : [], detailsUrl: written.commentUrl };
 
-  // The first mark stops this job from also reporting a refusal. The second stops the job `close` from reporting, so
-  // it is only set if the notice was delivered.
+  // This keeps `notifyOfRefusal` from reporting the same operation again.
   publisher.reportedOperations.add(number);
   const isDelivered = notice === undefined || (await tell({ ...message, notice }, publisher));
+  // Without this mark, the job `close` reports the operation.
   if (isDelivered) markReported(number);
   if (cluster) await showEndingOnDashboard(ending, cluster, job);
   return written;
@@ -62,7 +62,8 @@ export async function reportEnding<Written extends { readonly commentUrl?: strin
 
 /** Returns a pause's incident key. Scheduled runs retry, so the key only changes with the reason or the progress. */
 function pauseIncidentOf(ending: Ending, { isContinued }: EndingContext): string | undefined {
-  if (ending.state !== "paused" || !("id" in ending) || isContinued) return undefined;
+  const hasProgress = "id" in ending;
+  if (ending.state !== "paused" || !hasProgress || isContinued) return undefined;
 
   const remainingNodes = ending.nodes.filter(({ state }) => state !== "done" && state !== "unchanged");
   return `${ending.id} ${ending.reason?.code} ${remainingNodes.length}`;

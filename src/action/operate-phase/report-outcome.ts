@@ -139,11 +139,7 @@ export async function reportRefusal(
   await writeStatus(place, text, publisher);
 }
 
-/**
- * Sets the outputs `outcome` and `result`, and fails the step if the operation went wrong.
- *
- * A failed post never fails a successful operation. After a pause, the failed step replaces the missing notice.
- */
+/** Sets the outputs `outcome` and `result`, and fails the step if the operation went wrong. */
 export function writeOperateOutputs(outcome: OperateOutcome, { conclude, redactor }: Publisher): void {
   const { state, error, progress, json } = outcome;
   const safeError = error && completeHints(redactor.error(error), {}, inComment);
@@ -151,10 +147,12 @@ export function writeOperateOutputs(outcome: OperateOutcome, { conclude, redacto
 
   if (isAbort(outcome)) return;
 
-  // A handover only has a reason if no run could take over, which counts as a failure.
+  // Except for a planned pause, any reason is a failure. For example, a handover has one if no run could take over.
   const isPlannedPause = state === "paused" && progress?.reason?.code !== noNextRunCode;
-  const reason = isPlannedPause ? undefined : progress?.reason?.message;
-  if (!isSuccess(outcome) || reason !== undefined) conclude([reason ?? error?.message ?? state]);
+  const failure = isPlannedPause ? undefined : progress?.reason?.message;
+  if (failure !== undefined) conclude([failure]);
+  else if (!isSuccess(outcome)) conclude([error?.message ?? state]);
+  // `conclude([])` fails the step only if a post has failed. The failed step then replaces a pause's missing notice.
   else if (state === "paused") conclude([]);
 }
 

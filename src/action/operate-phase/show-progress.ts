@@ -46,6 +46,7 @@ export function showProgress(verified: VerifiedOperation, holder: LockHolder, pu
   const { links, log, redactor } = publisher;
   const { context, operation } = verified;
   const approvedBy = verified.approvedBy.map((login) => redactor.text(login));
+  // `continue` shows the progress in the resumed operation's comment, instead of taking over its own plan's comment.
   const planKey = verified.command.name === "continue" ? undefined : commandPlace(context, operation.number)?.key;
   const cleanupState = {
     cluster: operation.cluster,
@@ -102,8 +103,8 @@ export function showProgress(verified: VerifiedOperation, holder: LockHolder, pu
       saveProgress(progress);
     },
     fail(error, state) {
-      // The engine has already released the lock.
       if (latest === undefined) {
+        // The post step has nothing to do: there is no progress to report, and the engine has released the lock.
         saveCleanupState(undefined);
         return undefined;
       }

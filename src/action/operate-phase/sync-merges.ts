@@ -1,16 +1,16 @@
 /**
  * The operate phase of the sync workflow. It either decides again whether a sync is due, or verifies this run's review.
- * The only data that it trusts from the plan job is the reports on other clusters.
+ * It trusts the plan job's reports on other clusters. A reviewed sync also uses the planned commit and digest.
  */
 
 import { dispatchWorkflow } from "../../adapters/github/dispatch-workflow.ts";
 import { chooseCluster } from "../../desired/cluster/choose-cluster.ts";
-import { clustersAfter } from "../../desired/cluster/cluster.ts";
+import { type Cluster, clustersAfter } from "../../desired/cluster/cluster.ts";
 import { recordedCommand } from "../../operations/continue-operation.ts";
 import type { ApprovedSync } from "../../operations/on-merge/decide-sync.ts";
 import { isCurrent } from "../../operations/on-merge/find-hold.ts";
 import { readPushes } from "../../operations/on-merge/find-push.ts";
-import type { Branch, StoredBranch } from "../../operations/on-merge/merge-ports.ts";
+import type { Branch, OnMergeContext, StoredBranch } from "../../operations/on-merge/merge-ports.ts";
 import { concludeSync, followMerges, isTransient, syncPorts } from "../../operations/on-merge/on-merge.ts";
 import { serializeApprovalSettings } from "../../operations/state/approval.ts";
 import { isOutage, UserError } from "../../shared/errors.ts";
@@ -23,67 +23,108 @@ import { requireApproval } from "../command/require-approval.ts";
 import { planChangedError } from "../command/verify-command.ts";
 import type { Cancel } from "../job/listen-for-cancel.ts";
 import type { Job } from "../job/open-job.ts";
-import type { JobRepository } from "../job/repository.ts";
+import { branchOf, type JobRepository } from "../job/repository.ts";
 import { markReported } from "../job/tell.ts";
 import { refuseCommentedAbort, refuseRecordedAbort } from "./relay-abort.ts";
 import { type OperateOutcome, writeOperateOutputs } from "./report-outcome.ts";
 import { executeCommand } from "./run-operate-phase.ts";
 import type { VerifiedOperation } from "./verify-operation.ts";
 
+interface SyncRun {
+  readonly job: Job;
+  readonly cancel: Cancel;
+  readonly planned: PlannedOperation;
+  readonly branch: Branch & Pick<OnMergeContext, "readReport" | "signal">;
+  readonly allClusters: readonly Cluster[];
+}
+
 /** Executes a cluster's approved sync, records its outcome, and starts the workflow again if more is due. */
-export async function syncMerges(job: Job, cancel: Cancel, triesLeft = 2): Promise<void> {
-  const { connector, inputs, publisher, repository } = job;
+export async function syncMerges(job: Job, cancel: Cancel, retriesLeft = 2): Promise<void> {
+  const { inputs, publisher, repository } = job;
   const planned = parseOperation(inputs.operation);
   const { sha, settings } = await readBranch(repository);
   const cluster = chooseCluster(settings, { name: planned.cluster });
   const history = openMergeHistory(cluster, repository, publisher);
   const branch = { cluster, sha, history, readReport: lookUpReports(planned.reports), signal: repository.signal };
 
-  // A sync is approved either by a review of this job's environment, or by the merge itself.
-  const isReviewed = planned.environment !== "";
+  const run = { job, cancel, planned, branch, allClusters: settings.clusters };
+  const needsReview = planned.environment !== "";
+  return needsReview ? runReviewedSync(run) : runDueSync(run, retriesLeft);
+}
+
+/** Runs the sync that a reviewer of this job's environment has approved. */
+async function runReviewedSync(run: SyncRun): Promise<void> {
+  const { job, cancel, planned, branch } = run;
+  const { connector, repository } = job;
   const verifyReviewAt = (sha: string) =>
     withMergeContext({ ...branch, sha }, connector, (opened) => verifyReview(planned, opened, repository));
-  const decision = isReviewed ? undefined : await withMergeContext(branch, connector, followMerges);
-  const automaticSync = decision?.kind === "execute" ? decision.sync : undefined;
-  const sync = isReviewed ? await verifyReviewAt(sha) : automaticSync;
-  if (sync === undefined) {
+  const sync = await verifyReviewAt(branch.sha);
+  const operation = toOperation(sync, run);
+
+  // The default `onEarlierAbort` needs the approval's time. GitHub doesn't say when a review happened, so check for
+  // aborts in the same way as for a command.
+  const onEarlierAbort = (abortedAt: number) => refuseRecordedAbort(abortedAt, operation.context);
+  const verifyAgain = async () => {
+    await verifyReviewAt((await readBranch(repository)).sha);
+    await refuseCommentedAbort(branch.cluster, operation.context);
+  };
+  const verified = { ...operation, ports: { ...operation.ports, onEarlierAbort }, verifyAgain };
+
+  cancel.enableGracePeriod();
+  const outcome = await refuseCommentedAbort(branch.cluster, operation.context)
+    .then(() => executeCommand(verified, job, cancel))
+    .catch(toRefusal);
+  await recordOutcome(sync, outcome, run);
+}
+
+/** Decides again whether a sync is due without a review of this job, and runs it. */
+async function runDueSync(run: SyncRun, retriesLeft: number): Promise<void> {
+  const { job, cancel, planned, branch } = run;
+  const { connector, publisher, repository } = job;
+  const decision = await withMergeContext(branch, connector, followMerges);
+  if (decision.kind !== "execute") {
     publisher.log.info("Nothing to do: the sync is no longer due");
     // Any new commit makes the reports stale, but a commit to unrelated files doesn't trigger a run.
-    const needsNewReports = planned.reports?.some((report) => !isCurrent(report, sha, Date.now()));
+    const needsNewReports = planned.reports?.some((report) => !isCurrent(report, branch.sha, Date.now()));
     if (needsNewReports) await runAgain(repository);
     return markReported(planned.number);
   }
 
-  const operation = toOperation(sync, planned, branch, repository);
-  const onEarlierAbort = (abortedAt: number) => refuseRecordedAbort(abortedAt, operation.context);
-  const refuseIfAborted = async () => {
-    if (isReviewed) await refuseCommentedAbort(cluster, operation.context);
+  // Only called after queuing for the lock, which `syncPorts` refuses for a sync that a push or merge approved.
+  const verifyAgain = async () => {
+    const { sha } = await readBranch(repository);
+    await withMergeContext({ ...branch, sha }, connector, (opened) => verifyReview(planned, opened, repository));
   };
-  const verified = {
-    ...operation,
-    ports: { ...syncPorts(sync, branch), ...(isReviewed && { onEarlierAbort }) },
-    runAgain: () => runAgain(repository),
-    // Only a reviewed sync queues for the lock.
-    verifyAgain: async () => verifyReviewAt((await readBranch(repository)).sha).then(refuseIfAborted),
-  };
-  cancel.enableGracePeriod();
+  const verified = { ...toOperation(decision.sync, run), verifyAgain };
 
-  const outcome = await refuseIfAborted()
-    .then(() => executeCommand(verified, job, cancel))
-    .catch(toRefusal);
+  cancel.enableGracePeriod();
+  const outcome = await executeCommand(verified, job, cancel).catch(toRefusal);
+  if (shouldDecideAgain(outcome) && retriesLeft > 0) return syncMerges(job, cancel, retriesLeft - 1);
+  await recordOutcome(decision.sync, outcome, run);
+}
+
+/** Checks whether a transient error or another run interfered between the decision and the start. */
+function shouldDecideAgain({ state, progress, error }: OperateOutcome): boolean {
+  // In an outage, the failed call has already been retried for minutes.
+  if (state !== "refused" || error?.isOutage) return false;
+
+  const reason = progress ? progress.reason : error;
+  return reason !== undefined && isTransient(reason);
+}
+
+async function recordOutcome(sync: ApprovedSync, outcome: OperateOutcome, run: SyncRun): Promise<void> {
+  const { planned, branch, allClusters } = run;
+  const { connector, publisher, repository } = run.job;
   const { state, progress, error } = outcome;
   const ending = progress ?? { state, nodes: [], reason: error };
-  // A transient error or another run can interfere between the decision and the start. Deciding again handles both.
-  const isTransientRefusal =
-    state === "refused" && !isReviewed && ending.reason !== undefined && isTransient(ending.reason);
-  if (isTransientRefusal && !error?.isOutage && triesLeft > 0) return syncMerges(job, cancel, triesLeft - 1);
 
   writeOperateOutputs(outcome, publisher);
   try {
     const needsAnotherRun = await withMergeContext(branch, connector, (opened) => concludeSync(sync, ending, opened));
+    // `concludeSync` reports a refusal, so it must succeed in that case. Other endings were already reported.
     if (state === "refused") markReported(planned.number);
 
-    const unblocksLaterClusters = state === "succeeded" && clustersAfter(cluster, settings.clusters).length > 0;
+    const unblocksLaterClusters = state === "succeeded" && clustersAfter(branch.cluster, allClusters).length > 0;
     if (needsAnotherRun || unblocksLaterClusters) await runAgain(repository);
   } catch (thrown) {
     if (!isOutage(thrown) || state === "refused") throw thrown;
@@ -129,9 +170,7 @@ async function verifyReview(
 
 function toOperation(
   sync: ApprovedSync,
-  planned: PlannedOperation,
-  branch: Branch,
-  repository: JobRepository,
+  { planned, branch, job: { repository } }: SyncRun,
 ): Omit<VerifiedOperation, "verifyAgain"> {
   const { cluster } = branch;
   const { command, digest, sha, resumes, origin } = sync;
@@ -150,6 +189,8 @@ function toOperation(
     cluster,
     approvedBy,
     resumes,
+    ports: syncPorts(sync, branch),
+    runAgain: () => runAgain(repository),
   };
 }
 
@@ -158,8 +199,7 @@ function toRefusal(error: unknown): OperateOutcome {
   throw error;
 }
 
-async function runAgain({ github, run: { workflow, ref } }: JobRepository) {
-  if (workflow === undefined) return undefined;
-  const target = { workflow, ref: ref.replace("refs/heads/", ""), inputs: {} };
-  return dispatchWorkflow(github, target, { signal: undefined });
+async function runAgain({ github, run }: JobRepository) {
+  if (run.workflow === undefined) return undefined;
+  return dispatchWorkflow(github, { workflow: run.workflow, ref: branchOf(run), inputs: {} }, { signal: undefined });
 }

@@ -106,8 +106,8 @@ export async function verifyResume(
 
   const { command, cluster } = await authorizeResume(record, verified.cluster, context);
   if (keepsApproval(verified)) {
-    const obstacle = await whyNeedsNewApproval({ state, record, command, cluster, lock }, context);
-    if (obstacle !== undefined) throw approvalEndedError(obstacle);
+    const reason = await whyNeedsNewApproval({ state, record, command, cluster, lock }, context);
+    if (reason !== undefined) throw approvalEndedError(reason);
   }
 
   const risk = riskOf(command);
@@ -118,14 +118,17 @@ export async function verifyResume(
 
 type Subject = Pick<VerifiedOperation, "operation" | "command" | "context">;
 
-/** Checks whether `continue` relies on the approval in the journal. No other command gets to `verifyResume`. */
+/** Checks whether `continue` claims the approval in the journal instead of a new one. `verifyResume` verifies that. */
 export function keepsApproval({ operation, command, context }: Subject): boolean {
   return command.name === "continue" && (operation.keepsApproval === true || context.event.handOver !== undefined);
 }
 
-/** Infers the risk of `continue` from its environment. `verifyResume` later checks the actual risk in the journal. */
+/**
+ * Guesses the risk of `continue` before the journal is read: `change` if the job has the environment that a change
+ * would get, and otherwise `destroy`. `verifyResume` checks the approval again with the actual risk.
+ */
 function assumedRisk({ environment }: PlannedOperation, cluster: Cluster): Risk {
-  // Avoid `choosePolicy`, which throws if nobody can approve the risk `change`, even when the risk is `destroy`.
+  // `choosePolicy` would throw if nobody can approve a change, which must not block a destructive command.
   const changeEnvironment = cluster.approvals.change === "environment" ? cluster.environment : "";
   return environment === changeEnvironment ? "change" : "destroy";
 }

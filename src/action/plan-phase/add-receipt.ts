@@ -25,15 +25,14 @@ export function addReceipt(
 
   const { safe, configs } = diff.result;
   const isComplete = findUncompared(safe).length === 0 && diff.showsDetails && !isCutOff([diff.summary]);
-  const signer = isComplete && openSigner(configs);
+  if (!isComplete) return diff;
+
+  const signer = openSigner(configs);
   if (!signer) return diff;
 
   const subject = { cluster: safe.cluster, pullRequest, headSha };
-  const receipt = formatReceipt(
-    { at: Date.now(), ids: [...listShown(configs, signer), ...writeIds, jobsId(jobs, signer)] },
-    subject,
-    signer,
-  );
+  const shown = { at: Date.now(), ids: [...listShown(configs, signer), ...writeIds, jobsId(jobs, signer)] };
+  const receipt = formatReceipt(shown, subject, signer);
   return { ...diff, check: { ...diff.check, summary: `${diff.check.summary}\n${receipt}` } };
 }
 

@@ -94,6 +94,7 @@ async function route(command: Command, number: number, context: CommandContext, 
     case "approve": {
       const { findApprovedRequest } = await import("./decide-plan.ts");
       const request = await findApprovedRequest(command, context, job);
+      // Plan the approved command again. Its context now carries the approval, which its handler verifies.
       return answerLine(request.command, request.number, request.context, job);
     }
     case "reject": {
@@ -109,6 +110,7 @@ async function route(command: Command, number: number, context: CommandContext, 
       return answerLockCommand({ command, number }, context, job);
     }
     default: {
+      // Backups must keep working with an outdated workflow.
       if (command.name !== "etcd snapshot") requireCurrentWorkflow(context.repository.run);
       const { proposeOperation } = await import("./propose-operation.ts");
       return proposeOperation({ command, number }, context, job);

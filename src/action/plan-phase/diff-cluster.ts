@@ -50,16 +50,18 @@ export async function diffCluster(
   const changesSettings = changedPaths.includes(settingsPath);
   const proposedJobs = changesSettings ? await listJobFiles(files, settingsPath, cluster.name, { signal }) : [];
   const request = { cluster, files, selectors, proposedJobs, command: `diff ${selectors.join(" ")}` };
+  // Earlier workflow steps may have rendered secrets into the workspace (the input `root`).
   const mayBeRendered = files.revision === "working-tree";
   const ports = { isPosted: true, mayBeRendered, onProgress, allowNodes: limit.allowNodes };
   if (isLive) {
-    const before = sha === settingsSha ? await target.readBase() : undefined;
+    const isDefaultHead = sha === settingsSha;
+    const before = isDefaultHead ? await target.readBase() : undefined;
     const live = {
       ...request,
       changedPaths,
       beforePush: before === undefined ? undefined : filesAt(before),
       marksPending: target.pullRequest !== undefined,
-      defaultBranch: sha === settingsSha ? undefined : filesAt(settingsSha),
+      defaultBranch: isDefaultHead ? undefined : filesAt(settingsSha),
     };
     return withSecretScope(async (scope) => {
       const openAccess = () =>
@@ -68,7 +70,10 @@ export async function diffCluster(
     });
   }
 
-  const base = seeksDrift ? undefined : await target.readBase();
+  if (seeksDrift) throw talosconfigMissing(cluster);
+
+  // Without a base commit, only a live diff would be possible.
+  const base = await target.readBase();
   if (base === undefined) throw talosconfigMissing(cluster);
 
   const missing = isDetected ? "No settings" : "No talosconfig";

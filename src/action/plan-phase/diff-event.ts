@@ -12,9 +12,9 @@ import { differs } from "../../report/plan/plan-facts.ts";
 import type { ReviewContext } from "../../report/plan/render-comment.ts";
 import { ignoreUserError, UserError } from "../../shared/errors.ts";
 import { findMissingChanges } from "../command/refuse-outdated.ts";
+import { driftCheckName, planCheckName, planCommentKey } from "../job/diff-names.ts";
 import type { Job } from "../job/open-job.ts";
 import { writeSummary } from "../job/outputs.ts";
-import type { CommentPlace } from "../job/publisher.ts";
 import type { JobRepository, PullRequestCommits, Selection, Target } from "../job/repository.ts";
 import { pullRequestTarget } from "../job/repository.ts";
 import type { RunLog } from "../job/run-log.ts";
@@ -25,7 +25,7 @@ import type { ForecastRequest } from "./forecast-sync.ts";
 import { limitDiff } from "./limit-diff.ts";
 import type { ClusterDiff } from "./present-diff.ts";
 import { presentDiff, presentFailure } from "./present-diff.ts";
-import type { DiffPlaces } from "./publish-diff.ts";
+import type { DiffPlaces, Publication } from "./publish-diff.ts";
 import { publishDiff } from "./publish-diff.ts";
 import { type Screening, screenChanges } from "./screen-changes.ts";
 import { writeDiffOutputs } from "./write-diff-outputs.ts";
@@ -43,19 +43,29 @@ interface CommitTask {
   readonly onDefaultBranch: boolean;
 }
 
+/** What a diff is for. Only a pull request's `plan-comment` gets a forecast and a receipt. */
+type Purpose = "plan-comment" | "drift" | "other";
+
+interface DiffOptions extends Publication {
+  readonly purpose: Purpose;
+}
+
 /**
  * Publishes the diffs for a commit or a pull request, and sets the step's outputs.
  *
  * @throws UserError `github_failed` if the commits can't be resolved. Later failures are posted like diffs.
  */
 export function diffEvent(task: DiffTask, job: Job): Promise<void> {
-  // Skip the limit if a sync is planned: exceeding it would end the job, and the same files were just rendered.
-  if (job.publisher.planned.length > 0) return showDiffs(task, job);
+  // A diff that exceeds the resource limit of `limitDiff` ends the job, and a planned sync would be lost. Planning
+  // that sync has just rendered the same files, so they need no limit.
+  if (hasPlannedSync(job)) return showDiffs(task, job);
 
   const pull = task.kind === "pull-request" ? { sha: task.headSha, pullRequest: task.number } : undefined;
-  const places = pull ? defaultPlaces(pull, undefined, { ...job.inputs, isDrift: false }) : {};
+  const places = pull ? planPlaces(pull, undefined, job.inputs) : {};
   return limitDiff(() => showDiffs(task, job), places, job.repository);
 }
+
+const hasPlannedSync = ({ publisher }: Job) => publisher.planned.length > 0;
 
 async function showDiffs(task: DiffTask, job: Job): Promise<void> {
   const { inputs, publisher, repository } = job;
@@ -66,36 +76,46 @@ async function showDiffs(task: DiffTask, job: Job): Promise<void> {
   const isScheduled = task.kind === "commit" && task.trigger === "schedule";
   const isDrift = inputs.mode === "drift" || (inputs.mode === "auto" && isScheduled);
 
-  const placesOf = (cluster?: string) => ({
-    ...defaultPlaces(target, cluster, { ...inputs, isDrift }),
-    isUnasked: true,
-    isOfflinePush: task.kind === "commit" && isOfflinePush(task, job),
-    // Only the live diff of the push itself shows all that the commit does to the nodes.
-    keepsCheck: task.kind === "commit" && !isDrift && (task.trigger !== "push" || isOfflinePush(task, job)),
-  });
+  const optionsFor = (cluster?: string): DiffOptions => {
+    if (isDrift) {
+      const check = inputs.check ? { name: driftCheckName(cluster), sha: target.sha } : undefined;
+      return { purpose: "drift", places: { check }, earlierCheck: "replace" };
+    }
+    const places = planPlaces(target, cluster, inputs);
+    const purpose = places.comment ? "plan-comment" : "other";
+    return { purpose, places, earlierCheck: earlierCheckRule(task, job), isUnasked: true };
+  };
 
   let diffs: readonly ClusterDiff[];
   try {
-    const options = { mayDetect: task.kind === "pull-request" || isOfflinePush(task, job) };
-    const selection = await repository.select(target, inputs.selectors, options);
+    const mayDetect = task.kind === "pull-request" || isOfflinePush(task, job);
+    const selection = await repository.select(target, inputs.selectors, { mayDetect });
     if (isDrift) for (const cluster of selection.clusters) await announceExpiry(cluster, job);
-    diffs = await diffClusters(selection, placesOf, job);
+    diffs = await diffClusters(selection, optionsFor, job);
     // The comment without a cluster's name only exists if an earlier run couldn't plan any cluster.
-    const oldFailure = placesOf().comment;
+    const oldFailure = optionsFor().places.comment;
     if (oldFailure) await publisher.post((github, abortable) => removeStickyComment(github, oldFailure, abortable));
   } catch (error) {
     repository.signal.throwIfAborted();
-    diffs = [await publishDiff(async () => presentFailure(error, publisher), placesOf(), repository, publisher)];
+    diffs = [await publishDiff(async () => presentFailure(error, publisher), optionsFor(), repository, publisher)];
   }
 
   await writeSummary(summaryOf(diffs));
   writeDiffOutputs(diffs, publisher);
   // A failed plan job would skip the syncs that have passed their own gates.
-  if (publisher.planned.length === 0) publisher.conclude(diffs.flatMap(({ failure }) => failure ?? []));
+  if (!hasPlannedSync(job)) publisher.conclude(diffs.flatMap(({ failure }) => failure ?? []));
 }
 
-function isOfflinePush(task: CommitTask, { connector }: Job): boolean {
-  return task.trigger === "push" && !connector.hasTalosconfig;
+function isOfflinePush(task: DiffTask, { connector }: Job): boolean {
+  return task.kind === "commit" && task.trigger === "push" && !connector.hasTalosconfig;
+}
+
+function earlierCheckRule(task: DiffTask, job: Job): Publication["earlierCheck"] {
+  // An offline diff shows less than a live diff of the same push.
+  if (isOfflinePush(task, job)) return "keep-success-or-live";
+  if (task.kind === "pull-request" || task.trigger === "push") return "replace";
+  // A later diff of a pushed commit is empty once the commit has been synced.
+  return "keep-success";
 }
 
 /** Checks cheaply whether the diff can be skipped. In a home repository, most commits only change apps. */
@@ -136,17 +156,21 @@ export async function diffBranch(branch: string, job: Job): Promise<void> {
 /** Answers `/talos diff`. A diff of only some nodes, or after the merge, gets a comment of its own. */
 export async function diffCommand(selection: Selection, job: Job): Promise<CommandResult> {
   const { selectors, target } = selection;
-  const placesOf = (cluster: string): DiffPlaces => {
-    const places = defaultPlaces(target, cluster, { check: job.inputs.check, comment: true, isDrift: false });
-    const isFullPlan = !target.isMerged && selectors.every((selector) => selector === "all");
-    if (isFullPlan) return { ...places, keepsCheck: target.pullRequest === undefined };
+  const optionsFor = (cluster: string): DiffOptions => {
+    const places = planPlaces(target, cluster, { check: job.inputs.check, comment: true });
+    if (target.isMerged || !selectsAllNodes(selectors)) {
+      // Use a separate key and no check, so that this diff doesn't replace the diff of all nodes.
+      const key = `diff ${cluster} ${selectors.toSorted().join(" ")}`;
+      const comment = places.comment && { ...places.comment, key };
+      return { purpose: "other", places: { comment }, earlierCheck: "replace" };
+    }
 
-    // Use a separate key, so that this diff doesn't replace the diff of all nodes.
-    const key = `diff ${cluster} ${selectors.toSorted().join(" ")}`;
-    return places.comment ? { comment: { ...places.comment, key } } : {};
+    // Outside a pull request, this is a later diff of a pushed commit. See `earlierCheckRule`.
+    if (target.pullRequest === undefined) return { purpose: "other", places, earlierCheck: "keep-success" };
+    return { purpose: "plan-comment", places, earlierCheck: "replace" };
   };
 
-  const diffs = await diffClusters(selection, placesOf, job);
+  const diffs = await diffClusters(selection, optionsFor, job);
   return { diffs, summary: summaryOf(diffs) };
 }
 
@@ -157,6 +181,7 @@ async function pinCommits(task: DiffTask, repository: JobRepository, defaultSha?
   if (task.kind === "pull-request") return pullRequestTarget(task, settingsSha, repository);
 
   const { sha, before } = task;
+  // The commit is on a branch of this repository, so it can't be from a fork.
   const target = { sha, settingsSha, trusted: true };
   if (!isDefaultHead) {
     // Give a branch the same diff as its pull request, because either check can satisfy a branch protection rule.
@@ -168,26 +193,22 @@ async function pinCommits(task: DiffTask, repository: JobRepository, defaultSha?
   return { ...target, isForcePush: base !== before, readBase: async () => base };
 }
 
-/** Chooses where to show a diff. Without a cluster: where to report that no cluster could be planned. */
-function defaultPlaces(
+/** Chooses where to show a plan. Without a cluster: where to report that no cluster could be planned. */
+function planPlaces(
   { sha, pullRequest: number }: Pick<Target, "sha" | "pullRequest">,
   cluster: string | undefined,
-  { check, comment, isDrift }: Readonly<Record<"check" | "comment" | "isDrift", boolean>>,
+  enabled: Readonly<Record<"check" | "comment", boolean>>,
 ): DiffPlaces {
-  const title = isDrift ? "talos drift" : "talos plan";
-  const name = cluster ? `${title} / ${cluster}` : title;
-  const places = { check: check ? { name, sha } : undefined };
-  if (isDrift) return { ...places, seeksDrift: true };
-  if (!comment || !number) return places;
-
-  const key = cluster ? `plan ${cluster}` : "plan";
-  return { ...places, comment: { number, key } };
+  return {
+    check: enabled.check ? { name: planCheckName(cluster), sha } : undefined,
+    comment: enabled.comment && number ? { number, key: planCommentKey(cluster) } : undefined,
+  };
 }
 
 /** Computes a cluster's diff for its plan comment, and posts nothing. */
-export async function diffForComment(cluster: Cluster, selection: Selection, comment: CommentPlace, job: Job) {
+export async function diffForComment(cluster: Cluster, selection: Selection, job: Job) {
   const diff = await openDiffs(selection, job);
-  return diff(cluster, { comment }, () => undefined);
+  return diff(cluster, "plan-comment", () => undefined);
 }
 
 /** Reads the data that all clusters' diffs share, and returns a function that computes one cluster's diff. */
@@ -198,9 +219,9 @@ async function openDiffs(selection: Selection, job: Job) {
     ? noteDetectedSettings(selection, repository, publisher.log)
     : noteChangedSettings(changedPaths, repository, publisher.log);
 
-  return async (cluster: Cluster, places: DiffPlaces, onStarted: () => void): Promise<ClusterDiff> => {
+  return async (cluster: Cluster, purpose: Purpose, onStarted: () => void): Promise<ClusterDiff> => {
     try {
-      const request = { ...selection, cluster, changedPaths, seeksDrift: places.seeksDrift === true, onStarted };
+      const request = { ...selection, cluster, changedPaths, seeksDrift: purpose === "drift", onStarted };
       const result = await diffCluster(request, repository, connector, publisher.log);
       const baseNotes = publisher.redactor.data(noteOtherBase(selection.target.otherBase, result.safe.mode));
       const forcePushNotes = noteForcePush(selection.target, result, publisher.log);
@@ -210,7 +231,7 @@ async function openDiffs(selection: Selection, job: Job) {
       };
       const safe = completeHints(planWithNotes, aboutCluster(cluster), inComment);
 
-      const isPlanComment = places.comment?.key === `plan ${cluster.name}`;
+      const isPlanComment = purpose === "plan-comment";
       const review = isPlanComment ? await prepareReview(result, request, job) : {};
       const renderedDiff = presentDiff({ ...result, safe, review }, inputs, publisher);
       const mergeApprovesPlan = cluster.onMerge === "sync" && !isBranchApproval(cluster);
@@ -227,26 +248,26 @@ async function openDiffs(selection: Selection, job: Job) {
   };
 }
 
-async function diffClusters(selection: Selection, placesOf: (cluster: string) => DiffPlaces, job: Job) {
+async function diffClusters(selection: Selection, optionsFor: (cluster: string) => DiffOptions, job: Job) {
   const { connector, publisher, repository } = job;
+  const { target, selectors } = selection;
+  const isWholeDefaultBranch = target.sha === target.settingsSha && selectsAllNodes(selectors);
   const diffOf = await openDiffs(selection, job);
   const diffs: ClusterDiff[] = [];
 
   for (const cluster of selection.clusters) {
-    const places = placesOf(cluster.name);
-    const diff = (onStarted: () => void) => diffOf(cluster, places, onStarted);
-    const published = await publishDiff(diff, places, repository, publisher);
+    const options = optionsFor(cluster.name);
+    const diff = (onStarted: () => void) => diffOf(cluster, options.purpose, onStarted);
+    const published = await publishDiff(diff, options, repository, publisher);
     diffs.push(published);
 
-    if (isWholeDefaultBranch(selection, places) && connector.hasTalosconfig) {
+    // Any live diff of the whole default branch updates the dashboard, but only a drift check notifies users.
+    const isDrift = options.purpose === "drift";
+    if ((isDrift || isWholeDefaultBranch) && connector.hasTalosconfig) {
       const { reportDrift } = await import("./report-drift.ts");
-      await reportDrift(
-        published,
-        { cluster, sha: selection.target.sha, notifiesUsers: places.seeksDrift === true },
-        job,
-      );
+      await reportDrift(published, { cluster, sha: target.sha, notifiesUsers: isDrift }, job);
     }
-    if (places.seeksDrift && published.kind === "planned") {
+    if (isDrift && published.kind === "planned") {
       const { followUp } = await import("./follow-up.ts");
       await followUp(cluster, published.drift === "clean", job);
     }
@@ -254,14 +275,11 @@ async function diffClusters(selection: Selection, placesOf: (cluster: string) =>
   return diffs;
 }
 
-function isWholeDefaultBranch({ target, selectors }: Selection, { seeksDrift }: DiffPlaces): boolean {
-  return seeksDrift || (target.sha === target.settingsSha && selectors.every((selector) => selector === "all"));
-}
+const selectsAllNodes = (selectors: readonly string[]) => selectors.every((selector) => selector === "all");
 
 async function prepareReview(diff: PlanResult, request: ForecastRequest, job: Job): Promise<ReviewContext> {
   const { cluster, selectors, target } = request;
-  const isPartial = selectors.some((selector) => selector !== "all");
-  if (diff.safe.mode === "offline" || isPartial || !diff.safe.nodes.some(differs)) return {};
+  if (diff.safe.mode === "offline" || !selectsAllNodes(selectors) || !diff.safe.nodes.some(differs)) return {};
 
   const [forecast, missing] = await Promise.all([
     import("./forecast-sync.ts").then(({ forecastSync }) => forecastSync(diff, request, job)),
@@ -279,6 +297,7 @@ function noteForcePush({ isForcePush }: Target, { safe }: PlanResult, { redactor
 }
 
 function noteDetectedSettings({ baseClusters }: Selection, { settingsPath }: JobRepository, log: RunLog) {
+  // `baseClusters` is only set if this branch has no settings either.
   if (baseClusters) return [];
 
   const message = `The default branch has no ${settingsPath}, so this diff uses the one in this branch.`;

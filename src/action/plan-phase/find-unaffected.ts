@@ -52,7 +52,7 @@ interface Build {
 export interface Unaffected {
   /** The names of the clusters. Empty if the settings are invalid. */
   readonly names: readonly string[];
-  /** False if the layout is unknown, in which case the changes only appear to be unrelated. */
+  /** False if no cluster could be built, in which case the changes only appear to be unrelated. */
   readonly isProven: boolean;
 }
 
@@ -94,8 +94,9 @@ export async function findUnaffected(
     if (await hasTalosFile({ ...unevaluated, used: used.files, variables })) return undefined;
 
     const names = build.clusters.map(({ name }) => name);
-    const isKnown = hasSettings || names.length > 0;
-    return { names: isKnown ? names : [unknownLayoutName], isProven: names.length > 0 };
+    if (names.length > 0) return { names, isProven: true };
+    // No cluster was built: either the settings are invalid, or there are none and no layout was detected.
+    return { names: hasSettings ? [] : [unknownLayoutName], isProven: false };
   } catch (error) {
     if (error instanceof UserError) return undefined;
     throw error;

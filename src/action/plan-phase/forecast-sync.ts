@@ -47,14 +47,11 @@ export async function forecastSync(
   const command = recordedCommand({ command: "sync" });
   const scopedCommand = hasOthers ? { ...command, cluster: cluster.name } : command;
   const commandText = formatCommand(scopedCommand);
+  // `findUncompared` only lists a changed node if Talos would refuse its config.
   const blockers = findUncompared(diff.safe).map(
     ({ name, kind }) => `${name} is ${kind === "changed" ? "invalid" : kind}`,
   );
-  // A merge can't approve an incomplete plan, which only matters if the cluster requires approval.
-  const mustAsk = blockers.length > 0 && cluster.approvals.change !== "none";
-  // What merging will do: `sync` starts automatically, `ask` requires confirmation, and `plan` starts nothing.
-  let onMerge = cluster.onMerge === "sync" && mustAsk ? "ask" : cluster.onMerge;
-  if (target.otherBase !== undefined) onMerge = "plan";
+  const onMerge = predictOnMerge(cluster, target, { isIncomplete: blockers.length > 0 });
   const baseForecast = {
     command: commandText,
     onMerge,
@@ -82,10 +79,25 @@ export async function forecastSync(
   const planned = await planSync(spec, job, { isUnattended: onMerge === "sync" });
   for (const id of planned.writeIds ?? []) diff.redactor.allow(id);
 
-  if (onMerge === "sync" && planned.asksBecause) onMerge = "ask";
-  // A merge can't give the consent that `--allow` gives, so such a sync requires a command.
+  const forecast = { ...baseForecast, ...planned };
+  // The planned command only differs if it needs a flag such as `--allow`. A merge can't give that consent.
   const needsConsent = planned.command !== undefined && planned.command !== commandText;
-  return diff.redactor.data({ ...baseForecast, ...planned, onMerge: needsConsent ? "plan" : onMerge });
+  if (needsConsent) forecast.onMerge = "plan";
+  else if (onMerge === "sync" && planned.asksBecause) forecast.onMerge = "ask";
+  return diff.redactor.data(forecast);
+}
+
+/** Predicts what merging does: `sync` starts automatically, `ask` requires confirmation, and `plan` starts nothing. */
+function predictOnMerge(
+  { onMerge, approvals }: Cluster,
+  { otherBase }: Selection["target"],
+  { isIncomplete }: { readonly isIncomplete: boolean },
+): Cluster["onMerge"] {
+  // Only merges into the default branch are synced.
+  if (otherBase !== undefined) return "plan";
+  // A merge can't approve an incomplete plan, which only matters if the cluster requires approval.
+  if (onMerge === "sync" && isIncomplete && approvals.change !== "none") return "ask";
+  return onMerge;
 }
 
 function describeApprover({ approvals, environment = "the environment" }: Cluster): string | undefined {
@@ -104,15 +116,15 @@ async function planSync(
     return await connector.withCluster(spec.cluster, spec.files, async ({ write: { lock }, ...ports }) => {
       const initialPlan = await prepareOperation(spec, { ...ports, isUnattended }, abortable);
       // Without Kubernetes, the lock can't be read. The gates report that.
-      const state = initialPlan.observation.kubernetes.kind === "read" ? await lock.read(abortable) : undefined;
-      const stored = state && spec.cluster.onMerge === "sync" ? await lock.readMerges(abortable) : undefined;
-      const asksBecause = stored && whyNeedsConfirmation(initialPlan, stored, state?.abortedAt);
+      const lockState = initialPlan.observation.kubernetes.kind === "read" ? await lock.read(abortable) : undefined;
+      const stored = lockState && spec.cluster.onMerge === "sync" ? await lock.readMerges(abortable) : undefined;
+      const asksBecause = stored && whyNeedsConfirmation(initialPlan, stored, lockState?.abortedAt);
 
-      // A manual sync's plan only differs from the automatic sync's plan if a gate found an obstacle.
+      // If the sync needs a command after all, plan it again as a manual sync. Only an obstacle makes them differ.
       const needsCommand = asksBecause !== undefined || commandFor(initialPlan, spec) !== spec.commandText;
-      const mayDiffer = isUnattended && needsCommand && initialPlan.findings.some(obstacleOf);
-      const plan = mayDiffer ? await prepareOperation(spec, ports, abortable) : initialPlan;
-      return { command: commandFor(plan, spec), asksBecause, ...describePlan(plan, state) };
+      const needsManualPlan = isUnattended && needsCommand && initialPlan.findings.some(obstacleOf);
+      const plan = needsManualPlan ? await prepareOperation(spec, ports, abortable) : initialPlan;
+      return { command: commandFor(plan, spec), asksBecause, ...describePlan(plan, lockState) };
     });
   } catch (error) {
     repository.signal.throwIfAborted();

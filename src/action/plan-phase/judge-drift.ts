@@ -36,9 +36,9 @@ export function compareWithRecord(
   context: Omit<JournalContext, "isRunning">,
 ): Omit<Explanations, "pulls"> {
   const operation = pendingOperation(state, context);
-  // Without `onMerge: sync`, only the trials are kept up to date.
-  const isStale = context.cluster.onMerge !== "sync";
-  const applied = state.applied && isStale ? { ...state.applied, nodes: {} } : state.applied;
+  // The last applied state has `nodes` and trials. Without `onMerge: sync`, only the trials are kept up to date.
+  const areNodesStale = context.cluster.onMerge !== "sync";
+  const applied = state.applied && areNodesStale ? { ...state.applied, nodes: {} } : state.applied;
   const { conflicts, changes } = compareStates(
     { configs, deliveries: findDeliveries(operation?.record, configs) },
     applied,
@@ -66,14 +66,15 @@ export function explainDifferences(nodes: readonly string[], explanations: Expla
 function explainRest(node: string, conflicts: readonly Conflict[], explanations: Explanations): Difference {
   const { push, isAborted } = explanations;
   const record = unfinishedOf(explanations);
-  const appliesGit = record && definitionOf(recordedCommand(record)).traits.setsParts;
-  const isPlanned = appliesGit !== undefined && record?.nodes.some(({ name }) => name === node);
+  const appliesGit = record !== undefined && definitionOf(recordedCommand(record)).traits.setsParts !== undefined;
+  const isPlanned = appliesGit && record.nodes.some(({ name }) => name === node);
+  const isPlanApprovedByUser = isPlanned && ["command", "review"].includes(record?.approval?.kind ?? "");
 
-  // A command applies everything in its plan, even a new secret or a value that overwrites a manual change.
-  const isCommanded = isPlanned && ["command", "review"].includes(record?.approval?.kind ?? "");
   const isDrift = ({ cause, id }: Conflict) => {
+    // A manual change is drift, unless the unfinished operation is going to overwrite it.
     if (cause === "by_hand") return !record?.overriddenManualChanges.includes(id);
-    return cause === "not_from_git" && !isCommanded;
+    // So is a value that changed outside Git, such as a new secret, unless a user approved a plan that applies it.
+    return cause === "not_from_git" && !isPlanApprovedByUser;
   };
   if (conflicts.some(isDrift)) return { node, status: "drifted", isNews: true };
   if (explanations.upgraded?.includes(node)) return { node, status: "upgraded", isNews: false };

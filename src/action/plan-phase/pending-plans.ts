@@ -65,18 +65,18 @@ async function listEarlierComments({ event, repository }: CommandContext): Promi
 
   const since = new Date(Date.now() - planLifetimeHours * 3_600_000).toISOString().replace(/\.\d+Z$/, "Z");
   const list = () => listRecentComments(repository.github, { number, since }, repository);
-  // A list that has this comment is recent enough to have all earlier decisions.
-  const isCurrent = (comments: readonly ReadComment[]) => comments.some(({ id }) => id === commentId);
+  // GitHub's lists can lag. Without the event's own comment, the list could lack a `reject`, so no plan counts.
+  const hasOwnComment = (comments: readonly ReadComment[]) => comments.some(({ id }) => id === commentId);
 
-  const comments = await awaitVisible(repository.github, list, isCurrent, repository);
-  if (!isCurrent(comments)) return [];
+  const comments = await awaitVisible(repository.github, list, hasOwnComment, repository);
+  if (!hasOwnComment(comments)) return [];
   return comments.filter(({ id, createdAt }) => id < commentId && Date.parse(createdAt) >= Date.parse(since));
 }
 
-/** Checks whether a decision is about this plan. `reject` without an ID is about every plan. */
-function refersTo({ plan: id, cluster }: DecisionCommand, plan: ReadComment): boolean {
-  if (cluster !== undefined && !isUnderWay(plan.body, { cluster })) return false;
-  return id === undefined || id.startsWith(approvalIdPrefix(plan.id));
+/** Checks whether a decision is about this plan. `reject` without an ID or a cluster is about every plan. */
+function refersTo({ plan: approvalId, cluster }: DecisionCommand, plan: ReadComment): boolean {
+  const matchesCluster = cluster === undefined || isUnderWay(plan.body, { cluster });
+  return matchesCluster && (approvalId === undefined || approvalId.startsWith(approvalIdPrefix(plan.id)));
 }
 
 /** Lists the decisions in a comment that compete with the current one. */

@@ -46,7 +46,7 @@ export async function planMerges(job: Job): Promise<boolean> {
 
   publisher.planned.push(...operations);
   writeOutputs({ operate: String(operations.length > 0), operations: encodeOperations(operations) });
-  // A failed plan job would skip the syncs of the other clusters.
+  // `conclude` fails the job if there are failures, which would skip the syncs of the other clusters.
   if (operations.length === 0) publisher.conclude(failures);
   else publisher.failures.push(...publisher.redactor.data(failures));
   return startsSync;
@@ -73,7 +73,8 @@ async function reportToLaterClusters(
   if (report) return writeOutputs({ report: encodeReport(report) });
 
   const hasSoak = clustersAfter(cluster, head.settings.clusters).some(({ soakSeconds }) => soakSeconds);
-  // Reading the report starts the soak, the time that a cluster must stay healthy. An infinite soak is never confirmed.
+  // Reading the report starts the soak, the time that a cluster must stay healthy. The infinite `soakMs` keeps this
+  // read from also confirming the soak.
   if (hasSoak) await readReport(cluster.name, Number.POSITIVE_INFINITY);
 }
 
@@ -96,16 +97,21 @@ async function planCluster(cluster: Cluster, sha: string, read: ReadReport, { co
   }
 
   if (decision.kind === "execute") {
-    const { command, digest, origin, resumes, sha } = decision.sync;
-    const operation = { command, digest, sha, environment: "", reports, audience: audienceOfApproval(origin) };
+    const { command, digest, origin, resumes, sha: syncSha } = decision.sync;
+    const audience = audienceOfApproval(origin);
+    // The empty environment tells the operate job that the sync is already approved.
+    const operation = { command, digest, sha: syncSha, environment: "", reports, audience };
     return { operation, isNew: resumes === undefined };
   }
 
-  const { notice, plan, to } = decision;
-  const environment = notice.kind === "asked" && (await findReviewEnvironment(cluster, repository));
+  const { notice, plan, to: push } = decision;
+  if (notice.kind !== "asked") return undefined;
+
+  // The sync requires confirmation, which a reviewer can give by approving the operate job's environment.
+  const environment = await findReviewEnvironment(cluster, repository);
   if (!environment || plan === undefined) return undefined;
 
   const { value: digest, parts } = plan.digest;
-  const audience = { pullRequest: to.pull?.number, people: [to.by.login] };
-  return { operation: { command: "sync", digest, parts, sha, environment, push: to.id, audience }, isNew: true };
+  const audience = { pullRequest: push.pull?.number, people: [push.by.login] };
+  return { operation: { command: "sync", digest, parts, sha, environment, push: push.id, audience }, isNew: true };
 }

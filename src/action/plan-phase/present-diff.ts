@@ -43,13 +43,13 @@ export function presentDiff(
 ): ClusterDiff {
   const { safe, redactor } = result;
   const { changed, invalid, unreachable, upgrades, headline, withheld, files } = summarizePlan(safe);
-  const differs = changed + withheld + upgrades + files > 0;
-  const mustFail = (failOnChanges && differs) || (failOnUnreachable && safe.nodes.some(isMissing));
+  const hasChanges = changed + withheld + upgrades + files > 0;
+  const failsByInput = (failOnChanges && hasChanges) || (failOnUnreachable && safe.nodes.some(isMissing));
   const comment = renderComment(safe, { ...links, ...review });
   const check = checkRunOutput(safe, links);
   const texts: DiffTexts = {
     comment,
-    check: mustFail ? { ...check, conclusion: "failure" } : check,
+    check: failsByInput ? { ...check, conclusion: "failure" } : check,
     summary: renderSummary(safe, { ...links, ...review }),
     issue: renderComment(safe, { ...links, maxParts: 1 }).join(""),
   };
@@ -59,10 +59,11 @@ export function presentDiff(
   const shownTexts = showsDetails ? texts : countsOnly;
 
   let drift: ClusterDiff["drift"] = "clean";
-  if (differs || safe.nodes.some(hasDrifted)) drift = "drifted";
+  // A node without changes has still drifted if its config is stored, but not in effect.
+  if (hasChanges || safe.nodes.some(hasDrifted)) drift = "drifted";
   else if (unreachable + invalid > 0 || hasNote(safe, "effect_unreadable")) drift = "unknown";
 
-  const failure = mustFail || isBroken(safe) ? `${safe.cluster}: ${headline}` : undefined;
+  const failure = failsByInput || isBroken(safe) ? `${safe.cluster}: ${headline}` : undefined;
   return { kind: "planned", result, showsDetails, ...shownTexts, drift, failure };
 }
 

@@ -10,17 +10,24 @@ import type { CommentPlace, Publisher } from "../job/publisher.ts";
 import type { JobRepository } from "../job/repository.ts";
 import type { ClusterDiff } from "./present-diff.ts";
 
+/** Where to show a diff. */
 export interface DiffPlaces {
   readonly check?: { readonly name: string; readonly sha: string } | undefined;
   readonly comment?: CommentPlace;
-  /** Keeps the commit's existing check, because a new diff would be empty after a sync. */
-  readonly keepsCheck?: boolean;
-  /** This is the offline diff of a push, which must not replace a live diff of the same push. */
-  readonly isOfflinePush?: boolean;
-  /** No command asked for this diff. */
+}
+
+/** Where to show a diff, and when to leave out its check or comment. */
+export interface Publication {
+  readonly places: DiffPlaces;
+  /**
+   * What to do if the commit already has a check of this name. GitHub shows only the latest one.
+   * - `replace`: always add the new check
+   * - `keep-success`: add none after a successful check
+   * - `keep-success-or-live`: also add none after another run's check that wasn't cancelled, which may be a live diff
+   */
+  readonly earlierCheck: "replace" | "keep-success" | "keep-success-or-live";
+  /** No command asked for this diff, so it may not need a comment. See `needsComment`. */
   readonly isUnasked?: boolean;
-  /** This is the scheduled drift check. */
-  readonly seeksDrift?: boolean;
 }
 
 const failedCheck: CheckResult = { conclusion: "failure", title: "Failed", summary: "See the run.", annotations: [] };
@@ -32,10 +39,11 @@ const failedCheck: CheckResult = { conclusion: "failure", title: "Failed", summa
  */
 export async function publishDiff(
   compute: (onStarted: () => void) => Promise<ClusterDiff>,
-  places: DiffPlaces,
+  publication: Publication,
   { github, signal }: JobRepository,
   publisher: Publisher,
 ): Promise<ClusterDiff> {
+  const { places, earlierCheck } = publication;
   // If this step is killed, the post step finishes whatever was saved last. `{}` leaves it nothing to finish.
   saveOpenDiff(places);
   let checkRun: Promise<CheckRun | undefined> | undefined;
@@ -45,7 +53,7 @@ export async function publishDiff(
     const { runUrl } = publisher.links;
     const check = places.check && { ...places.check, detailsUrl: runUrl, externalId: runUrl };
     checkRun = publisher.post(async () => {
-      if (check && places.keepsCheck && (await hasCheckToKeep(github, check, places, signal))) return undefined;
+      if (check && (await hasCheckToKeep(github, check, earlierCheck, signal))) return undefined;
 
       const run = check && (await beginCheckRun(github, check, { signal }));
       saveOpenDiff({ ...places, started: run });
@@ -65,7 +73,7 @@ export async function publishDiff(
     const diff = await compute(startCheckOnce);
     // `compute` may have ended without calling `onStarted`.
     startCheckOnce();
-    if (await needsComment(diff, places, publisher)) await publisher.comment(places.comment, diff.comment);
+    if (await needsComment(diff, publication, publisher)) await publisher.comment(places.comment, diff.comment);
     await finishCheck(diff.check);
     return diff;
   } catch (error) {
@@ -74,20 +82,18 @@ export async function publishDiff(
   }
 }
 
-/**
- * Checks whether the commit has a check run that must stay visible. GitHub shows only the latest check of a name.
- *
- * A success is always kept. Only a live diff, or a re-run of the same run, may replace a failure.
- */
+/** Checks whether the commit has a check run that must stay visible. */
 async function hasCheckToKeep(
   github: GitHub,
   check: NonNullable<DiffPlaces["check"]> & { readonly externalId: string },
-  { isOfflinePush }: DiffPlaces,
+  earlierCheck: Publication["earlierCheck"],
   signal: AbortSignal,
 ): Promise<boolean> {
+  if (earlierCheck === "replace") return false;
+
   return (await readCheckRuns(github, check, { signal })).some(({ conclusion, external_id: id }) => {
     const mayBeLive = id !== check.externalId && conclusion !== "cancelled";
-    return conclusion === "success" || (isOfflinePush && mayBeLive);
+    return conclusion === "success" || (earlierCheck === "keep-success-or-live" && mayBeLive);
   });
 }
 
@@ -98,7 +104,7 @@ async function hasCheckToKeep(
  */
 async function needsComment(
   diff: ClusterDiff,
-  { comment, isUnasked }: DiffPlaces,
+  { places: { comment }, isUnasked }: Publication,
   { post }: Publisher,
 ): Promise<boolean> {
   if (!comment || !isUnasked || diff.kind !== "planned") return true;

@@ -43,6 +43,7 @@ export async function describeNode(
   const selection = await selectAuthorized(command, context);
   const { config, image, node, schematic } = await renderSelected(selection, context.repository.signal);
   redactor.addSource(config, "proposed");
+  // Earlier workflow steps may have rendered secrets into these files.
   if (selection.files.revision === "working-tree") redactor.expectRendered();
 
   const name = redactor.text(node.name);
@@ -92,13 +93,13 @@ export async function inspect(
   const cluster = await context.clusterOf(command);
   await requirePermission(command, cluster, context);
 
-  const { sha, settingsSha, trusted } = await context.target();
+  const { sha, settingsSha: defaultBranchSha, trusted } = await context.target();
   // A fork must not be able to change the addresses of nodes.
-  const files = filesAt(trusted ? sha : settingsSha);
+  const files = filesAt(trusted ? sha : defaultBranchSha);
   const request = { cluster, files, selectors: nodesOf(command), runsChecks: command.name === "health" };
   const openAccess = async (nodes: readonly Node[]) => openInspectAccess(cluster, nodes, connector.optionsFor(cluster));
   // Never send a pull request's schematic to the Image Factory from here.
-  const factory = files.revision === settingsSha ? await openFactory(cluster) : undefined;
+  const factory = files.revision === defaultBranchSha ? await openFactory(cluster) : undefined;
   const ports = { openAccess, factory, redactor, now: Date.now() };
   const subject = aboutCluster(cluster);
   const report = completeHints(await inspectCluster(request, ports, { signal }), subject, inComment);

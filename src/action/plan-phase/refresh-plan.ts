@@ -7,6 +7,7 @@ import type { SafePlan } from "../../diff/redaction/redacted.ts";
 import type { Job } from "../job/open-job.ts";
 import { writeSummary } from "../job/outputs.ts";
 import type { Target } from "../job/repository.ts";
+import { planCommentKey } from "../job/diff-names.ts";
 import { diffForComment } from "./diff-event.ts";
 
 /**
@@ -20,12 +21,12 @@ export async function refreshPlan(cluster: Cluster, target: Target, job: Job): P
   const { github, signal, select } = job.repository;
   if (target.pullRequest === undefined) return undefined;
 
-  const place = { number: target.pullRequest, key: `plan ${cluster.name}` };
+  const place = { number: target.pullRequest, key: planCommentKey(cluster.name) };
   const earlier = await listOwnComments(github, place, { signal });
   if (earlier.length === 0) return undefined;
 
   const selection = await select(target, [`${cluster.name}/all`]);
-  const diff = await diffForComment(cluster, { ...selection, selectors: ["all"] }, place, job);
+  const diff = await diffForComment(cluster, { ...selection, selectors: ["all"] }, job);
   if (diff.kind !== "planned" || !diff.showsDetails) return undefined;
 
   await writeSummary(diff.summary);

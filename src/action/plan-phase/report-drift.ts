@@ -39,9 +39,9 @@ type PlannedDiff = Extract<ClusterDiff, { readonly kind: "planned" }>;
 
 /** Shows the diff on the dashboard, resolves problems that no longer exist, and reports unexplained differences. */
 export async function reportDrift(diff: ClusterDiff, comparison: Comparison, job: Job): Promise<void> {
-  const { cluster } = comparison;
   const { publisher } = job;
-  if (comparison.notifiesUsers && diff.failure) await suppressKnownFailure(comparison, job).catch(ignoreUserError);
+  if (comparison.notifiesUsers && diff.failure)
+    await markNotifiedIfPushIsBlocked(comparison, job).catch(ignoreUserError);
   if (diff.kind === "failed") return noteFailedDiff(cluster, diff.error, job);
 
   const { safe } = diff.result;
@@ -50,8 +50,8 @@ export async function reportDrift(diff: ClusterDiff, comparison: Comparison, job
   const differing = namesOf(safe.nodes.filter(hasDrifted));
   const unreachable = namesOf(safe.nodes.filter(isMissing));
   const needsReasons = differing.length > 0 || (comparison.notifiesUsers && unreachable.length > 0);
-  const explanations =
-    (needsReasons && (await readExplanations(diff, comparison, job).catch(ignoreUserError))) || noExplanations;
+  const found = needsReasons ? await readExplanations(diff, comparison, job).catch(ignoreUserError) : undefined;
+  const explanations = found ?? noExplanations;
   const differences = explainDifferences(differing, explanations);
   if (diff.showsDetails) noteDiff(cluster, { plan: safe, drift: diff.drift, differences }, job);
 
@@ -65,9 +65,15 @@ export async function reportDrift(diff: ClusterDiff, comparison: Comparison, job
     await reportNewDrift(differences, { ...diff, push: explanations.push }, cluster, job);
   }
 
-  // Test this after the reports above. The notice of a failed or blocked sync counts too, as it lists the same nodes.
-  const hasNotified = publisher.notifiedClusters.has(cluster.name) && publisher.problems.length === 0;
-  noteNotifiedNodes(cluster, hasNotified ? [...alreadyNotified, ...newlyUnreachable] : alreadyNotified, job);
+  // This must follow the reports above, because posting them changes what `hasNotifiedUsers` returns.
+  const newlyNotified = hasNotifiedUsers(cluster, job) ? newlyUnreachable : [];
+  noteNotifiedNodes(cluster, [...alreadyNotified, ...newlyNotified], job);
+}
+
+/** Checks whether this job has delivered a notice. That of a failed or blocked sync lists unreachable nodes too. */
+function hasNotifiedUsers(cluster: Cluster, { publisher }: Job): boolean {
+  const hasFailedPost = publisher.problems.length > 0;
+  return publisher.notifiedClusters.has(cluster.name) && !hasFailedPost;
 }
 
 const noExplanations: Explanations = { conflicts: [], changes: new Map(), pulls: new Map() };
@@ -77,10 +83,11 @@ const namesOf = (nodes: readonly SafeNodeDiff[]) => nodes.map(({ name }) => name
 /** Checks whether a node may be unreachable. A node whose config doesn't render may not have been contacted. */
 const mayBeUnreachable = (node: SafeNodeDiff) => isMissing(node) || node.kind === "invalid";
 
+/** Resolves the notice about unreachable nodes, the drift report and the push's check, as far as the nodes allow. */
 async function resolveProblems(nodes: readonly SafeNodeDiff[], comparison: Comparison, job: Job): Promise<void> {
   const { cluster } = comparison;
   const { publisher, repository } = job;
-  if (!nodes.some(mayBeUnreachable)) await updateUnreachableNotice([], cluster, undefined, job);
+  if (!nodes.some(mayBeUnreachable)) await resolveUnreachableNotice(cluster, job);
 
   // Without a body, the problem is resolved, unless it is about one of the `nodes` that still don't match.
   const resolution = {
@@ -89,11 +96,12 @@ async function resolveProblems(nodes: readonly SafeNodeDiff[], comparison: Compa
     body: undefined,
   };
   await postProblem(resolution, publisher)(repository.github, repository);
+  // Unlike `isMatch`, `isSettled` also accepts a worker that the settings allow to be off.
   if (nodes.every(isSettled)) await resolvePushCheck(comparison, job);
 }
 
-/** Suppresses the failure notice if a blocked push, such as a broken template, has already notified a user. */
-async function suppressKnownFailure({ cluster, sha }: Comparison, job: Job): Promise<void> {
+/** Keeps `reportTask` from reporting a failure, such as a broken template, that a blocked push has already reported. */
+async function markNotifiedIfPushIsBlocked({ cluster, sha }: Comparison, job: Job): Promise<void> {
   const { push } = await readSyncState(cluster, sha, job);
   if (push?.state === "blocked") job.publisher.notifiedClusters.add(cluster.name);
 }
@@ -137,9 +145,10 @@ async function resolvePushCheck({ cluster, sha }: Comparison, job: Job): Promise
   await showRemark(repository.github, { cluster, sha: push.sha, state: "resolved", summary }, repository);
 }
 
+/** Posts the drift report for abandoned trials, and for differences that no notice or pending sync covers. */
 async function reportNewDrift(
   differences: readonly Difference[],
-  { issue, push }: Pick<PlannedDiff, "issue"> & Pick<Explanations, "push">,
+  { issue: diffText, push }: Pick<PlannedDiff, "issue"> & Pick<Explanations, "push">,
   cluster: Cluster,
   { publisher }: Job,
 ): Promise<void> {
@@ -158,9 +167,12 @@ async function reportNewDrift(
     "trial" in first ? { ...first.trial, nodes } : [],
   );
   const requesters = abandoned.map(({ requester }) => requester);
-  const wasNotifiedByPush = stuckPush && requesters.length === 0;
+  // A stuck push has sent its own notice, but not to the requesters of trials.
+  const wasNotifiedByPush = stuckPush && abandoned.length === 0;
   const people = wasNotifiedByPush ? [] : await publisher.usersToMention(requesters);
-  const report = { nodes: differing, abandoned, people, stuckPush, diff: publisher.isPublished ? undefined : issue };
+  const diff = publisher.isPublished ? undefined : diffText; // left out where anyone can read the report
+  const report = { nodes: differing, abandoned, people, stuckPush, diff };
+  // A new incident ID gets a new comment, so the requester of each newly abandoned trial is notified.
   const incident = abandoned.map(({ pullRequest }) => pullRequest).join() || undefined;
   const body = renderDrift(report, { ...aboutCluster(cluster), ...publisher.links });
   const posted = await publisher.post(
@@ -183,8 +195,8 @@ async function readExplanations(
 
   const pulls = new Map<number, "trial" | "abandoned">();
   for (const number of new Set(explanations.conflicts.flatMap(({ trial }) => trial?.pullRequest ?? []))) {
-    const { open, defaultSince } = await readThread(repository.github, number, repository);
-    if (!defaultSince) pulls.set(number, open ? "trial" : "abandoned");
+    const { open, defaultSince: mergedAt } = await readThread(repository.github, number, repository);
+    if (!mergedAt) pulls.set(number, open ? "trial" : "abandoned");
   }
   return { ...explanations, pulls, upgraded: namesOf(result.safe.nodes.filter(lacksOnlyInstaller)) };
 }
@@ -200,9 +212,13 @@ async function reportUnreachable(nodes: readonly string[], { cluster, sha }: Com
   // The notice must describe one observation, and a node may have recovered since the diff.
   const unreachable = plan ? listUnreachable(plan) : nodes;
   const stillUnreachable = nodes.filter((name) => unreachable.includes(name));
-  if (stillUnreachable.length > 0)
-    await updateUnreachableNotice(stillUnreachable, cluster, plan && beforeChanges(plan, cluster).service, job);
+  if (stillUnreachable.length === 0) return;
+
+  const availability = plan && beforeChanges(plan, cluster).service;
+  await updateUnreachableNotice(stillUnreachable, cluster, availability, job);
 }
+
+const resolveUnreachableNotice = (cluster: Cluster, job: Job) => updateUnreachableNotice([], cluster, undefined, job);
 
 /** Posts the notice about unreachable nodes, or resolves it if `nodes` is empty. */
 async function updateUnreachableNotice(

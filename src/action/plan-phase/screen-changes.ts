@@ -10,6 +10,7 @@ import { type Overview, readOverview } from "../../adapters/github/read-overview
 import { publishStickyComment } from "../../adapters/github/sticky-comment.ts";
 import { defaultSettingsPath } from "../../desired/cluster/cluster.ts";
 import type { RepositoryFiles, Revisions } from "../../desired/cluster/repository-files.ts";
+import { isPlanCommentKey, planCheckName, planCommentKey } from "../job/diff-names.ts";
 import type { Job } from "../job/open-job.ts";
 import { writeSummary } from "../job/outputs.ts";
 import type { PullRequestCommits } from "../job/repository.ts";
@@ -41,8 +42,8 @@ export async function screenChanges(commits: ChangedCommits, job: Job): Promise<
   if (overview === undefined) return { kind: "needs-diff" };
 
   const needsDiff = { kind: "needs-diff", defaultSha: overview.defaultSha } as const;
-  const lacksSettings = overview.settings === undefined && settingsPath !== defaultSettingsPath;
-  if (lacksSettings) return needsDiff;
+  const lacksCustomSettingsFile = overview.settings === undefined && settingsPath !== defaultSettingsPath;
+  if (lacksCustomSettingsFile) return needsDiff;
 
   const sides = openSides({ ...changed, mergeBase, headSha: commits.headSha }, overview, job);
   const changes = { ...changed, ...sides, settings: overview.settings };
@@ -83,16 +84,15 @@ function openSides(
     return async (path, options) => texts.get(inCommit(sha)(path)) ?? filesAt(sha).read(path, options);
   };
 
+  const isAdded = (path: string) => after.includes(path) && !before.includes(path);
   const base: RepositoryFiles = {
     revision: mergeBase,
     async read(path, options) {
-      if (before.includes(path)) return readChanged(mergeBase)(path, options);
-      return after.includes(path) ? undefined : head.read(path, options);
+      if (isAdded(path)) return undefined;
+      return before.includes(path) ? readChanged(mergeBase)(path, options) : head.read(path, options);
     },
     async list(directory, options) {
-      const kept = (await head.list(directory, options)).filter(
-        (path) => before.includes(path) || !after.includes(path),
-      );
+      const kept = (await head.list(directory, options)).filter((path) => !isAdded(path));
       const removed = before.filter((path) => !after.includes(path) && isBelow(directory, path));
       return [...kept, ...removed].sort();
     },
@@ -100,6 +100,7 @@ function openSides(
   return { base, head: { ...head, read: readChanged(headSha) } };
 }
 
+/** Reports in check runs that nothing changes for Talos. Overwrites earlier plan comments, but posts no new one. */
 async function answerUnrelated(
   commits: Pick<PullRequestCommits, "number" | "headSha">,
   unaffected: Unaffected,
@@ -126,7 +127,7 @@ async function answerUnrelated(
   }
 
   // A branch rule can require a cluster's check, so each gets the name that a diff would give it.
-  const names = clusters.length === 0 ? ["talos plan"] : clusters.map((cluster) => `talos plan / ${cluster}`);
+  const names = clusters.length === 0 ? [planCheckName()] : clusters.map(planCheckName);
   const conclusion = isProven ? "success" : "neutral";
   const checks = {
     names,
@@ -145,6 +146,8 @@ async function answerUnrelated(
 /** Lists the keys of existing plan comments. With settings, skips other clusters, which other jobs may handle. */
 function findPlanKeys({ comments, settings }: Overview, clusters: readonly string[]): readonly string[] {
   const keys = new Set(comments.flatMap((body) => markedKey(body) ?? []));
-  const isOwnCluster = (key: string) => settings === undefined || clusters.includes(key.slice("plan ".length));
-  return [...keys].filter((key) => key === "plan" || (key.startsWith("plan ") && isOwnCluster(key)));
+  if (settings === undefined) return [...keys].filter(isPlanCommentKey);
+
+  const ownKeys = [planCommentKey(), ...clusters.map(planCommentKey)];
+  return [...keys].filter((key) => ownKeys.includes(key));
 }

@@ -31,9 +31,9 @@ export async function warnOfOrder(
 }
 
 async function describeHold(cluster: Cluster, context: CommandContext, access: Access): Promise<string | undefined> {
-  const { sha, settingsSha } = await context.target();
+  const { sha, settingsSha: defaultBranchSha } = await context.target();
   const order = `${cluster.name} comes after ${cluster.after?.join(" and ")}`;
-  if (sha !== settingsSha) return `${order}, where only the head of the default branch is tested`;
+  if (sha !== defaultBranchSha) return `${order}, where only the head of the default branch is tested`;
 
   const { openReports } = await import("../command/cluster-reports.ts");
   const { findHold } = await import("../../operations/on-merge/find-hold.ts");

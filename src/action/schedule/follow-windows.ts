@@ -39,7 +39,7 @@ async function follow(job: Job): Promise<void> {
   const startsAt = nextStart(waiting, clusters, jobStartedAt, isHostedRunner() ? maxHostedWaitMs : maxWaitMs);
   if (startsAt === undefined) return;
 
-  // The plan job has no permission to start a run.
+  // The plan job has no permission to start a run, so it passes the time to its own run's job `wait`.
   const until = new Date(startsAt).toISOString();
   if (inputs.phase === "plan") writeOutputs({ until });
   else await startWaitingRun(until, sha, job);
@@ -53,7 +53,9 @@ function mayWait({ name, windows }: Cluster, { connector, publisher }: Job): boo
 async function readWaitingSync(cluster: Cluster, sha: string, job: Job): Promise<WaitingSync | undefined> {
   const { filesAt, signal } = job.repository;
   const state = await job.connector.withCluster(cluster, filesAt(sha), ({ write }) => write.lock.read({ signal }));
-  const { record, unlockedAt = 0 } = state.kind === "free" ? state : {};
+  if (state.kind !== "free") return undefined;
+
+  const { record, unlockedAt = 0 } = state;
   // Between two jobs, an operation starts its next run itself.
   if (record === undefined || isBetweenJobs(record) || record.status.kind === "handed-over") return undefined;
 

@@ -42,10 +42,10 @@ export async function waitPolitely(wait: Wait, { clock, signal, listJobs }: Wait
 
     const now = clock.now();
     if (now >= wait.until) return "due";
-    if (jobs.some((job) => isSameWorkflowJob(job, ownJob) && job.runId > wait.runId)) return "replaced";
+    if (jobs.some((job) => isWaitJob(job, ownJob) && job.runId > wait.runId)) return "replaced";
 
     const start = { startedAt, queuedAtStart, own: ownJob };
-    const isRunnerNeeded = queued.some((job) => !isSameWorkflowJob(job, ownJob) && now >= yieldTimeFor(job, start));
+    const isRunnerNeeded = queued.some((job) => !isWaitJob(job, ownJob) && now >= yieldTimeFor(job, start));
     if (isRunnerNeeded || now >= wait.endsAt) return "yielded";
 
     const pauseMs = calls === undefined ? pauseAfterErrorMs : calls * pausePerCallMs;
@@ -53,7 +53,8 @@ export async function waitPolitely(wait: Wait, { clock, signal, listJobs }: Wait
   }
 }
 
-function isSameWorkflowJob(job: ActiveJob, ownJob: ActiveJob | undefined): boolean {
+/** Checks whether the job is this workflow's job `wait`, in any run. False until GitHub has listed our own job. */
+function isWaitJob(job: ActiveJob, ownJob: ActiveJob | undefined): boolean {
   return job.name === ownJob?.name && job.source === ownJob.source;
 }
 
@@ -67,7 +68,8 @@ interface Start {
  * Returns when to free the runner for a queued job. A workflow's token can't see which labels the runner has.
  *
  * A newly queued job gets the runner immediately. A job that was already queued when this job started probably needs a
- * different runner. Its waiting time is doubled, so a job that never starts costs about ten runs in eight hours.
+ * different runner, so it waits as long again as it already has: 10 more minutes if it was queued 10 minutes earlier.
+ * This way, a job that never starts costs about ten runs in eight hours.
  */
 function yieldTimeFor(job: ActiveJob, { startedAt, queuedAtStart, own }: Start): number {
   if (!queuedAtStart.some(({ id }) => id === job.id)) return startedAt;

@@ -32,7 +32,12 @@ export const rulesetName = "talos-chatops: the default branch";
 
 const roleIds = { write: 4, admin: 5 };
 
-/** Reads whether code owners have to approve changes to their files, and approve again after each push. */
+/**
+ * Reads whether code owners have to approve changes to their files, and approve again after each push.
+ *
+ * One sufficient ruleset is enough, even if the token can't read who may bypass it. Otherwise, the classic protection
+ * decides. With `ignoredRulesetId`, the result describes the branch without that ruleset.
+ */
 export async function readBranchRules(
   github: GitHub,
   branch: string,

@@ -48,17 +48,24 @@ function rankAround(file: TreeEntry, { others, fillsUp }: Candidates): readonly 
 
   const ranked = texts.map((entry) => ({
     entry,
-    sibling: Number(posix.dirname(entry.path) === folder),
-    likely: Number(isLikelyFile(entry.path)),
-    shared: countSharedFolders(entry.path, folder),
+    isSibling: posix.dirname(entry.path) === folder,
+    isLikely: isLikelyFile(entry.path),
+    sharedFolders: countSharedFolders(entry.path, folder),
     depth: entry.path.split("/").length,
   }));
   return ranked
-    .filter(({ likely, shared }) => likely + shared > 0 || fillsUp)
-    .sort((a, b) => b.sibling - a.sibling || b.likely - a.likely || b.shared - a.shared || a.depth - b.depth)
+    .filter(({ isLikely, sharedFolders }) => isLikely || sharedFolders > 0 || fillsUp)
+    .sort(
+      (a, b) =>
+        Number(b.isSibling) - Number(a.isSibling) ||
+        Number(b.isLikely) - Number(a.isLikely) ||
+        b.sharedFolders - a.sharedFolders ||
+        a.depth - b.depth,
+    )
     .map(({ entry }) => entry);
 }
 
+/** Counts the leading folders that both have in common: 1 for `talos/nodes/a.yaml` and `talos/patches`. */
 function countSharedFolders(path: string, folder: string): number {
   const names = folder.split("/");
   return path.split("/").findIndex((name, index) => name !== names[index]);

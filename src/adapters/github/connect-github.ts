@@ -36,8 +36,8 @@ export function connectGitHub(connection: GitHubConnection): GitHub {
  * Returns the client, and the common parameters to spread into a call, usually as `...repo`.
  *
  * Wrap a call in `onceFound` if its target may have been created a moment ago.
- * Use `repoForCreate` for a call that isn't idempotent. Such a call is only retried during an operation, where a
- * duplicate run or issue is better than a missing follow-up run or report.
+ * Use `repoForCreate` for a call that isn't idempotent. Such a call is only retried in an operation's job
+ * (`outlastsOutages`), where a duplicate run or issue is better than a missing follow-up run or report.
  */
 export async function openApi(github: GitHub, { signal }: GitHubCallOptions) {
   const client = await github.octokit();

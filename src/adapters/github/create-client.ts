@@ -62,8 +62,10 @@ export function limitRetries({ hook }: Pick<Octokit, "hook">): void {
       return response;
     } catch (error) {
       if (signal.aborted) throw abortError();
+      // Despite its name, the retry plugin's `retryCount` includes the first attempt.
       const hasUsedAllRetries = request["retryCount"] > outageRetries;
-      isDown = isUnavailable(error) && (isDown || hasUsedAllRetries);
+      if (!isUnavailable(error)) isDown = false;
+      else if (hasUsedAllRetries) isDown = true;
       throw error;
     }
   });
@@ -79,10 +81,7 @@ export function clientOptions(connection: GitHubConnection) {
   const { apiUrl, log, retryUnitMs = 1000, paced = true, outlastsOutages } = connection;
   const rateLimitHandler =
     (kind: string) => (seconds: number, _options: unknown, _octokit: unknown, retryCount: number) => {
-      // An operation's job waits for about `outageSeconds` in total. Others wait at most `maxLimitRetries` times.
-      const shouldWait = outlastsOutages
-        ? seconds <= outageSeconds && retryCount * Math.max(seconds, 1) < outageSeconds
-        : seconds <= maxPauseSeconds && retryCount < maxLimitRetries;
+      const shouldWait = mayWaitForRateLimit(seconds, retryCount, connection);
       log.warn(
         `GitHub's ${kind} rate limit is exceeded: ${shouldWait ? `waiting ${seconds} s` : `${seconds} s is too long`}`,
       );
@@ -107,6 +106,14 @@ export function clientOptions(connection: GitHubConnection) {
       onSecondaryRateLimit: rateLimitHandler("secondary"),
     },
   };
+}
+
+function mayWaitForRateLimit(seconds: number, retryCount: number, { outlastsOutages }: GitHubConnection): boolean {
+  if (!outlastsOutages) return seconds <= maxPauseSeconds && retryCount < maxLimitRetries;
+
+  // An estimate, which assumes that the earlier pauses were as long as this one.
+  const waitedSeconds = retryCount * Math.max(seconds, 1);
+  return seconds <= outageSeconds && waitedSeconds < outageSeconds;
 }
 
 const abortError = () => new DOMException("The request was aborted", "AbortError");

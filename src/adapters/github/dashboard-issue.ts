@@ -29,14 +29,16 @@ interface OpenIssue {
 }
 
 const keyOf = ({ cluster }: Pick<Dashboard, "cluster">) => `dashboard ${cluster}`;
+const problemKeyPrefix = "problem ";
 
 /** Updates the dashboard's body, and opens a new issue if none is open. */
 export async function updateDashboard(github: GitHub, dashboard: Dashboard, options: GitHubCallOptions): Promise<void> {
   const { rest, repo, onceFound } = await openApi(github, options);
   const { number, body: previousBody } = await openDashboard(github, dashboard, options);
   const comments = await listComments(github, number, options);
-  // Skip the drift comment, whose key has the cluster's name. The Git section knows better whether action is required.
-  const isProblem = (key = "") => key.startsWith("problem ") && key !== `problem ${dashboard.cluster}`;
+  // Skip the drift comment (see report-drift.ts). The dashboard's Git section knows better whether action is required.
+  const driftKey = problemKeyPrefix + dashboard.cluster;
+  const isProblem = (key = "") => key.startsWith(problemKeyPrefix) && key !== driftKey;
   const problems = comments.filter(({ body }) => isProblem(markedKey(body)));
   const body = `${issueMarker(keyOf(dashboard))}\n${dashboard.render(previousBody, problems)}`;
   if (body === previousBody) return;
@@ -113,7 +115,7 @@ export async function publishProblem(
   options: GitHubCallOptions,
 ): Promise<PublishedIssue> {
   const { key, body, incident = "", closingMessage } = problem;
-  const target = { number, key: `problem ${key}` };
+  const target = { number, key: problemKeyPrefix + key };
   const [existing] = await listOwnComments(github, target, options);
   // A problem without a body is resolved.
   if (body === undefined) {
@@ -122,23 +124,18 @@ export async function publishProblem(
 
     const markResolved = (text: string) =>
       `✅ ${closingMessage}\n\n<details><summary>Previous content</summary>\n\n${text}\n\n</details>`;
-    return {
-      action: (await retireStickyComment(github, target, markResolved, options)) ? "closed" : "untouched",
-      number,
-    };
+    const wasOpen = await retireStickyComment(github, target, markResolved, options);
+    return { action: wasOpen ? "closed" : "untouched", number };
   }
 
-  const marker = issueMarker(incident);
-  const isAlreadyReported = existing?.body.includes(marker) === true && !affectsNewNode(problem, existing.body);
+  const incidentMarker = issueMarker(incident);
+  const isAlreadyReported = existing?.body.includes(incidentMarker) === true && !affectsNewNode(problem, existing.body);
   // An incident is reported once. A problem without an incident ID keeps its comment up to date.
   if (isAlreadyReported && incident !== "") return { action: "untouched", number, url: existing?.url };
 
   // Take the key off the old comment first, so that a new one is posted. An edit would notify nobody.
   if (existing && !isAlreadyReported) await retireStickyComment(github, target, (text) => text, options);
-  const { url } = await publishStickyComment(
-    github,
-    { ...target, parts: [`${marker}\n${nodesMarker(problem)}${body}`] },
-    options,
-  );
+  const parts = [`${incidentMarker}\n${nodesMarker(problem)}${body}`];
+  const { url } = await publishStickyComment(github, { ...target, parts }, options);
   return { action: isAlreadyReported ? "updated" : "opened", number, url };
 }

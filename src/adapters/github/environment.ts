@@ -52,13 +52,14 @@ export async function readEnvironmentRules(
   const found = await lookUpEnvironment(github, name, options);
   if (found.kind !== "found") return found;
 
-  const { policy, reviewers, ...rules } = found.value;
-  const hasPatterns = policy && !policy.protected_branches;
-  const patterns = hasPatterns ? await readPatterns(github, name, options) : undefined;
-  if (patterns?.kind === "forbidden") return patterns;
+  const { policy, reviewers, ...others } = found.value;
+  const rules = { ...others, reviewers: reviewers.map(reviewerName) };
+  if (!policy) return { kind: "found", value: { ...rules, branches: "all" } };
+  if (policy.protected_branches) return { kind: "found", value: { ...rules, branches: "protected" } };
 
-  const branches = patterns?.value ?? (policy ? "protected" : "all");
-  return { kind: "found", value: { ...rules, reviewers: reviewers.map(reviewerName), branches } };
+  const patterns = await readPatterns(github, name, options);
+  if (patterns.kind === "forbidden") return patterns;
+  return { kind: "found", value: { ...rules, branches: patterns.value } };
 }
 
 async function lookUpEnvironment(github: GitHub, name: string, options: GitHubCallOptions) {

@@ -1,5 +1,6 @@
 /** Lists the files of a commit. That takes one call, unless the commit has more than 100,000 files and folders. */
 import { UserError } from "../../shared/errors.ts";
+import { once } from "../../shared/memoize.ts";
 import { type GitHub, type GitHubCallOptions, openApi } from "./connect-github.ts";
 import { awaitApi } from "./github-error.ts";
 
@@ -77,11 +78,8 @@ export function openTree(github: GitHub, revision: string): Tree {
 }
 
 function listOnce(github: GitHub, sha: string, options: GitHubCallOptions): Promise<Listing> {
-  const cache = listings.get(github) ?? new Map<string, Promise<Listing>>();
-  listings.set(github, cache);
-
-  const listing = cache.get(sha) ?? list(github, sha, options);
-  cache.set(sha, listing);
+  const cache = once(listings, github, () => new Map<string, Promise<Listing>>());
+  const listing = once(cache, sha, () => list(github, sha, options));
   // Don't cache a failure.
   listing.catch(() => cache.delete(sha));
   return listing;

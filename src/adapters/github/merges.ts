@@ -4,6 +4,7 @@
  */
 import type { Timing } from "../../operations/execution/poll.ts";
 import type { Push } from "../../operations/state/merge-schema.ts";
+import { once } from "../../shared/memoize.ts";
 import { awaitVisible } from "./await-visible.ts";
 import type { DefaultBranch } from "./commits.ts";
 import { type GitHub, type GitHubCallOptions, openApi } from "./connect-github.ts";
@@ -56,6 +57,7 @@ export async function* listPushes(
     yield found;
   }
 
+  // A page that isn't full holds the branch's whole log.
   const oldestOfFullPage = latest[pageSize - 1];
   return oldestOfFullPage?.at ?? beginningOfHistory;
 }
@@ -108,11 +110,10 @@ async function withPullRequest(github: GitHub, push: Push, options: GitHubCallOp
 const mergedPulls = new WeakMap<GitHub, Map<string, number | undefined>>();
 
 async function findMergedPull(github: GitHub, sha: string, options: GitHubCallOptions) {
-  const cache = mergedPulls.get(github) ?? new Map<string, number | undefined>();
-  mergedPulls.set(github, cache);
-
-  cache.set(sha, cache.get(sha) ?? (await readMergedPull(github, sha, options))?.number);
-  return cache.get(sha);
+  const cache = once(mergedPulls, github, () => new Map<string, number | undefined>());
+  const number = cache.get(sha) ?? (await readMergedPull(github, sha, options))?.number;
+  cache.set(sha, number);
+  return number;
 }
 
 async function readMergedPull(github: GitHub, sha: string, options: GitHubCallOptions) {
@@ -134,13 +135,15 @@ const lagPausesMs = [1_000, 2_000, 4_000, 8_000, 15_000, 30_000];
 /**
  * Waits up to a minute until GitHub lists the push of the branch's head and, for a merge, its pull request.
  *
- * @returns false if the push or the pull request is still missing
+ * @returns false if the push or the pull request is still missing. An empty activity log doesn't count as lagging.
  */
 export async function awaitPush(github: GitHub, { name, sha }: Head, options: Timing): Promise<boolean> {
   const isListed = async () => {
     const pushes = await readActivity(github, name, options);
+    if (pushes.length === 0) return true;
+
     const push = pushes.find((one) => one.sha === sha);
-    if (push === undefined) return pushes.length === 0;
+    if (push === undefined) return false;
     return !isMerge(push.kind) || (await findMergedPull(github, sha, options)) !== undefined;
   };
 

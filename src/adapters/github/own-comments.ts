@@ -1,5 +1,6 @@
 import { once } from "../../shared/memoize.ts";
 import { untilAborted } from "../../shared/network.ts";
+import { fieldsOf } from "../../shared/untrusted-json.ts";
 import { type GitHub, type GitHubCallOptions, openApi } from "./connect-github.ts";
 import { awaitApi, isUnavailable } from "./github-error.ts";
 
@@ -93,6 +94,7 @@ async function queryViewer(github: GitHub): Promise<CommentIdentity> {
   const { graphql } = await github.octokit();
   const call = graphql("{ viewer { login databaseId } }", { request: { retries: 1 } });
   const answer = await call.catch((error: unknown) => {
+    // After an outage, ask again next time instead of caching the fallback.
     if (isUnavailable(error)) identityCache.delete(github);
   });
   return parseViewer(answer) ?? { login: actionsLogin };
@@ -108,13 +110,9 @@ export function isAuthor(
 }
 
 function parseViewer(answer: unknown): CommentIdentity | undefined {
-  if (typeof answer !== "object" || answer === null || !("viewer" in answer)) return undefined;
-  const { viewer } = answer;
-  if (typeof viewer !== "object" || viewer === null || !("login" in viewer)) return undefined;
-  if (typeof viewer.login !== "string") return undefined;
-
-  const id = "databaseId" in viewer && typeof viewer.databaseId === "number" ? viewer.databaseId : undefined;
-  return { login: viewer.login, id };
+  const { login, databaseId } = fieldsOf(fieldsOf(answer)["viewer"]);
+  if (typeof login !== "string") return undefined;
+  return { login, id: typeof databaseId === "number" ? databaseId : undefined };
 }
 
 export interface CommentTarget {

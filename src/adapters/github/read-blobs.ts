@@ -5,6 +5,7 @@
  * `export-ignore` and `export-subst`.
  */
 import { UserError } from "../../shared/errors.ts";
+import { once } from "../../shared/memoize.ts";
 import { chooseBatch } from "./choose-batch.ts";
 import { type GitHub, type GitHubCallOptions, openApi } from "./connect-github.ts";
 import { awaitApi } from "./github-error.ts";
@@ -42,10 +43,11 @@ export function readBlob(github: GitHub, file: TreeEntry, tree: Tree, options: G
   const blobs = blobsOf(github);
   const read = async () => (await readInBulk(github, file, tree, options)) ?? readThroughRest(github, file, options);
 
-  const text = blobs.texts.get(file.sha) ?? read();
-  blobs.texts.set(file.sha, text);
+  const text = once(blobs.texts, file.sha, read);
   // Only cache errors about the content. Other failures may be temporary.
-  text.catch((error) => isAboutContent(error) || blobs.texts.delete(file.sha));
+  text.catch((error) => {
+    if (!isAboutContent(error)) blobs.texts.delete(file.sha);
+  });
   return text;
 }
 

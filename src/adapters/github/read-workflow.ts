@@ -13,7 +13,7 @@ export interface Workflow {
   readonly name: string;
   /** The version of the template that `setup` wrote. Undefined if the user maintains the file manually. */
   readonly version: number | undefined;
-  /** The workflow only runs talos-chatops, on hosted runners and without secrets, so it can't reach a node. */
+  /** Every job has one step, on a hosted runner and without secrets, so the workflow can't reach a node. */
   readonly isOffline: boolean;
   readonly triggers: readonly string[];
   /** The `paths` of each trigger that has some. Empty unless the workflow uses talos-chatops. */
@@ -29,7 +29,7 @@ export interface Workflow {
   readonly labels: readonly (readonly string[])[];
   /** The last label of the first job that gets the talosconfig. */
   readonly nodeRunner: string | undefined;
-  /** The environments with the secrets for jobs that need no review. */
+  /** The environments of the jobs that use talos-chatops, unless an expression without a default selects them. */
   readonly environments: readonly string[];
   /** The names of the secrets that the workflow uses. */
   readonly secrets: readonly string[];
@@ -40,7 +40,7 @@ export interface Workflow {
   readonly call: WorkflowCall | undefined;
   /** The workflow has the step that `setup` writes for Tailscale. */
   readonly usesTailscale: boolean;
-  /** The jobs whose `timeout-minutes` is shorter than the action's input of that name. */
+  /** The operate jobs whose `timeout-minutes` is shorter than the action's input of that name. */
   readonly shortJobs: readonly string[];
 }
 

@@ -45,6 +45,7 @@ export function openRepositoryFiles(
     },
     async list(directory, { signal, links } = {}) {
       const files = await tree.below(directory, { signal });
+      // With `links`, symbolic links and submodules are listed too, each with a final `/`.
       return files
         .filter(({ kind }) => kind === "file" || (links && kind !== "directory"))
         .map(({ kind, path }) => (kind === "file" ? path : `${path}/`));

@@ -32,21 +32,21 @@ export async function publishStickyComment(
   comment: StickyComment,
   options: GitHubCallOptions,
 ): Promise<PublishedComment> {
-  const bodies = comment.parts.map((text, index) => `${commentMarker(comment.key, index + 1)}\n${text}`);
+  const parts = comment.parts.map((text, index) => {
+    const number = index + 1;
+    return { number, body: `${commentMarker(comment.key, number)}\n${text}` };
+  });
 
   const before = await listOwnComments(github, comment, options);
-  const missing = bodies.filter((_, index) => !before.some(({ part }) => part === index + 1));
+  const missing = parts.filter(({ number }) => !before.some(({ part }) => part === number));
   const created: OwnComment[] = [];
-  for (const body of missing) created.push(await createOnce(github, comment, body, options));
+  for (const { body } of missing) created.push(await createOnce(github, comment, body, options));
 
   const current = missing.length === 0 ? before : await listIncluding(github, comment, created, options);
   // The list is sorted oldest first, so concurrent runs keep the same comment for each part.
-  const kept = bodies.map((_, index) => current.find(({ part }) => part === index + 1));
-  const surplus = current.filter((posted) => !kept.includes(posted));
-  const stale = kept.flatMap((posted, index) => {
-    const body = bodies[index];
-    return posted && body !== undefined && !sameText(posted.body, body) ? [{ id: posted.id, body }] : [];
-  });
+  const kept = parts.map(({ number, body }) => ({ body, posted: current.find(({ part }) => part === number) }));
+  const surplus = current.filter((one) => !kept.some(({ posted }) => posted === one));
+  const stale = kept.flatMap(({ posted, body }) => (posted && !sameText(posted.body, body) ? { ...posted, body } : []));
 
   for (const { id, body } of stale) {
     await awaitApi(update(github, { ...comment, id }, body, options), "post the comment", "pull-requests: write");
@@ -54,8 +54,8 @@ export async function publishStickyComment(
   for (const posted of surplus) await remove(github, posted, options);
 
   return {
-    url: kept[0]?.url ?? "",
-    id: kept[0]?.id,
+    url: kept[0]?.posted?.url ?? "",
+    id: kept[0]?.posted?.id,
     created: missing.length,
     updated: stale.length,
     deleted: surplus.length,
@@ -202,7 +202,7 @@ export interface LiveComment {
   /**
    * Replaces the first part. A deleted comment is posted again.
    *
-   * @param edit gets the text that was found, if any
+   * @param edit gets the text that the comment had when it was found or posted, without later edits, or else ""
    * @param options.isFinal posts a new comment in place of the old one if a late edit could still overwrite the text
    */
   write(
@@ -221,16 +221,6 @@ export function openLiveComment(github: GitHub, target: CommentTarget, formerKey
   const find = async (key: string, options: GitHubCallOptions) =>
     (await listOwnComments(github, { ...target, key }, options)).find(({ part }) => part === 1);
 
-  const compose = (edit: (found: string) => string) =>
-    `${commentMarker(target.key, 1)}\n${edit(withoutMarkerLine(current?.body ?? ""))}`;
-  /** Returns undefined if the comment was deleted. */
-  const replace = ({ id }: OwnComment, body: string, options: GitHubCallOptions) =>
-    awaitApi(
-      update(github, { ...target, id }, body, options).catch(ignoreStatus(404)),
-      "update the comment",
-      "pull-requests: write",
-    );
-
   return {
     get url() {
       return current?.url;
@@ -239,21 +229,38 @@ export function openLiveComment(github: GitHub, target: CommentTarget, formerKey
       if (formerKey !== undefined) current ??= await find(formerKey, options);
       current ??= await find(target.key, options);
 
-      const body = compose(edit);
-      if (current !== undefined && options.isFinal && unconfirmedEdits.get(github)?.has(current.id)) {
+      const bodyFor = (found: OwnComment | undefined) =>
+        `${commentMarker(target.key, 1)}\n${edit(withoutMarkerLine(found?.body ?? ""))}`;
+      const body = bodyFor(current);
+
+      if (current && options.isFinal && mayGetLateEdit(github, current)) {
         current = await repost(github, { ...target, old: current }, body, options);
         return;
       }
-      if (current !== undefined && (await replace(current, body, options))) return;
+      if (current && (await updateIfExists(github, { ...target, id: current.id }, body, options))) return;
 
-      // The first lookup may have been stale, so check for an older comment after posting, and keep only the older one.
+      // There is no comment, or it was deleted. The lookup may have been stale, so look again after posting.
       const created = await createOnce(github, target, body, options);
-      current = (await listIncluding(github, target, [created], options)).find(({ part }) => part === 1) ?? created;
-      if (current.id === created.id) return;
-
-      // Compose again, because `edit` must now get the older comment's text.
-      await replace(current, compose(edit), options);
-      await remove(github, created, options);
+      const listed = await listIncluding(github, target, [created], options);
+      const oldest = listed.find(({ part }) => part === 1) ?? created;
+      current = oldest;
+      if (oldest.id !== created.id) {
+        await updateIfExists(github, { ...target, id: oldest.id }, bodyFor(oldest), options);
+        await remove(github, created, options);
+      }
     },
   };
+}
+
+const mayGetLateEdit = (github: GitHub, { id }: OwnComment) => unconfirmedEdits.get(github)?.has(id);
+
+/** Edits a comment. Returns false if it was deleted. */
+async function updateIfExists(
+  github: GitHub,
+  comment: Record<"number" | "id", number>,
+  body: string,
+  options: GitHubCallOptions,
+): Promise<boolean> {
+  const call = update(github, comment, body, options).catch(ignoreStatus(404));
+  return (await awaitApi(call, "update the comment", "pull-requests: write")) !== undefined;
 }

@@ -20,7 +20,7 @@ export interface StickyIssue {
   /** Identifies one occurrence. An issue about the same incident is left alone, and a new incident adds a comment. */
   readonly incident?: string;
   /**
-   * The affected nodes. An additional node triggers a new comment.
+   * The affected nodes. An additional node triggers a new comment, except on an issue about the same `incident`.
    * Without a `body`, these nodes may still be affected, and the issue stays open if it lists any of them.
    */
   readonly nodes?: readonly string[];
@@ -50,9 +50,8 @@ async function publish(github: GitHub, problem: StickyIssue, options: GitHubCall
   }
 
   // The key's marker must be the first line, where `listOwnIssues` looks for it.
-  const markers = [problem.key, problem.incident]
-    .flatMap((key) => (key === undefined ? [] : `${issueMarker(key)}\n`))
-    .join("");
+  const incidentLine = problem.incident === undefined ? "" : `${issueMarker(problem.incident)}\n`;
+  const markers = `${issueMarker(problem.key)}\n${incidentLine}`;
   const text = { title: problem.title, body: markers + nodesMarker(problem) + problem.body };
   if (issue === undefined) return { action: "opened", ...(await createIssue(github, text, options)) };
 
@@ -97,6 +96,7 @@ export async function listOwnIssues(github: GitHub, key: string, options: GitHub
   const { rest, repo, paginate } = await openApi(github, options);
   const identity = await readIdentity(github, options);
   const call = paginate(rest.issues.listForRepo, { ...repo, creator: identity.login, per_page: 100 });
+  // 410 means that Issues are disabled.
   const listed =
     (await awaitApi(call.catch(ignoreStatus(410)), "find the talos-chatops issues", "issues: write")) ?? [];
 

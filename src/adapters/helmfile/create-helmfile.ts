@@ -15,16 +15,22 @@ type Environment = Readonly<Record<string, string | undefined>>;
  * The variables that helm needs to download charts.
  * Others, such as HELM_KUBEAPISERVER, could select another cluster.
  */
-const inheritedVariables =
-  /^(PATH|HOME|SYSTEMROOT|(HTTPS?|NO)_PROXY|SSL_CERT_(FILE|DIR)|(HELM|XDG)_(CACHE|CONFIG|DATA)_HOME|HELM_(PLUGINS|REGISTRY_CONFIG))$/i;
+const inheritedVariables = [
+  /^(PATH|HOME|SYSTEMROOT)$/i,
+  /^(HTTP|HTTPS|NO)_PROXY$/i,
+  /^SSL_CERT_(FILE|DIR)$/i,
+  /^(HELM|XDG)_(CACHE|CONFIG|DATA)_HOME$/i,
+  /^HELM_(PLUGINS|REGISTRY_CONFIG)$/i,
+];
+const isInherited = (name: string) => inheritedVariables.some((pattern) => pattern.test(name));
 
 /** Creates the calls that run helmfile, on a temporary copy of its inputs and with a filtered environment. */
 export function createHelmfile(environment: Environment): Helmfile & { readonly version: HelmVersions } {
-  const env = Object.fromEntries(Object.entries(environment).filter(([name]) => inheritedVariables.test(name)));
-  const cwd = environment["RUNNER_TEMP"] || tmpdir();
+  const env = Object.fromEntries(Object.entries(environment).filter(([name]) => isInherited(name)));
+  const tempRoot = environment["RUNNER_TEMP"] || tmpdir();
 
   const run = async (action: string, args: readonly string[], call: HelmfileCall) => {
-    const folder = await mkdtemp(join(cwd, "talos-chatops-helmfile-"));
+    const folder = await mkdtemp(join(tempRoot, "talos-chatops-helmfile-"));
     try {
       const paths = await writeInputs(folder, call);
       const options = { ...call, action, folder, cwd: paths.ROOT_DIR, env: { ...env, ...call.variables, ...paths } };
@@ -37,7 +43,7 @@ export function createHelmfile(environment: Environment): Helmfile & { readonly 
   return {
     async version(program, { signal }) {
       const args = program === "helm" ? ["version", "--short"] : ["--version"];
-      const running = promisify(execFile)(program, args, { cwd, env, signal, timeout: 60_000 });
+      const running = promisify(execFile)(program, args, { cwd: tempRoot, env, signal, timeout: 60_000 });
       const result = await running.catch(() => signal.throwIfAborted());
       return /\d+\.\d+\.\d+/.exec(result?.stdout ?? "")?.[0];
     },

@@ -66,6 +66,7 @@ export async function spawnHelmfile(args: readonly string[], options: SpawnOptio
     signal.throwIfAborted();
     throw error;
   } finally {
+    // This triggers the watchdog, also after a success. After an abort, it is what stops helmfile.
     watchdog.stdin.destroy();
     await cleanedUp;
   }

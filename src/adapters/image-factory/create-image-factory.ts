@@ -190,7 +190,7 @@ async function parseBody(response: Response, query: ImageQuery): Promise<unknown
 
 /**
  * Sends a request, with an anonymous token if needed (https://distribution.github.io/distribution/spec/auth/token/).
- * The reference comes from a pull request, so only the configured factory and public HTTPS hosts are contacted.
+ * The reference comes from a pull request, so every address must pass `requireAllowedUrl`.
  *
  * @param path below the image's repository. Default: its manifest.
  */
@@ -279,10 +279,12 @@ function readChallenge(header: string): { realm: string; service: string | undef
  * The reference is safe to show, because readInstallImage rejects one that contains a secret.
  */
 function checkFailed(reference: string, reason: string, { cause, hasRoute, status = 0 }: Failure = {}): UserError {
+  // Without a known route, a failure to connect is no outage. Only a timeout or a lost connection is.
+  const isTemporary = hasRoute ? isNetworkFailure(cause) : isInterrupted(cause);
   return new UserError(`Cannot check that the image ${reference} exists: ${reason}`, {
     code: "factory_failed",
     hint: "Check the image reference, and that its registry can be reached from here.",
-    isOutage: isOutageStatus(status) || (hasRoute ? isNetworkFailure(cause) : isInterrupted(cause)),
+    isOutage: isOutageStatus(status) || isTemporary,
     cause,
   });
 }

@@ -25,6 +25,7 @@ const testAlerts: readonly AlertRule[] = [{ alertname: "TalosChatopsTest", sever
 
 /** How long an unresolved alert fires. Unlike Prometheus, we can't resend our alerts every minute. */
 const firingMs = 30 * 24 * 3_600_000;
+const testFiringMs = 5 * 60_000;
 /** How far to backdate times. If our clock is ahead, an alert that ends "now" would keep firing until its old end. */
 const clockSkewMs = 5 * 60_000;
 
@@ -33,7 +34,7 @@ export async function postAlerts(call: CallService, notice: Notice, abortable: A
   const { event, topic, cluster, title } = notice;
   const now = Date.now();
   // Without `startsAt`, Alertmanager would use `endsAt` as the start.
-  const firing = { startsAt: new Date(now), endsAt: new Date(now + (event === "test" ? clockSkewMs : firingMs)) };
+  const firing = { startsAt: new Date(now), endsAt: new Date(now + (event === "test" ? testFiringMs : firingMs)) };
   const resolved = { endsAt: new Date(now - clockSkewMs) };
 
   const body = rulesFor(notice).map(({ firesOn, ...labels }) => ({
@@ -52,6 +53,7 @@ function rulesFor({ event, topic }: Notice): readonly AlertRule[] {
 
 interface Silences {
   readonly cluster: string;
+  /** One entry for each silence, which maps label names to regular expressions. */
   readonly matchers: readonly Readonly<Record<string, string>>[];
   readonly seconds: number;
 }

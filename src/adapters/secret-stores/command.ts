@@ -45,7 +45,8 @@ const defaultVariables = [
  */
 export function createCommandStore(options: CommandStoreOptions): SecretStore {
   const [program, ...programArguments] = options.command;
-  if (program === undefined || !isTrusted(program, options.root)) throw untrustedProgramError(options.scheme, program);
+  if (program === undefined || !isOutsideRepository(program, options.root))
+    throw untrustedProgramError(options.scheme, program);
 
   const { root, trustedFiles, maxBytes = defaultMaxBytes } = options;
   const filesToCopy = trustedFiles?.filter((file) => programArguments.some((argument) => argument.includes(file)));
@@ -76,8 +77,10 @@ const maxFailures = 5;
 
 type Run = (input: string, signal: AbortSignal) => Promise<Exclude<ProgramResult, { kind: "missing" | "outage" }>>;
 
-function isTrusted(program: string, root: string): boolean {
-  if (!program.includes("/") && !program.includes("\\")) return program !== "";
+function isOutsideRepository(program: string, root: string): boolean {
+  // A bare name is looked up in PATH, from which `environmentOf` removes the repository's folders.
+  const isBareName = !program.includes("/") && !program.includes("\\");
+  if (isBareName) return program !== "";
   return isAbsolute(program) && !isInside(root, program);
 }
 

@@ -78,8 +78,8 @@ function akeylessLogin(
   if (!accessId) throw noCredential("the access ID", "Set secrets.akeyless.accessId, or $AKEYLESS_ACCESS_ID.");
 
   const accessKey = environment["AKEYLESS_ACCESS_KEY"];
-  const defaultType = accessKey || getIdToken === undefined ? "api_key" : "github";
-  const type = settings.accessType ?? defaultType;
+  const hasOnlyIdToken = !accessKey && getIdToken !== undefined;
+  const type = settings.accessType ?? (hasOnlyIdToken ? "github" : "api_key");
   if (type === "api_key") {
     if (accessKey) return { kind: "api_key", accessId, accessKey };
     throw noCredential(

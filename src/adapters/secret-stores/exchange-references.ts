@@ -61,17 +61,18 @@ function readBetweenBoundaries(
   boundary: string,
 ): readonly SecretLookup[] | undefined {
   const values: SecretLookup[] = [];
+  // `splitAtLine` needs a line break on both sides of a boundary, including the first and the last.
   let rest = `\n${output}\n`;
   for (const [index, { text }] of references.entries()) {
-    const after = splitAtLine(rest, `${boundary}-${index}`)?.after;
-    if (after === undefined) return undefined;
-    const end = splitAtLine(after, `${boundary}-${index + 1}`);
-    if (end === undefined) return undefined;
+    const fromValue = splitAtLine(rest, `${boundary}-${index}`)?.after;
+    if (fromValue === undefined) return undefined;
+    const atNextBoundary = splitAtLine(fromValue, `${boundary}-${index + 1}`);
+    if (atNextBoundary === undefined) return undefined;
 
-    const isUnresolved = [text, formatReference(text)].includes(end.before.trim());
+    const isUnresolved = [text, formatReference(text)].includes(atNextBoundary.before.trim());
     if (isUnresolved) values.push(missing("the program didn't resolve it"));
-    else values.push({ kind: "found", value: end.before.slice("\n".length) });
-    rest = after;
+    else values.push({ kind: "found", value: atNextBoundary.before.slice("\n".length) });
+    rest = fromValue;
   }
   return values;
 }

@@ -145,9 +145,9 @@ function fieldOf(item: unknown, section: string | undefined, name: string): Secr
 
   if (candidates.length > 1)
     return missing(`the item has several fields ${name}; add the section or use the field's ID`);
-  const value = textField(candidates[0], "value");
   if (candidates.length === 0)
     return missing(`the item has no field ${section === undefined ? name : `${section}/${name}`}`);
+  const value = textField(candidates[0], "value");
   return value === undefined ? missing(`the field ${name} is empty`) : { kind: "found", value };
 }
 

@@ -75,7 +75,7 @@ async function* read(bucket: Bucket, key: string, abortable: Abortable): AsyncGe
   const unreadable = (reason: string) => new UnreadableFileError(bucketError(bucket, action, reason));
   const download = (s3: S3mini) =>
     s3.getObjectResponse(key).catch((error: unknown) => {
-      throw isRefusal(error) ? unreadable(explain(error)) : error;
+      throw isObjectRefused(error) ? unreadable(explain(error)) : error;
     });
 
   const response = await callS3(bucket, action, download, abortable);
@@ -90,8 +90,9 @@ async function* read(bucket: Bucket, key: string, abortable: Abortable): AsyncGe
   }
 }
 
-/** Tells whether S3 refused an object, because it has another owner or key or is archived. A timeout is also a 400. */
-function isRefusal(error: unknown): boolean {
+/** Tells whether S3 refused an object, because it has another owner or key or is archived. */
+function isObjectRefused(error: unknown): boolean {
+  // S3 also reports a timeout as 400, but a timeout says nothing about the object.
   return error instanceof S3ServiceError && [400, 403].includes(error.status) && error.code !== "RequestTimeout";
 }
 

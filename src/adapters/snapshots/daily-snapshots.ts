@@ -8,7 +8,8 @@ import { hashFile } from "./snapshot-signature.ts";
 type Check = (stored: SnapshotFile) => Promise<boolean>;
 
 /**
- * Returns the first usable snapshot of each UTC day. Both the input and the result are sorted newest first.
+ * Returns the first usable snapshot of each UTC day. If no earlier one is usable, the day's last snapshot is returned
+ * unchecked. Both the input and the result are sorted newest first.
  *
  * The first snapshot predates whatever went wrong that day, and no number of later snapshots can displace it.
  * The snapshot that a restore takes of the broken cluster is never chosen.
@@ -17,14 +18,14 @@ export async function findDailySnapshots(signed: readonly SnapshotFile[], isUsab
   const oldestFirst = signed.filter(({ snapshot }) => !isBeforeRestore(snapshot.name)).toReversed();
   const daily: SnapshotFile[] = [];
   for (const [index, stored] of oldestFirst.entries()) {
-    const isDayCovered = dayOf(stored) === dayOf(daily[0]);
+    const isDayCovered = dayOf(stored) === dayOf(daily.at(-1));
     if (isDayCovered) continue;
 
     // The check can download the file, so it is skipped if the day has no alternative.
     const isLastOfDay = dayOf(stored) !== dayOf(oldestFirst[index + 1]);
-    if (isLastOfDay || (await isUsable(stored))) daily.unshift(stored);
+    if (isLastOfDay || (await isUsable(stored))) daily.push(stored);
   }
-  return daily;
+  return daily.toReversed();
 }
 
 function dayOf(stored: SnapshotFile | undefined): string | undefined {

@@ -63,10 +63,11 @@ async function findExpired(
   if (newest?.snapshot.name !== newSnapshotName) return [];
 
   const timeOf = ({ snapshot }: SnapshotFile) => Date.parse(snapshot.takenAt ?? "");
+  // Age counts from the new snapshot, which is therefore recent even with `days: 0`.
   const isRecent = (stored: SnapshotFile) => timeOf(newest) - timeOf(stored) <= days * dayMs;
 
   // If a day's first snapshot is recent, the whole day stays, so there is no need to download it.
   const daily = await findDailySnapshots(signed, async (stored) => isRecent(stored) || isIntact(stored, abortable));
-  const kept = daily.slice(0, Math.max(last, minLast));
-  return signed.filter((stored) => !isRecent(stored) && !kept.includes(stored)).toReversed();
+  const keptDaily = daily.slice(0, Math.max(last, minLast));
+  return signed.filter((stored) => !isRecent(stored) && !keptDaily.includes(stored)).toReversed();
 }

@@ -24,11 +24,11 @@ export async function freeSpace(
   const sentences = [storeFullError.message];
   let deleted = 0;
   try {
-    const hasFreedSpace = (await listOrphanedSignatures(place, abortable)).length > 0;
-    if (hasFreedSpace)
+    const wasAlreadyFreed = (await listOrphanedSignatures(place, abortable)).length > 0;
+    if (wasAlreadyFreed)
       sentences.push("Old snapshots were already deleted since the last backup, so the remaining ones are kept");
 
-    const expendable = hasFreedSpace ? [] : await findExpendable(newSnapshotName, place, abortable);
+    const expendable = wasAlreadyFreed ? [] : await findExpendable(newSnapshotName, place, abortable);
     for (const { file } of expendable) {
       await file.remove(abortable);
       deleted += 1;
@@ -50,12 +50,12 @@ export async function freeSpace(
 async function findExpendable(newSnapshotName: string, place: SnapshotPlace, abortable: Abortable) {
   const signed = await listSigned(newSnapshotName, place, abortable);
   const candidates = await listOlderThanRestorable(signed, abortable);
-  const daily = await findDailySnapshots(signed, (stored) => isIntact(stored, abortable));
+  const dailyNewestFirst = await findDailySnapshots(signed, (stored) => isIntact(stored, abortable));
 
-  const notFirstOfDay = candidates.filter((stored) => !daily.includes(stored));
+  const notFirstOfDay = candidates.filter((stored) => !dailyNewestFirst.includes(stored));
   if (notFirstOfDay.length > 0) return notFirstOfDay;
 
-  const olderDays = daily.slice(Math.ceil(daily.length / 2));
+  const olderDays = dailyNewestFirst.slice(Math.ceil(dailyNewestFirst.length / 2));
   return candidates.filter((stored) => olderDays.includes(stored));
 }
 

@@ -30,15 +30,15 @@ export async function* listSnapshots(place: SnapshotPlace, abortable: Abortable)
 
 /**
  * Lists the snapshots that this cluster has signed, newest first.
- * Skips names after `newest`, so that a future-dated snapshot from a wrong clock can't push out the others.
+ * Names sort by time. Skips those after the new snapshot, so that one from a wrong clock can't push out the others.
  */
-export async function listSigned(newest: string, place: SnapshotPlace, abortable: Abortable) {
+export async function listSigned(newSnapshotName: string, place: SnapshotPlace, abortable: Abortable) {
   // By name, so that copies of an artifact count once.
   const byName = new Map<string, SnapshotFile>();
   for await (const stored of listSnapshots(place, abortable)) {
     // If we can't read what we just wrote, we can't read the older signatures either.
-    if (stored.snapshot.name === newest && stored.unreadable) throw stored.unreadable;
-    if (stored.snapshot.signed && stored.snapshot.name <= newest) byName.set(stored.snapshot.name, stored);
+    if (stored.snapshot.name === newSnapshotName && stored.unreadable) throw stored.unreadable;
+    if (stored.snapshot.signed && stored.snapshot.name <= newSnapshotName) byName.set(stored.snapshot.name, stored);
   }
   return [...byName.values()];
 }
@@ -50,8 +50,9 @@ export async function listOrphanedSignatures({ cluster, destination, signer }: S
 
   const orphaned: StoredFile[] = [];
   for (const file of files) {
-    const snapshotName = basename(file.name, signatureSuffix);
-    if (names.has(snapshotName) || parseFileName(snapshotName)?.cluster !== cluster) continue;
+    const snapshotFileName = basename(file.name, signatureSuffix);
+    // This also skips files that aren't signatures, because their names have no suffix to remove.
+    if (names.has(snapshotFileName) || parseFileName(snapshotFileName)?.cluster !== cluster) continue;
     if (await isOwnSignature(file, signer, abortable)) orphaned.push(file);
   }
   return orphaned;

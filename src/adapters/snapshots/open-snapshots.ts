@@ -39,9 +39,9 @@ export async function openSnapshots(
   cluster: SnapshotCluster,
   options: SnapshotOptions & { readonly signer: ClusterSigner },
 ): Promise<SnapshotStore & SnapshotSource & SnapshotChecks> {
-  const { directory: configured, recipients, keep } = cluster.snapshots;
+  const { directory: configured, recipients } = cluster.snapshots;
   const directory = resolve(options.root, configured ?? options.temporaryFolder);
-  const isTemporary =
+  const isDirectoryTemporary =
     configured === undefined ||
     options.jobFolders?.some((folder) => (directory + sep).startsWith(resolve(folder) + sep));
 
@@ -54,22 +54,23 @@ export async function openSnapshots(
     ...createSnapshotChecks(cluster, source, options),
     async keep(request, abortable) {
       await refuseUnencrypted(cluster, options);
-      if (destination.upload && recipients.length === 0) throw new Error("uploads must be encrypted");
+      const isRemote = destination.upload !== undefined;
+      if (isRemote && recipients.length === 0) throw new Error("uploads must be encrypted");
 
       const { retry = (call) => call() } = request;
-      const retention = request.keepsOld ? undefined : keep;
+      const retention = request.keepsOld ? undefined : cluster.snapshots.keep;
       const freeSpaceAndRethrow = async (error: unknown): Promise<never> => {
         if (retention && error instanceof StoreFullError) throw await freeSpace(error, request.name, place, abortable);
         throw error;
       };
 
-      // If the runner's own disk is full, deleting backups wouldn't help.
       const writing = writeSigned(request, { directory, recipients }, place.signer, abortable);
-      const local = await (isTemporary ? writing : writing.catch(freeSpaceAndRethrow));
-      if (isTemporary && !destination.upload) return { ...local, temporary: true };
+      // A temporary directory holds no backups, so if it is full, deleting backups wouldn't help.
+      const local = await (isDirectoryTemporary ? writing : writing.catch(freeSpaceAndRethrow));
+      if (isDirectoryTemporary && !isRemote) return { ...local, temporary: true };
 
       // Delete old snapshots only after the new one is stored.
-      const location = await upload(local.location, destination, retry, abortable).catch(freeSpaceAndRethrow);
+      const location = await moveIfRemote(local.location, destination, retry, abortable).catch(freeSpaceAndRethrow);
       const deletion = retention && (await deleteOld(request.name, retention, { ...place, retry }, abortable));
       return { ...local, location, ...deletion };
     },
@@ -98,7 +99,12 @@ async function writeSigned(
  * Moves a snapshot to a remote destination, if there is one, and returns the snapshot's location.
  * The signature is uploaded last, so that only a complete file is signed.
  */
-async function upload(path: string, destination: Destination, retry: Retry, abortable: Abortable): Promise<string> {
+async function moveIfRemote(
+  path: string,
+  destination: Destination,
+  retry: Retry,
+  abortable: Abortable,
+): Promise<string> {
   const { upload: send } = destination;
   if (!send) return path;
 
@@ -132,6 +138,7 @@ async function openRemote({ snapshots }: SnapshotCluster, options: SnapshotOptio
   return options.openArtifacts?.() ?? unreachableArtifacts;
 }
 
+/** Stands in for the artifact store outside a workflow run. It has no `upload`, so new snapshots stay local. */
 const unreachableArtifacts: Destination = {
   location: "the workflow artifacts",
   async list() {

@@ -52,9 +52,10 @@ export async function checkSignatures(
   let unreadable: UnreadableFileError | undefined;
   for (const stored of signatures) {
     try {
-      const [hash = "", signature = "", , version] = (await readSignature(stored, abortable)).split(" ");
-      if (!signer.verify(statementOf({ ...file, hash }, Number(version)), signature)) continue;
-      return Number(version) > currentVersion ? { newerFormat: Number(version) } : { signedHash: hash };
+      const { hash, signature, version } = await readSignature(stored, abortable);
+      // Verify the file's actual name and size, not the size that the signature file states.
+      if (!signer.verify(statementOf({ ...file, hash }, version), signature)) continue;
+      return version > currentVersion ? { newerFormat: version } : { signedHash: hash };
     } catch (error) {
       if (!(error instanceof UnreadableFileError)) throw error;
       unreadable = error;
@@ -63,12 +64,12 @@ export async function checkSignatures(
   return { unreadable };
 }
 
-/** Checks whether this cluster created a signature file. Works even if the snapshot was deleted. */
+/** Checks whether this cluster created a signature file, in the current format. Works without the snapshot. */
 export async function isOwnSignature(stored: StoredFile, signer: ClusterSigner, abortable: Abortable) {
   try {
-    const [hash = "", signature = "", bytes] = (await readSignature(stored, abortable)).split(" ");
+    const { hash, signature, bytes } = await readSignature(stored, abortable);
     const name = basename(stored.name, signatureSuffix);
-    return signer.verify(statementOf({ name, bytes: Number(bytes), hash }, currentVersion), signature);
+    return signer.verify(statementOf({ name, bytes, hash }, currentVersion), signature);
   } catch (error) {
     if (!(error instanceof UnreadableFileError)) throw error;
     return false;
@@ -82,8 +83,13 @@ export async function hashFile(file: StoredFile, abortable: Abortable): Promise<
   return hash.digest("hex");
 }
 
+async function readSignature(file: StoredFile, abortable: Abortable) {
+  const [hash = "", signature = "", bytes, version] = (await readText(file, abortable)).split(" ");
+  return { hash, signature, bytes: Number(bytes), version: Number(version) };
+}
+
 /** Reads a signature file. An oversized file becomes "", which fails verification. */
-async function readSignature(file: StoredFile, abortable: Abortable): Promise<string> {
+async function readText(file: StoredFile, abortable: Abortable): Promise<string> {
   let text = "";
   for await (const chunk of file.read(abortable)) {
     text += Buffer.from(chunk).toString();

@@ -31,7 +31,7 @@ export function createSnapshotSource(options: SnapshotSourceOptions): SnapshotSo
     },
     async find(name, abortable) {
       const found = await find(name, options, abortable);
-      return requireSignedHash(found, await hashFile(found.file, abortable));
+      return requireUnchangedIfSigned(found, await hashFile(found.file, abortable));
     },
     fetch: async (name, abortable) => verify(await find(name, options, abortable), options.environment, abortable),
   };
@@ -41,26 +41,26 @@ async function find(name: string, options: SnapshotSourceOptions, abortable: Abo
   if (name === "latest") return findLatest(options, abortable);
   // Try a local file first, because it must work while the bucket is down.
   const found = (await findLocal(name, options, abortable)) ?? (await findNamed(name, options, abortable));
-  requireKnownSignature(found);
+  refuseNewerSignatureFormat(found);
   return found;
 }
 
-function requireKnownSignature({ snapshot, newerFormat }: SnapshotFile): void {
+function refuseNewerSignatureFormat({ snapshot, newerFormat }: SnapshotFile): void {
   requireKnownFormat("snapshot signature", newerFormat, `of ${snapshot.name}`);
 }
 
 async function findLatest(place: SnapshotPlace, abortable: Abortable): Promise<SnapshotFile> {
-  const skipped: SnapshotFile[] = [];
+  const unsigned: SnapshotFile[] = [];
   for await (const found of listSnapshots(place, abortable)) {
     // A second `restore latest` must choose the same snapshot as the first.
     if (isBeforeRestore(found.snapshot.name)) continue;
-    requireKnownSignature(found);
-    if (found.snapshot.signed) return { ...found, snapshot: { ...found.snapshot, newerUnsigned: skipped.length } };
-    skipped.push(found);
+    refuseNewerSignatureFormat(found);
+    if (found.snapshot.signed) return { ...found, snapshot: { ...found.snapshot, newerUnsigned: unsigned.length } };
+    unsigned.push(found);
   }
 
   // If a signature was unreadable, a missing read permission is the likely cause, so report that error.
-  const unreadable = skipped.find((found) => found.unreadable)?.unreadable;
+  const unreadable = unsigned.find((found) => found.unreadable)?.unreadable;
   if (unreadable) throw unreadable;
   throw new UserError(`Cannot find a snapshot signed by this cluster in ${place.destination.location}`, {
     code: "snapshot_unknown",
@@ -102,7 +102,7 @@ async function findNamed(name: string, { destination, signer }: SnapshotPlace, a
   });
 }
 
-function requireSignedHash({ snapshot, signedHash }: SnapshotFile, fileHash: string) {
+function requireUnchangedIfSigned({ snapshot, signedHash }: SnapshotFile, fileHash: string) {
   if (snapshot.signed && fileHash !== signedHash) throw invalid(snapshot.name, "it has changed since it was signed");
   return { ...snapshot, fileHash };
 }
@@ -140,7 +140,7 @@ async function verify(found: SnapshotFile, environment: Environment, abortable: 
   }
 
   const chunks = (reading: Abortable) => plaintextOf(file.read(reading), reading);
-  return { ...requireSignedHash(found, storedFileHash.digest("hex")), sha256: firstReadSha256, chunks };
+  return { ...requireUnchangedIfSigned(found, storedFileHash.digest("hex")), sha256: firstReadSha256, chunks };
 }
 
 async function* hashed(chunks: AsyncIterable<Uint8Array>, hash: Hash) {

@@ -10,7 +10,7 @@ export function findRunnerPlace(environment: NodeJS.ProcessEnv): RunnerPlace {
   const inCluster = firstVariable("KUBERNETES_SERVICE_HOST") !== undefined;
 
   // Only trust NODE inside a cluster. npm sets NODE to a path, and in a shell it often holds the node to change.
-  const fallback = inCluster && !firstVariable("NODE")?.includes("/") && firstVariable("NODE");
+  const fallback = inCluster && !environment["NODE"]?.includes("/") ? environment["NODE"] : undefined;
   const node = firstVariable("TALOS_CHATOPS_NODE", "NODE_NAME", "K8S_NODE_NAME", "KUBERNETES_NODE_NAME") ?? fallback;
   const place = node ? { inCluster, node } : { inCluster };
   if (!inCluster) return place;

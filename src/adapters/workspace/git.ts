@@ -1,3 +1,5 @@
+/** Reads revisions, branches and the remote of a local repository by running `git`. */
+
 import { execFile } from "node:child_process";
 import { existsSync } from "node:fs";
 import { dirname, join, posix, resolve } from "node:path";
@@ -7,7 +9,7 @@ import { systemErrorCode, UserError } from "../../shared/errors.ts";
 import { pathOutside } from "../../shared/search-path.ts";
 
 const run = promisify(execFile);
-const maxBytes = 4 * 1024 * 1024;
+const maxFileBytes = 4 * 1024 * 1024;
 const maxListBytes = 64 * 1024 * 1024;
 
 const remoteRefs = "refs/remotes/origin";
@@ -42,7 +44,7 @@ export async function openGitRevision(folder: string, revision: string): Promise
 
   return {
     revision: sha,
-    read: (path, { signal } = {}) => git(["cat-file", "blob", `${sha}:${prefix}${path}`], maxBytes, signal),
+    read: (path, { signal } = {}) => git(["cat-file", "blob", `${sha}:${prefix}${path}`], maxFileBytes, signal),
     list: async (directory, { signal, links } = {}) =>
       (await listTree(directory, signal)).map(({ path, isLink }) => (links && isLink ? `${path}/` : path)).sort(),
     ids: async ({ signal } = {}) => new Map((await listTree("", signal)).map(({ path, id }) => [path, id])),
@@ -70,13 +72,14 @@ export async function withoutIgnored(folder: string, files: RepositoryFiles): Pr
 
   const paths = new Set(listed.split("\0"));
   // Git lists a link or a submodule, but not the files below it.
-  const isKept = (path: string): boolean =>
-    paths.has(path) || (path.lastIndexOf("/") > 0 && isKept(posix.dirname(path)));
+  const isListedOrBelowListed = (path: string): boolean =>
+    paths.has(path) || (path.lastIndexOf("/") > 0 && isListedOrBelowListed(posix.dirname(path)));
   return {
     revision: files.revision,
-    read: async (path, options) => (isKept(posix.normalize(path)) ? files.read(path, options) : undefined),
+    read: async (path, options) =>
+      isListedOrBelowListed(posix.normalize(path)) ? files.read(path, options) : undefined,
     list: async (directory, options) =>
-      (await files.list(directory, options)).filter((path) => isKept(path.replace(/\/$/, ""))),
+      (await files.list(directory, options)).filter((path) => isListedOrBelowListed(path.replace(/\/$/, ""))),
   };
 }
 
@@ -95,6 +98,7 @@ function parseTree(listed: string, prefix: string) {
 
 /** Runs git in the folder, and returns its output. Returns undefined if git exits with an error. */
 export async function runGit(folder: string, args: readonly string[], maxBuffer = maxListBytes, signal?: AbortSignal) {
+  // A branch could plant its own `git` in a folder of the PATH that is inside the checkout.
   const env = { ...process.env, PATH: pathOutside(findCheckout(folder), process.env["PATH"]) };
   try {
     return (await run("git", [...gitOptions, "-C", folder, ...args], { env, maxBuffer, signal })).stdout;
@@ -104,6 +108,9 @@ export async function runGit(folder: string, args: readonly string[], maxBuffer 
     throw failure(error, maxBuffer);
   }
 }
+
+/** Runs git like `runGit`, but returns undefined for any failure, even if git isn't installed. */
+const tryGit = (folder: string, args: readonly string[]) => runGit(folder, args).catch(() => undefined);
 
 function cannotList(what: string): UserError {
   return new UserError(`Cannot list ${what}: git failed`, {
@@ -134,23 +141,24 @@ export interface Head {
  * Returns undefined outside a repository, before the first commit, or if git isn't installed.
  */
 export async function readHead(folder: string): Promise<Head | undefined> {
-  const git = (...args: readonly string[]) => runGit(folder, args).catch(() => undefined);
-  const commit = await git("rev-parse", "--verify", "--quiet", "HEAD^{commit}");
+  const commit = await tryGit(folder, ["rev-parse", "--verify", "--quiet", "HEAD^{commit}"]);
   if (commit === undefined) return undefined;
 
-  const status = await git("status", "--porcelain", "--", ".");
+  const status = await tryGit(folder, ["status", "--porcelain", "--", "."]);
   return status === undefined ? undefined : { commit: commit.trim(), isChanged: status.trim() !== "" };
 }
 
 /** Returns the default branch of `origin` when it was cloned. Otherwise `main`, or `master` if only that exists. */
 export async function guessDefaultBranch(folder: string): Promise<string> {
-  const git = (...args: readonly string[]) => runGit(folder, args).catch(() => undefined);
-  const list = (prefix: string) => git("for-each-ref", "--format=%(refname)", `${prefix}/main`, `${prefix}/master`);
+  const findMainOrMaster = (prefix: string) =>
+    tryGit(folder, ["for-each-ref", "--format=%(refname)", `${prefix}/main`, `${prefix}/master`]);
 
   // Local branches come last, because checking out a fork's pull request can create a local `main`.
-  const refs =
-    (await git("symbolic-ref", `${remoteRefs}/HEAD`)) || (await list(remoteRefs)) || (await list("refs/heads"));
-  return refs?.split("\n")[0]?.replace(/^refs\/(remotes\/origin|heads)\//, "") || "main";
+  const remoteHead = await tryGit(folder, ["symbolic-ref", `${remoteRefs}/HEAD`]);
+  const refs = remoteHead || (await findMainOrMaster(remoteRefs)) || (await findMainOrMaster("refs/heads"));
+  // Git sorts refs by name, so `main` precedes `master`.
+  const firstRef = refs?.split("\n")[0];
+  return firstRef?.replace(/^refs\/(remotes\/origin|heads)\//, "") || "main";
 }
 
 /**
@@ -170,6 +178,7 @@ export function findCheckout(folder: string): string | undefined {
 
 /** Tells whether all tracked files of the working tree equal those of the commit, also outside the folder. */
 export async function equalsCommit(folder: string, commit: string): Promise<boolean> {
+  // With --quiet, git exits with an error if there is a difference.
   const args = ["diff", "--quiet", "--no-ext-diff", "--no-textconv", "--ignore-submodules=untracked", commit, "--"];
   return (await runGit(findCheckout(folder) ?? folder, args)) !== undefined;
 }
@@ -214,7 +223,7 @@ export interface Remote {
 
 /** Reads `origin`. Returns undefined if it is missing or doesn't name a hosted repository. */
 export async function readRemote(folder: string): Promise<Remote | undefined> {
-  const url = await runGit(folder, ["config", "--get", "remote.origin.url"]).catch(() => undefined);
+  const url = await tryGit(folder, ["config", "--get", "remote.origin.url"]);
   return parseRemote(url?.trim() ?? "");
 }
 
@@ -228,10 +237,10 @@ export async function readRepositoryName(folder: string): Promise<string | undef
  * `https://github.com/owner/name.git`, `git@github.com:owner/name.git`, `ssh://git@github.com/owner/name`.
  */
 export function parseRemote(address: string): Remote | undefined {
-  const [, host, owner, name] =
-    /^(?:(?:https?|ssh|git):\/\/)?(?:[^@/]*@)?([A-Za-z0-9.-]+)(?::\d+)?[/:]([\w.-]+)\/([\w.-]+?)(?:\.git)?\/?$/.exec(
-      address,
-    ) ?? [];
+  const schemeAndUser = /(?:(?:https?|ssh|git):\/\/)?(?:[^@/]*@)?/.source;
+  const hostAndPort = /([A-Za-z0-9.-]+)(?::\d+)?/.source;
+  const ownerAndName = /([\w.-]+)\/([\w.-]+?)(?:\.git)?\/?/.source;
+  const [, host, owner, name] = new RegExp(`^${schemeAndUser}${hostAndPort}[/:]${ownerAndName}$`).exec(address) ?? [];
   if (host === undefined || owner === undefined || name === undefined) return undefined;
   return { host: host.toLowerCase(), repository: `${owner}/${name}` };
 }
@@ -239,5 +248,5 @@ export function parseRemote(address: string): Remote | undefined {
 /** Lists those of `paths` that Git ignores. Outside a repository, there are none. */
 export async function findIgnored(folder: string, paths: readonly string[]): Promise<readonly string[]> {
   const args = ["ls-files", "-z", "--others", "--ignored", "--exclude-standard", "--", ...paths];
-  return (await runGit(folder, args).catch(() => undefined))?.split("\0").filter(Boolean) ?? [];
+  return (await tryGit(folder, args))?.split("\0").filter(Boolean) ?? [];
 }

@@ -88,6 +88,7 @@ function chooseName(content: Kubeconfig, base: string, issuedAuthority: unknown)
       find(content, "cluster", name) ??
       find(content, "user", `admin@${name}`) ??
       find(content, "context", `admin@${name}`);
+    // Only a cluster entry has a CA, so a leftover user or context also makes the name unavailable.
     if (existingEntry === undefined || existingEntry[caField] === issuedAuthority) return name;
   }
 }

@@ -13,9 +13,9 @@ const nameStatusPattern = /(?:R\d+\0(?<from>[^\0]+)|(?<status>\w+))\0(?<path>[^\
  */
 export async function readRemoval(root: string, glob: string): Promise<Removal | undefined> {
   if (!isInRepository(root)) return undefined;
-  const git = async (...args: string[]) => (await runGit(root, [...args, "--", `:(glob)${glob}`]))?.trim();
+  const gitOnGlob = async (...args: string[]) => (await runGit(root, [...args, "--", `:(glob)${glob}`]))?.trim();
 
-  if (await git("ls-files", "--deleted")) {
+  if (await gitOnGlob("ls-files", "--deleted")) {
     throw new UserError(`Cannot tell where ${glob} is now: you haven't staged its move`, {
       code: "layout_unknown",
       hint: "Run git add for the old path and the new one. Then run init again.",
@@ -23,12 +23,14 @@ export async function readRemoval(root: string, glob: string): Promise<Removal |
   }
 
   // Find the last commit that had the files: HEAD if their removal is only staged, or else the removal's parent.
-  const stagedDeletions = await git("diff", "--cached", "--name-only", "--diff-filter=D");
-  const revision = stagedDeletions
+  const stagedDeletions = await gitOnGlob("diff", "--cached", "--name-only", "--diff-filter=D");
+  const lastRevision = stagedDeletions
     ? "HEAD"
-    : await git("log", "-1", "--diff-filter=D", "--no-show-signature", "--format=%H^");
-  const listed =
-    revision && (await runGit(root, ["diff", "--cached", "--relative", "--name-status", "-zM", revision, "--"]));
+    : await gitOnGlob("log", "-1", "--diff-filter=D", "--no-show-signature", "--format=%H^");
+  if (!lastRevision) return undefined;
+
+  // Compare all paths, because the new names don't match the glob.
+  const listed = await runGit(root, ["diff", "--cached", "--relative", "--name-status", "-zM", lastRevision, "--"]);
   if (!listed) return undefined;
 
   const changes = [...listed.matchAll(nameStatusPattern)].map(({ groups = {} }) => groups);

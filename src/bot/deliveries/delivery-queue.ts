@@ -29,23 +29,23 @@ export interface QueueOptions {
  * @param work Must not reject.
  */
 export function createDeliveryQueue(work: (delivery: Delivery) => Promise<void>, options: QueueOptions): DeliveryQueue {
-  /** Lanes with a waiting or running delivery. */
-  const lanes = new Map<string, Delivery[]>();
+  /** A lane keeps its entry, even an empty one, while a delivery runs. That stops `offer` from starting a second. */
+  const waitingByLane = new Map<string, Delivery[]>();
   /** Lanes with no running delivery, longest wait first. */
-  const ready: string[] = [];
+  const readyLanes: string[] = [];
   let idleListeners: (() => void)[] = [];
   let length = 0;
-  let bytes = 0;
+  let waitingBytes = 0;
   let working = 0;
-  const isFull = () => length >= options.capacity || bytes >= options.capacityBytes;
+  const isFull = () => length >= options.capacity || waitingBytes >= options.capacityBytes;
 
   const startReadyLanes = () => {
     while (working < options.lanes) {
-      const lane = ready.shift();
-      const delivery = lane === undefined ? undefined : lanes.get(lane)?.shift();
+      const lane = readyLanes.shift();
+      const delivery = lane === undefined ? undefined : waitingByLane.get(lane)?.shift();
       if (delivery === undefined) break;
       length--;
-      bytes -= delivery.bytes;
+      waitingBytes -= delivery.bytes;
       working++;
       void work(delivery).finally(() => release(delivery.lane));
     }
@@ -57,8 +57,8 @@ export function createDeliveryQueue(work: (delivery: Delivery) => Promise<void>,
 
   const release = (lane: string) => {
     working--;
-    if (lanes.get(lane)?.length === 0) lanes.delete(lane);
-    else ready.push(lane);
+    if (waitingByLane.get(lane)?.length === 0) waitingByLane.delete(lane);
+    else readyLanes.push(lane);
     startReadyLanes();
   };
 
@@ -66,16 +66,16 @@ export function createDeliveryQueue(work: (delivery: Delivery) => Promise<void>,
     offer(delivery) {
       if (isFull()) return false;
 
-      const waiting = lanes.get(delivery.lane);
+      const waiting = waitingByLane.get(delivery.lane);
       if (waiting === undefined) {
-        lanes.set(delivery.lane, [delivery]);
-        ready.push(delivery.lane);
+        waitingByLane.set(delivery.lane, [delivery]);
+        readyLanes.push(delivery.lane);
       } else {
         waiting.push(delivery);
       }
 
       length++;
-      bytes += delivery.bytes;
+      waitingBytes += delivery.bytes;
       startReadyLanes();
       return true;
     },

@@ -76,11 +76,13 @@ function checkMethodAndType({ method, headers }: IncomingMessage): ReceivedWebho
 function readHeaders(headers: IncomingHttpHeaders): DeliveryHeaders | ReceivedWebhook {
   const id = String(headers["x-github-delivery"] ?? "");
   const event = String(headers["x-github-event"] ?? "");
+  // Never allow a colon in the ID. Polled events have IDs such as `comment:123`, and share the journal.
   if (!/^[\dA-Za-z-]{1,64}$/.test(id) || !/^[a-z_]{1,64}$/.test(event)) {
     return refuse("invalid", 400, "headers_missing");
   }
 
   const signature = String(headers["x-hub-signature-256"] ?? "");
+  // The length matters, because `timingSafeEqual` throws for a digest of another length.
   if (!/^sha256=[\da-f]{64}$/.test(signature)) return refuse("unsigned", 401, "signature_missing");
   return { id, event, signature };
 }

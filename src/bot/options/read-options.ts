@@ -159,8 +159,8 @@ function findAddresses(apiUrl: string | undefined, host: string | undefined): Se
     return { apiUrl: "https://api.github.com", serverUrl: "https://github.com" };
   }
 
-  const apiHost = host.endsWith(".ghe.com") ? `https://api.${host}` : `https://${host}/api/v3`;
-  return { apiUrl: apiHost, serverUrl: `https://${host}` };
+  const enterpriseApiUrl = host.endsWith(".ghe.com") ? `https://api.${host}` : `https://${host}/api/v3`;
+  return { apiUrl: enterpriseApiUrl, serverUrl: `https://${host}` };
 }
 
 function webAddress({ protocol, host, pathname }: URL): string {

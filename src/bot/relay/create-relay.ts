@@ -46,7 +46,10 @@ export function createRelay(services: RelayServices): Relay {
   const limitRate = createRateLimit();
   const lookups = new Map<string, Promise<SenderAccess>>();
 
-  /** Reads a sender's access. Concurrent requests from a user without access share one lookup. */
+  /**
+   * Reads a sender's access. Concurrent requests from a user without access share one lookup. Other results aren't
+   * shared, because their settings have the nodes of one particular pull request.
+   */
   async function lookUpSender(senderKey: string, read: () => Promise<SenderAccess>): Promise<SenderAccess> {
     const running = lookups.get(senderKey);
     if (running !== undefined) {
@@ -109,7 +112,10 @@ function ageMs({ createdAt }: UserRequest, clock: Clock): number {
   return clock.now() - Date.parse(createdAt);
 }
 
-/** Acknowledges a request, and replies to it or starts its run, unless another process has done so. */
+/**
+ * Acknowledges a request, and replies to it or starts its run, unless another process has done so. Only the request
+ * that `reaches` the rate limit gets a refusal. Those `beyond` it get no reaction at all.
+ */
 async function respond(
   repo: BotRepository,
   request: UserRequest,
@@ -128,6 +134,7 @@ async function respond(
   const decision = decideRequest(request, sender, redactor);
   const run = sender.bot && (await findRun(repo, request, sender.bot.workflow));
   if (sender.bot !== undefined && run !== undefined) {
+    // The process that started the run may have exited, so watch the run here too.
     watchRunners({ repo, request, workflow: sender.bot.workflow, runId: run.id }, clock);
     return "duplicate";
   }
@@ -154,7 +161,7 @@ async function respond(
 /**
  * Reacts to a comment, or removes a label so that the user can add it again.
  *
- * @returns false if the reaction already existed, or the label was already gone
+ * @returns false if the reaction already existed, the label was already gone, or the call to GitHub failed
  */
 function acknowledge(repo: BotRepository, { number, source }: UserRequest): Promise<boolean> {
   if (source.kind === "comment") return react(repo, source.commentId, "eyes");

@@ -28,17 +28,18 @@ export async function readAccess(
   { number, sender }: Announcement,
   cachedSettings: SettingsCache,
 ): Promise<SenderAccess> {
-  const [{ name: defaultBranch, sha, isPublic }, pull] = await Promise.all([
+  const [{ name: defaultBranch, sha: defaultSha, isPublic }, pull] = await Promise.all([
     readDefaultBranch(repo.github, repo),
     readThread(repo.github, number, repo),
   ]);
 
   const people = connectPeople(repo.github);
-  // A fork must not define nodes. A merged pull request or an issue (`defaultSince`) uses the default branch too.
-  const nodesSha = pull.fork || pull.defaultSince ? sha : pull.headSha;
+  // The nodes come from the pull request's head, but a fork must not define nodes.
+  const isMergedOrIssue = Boolean(pull.defaultSince);
+  const nodesSha = pull.fork || isMergedOrIssue ? defaultSha : pull.headSha;
   const [role, settings] = await Promise.all([
     people.role(sender, repo),
-    cachedSettings(repo, sha, nodesSha).catch(keepSettingsError),
+    cachedSettings(repo, defaultSha, nodesSha).catch(keepSettingsError),
   ]);
   if (settings instanceof UserError) {
     const access = decideAccess(undefined, { role, isPublic });
@@ -63,6 +64,7 @@ function keepSettingsError(error: unknown): UserError {
   throw error;
 }
 
+/** Caches by the first argument alone, so all calls must pass the same remaining arguments. */
 function memoizeByName<Rest extends unknown[], T>(read: (name: string, ...rest: Rest) => Promise<T>): typeof read {
   const results = new Map<string, Promise<T>>();
   return (name, ...rest) => {

@@ -28,6 +28,7 @@ const labelPayload = z.object({
   label: z.object({ name: z.string() }),
   pull_request: z.object({ number: id }),
   sender: person,
+  // This isn't one of GitHub's fields. poll-repositories.ts adds it.
   issue_event_id: z.optional(id),
 });
 

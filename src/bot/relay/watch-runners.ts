@@ -20,8 +20,8 @@ interface WatchedRun {
 interface Watch extends WatchedRun {
   /** The job that was queued at the last check, and when the bot first saw it queued. */
   queued?: { readonly jobId: number; readonly since: number };
-  /** Whether the runner notice is posted. Undefined if unknown, because an earlier process may have posted it. */
-  hasNotice: boolean | undefined;
+  /** The comment about a missing runner. `unknown` if an earlier process may have posted it. */
+  notice: "posted" | "absent" | "unknown";
 }
 
 const minPauseMs = 20_000;
@@ -30,8 +30,8 @@ const watchForMs = 24 * 3_600_000;
 
 /** Watches a request's run in the background until it completes, for at most a day. Failures are only logged. */
 export function watchRunners(run: WatchedRun, clock: Clock): void {
-  const isNew = clock.now() - Date.parse(run.request.createdAt) < runnerWaitMs;
-  void watchUntilComplete({ ...run, hasNotice: isNew ? false : undefined }, clock);
+  const isTooNewForNotice = clock.now() - Date.parse(run.request.createdAt) < runnerWaitMs;
+  void watchUntilComplete({ ...run, notice: isTooNewForNotice ? "absent" : "unknown" }, clock);
 }
 
 async function watchUntilComplete(watch: Watch, clock: Clock): Promise<void> {
@@ -55,14 +55,7 @@ async function checkRun(watch: Watch, clock: Clock): Promise<"completed" | "open
   if (watch.runId === undefined) return "open";
 
   const jobs = await listJobs(repo.github, watch.runId, repo);
-  const job = jobs.find(isWaitingForRunner);
-  if (job?.id !== watch.queued?.jobId) watch.queued = job && { jobId: job.id, since: clock.now() };
-
-  const isOverdue = watch.queued !== undefined && clock.now() - watch.queued.since >= runnerWaitMs;
-  // After a restart, the job may have been queued for longer than this process knows, so keep any earlier notice.
-  const mayBeOverdue = job !== undefined && watch.hasNotice === undefined;
-  if (isOverdue) await updateNotice(watch, job);
-  else if (!mayBeOverdue) await updateNotice(watch, undefined);
+  await updateNotice(watch, jobs.find(isWaitingForRunner), clock);
   if (jobs.some(({ status }) => status !== "completed")) return "open";
 
   // Between two jobs, all listed jobs are complete too.
@@ -93,16 +86,23 @@ async function reportPlanFailure({ repo, request }: Watch, runId: number): Promi
   await publishStickyComment(repo.github, { number, key: `failure ${id}`, parts }, repo);
 }
 
-/** Posts the notice about an overdue job, or removes the notice once there is no such job. */
-async function updateNotice(watch: Watch, overdue: RunJob | undefined): Promise<void> {
-  const { repo, request, hasNotice } = watch;
+/** Posts the notice once a job has waited too long for a runner, and removes it once there is no such job. */
+async function updateNotice(watch: Watch, queuedJob: RunJob | undefined, clock: Clock): Promise<void> {
+  const { repo, request, notice } = watch;
   const place = { number: request.number, key: `runner ${request.id}` };
+  if (queuedJob?.id !== watch.queued?.jobId) watch.queued = queuedJob && { jobId: queuedJob.id, since: clock.now() };
 
-  if (overdue && !hasNotice) {
-    const parts = [renderRunnerNotice(overdue.labels, overdue.url)];
+  const isOverdue = watch.queued !== undefined && clock.now() - watch.queued.since >= runnerWaitMs;
+  if (queuedJob && isOverdue) {
+    if (notice === "posted") return;
+    const parts = [renderRunnerNotice(queuedJob.labels, queuedJob.url)];
     await publishStickyComment(repo.github, { ...place, parts }, repo);
-  } else if (!overdue && hasNotice !== false) {
-    await removeStickyComment(repo.github, place, repo);
+    watch.notice = "posted";
+    return;
   }
-  watch.hasNotice = overdue !== undefined;
+
+  // After a restart, the job may have been queued for longer than this process knows, so keep any earlier notice.
+  if (queuedJob && notice === "unknown") return;
+  if (notice !== "absent") await removeStickyComment(repo.github, place, repo);
+  watch.notice = "absent";
 }

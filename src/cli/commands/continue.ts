@@ -29,6 +29,7 @@ export async function runContinue(call: CommandCall): Promise<ExitCode> {
       openFiles,
       requester: requesterOf(call),
       id: record.id,
+      // Only a reviewed plan may overwrite a manual change, and with --yes nobody reads the plan.
       isReviewed: !call.options.flag("yes"),
     };
 
@@ -51,13 +52,13 @@ export async function runContinue(call: CommandCall): Promise<ExitCode> {
 /** Asks for confirmation before resuming. For a destructive operation, the user must type a name. */
 async function confirmRecord(call: CommandCall, record: OperationRecord): Promise<void> {
   const command = recordedCommand(record);
-  const question = riskOf(command) === "destroy" ? { name: nameToConfirm(command, record.cluster) } : {};
+  const nameToType = riskOf(command) === "destroy" ? nameToConfirm(command, record.cluster) : undefined;
 
-  if (!call.options.flag("yes")) return confirm(call, question);
-  if (question.name === undefined) return;
+  if (!call.options.flag("yes")) return confirm(call, { name: nameToType });
+  if (nameToType === undefined) return;
   throw new UserError(`Nothing was changed: ${record.command} is destructive, so --yes is not enough to resume it`, {
     code: "confirmation_missing",
-    hint: `Run \`continue\` in a terminal and type ${question.name}, or run \`${record.command}\`.`,
+    hint: `Run \`continue\` in a terminal and type ${nameToType}, or run \`${record.command}\`.`,
   });
 }
 
@@ -76,9 +77,9 @@ async function findRecord({ signal, output }: CommandCall, { ports }: ClusterSes
     });
   }
 
-  const record = state.kind === "person" ? undefined : state.record;
-  if (record !== undefined) return record;
-  throw noJournal(state);
+  const isManualLock = state.kind === "person";
+  if (isManualLock || state.record === undefined) throw noJournal(state);
+  return state.record;
 }
 
 /** Opens a revision's files: the working tree if its revision matches, and otherwise the commit in Git. */

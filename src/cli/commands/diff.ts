@@ -95,9 +95,9 @@ async function detectPairs(call: CommandCall, revisions: Revisions) {
 /** Returns 1 if any node can't be compared or something is broken, 2 if one differs, and 0 otherwise. */
 function exitCode(plan: SafePlan): ExitCode {
   const { nodes } = plan;
-  const { files } = summarizePlan(plan);
+  const { files: changedFileCount } = summarizePlan(plan);
   if (isBroken(plan) || nodes.some((node) => node.kind === "unreachable")) return 1;
-  return files > 0 || nodes.some((node) => node.kind !== "unchanged" || needsUpgrade(node)) ? 2 : 0;
+  return changedFileCount > 0 || nodes.some((node) => node.kind !== "unchanged" || needsUpgrade(node)) ? 2 : 0;
 }
 
 /** Opens the base and head revisions to compare. Returns undefined without `--base`. */
@@ -108,8 +108,8 @@ async function openRevisions(call: CommandCall, { root, files }: Repository): Pr
   const folder = resolve(call.directory, baseOption);
   const isFolder = (await stat(folder).catch(() => undefined))?.isDirectory();
   // If a branch and a folder have the same name, the branch wins. Write ./name for the folder.
-  if (isFolder && (isAbsolute(baseOption) || baseOption.startsWith(".")))
-    return { base: await openWorkspace(folder), head: files };
+  const isWrittenAsPath = isAbsolute(baseOption) || baseOption.startsWith(".");
+  if (isFolder && isWrittenAsPath) return { base: await openWorkspace(folder), head: files };
 
   const revision = await openMergeBase(root, baseOption).catch((error: unknown) => {
     if (isFolder && error instanceof UserError) return undefined;

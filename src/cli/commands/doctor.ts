@@ -53,6 +53,7 @@ export async function examine(
   const path = settingsPath(call, repository.root);
   const local = await examineLocalSettings(repository.files, path, { signal });
   const remote = github && (await examineSettings(github, { path, local: local.text, proposed }, { signal }));
+  // The workflows use the settings on GitHub. The working tree stands in if those can't be read.
   const settings = remote?.settings ?? local.settings;
 
   output.progress("checking GitHub and the nodes");
@@ -61,18 +62,14 @@ export async function examine(
       ? await examineRepository(github, { settings: remote.settings, branch: remote.branch }, { signal })
       : await examineLocalWorkflows(call, repository);
 
-  const isDiffsOnly = repositoryFindings.includes(diffsOnly);
+  // Workflows that only show diffs use no environment, runner or node, so those checks are skipped.
+  const isDiffsOnly = repositoryFindings.some(({ code }) => code === diffsOnly.code);
   const isRelevant = ({ code }: Finding) => !(isDiffsOnly && code === "environment_unnamed");
-  const usesNoBot = settings && !settings.bot && !call.environment["APP_ID"];
   const needsNodes = settings && !isDiffsOnly;
+  const mayUseBot = settings === undefined || settings.bot !== undefined || Boolean(call.environment["APP_ID"]);
 
-  const examineCluster = (cluster: Cluster) => tryCheck("talosconfig", () => examineTalos(call, cluster, repository));
-  const examineNotificationTargets = (cluster: Cluster) =>
-    tryCheck("settings", () => examineNotifications(call, cluster, repository));
-  // Prefer the local settings, because users test a notification target before they merge it.
-  const notificationSettings = needsNodes ? (local.settings ?? settings) : undefined;
-  // Skip the backup check for a proposed commit, whose settings haven't produced a backup yet.
-  const backupClusters = remote?.settings && needsNodes && !proposed ? chooseClusters(call, remote.settings) : [];
+  // Only settings that are on the default branch can have produced a backup.
+  const backupClusters = needsNodes && remote?.settings && !proposed ? chooseClusters(call, remote.settings) : [];
   // Check Renovate's rules on GitHub, where Renovate reads them. The working tree doesn't have the rules that `setup`
   // just proposed.
   const renovateFiles = remote?.files ?? repository.files;
@@ -82,13 +79,24 @@ export async function examine(
     needsNodes ? examineUpgraders(call, repository, renovateFiles) : [],
     repositoryFindings,
     needsNodes ? tryCheck("runners", () => checkRunnerAccess(repository.files, signal)) : [],
-    usesNoBot ? [] : app.findings(settings?.bot?.appId),
-    ...(needsNodes ? chooseClusters(call, settings).map(examineCluster) : []),
-    ...(notificationSettings ? chooseClusters(call, notificationSettings).map(examineNotificationTargets) : []),
+    mayUseBot ? app.findings(settings?.bot?.appId) : [],
+    ...(needsNodes ? examineNodes(call, repository, settings) : []),
+    // Prefer the local settings, because users test a notification target before they merge it.
+    ...(needsNodes ? examineNotificationTargets(call, repository, local.settings ?? settings) : []),
     ...(github ? backupClusters.map((cluster) => examineBackups(call, cluster, { repository, github })) : []),
     github ? [] : [githubSkipped(clients)],
   ]);
   return found.flat().toSorted((left, right) => areas.indexOf(left.area) - areas.indexOf(right.area));
+}
+
+function examineNodes(call: CommandCall, repository: Repository, settings: Settings) {
+  const check = (cluster: Cluster) => tryCheck("talosconfig", () => examineTalos(call, cluster, repository));
+  return chooseClusters(call, settings).map(check);
+}
+
+function examineNotificationTargets(call: CommandCall, repository: Repository, settings: Settings) {
+  const check = (cluster: Cluster) => tryCheck("settings", () => examineNotifications(call, cluster, repository));
+  return chooseClusters(call, settings).map(check);
 }
 
 function examineUpgraders({ signal }: CommandCall, { files }: Repository, renovateFiles: Repository["files"]) {

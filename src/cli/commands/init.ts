@@ -77,9 +77,9 @@ export async function run(call: CommandCall): Promise<ExitCode> {
   for (const warning of warnings) output.say(formatNote(warning, output.color.stderr));
   for (const question of questions) output.say(`todo: ${logText(question)}`);
 
-  const renders = clusters.some(hasConfigs);
-  if (old === undefined && !renders) output.say(describeVersionsOnly(settings));
-  output.say(describeNextStep({ complete, renders }));
+  const managesConfigs = clusters.some(hasConfigs);
+  if (old === undefined && !managesConfigs) output.say(describeVersionsOnly(settings));
+  output.say(describeNextStep({ complete, managesConfigs }));
   return 0;
 }
 
@@ -89,6 +89,7 @@ interface SettingsFile {
   readonly old: string | undefined;
 }
 
+/** New settings may have an `alternative`, and updated settings have `notes`. */
 type FoundSettings = ProposedSettings & Partial<InitialSettings & UpdatedSettings>;
 
 async function findSettings(
@@ -117,7 +118,8 @@ function toGlob(path: string): string {
 /**
  * Renders and validates the nodes of all clusters.
  *
- * The returned `layout` is undefined unless every node renders, because a failed node may not have read all its files.
+ * `layout` has each cluster's nodes and the files that they `used`. It is undefined unless every node renders, because
+ * a failed node may not have read all its files.
  */
 async function checkClusters(
   call: CommandCall,
@@ -163,9 +165,9 @@ function describeNewFile({ path, text }: InitialSettings["newFiles"][number], is
   return `${lead}. setup asks whether Renovate should update it.\n${logText(text)}`;
 }
 
-function describeNextStep({ complete, renders }: Readonly<Record<"complete" | "renders", boolean>>): string {
+function describeNextStep({ complete, managesConfigs }: Record<"complete" | "managesConfigs", boolean>): string {
   if (!complete) return "The setup isn't complete. Fix the problems above, then run: talos-chatops validate";
-  return `${renders ? "Every node renders." : "The settings are complete."} Next: talos-chatops diff`;
+  return `${managesConfigs ? "Every node renders." : "The settings are complete."} Next: talos-chatops diff`;
 }
 
 /** Explains which commands work when only versions are managed, and how to add the configs. */

@@ -15,7 +15,11 @@ import { type ParsedCliCommand, readCommand } from "../terminal/read-command.ts"
 import { describeOperation, executeWithProgress } from "../terminal/show-operation.ts";
 import { type ClusterSession, requesterOf, withCluster } from "../terminal/with-cluster.ts";
 
-/** Plans an operation, shows the plan, and executes it after the user confirms. */
+/**
+ * Plans an operation, shows the plan, and executes it after the user confirms.
+ *
+ * Without executing, it returns 1 for a refused plan, 2 if there is work (as in a dry run), and 0 if there is none.
+ */
 export async function runOperation(call: CommandCall, name: OperationCommand["name"]): Promise<ExitCode> {
   const parsed = readCommand(call, name);
   requireConfirmFlag(call, parsed);
@@ -44,6 +48,7 @@ async function planAndExecute(call: CommandCall, parsed: ParsedCliCommand, sessi
     command,
     commandText,
     requester,
+    // Only a reviewed plan may overwrite a manual change, and with --yes nobody reads the plan.
     isReviewed: !call.options.flag("yes"),
   };
   if (hasUncommittedChanges && definitionOf(command).traits.deploysRepository) {

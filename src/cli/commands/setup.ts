@@ -28,14 +28,16 @@ export async function run(call: CommandCall): Promise<ExitCode> {
   call.output.say(formatSteps(call, "setup will:", changes) || "setup has nothing to change.\n");
   if (await confirmSteps(call, changes)) await applySteps(call, "setup", changes);
 
-  return call.options.flag("dryRun")
-    ? report(call, [...plan.steps, ...plan.afterMerge], {})
-    : await checkSetup(call, state, plan);
+  if (!call.options.flag("dryRun")) return checkSetup(call, state, plan);
+  report(call, [...plan.steps, ...plan.afterMerge], {});
+  return 0;
 }
 
-/** Matches the codes of `doctor` findings to hide, because a question or step has already covered them. */
-const alreadyReportedCode =
-  /^(runner_(privileged|missing)|other_upgrader|installer_retired|oidc_unknown|backup_deletable|secret_unset|notification_untested|bot_unknown)$/;
+/** The codes of `doctor` findings to hide, because a question or step has already covered them. */
+const alreadyReportedCodes = [
+  ...["runner_privileged", "runner_missing", "other_upgrader", "installer_retired", "oidc_unknown"],
+  ...["backup_deletable", "secret_unset", "notification_untested", "bot_unknown"],
+];
 
 /** Runs `doctor` as if the pull request were merged, and prints the problems and the next steps. */
 async function checkSetup(
@@ -48,13 +50,10 @@ async function checkSetup(
   const proposed = proposal?.();
   // Reopen the clients, because a step may have saved a new App's key.
   const clients = await openGitHub(call, local.root);
-  const examined = await examine(call, await openRepository(call), clients, proposed?.sha);
-  const isAlreadyReported = ({ code }: Finding) => alreadyReportedCode.test(code);
-  const verified = await Promise.all(steps.map(({ verify }) => verify?.() ?? []));
-  const findings = [
-    ...verified.flat(),
-    ...examined.filter((finding) => finding.severity !== "ok" && !isAlreadyReported(finding)),
-  ];
+  const doctorFindings = await examine(call, await openRepository(call), clients, proposed?.sha);
+  const isNewProblem = ({ severity, code }: Finding) => severity !== "ok" && !alreadyReportedCodes.includes(code);
+  const stepFindings = await Promise.all(steps.map(({ verify }) => verify?.() ?? []));
+  const findings = [...stepFindings.flat(), ...doctorFindings.filter(isNewProblem)];
 
   const problems = findings.filter(({ severity }) => severity !== "ok");
   if (!output.json)
@@ -75,16 +74,15 @@ async function checkSetup(
   return problems.some(({ severity }) => severity === "error") ? 1 : 0;
 }
 
-/** Formats the findings. Omits the "no errors" headline, because only the first workflow run tests the runner. */
+/** Formats the findings. If all are ok, omits the headline, because only the first workflow run tests the runner. */
 function formatResult(findings: readonly Finding[], heading: string, { output }: CommandCall): string {
   if (findings.some(({ severity }) => severity !== "ok"))
     return `\n${renderFindings(heading, findings, output.terminal)}\n`;
   return `${findings.map(({ message }) => `${logLine(message)}\n`).join("")}\n`;
 }
 
-function report(call: CommandCall, steps: readonly SetupStep[], result: object): 0 {
+function report(call: CommandCall, steps: readonly SetupStep[], result: object): void {
   const { changes = [], todo = [] } = Object.groupBy(steps, ({ apply }) => (apply ? "changes" : "todo"));
   if (call.output.json) call.output.writeJson({ version: 1, kind: "setup", changes, todo, ...result });
   else call.output.write(formatSteps(call, "Next steps:", todo));
-  return 0;
 }

@@ -33,13 +33,15 @@ export async function checkBotMerges(rules: Rules, subject: Subject, options: Ab
   return findings;
 }
 
+/** Checks whether a change to the cluster's files, other than the settings, can require a review. */
 async function needsReview(cluster: Cluster, rules: Rules, { files, path: settingsPath }: Subject, options: Abortable) {
   if (rules.reviewsAll) return true;
-  if (rules.kind === "open" && !rules.reviewsOwned) return false;
+  const requiresCodeOwners = rules.kind === "reviewed" || rules.reviewsOwned;
+  if (!requiresCodeOwners) return false;
 
-  const owners = parseOwnerRules((await readCodeOwners(files, options)).text, []);
+  const ownerRules = parseOwnerRules((await readCodeOwners(files, options)).text, []);
   const watched = (await watchedPaths(cluster, files, settingsPath)).filter((path) => path !== settingsPath);
   const isWatched = (file: string) => watched.some((path) => path === "." || `${file}/`.startsWith(`${path}/`));
   const clusterFiles = (await files.list("", options)).filter(isWatched);
-  return clusterFiles.some((file) => ownersOf(file, owners).flat().length > 0);
+  return clusterFiles.some((file) => ownersOf(file, ownerRules).flat().length > 0);
 }

@@ -77,16 +77,20 @@ function* checkBotWorkflow({ path, triggers, dispatchInputs, runName, uses }: Wo
     yield error("dispatch_missing", `The bot can't start ${path}: it has no workflow_dispatch trigger`, copy("on"));
   }
 
-  const title = runName.replaceAll(requestInput, "");
-  const namesRequest = title !== runName && /\brequest\b/.test(title);
-  if (!namesRequest) {
+  const hasRequestId = runName.search(requestInput) !== -1;
+  // The title also needs the literal word "request", outside the input's name.
+  const hasRequestWord = /\brequest\b/.test(runName.replaceAll(requestInput, ""));
+  if (!hasRequestId || !hasRequestWord) {
     const message = `The action will refuse the bot's requests: the run titles of ${path} don't include the request ID`;
     yield error("run_name_missing", message, copy("run-name"));
   }
   if (!uses.some(isOurs)) yield error("action_missing", `${path} doesn't use talos-chatops`, copy("jobs"));
 }
 
-/** Matches a local action, or a pin to a commit or digest. Tags can move, and these jobs have the talosconfig. */
+/**
+ * Matches a local action, or a pin to a commit or digest. Tags can move, and these jobs have the talosconfig.
+ * A SHA of 40 zeros doesn't count, because it is the placeholder in our examples.
+ */
 const pinned = /^\.\/|@(?!0{40})[0-9a-f]{40}$|@sha256:[0-9a-f]{64}$/;
 
 function* checkWorkflow({ path, uses, triggers, labels }: Workflow, hasBot: boolean): Findings {

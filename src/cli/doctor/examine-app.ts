@@ -17,10 +17,10 @@ export interface ExaminedApp {
  * Call this first, because the other GitHub checks use the installation's token if the user has no token.
  */
 export async function examineApp(
-  { app: github, byToken, repository }: GitHubClients,
+  { app: appClient, byToken, repository }: GitHubClients,
   { signal }: { readonly signal: AbortSignal },
 ): Promise<ExaminedApp> {
-  if (github === undefined) {
+  if (appClient === undefined) {
     const hint = "If you use the bot, set APP_ID and PRIVATE_KEY_PATH to its values.";
     const skipped = findingsOf("app").unknown("app_skipped", "The App was not checked: there is no private key", hint);
     return {
@@ -33,22 +33,19 @@ export async function examineApp(
   let isOrganization = false;
   const installationFindings = await tryCheck("app", async () => {
     if (repository === undefined) return [];
-    const found = await readInstallation(github, { signal });
+    const found = await readInstallation(appClient, { signal });
     isOrganization = found.kind === "found" && !found.value.isPersonal;
     if (found.kind === "found" && !found.value.suspended) {
-      installationClient = byToken(await createReadingToken(github, found.value, { signal }));
+      installationClient = byToken(await createReadingToken(appClient, found.value, { signal }));
     }
-    return checkInstallation(found, await readApp(github, { signal }), repository);
+    return checkInstallation(found, await readApp(appClient, { signal }), repository);
   });
 
   const findings = async (configuredAppId: number | undefined) => {
     if (installationFindings.some(({ code }) => code === "github_failed")) return installationFindings;
     const appFindings = await tryCheck("app", async () => {
-      const [state, webhook] = await Promise.all([readApp(github, { signal }), readWebhook(github, { signal })]);
-      return [
-        ...checkApp(state, configuredAppId, { isOrganization }),
-        ...(webhook ? checkWebhook(webhook, state) : []),
-      ];
+      const [app, webhook] = await Promise.all([readApp(appClient, { signal }), readWebhook(appClient, { signal })]);
+      return [...checkApp(app, configuredAppId, { isOrganization }), ...(webhook ? checkWebhook(webhook, app) : [])];
     });
     return [...installationFindings, ...appFindings, botUnknown];
   };

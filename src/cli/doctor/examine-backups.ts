@@ -45,6 +45,7 @@ export async function examineBackups(
     return unchecked("The backup folder doesn't exist on this machine");
 
   try {
+    // The URLs are only for links to the artifacts, which this check doesn't show.
     const artifacts = openArtifacts(github, { repositoryUrl: "", runUrl: "" });
     const options = { ...clusterOptions(call, repository), openArtifacts: async () => artifacts };
     const context = call.options.text("context");
@@ -78,9 +79,12 @@ export function checkStored(
 
   let later = newest;
   for (const earlier of times) {
-    // Retention keeps the first snapshot of each day, so those of consecutive days can be almost 48 hours apart.
+    // The length of a gap isn't enough: retention keeps the first snapshot of each day (UTC), so those of consecutive
+    // days can be almost 48 hours apart.
     const skipsDay = Math.floor(later / dayMs) - Math.floor(earlier / dayMs) > 1;
-    if (now - later <= recentMs && skipsDay && later - earlier > maxBackupGapMs) {
+    const isLong = later - earlier > maxBackupGapMs;
+    const endedRecently = now - later <= recentMs;
+    if (isLong && skipsDay && endedRecently) {
       return warning(
         "backup_gap",
         `The cluster ${name} has no snapshot between ${timeText(earlier)} and ${timeText(later)}`,

@@ -63,7 +63,7 @@ export async function examineCredentials(github: GitHub, subject: Subject, optio
   const { clusters, defaultBranch } = subject;
   const rules = await readBranchRules(github, defaultBranch, options);
   if (rules.kind === "unavailable") {
-    // This is an error if the settings require approval, because the approval could be bypassed.
+    // The GitHub plan has no branch rules. That is an error if the settings require approval, which could be bypassed.
     const report = needsApproval(subject) ? error : warning;
     return [
       report("writers_are_admins", writersAreAdmins.message, writersAreAdmins.hint),
@@ -85,6 +85,7 @@ export async function examineCredentials(github: GitHub, subject: Subject, optio
   for (const name of unreviewedEnvironments)
     findings.push(...(await examineEnvironment(github, name, subject, options)));
 
+  // check-environment.ts checks the rules of the environments with reviewers. Both kinds need the secrets.
   const reviewedEnvironments = clusters.flatMap((cluster) => reviewedEnvironment(cluster) ?? []);
   for (const name of new Set([...unreviewedEnvironments, ...reviewedEnvironments])) {
     const listed = await listEnvironmentSecrets(github, name, options);
@@ -130,7 +131,8 @@ function checkBypassList(rules: Extract<BranchRules, { kind: "reviewed" }>, bran
 
 function explainUnprotectedBranch({ classic }: Extract<BranchRules, { kind: "open" }>, branch: string): Finding {
   const risk = `so anyone with write access can add a workflow to the branch ${branch} that reads the credentials`;
-  if (classic !== undefined && classic !== "unknown") {
+  const hasWeakClassicRule = classic !== undefined && classic !== "unknown";
+  if (hasWeakClassicRule) {
     const message = `The branch protection is missing ${classic.join(", ")}, ${risk}`;
     return error("branch_unprotected", message, `${runSetup} Alternatively, edit the rule in Settings, Branches.`);
   }

@@ -53,7 +53,7 @@ export function needsSecondPerson({ clusters }: Settings, reviews: Reviews): boo
   });
 }
 
-/** Reads the required reviewers of each cluster's environment. */
+/** Reads the required reviewers of each cluster's environment. A missing or unreadable one has no reviewers. */
 export async function readReviews(github: GitHub, { clusters }: Settings, options: Abortable): Promise<Reviews> {
   const reviews = new Map<string, Review>();
   for (const name of new Set(clusters.flatMap((cluster) => reviewedEnvironment(cluster) ?? []))) {
@@ -68,7 +68,7 @@ export async function readReviews(github: GitHub, { clusters }: Settings, option
  * - `needed`: the paths that need a code owner
  * - `rejected`: the numbers of the lines that GitHub rejects
  * - `approvers`: one list for each cluster that has named approvers
- * - `outsiders`: the owners of needed paths who are neither approvers nor admins
+ * - `outsiders`: the owners of needed paths who are neither approvers nor admins. Empty if no approver is named.
  */
 export async function readOwnership(github: GitHub, { settings, files, reviews }: OwnersSubject, options: Abortable) {
   const { path, text, paths: alsoTrusted } = await readCodeOwners(files, options);
@@ -79,19 +79,18 @@ export async function readOwnership(github: GitHub, { settings, files, reviews }
   const approvers = settings.clusters.map((cluster) => approversOf(cluster, reviews)).filter(({ length }) => length);
   const owners = [...new Set(needed.flatMap((each) => ownersOf(each, rules).flat()))];
   const outsiders: string[] = [];
-  for (const owner of approvers.length > 0 ? owners : []) {
-    if (!approvers.flat().includes(owner) && (await roleOf(github, owner, options)) !== "admin") outsiders.push(owner);
+  const nonApprovers = approvers.length === 0 ? [] : owners.filter((owner) => !approvers.flat().includes(owner));
+  for (const owner of nonApprovers) {
+    if ((await roleOf(github, owner, options)) !== "admin") outsiders.push(owner);
   }
   return { path, text, rules, rejected, needed, approvers, owners, outsiders };
 }
 
-/** Lists the users and teams that may approve a cluster's changes. Empty if only a role is required. */
+/** Lists the reviewers of a cluster's environment, or else the users and teams that the rule for `sync` names. */
 function approversOf(cluster: Cluster, reviews: Reviews): readonly string[] {
-  const rule = ruleForSync(cluster);
-  const names = reviews.get(reviewedEnvironment(cluster) ?? "")?.reviewers ?? [
-    ...(rule?.users ?? []),
-    ...(rule?.teams ?? []),
-  ];
+  const { users = [], teams = [] } = ruleForSync(cluster) ?? {};
+  const review = reviews.get(reviewedEnvironment(cluster) ?? "");
+  const names = review ? review.reviewers : [...users, ...teams];
   return names.map((name) => name.toLowerCase());
 }
 

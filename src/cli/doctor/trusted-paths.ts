@@ -60,12 +60,7 @@ function ignoreBrokenFile(error: unknown): undefined {
 
 /** Lists the folder of the `file` store, and the files in the arguments of secret commands. */
 function namedBySecretStores({ secrets }: Cluster, tracked: readonly string[]): readonly string[] {
-  const words = Object.values(secrets.commands).flatMap((command) =>
-    command
-      .slice(1)
-      .join(" ")
-      .split(/[^\w./@+-]+/),
-  );
+  const words = Object.values(secrets.commands).flatMap(([_program, ...args]) => args.join(" ").split(/[^\w./@+-]+/));
   const named = words.map((word) => posix.normalize(word).replace(/\/$/, ""));
   const existing = named.filter((name) => tracked.some((path) => `${path}/`.startsWith(`${name}/`)));
   return secrets.file ? [...existing, secrets.file.directory] : existing;
@@ -74,7 +69,7 @@ function namedBySecretStores({ secrets }: Cluster, tracked: readonly string[]): 
 /**
  * Lists the files in references such as `ref+sops://secrets.yaml#/token`, because rendering doesn't open them.
  *
- * For a path that contains a variable, returns the folder before the variable.
+ * For a path with a variable, returns the folder before it: `secrets/{{node}}.yaml` gives `secrets`.
  */
 function namedByReferences(text: string): readonly string[] {
   const paths = text.match(/(?<=ref\+(sops|file):\/\/)[^\s"'#?+]+/g) ?? [];
@@ -84,7 +79,10 @@ function namedByReferences(text: string): readonly string[] {
   );
 }
 
-/** Adds the final `/` to a folder, and drops a path outside the repository. */
+/**
+ * Adds the final `/` to a folder, and drops a path outside the repository. A path that doesn't exist counts as a
+ * folder, unless something tried to read it or it has an extension.
+ */
 function markFolder(rawPath: string, { tracked, read }: Record<"tracked" | "read", readonly string[]>) {
   const path = posix.join(rawPath, ".").replace(/\/$/, "");
   const isOutsideRepository = /^(\/|\.\.(\/|$))/.test(path);

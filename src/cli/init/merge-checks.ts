@@ -30,7 +30,8 @@ export function mergeChecks(lists: readonly CheckList[]) {
     lists.filter((list) => list.checks.some((check) => hasCheck(checks, check))).map(({ file }) => file),
   );
   const sources = [...files].map((file) => `Health checks were imported from ${file}.`);
-  const scope = checks.some(({ guards }) => guards === undefined) ? [widerScope] : [];
+  const blocksConfigChanges = checks.some(({ guards }) => guards === undefined);
+  const scope = blocksConfigChanges ? [widerScope] : [];
   return { checks, remarks: [...sources, ...scope, ...lists.flatMap((list) => describeDifferences(list, checks))] };
 }
 
@@ -38,6 +39,7 @@ const widerScope = "Unlike in tuppr, a check also blocks config changes, unless 
 
 function describeDifferences({ file, kind, checks: own }: CheckList, merged: readonly HealthCheck[]) {
   const lost = own.filter((check) => !hasCheck(merged, check));
+  // A check that replaces a lost one is already covered by the remark about the loss.
   const gained = merged.filter((check) => !hasCheck(own, check) && !lost.some((one) => hasSameObjects(one, check)));
   const upgrades = kind === "TalosUpgrade" ? "Talos upgrades" : "Kubernetes upgrades";
 

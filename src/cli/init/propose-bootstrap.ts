@@ -5,7 +5,7 @@ import type { Proposal } from "../../desired/layouts/proposal.ts";
 import { readTexts } from "../../desired/layouts/read-texts.ts";
 import { followRecipe, readRecipes, withoutComments } from "../../desired/recipes/read-recipes.ts";
 import type { Recipe } from "../../desired/recipes/recipe.ts";
-import { root, type Texts, Trace } from "../../desired/recipes/trace.ts";
+import { root as checkoutPath, type Texts, Trace } from "../../desired/recipes/trace.ts";
 import { findInputs } from "../../desired/templates/jinja/index.ts";
 import { type AppsLayout, findAppsLayout } from "../../operations/bootstrap/apps/find-layout.ts";
 import { findVariables } from "../../operations/bootstrap/apps/find-variables.ts";
@@ -24,6 +24,7 @@ import { isReference } from "../../talos/references/find-references.ts";
  * | `export ZONE=$(hostname -d)` | none; a remark asks you to set it |
  */
 export async function withBootstrap(proposal: Proposal, texts: Texts, context: RenderContext): Promise<Proposal> {
+  // The file name is a dummy. Only the folder of `base` affects where the bootstrap files are searched for.
   const layout = await findAppsLayout({ config: { base: `${proposal.folder}config.yaml` } }, context.files);
   const paths = await context.files.list(layout.directory);
   const recipes = readRecipes(texts);
@@ -115,9 +116,9 @@ function findValue(name: string, traces: readonly Trace[], layout: AppsLayout): 
     }),
   );
 
-  const [value, other] = new Set(values);
-  const isAgreed = other === undefined && !values.includes(undefined);
-  return isAgreed && !value?.includes(root) ? value : undefined;
+  const [value] = values;
+  const isAgreed = values.every((other) => other === value);
+  return isAgreed && !value?.includes(checkoutPath) ? value : undefined;
 }
 
 const opRead = /^op read (?<reference>op:\/\/\S+)$/;

@@ -120,9 +120,11 @@ function parseCheck(entry: InlineValue): HealthCheck | undefined {
   return isValid && !selectsTwice && !hasVariable ? check : undefined;
 }
 
-/** Matches the tuppr fields that need no remark: imported, only for tuppr's own jobs, or always in effect here. */
-const coveredField =
-  /^(talos|kubernetes|talosctl|healthChecks|drain\.enabled|policy\.(rebootMode|debug|placement|priorityClassName|waitForVolumeDetach))$/;
+/** The tuppr fields that need no remark: imported, only for tuppr's own jobs, or always in effect here. */
+const coveredFields = [
+  ...["talos", "kubernetes", "talosctl", "healthChecks", "drain.enabled", "policy.rebootMode", "policy.debug"],
+  ...["policy.placement", "policy.priorityClassName", "policy.waitForVolumeDetach"],
+];
 
 /** Our closest setting for each tuppr field that isn't imported. */
 const counterparts = new Map([
@@ -148,7 +150,7 @@ function describeNotImported({ file, spec }: Upgrade): readonly string[] {
         ? entriesAt(value).map(([name, inner]) => [`${key}.${name}`, inner] as const)
         : [[key, value] as const];
     })
-    .filter(([field, value]) => value !== false && !coveredField.test(field))
+    .filter(([field, value]) => value !== false && !coveredFields.includes(field))
     .map(([field]) => {
       const setting = counterparts.get(field);
       return `${field} in ${file}. ${setting ? `Set ${setting} instead.` : "There is no such setting."}`;

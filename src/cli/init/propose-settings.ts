@@ -87,20 +87,16 @@ export async function proposeSettings(
   const live = drafts.length > 1 ? undefined : await readLive();
 
   const clusters = draftResults.length > 0 ? draftResults : [{ name: "main", folder: "", nodes: [], isBuilt: false }];
-  const proposals = await pMap(clusters, (cluster) => proposeVersionsFor({ ...cluster, live }, clusters, survey));
+  const results = await pMap(clusters, (cluster) => proposeVersionsFor({ ...cluster, live }, clusters, survey));
+  const proposals = results.map(({ proposal }) => proposal);
   // Without a draft, the nodes come from the talosconfig, whose context is named after the cluster.
   const otherNames = [drafts.length === 0 ? live?.context : undefined, repositoryName];
-  const versionsOnly = {
-    text: formatSettings(
-      renameMain(
-        proposals.map(({ proposal }) => proposal),
-        otherNames,
-      ),
-    ),
-    newFiles: proposals.flatMap(({ newFile }) => newFile ?? []),
+  return {
+    text: formatSettings(renameMain(proposals, otherNames)),
+    newFiles: results.flatMap(({ newFile }) => newFile ?? []),
+    hasConfigs,
+    alternative: withConfigs,
   };
-
-  return { ...versionsOnly, hasConfigs, alternative: withConfigs };
 }
 
 /** Proposes versions-only settings for one cluster, based on the files that belong to that cluster. */
@@ -113,6 +109,7 @@ export async function proposeVersionsFor(
   const clusterTexts = textsOf(cluster, clusters, await readTexts(context, withVersions));
   const mentions = findVersions(clusterTexts);
 
+  // Choose the path for a new versions file. It must not overwrite a file from which the settings still read a version.
   const keptFiles = Object.values(cluster.kept ?? {}).map((source) => source !== "unset" && source?.file);
   const names = [...(clusters.length === 1 ? ["talos/versions.yaml"] : []), `talos/${cluster.name}-versions.yaml`];
   const unused = names.filter((name) => !keptFiles.includes(name));
@@ -163,7 +160,7 @@ async function proposeDrafts(texts: Texts, context: RenderContext): Promise<read
   });
 }
 
-/** Tries to build a draft's configs, ignoring its TODOs. Returns the nodes only if all have an IP address. */
+/** Tries a draft, ignoring its TODOs. `isBuilt` if any node builds. `nodes` is empty unless all have an IP address. */
 async function tryDraft({ name, folder, ...draft }: Proposal, context: RenderContext) {
   const settings = formatSettings([{ ...draft, name, folder, config: { ...draft.config, todo: [] } }]);
   const [cluster] = (await readProposed(settings, context.files).catch(ignoreUserError)) ?? [];

@@ -22,7 +22,10 @@ export interface KnownCluster extends Pick<Proposal, "name" | "folder"> {
   readonly live: LiveCluster | undefined;
   /** The path for a new versions file, in case one is needed. */
   readonly newFile: string;
-  /** The version sources to keep from existing settings. `unset` means that the version stays unmanaged. */
+  /**
+   * Only set when existing settings are updated: the version sources to keep. `unset` leaves a version unmanaged, and a
+   * product without an entry needs a new source.
+   */
   readonly kept?: Partial<Record<"talos" | "kubernetes", VersionSource | "unset">>;
 }
 
@@ -37,12 +40,12 @@ export function proposeVersions(input: KnownCluster): VersionsProposal {
   const cluster = isOtherCluster(input) ? { ...input, live: undefined } : input;
   const { name, folder, live, newFile: path } = cluster;
   const [talos, kubernetes] = [chooseSource("Talos", cluster), chooseSource("Kubernetes", cluster)];
-  const nodes = cluster.nodes.length > 0 ? cluster.nodes : (live?.nodes ?? []);
+  const usesLiveNodes = cluster.nodes.length === 0 && live !== undefined;
+  const nodes = usesLiveNodes ? live.nodes : cluster.nodes;
 
   const remarks = [
     "With `versions`, only upgrades are managed, and each node keeps its current config. See docs/guides/layouts.md.",
   ];
-  const usesLiveNodes = live?.nodes === nodes;
   if (usesLiveNodes) remarks.push(`The nodes were discovered through the context ${live.context} in your talosconfig.`);
   remarks.push(...[talos, kubernetes].flatMap(({ remark }) => remark ?? []));
 
@@ -79,14 +82,16 @@ interface Choice {
  * A new file contains the running version or a TODO, because a version found in Git may be for something else.
  */
 function chooseSource(product: Product, { mentions: all, live, newFile, kept }: KnownCluster): Choice {
-  const chosen = product === "Talos" ? kept?.talos : kept?.kubernetes;
-  if (chosen !== undefined) return chosen === "unset" ? {} : { source: chosen };
+  const keptSource = product === "Talos" ? kept?.talos : kept?.kubernetes;
+  if (keptSource === "unset") return {};
+  if (keptSource !== undefined) return { source: keptSource };
 
   const mentions = all.filter((mention) => mention.product === product);
   const running = live?.versions[product];
 
   // When updating settings, don't switch to another key, because the existing settings didn't choose that key.
-  const onlyKey = kept === undefined ? findOnlyKey(mentions) : undefined;
+  const isUpdate = kept !== undefined;
+  const onlyKey = isUpdate ? undefined : findOnlyKey(mentions);
   if (onlyKey?.source !== undefined)
     return { source: onlyKey.source, todo: versionMismatchTodo(onlyKey, mentions, running) };
 
@@ -124,15 +129,12 @@ function versionMismatchTodo(chosen: VersionMention, mentions: readonly VersionM
   const check = `Check that ${chosen.file} has the ${chosen.product} version that the nodes should run.`;
   if (running !== undefined) return `${check} The file specifies ${chosen.version}, but the nodes run ${running}.`;
 
-  const otherVersions = mentions.filter(({ version }) => version !== chosen.version);
-  return chosen.owner !== "other" || otherVersions.length === 0
-    ? undefined
-    : `${check} The repository also contains ${listMentions(otherVersions)}.`;
-}
+  // A version in a file of `init`, talhelper or topf is always meant for the nodes.
+  if (chosen.owner !== "other") return undefined;
 
-function listMentions(mentions: readonly VersionMention[]): string {
-  return shortList(
-    mentions.map(({ version, file }) => `${version} in ${file}`),
-    3,
-  );
+  const otherVersions = mentions.filter(({ version }) => version !== chosen.version);
+  if (otherVersions.length === 0) return undefined;
+
+  const places = otherVersions.map(({ version, file }) => `${version} in ${file}`);
+  return `${check} The repository also contains ${shortList(places, 3)}.`;
 }

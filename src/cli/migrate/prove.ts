@@ -79,10 +79,12 @@ export async function prove(
 
     const { config, notes } = after.desired;
     const [newConfig, oldConfig] = [withoutSopsFileNames(config), withoutSopsFileNames(before.config)];
-    const differences =
-      compareSettings(newConfig, oldConfig).length === 0 ? [] : describeDifferences(newConfig, oldConfig);
+    // `compareSettings` ignores whether a setting is an old field or a document. `compareConfigs` doesn't.
+    const isEquivalent = compareSettings(newConfig, oldConfig).length === 0;
+    const differences = isEquivalent ? [] : describeDifferences(newConfig, oldConfig);
     const errors = notes.filter(isError);
     const upgradeBlockers = errors.length > 0 ? errors : await checkUpgrade(config, cluster);
+    // Of the warnings from rendering, only `address_secret` and `merge_key_secret` are passed on.
     const secretNotes = notes.filter(({ code }) => code.endsWith("_secret"));
     for (const note of [...differences, ...upgradeBlockers, ...secretNotes]) remarks.add(note);
 
@@ -105,12 +107,12 @@ export const isError = ({ severity }: Note): boolean => severity === "error";
 /** Reports each difference as an error. Names only paths, because a value may be a secret. */
 function describeDifferences(after: MachineConfig, before: MachineConfig): readonly Note[] {
   return compareConfigs(after, before).flatMap(({ id, changes }) =>
-    changes.map(({ kind, path, live, origin }) => ({
+    changes.map(({ kind, path, live: oldValue, origin }) => ({
       code: "config_differs",
       severity: "error",
       message: `${`${formatDocumentId(id)} ${formatPath(path)}`.trim()} is ${kind} in the new files`,
       hint: "If the value is text that looks like a number, put it in quotes. Otherwise, set it in only one patch.",
-      location: live?.origin ?? origin,
+      location: oldValue?.origin ?? origin,
     })),
   );
 }
@@ -130,6 +132,7 @@ function withoutSopsFileNames({ documents }: MachineConfig): MachineConfig {
   return { documents: roots.flatMap((root) => (root.kind === "map" ? { id: documentId(root), root } : [])) };
 }
 
+/** Validates a config for Talos 1.14, the first release with Kubernetes documents. Errors become warnings. */
 async function checkUpgrade(config: MachineConfig, { secrets }: Cluster): Promise<readonly Note[]> {
   const notes = await validateConfig(config, {
     talosVersion: firstWith("kubernetes-documents"),

@@ -69,7 +69,9 @@ function defaultRunnerAnswer(dialog: Dialog, { scaleSets, composeLabel }: KnownR
   const needsRunner = ["reviewers", "on-merge", "window", "renovate", "phone", "backups", "bot"].some((flag) =>
     hasFlag(flag, dialog),
   );
-  return state.workflows.length > 0 && !needsRunner ? "none" : (composeLabel ?? scaleSets[0] ?? defaultRunner);
+  const onlyShowsDiffs = state.workflows.length > 0;
+  if (onlyShowsDiffs && !needsRunner) return "none";
+  return composeLabel ?? scaleSets[0] ?? defaultRunner;
 }
 
 /** The placeholder for the current user in a list of reviewers. */
@@ -116,8 +118,7 @@ export function chooseOnMerge(dialog: Dialog, branch: string, defaultAnswer: Clu
     ],
     label: "Automatic sync",
     defaultAnswer: mergeAnswers[defaultAnswer],
-    parse: (text) =>
-      (["sync", "ask", "plan"] as const).find((value) => [value, mergeAnswers[value]].some((word) => word === text)),
+    parse: (text) => (["sync", "ask", "plan"] as const).find((mode) => text === mode || text === mergeAnswers[mode]),
     hint: "Use yes, ask or no.",
   });
 }
@@ -249,6 +250,7 @@ async function choose<Value>({ call, state: { answers } }: Dialog, choice: Choic
   const key = `${flag} ${cluster}`.trim();
   const defaultAnswer = answers.get(key) ?? choice.defaultAnswer;
   const flagValue = readFlag(flag, call);
+  // This second entry lets `hasFlag` see the flag in later runs, until the pull request is merged.
   if (flagValue !== undefined) answers.set(`--${flag}`, flagValue);
 
   const shouldPrompt = question !== undefined && flagValue === undefined && !options.flag("yes") && canAsk(call);

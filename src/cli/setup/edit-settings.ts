@@ -79,6 +79,7 @@ async function findApprovers({ name, approvals, environment }: Cluster, { call, 
   const found = state.remote && (await readEnvironmentRules(state.remote.github, environmentName, call));
   if (found?.kind === "found" && found.value.reviewers.length > 0) return found.value.reviewers.join();
 
+  // "environment" is also the default. It counts as a choice only if it is already in use, or written in the settings.
   const isChosen = hasRunner(state) || document.hasIn(["clusters", name, "approvals"]);
   if (isChosen) return currentUserAlias;
 
@@ -92,11 +93,11 @@ async function findApprovers({ name, approvals, environment }: Cluster, { call, 
 
 function editApprovals({ name, approvals, environment }: Cluster, { kind }: Approvers, document: Document): void {
   const change = kind === "reviewers" ? "environment" : kind;
-  // Keep `destroy: cli` only if changes required approval, because only then was `cli` the user's own choice.
-  const isCliOnly = change === "none" || (approvals.destroy === "cli" && approvals.change !== "none");
-
-  if (change !== approvals.change)
-    setKey(document, [name, "approvals"], { change, destroy: isCliOnly ? "cli" : change });
+  if (change !== approvals.change) {
+    // `destroy` can't be `none`, so `cli` stands in for it. With any other `change`, `cli` was the user's own choice.
+    const userChoseCli = approvals.destroy === "cli" && approvals.change !== "none";
+    setKey(document, [name, "approvals"], { change, destroy: change === "none" || userChoseCli ? "cli" : change });
+  }
   if (change === "environment" && environment === undefined)
     setKey(document, [name, "environment"], environmentFor(name));
 }
@@ -119,8 +120,8 @@ async function editContexts({ call, state, clusters, document }: Editing): Promi
 
 /** Sets `onMerge` for all clusters. If the clusters have different values, only `--on-merge` changes them. */
 async function editOnMerge({ call, state, clusters, document }: Editing): Promise<void> {
-  const [current = "plan", other] = new Set(clusters.map(({ onMerge }) => onMerge));
-  if (other !== undefined && !hasFlag("on-merge", { call, state })) return;
+  const [current = "plan", differentMode] = new Set(clusters.map(({ onMerge }) => onMerge));
+  if (differentMode !== undefined && !hasFlag("on-merge", { call, state })) return;
 
   const chosen = await chooseOnMerge({ call, state }, state.defaultBranch, current);
   for (const { name, onMerge } of clusters) if (onMerge !== chosen) setKey(document, [name, "onMerge"], chosen);
@@ -176,16 +177,24 @@ async function editNotifications(editing: Editing): Promise<void> {
   }
 }
 
+const defaultRetentionDays = 7;
+
 /** Configures backups for the clusters that have none. Returns the encryption key if a recipient was added. */
 async function editSnapshots({ call, state, clusters, document }: Editing): Promise<SnapshotKey | undefined> {
   const withoutBackups = clusters.filter((cluster) => !hasBackups(cluster));
-  const hasQuota = !state.remote?.branch.isPublic;
-  const daysWithinQuota = retentionDaysWithinQuota(
-    withoutBackups.length + clusters.filter(({ snapshots }) => snapshots.artifact).length,
-  );
-  const defaultAnswer = hasRunner(state) || (hasQuota && daysWithinQuota === undefined) ? "none" : "artifact";
+  // Without a token, the visibility is unknown, and the restrictions of both cases apply.
+  const mayBePrivate = state.remote?.branch.isPublic !== true;
+  const mayBePublic = state.remote?.branch.isPublic !== false;
+
+  // Only private repositories have an artifact quota. Backups are only the default in the first setup with a runner.
+  const withArtifacts = clusters.filter(({ snapshots }) => snapshots.artifact);
+  const artifactDays = mayBePrivate
+    ? retentionDaysWithinQuota(withoutBackups.length + withArtifacts.length)
+    : defaultRetentionDays;
+  const artifactsFit = artifactDays !== undefined;
+  const defaultAnswer = !hasRunner(state) && artifactsFit ? "artifact" : "none";
   const storage = withoutBackups.length > 0 ? await chooseBackups({ call, state }, defaultAnswer) : "none";
-  const retentionDays = hasQuota && storage === "artifact" ? (daysWithinQuota ?? minRetentionDays) : 7;
+  const retentionDays = storage === "artifact" ? (artifactDays ?? minRetentionDays) : defaultRetentionDays;
 
   const withNewBackups = storage === "none" ? [] : withoutBackups;
   for (const { name, snapshots } of withNewBackups) {
@@ -195,7 +204,7 @@ async function editSnapshots({ call, state, clusters, document }: Editing): Prom
   }
 
   // In a public repository, even the temporary snapshot before a reboot must be encrypted.
-  const encrypted = state.remote?.branch.isPublic === false ? withNewBackups : clusters;
+  const encrypted = mayBePublic ? clusters : withNewBackups;
   const keyless = encrypted.filter(({ snapshots }) => snapshots.recipients.length === 0);
   if (keyless.length === 0) return undefined;
 

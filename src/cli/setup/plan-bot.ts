@@ -25,7 +25,8 @@ export async function planBot(
 ): Promise<BotPlan> {
   const chosen = await chooseBot({ call, state }, currentAppId);
   const webhookUrl = readWebhookUrl(call);
-  if (chosen !== "new" && !(await hasKey(call, state, chosen))) {
+  const canManageApp = chosen === "new" || (await hasKey(call, state, chosen));
+  if (!canManageApp) {
     if (webhookUrl === undefined) return { appId: chosen };
     throw new UserError("Cannot use --bot-url: setup hasn't saved the App's key on this machine", {
       code: "input_invalid",

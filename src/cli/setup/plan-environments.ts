@@ -39,13 +39,17 @@ export async function planEnvironments(
   const reviews = new Map<string, Review>();
   const places: SecretPlace[] = [];
   for (const name of environmentsOf(settings)) {
-    if (hasEnvironments(state)) {
-      const cluster = settings.clusters.find((each) => reviewedEnvironment(each) === name);
-      const planned = await planEnvironment(call, state, name, cluster && chosen.get(cluster.name));
-      steps.push(...planned.steps);
-      reviews.set(name, planned.review);
-      places.push({ kind: "environment", name, branches: planned.branches });
-    } else if (name !== secretsEnvironment) throw reviewersUnavailable(name);
+    if (!hasEnvironments(state)) {
+      // Secrets can be stored in the repository instead, but reviewers require an environment.
+      if (name === secretsEnvironment) continue;
+      throw reviewersUnavailable(name);
+    }
+
+    const cluster = settings.clusters.find((each) => reviewedEnvironment(each) === name);
+    const planned = await planEnvironment(call, state, name, cluster && chosen.get(cluster.name));
+    steps.push(...planned.steps);
+    reviews.set(name, planned.review);
+    places.push({ kind: "environment", name, branches: planned.branches });
   }
   return { steps, reviews, places };
 }
@@ -62,6 +66,7 @@ async function planEnvironment(call: CommandCall, state: SetupState, name: strin
 
   const found = remote && (await readEnvironmentRules(remote.github, name, call));
   if (remote === undefined || found?.kind === "forbidden") {
+    // Both steps are manual. The rest of the plan assumes that the user completes them.
     return {
       steps: [createStep, restrictStep],
       review: reviewBy(chosen ?? [currentUserAlias], remote?.login),
@@ -70,33 +75,29 @@ async function planEnvironment(call: CommandCall, state: SetupState, name: strin
   }
 
   const rules: Rules = found?.kind === "found" ? found.value : unprotected;
-  const review = isReviewed ? chooseReview(rules, chosen, remote.login) : rules;
+  const newReview = isReviewed ? chooseNewReview(rules, chosen, remote.login) : undefined;
   // `branches` is a list of patterns, or else "all" or "protected".
   const hasNoBranchList = typeof rules.branches === "string";
   const creates = found?.kind === "missing" ? [`environment ${name}` as const] : [];
   const steps: SetupStep[] = [];
-  const changesReviewers = review !== rules;
-  if (changesReviewers) {
+  // Either step also switches the environment to a list of branches, which `allowBranch` requires.
+  if (newReview) {
     const title = found?.kind === "missing" ? createStep.title : `Set the reviewers of the environment ${name}`;
-    steps.push({ title, manual, creates, ...(await planReviewers(call, remote, name, review)) });
+    steps.push({ title, manual, creates, ...(await planReviewers(call, remote, name, newReview)) });
   } else if (hasNoBranchList) {
     const protection = { name, reviewers: [], preventsSelfReview: false };
     steps.push({ ...createStep, creates, apply: () => protectEnvironment(remote.github, protection, call) });
   }
 
-  // Don't replace branch rules that a user has configured.
-  const restrictsBranch = hasNoBranchList ? rules.reviewers.length === 0 : rules.branches.length === 0;
-  if (restrictsBranch)
+  // Don't restrict an environment that a user has configured. If other branches can use it, `planRepository` refuses.
+  const isConfigured = hasNoBranchList ? rules.reviewers.length > 0 : rules.branches.length > 0;
+  if (!isConfigured)
     steps.push({ ...restrictStep, apply: () => allowBranch(remote.github, name, defaultBranch, call) });
-  return { steps, review, branches: restrictsBranch ? [defaultBranch] : rules.branches };
+  return { steps, review: newReview ?? rules, branches: isConfigured ? rules.branches : [defaultBranch] };
 }
 
-/**
- * Returns the review rule that an environment should have.
- *
- * Returns the `current` object itself if no change is needed, because the caller compares by identity.
- */
-function chooseReview(current: Review, chosen: readonly string[] | undefined, login: string): Review {
+/** Returns an environment's new review rule, or undefined to keep it. Without a choice, any reviewers are kept. */
+function chooseNewReview(current: Review, chosen: readonly string[] | undefined, login: string): Review | undefined {
   const desired = reviewBy(chosen ?? [currentUserAlias], login);
   const keyOf = ({ reviewers }: Review) =>
     reviewers
@@ -104,7 +105,7 @@ function chooseReview(current: Review, chosen: readonly string[] | undefined, lo
       .sort()
       .join();
   const keepsCurrent = chosen === undefined ? current.reviewers.length > 0 : keyOf(current) === keyOf(desired);
-  return keepsCurrent ? current : desired;
+  return keepsCurrent ? undefined : desired;
 }
 
 /** Builds the review rule for a list of names. Self-review is allowed only if the user is the only reviewer. */

@@ -25,14 +25,18 @@ const heading = "# talos-chatops runs or applies these files. Keep these lines l
 const addedMark = " # added by talos-chatops";
 const disabledMark = "# turned off by talos-chatops: ";
 
-/** Plans the protection of the default branch. Skipped unless a second user approves, as nobody could review. */
+/**
+ * Plans the protection of the default branch. Skipped unless a second user approves, as nobody could review.
+ *
+ * @returns the plan, and whether the branch `isReviewed` once all steps are complete, including the manual steps
+ */
 export async function planProtection(
   call: CommandCall,
   state: SetupState,
   subject: Omit<OwnersSubject, "files">,
 ): Promise<ProtectionPlan & Pick<BranchGuard, "isReviewed">> {
   const { remote, defaultBranch, files } = state;
-  const isProtected = remote?.rules.kind === "reviewed";
+  const alreadyRequiresReview = remote?.rules.kind === "reviewed";
   if (!hasEnvironments(state) || !needsSecondPerson(subject.settings, subject.reviews))
     return { steps: [], files: [], isReviewed: false };
 
@@ -40,25 +44,24 @@ export async function planProtection(
   const manual = "See docs/guides/action.md#3-protect-the-default-branch.";
   if (remote === undefined) return { steps: [{ title, manual }], files: [], isReviewed: true };
 
-  const currentOwnership = await readOwnership(remote.github, { ...subject, files }, call);
+  const current = await readOwnership(remote.github, { ...subject, files }, call);
   // `needed` lists the paths that need a code owner, and "/" is the whole repository.
-  const addsFirstRule = !currentOwnership.needed.includes("/") && (await hadNoRule(call, remote, currentOwnership));
-  const ownership = addsFirstRule ? withoutCatchAll(currentOwnership) : currentOwnership;
-  const text = withOwners(ownership, await chooseOwners(call, remote, ownership));
+  const needsCatchAll = current.needed.includes("/");
+  const disablesCatchAll = !needsCatchAll && (await hadNoRule(call, remote, current));
+  const kept = disablesCatchAll ? withoutCatchAll(current) : current;
+  const text = withOwners(kept, await chooseOwners(call, remote, kept));
 
   const details = [
-    `${describeBranchRuleEffects(defaultBranch, { reviewsAll: currentOwnership.needed.includes("/") || ownsEverything(ownership) })}.`,
-    `Renovate can't automerge changes to these paths: ${currentOwnership.needed.join(", ")}`,
-    `Admins can bypass the rule. Until you merge ${currentOwnership.path}, anyone with write access can still merge a workflow that reads the secrets.`,
+    `${describeBranchRuleEffects(defaultBranch, { reviewsAll: needsCatchAll || ownsEverything(kept) })}.`,
+    `Renovate can't automerge changes to these paths: ${current.needed.join(", ")}`,
+    `Admins can bypass the rule. Until you merge ${current.path}, anyone with write access can still merge a workflow that reads the secrets.`,
   ];
-  if (ownership.text !== currentOwnership.text)
-    details.push(
-      `The catch-all rule in ${currentOwnership.path} will be commented out, because it would block all automerge.`,
-    );
+  if (kept.text !== current.text)
+    details.push(`The catch-all rule in ${current.path} will be commented out, because it would block all automerge.`);
 
   const creates = [`ruleset ${rulesetName}` as const];
   const step = { title, details, manual, creates, apply: () => protectDefaultBranch(remote.github, call) };
-  return { steps: isProtected ? [] : [step], files: [[currentOwnership.path, text]], isReviewed: true };
+  return { steps: alreadyRequiresReview ? [] : [step], files: [[current.path, text]], isReviewed: true };
 }
 
 /** Undoes the changes that `setup` made to CODEOWNERS. Returns undefined if no line is left. */
@@ -78,8 +81,9 @@ export function restoreOwners(text: string): string | undefined {
 /** Checks whether the branch has no protection. Ignores our own ruleset until our CODEOWNERS lines are merged. */
 async function hadNoRule(call: CommandCall, remote: RemoteState, { text }: Ownership): Promise<boolean> {
   const { github, branch, proposal } = remote;
-  const ours = proposal && !text.includes(heading) ? await findRuleset(github, call) : undefined;
-  const rules = ours ? await readBranchRules(github, branch.name, call, ours.id) : remote.rules;
+  const isSetupUnmerged = proposal && !text.includes(heading);
+  const ignoredRuleset = isSetupUnmerged ? await findRuleset(github, call) : undefined;
+  const rules = ignoredRuleset ? await readBranchRules(github, branch.name, call, ignoredRuleset.id) : remote.rules;
   return rules.kind === "open" && rules.classic === undefined && !rules.hasRuleset;
 }
 
@@ -105,7 +109,8 @@ function withoutCatchAll(ownership: Ownership): Ownership {
 async function chooseOwners(call: CommandCall, { github, login }: RemoteState, { approvers }: Ownership) {
   const owners = new Set<string>();
   for (const name of approvers.flat().filter((each) => approvers.every((names) => names.includes(each)))) {
-    const mayOwn = name.includes("/") || ["write", "maintain", "admin"].includes(await roleOf(github, name, call));
+    const isTeam = name.includes("/");
+    const mayOwn = isTeam || ["write", "maintain", "admin"].includes(await roleOf(github, name, call));
     if (mayOwn) owners.add(name);
   }
   return [...owners.add(login.toLowerCase())];

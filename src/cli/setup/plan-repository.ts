@@ -38,8 +38,8 @@ export async function planRepository(
   state: SetupState,
   { settings, reviewers, runner }: DesiredRepository,
 ): Promise<RepositoryPlan> {
-  const labels = [runner.label, ...settings.clusters.flatMap((cluster) => cluster.runner ?? [])];
-  const forks = labels.some((label) => isSelfHosted([label])) ? await planForks(call, state) : [];
+  const runnerLabels = [runner.label, ...settings.clusters.flatMap((cluster) => cluster.runner ?? [])];
+  const forks = runnerLabels.some((label) => isSelfHosted([label])) ? await planForks(call, state) : [];
   const { steps, reviews, places } = await planEnvironments(call, state, settings, reviewers);
   const protection = await planProtection(call, state, { settings, reviews });
 
@@ -108,6 +108,7 @@ const addTunnel: SetupStep = {
   manual: "See docs/guides/runners.md.",
 };
 
+/** Plans the manual step that gives the runner access to the nodes, unless that runner is already set up. */
 async function planRunner(call: CommandCall, { remote, workflows }: SetupState, runner: Runner): Steps {
   const { kind, label, usesCompose } = runner;
   if (kind === "tailscale") return workflows.some(({ usesTailscale }) => usesTailscale) ? [] : [checkTailscale];

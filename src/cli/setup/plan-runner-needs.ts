@@ -10,6 +10,7 @@ export function planRunnerNeeds(clusters: readonly Cluster[], { workflows }: Set
   const named = new Set(workflows.flatMap(({ text }) => withoutComments(text).split(/[^\w/-]+/)));
   const lacking = (names: readonly string[]) => [...new Set(names)].filter((name) => !named.has(name));
 
+  // The generated workflows install `op`, 1Password's CLI.
   const programs = lacking(clusters.flatMap(programsOf)).filter((program) => program !== "op");
   const variables = lacking(clusters.flatMap((cluster) => storesOf(cluster).environment ?? []));
   return [...programs.map(planProgram), ...(variables.length > 0 ? [planVariables(variables)] : [])];

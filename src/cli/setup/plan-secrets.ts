@@ -118,7 +118,7 @@ async function listExisting(call: CommandCall, { remote }: SetupState, environme
   return listed.kind === "found" ? listed.value : undefined;
 }
 
-/** Describes how to store a secret in these places. */
+/** Prepares to store a secret in these places. Storing is manual if the token can't list the secrets of one of them. */
 export function describeSecret(
   call: CommandCall,
   { remote }: SetupState,
@@ -143,10 +143,8 @@ async function planCredential(
   const [first] = parts;
   if (first?.name === "TALOSCONFIG") return [await planTalosconfig(call, state.local, layout.clusters, first)];
 
-  const credential = await askCredential(
-    parts.flatMap(({ name, store }) => (store ? name : [])),
-    context,
-  );
+  const storableNames = parts.filter(({ store }) => store).map(({ name }) => name);
+  const credential = await askCredential(storableNames, context);
   return parts.map((part) => planSecret(part, credential, context));
 }
 
@@ -183,6 +181,7 @@ function planSecret(
       ? [`${name} ${result.kind === "untried" ? "was not tested" : "can't read every secret"}: ${result.reason}.`]
       : [],
     apply: () => store(value),
+    // This only tests a secret that holds the URL of a notification target.
     verify: () => testUrl({ ...call, environment: { ...call.environment, [name]: value } }, name, layout.clusters),
   };
 }

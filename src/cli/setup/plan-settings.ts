@@ -54,12 +54,14 @@ export async function findSetupLayout(call: CommandCall, { files, local }: Setup
     );
   }
 
-  const settings = existing === undefined ? await detectSettings(call, local) : { text: existing, newFiles: [] };
+  // Problems only stop `setup` if it has detected the settings. With existing settings, invalid nodes are just printed.
+  const isDetected = existing === undefined;
+  const settings = isDetected ? await detectSettings(call, local) : { text: existing, newFiles: [] };
   const planned = withNewFiles(local.files, settings);
   const clusters = await readProposed(settings.text, planned);
-  const [question] = clusters.flatMap(({ config }) => config.todo ?? []);
-  if (existing === undefined && question !== undefined) {
-    output.say(logLine(question));
+  const [openQuestion] = clusters.flatMap(({ config }) => config.todo ?? []);
+  if (isDetected && openQuestion !== undefined) {
+    output.say(logLine(openQuestion));
     throw incompleteSettingsError();
   }
 
@@ -71,11 +73,12 @@ export async function findSetupLayout(call: CommandCall, { files, local }: Setup
     const isInvalid = finding.nodes.some(hasFailed);
     if (isInvalid) output.say(formatFinding(finding, output.color.stderr).trimEnd());
     showNotes(await noteNewerTuppr(cluster, listBuilt(finding), local.files, call.signal), output);
-    if (isInvalid && existing === undefined) throw explainFailure(finding);
+    if (isInvalid && isDetected) throw explainFailure(finding);
   }
 
-  // topf also reads patch folders that don't exist yet.
-  const hasRootTopf = clusters.some(({ config }) => config.topf?.includes("/") === false);
+  // topf also reads patch folders that don't exist yet. `toPatterns` covers them through the folder of topf.yaml,
+  // except in the root, where each needs a placeholder entry.
+  const hasRootTopf = clusters.some(({ config: { topf } }) => topf !== undefined && !topf.includes("/"));
   if (hasRootTopf) {
     for (const name of ["all", "control-plane", "worker", "class", "node"]) used.set(`${name}/*`, "");
   }

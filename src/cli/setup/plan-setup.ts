@@ -87,28 +87,28 @@ export async function planSetup(
 ): Promise<SetupPlan> {
   const action = await findAction(call, state);
   const initialLayout = await findSetupLayout(call, state);
-  // Without a runner, the workflows only show diffs, and `edited`, `renovate` and `access` are undefined too.
   const runner = await findRunner(call, state, initialLayout);
-  const edited = runner && (await editSettings(call, state, initialLayout));
-  const { text } = edited ?? initialLayout;
-  const settings = await readSettings(withSettings(text, state.local.files));
-  const layout = { ...initialLayout, clusters: settings.clusters };
-  const renovate = runner && (await planRenovate(call, state, layout));
+  // Without a runner, the workflows only show diffs, and need no access to the nodes.
+  const wanted = runner && (await chooseAccess(call, state, initialLayout, runner));
+  const text = wanted?.edited.text ?? initialLayout.text;
+  const { settings, layout } = wanted ?? (await readLayoutSettings(text, initialLayout, state));
+  const renovate = wanted?.renovate;
 
   const values = { settings, action, runner, paths: layout.paths, secrets: neededSecrets(layout, runner) };
   const workflows = await planWorkflows(call, state, values);
-  const access = runner && edited && (await planAccess(call, state, { runner, edited, settings, layout, renovate }));
+  const access = wanted && (await planAccess(call, state, wanted));
 
   // The receipt lists the resources that earlier runs created. It is undefined if it can't be read.
   const receipt = state.remote && (await readReceipt(call, state.remote));
   const desired = access && { settings, reviews: access.reviews };
-  const current = await readNeeds(state, initialLayout, desired);
+  const current = await readCurrentNeeds(state, initialLayout, desired);
   const created = listCreated(access?.steps ?? []);
   const unneeded = await planUnneededRemoval(call, state, receipt ?? [], { current, desired, settings, created });
 
   const newFiles = layout.newFiles.map((file) => [file.path, file.text] as const);
-  const others = [access, renovate, unneeded].flatMap((plan) => plan?.files ?? []);
-  const files = new Map([[defaultSettingsPath, text], ...newFiles, ...others, ...workflows]);
+  const otherFiles = [access, renovate, unneeded].flatMap((plan) => plan?.files ?? []);
+  // A file whose text is undefined is deleted.
+  const files = new Map([[defaultSettingsPath, text], ...newFiles, ...otherFiles, ...workflows]);
   const keptWorkflows = [...workflows].flatMap(([path, text]) => (text === undefined ? [] : path));
   const checksRunner = access !== undefined && (await triggersRunnerCheck(call, state, settings, files));
   const effects = describeMerge({
@@ -118,7 +118,7 @@ export async function planSetup(
     renovate: renovate?.answer,
     warnings: access?.warnings ?? [],
   });
-  const proposed = await planFiles(call, state, files, { complete: edited?.bot?.fillInAppId, effects });
+  const proposed = await planFiles(call, state, files, { complete: wanted?.edited.bot?.fillInAppId, effects });
 
   const steps = [
     ...(access?.steps ?? []),
@@ -152,7 +152,7 @@ async function triggersRunnerCheck(
 }
 
 /** Reads what the default branch needs before the merge. Uses the new reviewers, which take effect immediately. */
-async function readNeeds(state: SetupState, { text }: SetupLayout, desired: Needs): Promise<Needs> {
+async function readCurrentNeeds(state: SetupState, { text }: SetupLayout, desired: Needs): Promise<Needs> {
   if (!hasRunner(state)) return undefined;
   return {
     settings: await readSettings(withSettings(text, state.local.files)),
@@ -175,6 +175,24 @@ interface DesiredAccess {
   readonly renovate: RenovatePlan | undefined;
 }
 
+/** Asks the questions that only apply with a runner: about the settings, and then about Renovate. */
+async function chooseAccess(
+  call: CommandCall,
+  state: SetupState,
+  initialLayout: SetupLayout,
+  runner: Runner,
+): Promise<DesiredAccess> {
+  const edited = await editSettings(call, state, initialLayout);
+  const { settings, layout } = await readLayoutSettings(edited.text, initialLayout, state);
+  return { runner, edited, settings, layout, renovate: await planRenovate(call, state, layout) };
+}
+
+/** Parses the text of the settings, and updates the layout's clusters to match. */
+async function readLayoutSettings(text: string, layout: SetupLayout, state: SetupState) {
+  const settings = await readSettings(withSettings(text, state.local.files));
+  return { settings, layout: { ...layout, clusters: settings.clusters } };
+}
+
 async function planAccess(
   call: CommandCall,
   state: SetupState,
@@ -185,13 +203,13 @@ async function planAccess(
   const secrets = await planSecrets(call, state, layout, { runner, exposure: repository.exposure });
   const apps = await planStart(call, state, runner, bot?.app);
 
-  const key = snapshotKey?.steps ?? [];
+  const keySteps = snapshotKey?.steps ?? [];
   const upgraders = await findUpgraders(state.local.files, call.signal, renovate);
-  const needs = planRunnerNeeds(layout.clusters, state);
+  const runnerSteps = planRunnerNeeds(layout.clusters, state);
   // The environments must be restricted to the default branch before they get secrets.
-  const steps = [...repository.steps, ...secrets, ...needs, ...key, ...apps.steps];
+  const steps = [...repository.steps, ...secrets, ...runnerSteps, ...keySteps, ...apps.steps];
   const warnings = [...upgraders, ...(await noteHostNames(runner, settings.clusters, call, state))];
-  const risks = [
+  const terminalOnlyWarnings = [
     ...(await checkRunnerAccess(state.local.files, call.signal)),
     ...checkOidc(settings, state.defaultBranch, hasEnvironments(state) ? [secretsEnvironment] : []),
   ];
@@ -199,7 +217,7 @@ async function planAccess(
     ...repository,
     runner,
     start: apps.start,
-    steps: [...steps, ...[...warnings, ...risks].map(planRemedy)],
+    steps: [...steps, ...[...warnings, ...terminalOnlyWarnings].map(planRemedy)],
     warnings,
   };
 }

@@ -29,10 +29,10 @@ export async function planStart(
 
     const command = `node ${quoteIfNeeded(join(packageRoot, "dist/bot/index.mjs"))} ${quoteIfNeeded(bot.path)}`;
     // The bot of an earlier run may already be running on another machine.
-    const title =
-      bot.appId() === undefined
-        ? "Start the bot, and keep it running"
-        : "Start the bot, unless it is already running elsewhere";
+    const isNewBot = bot.appId() === undefined;
+    const title = isNewBot
+      ? "Start the bot, and keep it running"
+      : "Start the bot, unless it is already running elsewhere";
     return { steps: bot.steps, start: { title, command } };
   }
 
@@ -45,8 +45,8 @@ export async function planStart(
 
   const command = `${composeCommand(runner.path, { hasBot: bot !== undefined })} up -d`;
   const services = bot ? "the bot and the runner" : "the runner";
-  const title =
-    runner.appId() === undefined ? `Start ${services}` : `Start or update ${services}, on the same machine as before`;
+  const isNewRunner = runner.appId() === undefined;
+  const title = isNewRunner ? `Start ${services}` : `Start or update ${services}, on the same machine as before`;
   return { steps, start: { title, command } };
 }
 

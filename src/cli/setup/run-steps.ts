@@ -51,12 +51,11 @@ function combineSimilarSteps(steps: readonly SetupStep[]): readonly SetupStep[] 
   // Any other step is its own key, so it stays alone and keeps its position.
   const groups = Map.groupBy(steps, (step) => (step.apply && step.brief?.[0]) ?? step);
   return [...groups].flatMap(([lead, group]) => {
-    if (typeof lead !== "string") return group;
+    const [first] = group;
+    if (typeof lead !== "string" || first === undefined) return group;
 
     const title = `${lead}: ${group.map(({ brief }) => brief?.[1]).join(", ")}`;
-    return group
-      .slice(0, 1)
-      .map((first) => ({ ...first, title, details: group.flatMap(({ details = [] }) => details) }));
+    return [{ ...first, title, details: group.flatMap(({ details = [] }) => details) }];
   });
 }
 
@@ -66,6 +65,7 @@ export async function applySteps(call: CommandCall, command: string, steps: read
     try {
       await apply?.();
     } catch (error) {
+      // Without `apply`, each step is printed with its manual instructions.
       const rest = steps.slice(index).map(({ title, manual, command }) => ({ title, manual, command }));
       call.output.say(
         formatSteps(call, `These steps were not completed. Run ${command} again, or complete them manually:`, rest),

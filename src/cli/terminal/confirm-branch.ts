@@ -18,7 +18,8 @@ import { type Repository, settingsPath } from "./open-repository.ts";
  * Asks for confirmation if the branch has sensitive settings that the default branch doesn't have, or if a program
  * would read the branch's changed files. `--trust-branch` skips the question, but `--yes` doesn't.
  *
- * @returns the repository to open the cluster with. For an untrusted branch, programs can only see `trustedFiles`.
+ * @returns the repository to open the cluster with. If the branch has trusted settings but other changes, it has
+ * `trustedFiles`, the only files that programs can see. Otherwise, programs can see the whole checkout.
  * @throws UserError `confirmation_missing`
  */
 export async function confirmBranch(
@@ -32,17 +33,19 @@ export async function confirmBranch(
   const isHarmless = sensitiveSettings.length === 0 && !runsHelmfile;
   if (isHarmless || call.options.flag("trustBranch")) return repository;
 
-  const branches = await openDefaultBranches(root);
+  // These are the local and the remote default branch. Matching either is enough.
+  const defaultBranches = await openDefaultBranches(root);
   // Undefined means that the default branch itself is checked out, or that this is no Git repository.
-  if (branches === undefined) return repository;
-  if (branches.length === 0) call.output.say("The default branch is unknown. Run `git remote set-head origin --auto`.");
+  if (defaultBranches === undefined) return repository;
+  if (defaultBranches.length === 0)
+    call.output.say("The default branch is unknown. Run `git remote set-head origin --auto`.");
 
   const trustedSettings = await Promise.all(
-    branches.map((branch) => listTrusted(branch, settingsPath(call, root), cluster)),
+    defaultBranches.map((branch) => listTrusted(branch, settingsPath(call, root), cluster)),
   );
   const risks = sensitiveSettings.filter((line) => !trustedSettings.flat().includes(line));
 
-  const comparisons = await Promise.all(branches.map(({ revision }) => equalsCommit(root, revision)));
+  const comparisons = await Promise.all(defaultBranches.map(({ revision }) => equalsCommit(root, revision)));
   const hasChangedFiles = !comparisons.includes(true);
   if (hasChangedFiles) risks.push(...listUnconfined(cluster, root, runsHelmfile));
 
@@ -98,8 +101,9 @@ async function listSensitive(cluster: Cluster, files: RepositoryFiles): Promise<
 }
 
 function describe(section: string, values: object): readonly string[] {
+  const isSet = (value?: { readonly length?: number }) => value !== undefined && value.length !== 0;
   return Object.entries(values)
-    .filter(([, value]) => value !== undefined && value.length !== 0)
+    .filter(([, value]) => isSet(value))
     .map(([key, value]) => `${section}.${key}: ${JSON.stringify(value)}`);
 }
 
@@ -110,6 +114,7 @@ function describe(section: string, values: object): readonly string[] {
  */
 async function findScripts({ secrets }: Cluster, files: RepositoryFiles): Promise<ReadonlyMap<string, string>> {
   const args = Object.values(secrets.commands).flat();
+  // Any word may be a path, also inside an argument such as that of `sh -c`. Words that name no file are dropped below.
   const words = args.join(" ").match(/[\w./-]{1,200}/g) ?? [];
   const outsideRepository = /^(\.\.)?\//;
   const paths = words.map((word) => posix.normalize(word)).filter((path) => !outsideRepository.test(path));

@@ -78,7 +78,8 @@ function readEnvironment({ options, environment }: CommandCall): Readonly<Record
 function readDefinitions({ options }: CommandCall): InlineNames {
   const pairs = options.list("define").map((assignment) => {
     const [name, value] = splitAssignment(assignment, "--define", "name=value");
-    if (value === undefined || !name.endsWith(":")) return [name, value ?? true] as const;
+    if (value === undefined) return [name, true] as const;
+    if (!name.endsWith(":")) return [name, value] as const;
     return [name.slice(0, -1), parseDataFile(value, `--define ${name}=`)] as const;
   });
   return Object.fromEntries(pairs);

@@ -57,10 +57,11 @@ export async function openClusters(call: CommandCall, state: UninstallState): Pr
 
   try {
     for (const cluster of settings.clusters) {
-      await openOne(call, state, cluster).then(
-        (opened) => clusters.push(opened),
-        (error: unknown) => unread.push(skipOrThrow(call, `The cluster ${cluster.name}`, error)),
-      );
+      try {
+        clusters.push(await openOne(call, state, cluster));
+      } catch (error) {
+        unread.push(skipOrThrow(call, `The cluster ${cluster.name}`, error));
+      }
     }
   } catch (error) {
     close();

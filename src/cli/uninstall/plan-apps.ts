@@ -68,10 +68,12 @@ async function findAppsPage(call: CommandCall, { github }: RemoteState): Promise
 }
 
 function planStops(state: UninstallState, saved: readonly SavedApp[]): readonly SetupStep[] {
-  const runner = saved.find(({ role, slug }) => role === "runner" && slug);
-  const hasBot = saved.some(({ role, slug }) => role === "bot" && slug);
-  if (runner) {
-    const command = `${composeCommand(runner.path, { hasBot })} down -v`;
+  const activeApps = saved.filter(({ slug }) => slug);
+  // A runner only has an App if it was set up with `--compose`. Compose then runs the bot too.
+  const composeRunner = activeApps.find(({ role }) => role === "runner");
+  const hasBot = activeApps.some(({ role }) => role === "bot");
+  if (composeRunner) {
+    const command = `${composeCommand(composeRunner.path, { hasBot })} down -v`;
     return [
       {
         title: hasBot ? "Stop the bot and the runner" : "Stop the runner",

@@ -86,6 +86,7 @@ function planInstallRecord({ node, reading }: OpenedCluster["nodes"][number], pl
   requireKnownFormat("install record", reading.facts.newerInstallFormat, `on ${node.name}`);
 
   // Keep the record while an upgrade is waiting for a reboot, because Talos doesn't report that state.
+  // A damaged record can't be read, so it is deleted anyway.
   const pending = pendingInstall(reading.facts);
   if (pending && !pending.isDamaged) {
     const manual = `${describePending(node.name, pending)}. After that reboot, run uninstall again.`;
@@ -100,7 +101,11 @@ function planInstallRecord({ node, reading }: OpenedCluster["nodes"][number], pl
   return { steps: [{ title: `Delete the install record in the META partition of ${subject}`, manual, apply }] };
 }
 
-/** Plans to remove our cordon annotation, which remains on a Node after `kubectl uncordon`. */
+/**
+ * Plans to remove our cordon annotation, which remains on a Node after `kubectl uncordon`.
+ *
+ * `uncordon` only has the annotation to remove here, because `refuseBusy` throws if such a Node is still cordoned.
+ */
 function planCordonAnnotations({ call, access, cluster, kubernetesNodes, requireLock }: Planning): Removal {
   const steps = kubernetesNodes
     .filter(({ cordon }) => cordon)
@@ -137,12 +142,12 @@ function planUnidentified({ cluster, unidentified }: Planning): Removal {
 }
 
 function planLock({ call, access, cluster, lock }: Planning, release: () => Promise<unknown>): SetupStep {
-  const record = lock.kind === "person" ? undefined : lock.record;
+  const journal = lock.kind === "person" ? undefined : lock.record;
   return {
     title: `Delete the lock in ${cluster.name}: its Lease, and its annotations on the namespace ${cluster.operations.lockNamespace}`,
-    details: record
+    details: journal
       ? [
-          `The Lease stores the progress of "${record.command}" (${stateOf(record)}). You can't continue that operation afterwards.`,
+          `The Lease stores the progress of "${journal.command}" (${stateOf(journal)}). You can't continue that operation afterwards.`,
         ]
       : [],
     manual: "Use kubectl delete and kubectl annotate.",

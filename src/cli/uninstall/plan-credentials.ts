@@ -24,15 +24,16 @@ export interface CredentialsRemoval extends Removal {
   /** A TALOSCONFIG secret exists on GitHub, whether or not it will be deleted. */
   readonly hasTalosconfig: boolean;
   /** Our environments that still contain a secret after the removal. */
-  readonly inUse: readonly SecretPlace[];
+  readonly environmentsWithSecrets: readonly SecretPlace[];
 }
 
 interface Planning {
   readonly call: CommandCall;
   readonly remote: RemoteState;
-  readonly receipt: readonly string[];
+  /** The receipt lines of the resources that may be deleted. */
+  readonly deletable: readonly string[];
   /** The workflows that can still run after `uninstall`. */
-  readonly running: readonly Workflow[];
+  readonly remainingWorkflows: readonly Workflow[];
 }
 
 interface Environment extends EnvironmentContents {
@@ -45,45 +46,49 @@ const snapshotKey = "TALOS_SNAPSHOT_KEY";
 /**
  * Plans to delete the repository secrets, the environments and the environment secrets.
  *
- * @param receipt the receipt lines of the resources that may be deleted (default: all)
+ * @param deletable the receipt lines of the resources that may be deleted. `setup` passes only the unneeded resources,
+ * but the whole receipt still determines which environments are ours.
  */
 export async function planCredentials(
   call: CommandCall,
   state: RemovalState,
   remote: RemoteState,
-  receipt = state.receipt,
+  deletable = state.receipt,
 ): Promise<CredentialsRemoval> {
   const { allWorkflows } = state;
-  const planning = { call, remote, receipt, running: allWorkflows.filter((workflow) => !isOnlyOurs(workflow)) };
+  const remainingWorkflows = allWorkflows.filter((workflow) => !isOnlyOurs(workflow));
+  const planning = { call, remote, deletable, remainingWorkflows };
   const environments = await readEnvironments(call, state, remote);
 
   const ourNames = [talosconfig, snapshotKey, ...allWorkflows.filter(usesAction).flatMap(({ secrets }) => secrets)];
-  const secrets = (await listRepositorySecrets(remote.github, call)).filter(
-    (name) => ourNames.includes(name) || receipt.includes(secretCreation(name, undefined)),
+  const repositorySecrets = (await listRepositorySecrets(remote.github, call)).filter(
+    (name) => ourNames.includes(name) || deletable.includes(secretCreation(name, undefined)),
   );
 
   const parts = [
-    ...secrets.map((name) => planSecret(name, undefined, planning)),
+    ...repositorySecrets.map((name) => planSecret(name, undefined, planning)),
     ...environments.map((environment) => planEnvironment(environment, planning)),
   ];
-  const inUse = environments.filter(({ name, secrets }) =>
+  const environmentsWithSecrets = environments.filter(({ name, secrets }) =>
     secrets.some((each) => whySecretStays(each, name, planning)),
   );
   return {
     ...joinRemovals(parts),
-    hasTalosconfig: [secrets, ...environments.map(({ secrets }) => secrets)].flat().includes(talosconfig),
-    inUse: await Promise.all(inUse.map(({ name }) => readPlace(call, remote, name))),
+    hasTalosconfig: [...repositorySecrets, ...environments.flatMap(({ secrets }) => secrets)].includes(talosconfig),
+    environmentsWithSecrets: await Promise.all(
+      environmentsWithSecrets.map(({ name }) => readPlace(call, remote, name)),
+    ),
   };
 }
 
 /** Returns the name of an environment whose remaining secrets would be exposed without our branch protection. */
 export function findEnvironmentNeedingRuleset(
-  { inUse }: CredentialsRemoval,
+  { environmentsWithSecrets }: CredentialsRemoval,
   { branch }: RemoteState,
   { trustsWriters }: { readonly trustsWriters: boolean },
 ): string | undefined {
   const unreviewed = { name: branch.name, isReviewed: false, trustsWriters };
-  const place = inUse.find((each) => whyUnguarded(each, unreviewed));
+  const place = environmentsWithSecrets.find((each) => whyUnguarded(each, unreviewed));
   return place?.kind === "environment" ? place.name : undefined;
 }
 
@@ -98,7 +103,8 @@ async function readEnvironments(call: CommandCall, state: RemovalState, { github
     secretsEnvironment,
     ...state.receipt.flatMap((line) => environmentOfCreation(line) ?? []),
   ];
-  const all = rules.kind === "unavailable" ? [] : await listEnvironments(github, call);
+  const planHasEnvironments = rules.kind !== "unavailable";
+  const all = planHasEnvironments ? await listEnvironments(github, call) : [];
 
   const environments: Environment[] = [];
   for (const name of new Set([...knownNames, ...all])) {
@@ -111,7 +117,7 @@ async function readEnvironments(call: CommandCall, state: RemovalState, { github
 }
 
 function planEnvironment(environment: Environment, planning: Planning): Removal {
-  const { call, remote, receipt } = planning;
+  const { call, remote, deletable } = planning;
   const { name, secrets } = environment;
   const reason = whyEnvironmentStays(environment, planning);
   if (reason === undefined) {
@@ -123,15 +129,15 @@ function planEnvironment(environment: Environment, planning: Planning): Removal 
   }
 
   const kept = [{ title: `The environment ${name}`, manual: reason }];
-  const stillOurs = receipt.filter((line) => line === `environment ${name}`);
-  return joinRemovals([{ kept, stillOurs }, ...secrets.map((secret) => planSecret(secret, name, planning))]);
+  const keptReceiptLines = deletable.filter((line) => line === `environment ${name}`);
+  return joinRemovals([{ kept, keptReceiptLines }, ...secrets.map((secret) => planSecret(secret, name, planning))]);
 }
 
 function whyEnvironmentStays({ name, secrets, variables }: Environment, planning: Planning): string | undefined {
-  if (!planning.receipt.includes(`environment ${name}`))
+  if (!planning.deletable.includes(`environment ${name}`))
     return `${notCreated} Check its reviewers and branches, which setup may have set.`;
 
-  const dependentWorkflow = planning.running.find((workflow) => usesEnvironment(workflow, name));
+  const dependentWorkflow = planning.remainingWorkflows.find((workflow) => usesEnvironment(workflow, name));
   if (dependentWorkflow) return describeUse(dependentWorkflow);
 
   const contents = [...secrets.filter((secret) => whySecretStays(secret, name, planning)), ...variables];
@@ -139,12 +145,12 @@ function whyEnvironmentStays({ name, secrets, variables }: Environment, planning
 }
 
 function planSecret(name: string, environment: string | undefined, planning: Planning): Removal {
-  const { call, remote, receipt } = planning;
+  const { call, remote, deletable } = planning;
   const subject = `secret ${name} in ${environment ?? "the repository"}`;
   const reason = whySecretStays(name, environment, planning);
   if (reason !== undefined) {
-    const stillOurs = receipt.filter((line) => line === secretCreation(name, environment));
-    return { kept: [{ title: `The ${subject}`, manual: reason }], stillOurs };
+    const keptReceiptLines = deletable.filter((line) => line === secretCreation(name, environment));
+    return { kept: [{ title: `The ${subject}`, manual: reason }], keptReceiptLines };
   }
 
   const manual = environment ? "Open Settings, Environments." : "Open Settings, Secrets and variables, Actions.";
@@ -152,16 +158,16 @@ function planSecret(name: string, environment: string | undefined, planning: Pla
   return { steps: [{ title: `Delete the ${subject}`, manual, apply }] };
 }
 
-function whySecretStays(name: string, environment: string | undefined, { receipt, running }: Planning) {
+function whySecretStays(name: string, environment: string | undefined, { deletable, remainingWorkflows }: Planning) {
   if (name === snapshotKey) return "It decrypts your backups. Delete it only if you have another copy.";
-  if (!receipt.includes(secretCreation(name, environment))) {
+  if (!deletable.includes(secretCreation(name, environment))) {
     return name === talosconfig
       ? `${notCreated} Delete it manually, because it grants access to your nodes.`
       : notCreated;
   }
 
   const canRead = (workflow: Workflow) => environment === undefined || usesEnvironment(workflow, environment);
-  const dependentWorkflow = running.find(
+  const dependentWorkflow = remainingWorkflows.find(
     (workflow) => canRead(workflow) && workflow.secrets.some((used) => used.toUpperCase() === name),
   );
   return dependentWorkflow && describeUse(dependentWorkflow);

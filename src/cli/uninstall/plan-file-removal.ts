@@ -9,12 +9,16 @@ import { joinRemovals, notCreated, type Removal } from "./removal.ts";
 import { removeJobs } from "./remove-jobs.ts";
 import type { UninstallState } from "./uninstall-state.ts";
 
-interface FileChange extends Removal {
+interface FileRemoval extends Removal {
   /** The file's path and new text. Undefined text deletes the file. */
   readonly file?: readonly [path: string, text: string | undefined];
 }
 
-/** Plans to remove our workflows, the settings file and our lines in CODEOWNERS. */
+/**
+ * Plans to remove our workflows, the settings file and our lines in CODEOWNERS.
+ *
+ * @param options.keepsOwners keeps the CODEOWNERS lines, because they may still protect a secret
+ */
 export async function planFileRemoval(
   call: CommandCall,
   state: UninstallState,
@@ -29,7 +33,7 @@ export async function planFileRemoval(
   return joinRemovals([await planFiles(call, state, desired), ...changes]);
 }
 
-function planWorkflowFiles({ workflows }: UninstallState): readonly FileChange[] {
+function planWorkflowFiles({ workflows }: UninstallState): readonly FileRemoval[] {
   return workflows.filter(isMaintained).map((workflow) => {
     const remaining = removeJobs(workflow);
     const steps = (remaining?.detached ?? []).map((job) => ({
@@ -40,19 +44,19 @@ function planWorkflowFiles({ workflows }: UninstallState): readonly FileChange[]
   });
 }
 
-async function planSettings(call: CommandCall, { files, receipt, workflows }: UninstallState): Promise<FileChange> {
+async function planSettings(call: CommandCall, { files, receipt, workflows }: UninstallState): Promise<FileRemoval> {
   if ((await files.read(defaultSettingsPath, call)) === undefined) return {};
 
   // The receipt lists what `setup` created. A settings file that isn't listed belongs to the user.
-  const stillOurs = receipt.filter((line) => line === `file ${defaultSettingsPath}`);
-  const keep = (manual: string) => ({ kept: [{ title: `The file ${defaultSettingsPath}`, manual }], stillOurs });
-  if (stillOurs.length === 0) return keep(`${notCreated} Delete it last, unless you still use the CLI.`);
+  const keptReceiptLines = receipt.filter((line) => line === `file ${defaultSettingsPath}`);
+  const keep = (manual: string) => ({ kept: [{ title: `The file ${defaultSettingsPath}`, manual }], keptReceiptLines });
+  if (keptReceiptLines.length === 0) return keep(`${notCreated} Delete it last, unless you still use the CLI.`);
 
   const userWorkflow = workflows.find((workflow) => !isMaintained(workflow));
   return userWorkflow ? keep(`${userWorkflow.path} needs it.`) : { file: [defaultSettingsPath, undefined] };
 }
 
-async function planOwners(call: CommandCall, { files }: UninstallState, keepsOwners: boolean): Promise<FileChange> {
+async function planOwners(call: CommandCall, { files }: UninstallState, keepsOwners: boolean): Promise<FileRemoval> {
   const { path, text } = await readCodeOwners(files, call);
   const restored = restoreOwners(text);
   if (restored === text) return {};

@@ -24,24 +24,26 @@ export async function planGitHub(call: CommandCall, state: UninstallState): Prom
     const manual =
       "Run gh auth login or set GITHUB_TOKEN, pass --repository unless it is your remote origin, and run uninstall again.";
     const unread = [{ title: "GitHub: the token or the repository is unknown", manual }];
+    // Secrets may remain on GitHub, so keep the code owners that protect them.
     return { ...(await planFileRemoval(call, state, { keepsOwners: true })), unread };
   }
 
   const credentials = await planCredentials(call, state, remote);
-  const environmentInUse = findEnvironmentNeedingRuleset(credentials, remote, { trustsWriters: false });
+  // Keep the branch protection for any remaining environment secret, even if the settings trusted every writer.
+  const protectedEnvironment = findEnvironmentNeedingRuleset(credentials, remote, { trustsWriters: false });
   const removal = joinRemovals([
     credentials,
     await planExposed(call, state, remote, credentials),
-    await planRuleset(call, state, remote, environmentInUse),
+    await planRuleset(call, state, remote, protectedEnvironment),
     await planIssues(call, remote),
     await planLabels(call, state, remote),
     await planBranches(call, remote),
     await planRequiredChecks(call, remote),
-    await planFileRemoval(call, state, { keepsOwners: environmentInUse !== undefined }),
+    await planFileRemoval(call, state, { keepsOwners: protectedEnvironment !== undefined }),
     planForkApproval(state),
     credentials.hasTalosconfig ? { kept: [certificate] } : {},
   ]);
-  return joinRemovals([removal, planReceipt(call, state, remote, removal.stillOurs)]);
+  return joinRemovals([removal, planReceipt(call, state, remote, removal.keptReceiptLines)]);
 }
 
 const certificate = {
@@ -59,12 +61,12 @@ async function planExposed(
   call: CommandCall,
   state: UninstallState,
   remote: RemoteState,
-  { inUse }: CredentialsRemoval,
+  { environmentsWithSecrets }: CredentialsRemoval,
 ): Promise<Removal> {
-  if (inUse.length === 0) return {};
+  if (environmentsWithSecrets.length === 0) return {};
 
   const branch = await readBranchGuard(call, remote, { settings: validSettings(state), files: state.files });
-  const steps = inUse
+  const steps = environmentsWithSecrets
     .flatMap((place) => whyUnguarded(place, branch) ?? [])
     .map(({ reason }) => ({
       title: `Delete the remaining secrets, because ${reason}`,
@@ -73,24 +75,28 @@ async function planExposed(
   return { steps };
 }
 
-/** Plans to delete our ruleset, unless the user has added rules or the ruleset protects a remaining secret. */
+/**
+ * Plans to delete our ruleset if the receipt lists it and the user hasn't added rules.
+ *
+ * @param protectedEnvironment an environment whose remaining secrets need the ruleset. If set, the ruleset is kept.
+ */
 export async function planRuleset(
   call: CommandCall,
   { receipt }: RemovalState,
   { github }: RemoteState,
-  environmentInUse: string | undefined,
+  protectedEnvironment: string | undefined,
 ): Promise<Removal> {
   const ruleset = await findRuleset(github, call);
   if (ruleset === undefined) return {};
 
   const subject = `ruleset "${rulesetName}"`;
-  const stillOurs = receipt.filter((line) => line === `ruleset ${rulesetName}`);
-  const keep = (manual: string) => ({ kept: [{ title: `The ${subject}`, manual }], stillOurs });
-  if (stillOurs.length === 0) return keep(notCreated);
+  const keptReceiptLines = receipt.filter((line) => line === `ruleset ${rulesetName}`);
+  const keep = (manual: string) => ({ kept: [{ title: `The ${subject}`, manual }], keptReceiptLines });
+  if (keptReceiptLines.length === 0) return keep(notCreated);
   if (ruleset.hasOtherRules) return keep("It has rules that setup didn't add. Edit it under Settings, Rules.");
-  if (environmentInUse)
+  if (protectedEnvironment)
     return keep(
-      `It protects the remaining secrets in ${environmentInUse}. After you delete them, run uninstall again.`,
+      `It protects the remaining secrets in ${protectedEnvironment}. After you delete them, run uninstall again.`,
     );
 
   const apply = () => deleteRuleset(github, ruleset.id, call);
@@ -168,9 +174,9 @@ function planReceipt(
   call: CommandCall,
   { receipt }: UninstallState,
   remote: RemoteState,
-  stillOurs: readonly string[],
+  keptReceiptLines: readonly string[],
 ): Removal {
-  const remainingLines = receipt.filter((line) => stillOurs.includes(line));
+  const remainingLines = receipt.filter((line) => keptReceiptLines.includes(line));
   const title =
     remainingLines.length > 0 ? `Update the variable ${receiptVariable}` : `Delete the variable ${receiptVariable}`;
   const step = {

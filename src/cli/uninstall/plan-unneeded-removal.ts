@@ -38,32 +38,28 @@ export async function planUnneededRemoval(
   const { remote } = state;
   const { current, desired, settings } = transition;
   const movedSecrets = await listMovedSecrets(call, state, receipt, transition);
-  const obsoleteAfterMerge = receipt.filter((line) => movedSecrets.includes(line) || !isNeeded(line, desired));
-  const restoredOwners = isNeeded(rulesetLine, desired) ? [] : await planOwners(call, state);
+  const obsoleteAfterMerge = receipt.filter((line) => movedSecrets.includes(line) || !isNeededBy(line, desired));
+  const restoredOwners = isNeededBy(rulesetLine, desired) ? [] : await planOwners(call, state);
   if (remote === undefined || obsoleteAfterMerge.length + restoredOwners.length === 0)
     return { steps: [], files: [], removed: [], waiting: [] };
 
   const removalState = { receipt, allWorkflows: await readWorkflows(state.files, call), settings };
   const isNeededNow = (line: string) =>
-    movedSecrets.includes(line) ? readsFromRepository(state, line) : isNeeded(line, current);
+    movedSecrets.includes(line) ? readsFromRepository(state, line) : isNeededBy(line, current);
+  // The ruleset is decided separately, because it also depends on which secrets remain.
   const deletableNow = obsoleteAfterMerge.filter((line) => line !== rulesetLine && !isNeededNow(line));
   const credentials = await planCredentials(call, removalState, remote, deletableNow);
-  const labels = await planLabels(call, { ...removalState, receipt: deletableNow }, remote);
-  const ruleset = await planRulesetRemoval(
-    call,
-    { ...removalState, receipt: obsoleteAfterMerge },
-    remote,
-    credentials,
-    transition,
-  );
+  // The rules of `uninstall` delete whatever the receipt lists, so pass only the lines that may go.
+  const limitedTo = (lines: readonly string[]) => ({ ...removalState, receipt: lines });
+  const labels = await planLabels(call, limitedTo(deletableNow), remote);
+  const ruleset = await planRulesetRemoval(call, limitedTo(obsoleteAfterMerge), remote, credentials, transition);
 
   // Secrets must be deleted before the ruleset that protects them.
-  const { steps, stillOurs } = joinRemovals([credentials, ruleset.removal, labels]);
-  const waitsForMerge = (line: string) => (line === rulesetLine ? ruleset.isNeededNow : !deletableNow.includes(line));
-  const toRemove = obsoleteAfterMerge.filter((line) => !stillOurs.includes(line));
-  const { removed = [], waiting = [] } = Object.groupBy(toRemove, (line) =>
-    waitsForMerge(line) ? "waiting" : "removed",
-  );
+  const { steps, keptReceiptLines } = joinRemovals([credentials, ruleset.removal, labels]);
+  const toRemove = obsoleteAfterMerge.filter((line) => !keptReceiptLines.includes(line));
+  const unneededNow = ruleset.isNeededNow ? deletableNow : [...deletableNow, rulesetLine];
+  const removed = toRemove.filter((line) => unneededNow.includes(line));
+  const waiting = toRemove.filter((line) => !unneededNow.includes(line));
   return { steps, files: ruleset.isObsoleteAfterMerge ? restoredOwners : [], removed, waiting };
 }
 
@@ -83,10 +79,14 @@ async function planRulesetRemoval(
   const protectedEnvironment = (needs: Needs) =>
     findEnvironmentNeedingRuleset(credentials, remote, { trustsWriters: trustsWriters(needs) });
 
-  const removal = await planRuleset(call, state, remote, protectedEnvironment(desired));
-  const isObsoleteAfterMerge = removal.kept === undefined && protectedEnvironment(desired) === undefined;
-  const isNeededNow = isNeeded(rulesetLine, current) || protectedEnvironment(current) !== undefined;
-  return { removal: isObsoleteAfterMerge && isNeededNow ? {} : removal, isObsoleteAfterMerge, isNeededNow };
+  const protectedAfterMerge = protectedEnvironment(desired);
+  const removal = await planRuleset(call, state, remote, protectedAfterMerge);
+  const isNeededNow = isNeededBy(rulesetLine, current) || protectedEnvironment(current) !== undefined;
+
+  // `kept` alone isn't enough, because it is unset if the ruleset is already gone.
+  const isNeededAfterMerge = removal.kept !== undefined || protectedAfterMerge !== undefined;
+  if (isNeededAfterMerge) return { removal, isObsoleteAfterMerge: false, isNeededNow };
+  return { removal: isNeededNow ? {} : removal, isObsoleteAfterMerge: true, isNeededNow };
 }
 
 /**
@@ -125,8 +125,12 @@ function trustsWriters(needs: Needs): boolean {
   return needs !== undefined && !needsSecondPerson(needs.settings, needs.reviews);
 }
 
-/** Checks whether a receipt line's resource is needed. The settings file and fork approval are always kept. */
-function isNeeded(line: string, needs: Needs): boolean {
+/**
+ * Checks whether a receipt line's resource is needed. The settings file and fork approval are always kept.
+ *
+ * @param needs undefined if the workflows only show diffs, which requires none of the other resources
+ */
+function isNeededBy(line: string, needs: Needs): boolean {
   if (!/^(environment|secret|label|ruleset) /.test(line)) return true;
   if (needs === undefined) return false;
 
@@ -135,7 +139,9 @@ function isNeeded(line: string, needs: Needs): boolean {
   if (line.startsWith("label ")) return labelsOf(settings.bot).some((name) => line === `label ${name}`);
 
   const environment = environmentOfCreation(line)?.toLowerCase();
-  return environment === undefined || environmentsOf(settings).some((name) => name.toLowerCase() === environment);
+  // A line without an environment is a repository secret. `listMovedSecrets` decides when that is obsolete.
+  if (environment === undefined) return true;
+  return environmentsOf(settings).some((name) => name.toLowerCase() === environment);
 }
 
 async function planOwners(call: CommandCall, { files }: SetupState): Promise<ProtectionPlan["files"]> {

@@ -16,42 +16,42 @@ export function refuseBusy(
   { cluster, lock, kubernetesNodes }: Pick<OpenedCluster, "cluster" | "lock" | "kubernetesNodes">,
 ): void {
   const commandLine = (command: string) => formatCommandLine(call, command, "--cluster", cluster.name);
-  const refuse = (code: "lock_held" | "operation_refused", reason: string, hint: string) =>
+  const refusal = (code: "lock_held" | "operation_refused", reason: string, hint: string) =>
     new UserError(`Nothing was changed: ${reason}`, { code, hint });
 
   if (lock.kind === "person") {
-    throw refuse(
+    throw refusal(
       "lock_held",
       `${lock.holder.name} has locked ${cluster.name}`,
       `Check with them, then run: ${commandLine("unlock")}`,
     );
   }
   if (lock.kind === "operation" && !lock.expired) {
-    throw refuse(
+    throw refusal(
       "lock_held",
       `${lock.holder.name} is running an operation on ${cluster.name}`,
       `Wait for it, or stop it with: ${commandLine("abort")}`,
     );
   }
 
-  const { record } = lock;
+  const { record: journal } = lock;
   // `cordon` is our annotation, so nodes that a user has cordoned don't count.
   const cordoned = kubernetesNodes
     .filter(({ cordon, unschedulable }) => cordon && unschedulable)
     .map(({ name }) => name);
   if (cordoned.length > 0) {
     const uncordonCommand = `kubectl uncordon ${cordoned.map(quoteIfNeeded).join(" ")}`;
-    const hint = record
+    const hint = journal
       ? `Finish it with: ${commandLine("continue")}\nOr repair the node manually, and run: ${uncordonCommand}`
       : `Check the node, then run: ${uncordonCommand}`;
-    throw refuse("operation_refused", `an unfinished operation left ${cordoned.join(", ")} cordoned`, hint);
+    throw refusal("operation_refused", `an unfinished operation left ${cordoned.join(", ")} cordoned`, hint);
   }
-  if (record?.carryover.afterJobsDue) {
-    const reason = `the operation "${record.command}" on ${cluster.name} hasn't run its final Jobs`;
-    throw refuse("operation_refused", reason, `Run them with: ${commandLine("continue")}`);
+  if (journal?.carryover.afterJobsDue) {
+    const reason = `the operation "${journal.command}" on ${cluster.name} hasn't run its final Jobs`;
+    throw refusal("operation_refused", reason, `Run them with: ${commandLine("continue")}`);
   }
-  if (record && !isStopped(record)) {
+  if (journal && !isStopped(journal)) {
     const hint = `Finish it with: ${commandLine("continue")}\nOr abort it with: ${commandLine("abort")}`;
-    throw refuse("operation_refused", `the operation "${record.command}" on ${cluster.name} is unfinished`, hint);
+    throw refusal("operation_refused", `the operation "${journal.command}" on ${cluster.name} is unfinished`, hint);
   }
 }

@@ -10,7 +10,8 @@ export interface Removal {
   /** The places that couldn't be read, and may still contain our resources. */
   readonly unread?: readonly SetupStep[];
   /** The lines to keep in the receipt (the list of what `setup` created), because their resources remain. */
-  readonly stillOurs?: readonly string[];
+  readonly keptReceiptLines?: readonly string[];
+  /** Returns the pull request that removes our files, once the steps have opened it. */
   readonly proposal?: FilesPlan["proposal"];
 }
 
@@ -20,7 +21,7 @@ export function joinRemovals(parts: readonly Removal[]): Required<Removal> {
     steps: parts.flatMap(({ steps = [] }) => steps),
     kept: parts.flatMap(({ kept = [] }) => kept),
     unread: parts.flatMap(({ unread = [] }) => unread),
-    stillOurs: parts.flatMap(({ stillOurs = [] }) => stillOurs),
+    keptReceiptLines: parts.flatMap(({ keptReceiptLines = [] }) => keptReceiptLines),
     proposal: () => parts.map(({ proposal }) => proposal?.()).find(Boolean),
   };
 }

@@ -171,6 +171,7 @@ function describeList(list: readonly unknown[]): string {
 /** Lists the field paths that the expression reads, each once. */
 function listFieldPaths(node: ASTNode): readonly (readonly string[])[] {
   const path = asFieldPath(node);
+  // A variable alone, such as `status`, isn't a field.
   if (path !== undefined) return path.length > 1 ? [path] : [];
 
   const paths = childNodes(node.args).flatMap(listFieldPaths);
@@ -191,6 +192,7 @@ const macros = new Set(["all", "exists", "exists_one", "filter", "map"]);
 
 function macroDepth(node: ASTNode): number {
   const inner = Math.max(0, ...childNodes(node.args).map(macroDepth));
+  // "rcall" is a call with a receiver, such as `items.all(…)`. Its first argument is the method's name.
   return node.op === "rcall" && macros.has(node.args[0]) ? inner + 1 : inner;
 }
 

@@ -1,11 +1,11 @@
 import type { BotSettings, NotificationTarget, OperationSettings, PermissionRule } from "./cluster.ts";
 import { defaultSecretOf, defaultTestPodImage, type RawCluster, type RawSettings } from "./settings-schema.ts";
 
-const seconds = (text: string | undefined, fallback: number) => durationSeconds(text ?? "") ?? fallback;
+const secondsOr = (text: string | undefined, fallback: number) => durationSeconds(text ?? "") ?? fallback;
 
 /** Applies the defaults of `operations`, and converts its durations to seconds. */
 export function toOperations(raw: RawCluster["operations"]): OperationSettings {
-  const rebootSeconds = seconds(raw?.rebootTimeout, 900);
+  const rebootSeconds = secondsOr(raw?.rebootTimeout, 900);
   return {
     lockNamespace: raw?.lockNamespace ?? "talos-chatops",
     drain: raw?.drain,
@@ -13,13 +13,14 @@ export function toOperations(raw: RawCluster["operations"]): OperationSettings {
     drainDelete: raw?.drainDelete,
     exclude: raw?.exclude,
     mayBeOff: raw?.mayBeOff,
-    drainSeconds: seconds(raw?.drainTimeout, 600),
+    drainSeconds: secondsOr(raw?.drainTimeout, 600),
     rebootSeconds,
-    restartSeconds: seconds(raw?.restartTimeout, Math.min(300, rebootSeconds)),
+    restartSeconds: secondsOr(raw?.restartTimeout, Math.min(300, rebootSeconds)),
     rebootMode: raw?.rebootMode ?? "default",
-    installSeconds: seconds(raw?.installTimeout, 900),
-    stabilizationSeconds: seconds(raw?.stabilization, 30),
+    installSeconds: secondsOr(raw?.installTimeout, 900),
+    stabilizationSeconds: secondsOr(raw?.stabilization, 30),
     autoRevert: raw?.autoRevert ?? true,
+    // `testPod: false` disables the test pod.
     testPodImage: (raw?.testPod ?? defaultTestPodImage) || undefined,
     maxUnavailable: raw?.maxUnavailable,
     topologyKey: raw?.topologyKey,

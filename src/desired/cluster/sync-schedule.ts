@@ -36,7 +36,9 @@ export function syncSchedule(clusters: readonly ScheduledCluster[]): readonly Sc
   for (const everyHours of [1, 2, 3]) {
     const entries = distinct(windows.flatMap((window) => leadUpTo(window, everyHours)));
     const sparePerDay = Math.floor(maxRunsPerDay - countWeeklyRuns(entries) / weekdays.length);
-    if (sparePerDay > 0) return [spreadOverDay(clusters.some(waitsAtAnyHour) ? sparePerDay : 1), ...entries];
+    // Without a reason to use all spare runs, a single run covers the days that have no window.
+    const extraRuns = clusters.some(waitsAtAnyHour) ? sparePerDay : 1;
+    if (sparePerDay > 0) return [spreadOverDay(extraRuns), ...entries];
     if (sparePerDay === 0 && opensDaily) return entries;
   }
   return [spreadOverDay(maxRunsPerDay)];
@@ -44,6 +46,7 @@ export function syncSchedule(clusters: readonly ScheduledCluster[]): readonly Sc
 
 /** Checks whether a workflow's schedule has the entries that the settings need, and none from earlier settings. */
 export function fitsSettings(schedule: readonly ScheduleEntry[], clusters: readonly ScheduledCluster[]): boolean {
+  // Ignore the user's entries, and `dailySync`, which the user may have replaced.
   const keysOf = (entries: readonly ScheduleEntry[]) =>
     entries.filter(({ cron }) => isDerived(cron) && cron !== dailySync.cron).map(keyOf);
   return keysOf(schedule).sort().join() === keysOf(syncSchedule(clusters)).sort().join();

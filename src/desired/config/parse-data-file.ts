@@ -41,6 +41,7 @@ function toData(node: ConfigNode, asText: boolean): InlineValue {
   if (node.kind === "list") return node.items.map((item) => toData(item, asText));
   if (node.kind === "map")
     return Object.fromEntries([...node.entries].map(([key, item]) => [key, toData(item, asText)]));
+  // The only object that a freshly parsed scalar can hold is null.
   if (typeof node.value === "object") return asText ? undefined : null;
 
   // minijinja-cli reads digits with a leading zero as text

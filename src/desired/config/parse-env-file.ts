@@ -1,7 +1,7 @@
 /** Files with one variable on each line, as talhelper and `op run` read them. */
 
 export interface EnvLine {
-  /** Undefined if the line isn't a variable. */
+  /** Undefined if the line isn't a variable, or if the values have exceeded `maxLength`. */
   readonly name: string | undefined;
   readonly text: string;
   /** The text is a reference to 1Password. */
@@ -39,10 +39,11 @@ export function parseEnvFile(source: string): readonly EnvLine[] {
   return source.split(/\r?\n/).flatMap((lineText, index) => {
     if (ignoredLine.test(lineText)) return [];
 
-    const [, name, single, double, bare] = assignment.exec(lineText) ?? [];
-    if (isForOp && usesShell(double ?? bare ?? "")) return [];
+    const [, name, singleQuoted, doubleQuoted, bare] = assignment.exec(lineText) ?? [];
+    const expandable = doubleQuoted ?? bare ?? "";
+    if (isForOp && usesShell(expandable)) return [];
 
-    const text = single ?? expand(double ?? bare ?? "");
+    const text = singleQuoted ?? expand(expandable);
     totalLength += text.length;
     if (name === undefined || totalLength > maxLength) return { name: undefined, text: "", line: index + 1 };
 

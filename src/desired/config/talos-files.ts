@@ -127,14 +127,15 @@ const clusterKey =
 const otherTopKey = /^(?!(machine|cluster|version|debug|persist):)[A-Za-z][\w-]*:/m;
 
 function isConfig(path: string, text: string): boolean {
+  if (talosDocument.test(text)) return true;
   const isManifest = /^apiVersion:/m.test(text);
-  if (talosDocument.test(text) || (jsonPatch.test(text) && !isManifest)) return true;
+  if (jsonPatch.test(text) && !isManifest) return true;
   if (!machineOrClusterSection.test(text) || isHelmValues(path)) return false;
 
-  // A misspelled top-level key must not hide a patch, so unknown keys alone don't rule a file out.
-  const isOnlySections = !otherTopKey.test(text) && !path.endsWith(".json");
+  // With other top-level keys, more evidence is needed. They don't rule a patch out, because they may be misspellings.
+  const mayHaveOtherKeys = otherTopKey.test(text) || path.endsWith(".json"); // `otherTopKey` can't read JSON
   const suggestsTalos = /talos|patch/i.test(path) || /^machine:/m.test(text);
-  if (!isOnlySections) return suggestsTalos && talosKey.test(text);
+  if (mayHaveOtherKeys) return suggestsTalos && talosKey.test(text);
   return suggestsTalos || talosKey.test(text) || clusterKey.test(text);
 }
 
@@ -149,6 +150,7 @@ function isAmongTalosFiles(path: string, text: string): boolean {
   const isForOtherTool = /^(apiVersion|releases|repositories):|^- +(name|hosts):/m.test(text);
   const isYaml = /\.ya?ml(\.|$)/.test(path) && /^ *[\w"'-].*:/m.test(text);
   const isAppFolder = /(^|\/)(apps|charts?|\.taskfiles)\//.test(path);
-  const isOwnValues = /^values\./.test(posix.basename(path));
-  return isInFolder && isYaml && !isForOtherTool && !isAppFolder && (isOwnValues || !isHelmValues(path));
+  // In a Talos folder, a file that is named just `values.yaml` isn't taken for Helm's.
+  const isForHelm = isHelmValues(path) && !posix.basename(path).startsWith("values.");
+  return isInFolder && isYaml && !isForOtherTool && !isAppFolder && !isForHelm;
 }

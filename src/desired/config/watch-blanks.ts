@@ -19,7 +19,7 @@ export const blankCode = "variable_undefined";
 /**
  * Wraps a render context to record blanks, and returns functions that add the blanks to errors and notes.
  *
- * `explainNotes` also warns about each blank that no error mentions, because the config may be valid but unintended.
+ * `explainNotes` also warns about blanks that explain no error, because the config may be valid but unintended.
  * A variable that only some nodes define, such as IS_NVIDIA, isn't reported when an `if` tests it for other nodes.
  */
 export function watchBlanks(source: RenderContext, { nodes }: Pick<Cluster, "nodes">) {
@@ -42,7 +42,7 @@ export function watchBlanks(source: RenderContext, { nodes }: Pick<Cluster, "nod
       .toSorted(([a], [b]) => a.localeCompare(b, "en", { numeric: true }))
       .map(([, blank]) => blank)
       .filter((blank) => !isNodeFlag(blank))
-      .filter(isFirstOfItsKind);
+      .filter(isPrintedOrFirstTest);
   return {
     context: { ...source, render },
     hasPrintedBlank: () => blanks().some(({ use }) => use === "printed"),
@@ -52,7 +52,7 @@ export function watchBlanks(source: RenderContext, { nodes }: Pick<Cluster, "nod
 }
 
 /** Keeps every printed blank, but only the first test of each variable. Templates often repeat a condition. */
-function isFirstOfItsKind(blank: Blank, _: number, all: readonly Blank[]): boolean {
+function isPrintedOrFirstTest(blank: Blank, _: number, all: readonly Blank[]): boolean {
   return blank.use === "printed" || all.find(({ name, use }) => name === blank.name && use === blank.use) === blank;
 }
 

@@ -36,32 +36,44 @@ export interface DesireOptions {
   readonly onRendered?: (node: string) => void;
 }
 
-type Arguments = [cluster: Cluster, nodes: readonly IdentifiedNode[], context: RenderContext, options: DesireOptions];
-
 /**
  * Renders the config of each node, and keeps their order. Secret references stay unresolved.
  *
  * In a cluster without configs, each node fails with `configs_missing`.
  */
-export function desireNodes(...args: Arguments): Promise<readonly Desired[]> {
-  return desireEach(renderNode, ...args);
+export function desireNodes(
+  cluster: Cluster,
+  nodes: readonly IdentifiedNode[],
+  context: RenderContext,
+  options: DesireOptions,
+): Promise<readonly Desired[]> {
+  return desireEach(nodes, (node) => renderNode(cluster, node, context), context, options);
 }
 
 /** Builds each node's desired state: its config like `desireNodes`, or only its versions if Git has no configs. */
-export async function desireStates(...args: Arguments): Promise<readonly DesiredResult[]> {
-  if (hasConfigs(args[0])) return desireNodes(...args);
-  return desireEach((await import("./versions/desire-versions.ts")).desireVersions, ...args);
+export async function desireStates(
+  cluster: Cluster,
+  nodes: readonly IdentifiedNode[],
+  context: RenderContext,
+  options: DesireOptions,
+): Promise<readonly DesiredResult[]> {
+  if (hasConfigs(cluster)) return desireNodes(cluster, nodes, context, options);
+
+  const { desireVersions } = await import("./versions/desire-versions.ts");
+  return desireEach(nodes, (node) => desireVersions(cluster, node, context), context, options);
 }
 
 async function desireEach<State extends DesiredState>(
-  build: (cluster: Cluster, node: Node, context: RenderContext) => Promise<State>,
-  ...[cluster, nodes, context, options]: Arguments
+  nodes: readonly IdentifiedNode[],
+  build: (node: Node) => Promise<State>,
+  context: RenderContext,
+  options: DesireOptions,
 ): Promise<readonly Desired<State>[]> {
   const desire = async (node: IdentifiedNode): Promise<Desired<State>> => {
     const { name } = node;
     if ("error" in node) return { kind: "failed", name, error: node.error };
     try {
-      const desired = await build(cluster, node, context);
+      const desired = await build(node);
       options.onRendered?.(name);
       return { kind: "built", name, desired };
     } catch (error) {
@@ -79,16 +91,17 @@ async function desireEach<State extends DesiredState>(
  * Looks up each reference once. A missing secret fails only the nodes that use it.
  */
 export async function resolveDesired<State extends DesiredState>(
-  built: readonly Desired<State>[],
+  nodes: readonly Desired<State>[],
   stores: readonly SecretStore[],
   signal: AbortSignal,
 ): Promise<readonly Desired<State>[]> {
-  // There is one result per config, in order. So the loop must skip exactly the nodes that `configsOf` skips.
-  const results = (await resolveSecrets(configsOf(built), { stores, signal })).values();
+  const configs = configsOf(nodes);
+  // There is one result for each config, in the same order.
+  const results = await resolveSecrets(configs, { stores, signal });
 
-  return built.map((node): Desired<State> => {
+  return nodes.map((node): Desired<State> => {
     if (node.kind === "failed" || node.desired.config === undefined) return node;
-    const result = results.next().value;
+    const result = results[configs.indexOf(node.desired.config)];
     if (result === undefined) throw new Error("a configuration was lost while resolving secrets");
     if (result.kind === "failed") return { kind: "failed", name: node.name, error: result.error };
     return { ...node, desired: { ...node.desired, config: result.config } };

@@ -51,10 +51,8 @@ async function identifyListedNodes(
     if (listed && role && address) return { name, role, address };
 
     const hint = "Add it there, or remove it from the settings.";
-    return {
-      name,
-      error: found.problem ?? new UserError(`${config.base} has no node ${name}`, { code: "node_unknown", hint }),
-    };
+    const error = found.problem ?? new UserError(`${config.base} has no node ${name}`, { code: "node_unknown", hint });
+    return { name, error };
   });
 }
 
@@ -68,8 +66,8 @@ async function identify(
   if (entry.role !== undefined && entry.address !== undefined)
     return { name, role: entry.role, address: entry.address };
 
-  const { base, patches } = nodeSources(cluster, name);
-  const hasOwnFile = [base, ...patches.map(({ path }) => path)].join().includes("{node}");
+  // Without a file of its own, the node has no address to read. An offline diff can do without the address.
+  const hasOwnFile = ownPatterns(cluster, name).length > 0;
   if (entry.role !== undefined && !hasOwnFile && baseContext.allowsPlaceholders)
     return { name, role: entry.role, address: unknownAddress(name) };
 
@@ -94,11 +92,15 @@ async function identify(
       throwMissingRole(name, layers);
     if (entry.address !== undefined) return { name, role, address: entry.address };
 
+    const finding = findAddress(documents, sharedDocuments);
+    if (finding.kind === "found") return { name, role, address: finding.address };
+    if (isIpAddress(name)) return { name, role, address: name };
+    if (context.allowsPlaceholders) return { name, role, address: unknownAddress(name) };
+
     // A node with DHCP is contacted by its name, as in talhelper. Don't assume DHCP if the template printed an
     // undefined variable, which may have been the address.
-    const finding = findAddress(documents, sharedDocuments);
-    const isContactedByName = finding.kind === "none" && !hasPrintedBlank() && !context.allowsPlaceholders;
-    return { name, role, address: isContactedByName ? name : readAddress(name, finding, layers, context) };
+    if (finding.kind === "none" && !hasPrintedBlank()) return { name, role, address: name };
+    throw missingAddressError(name, finding, layers);
   } catch (error) {
     if (error instanceof UserError) return { name, error: explainError(error) };
     throw error;
@@ -113,12 +115,16 @@ interface NodeLayer {
 
 const roles: readonly Role[] = ["controlplane", "worker"];
 
+function ownPatterns(cluster: Cluster, name: string): readonly string[] {
+  const { base, patches } = nodeSources(cluster, name);
+  return [base, ...patches.map(({ path }) => path)].filter((path) => path.includes("{node}"));
+}
+
 /** Finds the files that belong to this node alone. Throws `file_missing` if there are none. */
 async function findOwnFiles(cluster: Cluster, entry: NodeEntry, context: RenderContext): Promise<readonly NodeLayer[]> {
-  const { base, patches, roleNames } = nodeSources(cluster, entry.name);
-  const patterns = [base, ...patches.map((patch) => patch.path)].filter((path) => path.includes("{node}"));
+  const { roleNames } = nodeSources(cluster, entry.name);
   const name = fileNameOf(entry);
-  const candidates = patterns.flatMap((pattern): readonly NodeLayer[] => {
+  const candidates = ownPatterns(cluster, entry.name).flatMap((pattern): readonly NodeLayer[] => {
     if (!pattern.includes("{role}")) return [{ path: pattern.replaceAll("{node}", name) }];
     const possible = entry.role === undefined ? roles : [entry.role];
     return possible.map((role) => ({ path: layerPath(pattern, { name, role }, roleNames), role }));
@@ -161,7 +167,7 @@ async function renderLayer(
 /**
  * Renders the files that all nodes share, and skips the broken ones.
  *
- * Shared files only help to choose an address. Their errors are reported when the node is rendered.
+ * Here they only help to find an address or a role. Their errors are reported when the node is rendered.
  */
 async function renderShared(
   cluster: Cluster,
@@ -169,9 +175,8 @@ async function renderShared(
   context: RenderContext,
 ): Promise<readonly ConfigNode[]> {
   const { base, patches } = cluster.config;
-  const paths = [base, ...patches.flatMap(({ path, inline }) => (inline ? [] : path))].filter(
-    (path) => !path.includes("{"),
-  );
+  const patchFiles = patches.filter(({ inline }) => !inline).map(({ path }) => path);
+  const paths = [base, ...patchFiles].filter((path) => !path.includes("{"));
   const documents = paths.map(async (path) => {
     try {
       return await renderLayer(cluster, entry, path, context);
@@ -211,21 +216,16 @@ function throwMissingRole(name: string, layers: readonly NodeLayer[]): never {
   });
 }
 
-function readAddress(
+function missingAddressError(
   name: string,
-  finding: ReturnType<typeof findAddress>,
+  finding: Exclude<ReturnType<typeof findAddress>, { kind: "found" }>,
   layers: readonly NodeLayer[],
-  { allowsPlaceholders }: RenderContext,
-): string {
-  if (finding.kind === "found") return finding.address;
-  if (isIpAddress(name)) return name;
-  if (allowsPlaceholders) return unknownAddress(name);
-
+): UserError {
   const reason =
     finding.kind === "none"
       ? `${joinPaths(layers)} gives it no static address that the cluster uses`
       : `${joinPaths(layers)} gives it ${finding.addresses.join(" and ")}, and none of them has the default route`;
-  throw new UserError(`Cannot determine the address of ${name}: ${reason}`, {
+  return new UserError(`Cannot determine the address of ${name}: ${reason}`, {
     code: "settings_invalid",
     hint: `Set the IP address or hostname of ${name} in the settings.`,
     location: layers[0] && { file: layers[0].path },

@@ -51,6 +51,7 @@ async function createRenderer(cluster: Cluster, node: Node, context: RenderConte
   const values = await nodeVariables({ ...sources, definitionFiles }, scope, context);
 
   const options = strict === undefined ? values : { ...values, strict };
+  // A detected cluster has no settings, and the repository's own tools may fill in `$NAME` after rendering.
   const mayHaveShellVariables = cluster.detected !== undefined && context.allowsPlaceholders;
   return async (path) => {
     const rendered = await context.render(path, options);
@@ -91,6 +92,7 @@ async function readPatch(cluster: Cluster, layer: PatchLayer, node: Node, render
   if (source === undefined && layer.optional) return undefined;
   if (source !== undefined && cluster.config.plainPatches) return parsePatch(source, { file });
 
+  // If a required patch is missing, `render` throws the error, even for a plain patch.
   const rendered = await render(file);
   return once(parsedPatches, rendered, () => parsePatch(rendered.text, { file, origins: rendered.origins }));
 }

@@ -27,6 +27,7 @@ export async function watchedPaths(
     // Templates can include any file in their folders.
     ...templates.map((file) => file && folderOf(file)),
     ...definitionFiles.map((file) => (file.includes("{") ? folderOf(file) : file)),
+    // The files that a value reads with `files['path']`. `valueFiles` treats variables and definitions alike.
     ...values.flatMap((definitions) => [...valueFiles({ variables: {}, definitions })]),
     ...(await layoutOf(config).listInputs(cluster, files)),
     ...envFiles,
@@ -39,5 +40,5 @@ export async function watchedPaths(
   return [...new Set(paths.filter((path) => !isInWatchedFolder(path)))];
 }
 
-/** Returns the folder of a path, up to its first placeholder or wildcard. */
+/** Returns the folder before a path's first placeholder or wildcard: `talos/{role}/a.yaml` gives `talos`. */
 const folderOf = (pattern: string) => posix.dirname(pattern.replace(/[{*].*/, "any"));

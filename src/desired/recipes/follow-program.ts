@@ -18,7 +18,7 @@ import {
   write,
 } from "./follow-shell.ts";
 import { followYq } from "./follow-yq.ts";
-import { root } from "./trace.ts";
+import { type Layer, root, type Trace } from "./trace.ts";
 
 /** Simulates one program, with `input` as stdin. Returns undefined if the result can't be predicted. */
 type Program = (args: readonly string[], input: string, shell: Shell) => ShellResult | undefined;
@@ -45,27 +45,16 @@ const programs: readonly (readonly [RegExp, Program])[] = [
     followWrappedCommand,
   ],
   [/^sops exec-(env|file) /, (args, input, shell) => followShell(args.at(-1) ?? "", subshell(shell), input)],
-  [
-    /^(ba)?sh (\S+ )*-c /,
-    (args, input, shell) => followShell(args[args.indexOf("-c") + 1] ?? "", subshell(shell), input),
-  ],
+  [/^(ba)?sh (\S+ )*-c /, followInlineScript],
   [/^(ba)?sh /, followProgram],
   [/^(source|\.) /, source],
   [/^curl .*\/schematics /, postSchematic],
-  // `jq -r .id` on the Image Factory's reply. The schematic mark already stands for the ID.
-  [
-    /^[jy]q .*\.id (\| (strings|select\(.*\)) |\/\/ empty )*$/,
-    (_, input, { trace }) => (trace.marks(input)[0]?.kind === "schematic" ? success(input) : undefined),
-  ],
+  [/^[jy]q .*\.id (\| (strings|select\(.*\)) |\/\/ empty )*$/, readSchematicId],
   [/^yq /, followYq],
   [/^(helmfile|kubectl apply) /, recordEnvironment],
   [/^grep -\w*q/, grep],
   [/^find \S+ (-type f )?-name \S+ (-type f )?(-print |-quit |-printf %h |-exec dirname \{\} ; )*$/, find],
-  // These leave a single line unchanged.
-  [
-    /^(head -(n ?)?1|sort) $/,
-    (_, input, { trace }) => (trace.toPlainText(input)?.trim().includes("\n") === false ? success(input) : undefined),
-  ],
+  [/^(head -(n ?)?1|sort) $/, passSingleLine],
   [/^cat /, (args, input, shell) => success(args.map((file) => read(file, input, shell)).join("") || input)],
   [/^echo /, (args) => success(`${args.filter((arg) => !/^-[ne]$/.test(arg)).join(" ")}\n`)],
   [/^printf %s(\\n)? /, (args) => success(args.slice(1).join("\n"))],
@@ -77,6 +66,21 @@ const programs: readonly (readonly [RegExp, Program])[] = [
   [/^git rev-parse --show-toplevel /, () => success(root)],
   [/^mktemp /, (_, __, { trace }) => success(trace.temporary(""))],
 ];
+
+function followInlineScript(args: readonly string[], input: string, shell: Shell): ShellResult {
+  return followShell(args[args.indexOf("-c") + 1] ?? "", subshell(shell), input);
+}
+
+/** Simulates `jq -r .id` on the Image Factory's reply. The schematic mark already stands for the ID. */
+function readSchematicId(_: readonly string[], input: string, { trace }: Shell): ShellResult | undefined {
+  return trace.marks(input)[0]?.kind === "schematic" ? success(input) : undefined;
+}
+
+/** Simulates a program that leaves a single line unchanged. */
+function passSingleLine(_: readonly string[], input: string, { trace }: Shell): ShellResult | undefined {
+  const text = trace.toPlainText(input);
+  return text === undefined || text.trim().includes("\n") ? undefined : success(input);
+}
 
 function followRepositoryScript(words: readonly string[], input: string, shell: Shell): ShellResult | undefined {
   const text = shell.trace.texts.get(shell.trace.path(shell.folder, words[0] ?? ""));
@@ -90,21 +94,20 @@ function followRepositoryScript(words: readonly string[], input: string, shell: 
 /** Simulates an unknown program. Its output, and every config file that it might edit, gets an `unknown` mark. */
 function unknownProgram(words: readonly string[], input: string, { trace, folder }: Shell): ShellResult {
   const command = words.join(" ");
-  const isAfterUnknown = trace.marks(input).some(({ kind }) => kind === "unknown");
-  const unknown = trace.unknown(isAfterUnknown ? `${input} | ${command}` : command);
+  const unknown = trace.unknown(trace.hasUnknown(input) ? `${input} | ${command}` : command);
 
   const hasNonConfigInput = input !== "" && trace.layers(input).length === 0;
   const editsInPlace = /^(g?sed|yq|perl) (.* )?(-[a-zA-Z]?i|--in-?place)/.test(command);
   const isConfig = (path: string) => trace.layers(trace.writtenFiles.get(path) ?? "").length > 0;
   // Paths are relative to `root`, so the files from `trace.temporary` are in `../tmp/`.
-  const files = words
+  const editablePaths = words
     .map((word) => trace.path(folder, word))
     .filter((path) => isConfig(path) || path.startsWith("../tmp/") || (editsInPlace && trace.texts.has(path)));
   const contentOf = (path: string) =>
     trace.writtenFiles.get(path) ?? (trace.texts.has(path) ? trace.read("", path) : "");
-  const layers = hasNonConfigInput ? [] : trace.layers(input + files.map(contentOf).join(""));
+  const layers = hasNonConfigInput ? [] : trace.layers(input + editablePaths.map(contentOf).join(""));
 
-  for (const path of files) trace.writtenFiles.set(path, contentOf(path) + unknown);
+  for (const path of editablePaths) trace.writtenFiles.set(path, contentOf(path) + unknown);
   // Patching a live node also changes the configs that the recipe has already applied.
   if (/^talosctl .*patch (mc|machineconfig)/.test(command)) {
     for (const applied of trace.applied) applied.config += unknown;
@@ -135,6 +138,13 @@ function read(file: string | undefined, input: string, { trace, folder }: Shell)
   return file === undefined || file === "-" || file === "/dev/stdin" ? input : trace.read(folder, file);
 }
 
+/** Returns a `config` mark, followed by an `unknown` mark if `inputs` have anything that isn't simulated. */
+function markConfig(layers: readonly Layer[], inputs: readonly string[], trace: Trace): string {
+  const config = trace.mark({ kind: "config", layers });
+  const unsimulated = trace.describe(inputs.join(" "));
+  return unsimulated === "" ? config : config + trace.unknown(unsimulated);
+}
+
 /** Records how minijinja-cli would render one file. */
 function minijinja(args: readonly string[], input: string, shell: Shell): ShellResult | undefined {
   const { trace, folder } = shell;
@@ -143,12 +153,14 @@ function minijinja(args: readonly string[], input: string, shell: Shell): ShellR
     "define:D output:o format:f autoescape:a config-file select syntax:s",
   );
   const [text = input, ...data] = positionals.map((file) => read(file, input, shell));
-  const [layer, second] = trace.layers(text);
-  if (layer === undefined || layer.template || second) return undefined;
+  const [layer, ...otherLayers] = trace.layers(text);
+  const isOneUnrenderedFile = layer !== undefined && !layer.template && otherLayers.length === 0;
+  if (!isOneUnrenderedFile) return undefined;
 
   const variables = exportedVariables(shell);
   const configFile = values("config-file")[0] ?? variables.get("MINIJINJA_CONFIG_FILE");
   const definitions = values("define").map((definition) => {
+    // `-D flag` means `-D flag:=true`. The name of such a typed definition keeps its `:`.
     const [name = "", ...value] = (definition.includes("=") ? definition : `${definition}:=true`).split("=");
     return [name, value.join("=")] as const;
   });
@@ -156,7 +168,7 @@ function minijinja(args: readonly string[], input: string, shell: Shell): ShellR
     variables,
     definitions: new Map(definitions),
     dataFiles: data
-      .flatMap((content) => (trace.describe(content) ? [] : trace.layers(content)))
+      .flatMap((content) => (trace.isFullySimulated(content) ? trace.layers(content) : []))
       .flatMap((dataLayer) => (dataLayer.template ? [] : dataLayer.file)),
     options: options
       .filter(({ name }) => !/^(define|output|format|env|strict|config-file)$/.test(name))
@@ -164,9 +176,7 @@ function minijinja(args: readonly string[], input: string, shell: Shell): ShellR
       .concat(configFile ? `config-file=${trace.path(configFile.includes("/") ? folder : "", configFile)}` : []),
   };
 
-  const config = trace.mark({ kind: "config", layers: [{ file: layer.file, template }] });
-  const unsimulated = trace.describe([text, ...data].join(" "));
-  return write(values("output")[0], config + (unsimulated && trace.unknown(unsimulated)), shell);
+  return write(values("output")[0], markConfig([{ file: layer.file, template }], [text, ...data], trace), shell);
 }
 
 /** Matches an argument that doesn't change the config, such as `$INSECURE` or `$MODE`, unless it may be a patch. */
@@ -196,22 +206,19 @@ function patchConfig(args: readonly string[], input: string, shell: Shell): Shel
   const layers = trace.layers(base).length === 0 ? [] : trace.layers(parts.join(""));
   const isJoined = (part: string) =>
     trace.marks(part).filter((mark) => mark.kind === "config" && mark.layers.length > 0).length > 1;
-  const unsimulated = trace.describe(
-    [...parts, ...unexpectedArguments, parts.some(isJoined) ? "(files joined as text)" : ""].join(" "),
-  );
-  const config = trace.mark({ kind: "config", layers }) + (unsimulated && trace.unknown(unsimulated));
+  const joinedNote = parts.some(isJoined) ? "(files joined as text)" : "";
+  const config = markConfig(layers, [...parts, ...unexpectedArguments, joinedNote], trace);
   if (!applies) return write(values("output")[0], config, shell);
 
-  trace.applied.push({
-    config,
-    address: values("nodes").map((address) => trace.toPlainText(address)?.match(hostOrIpv4)?.[0])[0],
-  });
+  const [target = ""] = values("nodes");
+  trace.applied.push({ config, address: trace.toPlainText(target)?.match(hostOrIpv4)?.[0] });
   return success();
 }
 
 /** Simulates `op inject` and similar tools as a no-op, because talos-chatops resolves references after merging. */
 function injectSecrets(args: readonly string[], input: string, shell: Shell): ShellResult {
-  const { values } = readOptions(args, args[0] === "eval" ? "in-file:f" : "in-file:i out-file:o");
+  const isVals = args[0] === "eval";
+  const { values } = readOptions(args, isVals ? "in-file:f" : "in-file:i out-file:o");
   return write(values("out-file")[0], read(values("in-file")[0], input, shell), shell);
 }
 
@@ -223,10 +230,12 @@ function recordEnvironment(_: readonly string[], __: string, shell: Shell): unde
 /** Follows the command inside a wrapper such as `env A=b …` or `op run -- …`. */
 function followWrappedCommand(args: readonly string[], input: string, shell: Shell): ShellResult | undefined {
   const start = args.includes("--") ? args.indexOf("--") + 1 : args.findIndex((arg) => !/^-|=/.test(arg));
+  if (start < 0) return undefined;
+
   const child = subshell(shell);
   for (const [name = "", ...value] of args.slice(0, start).map((arg) => arg.split("=")))
     exportVariable(child, name, value.join("="));
-  return start < 0 ? undefined : shell.program(args.slice(start), input, child);
+  return shell.program(args.slice(start), input, child);
 }
 
 function source([name = ""]: readonly string[], _: string, shell: Shell): ShellResult | undefined {
@@ -250,8 +259,8 @@ export function loadDotenv(name: string, shell: Shell): void {
 
 function postSchematic(args: readonly string[], input: string, shell: Shell): ShellResult | undefined {
   const body = read(args.find((arg) => arg.startsWith("@"))?.slice(1), input, shell);
-  const [layer, second] = shell.trace.layers(body);
-  if (!layer || second || shell.trace.describe(body)) return undefined;
+  const [layer, ...otherLayers] = shell.trace.layers(body);
+  if (!layer || otherLayers.length > 0 || !shell.trace.isFullySimulated(body)) return undefined;
   return success(shell.trace.mark({ kind: "schematic", layer }));
 }
 
@@ -265,9 +274,11 @@ function grep(
   { trace, folder }: Shell,
 ): ShellResult {
   const text = /^-[qEFs]+$/.test(flags) ? trace.texts.get(trace.path(folder, file)) : undefined;
+  if (text === undefined) return { output: "", ok: undefined };
+
   const prefix = literalPrefix.exec(pattern)?.[1] ?? "";
-  const hasPrefix = text?.includes(prefix);
-  return { output: "", ok: hasPrefix && prefix !== pattern ? undefined : hasPrefix };
+  if (!text.includes(prefix)) return { output: "", ok: false };
+  return { output: "", ok: prefix === pattern ? true : undefined };
 }
 
 function find(args: readonly string[], _: string, { trace, folder }: Shell): ShellResult | undefined {

@@ -155,12 +155,13 @@ function joinResults(first: ShellResult, second: ShellResult): ShellResult {
 
 /** Follows a step that may or may not run. What it prints, writes or assigns is marked as unknown. */
 function followUncertain(shell: Shell, step: () => ShellResult): ShellResult {
-  const { uncertain = false } = shell;
+  const wasUncertain = shell.uncertain ?? false;
   shell.uncertain = true;
   const { output, ok } = step();
 
   // A conditional exit or failing return is assumed to be error handling. Any other jump makes the rest uncertain.
-  shell.uncertain = uncertain || (shell.jump !== undefined && shell.jump !== "exit" && ok !== false);
+  const isErrorHandling = shell.jump === "exit" || ok === false;
+  shell.uncertain = wasUncertain || (shell.jump !== undefined && !isErrorHandling);
   shell.jump = undefined;
   return { output: output && output + shell.trace.unknown(conditional), ok: undefined };
 }
@@ -175,9 +176,8 @@ function followAndOr(
   const [first, ...rest] = nodes;
   let result = next(first);
   for (const [index, node] of rest.entries()) {
-    // `||` skips its right side after a success, and `&&` after a failure.
-    const isSkipped = shell.jump || result.ok === isOr(index);
-    if (isSkipped) continue;
+    const isShortCircuited = isOr(index) ? result.ok === true : result.ok === false;
+    if (shell.jump || isShortCircuited) continue;
 
     const current = result.ok === undefined ? followUncertain(shell, () => next(node)) : next(node);
     result = joinResults(result, current);
@@ -217,13 +217,14 @@ function testCondition(words: readonly string[], shell: Shell): ShellResult["ok"
   const [first = "", second = "", third = ""] = words.map((word) => trace.toPlainText(word) ?? word);
   if (first === "!") return not(testCondition(words.slice(1), shell));
 
-  if (words.length > 3 || trace.marks(words.join()).some(({ kind }) => kind === "unknown")) return undefined;
+  if (words.length > 3 || trace.hasUnknown(words.join())) return undefined;
   // Any other mark is enough to tell that a value isn't empty, but not to compare it.
-  if (first === "-z" || first === "-n") return (second === "") === (first === "-z");
+  if (first === "-z") return second === "";
+  if (first === "-n") return second !== "";
   if (trace.toPlainText(words.join()) === undefined) return undefined;
 
   const isSimpleComparison = /^(==?|!=)$/.test(second) && !/[[(]/.test(third);
-  if (isSimpleComparison) return matchGlob(third, first) === (second !== "!=");
+  if (isSimpleComparison) return second === "!=" ? !matchGlob(third, first) : matchGlob(third, first);
   const isFileTest = /^-[defrs]$/.test(first);
   if (!isFileTest) return undefined;
 
@@ -273,29 +274,35 @@ function followCommand(node: Command, shell: Shell, input: string): ShellResult 
   if (node.name === undefined) {
     const values = assignments.map((assignment) => assign(assignment, shell));
     // `A=$(yq -e …)` has the status of its command, which fails for these values.
-    const mayHaveFailed = (value: string) =>
-      /^(null|false|)$/.test(value) || shell.trace.marks(value).some(({ kind }) => kind === "unknown");
+    const mayHaveFailed = (value: string) => ["null", "false", ""].includes(value) || shell.trace.hasUnknown(value);
     return status(values.some(mayHaveFailed) ? undefined : true);
   }
 
   const words = [node.name, ...node.args].flatMap((part) => {
     if (part.type === "Word") return expandToArguments(part, shell);
+    // In `export A=b` or `local A=b`, the value is assigned here, and the builtin gets only the name.
     assign(part, shell);
     return [part.name];
   });
 
+  // In `A=b command`, only that command gets the variable.
   const scope = assignments.length === 0 ? shell : subshell(shell);
   for (const assignment of assignments) exportVariable(scope, assignment.name, assign(assignment, scope));
   const body = shell.functions.get(words[0] ?? "");
-  if (body === undefined) return followBuiltin(words, shell) ?? shell.program(words, input, scope);
+  if (body !== undefined) return followFunction(body, words.slice(1), scope, input);
+  return followBuiltin(words, shell) ?? shell.program(words, input, scope);
+}
 
-  const before = new Map(scope.variables);
+/** Follows a function call. It shares its caller's variables, so those that it declares as `local` are restored. */
+function followFunction(body: SyntaxNode, args: readonly string[], shell: Shell, input: string): ShellResult {
+  const before = new Map(shell.variables);
   const locals: string[] = [];
-  const result = follow(body, { ...scope, locals, args: [shell.args[0] ?? "", ...words.slice(1)] }, input);
-  for (const name of locals) scope.variables.set(name, before.get(name) ?? shell.trace.unknown(name));
+  const result = follow(body, { ...shell, locals, args: [shell.args[0] ?? "", ...args] }, input);
+  for (const name of locals) shell.variables.set(name, before.get(name) ?? shell.trace.unknown(name));
   return result;
 }
 
+/** Follows `A=b`, `A+=b` or `A=(b c)`, and returns the new value. `A[1]=b` makes the whole variable unknown. */
 function assign({ name, value, append, index, text }: Assignment, shell: Shell): string {
   const before = append ? (shell.variables.get(name) ?? "") : "";
   const after =
@@ -307,6 +314,7 @@ function assign({ name, value, append, index, text }: Assignment, shell: Shell):
   return result;
 }
 
+/** Follows a shell builtin. Returns undefined for any other command. */
 function followBuiltin([name = "", ...args]: readonly string[], shell: Shell): ShellResult | undefined {
   if (name === "[" || name === "test") return status(testCondition(name === "[" ? args.slice(0, -1) : args, shell));
   if (/^(exit|return|break|continue)$/.test(name)) {
@@ -318,12 +326,16 @@ function followBuiltin([name = "", ...args]: readonly string[], shell: Shell): S
     return status(undefined);
   }
 
+  if (name === "false") return status(false);
+  const hasNoSimulatedEffect = /^(readonly|set|shopt|trap|umask|true|:)$/.test(name);
+  if (hasNoSimulatedEffect) return success();
+
   if (name === "export") for (const variable of args) shell.exported.add(variable);
   else if (name === "local" || name === "declare") shell.locals?.push(...args);
   else if (name === "cd") shell.folder = shell.trace.path(shell.folder, args.at(-1) ?? "");
   else if (name === "shift") shell.args = shell.args.toSpliced(1, Number(args[0] ?? 1));
-  else if (!/^(readonly|set|shopt|trap|umask|true|false|:)$/.test(name)) return undefined;
-  return status(name !== "false");
+  else return undefined;
+  return success();
 }
 
 /** Expands a word into arguments, with word splitting and globs. */
@@ -339,7 +351,8 @@ function expandToArguments(word: Word, shell: Shell): readonly string[] {
     if (found.length > 0) return found;
   }
 
-  return text === "" && /^["']/.test(word.text) ? [""] : text.split(wordSeparator).filter(Boolean);
+  const isQuotedEmpty = text === "" && /^["']/.test(word.text);
+  return isQuotedEmpty ? [""] : text.split(wordSeparator).filter(Boolean);
 }
 
 function matchFiles(pattern: string, { texts }: Trace): readonly string[] {
@@ -366,6 +379,7 @@ function expand(part: Word | WordPart, shell: Shell): string {
   }
 }
 
+/** Expands `${A}`, `${A[@]}`, `${A:-b}`, `${A:=b}` and `${A:?message}`. Returns undefined if the value is unknown. */
 function expandParameter(
   { parameter: name, operation, prefix, index }: ParameterExpansionPart,
   shell: Shell,
@@ -381,7 +395,9 @@ function expandParameter(
     shell.variables.set(name, assigned);
     return assigned;
   }
-  if (value === undefined || (operation && !operation.operator.endsWith("?"))) return undefined;
+  const keepsValue = !operation || operation.operator.endsWith("?");
+  if (value === undefined || !keepsValue) return undefined;
+  // The separator makes an empty `"${A[@]}"` expand to no argument, instead of one empty argument.
   return index ? wordSeparator + value : value;
 }
 

@@ -23,8 +23,8 @@ export function followYq(args: readonly string[], input: string, { trace, folder
   const { path, equals, otherwise } = query.exec(expression.trim())?.groups ?? {};
   const content = fileName === undefined ? input : trace.read(folder, fileName);
   const [layer, secondLayer] = trace.layers(content);
-  if (path === undefined || layer === undefined || secondLayer || secondFile || trace.describe(content))
-    return undefined;
+  if (path === undefined || layer === undefined) return undefined;
+  if (secondFile || secondLayer || !trace.isFullySimulated(content)) return undefined;
 
   const role = path === ".machine.type" ? writtenRole(trace.texts.get(layer.file)) : undefined;
   const value = role ?? lookUp(layer.file, path, trace);
@@ -40,13 +40,14 @@ export function followYq(args: readonly string[], input: string, { trace, folder
 
 /** Returns a mark for the value at a yq path, `"null"` if the value is missing, or undefined if it is unknown. */
 function lookUp(file: string, path: string, trace: Trace): string | undefined {
-  const data = /\{%/.test(trace.texts.get(file) ?? "") ? undefined : readData(trace.texts, file);
+  const hasJinjaBlocks = trace.texts.get(file)?.includes("{%");
+  const data = hasJinjaBlocks ? undefined : readData(trace.texts, file);
   const keys = [...path.matchAll(/"([^"]+)"|[\w-]+/g)].map(([bare, quoted]) => quoted ?? bare);
-  const found = dataListAt(data).filter((document) => valueAt(document, ...keys) !== undefined);
-  if (data === undefined || found.length > 1) return undefined;
-  if (found.length === 0) return "null";
+  const documentsWithKey = dataListAt(data).filter((document) => valueAt(document, ...keys) !== undefined);
+  if (data === undefined || documentsWithKey.length > 1) return undefined;
+  if (documentsWithKey.length === 0) return "null";
 
-  const value = dataTextAt(found[0], ...keys);
+  const value = dataTextAt(documentsWithKey[0], ...keys);
   if (value === undefined || value.includes("{{")) return undefined;
-  return trace.lookup(file, Array.isArray(data) ? [data.indexOf(found[0]), ...keys] : keys, value);
+  return trace.lookup(file, Array.isArray(data) ? [data.indexOf(documentsWithKey[0]), ...keys] : keys, value);
 }

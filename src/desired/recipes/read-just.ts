@@ -27,7 +27,9 @@ interface Scope {
 
 /** Reads the recipes of a justfile, or of one of its modules or imports. */
 export function readJust(texts: Texts, file: string): readonly Recipe[] {
-  const main = /justfile$/i.test(file) ? file : ([...texts.keys()].find((path) => /^\.?justfile$/i.test(path)) ?? file);
+  const rootJustfile = [...texts.keys()].find((path) => /^\.?justfile$/i.test(path));
+  const main = /justfile$/i.test(file) ? file : (rootJustfile ?? file);
+  // An import shares the settings and the folder of the main justfile. A module has its own.
   const isImported = texts
     .get(main)
     ?.split("\n")
@@ -42,10 +44,8 @@ export function readJust(texts: Texts, file: string): readonly Recipe[] {
       name,
       text,
       follow(shell, input, args) {
-        shell.folder = shell.trace.path(
-          posix.dirname(isImported ? main : file),
-          workingDirectory(attributes, settings),
-        );
+        const folder = posix.dirname(isImported ? main : file);
+        shell.folder = shell.trace.path(folder, workingDirectory(attributes, settings));
 
         const scope = { file, shell, values: new Map([["justfile_dir()", posix.join(root, posix.dirname(main))]]) };
         loadJustDotenv(`${settings}\n${texts.get(main)}`, posix.dirname(main), shell);
@@ -97,10 +97,8 @@ function assignVariables(text: string, scope: Scope): void {
 function bindParameters(text: string, args: readonly string[] | undefined, scope: Scope): readonly string[] {
   const { trace } = scope.shell;
   const parameters = [...text.matchAll(parameterPattern)];
-  const guessed = guessArguments(
-    parameters.map(([, _variadic, _exported, name = ""]) => name),
-    trace,
-  );
+  const names = parameters.map(([, _variadic, _exported, name = ""]) => name);
+  const guessed = guessArguments(names, trace);
 
   return parameters.flatMap(([, variadic, exported, name = "", fallback], index) => {
     const words = args?.slice(index, variadic ? undefined : index + 1) ?? [guessed.get(name) ?? []].flat();
@@ -123,9 +121,11 @@ function evaluate(expression: string, scope: Scope): string {
     const command = /^`(.*)`$|^shell\('([^']*)'\)$/.exec(token);
     if (command) return followShell(command[1] ?? command[2] ?? "", subshell(shell)).output.trimEnd();
     if (/^["']/.test(token)) return token.slice(1, -1);
-    if (/^[+/#]/.test(token)) return token === "/" ? token : "";
+    if (token === "/") return "/";
+    if (token === "+" || token.startsWith("#")) return "";
     if (/^(source|module)_dir(ectory)?\(\)$/.test(token)) return posix.join(root, posix.dirname(file));
     if (token.startsWith("quote(")) return `'${evaluate(token.slice("quote(".length, -1), scope)}'`;
+    // `values` also holds `justfile_dir()`, which is short for `justfile_directory()`.
     return values.get(token.replace("_directory()", "_dir()"));
   });
   return parts.includes(undefined) ? shell.trace.unknown(expression) : parts.join("");

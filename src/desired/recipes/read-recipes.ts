@@ -71,7 +71,9 @@ export function followRecipe(recipe: Recipe, recipes: readonly Recipe[], trace: 
  * `just talos render a`, `just talos::render a`, `task talos:render NODE=a`, `mise run render a`
  */
 function findCall([tool, ...words]: readonly string[], recipes: readonly Recipe[]) {
-  const [first = "", ...rest] = words.slice(words.findIndex((word) => !/^(-|run$)/.test(word)));
+  const start = words.findIndex((word) => !word.startsWith("-") && word !== "run");
+  const [first = "", ...rest] = words.slice(start);
+  // Try the first word as a module, and then as the recipe's own name.
   const [module = "", name, ...args] = [...first.split(/:+/), ...rest];
 
   const toolRecipes = recipes.filter((recipe) => recipe.tool === tool);
@@ -111,6 +113,7 @@ function readMakefile(texts: Texts, file: string): readonly Recipe[] {
 /** Evaluates a Makefile's assignments, adds its exports to `shell`, and returns a function that expands variables. */
 function loadMakeVariables(source: string, shell: Shell): (text: string) => string {
   const guessed = guessArguments(source.match(/(?<=\$[({])\w+/g) ?? [], shell.trace);
+  // `$$` is a dollar sign. `$*` is the `%` of a rule such as `apply-%`, which is assumed to be the node.
   const values = new Map(
     Object.entries({ $: "$", "*": shell.trace.node.name, MAKE: "make", CURDIR: posix.join(root, shell.folder) }),
   );

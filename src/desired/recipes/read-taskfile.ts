@@ -70,6 +70,7 @@ function loadLevel({ file, keys, data }: Level, values: Values, shell: Shell): v
   };
 
   for (const [name, value] of entriesAt(data, "vars")) values.set(name, evaluate("vars", name, value));
+  // The first file takes precedence, so it is loaded last.
   for (const name of dataListAt(data, "dotenv").toReversed())
     loadDotenv(renderTaskTemplate(String(name), values, shell), shell);
   for (const [name, value] of entriesAt(data, "env")) exportVariable(shell, name, evaluate("env", name, value));
@@ -77,12 +78,10 @@ function loadLevel({ file, keys, data }: Level, values: Values, shell: Shell): v
 
 function followCommand(command: InlineValue, values: Values, shell: Shell, input: string) {
   const task = dataTextAt(command, "task");
-  if (task === undefined)
-    return followShell(
-      renderTaskTemplate(dataTextAt(command) ?? dataTextAt(command, "cmd") ?? "", values, shell),
-      shell,
-      input,
-    );
+  if (task === undefined) {
+    const script = dataTextAt(command) ?? dataTextAt(command, "cmd") ?? "";
+    return followShell(renderTaskTemplate(script, values, shell), shell, input);
+  }
 
   const passed = entriesAt(command, "vars").map(([name, value]) => [
     name,

@@ -94,6 +94,15 @@ export class Trace {
     return [...value.matchAll(markPattern)].flatMap(([, index]) => this.#marks[Number(index)] ?? []);
   }
 
+  hasUnknown(value: string): boolean {
+    return this.marks(value).some(({ kind }) => kind === "unknown");
+  }
+
+  /** Checks whether a config has nothing but layers: no added text, and no step that couldn't be simulated. */
+  isFullySimulated(config: string): boolean {
+    return this.describe(config) === "";
+  }
+
   layers(value: string): readonly Layer[] {
     return this.marks(value).flatMap((mark) => (mark.kind === "config" ? mark.layers : []));
   }
@@ -109,11 +118,7 @@ export class Trace {
     return this.replace(value, (mark) => (mark.kind === "lookup" ? mark.value : undefined));
   }
 
-  /**
-   * Describes a value for a message, without quoting any file content.
-   *
-   * Config and schematic marks produce no text, so an empty result means that nothing unknown was added to a config.
-   */
+  /** Describes a value for a message, without quoting any file content. Config and schematic marks produce no text. */
   describe(value: string): string {
     const sources = new Set<string>();
     const text = this.replace(value, (mark) => {

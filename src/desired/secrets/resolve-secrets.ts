@@ -71,16 +71,19 @@ const markingCache = new SubtreeCache<ConfigNode>();
 /** Wraps each reference in a `Secret` without resolving it, so that redaction knows where the secrets are. */
 export function markReferences(config: MachineConfig, stores: readonly SecretStore[]): MachineConfig {
   const schemes = [...knownSchemes, ...stores.map((store) => store.scheme)];
-  return {
-    documents: replaceReferences(config, schemes, (value) => ({ kind: "found", value }), markingCache).documents,
-  };
+  const resolveToItself: LookUp = (reference) => ({ kind: "found", value: reference });
+  return { documents: replaceReferences(config, schemes, resolveToItself, markingCache).documents };
 }
 
 /** Finds `ak://`, `op://` and `env://` references that the settings have no store for. No store is contacted. */
 export function checkStores(config: MachineConfig, settings: SecretSettings): readonly Note[] {
   const { akeyless, onepassword, environment, commands } = settings;
-  const lacksStore = ({ scheme, path }: SecretReference) =>
-    !commands[scheme] && { ak: !akeyless, op: !onepassword, env: !environment?.includes(path) }[scheme];
+  const lacksStore = ({ scheme, path }: SecretReference) => {
+    if (commands[scheme]) return false;
+    if (scheme === "ak") return !akeyless;
+    if (scheme === "op") return !onepassword;
+    return scheme === "env" && !environment?.includes(path);
+  };
 
   const references = collectReferences([config], configuredSchemes(settings)).filter(lacksStore);
   return [...Map.groupBy(references, ({ scheme }) => scheme)].map(([scheme, group]) => {
@@ -131,8 +134,8 @@ interface MissingReference {
 }
 
 /**
- * Replaces a config's references with `Secret` values, and lists the references that have no value.
- * @param cache the subtrees that are already replaced. Only share it between calls with the same `lookUp`.
+ * Replaces a config's references with `Secret` values. The documents must not be used if any reference is `missing`.
+ * @param cache the subtrees that are already replaced. Only share it between calls whose `lookUp` gives equal results.
  */
 function replaceReferences(
   config: MachineConfig,
@@ -188,6 +191,7 @@ function replaceReferences(
   return { documents, missing };
 }
 
+/** Returns the text that replaces a reference. `value` has no trailing newlines, but `exact` keeps them. */
 function insertedText(
   { value, exact = value }: SecretLookup & { readonly kind: "found" },
   { text, filter, index, end }: FoundReference,

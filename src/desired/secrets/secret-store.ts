@@ -2,7 +2,7 @@ import type { SecretReference } from "../../talos/references/find-references.ts"
 import type { RepositoryFiles } from "../cluster/repository-files.ts";
 
 export type SecretLookup =
-  /** `exact` is the value with its trailing newlines. It is used if the reference is an entire quoted value. */
+  /** `exact` keeps the value's trailing newlines. It is used for an entire quoted value, and with `|quote`. */
   | { readonly kind: "found"; readonly value: string; readonly exact?: string }
   | { readonly kind: "missing"; readonly reason: string };
 

@@ -40,8 +40,9 @@ function findWrongAfter(cluster: Cluster, clusters: readonly Cluster[]): Problem
       hint: "Remove after from the cluster that should be synced first.",
     };
 
+  if (after.length === 0) return undefined;
   const unsynced = [cluster, ...clustersBefore(cluster, clusters)].find(({ onMerge }) => onMerge === "plan");
-  if (after.length === 0 || unsynced === undefined) return undefined;
+  if (unsynced === undefined) return undefined;
   return {
     message: `requires automatic sync, which is disabled for ${unsynced.name}`,
     hint: `Set onMerge of ${unsynced.name} to sync or ask.`,
@@ -66,8 +67,8 @@ function findWrongSoak(cluster: Cluster, clusters: readonly Cluster[]): Problem 
   if (cluster.after === undefined)
     return { message: "has no effect without after", hint: "Set after, or remove soak." };
 
-  const expires = cluster.onMerge === "sync" && !isBranchApproval(cluster);
-  if (!expires || totalSoakSeconds(cluster, clusters) < approvalDays * 86_400) return undefined;
+  const reliesOnMergeApproval = cluster.onMerge === "sync" && !isBranchApproval(cluster);
+  if (!reliesOnMergeApproval || totalSoakSeconds(cluster, clusters) < approvalDays * 86_400) return undefined;
   return {
     message: `would delay a sync until its approval expires, after ${approvalDays} days`,
     hint: "Shorten it. The soak times of a chain add up.",

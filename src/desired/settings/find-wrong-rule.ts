@@ -23,6 +23,7 @@ export function findWrongRule(rules: readonly RawRule[]) {
   return undefined;
 }
 
+/** Returns the indexes of the rules that are the first match for some command and node role. */
 function reachedRules(rules: readonly RawRule[]): ReadonlySet<number> {
   const commands = commandTable.filter(isSubjectToRules);
   return new Set(

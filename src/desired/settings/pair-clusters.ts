@@ -153,12 +153,12 @@ function similarity(head: Cluster, base: Cluster): number {
 /** Turns a match into a pair by filling in a missing side, and keeps only the nodes that can be compared. */
 async function completePair(match: Match, revisions: Revisions, signal: AbortSignal): Promise<ClusterPair> {
   if (match.head === undefined) {
-    const [baseCluster, cluster] = await inferMissingSide(match.base, revisions.base, revisions.head, signal);
-    return { cluster, baseCluster };
+    const { own, other } = await inferMissingSide(match.base, revisions.base, revisions.head, signal);
+    return { cluster: other, baseCluster: own };
   }
   if (match.base === undefined) {
-    const [cluster, baseCluster] = await inferMissingSide(match.head, revisions.head, revisions.base, signal);
-    return { cluster, baseCluster };
+    const { own, other } = await inferMissingSide(match.head, revisions.head, revisions.base, signal);
+    return { cluster: own, baseCluster: other };
   }
 
   const [cluster, baseCluster] = await Promise.all([
@@ -178,7 +178,7 @@ async function completePair(match: Match, revisions: Revisions, signal: AbortSig
  * | has a new `talos.tf` instead | none | the changed files |
  * | has none of these | the base | removed nodes |
  *
- * @returns the cluster for `own`, then the cluster for `other`
+ * @returns the cluster to use for each revision
  */
 async function inferMissingSide(cluster: Cluster, own: RepositoryFiles, other: RepositoryFiles, signal: AbortSignal) {
   const { config } = cluster;
@@ -187,12 +187,11 @@ async function inferMissingSide(cluster: Cluster, own: RepositoryFiles, other: R
 
   // If the cluster's main file, such as topf.yaml, still exists, keep the nodes so that rendering reports the error.
   const borrowed = { ...cluster, detected: { doubts: [], ...cluster.detected, isBorrowed: true } };
-  if (layoutOf(config).hasNodeList && otherPaths.has(config.base)) return [cluster, borrowed] as const;
+  if (layoutOf(config).hasNodeList && otherPaths.has(config.base)) return { own: cluster, other: borrowed };
 
   const hasItsFiles = cluster.nodes.some((node) => filesOf(cluster, node).every((path) => otherPaths.has(path)));
   const mayStillExist = hasItsFiles || (await mayBeReplaced(own, other, signal));
-  if (mayStillExist) return [withoutNodes, withoutNodes] as const;
-  return [cluster, withoutNodes] as const;
+  return { own: mayStillExist ? withoutNodes : cluster, other: withoutNodes };
 }
 
 /** Checks for a file that only the other revision has, and that may build the same nodes with another tool. */

@@ -34,6 +34,7 @@ export async function proposeClusters(texts: Texts, context: RenderContext): Pro
   });
   const proposals = (await Promise.all(checkedProposals)).filter((proposal) => proposal !== undefined);
 
+  // Only the layout with `base` proposes nodes. topf and talhelper list them in their own files.
   const shorten = (proposal: Proposal) =>
     "base" in proposal.config ? omitDiscoverableSettings(proposal, context) : proposal;
   return withUniqueNames(await pMap(proposals, shorten));
@@ -48,7 +49,8 @@ export async function proposeClusters(texts: Texts, context: RenderContext): Pro
 async function flagFolderConflict(proposal: Proposal, others: readonly Proposal[], { files }: RenderContext) {
   const conflicting = others.filter(({ folder }) => folder === proposal.folder);
   if (conflicting.length === 0) return proposal;
-  if (!(await readProposed(formatSettings([proposal]), files).catch(ignoreUserError))) return undefined;
+  const readableClusters = await readProposed(formatSettings([proposal]), files).catch(ignoreUserError);
+  if (!readableClusters) return undefined;
 
   const { config, offline = { config: {}, doubts: [] } } = proposal;
   const question = `Do you build the configs from ${sourceOf(proposal)}, or from ${conflicting.map(sourceOf).join(" or ")}? Keep only the cluster that you use in these settings.`;
@@ -59,7 +61,7 @@ async function flagFolderConflict(proposal: Proposal, others: readonly Proposal[
   };
 }
 
-/** Returns a proposal's main file, such as topf.yaml. */
+/** Returns a proposal's main file, such as topf.yaml. A proposal has the setting of only one layout. */
 function sourceOf({ config }: Proposal): string {
   return layouts.map(({ setting }) => config[setting] ?? "").join("");
 }
@@ -97,9 +99,9 @@ async function omitDiscoverableSettings(proposal: Proposal, context: RenderConte
   const nodes = proposal.nodes.map((node) => {
     const found = identified.find(({ name }) => name === usableName(node.name));
     if (found === undefined || "error" in found) return node;
-    // Keep a differing address from the recipe if it is an IP address, or if the node's files have no address.
-    const needsExplicitAddress =
-      node.address !== found.address && (isIpAddress(node.address ?? "") || found.address === found.name);
+    // The recipe's address wins if it is an IP address, or if the files have none and the name would be used instead.
+    const prefersRecipe = isIpAddress(node.address ?? "") || found.address === found.name;
+    const needsExplicitAddress = prefersRecipe && node.address !== found.address;
     return { ...node, role: undefined, address: needsExplicitAddress ? node.address : undefined };
   });
 

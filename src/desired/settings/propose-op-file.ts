@@ -59,13 +59,17 @@ function findOpFile(proposal: Proposal, texts: Texts): OpFile | undefined {
 }
 
 function listUnsetVariables({ config, secrets }: Proposal): readonly string[] {
+  // A value that isn't a string is the YAML node of a TODO.
   const unknown = variablesOf(config).flatMap(([name, value]) => (typeof value === "string" ? [] : name));
   return [...(secrets?.environment ?? []), ...unknown];
 }
 
+/** Reads an env file, if all its lines are valid and it sets one of `unsetNames` to an `op://` reference. */
 function readOpFile(path: string, text: string, unsetNames: readonly string[]): OpFile | undefined {
   const opAssignment = /^(export )?\w+ ?= ?\W{0,4}op:\/\//m; // such as `TOKEN="op://vault/item/field"`
-  const lines = opAssignment.test(text) && !/sample|example/.test(path) ? parseEnvFile(text) : [];
+  if (!opAssignment.test(text) || /sample|example/.test(path)) return undefined;
+
+  const lines = parseEnvFile(text);
   const used = lines.filter(({ name = "" }) => unsetNames.includes(name));
   if (lines.some(({ name }) => name === undefined) || !used.some(({ isReference }) => isReference)) return undefined;
 

@@ -140,7 +140,7 @@ async function completeCluster(
   source: SettingsDocument,
   name: string,
   raw: RawCluster,
-  files: RepositoryFiles,
+  trustedFiles: RepositoryFiles,
   options: ReadSettingsOptions,
 ): Promise<Cluster> {
   const config = toSources(source, name, raw);
@@ -151,7 +151,7 @@ async function completeCluster(
     throw settingsError(source, { path: ["clusters", name, "permissions", index], message, hint });
   }
 
-  const { nodesFrom = files } = options;
+  const { nodesFrom = trustedFiles } = options;
   const nodes =
     raw.nodes === undefined ? await findNodes(source, name, config, nodesFrom, options) : listNodes(raw.nodes, source);
   if (raw.nodes !== undefined && nodes.length === 0) {
@@ -170,8 +170,8 @@ async function completeCluster(
 
   // Authorization compares roles with `defaultBranchNodes`, so they must come from the trusted revision.
   let defaultBranchNodes = nodes;
-  if (raw.nodes === undefined && nodesFrom !== files) {
-    defaultBranchNodes = (await discoverNodes(config, files, options)).nodes;
+  if (raw.nodes === undefined && nodesFrom !== trustedFiles) {
+    defaultBranchNodes = (await discoverNodes(config, trustedFiles, options)).nodes;
   }
 
   const { after, soak, versions: _, ...others } = raw;
@@ -187,7 +187,7 @@ async function completeCluster(
     checks: await toChecks(source, name, raw.checks),
     jobs:
       raw.jobs &&
-      (await Promise.all(requireValidJobs(source, name, raw.jobs).map((job) => readJob(job, files, options)))),
+      (await Promise.all(requireValidJobs(source, name, raw.jobs).map((job) => readJob(job, trustedFiles, options)))),
     notifications: toNotifications(raw.notifications),
     approvals: { change: "environment", destroy: "environment", ...raw.approvals },
     onMerge: raw.onMerge ?? "plan",
@@ -221,18 +221,17 @@ function requireRolesAndAddresses(source: SettingsDocument, cluster: string, nod
     const missing = (["role", "address"] as const).find((key) => node[key] === undefined);
     if (missing === undefined) continue;
 
+    const path = ["clusters", cluster, "nodes", node.name, missing];
     const hint = "A cluster without configs needs the role and the address of each node.";
-    throw settingsError(source, {
-      path: ["clusters", cluster, "nodes", node.name, missing],
-      message: "is missing",
-      hint,
-    });
+    throw settingsError(source, { path, message: "is missing", hint });
   }
 }
 
 function toSources(source: SettingsDocument, name: string, cluster: RawCluster): ConfigSources {
   const raw = cluster.config ?? {};
-  const { patches = [], topf, talhelper, generate, base = topf ?? talhelper ?? generate?.secretsBundle } = raw;
+  const { patches = [], topf, talhelper, generate } = raw;
+  // `base` is the layout's main file. It is a machine config only if the settings have `config.base`.
+  const base = raw.base ?? topf ?? talhelper ?? generate?.secretsBundle;
   if (base !== undefined && cluster.versions !== undefined) {
     const hint = "The configs already contain the versions. Remove versions, or remove config.";
     const message = "can't be used together with configs";
@@ -282,6 +281,7 @@ const settingsForSchematic = ["schematic", "roleNames", "variables", "definition
 export function isUsedBy(layout: Layout["setting"], key: string): boolean {
   if (layout === "versions") return key === "todo" || settingsForSchematic.includes(key);
   if (layout === "topf" || layout === "talhelper") return key === layout || settingsWithNodeList.includes(key);
+  // The layouts `base` and `generate` accept all keys but these. The bundle for `generate` is `generate.secretsBundle`.
   if (key === "base") return layout === "base";
   return key !== "secretsBundle";
 }

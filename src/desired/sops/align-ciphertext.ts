@@ -5,7 +5,7 @@ import { parseEncrypted, parseSopsFile } from "./sops-file.ts";
 /**
  * Returns the old text of a re-encrypted file with the new ciphertexts, so that a diff shows only definite changes.
  *
- * `sops edit` keeps the ciphertext of unchanged values, so a file in which every ciphertext differs was re-encrypted.
+ * `sops edit` keeps the ciphertext of unchanged values, so a file that keeps no ciphertext was re-encrypted.
  * SOPS doesn't hide lengths, so a value whose length differs has really changed, and keeps its old ciphertext.
  * @returns undefined if the file wasn't re-encrypted
  */
@@ -13,14 +13,14 @@ export function alignCiphertext(file: string, oldText: string, newText: string):
   if (oldText === newText || !oldText.includes("ENC[") || !newText.includes("ENC[")) return undefined;
 
   const [before, after] = [listEncrypted(file, oldText), listEncrypted(file, newText)];
-  const pairs = [...before].flatMap(([path, value]) => {
+  const sameLengthPairs = [...before].flatMap(([path, value]) => {
     const other = after.get(path);
     return other && lengthOf(other) === lengthOf(value) ? [[value.text, other.text] as const] : [];
   });
   // With a single value, re-encryption can't be told from an edit.
-  if (pairs.length < 2 || pairs.some(([from, to]) => from === to)) return undefined;
+  if (sameLengthPairs.length < 2 || sameLengthPairs.some(([from, to]) => from === to)) return undefined;
 
-  const replacements = new Map(pairs);
+  const replacements = new Map(sameLengthPairs);
   return oldText.replace(/ENC\[[^[\]\s]*\]/g, (text) => replacements.get(text) ?? text);
 }
 

@@ -46,17 +46,22 @@ export function parseEncrypted(node: ConfigNode | undefined): EncryptedValue | u
   return type === undefined ? undefined : { data: bytes(data), iv: bytes(iv), tag: bytes(tag), type };
 }
 
-/** Replaces each encrypted value by a `ref+sops://` reference to it. */
+/** Replaces each encrypted value by a `ref+sops://` reference to it, except that a boolean gets its real value. */
 export function withReferences({ file, documents, metadata }: SopsFile): readonly ConfigNode[] {
   if (metadata === undefined) return documents;
 
   const replace = (node: ScalarNode, path: ConfigPath): ScalarNode => {
     const encrypted = parseEncrypted(node);
     if (encrypted === undefined) return node;
+    if (encrypted.type === "bool") {
+      // SOPS doesn't hide lengths, so a boolean isn't secret.
+      const value = encrypted.data.length === "true".length;
+      return { ...node, value, text: String(value), quoted: false };
+    }
+
     const reference = `ref+sops://${encodePath(file.split("/"))}?version=${sopsVersionOf(node)}#/${encodePath(path)}+`;
-    // SOPS doesn't hide lengths, so a boolean isn't secret.
-    const value = encrypted.type === "bool" ? encrypted.data.length === "true".length : reference;
-    return { ...node, value, text: String(value), quoted: !["bool", "int", "float"].includes(encrypted.type) };
+    const isNumber = encrypted.type === "int" || encrypted.type === "float";
+    return { ...node, value: reference, text: reference, quoted: !isNumber };
   };
 
   return documents.map((root) => mapScalars(root, replace));

@@ -197,7 +197,7 @@ function withSubject(find: ConfigRule["find"], show: (node: ConfigNode | undefin
  */
 function newHosts(hostOf: HostOf, read: Read): ConfigRule["find"] {
   const writtenHost = ({ node }: WatchedValue) => hostOf(maskedText(node));
-  const toHost = (value: WatchedValue) => {
+  const withResolvedHost = (value: WatchedValue) => {
     // Don't parse a secret that precedes an `@`, because the result would reveal whether it contains a slash.
     const isResolved = value.node?.kind === "scalar" && value.node.value instanceof Secret;
     const host = writtenHost(value);
@@ -207,7 +207,7 @@ function newHosts(hostOf: HostOf, read: Read): ConfigRule["find"] {
   return ({ live, desired }) => {
     const values = read(desired);
     const { onlyLive, onlyDesired } = compareValues(read(live), values);
-    const withOtherHost = compareValues(onlyLive.map(toHost), onlyDesired.map(toHost)).onlyDesired;
+    const withOtherHost = compareValues(onlyLive.map(withResolvedHost), onlyDesired.map(withResolvedHost)).onlyDesired;
 
     const nodesWithOtherHost = new Set(withOtherHost.map(({ node }) => node));
     const hostsInUse = new Set([
@@ -220,11 +220,17 @@ function newHosts(hostOf: HostOf, read: Read): ConfigRule["find"] {
   };
 }
 
+/**
+ * The arguments whose value is never shown, because it can be a config or a credential: `talos.config.inline`,
+ * `talos.config.early` and `talos.config.oauth.*`. See Talos v1.13.9, pkg/machinery/constants/constants.go.
+ */
+const secretArgument = /inline|early|auth/;
+
 function kernelArgument(pattern: RegExp): Pick<ConfigRule & ImageRule, "find" | "findInUpgrade"> {
   // One item can hold several arguments. Show only their hosts, because a value can contain a token or a config.
   const show = (text: string) =>
     [...text.matchAll(new RegExp(pattern, "g"))]
-      .map(([, name = "", value = ""]) => (/inline|early|auth/.test(name) ? name : `${name}=${hostOfUrl(value)}`))
+      .map(([, name = "", value = ""]) => (secretArgument.test(name) ? name : `${name}=${hostOfUrl(value)}`))
       .join(" ");
 
   return {
@@ -265,6 +271,7 @@ function uncheckedRegistries(config: MachineConfig): readonly WatchedValue[] {
     (tls) => textBelow(tls, "insecureSkipVerify") === "true",
   );
   return [
+    // The path ends in `<registry>.tls.insecureSkipVerify`.
     ...inRoot.map((value) => ({ ...value, text: String(value.at?.path.at(-3)) })),
     ...documents.map((tls) => ({ ...tls, text: textBelow(tls, "name") ?? "" })),
   ];
@@ -295,8 +302,8 @@ function rbacTurnedOff(config: MachineConfig): readonly WatchedValue[] {
   const values = valuesAt(config, place);
   if (values.length > 0) return values.filter(({ text }) => text === "false");
 
-  const tagBefore112 = /:v(0\.\d+|1\.(\d|10|11))\./;
-  const isOffByDefault = valuesAt(config, installerPlace).some(({ node }) => tagBefore112.test(maskedText(node)));
+  const oldTalosTag = /:v(0\.\d+|1\.(\d|10|11))\./;
+  const isOffByDefault = valuesAt(config, installerPlace).some(({ node }) => oldTalosTag.test(maskedText(node)));
   if (!isOffByDefault) return [];
 
   const isCompleteConfig = valuesAt(config, "machine.token").length > 0;

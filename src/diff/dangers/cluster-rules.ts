@@ -23,7 +23,7 @@ import {
 import { losesDhcpHostname } from "./loses-dhcp-hostname.ts";
 import { type FoundValue, hasValue, textBelow, valuesAt, type WatchedValue } from "./watched-value.ts";
 
-const endpoint = "cluster.controlPlane.endpoint";
+const endpointPlace = "cluster.controlPlane.endpoint";
 /** Where a config can name a virtual IP. */
 export const virtualIpPlaces = [
   "machine.network.interfaces.*.vip.ip",
@@ -49,14 +49,14 @@ export const clusterRules: readonly ConfigRule[] = [
     strandsWorkers: true,
     reason:
       "Nodes and kubeconfigs connect to this endpoint. By default, the tokens of running pods are valid only for the old endpoint.",
-    find: lost(at(endpoint)),
+    find: lost(at(endpointPlace)),
   },
   {
     consent: "identity",
     change: "The issuer of service account tokens changes",
     reason: "The API server rejects the tokens of running pods, unless it still accepts the old issuer.",
     isControlPlaneOnly: true,
-    find: lost(issuers, (config) => issuers(config).slice(0, 1)),
+    find: lost(issuers, signingIssuer),
   },
   {
     consent: "identity",
@@ -101,6 +101,7 @@ export const clusterRules: readonly ConfigRule[] = [
     consent: "identity",
     change: "The node leaves its SideroLink server",
     reason: "That server may be the only way to manage the node.",
+    // All URLs get the same text, so only a removal matches. access-rules.ts reports a new URL.
     find: lost((config) => valuesAt(config, "SideroLinkConfig:apiUrl").map((url) => ({ ...url, text: "set" }))),
   },
   {
@@ -220,7 +221,12 @@ export const clusterRules: readonly ConfigRule[] = [
 
 const issuerPlace = "KubeServiceAccountConfig:issuer.issuerURL";
 
-/** Reads the issuers whose tokens the API server accepts. The first one signs new tokens. */
+/** Reads the issuer of new tokens, which is the first accepted issuer. */
+function signingIssuer(config: MachineConfig): readonly WatchedValue[] {
+  return issuers(config).slice(0, 1);
+}
+
+/** Reads the issuers whose tokens the API server accepts. */
 function issuers(config: MachineConfig): readonly WatchedValue[] {
   const inFields = valuesAt(config, issuerPlace, "KubeServiceAccountConfig:accepted.issuers.*");
   return firstOrEndpoint(config, listItems(config, apiServerFlag("service-account-issuer")), inFields);
@@ -249,17 +255,16 @@ function audiences(config: MachineConfig): readonly WatchedValue[] {
  */
 function findLostAudiences(pair: ConfigPair): readonly WatchedValue[] {
   const lostAudiences = lost(audiences)(pair);
-  return lostAudiences.length === audiences(pair.live).length
-    ? lostAudiences
-    : lostAudiences.filter(({ text }) => text === endpointPlaceholder);
+  const losesAll = lostAudiences.length === audiences(pair.live).length;
+  return losesAll ? lostAudiences : lostAudiences.filter(({ text }) => text === endpointPlaceholder);
 }
 
 /** A placeholder for the endpoint's URL, so that changing the URL only triggers the endpoint's own rule. */
 const endpointPlaceholder = "the endpoint";
 
-/** Returns the first of these lists that has values, or else Talos' default. */
+/** Returns the first of these lists that has values, or else the endpoint. Its URL becomes the placeholder. */
 function firstOrEndpoint(config: MachineConfig, ...lists: readonly (readonly FoundValue[])[]): readonly WatchedValue[] {
-  const isEndpoint = (value: FoundValue) => valuesAt(config, endpoint).some((url) => isKnownEqual(value, url));
+  const isEndpoint = (value: FoundValue) => valuesAt(config, endpointPlace).some((url) => isKnownEqual(value, url));
   const values = lists.find(({ length }) => length > 0);
   if (values === undefined) return [{ text: endpointPlaceholder, place: "Talos' default, the endpoint" }];
 
@@ -291,7 +296,8 @@ const generatedHostname = /^talos-(\w{3}-\w{3}|\d+(-\d+){3})$/;
  */
 function findLostDhcpName(pair: ConfigPair): readonly WatchedValue[] {
   const isConfigured = [pair.live, pair.desired].flatMap(at("machine.network.hostname")).length > 0;
-  if (pair.role === undefined || isConfigured) return [];
+  const isSingleFile = pair.role === undefined;
+  if (isSingleFile || isConfigured) return [];
 
   return losesDhcpHostname(pair) ? [{ text: "", place: "the config sets no hostname" }] : [];
 }
@@ -305,8 +311,10 @@ function findRename({ live, desired, hostname }: ConfigPair): readonly WatchedVa
   const nodeName = (text: string) => (usesDomain ? text : text.replace(/\..*/, "")).toLowerCase();
 
   if (after !== undefined) return nodeName(after.text) === nodeName(before?.text ?? hostname) ? [] : [after];
+  // A removed name has no line in Git to point to.
   if (before !== undefined) return [{ ...before, origin: undefined }];
 
+  // Neither config sets a name. A generated one still changes if Talos switches between its two ways to generate it.
   const isGenerated = generatedHostname.test(hostname);
   const isStable = (config: MachineConfig) =>
     hasValue(config, "true", "machine.features.stableHostname") || hasValue(config, "stable", "HostnameConfig:auto");
@@ -378,17 +386,18 @@ function turnedOff(disabledPlace: string, enabledPlace: string) {
   };
 }
 
+/** Finds any change of the etcd image, unless both versions are known and the new one is at least the old one. */
 function findEtcdDowngrade(pair: ConfigPair): readonly WatchedValue[] {
-  const read = at("cluster.etcd.image");
   const [before, after] = [pair.live, pair.desired].map(etcdVersion);
-  const isUpgrade = before !== undefined && after !== undefined && atLeast(after, before);
-  return isUpgrade ? [] : changed(read)(pair);
+  const isSameOrNewer = before !== undefined && after !== undefined && atLeast(after, before);
+  return isSameOrNewer ? [] : changed(at("cluster.etcd.image"))(pair);
 }
 
 /**
  * Reads the pinned version of etcd.
  *
- * Undefined if a secret is a part of the version. Comparing it would tell whether that secret is large or small.
+ * Undefined if a secret is only a part of the version, as in `v3.6.<secret>`. Comparing that version would tell whether
+ * the secret is large or small.
  */
 function etcdVersion(config: MachineConfig): string | undefined {
   const image = valuesAt(config, "cluster.etcd.image")[0]?.node;

@@ -26,7 +26,12 @@ export interface ConfigRule extends DangerRule {
   readonly find: (pair: ConfigPair) => readonly WatchedValue[];
 }
 
-/** Extracts the values that a rule watches from one config. */
+/**
+ * Extracts the values that a rule watches from one config.
+ *
+ * Each reader's values are compared as one set. So a value that moves from `a` to `b` matches `lost(at(a), at(b))`, but
+ * not `lost(at(a, b))`.
+ */
 export type Read = (config: MachineConfig) => readonly WatchedValue[];
 
 /** Returns a reader for the values at the given places. See `valuesAt` for the syntax. */
@@ -84,6 +89,7 @@ export function compareValues(live: readonly WatchedValue[], desired: readonly W
   };
 }
 
+/** Drops the values whose scope the other side lacks. For example, a removed volume doesn't also lose its keys. */
 function inScopesOf(others: readonly WatchedValue[], values: readonly WatchedValue[]): readonly WatchedValue[] {
   const scopes = new Set([undefined, ...others.map(({ scope }) => scope)]);
   return values.filter(({ scope }) => scopes.has(scope));

@@ -69,6 +69,7 @@ export function findDangers(node: Node, current: CurrentNode, change: NodeConfig
   };
   const images = pairImages(node, current, change);
 
+  // The `installerRules` run on both the config and the image, but are reported once.
   const inConfig = configs ? findConfigDangers(node.role, configs) : [];
   const inImage = images ? findInImage(images) : [];
   return {
@@ -150,19 +151,19 @@ function pairImages(node: Node, current: CurrentNode, change: NodeConfigChange):
     imagePlace(change.bootConfig, component),
   );
   const schematic = tryParseSchematic(isSameSchematic ? bootedSchematic : change.schematic);
+  // A schematic with the placeholder of an unknown variable is only incomplete, so it doesn't count as unreadable.
+  const yamlOrFetchError = change.schematic ?? change.schematicProblem;
+  const shouldBeReadable = yamlOrFetchError !== undefined && !hasPlaceholder(yamlOrFetchError);
   return {
     live: { ...current, schematic: tryParseSchematic(bootedSchematic) },
     image,
     architectures: change.architectures,
     factory: change.factory,
     schematic,
-    isUnreadable:
-      !isSameSchematic && schematic === undefined && isResolved(change.schematic ?? change.schematicProblem),
+    isUnreadable: !isSameSchematic && schematic === undefined && shouldBeReadable,
     unpinned: places.filter((place) => place.node === undefined).map(({ title }) => title),
   };
 }
-
-const isResolved = (text: string | undefined) => text !== undefined && !hasPlaceholder(text);
 
 function findInImage(pair: ImagePair): readonly Danger[] {
   return [...installerRules, ...imageRules].flatMap((rule) => {

@@ -67,6 +67,7 @@ const findBond = (text = "") => splitKernelArguments(text).find((argument) => ar
 function raisesBondMtu(before = "", after = ""): boolean {
   const portsOf = (argument: string) => argument.split(":")[1];
   const bytesOf = (argument: string) => Number(argument.split(":")[3] || ethernetDefault.bytes);
+  // The old MTU only shows that the old ports can carry jumbo frames.
   const limit = portsOf(before) === portsOf(after) ? bytesOf(before) : Math.min(bytesOf(before), ethernetDefault.bytes);
   const isSafe = before === after || bytesOf(after) <= limit;
   return !isSafe;
@@ -78,6 +79,7 @@ function compareLinks(live: Links, desired: Links): readonly MtuChange[] {
   const previousMtu = (link: MapNode) => liveMtus.get(pairs.get(link) ?? link);
 
   const changes = [...desiredMtus].flatMap(([link, after]) => {
+    // A dummy link sends nothing to the network.
     if (writtenAt(link, "kind") === "DummyLinkConfig") return [];
 
     // A new link is compared with the links below it. If those are new too, they get their own comparison.
@@ -144,13 +146,18 @@ function pairLinks(live: LinkMtus, desired: LinkMtus): ReadonlyMap<MapNode, MapN
 /**
  * Checks whether two names can mean the same link.
  *
- * A config doesn't say which physical links a selector matches, so a different selector with jumbo frames counts as a
- * new link. A selector that only moves to a `LinkAliasConfig` has the same name in both forms.
+ * Virtual links of the same type always can. Physical links only can if one has a selector. A config doesn't say which
+ * links a selector matches, so a different selector with jumbo frames counts as a new link. A selector that only moves
+ * to a `LinkAliasConfig` has the same name in both forms.
  */
 function mayBeRenamed(old: MapNode, link: MapNode, mtu: number): boolean {
   const isSameType = ["kind", "vlanID"].every((key) => writtenAt(old, key) === writtenAt(link, key));
+  if (!isSameType) return false;
+  if (!isPhysical(link)) return true;
+
+  // A link with a selector is named by `nameComparedBy`, which stores the selector as a `Secret`.
   const hasSelector = [old, link].some((one) => scalarAt(one, "name")?.value instanceof Secret);
-  return isSameType && (!isPhysical(link) || (hasSelector && mtu <= ethernetDefault.bytes));
+  return hasSelector && mtu <= ethernetDefault.bytes;
 }
 
 /** Compares the routes that set an MTU in either config. Without such a route, the MTU of the link applies. */

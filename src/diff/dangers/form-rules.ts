@@ -73,14 +73,14 @@ function turnedOn(kind: string): Read {
 
 /**
  * Returns a value if the cluster network settings are removed from a config for Talos 1.14 or later.
- * Such a config is recognized by its document kinds. Older versions have defaults for the network.
+ * Such a config is recognized by a document kind that 1.14 introduced. Older versions have defaults for the network.
  * See Talos v1.14.0-rc.1, internal/app/machined/pkg/controllers/k8s/kubelet_config.go.
  */
 function findLostNetwork({ live, desired }: ConfigPair): readonly WatchedValue[] {
   const place = "KubeNetworkConfig";
   const isLost = effectiveSettings(live, place) !== undefined && effectiveSettings(desired, place) === undefined;
-  const isNewer = ({ id }: ConfigDocument) => findField(id.kind)?.since === findField(place)?.since;
-  return isLost && [...live.documents, ...desired.documents].some(isNewer) ? [{ text: "", place }] : [];
+  const isFromSameRelease = ({ id }: ConfigDocument) => findField(id.kind)?.since === findField(place)?.since;
+  return isLost && [...live.documents, ...desired.documents].some(isFromSameRelease) ? [{ text: "", place }] : [];
 }
 
 /** Returns a reader that yields a value if the node has the given label or taint. */

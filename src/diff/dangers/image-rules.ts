@@ -75,6 +75,7 @@ export const installerRules: readonly (ConfigRule & ImageRule)[] = [
       "The new installer may not include the same drivers or Secure Boot key. To keep the custom installer, change only its tag.",
     find: lost(customInstaller),
     findInUpgrade: ({ live, image }) => {
+      // A node with a schematic runs an Image Factory image, whichever installer its config names.
       if (live.schematicId !== undefined) return undefined;
       return customInstaller(live.config).find(({ text }) => text !== image.repository)?.place;
     },

@@ -69,6 +69,8 @@ export const keyRules: readonly ConfigRule[] = [
 /**
  * Reads each encryption key with its name and resources. Talos gives the root document's keys fixed names.
  * See Talos v1.14.0-rc.1, internal/app/machined/pkg/controllers/k8s/internal/k8stemplates/apiserver.go.
+ *
+ * Both forms must give the same text, `<resources> <provider> <name> <secret>`, so that moving a key isn't a change.
  */
 function encryptionKeys(config: MachineConfig): readonly WatchedValue[] {
   const inRoot = Object.entries({ secretbox: "key2", aescbc: "key1" }).flatMap(([provider, name]) =>

@@ -37,6 +37,7 @@ function vethPeer(link: MapNode): readonly MapNode[] {
 /** Merges the entries of one link, which `machine.network.interfaces` can list several times. */
 function mergeEntries(entries: readonly MapNode[]): MapNode {
   const joined = (key: string) => entries.flatMap((entry) => itemsAt(entry, key));
+  // A link that is only mentioned gets the kind LinkConfig, so any other kind is more specific.
   const kind = entries.map((entry) => writtenAt(entry, "kind")).find((name) => name !== "LinkConfig");
   return overlay(build({}), ...entries, build({ kind, addresses: joined("addresses"), routes: joined("routes") }));
 }

@@ -16,20 +16,24 @@ import { valuesAt } from "./watched-value.ts";
  */
 export function losesDhcpHostname({ live, desired, address }: ConfigPair): boolean {
   const [before, after] = [readDhcp(live, address), readDhcp(desired, address)];
+  const mainLinkBecomesStatic = after.hasStaticMainLink && !before.hasStaticMainLink;
 
   const hadExplicitClient = before.requestsByV4 || before.requestsByV6;
   if (!hadExplicitClient) {
     const usedDefault = before.hasDefault && !before.hasStaticMainLink;
     const losesDhcpV4 = !after.hasDefault && !after.requestsByV4;
-    return usedDefault && (after.hasStaticMainLink || losesDhcpV4);
+    return usedDefault && (mainLinkBecomesStatic || losesDhcpV4);
   }
 
-  // With default DHCP, a link without an explicit client may supply the hostname.
+  // Keeping all explicit clients is enough, unless default DHCP on another link may have supplied the hostname.
   const keepsClients = before.clients.every((client) => after.clients.includes(client));
   if (keepsClients && !before.hasDefault) return false;
 
-  const stillRequests = before.requestsByV4 ? after.requestsByV4 || after.hasDefaultOnAllLinks : after.requestsByV6;
-  return !stillRequests || (after.hasStaticMainLink && !before.hasStaticMainLink);
+  if (mainLinkBecomesStatic) return true;
+
+  // The node has to keep its protocol, which is DHCPv4 if it used both. Default DHCP only replaces a DHCPv4 client.
+  if (before.requestsByV4) return !after.requestsByV4 && !after.hasDefaultOnAllLinks;
+  return !after.requestsByV6;
 }
 
 function readDhcp(config: MachineConfig, address: string | undefined) {
@@ -48,6 +52,7 @@ function readDhcp(config: MachineConfig, address: string | undefined) {
     /** Default DHCP is enabled: Talos runs DHCPv4 on the physical links that the config doesn't mention. */
     hasDefault,
     hasDefaultOnAllLinks: hasDefault && valuesAt(config, "machine.network.interfaces.*").length === 0,
+    /** A main link is configured, and has no DHCPv4 client that requests a hostname. */
     hasStaticMainLink: [...listLinks(config)].some(([key, link]) => !dhcpLinks.has(key) && isMainLink(link, address)),
   };
 }

@@ -110,7 +110,7 @@ function dataVolumeKeys(config: MachineConfig): readonly WatchedValue[] {
 }
 
 /**
- * Reads one value for each encryption key.
+ * Reads one value for each encryption key. Without keys it is `unencrypted`, so `lost` finds enabled encryption too.
  *
  * Leaves out the options of a TPM key, which matter only when it is enrolled.
  */
@@ -161,12 +161,14 @@ function summarize(parent: FoundValue, defaults: Readonly<Record<string, string>
 /**
  * Reads the disk of each system volume.
  *
- * Without `provisioning`, all system volumes but STATE and EPHEMERAL are folders.
+ * Without `provisioning`, all system volumes but STATE and EPHEMERAL are folders, and get an empty text.
  * See Talos v1.14.0-rc.1, internal/app/machined/pkg/controllers/block/internal/volumes/volumeconfig/system_volumes.go.
  */
 function systemVolumeDisks(config: MachineConfig): readonly WatchedValue[] {
   return systemVolumes.map((name) => {
     const [selector] = inSystemVolume(config, name, "provisioning.diskSelector.match");
+    // STATE needs no case: it can't have `provisioning`, so its text never changes.
+    // See Talos v1.13.9, pkg/machinery/config/types/block/volume_config.go.
     const isPartition = name === "EPHEMERAL" || inSystemVolume(config, name, "provisioning.*").length > 0;
     const fallback = isPartition ? "system_disk" : "";
     return { scope: name, place: name, text: selector?.text ?? fallback, origin: selector?.origin };
@@ -203,6 +205,7 @@ function installDisk(config: MachineConfig): readonly WatchedValue[] {
  * See Talos v1.14.0-rc.1, pkg/machinery/config/types/runtime/unattended_install.go.
  */
 function installWipe(config: MachineConfig): readonly WatchedValue[] {
+  // This place also finds `provisioning.wipe` of an UnattendedInstallConfig.
   const written = valuesAt(config, "machine.install.wipe");
   if (written.length > 0) return written.filter(({ text }) => text === "true");
 
@@ -243,6 +246,7 @@ function findMissingFiles({ live, desired }: ConfigPair): readonly WatchedValue[
   return missing;
 }
 
+/** Checks whether the node has the whole entry already. This recognizes an entry whose path is a secret. */
 function isInLiveConfig(file: FoundValue, live: MachineConfig): boolean {
   return !hasProposal(file.node) && hasValue(live, file.text, "machine.files.*");
 }

@@ -105,7 +105,7 @@ export function findReleaseNotes(upgrade: Upgrade): readonly Note[] {
     .map(({ minor, text }) => ({ code: releaseCode, severity: "warning", message: `Talos 1.${minor} ${text}` }));
 }
 
-/** Returns a test for an extension after the upgrade. If the new schematic is unknown, it uses the live extensions. */
+/** Returns a test for an extension in the first that is known: the new schematic, the live one, the running system. */
 function hasExtension(prefix: string): ReleaseNote["concerns"] {
   return ({ schematic, live }) => {
     const running = live.extensions?.map(({ name }) => `siderolabs/${name}`) ?? [];

@@ -1,4 +1,12 @@
-/** Rules for changes that can expose a secret. */
+/**
+ * Rules for changes that can expose a secret.
+ *
+ * A *reference* points into a secret store, such as `op://talos/ca/key`. A *place* is a field's path, with `*` for any
+ * list index. `live` only has references in an offline diff, where it is the base revision. A node has plain values.
+ *
+ * A finding is published, so it must not depend on whether a secret equals text that a pull request controls.
+ * Otherwise, the author could use the finding to *confirm a guess*.
+ */
 import { posix } from "node:path";
 import { unescape as percentDecode } from "node:querystring";
 import type { ClusterKeys } from "../../desired/config/desired-node.ts";
@@ -19,7 +27,7 @@ import { valuesAt, type WatchedValue, withDocumentPlaces } from "./watched-value
 const tokenPlaces = ["machine.token", "cluster.token", "cluster.secret"];
 
 /** The private keys that only control plane nodes need. */
-const keyPlaces = [
+const privateKeyPlaces = [
   ...["machine.ca.key", "cluster.ca.key", "cluster.etcd.ca.key", "cluster.aggregatorCA.key"],
   ...["cluster.serviceAccount.key", "cluster.secretboxEncryptionSecret", "cluster.aescbcEncryptionSecret"],
   ...["KubeAPIServerCAConfig:issuingCA.key", "KubeAggregatorCAConfig:issuingCA.key", "EtcdCAConfig:issuingCA.key"],
@@ -29,7 +37,7 @@ const keyPlaces = [
 ];
 
 /** The places of the cluster's keys and tokens, in the syntax of `valuesAt`. */
-export const clusterKeyPlaces = [...tokenPlaces, ...keyPlaces];
+export const clusterKeyPlaces = [...tokenPlaces, ...privateKeyPlaces];
 
 const idPlaces = withDocumentPlaces(["cluster.id"]);
 
@@ -44,7 +52,7 @@ export const secretRules: readonly ConfigRule[] = [
     consent: "access",
     change: "A cluster key outside its usual field",
     reason: "With one of the cluster's keys or tokens, anyone can join the cluster or take it over.",
-    find: (pair) => listChanged(pair).filter(isClusterKey(pair)).map(toValue),
+    find: (pair) => listChangedUses(pair).filter(createClusterKeyTest(pair)).map(toWatchedValue),
   },
   {
     change: "A secret in a new place",
@@ -85,8 +93,8 @@ interface SecretUse {
   readonly replaces?: ConfigNode;
 }
 
-/** Lists the references in the values that change, apart from those in the fields for the cluster's keys. */
-function listChanged({ live, desired, role }: ConfigPair): readonly SecretUse[] {
+/** Lists the references in changed values, except in the fields for the keys and tokens that the node's role needs. */
+function listChangedUses({ live, desired, role }: ConfigPair): readonly SecretUse[] {
   const expectedPlaces = withDocumentPlaces(role === "worker" ? tokenPlaces : clusterKeyPlaces);
   const uses = compareConfigs(desired, live).flatMap(({ id, changes }) =>
     changes.flatMap((change) =>
@@ -112,7 +120,7 @@ function placeOf({ id, path }: SecretUse): string {
   return id.kind === undefined ? steps : `${id.kind}:${steps}`;
 }
 
-function toValue({ id, path, node, reference }: SecretUse): WatchedValue {
+function toWatchedValue({ id, path, node, reference }: SecretUse): WatchedValue {
   return { text: "", place: "", at: { id, path }, origin: node.origin, subject: nameReference(reference) };
 }
 
@@ -123,15 +131,16 @@ const minKeyLength = 16;
  * Returns a test for whether a reference points to one of the cluster's keys or tokens.
  * Values are compared too, because a store can have two names for one secret, such as a title and an id.
  */
-function isClusterKey({ live, desired, keys }: ConfigPair): (use: SecretUse) => boolean {
-  const references = [...collectKeys([live, desired]).references, ...(keys?.references ?? [])].map(secretPath);
+function createClusterKeyTest({ live, desired, keys }: ConfigPair): (use: SecretUse) => boolean {
+  const keyPaths = [...collectKeys([live, desired]).references, ...(keys?.references ?? [])].map(secretPath);
   const encoded = (keys?.values ?? []).map((key) => key.reveal()).filter(({ length }) => length >= minKeyLength);
   // The filter `b64dec` turns a key into PEM.
   const values = encoded.flatMap((value) => [value, Buffer.from(value, "base64").toString()]);
 
   return ({ reference, text }) => {
     const path = secretPath(reference);
-    if (references.some((key) => key.startsWith(path) || path.startsWith(key))) return true;
+    const overlapsKey = keyPaths.some((keyPath) => keyPath.startsWith(path) || path.startsWith(keyPath));
+    if (overlapsKey) return true;
     // Comparing a key with a value that a pull request controls could confirm a guess.
     return !resolvesFromGit(reference) && values.some((value) => text.includes(value));
   };
@@ -145,33 +154,43 @@ function isClusterKey({ live, desired, keys }: ConfigPair): (use: SecretUse) => 
  */
 function secretPath(reference: string): string {
   const [, scheme = "", path = ""] = /^(?:ref\+)?(.*?):\/\/(.*)/s.exec(nameReference(reference)) ?? [];
-  const isSops = scheme === "sops";
-  const steps = percentDecode(isSops ? (path.split("#")[1] ?? "") : path)
-    .toLowerCase()
-    .split(/[/#:]/);
-  const names = steps.filter((step) => !/^\.?$/.test(step) && !(isSops && /^\d+$/.test(step)));
-  return `${scheme}/${posix.join(...names.map((name) => name.replace(/\.json$/, "")))}/`;
+  const steps = scheme === "sops" ? sopsKeySteps(path) : splitSteps(path);
+  return `${scheme}/${posix.join(...steps.map((step) => step.replace(/\.json$/, "")))}/`;
+}
+
+/** Returns the keys after the `#`, without list indexes. */
+function sopsKeySteps(path: string): readonly string[] {
+  const [, keyPath = ""] = path.split("#");
+  return splitSteps(keyPath).filter((step) => !/^\d+$/.test(step));
+}
+
+function splitSteps(path: string): readonly string[] {
+  const steps = percentDecode(path).toLowerCase().split(/[/#:]/);
+  return steps.filter((step) => step !== "" && step !== ".");
 }
 
 /** Finds references that are used in a new place, except for cluster keys, certificates and the cluster ID. */
 function findNewSecrets(pair: ConfigPair): readonly WatchedValue[] {
-  const isKey = isClusterKey(pair);
-  const isIdentity = (use: SecretUse) =>
+  const isClusterKey = createClusterKeyTest(pair);
+  const isIdOrCertificate = (use: SecretUse) =>
     idPlaces.includes(placeOf(use)) || findField(use.id.kind, use.path)?.shown === "certificate";
-  const uses = listChanged(pair).filter((use) => !isKey(use) && !isIdentity(use));
+  const uses = listChangedUses(pair).filter((use) => !isClusterKey(use) && !isIdOrCertificate(use));
   if (uses.length === 0) return [];
 
-  const [inBase, inTrusted] = [placesIn(pair.live), pair.trusted && placesIn(pair.trusted)];
+  const baseUses = new Set(listAllUses(pair.live).map(identifyUse));
+  const defaultBranchUses = pair.trusted && new Set(listAllUses(pair.trusted).map(identifyUse));
   const unchangedLines = listKeptLines(pair.desired, pair.live);
   const isExistingUse = (use: SecretUse) => {
-    if (inBase.has(keyOf(use)) || unchangedLines.has(use.node.origin)) return true;
+    if (baseUses.has(identifyUse(use)) || unchangedLines.has(use.node.origin)) return true;
     if (use.replaces?.kind !== "scalar") return false;
-    // A live config has no references, and searching its value could confirm a guess. For a pull request, check the
-    // trusted config from Git instead.
-    if (inTrusted) return inTrusted.has(keyOf(use));
-    return use.node.value instanceof Secret && use.replaces.text.includes(use.text);
+
+    // The value is edited, and may have held this secret before. For a pull request, which is when `trusted` is set,
+    // searching the live value could confirm a guess. Check the default branch instead.
+    if (defaultBranchUses) return defaultBranchUses.has(identifyUse(use));
+    const isResolved = use.node.value instanceof Secret;
+    return isResolved && use.replaces.text.includes(use.text);
   };
-  return uses.filter((use) => !isExistingUse(use)).map(toValue);
+  return uses.filter((use) => !isExistingUse(use)).map(toWatchedValue);
 }
 
 /**
@@ -182,21 +201,21 @@ function findNewSecrets(pair: ConfigPair): readonly WatchedValue[] {
  */
 function findUnreadable(pair: ConfigPair): readonly WatchedValue[] {
   const isInProgramField = ({ id, path }: SecretUse) => isInProgram(path.reduce(placeBelow, documentPlace(id)));
-  const uses = listChanged(pair).filter((use) => use.reference.startsWith("ref+sops:") && isInProgramField(use));
+  const uses = listChangedUses(pair).filter((use) => use.reference.startsWith("ref+sops:") && isInProgramField(use));
   if (uses.length === 0) return [];
 
-  const inBase = new Set(
-    pair.live.documents.flatMap(({ id, root }) => listUses(id, root, [])).map((use) => use.reference),
-  );
+  const inBase = new Set(listAllUses(pair.live).map(({ reference }) => reference));
   const unchangedLines = listKeptLines(pair.desired, pair.live);
-  return uses.filter(({ reference, node }) => !inBase.has(reference) && !unchangedLines.has(node.origin)).map(toValue);
+  return uses
+    .filter(({ reference, node }) => !inBase.has(reference) && !unchangedLines.has(node.origin))
+    .map(toWatchedValue);
 }
 
-function placesIn({ documents }: MachineConfig): ReadonlySet<string> {
-  return new Set(documents.flatMap(({ id, root }) => listUses(id, root, [])).map(keyOf));
+function listAllUses({ documents }: MachineConfig): readonly SecretUse[] {
+  return documents.flatMap(({ id, root }) => listUses(id, root, []));
 }
 
 /** Identifies a secret and its place. Editing an encrypted value or renaming its file doesn't change the result. */
-function keyOf(use: SecretUse): string {
+function identifyUse(use: SecretUse): string {
   return JSON.stringify([nameReference(use.id.name ?? ""), placeOf(use), secretPath(use.reference)]);
 }

@@ -41,7 +41,8 @@ export interface FoundValue extends WatchedValue {
 type Parent = Omit<FoundValue, "text">;
 
 /**
- * Finds the values at places such as `machine.files.*` or `SideroLinkConfig:apiUrl`. `*` is every item.
+ * Finds the non-empty values at places such as `machine.files.*` or `SideroLinkConfig:apiUrl`. `*` is every item, and
+ * `SideroLinkConfig:` is the whole document.
  *
  * A place in the root document stands for both forms: `cluster.clusterName` also finds that of a KubeClusterConfig.
  */

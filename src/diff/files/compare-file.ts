@@ -36,6 +36,7 @@ export interface FileChange {
 }
 
 const missingFile: WrittenFile = { documents: [], isTemplate: false, isEncrypted: false };
+const unparsedFile: WrittenFile = { ...missingFile, documents: undefined };
 
 /**
  * Compares a file field by field if it can, and otherwise by counting lines.
@@ -45,10 +46,12 @@ const missingFile: WrittenFile = { documents: [], isTemplate: false, isEncrypted
  */
 export async function compareFile(change: FileChange): Promise<FileDiff> {
   const { head, base, program } = change;
-  const aligned = head && base && alignCiphertext(head.path, base.text, head.text);
-  const [headFile, baseFile] = [readWritten(head), readWritten(aligned && base ? { ...base, text: aligned } : base)];
+  const alignedText = head && base && alignCiphertext(head.path, base.text, head.text);
+  const headFile = readWritten(head);
+  const baseFile = readWritten(alignedText && base ? { ...base, text: alignedText } : base);
   const { documents, logic } = compareWritten(headFile, baseFile);
-  const isSecret = holdsSecrets(head, headFile, baseFile) || holdsSecrets(base, baseFile, headFile);
+  const isEitherEncrypted = headFile.isEncrypted || baseFile.isEncrypted;
+  const isSecret = holdsSecrets(head, headFile, isEitherEncrypted) || holdsSecrets(base, baseFile, isEitherEncrypted);
   const versions = isSecret ? [] : versionsOf(change);
 
   const content = describeContent(change, {
@@ -56,7 +59,7 @@ export async function compareFile(change: FileChange): Promise<FileDiff> {
     logic,
     headFile,
     isBump: versions.length > 0,
-    isReencrypted: Boolean(aligned),
+    isReencrypted: Boolean(alignedText),
   });
   const errors = await findErrors(change, headFile);
   const notes = isSecret
@@ -85,6 +88,7 @@ export function isPureRename({ head, base }: FileChange): boolean {
 interface WrittenChanges {
   /** Undefined if a side can't be read field by field. */
   readonly documents?: readonly DocumentDiff[];
+  /** The changes of a template's statements, such as `{% if … %}`. */
   readonly logic?: DocumentDiff;
 }
 
@@ -114,7 +118,7 @@ export function readWritten(version: FileVersion | undefined): WrittenFile {
 
   const variables = path.endsWith(".env") ? variablesAsYaml(text) : undefined;
   if (variables !== undefined) return readTalosFile(path, variables);
-  return kind === "program" ? { ...missingFile, documents: undefined } : readTalosFile(path, text);
+  return kind === "program" ? unparsedFile : readTalosFile(path, text);
 }
 
 /** Converts `NAME=value` lines to YAML. Returns undefined if any other line isn't blank or a comment. */
@@ -139,10 +143,11 @@ function kindOf({ head, base }: FileChange): FileDiff["kind"] {
  * For example, someone commits `talenv.sops.yaml` after decrypting it. Its name shows the mistake, and so does the
  * other revision, which is encrypted.
  */
-function holdsSecrets(version: FileVersion | undefined, file: WrittenFile, other: WrittenFile): boolean {
+function holdsSecrets(version: FileVersion | undefined, file: WrittenFile, isEitherEncrypted: boolean): boolean {
   if (version === undefined || version.kind === "job") return false;
-  const shouldBeEncrypted = other.isEncrypted || /secret|\bsops\b|\benc\b/i.test(posix.basename(version.path));
-  return version.kind === "secrets" || (shouldBeEncrypted && !file.isEncrypted);
+  if (version.kind === "secrets") return true;
+  if (file.isEncrypted) return false;
+  return isEitherEncrypted || /secret|\bsops\b|\benc\b/i.test(posix.basename(version.path));
 }
 
 /** Compares documents by kind and name. Duplicates, which a patch can have, are paired in order. */
@@ -166,7 +171,7 @@ export function compareDocuments(
   return [...kept, ...removed];
 }
 
-interface Findings extends WrittenChanges {
+interface ContentFacts extends WrittenChanges {
   readonly headFile: WrittenFile;
   /** A version of Talos or Kubernetes changes. */
   readonly isBump: boolean;
@@ -180,12 +185,16 @@ interface Findings extends WrittenChanges {
  * moves across `{% endif %}` changes no field, but now reaches other nodes. The order of a JSON patch's operations
  * matters too. Such a file gets `lines`, unless only comments and whitespace differ.
  */
-function describeContent({ head, base, program }: FileChange, findings: Findings): FileDiff["content"] {
-  const { documents, logic, headFile, isBump, isReencrypted } = findings;
-  if (documents === undefined && program !== undefined) return "unevaluated";
-  if (isBump && head?.path === base?.path && differsOnlyInVersions(base?.text ?? "", head?.text ?? ""))
-    return "version";
-  if (documents === undefined) return (head ?? base)?.kind === "program" ? "unevaluated" : "lines";
+function describeContent({ head, base, program }: FileChange, facts: ContentFacts): FileDiff["content"] {
+  const { documents, logic, headFile, isBump, isReencrypted } = facts;
+  const isUnparsed = documents === undefined;
+  const isProgramInput = program !== undefined;
+  const isProgramSource = (head ?? base)?.kind === "program";
+  if (isUnparsed && isProgramInput) return "unevaluated";
+
+  const isOnlyBump = isBump && head?.path === base?.path && differsOnlyInVersions(base?.text ?? "", head?.text ?? "");
+  if (isOnlyBump) return "version";
+  if (isUnparsed) return isProgramSource ? "unevaluated" : "lines";
   if (documents.length > 0 || logic) return "fields";
   if (isReencrypted) return "encrypted";
 

@@ -55,6 +55,7 @@ function findSyntaxError(file: string, text: string): Note | undefined {
     if (!(error instanceof UserError)) throw error;
     if (error.location?.line === undefined) return undefined;
 
+    // `parseYaml` also refuses some valid YAML, so check whether the YAML library finds an error too.
     const isBroken = parseDocuments(text).documents.some(
       ({ errors }) => errors[0] && errors[0].code !== "RESOURCE_EXHAUSTION",
     );

@@ -24,7 +24,8 @@ const renovateDependency = /renovate:.{0,300}?\b(?:depName|github-releases)=(\S+
 /**
  * Finds a version's product from its own line, then from a Renovate comment, then from the enclosing keys.
  *
- * The *subject* of a name decides (see `subjectOf`), so `talos_ccm_version` and `talosctl_version` don't match.
+ * The *subject* of a name decides, which is its last word that isn't filler. The subject of `talos_version` is `talos`,
+ * but that of `talos_ccm_version` is `ccm`.
  */
 export function findProduct(context: VersionContext): Product | undefined {
   const { label, comments, parents } = context;
@@ -32,7 +33,8 @@ export function findProduct(context: VersionContext): Product | undefined {
   if (componentImage.test(label)) return "Kubernetes";
 
   const dependencies = comments.flatMap((text = "") => renovateDependency.exec(text)?.[1] ?? []);
-  const nearbySubjects = [...dependencies.map(subjectOf), ...withoutPackages(label, parents).map(subjectOfBlock)];
+  const blocks = isPackageVersion(context) ? [] : parents;
+  const nearbySubjects = [...dependencies.map(subjectOf), ...blocks.map(subjectOfBlock)];
   const word = subjectOfLine(context) ?? nearbySubjects.find(Boolean) ?? "";
 
   const isTalosInstaller = word === "installer" && /talos|siderolabs/i.test(label + dependencies.join());
@@ -59,18 +61,20 @@ function subjectOfLine({ before, label }: VersionContext): string | undefined {
 
   const withSubject = assignments.find(({ name }) => subjectOf(name));
   if (withSubject !== undefined) {
-    const isConclusive =
-      withSubject === innermost ? isVersionOrProductName(withSubject.name) : isVersionName(withSubject.name);
-    return subjectOf(isConclusive ? withSubject.name : label);
+    const { name } = withSubject;
+    if (isVersionName(name)) return subjectOf(name);
+    // A bare product name can enclose other versions, so it only decides as the innermost name: `talos = "`.
+    if (withSubject === innermost && isProductName(name)) return subjectOf(name);
+    return subjectOf(label);
   }
   if (!/version|default|value/i.test(innermost.name)) return subjectOf(label);
 
-  // A name such as `default` identifies no product, but a variable in the expression might.
-  const variable = before
-    .slice(innermost.start)
-    .match(/[\w.-]+/g)
-    ?.findLast(isVersionOrProductName);
-  return subjectOf(variable ?? before.slice(0, assignments.at(-1)?.start));
+  // A name such as `default` identifies no product, but a variable in the expression might. Otherwise use the text
+  // before the outermost assignment, as in `variable "talos_version" { default = "`.
+  const namesInExpression = before.slice(innermost.start).match(/[\w.-]+/g);
+  const variable = namesInExpression?.findLast((name) => isVersionName(name) || isProductName(name));
+  const outermost = assignments.at(-1);
+  return subjectOf(variable ?? before.slice(0, outermost?.start));
 }
 
 /** Returns the subject of a block's opening line, which can also be a call such as `talos_version = coalesce(`. */
@@ -80,12 +84,12 @@ function subjectOfBlock(line: string): string | undefined {
 }
 
 /**
- * Returns `parents`, or nothing if the number is a container's `tag` or the version of a module, provider or chart.
+ * Checks whether the number is a container's `tag`, or the version of a module, provider or chart.
  * Such a version belongs to the package, even if the package is named after Talos or Kubernetes.
  */
-function withoutPackages(label: string, parents: readonly string[]): readonly string[] {
+function isPackageVersion({ label, parents }: VersionContext): boolean {
   const isPackage = /^\s*tag:/.test(label) || /^\s*(module|provider|resource "helm_release") +"/.test(parents[0] ?? "");
-  return isPackage || parents.some((line) => line.includes("required_providers")) ? [] : parents;
+  return isPackage || parents.some((line) => line.includes("required_providers"));
 }
 
 interface Assignment {
@@ -94,10 +98,15 @@ interface Assignment {
   readonly start: number;
 }
 
-/** A shell variable that is set for the command after it. Its assignment ends at the space. */
+/** `DEBUG=1 ` before a shell command. It is only matched to be skipped, because its assignment ends at the space. */
 const commandVariable = String.raw`\b[A-Z_]+="?\$?(?:\w+|\{\w+\})"? +(?!or\b)`;
-/** `name =`, `name :=`, `name ?=` or `name:`, with any type. `${name:=` only gives an expression its default. */
-const assignment = String.raw`(?<![\w.-]|\$\{)(?<name>[\w.-]+)["']?(?:(?:: *\w+)? *[:?]?=(?![=>~])|:(?=[\s"']))`;
+/** A whole name, which may be quoted. `${name:=` doesn't count, because it only gives an expression its default. */
+const assignedName = String.raw`(?<![\w.-]|\$\{)(?<name>[\w.-]+)["']?`;
+/** `=`, `:=` or `?=` after an optional type, but not `==`, `=>` or `=~`. */
+const equalsSign = String.raw`(?:: *\w+)? *[:?]?=(?![=>~])`;
+/** The colon after a key in YAML or JSON. */
+const keyColon = String.raw`:(?=[\s"'])`;
+const assignment = `${assignedName}(?:${equalsSign}|${keyColon})`;
 const token = new RegExp(`${commandVariable}|${assignment}|[()[\\]{},;]`, "g");
 
 /** Lists the assignments that are unfinished at the end of the text, innermost first: `c`, `a` for `a = f(b=1, c=`. */
@@ -117,15 +126,19 @@ function isVersionName(name: string): boolean {
   return /version/i.test(name) && subjectOf(name) !== undefined;
 }
 
-/** Like `isVersionName`, but `talos` and `kubernetes` count on their own. */
-function isVersionOrProductName(name: string): boolean {
+function isProductName(name: string): boolean {
   const subject = subjectOf(name) ?? "";
-  return isVersionName(name) || subject === "talos" || kubernetesWord.test(subject);
+  return subject === "talos" || kubernetesWord.test(subject);
 }
 
 /** Words in a name or an image that don't say which product it is about. */
-const filler =
-  /^(v|ver|version|release|tag|default|value|image|name|linux|os|target|desired|initial|update|upgrade|to|string|object|optional|var|variable|const|local|export|env|readonly|secureboot|metal|nocloud|schematic|id|factory|dev|[0-9a-f]{64})$/;
+const fillerWords = new Set([
+  ...["v", "ver", "version", "release", "tag", "default", "value", "image", "name", "linux", "os"],
+  ...["target", "desired", "initial", "update", "upgrade", "to"],
+  ...["string", "object", "optional", "var", "variable", "const", "local", "export", "env", "readonly"],
+  ...["secureboot", "metal", "nocloud", "schematic", "id", "factory", "dev"],
+]);
+const schematicId = /^[0-9a-f]{64}$/;
 
 /** `${…}`, `{{…}}` or `$(…)` */
 const interpolation = /\$\{[^}]{0,200}\}|\{\{[^}]{0,200}\}\}|\$\([^)]{0,200}\)/g;
@@ -135,5 +148,5 @@ const camelCaseBoundary = /([a-z])([A-Z])/g;
 function subjectOf(text: string): string | undefined {
   const spaced = text.replace(interpolation, "").replace(camelCaseBoundary, "$1 $2");
   const words = spaced.toLowerCase().match(/[a-z\d]+/g) ?? [];
-  return words.findLast((word) => !filler.test(word));
+  return words.findLast((word) => !fillerWords.has(word) && !schematicId.test(word));
 }

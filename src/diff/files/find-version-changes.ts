@@ -39,7 +39,7 @@ export function findVersionChanges(file: string, base: string, head: string): re
   return findNewVersions(file, base, head).filter((version): version is VersionChange => version.from !== undefined);
 }
 
-/** Lists the versions that only the head's text has. Kubernetes counts only in a file about Talos. */
+/** Lists the versions that only the head's text has. Skips files that don't mention Talos, or only install talosctl. */
 export function findNewVersions(file: string, base: string, head: string): readonly NewVersion[] {
   const isAboutTalos = /talos|talconfig|talenv|topf|tuppr|siderolabs/i.test(file + head);
   const installsTool = head.includes("talos/releases/download") && !buildsConfigs.test(head);
@@ -48,8 +48,8 @@ export function findNewVersions(file: string, base: string, head: string): reado
   const [old, now] = [listMentions(base), listMentions(head)];
   return (["Talos", "Kubernetes"] as const).flatMap((product) => {
     const [before = [], after = []] = [old, now].map((all) => all.filter((one) => one.product === product));
-    const changes = pairMentions(before, after).map(([from, { version: to, line }]) => {
-      return { product, from, to, location: { file, line } };
+    const changes = pairMentions(before, after).map(({ from, version, line }) => {
+      return { product, from, to: version, location: { file, line } };
     });
     const duplicates = Map.groupBy(changes, ({ from, to }) => `${from} ${to}`);
     return [...duplicates.values()].flatMap((group) => group.slice(0, 1));
@@ -72,11 +72,11 @@ export function differsOnlyInVersions(base: string, head: string): boolean {
 function pairMentions(old: readonly Mention[], now: readonly Mention[]) {
   const added = onlyIn(now, old);
   if (added.length > 0 && old.length === now.length) {
-    return now.flatMap((one, at) => (one.version === old[at]?.version ? [] : [[old[at]?.version, one] as const]));
+    return now.map((one, index) => ({ ...one, from: old[index]?.version })).filter((one) => one.from !== one.version);
   }
 
-  const [removed, another] = new Set(onlyIn(old, now).map(({ version }) => version));
-  return added.map((one) => [another === undefined ? removed : undefined, one] as const);
+  const removed = [...new Set(onlyIn(old, now).map(({ version }) => version))];
+  return added.map((one) => ({ ...one, from: removed.length === 1 ? removed[0] : undefined }));
 }
 
 /** Subtracts `others` from `mentions`. Each entry of `others` removes at most one mention of the same version. */

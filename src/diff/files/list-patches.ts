@@ -39,6 +39,7 @@ function findPatches(node: ConfigNode): readonly MapNode[] {
   });
 }
 
+/** Nests a value under one step of a JSON pointer (RFC 6901): `-` or a number is a list item, and `~1` is a slash. */
 function wrap(child: ConfigNode, step: string): ConfigNode {
   if (/^(-|\d+)$/.test(step)) return { kind: "list", items: [child] };
   return { kind: "map", entries: new Map([[step.replaceAll("~1", "/"), child]]) };

@@ -30,12 +30,14 @@ import type { DocumentDiff } from "../node-diff.ts";
 import { compareDocuments, type FileChange, readWritten } from "./compare-file.ts";
 import { encrypted, listPatches } from "./list-patches.ts";
 
+type Patches = readonly ConfigDocument[];
+
 /** The patches of a file that differ between its revisions. */
 interface Edit {
   /** The patches that only the head has. */
-  readonly now: readonly ConfigDocument[];
+  readonly now: Patches;
   /** The patches that only the base has. */
-  readonly old: readonly ConfigDocument[];
+  readonly old: Patches;
 }
 
 /**
@@ -52,11 +54,12 @@ export function noteFields(change: FileChange, all: readonly FileChange[]): read
   const dangers = listDangers(edit, partners);
   const documents = compareWithoutMoves(edit, partners);
 
-  const planned = dangers.flatMap(({ rule }) => rule.waitsFor ?? []);
+  // These dangers mention their delay already, so it gets no second note.
+  const explainedDelays = dangers.flatMap(({ rule }) => rule.waitsFor ?? []);
   const inactive = describeInactive(documents, {
     role: "controlplane",
     version: newestTalos,
-    planned,
+    planned: explainedDelays,
     isOffline: true,
   });
   const file = (change.head ?? change.base)?.path ?? "";
@@ -82,54 +85,65 @@ function readEdit(change: FileChange): Edit | undefined {
   return edit;
 }
 
-function onlyIn(documents: Edit["now"], others: Edit["now"]): Edit["now"] {
+function onlyIn(documents: Patches, others: Patches): Patches {
   const otherKeys = new Set(others.map(({ root }) => comparisonKey(root)));
   return documents.filter(({ root }) => !otherKeys.has(comparisonKey(root)));
 }
 
 /** Checks whether the change adds or removes the file of a whole node, which doesn't affect any running node. */
 function addsOrRemovesNode({ head, base }: FileChange, { now, old }: Edit): boolean {
-  const places = ["machine.ca", "machine.type", "machine.network.hostname"];
-  return !(head && base) && valuesAt({ documents: [...now, ...old] }, ...places).length > 0;
+  const isAddedOrRemoved = head === undefined || base === undefined;
+  const nodePlaces = ["machine.ca", "machine.type", "machine.network.hostname"];
+  return isAddedOrRemoved && valuesAt({ documents: [...now, ...old] }, ...nodePlaces).length > 0;
 }
 
 /** Checks whether `taker` gains a value that `giver` loses, in any field. */
 function takesValue(taker: Edit, giver: Edit): boolean {
-  const [now, old] = [textsOf(giver.now), textsOf(giver.old)];
-  return [...textsOf(taker.now)].some((text) => !textsOf(taker.old).has(text) && old.has(text) && !now.has(text));
+  const isLostByGiver = (text: string) => textsOf(giver.old).has(text) && !textsOf(giver.now).has(text);
+  return [...textsOf(taker.now)].some((text) => !textsOf(taker.old).has(text) && isLostByGiver(text));
 }
 
-const texts = new WeakMap<Edit["now"], ReadonlySet<string>>();
+const texts = new WeakMap<Patches, ReadonlySet<string>>();
 
-function textsOf(documents: Edit["now"]): ReadonlySet<string> {
+function textsOf(documents: Patches): ReadonlySet<string> {
   const list = () => documents.flatMap(({ root }) => scalarsOf(root)).map(({ text }) => text);
   return once(texts, documents, () => new Set(list()));
 }
 
 /**
- * Lists the dangers that one file shows for certain. The rules expect whole configs, so they are run in several ways:
- * - `replaced` has the fields of both revisions, and the named documents that are removed. A `clusterName` that goes
- *   from `a` to `b` is a danger. One that only leaves the file isn't, because another file may set it.
- * - `added` has the new values that are dangerous whatever was there before, such as `wipe: true`. A new `podSubnets`
- *   isn't among them, because the nodes may have that value already.
- * - `together` includes the `partners`, the files that exchange values with this one. A volume that only moves to
- *   another file is no danger there, and so is dropped.
+ * Lists the dangers that one file shows for certain.
+ * @param partners the files that exchange values with this one. A volume that only moves to such a file is no danger.
  */
 function listDangers(edit: Edit, partners: readonly Edit[]): readonly Danger[] {
-  const [now, old] = [withKnownValues(edit.now), withKnownValues(edit.old)];
   const all = [edit, ...partners];
-  const together = findEditDangers({ now: all.flatMap((one) => one.now), old: all.flatMap((one) => one.old) });
+  const acrossFiles = findEditDangers({ now: all.flatMap((one) => one.now), old: all.flatMap((one) => one.old) });
 
-  const replaced = findEditDangers({
+  const known = { now: withKnownValues(edit.now), old: withKnownValues(edit.old) };
+  const replaced = findReplacementDangers(known, listRemovedDocuments(edit));
+  const added = findAdditionDangers(known).filter((danger) => !hasRuleOf(danger, replaced));
+  return [...replaced, ...added].filter((danger) => hasRuleOf(danger, acrossFiles));
+}
+
+/**
+ * Finds the dangers in the fields that both revisions have, and in removed documents. A `clusterName` that goes from
+ * `a` to `b` is a danger. One that only leaves the file isn't, because another file may set it.
+ */
+function findReplacementDangers({ now, old }: Edit, removedDocuments: Patches): readonly Danger[] {
+  return findEditDangers({
     now: withSharedFields(now, old),
-    old: [...withSharedFields(old, now), ...listRemovedDocuments(edit)],
+    old: [...withSharedFields(old, now), ...removedDocuments],
   });
+}
+
+/**
+ * Finds the new values that are dangerous whatever was there before, such as `wipe: true`. A new `podSubnets` isn't
+ * among them, because the nodes may have that value already.
+ */
+function findAdditionDangers({ now, old }: Edit): readonly Danger[] {
   // A rule that also matches the reverse change depends on both values, but the file contains only one of them.
   const reverseDangers = findEditDangers({ now: old, old: now });
-  const added = findEditDangers({ now, old }).filter(
-    (danger) => danger.origin && !hasRuleOf(danger, [...reverseDangers, ...replaced]),
-  );
-  return [...replaced, ...added].filter((danger) => hasRuleOf(danger, together));
+  // A danger without an origin points to no line of the head, so it isn't about a new value.
+  return findEditDangers({ now, old }).filter((danger) => danger.origin && !hasRuleOf(danger, reverseDangers));
 }
 
 /** Finds the dangers of an edit. The file could be for any node, so assume the role that all rules apply to. */
@@ -146,7 +160,7 @@ const templateSyntax = /\$[{\w]|\{[{%]|#\{/;
 const isUnknown = (text: string) => text === encrypted || templateSyntax.test(text);
 
 /** Leaves out the fields with an unknown value, and those that a patch deletes. A list is one value. */
-function withKnownValues(documents: Edit["now"]): Edit["now"] {
+function withKnownValues(documents: Patches): Patches {
   const keep = (node: ConfigNode): ConfigNode | undefined => {
     if (node.kind === "map") return node.entries.has("$patch") ? undefined : mapChildren(node, keep);
     return scalarsOf(node).some(({ text }) => isUnknown(text)) ? undefined : node;
@@ -155,7 +169,7 @@ function withKnownValues(documents: Edit["now"]): Edit["now"] {
 }
 
 /** Keeps the documents and fields that the other revision has too. */
-function withSharedFields(documents: Edit["now"], others: Edit["now"]): Edit["now"] {
+function withSharedFields(documents: Patches, others: Patches): Patches {
   const intersect = (map: MapNode, peers: readonly ConfigNode[]): MapNode =>
     mapChildren(map, (child, key) => {
       const found = peers.flatMap((peer) => (peer.kind === "map" ? (peer.entries.get(String(key)) ?? []) : []));
@@ -171,7 +185,7 @@ function withSharedFields(documents: Edit["now"], others: Edit["now"]): Edit["no
 }
 
 /** Lists the named documents, such as volumes, that the file loses. Unlike a lost field, they count as removed. */
-function listRemovedDocuments({ now, old }: Edit): Edit["old"] {
+function listRemovedDocuments({ now, old }: Edit): Patches {
   const mayBeKept = ({ id }: ConfigDocument) =>
     now.some(({ id: { kind, name = "" } }) => kind === id.kind && (name === id.name || isUnknown(name)));
   const named = withKnownValues(old).filter(({ id: { name } }) => name !== undefined && !isUnknown(name));
@@ -180,20 +194,24 @@ function listRemovedDocuments({ now, old }: Edit): Edit["old"] {
 
 /** Compares the patches without the values that come from another file, or go to one. */
 function compareWithoutMoves(edit: Edit, partners: readonly Edit[]): readonly DocumentDiff[] {
-  const withoutMoved = (side: keyof Edit, otherSide: keyof Edit) => {
-    const kept = new Set(listFields(edit[otherSide]));
-    const moved = new Set(partners.flatMap((other) => listFields(other[otherSide])).filter((one) => !kept.has(one)));
-    return edit[side].map((document) => {
-      const root = mapScalars(document.root, (node, path) =>
-        moved.has(fieldOf(document, node, path)) ? undefined : node,
-      );
-      return root.kind === "map" ? { ...document, root } : document;
-    });
-  };
-  return compareDocuments(withoutMoved("now", "old"), withoutMoved("old", "now"));
+  const movedIn = new Set(partners.flatMap(({ old }) => listFields(old)));
+  const movedOut = new Set(partners.flatMap(({ now }) => listFields(now)));
+  // A value that this file has in both revisions hasn't moved.
+  for (const field of listFields(edit.old)) movedIn.delete(field);
+  for (const field of listFields(edit.now)) movedOut.delete(field);
+  return compareDocuments(withoutFields(edit.now, movedIn), withoutFields(edit.old, movedOut));
 }
 
-function listFields(documents: Edit["now"]): readonly string[] {
+function withoutFields(documents: Patches, fields: ReadonlySet<string>): Patches {
+  return documents.map((document) => {
+    const root = mapScalars(document.root, (node, path) =>
+      fields.has(fieldOf(document, node, path)) ? undefined : node,
+    );
+    return root.kind === "map" ? { ...document, root } : document;
+  });
+}
+
+function listFields(documents: Patches): readonly string[] {
   const below = (document: ConfigDocument, node: ConfigNode, path: ConfigPath): readonly string[] => {
     if (node.kind === "scalar") return [fieldOf(document, node, path)];
     return [...childrenOf(node)].flatMap(([step, child]) => below(document, child, [...path, step]));
@@ -207,6 +225,7 @@ function fieldOf({ id }: ConfigDocument, { text }: ScalarNode, path: ConfigPath)
 }
 
 function noteReboot(documents: readonly DocumentDiff[]): readonly Note[] {
+  // `explainReboot` reports the delays that have a `reason`.
   // A change that needs a reboot in the newest Talos needs one in older versions too.
   const delays = findDelays(withoutPureMoves(documents), newestTalos);
   const unexplained = delays.filter(({ waitsFor, reason }) => waitsFor === "reboot" && reason === undefined);

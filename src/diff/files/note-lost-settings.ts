@@ -20,7 +20,9 @@ export function noteLostSettings(changes: readonly FileChange[]): readonly Note[
   if (now === undefined || old === undefined) return [];
 
   const { moved, differences } = compareForms(now, old, compareConfigs(now, old));
-  const lost = moved.out + moved.back === 0 ? [] : differences.filter(({ isForgotten }) => isForgotten);
+  if (moved.out + moved.back === 0) return [];
+
+  const lost = differences.filter(({ isForgotten }) => isForgotten);
   return lost.map((one) => ({ code: settingCode, severity: "warning", message: `Lost: ${nameSetting(one)}` }));
 }
 

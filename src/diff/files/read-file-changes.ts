@@ -75,11 +75,15 @@ export async function readFileChanges(
     read,
     { concurrency: 64, signal },
   );
-  const changes = all.filter(({ head, base }) => (head?.kind ?? base?.kind) && head?.text !== base?.text);
+  const mattersToTalos = (change: FileChange) => (change.head?.kind ?? change.base?.kind) !== undefined;
+  const changes = all.filter((change) => mattersToTalos(change) && change.head?.text !== change.base?.text);
   return { changes: pairRenames(changes), unreadable: unreadable.sort() };
 }
 
-/** Classifies one revision of a file, given the `other` revision's text. Undefined if it doesn't matter to Talos. */
+/**
+ * Classifies one revision of a file, given the `other` revision's text. Undefined if it doesn't matter to Talos.
+ * `program` is any file that can affect the nodes in a way that isn't evaluated, and not only a script.
+ */
 function kindOf(path: string, [text, other]: readonly [string, string], inputs: OtherInputs): FileVersion["kind"] {
   const { used, jobs, variables = [], isInput, mayMissScript } = inputs;
   if (jobs?.includes(path)) return "job";
@@ -88,7 +92,7 @@ function kindOf(path: string, [text, other]: readonly [string, string], inputs: 
   if (kind !== undefined) return kind;
 
   const isUnevaluatedScript = isScript(path) && mayBuildConfigs(path, text) && mayMissScript?.(text, other);
-  // In other kinds of file, only look for uppercase names, because a name such as `version` is too common.
+  // In a file that isn't meant for variables, only look for uppercase names. A name such as `version` is too common.
   const names = maySetVariables(path) ? variables : variables.filter((name) => name === name.toUpperCase());
   return isUnevaluatedScript || changesVariable(text, other, names) || isInput?.(path) ? "program" : undefined;
 }

@@ -24,15 +24,15 @@ export function compareDesiredImages(head: DesiredNode, base: DesiredNode): Imag
   const [from, to] = [talosVersionOf(base), talosVersionOf(head)];
   const [before, after] = chooseSchematics(base, head);
 
-  const version = from !== undefined && to !== undefined && from !== to;
-  const schematic =
+  const changesVersion = from !== undefined && to !== undefined && from !== to;
+  const changesSchematic =
     before !== undefined &&
     after !== undefined &&
     !runsSchematic(
       { schematicId: before.id, schematic: before.text },
       { schematicId: after.id, schematic: after.text },
     );
-  if (!version && !schematic) return undefined;
+  if (!changesVersion && !changesSchematic) return undefined;
 
   return {
     liveVersion: from ?? "unknown",
@@ -40,8 +40,8 @@ export function compareDesiredImages(head: DesiredNode, base: DesiredNode): Imag
     liveSchematic: before?.id,
     desiredSchematic: after?.id,
     desiredImage: head.image,
-    upgrade: nameUpgrade({ version, schematic, isPending: false }),
-    reasons: schematic && before.text && after.text ? compareSchematics(before.text, after.text) : [],
+    upgrade: nameUpgrade({ version: changesVersion, schematic: changesSchematic, isPending: false }),
+    reasons: changesSchematic && before.text && after.text ? compareSchematics(before.text, after.text) : [],
   };
 }
 
@@ -60,7 +60,7 @@ export function talosVersionOf({ config, talosVersion }: DesiredNode): string | 
 /**
  * Returns the base's and the head's schematic: from the schematic files if they differ, or else from the images.
  *
- * A changed file counts even if the image is unchanged, because a recipe may compute the id at upgrade time.
+ * A changed file counts even if the image is unchanged, because the user's scripts may compute the id at upgrade time.
  */
 function chooseSchematics(base: DesiredNode, head: DesiredNode): readonly (KnownSchematic | undefined)[] {
   const isFileChanged = base.schematic && head.schematic && base.schematic.id !== head.schematic.id;

@@ -33,6 +33,7 @@ function compareBoth(head: DesiredNode, base: DesiredNode): NodeDiff {
   const documents = compareConfigs(head.config, secrets.base);
   const image = compareDesiredImages(head, base);
 
+  // Names such as `worker-192.0.2.21` are compared by their group, `worker`, so a new address isn't a rename.
   const isRenamed = (groupOf(node) ?? node.name) !== (groupOf(base.node) ?? base.node.name);
   const notes = [...(isRenamed ? [renamedFrom(base)] : []), ...withoutOldWarnings(head.notes, base.notes)];
   const isSame = documents.length === 0 && image === undefined && secrets.notes.length === 0;

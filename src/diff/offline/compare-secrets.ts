@@ -23,6 +23,7 @@ interface Rewrite {
 const minInBundle = 4;
 
 // An encrypted value is a reference here: `ref+sops://<file>?version=<hash of the ciphertext>#/<key>+`.
+const sopsReference = /ref\+sops:\/\/[\w./%-]+\?version=\w+/;
 const ciphertextHash = /\?version=\w+/g;
 const sopsFile = /(?<=ref\+sops:\/\/)[\w./%-]+(?=\?version=)/g;
 
@@ -61,11 +62,7 @@ function listRewrites(head: MachineConfig, base: MachineConfig): readonly Rewrit
 }
 
 function differsOnlyIn(part: RegExp, { before, after }: Rewrite): boolean {
-  return referencesIn(after).length > 0 && before.text.replace(part, "") === after.text.replace(part, "");
-}
-
-function referencesIn({ text }: ScalarNode): readonly string[] {
-  return text.match(/ref\+sops:\/\/[\w./%-]+\?version=\w+/g) ?? [];
+  return sopsReference.test(after.text) && before.text.replace(part, "") === after.text.replace(part, "");
 }
 
 function applyRewrites({ documents }: MachineConfig, rewrites: readonly Rewrite[]): MachineConfig {
@@ -73,6 +70,7 @@ function applyRewrites({ documents }: MachineConfig, rewrites: readonly Rewrite[
   const rewrite = (document: ConfigDocument) => {
     // The cast is safe, because mapping scalars doesn't change the kind of the root.
     const root = mapScalars(document.root, (node) => byText.get(node.text) ?? node) as MapNode;
+    // A document's name can be one of the rewritten secrets, and is part of its id.
     return { ...document, root, id: byText.has(document.id.name ?? "") ? documentId(root) : document.id };
   };
   return { documents: documents.map(rewrite) };

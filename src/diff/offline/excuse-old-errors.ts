@@ -2,12 +2,16 @@ import type { Note } from "../../shared/errors.ts";
 
 const maxShown = 3;
 
-/** Replaces errors that the base also has with at most `maxShown` info notes. Additional occurrences remain errors. */
+/**
+ * Drops the errors that the base also has, and mentions the first `maxShown` of them as info notes.
+ * Each error of the base excuses only one: if the base has an error once and the head twice, one remains.
+ */
 export function excuseOldErrors(notes: readonly Note[], baseNotes: readonly Note[]): readonly Note[] {
   const isError = ({ severity }: Note) => severity === "error";
   const unmatched = Map.groupBy(baseNotes.filter(isError), keyOf);
+  const takeMatch = (note: Note) => unmatched.get(keyOf(note))?.pop();
   const { old = [], others = [] } = Object.groupBy(notes, (note) =>
-    isError(note) && unmatched.get(keyOf(note))?.pop() ? "old" : "others",
+    isError(note) && takeMatch(note) ? "old" : "others",
   );
 
   const remarks = old.slice(0, maxShown).map(({ message, location }): Note => {

@@ -29,32 +29,40 @@ export function withoutOldWarnings(notes: readonly Note[], old: readonly Note[])
   return notes.filter((note) => note.code !== "address_secret" && !isOldWarning(note, old));
 }
 
-/** Checks whether `old` has the same warning. `talos_newer` is never old: each new change goes unchecked too. */
+/**
+ * Checks whether `old` has the same warning. `talos_newer` (Talos is too new for us to check its config) never counts
+ * as old, because it applies to each new change.
+ */
 export function isOldWarning({ code, severity, message }: Note, old: readonly Note[]): boolean {
   return severity === "warning" && code !== "talos_newer" && old.some((note) => note.message === message);
 }
 
 /** Returns the notes about a node's change from base to head, including its dangers, grants and version changes. */
 export function noteChanges(head: DesiredNode, base: DesiredNode, documents: readonly DocumentDiff[]): readonly Note[] {
-  const version = talosVersionOf(base) ?? "";
-  const { dangers, grants, releaseNotes } = listDangers(head, base, version);
-  const planned = listExplained(head, base, dangers);
-  const unexplained = documents.filter((document) => !isEndangeredVolume(document, dangers));
+  const baseVersion = talosVersionOf(base) ?? "";
+  const { dangers, grants, releaseNotes } = findRisks(head, base, baseVersion);
+  const explainedTriggers = listExplained(head, base, dangers);
+  const unexplainedDocuments = documents.filter((document) => !isEndangeredVolume(document, dangers));
 
   return [
     ...grants.map(explainGrant),
     ...noteSchematicFile(head, base),
     ...describeForms({ desired: head.config, live: base.config }, documents, talosVersionOf(head)),
-    ...explainReboot(documents, version),
-    ...describeInactive(unexplained, { role: head.node.role, version, planned, isOffline: true }),
+    ...explainReboot(documents, baseVersion),
+    ...describeInactive(unexplainedDocuments, {
+      role: head.node.role,
+      version: baseVersion,
+      planned: explainedTriggers,
+      isOffline: true,
+    }),
     ...explainDangers(dangers),
-    ...noteTalos(head, base, version),
+    ...noteTalos(head, base, baseVersion),
     ...releaseNotes,
     ...noteKubernetes(head, base),
   ];
 }
 
-function listDangers(head: DesiredNode, base: DesiredNode, version: string): Risks {
+function findRisks(head: DesiredNode, base: DesiredNode, version: string): Risks {
   const { platform, schematic: schematicId } = parseImageReference(base.image ?? "")?.installer ?? {};
   const { config, node, schematic } = base;
   const current = { version, platform, schematicId, schematic: schematic?.text, config, hostname: node.name };
@@ -65,7 +73,10 @@ function listDangers(head: DesiredNode, base: DesiredNode, version: string): Ris
   return { dangers: dangers.filter(({ rule }) => keepsRole || rule.consent !== "keys"), ...others };
 }
 
-/** Notes what a changed schematic grants, if the install image doesn't name it. A recipe may compute the id later. */
+/**
+ * Notes the access that a changed schematic file grants, unless the install image has the file's id.
+ * Such a file can still reach the node, because the user's scripts may compute the id at upgrade time.
+ */
 function noteSchematicFile({ schematic, image = "" }: DesiredNode, base: DesiredNode): readonly Note[] {
   if (schematic === undefined || schematic.id === base.schematic?.id) return [];
   if (isSchematicId(schematic.id) && parseImageReference(image)?.installer?.schematic === schematic.id) return [];
@@ -74,7 +85,7 @@ function noteSchematicFile({ schematic, image = "" }: DesiredNode, base: Desired
   return noteGrants(read(schematic.text), read(base.schematic?.text));
 }
 
-/** Lists the triggers that need no "not yet active" note, because a danger or the upgrade already covers them. */
+/** Lists the events that changes can wait for without a "not yet active" note, as a danger or upgrade covers them. */
 function listExplained(head: DesiredNode, base: DesiredNode, dangers: readonly Danger[]): readonly Trigger[] {
   const explained: Trigger[] = [];
   if (head.image !== base.image) explained.push("upgrade");

@@ -15,23 +15,36 @@ export interface Place {
   readonly field: Field | undefined;
 }
 
-/** Returns the place of a document's root. A kind that Talos doesn't have is opaque. */
-export function documentPlace({ apiVersion, kind }: DocumentId): Place {
-  const mayBeKnown = kind === undefined || (apiVersion === "v1alpha1" && kind !== "v1alpha1");
-  const field = mayBeKnown ? findField(kind) : undefined;
-  return { class: field === undefined ? "opaque" : field.shown, key: "", path: kind ?? "", field };
+/** Returns the place of a document's root. A kind that Talos doesn't have is `opaque`: its strings may be secrets. */
+export function documentPlace(id: DocumentId): Place {
+  const field = findDocumentField(id);
+  return { class: field === undefined ? "opaque" : field.shown, key: "", path: id.kind ?? "", field };
 }
 
-/** Returns the place of a map's key or a list's item. A field that we don't know is opaque: it may be a new secret. */
+function findDocumentField({ apiVersion, kind }: DocumentId): Field | undefined {
+  // The field table lists the root document, which has no kind, as `v1alpha1`. No other document may pose as it.
+  if (kind === "v1alpha1") return undefined;
+  return kind === undefined || apiVersion === "v1alpha1" ? findField(kind) : undefined;
+}
+
+/** Returns the place of a map's key or a list's item. */
 export function placeBelow(place: Place, step: string | number): Place {
   const key = typeof step === "number" ? place.key : step;
   const field = childField(place.field, step);
   const path = `${place.path}\n${typeof step === "number" ? "[]" : step}`;
-  // A document without a kind may be any YAML.
-  const isInTalos = place.field?.kind === "object" && place.path !== "";
-  const isUnknown = isInTalos && field === undefined && !["apiVersion", "kind"].includes(key);
-  const ownClass = isUnknown && !isForSecrets(place) ? "opaque" : field?.shown;
-  return { class: ownClass ?? place.class ?? (publicKeys.has(key) ? "public" : undefined), key, path, field };
+  return { class: classifyChild(place, key, field), key, path, field };
+}
+
+function classifyChild(parent: Place, key: string, field: Field | undefined): Visibility | undefined {
+  if (field?.shown !== undefined) return field.shown;
+  if (isForSecrets(parent)) return parent.class;
+
+  // An unknown Talos field may be a new secret. But the top level of a document without a kind may be any YAML.
+  const isInTalosObject = parent.field?.kind === "object" && parent.path !== "";
+  if (isInTalosObject && field === undefined && !["apiVersion", "kind"].includes(key)) return "opaque";
+
+  if (parent.class !== undefined) return parent.class;
+  return publicKeys.has(key) ? "public" : undefined;
 }
 
 /** Visits a node and everything below it. */
@@ -46,13 +59,23 @@ export function isForSecrets(place: Place): boolean {
   return place.class === "secret" || place.class === "certificate";
 }
 
-/** Matches a `Place.path` at or below one of these fields or kinds. */
-const programPath =
-  /^(\nmachine\n(files|pods)|\ncluster\ninlineManifests|Job|(KubeInlineManifest|KubeStaticPod|EtcFile|CRICustomization|Container)Config|ExtensionServiceConfig\nconfigFiles)(\n|$)/;
+/** Each `Place.path` that holds a program. Adding one reveals more: only unmistakable secrets from Git are hidden. */
+const programPaths = [
+  "\nmachine\nfiles",
+  "\nmachine\npods",
+  "\ncluster\ninlineManifests",
+  "ContainerConfig",
+  "CRICustomizationConfig",
+  "EtcFileConfig",
+  "ExtensionServiceConfig\nconfigFiles",
+  "Job",
+  "KubeInlineManifestConfig",
+  "KubeStaticPodConfig",
+];
 
 /** Checks for a place in a manifest, a file or a pod. Any word there can decide what runs. */
 export function isInProgram({ path }: Place): boolean {
-  return programPath.test(path);
+  return programPaths.some((program) => path === program || path.startsWith(`${program}\n`));
 }
 
 /** Chooses the placeholder. It depends only on the place, so that both sides of a diff get the same. */

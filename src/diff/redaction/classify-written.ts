@@ -22,11 +22,13 @@ const mayStartConfig = (place: Place) => place.field === undefined && place.clas
 export function placeOfMap(map: MapNode, place: Place): Place {
   const [apiVersion, kind] = ["apiVersion", "kind"].map((key) => scalarAt(map, key)?.text);
   if (!mayStartConfig(place)) return place;
-  if (scalarAt(map, "version")?.text === "v1alpha1" && map.entries.has("machine") && kind === undefined)
-    return documentPlace({});
+  const isRootDocument =
+    kind === undefined && scalarAt(map, "version")?.text === "v1alpha1" && map.entries.has("machine");
+  if (isRootDocument) return documentPlace({});
   if (apiVersion === undefined || kind === undefined) return place;
 
   const start = documentPlace({ apiVersion, kind });
+  // A Job isn't a Talos document, but `isInProgram` needs its path, so that reviewers see what the Job runs.
   if (start.field !== undefined || kind === "Job") return start;
   return kind === "Secret" ? secretPlace : unknownPlace;
 }
@@ -45,6 +47,9 @@ const aliases: ReadonlyMap<string, string> = new Map([
   ["networkInterfaces", "/machine/network/interfaces"],
 ]);
 
+/** Captures the path of a JSON patch operation: `/machine/token` in `add /machine/token`. */
+const patchOperation = /^[a-z]+ (\/.*)/s;
+
 /**
  * Returns the place of a map's key or a list's item.
  *
@@ -56,8 +61,8 @@ export function placeInFile(place: Place, step: string | number): Place {
   if (typeof step === "number") return placeBelow(place, step);
 
   const key = step.replace(/ \(\d+\)$/, "");
-  const pointer = mayStartConfig(place) ? (aliases.get(key) ?? /^[a-z]+ (\/.*)/s.exec(key)?.[1]) : undefined;
-  if (pointer === undefined) return placeOfKey(place, key);
+  const pointer = aliases.get(key) ?? patchOperation.exec(key)?.[1];
+  if (pointer === undefined || !mayStartConfig(place)) return placeOfKey(place, key);
 
   const steps = pointer.split("/").slice(1);
   return steps.reduce(

@@ -21,10 +21,12 @@ export class ConfigSourceIndex {
   readonly visibleTexts = new Set<string>();
   /** The subset of `visibleTexts` that doesn't come from a pull request. */
   readonly trustedTexts = new Set<string>();
-  readonly kinds = new Set<ConfigSource>();
+  /** Whether `add` was called. */
+  hasConfigs = false;
   private readonly trustedValues = new Set<string>();
   private readonly trustedLines = new Set<string>();
   private readonly referencePlaces = new Set<string>();
+  /** Nodes share most of their config. `get` skips a subtree that it last saw with the same key. */
   private readonly addedPaths = new SubtreeCache<void>();
   private readonly addedPlaces = new SubtreeCache<void>();
   private readonly onVisible: ((text: string) => void) | undefined;
@@ -34,7 +36,7 @@ export class ConfigSourceIndex {
   }
 
   add({ documents }: MachineConfig, source: ConfigSource): void {
-    this.kinds.add(source);
+    this.hasConfigs = true;
     for (const document of documents) {
       this.addPaths(document.root, [], source);
       this.addPlaces(normalizeDocument(document), documentPlace(document.id), source);
@@ -56,6 +58,7 @@ export class ConfigSourceIndex {
     return [...this.trustedTexts].some((trusted) => trusted.includes(text));
   }
 
+  /** Checks that any revision, even a pull request, has a secret reference at this place. */
   hasReferenceAt({ path }: Place): boolean {
     return this.referencePlaces.has(path);
   }
@@ -89,6 +92,7 @@ export class ConfigSourceIndex {
     const text = writtenText(node);
     const hasReference = node.value instanceof Secret;
     if (hasReference) this.referencePlaces.add(place.path);
+    // Reports show the name of a reference anywhere, but never plain text in a secret field.
     if (hasReference || !isForSecrets(place)) this.addVisible(text, source);
     if (source === "proposed") return;
 

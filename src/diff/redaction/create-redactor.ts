@@ -14,6 +14,12 @@ import { redactError, redactPlan } from "./redact-plan.ts";
 import { redactTree } from "./redact-tree.ts";
 import type { SafeError, SafePlan, SafeText, SafeTree } from "./redacted.ts";
 
+/**
+ * Use it in this order: `addSource`, `learn`, `learnProposed`, and then the methods that redact.
+ *
+ * A pull request may contain guesses at a secret. Hiding only the correct guess would confirm it, so text that is
+ * *visible* in Git is never redacted as a learned secret, except by `liveText` and `log`.
+ */
 export interface Redactor {
   /** Records a config from Git, before `learn`. Only its references are read, never their values. */
   addSource(config: MachineConfig, source: ConfigSource): void;
@@ -30,9 +36,9 @@ export interface Redactor {
   learnValue(value: string): void;
   /** Marks a random-looking token, such as a digest or a pod name, as public. Learned secrets stay redacted. */
   allow(token: string): void;
-  /** Redacts known secrets in any encoding, and anything that looks like a secret. */
+  /** Redacts learned secrets that aren't visible, in any encoding, and anything that looks like a secret. */
   text(text: string): SafeText;
-  /** Redacts text from a node that hasn't seen the pull request. A guessed secret stays hidden. */
+  /** Redacts text from a node that hasn't seen the pull request. Hides a secret even if the pull request has it. */
   liveText(text: string): string;
   /** Redacts the log of a node's service or pod, which can quote these configs. */
   log(text: string, configs: LoggedConfigs): string;

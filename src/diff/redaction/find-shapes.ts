@@ -63,12 +63,15 @@ export function findWrittenShapes(text: string, isPublic: ShapeOptions["isPublic
 /** Finds PEM blocks, also in base64, and whole words that have the prefix and the alphabet of a known kind of token. */
 export function findCertainShapes(text: string): readonly Shape[] {
   const encoded = findFormats(text, [encodedPem]).filter(({ start, end }) => decodesToPem(text.slice(start, end)));
+  // `findFormats` calls every match a secret. `shapeAt` recognizes the certificates among them.
   const tokens = [...findFormats(text, certainFormats), ...encoded].map(({ start, end }) =>
     shapeAt(start, text.slice(start, end)),
   );
   const blocks = findPem(text, strictPem).filter(({ start, end }) => isWholePem(text.slice(start, end)));
   return [...blocks, ...tokens.filter(isWholeWordOf(text))];
 }
+
+const minPemLineLength = 56;
 
 /** Checks for a complete PEM block, in which only the last line is short. A trailing PGP checksum is ignored. */
 function isWholePem(block: string): boolean {
@@ -78,7 +81,8 @@ function isWholePem(block: string): boolean {
     .split(/\s+|\\n/)
     .filter(Boolean);
   const fullLines = lines.length === 1 ? lines : lines.slice(0, -1);
-  return block.includes("-----END") && fullLines.every(({ length }) => length >= 56) && lines.join("").length % 4 === 0;
+  const isWholeBase64 = lines.join("").length % 4 === 0;
+  return block.includes("-----END") && isWholeBase64 && fullLines.every(({ length }) => length >= minPemLineLength);
 }
 
 /** Checks whether base64 text decodes to nothing but PEM blocks, because a script can start like a key. */
@@ -92,9 +96,13 @@ function isWholeWordOf(text: string) {
     /^[\s"'=:,([{]?$/.test(text.charAt(start - 1)) && /^[\s"'&,)\]}]?$/.test(text.charAt(end));
 }
 
-/** `name=value`, `name: value`, `"name": "value"`. In a shell, the words after `name=value` are a command. */
-const assignment =
-  /(?<![\w.-])([\w.-]+)["']?[ \t]*[:=][ \t]*["']?(?=((?<=["']|: )\w[\w ]{0,200}(?=["']|$)|[^\s"'&,]{1,200}))/gm;
+/** `name=`, `name: ` or `"name": "`. Captures the name. */
+const assignedName = String.raw`(?<![\w.-])([\w.-]+)["']?[ \t]*[:=][ \t]*["']?`;
+/** A value has several words only after a quote or `: `. In a shell, the words after `name=value` are a command. */
+const severalWords = String.raw`(?<=["']|: )\w[\w ]{0,200}(?=["']|$)`;
+const oneWord = String.raw`[^\s"'&,]{1,200}`;
+/** The value is captured in a lookahead, so that it is searched too, as in `args=token=abc`. */
+const assignment = new RegExp(`${assignedName}(?=(${severalWords}|${oneWord}))`, "gm");
 
 function findPasswords(text: string): Shape[] {
   return [...text.matchAll(assignment)].flatMap(({ 0: before, 1: name = "", 2: value = "", index }) =>
@@ -104,9 +112,13 @@ function findPasswords(text: string): Shape[] {
 
 /** A PEM block. A truncated block extends to the end of the text. */
 const pem = /-----BEGIN ([A-Z0-9 ]+)-----[\s\S]*?(?:-----END [A-Z0-9 ]+-----|$)/g;
+/** Whitespace, or `\n` as it is written in a quoted string. */
+const gap = String.raw`(?:\s|\\n)+`;
+const pemLine = `${gap}[A-Za-z0-9+/=]{16,}`;
+/** An optional short line, an optional PGP checksum, and the closing line. */
+const pemEnd = `${gap}(?:[A-Za-z0-9+/=]{1,15}${gap})?(?:=[A-Za-z0-9+/]{4}${gap})?-----END [A-Z0-9 ]+-----`;
 /** Like `pem`, but the match ends at the first text that isn't base64. */
-const strictPem =
-  /-----BEGIN ([A-Z0-9 ]+)-----(?:(?:\s|\\n)+[A-Za-z0-9+/=]{16,})*(?:(?:\s|\\n)+(?:[A-Za-z0-9+/=]{1,15}(?:\s|\\n)+)?(?:=[A-Za-z0-9+/]{4}(?:\s|\\n)+)?-----END [A-Z0-9 ]+-----)?/g;
+const strictPem = new RegExp(`-----BEGIN ([A-Z0-9 ]+)-----(?:${pemLine})*(?:${pemEnd})?`, "g");
 
 function findPem(text: string, pattern: RegExp): Shape[] {
   if (!text.includes("-----BEGIN")) return [];
@@ -158,11 +170,17 @@ const unescapedLogin = new RegExp(
   "dgi",
 );
 
+const secretNames = [
+  ...["token", "secret", "passw(?:or)?d", "passphrase", "pwd", "(?<![a-z])(?:pass|pw|md5)", "credentials?"],
+  "(?:private|api|access|auth|encryption)[-_]?key",
+].join("|");
+const notUrlOrKeyword = String.raw`(?![a-z][a-z0-9+-]*:\/\/)(?!true\b|false\b|null\b)`;
+
 const namedFormats: readonly RegExp[] = [
   // Authorization: Bearer value
   /\b(?:authorization["']?\s*[:=]\s*["']?)?(?:bearer|basic)\s+([\w.~+/=-]{12,})/dgi,
   // name=value, "name": "value", ?name=value
-  /(?:token|secret|passw(?:or)?d|passphrase|pwd|(?<![a-z])(?:pass|pw|md5)|credentials?|(?:private|api|access|auth|encryption)[-_]?key)["']?(?:\s*=\s*|"\s*:\s*)["']?((?![a-z][a-z0-9+-]*:\/\/)(?!true\b|false\b|null\b)[^\s"'&,;<>]{4,})/dgi,
+  new RegExp(String.raw`(?:${secretNames})["']?(?:\s*=\s*|"\s*:\s*)["']?(${notUrlOrKeyword}[^\s"'&,;<>]{4,})`, "dgi"),
 ];
 
 /** Finds the first group of each match. Each pattern needs the flags `dg`: without `d`, nothing is found. */

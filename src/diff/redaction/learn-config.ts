@@ -16,7 +16,7 @@ import { urlSecrets } from "./redact-url.ts";
 export function learnConfig(config: MachineConfig, secrets: KnownSecrets): void {
   allowImageDigests(config, secrets);
   visitNewScalars(config, secrets.learnedTrees, (node, place) => {
-    if (!(node.value instanceof Secret)) return learnScalar(node, place, secrets);
+    if (!(node.value instanceof Secret)) return learnPlainValue(node, place, secrets);
 
     learnSecret(scalarText(node), place, secrets);
     for (const { text, reference } of piecesOf(node)) if (reference !== undefined) learnSecret(text, place, secrets);
@@ -25,7 +25,9 @@ export function learnConfig(config: MachineConfig, secrets: KnownSecrets): void 
 
 /**
  * Learns the resolved secrets of an unapproved config.
- * New values from the repository are only recorded as proposed, because anyone can encrypt a value for `ref+sops`.
+ *
+ * Its author can encrypt any value for `ref+sops`. So a value from the repository is only recorded as proposed, and
+ * isn't redacted from messages, unless a node already has it at the same place.
  *
  * Call `learnConfig` for the live configs first, because it fills `secrets.liveValues`.
  */
@@ -76,10 +78,12 @@ function learnSecret(value: string, place: Place, secrets: KnownSecrets): void {
   secrets.addSecret(value, placeholderKind(place), { key: place.key, isWord });
 }
 
-function learnScalar(node: ScalarNode, place: Place, secrets: KnownSecrets): void {
+function learnPlainValue(node: ScalarNode, place: Place, secrets: KnownSecrets): void {
   const text = scalarText(node);
-  if (typeof node.value === "boolean" || text === "" || !secrets.markSeen(text, place.path) || isReference(text))
-    return;
+  if (typeof node.value === "boolean" || text === "") return;
+
+  const isFirstTime = secrets.markSeen(text, place.path);
+  if (!isFirstTime || isReference(text)) return;
 
   // A live config has no references. If Git has a reference here instead of this text, assume that it gave the text.
   const wasResolved = secrets.sources.hasReferenceAt(place) && !secrets.sources.hasValue(text, place);
@@ -91,7 +95,7 @@ function learnScalar(node: ScalarNode, place: Place, secrets: KnownSecrets): voi
 /** Matches schematic ids and image digests, which notes have to display too. */
 const imageDigest = /\b[0-9a-f]{64}\b/g;
 
-/** Returns the parts of a value that may be secret, depending on its place. */
+/** Returns the parts of a value that may be secret. None in a `secret` field, whose value is learned as a whole. */
 function suspects(text: string, place: Place): readonly string[] {
   switch (place.class) {
     case "text":

@@ -40,10 +40,10 @@ interface Bucket {
 export class ValueIndex {
   private readonly byPrefix = new Map<string, Bucket>();
   /** A flag for the hash of each known prefix, so that most text positions need no map lookup. */
-  private readonly hashes = new Uint8Array(1 << 16);
+  private readonly hasPrefixHash = new Uint8Array(1 << 16);
   private readonly forms = new Set<string>();
 
-  /** Adds a form of the secret `value`. Pass `form` through `squeeze` first. A duplicate form is ignored. */
+  /** Adds a form of the secret `value`, unless it is known or shorter than `prefixLength`. `squeeze` the form first. */
   add(form: string, value: string): void {
     if (form.length < prefixLength || this.forms.has(form)) return;
     this.forms.add(form);
@@ -51,7 +51,7 @@ export class ValueIndex {
     const entries = this.byPrefix.get(start)?.entries ?? [];
     entries.push({ form, value });
     this.byPrefix.set(start, { entries, byLength: undefined });
-    this.hashes[prefixHashAt(form, 0)] = 1;
+    this.hasPrefixHash[prefixHashAt(form, 0)] = 1;
   }
 
   /**
@@ -61,26 +61,24 @@ export class ValueIndex {
    */
   find(text: string, isSearched: (form: string) => boolean = () => true): readonly ValueMatch[] {
     if (this.forms.size === 0 || text.length < prefixLength) return [];
-    const source = squeeze(text);
-    const slices = new SliceHashes(source);
-    const found: { from: number; length: number; value: string }[] = [];
+    const squeezed = squeeze(text);
+    const slices = new SliceHashes(squeezed);
+    const found: ValueMatch[] = []; // With positions in `squeezed`.
     let coveredUntil = 0;
-    for (let index = 0; index <= source.length - prefixLength; index += 1) {
-      // Inside a match, the hash is enough. Comparing there too would take quadratic time for repetitive text.
-      const isMatch = (form: string) => isSearched(form) && (index < coveredUntil || source.startsWith(form, index));
-      const entry = this.entryAt(source, index, slices, isMatch);
+    for (let index = 0; index <= squeezed.length - prefixLength; index += 1) {
+      // Inside a match, trust the hash: comparing would take quadratic time, and a collision only hides more text.
+      const isMatch = (form: string) => isSearched(form) && (index < coveredUntil || squeezed.startsWith(form, index));
+      const entry = this.longestEntryAt(squeezed, index, slices, isMatch);
       if (entry === undefined || index + entry.form.length <= coveredUntil) continue;
 
-      found.push({ from: index, length: entry.form.length, value: entry.value });
       coveredUntil = index + entry.form.length;
+      found.push({ start: index, end: coveredUntil, value: entry.value });
     }
     if (found.length === 0) return [];
-    const position = originalPositions(text);
-    return found.map(({ from, length, value }) => ({
-      start: position(from),
-      end: position(from + length - 1) + 1,
-      value,
-    }));
+
+    // `end` is exclusive. Map the last character instead, so that the formatting after a match stays outside it.
+    const toOriginal = originalPositions(text);
+    return found.map(({ start, end, value }) => ({ start: toOriginal(start), end: toOriginal(end - 1) + 1, value }));
   }
 
   /** Finds every form that occurs in one of the texts, even inside another form. */
@@ -89,7 +87,12 @@ export class ValueIndex {
     for (const text of [...texts].map(squeeze)) {
       const slices = new SliceHashes(text);
       for (let index = 0; index <= text.length - prefixLength; ) {
-        const entry = this.entryAt(text, index, slices, (form) => !found.has(form) && text.startsWith(form, index));
+        const entry = this.longestEntryAt(
+          text,
+          index,
+          slices,
+          (form) => !found.has(form) && text.startsWith(form, index),
+        );
         // After a match, stay at this position: a shorter form can start here too.
         if (entry === undefined) index += 1;
         else found.add(entry.form);
@@ -99,8 +102,8 @@ export class ValueIndex {
   }
 
   /** Finds the longest entry that has the hash of the text at `index`, and that `isMatch` accepts. */
-  private entryAt(text: string, index: number, slices: SliceHashes, isMatch: (form: string) => boolean) {
-    if (this.hashes[prefixHashAt(text, index)] === 0) return undefined;
+  private longestEntryAt(text: string, index: number, slices: SliceHashes, isMatch: (form: string) => boolean) {
+    if (this.hasPrefixHash[prefixHashAt(text, index)] === 0) return undefined;
     const bucket = this.byPrefix.get(text.slice(index, index + prefixLength));
     if (bucket === undefined) return undefined;
     bucket.byLength ??= groupEntries(bucket.entries);
@@ -140,12 +143,13 @@ class SliceHashes {
     this.text = text;
   }
 
+  /** Equals `hashOf(text.slice(index, index + length))`, because hash(ab) = hash(a) * hashBase ** |b| + hash(b). */
   at(index: number, length: number): number {
-    const sums = this.sums ?? this.read();
+    const sums = this.sums ?? this.buildTables();
     return ((sums[index + length] ?? 0) - Math.imul(sums[index] ?? 0, this.powers[length] ?? 0)) | 0;
   }
 
-  private read(): Int32Array {
+  private buildTables(): Int32Array {
     const { length } = this.text;
     const sums = new Int32Array(length + 1);
     this.powers = new Int32Array(length + 1);
@@ -159,10 +163,11 @@ class SliceHashes {
   }
 }
 
+/** Hashes four characters to 16 bits, in base 31. This hash is independent of the rolling hash. */
 function prefixHashAt(text: string, index: number): number {
   const first = text.charCodeAt(index) * 31 + text.charCodeAt(index + 1);
   const second = text.charCodeAt(index + 2) * 31 + text.charCodeAt(index + 3);
-  return (first * 961 + second) & 0xffff;
+  return (first * 31 ** 2 + second) & 0xffff;
 }
 
 /** Maps a position in the squeezed text to the original text. */

@@ -72,9 +72,13 @@ export function showPieces(pieces: readonly SecretPiece[], redact: (text: string
   );
 }
 
-/** Hides the parts of a reference that can be secret: the value of `ref+echo://`, or the query parameters. */
+const echoedValue = /(?<=^ref\+echo:\/\/).*/;
+/** A reference's query, except `?version=<hash>`, which only identifies a SOPS ciphertext. */
+const query = /(?<=\?)(?!version=[\da-f]{8}#)[^#]*/;
+
+/** Hides the part of a reference that can be secret: the value of `ref+echo://`, or the query parameters. */
 function withoutParameters(reference: string): string {
-  return reference.replace(/(?<=^ref\+echo:\/\/).*|(?<=\?)(?!version=[\da-f]{8}#)[^#]*/, "…");
+  return reference.replace(echoedValue.test(reference) ? echoedValue : query, "…");
 }
 
 /** Splits a value into its plain text and its resolved references. */
@@ -83,6 +87,7 @@ export function piecesOf(node: ScalarNode): readonly SecretPiece[] {
   if (!(value instanceof Secret)) return [{ text: scalarText(node) }];
 
   const pieces = value.revealPieces();
+  // If no piece says which part is the secret, all of the value counts as secret.
   const isSplit = pieces.some(({ reference }) => reference !== undefined);
   return isSplit ? pieces : [{ text: value.reveal(), reference: value.references.join(", ") }];
 }

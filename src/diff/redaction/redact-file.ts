@@ -1,4 +1,7 @@
-/** Redacts the diff of a file. Both revisions come from Git, so only place and shape decide what is shown. */
+/**
+ * Redacts the diff of a file, in which `live` is the base revision and `desired` is the head.
+ * Both come from Git, so only place and shape decide which values are shown.
+ */
 import { type ConfigNode, type MapNode, type ScalarNode, scalarAt, scalarsOf } from "../../talos/tree/config-node.ts";
 import type { FileDiff } from "../file-diff.ts";
 import type { DocumentDiff } from "../node-diff.ts";
@@ -26,7 +29,9 @@ function redactDocument(document: DocumentDiff, root: Place, secrets: KnownSecre
   const replaced = new Set(document.changes.flatMap(({ live }) => (live ? scalarsOf(live) : [])));
   const labelIfOld = (node: ScalarNode, redacted: string) => {
     if (!replaced.has(node) || redacted === scalarText(node)) return redacted;
-    return asOld(redacted) === redacted ? `<old> ${redacted}` : asOld(redacted);
+    const labelled = asOld(redacted);
+    const hasPlaceholderToLabel = labelled !== redacted;
+    return hasPlaceholderToLabel ? labelled : `<old> ${redacted}`;
   };
 
   const showKey = createKeyRedactor(document, root, secrets);
@@ -53,7 +58,10 @@ function redactDocument(document: DocumentDiff, root: Place, secrets: KnownSecre
   return { id: { kind: idPart("kind"), name: idPart("name") }, kind: document.kind, desired, live, changes };
 }
 
-/** Returns a function that redacts a key by its text alone, so it looks the same in both trees and in the paths. */
+/**
+ * Returns a function that redacts a key by its text alone, so it looks the same in both trees and in the paths.
+ * A key that is stray text, or part of a program, anywhere in the document is treated that way everywhere.
+ */
 function createKeyRedactor(document: DocumentDiff, root: Place, secrets: KnownSecrets) {
   const entries = [document.desired, document.live].flatMap((tree) => (tree ? listEntries(tree, root) : []));
   const strayKeys = new Set(entries.filter(isStrayText).map(({ key }) => key));
@@ -83,8 +91,8 @@ function listEntries(node: ConfigNode, place: Place): readonly Entry[] {
 
 /** Checks whether a key may be a piece of a secret, which YAML reads as a null entry in `{token: a,b}` or `{token:a}`. */
 function isStrayText({ key, value, parent }: Entry): boolean {
-  const isOperation = /^remove \//.test(key);
-  if (value.kind !== "scalar" || value.value !== null || isOperation) return false;
+  const isJsonPatchRemoval = key.startsWith("remove /");
+  if (value.kind !== "scalar" || value.value !== null || isJsonPatchRemoval) return false;
 
   const isInKnownPlace = parent.field !== undefined || isForSecrets(parent);
   return isInKnownPlace && placeInFile(parent, key).field === undefined;

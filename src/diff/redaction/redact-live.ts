@@ -1,8 +1,8 @@
 /**
  * Decides what is shown of a live value that differs from the desired one.
  *
- * A node's config has resolved secrets instead of references, so any of its values may be secret. `sources.hasValue`
- * and `sources.hasLine` prove otherwise: they find the text in a *trusted* revision, which excludes pull requests.
+ * A node's config has resolved secrets instead of references, so any of its values may be secret, unless a *trusted*
+ * revision (never a pull request) has the same text at the same place.
  */
 import type { ScalarNode } from "../../talos/tree/config-node.ts";
 import { joinPieces, Secret, type SecretPiece } from "../../talos/tree/secret.ts";
@@ -27,11 +27,12 @@ export function redactLive(
   const hidden = asOld(placeholder("", placeholderKind(place)));
   if (sources.hasReferenceAt(place) || desired?.value instanceof Secret) return hidden;
 
-  // The value may be a secret whose reference was removed from Git.
+  // The value may be a secret whose reference was removed from Git. If its place hides it, it gets a placeholder below.
   const mayBePrivate = secrets.hidesUnknown && !isHidden(live, place) && !isPlainSetting(live, desired);
   if (mayBePrivate) return "<not in Git>";
 
   const redacted = redactUnknown(live, place, secrets);
+  // `redactUnknown` doesn't search for the secrets that only the pull request has.
   return secrets.hasProposed(redacted) ? hidden : asOld(redacted);
 }
 
@@ -63,24 +64,25 @@ function redactLines(text: string, desired: ScalarNode | undefined, place: Place
   const desiredLines = splitLines(desired ? piecesOf(desired) : []);
   const trusted = desiredLines.filter((line) => sources.hasLine(joinWritten(line), place));
   const trustedByResolvedText = new Map(trusted.map((line) => [joinPieces(line), line]));
-  const hiddenLine = [{ text: placeholder() }];
-  const showIfInGit = (line: string) => (sources.hasLine(line, place) ? [{ text: line }] : hiddenLine);
 
-  // Lines are compared by identity below, so don't copy `hiddenLine` or the items of `trusted`.
-  const lines: (readonly SecretPiece[])[] = [];
+  const lines: { status: "unchanged" | "old" | "hidden"; pieces: readonly SecretPiece[] }[] = [];
   for (const line of text.replace(/\n$/, "").split("\n")) {
-    const pieces = trustedByResolvedText.get(line) ?? showIfInGit(line);
-    const continuesHidden = lines.at(-1) === hiddenLine && (pieces === hiddenLine || line === "");
-    if (!continuesHidden) lines.push(pieces);
-  }
-  if (lines.every((line) => line === hiddenLine)) return asOld(placeholder());
+    const followsHidden = lines.at(-1)?.status === "hidden";
+    if (followsHidden && line === "") continue;
 
-  const pieces = lines.flatMap((line) => [...line, { text: "\n" }]).slice(0, -1);
+    const desiredLine = trustedByResolvedText.get(line);
+    if (desiredLine !== undefined) lines.push({ status: "unchanged", pieces: desiredLine });
+    else if (sources.hasLine(line, place)) lines.push({ status: "old", pieces: [{ text: line }] });
+    else if (!followsHidden) lines.push({ status: "hidden", pieces: [{ text: placeholder() }] });
+  }
+  if (lines.every(({ status }) => status === "hidden")) return asOld(placeholder());
+
+  const pieces = lines.flatMap((line) => [...line.pieces, { text: "\n" }]).slice(0, -1);
   const redactedLines = showPieces(pieces, (marked) => redactWrittenText(marked, place, secrets)).split("\n");
 
   // Unchanged lines must look the same on both sides. If redaction merged lines, they can't be found by position.
-  const unchangedLines = new Set<unknown>(redactedLines.length === lines.length ? trusted : []);
-  const labelled = redactedLines.map((line, index) => (unchangedLines.has(lines[index]) ? line : asOld(line)));
+  const isUnchanged = (index: number) => redactedLines.length === lines.length && lines[index]?.status === "unchanged";
+  const labelled = redactedLines.map((line, index) => (isUnchanged(index) ? line : asOld(line)));
   return labelled.join("\n") + (text.endsWith("\n") ? "\n" : "");
 }
 

@@ -1,8 +1,9 @@
 import type { FileProblem, NoteSubject } from "../../shared/errors.ts";
 import { type Note, type SourceLocation, UserError } from "../../shared/errors.ts";
-import { type ConfigPath, formatPath, scalarAt } from "../../talos/tree/config-node.ts";
+import { scalarAt } from "../../talos/tree/config-node.ts";
 import type { DocumentId } from "../../talos/tree/machine-config.ts";
 import type { FileDiff } from "../file-diff.ts";
+import { formatRebootPath } from "../forecast-reboot.ts";
 import type { Change, DocumentDiff, NodeDiff } from "../node-diff.ts";
 import type { Plan } from "../plan.ts";
 import { documentPlace, placeBelow } from "./classify-path.ts";
@@ -122,9 +123,9 @@ function redactDocument(document: DocumentDiff, secrets: KnownSecrets): SafeDocu
   const desired = document.desired && redactTree(document.desired, document.id, secrets);
   const live = document.live && redactLiveTree(document.live, document, secrets);
 
-  // The name of a live document may be a resolved secret.
-  const name = desired ? undefined : scalarAt(live, "name")?.text;
-  const id = name === undefined ? document.id : { ...document.id, name };
+  // A document that only the node has may have a resolved secret as its name, so take the name from the redacted tree.
+  const liveName = desired ? undefined : scalarAt(live, "name")?.text;
+  const id = { ...document.id, name: liveName ?? document.id.name };
   const redact = (value: string | undefined) => redactData(value, secrets.text);
   return {
     id: { apiVersion: redact(id.apiVersion), kind: redact(id.kind), name: redact(id.name && showUnknown(id.name)) },
@@ -151,13 +152,17 @@ function redactPath({ kind, path }: Pick<Change, "kind" | "path">, id: DocumentI
   });
 }
 
-/** Redacts the paths of a reboot forecast in the same way as the matching changes. */
+/**
+ * Redacts the paths of a reboot forecast in the same way as the matching changes.
+ * A path without a match is only redacted as a message.
+ */
 function redactRebootPaths(paths: readonly string[], documents: readonly DocumentDiff[], secrets: KnownSecrets) {
-  const redactedPaths = documents.flatMap(({ id, changes }) => {
-    const format = (path: ConfigPath) => formatPath(id.kind === undefined ? path : [id.kind, ...path]);
-    return changes.map((change) => [format(change.path), format(redactPath(change, id, secrets))] as const);
-  });
-  const byPath = new Map(redactedPaths);
+  const byPath = new Map<string, string>();
+  for (const { id, changes } of documents) {
+    for (const change of changes) {
+      byPath.set(formatRebootPath(id, change.path), formatRebootPath(id, redactPath(change, id, secrets)));
+    }
+  }
   return paths.map((path) => secrets.text(byPath.get(path) ?? path));
 }
 

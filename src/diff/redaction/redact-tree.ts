@@ -15,27 +15,29 @@ import type { SafeText, SafeTree } from "./redacted.ts";
 
 /** Redacts a desired document. If it comes from Git, the result depends only on what is written there. */
 export function redactTree(document: MapNode, id: DocumentId, secrets: KnownSecrets): SafeTree {
-  return redactNode(document, documentPlace(id), secrets) as SafeTree;
+  return redactDesired(document, documentPlace(id), secrets) as SafeTree;
 }
 
-function redactNode(node: ConfigNode, place: Place, secrets: KnownSecrets): ConfigNode {
+function redactDesired(node: ConfigNode, place: Place, secrets: KnownSecrets): ConfigNode {
   if (node.kind === "list") {
-    return { kind: "list", items: node.items.map((item) => redactNode(item, placeBelow(place, 0), secrets)) };
+    return { kind: "list", items: node.items.map((item) => redactDesired(item, placeBelow(place, 0), secrets)) };
   }
   if (node.kind === "map") {
     return toMap(node, (key, value) => [
       redactKey(key, place, secrets),
-      redactNode(value, placeBelow(place, key), secrets),
+      redactDesired(value, placeBelow(place, key), secrets),
     ]);
   }
 
-  const isFromGit = secrets.sources.kinds.size > 0 || node.value instanceof Secret;
+  // Without any config from Git, as in the `redact` command, the document may have resolved secrets anywhere.
+  const isFromGit = secrets.sources.hasConfigs || node.value instanceof Secret;
   return toScalar(node, isFromGit ? redactWritten(node, place, secrets) : redactUnknown(node, place, secrets));
 }
 
 /** Redacts a live document. A value looks like the desired one at its path if, and only if, they are equal. */
 export function redactLiveTree(root: MapNode, document: DocumentDiff, secrets: KnownSecrets): SafeTree {
-  const changes = new Set(document.changes.map(({ kind, path }) => JSON.stringify([kind, ...path])));
+  const changeKey = (kind: string, path: ConfigPath) => JSON.stringify([kind, ...path]);
+  const changes = new Set(document.changes.map(({ kind, path }) => changeKey(kind, path)));
   return redact(root, document.desired, documentPlace(document.id), []) as SafeTree;
 
   function redact(live: ConfigNode, desired: ConfigNode | undefined, place: Place, path: ConfigPath): ConfigNode {
@@ -45,25 +47,23 @@ export function redactLiveTree(root: MapNode, document: DocumentDiff, secrets: K
 
     return toMap(live, (key, value) => {
       const desiredValue = desired?.kind === "map" ? desired.entries.get(key) : undefined;
-      const redactedKey = desiredValue ? redactKey(key, place, secrets) : redactLiveKey(key, secrets);
-      const isKind = path.length === 0 && key === "kind";
-      if (isKind) return [key, redactNode(value, placeBelow(place, key), secrets)];
-      return [
-        desiredValue ? redactedKey : asOld(redactedKey),
-        redact(value, desiredValue, placeBelow(place, key), [...path, key]),
-      ];
+      const redactedKey = desiredValue ? redactKey(key, place, secrets) : asOld(redactLiveKey(key, secrets));
+      // The kind identifies the document, so it is shown even if Git has no such document.
+      if (path.length === 0 && key === "kind") return [key, redactDesired(value, placeBelow(place, key), secrets)];
+      return [redactedKey, redact(value, desiredValue, placeBelow(place, key), [...path, key])];
     });
   }
 
   /** Redacts a live list, pairing its items with the desired items in the same way as the diff. */
   function redactList(live: ListNode, desired: readonly ConfigNode[], place: Place, path: ConfigPath): ListNode {
-    const hasChange = (kind: string, index: number) => changes.has(JSON.stringify([kind, ...path, index]));
-    const unpaired = -1;
+    const hasChange = (kind: "added" | "removed", index: number) => changes.has(changeKey(kind, [...path, index]));
+    const noDesiredItem = -1;
 
     // An addition has its desired index, and a removal its live index. The remaining items pair up in order.
-    const pairedIndexes = [...desired.keys()].filter((index) => !hasChange("added", index)).values();
+    // From live [a, b] to desired [b, c], 0 is removed and 1 is added, so live item 1 pairs with desired item 0.
+    const keptIndexes = [...desired.keys()].filter((index) => !hasChange("added", index)).values();
     const items = live.items.map((item, liveIndex) => {
-      const index = hasChange("removed", liveIndex) ? unpaired : (pairedIndexes.next().value ?? unpaired);
+      const index = hasChange("removed", liveIndex) ? noDesiredItem : (keptIndexes.next().value ?? noDesiredItem);
       return redact(item, desired[index], placeBelow(place, 0), [...path, index]);
     });
     return { kind: "list", items };
@@ -71,7 +71,7 @@ export function redactLiveTree(root: MapNode, document: DocumentDiff, secrets: K
 }
 
 function redactPair(live: ScalarNode, desired: ScalarNode | undefined, place: Place, secrets: KnownSecrets) {
-  const redactedDesired = desired && redactNode(desired, place, secrets);
+  const redactedDesired = desired && redactDesired(desired, place, secrets);
   if (desired && redactedDesired && canonicalText(live) === canonicalText(desired)) return redactedDesired;
 
   // Keep the change visible even if a pull request uses the text of a placeholder as its new value.
@@ -106,6 +106,7 @@ export function toMap(
 
 /** Redacts a key of the map at `place`. Users choose the keys of registries, labels, pods and unknown kinds. */
 export function redactKey(key: string, place: Place, secrets: KnownSecrets): SafeText {
+  // A reviewer has to see what a manifest, file or pod does, so a key there isn't hidden for merely looking random.
   if (isInProgram(place)) return replaceRanges(key, [...findCertainShapes(key), ...secrets.find(key)]) as SafeText;
   return secrets.replace(key, "setting") as SafeText;
 }

@@ -19,6 +19,7 @@ export function redactUnknown(node: ScalarNode, place: Place, secrets: KnownSecr
   if (isHidden(node, place)) return hidden;
 
   if (place.class === "arguments") return redactArgument(text, place.key, secrets.forLive);
+  // A `public` field, such as a serial number, may look random. Known secrets and `password=…` are still hidden.
   if (place.class === "public") return secrets.forLive.replace(text, "public", findNamedSecrets(text));
   return isNamedSecret(place.key, text) ? hidden : redactUrl(text, secrets.forLive);
 }
@@ -50,7 +51,10 @@ function splitArgument(text: string, key: string): { before: string; name: strin
   return { before, name, value };
 }
 
-/** `name=value`, `"name": "value"`, `--name value`, `ENV{NAME}="value"` */
+/**
+ * Captures the name and the value of `name=value`, `"name": "value"`, `--name value` or `ENV{NAME}="value"`.
+ * The value is in a lookahead, because it can be the next name, as in `login --password abc`.
+ */
 const namedValue =
   /(?<![\w.-])([\w.-]+)["'}]?(?:[ \t]*[:=]{1,2}[ \t]*|[ \t]+)["']{0,3}(?=([^\s"',=:][^\s"',]{0,199}))/g;
 

@@ -26,6 +26,7 @@ export function isBooleanOrEmpty({ value }: ScalarNode): boolean {
 
 /** As `redactWritten`, for a text in which `showPieces` has marked the references. */
 export function redactWrittenText(text: string, place: Place, secrets: KnownSecrets): string {
+  // If an earlier workflow step may have rendered secrets into the files, programs get the stricter rules below too.
   if (isInProgram(place) && !secrets.mayBeRendered) return replaceRanges(text, findCertainShapes(text));
 
   const isWholeSecret = !isReference(text) && (isForSecrets(place) || isPassword(place.key, text));

@@ -19,7 +19,8 @@ export interface SecretScope {
 
 /** Runs `work`, and removes the secrets that it has resolved from a `UserError` that it throws. */
 export async function withSecretScope<T>(work: (scope: SecretScope) => Promise<T>): Promise<T> {
-  const secrets = new KnownSecrets(false);
+  const hidesUnknown = false;
+  const secrets = new KnownSecrets(hidesUnknown);
   // Random-looking tokens are left to the redactor that shows the error. It knows which are public.
   const redactError = (error: unknown) => rewriteError(error, (text) => secrets.replace(text, "public"));
 

@@ -39,7 +39,8 @@ export function listReadyApps(
 }
 
 /**
- * Checks whether a pod is unschedulable or on a node that is down. Only a StatefulSet keeps such a pod indefinitely.
+ * Checks whether a pod is unschedulable, or on a node that is down.
+ * On such a node, a terminating pod (which fails `isApp`) counts only for a StatefulSet, which doesn't replace it.
  */
 export function lacksUsableNode(pod: KubernetesPod, kubernetes: KubernetesReading): boolean {
   if (pod.trouble === "no-node") return true;

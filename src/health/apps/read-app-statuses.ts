@@ -65,24 +65,24 @@ async function readStatus(
   pods: readonly KubernetesPod[],
   source: AppSource,
 ): Promise<Omit<AppStatus, "app">> {
-  const current = pods.filter(isApp);
-  const ready = current.filter((pod) => isSteady(pod, source.steadySince ?? ignoreCrashes));
+  const activePods = pods.filter(isApp);
+  const ready = activePods.filter((pod) => isSteady(pod, source.steadySince ?? ignoreCrashes));
   if (ready.length >= app.readyPods) return { state: "ready" };
 
-  const hasNewRevision = current.some((pod) => !app.revisions.includes(revisionOf(pod)));
+  const hasNewRevision = activePods.some((pod) => !app.revisions.includes(revisionOf(pod)));
   if (hasNewRevision) return { state: "tolerated" };
 
   const stranded = pods.filter((pod) => !ready.includes(pod) && isStranded(pod, app, source.observation));
-  const accounted = ready.length + stranded.length;
+  const readyOrStranded = ready.length + stranded.length;
   // Pods that had no node before the drain are stranded too, and must not make up for an evicted pod.
-  if (accounted >= app.readyPods + (app.podsWithoutNode ?? 0)) return { state: "tolerated" };
+  if (readyOrStranded >= app.readyPods + (app.podsWithoutNode ?? 0)) return { state: "tolerated" };
 
-  const [pod] = current.filter((one) => !ready.includes(one) && !stranded.includes(one)).sort(causesFirst);
+  const [pod] = activePods.filter((one) => !ready.includes(one) && !stranded.includes(one)).sort(causesFirst);
   if (pod !== undefined) return { state: "missing", pod };
 
   // Some pods no longer exist. The app is missing unless its controller confirms that it was scaled down.
   const replicas = await readReplicas(app, source).catch(ignoreUserError);
-  return { state: replicas !== undefined && replicas <= accounted ? "tolerated" : "missing" };
+  return { state: replicas !== undefined && replicas <= readyOrStranded ? "tolerated" : "missing" };
 }
 
 /**
@@ -92,11 +92,14 @@ async function readStatus(
  * w01 cordoned. And Kubernetes doesn't replace the pod of a StatefulSet on a worker that was switched off.
  */
 function isStranded(pod: KubernetesPod, app: EvictedApp, { nodes, kubernetes }: ClusterObservation): boolean {
-  if (pod.trouble !== "no-node") return lacksUsableNode(pod, kubernetes);
+  const isUnschedulable = pod.trouble === "no-node";
+  if (!isUnschedulable) return lacksUsableNode(pod, kubernetes);
 
+  // An unschedulable pod is only stranded if a node that it was drained from is out of service.
   return app.nodes.some((name) => {
     const observed = nodes.find(({ node }) => node.name === name);
     const kubernetesNode = observed && findKubernetesNode(observed, kubernetes);
+    // `cordon` marks a cordon by one of our operations, and `talosCordon: "node"` one by the node itself.
     const isTemporaryCordon = kubernetesNode?.cordon !== undefined || kubernetesNode?.talosCordon === "node";
     return !kubernetesNode?.ready || (kubernetesNode.unschedulable && !isTemporaryCordon);
   });

@@ -17,7 +17,11 @@ export type EffectBaseline = Stored<typeof effectBaselineSchema>;
 /** Limits the journal's size. Any further preexisting causes are attributed to the change. */
 const maxKnownCauses = 100;
 
+// The stored list `knownCauses` has two kinds of entry. A hash excuses one cause. The name of a controller, such as
+// `k8s.KubeletSpecController`, excuses all of its failures, and can't be mistaken for a hash.
 const hashOf = (cause: string) => sha256(cause).slice(0, 8);
+const excusesCause = ({ knownCauses }: EffectBaseline, cause: string) => knownCauses.includes(hashOf(cause));
+const excusesController = ({ knownCauses }: EffectBaseline, name: string) => knownCauses.includes(name);
 
 /**
  * Records the expected effects of a change, and the mismatches that existed before it.
@@ -46,34 +50,32 @@ export function toBaseline(
  *
  * A mismatch in the state `past`, such as the last start of the kubelet, counts only if it differs from `earlier`. The
  * kubelet has then started again during the stabilization time.
- * @param earlier the mismatches at the start of the stabilization time
+ * @param earlier the mismatches at the start of the stabilization time. Undefined before that time, when nothing can
+ * have happened again yet.
  */
 export function findBlockingMismatches(
   mismatches: readonly Mismatch[],
   baseline: EffectBaseline,
-  earlier = mismatches,
+  earlier?: readonly Mismatch[],
 ): readonly Symptom[] {
-  const hasNotRecurred = (one: Mismatch) =>
-    one.state.kind === "past" && earlier.some((other) => isSameEvent(one, other));
+  const hasRecurred = (one: Mismatch) => earlier !== undefined && !earlier.some((other) => isSameEvent(one, other));
+  const isOngoing = (mismatch: Mismatch) => mismatch.state.kind !== "past" || hasRecurred(mismatch);
   const attributed = mismatches.filter((mismatch) => countsAgainstChange(mismatch, baseline));
-  if (attributed.every(hasNotRecurred)) return [];
+  if (!attributed.some(isOngoing)) return [];
 
-  // Keep controllers that the change depends on, even in the middle of a retry, because they are the likely cause.
-  return attributed
-    .filter((mismatch) => !hasNotRecurred(mismatch) || stopsAny(baseline.names, mismatch))
-    .map(toSymptom);
+  // The past failure of a controller that the change depends on doesn't block alone, but is listed as the likely cause.
+  return attributed.filter((mismatch) => isOngoing(mismatch) || stopsAny(baseline.names, mismatch)).map(toSymptom);
 }
 
 function countsAgainstChange(mismatch: Mismatch, baseline: EffectBaseline): boolean {
   const { controller = "", causes, state } = mismatch;
-  const { knownCauses } = baseline;
   // This comes first, because the baseline can't excuse a controller that the change depends on.
   if (stopsAny(baseline.names, mismatch)) return true;
-  if (knownCauses.includes(controller)) return false;
+  if (excusesController(baseline, controller)) return false;
 
   // A controller in backoff hasn't tried the new config yet, so its known error says nothing about that config.
   if (state.kind === "backing-off") return true;
-  return causes.some((cause) => !knownCauses.includes(hashOf(cause)));
+  return causes.some((cause) => !excusesCause(baseline, cause));
 }
 
 /** Checks whether the mismatch is the failure of a controller that one of the named effects depends on. */

@@ -28,7 +28,7 @@ export async function findNodeMismatches(source: MismatchSource): Promise<readon
   if (found === undefined) return [];
 
   const { metadata, spec } = nodeSchema.parse(found);
-  const compare = async (what: string, type: string, live: readonly Entry[]) => {
+  const compare = async (what: "label" | "annotation" | "taint", type: string, live: readonly Entry[]) => {
     const wanted = await readResources(source, `k8s/${type}.k8s.talos.dev`, entrySchema);
     const owned = parseOwned(metadata.annotations[`talos.dev/owned-${what}s`]);
     return compareEntries(what, { wanted: wanted.map((resource) => resource.spec), live, owned });
@@ -68,7 +68,10 @@ const configSchema = z.object({
 });
 const statusSchema = z.object({ manifestsApplied: z.nullish(z.array(z.string())) });
 
-/** Checks that Talos has applied each inline and extra manifest. */
+/**
+ * Checks that Talos has applied each inline and extra manifest. Talos identifies them as `<priority>-<name>`.
+ * See Talos v1.13.9, internal/app/machined/pkg/controllers/k8s/extra_manifest.go.
+ */
 export async function findManifestMismatches(source: MismatchSource): Promise<readonly Mismatch[]> {
   if (source.node.role !== "controlplane") return [];
 

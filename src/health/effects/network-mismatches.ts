@@ -55,8 +55,10 @@ async function findAddressMismatches(source: MismatchSource): Promise<readonly M
 
   const live = await readResources(source, "network/AddressStatuses.net.talos.dev", z.object({ address: z.string() }));
   const withoutLength = (address: string) => address.replace(/\/.*/, "");
+  // A subnet without a length is one address. Unlike `===`, this accepts any spelling of an IPv6 address.
+  const isSameAddress = (a: string, b: string) => isInSubnet(withoutLength(a), withoutLength(b));
   return wanted
-    .filter((address) => !live.some(({ spec }) => isInSubnet(withoutLength(spec.address), withoutLength(address))))
+    .filter((address) => !live.some(({ spec }) => isSameAddress(spec.address, address)))
     .map((address) => openMismatch("a configured address is on no link", address));
 }
 

@@ -35,12 +35,11 @@ export async function findControlPlaneMismatches(source: MismatchSource): Promis
     // Since Talos 1.14, a second resource adds Talos' own flags, and the manifest is built from that one.
     // See Talos v1.14.0-rc.1, internal/app/machined/pkg/controllers/k8s/control_plane_static_pod.go.
     const config = configs.find(({ id }) => id === `final-${name}`) ?? configs[0];
-    const builtFromVersion = manifests.find(({ id }) => id === name)?.spec.metadata.annotations?.[
-      "talos.dev/config-version"
-    ];
+    const manifest = manifests.find(({ id }) => id === name);
+    const builtFromVersion = manifest?.spec.metadata.annotations?.["talos.dev/config-version"];
+    if (config === undefined || builtFromVersion === undefined) return [];
 
-    const isCurrent =
-      config === undefined || builtFromVersion === undefined || Number(builtFromVersion) === config.version;
+    const isCurrent = Number(builtFromVersion) === config.version;
     return isCurrent ? [] : [openMismatch(`the manifest of ${name} still has its old config`, name)];
   });
   return (await Promise.all(mismatches)).flat();
@@ -74,8 +73,8 @@ export async function findStaticPodMismatches(source: MismatchSource): Promise<r
   return userManifests.flatMap((manifest) => {
     const { namespace, name } = manifest.spec.metadata;
     // A manifest that was written before the kubelet started has certainly been read.
-    const isNewerThanKubelet = manifest.updatedAt > (kubelet?.createdAt ?? 0);
-    return compareWithStatus(manifest, statuses.get(`${namespace}/${name}-${nodeName}`), isNewerThanKubelet);
+    const mayBeUnread = manifest.updatedAt > (kubelet?.createdAt ?? 0);
+    return compareWithStatus(manifest, statuses.get(`${namespace}/${name}-${nodeName}`), mayBeUnread);
   });
 }
 
@@ -130,19 +129,21 @@ function parseItems(list: string): readonly unknown[] {
 function compareWithStatus(
   { id, updatedAt }: Manifest,
   status: Status | undefined,
-  isNewerThanKubelet: boolean,
+  mayBeUnread: boolean,
 ): readonly Mismatch[] {
   const mismatch = (problem: string): Mismatch => ({
     ...openMismatch(`a static pod ${problem}`, id),
+    // All problems share one cause, so a pod that failed before the change is excused until its manifest changes.
     causes: [`the static pod ${id} fails with the manifest of ${updatedAt}`],
   });
   if (status === undefined) return [mismatch("hasn't started")];
 
-  // Use the containers' start times (in whole seconds), because the pod inherits its own from the old mirror pod.
+  // The pod inherits its start time from the old mirror pod, so use those of the containers.
   const containers = status.containerStatuses ?? [];
   const starts = containers.flatMap(({ state }) => Object.values(state ?? {}).flatMap((one) => one?.startedAt ?? []));
+  // A start time is rounded down to a whole second.
   const predatesManifest = (time?: string) => time !== undefined && Date.parse(time) + 1000 <= updatedAt;
-  const isOld = isNewerThanKubelet && [...starts, status.seenAt].some(predatesManifest);
+  const isOld = mayBeUnread && [...starts, status.seenAt].some(predatesManifest);
   // This can be a false alarm if a manifest was reverted before the kubelet read it, so it needs a baseline.
   if (isOld) return [{ ...mismatch("still has its old manifest"), needsBaseline: true }];
 

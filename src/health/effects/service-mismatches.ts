@@ -45,7 +45,10 @@ export const readRunning = (source: MismatchSource) =>
 /** Returns a failing service's cause. It identifies the config by time, because versions restart at each boot. */
 const failureCause = (id: string, { updatedAt }: TalosResource) => `${id} fails with the config of ${updatedAt}`;
 
-/** Checks that a service started after its config last changed. If so, returns a `past` mismatch to detect restarts. */
+/**
+ * Checks that a running service started after its config last changed.
+ * Even a healthy service gets a mismatch, in the state `past`. It only counts if a later check finds another start.
+ */
 function compareStart(
   title: string,
   id: string,

@@ -12,11 +12,12 @@ export function gateRole(
   commandName: string,
   { otherRoles = [] }: OperationTraits,
 ): readonly GateFinding[] {
-  const needed = ["os:admin", ...otherRoles];
-  const isAllowed = roles.some((role) => needed.includes(role));
-  if (isAllowed && roles.some((role) => readingRoles.includes(role))) return [];
+  const commandRoles = ["os:admin", ...otherRoles];
+  const mayRunCommand = roles.some((role) => commandRoles.includes(role));
+  const mayObserve = roles.some((role) => readingRoles.includes(role));
+  if (mayRunCommand && mayObserve) return [];
 
-  const missing = isAllowed ? "os:reader too" : needed.join(" or ");
+  const missing = mayRunCommand ? "os:reader too" : commandRoles.join(" or ");
   const message = `${commandName} requires the role ${missing}, but the talosconfig has ${roles.join(", ") || "none"}`;
   const hint = "Use a talosconfig with that role.";
   return [{ code: "credential_role", severity: "error", message, evidence: roles, hint }];

@@ -79,8 +79,10 @@ function gateFallbackLoss(facts: NodeFacts, { node, target }: NodeIntent, { cons
 
   const previous = facts.install?.previous;
   const next = { version: parseImageReference(target.image)?.tag ?? "", schematicId: target.schematicId };
-  const keepsPrevious = previous !== undefined && (runsSystem(next, previous) || runsSystem(facts, previous));
-  if (keepsPrevious || runsSystem(facts, next)) return [];
+  const reinstallsPrevious = previous !== undefined && runsSystem(next, previous);
+  const runsPrevious = previous !== undefined && runsSystem(facts, previous);
+  const alreadyRunsNext = runsSystem(facts, next);
+  if (reinstallsPrevious || runsPrevious || alreadyRunsNext) return [];
 
   const finding = {
     code: "fallback_lost",

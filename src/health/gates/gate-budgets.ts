@@ -1,6 +1,6 @@
 import { adviseOnBlocked, type DrainedNode, findHoldingExclusions, offerDeletion } from "../advise-on-blocked.ts";
 import { findBudgetOperator } from "../budget-operators.ts";
-import { covers, matchesAny, whyRemaining } from "../drained-pods.ts";
+import { covers, matchesAny, podTitle, whyRemaining } from "../drained-pods.ts";
 import type { GateFinding } from "../gate.ts";
 import { hasGuardedData } from "../has-guarded-data.ts";
 import type { DrainPolicy } from "../intent.ts";
@@ -40,28 +40,28 @@ export function gateBudgets(
   const pods = cluster.pods.filter((pod) => pod.node === name);
   const drain = { node: observed.node.name, cluster, pods, budgets, exclude };
 
-  const evicted = pods.filter((pod) => isEvicted(pod, exclude) && !matchesAny(deletable, pod));
-  const withSeveral = evicted.filter((pod) => budgets.filter((budget) => covers(budget, pod)).length > 1);
-  const others = evicted.filter((pod) => !withSeveral.includes(pod));
+  const evicted = pods.filter((pod) => isSubjectToBudgets(pod, exclude) && !matchesAny(deletable, pod));
+  const withSeveralBudgets = evicted.filter((pod) => budgets.filter((budget) => covers(budget, pod)).length > 1);
+  const others = evicted.filter((pod) => !withSeveralBudgets.includes(pod));
   return [
-    ...withSeveral.map((pod) => severalBudgetsError(pod, drain)),
+    ...withSeveralBudgets.map((pod) => severalBudgetsError(pod, drain)),
     ...budgets.flatMap((budget) => gateBudget(budget, others, drain)),
   ];
 }
 
 function gateBudget(budget: DisruptionBudget, pods: readonly KubernetesPod[], drain: Drain): readonly GateFinding[] {
-  const blocked = pods.filter(
+  const protectedPods = pods.filter(
     (pod) => covers(budget, pod) && isProtected(budget, pod) && !willOperatorAllowEviction(budget, pod, drain),
   );
-  if (blocked.length === 0) return [];
+  if (protectedPods.length === 0) return [];
 
   // Evicted pods can't start anywhere else in a single-node cluster, so the budget must allow all evictions at once.
   const isOnlyNode = drain.cluster.nodes.length === 1;
-  if (isOnlyNode && blocked.filter(({ ready }) => ready).length > budget.disruptionsAllowed) {
-    const hint = adviseOnOnlyNode(blocked, drain);
-    return [{ ...blockedDrainWarning(budget, blocked, drain), severity: "error", hint }];
+  if (isOnlyNode && protectedPods.filter(({ ready }) => ready).length > budget.disruptionsAllowed) {
+    const hint = adviseOnOnlyNode(protectedPods, drain);
+    return [{ ...blockedDrainWarning(budget, protectedPods, drain), severity: "error", hint }];
   }
-  return budget.disruptionsAllowed > 0 ? [] : [blockedDrainWarning(budget, blocked, drain)];
+  return budget.disruptionsAllowed > 0 ? [] : [blockedDrainWarning(budget, protectedPods, drain)];
 }
 
 function adviseOnOnlyNode(blocked: readonly KubernetesPod[], { budgets }: Drain): string {
@@ -87,7 +87,7 @@ export function countEvictions({ nodes, kubernetes }: ClusterObservation, drain:
   if (kubernetes.kind === "problem" || kubernetes.facts.budgets.length === 0 || drain.skip) return new Map();
 
   const { pods, budgets } = kubernetes.facts;
-  const evicted = pods.filter((pod) => isEvicted(pod, drain.exclude ?? []));
+  const evicted = pods.filter((pod) => isSubjectToBudgets(pod, drain.exclude ?? []));
   const byNode = Map.groupBy(evicted, ({ node }) => node);
   const countOn = (observed: ObservedNode) => {
     const podsOnNode = byNode.get(findKubernetesNode(observed, kubernetes)?.name ?? "") ?? [];
@@ -102,29 +102,29 @@ export function countEvictions({ nodes, kubernetes }: ClusterObservation, drain:
 }
 
 /** Checks whether budgets matter for this pod. Budgets apply only to running pods that a drain evicts. */
-function isEvicted(pod: KubernetesPod, exclude: readonly string[]): boolean {
+function isSubjectToBudgets(pod: KubernetesPod, exclude: readonly string[]): boolean {
   return whyRemaining(pod, { exclude }) === undefined && !pod.deleting && pod.phase === "Running";
 }
 
 /**
  * Checks whether evicting the pod counts against the budget.
  *
- * A pod that isn't ready can be evicted while enough others are healthy.
+ * A pod that isn't ready is exempt if the budget requires at least one healthy pod, and has enough of them. This is
+ * Kubernetes' default policy, `IfHealthyBudget`.
  */
 function isProtected({ currentHealthy, desiredHealthy }: DisruptionBudget, { ready }: KubernetesPod): boolean {
-  return ready || desiredHealthy === 0 || currentHealthy < desiredHealthy;
+  const isBudgetHealthy = desiredHealthy !== 0 && currentHealthy >= desiredHealthy;
+  return ready || !isBudgetHealthy;
 }
 
 function blockedDrainWarning(budget: DisruptionBudget, pods: readonly KubernetesPod[], drain: Drain): GateFinding {
   const { node } = drain;
   const { namespace, name, currentHealthy, desiredHealthy, disruptionsAllowed } = budget;
-  const names = pods.map((pod) => `${pod.namespace}/${pod.name}`);
-  const message =
-    `PodDisruptionBudget ${namespace}/${name} blocks the drain of ${node}: ` +
-    `${currentHealthy} healthy, ${desiredHealthy} needed`;
+  const health = `${currentHealthy} healthy, ${desiredHealthy} needed`;
+  const message = `PodDisruptionBudget ${namespace}/${name} blocks the drain of ${node}: ${health}`;
   const evidence = [
-    `${namespace}/${name}: ${disruptionsAllowed} disruptions allowed, ${currentHealthy} healthy, ${desiredHealthy} needed`,
-    ...names.map((pod) => `${pod} on ${node}`),
+    `${namespace}/${name}: ${disruptionsAllowed} disruptions allowed, ${health}`,
+    ...pods.map((pod) => `${podTitle(pod)} on ${node}`),
   ];
 
   const hint = adviseOnBlocked(pods, drain);
@@ -135,8 +135,8 @@ function severalBudgetsError(pod: KubernetesPod, drain: Drain): GateFinding {
   const { node } = drain;
   const budgets = drain.budgets.filter((budget) => covers(budget, pod));
   const names = budgets.map(({ name }) => name).join(", ");
-  const message = `The pod ${pod.namespace}/${pod.name} on ${node} has ${budgets.length} disruption budgets: it cannot be evicted`;
-  const evidence = [`${pod.namespace}/${pod.name}: ${names}`];
+  const message = `The pod ${podTitle(pod)} on ${node} has ${budgets.length} disruption budgets: it cannot be evicted`;
+  const evidence = [`${podTitle(pod)}: ${names}`];
   const hint = adviseOnBlocked([pod], drain);
   return { code: "budget_blocks_drain", severity: "error", message, evidence, hint, node };
 }

@@ -30,17 +30,18 @@ export function gateDrainTarget(
     const reason = whyUnfit(other, podsWithoutOtherHost, observation, intent);
     return reason === undefined ? [] : [`${other.node.name}: ${reason}`];
   });
+  // No other node was ever meant to run these pods, so there is nothing to wait for.
   if (evidence.length === 0) return [];
 
   const message = `No other node can take the pods of ${name}`;
   const fix = "Fix one of the other nodes first, or remove its cordon or new taint.";
   const skip = "To stop the pods with their node, run `<command> --no-drain`.";
-  const hint = needsDrains(observation) ? fix : `${fix} ${skip}`;
+  const hint = hasAnyGuardedData(observation) ? fix : `${fix} ${skip}`;
   return [{ code: "drain_without_target", severity: "error", message, evidence, hint, node: name }];
 }
 
 /** Checks whether a budget guards data on any node, because `--no-drain` would apply to all nodes of the command. */
-function needsDrains({ kubernetes }: ClusterObservation): boolean {
+function hasAnyGuardedData({ kubernetes }: ClusterObservation): boolean {
   if (kubernetes.kind !== "read") return false;
 
   const { pods, budgets } = kubernetes.facts;
@@ -70,6 +71,8 @@ function whyUnfit(
 ): string | undefined {
   const kubernetesNode = findKubernetesNode(other, kubernetes);
   if (kubernetesNode === undefined) return undefined;
-  if (pods.some((pod) => admits(kubernetesNode, pod))) return whyNoPods(other, kubernetes)[0]?.text;
+
+  const areTaintsTolerated = pods.some((pod) => admits(kubernetesNode, pod));
+  if (areTaintsTolerated) return whyNoPods(other, kubernetes)[0]?.text;
   return formerPodHosts.includes(other.node.name) ? "it has been tainted since its change" : undefined;
 }

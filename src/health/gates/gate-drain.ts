@@ -15,17 +15,20 @@ export function gateDrain(
   planned: NodeIntent,
   policy: DrainPolicy = {},
 ): readonly GateFinding[] {
-  const { skip, exclude } = policy;
+  const { skip, exclude = [] } = policy;
   const { kubernetes } = observation;
-  const name = findKubernetesNode(observed, kubernetes)?.name;
-  if (kubernetes.kind === "problem" || name === undefined) return [];
+  const kubernetesName = findKubernetesNode(observed, kubernetes)?.name;
+  if (kubernetes.kind === "problem" || kubernetesName === undefined) return [];
 
   const node = observed.node.name;
-  const pods = kubernetes.facts.pods.filter((pod) => pod.node === name && !pod.deleting && !whyRemaining(pod));
-  const skippedPods = pods.filter((pod) => skip || whyRemaining(pod, { exclude }));
+  const pods = kubernetes.facts.pods.filter((pod) => pod.node === kubernetesName && !pod.deleting);
+  const evictable = pods.filter((pod) => whyRemaining(pod) === undefined);
+  const skippedPods = evictable.filter((pod) => skip || matchesAny(exclude, pod));
+  const evictedByUs = evictable.filter((pod) => !skippedPods.includes(pod));
+  const deletable = evictedByUs.filter((pod) => matchesAny(policy.delete ?? [], pod));
+  // Talos doesn't know our policy, so its own drain evicts the skipped pods too.
   const byTalos = isDrainedByTalos(observed, planned);
-  const evicted = pods.filter((pod) => byTalos || !skippedPods.includes(pod));
-  const deletable = pods.filter((pod) => !skippedPods.includes(pod) && matchesAny(policy.delete ?? [], pod));
+  const evicted = byTalos ? evictable : evictedByUs;
 
   const findings = gateBudgets(observation, observed, policy).map(
     (finding): GateFinding => ({ ...finding, isAwaited: true }),
@@ -43,7 +46,8 @@ function isDrainedByTalos({ reading }: ObservedNode, { target, staysAway, wipes 
   if (wipes) return wipes.graceful;
   const isOldUpgrade =
     target !== undefined && reading.kind === "read" && !hasFeature(reading.facts.version, "install-api");
-  return isOldUpgrade || staysAway === true;
+  const isShutdown = staysAway === true;
+  return isOldUpgrade || isShutdown;
 }
 
 function describeDeletion(node: string, pods: readonly KubernetesPod[]): GateFinding {

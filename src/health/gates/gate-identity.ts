@@ -50,7 +50,7 @@ function describeOtherMachine(node: Node, facts: NodeFacts, nodes: readonly Obse
 /**
  * Describes how the machine differs from the settings.
  *
- * A reset can't be undone, so both the name and the address must match.
+ * A reset can't be undone, so the name must match. An IP address must match too, if Kubernetes lists any for the Node.
  */
 function describeMismatch(
   node: Node,
@@ -77,7 +77,8 @@ export function matchesName(hostname: string, name: string): boolean {
 
 function isSameMachine(a: NodeFacts, b: NodeFacts): boolean {
   if (a.etcd !== undefined && b.etcd !== undefined) return a.etcd.memberId === b.etcd.memberId;
-  return a.hostname === b.hostname && !hasRebooted(a.bootTime, b.bootTime);
+  const hasSameBootTime = !hasRebooted(a.bootTime, b.bootTime);
+  return a.hostname === b.hostname && hasSameBootTime;
 }
 
 /** Checks that the live node has the role from the repository, which permission rules and the etcd gates rely on. */

@@ -53,10 +53,11 @@ export function gateImageChange(facts: NodeFacts, planned: NodeIntent, consents:
 /** Checks whether a node upgrades from one custom build to another, whose contents are verified after the boot. */
 export function isCustomUpgrade(facts: NodeFacts, { target, disrupts }: NodeIntent): boolean {
   if (facts.schematicId !== undefined || target?.image === undefined || !isCustomInstaller(target.image)) return false;
-  // Nothing verifies the boot of a staged upgrade.
+  // An upgrade that doesn't disrupt is either done already or staged. Nothing verifies the boot of a staged upgrade.
   return disrupts || runsTarget(facts, target);
 }
 
+/** Reports what can't be verified about an upgrade to a custom build, whose version is taken from the image's tag. */
 function gateCustomBuild(node: string, facts: NodeFacts, target: NodeTarget): readonly GateFinding[] {
   const base = { code: "image_unverified", severity: "warning", node } as const;
   const version = parseImageReference(target.image ?? "")?.tag ?? "";
@@ -67,7 +68,8 @@ function gateCustomBuild(node: string, facts: NodeFacts, target: NodeTarget): re
     const message = `The extensions of ${node} can be checked only after it has booted the custom image`;
     findings.push({ ...base, severity: "info", message, evidence: facts.extensions.map(({ name }) => name) });
   }
-  if (releaseOf(version) === facts.version && facts.entry === undefined) {
+  const isBootEntryUnknown = facts.entry === undefined;
+  if (releaseOf(version) === facts.version && isBootEntryUnknown) {
     const message = `If the new build also reports ${facts.version}, a failed boot of ${node} looks like a success`;
     findings.push({ ...base, message, evidence: [], hint: "Make each build report its own version." });
   }
@@ -76,13 +78,13 @@ function gateCustomBuild(node: string, facts: NodeFacts, target: NodeTarget): re
 
 function gateSecureBoot(name: string, facts: NodeFacts, image: string, consents: Consents): readonly GateFinding[] {
   const { secureBoot } = facts;
-  const isSecure = isSecureBootInstaller(image);
+  const isSecureInstaller = isSecureBootInstaller(image);
   // An installer of unknown kind (`undefined`) only matters to a node that uses secure boot.
-  if ((isSecure ?? false) === secureBoot) return [];
+  if ((isSecureInstaller ?? false) === secureBoot) return [];
 
   const evidence = [`${name}: secure boot ${secureBoot ? "on" : "off"}`, image];
   const base = { code: "secure_boot_installer", evidence, node: name } as const;
-  if (isSecure === undefined) {
+  if (isSecureInstaller === undefined) {
     const finding = { ...base, message: `Cannot verify that ${image} is signed with a key that ${name} trusts` };
     // Without a schematic, the node has booted a self-signed image already.
     const runsOwnBuild = facts.schematicId === undefined;
@@ -115,13 +117,8 @@ function gateExtensions(
     const hint = target.schematicProblem
       ? "Check the factory setting, or add the schematic to the repository."
       : base.hint;
-    return [
-      requireConsent(
-        "extensions",
-        { ...base, message, evidence: [liveExtensionsLine, ...whyUnknown(target)], hint },
-        consents,
-      ),
-    ];
+    const evidence = [liveExtensionsLine, ...whyUnknown(target)];
+    return [requireConsent("extensions", { ...base, message, evidence, hint }, consents)];
   }
 
   const lost = lostExtensions(facts, desired);

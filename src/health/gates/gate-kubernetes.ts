@@ -56,6 +56,7 @@ export function gateSkew({ nodes, kubernetes }: ClusterObservation): readonly Ga
 function describeSkew({ name, version }: RunningComponent, server: RunningComponent): string | undefined {
   const behind = minorsBetween(version, server.version);
   if (behind === undefined) return undefined;
+  // API servers are compared in both directions, so the older one reports their skew.
   if (behind < 0 && name !== server.name) return `${name} ${version} is newer than ${server.name} ${server.version}`;
 
   const maxBehind = name === "kubelet" ? maxKubeletLag : 1;

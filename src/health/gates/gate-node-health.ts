@@ -24,7 +24,7 @@ export function gateUnlistedNodes(observation: ClusterObservation): readonly Gat
   return [{ code: "node_not_ready", severity: "warning", message, evidence }];
 }
 
-const lesserFaults: Partial<Record<ConditionType, Pick<GateFinding, "code" | "severity"> & { lead: string }>> = {
+const findingsByCondition: Partial<Record<ConditionType, Pick<GateFinding, "code" | "severity"> & { lead: string }>> = {
   PodNetworkReady: { code: "pod_network_down", severity: "error", lead: "New pods can't work on" },
   ResourcesAvailable: { code: "node_pressure", severity: "warning", lead: "The kubelet may evict pods on" },
   DaemonSetsReady: { code: "node_degraded", severity: "warning", lead: "A DaemonSet is failing on" },
@@ -40,7 +40,7 @@ export function gateDegraded(
     nodeConditions(observed, kubernetes).map((fault) => ({ ...fault, node: observed.node.name })),
   );
 
-  return Object.entries(lesserFaults).flatMap(([type, { code, severity, lead }]) => {
+  return Object.entries(findingsByCondition).flatMap(([type, { code, severity, lead }]) => {
     const faults = all.filter((fault) => fault.type === type);
     const [first] = faults;
     if (first === undefined) return [];
@@ -140,12 +140,14 @@ function gateCordon(name: string, kubernetesNode: KubernetesNode | undefined): r
   if (kubernetesNode?.unschedulable !== true) return [];
 
   const evidence = [`${kubernetesNode.name}: unschedulable`];
-  if (kubernetesNode.cordon === undefined) {
+  const ourCordon = kubernetesNode.cordon;
+  if (ourCordon === undefined) {
     const message = `${name} ${otherCordons[kubernetesNode.talosCordon ?? "unmarked"]}`;
     return [{ code: "cordoned_by_other", severity: "warning", message, evidence, node: name }];
   }
 
-  const { operation, at } = kubernetesNode.cordon;
+  // The code is the same, because here "other" also means another operation of talos-chatops.
+  const { operation, at } = ourCordon;
   const message = `${name} has been cordoned by operation ${operation} since ${at}`;
   const hint = "Run `continue` if that operation was interrupted, or `sync` if it was aborted.";
   return [{ code: "cordoned_by_other", severity: "warning", message, evidence, hint, node: name }];

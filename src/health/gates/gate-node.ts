@@ -47,7 +47,8 @@ export function gateNode(
     ...gatePlannedNode(observation, observed, planned, intent),
     ...gateApiRestart(observation, planned),
   ];
-  if (intent.traits.lock !== "none") findings.push(...gateUpgraderWork(observation, intent.consents));
+  const changesCluster = intent.traits.lock !== "none";
+  if (changesCluster) findings.push(...gateUpgraderWork(observation, intent.consents));
   if (facts) {
     if (planned.target) findings.push(...gateTalosVersion(observation, observed, facts, planned.target, intent));
     findings.push(...gateBootEntries(facts, planned, intent), ...gateImageChange(facts, planned, intent.consents));
@@ -71,10 +72,11 @@ function gateDisruption(
     planned.node.role === "controlplane"
       ? gateEtcdLoss(observation.nodes, planned, intent)
       : gateEtcdHealth(observation.nodes);
+  const healthOfOthers = gateNodeHealth(presentIn(others, intent.absent), observation);
 
   return [
     ...etcd,
-    ...gateWorkerLimit(gateNodeHealth(presentIn(others, intent.absent), observation), observation, planned, intent),
+    ...gateWorkerLimit(healthOfOthers, observation, planned, intent),
     ...gateUnlistedNodes(observation),
     ...gateKubernetesApi(observation, intent.consents.withoutLock ? "warning" : "error"),
     ...(planned.drains ? gateDrainTarget(observation, observed, intent) : []),

@@ -26,11 +26,10 @@ function predictAfter(observation: ClusterObservation, planned: NodeIntent): Clu
   const member = leavesEtcd ? etcdMembers(observation.nodes).find((view) => view.node?.name === node.name) : undefined;
   if (!staysAway && member === undefined) return observation;
 
-  const nodes = observation.nodes
-    .filter((observed) => !leavesEtcd || observed.node.name !== node.name)
-    .map((observed) =>
-      observed.node.name === node.name ? asUnreachable(observed) : withoutMember(observed, member?.id),
-    );
+  const nodes = observation.nodes.flatMap((observed) => {
+    if (observed.node.name !== node.name) return [withoutMember(observed, member?.id)];
+    return leavesEtcd ? [] : [asUnreachable(observed)];
+  });
   return { ...observation, nodes };
 }
 

@@ -37,9 +37,8 @@ export function gateTalosVersion(
 /**
  * Checks the upgrade path from the node's Talos version to `version`.
  *
- * A downgrade needs consent, because Git may simply be behind the node. The exception is reverting the node's last
- * upgrade, if that upgrade came from Git or failed on any node. For example, a sync upgraded m01 from v1.13.8 to
- * v1.13.9, and the commit is reverted. Consent is always needed if the older Talos' etcd can't read the data.
+ * A downgrade needs consent, because Git may simply be behind the node. There are two exceptions, `isDowngradeUnderWay`
+ * and `undoesLastUpgrade`. Neither applies if the older Talos' etcd can't read the data.
  */
 export function gateTalosPath(
   name: string,
@@ -48,7 +47,7 @@ export function gateTalosPath(
   intent: OperationIntent,
   nodes: readonly ObservedNode[],
 ): readonly GateFinding[] {
-  const { version: running, install } = facts;
+  const running = facts.version;
   if (running === version) return [];
 
   const evidence = [`${name}: ${running} → ${version}`];
@@ -61,15 +60,8 @@ export function gateTalosPath(
       return requireConsent("downgrade", { ...finding, message: danger, hint: pinEtcdHint }, intent.consents);
     }
 
-    const hasUpgradeFailed =
-      install?.state === "started" || nodes.some((observed) => hasFailedUpgrade(observed, version, running, intent));
-    const undoesUpgrade = revertsUpgrade(facts, version) || (hasUpgradeFailed && isRelease(install?.previous, version));
-    // A pending install or an unfinished revert already passed this gate, and may have replaced the upgrade's record.
-    const isInstalled = isRelease(pendingInstall(facts), version);
-    const [versionChange] = talosChanges(facts, { version });
-    if (isInstalled || isRevert(versionChange, intent.unfinishedRevert ?? []))
-      return { ...finding, severity: "warning" };
-    if (undoesUpgrade) return { ...finding, severity: "warning", hint: revertHint };
+    if (isDowngradeUnderWay(facts, version, intent)) return { ...finding, severity: "warning" };
+    if (undoesLastUpgrade(facts, version, intent, nodes)) return { ...finding, severity: "warning", hint: revertHint };
 
     const advice =
       `If the repository is behind the node, commit the running version, ${running}. ` +
@@ -78,11 +70,34 @@ export function gateTalosPath(
   });
 }
 
+/**
+ * Checks whether an earlier run has begun this downgrade, and so has passed the gate already.
+ * That run may have replaced the install record that `undoesLastUpgrade` needs.
+ */
+function isDowngradeUnderWay(facts: NodeFacts, version: string, { unfinishedRevert = [] }: OperationIntent): boolean {
+  if (isRelease(pendingInstall(facts), version)) return true;
+
+  const [versionChange] = talosChanges(facts, { version });
+  return isRevert(versionChange, unfinishedRevert);
+}
+
+/**
+ * Checks whether the node returns to the version before its last upgrade, and that upgrade came from Git or has failed.
+ * For example, a sync upgraded m01 from v1.13.8 to v1.13.9, and the commit is reverted.
+ */
+function undoesLastUpgrade(facts: NodeFacts, version: string, intent: OperationIntent, nodes: readonly ObservedNode[]) {
+  if (revertsUpgrade(facts, version)) return true; // The upgrade came from Git.
+  if (!isRelease(facts.install?.previous, version)) return false;
+
+  const isInstallUnfinished = facts.install?.state === "started";
+  const upgrade = { from: version, to: facts.version };
+  return isInstallUnfinished || nodes.some((observed) => showsFailedUpgrade(observed, upgrade, intent));
+}
+
 /** Checks whether the node needs a repair after the upgrade between these versions, or was rolled back from it. */
-function hasFailedUpgrade(
+function showsFailedUpgrade(
   { node, reading }: ObservedNode,
-  from: string,
-  to: string,
+  { from, to }: { readonly from: string; readonly to: string },
   { repairs }: OperationIntent,
 ): boolean {
   if (reading.kind !== "read") return false;
@@ -90,6 +105,8 @@ function hasFailedUpgrade(
   const { install } = facts;
 
   if (isRelease(facts, to)) return repairs?.includes(node.name) === true && isRelease(install?.previous, from);
+
+  // The node's last install is either the upgrade itself or its rollback. A pending install hasn't been booted yet.
   const hasTried = isRelease(install, to) || isRelease(install?.previous, to);
   return isRelease(facts, from) && hasTried && pendingInstall(facts) === undefined;
 }
@@ -119,13 +136,12 @@ export function gateKubernetesVersion(
   return [...pathFindings, unsupportedVersionError(names, first.version, target, unsupported)];
 }
 
-function gateKubernetesPath(running: readonly Component[], target: string): readonly GateFinding[] {
-  const to = parseTalosVersion(target);
+function gateKubernetesPath(running: readonly NamedVersion[], target: string): readonly GateFinding[] {
   const evidence = running.map(({ name, version }) => `${name}: ${version} → ${target}`);
   const refuse = (message: string, hint: string): readonly GateFinding[] => [
     { code: "kubernetes_version", severity: "error", message, evidence, hint },
   ];
-  if (to === undefined) return refuse(`${target} isn't a Kubernetes version`, "Write it as v1.34.1.");
+  if (!parseTalosVersion(target)) return refuse(`${target} isn't a Kubernetes version`, "Write it as v1.34.1.");
 
   const steps = running.flatMap(({ version }) => {
     const distance = minorsBetween(version, target);
@@ -145,17 +161,18 @@ function gateKubernetesPath(running: readonly Component[], target: string): read
   );
 }
 
-interface Component {
+interface NamedVersion {
   readonly name: string;
   readonly version: string;
 }
 
-function versionsToCheck({ version, nodes }: KubernetesFacts, target: string): readonly Component[] {
-  // A worker that was absent catches up with the API server in one step.
+function versionsToCheck({ version, nodes }: KubernetesFacts, target: string): readonly NamedVersion[] {
+  // A worker that was absent catches up with the API server in one step, so it may skip minor versions.
   const isApiServerAtTargetMinor = minorsBetween(version, target) === 0;
-  const checkedNodes = nodes.filter(
-    ({ controlPlane, kubeletVersion }) => controlPlane || !isApiServerAtTargetMinor || !atLeast(target, kubeletVersion),
-  );
+  const checkedNodes = nodes.filter(({ controlPlane, kubeletVersion }) => {
+    const catchesUp = !controlPlane && isApiServerAtTargetMinor && atLeast(target, kubeletVersion);
+    return !catchesUp;
+  });
   return [
     { name: "kube-apiserver", version },
     ...checkedNodes.map(({ name, kubeletVersion }) => ({ name: `kubelet of ${name}`, version: kubeletVersion })),
@@ -178,7 +195,7 @@ function unsupportedVersionError(
   name: string,
   talos: string,
   kubernetes: string,
-  found: readonly Component[],
+  found: readonly NamedVersion[],
 ): GateFinding {
   const range = kubernetesRange(talos);
   const supported = range === undefined ? "" : `, it supports 1.${range.oldest} to 1.${range.newest}`;

@@ -22,24 +22,22 @@ export function gateWorkerLimit(
   const survey = surveyWorkers(observation, intent);
   const unavailableWorkers = [...new Set([...survey.down, ...underWay])].filter((name) => name !== node.name);
   const isAboutUnavailableWorker = (finding: GateFinding) => unavailableWorkers.includes(finding.node ?? "");
-  const refusal = whyLimitExceeded(node.name, unavailableWorkers, survey);
-  if (refusal === undefined)
+  const message = whyLimitExceeded(node.name, unavailableWorkers, survey);
+  if (message === undefined)
     return health.map((finding) => (isAboutUnavailableWorker(finding) ? asWarning(finding) : finding));
 
   // The operation is changing the workers in `underWay` right now, so their findings are expected.
   const causes = health.filter((finding) => !underWay.includes(finding.node ?? ""));
-  // Changing a node that is already down doesn't raise the count, so the limit must not block its repair.
+  // Changing a node that is already down doesn't raise the count, so the limit adds no error. `causes` can still block.
   if (survey.down.includes(node.name)) return causes;
-  return [...causes, { code: "workers_unavailable", severity: "error", ...refusal, evidence: [], hint }];
+
+  const hint = "Bring the other workers back first.";
+  return [...causes, { code: "workers_unavailable", severity: "error", message, evidence: [], hint }];
 }
 
-const hint = "Bring the other workers back first.";
-
 function whyLimitExceeded(name: string, unavailableWorkers: readonly string[], survey: WorkerSurvey) {
-  const elsewhere = unavailableWorkers.filter((other) => !sharesZone(survey, name, other));
-  if (elsewhere.length > 0) return { message: `Workers in another zone are down: ${elsewhere.join(", ")}` };
+  const inOtherZones = unavailableWorkers.filter((other) => !sharesZone(survey, name, other));
+  if (inOtherZones.length > 0) return `Workers in another zone are down: ${inOtherZones.join(", ")}`;
   if (unavailableWorkers.length < survey.allowed) return undefined;
-  return {
-    message: `maxUnavailable is reached, because these workers are down or changing: ${unavailableWorkers.join(", ")}`,
-  };
+  return `maxUnavailable is reached, because these workers are down or changing: ${unavailableWorkers.join(", ")}`;
 }

@@ -17,7 +17,10 @@ const maxEvidence = 10;
 export interface CheckFailure {
   readonly check: HealthCheck;
   readonly finding: GateFinding;
-  /** Each failing object with the values that the expression read. Used for comparison only, and never displayed. */
+  /**
+   * Each failing object with the values that the expression read. Used for comparison only, and never displayed.
+   * It is `["none"]` if no object matches, and empty if the check can't be evaluated.
+   */
   readonly objects: readonly string[];
 }
 

@@ -50,7 +50,7 @@ export const kubeletRoute: Probe = {
     "Check the network between the nodes: the switch must carry their MTU, and firewalls must allow TCP port 10250. If you use `rotate-server-certificates`, also look for a pending certificate with `kubectl get csr`.",
   test: async ({ node, facts: { kubernetesName }, pods, kubernetes, server, suspects, signal }) => {
     if (kubernetesName === undefined) return { state: "gone" };
-    if (pods === undefined) return { state: "unknown" };
+    if (pods === undefined) return { state: "unknown" }; // Kubernetes can't be read.
 
     // The firewall doesn't block a node's own API server, so also test a changed node through any available server.
     const isChangedAndOwnServer = server === node && suspects?.includes(kubernetesName);

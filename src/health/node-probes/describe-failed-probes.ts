@@ -14,7 +14,7 @@ import type { ProbeSource } from "./probe.ts";
 import { describeProbeFailure, listProbeTargets, type ProbeResult, type ProbeTarget, runProbes } from "./probe-node.ts";
 
 /**
- * Gives one finding for each healthy node that fails a probe. Other gates report the nodes that are unhealthy.
+ * Gives one finding for each healthy node with a failed or inconclusive probe. Other gates report unhealthy nodes.
  * @param kubernetes a reading with all pods
  * @param access.withOptional also runs the probes that only `health` uses, and names those that can't run
  */
@@ -23,7 +23,7 @@ export async function describeFailedProbes(
   kubernetes: KubernetesReading,
   access: ProbeAccess & { readonly withOptional?: boolean },
 ): Promise<readonly GateFinding[]> {
-  const describe = async ({ node, reading }: ObservedNode) => {
+  const probeIfHealthy = async ({ node, reading }: ObservedNode) => {
     if (reading.kind !== "read" || findSymptoms({ node, reading }, kubernetes).length > 0) return [];
 
     const { facts } = reading;
@@ -32,7 +32,7 @@ export async function describeFailedProbes(
     const probeTargets = [...listProbeTargets(source, "always"), ...(access.withOptional ? listOptional(source) : [])];
     return [{ name: node.name, tested: await runAndConfirm(source, probeTargets) }];
   };
-  const results = (await pMap(nodes, describe, { concurrency: 8, signal: access.signal })).flat();
+  const results = (await pMap(nodes, probeIfHealthy, { concurrency: 8, signal: access.signal })).flat();
 
   const failures = results.flatMap(({ name, tested }) => toFindings(name, tested));
   return access.withOptional ? [...failures, ...findUntested(results)] : failures;
@@ -56,7 +56,7 @@ function findUntested(results: readonly { name: string; tested: readonly ProbeRe
   });
 }
 
-/** Lists the targets of the `health`-only probes. Skips the apps' registries, which may need a pull secret. */
+/** Lists the targets of the `health`-only probes. Hides the apps' pods, whose registries may need a pull secret. */
 function listOptional(source: ProbeSource): readonly ProbeTarget[] {
   const pods = source.pods?.filter(({ namespace }) => namespace === "kube-system");
   return listProbeTargets({ ...source, pods }, "health");
@@ -66,8 +66,8 @@ function toFindings(name: string, results: readonly ProbeResult[]): readonly Gat
   const errors = results.filter(isError);
   const warnings = results.filter((result) => result.state === "fails" && !isError(result));
   const failed = [...errors, ...warnings];
-  const unknown = results.filter(({ state, whyUntested }) => state === "unknown" && whyUntested === undefined);
-  const texts = [...failed, ...unknown].map(describeProbeFailure);
+  const inconclusive = results.filter(({ state, whyUntested }) => state === "unknown" && whyUntested === undefined);
+  const texts = [...failed, ...inconclusive].map(describeProbeFailure);
   if (texts.length === 0) return [];
 
   const severity = errors.length > 0 ? "error" : "warning";

@@ -34,7 +34,7 @@ export const podStart: Probe = {
 
 const podEgress = inTestPod(
   ({ remoteDns, peers }) => [...toChecks("dns", remoteDns), ...toChecks("peer", peers)],
-  (passed) => toOutcome(passed.includes(true)),
+  (passed) => toOutcome(passed.size > 0),
 );
 
 export const podNetwork: Probe = {
@@ -62,8 +62,8 @@ async function testInbound({ runTestPod, server }: ProbeSource, { neighbor, ownD
  * Looks up a name through the DNS Service. It also asks DNS pods directly, because the Service may choose any of them.
  *
  * For example, the lookup works on m02, but m02 has a DNS pod of its own and reaches none on other nodes. That was
- * luck, so the result is unknown. A failed lookup on the reference node m03 is unknown too if m03 can't reach the DNS
- * pod on the changed m02, because the Service may have sent the lookup there.
+ * luck, so the result is unknown. A failed lookup on the unchanged m03 is unknown too if m03 can't reach the DNS pod
+ * on the changed m02, because the Service may have sent the lookup there.
  */
 export const clusterNames: Probe = {
   description: "A new pod resolves `kubernetes.default`",
@@ -72,14 +72,11 @@ export const clusterNames: Probe = {
   describeProbeFailure: () => "new pods can't resolve Service names",
   ...inTestPod(
     ({ remoteDns, suspectDns }) => ["service", ...toChecks("dns", [...remoteDns, ...suspectDns])],
-    ([resolves, ...reaches], { ownDns, remoteDns, suspectDns }) => {
-      // The results are in the order of the checks above.
-      const reachesFar = reaches.slice(0, remoteDns.length);
-      const reachesSuspects = reaches.slice(remoteDns.length);
-      const mayHaveUsedOwnDns = remoteDns.length > 0 && !reachesFar.includes(true) && ownDns.length > 0;
-      if (resolves) return { state: mayHaveUsedOwnDns ? "unknown" : "works" };
-      // The Service may have sent this node's lookups to the changed node.
-      if (reachesSuspects.includes(false)) return { state: "unknown" };
+    (passed, { ownDns, remoteDns, suspectDns }) => {
+      const isReached = ({ address }: KubernetesPod) => passed.has(`dns/${address}`);
+      const mayHaveUsedOwnDns = ownDns.length > 0 && remoteDns.length > 0 && !remoteDns.some(isReached);
+      if (passed.has("service")) return { state: mayHaveUsedOwnDns ? "unknown" : "works" };
+      if (!suspectDns.every(isReached)) return { state: "unknown" };
 
       const hasDns = [...ownDns, ...remoteDns, ...suspectDns].length > 0;
       return { state: "fails", otherCause: hasDns ? undefined : "and no DNS pod is ready" };
@@ -100,7 +97,7 @@ export const outsideNames: Probe = {
   ...inTestPod(
     ({ ownDns, remoteDns }) => toChecks("upstream", [...ownDns, ...remoteDns]),
     (passed, { ownDns, remoteDns }) => {
-      const failing = [...ownDns, ...remoteDns][passed.indexOf(false)];
+      const failing = [...ownDns, ...remoteDns].find(({ address }) => !passed.has(`upstream/${address}`));
       if (failing === undefined) return { state: "works" };
       if (ownDns.includes(failing)) return { state: "fails" };
       return { state: "fails", otherCause: `through the DNS pod on ${failing.node}` };
@@ -123,8 +120,10 @@ export const searchList: Probe = {
     "new pods can't resolve names through its search domains, which all have to answer unknown names with NXDOMAIN",
   ...inTestPod(
     () => ["search", "wildcard"],
-    ([getsRightAddress, getsWrongAddress]) => {
-      if (getsRightAddress || !getsWrongAddress) return toOutcome(getsRightAddress);
+    (passed) => {
+      if (passed.has("search")) return { state: "works" };
+      // The check `wildcard` passes if the lookup returns a wrong address.
+      if (!passed.has("wildcard")) return { state: "fails" };
       const text =
         "a search domain from its config or from DHCP has a wildcard record, so new pods get wrong addresses";
       return { state: "fails", text, hasOtherHostAnswered: true };
@@ -134,11 +133,11 @@ export const searchList: Probe = {
 
 /**
  * Builds the methods of a probe that runs checks in the test pod. Without any checks, the outcome is `gone`.
- * @param evaluate receives the result of each check, in the order of `podChecks`
+ * @param evaluate receives the checks of this probe that passed. The pod also runs the checks of other probes.
  */
 function inTestPod(
   podChecks: (targets: PodTargets) => readonly PodCheck[],
-  evaluate: (passed: readonly boolean[], targets: PodTargets) => Outcome,
+  evaluate: (passed: ReadonlySet<PodCheck>, targets: PodTargets) => Outcome,
 ): Pick<Probe, "podChecks" | "test"> {
   return {
     podChecks,
@@ -147,8 +146,9 @@ function inTestPod(
       if (result.kind === "no-room") return { state: "no-room" };
       if (result.kind !== "ran") return { state: "unknown" };
 
-      const passed = podChecks(targets).map((check) => result.passed.includes(check));
-      return passed.length === 0 ? { state: "gone" } : evaluate(passed, targets);
+      const checks = podChecks(targets);
+      if (checks.length === 0) return { state: "gone" };
+      return evaluate(new Set(checks.filter((check) => result.passed.includes(check))), targets);
     },
   };
 }

@@ -16,7 +16,8 @@ export const podLimit: Probe = {
     if (kubernetesNode?.maxPods === undefined) return { state: "unknown" };
     if (kubernetesNode.maxPods >= Number(needed)) return { state: "works" };
 
-    // `since: 0` marks the failure as old: a smaller reference node's limit says nothing about the changed node.
+    // Unchanged nodes are probed for comparison, and a recent failure there would excuse the changed node. A smaller
+    // node's limit is no such excuse, so `since: 0` dates the failure before any change.
     return {
       state: "fails",
       since: 0,

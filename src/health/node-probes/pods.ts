@@ -25,7 +25,8 @@ export const daemonSets: Probe = {
     const [pod] = findFailedDaemons(pods, (one) => isSteady(one, source.steadySince));
     if (pod === undefined) return { state: "works" };
 
-    const otherCause = subjectOf(pod) === subject ? undefined : "and was just updated";
+    const hasSameRevision = subjectOf(pod) === subject;
+    const otherCause = hasSameRevision ? undefined : "and was just updated";
     return { state: "fails", since: pod.readyChangedAt, pod, otherCause };
   },
 };
@@ -87,17 +88,19 @@ export const apps: Probe = {
   use: "change",
   isSlow: true,
   subjects: (source) => {
-    const unsteady = new Set(listApps(source).flatMap((pod) => (isSteady(pod, source.steadySince) ? [] : hashOf(pod))));
-    const healthyPods = listApps(source).filter((pod) => !unsteady.has(hashOf(pod)));
+    const unsteady = new Set(
+      listApps(source).flatMap((pod) => (isSteady(pod, source.steadySince) ? [] : workloadHash(pod))),
+    );
+    const healthyPods = listApps(source).filter((pod) => !unsteady.has(workloadHash(pod)));
     return healthyPods.length === 0 ? [] : [hashWorkloads(healthyPods)];
   },
   describeProbeFailure: () => "its workloads are down",
-  test: async (source, subject) => {
+  test: async (source, healthyBefore) => {
     if (source.hasRebooted) return { state: "gone" };
     if (source.pods === undefined) return { state: "unknown" };
 
     const failingPods = listApps(source).filter(
-      (pod) => subject.includes(hashOf(pod)) && !isSteady(pod, source.steadySince),
+      (pod) => healthyBefore.includes(workloadHash(pod)) && !isSteady(pod, source.steadySince),
     );
     const [pod] = failingPods.sort(causesFirst);
     if (pod === undefined) return { state: "works" };
@@ -111,10 +114,10 @@ export const apps: Probe = {
 
 /** Writes the subject of the probe `apps` for these pods. */
 export function hashWorkloads(pods: readonly KubernetesPod[]): string {
-  return [...new Set(pods.map(hashOf))].sort().join();
+  return [...new Set(pods.map(workloadHash))].sort().join();
 }
 
-const hashOf = (pod: KubernetesPod) => sha256(workloadOf(pod)).slice(0, 6);
+const workloadHash = (pod: KubernetesPod) => sha256(workloadOf(pod)).slice(0, 6);
 
 /** Lists the app pods that are on the node or unscheduled. */
 function listApps({ pods = [], reading }: ProbeSource): readonly KubernetesPod[] {

@@ -27,8 +27,8 @@ export function applyConfig(node: Node, change: ConfigChange, options: ApplyOpti
   const reboots = options.mode === "auto" && !change.unchanged && change.reboot.kind !== "none";
   const restartsApiServer = !reboots && options.mode !== "staged" && change.restarts.includes("kube-apiserver");
   const isActivated = !change.unchanged && options.mode !== "staged";
-  // An unchanged config is equivalent to the desired config, but its bytes may differ.
-  const target = change.unchanged ? change.live : change.config;
+  // The node's config is compared byte by byte, and an unchanged config may be formatted unlike the desired config.
+  const expectedConfig = change.unchanged ? change.live : change.config;
 
   return {
     intent: { node, disrupts: reboots, drains: reboots, leavesEtcd: false, restartsApiServer },
@@ -43,23 +43,25 @@ export function applyConfig(node: Node, change: ConfigChange, options: ApplyOpti
     rebootMode: options.rebootMode,
     status: async (view, ports, abortable) => {
       const live = await readOwnConfig({ ...view, ports, ...abortable }, sha256(change.live));
-      if (Buffer.compare(live.config, target) !== 0) return "pending";
+      if (Buffer.compare(live.config, expectedConfig) !== 0) return "pending";
       return isUnconfirmed(view, change) ? "started" : "done";
     },
     run: async (context, status) => {
-      if (status === "started") return resumeTry(context, target);
+      if (status === "started") return resumeTry(context, expectedConfig);
       if (options.mode === "try") return tryConfig(context, change, options.revertAfterSeconds);
       if (options.mode === "staged") return applyWith(context, change, "staged");
 
-      // If the dry run shows that the planned reboot isn't needed, the config is applied without one below.
-      if (reboots && (await needsReboot(context, change))) {
-        await drainAndReboot(context, options.rebootMode, () => applyWith(context, change, "staged"));
-        return context.verify({ config: change.config });
+      if (options.mode === "auto") {
+        // A dry run checks the plan's forecast. It can make a planned reboot unnecessary, but never adds a reboot.
+        if (!reboots) {
+          await rejectUnplannedReboot(context, change);
+        } else if (await needsReboot(context, change)) {
+          await drainAndReboot(context, options.rebootMode, () => applyWith(context, change, "staged"));
+          return context.verify({ config: change.config });
+        }
+        // Prefer try mode, in which Talos rolls back a config that makes the node unreachable.
+        if (canTry(context)) return tryConfig(context, change);
       }
-
-      if (!reboots && options.mode === "auto") await rejectUnplannedReboot(context, change);
-      // Mode auto prefers try mode, in which Talos rolls back a config that makes the node unreachable.
-      if (options.mode === "auto" && canTry(context)) return tryConfig(context, change);
       await applyWith(context, change, "no-reboot");
       await context.verify({ config: change.config });
     },
@@ -69,6 +71,7 @@ export function applyConfig(node: Node, change: ConfigChange, options: ApplyOpti
 /** Checks with a dry run whether the planned reboot is needed. Returns true if no dry run is possible. */
 async function needsReboot(context: NodeContext, change: ConfigChange): Promise<boolean> {
   const resolved = (await dryRun(context, change)) ?? "reboot";
+  // `manual`: Talos accepts the change without a reboot, but the change only takes effect after one.
   return resolved === "reboot" || change.reboot.kind === "manual";
 }
 

@@ -37,6 +37,7 @@ export const applyOperation: OperationDefinition<OperationCommandOf<"apply">> = 
     return planNodes(spec, inputs, ports, abortable, {
       planNode: (node, nodeInputs) =>
         applyConfig(node, configChange(node, nodeInputs), {
+          // `powercycle` is mode auto with another kind of reboot, which `rebootMode` selects.
           mode: command.mode === "powercycle" ? "auto" : command.mode,
           rebootMode: nodeInputs.rebootMode,
           skipsDrain: toDrainPolicy(cluster.operations, command)?.skip,

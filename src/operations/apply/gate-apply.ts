@@ -19,6 +19,7 @@ export function gateApplyMode(mode: string, diffs: BoundPlan["diffs"]): readonly
     if (diff.kind !== "changed" || diff.reboot.kind === "none") return [];
 
     const { name } = diff.node;
+    // `automatic` means that Talos would reboot the node in mode auto, as it does up to 1.13.
     const isRefused = diff.reboot.kind === "automatic";
     const message = isRefused
       ? `${name} needs a reboot for this config`

@@ -32,15 +32,20 @@ const shareToVerify = 0.7;
 const confirmSeconds = 90;
 /** Like `confirmSeconds`, but shorter, because a resumed try has little time left. */
 const resumedConfirmSeconds = 15;
+/** The gates get at least this long to pass, even if the try ends earlier. */
 const minGateSeconds = 60;
 /** How long to wait for an unreachable node before confirming. */
 const reconnectSeconds = 120;
 const noDeadline = Number.POSITIVE_INFINITY;
 
-/** Checks whether to use try mode. Its rollback must not restore a failed change or a Kubernetes API outage. */
+/**
+ * Checks whether mode auto may use try mode. Talos' rollback must not restore a failed change, a Kubernetes API outage
+ * or the config of another try.
+ */
 export function canTry({ node, reading, observation, before, limits }: NodeContext): boolean {
-  const mayRevert = before?.config !== undefined && observation.kubernetes.kind === "read";
-  return limits.autoRevert && mayRevert && !factsOf(node, reading).stagedConfig;
+  const hasConfigToRestore = before?.config !== undefined;
+  const isKubernetesUp = observation.kubernetes.kind === "read";
+  return limits.autoRevert && hasConfigToRestore && isKubernetesUp && !factsOf(node, reading).stagedConfig;
 }
 
 /**
@@ -57,9 +62,9 @@ export async function tryConfig(
 
   // A try can't be extended, and a node that loses its network stays offline until the try ends. Therefore only changes
   // that restart components get a long timeout.
-  const stages = restarts.length > 0 ? restartStages : 1;
+  const restartTimeouts = restarts.length > 0 ? restartStages : 1;
   const verifySeconds =
-    explicitSeconds === undefined ? stages * limits.restartSeconds : explicitSeconds * shareToVerify;
+    explicitSeconds === undefined ? restartTimeouts * limits.restartSeconds : explicitSeconds * shareToVerify;
   const trySeconds = explicitSeconds ?? verifySeconds + confirmSeconds;
   const revertAfterSeconds = Math.ceil(trySeconds + watchSeconds(node, limits));
   // Our timer starts before the request is sent, so it never ends later than the node's timer.
@@ -71,6 +76,7 @@ export async function tryConfig(
     detail([`in try mode for up to ${revertAfterSeconds} seconds`, ...warnings].join("; "));
   });
 
+  // A node that was already unhealthy may fail its verification, and would then lose a partial fix when the try ends.
   if (confirmsFirst(before, explicitSeconds !== undefined)) {
     await context.step("wait", () => clock.sleep(limits.stabilizationSeconds * 1000, signal));
     await requireReachable(context);
@@ -117,14 +123,15 @@ async function sendTry(
 /**
  * Checks whether the active config, which is the desired one, still has to be saved.
  *
- * After an interrupted try, the node has the desired config, but is going to revert it.
+ * After an interrupted try, the node has the desired config, but is going to revert it. `stagedConfig` shows this,
+ * because it is set whenever the config on disk isn't the active one.
  */
 export function isUnconfirmed({ reading, entry }: NodeView, { unsaved }: ConfigChange): boolean {
   const mayBeUnsaved = unsaved || hasSentConfig(entry);
   return mayBeUnsaved && reading.kind === "read" && reading.facts.stagedConfig;
 }
 
-/** Finishes an interrupted try: verifies the node, runs the gates and confirms the active config. */
+/** Verifies and confirms a config that is active but not saved. There is a deadline only if the journal has a try. */
 export async function resumeTry(context: NodeContext, config: Uint8Array): Promise<void> {
   // Verify before the try expires. Otherwise Talos' rollback would make a faulty config look healthy.
   const { revertsAt = noDeadline } = openChangeOf(context.entry) ?? {};
@@ -153,9 +160,9 @@ async function confirm(context: StepContext, config: Uint8Array, revertsAt: numb
 }
 
 /** Requires the gates to pass before confirming. A config can break other nodes while this node stays healthy. */
-async function requireGates({ node, gate }: NodeContext, seconds = 0): Promise<void> {
+async function requireGates({ node, gate }: NodeContext, waitSeconds = 0): Promise<void> {
   try {
-    await gate(Math.max(seconds, minGateSeconds));
+    await gate(Math.max(waitSeconds, minGateSeconds));
   } catch (error) {
     if (!(error instanceof UserError)) throw error;
 

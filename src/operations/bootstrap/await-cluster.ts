@@ -51,7 +51,9 @@ export async function awaitCluster(check: Check, context: StageContext, options:
     return isMet ? undefined : text;
   };
 
-  await waitWhile(() => watchFor(whyNotMet, context, seconds), context, Infinity);
+  // Any failure restarts the `seconds`. The stage's deadline ends the wait, through the context's signal.
+  const whyNotStable = () => watchFor(whyNotMet, context, seconds);
+  await waitWhile(whyNotStable, context, Infinity);
   return lastText;
 }
 

@@ -7,14 +7,14 @@ import type { Stage, StageSource } from "./stage.ts";
 
 /** Plans the stage `kubeconfig`. Without a file, it only waits for the Kubernetes API. */
 export function planKubeconfig({ cluster }: StageSource, file: KubeconfigFile | undefined): Stage {
-  const unsaved = "the Kubernetes API is available; to get a kubeconfig, run talos-chatops kubeconfig";
+  const resultWithoutFile = "the Kubernetes API is available; to get a kubeconfig, run talos-chatops kubeconfig";
   return {
     summary: file ? `save an admin's kubeconfig in ${file.path}` : "wait for the Kubernetes API",
     digestText: "",
     timeoutSeconds: cluster.operations.rebootSeconds,
     async whyDone({ observation, signal }) {
       if (observation.kubernetes.kind !== "read") return undefined;
-      if (file === undefined) return unsaved;
+      if (file === undefined) return resultWithoutFile;
       return (await file.isCurrent({ signal })) ? `${file.path} is up to date` : undefined;
     },
     async run(context) {
@@ -28,7 +28,7 @@ export function planKubeconfig({ cluster }: StageSource, file: KubeconfigFile | 
         Infinity,
         showAndRetry,
       );
-      return file ? file.save(kubeconfig) : unsaved;
+      return file ? file.save(kubeconfig) : resultWithoutFile;
     },
   };
 }

@@ -66,15 +66,15 @@ export async function prepareBootstrap(
     stages.push({ name, stage, skipReason });
   }
 
-  const pending = stages.filter(({ skipReason }) => skipReason === undefined);
+  const stagesToRun = stages.filter(({ skipReason }) => skipReason === undefined);
   const intent = intentOf(command, { traits, absences: [] }, []);
-  const appliesResources = pending.length > 0 && selectedNames.includes("resources");
+  const warnsOfLeftovers = stagesToRun.length > 0 && selectedNames.includes("resources");
   const findings = [
     ...observation.nodes.flatMap((node) => gateIdentity(observation, node, intent)),
-    ...gateFirstStage(pending[0]?.name, observation),
-    ...(await gateSkippedEtcd(pending, observation, access.machines, { signal })),
-    ...pending.flatMap(({ stage }) => stage.findings ?? []),
-    ...(appliesResources ? await warnOfLeftovers(source, spec.defaultBranch) : []),
+    ...gateFirstStage(stagesToRun[0]?.name, observation),
+    ...(await gateSkippedEtcd(stagesToRun, observation, access.machines, { signal })),
+    ...stagesToRun.flatMap(({ stage }) => stage.findings ?? []),
+    ...(warnsOfLeftovers ? await warnOfLeftovers(source, spec.defaultBranch) : []),
   ];
 
   const prepared = toPrepared(command, bindParts(bound, stages.flatMap(digestPartsOf)), {
@@ -84,7 +84,9 @@ export async function prepareBootstrap(
   });
   const described = stages.map(describeStage);
   const closesJournal =
-    pending.length === 0 && observation.kubernetes.kind === "read" && (await wasInterrupted(spec, ports, { signal }));
+    stagesToRun.length === 0 &&
+    observation.kubernetes.kind === "read" &&
+    (await wasInterrupted(spec, ports, { signal }));
   return {
     prepared: { ...prepared, stages: closesJournal ? withClosing(described) : described },
     intent,
@@ -98,8 +100,9 @@ export async function prepareBootstrap(
 /** Checks whether the journal holds this command. A bootstrap of all stages covers any earlier bootstrap. */
 async function wasInterrupted({ command, commandText }: BootstrapSpec, { access }: PreparePorts, abortable: Abortable) {
   const state = await access.lock.read(abortable);
-  const unfinishedCommand = (state.kind !== "person" && state.record?.command) || "";
-  return command.stages.length === 0 ? unfinishedCommand.startsWith(command.name) : unfinishedCommand === commandText;
+  const unfinishedCommand = state.kind === "person" ? "" : (state.record?.command ?? "");
+  const runsAllStages = command.stages.length === 0;
+  return runsAllStages ? unfinishedCommand.startsWith(command.name) : unfinishedCommand === commandText;
 }
 
 /** Marks the last stage as having work, so that the plan is executed and closes an interrupted bootstrap's journal. */
@@ -131,12 +134,13 @@ function gateFirstStage(name: StageName | undefined, { kubernetes }: ClusterObse
 
 /** Refuses to wait for a Kubernetes API whose etcd hasn't started, if no selected stage starts it. */
 async function gateSkippedEtcd(
-  pending: readonly SelectedStage[],
+  stagesToRun: readonly SelectedStage[],
   { nodes, kubernetes }: ClusterObservation,
   machines: MachineProbe,
   abortable: Abortable,
 ): Promise<readonly GateFinding[]> {
-  const next = pending.find(({ name }) => name !== "talos")?.name;
+  // The stage `talos` needs no etcd, and the stage `kubernetes` starts it. All later stages need it.
+  const next = stagesToRun.find(({ name }) => name !== "talos")?.name;
   if (next === undefined || next === "kubernetes" || kubernetes.kind === "read") return [];
 
   const configured = nodes.filter(({ reading }) => reading.kind !== "maintenance");
@@ -147,8 +151,8 @@ async function gateSkippedEtcd(
 }
 
 function digestPartsOf({ name, stage }: SelectedStage): readonly (readonly [string, string])[] {
-  const pending = Object.entries(stage.pending ?? {}).map(([key, text]) => [`pending/${key}`, text] as const);
-  return [[`stage/${name}`, stage.digestText], ...pending];
+  const liveParts = Object.entries(stage.pending ?? {}).map(([key, text]) => [`pending/${key}`, text] as const);
+  return [[`stage/${name}`, stage.digestText], ...liveParts];
 }
 
 function describeStage({ name, stage, skipReason }: SelectedStage): PlannedStage {

@@ -10,7 +10,10 @@ import type { Stage } from "./stage.ts";
 export interface SelectedStage {
   readonly name: StageName;
   readonly stage: Stage;
-  /** Why the plan skips the stage. A skipped stage doesn't run, as the approver didn't see its work or findings. */
+  /**
+   * Why the plan skips the stage. A skipped stage doesn't run, as the approver didn't see its work or findings.
+   * The exception is `kubeconfig`, which only writes a local file, and is checked again at the end.
+   */
   readonly skipReason: string | undefined;
 }
 
@@ -46,7 +49,8 @@ function cancelled(message: string, by?: string): ExecutionResult {
 }
 
 /**
- * Runs a stage unless the cluster shows that it is done. Acquires the lock as soon as Kubernetes is reachable.
+ * Runs a stage unless the cluster shows that it is done. A stage that waits for a stabilization time runs even then.
+ * Acquires the lock as soon as Kubernetes is reachable.
  * @returns why the stage was skipped, or undefined if it ran
  */
 async function runUnlessDone(selected: SelectedStage, execution: Execution): Promise<string | undefined> {
@@ -54,14 +58,14 @@ async function runUnlessDone(selected: SelectedStage, execution: Execution): Pro
   const { journal, nodes, progress, signal } = execution;
   const { probes } = execution.ports;
 
-  const skipReason = await retryKubernetes(async () => {
+  const doneReason = await retryKubernetes(async () => {
     const observation = await observeCluster(nodes, probes, { signal });
     const { kubernetes } = observation;
     if (kubernetes.kind === "read") await journal.acquire(execution);
     else if (needsApi(name)) throw new UserError(kubernetes.problem.message, { code: "kubernetes_unreachable", hint });
     return stage.whyDone({ observation, probes, signal });
   }, execution);
-  if (skipReason !== undefined && !stage.stabilizes) return skipReason;
+  if (doneReason !== undefined && !stage.stabilizes) return doneReason;
 
   await journal.hold(execution);
   await progress.step(undefined, name, async (detail) => detail(await runWithTimeout(selected, execution, detail)));

@@ -20,8 +20,11 @@ export type LockResult =
 /** The longest wait for the lock. A run also never waits for more than half of its time limit. */
 const maxQueueSeconds = 3 * 3600;
 
-/** Enough time for a holder that can't renew the lock to stop, and for an API server to restart. */
+/** The shortest wait in an outage: enough for a holder that can't renew to stop, and for an API server to restart. */
 const outageSeconds = 60;
+
+/** The time that a holder gets to reacquire the lock, which it couldn't renew during an outage. */
+const reacquireMs = 60_000;
 
 /**
  * Acquires the cluster lock, if the command needs it.
@@ -41,7 +44,7 @@ export async function acquireLock(
   // A long operation releases the lock between its workflow runs. Don't replace its journal in that gap.
   if (lock.kind === "held" && ports.timeLimit && awaitsNextRun(lock.held.previous, ports.clock.now())) {
     await releaseUnused(lock.held);
-    return (await queueForLock(spec, ports, options)) ?? { kind: "refused", error: betweenJobs() };
+    return (await queueForLock(spec, ports, options)) ?? { kind: "refused", error: betweenRunsError() };
   }
   if (lock.kind !== "refused") return lock;
 
@@ -80,11 +83,10 @@ export async function awaitLock(
     return state.kind === "refused" ? undefined : state;
   };
   const state = await poll(attempt, { clock, signal }, Math.max(outageSeconds, bootSecondsLeft));
-  // The holder couldn't renew the lock during the outage, so give the holder time to reacquire it.
-  if (state?.kind === "operation") await clock.sleep(outageSeconds * 1000, signal);
+  if (state?.kind === "operation") await clock.sleep(reacquireMs, signal);
 }
 
-function betweenJobs(): UserError {
+function betweenRunsError(): UserError {
   return new UserError("The cluster is locked: an operation is running over several jobs", {
     code: "lock_held",
     hint: "Wait for it to finish, or stop it with `abort`.",
@@ -103,7 +105,7 @@ function toRefusal(error: unknown): Extract<LockResult, { kind: "refused" }> {
 /**
  * Waits for the operations that hold the lock, then tries to acquire it.
  *
- * @returns undefined if the lock is still held after `maxQueueSeconds`
+ * @returns undefined if the wait times out
  */
 async function queueForLock(
   { cluster }: OperationSpec,
@@ -140,7 +142,8 @@ async function queueForLock(
 
     await ports.onDequeued?.();
     const lock = await tryLock(ports, options.signal);
-    const hasLostRace = lock.kind === "refused" && lock.error.code === "lock_held" && state.kind !== "person";
+    const isManualLock = state.kind === "person";
+    const hasLostRace = lock.kind === "refused" && lock.error.code === "lock_held" && !isManualLock;
     if (hasLostRace) return undefined;
     return lock.kind === "held" ? { ...lock, hasQueued: true } : lock;
   };

@@ -47,17 +47,21 @@ export async function listShownAtEnd(
   if (findings.length === 0) return findings;
 
   const latest = execution.observer.latest();
-  const isConclusive = latest
-    ? latest.kubernetes.kind === "read"
-    : hasSucceeded && plan.command.name !== "etcd snapshot";
-  const current = isConclusive
-    ? await refreshChecks(withoutResolved(findings, plan.observation, latest), execution)
-    : findings;
+  const hasRecoveredCluster = latest === undefined && hasSucceeded && plan.command.name !== "etcd snapshot";
+  let current: readonly GateFinding[] = findings;
+  if (hasRecoveredCluster) {
+    current = await refreshChecks(withoutResolved(findings, plan, noProblems), execution);
+  } else if (latest?.kubernetes.kind === "read") {
+    const remaining = { keys: listProblems(latest), hasUnhealthyNode: !areAllHealthy(latest) };
+    current = await refreshChecks(withoutResolved(findings, plan, remaining), execution);
+  }
 
   const isComplete = hasSucceeded && completesReplaced(plan, replaced, latest);
-  return current
-    .filter(({ code }) => !(isComplete && code === "operation_unfinished"))
-    .map((finding) => (obstacleOf(finding) && !finding.consent ? { ...finding, hint: undefined } : finding));
+  return current.filter(({ code }) => !(isComplete && code === "operation_unfinished")).map(withoutObstacleHint);
+}
+
+function withoutObstacleHint(finding: GateFinding): GateFinding {
+  return obstacleOf(finding) && !finding.consent ? { ...finding, hint: undefined } : finding;
 }
 
 /**
@@ -67,8 +71,8 @@ export async function listShownAtEnd(
 function completesReplaced(plan: OperationPlan, replaced?: OperationRecord, latest?: ClusterObservation): boolean {
   if (!replaced || !latest || !syncsAll(plan.command)) return false;
 
-  const wasFromGit = ["sync", "apply", "upgrade"].includes(findCommandOfLine(replaced.command)?.name ?? "");
-  return wasFromGit && areAllHealthy(latest);
+  const isCoveredBySync = ["sync", "apply", "upgrade"].includes(findCommandOfLine(replaced.command)?.name ?? "");
+  return isCoveredBySync && areAllHealthy(latest);
 }
 
 /** Checks that every node is healthy. `findUnhealthyNodes` alone ignores the unreachable nodes. */
@@ -81,20 +85,23 @@ function areAllHealthy(observation: ClusterObservation): boolean {
 const isAboutCheck = ({ code }: GateFinding) => code.startsWith("check_");
 const keyOf = ({ code, node }: { readonly code: string; readonly node?: string }) => `${code} ${node}`;
 
-/** Drops the findings whose problem is gone. Without `latest`, a recovery has succeeded, so all problems are gone. */
-function withoutResolved(
-  findings: readonly GateFinding[],
-  first: ClusterObservation,
-  latest: ClusterObservation | undefined,
-) {
-  const [before, now] = [listProblems(first), latest && listProblems(latest)];
-  const hasUnhealthyNode = latest !== undefined && !areAllHealthy(latest);
+interface Problems {
+  /** The `keyOf` of each problem. */
+  readonly keys: ReadonlySet<string>;
+  readonly hasUnhealthyNode: boolean;
+}
+
+const noProblems: Problems = { keys: new Set(), hasUnhealthyNode: false };
+
+/** Drops the findings whose problem is gone. Findings about checks are left to `refreshChecks`. */
+function withoutResolved(findings: readonly GateFinding[], plan: OperationPlan, remaining: Problems) {
+  const keysAtStart = listProblems(plan.observation);
 
   return findings.filter((finding) => {
-    if (before.has(keyOf(finding))) return now?.has(keyOf(finding));
+    if (keysAtStart.has(keyOf(finding))) return remaining.keys.has(keyOf(finding));
     // The other obstacles, such as a lack of spare etcd members, are consequences of an unhealthy node.
     const isConsequence = obstacleOf(finding) !== undefined && !isAboutCheck(finding);
-    return !isConsequence || hasUnhealthyNode;
+    return !isConsequence || remaining.hasUnhealthyNode;
   });
 }
 
@@ -111,7 +118,7 @@ async function refreshChecks(findings: readonly GateFinding[], { cluster, ports,
   });
 }
 
-/** Returns the keys of the findings that an observation alone can confirm. */
+/** Returns the keys of the findings that an observation alone can confirm. An unreadable node keeps what was staged. */
 function listProblems(observation: ClusterObservation): ReadonlySet<string> {
   const nodeProblems = observation.nodes.flatMap((observed) => {
     const facts = observed.reading.kind === "read" ? observed.reading.facts : undefined;
@@ -127,6 +134,7 @@ function listProblems(observation: ClusterObservation): ReadonlySet<string> {
 
 /** Checks whether a finding is about a cordon that we have set, on a node that this plan returns to service. */
 export function isOwnCordon({ code, node: name }: GateFinding, { nodes, observation }: OperationPlan): boolean {
+  // This code also covers the cordon of an earlier operation. Only our own cordons have the `cordon` mark.
   if (code !== "cordoned_by_other") return false;
 
   const observed = observation.nodes.find(({ node }) => node.name === name);

@@ -41,7 +41,9 @@ export function describeDiscardedOperation(
   { id, nodes, carryover, rounds = [] }: OperationRecord,
   now: number,
 ): string {
-  const unfinished = nodes.filter((node) => !isFinished(node) || rounds.length > 1).map(({ name }) => name);
+  // A node's entry only describes the current round, which is the first of `rounds`.
+  const hasLaterRounds = rounds.length > 1;
+  const unfinished = nodes.filter((node) => !isFinished(node) || hasLaterRounds).map(({ name }) => name);
   const cordoned = nodes.filter(mayBeCordoned).map(({ name }) => name);
   const inTryMode = nodes.filter((node) => (openChangeOf(node)?.revertsAt ?? 0) > now).map(({ name }) => name);
 

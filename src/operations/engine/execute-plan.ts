@@ -1,9 +1,14 @@
 /**
  * Executes a plan under the lock, and always releases the lock.
  *
- * The order is: store the journal, change the nodes, run the `when: after` Jobs, update the cluster's records, release
- * the lock, and only then start a next run, which needs the lock. Once the execution exists, errors become part of the
- * `ExecutionResult`, so that nothing skips the release.
+ * The order is:
+ * 1. `recordApplied` records the progress of a replaced operation, and the values to send, in `LastApplied`.
+ * 2. The journal is stored, which overwrites the journal of the replaced operation.
+ * 3. The nodes change, and the `when: after` Jobs run.
+ * 4. `recordApplied` and `recordBadChanges` record the outcome.
+ * 5. The lock is released. Only then does a next run start, because it needs the lock.
+ *
+ * These steps report a failure in the `ExecutionResult` instead of throwing, so that nothing skips the release.
  */
 
 import { riskOf } from "../../chatops/command-table.ts";
@@ -218,16 +223,18 @@ function createExecution(context: OperationContext, held: HeldLock | undefined):
 }
 
 /**
- * Creates the function that finds a reason to pause that a new job wouldn't remove: a newer commit, or a closed window.
+ * Creates the function that finds a reason to pause other than the time limit: a newer commit, or a closed window.
  *
- * A reason stays once it is found, even if GitHub becomes reachable again, because `pullFirst` skips its pulls for it.
+ * The reason from `ports.reasonToPause` stays once it is found, even if it was only a GitHub outage, because
+ * `pullFirst` has skipped its pulls for it.
  */
 function createPauseReader({ plan, ports }: OperationContext) {
+  const isSync = plan.rounds !== undefined;
   let syncReason: Reason | undefined;
 
   return async ({ disrupts, isMidStep, trustsCommit }: NextWork) => {
     if (isMidStep) return undefined;
-    if (plan.rounds && !trustsCommit) syncReason ??= await ports.reasonToPause?.();
+    if (isSync && !trustsCommit) syncReason ??= await ports.reasonToPause?.();
     return syncReason ?? (disrupts ? plan.closedWindow?.(ports.clock.now()) : undefined);
   };
 }
@@ -284,14 +291,16 @@ async function executeAndClose(context: LockedContext, execution: Execution): Pr
 /** Changes the cluster, records what the nodes have received, and completes the reason for the report. */
 async function executeAndRecord(context: LockedContext, execution: Execution): Promise<ExecutionResult> {
   const changed = await recordApplied(context, execution, async () => {
-    const nodesResult = await changeNodes(context, execution);
+    const nodesResult = await storeJournalAndChangeNodes(context, execution);
     const jobsResult = await runAfterJobs(nodesResult, execution);
     return applyStopRequest(jobsResult, execution);
   });
   const result = await recordBadChanges(changed, context.ports.write.lock, context.plan.prepared, execution);
+  if (result.reason === undefined) return { ...result, reason: undefined };
+
   // A paused operation never leaves a node cordoned.
-  const reason = result.state === "paused" ? result.reason : result.reason && withCordons(result.reason, execution);
-  return { ...result, reason: reason && withRevertAdvice(reason, result, execution) };
+  const reason = result.state === "paused" ? result.reason : withCordons(result.reason, execution);
+  return { ...result, reason: withRevertAdvice(reason, result, execution) };
 }
 
 function withRevertAdvice(reason: Reason, { state }: ExecutionResult, { journal }: Execution): Reason {
@@ -331,7 +340,7 @@ async function discardTemporarySnapshot(
   );
 }
 
-async function changeNodes(
+async function storeJournalAndChangeNodes(
   { plan, ports, previous }: OperationContext,
   execution: Execution,
 ): Promise<ExecutionResult> {
@@ -379,7 +388,7 @@ function withCordons(reason: Reason, { journal }: Execution): Reason {
 
 /**
  * Closes the journal and releases the lock, then starts the next run if one is needed.
- * Errors become part of the result. If the handover fails, `continue` still works.
+ * Never rejects: a failure becomes the result's `reason` or `bug`.
  */
 async function close(result: ExecutionResult, journal: Journal, context: OperationContext): Promise<ExecutionResult> {
   const { ports, id } = context;
@@ -389,20 +398,25 @@ async function close(result: ExecutionResult, journal: Journal, context: Operati
     if (result.state === "paused" && result.reason && ports.explainPause) {
       return { ...result, reason: ports.explainPause(result.reason, journal.current()) };
     }
-    if (result.state !== "handed-over") return result;
-
-    await ports.handOver?.(id);
-    return ports.handOver === undefined ? { ...result, reason: continueElsewhere } : result;
+    if (result.state === "handed-over") {
+      if (ports.handOver === undefined) return { ...result, reason: continueElsewhere };
+      await ports.handOver(id);
+    }
+    return result;
   } catch (error) {
     if (!(error instanceof UserError)) return { ...result, bug: result.bug ?? error };
-
-    const { code, message } = error;
-    if (result.reason?.code === timeLimitCode) return { ...result, reason: noNextRun(result.reason, error) };
-
-    const what =
-      result.state === "handed-over" ? "Cannot pass the operation to another runner" : "Cannot release the lock";
-    return { ...result, reason: result.reason ?? { code, message: `${what}: ${message}`, hint: "Run `continue`." } };
+    return { ...result, reason: reasonAfterFailedClose(result, error) };
   }
+}
+
+/** Returns the reason to report if releasing the lock or starting the next run has failed. `continue` still works. */
+function reasonAfterFailedClose({ state, reason }: ExecutionResult, error: UserError): Reason {
+  // This pause promises a next run, which won't start. Any other reason is still true.
+  if (reason?.code === timeLimitCode) return noNextRun(reason, error);
+  if (reason !== undefined) return reason;
+
+  const what = state === "handed-over" ? "Cannot pass the operation to another runner" : "Cannot release the lock";
+  return { code: error.code, message: `${what}: ${error.message}`, hint: "Run `continue`." };
 }
 
 /**

@@ -68,8 +68,8 @@ export async function prepare(
   const hinted = withAbsenceHints(gated.prepared.findings, spec, inputs.absenceInputs);
   // Only a rollout or a resumed operation waits for temporary problems. Other operations are refused.
   const hasStarted = spec.previous !== undefined;
-  const findings =
-    hasStarted || plan.rollouts ? errorsFirst(tolerateTransientErrors(hinted, { ...ports, hasStarted })) : hinted;
+  const canWait = hasStarted || plan.rollouts !== undefined;
+  const findings = canWait ? errorsFirst(tolerateTransientErrors(hinted, { ...ports, hasStarted })) : hinted;
   const prepared = {
     ...gated.prepared,
     findings: withRevertHints(findings, plan, spec.previous ?? inputs.found),

@@ -33,7 +33,7 @@ import type { ExecutablePlan } from "./planning/executable-plan.ts";
 import type { OperatePorts, OperationSpec } from "./planning/operation-spec.ts";
 import { readKey } from "./read-key.ts";
 
-interface Subject {
+interface RecordedOperation {
   readonly spec: OperationSpec;
   readonly plan: ExecutablePlan;
   /** The journal that the operation has found in the Lease. */
@@ -50,21 +50,24 @@ const concurrency = 8;
  * next sync then finds unknown values, and requires confirmation.
  */
 export async function recordApplied(
-  subject: Subject,
+  operation: RecordedOperation,
   execution: Execution,
   work: () => Promise<ExecutionResult>,
 ): Promise<ExecutionResult> {
   const hasAutomaticSync = execution.cluster.onMerge === "sync";
-  if (!hasAutomaticSync && execution.journal.current().approval === undefined) return work();
+  const isFromWorkflow = execution.journal.current().approval !== undefined;
+  // Without automatic sync, only the trials are recorded, which requires a workflow's approval.
+  if (!hasAutomaticSync && !isFromWorkflow) return work();
 
   let bug: unknown;
   const keepBug = (error: unknown): undefined => {
     bug ??= bugOf(error, execution.signal);
   };
-  if (hasAutomaticSync) await recordTakeover(subject, execution).catch(keepBug);
+  if (hasAutomaticSync) await recordTakeover(operation, execution).catch(keepBug);
 
-  const attempt = await describeAttempt(subject, execution).catch(keepBug);
-  if (attempt) await recordStart(attempt, execution).catch(keepBug);
+  const attempt = await describeAttempt(operation, execution).catch(keepBug);
+  const recordBeforeWork = hasAutomaticSync ? recordStart : recordOnlyTrials;
+  if (attempt) await recordBeforeWork(attempt, execution).catch(keepBug);
 
   const result = await work();
   if (attempt && hasAutomaticSync) await recordEnd(attempt, result, execution).catch(keepBug);
@@ -75,13 +78,14 @@ export async function recordApplied(
  * Records which nodes received the change of an interrupted operation.
  * Only that operation's journal has this information, and the new operation is about to replace the journal.
  */
-async function recordTakeover({ found, plan, ports }: Subject, execution: Execution): Promise<void> {
+async function recordTakeover({ found, plan, ports }: RecordedOperation, execution: Execution): Promise<void> {
   const mayBeInterrupted = found !== undefined && ["running", "cancelled"].includes(stateOf(found));
   if (!mayBeInterrupted || found.id === execution.id) return;
 
   const hasReceivedChange = (entry: NodeRecord) =>
     isDone(entry) || (entry.phase.kind === "changing" && entry.attempt?.config === "confirmed");
   const reached = found.nodes.filter(hasReceivedChange).map(({ name }) => name);
+  // `recordStart` handles the nodes that the plan has read, from their deliveries.
   const unread = plan.nodes.filter(({ name }) => reached.includes(name) && !plan.prepared.deliveries?.has(name));
   if (unread.length === 0) return;
 
@@ -91,27 +95,34 @@ async function recordTakeover({ found, plan, ports }: Subject, execution: Execut
   if (applied) await lock.saveMerges({ applied: withArrivals(applied, addresses) }, execution);
 }
 
-interface Attempt extends Subject {
+interface Attempt extends RecordedOperation {
   readonly lock: ClusterLock;
   readonly hash: KeyedHash;
   /** Each node's fields at the start. Empty if the command doesn't take its values from the repository. */
   readonly before: readonly NodeFields[];
   /** The fields that the operation sets. */
-  readonly tried: readonly NodeFields[];
+  readonly fieldsToSet: readonly NodeFields[];
 }
 
-async function describeAttempt(subject: Subject, execution: Execution): Promise<Attempt | undefined> {
-  const { plan, ports } = subject;
+/** Returns undefined if the operation sets no values, or if no node provides the key to hash them with. */
+async function describeAttempt(operation: RecordedOperation, execution: Execution): Promise<Attempt | undefined> {
+  const { plan, ports } = operation;
   const { configs } = plan.prepared;
   if (!plan.intent.traits.setsParts) return undefined;
 
   const hash = openKeyedHash(configs) ?? (await readKey(execution.nodes, execution.ports.liveNodes, execution));
   if (hash === undefined) return undefined;
 
-  const before = compareFields(configs, hash, { limitsGuesses: false });
-  const tried =
-    configs.length > 0 ? filterByPart(plan.intent.traits.setsParts, before) : versionsFromCommand(plan, hash);
-  return { ...subject, lock: ports.write.lock, hash, before, tried };
+  const before = compareAllFields(configs, hash);
+  const fieldsToSet = isFromRepository(plan)
+    ? filterByPart(plan.intent.traits.setsParts, before)
+    : versionsFromCommand(plan, hash);
+  return { ...operation, lock: ports.write.lock, hash, before, fieldsToSet };
+}
+
+/** Compares without the limit on guesses at secrets, which is safe because the result is never shown. */
+function compareAllFields(configs: ExecutablePlan["prepared"]["configs"], hash: KeyedHash) {
+  return compareFields(configs, hash, { limitsGuesses: false });
 }
 
 function filterByPart(
@@ -128,32 +139,39 @@ function versionsFromCommand({ intent, kubernetesVersion }: ExecutablePlan, hash
   });
 }
 
+function recordOnlyTrials(attempt: Attempt, execution: Execution): Promise<void> {
+  const change = (stored: LastApplied) => ({ ...stored, trials: updateTrials(stored, attempt, execution) });
+  return updateLastApplied(attempt, execution, change);
+}
+
+/** Records the trials and the values to send. Clears the failures that are retried, and the aborts that are settled. */
 function recordStart(attempt: Attempt, execution: Execution): Promise<void> {
-  const { plan, before, tried } = attempt;
+  const { plan, before, fieldsToSet } = attempt;
   return updateLastApplied(attempt, execution, (stored) => {
     const applied = { ...stored, trials: updateTrials(stored, attempt, execution) };
-    if (execution.cluster.onMerge !== "sync") return applied;
-
-    const nodes = recordable(before, applied, attempt);
+    const nodes = recordableNodes(before, applied, attempt);
     const settled = withDeliveries(applied, nodes, plan.prepared.deliveries);
     const sent = withSent(settled, nodes, plan.intent.traits.setsParts ?? []);
-    const failures = withoutRetried(applied.failures, tried);
+    const failures = withoutRetried(applied.failures, fieldsToSet);
     return withResumption({ ...sent, failures }, manualSyncApprovedAt(attempt, execution));
   });
 }
 
+/** Drops the merged trials if the values are from the default branch. A new command on a pull request adds a trial. */
 function updateTrials({ trials }: LastApplied, attempt: Attempt, { journal }: Execution): LastApplied["trials"] {
-  const { spec, before, tried } = attempt;
+  const { spec, before, fieldsToSet } = attempt;
   if (!isTrial(attempt)) return withoutMerged(trials, before);
 
   const { approval } = journal.current();
-  const isNewCommand = approval?.kind === "command" && !spec.previous && before.length > 0;
-  if (!isNewCommand || approval.pullRequest === undefined) return trials;
-  return withTrial(trials, tried, { pullRequest: approval.pullRequest, requester: approval.requester.login });
+  const isNewCommand = approval?.kind === "command" && !spec.previous;
+  const hasComparedNodes = before.length > 0;
+  if (!isNewCommand || !hasComparedNodes || approval.pullRequest === undefined) return trials;
+  return withTrial(trials, fieldsToSet, { pullRequest: approval.pullRequest, requester: approval.requester.login });
 }
 
 /**
- * Returns the approval time if a user requested a sync of all nodes to the default branch's head, and otherwise 0.
+ * Returns the approval time if a user requested a sync of all nodes to the default branch's head. Automatic sync then
+ * resumes despite the aborts up to that time. Otherwise returns 0, which clears no abort.
  *
  * A sync from the CLI doesn't count, because it may use an older commit, for example to revert the aborted change. Such
  * a sync only resumes automatic sync if the nodes match Git afterward.
@@ -164,25 +182,27 @@ function manualSyncApprovedAt({ spec }: Attempt, { journal }: Execution): number
   return approval && !isFromGit(approval) && isHead && syncsAll(spec.command) ? approval.at : 0;
 }
 
+/** Records the values that the nodes have now, the changes that failed, and a cancellation. */
 async function recordEnd(attempt: Attempt, { state }: ExecutionResult, execution: Execution): Promise<void> {
   const configs = await readAgain(attempt, execution);
-  const after = compareFields(configs, attempt.hash, { limitsGuesses: false });
+  const after = compareAllFields(configs, attempt.hash);
   const reverted = listReverted(execution);
   const kept = configs.filter(({ name }) => !reverted.includes(name));
   const deliveries = findDeliveries(execution.journal.current(), kept);
   const failed = state === "failed" ? listFailed(attempt, after, execution) : [];
   const wasInGit = attempt.ports.isUnattended && !isTrial(attempt);
-  const isCancelled = state === "cancelled" && execution.journal.abortedBy() === undefined;
+  // The lock records an `abort`, but not a canceled run. Both suspend automatic sync.
+  const isCancelledWithoutAbort = state === "cancelled" && execution.journal.abortedBy() === undefined;
 
   const save = () =>
     updateLastApplied(attempt, execution, (applied) => {
       const withValues = withFinalValues(
         withDeliveries(applied, after, deliveries),
-        recordable(after, applied, attempt),
+        recordableNodes(after, applied, attempt),
         createOwnValueTest(attempt, execution),
       );
       const ended = { ...withValues, failures: withFailed(applied.failures, failed, { wasInGit }) };
-      return isCancelled ? withCancel(ended, execution.clock.now()) : ended;
+      return isCancelledWithoutAbort ? withCancel(ended, execution.clock.now()) : ended;
     });
   await retryKubernetes(save, execution);
 }
@@ -216,14 +236,14 @@ const roundParts = {
  * if every node has the new Talos despite the failure, no Talos change is left to block. The Kubernetes upgrade is then
  * blocked too, or the next sync would start it.
  */
-function listFailed({ plan, tried }: Attempt, after: readonly NodeFields[], { journal }: Execution) {
-  const [round] = journal.current().rounds ?? [];
-  const failedParts = round ? roundParts[round.kind] : [];
+function listFailed({ plan, fieldsToSet }: Attempt, after: readonly NodeFields[], { journal }: Execution) {
+  const [failedRound] = journal.current().rounds ?? [];
+  const failedParts = failedRound ? roundParts[failedRound.kind] : [];
   const hasChangeToBlock = filterByPart(failedParts, after).some(({ fields }) => fields.some(isChange));
 
   // Include the current fields, because a resumed operation can revert values that an earlier run applied.
   const now = new Map(after.map(({ node, fields }) => [node.name, fields]));
-  const both = tried.map(({ node, fields }) => ({ node, fields: [...fields, ...(now.get(node.name) ?? [])] }));
+  const both = fieldsToSet.map(({ node, fields }) => ({ node, fields: [...fields, ...(now.get(node.name) ?? [])] }));
   return filterByPart(hasChangeToBlock ? failedParts : plan.intent.traits.setsParts, both);
 }
 
@@ -236,9 +256,11 @@ function createOwnValueTest({ before }: Attempt, execution: Execution) {
   const reverted = listReverted(execution);
 
   return (node: string, { id, part }: ComparedField, value: string) => {
-    const old = byName.get(node)?.find((field) => field.id === id);
-    const isIntermediateVersion = part !== "config" && old !== undefined && isChange(old);
-    return !old?.live.includes(value) && (isIntermediateVersion || reverted.includes(node));
+    const atStart = byName.get(node)?.find((field) => field.id === id);
+    if (atStart?.live.includes(value)) return false;
+
+    const isIntermediateVersion = part !== "config" && atStart !== undefined && isChange(atStart);
+    return isIntermediateVersion || reverted.includes(node);
   };
 }
 
@@ -252,9 +274,12 @@ function listReverted({ journal }: Execution): readonly string[] {
  * Returns the nodes whose record may be updated. A trial can't create a node's first record, because that record must
  * hold the values of the default branch.
  */
-function recordable(nodes: readonly NodeFields[], applied: LastApplied, attempt: Attempt): readonly NodeFields[] {
+function recordableNodes(nodes: readonly NodeFields[], applied: LastApplied, attempt: Attempt): readonly NodeFields[] {
   return nodes.filter(({ node }) => !isTrial(attempt) || node.address in applied.nodes);
 }
+
+/** Checks whether the values come from the repository, rather than from a version in the command. */
+const isFromRepository = ({ prepared }: ExecutablePlan) => prepared.configs.length > 0;
 
 /** Checks whether the values come from a pull request, or from an edited working tree. */
 const isTrial = ({ spec }: Attempt) => spec.defaultBranch !== undefined || spec.files.revision === "working-tree";

@@ -14,7 +14,8 @@ import type { OperationPlan } from "./planning/operation-spec.ts";
 const concurrency = 8;
 
 /**
- * Records the nodes that ended as `keeps-bad-change`, or removes nodes after a successful sync. Never rejects.
+ * Records the nodes that ended as `keeps-bad-change`, or whose revert only takes effect with a reboot. A successful
+ * sync removes its nodes from the record instead. Never rejects.
  *
  * @returns `result`, with a note in its reason if the record couldn't be written
  */
@@ -60,8 +61,8 @@ function stillNeedsReboot(node: AffectedNode, { observation }: OperationPlan, { 
 
 async function addAffectedNodes(lock: ClusterLock, execution: Execution): Promise<void> {
   const record = execution.journal.current();
-  const reverted = record.nodes.filter(({ phase }) => phase.kind === "reverting" && phase.before?.keptUntilReboot);
-  const names = [...namesWithFault("keeps-bad-change", record), ...reverted.map(({ name }) => name)];
+  const awaitReboot = record.nodes.filter(({ phase }) => phase.kind === "reverting" && phase.before?.keptUntilReboot);
+  const names = [...namesWithFault("keeps-bad-change", record), ...awaitReboot.map(({ name }) => name)];
   if (names.length === 0) return;
 
   const [failedOn = "another node"] = namesWithFault("failed", record);
@@ -82,8 +83,9 @@ function readAffectedNodes(
       const reading = await ports.liveNodes.read(node, { signal });
       const live = reading.kind === "read" ? reading.live : undefined;
       const kept = baselineOf(journal.entry(node.name))?.keptUntilReboot;
-      const isReverted = live === undefined || sha256(live.config) === kept?.config;
-      const keptUntilReboot = isReverted ? kept : undefined;
+      // `kept.config` is the hash of the config from before the change.
+      const mayBeReverted = live === undefined || sha256(live.config) === kept?.config;
+      const keptUntilReboot = mayBeReverted ? kept : undefined;
       return { name: node.name, nodeStateHash: live && hashState(live), keptUntilReboot };
     },
     { concurrency },

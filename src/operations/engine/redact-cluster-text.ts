@@ -48,9 +48,18 @@ function joinConfigs(configs: readonly NodeConfigs[]) {
   return { live: { documents: live }, desired: { documents: desired } };
 }
 
-/** Matches the codes of findings whose text comes from the cluster. Only the node name can be from a pull request. */
-const aboutLiveNames =
-  /^(apps_|budget_|drain_|etcd_foreign_member|node_(degraded|identity|not_ready)|pod_network_|upgrader_)/;
+/** Code prefixes of the findings whose text comes from the cluster. Only the node name can be from a pull request. */
+const liveNameCodes = [
+  "apps_",
+  "budget_",
+  "drain_",
+  "etcd_foreign_member",
+  "node_degraded",
+  "node_identity",
+  "node_not_ready",
+  "pod_network_",
+  "upgrader_",
+];
 
 /** Redacts the names and values from the cluster in a plan's findings. */
 export function redactFindings({ findings, observation, redactor }: OperationPlan): readonly GateFinding[] {
@@ -58,7 +67,7 @@ export function redactFindings({ findings, observation, redactor }: OperationPla
 
   return findings.map((finding) => {
     if (finding.code.startsWith("check_")) return { ...finding, evidence: finding.evidence.map(redactor.liveText) };
-    if (!aboutLiveNames.test(finding.code)) return finding;
+    if (!liveNameCodes.some((prefix) => finding.code.startsWith(prefix))) return finding;
 
     const redact = redactorKeeping(finding.node ? [finding.node] : []);
     return { ...redact(finding), code: finding.code };
@@ -77,7 +86,7 @@ export function createProgressRedactor({ observation, redactor }: OperationPlan)
     ...redact<NodeProgress>({ ...node, steps: [] }),
     steps: node.steps.map(redactStep),
   }));
-  // The plan has redacted its own findings.
+  // The plan's findings have been through `redactFindings`. A *late* warning is added while the operation runs.
   const redactLate = (finding: GateFinding): GateFinding => ({
     ...redactNames({ ...finding, evidence: finding.evidence.map(redactor.liveText) }),
     code: finding.code,

@@ -10,7 +10,7 @@ import type { MachineConfig } from "../../talos/tree/machine-config.ts";
 import type { ExecutionPorts } from "../execution/node-task.ts";
 import type { OperationPlan, ReadAccess } from "./planning/operation-spec.ts";
 
-/** Returns a function that redacts a Job's output. The output is withheld unless every node's config is known. */
+/** Returns a function that redacts a Job's output, or withholds it if a node has no known config, live or desired. */
 export function createJobRedactor(
   nodes: readonly Node[],
   { liveNodes, credentials = [] }: ReadAccess,
@@ -55,7 +55,8 @@ function join(configs: readonly MachineConfig[]): MachineConfig {
  * reports.
  */
 function withoutCredentials(text: string, credentials: readonly string[]): string {
-  const secrets = new KnownSecrets(false);
+  const hidesUnknown = false;
+  const secrets = new KnownSecrets(hidesUnknown);
   for (const value of credentials) secrets.addEvenIfCommon(value);
   return secrets.replace(text, "public");
 }

@@ -32,8 +32,10 @@ interface SettleOptions extends Timing {
   readonly limits: OperationSettings;
 }
 
-/** Time to confirm a config, or for Talos to restore the previous one. */
-const marginMs = 60_000;
+/** The time to confirm a config in try mode, after the node has been watched. */
+const confirmMs = 60_000;
+/** The time for Talos to restore the previous config, after try mode has expired. */
+const restoreMs = 60_000;
 
 /**
  * Waits for a node to finish booting, and for try mode to expire if too little time is left to verify the config.
@@ -45,8 +47,8 @@ export async function awaitSettled(node: Node, entry: NodeRecord | undefined, op
   const { probe, limits, clock, signal } = options;
   // Infinity if no config is in try mode.
   const tryLeftMs = (openChangeOf(entry)?.revertsAt ?? Number.POSITIVE_INFINITY) - clock.now();
-  const neededMs = watchSeconds(node, limits) * 1000 + marginMs;
-  if (tryLeftMs < neededMs) await clock.sleep(Math.max(0, tryLeftMs + marginMs), signal);
+  const neededMs = watchSeconds(node, limits) * 1000 + confirmMs;
+  if (tryLeftMs < neededMs) await clock.sleep(Math.max(0, tryLeftMs + restoreMs), signal);
 
   const { start, disruption } = entry?.attempt ?? {};
   if (isFinished(entry) || start === undefined || disruption === undefined) return;
@@ -65,11 +67,17 @@ export async function isLostConnection(error: unknown, execution: Execution, nod
   if (expectsOutage || (node && repairs.includes(node.name))) return false;
 
   const symptoms = findUnhealthy(error)?.symptoms;
-  if (symptoms === undefined && (isUnanswered(error) || error.code === "lock_held")) return true;
+  // The lock expires if it can't be renewed. `reconnect` finds out whether another process has taken it since.
+  const hasLostLock = error.code === "lock_held";
+  if (symptoms === undefined && (isUnanswered(error) || hasLostLock)) return true;
+
+  // An `elsewhere` symptom is a failure whose cause may not be on this node.
+  const isNodeAtFault = symptoms?.some((symptom) => !isUnreachableSymptom(symptom) && symptom.kind !== "elsewhere");
+  if (isNodeAtFault) return false;
 
   // An unreachable node may be broken. Only blame the connection if everything else is unreachable too.
-  const hasSeenProblem = symptoms?.some((symptom) => !isUnreachableSymptom(symptom) && symptom.kind !== "elsewhere");
-  return !hasSeenProblem && isRunnerCutOff(await execution.observer.around([]), node);
+  // `around` always reads Kubernetes and the control plane, so no further nodes are requested.
+  return isRunnerCutOff(await execution.observer.around([]), node);
 }
 
 /**
@@ -93,7 +101,10 @@ export function reconnect(execution: Execution, node?: Node): Promise<void> {
   });
 }
 
-/** Throws `plan_changed` if a user replaced the node's config during the outage. Planning applies the same rule. */
+/**
+ * Throws `plan_changed` if a user replaced the node's config during the outage. Planning applies the same rule.
+ * An unreadable node passes. Before a task applies a config, `readOwnConfig` still refuses to overwrite an unknown one.
+ */
 async function requireNoManualChange(node: Node, { journal, ports, signal }: Execution): Promise<void> {
   const entry = journal.entry(node.name);
   const [configs, reading] = await Promise.all([

@@ -42,17 +42,18 @@ const fixedSeconds = 900;
 /** Adds up the timeouts of one batch and its revert. A run starts no batch with less time left. */
 export function reserveSeconds({ operations, checks, jobs = [] }: Cluster, disrupts: boolean): number {
   const { drainSeconds, installSeconds, rebootSeconds, restartSeconds, stabilizationSeconds } = operations;
-  // The checks before the batch have already passed, so only count the wait after the batch.
   const secondsOf = (time: JobSetting["when"]) =>
     jobs.filter(({ when }) => when === time).map((job) => job.timeoutSeconds);
+  // The checks before the batch have already passed, so only count the wait after the batch.
   const checkSeconds = Math.max(0, ...checks.map(timeoutSeconds), ...secondsOf("check"));
   const afterSeconds = secondsOf("after").reduce((sum, seconds) => sum + seconds, 0);
-  const shared = fixedSeconds + checkSeconds + afterSeconds + 2 * stabilizationSeconds;
+  const changeAndRevert = 2;
+  const shared = fixedSeconds + checkSeconds + afterSeconds + changeAndRevert * stabilizationSeconds;
   if (!disrupts) return shared + Math.max(rebootSeconds, restartStages * restartSeconds);
 
   const snapshotPullAndInstall = 3 * installSeconds;
   const drainRebootAndVerify = drainSeconds + rebootSeconds + Math.max(rebootSeconds, restartSeconds);
-  return shared + snapshotPullAndInstall + 2 * drainRebootAndVerify;
+  return shared + snapshotPullAndInstall + changeAndRevert * drainRebootAndVerify;
 }
 
 /** Steps that a resumed operation doesn't repeat. */

@@ -35,7 +35,7 @@ export async function watchLock(lock: ClusterLock, { clock, signal, say }: Watch
 }
 
 interface AbortOptions extends WatchOptions {
-  /** The cluster has `onMerge: sync`. */
+  /** The abort also suspends automatic sync, because the cluster has `onMerge: sync`. */
   readonly suspends?: boolean;
   /** Called when a waiting operation is discarded, because no other process will report that it has ended. */
   readonly onCancel?: (record: OperationRecord) => Promise<void>;

@@ -12,8 +12,8 @@ import type { Detail } from "../execution/record-progress.ts";
  * @throws UserError `gate_refused` if etcd has another alarm, `node_failed` if the alarm returns
  */
 export async function disarmAlarm(execution: Execution): Promise<void> {
-  const { cluster, observer, ports, progress, signal } = execution;
-  const findAlarm = async () => (isOutOfSpace((await observer.around([])).nodes) ? "NOSPACE" : undefined);
+  const { cluster, ports, progress, signal } = execution;
+  const findAlarm = async () => (isOutOfSpace(await observeMembers(execution)) ? "NOSPACE" : undefined);
 
   await progress.step(undefined, "disarm", async (detail) => {
     const via = await findMember(execution);
@@ -26,12 +26,15 @@ export async function disarmAlarm(execution: Execution): Promise<void> {
   });
 }
 
+/** Returns all nodes, with new readings of the control plane. `around` always reads those, so it needs no list. */
+const observeMembers = async ({ observer }: Execution) => (await observer.around([])).nodes;
+
 /**
  * Finds a node that can list the alarms. Throws if there is a CORRUPT alarm, because Talos disarms all alarms at once.
  * See Talos v1.13.9, internal/app/machined/internal/server/v1alpha1/v1alpha1_server.go.
  */
-async function findMember({ observer }: Execution) {
-  const sources = etcdSources((await observer.around([])).nodes).filter(({ facts }) => facts.alarms !== undefined);
+async function findMember(execution: Execution) {
+  const sources = etcdSources(await observeMembers(execution)).filter(({ facts }) => facts.alarms !== undefined);
   const isCorrupt = sources.some(({ facts }) => facts.alarms?.some(({ kind }) => kind === "CORRUPT"));
   if (sources[0] !== undefined && !isCorrupt) return sources[0].node;
 
@@ -41,7 +44,7 @@ async function findMember({ observer }: Execution) {
 
 /** Waits until etcd is healthy. An empty alarm list isn't enough, because unreachable members list no alarms. */
 async function awaitHealthy(execution: Execution, detail: Detail): Promise<void> {
-  const findProblem = async () => gateEtcdHealth((await execution.observer.around([])).nodes)[0]?.message;
+  const findProblem = async () => gateEtcdHealth(await observeMembers(execution))[0]?.message;
   const problem = await waitWhile(findProblem, execution, execution.cluster.operations.rebootSeconds, detail);
   if (problem !== undefined) throw new UserError(problem, { code: "node_timeout", hint: "Run `etcd status`." });
 }

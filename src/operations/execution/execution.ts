@@ -131,7 +131,7 @@ export function fail(error: unknown, execution: Execution, node?: Node): Executi
 }
 
 /**
- * Turns an error outside a rollout into a result.
+ * Turns an error into a result, if the rollout's rules haven't handled the error.
  *
  * A temporary problem pauses the operation, unless a node may still be cordoned. Any other error is passed to `fail`.
  */

@@ -1,13 +1,7 @@
 /**
  * The journal is an operation's write-ahead log: it records each step in the lock's Lease before the step starts.
  *
- * The Lease is in the cluster that is being changed, so the journal has to work in four situations:
- * - The lock is held. Each write is stored first.
- * - The lock has expired, such as while the only control plane node reboots. The next write reacquires the lock, but
- *   only if the Lease still has our record.
- * - A repair runs while the API is down for everyone (`outageSeenAt`). Writes proceed, and nothing is stored.
- * - The operation has no lock (`held` is undefined). The record stays in memory. With `awaitsLock`, each write tries
- *   to acquire the lock.
+ * `openJournal` maintains the record in memory. `JournalLease` holds the lock, and stores the record.
  */
 
 import { isDeepStrictEqual } from "node:util";
@@ -35,7 +29,7 @@ type JournalFields = Partial<Pick<OperationRecord, "rounds" | "verifiedCountByKi
 };
 
 export interface Journal {
-  /** Stores the initial record. */
+  /** Ensures that the lock is held, and stores the record. Call it again to store changes without starting a step. */
   open(abortable: Abortable): Promise<void>;
   /**
    * Acquires the lock for an operation that started without a Kubernetes API. Does nothing if the lock is already held.
@@ -57,18 +51,18 @@ export interface Journal {
   writesOn(node: string): readonly StartedWrite[];
   /** Records a step, and waits until it is stored. Start the step only after that. */
   write(node: string, write: StepRecord, abortable: Abortable): Promise<void>;
-  /** Applies `transition` to a node's entry, in memory. The next `write` or `close` stores it. */
+  /** Applies `transition` to a node's entry, in memory. The next `open`, `write` or `close` stores it. */
   note(node: string, event: NodeEvent): void;
   /** Applies an event to every node's entry, like `note`. */
   noteAll(event: NodeEvent): void;
-  /** Replaces fields in memory. The next `write` or `close` stores them. */
+  /** Replaces fields in memory, like `note`. */
   update(fields: JournalFields): void;
   /** Acquires the lock again if it was lost. @throws UserError `lock_held` */
   hold(abortable: Abortable): Promise<void>;
   /** Checks that the lock hasn't expired, without calling the API. @throws UserError `lock_held` */
   check(): void;
   abortedBy(): string | undefined;
-  /** Ends the operation and releases the lock. With `keepsRecord`, the record stays in the Lease and can be resumed. */
+  /** Ends the run and releases the lock. The Lease keeps the record with `keepsRecord`, or if `after` Jobs are due. */
   close(event: StatusEvent, keepsRecord: boolean): Promise<void>;
 }
 
@@ -88,34 +82,11 @@ export interface JournalOptions {
   readonly signal: AbortSignal;
 }
 
-/**
- * How long to retry a late lock. A new API server has no namespaces at first, and a restored Lease may not have
- * expired.
- */
-const lateLockSeconds = 120;
-const isTemporary = (error: UserError): boolean => !isNewerFormat(error);
-/** How long writes may proceed without the lock after an API outage was confirmed. */
-const outageValidMs = 20_000;
-
-/**
- * Creates an operation's journal, which also holds and releases the lock.
- *
- * It stores nothing until `open` is called. Without the lock, the record stays in memory.
- */
-export function openJournal(
-  initial: OperationRecord,
-  { held: initialLock, lock, holder, clock, awaitsLock = false, isApiDown, onChange, signal }: JournalOptions,
-): Journal {
-  let record = initial;
-  let held = initialLock;
-  /** The records that may be in the Lease. There are several if the response to a save was lost. */
-  let possiblyStored: readonly (OperationRecord | undefined)[] = [];
-  let abortedBy: string | undefined;
-  let isRepair = false;
-  /** When the nodes last confirmed that the API is down. Undefined once the Lease has answered again. */
-  let outageSeenAt: number | undefined;
-
+/** Creates an operation's journal, which also holds and releases the lock. Call `open` to store the initial record. */
+export function openJournal(initial: OperationRecord, options: JournalOptions): Journal {
+  const { clock, onChange } = options;
   const openedAt = clock.now();
+  let record = initial;
   const writes = new Map<string, readonly StartedWrite[]>();
   const writesOn = (node: string) => writes.get(node) ?? [];
 
@@ -135,160 +106,224 @@ export function openJournal(
     return { ...record, workedMs: initial.workedMs + (hasOnlyWaited ? 0 : clock.now() - openedAt) };
   };
 
-  /** Retries a call to the Lease. During a repair, returns undefined if the API is down for everyone. */
-  const callLease = <T>(call: () => Promise<T>, abortable: Abortable) => {
-    const attempt = async () => {
-      outageSeenAt = undefined;
-      try {
-        return await call();
-      } catch (error) {
-        const maySkipLock =
-          isRepair && error instanceof UserError && isTemporary(error) && (await isApiDown(abortable));
-        if (!maySkipLock) throw error;
-        outageSeenAt = clock.now();
-        return undefined;
-      }
-    };
-    return retryKubernetes(attempt, { clock, ...abortable });
-  };
-
-  const check = () => {
-    const isInOutage = outageSeenAt !== undefined && clock.now() - outageSeenAt <= outageValidMs;
-    if (isInOutage) return;
-    if (held === undefined && awaitsLock) throw lostLockError();
-    held?.check();
-  };
-
-  /** Acquires the lock for a repair, waiting for an old Lease to expire. The old operation's journal is replaced. */
-  const acquireAfterOutage = async (abortable: Abortable) => {
-    const acquire = () => callLease(() => lock.acquire(holder, abortable), abortable);
-    held = await retry(acquire, { clock, ...abortable }, lateLockSeconds, isTemporary);
-    possiblyStored = [held?.previous];
-  };
-
-  /** Reacquires a lost lock. For example, the lock expires while the only control plane node reboots. */
-  const reacquire = async (abortable: Abortable) => {
-    if (held === undefined && awaitsLock) return acquireAfterOutage(abortable);
-    if (held === undefined) return;
-
-    const isStillHeld = !held.lost.aborted && outageSeenAt === undefined;
-    if (isStillHeld) return;
-
-    // Remember an abort now, because it is signaled on the old `held`.
-    abortedBy ??= whoAborted(held);
-    const reacquired = await callLease(() => lock.acquire(holder, abortable), abortable);
-    if (reacquired === undefined) return;
-
-    // A different record means that another process has held the lock since.
-    const isOurRecord = possiblyStored.some((stored) => isDeepStrictEqual(asJson(stored), reacquired.previous));
-    if (!isOurRecord) {
-      await releaseUnused(reacquired);
-      throw lostLockError();
-    }
-    held = reacquired;
-  };
-
-  let reacquiring: Promise<void> | undefined;
-  /**
-   * Ensures that the lock is held.
-   * Concurrent callers share one attempt, or they would take the lock from each other.
-   */
-  const hold = async (abortable: Abortable) => {
-    reacquiring ??= reacquire(abortable).finally(() => {
-      reacquiring = undefined;
-    });
-    await reacquiring;
-    check();
-  };
-
-  const store = async (abortable: Abortable) => {
-    if (held === undefined || outageSeenAt !== undefined) return;
-
-    // Other nodes can update the record meanwhile, but a retry must send the same version.
-    const current = withWorkedTime();
-    // Note the record before the call, which may store it and still fail.
-    possiblyStored = [...possiblyStored, current];
-    await callLease(async () => held?.save(current, abortable), abortable);
-    if (outageSeenAt === undefined) possiblyStored = [current];
-  };
-  const save = coalesceSaves(store);
-
-  /**
-   * Releases the lock and stores the final record. A lost lock is reacquired first, or the operation would look
-   * interrupted.
-   */
-  const releaseWith = async (releaseOptions: Parameters<HeldLock["release"]>[0]) => {
-    try {
-      await reacquire({ signal });
-    } catch (error) {
-      const isTakenOver = error instanceof UserError && error.code === "lock_held";
-      if (!isTakenOver && !signal.aborted) throw error;
-      held = undefined;
-    }
-    if (outageSeenAt !== undefined) return;
-
-    possiblyStored = [...possiblyStored, releaseOptions.keep];
-    await held?.release(releaseOptions);
-  };
+  const lease = new JournalLease(options);
+  const save = coalesceSaves((abortable) => lease.store(withWorkedTime, abortable));
 
   return {
     entry: (name) => record.nodes.find((node) => node.name === name),
     nodes: () => record.nodes,
     current: () => record,
     writesOn,
-    open: async (abortable) => {
-      await hold(abortable);
-      await save(abortable);
-    },
-    beginRepair: () => {
-      isRepair = true;
-    },
-    acquire: async ({ takesOver, ...abortable }) => {
-      if (held !== undefined) return;
-
-      const late = await retry(
-        () => lock.acquire(holder, abortable),
-        { clock, ...abortable },
-        lateLockSeconds,
-        isTemporary,
-      );
-      if (late.previous?.nodes.length && !takesOver) {
-        await releaseUnused(late);
-        throw unfinishedOperationError(late.previous);
-      }
-
-      held = late;
-      await save(abortable);
-    },
-    release: async () => {
-      const releasing = held?.release({});
-      held = undefined;
-      await releasing;
-    },
     note,
     noteAll: (event) => updateNodes((entry) => transition(entry, event)),
     update: (fields) => {
       record = { ...record, ...fields, carryover: { ...record.carryover, ...fields.carryover } };
     },
-    hold,
+
+    beginRepair: () => lease.beginRepair(),
+    hold: (abortable) => lease.hold(abortable),
+    check: () => lease.check(),
+    abortedBy: () => lease.abortedBy(),
+    release: () => lease.releaseEarly(),
+
+    open: async (abortable) => {
+      await lease.hold(abortable);
+      await save(abortable);
+    },
+    acquire: async ({ takesOver = false, ...abortable }) => {
+      if (await lease.acquireIfMissing(takesOver, abortable)) await save(abortable);
+    },
     write: async (node, write, abortable) => {
-      await hold(abortable);
+      await lease.hold(abortable);
       note(node, { ...write, kind: "write", at: clock.now() });
       record = transitionStatus(record, { kind: "write" });
       await save(abortable);
       writes.set(node, [...writesOn(node), { step: write.step, hasSucceeded: false }]);
     },
-    check,
-    abortedBy: () => abortedBy ?? whoAborted(held),
     close: async (event, keepsRecord) => {
       record = transitionStatus(record, event);
       record = withWorkedTime();
-      const releaseOptions = keepsRecord || record.carryover.afterJobsDue ? { keep: record } : {};
-      await releaseWith(releaseOptions);
-      // A release gives up silently if the lock expires while it waits for the API.
-      if (held?.lost.aborted) await releaseWith(releaseOptions);
+      await lease.close(keepsRecord || record.carryover.afterJobsDue ? { keep: record } : {});
     },
   };
+}
+
+/** How long to retry a lock after an outage. A new API server lacks namespaces, and an old Lease has to expire. */
+const lateLockSeconds = 120;
+/** Checks whether an error from the Lease may go away. Only a record from a newer release is certain to stay. */
+const isTemporary = (error: UserError): boolean => !isNewerFormat(error);
+/** How long writes may proceed without the lock after an API outage was confirmed. */
+const outageValidMs = 20_000;
+
+type ReleaseOptions = Parameters<HeldLock["release"]>[0];
+
+/**
+ * Holds the lock and stores the record. The Lease is in the cluster that is being changed, so there are five states:
+ *
+ * | State    | Example                                  | What `hold` does                                        |
+ * |----------|------------------------------------------|---------------------------------------------------------|
+ * | held     | The normal case                          | Checks that the lock hasn't expired                     |
+ * | lost     | The only control plane node has rebooted | Reacquires the lock, if the Lease still has our record  |
+ * | outage   | A revert while every API server is down  | Like lost, but passes without the lock during an outage |
+ * | awaited  | A repair that started during an outage   | Like outage, but accepts any record in the Lease        |
+ * | lockless | `bootstrap`, before Kubernetes runs      | Nothing                                                 |
+ *
+ * Nothing is stored in the last three states.
+ */
+class JournalLease {
+  readonly #options: JournalOptions;
+  /** The most recently acquired lock, which may have been lost since. */
+  #held: HeldLock | undefined;
+  /** The records that may be in the Lease: several if the response to a save was lost. Undefined means no record. */
+  #possiblyStored: readonly (OperationRecord | undefined)[] = [];
+  /** Who requested an abort from an earlier `#held`. A reacquired lock has a new signal. */
+  #earlierAbortBy: string | undefined;
+  #isRepair = false;
+  /** When the nodes confirmed that the API is down. `#callUnlessOutage` sets it, and clears it before each attempt. */
+  #outageSeenAt: number | undefined;
+  #acquiring: Promise<void> | undefined;
+
+  constructor(options: JournalOptions) {
+    this.#options = options;
+    this.#held = options.held;
+  }
+
+  #state(): "held" | "lost" | "outage" | "awaited" | "lockless" {
+    if (this.#held === undefined) return this.#options.awaitsLock ? "awaited" : "lockless";
+    if (this.#outageSeenAt !== undefined) return "outage";
+    return this.#held.lost.aborted ? "lost" : "held";
+  }
+
+  beginRepair(): void {
+    this.#isRepair = true;
+  }
+
+  abortedBy(): string | undefined {
+    return this.#earlierAbortBy ?? whoAborted(this.#held);
+  }
+
+  /** Throws unless the lock is valid, isn't needed, or an outage has just been confirmed. */
+  check(): void {
+    if (this.#outageSeenAt !== undefined && this.#options.clock.now() - this.#outageSeenAt <= outageValidMs) return;
+    if (this.#state() === "awaited") throw lostLockError();
+    this.#held?.check();
+  }
+
+  /** Ensures that a write may start. Concurrent callers share one attempt, or they would take each other's lock. */
+  async hold(abortable: Abortable): Promise<void> {
+    this.#acquiring ??= this.#ensureLock(abortable).finally(() => {
+      this.#acquiring = undefined;
+    });
+    await this.#acquiring;
+    this.check();
+  }
+
+  /** Implements `Journal.acquire`. Returns false if the operation already has a lock. */
+  async acquireIfMissing(takesOver: boolean, abortable: Abortable): Promise<boolean> {
+    if (this.#held !== undefined) return false;
+
+    const acquired = await this.#retryLateLock(() => this.#acquire(abortable), abortable);
+    if (acquired.previous?.nodes.length && !takesOver) {
+      await releaseUnused(acquired);
+      throw unfinishedOperationError(acquired.previous);
+    }
+    this.#held = acquired;
+    return true;
+  }
+
+  /** Stores the record, unless there is no lock or no API. Calls must not overlap. */
+  async store(readRecord: () => OperationRecord, abortable: Abortable): Promise<void> {
+    if (this.#held === undefined || this.#outageSeenAt !== undefined) return;
+
+    // Other nodes can update the record meanwhile, but a retry must send the same version.
+    const record = readRecord();
+    // Note the record before the call, which may store it and still fail.
+    this.#possiblyStored = [...this.#possiblyStored, record];
+    await this.#callUnlessOutage(async () => this.#held?.save(record, abortable), abortable);
+    const isStored = this.#outageSeenAt === undefined;
+    if (isStored) this.#possiblyStored = [record];
+  }
+
+  /** Releases the lock without a record. The lock is forgotten at once, even if the release hangs or fails. */
+  async releaseEarly(): Promise<void> {
+    const releasing = this.#held?.release({});
+    this.#held = undefined;
+    await releasing;
+  }
+
+  async close(options: ReleaseOptions): Promise<void> {
+    await this.#release(options);
+    // A release gives up silently if the lock expires while it waits for the API.
+    if (this.#held?.lost.aborted) await this.#release(options);
+  }
+
+  /** Releases the lock. A lost lock is reacquired first, or the operation would look interrupted. */
+  async #release(options: ReleaseOptions): Promise<void> {
+    const { signal } = this.#options;
+    try {
+      await this.#ensureLock({ signal });
+    } catch (error) {
+      const isTakenOver = error instanceof UserError && error.code === "lock_held";
+      if (!isTakenOver && !signal.aborted) throw error;
+      this.#held = undefined;
+    }
+    if (this.#outageSeenAt !== undefined) return;
+
+    this.#possiblyStored = [...this.#possiblyStored, options.keep];
+    await this.#held?.release(options);
+  }
+
+  /** Acquires the lock if the state requires it, as in the table above. */
+  async #ensureLock(abortable: Abortable): Promise<void> {
+    const state = this.#state();
+    if (state === "held" || state === "lockless") return;
+
+    const acquireUnlessOutage = () => this.#callUnlessOutage(() => this.#acquire(abortable), abortable);
+    if (state === "awaited") {
+      this.#held = await this.#retryLateLock(acquireUnlessOutage, abortable);
+      // The repair replaces whichever journal it finds.
+      this.#possiblyStored = [this.#held?.previous];
+      return;
+    }
+
+    this.#earlierAbortBy = this.abortedBy();
+    const reacquired = await acquireUnlessOutage();
+    if (reacquired === undefined) return;
+
+    // A different record means that another process has held the lock since.
+    const isOurRecord = this.#possiblyStored.some((stored) => isDeepStrictEqual(asJson(stored), reacquired.previous));
+    if (!isOurRecord) {
+      await releaseUnused(reacquired);
+      throw lostLockError();
+    }
+    this.#held = reacquired;
+  }
+
+  #acquire(abortable: Abortable): Promise<HeldLock> {
+    return this.#options.lock.acquire(this.#options.holder, abortable);
+  }
+
+  #retryLateLock<T>(acquire: () => Promise<T>, abortable: Abortable): Promise<T> {
+    return retry(acquire, { clock: this.#options.clock, ...abortable }, lateLockSeconds, isTemporary);
+  }
+
+  /** Retries a call to the Lease. If a repair finds the API down for everyone, notes that and returns undefined. */
+  #callUnlessOutage<T>(call: () => Promise<T>, abortable: Abortable): Promise<T | undefined> {
+    const { clock, isApiDown } = this.#options;
+    const attempt = async () => {
+      this.#outageSeenAt = undefined;
+      try {
+        return await call();
+      } catch (error) {
+        const mayBeOutage = error instanceof UserError && isTemporary(error);
+        const maySkipLock = this.#isRepair && mayBeOutage && (await isApiDown(abortable));
+        if (!maySkipLock) throw error;
+        this.#outageSeenAt = clock.now();
+        return undefined;
+      }
+    };
+    return retryKubernetes(attempt, { clock, ...abortable });
+  }
 }
 
 /** Wraps `store` so that saves run one at a time, and all callers that arrive during a save share the next one. */

@@ -56,7 +56,7 @@ export class Observer {
   #latest: ClusterObservation | undefined;
   #queue: Promise<unknown> = Promise.resolve();
   /** The queued `around` observation. Further callers add their nodes to it until it starts. */
-  #next: { readonly currentNodes: Set<string>; readonly observing: Promise<ClusterObservation> } | undefined;
+  #queuedAround: { readonly currentNodes: Set<string>; readonly observing: Promise<ClusterObservation> } | undefined;
 
   constructor(nodes: readonly Node[], probes: ClusterProbes, timing: Timing) {
     this.#nodes = nodes;
@@ -72,17 +72,17 @@ export class Observer {
    * batch of nodes doesn't multiply the reads.
    */
   around(nodes: readonly Node[]): Promise<ClusterObservation> {
-    if (this.#next === undefined) {
+    if (this.#queuedAround === undefined) {
       const currentNodes = new Set<string>();
       const observing = this.#inOrder(() => {
-        this.#next = undefined;
+        this.#queuedAround = undefined;
         return this.#turn === 0 ? this.#readAll() : this.#readAround(currentNodes);
       });
-      this.#next = { currentNodes, observing };
+      this.#queuedAround = { currentNodes, observing };
     }
 
-    for (const { name } of nodes) this.#next.currentNodes.add(name);
-    return this.#next.observing;
+    for (const { name } of nodes) this.#queuedAround.currentNodes.add(name);
+    return this.#queuedAround.observing;
   }
 
   /** Reads every node and every pod, and resets the list of changed nodes. */
@@ -140,27 +140,27 @@ export class Observer {
     this.#outdated.clear();
 
     const needsPods = (node: Node) => isAlwaysRead(node) || this.#lastOf(node).lacksPodNetwork;
-    const names = this.#nodes.filter(needsPods).map((node) => kubernetesNameOf(this.#lastOf(node)));
-    // Undefined reads the pods of all nodes.
-    const podsOn = chosen.size === this.#nodes.length ? undefined : names;
-    const first = await observeCluster([...chosen], this.#probes, { signal, podsOn });
-    // A node may have registered or been renamed since its last reading.
-    const lacksPods = first.nodes.some((observed) => {
-      const kubernetesNode = findKubernetesNode(observed, first.kubernetes);
-      return (
-        isAlwaysRead(observed.node) && kubernetesNode !== undefined && podsOn?.includes(kubernetesNode.name) === false
-      );
+    const readsAllPods = chosen.size === this.#nodes.length;
+    const podHosts = this.#nodes.filter(needsPods).map((node) => kubernetesNameOf(this.#lastOf(node)));
+    const first = await observeCluster([...chosen], this.#probes, {
+      signal,
+      podsOn: readsAllPods ? undefined : podHosts,
     });
+
+    // If a node has registered or been renamed since its last reading, its pods were requested under the wrong name.
+    const hasNewName = (observed: ObservedNode) => {
+      const kubernetesNode = findKubernetesNode(observed, first.kubernetes);
+      return kubernetesNode !== undefined && !podHosts.includes(kubernetesNode.name);
+    };
+    const lacksPods = !readsAllPods && first.nodes.filter(({ node }) => isAlwaysRead(node)).some(hasNewName);
     const kubernetes = lacksPods ? await this.#probes.kubernetes.observe({ signal }) : first.kubernetes;
 
     const withChangedNodeObject = this.#nodes.filter(
       (node) => !chosen.has(node) && mayDiffer(this.#lastOf(node), kubernetes),
     );
     const observe = async (node: Node) => ({ node, reading: await this.#probes.nodes.observe(node, { signal }) });
-    this.#remember(
-      [...first.nodes, ...(await pMap(withChangedNodeObject, observe, { concurrency, signal }))],
-      kubernetes,
-    );
+    const further = await pMap(withChangedNodeObject, observe, { concurrency, signal });
+    this.#remember([...first.nodes, ...further], kubernetes);
     return { ...first, kubernetes, nodes: this.#nodes.map((node) => this.#lastOf(node).observed) };
   }
 
@@ -192,7 +192,8 @@ export class Observer {
       // Our own cordon isn't suspicious, because the steps that are changing the node also watch it.
       const isCordonedByOther = kubernetesNode?.unschedulable === true && kubernetesNode.cordon === undefined;
       const isSuspect = isCordonedByOther || findSymptoms(observed, kubernetes).length > 0;
-      const lacksPodNetwork = nodeConditions(observed, kubernetes).some(({ type }) => type === "PodNetworkReady");
+      const unmetConditions = nodeConditions(observed, kubernetes);
+      const lacksPodNetwork = unmetConditions.some(({ type }) => type === "PodNetworkReady");
       this.#last.set(name, { observed, kubernetesNode, turn, at, offSince, isSuspect, lacksPodNetwork });
     }
   }
@@ -215,7 +216,9 @@ function kubernetesNameOf({ observed: { node, reading }, kubernetesNode }: LastR
  * Reading a powered-off worker costs a timeout, so the interval doubles each time. `mayDiffer` notices its return.
  */
 function needsReread({ isSuspect, offSince, at }: LastReading, now: number): boolean {
-  return offSince === undefined ? isSuspect : now - at >= at - offSince;
+  if (offSince === undefined) return isSuspect;
+  const knownOffMs = at - offSince;
+  return now - at >= knownOffMs;
 }
 
 /** Checks whether a worker's Node has changed since its last reading. Returns true if Kubernetes is unreachable. */

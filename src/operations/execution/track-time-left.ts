@@ -33,6 +33,7 @@ export function trackTimeLeft(batches: readonly ExpectedBatch[]): TimeTracker {
     batch.nodes.map((name) => ({ name, batch, size: 1 / batch.nodes.length })),
   );
   const pending = Map.groupBy(allShares, ({ name }) => name);
+  /** The totals of the finished shares, by `kindOf`. `ms / size` is the average duration of a whole batch. */
   const measured = new Map<string, { readonly ms: number; readonly size: number }>();
   /** Each running node's share of the elapsed time, by node name. */
   const usedMs = new Map<string, number>();

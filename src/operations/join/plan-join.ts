@@ -29,8 +29,9 @@ export async function planJoin(command: JoinCommand, source: RecoverySource): Pr
   const { installs, desired, findings, missing, pending } = await planInstalls([observed], source);
   const [install] = installs;
   const runsWithConfig = observed.reading.kind === "read";
-  // A machine is unreachable for a while after receiving its first config.
-  const wasConfigSent = hasSentConfig(previous?.nodes[0]) && (runsWithConfig || missing.length > 0);
+  // `previous` is the journal of an interrupted join. A machine is unreachable for a while after its first config.
+  const isMachineMissing = missing.length > 0;
+  const wasConfigSent = hasSentConfig(previous?.nodes[0]) && (runsWithConfig || isMachineMissing);
   // For `replace`, any other machine that runs with a config is the old one, which `gateJoin` refuses below.
   if (wasConfigSent || (runsWithConfig && !replaces)) return planWait(observed, observation);
 

@@ -29,8 +29,9 @@ export function compareStates(
 
   const nodes = compareFields(configs, hash);
   const applied = withGit(withDeliveries(recordFor(stored, hash), nodes, deliveries), nodes);
-  const idle = new Set(planned.flatMap(({ node, unchanged }) => (unchanged ? node.name : [])));
-  const conflicts = findConflicts(applied, nodes, deliveries).filter(({ node }) => !idle.has(node));
+  // A sync can't overwrite anything on a node that its plan leaves alone.
+  const untouched = new Set(planned.flatMap(({ node, unchanged }) => (unchanged ? node.name : [])));
+  const conflicts = findConflicts(applied, nodes, deliveries).filter(({ node }) => !untouched.has(node));
 
   const differing = nodes.filter(({ fields }) => fields.some(isChange));
   const changes = new Map(
@@ -50,7 +51,7 @@ function isOnlyTrial({ node, fields }: NodeFields, conflicts: readonly Conflict[
   return tried.length > 0 && fields.filter(isChange).every((field) => tried.includes(field.name) || isInstaller(field));
 }
 
-/** Compares the plan of the default branch with the cluster's record, and stores the result. */
+/** Compares the plan of the default branch with the cluster's record. With automatic sync, also updates the record. */
 export async function recordComparison(plan: OperationPlan, context: SyncContext): Promise<Comparison> {
   const { cluster, lock, sha } = context;
   const { applied: stored } = await lock.readMerges(context);

@@ -46,6 +46,7 @@ async function findReviewer(
   { consenting, permitted }: Readonly<Record<"consenting" | "permitted", readonly Identity[]>>,
   { cluster, history }: Branch,
 ): Promise<Identity | string> {
+  // With approvals by comment, anyone who may run `sync` can approve. Otherwise the GitHub environment says who can.
   const approvers =
     cluster.approvals.change === "comment"
       ? { includes: async (person: Identity) => permitted.includes(person), preventsSelfReview: true }

@@ -28,6 +28,7 @@ import type { MergeNotice } from "./merge-notice.ts";
 import type { Branch, MergeOutcome, OnMergeContext, StoredBranch } from "./merge-ports.ts";
 import { withDesired } from "./signatures.ts";
 
+/** The notices that conclude a push, and what its check run then shows. Other notices leave the push open. */
 const finalOutcomeByNotice: Partial<Record<MergeNotice["kind"], MergeOutcome>> = {
   asked: "asked",
   cancelled: "cancelled",
@@ -55,7 +56,7 @@ export async function followMerges(context: OnMergeContext): Promise<SyncDecisio
   const { openPush } = await readPushes(context);
   if (decision.kind === "notify") {
     const { to, notice, plan } = decision;
-    if (openPush && openPush.id === to.id) await report(openPush, notice, context, plan);
+    if (openPush && openPush.id === to.id) await reportOnPush(openPush, notice, context, plan);
     else await history.notify(to, notice, plan);
   } else if (openPush && !decision.sync.resumes) await recordCurrentPush(openPush, context);
   return decision;
@@ -69,9 +70,12 @@ async function decideWithRetries(context: OnMergeContext): Promise<SyncDecision>
   for (const pauseMs of retryDelaysMs) {
     try {
       const decision = await decide();
-      if (decision.kind === "execute" || !errorsOf(decision.plan?.findings ?? []).some(obstacleOf)) return decision;
+      const hasObstacle = decision.kind !== "execute" && errorsOf(decision.plan?.findings ?? []).some(obstacleOf);
+      if (!hasObstacle) return decision;
     } catch (error) {
-      if (!(error instanceof UserError && isTransient(error)) || error.isOutage) throw error;
+      // `retryOutage` has already waited for an outage to end.
+      const mayRetry = error instanceof UserError && isTransient(error) && !error.isOutage;
+      if (!mayRetry) throw error;
     }
     await context.ports.clock.sleep(pauseMs, context.signal);
   }
@@ -156,15 +160,17 @@ export async function concludeSync(sync: EndedSync, end: SyncEnd, branch: Stored
   if (notice) {
     const isOwn = ({ id }: Push) => id === origin.push;
     const push = (await readPushes(branch)).recent.find(isOwn) ?? (await findPush(branch, isOwn));
-    if (push) await report(push, notice, branch);
+    if (push) await reportOnPush(push, notice, branch);
     else await history.notify(recipientOf(origin), notice);
   }
 
+  // Read the branch again, because more pushes may have arrived during the sync.
   const sha = (await history.readHead()) ?? branch.sha;
   const { openPush } = await readPushes({ ...branch, sha });
   // Run again for a newer push, which may be the revert. If the failed change remains, it requires confirmation.
   if (notice?.kind === "failed") return openPush !== undefined;
-  if (notice?.kind === "cancelled" && openPush) await report(openPush, notice, { ...branch, sha });
+  // An abort also cancels the push that was waiting behind this sync.
+  if (notice?.kind === "cancelled" && openPush) await reportOnPush(openPush, notice, { ...branch, sha });
 
   // Notify a newer push with the same desired state. It has no comment yet, and the pause can last for days.
   if (end.reason?.code === waitingCode && openPush && !isApprovalFor(origin, openPush)) {
@@ -175,6 +181,7 @@ export async function concludeSync(sync: EndedSync, end: SyncEnd, branch: Stored
   if (end.reason?.code === timeLimitCode) return false;
   // The run for a newer commit may have found the cluster locked.
   if (end.state === "paused") return sha !== branch.sha || end.reason?.code === "superseded";
+  // After a success, an open push needs another run, unless it is our own push that waits for powered-off workers.
   const waitsForWorkers = notice?.kind === "partial" && openPush !== undefined && isApprovalFor(origin, openPush);
   return end.state === "succeeded" && openPush !== undefined && !waitsForWorkers;
 }
@@ -184,7 +191,7 @@ export async function concludeCommand(context: OnMergeContext): Promise<void> {
   const { openPush: push } = await readPushes(context);
   const decision = push && (await decideNow(context));
   if (push && decision?.kind === "notify" && decision.notice.kind === "unchanged") {
-    await report(push, { kind: "succeeded" }, context);
+    await reportOnPush(push, { kind: "succeeded" }, context);
   }
 }
 
@@ -197,13 +204,14 @@ function noticeOf(
   if (state === "succeeded") return origin.kind === "command" ? undefined : successNotice(findings);
 
   const { code = "", message = "" } = reason ?? {};
-  const isRetried = resumes !== undefined || (isFromGit(origin) && isTransient(reason ?? { code }));
+  // A later run finds a resumed sync by its journal, and an automatic sync by its open push.
+  const willBeRetried = resumes !== undefined || (isFromGit(origin) && reason !== undefined && isTransient(reason));
+  if (code === "lock_held" && willBeRetried) return undefined;
+  if (state === "failed" || state === "cancelled") return { kind: state, nodes, reason: message };
+  if (state !== "refused") return undefined;
 
-  if (code === "lock_held" && isRetried) return undefined;
-  if (state === "refused" && code === "cancelled") return { kind: "cancelled", nodes, reason: message };
-  if (state === "refused")
-    return isRetried ? { kind: "waiting", reason: message, isError: true } : { kind: "outdated", reason: message };
-  return state === "failed" || state === "cancelled" ? { kind: state, nodes, reason: message } : undefined;
+  if (code === "cancelled") return { kind: "cancelled", nodes, reason: message };
+  return willBeRetried ? { kind: "waiting", reason: message, isError: true } : { kind: "outdated", reason: message };
 }
 
 function successNotice(findings: SyncEnd["findings"] = []): MergeNotice {
@@ -220,7 +228,7 @@ function successNotice(findings: SyncEnd["findings"] = []): MergeNotice {
  */
 export async function cancelOpenPush(requester: string, branch: StoredBranch): Promise<string | undefined> {
   const { openPush: push } = await readPushes(branch);
-  if (push) await report(push, { kind: "cancelled", reason: `${requester} aborted the sync`, nodes: [] }, branch);
+  if (push) await reportOnPush(push, { kind: "cancelled", reason: `${requester} aborted the sync`, nodes: [] }, branch);
   return push && formatPush(push);
 }
 
@@ -229,7 +237,12 @@ export async function cancelOpenPush(requester: string, branch: StoredBranch): P
  *
  * The state in the cluster is saved last, so that an interrupted run can't lose a notice.
  */
-async function report(push: Push, notice: MergeNotice, branch: StoredBranch, plan?: OperationPlan): Promise<void> {
+async function reportOnPush(
+  push: Push,
+  notice: MergeNotice,
+  branch: StoredBranch,
+  plan?: OperationPlan,
+): Promise<void> {
   const { history, lock } = branch;
   const storedPush = await recordCurrentPush(push, branch);
   const outcome = finalOutcomeByNotice[notice.kind];
@@ -239,19 +252,21 @@ async function report(push: Push, notice: MergeNotice, branch: StoredBranch, pla
   const awaitedWorkers = storedPush?.status.kind === "waiting-for-workers" ? storedPush.status.workers : [];
   const isFirstOutcome = storedPush === undefined || storedPush.status.kind === "open";
   const offWorkers = listOffWorkers(notice, branch).filter((name) => isFirstOutcome || awaitedWorkers.includes(name));
-  await history.notify(push, notice.kind === "partial" ? { ...notice, isOpen: offWorkers.length > 0 } : notice, plan);
-  const awaitsSameWorkers = offWorkers.length > 0 && offWorkers.length === awaitedWorkers.length;
-  if (awaitsSameWorkers) return;
+  const staysOpen = offWorkers.length > 0;
+  await history.notify(push, notice.kind === "partial" ? { ...notice, isOpen: staysOpen } : notice, plan);
+  // The list of awaited workers can only shrink, so the same length means that there is nothing new to record.
+  if (staysOpen && offWorkers.length === awaitedWorkers.length) return;
 
-  await history.showOutcome(push, offWorkers.length > 0 ? "waiting" : outcome);
+  await history.showOutcome(push, staysOpen ? "waiting" : outcome);
   if (storedPush === undefined) return;
 
+  // `verifyMerge` rejects plans from before `refusedAt`, which may include this push's unsynced changes.
   const refusedAt = ["asked", "failed", "cancelled", "suspended"].includes(outcome) ? push.at : storedPush.refusedAt;
   const suspendedAt = outcome === "suspended" ? push.at : storedPush.suspendedAt;
   // A push that changed the nodes restarts the soak, even if a later push reverts it.
-  const endsSoak = isFirstOutcome && plan?.nodes.every(({ unchanged }) => unchanged) !== true;
-  const status =
-    offWorkers.length > 0 ? { kind: "waiting-for-workers" as const, workers: offWorkers } : { kind: "ended" as const };
+  const hadNothingToDo = plan?.nodes.every(({ unchanged }) => unchanged);
+  const endsSoak = isFirstOutcome && !hadNothingToDo;
+  const status = staysOpen ? { kind: "waiting-for-workers" as const, workers: offWorkers } : { kind: "ended" as const };
   const handled = { push, status, refusedAt, suspendedAt };
   // `null` removes the stored soak, and `undefined` keeps it.
   await lock.saveMerges({ handled, soak: endsSoak ? null : undefined }, branch);
@@ -274,13 +289,15 @@ async function recordCurrentPush(push: Push, branch: StoredBranch): Promise<Merg
   if (stored === undefined || position === -1) return undefined;
   if (stored.handled?.push.id === push.id) return stored.handled;
 
-  for (const earlier of recent.slice(position + 1)) {
+  const earlierPushes = recent.slice(position + 1);
+  for (const earlier of earlierPushes) {
+    // Ask both the cluster and the check runs, which alone have the outcomes from an API outage.
     if (!isOpen(earlier, stored) || !(await seemsOpen(earlier, branch))) continue;
     await branch.history.notify(earlier, { kind: "superseded", by: formatPush(push) });
     await branch.history.showOutcome(earlier, "superseded");
   }
 
-  const refusedAt = lastRefusal(recent.slice(position + 1), stored);
+  const refusedAt = lastRefusal(earlierPushes, stored);
   const handled = { push, status: { kind: "open" }, refusedAt, suspendedAt: stored.handled?.suspendedAt } as const;
   await branch.lock.saveMerges({ handled }, branch);
   return handled;

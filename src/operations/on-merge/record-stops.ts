@@ -28,6 +28,7 @@ interface Stop {
 
 /**
  * Records canceled or killed runs, and failures or aborts that happened during a Kubernetes API outage.
+ * Then ends the suspension of automatic sync, if the abort left nothing unfinished.
  *
  * @returns the time of the abort that still suspends automatic sync, if any
  */
@@ -42,7 +43,7 @@ export async function recordStops(context: SyncContext): Promise<number | undefi
   for (const failure of failures.sort((a, b) => a.at - b.at)) await recordFailure(failure, context);
 
   const lastCancel = Math.max(0, ...stops.flatMap(({ state, at }) => (state === "cancelled" ? at : [])));
-  if (lastCancel > cancelledAt) await update(context, (applied) => withCancel(applied, lastCancel));
+  if (lastCancel > cancelledAt) await updateLastApplied(context, (applied) => withCancel(applied, lastCancel));
 
   const since = suspendedSince(stored?.applied, Math.max(abortedAt, lastCancel));
   if (since === undefined) return undefined;
@@ -57,8 +58,10 @@ async function listAllStops(context: SyncContext): Promise<readonly Stop[]> {
   const listUnrecordedStops = async (push: Push) =>
     (await listStops(push, context)).filter(({ state }) => state === "failed" || !isAborted(push.at, abortedAt));
   const fromCheckRuns = (await Promise.all(recent.map(listUnrecordedStops))).flat();
-  if (!journal?.approval || !isStopped(journal) || !definitionOf(recordedCommand(journal)).traits.setsParts)
-    return fromCheckRuns;
+  if (!journal?.approval || !isStopped(journal)) return fromCheckRuns;
+
+  const setsVersionOrConfig = definitionOf(recordedCommand(journal)).traits.setsParts !== undefined;
+  if (!setsVersionOrConfig) return fromCheckRuns;
 
   // The journal has no stop time, so use the earliest possible time, just after the approval.
   const { revision: sha, approval } = journal;
@@ -76,11 +79,12 @@ export async function listStops(push: Push, context: SyncContext): Promise<reado
 /** Records a commit's unapplied changes as failed, so that they aren't retried automatically. */
 async function recordFailure({ at, sha, isTrial }: Stop, context: SyncContext): Promise<void> {
   const { lock } = context;
-  // If the failed commit can't be rendered, all unapplied changes of the head count as failed.
   const head = await planSync(context);
   const failedPlan = sha === context.sha ? head : await tryPlanSync({ ...context, sha });
+  // If the failed commit has no plan or no hash key, all unapplied changes of the head count as failed.
   const { configs } = failedPlan && openKeyedHash(failedPlan.configs) ? failedPlan : head;
   const hash = openKeyedHash(configs);
+  // The key comes from a control plane node. Without it, `failedAt` stays as it is, so the next run tries again.
   if (hash === undefined) return;
 
   const applied = recordFor((await lock.readMerges(context)).applied, hash);
@@ -98,19 +102,22 @@ async function recordFailure({ at, sha, isTrial }: Stop, context: SyncContext): 
  * For example, Alice aborts a `reboot`, and pushes a sysctl an hour later. No run checked the nodes in between, but
  * they match the commit before her push, so the abort left nothing unfinished.
  */
-async function resumeIfEqual(since: number, context: SyncContext): Promise<boolean> {
+async function resumeIfEqual(suspendedAt: number, context: SyncContext): Promise<boolean> {
   const { history, lock, openPush, ports, recent } = context;
-  const formerHeads = openPush ? recent.flatMap(({ at, before }) => (at > since && before ? before : [])) : [];
+  const laterPushes = openPush ? recent.filter(({ at }) => at > suspendedAt) : [];
+  const formerHeads = laterPushes.flatMap(({ before }) => before || []);
   // Only use this run's commit if it is still the head. The run may predate both the aborted push and the abort.
   const isHead = (await history.readHead()) === context.sha;
 
   for (const sha of isHead ? [...formerHeads, context.sha] : formerHeads) {
     const plan = await tryPlanSync({ ...context, sha });
-    const hash = plan && matchesAllNodes(plan) && openKeyedHash(plan.configs);
-    if (!hash) continue;
+    if (plan === undefined || !matchesAllNodes(plan)) continue;
+    const hash = openKeyedHash(plan.configs);
+    if (hash === undefined) continue;
 
-    const applied = withoutUnread(recordFor((await lock.readMerges(context)).applied, hash), plan, since, context);
-    await lock.saveMerges({ applied: withResumption(applied, Math.min(since, ports.clock.now())) }, context);
+    const stored = recordFor((await lock.readMerges(context)).applied, hash);
+    const applied = withoutUnread(stored, plan, suspendedAt, context);
+    await lock.saveMerges({ applied: withResumption(applied, Math.min(suspendedAt, ports.clock.now())) }, context);
     return true;
   }
   return false;
@@ -133,10 +140,10 @@ function matchesAllNodes(plan: OperationPlan): boolean {
 function withoutUnread(
   applied: LastApplied,
   { configs }: OperationPlan,
-  since: number,
+  suspendedAt: number,
   context: SyncContext,
 ): LastApplied {
-  const earlier = context.recent.filter(({ at }) => at <= since);
+  const earlier = context.recent.filter(({ at }) => at <= suspendedAt);
   const hasUnsyncedPush = lastRefusal(earlier, context.stored ?? {}) > (applied.resumedAt ?? 0);
   if (!hasUnsyncedPush) return applied;
 
@@ -148,7 +155,7 @@ function withoutUnread(
 }
 
 /** Updates the last-applied record if it exists. Without a record, every sync requires confirmation anyway. */
-async function update(context: SyncContext, change: (applied: LastApplied) => LastApplied): Promise<void> {
+async function updateLastApplied(context: SyncContext, change: (applied: LastApplied) => LastApplied): Promise<void> {
   const { applied } = await context.lock.readMerges(context);
   if (applied) await context.lock.saveMerges({ applied: change(applied) }, context);
 }

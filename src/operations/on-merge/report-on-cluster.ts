@@ -100,6 +100,7 @@ function checkLastOperation(record: OperationRecord, push: Push | undefined, { c
   if (push && isApprovalFor(approvalOfFailedSync(record), push)) return failedSync;
   if (stateOf(record) === "failed" && [sha, push?.sha].includes(record.revision)) return failedSync;
 
+  // A node keeps its baseline until its change has passed every check.
   const awaitsCheckJobs = checkJobsOf(cluster).some(guardsAll) && record.nodes.some(baselineOf);
   if (awaitsCheckJobs) return broken("has a change that its check Jobs haven't passed");
   const awaitsApps = record.carryover.evictedApps.length > 0 && record.status.kind !== "discarded";
@@ -112,8 +113,8 @@ const approvalOfFailedSync = (record: OperationRecord | undefined) =>
 
 /** Lists the absent workers to ignore. A worker that went down after its sync counts: the commit may be at fault. */
 function listIgnoredWorkers({ findings }: OperationPlan, offDuringSync: readonly string[]): readonly string[] {
-  const absences = findings.filter(isAbsence);
-  return absences.flatMap(({ code, node = "" }) => (code !== "node_off" || offDuringSync.includes(node) ? node : []));
+  const isIgnored = (code: string, node: string) => code === "node_left_out" || offDuringSync.includes(node);
+  return findings.filter(isAbsence).flatMap(({ code, node = "" }) => (isIgnored(code, node) ? node : []));
 }
 
 async function checkHealth({ observation }: OperationPlan, ignored: readonly string[], context: OnMergeContext) {

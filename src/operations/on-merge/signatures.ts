@@ -23,6 +23,7 @@ export function openSigner(configs: readonly NodeConfigs[]): Signer | undefined 
   const sign = openKeyedHash(nodes);
   if (sign === undefined) return undefined;
 
+  // Only the `desired/<node>` parts are used, which depend on neither the commit nor the command.
   const { parts } = digestPlan({ revision: "", command: "", nodes });
   const desired = nodes.map(({ name, desired: rendered }) => {
     const secrets = rendered?.config?.documents.map(({ root }) => secretValues(root));
@@ -71,6 +72,7 @@ export function listShown(configs: readonly NodeConfigs[], signer: Signer): read
   const changes = configs
     .filter(({ base }) => base)
     .flatMap((node) => {
+      // `base` is the node's desired state on the default branch.
       const baseChanges = changesOf({ ...node, desired: node.base });
       return changesOf(node).map(({ id, name, wanted, isCompound }) => {
         const isPending = baseChanges.some((other) => other.id === id && (isCompound || other.wanted === wanted));
@@ -78,6 +80,7 @@ export function listShown(configs: readonly NodeConfigs[], signer: Signer): read
       });
     });
 
+  // A receipt lists nodes and fields separately, so a field that is pending on one node must be omitted for all.
   const pending = new Set(changes.filter(({ isPending }) => isPending).map(({ field }) => field));
   return [...new Set(changes.filter(({ field }) => !pending.has(field)).flatMap((own) => shownIds(own, signer)))];
 }

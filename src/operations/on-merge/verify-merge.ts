@@ -8,7 +8,7 @@ import { writeIds } from "../state/object-change.ts";
 import { findApprover, type People } from "./find-approver.ts";
 import { lastRefusal } from "./find-push.ts";
 import type { SyncContext } from "./merge-ports.ts";
-import { jobsId, openSigner, readReceipt, shownIds } from "./signatures.ts";
+import { jobsId, openSigner, type Receipt, readReceipt, shownIds } from "./signatures.ts";
 
 /**
  * Compares a sync with the `Receipt` of the pull request's plan, and finds who approved that plan.
@@ -19,6 +19,7 @@ export async function verifyMerge(push: Push, plan: OperationPlan, context: Sync
   const { cluster, history, stored } = context;
   const { pull } = push;
   const signer = openSigner(plan.configs);
+  // The caller has already reported a missing key, so only the pull request can be missing.
   if (!pull || !signer) return "The commit was pushed without a pull request, so no reviewer has seen a plan";
 
   const subject = { cluster: cluster.name, pullRequest: pull.number, headSha: pull.headSha };
@@ -35,7 +36,7 @@ export async function verifyMerge(push: Push, plan: OperationPlan, context: Sync
   const changes = compareFields(plan.configs, signer.sign).flatMap(({ node, fields }) =>
     fields.filter(isChange).map(({ name }) => ({ node: node.name, field: name })),
   );
-  const unseenIn = ({ ids }: typeof latestReceipt) =>
+  const unseenIn = ({ ids }: Receipt) =>
     changes.filter((one) => !shownIds(one, signer).every((id) => ids.includes(id)));
   const unseen = unseenIn(latestReceipt);
   if (unseen.length > 0)
@@ -44,13 +45,14 @@ export async function verifyMerge(push: Push, plan: OperationPlan, context: Sync
     return "The sync would write Kubernetes objects that the plan didn't list";
   }
 
-  const withJobs = matching.filter(({ ids }) => ids.includes(jobsId(cluster.jobs, signer)));
-  if (!withJobs.includes(latestReceipt)) return "The Kubernetes Jobs have changed since the plan";
+  const hasSameJobs = ({ ids }: Receipt) => ids.includes(jobsId(cluster.jobs, signer));
+  if (!hasSameJobs(latestReceipt)) return "The Kubernetes Jobs have changed since the plan";
 
   // A stacked branch contains the changes of the branch below it, which a reviewer may have rejected since.
-  const refusedAt = lastRefusal(context.recent.slice(1), stored ?? {});
-  // A review only counts if it is newer than a plan that covers the sync, so find the earliest such plan.
-  const earliestValid = withJobs.find((receipt) => receipt.at > refusedAt && unseenIn(receipt).length === 0);
+  const earlierPushes = context.recent.slice(1);
+  const refusedAt = lastRefusal(earlierPushes, stored ?? {});
+  // A review only counts if it is newer than a plan with these changes and Jobs, so find the earliest such plan.
+  const earliestValid = matching.find((one) => one.at > refusedAt && hasSameJobs(one) && unseenIn(one).length === 0);
   if (earliestValid === undefined) return "The plan is older than a change that hasn't reached the nodes";
   return findApprover({ ...push, pull }, earliestValid.at, context);
 }

@@ -76,7 +76,9 @@ function status(view: NodeView, comesBack: boolean): TaskStatus {
   if (entry?.attempt?.disruption?.by !== "reset") return "pending";
   // This includes a node that has been powered on or reinstalled since, which must not be wiped again.
   if (rebootedSince(view)) return "done";
-  return comesBack || reading.kind === "read" ? "pending" : "started";
+  // For a node that comes back, only a new boot proves the reset. While it is down, `awaitBoot` holds the task back.
+  if (comesBack) return "pending";
+  return reading.kind === "read" ? "pending" : "started";
 }
 
 async function reset(context: NodeContext, request: ResetRequest, comesBack: boolean): Promise<void> {
@@ -84,7 +86,7 @@ async function reset(context: NodeContext, request: ResetRequest, comesBack: boo
   const isControlPlane = node.role === "controlplane";
 
   if (status(context, comesBack) === "started") {
-    // The node is wiped. Only etcd and Kubernetes still need cleaning up.
+    // The node went down after an earlier run sent the reset. Only etcd and Kubernetes still need cleaning up.
     await waitUntilGone(context);
     if (isControlPlane && etcdMembers(observation.nodes).length === 0) throw membersUnknownError(node);
     if (isControlPlane) await removeMember(context, memberOf(observation, node));

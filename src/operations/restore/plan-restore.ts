@@ -95,7 +95,7 @@ function planResumedRestore({ nodes }: OperationRecord, { observation }: Recover
   };
 }
 
-/** Finds the control plane nodes that still have etcd data, and plans their wipes. */
+/** Plans a wipe for each readable control plane node with etcd data. If that is unknown for one, reports an error. */
 async function findSurvivors({ observation, access, revision }: RecoverySource) {
   const readableControlPlanes = observation.nodes.filter(
     ({ node, reading }) => node.role === "controlplane" && reading.kind === "read",
@@ -103,19 +103,20 @@ async function findSurvivors({ observation, access, revision }: RecoverySource) 
   const starts = await Promise.all(
     readableControlPlanes.map((observed) => findEtcdStart([observed], access.machines, revision.context)),
   );
-  const evidence = starts.flatMap((start) => (start.kind === "unknown" ? [start.why] : []));
+  const unknownReasons = starts.flatMap((start) => (start.kind === "unknown" ? [start.why] : []));
   const message = "Cannot determine which nodes have etcd data";
-  const finding: GateFinding = {
+  const unknownDataError: GateFinding = {
     code: "etcd_unreadable",
     severity: "error",
     message,
-    evidence,
+    evidence: unknownReasons,
     hint: "Try again when they have booted.",
   };
 
   const started = starts.flatMap((start) => (start.kind === "started" ? [start.node] : []));
   const survivors = await Promise.all(started.map((node) => planWipe(node, "etcd", access.machines, revision.context)));
-  const survivorFindings = evidence.length === 0 ? survivors.flatMap(({ findings }) => findings) : [finding];
+  const survivorFindings =
+    unknownReasons.length === 0 ? survivors.flatMap(({ findings }) => findings) : [unknownDataError];
   return { survivors, survivorFindings };
 }
 
@@ -146,10 +147,10 @@ function describeDataLoss(
     etcdSources(observation.nodes).length > 0
       ? "take an etcd snapshot first and restore that"
       : "copy /var/lib/etcd/member/snap/db from there first";
-  const time = signed && takenAt ? `${takenAt.slice(0, 16).replace("T", " ")} UTC, the time` : "the state";
+  const restorePoint = signed && takenAt ? `${takenAt.slice(0, 16).replace("T", " ")} UTC, the time` : "the state";
 
   return [
-    `All Kubernetes objects are restored to ${time} of ${name}.`,
+    `All Kubernetes objects are restored to ${restorePoint} of ${name}.`,
     onEphemeral &&
       `Wipes EPHEMERAL on ${onEphemeral}, with the pods' local data: host paths, local volumes and container images.`,
     names && `The etcd data on ${names} is lost too. If it is newer than the snapshot, ${backupAdvice}.`,

@@ -42,7 +42,7 @@ export async function restoreEtcd(plan: RestorePlan, execution: Execution): Prom
   const { observation } = plan;
   // Verify the snapshot and set up the new machines before any wipe, so that a failure there loses no etcd data.
   const snapshot = await execution.progress.step(undefined, "verify", () => retryOutage(plan.fetchSnapshot, execution));
-  // Save the survivors' data first. It is newer than any snapshot, and only available until their etcd restarts.
+  // If automatic snapshots are enabled, save the survivors' data first. It is only available until their etcd restarts.
   if (etcdSources(observation.nodes).length > 0) await snapshotOnce(observation, execution);
 
   await setUpMachines(plan, execution);
@@ -56,7 +56,7 @@ export async function restoreEtcd(plan: RestorePlan, execution: Execution): Prom
   await waitForNodes(observation, execution);
 }
 
-/** Refuses a restore while etcd works. Any sign of a quorum counts. */
+/** Refuses a restore while etcd has a quorum. If no member responds, an available Kubernetes API counts as proof. */
 export function gateRestore({ nodes, kubernetes }: ClusterObservation): readonly GateFinding[] {
   const evidence = nodes.filter(seesQuorum).map(({ node }) => `etcd works on ${node.name}`);
   if (kubernetes.kind === "read" && !nodes.some(etcdOf)) evidence.push("the Kubernetes API is available");
@@ -75,15 +75,15 @@ function seesQuorum(observed: ObservedNode): boolean {
 }
 
 async function setUpMachines({ installs, observation }: RestorePlan, execution: Execution): Promise<void> {
-  const contexts: WaitContext[] = [];
+  const newControlPlanes: WaitContext[] = [];
   for (const install of installs) {
     stopIfAsked(execution);
     const context = openNodeContext(install.node, observation, execution);
     await context.write("apply", () => sendFirstConfig(install, execution));
-    if (install.node.role === "controlplane") contexts.push(context);
+    if (install.node.role === "controlplane") newControlPlanes.push(context);
   }
 
-  for (const context of contexts) await waitUntilBootedWithoutEtcdData(context, "install");
+  for (const context of newControlPlanes) await waitUntilBootedWithoutEtcdData(context, "install");
 }
 
 /** How long etcd may need to elect a leader after a power failure or an earlier restore. */
@@ -111,7 +111,7 @@ async function wipeSurvivors({ survivors, observation }: RestorePlan, execution:
 
     const facts = factsIn(freshObservation, node.name);
     // Don't wipe a node that has rebooted since the plan, because its data may come from another restore.
-    const needsWipe = facts && facts.stage !== "resetting" && isSameBoot(context, facts.bootTime);
+    const needsWipe = facts && facts.stage !== "resetting" && isSameBootAsPlanned(context, facts.bootTime);
     if (needsWipe) await context.write("reset", () => wipe(context, partitions));
     await waitUntilBootedWithoutEtcdData(context, "reboot");
   }
@@ -130,7 +130,8 @@ function gateUnreachableControlPlane({ nodes }: ClusterObservation): readonly Ga
     }));
 }
 
-function isSameBoot({ node, observation }: WaitContext, bootTime: number): boolean {
+/** False for a node that the plan couldn't read, such as a new machine. */
+function isSameBootAsPlanned({ node, observation }: WaitContext, bootTime: number): boolean {
   const planned = factsIn(observation, node.name);
   return planned !== undefined && !hasRebooted(planned.bootTime, bootTime);
 }
@@ -143,7 +144,7 @@ async function waitUntilBootedWithoutEtcdData(context: WaitContext, step: "insta
     const { reading } = observed;
     if (reading.kind === "maintenance") return "it is in maintenance mode";
     if (reading.kind !== "read") return "it is unreachable";
-    if (isSameBoot(context, reading.facts.bootTime)) return "it is shutting down";
+    if (isSameBootAsPlanned(context, reading.facts.bootTime)) return "it is shutting down";
 
     const start = await findEtcdStart([observed], ports.machines, context);
     if (start.kind === "unknown") return start.why;

@@ -20,9 +20,10 @@ type Failures = ReadonlyMap<string, Failure>;
 /** The most fields to store per node, to keep the journal small. The same change always has the same first fields. */
 const maxFields = 40;
 
-/** Hashes the config fields that a task changes, for `NodeRecord.changedFields`. */
+/** Hashes the changed config fields for `NodeRecord.changedFields`. Undefined if the task activates no config. */
 export function hashFields({ effects, changes }: PlannedTask): readonly string[] | undefined {
-  return effects && changes?.slice(0, maxFields).map((field) => sha256(field).slice(0, 6));
+  const activatesConfig = effects !== undefined;
+  return activatesConfig ? changes?.slice(0, maxFields).map((field) => sha256(field).slice(0, 6)) : undefined;
 }
 
 /** Lists the affected nodes in the order of the plan. */
@@ -31,9 +32,8 @@ function findAffectedNodes(failures: Failures, { nodes }: RolloutScope): readonl
   const isHarm = ({ symptoms, action }: Failure) => symptoms !== undefined || action === "revert";
   const harmed = [...failures].flatMap(([name, failure]) => (isHarm(failure) ? (nodes.get(name) ?? []) : []));
   // Ignore upgrades. A new Talos may fail on one machine only, which says nothing about the config applied with it.
-  const badFields = new Set(
-    harmed.flatMap(({ entry, task }) => (task?.intent.target || entry.attempt?.image ? [] : entry.changedFields)),
-  );
+  const isUpgrade = ({ entry, task }: RolloutNode) => task?.intent.target || entry.attempt?.image;
+  const badFields = new Set(harmed.filter((node) => !isUpgrade(node)).flatMap(({ entry }) => entry.changedFields));
 
   return [...nodes.values()].filter(
     ({ name, entry }) =>

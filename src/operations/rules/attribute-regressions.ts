@@ -37,15 +37,16 @@ const effectsByCause = new Map<Probe, readonly Probe[]>([
  * Checks whether one failed probe is the likely reason for another. `effectsByCause` has most of the pairs.
  *
  * For example, if no new pod starts on m02, no new pod can resolve a name there either. A failing network agent, such
- * as Cilium, explains every test pod and every pod on the pod network. An unknown result never explains a sure failure.
+ * as Cilium, explains every test pod and every pod on the pod network.
  */
 function explains(cause: ProbeResult, effect: ProbeResult): boolean {
   if (cause.probe === daemonSets && cause.pod !== undefined && isNetworkAgent(cause.pod)) {
     return effect.probe.podChecks !== undefined || (effect.pod !== undefined && !effect.pod.hostNetwork);
   }
 
-  const isAsSure = cause.state === "fails" || effect.state === "unknown";
-  return isAsSure && effectsByCause.get(cause.probe)?.includes(effect.probe) === true;
+  // An unknown result is too weak to explain a definite failure.
+  if (cause.state !== "fails" && effect.state !== "unknown") return false;
+  return effectsByCause.get(cause.probe)?.includes(effect.probe) === true;
 }
 
 /** Removes the failures that another failure explains, leaving only the root causes. */
@@ -99,61 +100,71 @@ export interface Comparison {
 }
 
 /**
- * Attributes each regression to the change (kind `ability`) or to another cause (kind `elsewhere`).
- * Returns the root causes, most likely first, each with its consequences.
+ * Attributes each regression to the change (kind `ability`) or to another or unknown cause (kind `elsewhere`).
+ * Returns the root causes with their consequences. Those that are blamed on the change come first.
+ * @param notPassing the definite failures (state `fails`) and the inconclusive results
  */
-export function attributeRegressions(failed: readonly ProbeResult[], comparison: Comparison): readonly Regression[] {
+export function attributeRegressions(
+  notPassing: readonly ProbeResult[],
+  comparison: Comparison,
+): readonly Regression[] {
   // Without DNS, a lookup through the search list fails too, but not because of a search domain.
-  const failing = failed.filter(({ state, probe }) => state === "fails" && probe !== searchList);
-  const byProbe = [...Map.groupBy(onlyRootCauses(failed), ({ probe }) => probe).values()];
-  const causes = byProbe.flatMap((alike) => alike.sort(byPods));
+  const possibleConsequences = notPassing.filter(({ state, probe }) => state === "fails" && probe !== searchList);
+  const byProbe = [...Map.groupBy(onlyRootCauses(notPassing), ({ probe }) => probe).values()];
+  const causes = byProbe.flatMap((alike) => alike.sort(likeliestPodFirst));
 
   const regressions = causes.map((cause) => ({
-    ...attributeRegression(cause, comparison),
-    consequences: failing.filter((effect) => explains(cause, effect)).map(describeProbeFailure),
+    ...toRegression(cause, comparison),
+    consequences: possibleConsequences.filter((effect) => explains(cause, effect)).map(describeProbeFailure),
   }));
   return regressions.sort((one, other) => Number(one.kind !== "ability") - Number(other.kind !== "ability"));
 }
 
-function byPods({ pod }: ProbeResult, other: ProbeResult): number {
+/** Sorts the pods that can break other pods first, and the results without a pod last. */
+function likeliestPodFirst({ pod }: ProbeResult, other: ProbeResult): number {
   return pod && other.pod ? causesFirst(pod, other.pod) : Number(!pod) - Number(!other.pod);
 }
 
-function attributeRegression(failed: ProbeResult, comparison: Comparison): Regression {
-  const { probe, pod, state } = failed;
-  const otherCause = state === "fails" ? (failed.otherCause ?? findOtherCause(failed, comparison)) : undefined;
-  const kind = state === "fails" && otherCause === undefined ? "ability" : "elsewhere";
-  const text =
-    otherCause === undefined ? describeProbeFailure(failed) : `${describeProbeFailure(failed)}, ${otherCause}`;
+function toRegression(result: ProbeResult, comparison: Comparison): Regression {
+  const { probe, pod } = result;
+  const { blamesChange, doubt } = assignBlame(result, comparison);
+  const kind = blamesChange ? "ability" : "elsewhere";
+  const text = doubt === undefined ? describeProbeFailure(result) : `${describeProbeFailure(result)}, ${doubt}`;
   return { kind, text, probe, pod, advice: probe.advice, ...chooseLimit(kind, probe, comparison) };
 }
 
 /**
- * Says why a failed probe may not be the changed node's fault. Undefined means that the change is to blame.
+ * Decides whether to blame the change for a probe's result. If not, `doubt` can end the message with the reason.
  *
  * For example, m02 can't pull from ghcr.io after its change. If the reference node m03 can, the change is to blame. If
  * m03 can't either, the registry may be down. If no reference node answers, m02 isn't blamed, because this probe needs
  * an outside host.
- *
- * A reference node that is known to have failed since before the change doesn't count, such as one with a DaemonSet's
- * pod that has crashed there since yesterday.
  */
-function findOtherCause(failed: ProbeResult, { elsewhere, changedAt }: Comparison) {
-  const { key, probe, isByApiServer } = failed;
-  const mayBeOutage = probe.needsOtherHost && !failed.hasOtherHostAnswered;
-  const referenceResults = elsewhere.filter((other) => other.key === key);
-  const worksElsewhere = referenceResults.some(({ state }) => state === "works");
-  // For a test pod, one passing reference node rules out a cluster-wide problem. A failing reference node proves
-  // nothing, because a test pod can't tell whether that node has been broken for days.
-  if (worksElsewhere && probe.podChecks && !mayBeOutage) return undefined;
+function assignBlame(result: ProbeResult, comparison: Comparison): { blamesChange: boolean; doubt?: string } {
+  const { key, probe, otherCause } = result;
+  if (result.state !== "fails") return { blamesChange: false };
+  if (otherCause !== undefined) return { blamesChange: false, doubt: otherCause };
 
-  const isNewlyBroken = ({ state, since = changedAt }: ProbeResult) => state === "fails" && since >= changedAt;
-  if (referenceResults.some(isNewlyBroken)) return "and other nodes have the same problem";
+  const references = comparison.elsewhere.filter((other) => other.key === key);
+  const passesOnReference = references.some(({ state }) => state === "works");
+  const mayBeHostOutage = probe.needsOtherHost && !result.hasOtherHostAnswered;
+  const usesTestPod = probe.podChecks !== undefined;
+  // A passing reference node outweighs a failing one here, because a test pod can't tell how old a failure is.
+  if (usesTestPod && passesOnReference && !mayBeHostOutage) return { blamesChange: true };
 
-  if (probe === podNetwork && referenceResults.length === 0) return "and the other nodes are down";
+  // Ignore failures from before the change, such as a pod that has crashed for days. An unknown age counts as new.
+  const isNewFailure = ({ state, since }: ProbeResult) =>
+    state === "fails" && (since === undefined || since >= comparison.changedAt);
+  if (references.some(isNewFailure)) return { blamesChange: false, doubt: "and other nodes have the same problem" };
 
-  const isUnconfirmed = (mayBeOutage || isByApiServer) && !worksElsewhere;
-  return isUnconfirmed ? "and the probe couldn't be confirmed to pass on another node" : undefined;
+  // This probe connects to pods on other nodes, and only healthy nodes return reference results.
+  if (probe === podNetwork && references.length === 0)
+    return { blamesChange: false, doubt: "and the other nodes are down" };
+
+  // An API server that reports a failure, such as by refusing the test pod, may be the cause itself.
+  if ((mayBeHostOutage || result.isByApiServer) && !passesOnReference)
+    return { blamesChange: false, doubt: "and the probe couldn't be confirmed to pass on another node" };
+  return { blamesChange: true };
 }
 
 /** The timeout for a probe that doesn't wait for a program to start, and so recovers within seconds or never. */

@@ -22,8 +22,8 @@ export function listDueApps({ journal, nodes, state }: RolloutScope<ClusterAndAc
 /**
  * Decides to stop tracking the apps that have recovered, so that a later, unrelated failure isn't blamed on the change.
  *
- * A tolerated app (see `AppStatus`) stays tracked while any other app is missing. For example, a database may have no
- * pod only because its operator is missing too.
+ * A *tolerated* app isn't ready, but isn't waited for either. It stays tracked while any other app is missing. For
+ * example, a database may have no pod only because its operator is missing too.
  */
 export function settleApps({ state: { apps = [] } }: RolloutScope): Decision | undefined {
   const settled = listMissing(apps).length === 0 ? apps : apps.filter(({ state }) => state === "ready");
@@ -39,9 +39,10 @@ export function withoutSettled(apps: readonly EvictedApp[], settled: readonly Ap
   const statuses = new Map(settled.map((status) => [keyOfApp(status.app), status]));
   return apps.flatMap((app) => {
     const status = statuses.get(keyOfApp(app));
-    const nodes = app.nodes.filter((name) => !status?.app.nodes.includes(name));
-    if (nodes.length === 0) return [];
-    return status?.state === "ready" ? { ...app, nodes } : app;
+    // The status only covers the nodes that are back in service: see `listDueApps`.
+    const unsettledNodes = app.nodes.filter((name) => !status?.app.nodes.includes(name));
+    if (unsettledNodes.length === 0) return [];
+    return status?.state === "ready" ? { ...app, nodes: unsettledNodes } : app;
   });
 }
 

@@ -9,7 +9,7 @@ import type { Decision, Wait } from "./rollout.ts";
 import { idleNodes, type RolloutNode, type RolloutScope } from "./rollout-scope.ts";
 import { waitOrPause } from "./wait-or-pause.ts";
 
-/** Finds the verified nodes that are unhealthy now, each with its first symptom. */
+/** Narrows `findDegraded` to the *broken* nodes: they aren't merely unreachable, and have no recorded failure yet. */
 export function findBroken(scope: RolloutScope): ReadonlyMap<string, Symptom> {
   const broken = new Map<string, Symptom>();
   for (const [{ name }, symptoms] of findDegraded(scope)) {
@@ -19,7 +19,7 @@ export function findBroken(scope: RolloutScope): ReadonlyMap<string, Symptom> {
   return broken;
 }
 
-/** Names the first verified node that is unhealthy now. */
+/** Returns the name of the first broken node. */
 export function firstBroken(scope: RolloutScope): string | undefined {
   const [name] = findBroken(scope).keys();
   return name;
@@ -29,11 +29,11 @@ export function firstBroken(scope: RolloutScope): string | undefined {
 export function findDegraded(scope: RolloutScope): ReadonlyMap<RolloutNode, readonly Symptom[]> {
   const { kubernetes } = scope.state.cluster;
   const ignoresKubernetes = kubernetes.kind !== "read" && scope.plan.intent.consents.withoutLock;
-  const expected = ignoresKubernetes ? undefined : kubernetes;
+  const kubernetesToCheck = ignoresKubernetes ? undefined : kubernetes;
 
   const degraded = new Map<RolloutNode, readonly Symptom[]>();
   for (const node of listVerified(scope)) {
-    const symptoms = findSymptoms(node.observed, expected);
+    const symptoms = findSymptoms(node.observed, kubernetesToCheck);
     if (symptoms.length > 0) degraded.set(node, symptoms);
   }
   return degraded;
@@ -102,6 +102,7 @@ export function blameRestart(scope: RolloutScope, now: number): Decision | undef
 
   const text = `it rebooted unexpectedly${entry.verified?.hasRestarted ? " twice" : ", as an earlier node did"}`;
   const hint = `${revertHint} Otherwise run \`continue\`.`;
+  // The action `watch` marks a failure after verification, for which `canRevert` has its own rule.
   const failure = { code: "node_failed", message: describeLateFailure(name, text), hint, action: "watch" } as const;
   return { kind: "blame", nodes: [name], failure: { ...failure, symptoms: [{ kind: "crash", text }] } };
 }

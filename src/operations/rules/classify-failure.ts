@@ -14,7 +14,7 @@ export function keyOf({ kind, name }: Symptom): string {
   return name === undefined ? kind : `${kind}/${name}`;
 }
 
-/** The obstacle for each kind of new symptom. Unlisted kinds mean `node_broken`. */
+/** The obstacle for each kind of new symptom. Unlisted kinds other than `system` mean `node_broken`. */
 const obstaclesByKind: Partial<Record<Symptom["kind"], ObstacleName>> = {
   ability: "ability_lost",
   check: "check_broken",
@@ -34,18 +34,19 @@ const obstaclesByKind: Partial<Record<Symptom["kind"], ObstacleName>> = {
  * An unreachable node is `node_lost` while its change is unverified, and `no_answer` afterward.
  */
 export function obstacleOfSymptoms(symptoms: readonly Symptom[], entry: NodeRecord | undefined): ObstacleName {
-  const openChange = openChangeOf(entry);
   const caused = symptoms.filter((symptom) => isCausedByChange(symptom, baselineOf(entry)));
+  // `system` means that the node came back with the wrong Talos version or schematic.
   if (caused.some(({ kind }) => kind === "system")) return "rolled_back";
-  if (caused.some(({ kind }) => obstaclesByKind[kind] === undefined)) return "node_broken";
 
-  const [first] = caused;
-  if (first !== undefined) return obstaclesByKind[first.kind] ?? "node_broken";
+  const causedObstacles = caused.map(({ kind }) => obstaclesByKind[kind] ?? "node_broken");
+  if (causedObstacles.includes("node_broken")) return "node_broken";
+  if (causedObstacles[0] !== undefined) return causedObstacles[0];
+
   if (symptoms.some(({ kind }) => kind === "elsewhere")) return "broken_elsewhere";
   if (symptoms.some(({ kind }) => kind === "backing-off")) return "controller_backing_off";
 
-  // A node that was verified may just have been switched off.
-  if (openChange !== undefined && symptoms.some(({ kind }) => kind === "silent")) return "node_lost";
+  // `silent` means that the node itself is unreachable. After its verification, it may just have been switched off.
+  if (openChangeOf(entry) !== undefined && symptoms.some(({ kind }) => kind === "silent")) return "node_lost";
   return symptoms.some(isUnreachableSymptom) ? "no_answer" : "damaged";
 }
 
@@ -54,7 +55,10 @@ function isCausedByChange(symptom: Symptom, before: Baseline | undefined): boole
   return !isUndecided && !before?.symptoms.includes(keyOf(symptom));
 }
 
-/** Checks whether a failure is only a timeout that isn't blamed on the change, which pauses the operation. */
+/**
+ * Checks whether a failure is only a timeout that isn't blamed on the change, which pauses the operation.
+ * A failed `undo` or `uncordon` never pauses. A `revert` only pauses if it asks to, by failing with `waitingCode`.
+ */
 export function isOnlyTimeout(failure: Failure, entry?: NodeRecord): boolean {
   if (failure.action === "undo" || failure.action === "uncordon") return false;
   if (failure.code === waitingCode) return true;
@@ -87,12 +91,7 @@ function othersTookQuorum(name: string, { nodes }: ClusterObservation): boolean 
  * Checks whether a failed node is reverted. It has to be unhealthy, and a failed revert is never repeated.
  *
  * As a rule, a revert needs `autoRevert`, a failure that isn't tolerated, and a plan that covers the revert. For
- * example, m02 is reverted if its kubelet exits with a new config. These cases differ:
- * - m02 fails after it was verified. It is reverted only if that is still safe: see late-revert.ts.
- * - m02 has the config in try mode. It is reverted even without `autoRevert` or with a tolerated failure, because Talos
- *   would restore the old config anyway. The plan still has to cover the revert, and the baseline needs a config.
- * - Talos has rolled back an upgrade by itself. Only a config that came with the upgrade is left to revert.
- * - m02 hasn't come back, so it can't be told to revert.
+ * example, m02 is reverted if its kubelet exits with a new config. The exceptions are commented below.
  */
 export function canRevert(node: RolloutNode, failure: Failure, scope: RolloutScope): boolean {
   const { name, entry } = node;
@@ -103,14 +102,18 @@ export function canRevert(node: RolloutNode, failure: Failure, scope: RolloutSco
   if (entry.phase.kind === "reverting") return true;
 
   const mayRevert = plan.settings.autoRevert && !isTolerated(name, failure, scope);
+  // `watch` rechecks a node outside its task, so the journal says whether a revert is still safe. See late-revert.ts.
   if (failure.action === "watch") return mayRevert && canRevertLate(node, scope);
   if (!plansRevert(node) || baselineOf(entry)?.config === undefined) return false;
 
+  // Talos would restore the old config anyway, so `mayRevert` doesn't matter.
   const isInTryMode = openChangeOf(entry)?.revertsAt !== undefined;
   if (isInTryMode) return true;
 
   const obstacle = obstacleOfSymptoms(failure.symptoms, entry);
+  // Talos has already rolled back the upgrade. Only a config that came with the upgrade is left to revert.
   if (obstacle === "rolled_back") return mayRevert && hasSentConfig(entry);
+  // A node that hasn't come back can't be told to revert.
   return mayRevert && obstacle !== "node_lost";
 }
 

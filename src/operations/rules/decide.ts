@@ -112,10 +112,7 @@ function cancel(head: RolloutNode | undefined, scope: RolloutScope): Decision | 
   return { kind: "cancel", reason: { ...stop, message: [stop.message, ...problems.slice(0, 3)].join(". ") } };
 }
 
-/**
- * Verifies changed nodes that are unhealthy, rebooted or unverified, because all must be healthy before the next
- * change.
- */
+/** Verifies a changed node that is unhealthy, rebooted or unverified. All must be healthy before the next change. */
 function watchChanged(scope: RolloutScope, now: number): Decision | undefined {
   const node = firstBroken(scope) ?? findRestarted(scope)[0]?.name ?? firstUnverified(scope);
   if (node === undefined) {
@@ -155,6 +152,7 @@ function returnToService(head: RolloutNode | undefined, scope: RolloutScope): De
 /** Finishes the rollout once the evicted apps have recovered, and no check is worse than before the changes. */
 function finish(scope: RolloutScope, now: number): Decision {
   if (scope.state.running.size > 0) return waitForActions;
+  // A regular round follows the reverts of a sync, and waits for the apps and the checks.
   if (isReverting(scope)) return { kind: "finish" };
 
   const hasChanged = [...scope.nodes.values()].some(({ entry }) => entry.verified);

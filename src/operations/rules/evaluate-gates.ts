@@ -37,8 +37,9 @@ export function evaluateGates(
 ): GateResult {
   const removedMember = entries.some((entry) => entry?.attempt?.etcd === "left") ? node.name : undefined;
   const current = { ...intent, workerLimit: settings, underWay, removedMember, formerPodHosts };
-  const run = isRevert && !isRepair(cluster, node.name, intent) ? runRevertGates : runGates;
-  return toGateResult(errorsOf(run(cluster, node, current)));
+  if (isRepair(cluster, node.name, intent)) return toGateResult(errorsOf(runRepairGates(cluster, node, current)));
+  if (isRevert) return toGateResult(errorsOf(runRevertGates(cluster, node, current)));
+  return toGateResult(errorsOf(runNormalGates(cluster, node, current)));
 }
 
 /** Converts gate errors to a result: `wait` if every error is an obstacle, which may clear, and otherwise `refuse`. */
@@ -61,38 +62,35 @@ function refusalOf(errors: readonly GateFinding[]): Reason {
 }
 
 /**
- * Runs a node's gates, and adapts them to the unhealthy nodes in the cluster.
+ * Runs the gates for a repair, whose change may fix the unhealthy nodes.
  *
  * For example, a bad config has broken the kubelets of m01 and m02, and a sync brings the fix. m01 is a repair, so the
- * errors about both broken nodes become warnings. The healthy m03 has to wait until both have recovered, because
- * nothing shows before then that the new config is good.
- *
- * `intent.repairs` is undefined for a command that applies no config, such as `reboot`, which can't spread damage.
+ * errors about both broken nodes become warnings.
  */
-function runGates(observation: ClusterObservation, node: Node, intent: OperationIntent): readonly GateFinding[] {
+function runRepairGates(observation: ClusterObservation, node: Node, intent: OperationIntent): readonly GateFinding[] {
   const findings = gateNode(observation, node, intent);
-  if (isRepair(observation, node.name, intent)) {
-    const unconfirmedOutage = findings.filter(
-      ({ code }) => code === "kubernetes_unreadable" && !isApiDown(observation),
-    );
-    // A revert restores a config that is known to work. Any other config may be what broke the missing etcd member.
-    const isRevert = intent.nodes.some(({ repairs }) => repairs);
-    const quorum = isRevert ? [] : gateLastMembers(observation, node, intent);
-    return [...tolerateForRepair(findings, observation, [node.name]), ...unconfirmedOutage, ...quorum];
-  }
+  // An unreachable API stays an error unless it is down for everyone, because another process could acquire the lock.
+  const unconfirmedOutage = findings.filter(({ code }) => code === "kubernetes_unreadable" && !isApiDown(observation));
+  // Any config but that of an automatic revert may be what broke a missing etcd member.
+  const restoresWorkingConfig = intent.nodes.some(({ isAutomaticRevert }) => isAutomaticRevert);
+  const quorum = restoresWorkingConfig ? [] : gateLastMembers(observation, node, intent);
+  return [...tolerateForRepair(findings, observation, [node.name]), ...unconfirmedOutage, ...quorum];
+}
 
-  if (intent.repairs === undefined || errorsOf(findings).length > 0) return findings;
+/** Runs the gates for a Git revert. Unhealthy nodes are tolerated, as a previous value can't spread the failure. */
+function runRevertGates(observation: ClusterObservation, node: Node, intent: OperationIntent): readonly GateFinding[] {
+  const findings = tolerateForRevert(gateNode(observation, node, intent), observation);
+  return errorsOf(findings).length > 0 ? findings : gateLastMembers(observation, node, intent);
+}
+
+/** Runs the gates for any other work. A new config also waits for unhealthy nodes, because it may have broken them. */
+function runNormalGates(observation: ClusterObservation, node: Node, intent: OperationIntent): readonly GateFinding[] {
+  const findings = gateNode(observation, node, intent);
+  // A command such as `reboot` has no list of nodes to repair, not even an empty one.
+  const appliesConfig = intent.repairs !== undefined;
+  if (!appliesConfig || errorsOf(findings).length > 0) return findings;
 
   // Until its work starts, the node's own health counts too, because a node with a hung kubelet can't be drained.
   const idle = observation.nodes.filter(({ node: { name } }) => !intent.underWay?.includes(name));
   return [...gateSpread({ ...observation, nodes: idle }, intent), ...gateLastMembers(observation, node, intent)];
-}
-
-/**
- * Runs the gates for a revert.
- * Other unhealthy nodes are tolerated, because a previous value can't spread the failure.
- */
-function runRevertGates(observation: ClusterObservation, node: Node, intent: OperationIntent): readonly GateFinding[] {
-  const findings = tolerateForRevert(gateNode(observation, node, intent), observation);
-  return errorsOf(findings).length > 0 ? findings : gateLastMembers(observation, node, intent);
 }

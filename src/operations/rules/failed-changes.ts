@@ -12,8 +12,8 @@ import type { FailedChange } from "../state/merge-schema.ts";
 export const maxTrials = 20;
 
 /**
- * The fields that are blocked together.
- * The schematic has its own group, because a new release won't fix an extension.
+ * The fields that are blocked together. The schematic is in the first group, with the Talos version. It also has its
+ * own group, which stays blocked when the version changes, because a new release won't fix an extension.
  */
 const groups: readonly (readonly [FailedChange["part"], (field: ComparedField) => boolean])[] = [
   ["talos", ({ part }) => part === "talos"],
@@ -50,15 +50,19 @@ export function listValues(nodes: readonly NodeFields[], form: "written" | "want
   return Object.fromEntries(values);
 }
 
-/** Removes the nodes on which a user retries a failed change. The change stays blocked while other nodes remain. */
+/**
+ * Removes the nodes on which a user retries a failed change. The change stays blocked while other nodes remain.
+ * @param nodes the command's nodes, with only the fields that the command sets
+ */
 export function withoutRetried(
   failures: readonly FailedChange[],
   nodes: readonly NodeFields[],
 ): readonly FailedChange[] {
   return failures.flatMap((failure) => {
-    if (!nodes.some(({ fields }) => fields.some(({ part }) => part === failure.part))) return failure;
+    const setsFailedPart = nodes.some(({ fields }) => fields.some(({ part }) => part === failure.part));
+    if (!setsFailedPart) return failure;
 
-    const retried = new Set(nodes.filter((one) => isStillInGit(failure, [one])).map(({ node }) => node.address));
+    const retried = new Set(nodes.filter((one) => wantsFailedValues(failure, [one])).map(({ node }) => node.address));
     const others = Object.entries(failure.values).filter(([address]) => !retried.has(address));
     return others.length === 0 ? [] : { ...failure, values: Object.fromEntries(others) };
   });
@@ -74,21 +78,21 @@ export function withoutRetried(
 export function followGit(failures: readonly FailedChange[], nodes: readonly NodeFields[]): readonly FailedChange[] {
   return failures.flatMap((failure) => {
     if (!nodes.some(({ node }) => node.address in failure.values)) return failure;
-    if (isStillInGit(failure, nodes)) return { ...failure, wasInGit: true };
+    if (wantsFailedValues(failure, nodes)) return { ...failure, wasInGit: true };
     return failure.wasInGit ? [] : failure;
   });
 }
 
 /** Returns a function that checks whether a field's new value has failed. A failure on one node blocks all nodes. */
 export function matchFailures(failures: readonly FailedChange[], nodes: readonly NodeFields[]) {
-  const wanted = failures.filter((failure) => isStillInGit(failure, nodes));
+  const wanted = failures.filter((failure) => wantsFailedValues(failure, nodes));
   const entries = wanted.flatMap(({ values }) => Object.values(values).flatMap(Object.entries));
   const failed = new Set(entries.map(([id, value]) => `${id} ${value}`));
   return ({ id, written }: ComparedField) => failed.has(`${id} ${written}`);
 }
 
-/** Checks whether Git still has all values of a failed change. Assumes so if none of the change's nodes was read. */
-function isStillInGit({ values }: FailedChange, nodes: readonly NodeFields[]): boolean {
+/** Checks whether the nodes are still to get all their values of a failed change. True if it involves none of them. */
+function wantsFailedValues({ values }: FailedChange, nodes: readonly NodeFields[]): boolean {
   return nodes.every(({ node, fields }) => {
     const writtenOf = (id: string) => fields.find((field) => field.id === id)?.written ?? unset;
     return Object.entries(values[node.address] ?? {}).every(([id, value]) => writtenOf(id) === value);

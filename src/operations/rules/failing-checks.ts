@@ -28,7 +28,7 @@ export function outdatesChecks(next: Decision, { tasks }: Rollout, { checks }: O
 const maxKnown = 200;
 
 /**
- * Returns one hash for each failing object, including the values that the check read.
+ * Returns one hash for each failing object, including the values that the check read. Skips `guards: reboots` checks.
  *
  * A check therefore counts as worse if another object fails, or if `HEALTH_WARN` becomes `HEALTH_ERR`.
  */
@@ -56,10 +56,12 @@ export function findWorseChecks({ journal, state }: RolloutScope): readonly Fail
   return (state.checks ?? []).filter((failed) => isWorse(failed, journal.carryover.checkBaseline));
 }
 
-/** Checks whether a check that guards every change (see `guardsAll`) is unreadable or has a new failure. */
+/** Checks whether a check is unreadable, or has a failure that a recorded baseline lacks. */
 export function isWorse(failed: CheckFailure, baseline: Carryover["checkBaseline"] | undefined): boolean {
-  const isNew = (hash: string) => baseline?.kind === "recorded" && !baseline.failures.includes(hash);
-  return guardsAll(failed.check) && (obstacleOf(failed.finding) === "check_unreadable" || hashesOf(failed).some(isNew));
+  // A check with `guards: reboots` has no baseline. It only blocks disruptive work: see `waitsForChecks`.
+  if (!guardsAll(failed.check)) return false;
+  if (obstacleOf(failed.finding) === "check_unreadable") return true;
+  return baseline?.kind === "recorded" && hashesOf(failed).some((hash) => !baseline.failures.includes(hash));
 }
 
 /** Lists the checks with `onFailure: revert` that passed before the latest change, and no longer do. */

@@ -25,6 +25,7 @@ export function finishDespiteChecks(scope: RolloutScope, now: number): Decision 
 }
 
 function isOnlyFalse({ check, finding }: FailedCheck): boolean {
+  // The meaning of `check_false` is `not-yet`. It is looked up so that this rule follows a change to the table.
   const isHarm = check.onFailure === "revert" || obstacles.check_false.meaning === "harm";
   return obstacleOf(finding) === "check_false" && !isHarm;
 }

@@ -2,8 +2,7 @@
  * Distinguishes an unfinished operation's own changes on a node from later manual changes.
  *
  * For example, a run is interrupted while it raises a sysctl from 10 to 20, and m01 now has 10. If the config never
- * arrived, or try mode expired, the operation continues. But if m01 has saved a config since, a user has restored the
- * 10.
+ * arrived, or try mode expired, the operation continues. But if m01 has saved a config since, a user restored the 10.
  */
 
 import type { NodeConfigs } from "../../diff/digest-plan.ts";
@@ -15,10 +14,10 @@ import { isDone, type NodeRecord, type OperationRecord } from "../state/operatio
 import { isOwnConfig } from "./own-config.ts";
 
 /**
- * Whether an operation's change has reached a node:
- * - `own`: the node's current value was set by the operation, such as an intermediate version.
- * - `arrived`: the node received the new value, so any other value is a manual change.
- * - `unknown`: the node may have the old value or the new value.
+ * How to interpret a node's value that differs from the operation's target:
+ * - `own`: the value is attributed to the operation, such as an intermediate version or a reverted one.
+ * - `arrived`: the node did receive the target, so the value is a later manual change.
+ * - `unknown`: the target may never have arrived, or the operation may have reverted it.
  */
 export type Delivery = "own" | "arrived" | "unknown";
 
@@ -52,10 +51,8 @@ export function wasReplacedManually(
   live: LiveNode & Pick<NodeFacts, "lastSave">,
   journal: OperationRecord,
 ): boolean {
-  return (
-    hasSentConfig(entry) &&
-    configDeliveryOf({ ...entry, sentConfigs: entry.sentConfigs.slice(-1) }, live, journal) === "arrived"
-  );
+  const withLatestConfigOnly = { ...entry, sentConfigs: entry.sentConfigs.slice(-1) };
+  return hasSentConfig(entry) && configDeliveryOf(withLatestConfigOnly, live, journal) === "arrived";
 }
 
 /** Returns a node's `sentConfigs` for a resumed run, without the last config if it was recorded but never arrived. */
@@ -68,6 +65,7 @@ export function listArrived(
   return hasOneOf(sentConfigs.slice(-1), live) ? sentConfigs : sentConfigs.slice(0, -1);
 }
 
+/** Checks whether the node's active config, or the config on its disk, has one of the hashes. */
 function hasOneOf(hashes: readonly string[], { config, persistentConfig = config }: LiveNode): boolean {
   return isOwnConfig(config, hashes) || isOwnConfig(persistentConfig, hashes);
 }
@@ -84,9 +82,11 @@ function configDeliveryOf(
 
   const wasSent = sentConfigs.length > 0 || hasSentConfig(entry);
   if (!wasSent || mayBeReverted(entry, journal)) return "unknown";
+  if (!isUnfinished) return "arrived";
 
-  const hasSavedSince = lastSave !== undefined && lastSave !== entry.attempt?.start?.lastSave;
-  return !isUnfinished || hasSavedSince ? "arrived" : "unknown";
+  // Try mode saves nothing, so its expiry can't explain a newly saved config that isn't ours.
+  const hasSavedSinceStart = lastSave !== undefined && lastSave !== entry.attempt?.start?.lastSave;
+  return hasSavedSinceStart ? "arrived" : "unknown";
 }
 
 /**
@@ -99,8 +99,11 @@ function systemDeliveryOf(entry: NodeRecord, { version, schematicId }: LiveNode,
   const old = parseBootedSystem(entry.attempt?.start?.system);
   const runsOldSystem = old.version === version && old.schematicId === schematicId;
   const wasUpgraded = isDone(entry) && entry.attempt?.image !== undefined && mayHaveRebooted(entry);
+  if (wasUpgraded && runsOldSystem) return "arrived";
+
+  // `attempt` only covers the current round. If no remaining round installs Talos, all upgrades are complete.
   const areUpgradesOver = journal.rounds?.every(({ kind }) => kind === "config" || kind === "kubernetes");
-  return (wasUpgraded && runsOldSystem) || areUpgradesOver ? "arrived" : "own";
+  return areUpgradesOver ? "arrived" : "own";
 }
 
 /** Checks whether the operation itself may have reverted its change. */

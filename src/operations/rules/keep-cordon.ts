@@ -33,6 +33,7 @@ export interface CordonFacts {
  * needs Flannel. Verification evaluates every regression again after the uncordon.
  */
 export function keepsCordon({ kind, pod, probe }: Regression, { waiting, hasWaited }: CordonFacts): boolean {
+  // Among DaemonSets, only those on the host network, such as the CNI agent, count as something that pods need.
   const mayBeNeededByPods = probe !== daemonSets || pod?.hostNetwork;
   if (!mayBeNeededByPods) return false;
 

@@ -20,8 +20,12 @@ import type { Deliveries, Delivery } from "./interrupted-change.ts";
 import { findTrial, withoutMerged } from "./trials.ts";
 
 /**
- * A change that requires confirmation. `not_from_git` means that a secret changed in its store, or the CLI set the
- * value.
+ * A change that requires confirmation, for one of these causes:
+ * - `by_hand`: the node has a value that we didn't apply.
+ * - `failed`: the new value has failed before.
+ * - `no_record`: we don't know which value we last applied.
+ * - `not_from_git`: a secret changed in its store, or the CLI set the value.
+ * - `trial`: a command on an open pull request set the value.
  */
 export interface Conflict {
   readonly cause: "by_hand" | "failed" | "no_record" | "not_from_git" | "trial";
@@ -70,8 +74,9 @@ export function findConflicts(
       const cause = findConflictCause(field, recordOf(field, applied.nodes[address]), trial);
       if (cause === undefined && !hasFailed(field)) return [];
 
-      const others = field.live.filter((value) => value !== field.wanted);
-      const id = sha256(`${field.id} ${others} ${deliveryOf(field, name, deliveries) === "arrived"}`).slice(0, 12);
+      const differingValues = field.live.filter((value) => value !== field.wanted);
+      const isSetAgain = deliveryOf(field, name, deliveries) === "arrived";
+      const id = sha256(`${field.id} ${differingValues} ${isSetAgain}`).slice(0, 12);
       return {
         cause: cause ?? "failed",
         node: name,
@@ -103,16 +108,17 @@ export function withDeliveries(
   const begun = nodes.filter(({ node }) => deliveries?.has(node.name) && node.address in applied.nodes);
   return updateFields(applied, begun, (field, record, node) => {
     // `withSent` appends the new value to the earlier ones, so a list with one value means that nothing was sent.
-    const sent = record.lastAppliedValues.slice(1).at(-1);
+    const sent = record.lastAppliedValues.length > 1 ? record.lastAppliedValues.at(-1) : undefined;
     if (sent === undefined || field.live.includes(sent)) return record;
 
     const delivery = deliveryOf(field, node, deliveries);
+    // The node received the sent value and no longer has it, so even the old value now counts as a manual change.
     if (delivery === "arrived") return withValues(record, [sent]);
 
-    const isIntermediateValue = delivery === "own" || field.part !== "config";
-    return isIntermediateValue
-      ? withValues(record, endWith([...record.lastAppliedValues, ...field.live], sent))
-      : record;
+    // Accept the live value as ours if it may be a step toward the target, as any version or image may be.
+    const mayBeIntermediate = delivery === "own" || field.part !== "config";
+    if (!mayBeIntermediate) return record;
+    return withValues(record, endWith([...record.lastAppliedValues, ...field.live], sent));
   });
 }
 
@@ -140,6 +146,7 @@ export function withUnrecorded(applied: LastApplied, nodes: readonly NodeFields[
 }
 
 const withValues = (record: FieldRecord, lastAppliedValues: readonly string[]) => ({ ...record, lastAppliedValues });
+/** Removes duplicates, and moves or appends `last` to the end, which is the place of the value being sent. */
 const endWith = (values: readonly string[], last: string) => [...new Set(values.filter((one) => one !== last)), last];
 
 /** Records the values that an operation is about to send, so that they count as ours even if the run is interrupted. */
@@ -170,8 +177,11 @@ export function withFinalValues(
   isOurs: (node: string, field: ComparedField, value: string) => boolean,
 ): LastApplied {
   return updateFields(applied, nodes, (field, record, node) => {
-    if (!isChange(field))
-      return { ...record, lastAppliedValues: [field.wanted], isDue: record.isDue && record.gitValue !== field.written };
+    if (!isChange(field)) {
+      // The field stays due if the operation's commit has another value than the default branch.
+      const isDue = record.isDue && record.gitValue !== field.written;
+      return { ...record, lastAppliedValues: [field.wanted], isDue };
+    }
 
     const ours = field.live.filter((value) => record.lastAppliedValues.includes(value) || isOurs(node, field, value));
     return withValues(record, ours.length > 0 ? ours : record.lastAppliedValues.slice(0, 1));

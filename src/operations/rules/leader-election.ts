@@ -67,10 +67,11 @@ export function noteLease(leaderTest: LeaderTest, lease: LeaderLease, hostname: 
     return { ...leaderTest, term: { ...term, ...lease, ...renewal } };
   }
 
-  const hasEnded = term?.isOwn === true && (!term.isInherited || term.aliveAt !== undefined);
+  // An inherited term that was never renewed may belong to the process from before the change, so it doesn't count.
+  const hasOwnTermEnded = term?.isOwn === true && (!term.isInherited || term.aliveAt !== undefined);
   const isOwn = firstLabel(lease.holder) === firstLabel(hostname);
   const next = { ...lease, isOwn, seenAt: now, idlePolls: 0, isInherited: term === undefined };
-  return { ...leaderTest, term: next, endedTerms: endedTerms + Number(hasEnded) };
+  return { ...leaderTest, term: next, endedTerms: hasOwnTermEnded ? endedTerms + 1 : endedTerms };
 }
 
 /** Returns `m02` for both the hostname `m02.example.com` and the Lease holder `m02_<uuid>`. */
@@ -78,7 +79,7 @@ const firstLabel = (name: string) => name.toLowerCase().replace(/[._].*/, "");
 
 /** How long the changed instance must lead. A leader starts all its controllers within seconds. */
 const leadSeconds = 15;
-/** The time between two polls. */
+/** The time between two calls of `noteLease`. It must match `sampleMs`, at which verify-node.ts polls. */
 const pollSeconds = 3;
 /** The number of lost terms that fails the test. One is tolerated, because a slow etcd can end a term. */
 const maxEndedTerms = 2;

@@ -29,8 +29,8 @@ export interface Obstacle {
   /** The codes of the findings and errors that map to this obstacle. Other obstacles come from a node's symptoms. */
   readonly codes?: readonly (GateCode | ErrorCode)[];
   /**
-   * The obstacle may need manual intervention, so a new operation is refused. An operation that has started waits.
-   * With `"command"`, an automatic sync waits too, because the problem may clear before anyone reads the report.
+   * Whether a new operation is refused, as the obstacle may need manual intervention. A started operation always waits.
+   * `"command"` only refuses a user's command. An automatic sync waits, as the problem may clear before anyone looks.
    */
   readonly refusesStart?: boolean | "command";
 }

@@ -100,6 +100,7 @@ export function groupUnfinished(scope: RolloutScope<ClusterAndActions>): readonl
 export function priorityOf(node: RolloutNode<PlannedTask>, scope: RolloutScope<ClusterAndActions>): Priority {
   const { name, entry, task, observed, isDrained, takesRunnerDown } = node;
   if (isRepair(scope.state.cluster, name, scope.plan.intent)) return "repair";
+  // Another run has to change the runner's node, so that node keeps its place in the plan.
   if (takesRunnerDown) return "planned";
   if (isDrained) return "drained";
   if (isFixOf(name, scope.journal)) return "fix";
@@ -151,7 +152,7 @@ export function capacityOf({ plan, journal, state: { cluster } }: RolloutScope<C
  */
 export function selectNextNodes(
   pending: readonly RolloutNode<PlannedTask>[],
-  running: number,
+  runningCount: number,
   capacity: Capacity,
   scope: RolloutScope<ClusterAndActions>,
 ): readonly RolloutNode<PlannedTask>[] {
@@ -163,14 +164,14 @@ export function selectNextNodes(
   const inZone = firstZone(peers, capacity.survey);
   const canary = inZone.find((node) => isCanary(node, capacity));
   // Finish the nodes that an interrupted run left drained before starting a new canary.
-  const hasLeftovers = priorityOf(head, scope) === "drained" && inZone.some(isAdmitted);
+  const hasLeftovers = priorityOf(head, scope) === "drained" && inZone.some(isExempt);
   if (canary !== undefined && !hasLeftovers) return [canary];
 
-  const freeSlots = Math.max(1, capacity.survey.allowed - running);
+  const freeSlots = Math.max(1, capacity.survey.allowed - runningCount);
   const length = capacity.evictions ? lookAhead * capacity.survey.allowed : freeSlots;
-  const admitted = inZone.filter(isAdmitted);
-  const others = inZone.filter((node) => !isAdmitted(node));
-  return [...admitted, ...others].slice(0, length);
+  const exempt = inZone.filter(isExempt);
+  const others = inZone.filter((node) => !isExempt(node));
+  return [...exempt, ...others].slice(0, length);
 }
 
 /** Returns the nodes of the alphabetically first zone. The order is stateless, so a resumed run finishes its zone. */
@@ -182,7 +183,7 @@ function firstZone(
   return nodes.filter(({ name }) => sharesZone(survey, name, first.name));
 }
 
-/** Compares the zones of two nodes by name. A node without a zone label comes after all named zones. */
+/** Compares the zones of two nodes by name. A node without a zone label (`isOwn`) comes after all named zones. */
 function isInEarlierZone(
   one: RolloutNode<PlannedTask>,
   other: RolloutNode<PlannedTask>,
@@ -194,11 +195,11 @@ function isInEarlierZone(
 }
 
 function isCanary(node: RolloutNode<PlannedTask>, { verified }: Capacity): boolean {
-  return !isAdmitted(node) && !verified[changeOf(node)];
+  return !isExempt(node) && !verified[changeOf(node)];
 }
 
 /** Checks whether a node is exempt from canaries and budgets, because it is unchanged or we already drained it. */
-function isAdmitted({ task, entry, isDrained }: RolloutNode<PlannedTask>): boolean {
+function isExempt({ task, entry, isDrained }: RolloutNode<PlannedTask>): boolean {
   return task.unchanged || (isDrained && openChangeOf(entry)?.changeKind !== undefined);
 }
 
@@ -217,9 +218,9 @@ export function canRunConcurrently(
 
   const together = [...others, node];
   if (capacity.isOneByOne || together.some(({ goesAlone }) => goesAlone) || !hasRoom(together, capacity)) return false;
-  if (isAdmitted(node)) return true;
+  if (isExempt(node)) return true;
   return (
-    isTrusted(changeOf(node), others, capacity) &&
+    isVerifiedEnough(changeOf(node), others, capacity) &&
     fitsBudgets(node, others, capacity) &&
     !canDeadlock(together, capacity)
   );
@@ -238,7 +239,11 @@ function hasRoom(together: readonly RolloutNode<PlannedTask>[], { survey }: Capa
  * A change that is verified on n workers may be under way on n + 1. So batches grow as 1, 2, 4, 8. The first worker
  * with a change is its canary, and no other change runs beside it.
  */
-function isTrusted(change: string, others: readonly RolloutNode<PlannedTask>[], { verified }: Capacity): boolean {
+function isVerifiedEnough(
+  change: string,
+  others: readonly RolloutNode<PlannedTask>[],
+  { verified }: Capacity,
+): boolean {
   const changing = others.filter(({ task, entry }) => !task.unchanged || openChangeOf(entry) !== undefined);
   if (changing.length === 0) return true;
 
@@ -275,9 +280,9 @@ function fitsBudgets(
  * cordoned, neither drain ends.
  */
 function canDeadlock(together: readonly RolloutNode<PlannedTask>[], capacity: Capacity): boolean {
-  const needsRoom = (node: RolloutNode<PlannedTask>) =>
+  const waitsForReplacementPod = (node: RolloutNode<PlannedTask>) =>
     [...evictionsOf(node, capacity)].some(([budget, own]) => own > Math.max(budget.disruptionsAllowed, 1));
-  return together.filter(needsRoom).length > 1;
+  return together.filter(waitsForReplacementPod).length > 1;
 }
 
 /** Counts the pods of each budget that the node's drain evicts. */

@@ -24,7 +24,8 @@ export function reconcileFailures(scope: RolloutScope, now: number): Decision | 
   // A tolerated failure, such as a timeout, is no evidence against the change, and only pauses the operation.
   const serious = new Map([...failures].filter(([name, failure]) => !isTolerated(name, failure, scope)));
   const [first] = failures.values();
-  if (serious.size > 0 || first === undefined) return handleEarlierNodes(serious, scope) ?? stop(serious, scope, now);
+  const areAllTolerated = first !== undefined && serious.size === 0;
+  if (!areAllTolerated) return handleEarlierNodes(serious, scope) ?? stop(serious, scope, now);
   // Check the earlier nodes before pausing. The timeout may be due to an earlier node that the change broke.
   return watchBroken(scope) ?? pause(timeoutReason(first.message, first.hint), scope);
 }
@@ -57,7 +58,9 @@ function startReverts(nodes: readonly RolloutNode[], scope: RolloutScope): Decis
   };
 
   const endsRunner = (node: RolloutNode) => node.takesRunnerDown || revertRebootsRunner(node, scope);
-  const runnerNode = nodes.find((node) => endsRunner(node) && !state.failures.has(node.name));
+  // Without a failure in this run, the revert was started by an earlier run.
+  const isInterrupted = ({ name }: RolloutNode) => !state.failures.has(name);
+  const runnerNode = nodes.find((node) => endsRunner(node) && isInterrupted(node));
   if (runnerNode === undefined) return { kind: "start", actions: nodes.map(toRevert) };
 
   const message = `Cannot finish the rollback of ${runnerNode.name}: the runner is on that node`;
@@ -68,19 +71,19 @@ function startReverts(nodes: readonly RolloutNode[], scope: RolloutScope): Decis
 /**
  * Decides whether to revert or recheck the earlier nodes, after the failed nodes were reverted.
  *
- * The code `canary_failed` means that a node was reverted and is healthy again, whether or not it was the first node.
  * For example, m03 recovered without the new config. The config is therefore faulty, and is reverted on m02 and then
  * m01. If m03 was reverted because of a check, that check must also pass again.
  */
 function handleEarlierNodes(failures: ReadonlyMap<string, Failure>, scope: RolloutScope): Decision | undefined {
-  const haveRevertsHelped = [...failures.values()].every(({ code }) => code === "canary_failed");
-  const isProven =
-    haveRevertsHelped && (![...failures.values()].some(isForCheck) || findBrokenChecks(scope).length === 0);
+  const all = [...failures.values()];
+  const haveRevertsHelped = all.every(hasRecoveredAfterRevert);
+  const isCheckStillBroken = () => all.some(wasRevertedForCheck) && findBrokenChecks(scope).length > 0;
+  const isProven = haveRevertsHelped && !isCheckStillBroken();
 
   const affectedNode = nextToUndo(failures, scope, isProven);
   if (affectedNode !== undefined) return { kind: "start", actions: [{ kind: "undo", node: affectedNode }] };
 
-  // If reverting a node requires a reboot, the node is only reverted if it is unhealthy itself.
+  // `nextToUndo` skips the nodes whose revert needs a reboot. Such a node is only reverted if it fails this `watch`.
   return haveRevertsHelped ? (watchBroken(scope) ?? watchLeftDrained(scope)) : undefined;
 }
 
@@ -97,17 +100,20 @@ function watchLeftDrained(scope: RolloutScope): Decision | undefined {
   return drained && { kind: "start", actions: [{ kind: "watch", node: drained.name }] };
 }
 
-function isForCheck({ code, symptoms }: Failure): boolean {
-  return code === "canary_failed" && symptoms?.[0]?.kind === "check";
+/** Despite its name, this code applies to any node that was reverted and is healthy again, not only to the first. */
+const hasRecoveredAfterRevert = ({ code }: Failure) => code === "canary_failed";
+
+function wasRevertedForCheck(failure: Failure): boolean {
+  return hasRecoveredAfterRevert(failure) && failure.symptoms?.[0]?.kind === "check";
 }
 
 /** Ends the rollout as failed. If a check caused the revert, first waits to see whether the check recovers. */
 function stop(failures: ReadonlyMap<string, Failure>, scope: RolloutScope, now: number): Decision {
-  const hasCheck = [...failures.values()].some(isForCheck);
-  const waits = hasCheck ? findBrokenChecks(scope).map(toWait) : [];
+  const isCausedByCheck = [...failures.values()].some(wasRevertedForCheck);
+  const waits = isCausedByCheck ? findBrokenChecks(scope).map(toWait) : [];
   if (waits.length > 0 && findOverdue(waits, scope, now) === undefined) return { kind: "wait", waits };
 
-  const main = hasCheck ? withCheckOutcome(summarize(failures), waits[0]?.message) : summarize(failures);
+  const main = isCausedByCheck ? withCheckOutcome(summarize(failures), waits[0]?.message) : summarize(failures);
   const reason = { ...main, message: [main.message, ...summarizeAffectedNodes(failures, scope)].join(". ") };
   return {
     kind: "stop",

@@ -25,10 +25,7 @@ export function reopenDeferred(scope: RolloutScope): Decision | undefined {
   return nodes.length === 0 || isReverting(scope) ? undefined : { kind: "reopen", nodes };
 }
 
-/**
- * Checks whether a node's work replaces its unverified change, or is a revert without a reboot. Neither waits for
- * checks.
- */
+/** Checks whether work skips the checks, because it replaces an unverified change or is a revert without a reboot. */
 export function isRemedy({ node, disrupts }: NodeIntent, journal: Parameters<typeof isFixOf>[1]): boolean {
   return isFixOf(node.name, journal) || (isRevertOf(node.name, journal) && !disrupts);
 }

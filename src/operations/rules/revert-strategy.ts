@@ -20,17 +20,12 @@ export function confirmsFirst(before: Baseline | undefined, hasOwnTime: boolean)
  * @param entry the journal entry from before the task. It has a baseline if an earlier change is still unverified.
  */
 export function needsWatch(task: PlannedTask, isFirst: boolean, entry: NodeRecord | undefined): boolean {
+  // An inert task affects nothing that is running, so only an earlier change can need the time.
   if (task.isInert) return baselineOf(entry) !== undefined;
-  return !isWatchedMeanwhile(task, isFirst);
-}
 
-/**
- * Checks whether the next node may start as soon as this node is healthy. The rollout still monitors this node.
- *
- * A Kubernetes component is the same on all control plane nodes, so only the first node needs the stabilization time.
- */
-function isWatchedMeanwhile({ intent, restartsKubernetes }: PlannedTask, isFirst: boolean): boolean {
-  return !isFirst && restartsKubernetes === true && intent.node.role === "controlplane";
+  // A Kubernetes component is the same on all control plane nodes, so only the first node needs the time.
+  const upgradesControlPlaneComponent = task.restartsKubernetes === true && task.intent.node.role === "controlplane";
+  return isFirst || !upgradesControlPlaneComponent;
 }
 
 export interface RevertFacts {

@@ -55,7 +55,8 @@ export function toScope<State extends ClusterAndActions>(
     const [entry, observed] = [entries.get(name), readings.get(name)];
     if (entry === undefined || observed === undefined || nodes.has(name)) return;
     const hasCordon = plan.owned.has(name) && hasOurCordon(observed, state.cluster);
-    const isDrained = hasCordon && (entry.phase.kind !== "handed-over" || entry.attempt?.cordon === "drain-started");
+    const isOnlyHandedOver = entry.phase.kind === "handed-over" && entry.attempt?.cordon !== "drain-started";
+    const isDrained = hasCordon && !isOnlyHandedOver;
     const goesAlone = task !== undefined && mustGoAlone(task, plan, journal);
     const takesRunnerDown = name === plan.runnerNode && task?.intent.disrupts === true && !task.unchanged;
     nodes.set(name, { name, entry, observed, task, goesAlone, takesRunnerDown, hasCordon, isDrained });
@@ -91,7 +92,8 @@ export function isFixOf(
   name: string,
   journal: Pick<RolloutJournal, "replacedNodes" | "nodesToRevert" | "rounds">,
 ): boolean {
-  return journal.replacedNodes.includes(name) && (!journal.nodesToRevert.includes(name) || isRevertOf(name, journal));
+  const isPastItsRevert = journal.nodesToRevert.includes(name) && !isRevertRound(journal);
+  return journal.replacedNodes.includes(name) && !isPastItsRevert;
 }
 
 /** Checks whether the node's Talos API responded. */

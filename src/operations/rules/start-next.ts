@@ -31,11 +31,12 @@ type Readiness =
   | { readonly kind: "run-before-jobs" };
 
 /** Decides which of the next nodes start now. If any of them is refused, none starts. */
-export function startNext({ next, running, capacity }: Queue, scope: RolloutScope, now: number): Decision {
+export function startNext({ next, running: changing, capacity }: Queue, scope: RolloutScope, now: number): Decision {
   // The limits of a batch don't count a node that is only watched or uncordoned, so that action has to end first.
-  if (scope.state.running.size > running.length) return waitForActions;
+  const hasOtherAction = scope.state.running.size > changing.length;
+  if (hasOtherAction) return waitForActions;
 
-  const together = [...running];
+  const together = [...changing];
   const actions: ChangeAction[] = [];
 
   for (const node of next) {
@@ -64,7 +65,7 @@ function holdBack(
   if (readiness.kind === "wait") return waitOrPause(readiness.waits, scope, now);
   if (readiness.kind === "hold") return pause(readiness.reason, scope);
   if (readiness.kind === "hand-over") return { kind: "hand-over", node: name };
-  return scope.state.running.size > 0 ? waitForActions : readiness;
+  return scope.state.running.size > 0 ? waitForActions : { kind: "run-before-jobs" };
 }
 
 /** Checks whether a node can start. Only a `pending` task is gated, because other tasks have made their change. */
@@ -75,8 +76,8 @@ function checkReadiness(
   now: number,
 ): Readiness {
   const taskReadiness = readStatus(node, scope, now);
-  const hasBegun = taskReadiness.kind === "go" && taskReadiness.status !== "pending";
-  if (hasBegun) return node.takesRunnerDown ? { kind: "hand-over" } : taskReadiness;
+  const hasMadeChange = taskReadiness.kind === "go" && taskReadiness.status !== "pending";
+  if (hasMadeChange) return node.takesRunnerDown ? { kind: "hand-over" } : taskReadiness;
 
   // A drained node is finished first, because a pause would only throw its drain away.
   const { hold } = scope.state;
@@ -144,11 +145,11 @@ function waitsForRecovery(node: RolloutNode<PlannedTask>, scope: RolloutScope, n
  */
 function needsBeforeJobs(node: RolloutNode<PlannedTask>, scope: RolloutScope): boolean {
   const { state } = scope;
-  const isRebootWithPassingChecks =
-    priorityOf(node, scope) !== "repair" && node.task.intent.disrupts && state.checks?.length === 0;
-  const mayLackPods =
-    (mayRemediate(node, scope) && !isRebootWithPassingChecks) || state.cluster.kubernetes.kind !== "read";
-  return state.awaitsBeforeJobs === true && !mayLackPods;
+  if (!state.awaitsBeforeJobs || state.cluster.kubernetes.kind !== "read") return false;
+  if (!mayRemediate(node, scope)) return true;
+
+  const allChecksPass = state.checks?.length === 0;
+  return priorityOf(node, scope) !== "repair" && node.task.intent.disrupts && allChecksPass;
 }
 
 /** Returns the status of the node's task, or a wait if the node or the Kubernetes API is unreachable. */
@@ -171,6 +172,7 @@ function readStatus(node: RolloutNode<PlannedTask>, scope: RolloutScope, now: nu
 
   const status = state.statuses.get(name) ?? "pending";
   if (typeof status === "string") return { kind: "go", status };
+  // The status couldn't be read, and `status` is the reason. Wait if that reason may be temporary.
   return obstacleOf(status) ? waitForAnswer(status.message, status.hint) : { kind: "refuse", reason: status };
 }
 
@@ -193,6 +195,7 @@ function awaitBoot(
     bootSecondsLeft(entry.attempt?.disruption, plan.settings, now) > 0 || now - state.startedAt < resumeSeconds * 1000;
   // The wait has no timeout of its own, because `hasTime` ends it.
   if (hasTime) return waitForAnswer(`${name} is still booting`, undefined, Number.POSITIVE_INFINITY);
+  // The node is reachable but hasn't finished booting in time. Leave the verdict to its task and its verification.
   if (reading.kind === "read") return undefined;
 
   const why = reading.kind === "problem" ? reading.problem.message : "it is in maintenance mode";
@@ -208,13 +211,13 @@ function toAction(node: RolloutNode<PlannedTask>, status: TaskStatus, scope: Rol
     node: name,
     status,
     changeKind: status === "pending" ? change : openChangeOf(entry)?.changeKind,
-    passedChecks: havePassed(entry, scope),
+    passedChecks: haveChecksPassed(entry, scope),
     isFirst: !scope.journal.verifiedCountByKind[change],
   };
 }
 
 /** Checks that no check has become worse. If the checks can't run, as during a drain, uses the recorded result. */
-function havePassed(entry: NodeRecord, scope: RolloutScope): boolean {
+function haveChecksPassed(entry: NodeRecord, scope: RolloutScope): boolean {
   if (scope.state.checks === undefined) return baselineOf(entry)?.passedChecks === true;
   return findWorseChecks(scope).length === 0;
 }

@@ -35,9 +35,10 @@ export async function findInvalidReason(
   if (facts.now > expiryOf(approval)) return "expired";
   if (approvalSettings !== serializeApprovalSettings(facts.cluster)) return "rules_changed";
   if (isFromGit(approval) && facts.cluster.onMerge !== "sync") return "on_merge_changed";
+  // A reviewed merge only approves the sync of its own push.
   if (kind === "merge" && facts.hasPushEnded) return "push_ended";
 
-  // These approvals don't depend on the requester, so they also cover authors without permission, such as Renovate.
+  // The default branch or a reviewer gave these approvals, so they cover authors without permission, such as Renovate.
   if (kind === "branch" || kind === "review") return undefined;
   return (await facts.isPermitted()) ? undefined : "permission_lost";
 }

@@ -45,6 +45,7 @@ export function endWithoutJournal<Progress extends OperationProgress>(
   progress: Progress,
   ending: { readonly state: FinalState; readonly reason: Progress["reason"]; readonly endedAt: number },
 ): Progress & { readonly state: FinalState } {
+  // Repeating `state` only narrows its type.
   if (progress.state !== "running") return { ...progress, state: progress.state };
 
   const finalStates: Partial<Record<NodeState, NodeState>> = { running: "failed", waiting: "not-started" };
@@ -97,10 +98,14 @@ function hasWorkLeft(entry: NodeRecord, { rounds }: DisplayedJournal): boolean {
   if (rounds === undefined) return !isOver;
 
   const includesNode = (round: Round) => once(namesInRound, round, () => new Set(round.nodes)).has(entry.name);
-  return rounds.slice(isOver ? 1 : 0).some(includesNode);
+  const remainingRounds = isOver ? rounds.slice(1) : rounds;
+  return remainingRounds.some(includesNode);
 }
 
-/** Checks whether the node has finished the current round. A Kubernetes upgrade visits it once for each component. */
+/**
+ * Checks whether the node has finished the current round. In a Kubernetes round, the work starts as `kubernetes`, then
+ * names each component in turn, and ends as `manifests`, which changes no node.
+ */
 function hasFinishedRound(entry: NodeRecord): boolean {
   const { work } = entry.phase;
   const hasLaterComponent = work === "kubernetes" || components.slice(0, -1).some((component) => component === work);

@@ -10,17 +10,18 @@ import { isFinished, type OperationRecord, openChangeOf } from "./operation-reco
 
 const maxLostRuns = 20;
 
-/** Returns `interruptedSteps`, plus the latest step if that run died. No process may be running the operation. */
+/** Returns `interruptedSteps`, plus the latest step if that run died. Only call this if no run is active. */
 export function listLostRuns(record: OperationRecord): readonly string[] {
   if (!isLostAtStep(record)) return record.interruptedSteps;
   return [...record.interruptedSteps, positionOf(record)].slice(-maxLostRuns);
 }
 
-/** Checks whether the latest run died at the same step as an earlier run. No process may be running the operation. */
+/** Checks whether the latest run died at the same step as an earlier run. Only call this if no run is active. */
 export function isLostAgain(record: OperationRecord): boolean {
   return isLostAtStep(record) && record.interruptedSteps.includes(positionOf(record));
 }
 
+/** A run that dies leaves its status behind. A run that was still `recovering` hadn't written to any node. */
 const isLostAtStep = ({ status }: OperationRecord) => status.kind === "running";
 
 /** Hashes the operation's progress, so that two interruptions at the same step have the same hash. */

@@ -29,6 +29,7 @@ const failureSchema = storedObject({
 });
 
 export const lastAppliedSchema = storedObject({
+  /** Identifies the key of all hashes below. If the cluster's key changes, the record is ignored. */
   hashKeyId: z.string(),
   /**
    * The records by node address and then by field ID.
@@ -40,7 +41,7 @@ export const lastAppliedSchema = storedObject({
   trials: z.array(trialSchema),
   /** The time of the latest failure outside an operation that was added to `failures`. */
   failedAt: z.optional(z.number()),
-  /** See `suspendedSince`. */
+  /** Automatic sync is suspended from a cancellation until a later `resumedAt`. See `suspendedSince`. */
   cancelledAt: z.optional(z.number()),
   resumedAt: z.optional(z.number()),
   /** The commit of the last comparison, if all nodes matched it. */

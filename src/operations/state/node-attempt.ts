@@ -110,6 +110,7 @@ export function isUnsettled(entry: NodeRecord): boolean {
   const openChange = openChangeOf(entry);
   if (openChange === undefined) return false;
 
+  // A change that was taken over from an earlier operation has that operation's baseline, but no `changeKind`.
   const isInherited = openChange.before !== undefined && openChange.changeKind === undefined;
   return isInherited || entry.attempt?.hasChanged === true || mayBeCordoned(entry);
 }

@@ -37,8 +37,10 @@ export type NodeEvent =
   // A new run starts from the stored journal. `sentConfigs` leaves out a config that has never arrived.
   | {
       readonly kind: "resume";
+      /** The previous run failed or was aborted. */
       readonly afterStop: boolean;
       readonly sentConfigs: readonly string[];
+      /** The node's current `shortBootId`, if it could be read. */
       readonly boot?: string;
     }
   | { readonly kind: "hand-over" }
@@ -93,6 +95,7 @@ export interface Write {
 /** The node's task has ended without an error. */
 export interface Complete {
   readonly kind: "complete";
+  /** False if the node already had the change, and the current work never wrote to it. */
   readonly hasWorked: boolean;
   /** Undefined if there was nothing to verify, or the command accepts an unhealthy node. */
   readonly verified?: { readonly boot: string | undefined; readonly passedPodProbes: readonly string[] };
@@ -268,9 +271,10 @@ function begin(entry: NodeRecord, { changeKind, before, changedFields = [] }: Be
 
 function write(entry: NodeRecord, { step, at, first, sends, revertsAt }: Write): NodeRecord {
   const { phase, attempt, sentConfigs } = entry;
-  // A resumed sync can apply a config in the round that has upgraded the node.
-  // The upgrade stays if the config is reverted.
-  const followsUpgrade = first !== undefined && first.image === undefined && attempt?.hasInstalled === true;
+  // A resumed sync can apply a config in the round that has upgraded the node. The new attempt replaces the record of
+  // the upgrade, so `changedEarlier` has to remember it: the upgrade stays even if the config is reverted.
+  const startsAttemptWithoutInstall = first !== undefined && first.image === undefined;
+  const followsUpgrade = startsAttemptWithoutInstall && attempt?.hasInstalled === true;
   return {
     ...entry,
     phase: revertsAt !== undefined && phase.kind === "changing" ? { ...phase, revertsAt } : phase,
@@ -286,12 +290,14 @@ function withoutDisruption(entry: NodeRecord, step: WriteStep): NodeRecord {
   return attempt?.disruption?.by === step ? { ...entry, attempt: { ...attempt, disruption: undefined } } : entry;
 }
 
+/** Ends the node's task. A verified change becomes `stable`, and any other work is finished at once. */
 function complete(entry: NodeRecord, { hasWorked, verified, revertible }: Complete): NodeRecord {
   const { work } = entry.phase;
   const before = baselineOf(entry);
   const phase = { work, kind: hasWorked ? "done" : "unchanged" } as const;
   if (before === undefined) return { ...entry, phase };
-  if (verified === undefined) return { ...entry, phase, verified };
+  // The change wasn't verified, so an earlier verification no longer holds.
+  if (verified === undefined) return { ...entry, phase, verified: undefined };
 
   const { hasRestarted = false, passedPodProbes: earlierKeys = [] } = entry.verified ?? {};
   const passedPodProbes = verified.passedPodProbes.length > 0 ? verified.passedPodProbes : earlierKeys;

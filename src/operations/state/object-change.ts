@@ -23,8 +23,7 @@ export function objectTitle({ kind, namespace, name }: ObjectName): string {
 type Write = Omit<ObjectChange, "detail">;
 
 /**
- * Returns the ID of a write in a digest. Creating and changing share an ID, because Talos may create a new object
- * first.
+ * Returns the ID of a write in a digest. Creating and changing share an ID, because Talos may create the object first.
  * See Talos v1.13.9, internal/app/machined/pkg/controllers/k8s/manifest_apply.go.
  */
 function writeId({ action, group, kind, namespace, name }: Write): string {

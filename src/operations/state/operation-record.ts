@@ -52,7 +52,7 @@ export function shortParts(parts: OperationRecord["digestParts"]): OperationReco
   return Object.fromEntries(Object.entries(parts).map(([name, hash]) => [name, shortHash(hash)]));
 }
 
-/** Compares two hashes, either of which may be truncated. */
+/** Compares two hashes, either of which may be truncated. Two undefined hashes are equal. */
 export function isSameHash(one: string | undefined, other: string | undefined): boolean {
   return (one && shortHash(one)) === (other && shortHash(other));
 }
@@ -62,7 +62,7 @@ export function isUndoing(record: NodeRecord | undefined): boolean {
   return record?.phase.kind === "reverting" && record.phase.cause === "other-node";
 }
 
-/** Checks whether a node has rebooted since its verification. False if either boot ID is unknown. */
+/** Checks whether a node has rebooted since its verification. False during a change, or if a boot ID is unknown. */
 export function isUnplannedBoot(record: NodeRecord, boot: string | undefined): boolean {
   const expected = openChangeOf(record) ? undefined : record.verified?.boot;
   return boot !== undefined && expected !== undefined && boot !== expected;
@@ -138,7 +138,7 @@ export function isWaiting(record: OperationRecord | undefined): boolean {
   return pauseReasonOf(record) === waitingCode;
 }
 
-/** Checks whether the sync workflow may resume the operation. */
+/** Checks whether the sync workflow may resume the operation. Only such operations store a `desiredStateHash`. */
 export function isScheduled(record: Pick<OperationRecord, "approval"> | undefined): boolean {
   return record?.approval?.desiredStateHash !== undefined;
 }

@@ -38,6 +38,7 @@ function nextStatus(journal: HasStatus, event: StatusEvent): OperationStatus {
   const isRunning = stateOf(journal) === "running";
   switch (event.kind) {
     case "resume":
+      // A stored journal that is still running was left by a run that died.
       return { kind: isRunning ? "recovering" : "running" };
     case "write":
       return isRunning ? { kind: "running" } : status;

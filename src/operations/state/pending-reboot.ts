@@ -14,14 +14,15 @@ export type PendingReboot = NonNullable<Baseline["keptUntilReboot"]>;
 
 /**
  * Returns why reverting the node's change needs a reboot. Undefined if it doesn't, or the node has rebooted since.
- * @param facts undefined if the node is unreachable
+ * @param facts undefined if the node is unreachable, in which case the reboot counts as still pending
  */
 export function pendingReboot(
   before: Pick<Baseline, "keptUntilReboot"> | undefined,
   facts: { readonly bootId?: string } | undefined,
 ): PendingReboot | undefined {
   const kept = before?.keptUntilReboot;
-  return facts === undefined || shortBootId(facts) === kept?.boot ? kept : undefined;
+  const hasRebooted = facts !== undefined && shortBootId(facts) !== kept?.boot;
+  return hasRebooted ? undefined : kept;
 }
 
 /** Builds the message and the hint for a revert that still needs a reboot. */
@@ -32,7 +33,7 @@ export function describePendingReboot(name: string, { reason }: PendingReboot): 
   };
 }
 
-/** Builds the finding for a revert that still needs a reboot. Plans show it as a warning. */
+/** Builds the error for a revert that still needs a reboot. A plan lowers it to a warning. */
 export function pendingRebootFinding(
   node: string,
   pending: PendingReboot,

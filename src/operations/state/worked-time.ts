@@ -12,6 +12,7 @@ type Timed = Pick<OperationProgress, "startedAt" | "resumed" | "workedMs">;
  * @param until the end of the current run or the current time, in Unix milliseconds
  */
 export function workedMs(progress: Timed, until: number): number {
-  const { startedAt, resumed } = progress;
-  return progress.workedMs ?? (resumed?.workedMs ?? 0) + until - (resumed?.at ?? startedAt);
+  const { startedAt, resumed, workedMs: finalMs } = progress;
+  if (finalMs !== undefined) return finalMs;
+  return resumed ? resumed.workedMs + until - resumed.at : until - startedAt;
 }

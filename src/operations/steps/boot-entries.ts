@@ -111,7 +111,7 @@ export async function rebootIntoDefault(context: StepContext, mode: RebootMode):
  * Talos' `Rollback` call sets no fallback, so a broken entry would cause a boot loop.
  * See Talos v1.13.9, internal/app/machined/internal/server/v1alpha1/v1alpha1_server.go.
  */
-export async function switchEntry(context: StepContext, { fallbackPending }: NodeFacts): Promise<void> {
+export async function switchEntry(context: StepContext, { fallbackPending: hadFallback }: NodeFacts): Promise<void> {
   const { node, ports, signal } = context;
   await context.write("rollback", async () => {
     await setFallback(context, { enabled: true });
@@ -120,7 +120,7 @@ export async function switchEntry(context: StepContext, { fallbackPending }: Nod
     } catch (error) {
       // Remove our fallback only after a definite refusal. After any other error, the node may be rebooting.
       const isRefused = error instanceof UserError && error.code === "operation_refused";
-      if (isRefused && !fallbackPending) await setFallback(context, { enabled: false });
+      if (isRefused && !hadFallback) await setFallback(context, { enabled: false });
       throw error;
     }
   });

@@ -65,7 +65,10 @@ export async function uncordonCurrentNode(context: WaitContext): Promise<void> {
   await context.write("uncordon", () => retryKubernetes(() => context.holdLock().then(removeCordon), context));
 }
 
-/** Uncordons a failed node if it is healthy, and returns the error with any pending install added. */
+/**
+ * Uncordons a failed node if it is healthy, and returns the error with any pending install added.
+ * Does neither for a node without a Kubernetes name, which was never cordoned.
+ */
 export async function afterFailure(context: NodeContext, error: unknown): Promise<unknown> {
   if (context.kubernetesName === undefined) return error;
 
@@ -125,7 +128,7 @@ async function moveLeader(context: NodeContext): Promise<void> {
 }
 
 /**
- * Reads the status of the node's etcd member. Returns undefined only if Talos confirms that etcd is down.
+ * Reads the status of the node's etcd member. Returns undefined only if Talos reports no healthy etcd service.
  *
  * @throws UserError `unreachable` if the status can't be read, because the node may still be the leader
  */

@@ -39,7 +39,7 @@ export interface DrainPorts extends DrainExceptions {
 }
 
 const concurrency = 8;
-/** How often to scan for pods to evict. The first scan can miss pods that were bound just before the cordon. */
+/** The most scans that can add pods to evict. The first scan can miss pods that were bound just before the cordon. */
 const maxScans = 3;
 const listBackOff = { firstMs: 25, factor: 1.6, maxMs: 2_000 };
 const evictionBackOff = { firstMs: 1_000, factor: 2, maxMs: 15_000 };
@@ -87,7 +87,7 @@ async function evictAll(drain: Drain): Promise<Drained> {
     const pods = await retry(() => control.podsOn(drain.nodeName, { signal }), drain);
     const listedAt = clock.now();
     updateLeaving(pods, drain);
-    const staying = addNewPods(pods, drain);
+    const staying = scanIfAllGone(pods, drain);
     if (leaving.size === 0) return { evicted, deleted, remaining: staying };
 
     const next = nextToLeave(entriesOf(drain), budgets);
@@ -131,9 +131,9 @@ function countAsGone({ pod, wasDeleted }: LeavingPod, drain: Drain): void {
 /**
  * Scans for more pods to evict, but only after all known pods are gone.
  *
- * @returns the pods that stay on the node
+ * @returns the pods that stay on the node, or an empty list if no scan was due
  */
-function addNewPods(pods: readonly KubernetesPod[], drain: Drain): readonly RemainingPod[] {
+function scanIfAllGone(pods: readonly KubernetesPod[], drain: Drain): readonly RemainingPod[] {
   if (drain.leaving.size > 0) return [];
   drain.scans++;
 

@@ -18,6 +18,7 @@ const independentOwners = new Set([undefined, "ReplicaSet", "StatefulSet", "Clus
 export function nextToLeave(leaving: readonly LeavingPod[], budgets: readonly DisruptionBudget[]) {
   const isBlockedByBudget = (pod: KubernetesPod) => {
     const [budget, secondBudget] = budgets.filter((candidate) => covers(candidate, pod));
+    // Kubernetes refuses to evict a pod that has more than one budget.
     return budget?.disruptionsAllowed === 0 || secondBudget !== undefined;
   };
 
@@ -52,7 +53,7 @@ export function deadlineOf(leaving: readonly LeavingPod[], progressAt: number, t
 
 export type AfterTimeout =
   | { readonly kind: "delete"; readonly pods: readonly LeavingPod[] }
-  /** `blocked` is empty if the pods were evicted, but don't terminate. */
+  /** `blocked` has the blocked pods that can't be deleted. It is empty if the evicted pods just don't terminate. */
   | { readonly kind: "give-up"; readonly blocked: readonly LeavingPod[] };
 
 /**
@@ -66,6 +67,7 @@ export function decideAfterTimeout(leaving: readonly LeavingPod[], selectors: re
   const notWaitingForVolumes = leaving.filter(({ pod }) => !findBudgetOperator(pod)?.waitsForVolumes);
   const blocked = (notWaitingForVolumes.length > 0 ? notWaitingForVolumes : leaving).filter(isBlocked);
 
+  // A pod that is still blocked after its deletion isn't deleted again.
   const undeletable = blocked.filter(({ pod, wasDeleted }) => wasDeleted || !matchesAny(selectors, pod));
   if (blocked.length > 0 && undeletable.length === 0) return { kind: "delete", pods: blocked };
   return { kind: "give-up", blocked: undeletable };

@@ -32,6 +32,7 @@ export async function gateRollback(
   if (pending?.state === "installed") return [];
 
   if (pending !== undefined) return [refusal(node, `the install of ${pending.version} has an unknown result`)];
+  // The node runs the system from before its last install, so the other entry holds that install.
   if (install !== undefined && runsSystem(facts, install.previous)) {
     return [refusal(node, `its other boot entry is ${install.version}, which failed or was rolled back`)];
   }

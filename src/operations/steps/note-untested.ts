@@ -21,11 +21,10 @@ export function noteLeftOut(
   withoutRoute: readonly ProbeTarget[],
   execution: Execution,
 ): void {
-  // The plan already lists the pods that are down.
-  const needsNote = ({ probe, state }: ProbeResult) =>
-    !probe.podChecks && (probe.use !== "change" || state !== "fails");
+  // Skip the failures of probes that only run around a change, because the plan already lists the pods that are down.
+  const isFailedChangeProbe = ({ probe, state }: ProbeResult) => probe.use === "change" && state === "fails";
   const explained = notPassing
-    .filter(needsNote)
+    .filter((one) => !one.probe.podChecks && !isFailedChangeProbe(one))
     .map((one) => ({ ...one, whyUntested: one.whyUntested ?? whyLeftOut(one) }));
   noteUntested([...withoutRoute.map((one) => ({ ...one, ...noRoute })), ...explained], execution);
 }

@@ -10,7 +10,7 @@ import { parseDocuments } from "../../talos/tree/parse-documents.ts";
 
 /**
  * Sets an image in the text of a config, and verifies that no other value has changed.
- * @throws UserError `config_invalid` if YAML anchors would spread the change to other values
+ * @throws UserError `config_invalid` if the YAML has an unsupported shape, or anchors would spread the change
  */
 export function patchImage(text: string, field: ImageField, image: string, node: string): string {
   const file = `the config of ${node}`;
@@ -74,6 +74,7 @@ function writeImage(text: string, { kind, path }: ImagePlace, image: string): st
   return edit && text.slice(0, edit.start) + edit.text + text.slice(edit.end);
 }
 
+/** Returns a document's kind, or undefined for the main v1alpha1 document, which has none. */
 function kindOf({ contents }: Document.Parsed): string | undefined {
   if (!isMap(contents)) return undefined;
   const kind = contents.get("kind");
@@ -107,7 +108,7 @@ function replaceScalar({ range: [start, end] }: Scalar.Parsed, value: string, te
 function insertInto(map: YAMLMap.Parsed, path: readonly string[], image: string, { lines }: Source): Edit | undefined {
   const first = map.items[0]?.key;
   if (map.flow === true) return insertIntoFlow(map, path, image);
-  if (first === undefined || !first?.range) return undefined;
+  if (!first?.range) return undefined;
 
   const [start] = first.range;
   const column = lines.linePos(start).col - 1;

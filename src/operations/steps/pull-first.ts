@@ -49,7 +49,8 @@ interface Failure {
 }
 
 /**
- * Runs the pulls, and appends errors to `failures`. After a failure or a stop, only running pulls are finished.
+ * Runs the pulls. After a failure or a stop, only running pulls are finished. Fills `failures` in the order of the
+ * plan and throws the first error, so the caller finds that error's node in `failures[0]`.
  *
  * When the workflow run is short of time, each image is pulled on only one node, to leave time for a batch of nodes.
  */
@@ -61,6 +62,7 @@ async function pullAll(pulls: readonly ImagePull[], execution: Execution, failur
 
     const isImageStartedElsewhere = startedImages.has(pull.image);
     startedImages.add(pull.image);
+    // With `isMidStep`, the only reason to pause is the run's time limit.
     if (isImageStartedElsewhere && (await execution.reasonToPause?.({ disrupts: true, isMidStep: true }))) return;
 
     try {

@@ -56,7 +56,7 @@ function status(view: NodeView): TaskStatus {
   const systemBefore = parseBootedSystem(entry?.attempt?.start?.system);
   if (!runsSystem(reading.facts, systemBefore)) return "done";
 
-  // Discarding a staged upgrade keeps the version.
+  // Discarding a staged upgrade is meant to boot the same system again: the one from before the install.
   const { install } = reading.facts;
   if (install !== undefined && runsSystem(reading.facts, install.previous)) return "done";
 

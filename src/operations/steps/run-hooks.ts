@@ -106,8 +106,9 @@ async function runHook(job: KubernetesJob, execution: Execution): Promise<JobRes
   try {
     show(undefined);
     result = (await stopEarlierHook(execution)) ?? (await runJob(job, execution, { onCreate, onPending: show }));
-    // Forget the Job only if it has certainly ended. Otherwise `stopEarlierHook` has to check it before the next hook.
-    if (result.kind === "passed" || result.kept) execution.journal.update({ carryover: { runningHook: undefined } });
+    // Unless the Job has certainly ended, `stopEarlierHook` has to check it. Only a finished Job is `kept` for its log.
+    const hasEnded = result.kind === "passed" || result.kept !== undefined;
+    if (hasEnded) execution.journal.update({ carryover: { runningHook: undefined } });
     show(undefined);
     return result;
   } finally {
@@ -135,7 +136,9 @@ async function stopEarlierHook(execution: Execution): Promise<JobResult | undefi
     return `the pod of the earlier Job ${jobTitle(hook)} doesn't stop`;
   };
 
-  const problem = await waitWhile(() => retryKubernetes(stop, execution), execution, stopSeconds).catch(toMessage);
+  const problem = await waitWhile(() => retryKubernetes(stop, execution), execution, stopSeconds).catch(
+    toMessageOrRethrow,
+  );
   return problem === undefined ? undefined : { kind: "unknown", text: `can't start (${problem})`, log: [] };
 }
 
@@ -145,7 +148,7 @@ async function isOurCopy(copy: JobName, { cluster }: Execution): Promise<boolean
   return (await Promise.all(parsing)).some((job) => job !== undefined && isCopyOf(job, copy));
 }
 
-function toMessage(error: unknown): string {
+function toMessageOrRethrow(error: unknown): string {
   if (error instanceof UserError && error.code !== "lock_held") return error.message;
   throw error;
 }

@@ -137,6 +137,7 @@ async function toJobResult(
     case "failed":
       return { kind: "failed", text: `has failed (${state.reason})`, ...(await explainFailure(copy, execution)) };
     case "running": {
+      // Unlike a failed Job, this one is deleted to stop it, so a public report can't offer `kubectl logs`.
       const log = execution.isPublished ? [] : await readLog(copy, execution);
       return { kind: "failed", text: `hasn't ended ${inTime}`, log };
     }

@@ -82,6 +82,7 @@ async function hasReceived(node: Node, execution: Execution): Promise<boolean> {
     if (kind === "maintenance") return clock.now() < settlesAt ? undefined : false;
     if (kind === "configured") return true;
 
+    // The maintenance address is unreachable, so look for the node at its configured address.
     const reading = await ports.probes.nodes.observe(node, execution);
     return reading.kind === "read" ? true : undefined;
   };

@@ -18,7 +18,8 @@ export interface EffectSample {
 export const lockedOut: Symptom = { kind: "locked-out", text: "it doesn't accept new connections from this runner" };
 
 /**
- * Lists the mismatches between a node's config and its running state. Only new mismatches become symptoms.
+ * Compares a node's config with its running state. `findBlockingMismatches` decides which mismatches are symptoms.
+ * A lockout or a failed read is a symptom too.
  * @param earlier the mismatches at the start of the stabilization time
  */
 export async function sampleEffects(

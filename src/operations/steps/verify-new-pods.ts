@@ -13,7 +13,7 @@ import { mayHaveRebooted } from "../state/node-attempt.ts";
 import { baselineOf } from "../state/operation-record.ts";
 import { type FindRegressions, watchRegressions } from "./watch-regressions.ts";
 
-/** Creates `NodeContext.whyCordoned`. The cordon is never kept if no other node could run the pods. */
+/** Returns a polling function that lists the reasons to keep the cordon. It finds none if no other node takes pods. */
 export function watchNewPods(view: NodeView, execution: Execution): FindRegressions {
   const { node, observation } = view;
   const watchersByBoot = new Map<string | undefined, FindRegressions>();
@@ -35,11 +35,17 @@ async function hasBacklog({ kubernetesName: node }: NodeFacts, { ports, signal }
   const reading = await observeWithRetry(ports.probes.kubernetes, { signal, node, podsOn: [node, noNode] });
   if (reading.kind !== "read") return false;
 
+  // The reading has only this Node, its pods, and the unscheduled pods.
   const { nodes, pods } = reading.facts;
   return pods.filter(takesRoom).length >= (nodes[0]?.maxPods ?? Number.POSITIVE_INFINITY);
 }
 
-/** Returns a polling function that lists the regressions that keep the node cordoned during one boot. */
+/**
+ * Returns a polling function for one boot. It lists all regressions if any of them keeps the cordon, and else none.
+ *
+ * A failure whose cause is on the node keeps the cordon as long as it lasts. An inconclusive one, such as a lost
+ * response, keeps it for a grace period, which starts again after each definite failure.
+ */
 function watchBoot({ node }: NodeView, mayFillUp: boolean, execution: Execution): FindRegressions {
   const { journal, ports, cluster, clock, signal } = execution;
   const findRegressions = watchRegressions(node, baselineOf(journal.entry(node.name)), execution, {
@@ -54,13 +60,18 @@ function watchBoot({ node }: NodeView, mayFillUp: boolean, execution: Execution)
 
     const reading = await ports.probes.kubernetes.observe({ signal, node: facts.kubernetesName, podsOn: [noNode] });
     const waiting = podsOn(noNode, reading).filter(({ trouble }) => trouble === "no-node");
-    // A definite failure keeps the cordon even after the grace period. The period counts from the last such failure,
-    // so that one lost response doesn't uncordon the node.
-    const isDefiniteFailure = regressions.some((regression) => keepsCordon(regression, { waiting, hasWaited: true }));
-    inconclusiveSince = isDefiniteFailure ? undefined : (inconclusiveSince ?? clock.now());
+    const staysCordoned = ({ hasWaited }: { readonly hasWaited: boolean }) =>
+      regressions.some((regression) => keepsCordon(regression, { waiting, hasWaited }));
 
-    const since = inconclusiveSince ?? clock.now();
-    const hasWaited = clock.now() - since >= graceMs(since - startedAt, cluster.operations);
-    return regressions.some((regression) => keepsCordon(regression, { waiting, hasWaited })) ? regressions : [];
+    const outlastsGracePeriod = staysCordoned({ hasWaited: true });
+    if (outlastsGracePeriod) {
+      inconclusiveSince = undefined;
+      return regressions;
+    }
+
+    inconclusiveSince ??= clock.now();
+    const definiteForMs = inconclusiveSince - startedAt;
+    const hasWaited = clock.now() - inconclusiveSince >= graceMs(definiteForMs, cluster.operations);
+    return staysCordoned({ hasWaited }) ? regressions : [];
   };
 }

@@ -41,6 +41,7 @@ import type { Baseline } from "../state/operation-record.ts";
 import { sampleEffects } from "./verify-effects.ts";
 import type { FindRegressions } from "./watch-regressions.ts";
 
+/** `before` is the state before the change. `kubernetesName` is undefined if the task started without Kubernetes. */
 export type NodeWatch = Pick<
   WaitContext,
   "node" | "ports" | "limits" | "kubernetesName" | "before" | "clock" | "signal"
@@ -64,7 +65,7 @@ const podsUnknown: Symptom = {
   text: "neither Talos nor Kubernetes can tell whether its static pods are ready",
 };
 
-/** Returns how long a node must look healthy: the stabilization time, plus the lag of the static pod status. */
+/** Returns how long a node must look healthy. The lag of the static pod status can double the stabilization time. */
 export function watchSeconds({ role }: Pick<Node, "role">, { stabilizationSeconds }: OperationSettings): number {
   const lagSeconds = role === "controlplane" ? Math.min(podStatusSeconds, stabilizationSeconds) : 0;
   return stabilizationSeconds + lagSeconds;
@@ -117,9 +118,10 @@ const finalSeconds = 30;
 export function watchForFinal({ node, before, clock }: Pick<NodeWatch, "node" | "before" | "clock">) {
   const finalSince = new Map<string, number>();
   const findCrashLoop = watchForCrashLoop();
+  const isNew = (symptom: Symptom) => !before?.symptoms.includes(keyOf(symptom));
   return (symptoms: readonly Symptom[]): void => {
     const crashing = findCrashLoop(symptoms);
-    if (crashing && !before?.symptoms.includes(keyOf(crashing))) throw unhealthy(node, [crashing]);
+    if (crashing && isNew(crashing)) throw unhealthy(node, [crashing]);
 
     // Reset a timer only when its symptom is gone. While a service restarts, the symptom briefly isn't final.
     const currentKeys = symptoms.map(keyOf);
@@ -127,8 +129,7 @@ export function watchForFinal({ node, before, clock }: Pick<NodeWatch, "node" | 
       if (!currentKeys.includes(key)) finalSince.delete(key);
     }
 
-    const newFinalSymptoms = symptoms.filter((one) => one.isFinal && !before?.symptoms.includes(keyOf(one)));
-    for (const symptom of newFinalSymptoms) {
+    for (const symptom of symptoms.filter((one) => one.isFinal && isNew(one))) {
       const since = finalSince.get(keyOf(symptom)) ?? clock.now();
       finalSince.set(keyOf(symptom), since);
       if (clock.now() - since >= finalSeconds * 1000) throw unhealthy(node, [symptom]);
@@ -146,11 +147,16 @@ function watchForCrashLoop(): (symptoms: readonly Symptom[]) => Symptom | undefi
     // Talos also reports an unready static pod as an unmet machine condition.
     // See Talos v1.13.9, internal/app/machined/pkg/controllers/runtime/machine_status.go.
     const [symptom, ...others] = symptoms.filter(({ kind }) => kind !== "machine");
-    if (others.length > 0) countingFrom = undefined;
-    if (others.length > 0 || symptom?.restarts === undefined) return undefined;
+    if (others.length > 0) {
+      countingFrom = undefined;
+      return undefined;
+    }
+    // Keep counting, because the pod can look healthy between two crashes.
+    if (symptom?.restarts === undefined) return undefined;
 
-    // A new manifest resets the pod's restart count.
-    if (countingFrom?.name !== symptom.name || symptom.restarts < (countingFrom?.restarts ?? 0)) countingFrom = symptom;
+    const isOtherPod = countingFrom?.name !== symptom.name;
+    const wasResetByNewManifest = symptom.restarts < (countingFrom?.restarts ?? 0);
+    if (isOtherPod || wasResetByNewManifest) countingFrom = symptom;
     const crashes = symptom.restarts - (countingFrom?.restarts ?? 0);
     return crashes >= maxCrashes ? { ...symptom, text: `${symptom.name} is crash-looping` } : undefined;
   };
@@ -190,6 +196,7 @@ export function withPodAdvice(symptom: Symptom | undefined, hint: string): strin
 
 function leadAndHintFor(name: string, symptom: Symptom | undefined) {
   if (isMismatch(symptom)) return { lead: `The config of ${name} isn't in effect`, hint: effectHint };
+  // A regression has the kind `ability` if it is blamed on the change, and `elsewhere` if it may have another cause.
   if (symptom?.kind === "ability")
     return {
       lead: `${name} is degraded after the change`,
@@ -204,7 +211,7 @@ export const intendedRegressionHint = "If the loss of functionality is intended,
 export const elsewhereHint = `Run \`continue\` when the problem is resolved. To proceed anyway, run \`<command> --allow no-effect\`. ${revertHint}`;
 
 /**
- * How many times `restartTimeout` a try lasts if it restarts Kubernetes components.
+ * How many `restartTimeout`s a change may take if it restarts Kubernetes components.
  *
  * An API server starts, its mirror pod is replaced, and then its clients end their back-off. Each can take minutes.
  */
@@ -212,7 +219,10 @@ export const restartStages = 3;
 
 export const unhealthyHint = `${revertHint} Otherwise fix the node and run \`continue\`.`;
 
-/** Returns the first symptoms that appear within the stabilization time. Effects are read at its start and its end. */
+/**
+ * Makes one attempt: watches the node until the stabilization time is over and no regression is left.
+ * Returns the first symptoms that appear, or none on success. Effects are read at the start and at the end.
+ */
 async function findFirstSymptoms(context: NodeWatch, detail: Detail, options: WatchOptions) {
   const { node, limits, clock, signal } = context;
   const initial = await sampleHealth(context, { attempts: 1 });
@@ -223,12 +233,12 @@ async function findFirstSymptoms(context: NodeWatch, detail: Detail, options: Wa
 
   const seconds = watchSeconds(node, limits);
   const stableAt = clock.now() + seconds * 1000;
-  const findRegressions = trackRegressions(context, stableAt, options, detail);
+  const listRegressionsOrThrow = trackRegressions(context, stableAt, options, detail);
   if (seconds > 0) detail(`must stay healthy for ${seconds} s`);
 
   let { facts } = initial;
   for (;;) {
-    const [regression] = await findRegressions(facts);
+    const [regression] = await listRegressionsOrThrow(facts);
     const remainingMs = stableAt - clock.now();
     if (regression === undefined && remainingMs <= 0) {
       const isInitialSample = facts === initial.facts;
@@ -258,7 +268,8 @@ function trackRegressions(
   options: WatchOptions,
   detail: Detail,
 ): FindRegressions {
-  const endsAt = (options.endsAt ?? Number.POSITIVE_INFINITY) + watchSeconds(node, limits) * 1000;
+  // Extend `endsAt`, so that a stabilization time that starts just before it can finish.
+  const extendedEndsAt = (options.endsAt ?? Number.POSITIVE_INFINITY) + watchSeconds(node, limits) * 1000;
   const firstSeenByState = new Map<string, number>();
 
   return async (facts) => {
@@ -271,14 +282,16 @@ function trackRegressions(
     const state = stateOf(regressions);
     if (!firstSeenByState.has(state)) firstSeenByState.set(state, now);
     const msSinceProgress = now - Math.max(...firstSeenByState.values());
-    const isPastDeadline = now >= Math.max(endsAt, stableAt);
+    const isPastDeadline = now >= Math.max(extendedEndsAt, stableAt);
     const overdue = regressions.filter(({ seconds }) => msSinceProgress >= seconds * 1000 || isPastDeadline);
+    if (overdue[0] !== undefined) {
+      detail(overdue[0].text);
+      throw unhealthy(node, overdue, overdue[0].limit);
+    }
 
-    const [displayed] = now >= stableAt ? [...overdue, ...regressions] : overdue;
-    if (displayed !== undefined)
-      detail(overdue.length === 0 ? describeWaitFor(displayed, displayed.seconds) : displayed.text);
-    if (overdue.length === 0) return regressions;
-    throw unhealthy(node, overdue, overdue[0]?.limit);
+    const [awaited] = regressions;
+    if (awaited !== undefined && now >= stableAt) detail(describeWaitFor(awaited, awaited.seconds));
+    return regressions;
   };
 }
 
@@ -439,7 +452,8 @@ export async function readFailureLog(context: NodeWatch, symptoms: readonly Symp
  */
 function listAgentLogs({ isPublished }: NodeWatch, [first]: readonly Symptom[]): readonly LogSource[] {
   const pod = first?.pod;
-  if (pod === undefined || !isNetworkAgent(pod) || isPublished !== false) return [];
+  const isKnownPrivate = isPublished === false;
+  if (pod === undefined || !isNetworkAgent(pod) || !isKnownPrivate) return [];
   return Object.keys(pod.images).map((name) => ({ name, pod: podTitle(pod) }));
 }
 
@@ -453,6 +467,7 @@ function listSystemLogs(
   { node, kubernetesName = node.name }: NodeWatch,
   symptoms: readonly Symptom[],
 ): readonly LogSource[] {
+  // Only services and static pods have a `name`. For a symptom of the Kubernetes Node, read the kubelet's log.
   const failed = symptoms.find(({ name, kind }) => name !== undefined || kind === "node");
   if (failed === undefined) return [];
 

@@ -75,7 +75,8 @@ export async function waitUntilBack(context: WaitContext, options: BackOptions):
 const rereadSeconds = 15;
 
 /**
- * Returns a function that reads the node. Until Talos is ready, it returns undefined while the status stays the same.
+ * Returns a function that reads the node in full, or returns undefined if it skips that reading.
+ * It skips readings for up to `rereadSeconds` while the node is booting and its status stays the same.
  */
 function watchBoot({ node, ports, clock, signal }: StepContext, timeoutSeconds: number) {
   let booting: ObservedNode | undefined;
@@ -139,7 +140,7 @@ async function whyNotBack(
   const isOldBoot = options.bootTimeBefore !== undefined && !hasRebooted(options.bootTimeBefore, facts.bootTime);
   if (isOldBoot) return [{ kind: "silent", text: "it is shutting down" }];
 
-  if (facts.stage === "running" && facts.ready) requireTarget(context.node, facts, options);
+  if (isSettled(reading)) requireTarget(context.node, facts, options);
   return whyOutOfService(context, reading);
 }
 

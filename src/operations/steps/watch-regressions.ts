@@ -49,10 +49,13 @@ export function watchRegressions(
   { isWanted = () => true, onNoRoom = () => execution.progress.note(describeNoRoom(node)) }: RegressionWatch = {},
 ): FindRegressions {
   const { journal, intent, cluster, clock } = execution;
-  const { keys = [], at: changedAt = 0 } = before?.probeTargets ?? {};
-  // `servedApi` means that the runner could reach the node's own API server before the change.
-  const server = before?.servedApi ? node : undefined;
-  const mayLackRoute = ({ probe }: ProbeTarget) => probe.needsRoute && !before?.servedApi;
+  // The baseline's probes ran just before the change, so their time counts as its start.
+  const { keys = [], at: changedAt = 0, lacksRoom: lackedRoomBefore } = before?.probeTargets ?? {};
+  const wasRebootedByEarlierOperation = before?.probeTargets?.hasRebooted;
+  const hadRouteToApiServer = before?.servedApi;
+  const server = hadRouteToApiServer ? node : undefined;
+  // An unknown result is a failure too, unless the probe needs a route that this runner may never have had.
+  const mayLackRoute = ({ probe }: ProbeTarget) => probe.needsRoute && !hadRouteToApiServer;
   const countsAsFailure = (one: ProbeResult) =>
     one.state === "fails" || (one.state === "unknown" && !mayLackRoute(one));
   let targetsToTest = parseProbeTargets(keys).filter(
@@ -61,14 +64,14 @@ export function watchRegressions(
   let failed: ProbeResult[] = [];
 
   return withGrowingPauses(clock, async (facts) => {
-    if (before?.probeTargets?.lacksRoom) onNoRoom();
+    if (lackedRoomBefore) onNoRoom();
     if (targetsToTest.length === 0) return [];
 
-    const hasRebooted = before?.probeTargets?.hasRebooted || mayHaveRebooted(journal.entry(node.name));
+    const hasRebooted = wasRebootedByEarlierOperation || mayHaveRebooted(journal.entry(node.name));
     const tested = await testOn({ node, facts, server, hasRebooted }, targetsToTest, execution);
-    const accepted = tested.filter((one) => !countsAsFailure(one));
-    noteUntested(accepted, execution);
-    if (accepted.some(({ state }) => state === "no-room")) onNoRoom();
+    const passedOrUntested = tested.filter((one) => !countsAsFailure(one));
+    noteUntested(passedOrUntested, execution);
+    if (passedOrUntested.some(({ state }) => state === "no-room")) onNoRoom();
     failed = tested.map((one) => keepFailure(one, failed)).filter(countsAsFailure);
     targetsToTest = failed;
 
@@ -86,7 +89,7 @@ export function watchRegressions(
 function keepFailure(current: ProbeResult, earlier: readonly ProbeResult[]): ProbeResult {
   const failure = earlier.find(({ key, state }) => key === current.key && state === "fails");
   if (current.state !== "no-room" || failure === undefined) return current;
-  // The kubelet rejected this pod, so the API server accepts pods again.
+  // `no-room` comes from the kubelet, so the pod got past the API server. Its earlier refusal is therefore over.
   if (failure.isByApiServer) return current;
   return { ...failure, otherCause: "and its pod limit (maxPods) leaves no room for another test pod" };
 }
@@ -94,7 +97,7 @@ function keepFailure(current: ProbeResult, earlier: readonly ProbeResult[]): Pro
 const maxPauseMs = 30_000;
 
 /**
- * Throttles `find` with growing pauses, during which the last result is returned.
+ * Throttles `find`, and repeats its last result during a pause. A pause is a tenth of the time since the first call.
  *
  * Each call can start three pods, and a regression may last 15 minutes.
  */
@@ -113,6 +116,7 @@ function withGrowingPauses(clock: Execution["clock"], find: FindRegressions): Fi
   };
 }
 
+/** Runs the probes on one node. The `suspects` are the Nodes with an unverified change. */
 async function testOn(
   subject: Omit<ProbeSubject, "steadySince">,
   probeTargets: readonly ProbeTarget[],
@@ -151,6 +155,7 @@ async function testOnReferenceNodes(
   };
 
   const tested = (await Promise.all(chooseReferenceNodes(changed, present, journal.nodes()).map(test))).flat();
+  // A failure that the changed node's API server may have reported doesn't show that the cause is elsewhere.
   const mayHaveUsedChangedServer = server === undefined && changed.role === "controlplane";
   return tested.filter(({ isByApiServer }) => !(isByApiServer && mayHaveUsedChangedServer));
 }
@@ -160,5 +165,5 @@ async function findOtherServer(changed: Node, { nodes, journal, ports, signal }:
   const controlPlane = nodes.filter(({ role }) => role === "controlplane");
   const candidates = chooseReferenceNodes(changed, controlPlane, journal.nodes());
   const areServing = await Promise.all(candidates.map((node) => ports.probes.kubernetes.isServing(node, { signal })));
-  return candidates[areServing.indexOf(true)];
+  return candidates.find((_, index) => areServing[index]);
 }

@@ -18,13 +18,14 @@ import type { ConfigChange } from "../steps/verify-config.ts";
 import { type UpgradeTarget, upgradeNode } from "../upgrade/upgrade-node.ts";
 import { chooseConfigTiming, configChangeOf, type NodeDrift } from "./node-goal.ts";
 
-/** Chooses a node's work in a round: a Talos upgrade, a config change, or both with one reboot. */
+/** Chooses a node's work in a round: a Talos upgrade, a config change, or both. `predictDrift` has to agree with it. */
 export async function chooseSyncTask(round: Round, drift: NodeDrift): Promise<NodeTask> {
   const { desired, target, facts, rebootMode } = drift;
   const awaitsImage = round.kind !== "nodes" && target !== undefined && !runsTarget(facts, target);
   const configComesLater =
     round.kind === "talos" || (round.kind === "nodes" && (await chooseConfigTiming(drift)) === "after");
   const change = configComesLater ? keepConfig(drift) : configChangeOf(drift, awaitsImage);
+  // An install is pending until the next reboot, which would boot its image.
   const hasPendingInstall = pendingInstall(facts) !== undefined;
 
   if (round.kind === "talos" && target !== undefined) {
@@ -48,9 +49,10 @@ function keepConfig(drift: NodeDrift): ConfigChange {
   return { ...configChangeOf({ ...drift, documents: [] }, false), config: drift.live.config };
 }
 
-/** Plans a config change whose reboot discards a pending install. The intent has no image, as none is installed. */
+/** Plans a config change whose reboot discards a pending install, by "upgrading" to the Talos that already runs. */
 function discardInstallWithConfig(drift: NodeDrift, change: ConfigChange): NodeTask {
   const running = { version: drift.facts.version, schematicId: drift.facts.schematicId };
+  // Nothing is installed, so the image is never pulled, and the intent has none for the gates to check.
   const task = upgradeWithConfig(drift, { ...running, image: "" }, change);
   return { ...task, intent: { ...task.intent, target: running } };
 }
@@ -71,6 +73,7 @@ function upgradeWithConfig(
   change: ConfigChange,
 ): NodeTask {
   const { node } = desired;
+  // `unsaved`: the node runs the desired config, but would boot with another one.
   const stagesConfig = !change.unchanged || change.unsaved;
   const beforeReboot = stagesConfig ? (context: NodeContext) => applyWith(context, change, "staged") : undefined;
   const upgrade = upgradeNode(node, target, { stage: false, mode: rebootMode, facts, beforeReboot });
@@ -80,19 +83,23 @@ function upgradeWithConfig(
   return {
     ...upgrade,
     changes: change.changes,
+    // If only the installer's settings change, a rollback can try to rebuild the old config from the old image.
     previousImage: change.isInert && !change.unchanged ? installerOf(current) : undefined,
     effects: change.unchanged ? undefined : change.effects,
     restarts: change.unchanged ? undefined : change.restarts,
     summary: `${stagesConfig ? prefix : ""}Talos ${upgrade.summary}`,
     status: async (view, ports, abortable) => {
       const status = await upgrade.status(view, ports, abortable);
-      // During a lost connection, the node may have booted the new image before the config was staged.
-      const mustHaveNewConfig = status === "done" && stagesConfig && view.entry?.attempt !== undefined;
-      if (mustHaveNewConfig)
+      const wasInterrupted = view.entry?.attempt !== undefined;
+      if (status === "done" && stagesConfig && wasInterrupted) {
+        // The node may have booted the new image before the config was staged, so throw unless it runs the new config.
+        // With the journal's `entry`, the configs that this operation sent earlier would pass too.
         await readOwnConfig({ node, entry: undefined, ports, ...abortable }, sha256(change.config));
+      }
       return status;
     },
     run: async (context, status) => {
+      // Throws if someone else has changed the config since the plan.
       await retryNode(() => readOwnConfig(context, sha256(change.live)), context);
       if (stagesConfig) await checkAccepted(context, change);
       await upgrade.run(context, status);

@@ -18,7 +18,7 @@ export interface SyncGoals {
 /**
  * Compares the nodes with the repository once more.
  *
- * Succeeds only if every node is reachable and matches the repository. Never rejects.
+ * Fails or pauses if a planned node is unreachable, or still differs in what the sync changes. Never rejects.
  */
 export async function compareAgain(sync: SyncGoals, execution: Execution): Promise<ExecutionResult> {
   try {
@@ -33,9 +33,9 @@ async function requireMatch({ goals, hasInactiveChanges }: SyncGoals, execution:
   const { drifts } = await readDrifts(goals, execution);
   const { absent = [] } = execution.intent;
   // A sync of selected nodes doesn't change the Kubernetes version.
-  const withKubernetes = goals.length + absent.length === execution.nodes.length;
+  const isWholeCluster = goals.length + absent.length === execution.nodes.length;
 
-  const differences = drifts.flatMap((drift) => findDifference(drift, withKubernetes) ?? []);
+  const differences = drifts.flatMap((drift) => findDifference(drift, isWholeCluster) ?? []);
   if (differences.length > 0) {
     throw new UserError(`The nodes still differ from the repository: ${differences.join("; ")}`, {
       code: "plan_changed",
@@ -61,7 +61,8 @@ function findDifference(drift: NodeDrift, withKubernetes: boolean): string | und
   return withKubernetes && hasOtherKubernetes(drift) ? `${name} has a different Kubernetes version` : undefined;
 }
 
-function hasOtherKubernetes({ desired, config }: NodeDrift): boolean {
-  if (desired.config === undefined) return compareKubernetes(desired, config).some(({ live }) => live !== undefined);
-  return compareConfigs(desired.config, config).length > 0;
+function hasOtherKubernetes({ desired, config: withLiveKubernetes }: NodeDrift): boolean {
+  if (desired.config !== undefined) return compareConfigs(desired.config, withLiveKubernetes).length > 0;
+  // Git has only versions. Ignore the components for which the node's config sets no version.
+  return compareKubernetes(desired, withLiveKubernetes).some(({ live }) => live !== undefined);
 }

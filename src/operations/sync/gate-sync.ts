@@ -51,7 +51,7 @@ export function gateStagedByOthers(forecasts: readonly Forecast[]): readonly Gat
 /** Checks that the first Kubernetes round can start, and that no round removes a feature that is in use. */
 export async function gateKubernetesRounds(
   forecasts: readonly Forecast[],
-  cluster: ClusterObservation,
+  wholeCluster: ClusterObservation,
   { access, intent, signal }: Abortable & { readonly access: ReadAccess; readonly intent: OperationIntent },
 ): Promise<readonly GateFinding[]> {
   const steps = forecasts.flatMap(({ round, drift }) =>
@@ -59,26 +59,23 @@ export async function gateKubernetesRounds(
   );
   const [first] = steps;
   const { consents, absent } = intent;
-  const observation = withoutAbsent(cluster, absent);
-  const { kubernetes } = observation;
+  const withoutSkipped = withoutAbsent(wholeCluster, absent);
+  const { kubernetes } = withoutSkipped;
   if (first === undefined) return [];
-  if (kubernetes.kind !== "read") return gateKubernetesApi(observation, "error");
+  if (kubernetes.kind !== "read") return gateKubernetesApi(withoutSkipped, "error");
 
   let from = lowestVersion(kubernetes.facts) ?? kubernetes.facts.version;
-  const nodes = observation.nodes
+  const controlPlaneIntents = withoutSkipped.nodes
     .filter(({ node }) => node.role === "controlplane")
     .map(({ node }) => ({ node, disrupts: true, drains: false, leavesEtcd: false }));
+  const talosTargets = forecasts.flatMap(({ task }) => task?.intent.target?.version ?? []);
   const findings = [
     // Omit the nodes to check only the version path, because earlier rounds may change their Talos versions.
-    ...gateKubernetesVersion({ ...observation, nodes: [] }, first.to),
-    ...gateUpgrade(observation, { from, to: first.to, nodes: [] }),
-    ...gateOperation(cluster, { traits: kubernetesTraits, nodes, consents, absent }),
-    ...gateAbsentSkew(cluster, absent, (steps.at(-1) ?? first).to),
-    ...gateHeldProxy(
-      cluster,
-      absent,
-      forecasts.flatMap(({ task }) => task?.intent.target?.version ?? []),
-    ),
+    ...gateKubernetesVersion({ ...withoutSkipped, nodes: [] }, first.to),
+    ...gateUpgrade(withoutSkipped, { from, to: first.to, nodes: [] }),
+    ...gateOperation(wholeCluster, { traits: kubernetesTraits, nodes: controlPlaneIntents, consents, absent }),
+    ...gateAbsentSkew(wholeCluster, absent, (steps.at(-1) ?? first).to),
+    ...gateHeldProxy(wholeCluster, absent, talosTargets),
   ];
 
   for (const [to, group] of Map.groupBy(steps, (step) => step.to)) {
@@ -103,7 +100,7 @@ export function gateCanary(name: string, forecasts: readonly Forecast[], runnerN
       hint,
     },
   ];
-  // The canary doesn't affect a Kubernetes upgrade after the `nodes` round, so ignore the rounds from there on.
+  // The `nodes` round installs the target Talos. A Kubernetes upgrade after it runs when the canary has passed.
   const nodesRoundIndex = forecasts.findIndex(({ round }) => round.kind === "nodes" && !round.isRevert);
   const end = forecasts.findIndex(({ round }, index) => index > nodesRoundIndex && round.kind === "kubernetes");
   const canaryRounds = end === -1 ? forecasts : forecasts.slice(0, end);
@@ -119,7 +116,8 @@ export function gateCanary(name: string, forecasts: readonly Forecast[], runnerN
     );
   }
 
-  if (canaryRounds.some(({ round }) => round.kind === "talos")) {
+  const hasIntermediateUpgrade = canaryRounds.some(({ round }) => round.kind === "talos");
+  if (hasIntermediateUpgrade) {
     return refuse(
       "Talos can undo only one upgrade",
       "Sync one minor version at a time, or run `<command> without --canary`.",

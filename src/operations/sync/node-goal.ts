@@ -52,12 +52,13 @@ export interface NodeDrift extends NodeGoal {
   readonly live: LiveNode;
   /** The node's current config. In a forecast, the config that the earlier rounds leave. */
   readonly current: MachineConfig;
-  /** The desired config with the live Kubernetes versions, or the live config if Git has none. */
+  /** The desired config, usually with the live Kubernetes versions (see `chooseConfig`). */
   readonly complete: MachineConfig;
   /** The flags and feature gates in `complete` that the live Kubernetes versions don't support yet. */
   readonly postponed: readonly PostponedOption[];
   /** The config that can be applied now: `complete` without `postponed`. */
   readonly config: MachineConfig;
+  /** The diff from `current` to `config`. Empty if there is nothing to apply. */
   readonly documents: readonly DocumentDiff[];
   /** `config` is only safe to apply after the control plane has been upgraded. */
   readonly awaitsControlPlane: boolean;
@@ -76,6 +77,7 @@ export function findDrift(goal: NodeGoal, live: LiveNode, observation: ClusterOb
   const postponed = findPostponed(goal.desired, complete, current);
   const config = withoutOptions(complete, postponed);
   const documents = compareConfigs(config, current);
+  // trustd on the control plane signs a worker's certificate, so its version limits the worker's config.
   const awaitsControlPlane = listOlderTrustds(goal.desired, live, observation).length > 0;
   return { ...goal, facts, live, current, complete, postponed, config, documents, awaitsControlPlane };
 }
@@ -91,9 +93,8 @@ export function afterKubernetes(drift: NodeDrift, version: string): NodeDrift {
 
 function chooseConfig({ desired, needsRepair }: NodeGoal, live: MachineConfig, observation: ClusterObservation) {
   if (!hasConfig(desired)) return live;
-  return needsRepair && canRestoreImages(desired, live, observation)
-    ? desired.config
-    : keepKubernetes(desired, live, observation);
+  if (needsRepair && canRestoreImages(desired, live, observation)) return desired.config;
+  return keepKubernetes(desired, live, observation);
 }
 
 /** Checks whether the sync replaces a staged config. If Git has no configs, another tool owns the staged config. */
@@ -130,13 +131,14 @@ function canRestoreImages(node: DesiredNode, config: MachineConfig, observation:
 function keepKubernetes(desired: DesiredNode, live: MachineConfig, observation: ClusterObservation): MachineConfig {
   const { name } = desired.node;
   let { config } = desired;
-  for (const { component, desired: version } of compareKubernetes(desired, live)) {
-    const image = imageIn(desired.config, component);
-    if (image === undefined) throw unpinnedImageError(desired, component);
+  for (const { component, desired: desiredVersion } of compareKubernetes(desired, live)) {
+    const desiredImage = imageIn(desired.config, component);
+    if (desiredImage === undefined) throw unpinnedImageError(desired, component);
 
     // If the live config sets no image, pin the version that Kubernetes reports.
     const running = runningVersion(desired, component, observation);
-    const runningImage = running === version ? image : running && imageOf(component, running, image);
+    const runningImage =
+      running === desiredVersion ? desiredImage : running && imageOf(component, running, desiredImage);
     const currentImage = imageIn(live, component) ?? runningImage;
     if (currentImage === undefined)
       throw new UserError(`Cannot read the version of ${component} on ${name}`, unknownVersionOptions);
@@ -215,6 +217,7 @@ export async function chooseConfigTiming(drift: NodeDrift): Promise<"before" | "
   const isDowngrade = (minorsBetween(facts.version, target.version) ?? 0) < 0;
   if (isDowngrade) return "before";
 
+  // The target is newer than our tables, and the config adds a name that the running Talos may not know.
   if (await addsUnknownNames(config, parseLiveConfig(desired.node, live).config, target.version, documents))
     return "after";
   return documents.some(affectsInstaller) ? "before" : "with";
@@ -238,6 +241,7 @@ const installerPaths = /^machine\.(registries|install($|\.(extraKernelArgs|grubU
 
 /** Checks whether a change affects the installer, or how its image is pulled. */
 function affectsInstaller({ id: { kind }, changes }: DocumentDiff): boolean {
+  // Only the main (v1alpha1) document has no kind.
   if (kind !== undefined) return /^(Registry|TrustedRoots|ImageVerification)/.test(kind);
   return changes.some(({ path }) => installerPaths.test(formatPath(path)));
 }

@@ -11,6 +11,7 @@ import type { Forecast } from "./plan-rounds.ts";
  * Unhealthy nodes are skipped too, because they may be unable to pull.
  */
 export function planPulls(rounds: readonly Round[], forecasts: readonly Forecast[]): readonly ImagePull[] {
+  // The rounds come from the journal, so they aren't the same objects as the rounds of the forecasts.
   const keyOf = (round: Round, name: string) => `${name} ${round.kind} ${"version" in round ? round.version : ""}`;
   const planned = new Map(
     forecasts.map((forecast) => [keyOf(forecast.round, forecast.drift.desired.node.name), forecast]),

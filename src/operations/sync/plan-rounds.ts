@@ -32,7 +32,7 @@ export interface KubernetesDrift {
   /** The version to upgrade to. Undefined if Kubernetes doesn't change. */
   readonly target: string | undefined;
   /** The lowest version apart from the kubelets. */
-  readonly served?: string;
+  readonly controlPlaneVersion?: string;
 }
 
 export interface Route {
@@ -52,12 +52,13 @@ export async function planRounds(drifts: readonly NodeDrift[], kubernetes: Kuber
   for (const round of reverts)
     driftsAfterReverts = await Promise.all(driftsAfterReverts.map((drift) => predictDrift(round, drift)));
 
-  const version = findKubernetesRevert(driftsAfterReverts, kubernetes);
-  if (version) reverts.push({ kind: "kubernetes", version, nodes: drifts.map(nameOf), isRevert: true });
+  const revertedKubernetes = findKubernetesRevert(driftsAfterReverts, kubernetes);
+  if (revertedKubernetes)
+    reverts.push({ kind: "kubernetes", version: revertedKubernetes, nodes: drifts.map(nameOf), isRevert: true });
 
   const { rounds, findings } = await planRoute(
     driftsAfterReverts,
-    version ? { running: [version], target: undefined } : kubernetes,
+    revertedKubernetes ? { running: [revertedKubernetes], target: undefined } : kubernetes,
   );
   return { rounds: [...reverts, ...rounds], findings };
 }
@@ -105,18 +106,19 @@ async function planRoute(drifts: readonly NodeDrift[], kubernetes: KubernetesDri
     const afterTalosRound = current.map((drift) => (nextTalosRound ? withVersionAfter(nextTalosRound, drift) : drift));
     const upgraded = afterTalosRound.filter((drift, index) => drift.facts.version !== current[index]?.facts.version);
     const talosConflict = findConflict(upgraded, running);
-    const conflict = nextKubernetes === undefined ? talosConflict : findConflict(current, [nextKubernetes]);
+    const kubernetesConflict = nextKubernetes === undefined ? undefined : findConflict(current, [nextKubernetes]);
 
     if (nextTalosRound !== undefined && talosConflict === undefined) {
       rounds.push(nextTalosRound);
       remainingTalos.shift();
       current = afterTalosRound;
-    } else if (nextKubernetes !== undefined && conflict === undefined) {
+    } else if (nextKubernetes !== undefined && kubernetesConflict === undefined) {
       rounds.push({ kind: "kubernetes", version: nextKubernetes, nodes: drifts.map(nameOf) });
       remainingKubernetes.shift();
       running = [nextKubernetes];
     } else {
       // Either all rounds are placed, or a conflict blocks the remaining ones.
+      const conflict = kubernetesConflict ?? talosConflict;
       const ordered = await withOptionRounds([...rounds, ...remainingTalos], drifts);
       return { rounds: ordered, findings: conflict ? [conflict] : [] };
     }
@@ -180,9 +182,12 @@ async function predictDrift(round: Round, drift: NodeDrift): Promise<NodeDrift> 
   return isApplied ? { ...upgraded, current: drift.config, documents: [] } : upgraded;
 }
 
+/** Predicts the round on the reverted part of the drift alone, and then returns what is left of the whole drift. */
 async function predictRevert(round: Round, drift: NodeDrift): Promise<NodeDrift> {
-  const { current, facts, target } = await predictDrift({ ...round, isRevert: false }, driftIn(round, drift));
-  const hasReachedTarget = round.kind === "nodes" && target === drift.target;
+  const revertPart = driftIn(round, drift);
+  const { current, facts } = await predictDrift({ ...round, isRevert: false }, revertPart);
+  // `driftIn` keeps the same target object if the revert goes all the way to Git's image.
+  const hasReachedTarget = round.kind === "nodes" && revertPart.target === drift.target;
   const documents = compareConfigs(drift.config, current);
   return { ...drift, current, facts, documents, target: hasReachedTarget ? undefined : drift.target };
 }
@@ -258,13 +263,13 @@ async function placeConfig(start: NodeDrift, steps: readonly Round[]): Promise<n
  * No step is older than the control plane's minor version. So if a worker comes back with kubelet 1.31 while the
  * control plane runs the target 1.34, the only step is 1.34.
  */
-function kubernetesSteps({ running, target, served }: KubernetesDrift): string[] {
+function kubernetesSteps({ running, target, controlPlaneVersion = "" }: KubernetesDrift): string[] {
   if (target === undefined) return [];
 
   const patchOf = (minor: number) => kubernetesReleases.find((release) => release.minor === minor)?.patch ?? 0;
   const stepTo = (minor: number) =>
     running.findLast((version) => minorOf(version) === minor) ?? `v1.${minor}.${patchOf(minor)}`;
-  const isPassed = (minor: number) => minor < minorOf(served ?? "");
+  const isPassed = (minor: number) => minor < minorOf(controlPlaneVersion);
   const minors = minorsInBetween(running[0] ?? target, target).filter((minor) => !isPassed(minor));
   return [...minors.map(stepTo), target];
 }
@@ -293,6 +298,7 @@ function findConflict(drifts: readonly NodeDrift[], versions: readonly string[])
     if (version === undefined || range === undefined) continue;
 
     const nearestKubernetesMinor = minorOf(version) > range.newest ? range.newest : range.oldest;
+    // Assume that each Talos minor version moves the supported range by one.
     const suggestedTalosMinor = minorOf(facts.version) + minorOf(version) - nearestKubernetesMinor;
     return {
       code: "kubernetes_version",
@@ -324,10 +330,9 @@ export async function forecastTasks(rounds: readonly Round[], start: NodeDrift):
 
     drift = await predictDrift(round, drift);
     if (task === undefined) continue;
-    // Keep the install record, which identifies the previous Talos, unless an upgrade replaces it or a reboot resolves
-    // a pending install.
-    const endsRecord = task.intent.disrupts && (task.intent.target ?? pendingInstall(drift.facts)) !== undefined;
-    const install = endsRecord ? undefined : drift.facts.install;
+    // The install record identifies the previous Talos. A reboot ends it if the node has a new or pending install.
+    const hasInstall = task.intent.target !== undefined || pendingInstall(drift.facts) !== undefined;
+    const install = task.intent.disrupts && hasInstall ? undefined : drift.facts.install;
     drift = { ...drift, facts: { ...drift.facts, stagedConfig: false, install } };
   }
   return forecasts;

@@ -73,6 +73,7 @@ export async function prepareSync(
   const work = await findWork(spec, inputs, createSchematicLookup(ports.factory, { signal }));
   const { canary, forecasts, kubernetes, steps, tasks, intent } = work;
 
+  // The plan has to show these names, so keep the redactor from hiding them.
   const targets = steps.flatMap(({ target }) => target ?? []);
   for (const token of publicTokens(observation, targets)) bound.redactor.allow(token);
   bound.redactor.addVisible(editedNames(sourceOfSync(forecasts)));
@@ -88,22 +89,23 @@ export async function prepareSync(
     ...(await gateWork(work, spec, inputs, ports, { signal })),
     ...noteClosedWindow(work, spec, ports),
   ];
-  const parts = [
+  const digestParts = [
     ...extraParts(spec, intent, work.unsaved),
     ...manifestObjects.parts,
     ...batchParts(cluster.operations),
   ];
 
   const upgradesKubernetes = kubernetes.target !== undefined;
-  // The outer call takes precedence, so unhealthy nodes go ahead of the canary.
-  const rounds = nodesFirst(nodesFirst(work.rounds, canary ? [canary] : []), intent.repairs);
+  const canaryFirst = nodesFirst(work.rounds, canary ? [canary] : []);
+  const rounds = nodesFirst(canaryFirst, intent.repairs);
   const hasInactiveChanges = findings.some(({ code }) => code === "change_not_active");
   const sync = { ...toSyncPlan(work, inputs, ports), hasInactiveChanges };
   return {
     prepared: {
-      ...toPrepared(command, bindParts(bound, parts), { observation, tasks, findings }),
+      ...toPrepared(command, bindParts(bound, digestParts), { observation, tasks, findings }),
       taskKinds: forecasts.flatMap(kindOf),
       objects: manifestObjects.objects,
+      // As in `runRounds`, repairs and reverts don't wait for pre-pulls.
       pullsFirst:
         upgradesKubernetes ||
         forecasts.some(({ round, drift, task }) => task?.pulls && !drift.needsRepair && !round.isRevert),
@@ -268,13 +270,14 @@ function findKubernetesDrift(drifts: readonly NodeDrift[], { bound, observation,
   const absent = absences.map(({ name }) => name);
   const { nodes, kubernetes } = withoutAbsent(observation, absent);
 
+  const isRepairedByConfig = ({ needsRepair, documents }: NodeDrift) => needsRepair && documents.length > 0;
   // Ignore unhealthy nodes whose config change already restores their Kubernetes images.
   const isRestored = (drift: NodeDrift) =>
-    drift.needsRepair && drift.documents.length > 0 && compareKubernetes(drift.desired, drift.config).length === 0;
+    isRepairedByConfig(drift) && compareKubernetes(drift.desired, drift.config).length === 0;
   const others = drifts.filter((drift) => !isRestored(drift));
 
   const running = listRunningVersions(others, kubernetes);
-  const served = kubernetes.kind === "read" ? lowestVersion(kubernetes.facts) : undefined;
+  const controlPlaneVersion = kubernetes.kind === "read" ? lowestVersion(kubernetes.facts) : undefined;
 
   const diffs = others.flatMap(({ desired }) => bound.diffs.get(desired.node.name) ?? []);
   const changes = diffs.flatMap((diff) => (diff.kind === "changed" ? (diff.kubernetes ?? []) : []));
@@ -284,8 +287,8 @@ function findKubernetesDrift(drifts: readonly NodeDrift[], { bound, observation,
   );
 
   const noUpgrade = (...findings: readonly GateFinding[]) => ({ running, target: undefined, findings });
-  const repairsApi =
-    kubernetes.kind !== "read" && drifts.some(({ needsRepair, documents }) => needsRepair && documents.length > 0);
+  // An upgrade needs the Kubernetes API, and must not block the repair that may bring the API back.
+  const repairsApi = kubernetes.kind !== "read" && drifts.some(isRepairedByConfig);
   const isPartialSync = ordered.length < nodes.length;
   if ((isPartialSync || repairsApi) && configChangesVersion) return noUpgrade(warnOfKeptKubernetes(drifts));
   // Some nodes aren't selected or couldn't be planned, so the whole cluster can't be upgraded.
@@ -294,9 +297,10 @@ function findKubernetesDrift(drifts: readonly NodeDrift[], { bound, observation,
   try {
     const target = desiredKubernetesVersion(drifts.map(({ desired }) => desired));
     const needsUpgrade = configChangesVersion || running.some((version) => version !== target);
-    return needsUpgrade ? { running, target, served, findings: [] } : noUpgrade();
+    return needsUpgrade ? { running, target, controlPlaneVersion, findings: [] } : noUpgrade();
   } catch (error) {
     if (!(error instanceof UserError)) throw error;
+    // Git has no single Kubernetes version. That is only an error if the configs would change a version.
     if (!configChangesVersion) return noUpgrade();
 
     const { message, hint = "" } = error;
@@ -326,9 +330,14 @@ function warnOfKeptKubernetes(drifts: readonly NodeDrift[]): GateFinding {
 }
 
 /** Combines all rounds of a node into one summary and one intent. */
-function combineRounds(node: Node, forecasts: readonly Forecast[], kubernetes = "?", canary?: string): PlannedTask {
+function combineRounds(
+  node: Node,
+  forecasts: readonly Forecast[],
+  runningKubernetes = "?",
+  canary?: string,
+): PlannedTask {
   const tasks = forecasts.flatMap(({ task }) => (task?.unchanged === false ? [task] : []));
-  let from = kubernetes;
+  let from = runningKubernetes;
   const lines = forecasts.flatMap(({ round, task }) => {
     if (round.kind !== "kubernetes")
       return task?.unchanged === false ? [`${round.isRevert ? "revert: " : ""}${task.summary}`] : [];
@@ -353,12 +362,12 @@ function combineRounds(node: Node, forecasts: readonly Forecast[], kubernetes = 
 
 /** Lists the tasks of each round. Relies on `nodesFirst` preserving the order of each node's own rounds. */
 function toRollouts(rounds: readonly Round[], forecasts: readonly Forecast[]): readonly PlannedRollout[] {
-  const byNode = Map.groupBy(forecasts, ({ drift }) => drift.desired.node.name);
+  const remainingByNode = Map.groupBy(forecasts, ({ drift }) => drift.desired.node.name);
   return rounds.map((round) => {
-    const roundForecasts = round.nodes.flatMap((name) => byNode.get(name)?.shift() ?? []);
+    const roundForecasts = round.nodes.flatMap((name) => remainingByNode.get(name)?.shift() ?? []);
     if (round.kind !== "kubernetes") return { tasks: roundForecasts.flatMap(({ task }) => task ?? []) };
 
-    // Control plane nodes go first: "controlplane" sorts before "worker".
+    // Predict the tasks that `planNode` creates when the round starts. "controlplane" sorts before "worker".
     const drifts = roundForecasts
       .map(({ drift }) => drift)
       .sort((a, b) => a.desired.node.role.localeCompare(b.desired.node.role));

@@ -29,6 +29,7 @@ export async function readDrifts(goals: readonly NodeGoal[], execution: Executio
 
   const attempt = (observation: ClusterObservation) => read(observation).catch(ignoreCodes("unreachable"));
   const start = await pollCluster(attempt, execution, { seconds: cluster.operations.rebootSeconds });
+  // After the timeout, read once more without ignoring `unreachable`, so that the caller gets that error.
   return start ?? read(await observer.all());
 }
 

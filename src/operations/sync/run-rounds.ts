@@ -80,7 +80,9 @@ async function runKubernetesRound(version: string, sync: SyncPlan, execution: Ex
   const { journal } = execution;
   // First verify the changes inherited from an earlier operation. Planning would only wait for a broken node, without
   // attributing the failure to its change.
-  const hasInherited = currentPart(journal.nodes()) === undefined && journal.nodes().some(baselineOf);
+  const hasUpgradeStarted = currentPart(journal.nodes()) !== undefined;
+  const hasInherited = !hasUpgradeStarted && journal.nodes().some((entry) => baselineOf(entry) !== undefined);
+  // A rollout without tasks only verifies the unverified changes in the journal.
   const verification = hasInherited ? await rollOut([], execution, { endsRound: false }) : undefined;
   if (verification !== undefined && verification.state !== "succeeded") return verification;
 
@@ -105,6 +107,7 @@ async function planTasks(round: Round, sync: SyncPlan, execution: Execution): Pr
   const nodes = tasks.map(({ intent }) => intent.node);
   const order = sync.order(nodes, observation);
 
+  // Only the `nodes` round is checked. It includes all nodes, even those for which the plan found nothing to do.
   const unplannedReboot = tasks.find(({ intent }) => intent.disrupts && sync.stayUp.includes(intent.node.name));
   if (unplannedReboot && round.kind === "nodes") throw unplanned(unplannedReboot.intent.node, "reboot");
 

@@ -13,7 +13,10 @@ import type { Forecast } from "./plan-rounds.ts";
  * @returns undefined if no control plane node has a Kubernetes round
  */
 export function sourceOfSync(forecasts: readonly Forecast[]): ManifestSource | undefined {
-  const steps = forecasts.flatMap(({ round, drift }) => (round.kind === "kubernetes" ? [{ ...drift, ...round }] : []));
+  // One step for each node and Kubernetes round, with the node's predicted state at the start of that round.
+  const steps = forecasts.flatMap(({ round, drift }) =>
+    round.kind === "kubernetes" ? [{ ...drift, kubernetesVersion: round.version }] : [],
+  );
   const source = manifestSource(steps, ({ desired }) => desired.node);
   if (source === undefined) return undefined;
 
@@ -24,13 +27,14 @@ export function sourceOfSync(forecasts: readonly Forecast[]): ManifestSource | u
   const image = imageIn(liveConfig, "kube-proxy");
   const sourceSteps = steps.filter((step) => step.desired === desired);
   const allHaveInventoryAt = (version: string) =>
-    steps.every((step) => step.version !== version || hasFeature(step.facts.version, "manifest-inventory"));
-  const manifestSyncs = sourceSteps.map(({ version, facts, documents }) => ({
-    proxyImage: versionOf(image) === version ? image : imageOf("kube-proxy", version, image),
-    upgradesTalos: facts.version !== live.version,
+    steps.every((step) => step.kubernetesVersion !== version || hasFeature(step.facts.version, "manifest-inventory"));
+  const manifestSyncs = sourceSteps.map(({ kubernetesVersion, facts: predictedTalos, documents }) => ({
+    proxyImage: versionOf(image) === kubernetesVersion ? image : imageOf("kube-proxy", kubernetesVersion, image),
+    upgradesTalos: predictedTalos.version !== live.version,
     // An empty diff means that the node has the desired config by this round.
     configs: documents.length === 0 ? configs : undefined,
-    applies: allHaveInventoryAt(version),
+    usesServerSideApply: allHaveInventoryAt(kubernetesVersion),
   }));
-  return { node: desired.node, config: live.config, version: (sourceSteps.at(-1) ?? source).version, manifestSyncs };
+  const lastStep = sourceSteps.at(-1) ?? source;
+  return { node: desired.node, config: live.config, version: lastStep.kubernetesVersion, manifestSyncs };
 }

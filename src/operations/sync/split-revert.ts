@@ -19,30 +19,34 @@ import type { NodeDrift } from "./node-goal.ts";
  */
 function limitToRevert(drift: NodeDrift): NodeDrift {
   const { current, facts, failedValues = [] } = drift;
-  const reverted = revertedConfig(current, drift.config, failedValues);
+  const configWithRevert = revertedConfig(current, drift.config, failedValues);
   const previous = previousTarget(drift);
   // Without a config revert, stay within the minor version. An older Talos may be unable to read the config.
-  const mayRevertTalos = reverted !== undefined || minorsBetween(facts.version, previous?.version ?? "") === 0;
+  const mayRevertTalos = configWithRevert !== undefined || minorsBetween(facts.version, previous?.version ?? "") === 0;
   const target = mayRevertTalos ? previous : undefined;
 
   // Keep the config if an unrelated install is pending, because a reboot for the config would boot that install.
   const hasOtherInstall = target === undefined && pendingInstall(facts) !== undefined;
-  const config = hasOtherInstall ? current : (reverted ?? current);
+  const config = hasOtherInstall ? current : (configWithRevert ?? current);
   return { ...drift, config, documents: compareConfigs(config, current), target };
 }
 
-/** Returns the part of the upgrade target that is already running or reverts a failed version or schematic. */
+/**
+ * Returns the image that reverts a failed version or schematic, or undefined if Git's target has no such revert.
+ * If that is Git's target, or the target already runs, returns the same object: `predictRevert` compares identities.
+ */
 function previousTarget({ facts, target, failedValues = [] }: NodeDrift): NodeDrift["target"] {
   if (target === undefined || runsTarget(facts, target)) return target;
 
   const [version, schematic] = talosChanges(facts, target);
   const revertsVersion = isRevert(version, failedValues);
   const revertsSchematic = isRevert(schematic, failedValues);
-  if (revertsSchematic) {
-    // Leave an unrelated version change to the later rounds.
-    return revertsVersion || version.from === version.to ? target : atVersion(target, facts.version);
-  }
-  return revertsVersion && schematic.from === schematic.to ? target : undefined;
+  const hasUnrelatedVersion = !revertsVersion && version.from !== version.to;
+  const hasUnrelatedSchematic = !revertsSchematic && schematic.from !== schematic.to;
+  if (!revertsVersion && !revertsSchematic) return undefined;
+  // Git's image always brings its schematic, but an unrelated version can be left to the later rounds.
+  if (hasUnrelatedSchematic) return undefined;
+  return hasUnrelatedVersion ? atVersion(target, facts.version) : target;
 }
 
 /** Returns the drifts of the nodes that have something to revert, limited to that revert. */
@@ -60,14 +64,14 @@ export function listRevertDrifts(drifts: readonly NodeDrift[]): readonly NodeDri
  *
  * A node on which the failed change is only staged looks the same, so Git must contain a revert too.
  */
-function hasUnsavedRevert({ desired, live, current, complete, failedValues = [] }: NodeDrift): boolean {
-  const { persistent } = parseLiveConfig(desired.node, live);
-  if (persistent === undefined) return false;
+function hasUnsavedRevert({ desired, live, current: active, complete: inGit, failedValues = [] }: NodeDrift): boolean {
+  const { persistent: onDisk } = parseLiveConfig(desired.node, live);
+  if (onDisk === undefined) return false;
 
-  const changesTo = (config: MachineConfig) => configChanges(persistent, config).filter(({ from, to }) => from !== to);
+  const fromDiskTo = (config: MachineConfig) => configChanges(onDisk, config).filter(({ from, to }) => from !== to);
   const revertsFailure = (change: ValueChange) => isRevert(change, failedValues);
-  const unsaved = changesTo(current);
-  return unsaved.length > 0 && unsaved.every(revertsFailure) && changesTo(complete).some(revertsFailure);
+  const unsaved = fromDiskTo(active);
+  return unsaved.length > 0 && unsaved.every(revertsFailure) && fromDiskTo(inGit).some(revertsFailure);
 }
 
 /** Returns the part of the drift that a round works on. */

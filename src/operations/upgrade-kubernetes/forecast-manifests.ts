@@ -26,7 +26,7 @@ export interface ChangesBefore {
 }
 
 const proxyManifest = "10-kube-proxy";
-const newConfig = "the config is applied";
+const configAppliedEvent = "the config is applied";
 
 /** Predicts a node's manifests after the given changes, and marks those that can't be known in advance. */
 export function forecastManifests(
@@ -87,18 +87,18 @@ function withConfig(current: readonly Manifest[], live: MachineConfig, desired: 
   const after = inlineManifests(desired);
   const differs = (setting: string) => settingText(live, setting) !== settingText(desired, setting);
 
-  const others = current
+  const generatedOrDownloaded = current
     .filter(({ id }) => !before.has(id) && !(id === proxyManifest && isProxyDisabled(desired)))
     .map((manifest): ExpectedManifest => {
       const settings = isGenerated(manifest) ? generatorSettings : downloadSettings;
-      return settings.some(differs) ? { ...manifest, unknownUntil: newConfig } : manifest;
+      return settings.some(differs) ? { ...manifest, unknownUntil: configAppliedEvent } : manifest;
     });
 
   const inline = [...after].map(([id, contents]) => {
     const manifest = current.find((candidate) => candidate.id === id) ?? { id, objects: [] };
     return revealed(before.get(id)) === revealed(contents) ? manifest : withContents(manifest, contents);
   });
-  return [...others, ...inline];
+  return [...generatedOrDownloaded, ...inline];
 }
 
 function settingText(config: MachineConfig, setting: string): string {
@@ -136,10 +136,11 @@ function withContents(manifest: Manifest, contents: ScalarNode | undefined): Exp
   const pieces = contents?.value instanceof Secret ? contents.value.revealPieces() : [{ text: contents?.text ?? "" }];
   const objects = parseObjects(pieces.map(({ text, reference }) => (reference ? placeholder : text)).join(""));
   if (objects === undefined || objects.some((object) => objectKey(object).includes(placeholder))) {
-    return { ...manifest, unknownUntil: newConfig };
+    return { ...manifest, unknownUntil: configAppliedEvent };
   }
 
-  // Mark all objects as edited. Otherwise a pull request could confirm a guess at part of a secret manifest.
+  // If the contents come from a pull request, mark all objects as edited. An object that is missing from the plan would
+  // confirm the author's guess at part of a secret manifest.
   if (contents?.isProposed) return { ...manifest, objects, edited: objects };
 
   const edited = objects.filter((object) => !manifest.objects.some((old) => isDeepStrictEqual(old, object)));

@@ -22,10 +22,12 @@ export function gateUpgrade(observation: ClusterObservation, { from, to }: Kuber
 /**
  * Allows an upgrade only to the same or the next minor version.
  *
- * `from` is the version of the oldest component, which can be kube-proxy. The API server has its own gate.
+ * `from` is the version of the oldest component, which can be kube-proxy.
  */
 function gatePath(from: string, to: string, { kubernetes }: ClusterObservation): readonly GateFinding[] {
-  if (kubernetes.kind === "problem" || isStep(from, to) || !isStep(kubernetes.facts.version, to)) return [];
+  if (kubernetes.kind === "problem" || isSameOrNextMinor(from, to)) return [];
+  // If the step is invalid for the API server too, `gateKubernetesVersion` already reports it.
+  if (!isSameOrNextMinor(kubernetes.facts.version, to)) return [];
 
   const message = `Cannot upgrade Kubernetes from ${from} to ${to}: it must be the same or the next minor version`;
   const evidence = [`lowest version of a component: ${from}`];
@@ -33,7 +35,7 @@ function gatePath(from: string, to: string, { kubernetes }: ClusterObservation):
   return [{ code: "kubernetes_version", severity: "error", message, evidence, hint }];
 }
 
-function isStep(from: string, to: string): boolean {
+function isSameOrNextMinor(from: string, to: string): boolean {
   const distance = minorsBetween(from, to);
   return distance === 0 || distance === 1;
 }
@@ -88,7 +90,7 @@ export async function checkRemoved(
     findRefused(configured, to).map((one) => `${configured.node.name}: ${one.component}: ${describeOption(one)}`),
   );
   const message = `Kubernetes ${to} has removed or locked settings that are in use`;
-  const findings = describe([...new Set(options)], message, "Remove them from the config, then run `sync`.");
+  const findings = refuseIfAny([...new Set(options)], message, "Remove them from the config, then run `sync`.");
 
   return minorsBetween(from, to) === 1 ? [...findings, ...(await checkKinds(to, probe, abortable))] : findings;
 }
@@ -121,10 +123,10 @@ async function checkKinds(
     }),
   );
   const message = `Kubernetes ${to} has removed APIs that are in use`;
-  return describe(objects.flat(), message, "Migrate or delete the objects first.");
+  return refuseIfAny(objects.flat(), message, "Migrate or delete the objects first.");
 }
 
-function describe(evidence: readonly string[], message: string, hint: string): readonly GateFinding[] {
+function refuseIfAny(evidence: readonly string[], message: string, hint: string): readonly GateFinding[] {
   if (evidence.length === 0) return [];
   return [{ code: "kubernetes_removed_feature", severity: "error", message, evidence, hint }];
 }

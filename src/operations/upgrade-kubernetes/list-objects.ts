@@ -17,8 +17,8 @@ export interface ManifestSource {
   readonly node: Node;
   /** The node's live config. */
   readonly config: Uint8Array;
-  /** One entry for each time that the manifests are written. `applies` selects server-side apply. */
-  readonly manifestSyncs: readonly (ChangesBefore & { readonly applies: boolean })[];
+  /** One entry for each time that the manifests are written. */
+  readonly manifestSyncs: readonly (ChangesBefore & { readonly usesServerSideApply: boolean })[];
   /** The Kubernetes version after the operation. */
   readonly version: string;
 }
@@ -26,6 +26,7 @@ export interface ManifestSource {
 export interface ObjectList {
   readonly objects: readonly ObjectChange[];
   readonly findings: readonly GateFinding[];
+  /** The names and contents that are hashed into the plan's digest. The contents include secrets. */
   readonly parts: readonly (readonly [string, string])[];
 }
 
@@ -40,7 +41,7 @@ export function sourceOfUpgrade(
   if (source === undefined) return undefined;
 
   const proxyImage = source.targets.find(({ component }) => component === "kube-proxy")?.image;
-  const manifestSyncs = [{ proxyImage, applies: usesInventory(observation) }];
+  const manifestSyncs = [{ proxyImage, usesServerSideApply: usesInventory(observation) }];
   return { node: source.intent.node, config: source.config, version: to, manifestSyncs };
 }
 
@@ -90,7 +91,8 @@ async function planManifestSyncs(
   const current = await access.nodes.manifests(node, { signal });
   const planned: PlannedObject[] = [];
   for (const manifestSync of manifestSyncs) {
-    const options = { applies: manifestSync.applies, allow: command.allow, approved: previous?.digestParts, signal };
+    const applies = manifestSync.usesServerSideApply;
+    const options = { applies, allow: command.allow, approved: previous?.digestParts, signal };
     const { objects, inventory } = await planManifests(
       forecastManifests(current, manifestSync),
       access.kubernetes,
@@ -101,6 +103,7 @@ async function planManifestSyncs(
   }
 
   // An object can occur in several syncs. Sort first, so that its most dangerous write is the one that is listed.
+  // An object that one sync writes and another keeps is listed twice.
   planned.sort((a, b) => order.indexOf(a.change.action) - order.indexOf(b.change.action));
   const byWrite = Map.groupBy(planned, ({ change }) => `${isWritten(change)} ${partName(change)}`);
   return [...byWrite.values()].flatMap((same) => same.slice(0, 1));
@@ -172,6 +175,7 @@ const kindsWithData = [
 const dataHint =
   "Check what they contain before you delete them manually, because deleting some of them also deletes data.";
 
+/** @param consents the required `--allow` values, joined by commas. Undefined if no consent would help. */
 function explainKept(consents: string | undefined): Problem {
   const command = `\`<command> --allow ${consents}\``;
   switch (consents) {
@@ -191,6 +195,7 @@ function explainKept(consents: string | undefined): Problem {
         hint: `To delete them, run ${command}.`,
       };
     default:
+      // Both consents are required.
       return {
         message: "Objects that are no longer in a manifest, and that another tool now manages, are kept",
         hint: `Leave them if they are in use. To delete them, run ${command}.`,

@@ -90,6 +90,7 @@ export function planNode(
   // See Talos v1.13.9, internal/app/machined/pkg/controllers/k8s/render_config_static_pods.go.
   const restartsApiServer = changed.some(({ component }) => ["kube-apiserver", "kube-scheduler"].includes(component));
   return {
+    // No node reboots, but the gates must treat a restarting control plane as a disruption.
     intent: { node, disrupts: isControlPlane && !unchanged, drains: false, leavesEtcd: false, restartsApiServer },
     unchanged,
     revertible: true,

@@ -57,11 +57,11 @@ export async function planManifests(
     ...(await pMap(manifests, (manifest) => planManifest(manifest, planning), { concurrency: 2 })),
     ...(await pMap(removed, (name) => planRemoval(name, planning), { concurrency })),
   ];
-  const objects = planned.flat().map((object) => requireApproval(object, options));
+  const objects = planned.flat().map((object) => keepUnlessApproved(object, options));
   if (!options.applies || !objects.some(({ change }) => isWritten(change))) return { objects, inventory: undefined };
 
   const update = changeOf(inventoryName, inventory ? "may-change" : "create", "Talos' list of these objects");
-  const { change } = requireApproval({ change: update }, options);
+  const { change } = keepUnlessApproved({ change: update }, options);
   return { objects, inventory: isWritten(change) ? change : undefined };
 }
 
@@ -72,7 +72,8 @@ async function planManifest(manifest: ExpectedManifest, planning: Planning): Pro
   const needs = planned.find((object) => object.needs)?.needs;
   if (needs === undefined || isGenerated(manifest)) return planned;
 
-  // A tool that adopted the app may have deleted some of its objects. Don't recreate them in their old version.
+  // Only an overwrite needs consent here, so another tool has adopted this app. That tool may have deleted some of the
+  // app's objects. Don't recreate them in their old version.
   return planned.map((object) =>
     object.change.action === "create"
       ? keep({ ...object, needs }, "missing, but another tool now manages the objects of its manifest")
@@ -95,7 +96,7 @@ async function planObject(
   });
   const planUpdate = (detail: string, managers: readonly string[]) => {
     if (managers.length === 0) return planAction("change", detail);
-    return requireConsents(planAction("overwrite", withManagers(detail, managers)), ["manifest-overwrite"], planning);
+    return keepUnlessAllowed(planAction("overwrite", withManagers(detail, managers)), ["manifest-overwrite"], planning);
   };
 
   const live = await probe.readObject(name, planning);
@@ -124,12 +125,12 @@ async function planRemoval(name: ObjectName, planning: Planning): Promise<readon
   const holdsObjects = name.kind === "Namespace" || name.kind === "CustomResourceDefinition";
   const detail = `no longer in a manifest${holdsObjects ? "; deleting it deletes all its objects" : ""}`;
   const change = changeOf(name, "delete", withManagers(detail, managers));
-  if (managers.length === 0) return [requireConsents({ change }, ["manifest-delete"], planning)];
-  return [requireConsents({ change }, ["manifest-delete", "manifest-overwrite"], planning)];
+  if (managers.length === 0) return [keepUnlessAllowed({ change }, ["manifest-delete"], planning)];
+  return [keepUnlessAllowed({ change }, ["manifest-delete", "manifest-overwrite"], planning)];
 }
 
 /** Turns the write into `keep` unless the command has all of these `--allow` values. */
-function requireConsents(
+function keepUnlessAllowed(
   object: PlannedObject,
   needs: NonNullable<Consents["allow"]>,
   { allow = [] }: ManifestOptions,
@@ -138,7 +139,7 @@ function requireConsents(
 }
 
 /** Turns the write into `keep` if a running operation's approved plan doesn't list it. */
-function requireApproval(object: PlannedObject, { approved }: ManifestOptions): PlannedObject {
+function keepUnlessApproved(object: PlannedObject, { approved }: ManifestOptions): PlannedObject {
   const isCovered = approved === undefined || !isWritten(object.change) || isApproved(object.change, approved);
   return isCovered ? object : keep(object, "not in the approved plan");
 }

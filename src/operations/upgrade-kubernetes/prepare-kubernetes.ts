@@ -68,7 +68,7 @@ export async function prepareKubernetes(
 
   const manifestObjects = await listObjects(sourceOfUpgrade(plan, observation), spec, { access, observation, signal });
   const writesObjects = manifestObjects.objects.some(isWritten);
-  const tasks = writesObjects ? withManifests(plan.nodes, "applies the bootstrap manifests") : plan.nodes;
+  const tasks = writesObjects ? ensureChangedNode(plan.nodes, "applies the bootstrap manifests") : plan.nodes;
   const findings = [...gates, ...manifestObjects.findings, ...notes];
 
   const images = plan.nodes.map(({ intent: { node }, targets }): [string, string] => [
@@ -127,12 +127,12 @@ export async function planKubernetesRound(
     const options = { access, consents, absent, signal };
     const planned = await planAndGate(target, orderNodes(nodes, observation, place), observation, options);
     // A resumed upgrade leaves the waiting to the rollout, which can tell whether an unhealthy node needs a rollback.
-    const isResumed =
-      currentPart(execution.journal.nodes()) !== undefined && planned.plan.nodes.length === nodes.length;
+    const isResumed = currentPart(execution.journal.nodes()) !== undefined;
+    const hasAllNodes = planned.plan.nodes.length === nodes.length;
     return {
       ...planned,
       observation,
-      gates: isResumed ? tolerateTransientErrors(planned.gates, { hasStarted: true }) : planned.gates,
+      gates: isResumed && hasAllNodes ? tolerateTransientErrors(planned.gates, { hasStarted: true }) : planned.gates,
     };
   };
 
@@ -142,6 +142,7 @@ export async function planKubernetesRound(
     return hasTransientError ? undefined : planned;
   };
   const cleared = await pollCluster(attempt, execution, { seconds: cluster.operations.rebootSeconds });
+  // After the timeout, plan once more to report the errors that remain.
   const round = cleared ?? (await planOn(await execution.observer.all()));
   requirePassed(toGateResult(errorsOf(round.gates)));
 
@@ -209,7 +210,7 @@ async function planCluster(
   const results = await pMap(inOrder, planOne, { concurrency: readConcurrency });
   const plans = results.flatMap(({ plan }) => plan ?? []);
   return {
-    plan: { from, to, nodes: from === to ? plans : withManifests(plans, `bootstrap manifests: ${from} → ${to}`) },
+    plan: { from, to, nodes: from === to ? plans : ensureChangedNode(plans, `bootstrap manifests: ${from} → ${to}`) },
     liveNodes: results.flatMap(({ live }) => live ?? []),
     nodeErrors: results.flatMap(({ finding }) => finding ?? []),
   };
@@ -241,6 +242,7 @@ async function readNode(
 
   const [read, facts] = await Promise.all([liveNodes.read(node, { signal }), nodes.components(node, { signal })]);
   if (read.kind !== "read") throw new UserError(read.problem.message, { code: "unreachable", hint: read.problem.hint });
+  // A config may have been staged since the observation.
   if (read.live.persistentConfig !== undefined) return { finding: stagedConfigError(node) };
   return { live: { node, kubernetesNode, facts, config: read.live.config } };
 }
@@ -258,7 +260,7 @@ function stagedConfigError({ name }: Node): GateFinding {
 }
 
 /** Marks the first node as changed if no node is, so that the manifests still update objects such as kube-proxy. */
-function withManifests(plans: readonly KubernetesNodePlan[], summary: string): readonly KubernetesNodePlan[] {
+function ensureChangedNode(plans: readonly KubernetesNodePlan[], summary: string): readonly KubernetesNodePlan[] {
   const [first, ...others] = plans;
   if (first === undefined || plans.some(({ unchanged }) => !unchanged)) return plans;
   return [{ ...first, unchanged: false, summary }, ...others];
@@ -275,8 +277,10 @@ async function compareWithRepository(
   const render: RepositorySources["render"] = async (...edited) =>
     renderDesired(await openRevision(...edited, ports, signal));
   const suggestion = await suggestChange(plan, { cluster, files, desired, render });
-  const namesVersion = hasConfigs(cluster) || desired.flatMap(builtOf).some(({ versions }) => versions?.kubernetes);
-  if (!namesVersion) return { suggestion, notes: [], repositoryNote: "no version was read from the repository" };
+  const repositoryHasVersion =
+    hasConfigs(cluster) || desired.flatMap(builtOf).some(({ versions }) => versions?.kubernetes);
+  if (!repositoryHasVersion)
+    return { suggestion, notes: [], repositoryNote: "no version was read from the repository" };
   if (suggestion === undefined) return { suggestion, notes: [], repositoryNote: "the repository is up to date" };
 
   const places = outdatedImages(plan, cluster, desired).map(({ path, before, file, line }) => {

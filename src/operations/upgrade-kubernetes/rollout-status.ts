@@ -36,10 +36,12 @@ interface Workload extends ManifestObject {
 export function rolloutStatus(workload: Workload | undefined, stranded: readonly KubernetesPod[] = []): RolloutStatus {
   if (workload === undefined) return waiting("it doesn't exist");
 
-  const { kind, metadata, status: { observedGeneration = 0 } = {} } = workload;
-  if (observedGeneration < Number(metadata["generation"] ?? 0)) return waiting("its controller hasn't seen the change");
-  return kind === "DaemonSet" ? daemonSetStatus(workload, stranded) : deploymentStatus(workload);
+  if (hasOutdatedStatus(workload)) return waiting("its controller hasn't seen the change");
+  return workload.kind === "DaemonSet" ? daemonSetStatus(workload, stranded) : deploymentStatus(workload);
 }
+
+const hasOutdatedStatus = ({ metadata, status }: Workload) =>
+  (status?.observedGeneration ?? 0) < Number(metadata["generation"] ?? 0);
 
 /**
  * Counts a workload's updated and available pods. Their sum rises as its rollout goes on.
@@ -47,10 +49,9 @@ export function rolloutStatus(workload: Workload | undefined, stranded: readonly
  * Undefined while the counts are still those of the previous generation.
  */
 export function countPods(workload: Workload | undefined) {
-  const { metadata, status = {} } = workload ?? {};
-  if (metadata === undefined || (status.observedGeneration ?? 0) < Number(metadata["generation"] ?? 0))
-    return undefined;
+  if (workload === undefined || hasOutdatedStatus(workload)) return undefined;
 
+  const { status = {} } = workload;
   return {
     updated: status.updatedNumberScheduled ?? status.updatedReplicas ?? 0,
     available: status.numberAvailable ?? status.availableReplicas ?? 0,
@@ -79,7 +80,8 @@ function daemonSetStatus(workload: Workload, stranded: readonly KubernetesPod[])
   const { desiredNumberScheduled: all = 0, updatedNumberScheduled: updated = 0, numberAvailable = 0 } = status;
   const strandedCount = new Set(stranded.filter((pod) => isPodOf(workload, pod)).map(({ node }) => node)).size;
   // Unless its pods tolerate the taint of a dead Node, that Node counts as misscheduled instead of desired.
-  const desired = all - Math.max(0, strandedCount - (status.numberMisscheduled ?? 0));
+  const strandedButDesired = Math.max(0, strandedCount - (status.numberMisscheduled ?? 0));
+  const desired = all - strandedButDesired;
 
   // Old pods aren't replaced with `OnDelete`, or while the stranded pods use up `maxUnavailable`.
   const isStalled = strandedCount > 0 && strandedCount >= unavailableQuota(spec?.updateStrategy, all);

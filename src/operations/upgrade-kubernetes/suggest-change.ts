@@ -100,26 +100,26 @@ async function findChanges(
   const candidates = [...new Set([...desired.flatMap(filesOf), ...dataFiles, defaultSettingsPath])];
 
   const changes = new Map<string, Change>();
-  const add = (file: string, line: number, before: string, old: string) => {
-    const after = withVersion(before, old, to);
+  const add = (file: string, line: number, before: string, oldVersion: string) => {
+    const after = withVersion(before, oldVersion, to);
     if (after !== before) changes.set(`${file}:${line}`, { file, line, before, after });
   };
 
   for (const { file, line, before: value } of outdated) {
-    const old = versionIn(value);
-    if (file === undefined || line === undefined || old === undefined) continue;
+    const oldVersion = versionIn(value);
+    if (file === undefined || line === undefined || oldVersion === undefined) continue;
 
     const sourceLine = (await linesOf(file))[line - 1] ?? "";
-    if (withVersion(sourceLine, old, to) !== sourceLine) {
-      add(file, line, sourceLine, old);
+    if (withVersion(sourceLine, oldVersion, to) !== sourceLine) {
+      add(file, line, sourceLine, oldVersion);
       continue;
     }
 
-    // A variable's value can itself be a template, so also look for the last name in that value.
+    // A variable's value can itself be a template, such as `{{ versions.kubernetes }}`. Look for its last name too.
     const names = variablesIn(sourceLine).flatMap((name) => [name, ...variablesIn(String(values[name])).slice(-1)]);
     for (const candidate of candidates) {
       for (const [index, text] of (await linesOf(candidate)).entries()) {
-        if (names.some((name) => hasWord(text, name))) add(candidate, index + 1, text, old);
+        if (names.some((name) => hasWord(text, name))) add(candidate, index + 1, text, oldVersion);
       }
     }
   }
@@ -170,7 +170,7 @@ async function tryChanges(
   outdated: readonly OutdatedImage[],
   { cluster, files, render }: RepositorySources,
 ): Promise<readonly DesiredResult[]> {
-  const changed: RepositoryFiles = {
+  const editedFiles: RepositoryFiles = {
     revision: files.revision,
     read: async (path, options) => {
       const text = await files.read(path, options);
@@ -179,23 +179,23 @@ async function tryChanges(
     list: (directory, options) => files.list(directory, options),
   };
 
-  const settings = changes.filter(({ file }) => file === defaultSettingsPath);
-  if (settings.length === 0) return render(cluster, changed);
+  const settingsChanges = changes.filter(({ file }) => file === defaultSettingsPath);
+  if (settingsChanges.length === 0) return render(cluster, editedFiles);
 
-  const old = new Set(outdated.flatMap(({ before }) => versionIn(before) ?? []));
+  const oldVersions = new Set(outdated.flatMap(({ before }) => versionIn(before) ?? []));
   const replaceIn = <T>(values: Readonly<Record<string, T | string>>): Readonly<Record<string, T | string>> =>
     Object.fromEntries(
       Object.entries(values).map(([name, value]) => {
-        const isNamed = settings.some(({ before }) => hasWord(before, name));
-        if (!isNamed || typeof value !== "string") return [name, value];
-        return [name, [...old].reduce<string>((text, version) => withVersion(text, version, to), value)];
+        const isOnEditedLine = settingsChanges.some(({ before }) => hasWord(before, name));
+        if (!isOnEditedLine || typeof value !== "string") return [name, value];
+        return [name, [...oldVersions].reduce<string>((text, version) => withVersion(text, version, to), value)];
       }),
     );
 
   const { variables, definitions } = cluster.config;
   const config = { ...cluster.config, variables: replaceIn(variables), definitions: replaceIn(definitions) };
   const nodes = cluster.nodes.map((node) => ({ ...node, variables: replaceIn(node.variables) }));
-  return render({ ...cluster, config, nodes }, changed);
+  return render({ ...cluster, config, nodes }, editedFiles);
 }
 
 function edit(text: string, changes: readonly Change[], path: string): string {

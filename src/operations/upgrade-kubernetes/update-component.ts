@@ -35,6 +35,7 @@ export function updateComponent(plan: KubernetesNodePlan, target: ComponentTarge
   };
 
   return {
+    // The plan's intent counts a restarting control plane as a disruption, but this task never takes the node down.
     intent: { ...plan.intent, disrupts: false },
     summary: plan.summary,
     changes: [target.component, ...(plan.changes ?? [])],
@@ -112,10 +113,12 @@ async function readConfig(
   const source = { ...execution, node, entry: execution.journal.entry(node.name) };
   const { config, persistentConfig } = await readOwnConfig(source, sha256(plan.config));
 
-  // A user may have restored a config that we sent earlier, and with it an old API server image.
+  // `readOwnConfig` accepts every config that this operation has sent. A user may have restored an early one, which
+  // lacks the new images of the components before `target`.
   const earlier = plan.targets.slice(0, plan.targets.indexOf(target)).filter(({ current, image }) => current !== image);
   const hasEarlierImages = earlier.every(({ image }) => Buffer.from(config).includes(image));
-  if (!hasEarlierImages || persistentConfig !== undefined) throw changedSincePlan(node);
+  const hasStagedConfig = persistentConfig !== undefined;
+  if (!hasEarlierImages || hasStagedConfig) throw changedSincePlan(node);
   return config;
 }
 
@@ -154,6 +157,7 @@ async function notRunningError(
   );
 }
 
+/** Returns undefined once the component runs its image, and always for kube-proxy, which the manifests update later. */
 async function whyNotRunning(plan: KubernetesNodePlan, { component, image }: ComponentTarget, execution: Execution) {
   if (component === "kube-proxy") return undefined;
   if (component === "kubelet") return whyKubeletNotRunning(plan.intent.node, image, execution);

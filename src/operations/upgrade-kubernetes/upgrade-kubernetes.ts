@@ -24,6 +24,7 @@ import { type KubernetesNodePlan, type KubernetesPlan, lowestVersion } from "./p
 import { syncManifests } from "./sync-manifests.ts";
 import { type ComponentUpdate, updateComponent } from "./update-component.ts";
 
+/** The parts of an upgrade in their order. A component has the same index here as in `components`. */
 const parts: readonly WorkName[] = [...components, "manifests"];
 
 /** Returns the component (or `manifests`) in progress according to the journal. Undefined before the first one. */
@@ -107,7 +108,10 @@ function listRemaining({ plan, execution: { journal } }: Upgrade): readonly Comp
   return components.slice(position);
 }
 
-/** Returns when the last control plane node's stabilization time ends. The rollout only waited on the first node. */
+/**
+ * Returns when the last control plane node's stabilization time ends.
+ * The rollout has only waited for the first node, so there is time left if several have changed.
+ */
 function endOfStabilization({ plan, execution: { clock, cluster } }: Upgrade): number {
   const changed = plan.nodes.filter(({ intent, unchanged }) => intent.node.role === "controlplane" && !unchanged);
   return clock.now() + (changed.length > 1 ? watchSeconds({ role: "controlplane" }, cluster.operations) * 1000 : 0);
@@ -133,6 +137,7 @@ async function updateEverywhere(component: Component, upgrade: Upgrade): Promise
   const { journal } = execution;
   const tasks = plan.nodes.flatMap((node) => {
     const target = node.targets.find((candidate) => candidate.component === component);
+    // After a resume, a node can look unchanged because it already has our config. It still has to be verified.
     const hasWork = !node.unchanged || hasSentComponent(journal.entry(node.intent.node.name));
     return target === undefined || !hasWork ? [] : [updateComponent(node, target, upgrade)];
   });
@@ -147,6 +152,7 @@ async function updateEverywhere(component: Component, upgrade: Upgrade): Promise
 async function applyManifests(first: KubernetesNodePlan, upgrade: Upgrade): Promise<ExecutionResult | undefined> {
   const { progress, journal, ports, clock, signal } = upgrade.execution;
   const { node } = first.intent;
+  // The journal records steps by node, so this cluster-wide step is recorded on the first one.
   await journal.write(node.name, { step: "manifests" }, { signal });
 
   return progress.step(undefined, "manifests", async (detail) => {
@@ -154,18 +160,20 @@ async function applyManifests(first: KubernetesNodePlan, upgrade: Upgrade): Prom
     detail(`from ${source.intent.node.name}`);
     const manifests = await readManifests(source, upgrade.execution);
 
-    const applies = usesInventory(upgrade.observation);
     const { restartSeconds, stabilizationSeconds } = upgrade.execution.cluster.operations;
-    const limits = {
+    return syncManifests(manifests, ports.kubernetesControl, {
+      clock,
+      signal,
+      detail,
+      holdLock: () => journal.hold({ signal }),
+      applies: usesInventory(upgrade.observation),
       restartSeconds,
       stabilizationSeconds,
       allow: upgrade.execution.intent.consents.allow,
       approved: journal.current().digestParts,
       readStranded: () => readStranded(upgrade),
       findInterruption: () => interruptRollout(upgrade.execution),
-    };
-    const holdLock = () => journal.hold({ signal });
-    return syncManifests(manifests, ports.kubernetesControl, { clock, signal, detail, holdLock, applies, ...limits });
+    });
   });
 }
 

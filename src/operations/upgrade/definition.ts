@@ -24,7 +24,7 @@ export const upgradeOperation: OperationDefinition<OperationCommandOf<"upgrade">
         if (facts === undefined) throw cannotPlanUnreadableError(node);
 
         const options = { ...spec.command, mode: rebootMode, facts };
-        // The node already runs Git's version, with an image that isn't from a factory. See `withImageForNode`.
+        // `withImageForNode` sets no image if the node already runs Git's version, and its image isn't from a factory.
         if (configs?.desired?.versions?.talos && !configs.desired.image) return keepRunning(node, options);
 
         const target = upgradeTarget(node, spec.command, spec.cluster, facts, configs);

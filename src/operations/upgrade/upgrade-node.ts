@@ -2,7 +2,8 @@
  * Upgrades one node to another Talos version or schematic.
  *
  * An install is *pending* from the start of the installer until the next boot. Never install while one is pending,
- * because that would delete the running Talos from the disk: see `rebootFirst`.
+ * because that would delete the running Talos from the disk: see `rebootFirst`. `isStaged` means that the pending
+ * install is complete, and is the target.
  */
 
 import type { Node, RebootMode } from "../../desired/cluster/cluster.ts";
@@ -101,23 +102,23 @@ function summarize(
   { staysUp, mode }: { readonly staysUp: boolean; readonly mode: RebootMode },
 ): string {
   const schematic = target.schematicId === undefined ? "" : ` with schematic ${target.schematicId.slice(0, 8)}`;
-  const isSame = facts?.version === target.version;
-  const step = isSame ? `${target.version}${schematic}` : `${facts?.version ?? "?"} → ${target.version}`;
+  const keepsVersion = facts?.version === target.version;
+  const step = keepsVersion ? `${target.version}${schematic}` : `${facts?.version ?? "?"} → ${target.version}`;
   const staysWithFactory = target.schematicId !== undefined && facts?.schematicId !== undefined;
   const change = staysWithFactory ? step : `${step} (${target.image})`;
-  const start = staysUp ? "boots into it at the next reboot" : describeReboot(mode);
-  if (facts !== undefined && isStaged(facts, target)) return `${change} is already installed, ${start}`;
+  const howItBoots = staysUp ? "boots into it at the next reboot" : describeReboot(mode);
+  if (facts !== undefined && isStaged(facts, target)) return `${change} is already installed, ${howItBoots}`;
 
   const isRunning = facts !== undefined && runsTarget(facts, target);
   const pending = facts && pendingInstall(facts);
   if (pending === undefined) {
     if (isRunning) return `already runs ${target.version}`;
-    return staysUp ? `installs ${change}, ${start}` : `${change}, ${start}`;
+    return staysUp ? `installs ${change}, ${howItBoots}` : `${change}, ${howItBoots}`;
   }
 
   const purpose = describeClearing(pending);
   if (isRunning) return `stays at ${target.version}, reboots ${purpose}`;
-  return `${change}, ${start}, after a reboot ${purpose}`;
+  return `${change}, ${howItBoots}, after a reboot ${purpose}`;
 }
 
 function describeClearing({ state, version }: InstallRecord): string {
@@ -128,14 +129,17 @@ function describeClearing({ state, version }: InstallRecord): string {
 /** Checks whether the interrupted operation rebooted the node, and it came back with the old version. */
 function wasRolledBack(running: NodeFacts, entry: NodeRecord | undefined, target: UpgradeTarget): boolean {
   const { image, start, disruption } = entry?.attempt ?? {};
-  if (image !== target.image || entry?.phase.kind === "failed" || start === undefined) return false;
+  const wasInterrupted = image === target.image && entry?.phase.kind !== "failed";
+  if (!wasInterrupted || start === undefined) return false;
 
-  // The reboot may instead have served to resolve another pending install. See `rebootFirst`.
+  // Unless the target was installed, the reboot may have served to resolve another pending install. See `rebootFirst`.
   const { install } = running;
   const wasInstalled = install !== undefined && install.state !== "started" && isInstallOf(install, target);
   if (!wasInstalled || pendingInstall(running) !== undefined) return false;
 
-  return disruption !== undefined && disruption.by !== "rollback" && hasRebooted(start.bootTime, running.bootTime);
+  // After a rollback that we requested, the old version is expected.
+  const requestedBootIntoTarget = disruption !== undefined && disruption.by !== "rollback";
+  return requestedBootIntoTarget && hasRebooted(start.bootTime, running.bootTime);
 }
 
 /** Waits for a node that Talos rolled back, so that `waitUntilBack` throws `node_rolled_back`. */
@@ -148,6 +152,7 @@ async function reportRollback(context: NodeContext, target: UpgradeTarget): Prom
   }
 }
 
+/** Installs the target unless it is staged, and reboots into it. No other install may be pending. */
 async function installAndReboot(
   context: NodeContext,
   running: NodeFacts,
@@ -188,15 +193,16 @@ async function rebootFirst(
   const { mode, beforeReboot } = options;
   const before = factsOf(context.node, context.reading);
   const pinnedImage = runsTarget(before, target) ? target.image : await pull(context, target.image);
-  const isInstalled = pending.state === "installed";
+  const isPendingTheDefault = pending.state === "installed";
 
   await disruptNode(context, {
     afterDrain: async () => {
-      if (isInstalled) await readSameBoot(context, before);
+      // `switchEntry` toggles the default entry, so first make sure that the node hasn't rebooted during the drain.
+      if (isPendingTheDefault) await readSameBoot(context, before);
       else await awaitInstaller(context, before, pending);
       await beforeReboot?.(context);
     },
-    act: () => (isInstalled ? switchEntry(context, before) : rebootIntoDefault(context, mode)),
+    act: () => (isPendingTheDefault ? switchEntry(context, before) : rebootIntoDefault(context, mode)),
     wait: async () => {
       const afterReboot = await rollBackIfUnwanted(context, await waitForReboot(context, before), before, target);
       if (runsTarget(afterReboot, target)) return;

@@ -32,6 +32,7 @@ export async function renderInFittingForm(head: Revision, base: Revision, render
     tryOlderForms(forms, head, headNodes, render),
     tryOlderForms(forms, base, baseNodes, render),
   ]);
+  // Warn only if it is the change that makes an older form necessary.
   const notes = olderHead && !olderBase ? [noteOlderForm(olderHead.form)] : [];
   return { headNodes: olderHead?.nodes ?? headNodes, baseNodes: olderBase?.nodes ?? baseNodes, notes };
 }
@@ -59,8 +60,8 @@ async function tryOlderForms(
   render: Render,
 ) {
   const { cluster, context } = revision;
-  if (cluster.detected === undefined || cluster.config.topf === undefined || countErrors(initial) === 0)
-    return undefined;
+  const isDetectedTopf = cluster.detected !== undefined && cluster.config.topf !== undefined;
+  if (!isDetectedTopf || countErrors(initial) === 0) return undefined;
 
   let best: { readonly form: string; readonly nodes: readonly Desired[] } | undefined;
   for (const form of forms.filter((candidate) => initial.some((node) => mayUseNewerForm(node, candidate)))) {

@@ -54,7 +54,9 @@ export async function compareByFile(
   coverage: Coverage,
   { signal }: { readonly signal: AbortSignal },
 ): Promise<FileComparison> {
-  const { cluster, baseCluster = cluster, files, committed: head = files, base, selectors } = request;
+  const { cluster, baseCluster = cluster, base, selectors } = request;
+  // `request.files` can be a folder with uncommitted keys, which a file diff must never show.
+  const head = request.committed ?? request.files;
   if (base === undefined || base === head || !selectsAll(cluster, selectors)) return { notes: [] };
 
   const { nodes, built, read: used, placeholders = [], isPartial } = coverage;
@@ -62,7 +64,7 @@ export async function compareByFile(
   const build = { clusters: [cluster], isComplete };
   const unevaluated = await findUnevaluated({ head, base }, build, signal);
 
-  const jobs = [request, { cluster: baseCluster }].flatMap(jobFilesOf);
+  const jobs = [...jobFilesOf(request), ...jobFilesOf({ cluster: baseCluster })];
   const inputs: OtherInputs = {
     ...unevaluated,
     used,
@@ -81,7 +83,7 @@ export async function compareByFile(
   const builtCluster = { cluster, nodes: built, diffs: nodes, files: head, read: used, signal };
   const encryptionNotes = new Map(ownChanges.map((change) => [change, noteEncryption(change, changes)]));
   const diffs: FileDiff[] = [];
-  const uncoveredChanges: FileChange[] = [];
+  const changesWithFieldNotes: FileChange[] = [];
   for (const [change, notesOnEncryption] of encryptionNotes) {
     const isCovered = pathsOf(change).every((path) => covered.has(path) || !isOwn(path));
     const diff = await diffIfNeeded(change, builtCluster, { isCovered, isReencrypted: notesOnEncryption.length > 0 });
@@ -89,18 +91,18 @@ export async function compareByFile(
 
     // The node diffs already have the field notes for the files that they cover.
     const needsFieldNotes = !diff.isSecret && !isCovered;
-    if (needsFieldNotes) uncoveredChanges.push(change);
+    if (needsFieldNotes) changesWithFieldNotes.push(change);
     const onFields = needsFieldNotes ? noteFields(change, changes) : [];
     diffs.push(withoutRepeatedNotes({ ...diff, notes: [...diff.notes, ...onFields] }, nodes));
   }
 
   const fileDiffs = [...diffs, ...unreadable.filter((path) => isOwn(path) && !covered.has(path)).map(unreadableFile)];
-  const warnings = [...encryptionNotes.values()].flat();
+  const encryptionWarnings = [...encryptionNotes.values()].flat();
   const isUnchanged =
-    fileDiffs.length + warnings.length === 0 && !isPartial && nodes.every(({ kind }) => kind === "unchanged");
-  const notes = isUnchanged ? ownChanges.map((change) => noteSame(change, covered)) : warnings;
+    fileDiffs.length + encryptionWarnings.length === 0 && !isPartial && nodes.every(({ kind }) => kind === "unchanged");
+  const notes = isUnchanged ? ownChanges.map((change) => noteSame(change, covered)) : encryptionWarnings;
   const upgrades = await noteUpgrades(ownChanges, builtCluster);
-  return { files: fileDiffs, notes: [...noteLostSettings(uncoveredChanges), ...notes, ...upgrades] };
+  return { files: fileDiffs, notes: [...noteLostSettings(changesWithFieldNotes), ...notes, ...upgrades] };
 }
 
 /** Returns a file's diff if the node diffs may miss its edits, or if only its encryption has changed. */
@@ -113,8 +115,8 @@ async function diffIfNeeded(
   if (isFullyInNodeDiffs && !isReencrypted) return undefined;
 
   const diff = await withoutStrayUpgrades(await compareFile(change), change, built);
-  const isNeeded = hasEdits(diff) ? !isFullyInNodeDiffs : isReencrypted;
-  return isNeeded ? diff : undefined;
+  if (hasEdits(diff)) return isFullyInNodeDiffs ? undefined : diff;
+  return isReencrypted ? diff : undefined;
 }
 
 /** Compares the Job files that a pull request changes. These are the only file diffs in a live plan. */
@@ -147,7 +149,11 @@ async function withoutStrayUpgrades(diff: FileDiff, change: FileChange, built: B
   return { ...diff, content, notes: diff.notes.filter((note) => !isStray(note)) };
 }
 
-const hasEdits = ({ content, kind }: FileDiff) => content !== "encrypted" && (content !== "same" || kind !== "changed");
+/** Checks for more than a new encryption, comments or formatting. Adding, removing or renaming a file is an edit. */
+function hasEdits({ content, kind }: FileDiff): boolean {
+  const isOnlyReformatted = content === "same" && kind === "changed";
+  return content !== "encrypted" && !isOnlyReformatted;
+}
 
 function jobFilesOf({ cluster: { jobs = [] }, proposedJobs = [] }: Pick<PlanRequest, "cluster" | "proposedJobs">) {
   return [...jobs.map(({ file }) => file), ...proposedJobs];
@@ -179,7 +185,7 @@ function noteSame(change: FileChange, covered: ReadonlySet<string | undefined>):
  * - a command that builds configs was edited, and either no node changes or detection has doubts.
  */
 function mayMissScript(
-  [text, other]: readonly [string, string],
+  [text, textInOtherRevision]: readonly [string, string],
   [cluster, baseCluster]: readonly [Cluster, Cluster],
   { nodes, isPartial = false }: Coverage,
 ): boolean {
@@ -190,7 +196,7 @@ function mayMissScript(
 
   const [doubts = [], oldDoubts = []] = [cluster, baseCluster].map(({ detected }) => detected?.doubts);
   if (String(doubts) !== String(oldDoubts)) return true;
-  return (changesNoNode || doubts.length > 0) && editsCommands(text, other);
+  return (changesNoNode || doubts.length > 0) && editsCommands(text, textInOtherRevision);
 }
 
 /** Lists the files that a node's change or a note on its secrets points to. */

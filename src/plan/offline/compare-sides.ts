@@ -80,14 +80,17 @@ const toolLimitationCodes: readonly ErrorCode[] = [
 
 /** Checks whether an error may be a limitation of talos-chatops that the repository's own tools don't have. */
 function isToolLimitation({ code, location }: UserError, { detected }: Cluster): boolean {
+  // A detected cluster has no settings to be wrong, but `.minijinja.toml` is the user's own file, with the same code.
   const lacksSetting = detected !== undefined && code === "settings_invalid" && location?.file !== ".minijinja.toml";
   return lacksSetting || toolLimitationCodes.includes(code);
 }
 
-function isHeadsFault(error: UserError, builtBase: Desired | undefined, clusters: ClusterSides): boolean {
+/** Checks whether the change has broken the node, instead of an old error or a wrong guess about the layout. */
+function isHeadsFault(error: UserError, nodeInBase: Desired | undefined, clusters: ClusterSides): boolean {
   const { head, base, baseNodes, writtenErrors } = clusters;
+  const isNewNode = nodeInBase === undefined;
   const isOldError = baseNodes.some((node) => node.kind === "failed" && node.error.message === error.message);
-  if (builtBase === undefined && isOldError) return false;
+  if (isNewNode && isOldError) return false;
   if (head.detected === undefined) return true;
 
   // A talconfig lists its files explicitly, so a missing file isn't a detection mistake.
@@ -113,6 +116,7 @@ function compareNew(head: DesiredNode, { head: cluster, baseNodes }: ClusterSide
   const isDoubtful = baseNodes.length === 0 && (cluster.detected?.doubts.length ?? 0) > 0;
   const notes = excuseOldErrors(head.notes, oldNotes).map((note) => (isDoubtful ? withoutError(note) : note));
 
+  // Only warn of the access that the new node grants beyond what an existing node already does.
   const peer = others.find(({ node }) => node.role === head.node.role) ?? others[0];
   const grants = peer ? findGrantsOfNew(head, { config: peer.config, schematic: peer.schematic?.text }) : [];
   return compareRevisions({ ...head, notes: [...grants.map(explainGrant), ...notes] }, undefined);
@@ -135,10 +139,10 @@ function compareExisting(written: DesiredNode, base: DesiredNode, cluster: Clust
   const alignedBase = alignUnknown(base.config, head.config);
   const certainDiff = alignedBase === base.config ? diff : compareRevisions(head, { ...base, config: alignedBase });
   const notes = "notes" in certainDiff ? certainDiff.notes : [];
-  const { reboot } = certainDiff.kind === "changed" ? certainDiff : ({ reboot: { kind: "none" } } as const);
-  const talosChangeNotes = diff.notes.filter(
-    (note) => note.code === "talos_change" && !notes.some(({ code }) => code === note.code),
-  );
+  const reboot = certainDiff.kind === "changed" ? certainDiff.reboot : ({ kind: "none" } as const);
+  // The Talos version is the exception: keep a note such as "Talos 1.13.9 → unknown".
+  const isTalosChange = ({ code }: Note) => code === "talos_change";
+  const talosChangeNotes = notes.some(isTalosChange) ? [] : diff.notes.filter(isTalosChange);
   const allNotes = [
     ...notes,
     ...talosChangeNotes,
@@ -172,9 +176,12 @@ function noteAddress(head: Node, base: Node): readonly Note[] {
 
 /** Reports that the head removes the configured secrets bundle. Skips detected clusters, where it may be intended. */
 function noteLostBundle(head: DesiredNode, base: DesiredNode, { detected }: Cluster): readonly Note[] {
+  // Without a bundle, the config is rendered with stand-ins for its secrets.
   const findStandIn = ({ config }: DesiredNode) =>
     config.documents.flatMap(({ root }) => scalarsOf(root)).find(({ text }) => isStandIn(text));
-  const standIn = detected || findStandIn(base) ? undefined : findStandIn(head);
+  if (detected || findStandIn(base)) return [];
+
+  const standIn = findStandIn(head);
   if (standIn === undefined) return [];
 
   const message = "Without its secrets bundle, the node's config can't be built";

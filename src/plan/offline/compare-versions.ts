@@ -2,7 +2,7 @@ import type { Cluster } from "../../desired/cluster/cluster.ts";
 import type { Revisions } from "../../desired/cluster/repository-files.ts";
 import { readVersions } from "../../desired/layouts/versions/read-versions.ts";
 import { noteVersionChange } from "../../diff/note-version-change.ts";
-import { isAboutFiles, type Note, type UserError } from "../../shared/errors.ts";
+import { isAboutFiles, type Note, UserError } from "../../shared/errors.ts";
 
 /** Notes the version changes of a cluster without configs. It is an error if the head makes a version unreadable. */
 export async function compareVersions(
@@ -13,11 +13,11 @@ export async function compareVersions(
   const read = (files: Revisions["head"]) => readVersions(versions, { files, signal }).catch(keepFileError);
   const [inHead, inBase] = await Promise.all([read(head), read(base)]);
 
-  if ("code" in inHead) {
+  if (inHead instanceof UserError) {
     const { code, message, hint, location } = inHead;
-    return [{ code, severity: "code" in inBase ? "warning" : "error", message, hint, location }];
+    return [{ code, severity: inBase instanceof UserError ? "warning" : "error", message, hint, location }];
   }
-  if ("code" in inBase)
+  if (inBase instanceof UserError)
     return [{ code: "base_invalid", severity: "info", message: "This change makes the versions readable" }];
 
   const pairs = [

@@ -42,6 +42,7 @@ export async function compareWithBase(
 ): Promise<BaseComparison> {
   const { signal } = head.context;
   const baseCluster = request.baseCluster ?? (await withoutNewNodes(request, { signal }));
+  // Each node raises the diff's time and memory limit. Nodes borrowed from the untrusted head must not raise it.
   ports.allowNodes?.(baseCluster.detected?.isBorrowed ? 0 : baseCluster.nodes.length);
   const base = await openOffline(baseCluster, withCiphertextOf(request.files, request.base), ports, signal);
 
@@ -63,6 +64,7 @@ export async function compareWithBase(
 
   redactor.addVisible(allNodes.map(({ name }) => name));
   const configs = [...headNodes, ...baseNodes].flatMap(builtOf).map(({ config }) => config);
+  // Even the head counts as trusted here, because an offline diff has no live secret that its author could guess.
   for (const config of configs) redactor.addSource(config, "trusted");
 
   const clusters = {

@@ -7,7 +7,12 @@ const goEnvCondition = /\{\{-? *(if|with|range) [^}]{0,500}\b(env|expandenv) /;
 /** Captures a Jinja tag's keyword and the word after it: `set` and `disk` in `{% set disk = ENV.DISK %}`. */
 const jinjaTag = /\{%[-+]?\s*(\w+) *(\w*)[^%]*/g;
 
-/** Checks whether a template edit is in an `if` or `for` that depends on an unknown value, so diffs may miss it. */
+/**
+ * Checks whether the node diffs may miss a template edit, because rendering had to guess which branch is taken.
+ *
+ * In Jinja, the edit must be in an `if` or `for` that depends on an unknown value. In a detected cluster's Go template,
+ * any edit counts if the template has a condition on the environment.
+ */
 export function editsGuessedBranch({ head, base }: FileChange, cluster: Cluster): boolean {
   const names = new Set([...listUnknownNames(cluster), ...(cluster.detected?.unset ?? [])]);
   const [headBlocks, baseBlocks] = [head, base].map((version) => guessedText(version?.text ?? "", names));

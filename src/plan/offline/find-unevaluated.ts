@@ -11,6 +11,7 @@ import { ignoreUserError } from "../../shared/errors.ts";
 export interface Unevaluated {
   /** The variables whose values reach the nodes by way of tuppr. */
   readonly variables: readonly string[];
+  /** Checks whether a file may affect the nodes. */
   isInput(path: string): boolean;
   /** Returns the name of the program that reads a file. Undefined if only a script reads it, or nothing does. */
   programOf(path: string): string | undefined;
@@ -31,23 +32,22 @@ export async function findUnevaluated(
   const found = await Promise.all([findPrograms(head, signal), findPrograms(base, signal)]);
   const programs = found.flatMap(({ builders, tuppr }) => [...builders, ...tuppr]);
   const programOf = (path: string) => programs.find(({ isInput }) => isInput(path))?.name;
-  const inputTests = found.flatMap(({ isNamedByScript, mayBeInput }) => [
-    isNamedByScript,
-    ...(isComplete ? [] : [mayBeInput]),
-  ]);
+  const isScriptInput = (path: string) => found.some(({ isNamedByScript }) => isNamedByScript(path));
 
   const unbuilt = isComplete ? [] : clusters.filter(({ nodes }) => nodes.length > 0);
+  const noSettingsPath = "";
   const watchedByCluster = await Promise.all(
-    unbuilt.map((cluster) => watchedPaths(cluster, head, "").catch(ignoreUserError)),
+    unbuilt.map((cluster) => watchedPaths(cluster, head, noSettingsPath).catch(ignoreUserError)),
   );
-  const isWatched = (path: string) =>
-    watchedByCluster.flat().some((input) => path === input || path.startsWith(`${input}/`));
+  const mayBeLayoutInput = (path: string) =>
+    watchedByCluster.flat().some((input) => path === input || path.startsWith(`${input}/`)) ||
+    found.some(({ mayBeInput }) => mayBeInput(path));
 
   return {
     variables: found.flatMap(({ texts }) => listTupprVariables(texts)),
     programOf,
     isInput: (path) =>
       !cannotAffectNodes(path) &&
-      (programOf(path) !== undefined || isWatched(path) || inputTests.some((reads) => reads(path))),
+      (programOf(path) !== undefined || isScriptInput(path) || (!isComplete && mayBeLayoutInput(path))),
   };
 }

@@ -74,7 +74,11 @@ function withoutAdvice(question: string): string {
 
 const stepName = /^[\w$(./-]*/;
 
-/** Shortens a recipe's step to its program or option. Scripts have secrets in their arguments. */
+/**
+ * Shortens a quoted step such as `sops -d secrets.yaml` to `sops …`, because scripts have secrets in their arguments.
+ *
+ * The pattern must match the wording of the question in propose-base-and-patches.ts.
+ */
 function withoutArguments(question: string): string {
   return question.replace(/(?<=part of the recipe: ).*/s, (step) => {
     const [name = ""] = stepName.exec(step) ?? [];

@@ -20,8 +20,8 @@ export async function noteUnreadable(
   signal: AbortSignal,
 ): Promise<readonly Note[]> {
   const noting = [...listEncrypted(nodes)].map(async ([reference, { place, origin }]) => {
-    const [now, old] = await Promise.all([head, base].map((files) => readCiphertext(place, files, signal)));
-    if (old === undefined || now === old) return [];
+    const [inHead, inBase] = await Promise.all([head, base].map((files) => readCiphertext(place, files, signal)));
+    if (inBase === undefined || inHead === inBase) return [];
     return explainGrant({ rule: unreadableRule, message: describeAccess(unreadableRule, reference), origin });
   });
   return (await Promise.all(noting)).flat();
@@ -42,7 +42,11 @@ function listEncrypted(nodes: readonly DesiredNode[]) {
   return found;
 }
 
-/** Reads the encrypted value at a place of a SOPS file, or else the whole file. Undefined if the file is missing. */
+/**
+ * Reads the encrypted value at a place of a SOPS file, for comparing two revisions.
+ *
+ * Returns the whole file if the value can't be found, `""` if the file is unreadable, and undefined if it is missing.
+ */
 export async function readCiphertext({ file, steps }: SopsPlace, files: RepositoryFiles, signal: AbortSignal) {
   const text = await files
     .read(file, { signal })
@@ -52,6 +56,7 @@ export async function readCiphertext({ file, steps }: SopsPlace, files: Reposito
     const values = parseSopsFile(text, file).documents.flatMap((root) => scalarBelow(root, steps)?.text ?? []);
     return values.join() || text;
   } catch (error) {
-    return ignoreUserError(error) ?? text;
+    ignoreUserError(error);
+    return text;
   }
 }

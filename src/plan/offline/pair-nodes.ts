@@ -22,9 +22,11 @@ export function pairNodes(heads: readonly Desired[], bases: readonly Desired[]):
   const added = heads.filter(({ name }) => !baseByName.has(name));
   const removed = bases.filter(({ name }) => !headNames.has(name));
 
-  const moved = Math.max(added.length, removed.length) > maxCandidates ? [] : [...findRenames(added, removed)];
-  const renumbered = findRenumbered(heads, bases).filter((pair) => !moved.flat().some((node) => pair.includes(node)));
-  const renamed = new Map([...moved, ...renumbered]);
+  const hasTooManyCandidates = Math.max(added.length, removed.length) > maxCandidates;
+  const sameMachines = hasTooManyCandidates ? [] : [...findRenames(added, removed)];
+  const paired = new Set(sameMachines.flat());
+  const renumbered = findRenumbered(heads, bases).filter(([head, base]) => !paired.has(head) && !paired.has(base));
+  const renamed = new Map([...sameMachines, ...renumbered]);
   const renamedBases = new Set(renamed.values());
   return [
     ...heads.map((head) => ({ name: head.name, head, base: baseByName.get(head.name) ?? renamed.get(head) })),
@@ -43,7 +45,11 @@ function findRenames(added: readonly Desired[], removed: readonly Desired[]): Re
   return new Map(matches.filter((match) => match.every((node) => countOf(node) === 1)));
 }
 
-/** Pairs the members of a node group by position, if the group keeps its size but all its addresses change. */
+/**
+ * Pairs the members of a node group by position, if the group keeps its size but all its addresses change.
+ *
+ * A member is named after its group and address, such as `worker-192.0.2.21`, so a new address means a new name.
+ */
 function findRenumbered(heads: readonly Desired[], bases: readonly Desired[]) {
   const byGroup = (nodes: readonly Desired[]) =>
     Map.groupBy(nodes, (one) => (one.kind === "built" ? groupOf(one.desired.node) : undefined));
@@ -61,7 +67,7 @@ function findRenumbered(heads: readonly Desired[], bases: readonly Desired[]) {
 
 const ipAddress = /^[\d.]+$|^[\da-f]*:[\da-f:]+$/i;
 
-/** Checks for the same address or hostname, or for configs that differ only in the hostname. */
+/** Compares the addresses. Unless both are IPs, also accepts the same hostname, or configs that differ only in it. */
 function isSameMachine(head: DesiredNode, base: DesiredNode): boolean {
   if (head.node.address === base.node.address) return true;
 

@@ -23,35 +23,37 @@ interface Move {
  *
  * For example, topf renamed `patches/` to `all/`. But a move from `disabled/` into an `all/` that already has
  * patches doesn't count, because it turns a patch on.
- * @param read the files that were read to build the nodes, in either revision
+ * @param readPaths the files that were read to build the nodes, in either revision
  */
 export async function findUnreadMoves(
   { cluster, files, committed: head = files, base, selectors }: PlanRequest,
-  read: ReadonlySet<string>,
+  readPaths: ReadonlySet<string>,
   { signal }: { readonly signal: AbortSignal },
 ): Promise<readonly Move[]> {
   // The nodes that aren't selected read other files.
   if (base === undefined || !selectsAll(cluster, selectors)) return [];
 
   const [basePaths, headPaths] = [new Set(await base.list("", { signal })), new Set(await head.list("", { signal }))];
-  const added = [...read].filter((path) => headPaths.has(path) && !basePaths.has(path));
+  const added = [...readPaths].filter((path) => headPaths.has(path) && !basePaths.has(path));
   if (added.length === 0) return [];
 
-  const unread = [...basePaths].filter((path) => !read.has(path) && mayBeTalosFile(path));
+  const unread = [...basePaths].filter((path) => !readPaths.has(path) && mayBeTalosFile(path));
   const keptFolders = new Set(unread.filter((path) => headPaths.has(path)).map(posix.dirname));
   const removed = unread.filter((path) => !keptFolders.has(posix.dirname(path)) && !belongsToNeighbor(cluster, path));
   if (removed.length === 0) return [];
 
-  const { changes } = await readFileChanges([...added, ...removed], { head, base }, { used: read }, { signal });
+  const { changes } = await readFileChanges([...added, ...removed], { head, base }, { used: readPaths }, { signal });
   const moves = changes.flatMap(({ head, base }) =>
     head && base ? { from: base.path, to: head.path, text: base.text } : [],
   );
 
-  const used = await readTexts(
+  const baseTextsInUse = await readTexts(
     { files: base, signal },
-    [...read].filter((path) => basePaths.has(path)),
+    [...readPaths].filter((path) => basePaths.has(path)),
   );
-  const patchesInUse = [...used].flatMap(([path, text]) => (talosFileKind(path, text) === "config" ? path : []));
+  const patchesInUse = [...baseTextsInUse].flatMap(([path, text]) =>
+    talosFileKind(path, text) === "config" ? path : [],
+  );
   return moves.filter((move) => !patchesInUse.some((path) => isBelow(targetOf(move), path)));
 }
 

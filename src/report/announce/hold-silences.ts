@@ -19,10 +19,10 @@ export function holdSilences(
   { plan }: OperationStart,
   { notifier, clock, warn }: Announcer & { readonly clock: Clock },
 ): ProgressListener {
-  const ended = new AbortController();
+  const stopRenewing = new AbortController();
   const warned = new Set<string>();
   let renewalLoop: Promise<void> | undefined;
-  let ending: Promise<void> | undefined;
+  let releaseAfterFailure: Promise<void> | undefined;
 
   const report = (deliveries: readonly NoticeDelivery[]) => {
     for (const line of describeDeliveries(deliveries)) {
@@ -31,30 +31,31 @@ export function holdSilences(
       warn(line);
     }
   };
-  const renewUntilEnded = async () => {
-    while (!ended.signal.aborted) {
+  const renewUntilStopped = async () => {
+    while (!stopRenewing.signal.aborted) {
       report(await notifier.holdSilences(silenceSeconds));
-      await clock.sleep(renewEveryMs, ended.signal).catch(() => undefined);
+      await clock.sleep(renewEveryMs, stopRenewing.signal).catch(() => undefined);
     }
   };
   const release = async ({ endsNow }: { readonly endsNow: boolean }) => {
-    ended.abort();
+    stopRenewing.abort();
     // A renewal that is still in flight would bring an ended silence back.
     await renewalLoop;
     if (endsNow) report(await notifier.endSilences());
   };
+  // The progress lists the nodes in the plan's order.
   const takesNodeDown = ({ nodes }: Progress) =>
     nodes.some(({ state }, index) => state === "running" && plan.nodes[index]?.disruptive);
 
   return {
     update(_, progress) {
-      if (plan.silences === undefined || ending !== undefined) return;
-      if (progress.nodes.some(hasFailed)) ending = release({ endsNow: true });
-      else if (renewalLoop === undefined && takesNodeDown(progress)) renewalLoop = renewUntilEnded();
+      if (plan.silences === undefined || releaseAfterFailure !== undefined) return;
+      if (progress.nodes.some(hasFailed)) releaseAfterFailure = release({ endsNow: true });
+      else if (renewalLoop === undefined && takesNodeDown(progress)) renewalLoop = renewUntilStopped();
     },
     async end({ state }) {
       const endsNow = state !== "succeeded" && state !== "handed-over";
-      if (plan.silences !== undefined) await (ending ?? release({ endsNow }));
+      if (plan.silences !== undefined) await (releaseAfterFailure ?? release({ endsNow }));
     },
   };
 }

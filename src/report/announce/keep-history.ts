@@ -32,6 +32,7 @@ export async function keepHistory(
   };
   const save = (progress: Progress) => queue.add((abortable) => audit.saveEntry(entryOf(progress), abortable));
 
+  // Without the lock, the Kubernetes API may be down, so waiting for this write would delay the start.
   if (hasLock) await save(first);
   return {
     update(before, after) {
@@ -42,6 +43,7 @@ export async function keepHistory(
     async end(last) {
       await queue.drain();
       // Drop the entry of a run that only waited. Repeated attempts to resume would fill the history.
+      // The journal adds no working time for a run that paused without writing anything (see execution/journal.ts).
       const hasOnlyWaited = last.state === "paused" && last.workedMs === last.resumed?.workedMs;
       const write = hasOnlyWaited ? audit.removeEntry : audit.saveEntry;
       // Use a new queue, because `drain` may have aborted the old one.
@@ -54,16 +56,17 @@ export async function keepHistory(
 type NodeChange = Omit<HistoryChange, "nodes"> & { readonly name: string };
 
 /** Groups the nodes by their change and their state. It leaves out those with nothing to do. */
-function listChanges({ nodes }: Progress, plan: OperationPlan): readonly HistoryChange[] {
-  const { nodes: planned, redactor } = plan;
-  const changes = nodes.flatMap(({ name, state, steps }, index): NodeChange[] => {
-    const { summary = "", unchanged } = planned[index] ?? {};
+function listChanges(progress: Progress, plan: OperationPlan): readonly HistoryChange[] {
+  const changes = progress.nodes.flatMap(({ name, state, steps }, index): NodeChange[] => {
+    // The progress lists the nodes in the plan's order.
+    const { summary = "", unchanged } = plan.nodes[index] ?? {};
     const isIdle = state === "unchanged" || (unchanged && steps.length === 0);
     if (isIdle) return [];
 
     // The node's summary is "already runs v1.13.9", but an earlier run left steps to do, such as the uncordon.
     if (unchanged) return [{ name, state, summary: "finishes the change of an earlier run" }];
-    return [{ name, state, summary: redactor.text(summary), fields: nameFields(name, index, plan) }];
+    const fields = appliesConfig(plan, index) ? nameFields(name, plan) : undefined;
+    return [{ name, state, summary: plan.redactor.text(summary), fields }];
   });
 
   const groups = Map.groupBy(changes, ({ state, summary, fields }) => `${state} ${summary} ${fields}`);
@@ -74,10 +77,14 @@ function listChanges({ nodes }: Progress, plan: OperationPlan): readonly History
   });
 }
 
-/** Lists the config fields that the plan's task at `index` changes. Only `apply` and `sync` apply the diff. */
-function nameFields(name: string, index: number, { command, safe, taskKinds }: OperationPlan): string | undefined {
-  const appliesConfig = taskKinds ? taskKinds[index] !== "kubernetes" : command.name === "apply";
-  const diff = appliesConfig ? safe.nodes.find((node) => node.name === name) : undefined;
+/** Checks whether a task applies the plan's diff. Only `apply` does, and `sync` outside of its Kubernetes rounds. */
+function appliesConfig({ command, taskKinds: syncTaskKinds }: OperationPlan, taskIndex: number): boolean {
+  return syncTaskKinds ? syncTaskKinds[taskIndex] !== "kubernetes" : command.name === "apply";
+}
+
+/** Lists the first few config fields in a node's diff. */
+function nameFields(name: string, { safe }: OperationPlan): string | undefined {
+  const diff = safe.nodes.find((node) => node.name === name);
   const fields = diff ? listChangedFields(diff).map((field) => shorten(field, 80)) : [];
   return fields.length === 0 ? undefined : shortList([...new Set(fields)], 4);
 }

@@ -10,7 +10,7 @@ import { pauseTimeOf, stateOf } from "../../operations/state/operation-status.ts
 import { isStuck } from "../sync-state.ts";
 
 export type Review =
-  /** An operation is running or will resume, or nothing is on record. */
+  /** The cluster is locked, the last operation has succeeded or isn't stuck, or nothing is on record. */
   | { readonly kind: "nothing-to-say" }
   /** The last operation didn't succeed, but its journal is gone or was discarded. */
   | { readonly kind: "over" }
@@ -28,10 +28,10 @@ interface ReviewPorts {
   readonly audit: Pick<AuditTrail, "readHistory" | "saveEntry">;
 }
 
-const abandoned = "The operation should have continued in another run, but that run never resumed it";
-const unresolved = "The operation hasn't been resumed or aborted";
+const neverResumedReason = "The operation should have continued in another run, but that run never resumed it";
+const unresolvedReason = "The operation hasn't been resumed or aborted";
 const maxHandoverMs = 3_600_000;
-const killed = "The operation's process ended without a result, so a node may be down or cordoned";
+const killedReason = "The operation's process ended without a result, so a node may be down or cordoned";
 
 /**
  * Classifies the last operation from its signed journal, and closes the history entry of a process that died.
@@ -41,12 +41,12 @@ const killed = "The operation's process ended without a result, so a node may be
  * @throws UserError `kubernetes_unreachable`, `kubernetes_failed`
  */
 export async function reviewLastOperation({ lock, audit, clock }: ReviewPorts, abortable: Abortable): Promise<Review> {
-  const state = await lock.read(abortable);
+  const lockState = await lock.read(abortable);
   const entries = await audit.readHistory(abortable);
-  const isBusy = state.kind === "person" || (state.kind === "operation" && !state.expired);
+  const isBusy = lockState.kind === "person" || (lockState.kind === "operation" && !lockState.expired);
   if (isBusy) return { kind: "nothing-to-say" };
 
-  const { record } = state;
+  const { record } = lockState;
   if (record === undefined || record.status.kind === "discarded") {
     const [last] = entries;
     return { kind: last === undefined || last.state === "succeeded" ? "nothing-to-say" : "over" };
@@ -57,18 +57,21 @@ export async function reviewLastOperation({ lock, audit, clock }: ReviewPorts, a
     return { kind: "unfinished", operation: { id, command, state, reason }, isNews };
   };
   const wasApprovedOnGitHub = record.approval !== undefined;
-  if (isAbandoned(record, clock.now())) return unfinished("paused", abandoned, { isNews: wasApprovedOnGitHub });
+  if (isAbandoned(record, clock.now()))
+    return unfinished("paused", neverResumedReason, { isNews: wasApprovedOnGitHub });
 
+  // No process holds the lock, so a journal or a history entry that still says `running` was left by a dead process.
+  const journalState = stateOf(record);
   const entry = entries.find((candidate) => candidate.id === id);
-  if (entry?.state === "running" && (stateOf(record) === "running" || stateOf(record) === "cancelled")) {
-    await audit.saveEntry({ ...entry, state: "cancelled", reason: killed }, abortable);
+  if (entry?.state === "running" && (journalState === "running" || journalState === "cancelled")) {
+    await audit.saveEntry({ ...entry, state: "cancelled", reason: killedReason }, abortable);
     // A workflow run reports its own interruption, but nothing reports a killed CLI.
     const wasRunFromCli = entry.url === undefined;
-    return unfinished("cancelled", killed, { isNews: wasRunFromCli });
+    return unfinished("cancelled", killedReason, { isNews: wasRunFromCli });
   }
 
-  if (stateOf(record) === "running") return unfinished("cancelled", killed);
-  return isStuck(record) ? unfinished(stateOf(record), unresolved) : { kind: "nothing-to-say" };
+  if (journalState === "running") return unfinished("cancelled", killedReason);
+  return isStuck(record) ? unfinished(journalState, unresolvedReason) : { kind: "nothing-to-say" };
 }
 
 function isAbandoned(record: OperationRecord, now: number): boolean {

@@ -41,6 +41,7 @@ export type SafeAnswer =
 /** Why a command can't be parsed. */
 export interface SafeProblem {
   readonly code: CommandProblemCode;
+  /** Needs no redaction, because the parser's messages never quote the user's input. */
   readonly message: string;
   /** The word to underline. Undefined if redaction changed the line. */
   readonly place?: { readonly offset: number; readonly length: number } | undefined;
@@ -141,13 +142,13 @@ function problemText(command: SafeText, { code, message, place, nearest, hint }:
 /** Creates the redacted answer to a line that can't be parsed. */
 export function explainProblem(line: string, problem: CommandProblem, redactor: Pick<Redactor, "text">): SafeAnswer {
   const { code, message, offset, length, nearest, hint } = problem;
-  const isMoved = redactor.text(line) !== line;
+  const isRedacted = redactor.text(line) !== line;
   return {
     kind: "problem",
     problem: {
       code,
       message,
-      place: isMoved ? undefined : { offset, length },
+      place: isRedacted ? undefined : { offset, length },
       nearest: nearest === undefined ? undefined : redactor.text(nearest),
       hint: hint === undefined ? undefined : redactor.text(hint),
     },

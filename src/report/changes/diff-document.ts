@@ -111,12 +111,16 @@ function withinSection(block: LineBlock, document: SafeDocumentDiff): LineBlock 
   const changed = [...block.removed, ...block.added];
   const isOtherSection = (line: OutlineLine, beside: OutlineLine | undefined) =>
     beside !== undefined && sectionOf(document, line) !== sectionOf(document, beside);
-  const first = block.before.findLastIndex((line) => isOtherSection(line, changed[0]));
-  const end = block.after.findIndex((line) => isOtherSection(line, changed.at(-1)));
-  return { ...block, before: block.before.slice(first + 1), after: block.after.slice(0, end < 0 ? undefined : end) };
+  const lastForeignBefore = block.before.findLastIndex((line) => isOtherSection(line, changed[0]));
+  const firstForeignAfter = block.after.findIndex((line) => isOtherSection(line, changed.at(-1)));
+  return {
+    ...block,
+    before: block.before.slice(lastForeignBefore + 1),
+    after: block.after.slice(0, firstForeignAfter < 0 ? undefined : firstForeignAfter),
+  };
 }
 
-/** Names the section of a line, such as `machine.network`. Only the root document has sections. */
+/** Names the section of a line, such as `machine.network`. Only the root document, which has no kind, has sections. */
 export function sectionOf(document: SafeDocumentDiff, line: OutlineLine): string {
   return document.id.kind === undefined ? formatPath(line.path.slice(0, 2)) : "";
 }
@@ -147,12 +151,12 @@ function blockByPath(
   const found = new Map<string, number>();
   for (const [index, block] of blocks.entries()) {
     for (const { path } of linesOf(block)) {
-      for (const above of pathsAbove(path)) if (!found.has(above)) found.set(above, index);
+      for (const above of pathsAtOrAbove(path)) if (!found.has(above)) found.set(above, index);
     }
   }
   return found;
 }
 
-function pathsAbove(path: ConfigPath): readonly string[] {
+function pathsAtOrAbove(path: ConfigPath): readonly string[] {
   return path.map((_, index) => formatPath(path.slice(0, path.length - index)));
 }

@@ -15,7 +15,8 @@ const prunedLevels = 2;
 export function encodeDocument(document: SafeDocumentDiff): EncodedDocument {
   const { live, desired } = document;
   if (live === undefined || desired === undefined) return { live: encode(live), desired: encode(desired) };
-  const levels = document.id.kind === undefined ? prunedLevels : 0;
+  const isRootDocument = document.id.kind === undefined;
+  const levels = isRootDocument ? prunedLevels : 0;
   const [liveBranches, desiredBranches] = differingBranches(live, desired, levels);
   return { live: encodePruned(liveBranches, live), desired: encodePruned(desiredBranches, desired) };
 }

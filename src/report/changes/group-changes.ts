@@ -61,7 +61,9 @@ function findGroups(plan: SafePlan): readonly ChangeGroup[] {
 
 /** Splits the diff of a single document into hunks. */
 export function hunksOf(document: SafeDocumentDiff): DocumentHunks {
-  const blocks = diffDocument(document).map((block, index) => ({ ...block, document, nodes: [], index, block }));
+  const blocks = diffDocument(document).map((block, index): SharedBlock => {
+    return { document, nodes: [], index, block, before: block.before, after: block.after };
+  });
   return { id: document.id, kind: document.kind, hunks: joinNeighbors(blocks).map(describeHunk) };
 }
 
@@ -71,7 +73,7 @@ interface SharedBlock {
   /** The block's position in the first node's document. */
   readonly index: number;
   readonly block: DiffBlock;
-  /** Context that all the nodes have in common. */
+  /** The context that all the nodes have in common. Show these lines, because those in `block` are the first node's. */
   before: readonly OutlineLine[];
   after: readonly OutlineLine[];
 }
@@ -102,7 +104,7 @@ function blockKey(document: SafeDocumentDiff, block: DiffBlock): string {
 
 function addNode(shared: SharedBlock, name: SafeText, block: DiffBlock): void {
   shared.nodes.push(name);
-  shared.before = commonStart([...shared.before].reverse(), [...block.before].reverse()).reverse();
+  shared.before = commonStart(shared.before.toReversed(), block.before.toReversed()).toReversed();
   shared.after = commonStart(shared.after, block.after);
 }
 
@@ -121,29 +123,25 @@ function describeGroup(blocks: readonly SharedBlock[]): ChangeGroup {
   return {
     nodes: blocks[0]?.nodes ?? [],
     documents,
-    changes: count(blocks, (block) => block.block.changes),
-    added: count(blocks, (block) => block.block.added),
-    removed: count(blocks, (block) => block.block.removed),
+    changes: blocks.flatMap(({ block }) => block.changes).length,
+    added: blocks.flatMap(({ block }) => block.added).length,
+    removed: blocks.flatMap(({ block }) => block.removed).length,
   };
-}
-
-function count(blocks: readonly SharedBlock[], list: (block: SharedBlock) => readonly unknown[]): number {
-  return blocks.reduce((sum, block) => sum + list(block).length, 0);
 }
 
 /** Groups blocks into hunks. Blocks of the same section share a hunk if their context lines touch. */
 function joinNeighbors(blocks: readonly SharedBlock[]): readonly SharedBlock[][] {
   const hunks: SharedBlock[][] = [];
-  let last: SharedBlock | undefined;
-  for (const block of blocks) {
+  let previous: SharedBlock | undefined;
+  for (const next of blocks) {
     const touches =
-      last !== undefined &&
-      block.index === last.index + 1 &&
-      section(block) === section(last) &&
-      block.block.gap <= Math.min(last.after.length + block.before.length, 2 * contextLines);
-    if (touches) hunks.at(-1)?.push(block);
-    else hunks.push([block]);
-    last = block;
+      previous !== undefined &&
+      next.index === previous.index + 1 &&
+      section(next) === section(previous) &&
+      next.block.gap <= Math.min(previous.after.length + next.before.length, 2 * contextLines);
+    if (touches) hunks.at(-1)?.push(next);
+    else hunks.push([next]);
+    previous = next;
   }
   return hunks;
 }
@@ -188,15 +186,16 @@ function withSign(sign: HunkLine["sign"], lines: readonly OutlineLine[]): HunkLi
 /** Drops context that is indented less than the change: it belongs to other keys or repeats the breadcrumb. */
 function trimContext(lines: readonly HunkLine[]): readonly HunkLine[] {
   const column = smallest(lines.filter((line) => line.sign !== " ").map(columnOf));
-  const first = lines.findIndex((line) => line.sign !== " ");
-  const last = lines.findLastIndex((line) => line.sign !== " ");
+  const firstChange = lines.findIndex((line) => line.sign !== " ");
+  const lastChange = lines.findLastIndex((line) => line.sign !== " ");
   const isOutside = (line: HunkLine) => columnOf(line) < column;
 
-  const inside = lines.slice(0, first).findLastIndex(isOutside) + 1;
+  const firstInside = lines.slice(0, firstChange).findLastIndex(isOutside) + 1;
   // Don't start in the middle of a sibling's branch.
-  const from = inside + lines.slice(inside).findIndex((line) => line.sign !== " " || columnOf(line) === column);
-  const end = lines.slice(last + 1).findIndex(isOutside);
-  return lines.slice(from, end < 0 ? undefined : last + 1 + end);
+  const from =
+    firstInside + lines.slice(firstInside).findIndex((line) => line.sign !== " " || columnOf(line) === column);
+  const trailingLength = lines.slice(lastChange + 1).findIndex(isOutside);
+  return lines.slice(from, trailingLength < 0 ? undefined : lastChange + 1 + trailingLength);
 }
 
 /** Returns the column after a line's indentation and list dashes. */

@@ -66,7 +66,7 @@ const versionPrefix = /^v?\d{1,3}\.\d{1,3}\.\d{1,3}(-(alpha|beta|rc)\.\d{1,3})?/
 /** Formats the Talos and Kubernetes versions. Only the version numbers are kept, because a node can report any text. */
 function describeVersions({ version, desiredVersion, kubernetesVersion }: Safe<NodeReport>): string {
   const plain = (text = "") => versionPrefix.exec(text)?.[0] ?? "?";
-  // An arrow to an older version would announce a downgrade, although the node may only run an open pull request.
+  // The arrow is only for upgrades. A node that is ahead of Git may just run an open pull request.
   const next = version && desiredVersion && !atLeast(version, desiredVersion) ? ` → ${desiredVersion}` : "";
   return `${plain(version)}${next}, ${plain(kubernetesVersion)}`;
 }

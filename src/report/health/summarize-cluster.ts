@@ -35,6 +35,7 @@ export function healthHeadline(report: Report): string {
 
   if (errors > 0) return `not healthy: ${counts.join(", ")}`;
   if (report.nodes.some((node) => !node.healthy)) return ["not healthy", ...counts].join(": ");
+  // If the report still isn't healthy, its only errors are those that `knownProblems` leaves out.
   return [report.healthy ? "healthy" : "health unknown without the role os:admin", ...counts].join(", ");
 }
 
@@ -47,10 +48,12 @@ function lacksKubernetesAccess({ kubernetes, credential }: Report): boolean {
   return kubernetes.problem !== undefined && !credential.roles.some((role) => role === "os:admin");
 }
 
-/** Lists the findings that make the cluster unhealthy. */
+/** Lists the findings that make the cluster unhealthy, without those that a missing os:admin role explains. */
 export function knownProblems(report: Report): Report["findings"] {
-  const unknown: readonly GateCode[] = lacksKubernetesAccess(report) ? ["kubernetes_unreadable", "check_error"] : [];
-  return report.findings.filter((finding) => isBlocking(finding) && !unknown.includes(finding.code));
+  const causedByMissingRole: readonly GateCode[] = lacksKubernetesAccess(report)
+    ? ["kubernetes_unreadable", "check_error"]
+    : [];
+  return report.findings.filter((finding) => isBlocking(finding) && !causedByMissingRole.includes(finding.code));
 }
 
 /** Lists what `status` says below its table about the cluster as a whole. */

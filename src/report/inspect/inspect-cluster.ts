@@ -44,6 +44,7 @@ export interface InspectRequest {
   readonly files: RepositoryFiles;
   /** The nodes to report. The whole cluster is read in any case. */
   readonly selectors: readonly string[];
+  /** Also runs the checks from the settings, and the optional probes. */
   readonly runsChecks: boolean;
 }
 
@@ -114,16 +115,17 @@ export async function inspectCluster(
       withOptional: runsChecks,
     });
 
-    const lock = lockReading && describeLock(lockReading, cluster, now);
-    const badChangeFindings = await findBadChanges(lockReading, observation, access, signal);
-    const absent = findAbsent(cluster, identified, observation, lock);
+    const lockState = lockReading?.kind === "unknown" ? undefined : lockReading;
+    const lockReport = lockReading && describeLock(lockReading, cluster, now);
+    const badChangeFindings = await findBadChanges(lockState, observation, access, signal);
+    const absent = findAbsent(cluster, identified, observation, lockReport);
     const skippedJobFindings = runsChecks ? checkJobsOf(cluster).map(describeUnrunJob) : [];
     const findings = [
       ...badChangeFindings,
       ...findNewerRecords(lockReading),
-      ...findUnverified(lockReading),
-      ...(await findMissingApps(lockReading, { kubernetes: access.kubernetes, observation, signal })),
-      ...findDueJobs(lockReading),
+      ...findUnverified(lockState),
+      ...(await findMissingApps(lockState, { kubernetes: access.kubernetes, observation, signal })),
+      ...findDueJobs(lockState),
       ...failedProbes,
       ...checkFindings,
       ...skippedJobFindings,
@@ -140,7 +142,7 @@ export async function inspectCluster(
       checks: checks.length + skippedJobFindings.length,
       invalid,
     };
-    return redactor.data(describeCluster(observation, { ...options, mismatches, lock }));
+    return redactor.data(describeCluster(observation, { ...options, mismatches, lock: lockReport }));
   } finally {
     access.close();
   }
@@ -200,23 +202,26 @@ function describeLock(state: LockReading, cluster: Cluster, now: number): LockRe
 }
 
 /** Reports changed nodes that are unverified. Only the journal knows, since inspecting starts no test pod. */
-function findUnverified(lock: LockReading | undefined): readonly GateFinding[] {
+function findUnverified(lock: LockState | undefined): readonly GateFinding[] {
   if (lock?.kind !== "free" || lock.record === undefined || lock.record.status.kind === "discarded") return [];
 
   const { nodes, command } = lock.record;
   const hint = "Run `continue` to check the node again. If you have undone the change manually, run `abort`.";
-  // A baseline (`deferredBaseline` or `before`) is the node's earlier health, which its verification compares with.
-  return nodes
-    .filter((entry) => entry.deferredBaseline ?? (openChangeOf(entry)?.before !== undefined && hasActivated(entry)))
-    .map(({ name }) => {
-      const message = `${name} hasn't passed its verification since "${command}" changed it`;
-      return { code: "node_unverified", severity: "error", message, evidence: [], hint, node: name };
-    });
+  const unverified = nodes.filter((entry) => {
+    // The journal keeps a baseline, which is the node's earlier health, until a verification has compared with it.
+    const awaitsCheckAfterRevert = entry.deferredBaseline !== undefined;
+    const hasBaseline = openChangeOf(entry)?.before !== undefined;
+    return awaitsCheckAfterRevert || (hasBaseline && hasActivated(entry));
+  });
+  return unverified.map(({ name }) => {
+    const message = `${name} hasn't passed its verification since "${command}" changed it`;
+    return { code: "node_unverified", severity: "error", message, evidence: [], hint, node: name };
+  });
 }
 
 /** Reports evicted apps that haven't recovered. While the operation is running, only overdue apps count. */
-async function findMissingApps(lock: LockReading | undefined, source: AppSource): Promise<readonly GateFinding[]> {
-  if (lock === undefined || lock.kind === "unknown") return [];
+async function findMissingApps(lock: LockState | undefined, source: AppSource): Promise<readonly GateFinding[]> {
+  if (lock === undefined) return [];
 
   const { carryover = emptyCarryover, command = "", status } = journalOf(lock) ?? {};
   const isRunning = lock.kind === "operation" && !lock.expired;
@@ -230,31 +235,25 @@ async function findMissingApps(lock: LockReading | undefined, source: AppSource)
 }
 
 /** Reports `when: after` Jobs that haven't run. Until then, effects of `before` Jobs remain, such as Ceph's `noout`. */
-function findDueJobs(lock: LockReading | undefined): readonly GateFinding[] {
+function findDueJobs(lock: LockState | undefined): readonly GateFinding[] {
   if (lock === undefined || !("record" in lock) || !lock.record?.carryover.afterJobsDue) return [];
 
   const isRunning = lock.kind === "operation" && !lock.expired;
   const message = `The Jobs with \`when: after\` of \`${lock.record.command}\` haven't run yet`;
   if (isRunning) return [{ code: "job_due", severity: "warning", message, evidence: [] }];
-  return [
-    {
-      code: "job_due",
-      severity: "error",
-      message,
-      evidence: [],
-      hint: "Run `continue` to start them now. Otherwise, they run with the next operation.",
-    },
-  ];
+
+  const hint = "Run `continue` to start them now. Otherwise, they run with the next operation.";
+  return [{ code: "job_due", severity: "error", message, evidence: [], hint }];
 }
 
 /** Reports the nodes that still have a change that failed on another node. Only those nodes' configs are read. */
 async function findBadChanges(
-  lock: LockReading | undefined,
+  lock: LockState | undefined,
   observation: ClusterObservation,
   { liveNodes }: InspectAccess,
   signal: AbortSignal,
 ) {
-  if (lock?.kind === "unknown" || lock?.badChanges === undefined) return [];
+  if (lock?.badChanges === undefined) return [];
 
   const names = listAffectedNodes(lock.badChanges);
   const read = async (node: Node) => {

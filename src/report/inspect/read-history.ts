@@ -50,7 +50,8 @@ export async function readHistory(
 /** Corrects an entry that still says `running` to `interrupted` or `unknown`, unless it really is running. */
 function withOutcome(entry: HistoryEntry, newer: readonly HistoryEntry[], lock?: LockState): PastOperation {
   if (entry.state !== "running") return entry;
-  if (newer.some(({ id }) => id === entry.id)) return { ...entry, state: "interrupted" };
+  const wasResumedLater = newer.some(({ id }) => id === entry.id);
+  if (wasResumedLater) return { ...entry, state: "interrupted" };
 
   const hasJournal = lock !== undefined && lock.kind !== "person" && lock.record?.id === entry.id;
   if (!hasJournal) return { ...entry, state: "unknown" };

@@ -7,7 +7,7 @@ import { durationText, plural, shorten, shortList } from "../../shared/plain-tex
 import { completeHint, type Reader } from "../complete-hint.ts";
 import { describeAvailability } from "../describe-availability.ts";
 import { type Ending, statusOf, unsettledNodesOf, warningsOf } from "../operation/ending-status.ts";
-import { canResume, resumesByRerun } from "../operation/progress-events.ts";
+import { canResume, hintSuggests, resumesByRerun } from "../operation/progress-events.ts";
 import { shortenHint } from "../shorten-hint.ts";
 import { isActionRequired, type Status, statuses } from "../status.ts";
 
@@ -39,16 +39,15 @@ export function describeEnding(ending: Ending, origin: NoticeOrigin, aftermath: 
   if (event === undefined) return undefined;
 
   const { command, cluster, reason } = ending;
-  const warnings = warningsOf(ending);
-  const problems = [...(reason ? [reason] : []), ...warnings.slice(0, maxWarnings)];
-  const messages = problems.map(({ message }) => `${shorten(message, 300)}.`);
-  if (reason && aftermath.recovered?.length)
-    messages.push(`Now reachable again: ${shortList(aftermath.recovered, 4)}.`);
-  const summary = [...messages, isActionRequired({ event }) ? undefined : describeChange(aftermath)]
-    .filter(Boolean)
-    .join(" ");
-  const state = [describeCluster(ending, event, aftermath), listNodesByState(ending)].filter(Boolean).join(" ");
-  const subject = { ...ending, resumesByRerun: "nodes" in ending && resumesByRerun(ending) };
+  const problems = [...(reason ? [reason] : []), ...warningsOf(ending).slice(0, maxWarnings)];
+  const { recovered = [] } = aftermath;
+  const summary = joinSentences([
+    ...problems.map(({ message }) => `${shorten(message, 300)}.`),
+    reason && recovered.length > 0 ? `Now reachable again: ${shortList(recovered, 4)}.` : undefined,
+    isActionRequired({ event }) ? undefined : describeChange(aftermath),
+  ]);
+  const state = joinSentences([describeCluster(ending, event, aftermath), listNodesByState(ending)]);
+  const subject = { ...ending, resumesByRerun: hasProgress(ending) && resumesByRerun(ending) };
   const hints = [adviseResuming(ending), problems[0]?.hint].map((hint = "") =>
     shortenHint(completeHint(hint, subject, reader)),
   );
@@ -58,13 +57,18 @@ export function describeEnding(ending: Ending, origin: NoticeOrigin, aftermath: 
     cluster,
     title: titleOf(ending, status, aftermath),
     text: [summary || describeRequest(ending), state].filter(Boolean).join("\n\n"),
-    hint: hints.filter(Boolean).join(" ") || undefined,
+    hint: joinSentences(hints) || undefined,
     code: problems[0]?.code,
     operation: "id" in ending ? ending.id : undefined,
     url,
     threadUrl,
   };
 }
+
+const joinSentences = (sentences: readonly (string | undefined)[]) => sentences.filter(Boolean).join(" ");
+
+/** Checks whether an ending is an operation's whole progress, rather than only its command, state and reason. */
+const hasProgress = (ending: Ending): ending is Extract<Ending, { nodes: unknown }> => "nodes" in ending;
 
 function titleOf(ending: Ending, status: Status, { waitsFor }: Aftermath): string {
   const { cluster } = ending;
@@ -74,8 +78,8 @@ function titleOf(ending: Ending, status: Status, { waitsFor }: Aftermath): strin
   const { phrase } = statuses[status];
   const verb = status === "warned" ? `${phrase} with ${plural(warningsOf(ending).length, "warning")}` : phrase;
   const node = findStoppedNode(ending);
-  const place = node === undefined || command.split(" ").includes(node) ? "" : ` on ${node}`;
-  return `${command} ${verb}${place} in cluster ${cluster}`;
+  const addsNode = node !== undefined && !command.split(" ").includes(node);
+  return `${command} ${verb}${addsNode ? ` on ${node}` : ""} in cluster ${cluster}`;
 }
 
 /** Names the node that has failed, or else the one whose work was left halfway. */
@@ -89,8 +93,8 @@ function findStoppedNode(ending: Ending): string | undefined {
 function describeCluster({ state }: Ending, event: Notice["event"], { service }: Aftermath): string | undefined {
   const urgency = { requiresAction: isActionRequired({ event }) };
   if (service !== undefined) return describeAvailability(service, urgency);
-  if (!urgency.requiresAction) return undefined;
-  return state === "refused" ? undefined : describeAvailability({ kind: "unknown" }, urgency);
+  const mayHaveHarmedCluster = urgency.requiresAction && state !== "refused";
+  return mayHaveHarmedCluster ? describeAvailability({ kind: "unknown" }, urgency) : undefined;
 }
 
 /** Describes the planned change of the first node. */
@@ -103,14 +107,12 @@ function describeChange({ changes = new Map() }: Aftermath): string | undefined 
 }
 
 function nodesOf(ending: Ending) {
-  return "nodes" in ending ? ending.nodes : [];
+  return hasProgress(ending) ? ending.nodes : [];
 }
 
 function adviseResuming(ending: Ending): string | undefined {
-  const hintMentionsContinue = ending.reason?.hint?.includes("`continue`");
-  return "nodes" in ending && canResume(ending) && !hintMentionsContinue
-    ? "When the problem is resolved, run `continue`."
-    : undefined;
+  if (!hasProgress(ending) || !canResume(ending) || hintSuggests(ending.reason, "`continue`")) return undefined;
+  return "When the problem is resolved, run `continue`.";
 }
 
 /** Lists nodes by state: `Done: m01, m03. Not started: w01.` Omits a single node that the title or reason names. */

@@ -39,7 +39,7 @@ export async function readAftermath(result: OperationResult, options: AftermathC
   const nodes = result.prepared.observation.nodes.map(({ node }) => node);
   const [observation, record] = await Promise.all([
     observeCluster(nodes, context.access, { signal: context.signal }).catch(ignoreUnreachable),
-    readJournal(result, context).catch(ignoreUnreachable),
+    readJournalIfPaused(result, context).catch(ignoreUnreachable),
   ]);
 
   const missingApps = record?.carryover.evictedApps.filter(({ isOverdue }) => isOverdue).length;
@@ -47,11 +47,13 @@ export async function readAftermath(result: OperationResult, options: AftermathC
     ? availabilityOf(observation, cluster, { ...listSuspectNodes(result.progress.nodes), missingApps })
     : { kind: "unknown" };
 
-  const scheduled = result.progress.reason?.code === "outside_window" ? record : undefined;
-  const waitsFor =
-    scheduled && describeJournal(scheduled, { cluster, now: options.clock.now(), isRunning: false }).text;
+  const waitsForWindow = record !== undefined && result.progress.reason?.code === "outside_window";
+  const waitsFor = waitsForWindow
+    ? describeJournal(record, { cluster, now: options.clock.now(), isRunning: false }).text
+    : undefined;
   const { prepared, lastObservation = prepared.observation } = result;
-  const recovered = listUnread(lastObservation).filter((name) => observation && factsIn(observation, name));
+  const isReachableNow = (name: string) => observation && factsIn(observation, name);
+  const recovered = listUnread(lastObservation).filter(isReachableNow);
   return { service, changes: listChanges(prepared), waitsFor, recovered: prepared.redactor.data(recovered) };
 }
 
@@ -73,7 +75,7 @@ function listUnread({ nodes }: ClusterObservation): readonly string[] {
   return nodes.filter(({ reading }) => reading.kind !== "read").map(({ node }) => node.name);
 }
 
-async function readJournal({ progress }: OperationResult, { access, signal }: AftermathContext) {
+async function readJournalIfPaused({ progress }: OperationResult, { access, signal }: AftermathContext) {
   if (progress.state !== "paused") return undefined;
 
   const state = await access.lock.read({ signal });

@@ -13,7 +13,8 @@ import { footerLine, link, type ReportContext } from "../text/markdown.ts";
 /** Separates a comment's status from its plan. The text after this marker is kept when the status is replaced. */
 export const planMarker = "<!-- plan -->";
 
-const collapsed = { open: `<details><summary>Plan</summary>\n\n${planMarker}`, close: "\n\n</details>" };
+const planStart = `<details><summary>Plan</summary>\n\n${planMarker}`;
+const detailsEnd = "\n\n</details>";
 
 /** The heading states of an unfinished command. Later jobs parse these texts to find the comment. */
 export const openStates = {
@@ -23,7 +24,7 @@ export const openStates = {
   running: "🔄 running",
 } as const;
 
-/** The icons of the states that `keepFailure` preserves when `continue` replaces the status. */
+/** The icons of `failed` and `cancelled` in render-progress.ts. `keepFailure` recognizes those states by them. */
 const failureIcons = ["❌", "🛑"];
 
 /** GitHub allows 65,536 characters, including the comment's marker. */
@@ -41,24 +42,25 @@ export function replaceStatus(comment: string, status: string): string {
   const plan = planIn(comment);
   if (plan === undefined) return top;
 
-  const compose = (kept: string) => `${top.trimEnd()}\n\n${collapsed.open}${kept}${collapsed.close}`;
-  return compose(compose(plan).length <= maxLength ? plan : "\n\nToo long to keep. See this comment's edit history.");
+  const withPlan = (text: string) => `${top.trimEnd()}\n\n${planStart}${text}${detailsEnd}`;
+  const whole = withPlan(plan);
+  return whole.length <= maxLength ? whole : withPlan("\n\nToo long to keep. See this comment's edit history.");
 }
 
-/** Collapses a status that says that the operation has failed or was stopped, so that `replaceStatus` keeps it. */
+/** Moves a failed or stopped status to the earlier failures. The result then needs a status from `replaceStatus`. */
 export function keepFailure(comment: string): string {
   const { state, status, failures } = splitStatus(comment);
   if (!failureIcons.some((icon) => state.startsWith(icon))) return comment;
 
-  const failure = `<details><summary>Earlier attempt: ${state}</summary>\n\n${status}${collapsed.close}`;
+  const failure = `<details><summary>Earlier attempt: ${state}</summary>\n\n${status}${detailsEnd}`;
   const plan = planIn(comment);
-  const below = plan === undefined ? "" : `${collapsed.open}${plan}${collapsed.close}`;
+  const below = plan === undefined ? "" : `${planStart}${plan}${detailsEnd}`;
   return [failuresMarker + failure, failures, below].join("\n\n");
 }
 
 /** Parses the part of a comment above the collapsed plan. `status` is the text without the heading. */
 function splitStatus(comment: string) {
-  const [top = ""] = comment.replaceAll("\r\n", "\n").split(collapsed.open);
+  const [top = ""] = comment.replaceAll("\r\n", "\n").split(planStart);
   const [current = "", failures = ""] = top.split(failuresMarker);
   const [line = "", title = "", state = ""] = heading.exec(current) ?? [];
   return { title, state, status: current.slice(current.indexOf(line) + line.length).trim(), failures: failures.trim() };
@@ -80,7 +82,7 @@ export function isUnderWay(comment: string, { cluster }: { readonly cluster: str
  */
 export function endStatus(comment: string, { state, text }: { state: string; text: string }, context: ReportContext) {
   const { title, state: before, status } = splitStatus(comment);
-  const progress = `<details><summary>Last progress</summary>\n\n${status}${collapsed.close}`;
+  const progress = `<details><summary>Last progress</summary>\n\n${status}${detailsEnd}`;
   const kept = before.startsWith(openStates.running) && status.length < maxLength / 2 ? [progress] : [];
   return replaceStatus(comment, [`## ${title}: ${state}`, text, ...kept, footerLine([], context)].join("\n\n"));
 }
@@ -92,7 +94,7 @@ function planIn(comment: string): string | undefined {
   const start = text.indexOf(`\n${planMarker}\n`);
   if (start < 0) return undefined;
 
-  const end = text.endsWith(collapsed.close) ? -collapsed.close.length : undefined;
+  const end = text.endsWith(detailsEnd) ? -detailsEnd.length : undefined;
   return text.slice(start + 1 + planMarker.length, end);
 }
 

@@ -115,6 +115,7 @@ export function operationJson(
   return {
     ...baseOf(operation),
     state,
+    // An operation without nodes, such as a snapshot, always has work.
     changed: nodes.length === 0 || nodes.some((node) => node.state !== "unchanged"),
     id,
     startedAt: isoTime(startedAt),

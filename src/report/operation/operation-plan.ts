@@ -84,6 +84,7 @@ export interface CommandDetails {
   readonly reader?: Reader;
 }
 
+/** Checks whether a finding's hint asks the user to confirm exactly this plan. */
 const needsPlanId = ({ code }: { readonly code: string }) => code === "plan_outdated" || code === "changed_by_hand";
 
 /** Redacts an operation's plan into the view that comments, the terminal and JSON show. */
@@ -97,10 +98,12 @@ export function buildPlanView(
   });
   const subject = { command: redactor.text(commandText), cluster: safe.cluster, hasNeighbors };
   // Hints in a terminal rarely need a plan ID, because the CLI shows the plan again, unless `--yes` is set.
-  const isPinned = reader.kind === "comment" || findings.some(needsPlanId);
-  const subjectWithConsents = {
-    ...subject,
-    command: withPlanId(withConsents(subject.command, findings), isPinned ? plan : undefined),
+  const includesPlanId = reader.kind === "comment" || findings.some(needsPlanId);
+  // One command accepts all findings at once, so every finding that can be accepted suggests the same command.
+  const acceptingCommand = withPlanId(withConsents(subject.command, findings), includesPlanId ? plan : undefined);
+  const completeFinding = (finding: Safe<GateFinding>) => {
+    const canBeAccepted = finding.consent || needsPlanId(finding);
+    return completeHints(finding, canBeAccepted ? { ...subject, command: acceptingCommand } : subject, reader);
   };
   const consequenceLines =
     consequences ?? stages?.flatMap((stage) => stage.consequences) ?? describeConsequences(command, observation);
@@ -121,11 +124,7 @@ export function buildPlanView(
     resumes: plan.resumes && redactor.text(describeResumed(plan.resumes)),
     approvalNote: redactor.data(approvalNote && completeHint(approvalNote, subject, reader)),
     safeguard: redactor.data(describeSafeguard(plan, planned)),
-    findings: redactor
-      .data(findings)
-      .map((finding) =>
-        completeHints(finding, finding.consent || needsPlanId(finding) ? subjectWithConsents : subject, reader),
-      ),
+    findings: redactor.data(findings).map(completeFinding),
     consequences: consequenceLines.map((line) => redactor.text(line)),
     plan: completeHints(safe, subject, reader),
     next,
@@ -140,10 +139,12 @@ function describeResumed({ id, requester, nodes }: OperationRecord): string {
 }
 
 function describeSafeguard(plan: UnredactedPlan, nodes: readonly PlannedNode[]) {
-  // The order of pulls and canaries matters only if several nodes change.
-  const isRollout = nodes.filter(({ unchanged }) => !unchanged).length !== 1;
-  const order = isRollout ? [plan.pullsFirst && "Images are pulled on all nodes first.", describeCanaries(plan)] : [];
-  const revert = describeRevert(plan, isRollout ? "a node" : "the node");
+  // The order of pulls and canaries doesn't matter for a single node.
+  const isSingleNode = nodes.filter(({ unchanged }) => !unchanged).length === 1;
+  const order = isSingleNode
+    ? []
+    : [plan.pullsFirst && "Images are pulled on all nodes first.", describeCanaries(plan)];
+  const revert = describeRevert(plan, isSingleNode ? "the node" : "a node");
   return [...order, revert, describeSilences(plan)].filter(Boolean).join(" ") || undefined;
 }
 

@@ -5,7 +5,7 @@ import type { Safe } from "../../diff/redaction/redact-data.ts";
 import type { NodeProgress, OperationProgress, StepProgress } from "../../operations/state/operation.ts";
 import { isFinal } from "../../operations/state/operation.ts";
 import { waitingCode } from "../../operations/state/operation-record.ts";
-import type { ErrorCode } from "../../shared/errors.ts";
+import type { ErrorCode, Problem } from "../../shared/errors.ts";
 import { durationText, logText } from "../../shared/plain-text.ts";
 import { completeHints, type Reader } from "../complete-hint.ts";
 import { logLine } from "../text/terminal.ts";
@@ -83,9 +83,10 @@ export function totalMs(steps: readonly Step[], now?: number): number {
 export function resumesByRerun({ command, nodes, findings }: Safe<OperationProgress>): boolean {
   if (findings.some(({ code }) => code === "lock_unavailable")) return true;
 
-  const isRestored = nodes.some(({ steps }) => steps.some(({ name }) => name === "wait"));
-  const when = findCommandOfLine(command)?.resumesByRerun;
-  return when === "always" || (when === "until-etcd-runs" && !isRestored);
+  // `restore` only starts to wait for its nodes once it has restored etcd.
+  const isEtcdRestored = nodes.some(({ steps }) => steps.some(({ name }) => name === "wait"));
+  const rule = findCommandOfLine(command)?.resumesByRerun;
+  return rule === "always" || (rule === "until-etcd-runs" && !isEtcdRestored);
 }
 
 /** Completes the commands in an operation's hints. If `continue` can't resume, the original command is suggested. */
@@ -99,7 +100,17 @@ export function resumeCommand(progress: Progress): string | undefined {
   return resumesByRerun(progress) ? progress.command : "continue";
 }
 
-/** Failures that the same command at the same commit would run into again. Their own hint names the next step. */
+/**
+ * Checks whether a reason's hint already suggests a command, so that a report doesn't suggest the command twice.
+ *
+ * Only the text can tell, because errors with the same code have different hints.
+ * @param command as the hint would write it, including the backticks
+ */
+export function hintSuggests(reason: Problem | undefined, command: string): boolean {
+  return reason?.hint?.includes(command) ?? false;
+}
+
+/** Failures that resuming would repeat, in addition to those of `isFinal`. Their own hint names the next step. */
 const lastingFailures: readonly string[] = [
   "config_invalid",
   "input_invalid",
@@ -117,25 +128,30 @@ export function canResume({ state, reason }: Safe<OperationProgress>): boolean {
   return !isFinal(reason) && !lastingFailures.includes(reason?.code ?? "");
 }
 
-/**
- * Removes node reasons, findings and steps that repeat the operation's own reason, and all `info` findings. For a
- * refusal, the reason is removed instead, because the findings include the evidence.
- */
-export function withoutRepeats(progress: Safe<OperationProgress>): Safe<OperationProgress> {
+/** Removes all `info` findings, and whatever would show the operation's reason a second time. Only for display. */
+export function withoutRepeats(progress: Progress): Progress {
   const { reason, state } = progress;
   const nodes = progress.nodes.map((node) => {
     const { reason: nodeReason, ...rest } = node;
-    return nodeReason && reason?.message.startsWith(nodeReason.message) ? rest : node;
+    return nodeReason && isQuotedBy(reason, nodeReason.message) ? rest : node;
   });
 
-  const isPausedFor = (text: string) => state === "paused" && reason?.message.startsWith(text);
-  const findings = progress.findings
-    .filter(({ severity }) => severity !== "info")
-    .filter(({ message }) => !isPausedFor(message));
+  const isPausedFor = (text: string) => state === "paused" && isQuotedBy(reason, text);
+  const findings = progress.findings.filter(({ severity, message }) => severity !== "info" && !isPausedFor(message));
   const steps = progress.steps.filter(({ detail }) => !(detail && isPausedFor(detail)));
 
-  const repeatsError = findings.some(
-    ({ severity, message }) => severity === "error" && reason?.message.startsWith(message),
-  );
-  return { ...progress, nodes, findings, steps, reason: state === "refused" && repeatsError ? undefined : reason };
+  // A refusal keeps the finding and drops the reason, because only the finding has the evidence.
+  const isRefusedByFinding =
+    state === "refused" &&
+    findings.some(({ severity, message }) => severity === "error" && isQuotedBy(reason, message));
+  return { ...progress, nodes, findings, steps, reason: isRefusedByFinding ? undefined : reason };
+}
+
+/**
+ * Checks whether a reason was built from a text. The engine copies the text, and may append to it: ", and 2 more".
+ *
+ * Codes can't tell. The reason has a general code such as `waiting` or `gate_refused`, and a step has none.
+ */
+function isQuotedBy(reason: Problem | undefined, text: string): boolean {
+  return reason?.message.startsWith(text) ?? false;
 }

@@ -32,7 +32,7 @@ export interface MergeNoticeContext extends ReportContext {
 
 export const supersededState = "⏭️ part of a later sync";
 
-const states: Readonly<Record<MergeNotice["kind"], string>> = {
+const headingStates: Readonly<Record<MergeNotice["kind"], string>> = {
   asked: openStates.approval,
   blocked: "⛔ blocked",
   cancelled: "🛑 stopped",
@@ -55,7 +55,7 @@ export function renderMergeNotice(notice: MergeNotice, context: MergeNoticeConte
 
 /** Renders the heading of a merge notice, as Markdown. */
 export function mergeHeading(notice: MergeNotice, { cluster, pushed }: MergeNoticeContext): string {
-  return `${codeSpan("/talos sync")} on ${codeSpan(cluster)}: ${stateOf(shownKind(notice), pushed)}`;
+  return `${codeSpan("/talos sync")} on ${codeSpan(cluster)}: ${headingState(notice, pushed)}`;
 }
 
 /** Returns the kind to display. A sync that waits because of an error is shown as `blocked`, like a failed gate. */
@@ -64,11 +64,12 @@ function shownKind(notice: MergeNotice): MergeNotice["kind"] {
 }
 
 /** Returns the heading's state. Direct pushes share one issue, so their state includes the commit. */
-function stateOf(kind: MergeNotice["kind"], pushed: string | undefined): string {
-  return pushed === undefined ? states[kind] : `${states[kind]} (${pushed.slice(0, 7)})`;
+function headingState(notice: MergeNotice, pushed: string | undefined): string {
+  const state = headingStates[shownKind(notice)];
+  return pushed === undefined ? state : `${state} (${pushed.slice(0, 7)})`;
 }
 
-/** The status of each notice. `failed` notifies nobody, because the job that executed the sync already did. */
+/** The status decides whether a notice notifies users. `failed` doesn't, because the job of the sync already did. */
 const noticeStatuses: Readonly<Record<MergeNotice["kind"], Status>> = {
   asked: "asks",
   blocked: "blocked",
@@ -86,6 +87,7 @@ const noticeStatuses: Readonly<Record<MergeNotice["kind"], Status>> = {
 };
 
 function statusOf(notice: MergeNotice): Status {
+  // Only the first push after an abort notifies users. The status `aborted` is only displayed.
   return notice.kind === "suspended" && !notice.isFirst ? "aborted" : noticeStatuses[shownKind(notice)];
 }
 
@@ -121,7 +123,7 @@ export function buildMergeNotification(
 
 const abortedEarlier = "Automatic sync is suspended because an earlier operation was aborted";
 
-/** Finds why the sync requires action, and the next step. */
+/** Finds the cause and the next step of a notice that requires action. */
 function findCause(
   notice: MergeNotice,
   findings: readonly GateFinding[],
@@ -130,11 +132,8 @@ function findCause(
   const request = `Read the plan, then comment \`${command}\`.`;
   if (notice.kind === "waiting") return { message: notice.reason, hint: "The next scheduled run will check again." };
   if (notice.kind === "suspended") return { message: abortedEarlier, hint: request };
-  if (notice.kind !== "blocked" && "reason" in notice) {
-    return {
-      message: notice.reason ?? "",
-      hint: environment ? "Read the plan, then approve the workflow run." : request,
-    };
+  if (notice.kind === "asked" || notice.kind === "outdated") {
+    return { message: notice.reason, hint: environment ? "Read the plan, then approve the workflow run." : request };
   }
 
   const problems = notice.kind === "not-active" ? notice.changes : errorsOf(findings);
@@ -146,7 +145,7 @@ function findCause(
 /** Writes the state and the text of a merge's notice, as Markdown. */
 export function describeNotice(notice: MergeNotice, context: MergeNoticeContext) {
   return {
-    state: stateOf(shownKind(notice), context.pushed),
+    state: headingState(notice, context.pushed),
     text: paragraphsOf(notice, context).filter(Boolean).join("\n\n"),
   };
 }

@@ -131,10 +131,11 @@ function composeReason(progress: Progress): readonly Piece[] {
   return [paragraph(alertBlock(alertTypeOf(progress), title), "the reason"), ...composeLog(reason.log)];
 }
 
+const hasFailedOrWasRefused = ({ state }: Progress) => state === "failed" || state === "refused";
+
 function alertTypeOf(progress: Progress) {
-  const { state } = progress;
-  if (state === "failed" || state === "refused") return "CAUTION";
-  return state === "succeeded" || requiresAction(progress) ? "IMPORTANT" : "NOTE";
+  if (hasFailedOrWasRefused(progress)) return "CAUTION";
+  return progress.state === "succeeded" || requiresAction(progress) ? "IMPORTANT" : "NOTE";
 }
 
 const maxLogLineLength = 500;
@@ -246,22 +247,17 @@ function composeNodeReasons({ nodes }: Progress): readonly Piece[] {
     return [{ state, text: `${bold(name)}: ${escapeMarkdown(reason.message)} ${codeSpan(reason.code)}${hint}` }];
   });
 
-  const folded = reasons.splice(maxAlerts).map(({ text }) => text);
-  return [
-    ...reasons.map(({ state, text }) =>
-      paragraph(
-        alertBlock(state === "failed" || state === "keeps-bad-change" ? "CAUTION" : "NOTE", text),
-        "node errors",
-      ),
-    ),
-    ...foldedList(plural(folded.length, "more node"), folded, "node errors"),
-  ];
+  const alerts = reasons.slice(0, maxAlerts).map(({ state, text }) => {
+    const type = state === "failed" || state === "keeps-bad-change" ? "CAUTION" : "NOTE";
+    return paragraph(alertBlock(type, text), "node errors");
+  });
+  const folded = reasons.slice(maxAlerts).map(({ text }) => text);
+  return [...alerts, ...foldedList(plural(folded.length, "more node"), folded, "node errors")];
 }
 
 function composeNextSteps(progress: Progress, context: ProgressContext): readonly Piece[] {
   const { reason } = progress;
-  const alert = alertTypeOf(progress);
-  const needsHelp = alert === "CAUTION" || (alert === "IMPORTANT" && canResume(progress));
+  const needsHelp = hasFailedOrWasRefused(progress) || (requiresAction(progress) && canResume(progress));
   const texts = [
     context.outlook && describeOutlook(context.outlook, progress),
     hintText(reason?.hint ?? ""),

@@ -51,7 +51,7 @@ function flowchart(graph: Graph): string {
   return ["flowchart TD", ...labels, ...arrows].join("\n  ");
 }
 
-/** Renders a graph as a tree. Each entry appears once, below the last of its dependencies. */
+/** Renders the entries below `parent`, or the whole tree. Each entry appears once, below its last dependency. */
 function treeLines(graph: Graph, parent?: Graph[number]): readonly string[] {
   const children = graph.filter(
     ({ needs }, index) => graph.slice(0, index).findLast(({ name }) => needs.includes(name)) === parent,

@@ -32,7 +32,14 @@ import {
   type OperationPlanView,
 } from "./operation-plan.ts";
 import { nodeStates, orderRows } from "./operation-rows.ts";
-import { completeProgress, resumeCommand, totalMs, withoutRepeats } from "./progress-events.ts";
+import {
+  canResume,
+  completeProgress,
+  hintSuggests,
+  resumesByRerun,
+  totalMs,
+  withoutRepeats,
+} from "./progress-events.ts";
 import { stageCells, terminalStagePlan } from "./render-stages.ts";
 import { type ShownState, shownState } from "./shown-state.ts";
 import { byUrgency } from "./summarize-progress.ts";
@@ -109,10 +116,10 @@ export function renderTerminalResult(
     progress.stages ? alignColumns(stageCells(progress), options) : outcomeTable(nodes, options),
     reason === undefined ? "" : reasonText(reason, options),
     ...terminalFindings(resultFindings, options),
-    ...nodes.map((node) => (node.reason?.hint === reason?.hint ? "" : nodeHint(node, options))),
+    ...nodes.filter((node) => node.reason?.hint !== reason?.hint).map((node) => nodeHint(node, options)),
     (progress.notes ?? []).map((note) => wrapText(logLine(note), options.width)).join("\n"),
     lines.map(logText).join("\n"),
-    resumeText(progress, reason?.hint, reader),
+    resumeText(progress, reason, reader),
     ...(reason === undefined || state === "cancelled" ? [] : helpLine(reason.code)),
   ]);
 }
@@ -121,12 +128,12 @@ function needsAction(warning: { readonly code: string }): boolean {
   return actionableWarningCodes.has(warning.code) || isLateWarning(warning);
 }
 
-function resumeText(progress: Safe<OperationProgress>, hint: string | undefined, reader: Reader): string {
-  const resume = resumeCommand(progress);
-  if (resume === undefined) return "";
+/** Says how to resume, unless the reason that is shown above already does. */
+function resumeText(progress: Safe<OperationProgress>, shownReason: Safe<Reason> | undefined, reader: Reader): string {
+  if (!canResume(progress)) return "";
 
-  const command = completeHint(resume === "continue" ? "`continue`" : "`<command>`", progress, reader);
-  return hint?.includes(command) ? "" : logLine(`To resume, run ${command}.`);
+  const command = completeHint(resumesByRerun(progress) ? "`<command>`" : "`continue`", progress, reader);
+  return hintSuggests(shownReason, command) ? "" : logLine(`To resume, run ${command}.`);
 }
 
 const states: Readonly<Record<ShownState, Cell>> = {

@@ -52,11 +52,12 @@ function countsText(nodes: readonly Node[]): string {
 function stageLines(progress: Safe<OperationProgress>, options: LiveViewOptions): readonly string[] {
   const rows = stageCells(progress, options.now);
   const room = Math.max(1, options.height - 1);
-  return alignColumns(rows, { color: false })
-    .split("\n")
-    .map((line, index) => paint(cut(line, options.width), rows[index]?.[1]?.color, options))
-    .slice(0, Math.max(room, progress.steps.length))
-    .slice(-room);
+  const lines = alignColumns(rows, { color: false }).split("\n");
+  const stateColors = rows.map(([_name, state]) => state?.color);
+  // Each stage that has started has a step.
+  const end = Math.max(room, progress.steps.length);
+  const painted = lines.map((line, index) => paint(cut(line, options.width), stateColors[index], options));
+  return painted.slice(0, end).slice(-room);
 }
 
 /**

@@ -53,6 +53,7 @@ function conclude(plan: SafePlan): CheckRunOutput["conclusion"] {
 
   const { files = [], nodes, detected } = plan;
   const hasUnread = files.some(({ content }) => ["unevaluated", "lines", "unreadable"].includes(content));
+  // A layout that was only detected may miss files, so an empty plan doesn't prove that nothing changes.
   const isUnproven = files.length + nodes.length === 0 && detected !== undefined;
   return unreachable + withheld > 0 || hasUnread || isUnproven ? "neutral" : "success";
 }

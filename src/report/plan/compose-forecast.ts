@@ -45,7 +45,9 @@ export interface SyncForecast extends Pick<Cluster, "after" | "soakSeconds"> {
 }
 
 interface BranchState {
+  /** The default branch has changes that haven't been synced yet. */
   readonly hasPending: boolean;
+  /** The branch lacks config changes of the default branch. */
   readonly isBehind?: boolean;
   /** The pull request has a new version in one of tuppr's objects. */
   readonly hasTuppr?: boolean;
@@ -88,10 +90,13 @@ function subjectText(forecast: SyncForecast, { hasPending, hasTuppr }: BranchSta
     const merge = onMerge === "plan" ? "Merging won't apply any configs." : "After a merge, the sync will wait.";
     return `${merge} **To apply ${what}, disable the other upgrader first**, then ${comment}`;
   }
+  if (onMerge === "plan") {
+    // tuppr may still upgrade the nodes after the merge.
+    return `Merging won't ${hasTuppr ? "apply any configs" : "change any nodes"}. **To apply ${what}, ${comment}**`;
+  }
   // A reviewer's merge approves only the pull request's own changes.
-  if (onMerge === "sync" && !(hasPending && forecast.approver)) return `**Merging starts a sync of ${what}**`;
-  if (onMerge !== "plan") return `**Merging requests approval to sync ${what}**`;
-  return `Merging won't ${hasTuppr ? "apply any configs" : "change any nodes"}. **To apply ${what}, ${comment}**`;
+  const needsApproval = onMerge !== "sync" || (hasPending && forecast.approver);
+  return needsApproval ? `**Merging requests approval to sync ${what}**` : `**Merging starts a sync of ${what}**`;
 }
 
 /** Says when a merge counts as a reviewer's approval. Undefined if the merge starts no sync, or needs no reviewer. */

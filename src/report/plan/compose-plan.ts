@@ -136,12 +136,13 @@ function linkPlaces(locations: readonly SafeLocation[], plan: SafePlan, context:
  * @param pending the collapsed part of the plan. Its reboots are named here too.
  */
 export function composeTable(plan: SafePlan, pending?: SafePlan): readonly Piece[] {
-  const columns = plan.mode === "offline" ? 3 : 5;
-  const rows = nodeRows(plan, pending).map((row) => ({ name: row.name, cells: nodeCells(row).slice(0, columns - 1) }));
-  return composeNodeTable(
-    ["Node", "Role", plan.isVersionsOnly ? "Versions" : "Config", "Reboot", "Image"].slice(0, columns),
-    rows,
-  );
+  const liveTitles = plan.mode === "offline" ? [] : ["Reboot", "Image"];
+  const titles = ["Role", plan.isVersionsOnly ? "Versions" : "Config", ...liveTitles];
+  const rows = nodeRows(plan, pending).map((row) => ({
+    name: row.name,
+    cells: nodeCells(row).slice(0, titles.length),
+  }));
+  return composeNodeTable(["Node", ...titles], rows);
 }
 
 function nodeCells(row: NodeRow): readonly string[] {
@@ -183,12 +184,13 @@ function composeWarnings(plan: SafePlan, shared: readonly SharedNote[], context:
     kind,
     text: boldNodes(names, plan) + text,
   }));
-  const folded = isLarge(problems) ? problems.splice(maxOpenProblems).map(({ text }) => text) : [];
+  const expanded = isLarge(problems) ? problems.slice(0, maxOpenProblems) : problems;
+  const folded = problems.slice(expanded.length).map(({ text }) => text);
 
   const notes = shared.map((note) => noteText(note, plan, context));
   const reboots = groupNodes(plan.nodes.filter(needsReboot), rebootText).map((group) => groupText(group, plan));
   return [
-    ...problems.map(({ kind, text }) =>
+    ...expanded.map(({ kind, text }) =>
       paragraph(alertBlock(kind === "invalid" ? "CAUTION" : "WARNING", text), "a problem"),
     ),
     ...foldedList(plural(folded.length, "more problem"), folded, "a problem"),

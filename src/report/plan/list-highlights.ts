@@ -35,7 +35,8 @@ export function listHighlights(plan: SafePlan): readonly Highlight[] {
 
 /** Checks whether the headline states this highlight for the whole cluster, so that its title can be omitted. */
 export function isInHeadline({ title, nodes }: Highlight, plan: SafePlan): boolean {
-  return listTopics(plan).includes(title) && [0, plan.nodes.length].includes(nodes.length);
+  const isForWholeCluster = nodes.length === 0 || nodes.length === plan.nodes.length;
+  return listTopics(plan).includes(title) && isForWholeCluster;
 }
 
 type UpgradedNode = SafeNodeDiff & { readonly image: SafeImage };

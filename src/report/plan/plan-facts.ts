@@ -136,22 +136,24 @@ export function nameNodes(
   return { short: `${nodes.length} nodes`, list: names };
 }
 
-/** Matches the image fields that hold a Talos or Kubernetes version, such as `machine.kubelet.image`. */
-const versionField =
-  /^(machine\.(install|kubelet)|cluster\.(apiServer|controllerManager|scheduler|proxy)|Kube\w+|Unattended\w+\.installer)\.image$/;
+/** The image fields that hold a version. Outside the v1alpha1 document, a field starts with its document's kind. */
+const talosImageField = /^(machine\.install|Unattended\w+\.installer)\.image$/;
+const kubernetesImageField =
+  /^(machine\.kubelet|cluster\.(apiServer|controllerManager|scheduler|proxy)|Kube\w+)\.image$/;
 
 /** Checks whether a change only sets an image whose new version or schematic a highlight names. */
 export function isExplained(kind: string | undefined, change: SafeChange, node: SafeNodeDiff): boolean {
   const field = fieldOf(kind, change);
-  if (change.kind !== "changed" || !versionField.test(field)) return false;
-  return /install/i.test(field) ? needsUpgrade(node) : node.notes.some(({ code }) => code === "kubernetes_change");
+  if (change.kind !== "changed") return false;
+  if (talosImageField.test(field)) return needsUpgrade(node);
+  return kubernetesImageField.test(field) && node.notes.some(({ code }) => code === "kubernetes_change");
 }
 
 /** Checks whether the node's config gets a new image for a Kubernetes component. */
 export function changesKubernetes(node: SafeNodeDiff): boolean {
   if (node.kind !== "changed") return false;
   const fields = node.documents.flatMap(({ id, changes }) => changes.map((change) => fieldOf(id.kind, change)));
-  return fields.some((field) => versionField.test(field) && !/install/i.test(field));
+  return fields.some((field) => kubernetesImageField.test(field));
 }
 
 const fieldOf = (kind: string | undefined, { path }: SafeChange) => [kind ?? [], path].flat().join(".");
@@ -180,13 +182,14 @@ function versionText(tag = ""): string {
 
 /** Checks whether a node differs from Git, or has the right config stored but not in effect. */
 export function hasDrifted(node: SafeNodeDiff): boolean {
-  const isInEffect = node.notes.every(({ code }) => code !== "config_not_in_effect");
-  return node.kind === "changed" || node.kind === "withheld" || needsUpgrade(node) || !isInEffect;
+  return differs(node) || node.kind === "withheld" || !isInEffect(node);
 }
+
+const isInEffect = ({ notes }: SafeNodeDiff) => notes.every(({ code }) => code !== "config_not_in_effect");
 
 /** Checks whether a node matches Git except for the installer image in its config, as is normal after `upgrade`. */
 export function lacksOnlyInstaller(node: SafeNodeDiff): boolean {
-  return node.kind === "changed" && changesOnlyInstaller(node.documents) && !hasDrifted({ ...node, kind: "unchanged" });
+  return node.kind === "changed" && changesOnlyInstaller(node.documents) && isInEffect(node) && !needsUpgrade(node);
 }
 
 /** Names the fields that change on a node, without those that only repeat a new version. */

@@ -32,10 +32,13 @@ export function renderComment(plan: SafePlan, context: CommentContext): readonly
   const { maxParts = commentLimits.maxParts, runUrl, forecast } = context;
   const layout = { ...commentLimits, maxParts, fullText: link("the job summary", runUrl) };
   const parts = renderPages(plan, context, layout);
-  const needsReview = forecast?.onMerge === "sync" && forecast.approver !== undefined;
-  if (!needsReview || !isCutOff(parts) || !isCutOff([renderSummary(plan, context)])) return parts;
+  const mergeCountsAsApproval = forecast?.onMerge === "sync" && forecast.approver !== undefined;
+  if (!mergeCountsAsApproval) return parts;
 
-  // A reviewer's merge can't approve what the job summary doesn't show.
+  const isShownInFull = !isCutOff(parts) || !isCutOff([renderSummary(plan, context)]);
+  if (isShownInFull) return parts;
+
+  // A reviewer's merge can't approve what even the job summary omits, so announce a separate approval instead.
   return renderPages(plan, { ...context, forecast: { ...forecast, onMerge: "ask" } }, layout);
 }
 

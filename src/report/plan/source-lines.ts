@@ -11,7 +11,7 @@ export interface SourceLines {
   readonly to?: number;
 }
 
-/** Finds the template lines that caused the changes. */
+/** Finds the template lines that caused the changes. A change with a `basis` is a generated default, and has none. */
 export function sourceLines(changes: readonly SafeChange[]): readonly SourceLines[] {
   const origins = changes.flatMap(({ origin, basis }) => (basis ? [] : (origin ?? [])));
   const byFile = Map.groupBy(origins, (origin) => origin.file);

@@ -10,8 +10,8 @@ import { changesKubernetes, differs, isInvalid } from "./plan-facts.ts";
  */
 export function splitPlan(plan: SafePlan): { readonly own: SafePlan; readonly pending?: SafePlan } {
   const compared = plan.nodes.filter((node) => "image" in node && !isInvalid(node));
-  const nodes = compared.map((node) => ({ ...partOf(node, "pending"), notes: pendingNotes(node) }));
-  if (!nodes.some(differs)) return { own: plan };
+  const pendingParts = compared.map((node) => ({ ...partOf(node, "pending"), notes: pendingNotes(node) }));
+  if (!pendingParts.some(differs)) return { own: plan };
 
   const ownPart = (node: SafeNodeDiff) => {
     const moved = pendingNotes(node);
@@ -19,7 +19,7 @@ export function splitPlan(plan: SafePlan): { readonly own: SafePlan; readonly pe
   };
   return {
     own: { ...plan, nodes: plan.nodes.map((node) => (compared.includes(node) ? ownPart(node) : node)) },
-    pending: { ...plan, nodes, notes: [] },
+    pending: { ...plan, nodes: pendingParts, notes: [] },
   };
 }
 
@@ -32,15 +32,15 @@ function pendingNotes(node: SafeNodeDiff): SafeNodeDiff["notes"] {
 function partOf(whole: SafeNodeDiff, part: "own" | "pending"): SafeNodeDiff {
   if (whole.kind !== "changed" && whole.kind !== "unchanged") return whole;
 
-  const isPending = part === "pending";
-  const { image, isUpgradePending = false } = whole;
-  const isUpgradeElsewhere = isUpgradePending !== isPending;
+  const isInPart = (isPending = false) => (isPending ? "pending" : "own") === part;
+  const { image, isUpgradePending } = whole;
+  const isUpgradeElsewhere = !isInPart(isUpgradePending);
   const node = image && isUpgradeElsewhere ? { ...whole, image: { ...image, upgrade: "none" as const } } : whole;
   if (node.kind === "unchanged") return node;
 
   const documents = node.documents.flatMap((document) => {
     const { changes, elsewhere = [] } = Object.groupBy(document.changes, (change) =>
-      (change.isPending ?? false) === isPending ? "changes" : "elsewhere",
+      isInPart(change.isPending) ? "changes" : "elsewhere",
     );
     return changes ? [{ ...document, changes, elsewhere }] : [];
   });
@@ -53,6 +53,7 @@ function partOf(whole: SafeNodeDiff, part: "own" | "pending"): SafeNodeDiff {
   return { ...node, documents, reboot: { kind: paths.length === 0 ? "none" : node.reboot.kind, paths } };
 }
 
+/** Writes the paths of a document's changes in the format of `reboot.paths`. */
 function pathsOf({ id, changes }: SafeDocumentDiff): readonly string[] {
   return changes.map(({ path }) => formatPath(id.kind === undefined ? path : [id.kind, ...path]));
 }

@@ -124,7 +124,7 @@ function headline(plan: SafePlan, counts: Counts): string {
   return plan.files ? "no Talos file differs" : "no nodes selected";
 }
 
-/** Joins the topics for the start of the headline, such as `Talos 1.13.8 → 1.13.9`. */
+/** Joins the topics for the start of the headline. Only product names keep their capital letter. */
 function subjectOf(plan: SafePlan): string {
   const topics = listTopics(plan).map((topic) =>
     topic.replace(/^(?!Talos|Kubernetes)./, (first) => first.toLowerCase()),
@@ -194,12 +194,13 @@ function describeFiles({ files = [] }: SafePlan, { invalidFiles, changed }: Coun
   const count = ({ length }: readonly SafeFileDiff[], noun: string) =>
     `${plural(length, noun)} ${verb("change", length)}`;
 
-  const [program, ...others] = new Set(unevaluated.map((file) => file.program));
-  const noun = program && others.length === 0 ? `${program} file` : `${compared.length > 0 ? "other " : ""}file`;
+  const [program, ...otherPrograms] = new Set(unevaluated.map((file) => file.program));
+  const unevaluatedNoun =
+    program && otherPrograms.length === 0 ? `${program} file` : `${compared.length > 0 ? "other " : ""}file`;
   const comparedNoun = changed > 0 ? "more file" : "file";
   return [
     compared.length > 0 ? count(compared, comparedNoun) : [],
     invalidFiles > 0 ? `${invalidFiles} invalid` : [],
-    unevaluated.length > 0 ? `${plural(unevaluated.length, noun)} not evaluated` : [],
+    unevaluated.length > 0 ? `${plural(unevaluated.length, unevaluatedNoun)} not evaluated` : [],
   ].flat();
 }

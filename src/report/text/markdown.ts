@@ -53,9 +53,9 @@ type Row = readonly string[];
 
 /** Writes a table from cells that are already escaped. */
 export function tableText(header: Row, rows: readonly Row[]): string {
-  return [`${rowText(header).replaceAll("  ", " ")}\n|${"---|".repeat(header.length)}`, ...rows.map(rowText)].join(
-    "\n",
-  );
+  // An empty title becomes `| |`.
+  const titleRow = rowText(header).replaceAll("  ", " ");
+  return [titleRow, `|${"---|".repeat(header.length)}`, ...rows.map(rowText)].join("\n");
 }
 
 /** Writes a table that can continue in the next comment. */

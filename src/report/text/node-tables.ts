@@ -26,7 +26,7 @@ export interface NamedRow<Value> {
 interface RowGroup<Value> {
   readonly names: readonly string[];
   readonly cells: readonly Value[];
-  /** Empty if the rows have no position. */
+  /** The cell of the position column, such as `["3–40"]`. Empty if the table has no such column. */
   readonly positions: readonly string[];
 }
 

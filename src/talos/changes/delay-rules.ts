@@ -41,7 +41,12 @@ export interface DelayRule {
    * document, a path starts with the document's kind, as in `VolumeConfig.encryption`.
    */
   readonly fields: readonly string[];
-  /** Skips the rule if the value is new, its parent entry is new, or its document is added or removed, respectively. */
+  /**
+   * Skips the rule for a change that Talos applies immediately:
+   * - `value`: the value is new, such as another kernel module.
+   * - `parent`: the entry around the value is new, such as the module that a parameter belongs to.
+   * - `document`: the whole document is added or removed.
+   */
   readonly unlessNew?: "value" | "parent" | "document";
   /** Skips the rule on Talos versions that have this feature. */
   readonly until?: Feature;
@@ -69,7 +74,8 @@ const ofLinks = (field: string) => [...listLinkKinds().map((kind) => `${kind}.${
  * Builds the rule for a link setting that stays active until the next boot when it is removed from the config.
  *
  * @param what the setting's name in the message
- * @param rootFields the equivalent fields of an entry in `machine.network.interfaces`
+ * @param rootFields the fields of an entry in `machine.network.interfaces` whose change can remove the setting. `when`
+ * needs only `fields`, because `dropsLinkSetting` converts those entries to documents.
  */
 function keptUntilBoot(what: string, fields: readonly string[], rootFields: readonly string[] = []): DelayRule {
   return {

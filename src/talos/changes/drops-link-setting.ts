@@ -34,15 +34,17 @@ const bootValues: Readonly<Record<string, string>> = {
  */
 export function dropsLinkSetting({ live, desired }: Transition, field: string): boolean {
   const [kind = "", ...steps] = field.split(".");
-  const links = listLinks(desired, kind);
-  const before = listLinks(live, kind).flatMap((link) => listSettings(link, steps));
-  const after = links.flatMap((link) => listSettings(link, steps));
+  const desiredLinks = listLinks(desired, kind);
+  const path = steps.join(".");
+  const before = listLinks(live, kind).flatMap((link) => listSettings(link, path));
+  const after = desiredLinks.flatMap((link) => listSettings(link, path));
 
   const lost = subtract(before, after).filter(({ value }) => revealText(value) !== bootValues[field]);
-  if (!physicalKinds.includes(kind)) return lost.some(({ link }) => links.some((other) => isSameLink(link, other)));
+  if (!physicalKinds.includes(kind))
+    return lost.some(({ link }) => desiredLinks.some((other) => isSameLink(link, other)));
 
   // The config doesn't say which link a selector matches. If a selector is involved, assume that each added setting
-  // replaces a removed one.
+  // replaces a removed one. For example, an MTU that moves from `eth0` to a `deviceSelector` isn't lost.
   const gained = subtract(after, before);
   const replacedCount = [...lost, ...gained].some(usesSelector) ? gained.length : 0;
   return lost.length > replacedCount;
@@ -52,8 +54,8 @@ function listLinks(config: MachineConfig, kind: string): readonly MapNode[] {
   return effectiveConfig(config, linkForms).documents.flatMap(({ id, root }) => (id.kind === kind ? root : []));
 }
 
-function listSettings(link: MapNode, steps: readonly string[]): readonly Setting[] {
-  const value = nodeAt(link, steps.join("."));
+function listSettings(link: MapNode, path: string): readonly Setting[] {
+  const value = nodeAt(link, path);
   if (value?.kind === "map") return [...value.entries].map(([key, entry]) => ({ link, key, value: entry }));
   return value === undefined ? [] : [{ link, value }];
 }

@@ -18,13 +18,17 @@ export interface Effect {
   readonly stoppedBy?: RegExp;
   /** Kubernetes won't start at the next boot while a `stoppedBy` controller is failing. */
   readonly isNeededToBoot?: true;
-  /** Set if the fields may need a new system extension. Lists the controllers, if any, that fail until it is installed. */
+  /**
+   * Set, even to `[]`, if the fields may need a new system extension. While the node waits for a new image, the effect
+   * isn't verified, and the listed controllers may fail.
+   */
   readonly needsImage?: readonly string[];
   /** Talos ignores these fields when it runs in a container. */
   readonly needsMachine?: true;
 }
 
 const below = (parent: string, keys: string) => keys.split(" ").map((key) => `${parent}.${key}`);
+/** Expands `"Sysctl Sysfs"` to `["SysctlConfig", "SysfsConfig"]`. */
 const kinds = (stems: string) => stems.split(/\s+/).map((stem) => `${stem}Config`);
 
 const table = {

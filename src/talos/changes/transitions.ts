@@ -17,7 +17,10 @@ export interface Transition {
   readonly etcdAddresses?: readonly string[];
 }
 
-/** Matches the `disable_ipv6` sysctl of any interface. Talos accepts dots and slashes as separators. */
+/**
+ * Matches the `disable_ipv6` sysctl of any interface. Talos accepts dots and slashes as separators.
+ * See Talos v1.13.9, pkg/machinery/kernel/kernel.go.
+ */
 export const ipv6Key = /[./]disable_ipv6$/;
 
 /** Checks whether a `disable_ipv6` sysctl is added, removed or changed. */
@@ -33,7 +36,10 @@ function listIpv6Sysctls(config: MachineConfig): readonly string[] {
     .sort();
 }
 
-/** Checks whether CoreDNS forwards queries to the host's DNS cache. Both flags default to false. */
+/**
+ * Checks whether CoreDNS forwards queries to the host's DNS cache. Both flags default to false.
+ * See Talos v1.14.0-rc.1, pkg/machinery/config/types/network/resolver.go.
+ */
 export function forwardsPodDns(config: MachineConfig): boolean {
   const hostDns = nodeAt(effectiveSettings(config, "ResolverConfig"), "hostDNS");
   return flagOf(hostDns, "enabled") === true && flagOf(hostDns, "forwardKubeDNSToHost") === true;
@@ -44,6 +50,7 @@ export function forwardsPodDns(config: MachineConfig): boolean {
  * See Talos v1.14.0-rc.1, internal/app/machined/pkg/sandboxd/enabled.go.
  */
 export function isolatesWorkloads(config: MachineConfig): boolean {
+  // `effectiveSettings` fills in the default, so only an unreadable flag is undefined. It counts as enabled.
   return flagOf(effectiveSettings(config, "SecurityProfileConfig"), "workloadIsolation") !== false;
 }
 

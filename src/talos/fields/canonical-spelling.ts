@@ -132,6 +132,7 @@ function normalizeUrl(text: string): string | undefined {
   if (scheme === undefined || hasSecretReference) return undefined;
 
   const login = user === undefined ? "" : `${normalizeLogin(user)}@`;
+  // Go keeps a path that is validly escaped. Otherwise, it escapes the whole path, including `!'()*[]`.
   const needsEscaping = /[^\w.~$&+,;=:@/!'()*[\]%-]/.test(path);
   const escapedPath = needsEscaping ? reescape(path, /[^\w.~$&+,;=:@/-]+/g) : path;
   return `${scheme.toLowerCase()}://${login}${host}${escapedPath}${rest.replace(/#$/, "")}`;
@@ -142,6 +143,7 @@ function normalizeLogin(user: string): string {
   return password.length > 0 ? `${name}:${password.join("%3A")}` : name;
 }
 
+/** Decodes percent escapes, and then escapes exactly the characters that match `reserved`. */
 function reescape(text: string, reserved: RegExp): string {
   const decoded = percentDecode(text);
   // Bytes that aren't UTF-8 all decode to this character.

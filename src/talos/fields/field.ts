@@ -37,13 +37,16 @@ interface Marks {
   readonly zero?: string;
   /** The field is a pointer, but `false` or `{}` has no effect. Talos' config generator writes some such values. */
   readonly offByDefault?: true;
-  /** Talos removes leading newlines and tabs. See Talos v1.13.9, pkg/machinery/config/types/v1alpha1/v1alpha1_types.go. */
+  /**
+   * Talos removes leading newlines and tabs.
+   * See Talos v1.13.9, pkg/machinery/config/types/v1alpha1/v1alpha1_types.go.
+   */
   readonly trimmed?: true;
   /** Overrides the merge rule that the field's type implies. */
   readonly merge?: FieldMerge;
   /** From this Talos version on, a patch replaces the list instead of adding to it. */
   readonly replacedSince?: string;
-  /** The key that receives a scalar written in place of this struct. With `type`, `default` means `{ type: default }`. */
+  /** The key that receives a scalar written in place of this struct. With `type`, `x` means `{ type: x }`. */
   readonly shorthand?: string;
   /**
    * Changing this field or its children needs no reboot. Up to Talos 1.13, other root document changes need one.

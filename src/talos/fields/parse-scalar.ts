@@ -17,8 +17,8 @@ export function parseNumber(text: string): number | undefined {
 const unitSeconds: Readonly<Record<string, number>> = {
   ns: 1e-9,
   us: 1e-6,
-  µs: 1e-6,
-  μs: 1e-6,
+  µs: 1e-6, // U+00B5, the micro sign
+  μs: 1e-6, // U+03BC, the Greek letter mu
   ms: 1e-3,
   s: 1,
   m: 60,
@@ -98,7 +98,7 @@ interface IpAddress {
   readonly bits: 32 | 128;
 }
 
-/** Checks for a plain IPv4 or IPv6 address. Unlike `isIp`, it allows leading zeros, but no zone or IPv4 ending. */
+/** Checks for a plain IPv4 or IPv6 address. Unlike `isGoIp`, it allows leading zeros, but no zone or IPv4 ending. */
 export function isIpAddress(text: string): boolean {
   return parseAddress(text) !== undefined;
 }
@@ -147,5 +147,7 @@ function parseIpv6(text: string): IpAddress | undefined {
 export function hasHostBits(prefix: string): boolean {
   const [, network = "", length] = /^([^/]*)\/(\d{1,3})$/.exec(prefix) ?? [];
   const address = parseAddress(network);
-  return address !== undefined && BigInt.asUintN(Math.max(address.bits - Number(length), 0), address.value) !== 0n;
+  if (address === undefined) return false;
+  const hostBits = Math.max(address.bits - Number(length), 0);
+  return BigInt.asUintN(hostBits, address.value) !== 0n;
 }

@@ -108,6 +108,8 @@ const bridge = object({
   vlan: pointer(object({ vlanFiltering: pointer("bool") })),
 });
 
+// Unlike an interface's routes and VIP, those of a VLAN are plain strings, because Talos doesn't validate them.
+// See Talos v1.13.9, pkg/machinery/config/types/v1alpha1/v1alpha1_validation.go (`checkVlans`).
 const vlanRoute = object({
   network: kept("string"),
   gateway: kept("string"),

@@ -30,12 +30,13 @@ export function pairsFor(...configs: readonly MachineConfig[]): readonly FormPai
  * Normalizes a config so that equivalent configs are equal, whether they use root fields or typed documents.
  *
  * The result includes Talos' defaults and isn't a valid config. It can contain secrets, so use it only for comparison.
- * @param pairs the settings to normalize. Other settings are left unchanged.
+ * @param pairs the settings to normalize. Other settings are left unchanged, except that `ignoredFields` are dropped.
  */
 export function effectiveConfig(config: MachineConfig, pairs: readonly FormPair[]): MachineConfig {
   const root = rootDocument(config);
   const source = sourceOf(config);
 
+  // The fields and documents of all `pairs` are removed, so a worker loses the control plane settings that it ignores.
   const pairsForRole = pairs.filter((pair) => source.isControlPlane || !pair.isControlPlaneOnly);
   const remainingRoot = root && {
     ...root,
@@ -47,7 +48,7 @@ export function effectiveConfig(config: MachineConfig, pairs: readonly FormPair[
   return { documents: [remainingRoot ?? [], normalized, unpairedDocuments].flat() };
 }
 
-/** Returns the effective settings for one document kind, including defaults and the equivalent root fields. */
+/** Returns the effective settings, including defaults and root fields. `kind` must have a `singleDocumentPair`. */
 export function effectiveSettings(config: MachineConfig, kind: string): MapNode | undefined {
   return formPairs.find(({ kinds }) => kinds.includes(kind))?.read(sourceOf(config))[0];
 }

@@ -8,7 +8,7 @@
 
 import type { Feature } from "../releases.ts";
 import { buildScalar, type MapData } from "../tree/build-map.ts";
-import { type ConfigNode, isEmpty, type MapNode, mapChildren, nodeAt, type ScalarNode } from "../tree/config-node.ts";
+import { type ConfigNode, isEmpty, type MapNode, mapChildren, nodeAt } from "../tree/config-node.ts";
 import { build, flagOf, isOn, overlay, revealText, withValue } from "./values.ts";
 
 export interface FormPair {
@@ -62,9 +62,9 @@ interface SingleOptions extends Pick<FormPair, "affectedByKinds" | "isControlPla
   /** Root fields that the callbacks below read, but that have no direct equivalent in the document. */
   readonly alsoReads?: readonly string[];
   /** Checks whether the root document enables these settings when the typed document is missing. Default: true. */
-  readonly inRoot?: (root: MapNode | undefined) => boolean;
+  readonly isEnabledInRoot?: (root: MapNode | undefined) => boolean;
   /** Returns the defaults that apply only when the typed document is missing. */
-  readonly rootAdds?: (source: Source) => MapData;
+  readonly rootDefaults?: (source: Source) => MapData;
   /** The defaults of both forms. */
   readonly defaults?: MapData;
   /** Normalizes values that can be written in several equivalent ways. */
@@ -73,16 +73,16 @@ interface SingleOptions extends Pick<FormPair, "affectedByKinds" | "isControlPla
 
 /** Declares a pair with a single, unnamed document. If `enabled` is false, the other settings are dropped. */
 export function singleDocumentPair(kind: string, moves: readonly FieldMove[], options: SingleOptions = {}): FormPair {
-  const { alsoReads = [], inRoot = () => true, rootAdds, defaults = {}, normalize, ...pairOptions } = options;
+  const { alsoReads = [], isEnabledInRoot = () => true, rootDefaults, defaults, normalize, ...pairOptions } = options;
   const read = (source: Source) => {
     const [document] = source.documents(kind);
-    if (document === undefined && !inRoot(source.root)) return [];
+    if (document === undefined && !isEnabledInRoot(source.root)) return [];
 
-    const rootDefaults = document === undefined ? rootAdds?.(source) : undefined;
+    const formDefaults = document === undefined ? rootDefaults?.(source) : undefined;
     // Later layers override earlier ones.
     const settings = overlay(
       build({ kind, ...defaults }),
-      build(rootDefaults ?? {}),
+      build(formDefaults ?? {}),
       moveFields(source.root, moves),
       document,
     );
@@ -131,10 +131,11 @@ export function namedDocumentsPair(kind: string, fields: readonly string[], opti
 
 /** Keeps the last document of each name. Secret names never match, or a pull request could use them to test guesses. */
 function lastOfEachName(documents: readonly MapNode[]): readonly MapNode[] {
-  const isSecretName = (name: ScalarNode | undefined) => name !== undefined && name.text !== revealText(name);
   const keyOf = (document: MapNode) => {
     const name = nodeAt(document, "name");
-    return name?.kind === "scalar" && !isSecretName(name) ? name.text : document;
+    const isPlainName = name?.kind === "scalar" && name.text === revealText(name);
+    // As a key, the document itself equals no other.
+    return isPlainName ? name.text : document;
   };
   return [...new Map(documents.map((document) => [keyOf(document), document])).values()];
 }

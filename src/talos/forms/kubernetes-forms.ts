@@ -1,6 +1,9 @@
 /**
  * The form pairs (see form.ts) for Kubernetes settings. They follow the accessors in `config/types/k8s` and
  * `config/types/v1alpha1` of Talos 1.14 and 1.15, and the controllers that call them.
+ *
+ * A pair lists where each root field goes in the typed document: `keep` keeps its name, `same` renames it, `enabled`
+ * negates `disabled`, and `implied` marks a field whose value follows from having the document.
  */
 
 import { probePaths } from "../fields/kubernetes-fields.ts";
@@ -40,7 +43,8 @@ const isControlPlaneOnly = true;
 const componentFields = ["image", "extraArgs", "env", "resources"];
 const prism = "machine.features.kubePrism";
 const access = "machine.features.kubernetesTalosAPIAccess";
-const scheduling = ["cluster.allowSchedulingOnControlPlanes", "cluster.allowSchedulingOnMasters"];
+/** In order of precedence: the first flag that is set decides. */
+const schedulingFlags = ["cluster.allowSchedulingOnControlPlanes", "cluster.allowSchedulingOnMasters"];
 const encryptionSecrets = ["cluster.secretboxEncryptionSecret", "cluster.aescbcEncryptionSecret"];
 
 const has = (path: string) => (root: MapNode | undefined) => nodeAt(root, path) !== undefined;
@@ -54,7 +58,7 @@ const nodeForms: readonly FormPair[] = [
     ...keep("cluster.controlPlane", "endpoint"),
   ]),
   singleDocumentPair("KubePrismConfig", [implied(`${prism}.enabled`), ...keep(prism, "port")], {
-    inRoot: isEnabled(prism),
+    isEnabledInRoot: isEnabled(prism),
     defaults: { port: 7445, readinessCheck: false },
   }),
   singleDocumentPair(
@@ -71,7 +75,7 @@ const nodeForms: readonly FormPair[] = [
         nodeCIDRMaskSizeIPv4: 24,
         nodeCIDRMaskSizeIPv6: 64,
       },
-      inRoot: has("cluster.network"),
+      isEnabledInRoot: has("cluster.network"),
     },
   ),
   singleDocumentPair(
@@ -100,12 +104,12 @@ const nodeForms: readonly FormPair[] = [
       same("machine.nodeTaints", "taints"),
     ],
     {
-      alsoReads: scheduling,
+      alsoReads: schedulingFlags,
       defaults: { skipNodeRegistration: false, registerWithFQDN: false },
-      normalize: (settings, source) =>
-        update(overlay(settings, build(implicitLabelAndTaint(source))), "taints", (taints) =>
-          mapScalars(taints, normalizeTaint),
-        ),
+      normalize: (settings, source) => {
+        const complete = overlay(settings, build(implicitLabelAndTaint(source)));
+        return update(complete, "taints", (taints) => mapScalars(taints, normalizeTaint));
+      },
     },
   ),
   namedDocumentsPair("KubeStaticPodConfig", ["machine.pods"], {
@@ -120,7 +124,7 @@ const nodeForms: readonly FormPair[] = [
  */
 function implicitLabelAndTaint({ root, documents, isControlPlane }: Source): MapData {
   if (!isControlPlane || documents("KubeNodeConfig").length > 0) return {};
-  const runsPods = scheduling.map((path) => flagOf(root, path)).find((flag) => flag !== undefined);
+  const runsPods = schedulingFlags.map((path) => flagOf(root, path)).find((flag) => flag !== undefined);
   return { labels: { [controlPlaneRole]: "" }, taints: runsPods ? undefined : { [controlPlaneRole]: "NoSchedule" } };
 }
 
@@ -153,13 +157,13 @@ const componentForms: readonly FormPair[] = [
     { affectedByKinds: ["KubeAPIServerConfig", "KubeAuthenticationConfig"], isControlPlaneOnly },
     allowsAnonymous,
   ),
-  { kinds: ["KubeAuthenticationConfig"], fields: [], isControlPlaneOnly, read: authentication },
+  { kinds: ["KubeAuthenticationConfig"], fields: [], isControlPlaneOnly, read: readAuthentication },
   {
     kinds: ["KubeAuthorizerConfig"],
     affectedByKinds: ["KubeAPIServerConfig"],
     fields: ["cluster.apiServer.authorizationConfig"],
     isControlPlaneOnly,
-    read: authorizers,
+    read: readAuthorizers,
   },
   namedDocumentsPair("KubeAdmissionControlConfig", ["cluster.apiServer.admissionControl"], {
     isControlPlaneOnly,
@@ -167,7 +171,7 @@ const componentForms: readonly FormPair[] = [
   }),
   singleDocumentPair("KubeAuditPolicyConfig", [same("cluster.apiServer.auditPolicy", "configuration")], {
     isControlPlaneOnly,
-    rootAdds: () => ({
+    rootDefaults: () => ({
       configuration: { apiVersion: "audit.k8s.io/v1", kind: "Policy", rules: [{ level: "Metadata" }] },
     }),
   }),
@@ -186,7 +190,7 @@ const componentForms: readonly FormPair[] = [
     [implied(`${access}.enabled`), ...keep(access, "allowedRoles", "allowedKubernetesNamespaces")],
     {
       isControlPlaneOnly,
-      inRoot: isEnabled(access),
+      isEnabledInRoot: isEnabled(access),
       normalize: withSets("allowedRoles", "allowedKubernetesNamespaces"),
     },
   ),
@@ -221,7 +225,7 @@ export function opensToAnonymous(document: ConfigNode): boolean {
  * Reads the JWT authenticators. Talos ignores a KubeAuthenticationConfig unless there is a KubeAPIServerConfig.
  * See Talos v1.14.0-rc.1, pkg/machinery/config/types/k8s/apiserver.go (`UseAuthenticationConfig`).
  */
-function authentication(source: Source): readonly MapNode[] {
+function readAuthentication(source: Source): readonly MapNode[] {
   const kind = "KubeAuthenticationConfig";
   if (!hasApiServerDocument(source)) return [build({ kind })];
 
@@ -237,7 +241,7 @@ function authentication(source: Source): readonly MapNode[] {
  * Without a KubeAPIServerConfig, Talos adds Node and RBAC if they are missing.
  * See Talos v1.14.0-rc.1, internal/app/machined/pkg/controllers/k8s/control_plane.go.
  */
-function authorizers(source: Source): readonly MapNode[] {
+function readAuthorizers(source: Source): readonly MapNode[] {
   const kind = "KubeAuthorizerConfig";
   const documents = source.documents(kind);
   const all = [...(documents.length > 0 ? documents : itemsAt(source.root, "cluster.apiServer.authorizationConfig"))];
@@ -281,8 +285,8 @@ const manifestForms: readonly FormPair[] = [
       isControlPlaneOnly,
       affectedByKinds: ["KubeNetworkConfig"],
       alsoReads: ["cluster.network.cni.name"],
-      inRoot: (root) => has("cluster.network")(root) && ["", "flannel"].includes(cniOf(root)),
-      rootAdds: () => ({ backendType: "vxlan", backendPort: 4789 }),
+      isEnabledInRoot: (root) => has("cluster.network")(root) && ["", "flannel"].includes(cniOf(root)),
+      rootDefaults: () => ({ backendType: "vxlan", backendPort: 4789 }),
       defaults: { kubeNetworkPoliciesEnabled: false },
     },
   ),
@@ -316,24 +320,25 @@ const manifestForms: readonly FormPair[] = [
 const cniOf = (root: MapNode | undefined) => revealText(nodeAt(root, "cluster.network.cni.name"));
 
 const keyForms: readonly FormPair[] = [
-  authority("KubeAPIServerCAConfig", "cluster.ca", "cluster.acceptedCAs"),
-  { ...authority("KubeAggregatorCAConfig", "cluster.aggregatorCA"), isControlPlaneOnly },
+  authorityPair("KubeAPIServerCAConfig", "cluster.ca", "cluster.acceptedCAs"),
+  { ...authorityPair("KubeAggregatorCAConfig", "cluster.aggregatorCA"), isControlPlaneOnly },
   singleDocumentPair("KubeServiceAccountConfig", [same("cluster.serviceAccount.key", "issuer.privateKey")], {
     isControlPlaneOnly,
-    inRoot: has("cluster.serviceAccount"),
-    rootAdds: ({ root }) => ({ issuer: { issuerURL: nodeAt(root, "cluster.controlPlane.endpoint") } }),
-    normalize: (settings) => withDefaultAudience(update(settings, "issuer.privateKey", asKey)),
+    isEnabledInRoot: has("cluster.serviceAccount"),
+    rootDefaults: ({ root }) => ({ issuer: { issuerURL: nodeAt(root, "cluster.controlPlane.endpoint") } }),
+    normalize: (settings) => withoutDefaultAudience(update(settings, "issuer.privateKey", asKey)),
   }),
   singleDocumentPair("KubeEtcdEncryptionConfig", [], {
     isControlPlaneOnly,
     alsoReads: encryptionSecrets,
-    inRoot: (root) => encryptionSecrets.some((path) => writtenAt(root, path) !== ""),
-    rootAdds: ({ root }) => ({ config: { resources: [{ resources: ["secrets"], providers: providersOf(root) }] } }),
+    isEnabledInRoot: (root) => encryptionSecrets.some((path) => writtenAt(root, path) !== ""),
+    rootDefaults: ({ root }) => ({ config: { resources: [{ resources: ["secrets"], providers: providersOf(root) }] } }),
     normalize: (settings) => updateItems(withoutType("config")(settings), "config.resources", withoutFallback),
   }),
   implicitBehavior(
     "reading of Secrets that were stored without encryption",
     { affectedByKinds: ["KubeEtcdEncryptionConfig"], isControlPlaneOnly },
+    // Also true without a document, because Talos adds `identity` to the root document's providers.
     ({ documents }) =>
       documents("KubeEtcdEncryptionConfig")
         .flatMap((document) => itemsAt(document, "config.resources"))
@@ -353,27 +358,31 @@ function withoutFallback(entry: MapNode): MapNode {
 }
 
 /**
- * Declares the pair for a CA. `issuing` and `accepted` are paths in the root document.
+ * Declares the pair for a CA. Both paths are in the root document.
  *
  * The CA's own certificate is always accepted. Workers have no key, so they get no `issuingCA`.
+ * See Talos v1.14.0-rc.1, pkg/machinery/config/types/k8s/apiserver_ca.go (`AcceptedCAs`).
  */
-function authority(kind: string, issuing: string, accepted?: string): FormPair {
+function authorityPair(kind: string, issuingPath: string, acceptedPath?: string): FormPair {
   const read = ({ root, documents, isControlPlane }: Source) => {
     const [document] = documents(kind);
-    const cert = scalarAt(document, "issuingCA.cert") ?? scalarAt(root, `${issuing}.crt`);
-    const key = scalarAt(document, "issuingCA.key") ?? scalarAt(root, `${issuing}.key`);
-    const inRoot = accepted === undefined ? [] : itemsAt(root, accepted).map((one) => nodeAt(one, "crt"));
-    const certs = [cert, ...(document ? itemsAt(document, "acceptedCAs") : inRoot)].filter((one) => one !== undefined);
+    const cert = scalarAt(document, "issuingCA.cert") ?? scalarAt(root, `${issuingPath}.crt`);
+    const key = scalarAt(document, "issuingCA.key") ?? scalarAt(root, `${issuingPath}.key`);
+    const acceptedInRoot =
+      acceptedPath === undefined ? [] : itemsAt(root, acceptedPath).map((one) => nodeAt(one, "crt"));
+    const certs = [cert, ...(document ? itemsAt(document, "acceptedCAs") : acceptedInRoot)].filter(
+      (one) => one !== undefined,
+    );
     if (certs.length === 0) return [];
 
     const issuingCA = isControlPlane && key ? { cert: asKey(cert), key: asKey(key) } : undefined;
     return [build({ kind, issuingCA, acceptedCAs: asSet(certs.map(asKey)) })];
   };
-  return { kinds: [kind], fields: accepted === undefined ? [issuing] : [issuing, accepted], read };
+  return { kinds: [kind], fields: acceptedPath === undefined ? [issuingPath] : [issuingPath, acceptedPath], read };
 }
 
 /** Removes `accepted.audiences` if it only repeats the default, which is the issuer URL. */
-function withDefaultAudience(settings: MapNode): MapNode {
+function withoutDefaultAudience(settings: MapNode): MapNode {
   const [only, ...others] = itemsAt(settings, "accepted.audiences");
   const isDefault =
     only?.kind === "scalar" && others.length === 0 && only.text === writtenAt(settings, "issuer.issuerURL");
@@ -397,13 +406,11 @@ function providersOf(root: MapNode | undefined): readonly MapData[] {
  * addresses. See Talos v1.14.0-rc.1, pkg/machinery/config/types/v1alpha1/v1alpha1_etcdconfig.go.
  */
 export const etcdForms: readonly FormPair[] = [
-  { ...authority("EtcdCAConfig", "cluster.etcd.ca"), isControlPlaneOnly },
+  { ...authorityPair("EtcdCAConfig", "cluster.etcd.ca"), isControlPlaneOnly },
   singleDocumentPair(
     "EtcdMemberConfig",
     keep("cluster.etcd", "image", "extraArgs", "advertisedSubnets", "listenSubnets"),
-    {
-      isControlPlaneOnly,
-    },
+    { isControlPlaneOnly },
   ),
 ];
 
@@ -414,9 +421,7 @@ const discoveryForms: readonly FormPair[] = [
   singleDocumentPair(
     "DiscoveryIdentityConfig",
     [same("cluster.id", "clusterID"), same("cluster.secret", "clusterSecret")],
-    {
-      inRoot: has("cluster.id"),
-    },
+    { isEnabledInRoot: has("cluster.id") },
   ),
   namedDocumentsPair("DiscoveryServiceConfig", ["cluster.discovery"], {
     fromRoot: (root) =>

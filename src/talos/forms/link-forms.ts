@@ -23,9 +23,10 @@ import {
 } from "./values.ts";
 
 const interfaces = "machine.network.interfaces";
-const linkKinds = ["Link", "Bond", "Bridge", "VLAN", "Wireguard", "DummyLink"].map((name) => `${name}Config`);
+/** The links that the root document can describe. `listLinkKinds` also has newer kinds, such as VRFConfig. */
+const convertedLinkKinds = ["Link", "Bond", "Bridge", "VLAN", "Wireguard", "DummyLink"].map((name) => `${name}Config`);
 const dhcpKinds = ["DHCPv4Config", "DHCPv6Config"];
-const kinds = [...linkKinds, ...dhcpKinds, "Layer2VIPConfig", "HCloudVIPConfig"];
+const convertedKinds = [...convertedLinkKinds, ...dhcpKinds, "Layer2VIPConfig", "HCloudVIPConfig"];
 const kindsDisablingDefaultDhcp = [...listLinkKinds(), ...dhcpKinds];
 
 /**
@@ -35,7 +36,7 @@ const kindsDisablingDefaultDhcp = [...listLinkKinds(), ...dhcpKinds];
 export const defaultDhcp = "DHCP on the links that the config doesn't name";
 
 export const linkForms: readonly FormPair[] = [
-  { kinds: [...kinds, "LinkAliasConfig"], fields: [interfaces], isLossy: true, read: readLinks },
+  { kinds: [...convertedKinds, "LinkAliasConfig"], fields: [interfaces], isLossy: true, read: readLinks },
   implicitBehavior(defaultDhcp, { affectedByKinds: kindsDisablingDefaultDhcp }, ({ documents }) =>
     kindsDisablingDefaultDhcp.every((kind) => documents(kind).length === 0),
   ),
@@ -44,12 +45,12 @@ export const linkForms: readonly FormPair[] = [
 /** Returns the links from both forms as normalized documents, followed by the aliases that none of them uses. */
 function readLinks(source: Source): readonly MapNode[] {
   const devices = itemsAt(source.root, interfaces);
-  const linkDocuments = kinds.flatMap(source.documents);
+  const linkDocuments = convertedKinds.flatMap(source.documents);
   const links = [...devices.flatMap(convertDevice), ...linkDocuments.map((document) => resolveNames(document, source))];
 
-  const names = new Set(linkDocuments.flatMap(scalarsOf).flatMap(({ text }) => aliasNamesOf(text)));
-  const otherAliases = source.documents("LinkAliasConfig").filter((alias) => !names.has(nameOf(alias)));
-  return [...links.filter((link) => !hasOnlyDefaults(link)).map(normalizeLink), ...otherAliases];
+  const possiblyUsedAliases = new Set(linkDocuments.flatMap(scalarsOf).flatMap(({ text }) => aliasNamesOf(text)));
+  const unusedAliases = source.documents("LinkAliasConfig").filter((alias) => !possiblyUsedAliases.has(nameOf(alias)));
+  return [...links.filter((link) => !hasOnlyDefaults(link)).map(normalizeLink), ...unusedAliases];
 }
 
 const nameOf = (document: MapNode) => writtenAt(document, "name");
@@ -115,7 +116,8 @@ function convertType(device: ConfigNode): MapData {
   }
   if (bridge !== undefined) {
     const vlan = { filtering: nodeAt(bridge, "vlan.vlanFiltering") };
-    const stp = { enabled: nodeAt(bridge, "stp.enabled") ?? nodeAt(bridge, "stp")?.kind === "map" };
+    const hasStpSection = nodeAt(bridge, "stp")?.kind === "map";
+    const stp = { enabled: nodeAt(bridge, "stp.enabled") ?? hasStpSection };
     return { kind: "BridgeConfig", links: itemsAt(bridge, "interfaces"), stp, vlan };
   }
   if (wireguard?.kind === "map") return { kind: "WireguardConfig", ...Object.fromEntries(wireguard.entries) };
@@ -127,12 +129,12 @@ const routeMoves = [
   ...["gateway", "source", "metric", "mtu"].map((key) => same(key, key)),
 ];
 
-/** Converts the addresses, routes, MTU, DHCP and VIP of an interface or VLAN. `head` has the kind-specific fields. */
-function convertLink(link: ConfigNode, head: MapData): readonly MapNode[] {
+/** Converts the addresses, routes, MTU, DHCP and VIP of an interface or VLAN. `ownFields` include its kind and name. */
+function convertLink(link: ConfigNode, ownFields: MapData): readonly MapNode[] {
   const addresses = [...itemsAt(link, "addresses"), scalarAt(link, "cidr") ?? []].flat().map(withPrefix);
   const routes = itemsAt(link, "routes").map((route) => moveFields(route, routeMoves));
-  const document = build({ ...head, mtu: nodeAt(link, "mtu"), addresses, routes });
-  return [document, ...convertDhcp(link, head).map(build), ...convertVip(link, head).map(build)];
+  const document = build({ ...ownFields, mtu: nodeAt(link, "mtu"), addresses, routes });
+  return [document, ...convertDhcp(link, ownFields).map(build), ...convertVip(link, ownFields).map(build)];
 }
 
 /** Completes a bare IPv4 address with `/32`, and a bare IPv6 address with `/128`. */
@@ -152,12 +154,11 @@ function convertDhcp(link: ConfigNode, { name }: MapData): readonly MapData[] {
 
   const duidRaw = scalarAt(link, "dhcpOptions.duidv6");
   const common = { name, routeMetric: nodeAt(link, "dhcpOptions.routeMetric"), clientIdentifier: "none" };
-  return [
-    flagOf(link, "dhcpOptions.ipv4") === false ? [] : { kind: "DHCPv4Config", ...common },
-    flagOf(link, "dhcpOptions.ipv6")
-      ? { kind: "DHCPv6Config", ...common, ...(duidRaw && { clientIdentifier: "duid", duidRaw }) }
-      : [],
-  ].flat();
+  const ipv4 = { kind: "DHCPv4Config", ...common };
+  const ipv6 = { kind: "DHCPv6Config", ...common, ...(duidRaw && { clientIdentifier: "duid", duidRaw }) };
+  const usesIpv4 = flagOf(link, "dhcpOptions.ipv4") ?? true;
+  const usesIpv6 = flagOf(link, "dhcpOptions.ipv6") ?? false;
+  return [...(usesIpv4 ? [ipv4] : []), ...(usesIpv6 ? [ipv6] : [])];
 }
 
 function convertVip(link: ConfigNode, { name: linkName }: MapData): readonly MapData[] {
@@ -175,18 +176,19 @@ function resolveNames(document: MapNode, source: Source): MapNode {
   return overlay(resolved, nodeAt(document, "links") && build({ links: itemsAt(document, "links").map(resolve) }));
 }
 
+/** Makes an alias compare by its selector, and a VLAN on an alias by `<selector>.<id>`. Other names are unchanged. */
 function resolveName(name: ConfigNode, { documents }: Source): ConfigNode {
-  const title = name.kind === "scalar" ? name.text : "";
+  const writtenName = name.kind === "scalar" ? name.text : "";
   const selectorOf = (link: string) => {
     const alias = documents("LinkAliasConfig").find((one) => aliasNamesOf(link).includes(nameOf(one)));
     return alias && normalizeCel(nodeAt(alias, "selector.match"));
   };
 
   // The root form names a VLAN after its parent. A selected parent's real name is unknown, so use its selector.
-  const vlan = documents("VLANConfig").find((one) => nameOf(one) === title);
-  const parent = selectorOf(writtenAt(vlan, "parent"));
-  const key = parent === undefined ? selectorOf(title) : vlanName(parent, nodeAt(vlan, "vlanID"));
-  return key === undefined ? name : nameComparedBy(title, key);
+  const vlan = documents("VLANConfig").find((one) => nameOf(one) === writtenName);
+  const parentSelector = selectorOf(writtenAt(vlan, "parent"));
+  const key = parentSelector === undefined ? selectorOf(writtenName) : vlanName(parentSelector, nodeAt(vlan, "vlanID"));
+  return key === undefined ? name : nameComparedBy(writtenName, key);
 }
 
 const dhcpDefaults = { routeMetric: 1024, ignoreHostname: false, clientIdentifier: "mac" };
@@ -218,11 +220,12 @@ const defaults: Readonly<Record<string, MapData>> = {
 /** Normalizes a link document by filling in defaults and sorting the lists whose order doesn't matter. */
 function normalizeLink(document: MapNode): MapNode {
   const kind = writtenAt(document, "kind");
+  // A DHCP route metric of 0 stands for the default. See operator_config.go, as cited at `convertDhcp`.
   const written = revealText(nodeAt(document, "routeMetric")) === "0" ? without(document, "routeMetric") : document;
-  const settings = overlay(build({ ...defaults[kind], up: linkKinds.includes(kind) || undefined }), written);
-  const normalizePorts = kind === "BondConfig" ? normalizeBond : withSets("links");
-  const withRoutes = withSortedRoutes(updateItems(settings, "routes", normalizeRoute));
-  return normalizePorts(withSets("addresses")(withRoutes));
+  const up = convertedLinkKinds.includes(kind) ? true : undefined;
+  const settings = overlay(build({ ...defaults[kind], up }), written);
+  const sorted = withSets("addresses")(withSortedRoutes(updateItems(settings, "routes", normalizeRoute)));
+  return kind === "BondConfig" ? normalizeBond(sorted) : withSets("links")(sorted);
 }
 
 /**
@@ -234,7 +237,7 @@ function normalizeBond(bond: MapNode): MapNode {
   return overlay(without(bond, "useCarrier"), build({ links: withoutRepeats(itemsAt(bond, "links")) }));
 }
 
-/** Fills in a route's defaults, and writes a default route without a destination. */
+/** Fills in a route's defaults. A default route with a gateway loses its destination, which the gateway implies. */
 function normalizeRoute(route: MapNode): MapNode {
   const isDefault = /^(0\.0\.0\.0|::)\/0$/.test(revealText(nodeAt(route, "destination")));
   const hasGateway = scalarAt(route, "gateway") !== undefined;
@@ -244,6 +247,7 @@ function normalizeRoute(route: MapNode): MapNode {
   );
 }
 
+/** Sorts the routes. Their keys get a fixed order first, because `asSet` compares them as JSON. */
 function withSortedRoutes(settings: MapNode): MapNode {
   const keys = ["destination", "gateway", "source", "metric", "mtu", "table"];
   const ordered = (route: ConfigNode) => build(Object.fromEntries(keys.map((key) => [key, nodeAt(route, key)])));

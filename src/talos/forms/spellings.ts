@@ -2,6 +2,7 @@
 
 import { formPairs } from "./effective-config.ts";
 
+/** Each root field with its full path in a document: from `machine.sysctls` to `SysctlConfig.params`. */
 const moves = formPairs.flatMap(({ kinds: [document], moves = [] }) =>
   moves.flatMap((move) => (move.kind === "implied" ? [] : { ...move, to: `${document}.${move.to}` })),
 );
@@ -28,6 +29,7 @@ export function withBothForms<Rule extends { readonly fields: readonly string[] 
   return { ...rule, fields: [...fields, ...new Set(missing)] };
 }
 
+/** Translates a field that is within `from`. A field that contains `from` covers all of `to`. */
 function translate(field: string, from: string, to: string): string {
   return isWithin(field, from) ? to + field.slice(from.length) : to;
 }

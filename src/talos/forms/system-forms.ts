@@ -1,4 +1,9 @@
-/** The form pairs (see form.ts) for host settings, based on the accessors of `config/container` in Talos 1.14. */
+/**
+ * The form pairs (see form.ts) for host settings, based on the accessors of `config/container` in Talos 1.14.
+ *
+ * A pair lists where each root field goes in the typed document: `keep` keeps its name, `same` renames it, and
+ * `enabled` negates `disabled`.
+ */
 
 import { parse as parseToml, TomlError } from "smol-toml";
 import type { MapData } from "../tree/build-map.ts";
@@ -35,8 +40,9 @@ import {
 const hostForms: readonly FormPair[] = [
   singleDocumentPair("HostnameConfig", keep("machine.network", "hostname"), {
     alsoReads: ["machine.features.stableHostname"],
-    rootAdds: ({ root }) => ({ auto: flagOf(root, "machine.features.stableHostname") ? "stable" : "addr" }),
+    rootDefaults: ({ root }) => ({ auto: flagOf(root, "machine.features.stableHostname") ? "stable" : "addr" }),
     defaults: { auto: "off" },
+    // A static hostname wins, so `auto` is compared only if there is none.
     normalize: (settings) =>
       build({ kind: "HostnameConfig", hostname: scalarAt(settings, "hostname") ?? nodeAt(settings, "auto") }),
   }),
@@ -50,7 +56,8 @@ const hostForms: readonly FormPair[] = [
     ],
     {
       // Preserve an empty list, which disables the search domains from DHCP.
-      rootAdds: ({ root }) => ({ searchDomains: { domains: nodeAt(root, "machine.network.searchDomains") } }),
+      // See Talos v1.14.0-rc.1, pkg/machinery/config/types/network/resolver.go.
+      rootDefaults: ({ root }) => ({ searchDomains: { domains: nodeAt(root, "machine.network.searchDomains") } }),
       defaults: {
         searchDomains: { disableDefault: false },
         hostDNS: { enabled: false, forwardKubeDNSToHost: false, resolveMemberNames: false },
@@ -159,11 +166,11 @@ function ofRegistries(section: string) {
     });
 }
 
-const criCustomization = "/etc/cri/conf.d/20-customization.part";
+const criCustomizationPath = "/etc/cri/conf.d/20-customization.part";
 
 const fileForms: readonly FormPair[] = [
-  { kinds: ["EtcFileConfig", "machine.files"], fields: ["machine.files"], needsBootToMoveBack: true, read: files },
-  { kinds: ["CRICustomizationConfig"], fields: ["machine.files"], read: customization },
+  { kinds: ["EtcFileConfig", "machine.files"], fields: ["machine.files"], needsBootToMoveBack: true, read: readFiles },
+  { kinds: ["CRICustomizationConfig"], fields: ["machine.files"], read: readCriCustomization },
 ];
 
 const pathOf = (file: ConfigNode) => revealText(nodeAt(file, "path"));
@@ -172,14 +179,15 @@ const pathOf = (file: ConfigNode) => revealText(nodeAt(file, "path"));
  * Returns the configured files. An entry of `machine.files` that writes a whole file in /etc becomes an EtcFileConfig.
  * Other entries have no equivalent document, and get the pseudo-kind `machine.files`.
  */
-function files({ root, documents }: Source): readonly MapNode[] {
+function readFiles({ root, documents }: Source): readonly MapNode[] {
   const inRoot = itemsAt(root, "machine.files").flatMap((file) => {
-    if (file.kind !== "map" || pathOf(file) === criCustomization) return [];
+    if (file.kind !== "map" || pathOf(file) === criCustomizationPath) return [];
     const path = nodeAt(file, "path");
-    const isWhole = pathOf(file).startsWith("/etc/") && revealText(nodeAt(file, "op")) !== "append";
-    if (!isWhole) return [overlay(build({ kind: "machine.files", name: path }), without(file, "path"))];
+    const isWholeEtcFile = pathOf(file).startsWith("/etc/") && revealText(nodeAt(file, "op")) !== "append";
+    if (!isWholeEtcFile) return [overlay(build({ kind: "machine.files", name: path }), without(file, "path"))];
 
     const name = derive([path], (text) => text.replace(/^\/etc\//, ""));
+    // Without `permissions`, an entry has the mode 0, instead of the document's default below.
     return [
       overlay(build({ name, mode: 0 }), moveFields(file, [same("content", "contents"), same("permissions", "mode")])),
     ];
@@ -194,10 +202,10 @@ function files({ root, documents }: Source): readonly MapNode[] {
  * matters. At most one entry of `machine.files` is used.
  * See Talos v1.14.0-rc.1, pkg/machinery/config/types/cri/customization.go.
  */
-function customization({ root, documents }: Source): readonly MapNode[] {
+function readCriCustomization({ root, documents }: Source): readonly MapNode[] {
   const kind = "CRICustomizationConfig";
   const inRoot = itemsAt(root, "machine.files")
-    .filter((file) => pathOf(file) === criCustomization)
+    .filter((file) => pathOf(file) === criCustomizationPath)
     .slice(0, 1);
   const rootEntryName = derive([], () => "customization");
   const parts = [...inRoot.map((file) => withValue(file, "name", rootEntryName)), ...documents(kind)]
@@ -234,8 +242,8 @@ const diskForms: readonly FormPair[] = [
     [same("machine.install.image", "installer.image"), same("machine.install.wipe", "provisioning.wipe")],
     {
       alsoReads: ["machine.install.disk", "machine.install.diskSelector"],
-      inRoot: (root) => nodeAt(root, "machine.install") !== undefined,
-      rootAdds: ({ root }) => ({ provisioning: { wipe: false, diskSelector: { match: installDisk(root) } } }),
+      isEnabledInRoot: (root) => nodeAt(root, "machine.install") !== undefined,
+      rootDefaults: ({ root }) => ({ provisioning: { wipe: false, diskSelector: { match: installDisk(root) } } }),
       defaults: { provisioning: { wipe: true } },
       normalize: (settings) => update(settings, "provisioning.diskSelector.match", normalizeCel),
     },
@@ -258,6 +266,7 @@ const diskForms: readonly FormPair[] = [
   ),
 ];
 
+/** Returns the root document's install disk as a CEL expression. `diskSelector` wins over `disk`. */
 function installDisk(root: MapNode | undefined): ConfigNode | undefined {
   const selector = nodeAt(root, "machine.install.diskSelector");
   if (selector !== undefined) return diskSelectorToCel(selector);
@@ -268,17 +277,18 @@ function installDisk(root: MapNode | undefined): ConfigNode | undefined {
   return disk && derive([disk], select);
 }
 
+/** Returns all VolumeConfigs. STATE and EPHEMERAL always get one, which includes their encryption in the root form. */
 function systemVolumes({ root, documents }: Source): readonly MapNode[] {
   const kind = "VolumeConfig";
-  const encryptable = ["STATE", "EPHEMERAL"];
+  const namesInRoot = ["STATE", "EPHEMERAL"];
 
-  const encrypted = encryptable.map((name) => {
+  const combined = namesInRoot.map((name) => {
     const encryption = nodeAt(root, `machine.systemDiskEncryption.${name.toLowerCase()}`);
     const written = documents(kind).filter((one) => writtenAt(one, "name") === name);
     const volume = overlay(build({ kind, name, encryption, mount: { secure: true } }), ...written);
     return updateItems(volume, "encryption.keys", (key) => overlay(build({ lockToState: false }), key));
   });
-  return [...encrypted, ...documents(kind).filter((one) => !encryptable.includes(writtenAt(one, "name")))];
+  return [...combined, ...documents(kind).filter((one) => !namesInRoot.includes(writtenAt(one, "name")))];
 }
 
 export const systemForms = [...hostForms, ...registryForms, ...fileForms, ...diskForms];

@@ -65,7 +65,10 @@ export function derive(from: readonly (ConfigNode | undefined)[], write: (...tex
 /** Normalizes a key or certificate, so that base64 and plain PEM compare equal. */
 export const asKey = (node: ConfigNode | undefined) => derive([node], normalizePemKey);
 
-/** Builds a document's name that is compared by `key`, and shown as `title`. A `Secret` keeps the two apart. */
+/**
+ * Builds a document's name that is shown as `title`, but compared by `key`. The key is wrapped in a `Secret` even if it
+ * is public, because secrets are compared by value and never shown.
+ */
 export function nameComparedBy(title: string, key: ConfigNode | undefined): ScalarNode {
   return { ...derive([key], () => title), value: new Secret(revealText(key), []) };
 }
@@ -85,6 +88,7 @@ export function overlay(first: MapNode, ...others: readonly (MapNode | undefined
     if (old?.kind === "map" && value.kind === "map") entries.set(key, overlay(old, value));
     else if (old === undefined || !isNull(value)) entries.set(key, value);
   }
+  // The result points to the last map that is written in a file, instead of one that only holds defaults.
   const written = [first, ...others].findLast((map) => map !== undefined && map.origin !== byDefault);
   return { kind: "map", entries, origin: (written ?? first).origin };
 }
@@ -133,8 +137,7 @@ const byValue = (items: readonly ConfigNode[]) => new Map(items.map((item) => [J
 
 /** Returns a function that sorts and deduplicates the list at each path. */
 export function withSets(...paths: readonly string[]): (settings: MapNode) => MapNode {
-  return (settings) =>
-    paths.reduce((map, path) => update(map, path, (list) => asList(list, asSet(itemsAt(map, path)))), settings);
+  const sortAt = (map: MapNode, path: string) =>
+    update(map, path, ({ origin }) => ({ kind: "list", items: asSet(itemsAt(map, path)), origin }));
+  return (settings) => paths.reduce(sortAt, settings);
 }
-
-const asList = ({ origin }: ConfigNode, items: readonly ConfigNode[]): ConfigNode => ({ kind: "list", items, origin });

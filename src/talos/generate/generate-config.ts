@@ -33,9 +33,7 @@ export function generateConfig(options: GeneratorInput): MachineConfig {
   // If the Talos version is only a guess, then so are its defaults.
   const input = { ...options, origin: { ...options.origin, basis: options.talosVersion.origin?.basis ?? "default" } };
   const has = contractOf(input);
-  const [root, ...others] = has("kubernetes-documents")
-    ? multiDocumentForm(input, has)
-    : singleDocumentForm(input, has);
+  const [root, ...others] = has("kubernetes-documents") ? typedDocumentsForm(input, has) : rootFieldsForm(input, has);
   const documents = [
     { version: "v1alpha1", debug: false, persist: true, ...root },
     ...others.map((document) => ({ apiVersion: "v1alpha1", ...document })),
@@ -65,7 +63,7 @@ function contractOf({ talosVersion: { text, origin }, contractSetting = "talosVe
 }
 
 const hostDNS = { enabled: true, forwardKubeDNSToHost: true };
-const hostname = { kind: "HostnameConfig", auto: "stable" };
+const hostnameDocument = { kind: "HostnameConfig", auto: "stable" };
 const network = { dnsDomain: "cluster.local", podSubnets: ["10.244.0.0/16"], serviceSubnets: ["10.96.0.0/12"] };
 const noLoadBalancers = { "node.kubernetes.io/exclude-from-external-load-balancers": "" };
 const controlPlaneRole = "node-role.kubernetes.io/control-plane";
@@ -88,7 +86,7 @@ const podSecurity = {
 };
 
 /** Builds the documents for Talos up to 1.13. `buildMap` leaves out the undefined entries. */
-function singleDocumentForm(input: GeneratorInput, has: Contract): readonly MapData[] {
+function rootFieldsForm(input: GeneratorInput, has: Contract): readonly MapData[] {
   const { bundle, role } = input;
   const machine = {
     ...machineIdentity(input),
@@ -128,7 +126,7 @@ function singleDocumentForm(input: GeneratorInput, has: Contract): readonly MapD
   };
 
   const root = { machine, cluster };
-  return has("network-documents") ? [root, hostname] : [root];
+  return has("network-documents") ? [root, hostnameDocument] : [root];
 }
 
 function controlPlaneSections(input: GeneratorInput, has: Contract): MapData {
@@ -168,7 +166,7 @@ function endpointHost(endpoint: ScalarNode): ScalarNode {
 }
 
 /** Builds the documents from Talos 1.14 on. */
-function multiDocumentForm(input: GeneratorInput, has: Contract): readonly MapData[] {
+function typedDocumentsForm(input: GeneratorInput, has: Contract): readonly MapData[] {
   const { bundle, installDisk } = input;
   const isControlPlane = input.role === "controlplane";
   const provisioning = installDisk
@@ -192,7 +190,7 @@ function multiDocumentForm(input: GeneratorInput, has: Contract): readonly MapDa
     ...(has("generates-health-checks") ? [{ kind: "DiskSMARTConfig", interval: "30m0s" }] : []),
     { kind: "SecurityProfileConfig", workloadIsolation: true },
     ...(has("generates-reserved-memory") ? [{ kind: "WorkloadResourceConfig", reserved }] : []),
-    hostname,
+    hostnameDocument,
     { kind: "KubeClusterConfig", clusterName: input.clusterName, endpoint: input.endpoint },
     { kind: "KubeNodeConfig", nodeIP: {}, ...(isControlPlane && controlPlaneMetadata) },
     { kind: "KubeletConfig", image: image("kubelet", input), config: {}, defaultRuntimeSeccompProfileEnabled: true },

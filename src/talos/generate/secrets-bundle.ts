@@ -7,12 +7,13 @@ export type SecretsBundle = ReturnType<typeof pickBundleValues>;
 export function pickBundleValues(need: (path: string) => ScalarNode, find: (path: string) => ScalarNode | undefined) {
   const authority = (name: string) => ({ crt: need(`certs.${name}.crt`), key: need(`certs.${name}.key`) });
   const aescbc = find("secrets.aescbcencryptionsecret");
-  const secretbox = "secrets.secretboxencryptionsecret";
+  const secretboxPath = "secrets.secretboxencryptionsecret";
   return {
     clusterId: need("cluster.id"),
     clusterSecret: need("cluster.secret"),
     bootstrapToken: need("secrets.bootstraptoken"),
-    secretbox: aescbc === undefined ? need(secretbox) : find(secretbox),
+    // A bundle needs one of these two. See Talos v1.13.9, pkg/machinery/config/generate/secrets/bundle.go.
+    secretbox: aescbc === undefined ? need(secretboxPath) : find(secretboxPath),
     aescbc,
     machineToken: need("trustdinfo.token"),
     os: authority("os"),

@@ -44,21 +44,17 @@ const maxLength = 512;
 /** Splits an image reference by the OCI distribution grammar. Returns undefined for an invalid reference. */
 export function parseImageReference(reference: string): ImageReference | undefined {
   if (reference.length > maxLength) return undefined;
-  const { registry: host, path, tag, digest } = referencePattern.exec(reference)?.groups ?? {};
-  if (path === undefined) return undefined;
-  if (host !== undefined && !isHost(host) && !wholeComponent.test(host)) return undefined;
+  const { registry: first, path: rest, tag, digest } = referencePattern.exec(reference)?.groups ?? {};
+  if (rest === undefined) return undefined;
 
-  const split = host === undefined || isHost(host) ? { registry: host, path } : { path: `${host}/${path}` };
-  const installer = parseInstaller(split.path);
-  return {
-    reference,
-    repository: split.registry === undefined ? split.path : `${split.registry}/${split.path}`,
-    registry: split.registry ?? "docker.io",
-    path: split.path,
-    tag,
-    digest,
-    installer,
-  };
+  // The pattern also captures `library` in `library/nginx` as a registry, but it belongs to the path.
+  const isNamespace = first !== undefined && !isHost(first);
+  if (isNamespace && !wholeComponent.test(first)) return undefined;
+
+  const repository = first === undefined ? rest : `${first}/${rest}`;
+  const host = isNamespace ? undefined : first;
+  const path = isNamespace ? repository : rest;
+  return { reference, repository, registry: host ?? "docker.io", path, tag, digest, installer: parseInstaller(path) };
 }
 
 /** The id of `customization: {}`. */
@@ -124,9 +120,8 @@ export function readInstallImage(config: MachineConfig): InstallImage | undefine
   const image = parseImageReference(node.value);
   if (image === undefined) throw invalid(node, "it isn't an image reference");
 
-  const schematic = schematicOf(image, node);
-  const { registry, path, installer, ...parts } = image;
-  return { ...parts, schematic, origin: node.origin };
+  const { reference, repository, tag, digest } = image;
+  return { reference, repository, tag, digest, schematic: schematicOf(image, node), origin: node.origin };
 }
 
 /** Splits a reference that contains a placeholder of an offline diff. At most the tag is known. */
@@ -144,9 +139,10 @@ function imageNode(config: MachineConfig): ScalarNode | undefined {
 function schematicOf(image: ImageReference, node: ScalarNode): string | undefined {
   const schematic = image.installer?.schematic;
   if (schematic === undefined || isSchematicId(schematic)) return schematic;
+  const isFactory = image.registry.startsWith("factory.");
+  const isFromFailedScript = /^(null|none|undefined)$/.test(schematic);
+  if (isFactory || isFromFailedScript) throw invalid(node, "its schematic is not 64 hex digits");
   // In other registries, any name may follow "installer".
-  const isFactory = image.registry.startsWith("factory.") || /^(null|none|undefined)$/.test(schematic);
-  if (isFactory) throw invalid(node, "its schematic is not 64 hex digits");
   return undefined;
 }
 

@@ -49,7 +49,7 @@ export function minorDistance(from: TalosVersion, to: TalosVersion): number | un
 /**
  * Checks whether a version is `minimum` or newer.
  *
- * A pre-release counts as its release. An invalid version counts as the newest.
+ * A pre-release counts as its release. Returns true if either version is invalid.
  */
 export function atLeast(version: string, minimum: string): boolean {
   const have = parseTalosVersion(version);
@@ -81,11 +81,7 @@ function compareIdentifiers(a: string, b: string): number {
   return a < b ? -1 : 1;
 }
 
-/**
- * Counts the minor versions from one version to another.
- *
- * Negative for a downgrade. Undefined if the versions can't be compared.
- */
+/** Like `minorDistance`, but parses the versions first. Also undefined if either is invalid. */
 export function minorsBetween(from: string, to: string): number | undefined {
   const old = parseTalosVersion(from);
   const next = parseTalosVersion(to);

@@ -14,6 +14,7 @@ export interface OptionChange {
 export function findRefusal(option: ComponentOption, version: string | undefined): OptionChange | undefined {
   const minor = parseTalosVersion(version ?? "")?.minor;
   if (minor === undefined) return undefined;
+  // An option is rejected before it is added, and once it is locked or removed. A removal wins over an earlier lock.
   return historyOf(option).findLast((change) =>
     change.kind === "added" ? minor < change.minor : minor >= change.minor,
   );
@@ -23,6 +24,7 @@ export function findRefusal(option: ComponentOption, version: string | undefined
 export function historyOf(option: ComponentOption): readonly OptionChange[] {
   const { name, isOn } = option;
   const key = keyOf(option);
+  // The table lists a lock with its only accepted value, so `Gate=false` conflicts with an enabled gate.
   const conflictingLock = key === "gates" && isOn !== undefined ? `${name}=${!isOn}` : undefined;
 
   return kubernetesReleases.flatMap(({ minor, added, locked, removed }): readonly OptionChange[] => {

@@ -2,8 +2,8 @@
  * What each minor version of Kubernetes has added, locked and removed. A component exits if it gets a name that it
  * doesn't have, or the other value of a locked feature gate.
  *
- * The sources are in the Go modules k8s.io/kubernetes, apiserver, apiextensions-apiserver, client-go, component-base and
- * controller-manager. A minor version has a name if its first or a late patch release has it.
+ * The sources are in the Go modules k8s.io/kubernetes, apiserver, apiextensions-apiserver, client-go, component-base
+ * and controller-manager. A minor version has a name if its first or a late patch release has it.
  * - gates: the constants in each `features` package. Locks: `versioned_feature_list.yaml` in `test/`
  * - flags: each command's `options` package. The list isn't complete
  * - plugins: `pkg/kubeapiserver/options/plugins.go`. APIs: the `install` package of each group in `pkg/apis`

@@ -30,8 +30,8 @@ export function readOptions(config: MachineConfig, role: Role): readonly Compone
   const running = components.filter((one) => (role === "worker" ? one === "kubelet" : isEnabled(config, one)));
   return running.flatMap((component) => {
     const section = sectionOf(config, component);
-    const file = below(section, section.document === undefined ? "extraConfig" : "config");
-    const options = [...readFlags(below(section, "extraArgs")), ...readGates(below(file, "featureGates"))];
+    const configFile = below(section, section.document === undefined ? "extraConfig" : "config");
+    const options = [...readFlags(below(section, "extraArgs")), ...readGates(below(configFile, "featureGates"))];
 
     // An emulated version has different locked gates, so drop the values to skip that check.
     const emulates = options.some(({ name }) => name === "emulated-version");
@@ -102,7 +102,7 @@ export function splitList({ value }: ScalarNode): readonly string[] {
   return typeof value === "string" ? value.split(",") : [];
 }
 
-/** Parses `Gate=true`, `kube:Gate=true`, `Plugin` or `group/version/resource=true`. */
+/** Parses `Gate=true`, `kube:Gate=true`, `Plugin` or `group/version/resource=true`, whose name is `group/version`. */
 function parseEntry(entry: string): Pick<ComponentOption, "name" | "isOn"> {
   const [key = "", value = ""] = entry.split("=").map((part) => part.trim());
   const name = key

@@ -18,7 +18,8 @@ function withoutOption(config: MachineConfig, { document: kind, path, entry }: C
 /** Removes the value at `path`, or only its comma-separated `entry`. Returns undefined if nothing is left. */
 function without(node: ConfigNode, path: readonly string[], entry: string | undefined): ConfigNode | undefined {
   const [key, ...rest] = path;
-  if (key === undefined && entry === undefined) return undefined;
+  const isAtTarget = key === undefined;
+  if (isAtTarget && entry === undefined) return undefined;
 
   if (node.kind === "scalar") {
     const entries = splitList(node);
@@ -28,7 +29,7 @@ function without(node: ConfigNode, path: readonly string[], entry: string | unde
   }
 
   // A list at the end of the path is a repeated flag, so visit every item.
-  const isOnPath = (step: string | number) => key === undefined || step === key;
+  const isOnPath = (step: string | number) => isAtTarget || step === key;
   const changed = mapChildren(node, (child, step) => (isOnPath(step) ? without(child, rest, entry) : child));
   return isEmpty(changed) ? undefined : changed;
 }

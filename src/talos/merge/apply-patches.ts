@@ -31,15 +31,18 @@ export function applyPatches(
   patches: readonly ConfigPatch[],
   { talosVersion }: { readonly talosVersion: string },
 ): PatchedConfig {
+  if (patches.length === 0) return { config, notes: [] };
+
   const notes: Note[] = [];
   const patched = patches.reduce((current, patch) => {
     if (patch.kind === "json6902") return applyJsonPatch(current, patch);
     return applyStrategicPatch(current, patch, talosVersion, notes);
   }, config);
 
-  const isRewritten = patches.some(({ kind }) => kind === "strategic");
-  const documents = isRewritten ? patched.documents.map(trimDocument) : patched.documents;
-  return { config: patches.length === 0 ? config : withoutEmptyRoot({ documents }), notes };
+  // talosctl applies a JSON patch to the text. Only a strategic patch makes it decode the config and write it again.
+  const hasStrategicPatch = patches.some(({ kind }) => kind === "strategic");
+  const documents = hasStrategicPatch ? patched.documents.map(trimDocument) : patched.documents;
+  return { config: withoutEmptyRoot({ documents }), notes };
 }
 
 /** Drops the root document if deletions have emptied it, because Talos can't load an empty root document. */
@@ -107,6 +110,7 @@ function applyDeletion(documents: Map<string, ConfigDocument>, deletion: Deletio
  * Reports a deletion in a missing document: as a warning from Talos 1.14 on, and as an error before.
  *
  * Talos 1.14 skips the deletion. Older versions append an empty document, and the node can't boot.
+ * See Talos v1.13.9 and v1.14.0-rc.1, pkg/machinery/config/configpatcher/strategic.go.
  */
 function reportMissing(deletion: Deletion, context: MergeContext): void {
   const reason = `cannot be deleted: there is no document ${formatDocumentId(context.document)}`;
@@ -116,18 +120,21 @@ function reportMissing(deletion: Deletion, context: MergeContext): void {
   new MergePlace(context).warn("patch_deletes_nothing", deletion, reason, hint);
 }
 
-/** Refuses a patch that contains the same document twice, as Talos does up to 1.13. */
+/**
+ * Refuses a patch that contains the same document twice, as Talos does up to 1.13. Pure deletions don't count.
+ * See Talos v1.13.9, pkg/machinery/config/configloader/internal/decoder/decoder.go.
+ */
 function refuseRepeated(patch: StrategicPatch, talosVersion: string): void {
   if (hasFeature(talosVersion, "patch-repeats-documents")) return;
 
   const seen = new Set<string>();
-  for (const document of patch.documents) {
+  for (const document of patch.documents.filter(({ root }) => root !== undefined)) {
     const key = documentKey(document.id);
-    if (document.root !== undefined && seen.has(key)) {
+    if (seen.has(key)) {
       const reason = `it has two documents ${formatDocumentId(document.id)}`;
       throw patchError({ file: patch.file, origin: document.origin }, reason, "Merge the two documents.");
     }
-    if (document.root !== undefined) seen.add(key);
+    seen.add(key);
   }
 }
 
@@ -142,6 +149,7 @@ function trimDocument(document: ConfigDocument): ConfigDocument {
 
 function trim(node: ConfigNode, field: Field | undefined): ConfigNode | undefined {
   if (node.kind !== "scalar") {
+    // Go's `omitempty` drops an empty list or map. A struct has the field kind `object`, so it stays.
     const isOmitted = isEmpty(node) && node.kind === field?.kind && !field.kept && !field.pointer;
     if (isOmitted) return undefined;
 

@@ -39,6 +39,7 @@ function deleteFrom(node: ConfigNode | undefined, deletion: Deletion, place: Mer
     return undefined;
   }
 
+  // Talos searches only lists of structs, and free-form YAML has none. See `deleteStructFrom` in selector.go.
   if (node?.kind !== "list" || place.isFreeYaml) throw notFoundError(deletion, place);
   const index = node.items.findIndex((item) => item.kind === "map" && hasText(item, element.key, element.value));
   if (index < 0) throw notFoundError(deletion, place);
@@ -59,7 +60,8 @@ function hasText(item: MapNode, key: string, text: string): boolean {
 /** Checks whether Talos can delete this value only as a whole. */
 function isAtomic(place: MergePlace): boolean {
   if (place.rule === "pair" || place.rule === "url") return true;
-  return place.field?.kind === "map" && place.field.item.kind === "any" && !place.has("patch-deletes-in-free-yaml");
+  const holdsFreeYaml = place.field?.kind === "map" && place.field.item.kind === "any";
+  return holdsFreeYaml && !place.has("patch-deletes-in-free-yaml");
 }
 
 function notFoundError(deletion: Deletion, place: MergePlace) {

@@ -63,6 +63,7 @@ function append(base: ListNode, patch: ListNode, place: MergePlace): ListNode {
 
 type Matches = (old: ConfigNode, item: ConfigNode) => boolean;
 
+/** Returns how items are matched under the rules `"interfaces"` and `{ key }`, or undefined for any other rule. */
 function elementMatcher(place: MergePlace): Matches | undefined {
   if (place.rule === "interfaces") return sameInterface;
   if (typeof place.rule !== "object") return undefined;
@@ -81,12 +82,13 @@ function sameInterface(old: ConfigNode, item: ConfigNode): boolean {
   return !a.entries.has("physical") && !b.entries.has("physical") && equalNodes(a, b);
 }
 
+/** Returns an interface's `deviceSelector` without its null and empty fields, which Go treats as unset. */
 function selectorOf(node: ConfigNode): MapNode | undefined {
   const selector = nodeAt(node, "deviceSelector");
   return selector?.kind === "map" ? mapChildren(selector, (_, key) => scalarAt(selector, String(key))) : undefined;
 }
 
-/** Returns an item's key as text. A missing key gives "", so two items without the key match, as they do in Go. */
+/** Returns an item's key as text. A missing, null or 0 key gives "", because Go decodes all to the same zero value. */
 function keyText(node: ConfigNode, key: string): string {
   const value = node.kind === "map" ? node.entries.get(key) : undefined;
   if (value?.kind !== "scalar" || value.value === null || value.value === 0) return "";

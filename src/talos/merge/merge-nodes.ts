@@ -23,6 +23,7 @@ export function mergeNodes(base: ConfigNode, patch: ConfigNode, place: MergePlac
   if (base.kind === "map" && patch.kind === "map") return mergeMaps(base, patch, place);
   if (base.kind === "list" && patch.kind === "list") return mergeLists(base, patch, place, mergeNodes);
   if (base.kind === "scalar" && patch.kind === "scalar") return mergeScalars(base, patch, place);
+  // Not reached, because `refuseOtherType` throws if the kinds differ.
   return patch;
 }
 
@@ -118,6 +119,7 @@ const refusesEmptyText: readonly Field["kind"][] = ["bool", "int", "file-mode", 
 function isZero({ value, text }: ScalarNode, { field }: MergePlace): boolean {
   if (value === null) return true;
   if (value === "") return field === undefined || !refusesEmptyText.includes(field.kind);
+  // In free-form YAML, `false` still overrides the base, so only the number counts as zero.
   if (field === undefined || field.kind === "any") return value === 0;
   return canonicalSpelling(text, field) === zeroSpelling(field);
 }
@@ -143,7 +145,8 @@ function mergeUrlNodes(base: ScalarNode, patch: ScalarNode, place: MergePlace): 
  */
 function replaceSecretUrl(base: ScalarNode, patch: ScalarNode, place: MergePlace): ScalarNode {
   const patchUrl = writtenUrl(patch);
-  const replacesAllParts = mergeUrls(writtenUrl(base), patchUrl) === mergeUrls("", patchUrl);
+  const normalizedPatchUrl = mergeUrls("", patchUrl);
+  const replacesAllParts = mergeUrls(writtenUrl(base), patchUrl) === normalizedPatchUrl;
   if (replacesAllParts) return patch;
   throw place.fail(
     patch,

@@ -29,10 +29,10 @@ export class MergePlace {
     this.field = findField(context.document.kind, path);
   }
 
+  /** How Talos merges this field, or undefined for the default that `MergeRule` describes. */
   get rule(): MergeRule | undefined {
     const { document, talosVersion } = this.context;
-    if (document.kind === "RoutingRuleConfig" && !hasFeature(talosVersion, "patch-merges-routing-rules"))
-      return "refused";
+    if (document.kind === "RoutingRuleConfig" && !this.has("patch-merges-routing-rules")) return "refused";
     return this.field && mergeRule(this.field, talosVersion);
   }
 
@@ -48,6 +48,7 @@ export class MergePlace {
     return new MergePlace(this.context, [...this.path, step]);
   }
 
+  /** Builds an error at this path, for the caller to throw. */
   fail(node: Written | undefined, reason: string, hint?: string) {
     return patchError({ ...this.context, path: this.path, origin: node?.origin }, reason, hint);
   }
@@ -61,7 +62,7 @@ export class MergePlace {
 
 /**
  * How Talos merges a field. By default, maps merge by key, lists append, and a scalar overrides the base unless it is
- * Go's zero value. With `zero-wins`, a zero value such as `false` overrides the base too.
+ * Go's zero value.
  * See Talos v1.13.9, pkg/machinery/config/merge/merge.go.
  */
 export type MergeRule =
@@ -78,6 +79,7 @@ export type MergeRule =
   | "size"
   /** Talos fails if both sides have a value. */
   | "refused"
+  /** A zero value such as `false` overrides the base too. */
   | "zero-wins"
   /** A non-pointer struct. Patching its parent clears its `cleared` fields, even if the patch omits the struct. */
   | "struct";
@@ -95,10 +97,15 @@ function mergeRule(field: Field, talosVersion: string): MergeRule | undefined {
       return field.item.kind === "string-or-list" && hasFeature(talosVersion, "argument-lists") ? "values" : undefined;
     case "url":
       return "url";
+    // The `Merge` methods of these types copy the patch's value even if it is unset.
+    // See Talos v1.13.9, pkg/machinery/cel/cel.go and pkg/machinery/config/types/block/byte_size.go.
     case "cel":
+      return hasFeature(talosVersion, "patch-keeps-selectors") ? undefined : "cleared";
     case "byte-size":
+      return hasFeature(talosVersion, "patch-keeps-sizes") ? undefined : "cleared";
     case "byte-size-or-percent":
-      return sizeOrSelectorRule(field, talosVersion);
+      if (hasFeature(talosVersion, "patch-keeps-sizes")) return undefined;
+      return hasFeature(talosVersion, "percent-sizes") ? "size" : "cleared";
     case "size-condition":
       return "refused";
     case "bool":
@@ -108,11 +115,6 @@ function mergeRule(field: Field, talosVersion: string): MergeRule | undefined {
     default:
       return field.pointer && hasFeature(talosVersion, "patch-sets-zero") ? "zero-wins" : undefined;
   }
-}
-
-function sizeOrSelectorRule({ kind }: Field, talosVersion: string): MergeRule | undefined {
-  if (hasFeature(talosVersion, kind === "cel" ? "patch-keeps-selectors" : "patch-keeps-sizes")) return undefined;
-  return kind === "byte-size-or-percent" && hasFeature(talosVersion, "percent-sizes") ? "size" : "cleared";
 }
 
 export interface PatchPlace {

@@ -74,6 +74,7 @@ function extractDeletions(
   return isEmpty(rest) ? undefined : rest;
 }
 
+/** Reads a delete marker. In a list item, the first key besides `$patch` selects the item, as in `interface: eth0`. */
 function readDeletion({ entries, origin }: MapNode, markerPath: ConfigPath, file: string): Deletion {
   const isItem = typeof markerPath.at(-1) === "number";
   const path = isItem ? markerPath.slice(0, -1) : markerPath;

@@ -73,6 +73,7 @@ export function formatField({ id }: Pick<ConfigDocument, "id">, path: ConfigPath
   return `${formatDocumentId(id)} ${formatPath(path)}`.trimEnd();
 }
 
+/** The start of a value that SOPS has encrypted. */
 export const sopsValue = "ENC[AES256_GCM,";
 /** The start of `${NAME}` or `${NAME:-default}`. */
 const variable = /\$\{[A-Z_][A-Z0-9_]*[}:-]/;
@@ -119,6 +120,7 @@ function isMalformed({ scheme, path, index, end, filter }: FoundReference, text:
   const isWrapped = /(?:\{\{|\$[{(]) *["']?$/.test(text.slice(Math.max(0, index - 8), index));
 
   // `ak://talos/${NODE}` or `ak://talos/clé`: the match stops at a character that was meant to be in the path.
+  // A filter, the closing `+` of vals and 1Password's `}}` each mark where the reference ends.
   const hasExplicitEnd = Boolean(filter) || "+}".includes(text.charAt(end - 1));
   const isCutShort = !hasExplicitEnd && /[$*[{\p{L}]/u.test(text.charAt(end));
 
@@ -146,6 +148,7 @@ function checkValsParameters({ scheme, path }: FoundReference): BadReference | u
   };
 }
 
+/** Checks the text outside of valid references. Anything there that resembles a reference would stay unresolved. */
 function checkPlainText(
   text: string,
   visibility: Visibility | undefined,
@@ -160,8 +163,10 @@ function checkPlainText(
 
   const isCredential = visibility === "secret" || visibility === "certificate";
   let scheme = knownScheme.exec(text)?.[1];
+  // A key or token is never a URL, so there even an unknown scheme is meant as a reference.
   if (isCredential) scheme ??= /^([a-z][a-z0-9+-]{0,20}):\/\//i.exec(text)?.[1];
   if (scheme !== undefined) {
+    // `ref+op://` is read by the built-in `op` store.
     const hasStore = schemes.includes(scheme) || scheme === "ref+op";
     return hasStore ? malformed(scheme) : noStore(scheme);
   }
@@ -180,8 +185,8 @@ const credentialPlaceholder = /^(?:\$[A-Z_][A-Z0-9_]*|\$\{.*\}|\$\(.*\)|\{\{.*\}
 /**
  * Checks for a `${VARIABLE}` that a tool like envsubst should have replaced.
  *
- * Scripts, manifests, pods, udev rules and the `talos.config` URL legitimately contain variables. Free text is
- * therefore reported only if the variable is its whole value.
+ * Pods (`opaque`) and the `talos.config` URL legitimately contain variables, and are never reported. So do scripts and
+ * manifests (`text`) and udev rules (`public`), which are reported only if they are just `${NAME}` or `KEY=${NAME}`.
  */
 function hasVariable(text: string, visibility: Visibility | undefined): boolean {
   if (!variable.test(text) || visibility === "opaque" || text.startsWith("talos.config=")) return false;

@@ -32,7 +32,7 @@ export const knownSchemes: readonly string[] = [
  * Finds secret references in a scalar's text, from left to right.
  *
  * Matching is greedy, as in the secret tools themselves, so a trailing period is part of the reference.
- * @param schemes the schemes to find. References in vals syntax (`ref+…://`) are always found.
+ * @param schemes the schemes to find. `ref+…://` (the syntax of vals) and `{{ op://… }}` are always found.
  */
 export function findReferences(
   { text, quoted }: { readonly text: string; readonly quoted: boolean },
@@ -53,14 +53,17 @@ export function findReferences(
   }));
 }
 
+/** The schemes to look for if the cluster's stores are unknown. `file` is extra, because it is a URL scheme too. */
 export const anyScheme = [...knownSchemes, "file"];
 
 /** Checks whether the text is exactly one reference, with no secret embedded in it. */
 export function isReference(text: string): boolean {
   const [first] = findReferences({ text, quoted: false }, anyScheme);
-  // ref+echo:// holds its value, and parameters may hold a token. `?version=<hash>#` only identifies a SOPS ciphertext.
-  const hasParameters = /\?(?!version=[\da-f]{8}#)|@/.test(text);
-  return first?.index === 0 && first.scheme !== "ref+echo" && !hasParameters && first.end === text.length;
+  const isWholeText = first?.index === 0 && first.end === text.length;
+  // `?token=…` or `user:password@`. `?version=<hash>#` only identifies a SOPS ciphertext.
+  const mayHoldCredentials = /\?(?!version=[\da-f]{8}#)|@/.test(text);
+  const holdsItsValue = first?.scheme === "ref+echo";
+  return isWholeText && !holdsItsValue && !mayHoldCredentials;
 }
 
 /** Matches a 1Password reference that is the whole value, and so may have spaces. Spaces in the field need quotes. */
@@ -84,7 +87,7 @@ const paths: ReadonlyMap<string, RegExp> = new Map([
 const commandPath = /[\w/.#%+=~-]+/;
 
 /**
- * Builds the pattern for references. `schemes` is separated by spaces.
+ * Builds the pattern for references. `schemes` is one space-separated string, so that it can be the cache key.
  *
  * A scheme doesn't match as a suffix, so neither `break://x` nor `ref+ak://x` is read as `ak://x`.
  */
@@ -102,7 +105,10 @@ function parseReference(written: string, schemes: readonly string[]): SecretRefe
   return { scheme, path: text.slice(scheme.length + 3), text };
 }
 
-/** Rewrites vals' `ref+op://` and `ref+env://` for our built-in stores. vals uses URLs, so `%20` is a space. */
+/**
+ * Rewrites vals' `ref+env://` for our built-in store, and `ref+op://` too unless it has a store of its own.
+ * vals uses URLs, so `%20` is a space.
+ */
 function withoutVals(written: string, schemes: readonly string[]): string {
   const isOnePassword = !schemes.includes("ref+op") && /^ref\+op:\/\/(?:[\w/.-]|%20)+$/.test(written);
   if (isOnePassword) return written.slice("ref+".length).replaceAll("%20", " ");

@@ -32,6 +32,7 @@ export function runsSchematic(node: SchematicFacts, target: SchematicFacts): boo
   const [from, to] = [tryParseSchematic(node.schematic), tryParseSchematic(target.schematic)];
   if (from === undefined || to === undefined) return false;
 
+  // The IDs differ, so without a reordering, something else has changed, even if we can't describe it.
   const isReordered = compareExtensions(from.officialExtensions, to.officialExtensions).moved;
   return isReordered && describeDifferences(withSortedExtensions(from), withSortedExtensions(to)).length === 0;
 }
@@ -84,6 +85,7 @@ interface ListComparison {
 
 function compareExtensions(from: readonly string[], to: readonly string[]): ListComparison {
   const [before, after] = [new Set(from), new Set(to)];
+  // An extension is renamed if its old name disappears and its current name appears in the same change.
   const isRenamed = (name: string) => {
     const current = extensionName(name);
     return current !== name && !after.has(name) && after.has(current) && !before.has(current);
@@ -108,8 +110,9 @@ function compareLists(
 ): ListComparison {
   const added = without(to, from);
   const removed = without(from, to);
-  const kept = without(from, removed);
-  const moved = without(to, added).some((item, index) => item !== kept[index]);
+  const commonBefore = without(from, removed);
+  const commonAfter = without(to, added);
+  const moved = commonAfter.some((item, index) => item !== commonBefore[index]);
 
   const [before, after] = [new Set(from), new Set(to)];
   const addedNames = added.map((item) => `${describe(item)}${before.has(item) ? " once more" : ""}`);
@@ -131,7 +134,7 @@ function without(list: readonly string[], other: readonly string[]): readonly st
   });
 }
 
-/** Formats a kernel argument, hiding long values and embedded configs. A URL may hold a token, so only its host shows. */
+/** Formats a kernel argument, hiding long values and embedded configs. A URL may hold a token, so it shows its host. */
 function describeArgument(argument: string): string {
   const [name = argument] = argument.split("=", 1);
   const value = argument.slice(name.length + 1);

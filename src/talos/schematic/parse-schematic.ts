@@ -10,7 +10,7 @@ export type Overlay = Schematic["overlay"];
 
 export interface ParsedSchematic {
   readonly schematic: Schematic;
-  /** The reason why the Image Factory might parse the text differently, if any. The ID then can't be computed offline. */
+  /** Why the Image Factory might parse the text differently, if it might. The ID then can't be computed offline. */
   readonly doubt?: string;
 }
 
@@ -166,6 +166,7 @@ class Reader {
     this.options = options;
   }
 
+  /** Throws for any key outside `allowedKeys`. `place` names the map in the error, and is "" for the root. */
   allow(map: MapNode, place: string, allowedKeys: readonly string[]): void {
     for (const [key, value] of map.entries) {
       if (allowedKeys.includes(key)) continue;

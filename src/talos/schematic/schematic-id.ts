@@ -46,7 +46,7 @@ function toTree(schematic: Schematic): ReadonlyMap<string, Tree> {
   const { image, name, options } = schematic.overlay;
   const overlay = { image: scalar("overlay.image", image), name: scalar("overlay.name", name) };
   return fields({
-    owner: text("owner", schematic.owner),
+    owner: optionalScalar("owner", schematic.owner),
     overlay: image || name || options ? fields({ ...overlay, options: options && optionsTree(options) }) : undefined,
     customization: customizationTree(schematic),
   });
@@ -55,13 +55,18 @@ function toTree(schematic: Schematic): ReadonlyMap<string, Tree> {
 function customizationTree({ bootloader, sectorSize, ...schematic }: Schematic): Tree {
   const meta = schematic.meta.map(({ key, value }) => fields({ key: String(key), value: scalar("meta", value) }));
   return fields({
-    embeddedMachineConfiguration: text("embeddedMachineConfiguration", schematic.embeddedMachineConfiguration),
-    extraKernelArgs: list("extraKernelArgs", schematic.extraKernelArgs),
+    embeddedMachineConfiguration: optionalScalar(
+      "embeddedMachineConfiguration",
+      schematic.embeddedMachineConfiguration,
+    ),
+    extraKernelArgs: optionalList("extraKernelArgs", schematic.extraKernelArgs),
     meta: meta.length === 0 ? undefined : meta,
-    systemExtensions: unlessEmpty({ officialExtensions: list("officialExtensions", schematic.officialExtensions) }),
+    systemExtensions: unlessEmpty({
+      officialExtensions: optionalList("officialExtensions", schematic.officialExtensions),
+    }),
     bootloader: bootloader === "none" ? undefined : bootloader,
     secureboot: unlessEmpty({
-      enrollKeys: text("enrollKeys", schematic.enrollKeys),
+      enrollKeys: optionalScalar("enrollKeys", schematic.enrollKeys),
       includeWellKnownCertificates: schematic.includeWellKnownCertificates ? "true" : undefined,
     }),
     diskImage: unlessEmpty({ sectorSize: sectorSize === 0 ? undefined : String(sectorSize) }),
@@ -77,11 +82,11 @@ function unlessEmpty(values: Record<string, Tree | undefined>): Tree | undefined
   return map.size === 0 ? undefined : map;
 }
 
-function list(name: string, items: readonly string[]): Tree | undefined {
+function optionalList(name: string, items: readonly string[]): Tree | undefined {
   return items.length === 0 ? undefined : items.map((item) => scalar(name, item));
 }
 
-function text(name: string, value: string): Tree | undefined {
+function optionalScalar(name: string, value: string): Tree | undefined {
   return value === "" ? undefined : scalar(name, value);
 }
 
@@ -108,7 +113,7 @@ function option(node: ConfigNode | undefined): Tree | undefined {
   return `${header}\n${node.text.trimEnd()}`;
 }
 
-/** Matches multiline text without empty lines or spaces around a line, such as a Raspberry Pi's `configTxt`. */
+/** Matches multiline printable ASCII without empty lines or spaces around a line, like a Raspberry Pi's `configTxt`. */
 const literalBlock = /^(?=.*\n)([!-~]([ -~]*[!-~])?(\n|$))+$/;
 
 function optionItem(node: ConfigNode): Tree {
@@ -124,7 +129,7 @@ function optionScalar(node: ScalarNode): Tree {
   throw new NeedsFactory("overlay.options has a number in an uncommon form");
 }
 
-/** Text that needs no quotes. */
+/** Text that needs no quotes. `[!-~]` is printable ASCII without the space. */
 const plain = /^(?:[A-Za-z_/]|-{0,2}[A-Za-z])[!-~]*$/;
 /** Text such as `8250.nr_uarts=1`, which starts like a number, but can't be one because of its `=` or `/`. */
 const plainAfterDigit = /^\d[A-Za-z0-9_.-]*[=/][!-~]*$/;

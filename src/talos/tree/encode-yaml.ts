@@ -8,7 +8,7 @@ export interface EncodeOptions {
   readonly secret: (secret: Secret) => string;
 }
 
-/** Writes a document in Talos' style. YAML 1.1 (which Talos uses) and YAML 1.2 read the result the same way. */
+/** Writes a document in Talos' style. Quoted text stays text in both YAML 1.1 (which Talos uses) and YAML 1.2. */
 export function encodeYaml(node: ConfigNode, options: EncodeOptions): string {
   const document = new Document(null, { version: "1.2", customTags: (tags) => [verbatimTag, ...tags] });
   document.contents = toYaml(node, options) as typeof document.contents;
@@ -59,11 +59,15 @@ function toSecret(text: string, node: ScalarNode): Scalar {
  * Checks whether a resolved secret is written without quotes, as a number or a boolean.
  *
  * A reference without quotes may stand for a number (`mtu: ak://net/MTU`). Go accepts a plain number as text too.
+ * A sign or a decimal point counts only within one piece, so the secrets `1` and `5` joined by a period stay text.
  */
 export function isPlainSecret(text: string, node: ScalarNode): boolean {
+  if (node.quoted) return false;
+  if (/^(true|false|0|[1-9][0-9]*)$/.test(text)) return true;
+
   const isSinglePiece = node.value instanceof Secret && node.value.revealPieces().some((piece) => piece.text === text);
-  const isSignedOrDecimal = isSinglePiece && /^-?(0|[1-9]\d*)(\.\d*[1-9])?$/.test(text);
-  return !node.quoted && (isSignedOrDecimal || /^(true|false|0|[1-9][0-9]*)$/.test(text));
+  // `1.10` doesn't match, because as a number it would become `1.1`.
+  return isSinglePiece && /^-?(0|[1-9]\d*)(\.\d*[1-9])?$/.test(text);
 }
 
 function toKey(key: string): Scalar {
@@ -84,6 +88,7 @@ const readableBlock = /^\S[\s\S]*\n/;
 
 function toText(text: string, quoted: boolean): Scalar {
   const isUnreadableBlock = text.includes("\n") && !readableBlock.test(text);
+  // An unquoted `yes` stays unquoted, because Talos may read it as a boolean.
   const couldChangeType = quoted && ambiguous.test(text);
   if (unprintable.test(text) || isUnreadableBlock || couldChangeType) {
     return new Scalar(new Verbatim(doubleQuoted(text)));

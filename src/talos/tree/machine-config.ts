@@ -77,7 +77,7 @@ function toMachineConfig(trees: readonly ConfigNode[], file: string): MachineCon
 export function documentId(root: MapNode): DocumentId {
   const [apiVersion, kind, name] = ["apiVersion", "kind", "name"].map((key) => scalarAt(root, key)?.text);
   if (kind === undefined) return {};
-  return { apiVersion: apiVersion || undefined, kind, name: name || undefined };
+  return { apiVersion, kind, name };
 }
 
 function refuseDuplicates(documents: readonly ConfigDocument[], file: string): void {

@@ -38,10 +38,11 @@ function createParser({ merge }: { readonly merge: boolean }) {
  */
 function keepFirstProblem(composer: Composer): void {
   const report = composer["onError"];
-  const reported = new Set<boolean>();
+  const reported = new Set<"warning" | "error">();
   composer["onError"] = (source: unknown, code: string, message: string, isWarning = false) => {
-    if (!reported.has(isWarning)) report(source, code, message, isWarning);
-    reported.add(isWarning);
+    const severity = isWarning ? "warning" : "error";
+    if (!reported.has(severity)) report(source, code, message, isWarning);
+    reported.add(severity);
   };
 }
 
@@ -74,6 +75,7 @@ function dropAddedNewline(node: unknown, text: string): void {
   if (isMap(node)) dropAddedNewline(node.items.at(-1)?.value, text);
   if (isSeq(node)) dropAddedNewline(node.items.at(-1), text);
   if (!isScalar(node) || !node.type?.startsWith("BLOCK") || node.range?.[1] !== text.length) return;
+  // If the last line is only indentation, the value's final newline is really in the file, and must stay.
   const isLastLineText = String(node.value).endsWith(`${text.at(-1)}\n`);
   if (isLastLineText) node.value = String(node.value).slice(0, -1);
 }

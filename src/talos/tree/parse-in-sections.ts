@@ -17,7 +17,7 @@ interface Line {
   readonly line: number;
 }
 
-/** The longest text to split. Longer text could exceed the parser's limit on values, which applies to the whole text. */
+/** The longest text to split. Longer text could exceed the parser's limit on values, which is for the whole text. */
 const maxLength = 100_000;
 /** The most sections per config. More would evict each other from the cache. */
 const maxSections = 200;

@@ -18,7 +18,7 @@ export function hasPlaceholder(text: string): boolean {
   return text.includes(`${placeholderScheme}://`);
 }
 
-/** Lists the variables that the placeholders in a text stand for. */
+/** Lists the variables that the placeholders in a text stand for. Skips other names, such as `secrets/cluster.id`. */
 export function placeholderNames(text: string): readonly string[] {
   return text.match(/(?<=ref\+unknown:\/\/)\w+(?=\+)/g) ?? [];
 }

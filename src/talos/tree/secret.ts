@@ -24,7 +24,7 @@ export class Secret {
     this.#pieces = pieces;
   }
 
-  /** Returns the plain value. Only for a config that goes to a node, and for redaction. */
+  /** Returns the plain value, for a node's config, a comparison or redaction. It must never reach a report or a log. */
   reveal(): string {
     return this.#value;
   }

@@ -39,6 +39,7 @@ export function checkAcrossDocuments(documents: readonly ConfigValue[]): void {
     if (root.at("cluster.etcd").isSet && find("EtcdCAConfig").length === 0) root.at("cluster.etcd.ca").require();
   }
 
+  // A config without a root document has no machine.type, and so counts as a worker too.
   if (!find("v1alpha1").every(isWorker)) return;
   for (const document of controlPlaneKinds.flatMap((kind) => find(kind))) document.forbid("on a worker");
 }
@@ -61,19 +62,20 @@ function requireUntilReplaced(section: ConfigValue, replacements: readonly Confi
   else section.warn("value_missing", "is required before Talos 1.14");
 }
 
+/** Checks the settings that need another one. Runs only from Talos 1.14 on, and reports each need on its first user. */
 function checkDependencies(find: Find): void {
   const has = (kind: string, ...patterns: string[]) => find(kind, ...patterns).length > 0;
-  const reportOnFirst = (need: string, ...values: ConfigValue[]) =>
+  const reportNeed = (need: string, ...values: ConfigValue[]) =>
     values.find((value) => value.has("kubernetes-documents"))?.error("value_missing", `needs ${need}`);
 
   const roots = find("v1alpha1");
   const hasIdAndSecret = find("v1alpha1", "cluster.id", "cluster.secret").length >= 2;
   if (!has("DiscoveryIdentityConfig") && !hasIdAndSecret) {
-    reportOnFirst("a DiscoveryIdentityConfig", ...find("DiscoveryServiceConfig"));
+    reportNeed("a DiscoveryIdentityConfig", ...find("DiscoveryServiceConfig"));
   }
 
   if (!has("DiscoveryServiceConfig") && !roots.some(usesDiscoveryService)) {
-    reportOnFirst(
+    reportNeed(
       "a DiscoveryServiceConfig",
       ...find("KubeSpanConfig", "enabled"),
       ...find("v1alpha1", "machine.network.kubespan.enabled"),
@@ -81,17 +83,17 @@ function checkDependencies(find: Find): void {
   }
 
   if (!has("ResolverConfig", "hostDNS.enabled") && !has("v1alpha1", "machine.features.hostDNS.enabled")) {
-    reportOnFirst(
+    reportNeed(
       "hostDNS.enabled for encrypted DNS",
       ...find("ResolverConfig", "nameservers.*").filter(usesEncryptedDns),
     );
   }
 
-  if (!has("EtcdCAConfig")) reportOnFirst("an EtcdCAConfig", ...find("EtcdMemberConfig"));
+  if (!has("EtcdCAConfig")) reportNeed("an EtcdCAConfig", ...find("EtcdMemberConfig"));
 
   const hasSecret = has("v1alpha1", "cluster.secretboxEncryptionSecret", "cluster.aescbcEncryptionSecret");
   if (roots.some(isControlPlane) && !hasSecret && !has("KubeEtcdEncryptionConfig")) {
-    reportOnFirst(
+    reportNeed(
       "a KubeEtcdEncryptionConfig or cluster.secretboxEncryptionSecret",
       ...find("KubeAPIServerCAConfig"),
       ...find("v1alpha1", "cluster.ca", "cluster.acceptedCAs"),
@@ -192,5 +194,6 @@ function replacedPaths(document: ConfigValue): readonly string[] {
   }
 
   const paths = replacedFields.get(document.kind)?.split(/\s+/) ?? [];
+  // A ResolverConfig conflicts with the root document's `hostDNS` only if it has that section too.
   return document.at("hostDNS").isSet ? [...paths, "machine.features.hostDNS"] : paths;
 }

@@ -18,8 +18,8 @@ export function checkComponents(documents: readonly ConfigValue[]): void {
   const isWorker = root?.at("machine.type").is("worker", "join");
 
   for (const document of documents.filter(({ field }) => field !== undefined)) {
-    const rules = [kubeletRules[document.kind], isWorker ? [] : controlPlaneRules[document.kind]];
-    for (const rule of rules.flat()) rule?.(document);
+    for (const rule of kubeletRules[document.kind] ?? []) rule(document);
+    if (!isWorker) for (const rule of controlPlaneRules[document.kind] ?? []) rule(document);
   }
   if (isWorker) checkNodeRestriction(documents);
 }

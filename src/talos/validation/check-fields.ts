@@ -67,8 +67,13 @@ function shapeOf({ kind, shorthand }: Field, { node }: ConfigValue): keyof typeo
   return kind === "list" || (kind === "string-or-list" && node?.kind === "list") ? "list" : "scalar";
 }
 
+/**
+ * Checks whether Talos skips the validation of a section. Three root sections are opt-in, and the others opt-out.
+ * See Talos v1.13.9, pkg/machinery/config/types/v1alpha1/v1alpha1_validation.go, and v1.14.0-rc.1, types/k8s/proxy.go.
+ */
 function isDisabled(section: ConfigValue): boolean {
-  if (section.kind !== "v1alpha1") return section.kind === "KubeProxyConfig" && section.at("enabled").flag === false;
+  if (section.kind === "KubeProxyConfig") return section.at("enabled").flag === false;
+  if (section.kind !== "v1alpha1") return false;
   if (["kubespan", "kubernetesTalosAPIAccess", "discovery"].includes(section.key)) return !section.at("enabled").flag;
   return section.all("ignore", "disabled").some(({ flag }) => flag);
 }
@@ -81,12 +86,16 @@ function checkObject(value: ConfigValue, fields: ReadonlyMap<string, Field>, isA
     else if (requireVersion(child, child.field.since)) checkFields(child, isActive);
   }
 
-  const isEmptySection = typeof value.path.at(-1) === "string" && !value.isSet;
+  // An empty section equals an absent one, so it requires nothing. An empty document or list item still does.
+  const isEmptySection = isMapEntry(value) && !value.isSet;
   if (!isActive || isEmptySection) return;
   for (const [key, field] of fields) if (field.required) value.at(key).require();
 }
 
-/** Reports an unknown name as an error, or as a warning if our tables may be incomplete for this Talos version. */
+/**
+ * Reports an unknown name as an error, except in two cases that get a warning: Talos is newer than our tables, or it
+ * may be newer and the name doesn't look like a typo.
+ */
 export function reportUnknown(value: ConfigValue, code: RefusalCode, problem: string, advice: Suggestion): void {
   const { nearest, hint = nearest && `Did you mean ${nearest}?` } = advice;
   if (warnIfUnchecked(value, code)) return;
@@ -171,14 +180,18 @@ function checkScalar(value: ConfigValue, { text, quoted }: ScalarNode, field: Fi
     case "duration":
     case "routing-table":
     case "size-condition":
+      // Talos parses these while it decodes the YAML, so they must be valid even if empty or in a disabled section.
       value.expect(formats[field.kind]);
       break;
-    default:
-      if (isActive && isTextFormat(field.kind) && (text !== "" || isListItem(value))) value.expect(formats[field.kind]);
+    default: {
+      const isUnset = text === "" && !isListItem(value);
+      if (isActive && !isUnset && isTextFormat(field.kind)) value.expect(formats[field.kind]);
+    }
   }
 }
 
 const isListItem = ({ path }: ConfigValue) => typeof path.at(-1) === "number";
+const isMapEntry = ({ path }: ConfigValue) => typeof path.at(-1) === "string";
 const isTextFormat = (kind: string): kind is keyof typeof formats => kind in formats;
 
 function checkNumber(value: ConfigValue, quoted: boolean, { min, max }: { min: number; max: number }): void {
@@ -188,13 +201,17 @@ function checkNumber(value: ConfigValue, quoted: boolean, { min, max }: { min: n
     value.invalid(Number.isFinite(max) ? `between ${min} and ${max}` : `at least ${min}`);
 }
 
-/** Matches `<kind> <key>` for enums that are Go strings. Only those are case-sensitive, and "" is their default. */
-const stringEnums = /^(v1alpha1 (?!nodeAddress)|Kube|ContainerConfig |VolumeConfig name|BondConfig failOverMac)/;
+/** Checks whether an enum is a plain string in Go. Only those are case-sensitive, and "" is their default. */
+function isStringEnum({ kind, key }: ConfigValue): boolean {
+  if (kind === "v1alpha1") return key !== "nodeAddressSortAlgorithm";
+  if (kind === "VolumeConfig") return key === "name";
+  if (kind === "BondConfig") return key === "failOverMac";
+  return kind.startsWith("Kube") || kind === "ContainerConfig";
+}
 
 function checkEnum(value: ConfigValue, names: readonly string[]): void {
-  const isString = stringEnums.test(`${value.kind} ${value.key}`);
-  const isNamedField = typeof value.path.at(-1) === "string";
-  const mayBeEmpty = isNamedField && (isString || value.kind === "v1alpha1");
+  const isString = isStringEnum(value);
+  const mayBeEmpty = isMapEntry(value) && (isString || value.kind === "v1alpha1");
   if (value.text === "" && mayBeEmpty) return;
   if (isString ? names.includes(value.text) : isEnumChoice(value.text, names)) return;
 

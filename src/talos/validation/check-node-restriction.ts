@@ -8,8 +8,9 @@ import type { ConfigValue } from "./config-value.ts";
 const code = "worker_restricted";
 const consequence = "If the Node doesn't already have it, Talos can't set any of its labels, annotations or taints";
 
-/** Reports labels and taints that a worker may not set. They are warnings, because an admin may have set them already. */
+/** Reports labels and taints that a worker may not set. They are warnings, because an admin may have set them. */
 export function checkNodeRestriction(documents: readonly ConfigValue[]): void {
+  // Finds a setting in both of its forms: below `machine` in the root document, and in the document of this kind.
   const find = (rootPattern: string, kind: string, pattern: string) =>
     documents.flatMap((document) => {
       if (document.kind === "v1alpha1") return document.all(`machine.${rootPattern}`);
@@ -33,11 +34,8 @@ export function checkNodeRestriction(documents: readonly ConfigValue[]): void {
     // From 1.14 on, Talos adds the taints to registerWithTaints, unless the flag is set.
     // See Talos v1.14.0-rc.1, internal/app/machined/pkg/controllers/k8s/kubelet_spec.go.
     const isAddedByTalos = taintsFlag === undefined && taint.has("registers-with-taints");
-    if (
-      isAddedByTalos ||
-      [taintsFlag, ...taintsInConfig].some((taints) => taints && mayContainTaint(taint.key, taints))
-    )
-      continue;
+    const isAddedByUser = [taintsFlag, ...taintsInConfig].some((list) => list && mayContainTaint(taint.key, list));
+    if (isAddedByTalos || isAddedByUser) continue;
 
     const hint =
       "Add it to registerWithTaints in the kubelet's config. If the node has joined already, also run `kubectl taint node`.";
@@ -60,7 +58,7 @@ function mayKubeletSet(label: string): boolean {
 
 /**
  * Checks whether `[{ key: a }]` or `a=b:NoSchedule,c:NoExecute` contains a taint key. A secret is assumed to match.
- * Only the key matters, because Talos leaves an existing taint with that key unchanged.
+ * Only the key matters, because Talos doesn't change a taint that it doesn't own (`ApplyTaints` in node_apply.go).
  */
 function mayContainTaint(key: string, taints: ConfigValue): boolean {
   const texts = [taints, ...taints.all("*", "*.key")];

@@ -81,9 +81,8 @@ function checkKubePrism(root: ConfigValue, find: Find): void {
   const check = find("KubePrismConfig")?.at("readinessCheck");
   if (check?.flag !== true) return;
 
-  const anonymous = find("KubeAuthenticationConfig")?.at("configuration.anonymous");
   const allowsReadyz = find("KubeAPIServerConfig")
-    ? anonymous?.node === undefined || allows(anonymous, ["/readyz"])
+    ? allowsAnonymous(findAnonymous(find), ["/readyz"])
     : root.at("cluster.apiServer.extraArgs.anonymous-auth").is("true");
   if (allowsReadyz) return;
   check.error(
@@ -101,20 +100,23 @@ function checkApiServer(apiServer: ConfigValue, find: Find): void {
   needs("KubeAuthorizerConfig", "Add one with `type: Node`, and one with `type: RBAC`.");
   needs("KubeAuthenticationConfig", "Add the one that `talosctl gen config` writes.");
 
-  const anonymous = find("KubeAuthenticationConfig")?.at("configuration.anonymous");
-  if (anonymous?.node === undefined || apiServer.at("startupProbes").flag === false || allows(anonymous, probePaths))
-    return;
-  anonymous.error(
+  const anonymous = findAnonymous(find);
+  if (apiServer.at("startupProbes").flag === false || allowsAnonymous(anonymous, probePaths)) return;
+  anonymous?.error(
     controllerCode,
     "rejects the API server's probes, so the API server never becomes ready",
     `Enable it for the paths ${probePaths.join(" and ")}, or set \`startupProbes: false\` in KubeAPIServerConfig.`,
   );
 }
 
+const findAnonymous = (find: Find) => find("KubeAuthenticationConfig")?.at("configuration.anonymous");
+
 /** Checks whether anonymous requests are allowed for all of the paths. Secret values are assumed to allow them. */
-function allows(anonymous: ConfigValue, probes: readonly string[]): boolean {
+function allowsAnonymous(anonymous: ConfigValue | undefined, neededPaths: readonly string[]): boolean {
+  // Kubernetes allows them by default, and on every path if there are no conditions.
+  if (anonymous?.node === undefined) return true;
   const paths = anonymous.all("conditions.*.path");
-  const coversPaths =
-    paths.length === 0 || probes.every((probe) => paths.some((path) => path.isSecret || path.text === probe));
+  const isListed = (needed: string) => paths.some((path) => path.isSecret || path.text === needed);
+  const coversPaths = paths.length === 0 || neededPaths.every(isListed);
   return coversPaths && (anonymous.at("enabled").flag === true || anonymous.at("enabled").isSecret);
 }

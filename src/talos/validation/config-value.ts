@@ -17,6 +17,7 @@ export interface Validation {
   readonly mayBeNewer?: boolean;
   readonly secretSchemes: readonly string[];
   readonly notes: Note[];
+  /** Suppresses what `error` and `warn` report about matching values. */
   readonly ignores?: (value: ConfigValue) => boolean;
   /** The collected CEL expressions. They are checked last, so that the CEL library is loaded only if needed. */
   readonly expressions: Map<ConfigValue, ExpressionScope>;
@@ -90,6 +91,7 @@ export class ConfigValue {
     return new ConfigValue(this.validation, this.document, this, step);
   }
 
+  /** The kind of the whole document, or `v1alpha1` for the root document. */
   get kind(): string {
     return this.document.id.kind ?? "v1alpha1";
   }
@@ -101,7 +103,8 @@ export class ConfigValue {
   /** The name for messages, such as `machine.install.disk` or `mtu in LinkConfig eth0`. */
   get name(): string {
     const steps = this.path.map((step) => (typeof step === "number" || plainKey.test(step) ? step : "(key not shown)"));
-    // In `{password: a,b}`, YAML reads the end of the password as an unknown key.
+    // In `{password: a,b}`, YAML reads the end of the password as an unknown key without a value. A missing `kind` or
+    // `apiVersion` looks the same, because the field table doesn't list them, but is safe to show.
     const isStrayText =
       this.field === undefined && this.node === undefined && this.key !== "kind" && this.key !== "apiVersion";
     const path = formatPath(isStrayText ? steps.with(-1, "(key without a value)") : steps);
@@ -142,7 +145,10 @@ export class ConfigValue {
     // See Talos v1.13.9, pkg/machinery/config/types/block/encryption.go (`IsZero`).
     if (this.path.join() === "encryption") return this.all("provider", "keys").some(({ isSet }) => isSet);
     if (this.node.kind === "list") return this.all("*").length > 0;
-    if (this.node.kind === "map") return this.children.some((child) => this.field?.kind !== "object" || child.isSet);
+    if (this.node.kind === "map") {
+      const isStruct = this.field?.kind === "object";
+      return isStruct ? this.children.some(({ isSet }) => isSet) : this.node.entries.size > 0;
+    }
     if (this.field?.kind === "int") return parseNumber(this.text) !== 0;
     return this.field?.kind === "duration" ? parseDuration(this.text) !== 0 : this.text !== "";
   }
@@ -169,12 +175,12 @@ export class ConfigValue {
   /**
    * Reports an error. `problem` continues a sentence that starts with the value's name.
    *
-   * If we know the document kind only from a pre-release, an invalid value is a warning, since the release may accept
-   * it.
+   * If we know the document kind only from a pre-release, an invalid value is a warning: the release may accept it.
    */
   error(code: RefusalCode | typeof controllerCode, problem: string, hint?: string): void {
     const isAboutValue = this.path.length > 0 && valueCodes.includes(code);
-    if (isAboutValue && isKnownFromDraft(findField(this.kind)?.since ?? "")) {
+    const kindIntroducedIn = findField(this.kind)?.since ?? "";
+    if (isAboutValue && isKnownFromDraft(kindIntroducedIn)) {
       this.warn(code, `${problem}, according to a pre-release of Talos`, hint);
       return;
     }

@@ -15,6 +15,7 @@ type Declarations = Readonly<Record<string, string>>;
 interface Scope {
   readonly variables: Declarations;
   readonly functions?: readonly string[];
+  /** The type that the expression must return. Default: `bool`. */
   readonly result?: "double";
 }
 
@@ -54,6 +55,7 @@ const glob = "glob(string, string): bool";
 /** Standard CEL that the library lacks. */
 const missingFunctions = ["int(uint): int", "matches(string, string): bool"];
 const pressures = ["avg10", "avg60", "avg300", "total"].flatMap((span) => [`some_${span}`, `full_${span}`]);
+/** Names each metric and its derivative, such as `memory_some_avg10 d_memory_some_avg10`. */
 const metrics = (prefix: string, names: string[]) =>
   names.map((name) => `${prefix}_${name} d_${prefix}_${name}`).join(" ");
 
@@ -180,12 +182,12 @@ function checkNode(value: ConfigValue, node: ASTNode): void {
   }
   if (node.op === "rcall" && extraMethods.test(node.args[0])) report(value, "an unknown function", node.start);
   if (node.op === "<" || node.op === "<=" || node.op === ">" || node.op === ">=") {
-    const [left, right] = node.args.map(operandType);
+    const [left, right] = node.args.map(numericTypeOf);
     if (left && right && left !== right) report(value, "mismatched types", node.start, numberHint);
   }
 }
 
-function operandType(operand: ASTNode): string | undefined {
+function numericTypeOf(operand: ASTNode): string | undefined {
   const type = "checkedType" in operand ? String(operand.checkedType) : "";
   return /^(u?int|double)$/.test(type) ? type : undefined;
 }

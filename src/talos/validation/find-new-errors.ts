@@ -42,17 +42,24 @@ interface ChangedDocument {
 /**
  * Returns a predicate that matches the live values which a diff replaces, for use as `ValidationContext.ignores`.
  *
- * A finding that the live config also has is normally tolerated, but not for these values: Talos hasn't accepted the
- * new value, and a matching finding would confirm a guess at a document's name.
+ * Callers tolerate a finding if the live config has it too, since Talos has accepted that config. Findings don't quote
+ * values, so one invalid value would excuse another at the same path. Ignoring the replaced live values prevents this.
+ * It also keeps a matching finding from confirming a pull request's guess at a document's name.
  */
 export function replacedBy(documents: readonly ChangedDocument[]): (value: ConfigValue) => boolean {
-  return ({ document, path, field }) =>
-    documents
+  return ({ document, path, field }) => {
+    const isUnknownKey = field === undefined;
+    const changes = documents
       .filter(({ id }) => formatDocumentId(id) === formatDocumentId(document.id))
-      .flatMap(({ changes }) => changes)
+      .flatMap(({ changes }) => changes);
+
+    return changes.some((change) => {
       // Talos has already accepted an unknown key if only its value changes.
-      .filter(({ kind }) => field !== undefined || kind !== "changed")
-      .some((change) => change.path.every((step, index) => step === path[index]));
+      if (isUnknownKey && change.kind === "changed") return false;
+      const isAtOrBelowChange = change.path.every((step, index) => step === path[index]);
+      return isAtOrBelowChange;
+    });
+  };
 }
 
 /** Checks whether a config adds a kind, key or value that only a Talos newer than the table may know. */
@@ -69,6 +76,7 @@ export async function addsUnknownNames(
   return names.some((name) => !accepted.some(({ message }) => message === name.message));
 }
 
+/** Lists the kinds, keys and values that our tables lack, but that are only warnings because Talos may be newer. */
 async function findUnknownNames(config: MachineConfig, context: ValidationContext): Promise<readonly Note[]> {
   const notes = await validateConfig(config, context);
   return notes.filter(({ severity, code }) => severity === "warning" && unknownCodes.includes(code));

@@ -14,6 +14,9 @@ const isPort = (text: string) => /^\d+$/.test(text) && Number(text) <= 65535;
 const isIpOrCidr = (text: string) => isIp(text) || parseCidr(text) !== undefined;
 const isSize = (text: string) => parseByteSize(text.replace(/^-/, "")) !== undefined;
 
+/** What a redacted config has in place of a private key. */
+const redactedKey = "******";
+
 const base64: Format = {
   name: "base64",
   hint: "Encode the whole value, or use a secret reference.",
@@ -39,7 +42,7 @@ export const formats: Readonly<Record<TextFormat, Format>> = {
     test: (text) => base64.test(text) && Buffer.from(text, "base64").length === 32,
   },
   "base64-certificate": base64,
-  "base64-key": { ...base64, test: (text) => text === "******" || base64.test(text) },
+  "base64-key": { ...base64, test: (text) => text === redactedKey || base64.test(text) },
   "pem-certificate": pem("CERTIFICATE", "a PEM certificate"),
   "pem-key": pem("[A-Z0-9 ]+", "a PEM key"),
   "byte-size": { name: "a size like 10GiB", test: isSize },

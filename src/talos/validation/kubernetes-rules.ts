@@ -77,6 +77,7 @@ export function checkAnnotations(annotations: ConfigValue): void {
   if (bytes > 256 * 1024) annotations.invalid("at most 256 KiB in total");
 }
 
+/** See Talos v1.14.0-rc.1, pkg/machinery/kubelet (`ProtectedConfigurationFields`). */
 const managedKubeletKeys = `apiVersion authentication authorization cgroupRoot kind kubeletCgroups port
   protectKernelDefaults resolvConf rotateCertificates seccompDefault staticPodPath systemCgroups`.split(/\s+/);
 
@@ -144,13 +145,16 @@ function checkSubnetSizes(network: ConfigValue): void {
 
   for (const { family, bits, defaultMask } of addressFamilies) {
     const mask = network.at(`nodeCIDRMaskSizeIPv${family}`);
-    const length = mask.number || defaultMask;
-    if (length < 0 || length > bits) mask.invalid(`between 1 and ${bits}`);
-    else for (const subnet of pods) subnet.expect(subnetSize(family, length - 16, Math.min(length, bits - 4)));
+    const nodePrefixLength = mask.number || defaultMask;
+    if (nodePrefixLength < 0 || nodePrefixLength > bits) mask.invalid(`between 1 and ${bits}`);
+    else
+      for (const subnet of pods)
+        subnet.expect(subnetSize(family, nodePrefixLength - 16, Math.min(nodePrefixLength, bits - 4)));
     for (const subnet of services) subnet.expect(subnetSize(family, bits - 20, bits - 4));
   }
 }
 
+/** Builds a format that limits the prefix length. Invalid subnets and those of the other family pass. */
 function subnetSize(family: number, shortest: number, longest: number): Format {
   return {
     name: `a subnet between /${Math.max(shortest, 0)} and /${longest}`,

@@ -40,6 +40,7 @@ const vethName: Format = {
   test: (text) => Buffer.byteLength(text) <= 15 && !/^\.\.?$|[/:\s]/.test(text),
 };
 
+// Linux and KubeSpan reserve these. See Talos v1.14.0-rc.1, pkg/machinery/config/types/network/routing_rule.go.
 const rulePriority: Format = {
   name: "a priority number other than 0, 32500, 32766 and 32767",
   test: (text) => /^\d+$/.test(text) && Number(text) < 2 ** 32 && ![0, 32500, 32766, 32767].includes(Number(text)),
@@ -114,6 +115,7 @@ function checkBgp(instance: ConfigValue): void {
   const vrf = instance.at("vrf");
   if (!instance.at("neighbors").isSet) instance.warn("value_doubtful", "has no neighbors");
   if (isUsed(vrf)) for (const bfd of instance.all("neighbors.*.bfd")) reportConflict(bfd, vrf);
+  // An instance can't import from itself, or twice from the same instance.
   requireUnique(instance.all("name", "importRoutes.*.bgpInstance"));
 
   const prefixes = instance.all("importRoutes.*.prefixes.*").slice(0, maxComparedPrefixes);

@@ -1,4 +1,7 @@
-/** The validation rules for the root (v1alpha1) document. rule.ts explains the builders. */
+/**
+ * The validation rules for the root (v1alpha1) document. rule.ts explains the builders.
+ * See Talos v1.13.9, pkg/machinery/config/types/v1alpha1/v1alpha1_validation.go.
+ */
 
 import { parseByteSize } from "../fields/parse-scalar.ts";
 import { requireFeature } from "./check-fields.ts";
@@ -33,13 +36,9 @@ export const usesDiscoveryService = (root: ConfigValue) =>
   root.at("cluster.discovery.enabled").flag && !root.at("cluster.discovery.registries.service.disabled").flag;
 
 const deprecated = (patterns: string, hint: string) =>
-  each(
-    patterns,
-    when(
-      ({ isSet }) => isSet,
-      (value) => value.warn("key_deprecated", "is deprecated", hint),
-    ),
-  );
+  each(patterns, (value) => {
+    if (value.isSet) value.warn("key_deprecated", "is deprecated", hint);
+  });
 
 const machineRules = each(
   "machine",
@@ -81,13 +80,9 @@ const clusterRules = each(
 
 export const rootRules: Rules = {
   v1alpha1: [
-    each(
-      "persist",
-      when(
-        ({ flag }) => flag === false,
-        (persist) => persist.invalid("true"),
-      ),
-    ),
+    each("persist", (persist) => {
+      if (persist.flag === false) persist.invalid("true");
+    }),
     machineRules,
     clusterRules,
     when(
@@ -152,8 +147,11 @@ function checkDiscovery(root: ConfigValue): void {
 function checkKubeSpan(root: ConfigValue): void {
   const mtu = root.at("machine.network.kubespan.mtu");
   if (mtu.number !== 0 && mtu.number < 1280) mtu.invalid("at least 1280");
-  if (!root.lacks("kubernetes-documents")) return;
-  for (const key of ["discovery.enabled", "id", "secret"]) needs("machine.network.kubespan", `cluster.${key}`)(root);
+
+  // From Talos 1.14, discovery can be in typed documents, which check-across-documents.ts covers.
+  if (root.lacks("kubernetes-documents")) {
+    for (const key of ["discovery.enabled", "id", "secret"]) needs("machine.network.kubespan", `cluster.${key}`)(root);
+  }
 }
 
 function checkApiAccess(root: ConfigValue): void {

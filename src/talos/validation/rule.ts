@@ -1,4 +1,4 @@
-/** Builders for validation rules. A rule checks what the field table can't express, and reports through `ConfigValue`. */
+/** Builders for validation rules. A rule checks what the field table can't express, and reports on a `ConfigValue`. */
 
 import type { Feature } from "../releases.ts";
 import type { ConfigValue, ExpressionScope, Format } from "./config-value.ts";

@@ -83,13 +83,10 @@ export const storageRules: Rules = {
     ...volumeRules,
     checkVolumeName,
     each("filesystem", onlyWith("projectQuotaSupport xfs", "type", "", "none", "xfs")),
-    each(
-      "filesystem.type",
-      when(
-        (type) => type.is("btrfs"),
-        (type) => requireFeature(type, "btrfs", "set to btrfs"),
-      ),
-    ),
+    each("filesystem.type", (type) => {
+      if (type.is("btrfs")) requireFeature(type, "btrfs", "set to btrfs");
+    }),
+    // "" matches an unset type.
     when(hasType("", "partition"), requireDisk, requireSize),
     when(hasType("disk"), requireDisk, each("provisioning", checkWholeDisk)),
     when(hasType("directory"), checkDirectory),
@@ -132,6 +129,10 @@ function checkSizes(provisioning: ConfigValue): void {
   const [min, max] = [provisioning.at("minSize"), provisioning.at("maxSize")];
   if (max.text.startsWith("-")) requireFeature(max, "negative-sizes", "as a negative size");
   else if (max.text.endsWith("%")) requireFeature(max, "percent-sizes", "as a percentage");
-  else if (Number(parseByteSize(min.text)) > Number(parseByteSize(max.text)))
-    min.error("value_conflict", `is greater than ${max.reference}`);
+  else if (isLarger(min, max)) min.error("value_conflict", `is greater than ${max.reference}`);
+}
+
+/** Compares two sizes in bytes. False if either is missing or invalid. */
+function isLarger(one: ConfigValue, other: ConfigValue): boolean {
+  return Number(parseByteSize(one.text)) > Number(parseByteSize(other.text));
 }

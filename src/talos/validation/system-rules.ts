@@ -64,7 +64,8 @@ export const systemRules: Rules = {
     each("triggerExpression", expression("oomTrigger")),
     each("cgroupRankingExpression", expression("oomRanking")),
     each("sampleInterval", notNegative),
-    // This field was added in both 1.12.9 and 1.13.4, but the field table can hold only the older version.
+    // This field was added in both 1.12.9 and 1.13.4. The field table reports versions before 1.12.9, and this rule
+    // reports the rest: 1.13.0 to 1.13.3.
     each("strictCgroupClassOrdering", (value) => {
       if (existsIn(value.field ?? {}, value.validation.talosVersion)) requireFeature(value, "strict-oom-ordering");
     }),
@@ -127,6 +128,7 @@ export function checkRuntimeSpec(spec: ConfigValue): void {
   }
 }
 
+// See Talos v1.14.0-rc.1, pkg/machinery/config/types/runtime/etc_file.go.
 const managedFiles = /^(resolv\.conf|hosts|machine-id|extensions\.yaml|localtime|os-release|xattr\.conf)$/;
 const managedFolders = /^(apparmor(\.d)?|ca-certificates|cni|cri|iscsi|kubernetes|lvm|nvme|pki|selinux|ssl)(\/|$)/;
 

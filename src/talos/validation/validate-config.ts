@@ -34,7 +34,7 @@ export interface ValidationContext {
   readonly role?: Role;
   /** Schemes of the cluster's secret stores. The content of a secret isn't checked. */
   readonly secretSchemes?: readonly string[];
-  /** Suppresses the findings for matching values. */
+  /** Suppresses findings for matching values. The role, file, image and option checks don't consult it. */
   readonly ignores?: Validation["ignores"];
 }
 
@@ -59,7 +59,8 @@ export async function validateConfig(config: MachineConfig, context: ValidationC
 
   for (const document of documents) {
     checkDocument(document);
-    checkValues(document, context.role);
+    checkValues(document);
+    if (context.role !== undefined) checkRole(document, context.role);
     if (root) checkRootConflicts(root, document);
   }
   for (const file of root?.all("machine.files.*") ?? []) checkFile(file);
@@ -85,13 +86,14 @@ const rules = { ...rootRules, ...kubernetesRules, ...networkRules, ...storageRul
 
 /** Checks one document on its own: its kind, its fields, then the rules of its kind. */
 function checkDocument(document: ConfigValue): void {
-  const { kind, apiVersion } = document.document.id;
-  if (document.field === undefined || kind === "v1alpha1") {
+  const { kind: writtenKind, apiVersion } = document.document.id;
+  // `v1alpha1` is only our name for the root document, which has no `kind` key. Nobody may write it as a kind.
+  if (document.field === undefined || writtenKind === "v1alpha1") {
     const nearest = nearestKind(document.kind);
     reportUnknown(document, "document_kind_unknown", "is an unknown kind of document", { nearest });
-  } else if (kind === undefined && document.at("apiVersion").isSet) {
+  } else if (writtenKind === undefined && document.at("apiVersion").isSet) {
     document.at("kind").require("in a document with an apiVersion");
-  } else if (kind !== undefined && apiVersion !== "v1alpha1") {
+  } else if (writtenKind !== undefined && apiVersion !== "v1alpha1") {
     document.at("apiVersion").invalid("v1alpha1");
   } else if (requireVersion(document, document.field.since)) {
     checkFields(document);
@@ -129,24 +131,26 @@ const expectations: readonly (readonly [kind: string, format: Format, ...pattern
 ];
 
 /** Reports values that pass `talosctl validate`, but that keep the node from working as intended. */
-function checkValues(document: ConfigValue, role: Role | undefined): void {
+function checkValues(document: ConfigValue): void {
   for (const [, format, ...patterns] of expectations.filter(([kind]) => kind === document.kind)) {
     for (const value of document.all(...patterns)) {
       if (value.text !== "" && !value.isSecret && !format.test(value.text))
         value.warn("value_doubtful", `should be ${format.name}`);
     }
   }
-
-  const type = document.at("machine.type");
-  const hasOtherRole = role === "worker" ? type.is("controlplane", "init") : type.is("worker", "join");
-  if (role !== undefined && hasOtherRole) {
-    const message = `machine.type is ${type.text}, but the node's role in the settings is ${role}`;
-    document.validation.notes.push(
-      finding("error", "role_mismatch", message, { written: type, hint: "Fix one of them." }),
-    );
-  }
 }
 
+function checkRole(document: ConfigValue, role: Role): void {
+  const type = document.at("machine.type");
+  const hasOtherRole = role === "worker" ? type.is("controlplane", "init") : type.is("worker", "join");
+  if (!hasOtherRole) return;
+
+  const message = `machine.type is ${type.text}, but the node's role in the settings is ${role}`;
+  const hint = "Fix one of them.";
+  document.validation.notes.push(finding("error", "role_mismatch", message, { written: type, hint }));
+}
+
+/** The paths that `op: create` accepts: anything in /var, a static pod's manifest, and the CRI customization. */
 const creatablePath = /^(\/*var\/.+|\/etc\/kubernetes\/manifests\/[^/]+|\/etc\/cri\/conf\.d\/20-customization\.part)$/;
 
 /**

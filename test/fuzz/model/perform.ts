@@ -102,7 +102,7 @@ function findObstacle(current: string, { kind, node: name }: Action, model: Mode
   if (current !== "gate") return undefined;
 
   const { intent, settings } = rolloutOf(model, state.process);
-  const own = kind === "revert" ? { ...intent, nodes: [nodeIntent(name, { repairs: true })] } : intent;
+  const own = kind === "revert" ? { ...intent, nodes: [nodeIntent(name, { isAutomaticRevert: true })] } : intent;
   const underWay = Object.keys(state.process.actions);
   const result = evaluateGates(node(name), {
     cluster: observe(model, state),

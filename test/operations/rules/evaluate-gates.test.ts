@@ -24,7 +24,7 @@ interface Case {
 }
 
 function judge({ work, cluster, reboots = false, allow }: Case) {
-  const planned = nodeIntent("c-m2", { disrupts: reboots, drains: reboots, repairs: work === "revert" });
+  const planned = nodeIntent("c-m2", { disrupts: reboots, drains: reboots, isAutomaticRevert: work === "revert" });
   const sync = { ...intent("sync", [planned], { allow }), repairs: work === "repair" ? ["c-m2"] : [] };
   const settings = toOperations(undefined);
   return evaluateGates(planned.node, {

@@ -39,7 +39,7 @@ export function createHistoryStore(call: CallApi, namespace: string): HistorySto
     const body = { apiVersion: "v1", kind: "ConfigMap", metadata };
     const request: ApiRequest = { method: "POST", path: collection, query: { fieldManager }, body };
     const response = await createInNamespace(call, namespace, request, options);
-    // 409 means that another process has just created the ConfigMap.
+    // `readJson` throws for an error status. 409 only means that another process has just created the ConfigMap.
     if (response.status !== 409) readJson(response, request);
     return findOurs(options);
   };

@@ -37,7 +37,7 @@ export async function attempt<Value>(action: string, run: () => Promise<Value>):
   }
 }
 
-/** Reports an error response (`kind: Status`). */
+/** Reports any error response (`kind: Status`). If the error is temporary, its problem is `unreachable`. */
 export class ApiRefusal extends ApiFailure {
   readonly status: number;
   readonly retryAfterSeconds: number | undefined;
@@ -124,8 +124,10 @@ const rejectedValue =
  * The values may come from a live object or a remote manifest, which the redactor doesn't know.
  */
 function withoutValues(message: string, isSecret: boolean): string {
-  // Further lines can hold a diff of the whole object.
-  const [firstLine = ""] = message.replace(/:\n\s*/, ": ").split(/\p{Cc}/u);
+  const unwrapped = message.replace(/:\n\s*/, ": ");
+  // Cut at the first control character, because further lines can hold a diff of the whole object.
+  const [firstLine = ""] = unwrapped.split(/\p{Cc}/u);
+  // A type error ends with the value: `expected string, got …`.
   const text = firstLine.replace(/, got .*/, "").replace(rejectedValue, "$1");
   // Admission rules write their own text, and can put any part of the Secret into it.
   return isSecret ? text.replace(/(denied (?:the )?request):.*/, "$1") : text;

@@ -24,7 +24,8 @@ export interface CallOptions {
 }
 
 /**
- * Sends a request and returns the response, whatever its status. Throws ApiFailure if no server responds.
+ * Sends a request and returns the response, even with an error status.
+ * Throws ApiFailure if no server responds, or if a new credential is rejected too (401).
  * Retries can deliver a request twice, so guard every write with a resource version, a uid or a unique name.
  */
 export type CallApi = (request: ApiRequest, options: CallOptions) => Promise<ApiResponse>;
@@ -92,7 +93,8 @@ export function createCallApi(credentials: Credentials, limits: RequestLimits): 
     let temporaryError: Outcome | undefined;
     for (const server of preferredFirst(servers)) {
       const result = await tryServer(call, server).catch((error: unknown) => {
-        // A short call, such as a heartbeat, ends before a hanging server times out. Start the next one elsewhere.
+        // This call was aborted or ran out of time. A short call, such as a heartbeat, does so before a hanging server
+        // times out, so the next call starts at the following server.
         preferredLabel = servers[servers.indexOf(server) + 1]?.label ?? "";
         throw error;
       });
@@ -128,6 +130,7 @@ type Outcome =
   | { readonly response: ApiResponse }
   | { readonly tries: readonly FailedAttempt[]; readonly limits: RequestLimits };
 
+/** Returns the server's response or failure. Throws only if the call's signal is aborted. */
 async function tryServer(
   { request, ...options }: ApiCall,
   server: Server,

@@ -70,6 +70,7 @@ export async function uncordon(call: CallApi, nodeName: string, abortable: Abort
   });
 }
 
+/** Checks for our annotation. Our cordons remove Talos' annotations, so next to a cordon by Talos, ours is stale. */
 function hasOurMark(node: V1Node): boolean {
   return node.metadata?.annotations?.[cordonAnnotation] !== undefined && readTalosCordon(node) === undefined;
 }

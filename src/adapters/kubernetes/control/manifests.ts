@@ -151,6 +151,7 @@ function buildReplacement({ metadata, ...object }: ManifestObject, before: Manif
   return { ...object, metadata: { finalizers: live.finalizers, ...metadata, annotations, resourceVersion } };
 }
 
+/** Checks whether Talos, talosctl or we wrote the annotation, rather than a controller or a user. */
 function isFromManifest(annotation: string, { managedFields = [] }: V1ObjectMeta): boolean {
   return managedFields
     .filter(({ manager = "" }) => [talosFieldManager, "talosctl", fieldManager].includes(manager))

@@ -78,6 +78,9 @@ function specOf({ name, nodeName, image, checks }: TestPod): V1PodSpec {
  * - `service` needs only one of three lookups to succeed, because the Service may pick a faulty DNS pod.
  * - `search` tests the node's search domains, which follow the cluster's three. Each must return NXDOMAIN, because
  *   Alpine's resolver stops at any other response, even where BusyBox's resolver continues.
+ * - `wildcard` passes if the name resolves to a wrong address. It only tells why `search` fails.
+ * - `dns/<IP>` and `upstream/<IP>` ask one DNS pod for a name inside or outside the cluster. NXDOMAIN passes too.
+ * - `peer/<IP>` connects to a pod's closed port 9. A refusal shows that packets pass both ways.
  */
 const script = `
 seconds=2

@@ -38,6 +38,7 @@ async function find(call: CallApi, lockNamespace: string, abortable: Abortable):
     namespaces.push({ name, others: await listOthers(call, name, abortable) });
   }
 
+  // The checkpoint is stored in annotations of the lock's Namespace, and so disappears with it.
   const namespace = await read(call, namespacePath(lockNamespace), abortable);
   const checkpoint = await createCheckpointStore(call, lockNamespace).read(abortable);
   const hasCheckpoint = Object.values(checkpoint).some(Boolean) && !namespace?.metadata?.deletionTimestamp;

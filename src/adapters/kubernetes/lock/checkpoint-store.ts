@@ -30,7 +30,7 @@ export type Checkpoint = Readonly<Partial<Record<Field, string>>>;
 
 export interface CheckpointStore {
   read(options: CallOptions): Promise<Checkpoint>;
-  /** Changes only the given fields. `null` removes one. */
+  /** Changes only the given fields, and creates the Namespace if it is missing. `null` removes a field. */
   update(fields: Partial<Record<Field, string | null>>, options: CallOptions): Promise<void>;
   /** Removes all fields. It never creates the Namespace. */
   clear(options: CallOptions): Promise<void>;
@@ -56,7 +56,7 @@ export function createCheckpointStore(call: CallApi, namespace: string): Checkpo
         Object.entries(checkpointKeys).map(([field, key]) => [key, values.get(field)]),
       );
       const request = { ...mergePatch(path, { metadata: { annotations } }), query: { fieldManager } };
-      readJson(await createInNamespace(call, namespace, request, options), request);
+      readJson(await createInNamespace(call, namespace, request, options), request); // throws for an error status
     },
     async clear(options) {
       const annotations = Object.fromEntries(Object.values(checkpointKeys).map((key) => [key, null]));

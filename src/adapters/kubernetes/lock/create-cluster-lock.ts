@@ -18,7 +18,7 @@ import { type CheckpointStore, createCheckpointStore } from "./checkpoint-store.
 import { type HeldLockOptions, holdLock, momentOf } from "./held-lock.ts";
 import type { Lease } from "./lease.ts";
 import { describeHolder, readTime } from "./lease.ts";
-import { abortRequested, acquired, heldByPerson, type LeaseChange, released } from "./lease-change.ts";
+import { abortRequested, acquired, heldByPerson, released } from "./lease-change.ts";
 import { LeaseClock, type Timers } from "./lease-clock.ts";
 import { createLeaseStore, type LeaseStore } from "./lease-store.ts";
 import { createPermitStore, type PermitStore } from "./permit-store.ts";
@@ -53,9 +53,6 @@ export function createClusterLock(call: CallApi, options: LockOptions): ClusterL
     requestAbort: (by, abortable) => attempt("ask the operation to stop", () => lock.requestAbort(by, abortable)),
   };
 }
-
-/** Either return `result` without writing, or write `change` to the Lease. */
-type Decision<Result> = { readonly result: Result } | { readonly change: LeaseChange };
 
 type FoundJournal = Pick<HeldLockOptions, "previous" | "permit">;
 
@@ -104,48 +101,47 @@ class LeaseLock {
 
   async acquire(holder: LockHolder, abortable: Abortable): Promise<HeldLock> {
     const acquisition = randomUUID();
-    // Each attempt overwrites both placeholders, so they end up describing the write that succeeded.
-    let acquiredAt = momentOf({ timers: this.#timers, now: this.#now });
-    let found: FoundJournal = { previous: undefined, permit: "" };
-
-    const lease = await this.#updateLease<Lease>(abortable, async (current) => {
+    return this.#retryOnConflict<HeldLock>(abortable, async (current) => {
       this.#refuseWhenHeld(current, holder, "operation");
-      found = await this.#findJournal(current, holder, abortable);
-      acquiredAt = momentOf({ timers: this.#timers, now: this.#now });
-      return { change: acquired(current, { holder, acquisition, at: this.#clock.stamp() }) };
-    });
+      const { previous, permit } = await this.#findJournal(current, holder, abortable);
+      const acquiredAt = momentOf({ timers: this.#timers, now: this.#now });
+      const change = acquired(current, { holder, acquisition, at: this.#clock.stamp() });
+      const lease = await this.#store.change(current, change, abortable);
+      if (lease === "conflict") return "conflict";
 
-    return holdLock({
-      store: this.#store,
-      clock: this.#clock,
-      timers: this.#timers,
-      now: this.#now,
-      previous: found.previous,
-      permit: found.permit,
-      permits: this.#permits,
-      checkpoints: this.#checkpoints,
-      signer: this.#signer,
-      lease,
-      acquiredAt,
+      return holdLock({
+        store: this.#store,
+        clock: this.#clock,
+        timers: this.#timers,
+        now: this.#now,
+        previous,
+        permit,
+        permits: this.#permits,
+        checkpoints: this.#checkpoints,
+        signer: this.#signer,
+        lease,
+        acquiredAt,
+      });
     });
   }
 
   async lockFor(holder: LockHolder, reason: string | undefined, abortable: Abortable): Promise<void> {
-    await this.#updateLease(abortable, async (lease) => {
+    await this.#retryOnConflict(abortable, async (lease) => {
       this.#refuseWhenHeld(lease, holder, "person");
       await this.#readRecords(lease, abortable); // only for its format check
-      return { change: heldByPerson(lease, { holder, reason, at: this.#clock.stamp() }) };
+      return this.#store.change(lease, heldByPerson(lease, { holder, reason, at: this.#clock.stamp() }), abortable);
     });
   }
 
   async unlock(abortable: Abortable): Promise<void> {
-    await this.#updateLease<Lease | undefined>(abortable, (lease) => {
-      if (lease?.holder === undefined) return { result: lease };
+    await this.#retryOnConflict(abortable, async (lease) => {
+      if (lease?.holder === undefined) return undefined;
       if (this.#isOperationRunning(lease)) throw this.#heldError(lease, lease.holder);
-      return { change: released(this.#clock.stamp()) };
+      return this.#store.change(lease, released(this.#clock.stamp()), abortable);
     });
   }
 
+  /** Records the abort and revokes the permit. Returns whether an operation is running, and so was asked to stop. */
   async requestAbort(by: string, abortable: Abortable): Promise<boolean> {
     // Learn the server's time first. With a slow local clock, the abort would seem older than the merge it targets.
     await this.#readLease(abortable);
@@ -154,27 +150,23 @@ class LeaseLock {
     await this.#permits.revokeAny(abortable);
 
     // The holder only checks its permit when it saves. It sees a request in the Lease at its next heartbeat.
-    let isRequested = false;
-    await this.#updateLease<Lease | undefined>(abortable, (lease) => {
-      isRequested = this.#isOperationRunning(lease);
-      if (!isRequested || lease?.abortedBy !== undefined) return { result: lease };
-      return { change: abortRequested(by, this.#now()) };
+    return this.#retryOnConflict<boolean>(abortable, async (lease) => {
+      if (!this.#isOperationRunning(lease)) return false;
+      if (lease?.abortedBy !== undefined) return true;
+
+      const written = await this.#store.change(lease, abortRequested(by, this.#now()), abortable);
+      return written === "conflict" ? "conflict" : true;
     });
-    return isRequested;
   }
 
-  /** Reads the Lease and applies the change from `decide`. Starts over if the Lease changed in between. */
-  async #updateLease<Result>(
+  /** Reads the Lease and passes it to `update`. Starts over if `update` finds that the Lease has changed since. */
+  async #retryOnConflict<Result>(
     abortable: Abortable,
-    decide: (lease: Lease | undefined) => Decision<Result> | Promise<Decision<Result>>,
-  ): Promise<Result | Lease> {
+    update: (lease: Lease | undefined) => Promise<Result | "conflict">,
+  ): Promise<Result> {
     for (let tries = 0; tries < maxTries; tries++) {
-      const lease = await this.#readLease(abortable);
-      const decision = await decide(lease);
-      if ("result" in decision) return decision.result;
-
-      const written = await this.#store.change(lease, decision.change, abortable);
-      if (written !== "conflict") return written;
+      const result = await update(await this.#readLease(abortable));
+      if (result !== "conflict") return result;
     }
     throw refused(`another client changed the lock during all ${maxTries} attempts`, "Check who holds it now.");
   }
@@ -197,6 +189,7 @@ class LeaseLock {
     await this.#readRecords(await this.#readLease(abortable), abortable);
   }
 
+  /** Returns the previous journal and the new holder's permit. A journal under another permit becomes canceled. */
   async #findJournal(lease: Lease | undefined, { identity }: LockHolder, abortable: Abortable): Promise<FoundJournal> {
     const { journal } = await this.#readRecords(lease, abortable);
 
@@ -213,6 +206,7 @@ class LeaseLock {
     const { checkpoint, journal } = await this.#readRecords(lease, abortable);
 
     const record = journal && withPermit(journal, await this.#permits.read(abortable));
+    // The checkpoint also records a failure, so that deleting the journal can't hide it.
     const expectsJournal = Boolean(lease?.journal || checkpoint.failed);
     const hasInvalidJournal = expectsJournal && record === undefined ? true : undefined;
     const badChanges = verifyBadChanges(checkpoint, this.#signer);

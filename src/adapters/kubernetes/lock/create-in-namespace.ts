@@ -17,7 +17,7 @@ export async function createInNamespace(
   const creation: ApiRequest = { method: "POST", path: "/api/v1/namespaces", query: { fieldManager }, body };
   const created = await call(creation, options);
   // 409 means that the namespace already exists, for example because another process has just created it.
-  if (created.status !== 409) readJson(created, creation);
+  if (created.status !== 409) readJson(created, creation); // throws for an error status
 
   return call(request, options);
 }

@@ -50,12 +50,13 @@ export interface HeldLockOptions {
   readonly permit: string;
 }
 
+/** A time on the monotonic clock (`elapsedMs`) and on the wall clock. */
 export interface Moment {
   readonly elapsedMs: number;
   readonly wallMs: number;
 }
 
-const maxTries = 10;
+const maxWriteConflicts = 10;
 const releaseTimeoutMs = 20_000;
 
 type BuildChange = (renewTime: Date) => LeaseChange;
@@ -90,6 +91,7 @@ class LockSession {
   #writeQueue: Promise<unknown> = Promise.resolve();
   #lastRenewTimeMs: number;
   #permit: string;
+  /** The operation that `#permit` belongs to. Saving another operation's journal replaces the permit. */
   #permittedOperationId: string | undefined;
   /** Stays set if `#replacePermit` fails, so that the next save doesn't mistake our own revocation for an abort. */
   #isReplacingPermit = false;
@@ -127,6 +129,7 @@ class LockSession {
     this.#requireHeld();
   }
 
+  /** Saves the final journal, or removes it if there is none to keep, and then frees the Lease. */
   async release(recordToKeep: OperationRecord | undefined): Promise<void> {
     if (this.#isReleasedOrLost) return;
     this.#cancelHeartbeat();
@@ -156,8 +159,8 @@ class LockSession {
 
   async #sendHeartbeat(): Promise<void> {
     try {
-      const signal = new AbortController().signal;
-      await this.#enqueue(() => this.#writeLease(renewed, { signal, withinMs: heartbeatTimeoutMs }));
+      const neverAborted = new AbortController().signal;
+      await this.#enqueue(() => this.#writeLease(renewed, { signal: neverAborted, withinMs: heartbeatTimeoutMs }));
       this.#scheduleHeartbeat(heartbeatMs);
     } catch {
       // If no retry succeeds in time, the loss timer fires.
@@ -191,33 +194,37 @@ class LockSession {
    * In the opposite order, a crash would leave the checkpoint at B, and a journal that doesn't mention B.
    */
   async #saveJournal(record: OperationRecord | undefined, callOptions: CallOptions): Promise<void> {
-    const { checkpoints, permits, signer } = this.#options;
+    const { checkpoints, signer } = this.#options;
     const options = { ...callOptions, signal: AbortSignal.any([callOptions.signal, this.lost]) };
     this.#requireHeld();
 
-    // Read the permit first. `abort` writes `abortedBy` before it revokes the permit, so the name is then up to date.
-    const isRevoked = !this.#isReplacingPermit && (await permits.read(options)) !== this.#permit;
-    const checkpoint = await checkpoints.read(options);
-    if (isRevoked) {
-      // Still save the progress, but with the revoked permit. A new permit would undo the abort.
-      this.#abortRequested.abort(describeHolder({ name: checkpoint.abortedBy ?? "" }));
-    } else if (record && record.id !== this.#permittedOperationId) {
-      await this.#replacePermit(record.id, options);
-    }
-
-    const position = {
-      writeId: randomUUID(),
-      previousWriteId: checkpoint.writeId ?? randomUUID(),
-      permit: this.#permit,
-    };
+    const checkpoint = await this.#checkPermitAndReadCheckpoint(record, options);
+    const previousWriteId = checkpoint.writeId ?? randomUUID();
     // Before the cluster's first journal, the checkpoint has no ID that step 1 could refer to.
-    if (checkpoint.writeId === undefined) await checkpoints.update({ writeId: position.previousWriteId }, options);
+    if (checkpoint.writeId === undefined) await checkpoints.update({ writeId: previousWriteId }, options);
+
+    const position = { writeId: randomUUID(), previousWriteId, permit: this.#permit };
     await this.#writeLease((at) => saved(at, record && signJournal(record, position, signer)), options);
 
     // Checkpoint writes have no conflict check. After losing the lock, we would invalidate the new holder's journal.
     this.#requireHeld();
     const failedOperationId = record && stateOf(record) === "failed" ? record.id : null; // null clears the field
     await checkpoints.update({ writeId: position.writeId, failed: failedOperationId }, options);
+  }
+
+  /** Requests an abort if someone else revoked the permit. Otherwise replaces the permit if the operation is new. */
+  async #checkPermitAndReadCheckpoint(record: OperationRecord | undefined, options: CallOptions) {
+    const { checkpoints, permits } = this.#options;
+    // Read the permit first. `abort` writes `abortedBy` before it revokes the permit, so the name is then up to date.
+    const isRevoked = !this.#isReplacingPermit && (await permits.read(options)) !== this.#permit;
+    const checkpoint = await checkpoints.read(options);
+    if (isRevoked) {
+      // The progress is still saved, but with the revoked permit. A new permit would undo the abort.
+      this.#abortRequested.abort(describeHolder({ name: checkpoint.abortedBy ?? "" }));
+    } else if (record && record.id !== this.#permittedOperationId) {
+      await this.#replacePermit(record.id, options);
+    }
+    return checkpoint;
   }
 
   /** Gives a new operation its own permit, so that a restored copy of the previous journal can't be resumed. */
@@ -239,7 +246,7 @@ class LockSession {
     const { store, clock } = this.#options;
     const callOptions = { ...options, signal: AbortSignal.any([signal, this.lost]) };
 
-    for (let tries = 0; tries < maxTries; tries++) {
+    for (let tries = 0; tries < maxWriteConflicts; tries++) {
       this.#requireHeld();
       const sentAt = momentOf(this.#options);
       const renewTime = this.#nextRenewTime();
@@ -254,9 +261,11 @@ class LockSession {
       const isAlreadyReleased = isRelease && lease?.holder === undefined;
       if (isAlreadyReleased) return;
 
-      this.#adoptIfStillOurs(lease);
-      const isOurOwnWrite = lease?.renewedAt === renewTime.getTime();
-      if (isOurOwnWrite) return this.#recordRenewal(this.#lease, sentAt);
+      if (lease === undefined || !this.#isOurs(lease)) throw this.#markLost(takenOverError(lease));
+
+      this.#adopt(lease);
+      const isOurOwnWrite = lease.renewedAt === renewTime.getTime();
+      if (isOurOwnWrite) return this.#recordRenewal(lease, sentAt);
     }
 
     throw this.#markLost(notRenewedError());
@@ -274,15 +283,9 @@ class LockSession {
     if (!this.#isReleasedOrLost) this.#restartLossTimer();
   }
 
-  /**
-   * Adopts the Lease if we still hold it. Otherwise marks the lock as lost, and throws.
-   * The identity is compared too, because another program would take the Lease without changing the acquisition ID.
-   */
-  #adoptIfStillOurs(lease: Lease | undefined): void {
-    const isOurs =
-      lease?.acquisition === this.#lease.acquisition && lease?.holder?.identity === this.#lease.holder?.identity;
-    if (lease === undefined || !isOurs) throw this.#markLost(takenOverError(lease));
-    this.#adopt(lease);
+  /** Compares the identity too, because another program would take the Lease without changing the acquisition ID. */
+  #isOurs({ acquisition, holder }: Lease): boolean {
+    return acquisition === this.#lease.acquisition && holder?.identity === this.#lease.holder?.identity;
   }
 
   /** Makes this version of the Lease the base of the next write, and passes on an abort request that it carries. */

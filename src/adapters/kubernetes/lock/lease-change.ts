@@ -74,7 +74,11 @@ export function heldByPerson(
   };
 }
 
-/** Returns the change that frees the lock. Keeps the journal. */
+/**
+ * Returns the change that frees the lock. Keeps the journal.
+ *
+ * @param unlockedAt when a user ran `unlock`. A free Lease has no heartbeat, so `renewTime` stores this time instead.
+ */
 export function released(unlockedAt?: Date): LeaseChange {
   const annotations: Record<string, string | null> = {
     [leaseAnnotationKeys.holder]: null,

@@ -35,10 +35,11 @@ export interface Lease {
   readonly acquisition?: string;
   /** When the lock was acquired, in ISO 8601. Empty if unknown. */
   readonly since: string;
-  /** The last heartbeat, in Unix milliseconds. */
+  /** The last heartbeat, in Unix milliseconds. For a free lock, the time of the `unlock` that freed it, if any. */
   readonly renewedAt?: number;
   readonly durationSeconds: number;
   readonly transitions: number;
+  /** Set while a user holds a manual lock. */
   readonly person?: { readonly reason?: string } | undefined;
   /** The stored journal, which is untrusted until it passes `verifyJournal`. */
   readonly journal: SignedJournal | undefined;

@@ -78,20 +78,22 @@ export function verifyJournal(
   const packed = readAnnotation(journal.record, packedSchema);
   const json = packed === undefined ? journal.record : unpackJournal(packed.brotli);
   const record = readAnnotation(json, journalSchema);
-  return record !== undefined && signedTimeOf(record) === signedAt ? { ...position, record } : undefined;
+  // The certificate was checked at `signedAt`, so the record must not claim another time.
+  if (record === undefined || signedTimeOf(record) !== signedAt) return undefined;
+  return { ...position, record };
 }
 
-/** Returns the journal's record, marked as canceled if the journal's permit isn't the current `permit`. */
+/** Returns the journal's record, marked as canceled if the journal's permit has been revoked. */
 export function withPermit(
   journal: VerifiedJournal | undefined,
-  permit: string | undefined,
+  currentPermit: string | undefined,
 ): OperationRecord | undefined {
   if (journal === undefined) return undefined;
 
-  return journal.permit === permit ? journal.record : transitionStatus(journal.record, { kind: "revoke" });
+  return journal.permit === currentPermit ? journal.record : transitionStatus(journal.record, { kind: "revoke" });
 }
 
-/** Tells whether an operation has finished or stopped. Only a new approval can resume it then. */
+/** Tells whether an operation has finished, which leaves no record, or has stopped and needs a new approval. */
 export function hasEnded(record: OperationRecord | undefined): boolean {
   return record === undefined || isStopped(record);
 }

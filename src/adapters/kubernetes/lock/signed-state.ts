@@ -16,6 +16,11 @@ import { findNewerVersion, formatVersions, requireKnownFormat } from "../../../s
 import { type Checkpoint, checkpointKeys } from "./checkpoint-store.ts";
 import { readAnnotation } from "./lease.ts";
 
+const signedFields = ["applied", "handled", "soak", "badChanges"] as const;
+type SignedField = (typeof signedFields)[number];
+
+const purposeOf = (field: SignedField): Statement["purpose"] => (field === "badChanges" ? "bad-changes" : "merges");
+
 const badChangesSchema = z.array(badChangeSchema);
 
 /** Every format version must keep this envelope, so that an older release can tell a newer record from a forged one. */
@@ -33,9 +38,9 @@ export const signedSchema = z.object({
  */
 export function signMergeState({ applied, handled, soak }: MergeStateChange, at: number, signer: ClusterSigner) {
   return {
-    applied: applied && sign(pack(applied), "merges", at, signer),
-    handled: handled && sign(handled, "merges", at, signer),
-    soak: soak && sign(soak, "merges", at, signer),
+    applied: applied && sign("applied", pack(applied), at, signer),
+    handled: handled && sign("handled", handled, at, signer),
+    soak: soak && sign("soak", soak, at, signer),
   };
 }
 
@@ -63,7 +68,7 @@ export function verifyMergeState(checkpoint: Checkpoint, signer: ClusterSigner):
 
 /** Serializes and signs the faulty changes. An empty list becomes null, which removes the field. */
 export function signBadChanges(changes: readonly BadChange[], at: number, signer: ClusterSigner) {
-  return { badChanges: changes.length === 0 ? null : sign(changes, "bad-changes", at, signer) };
+  return { badChanges: changes.length === 0 ? null : sign("badChanges", changes, at, signer) };
 }
 
 /** Reads the faulty changes. Returns undefined if there are none or the signature is invalid. */
@@ -71,30 +76,28 @@ export function verifyBadChanges(checkpoint: Checkpoint, signer: ClusterSigner):
   return readAnnotation(readVerifiedText(checkpoint, "badChanges", signer), badChangesSchema);
 }
 
-function sign(value: object | string, purpose: Statement["purpose"], at: number, signer: ClusterSigner): string {
+function sign(name: SignedField, value: object | string, at: number, signer: ClusterSigner): string {
   const text = typeof value === "string" ? value : JSON.stringify(value);
   const formatVersion = formatVersions["checkpoint record"];
-  const signature = signer.sign({ purpose, at, fields: [formatVersion, text] });
+  const signature = signer.sign({ purpose: purposeOf(name), at, fields: [formatVersion, text] });
   return JSON.stringify({ formatVersion, signedAt: at, text, signature });
 }
-
-const signedFields = ["applied", "handled", "soak", "badChanges"] as const;
 
 /** Throws `format_newer` if any authentic record of the checkpoint has a newer format. */
 export function requireKnownRecords(checkpoint: Checkpoint, signer: ClusterSigner): void {
   for (const name of signedFields) {
     const claimsNewer = findNewerVersion("checkpoint record", checkpoint[name] ?? "{}") !== undefined;
-    if (claimsNewer) readVerifiedText(checkpoint, name, signer);
+    if (claimsNewer) readVerifiedText(checkpoint, name, signer); // throws unless the claim is forged
   }
 }
 
 /** Returns a field's text if its signature is valid. Throws `format_newer` for an authentic field in a newer format. */
-function readVerifiedText(checkpoint: Checkpoint, name: (typeof signedFields)[number], signer: ClusterSigner) {
+function readVerifiedText(checkpoint: Checkpoint, name: SignedField, signer: ClusterSigner) {
   const signed = readAnnotation(checkpoint[name], signedSchema);
   if (signed === undefined) return undefined;
 
   const { formatVersion, signedAt, text, signature } = signed;
-  const purpose = name === "badChanges" ? "bad-changes" : "merges";
+  const purpose = purposeOf(name);
   if (!signer.verify({ purpose, at: signedAt, fields: [formatVersion, text] }, signature)) return undefined;
 
   requireKnownFormat("checkpoint record", formatVersion, `in the annotation ${checkpointKeys[name]}`);

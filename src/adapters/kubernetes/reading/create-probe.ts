@@ -43,7 +43,8 @@ export function createProbe(via: CallVia, readUpgraders: ReadUpgraders): Omit<Ku
     askKubelet: async (nodeName, path, { signal, server }) => {
       const request = { path: `/api/v1/nodes/${encodeURIComponent(nodeName)}/proxy/${path}` };
       try {
-        const { status, text } = await via(server)(request, { signal, isFinal: () => true, withinMs: kubeletMs });
+        const withoutRetry = { signal, isFinal: () => true, withinMs: kubeletMs };
+        const { status, text } = await via(server)(request, withoutRetry);
         if (status === 200) return { kind: "read", text };
         return { kind: text.includes(proxyFailure) ? "unreachable" : "failed" };
       } catch (error) {
@@ -109,6 +110,7 @@ function listNodes(call: CallApi, name: string | undefined, abortable: Abortable
 /** Above this many nodes or namespaces, listing all pods is cheaper than sending one request for each. */
 const maxPodLists = 32;
 
+/** Lists at least the pods in the scope. With more than `maxPodLists` nodes, it includes the pods on all nodes. */
 async function listPods(call: CallApi, scope: KubernetesScope, abortable: Abortable) {
   const { podsOn: nodes, namespace, systemApps } = scope;
   const path = namespace === undefined ? "/api/v1/pods" : `/api/v1/namespaces/${namespace}/pods`;
@@ -121,6 +123,7 @@ async function listPods(call: CallApi, scope: KubernetesScope, abortable: Aborta
   return [...systemPodsOnOtherNodes, ...(await Promise.all([...new Set(nodes)].map(listOn))).flat()];
 }
 
+/** Lists the pods in the namespaces. With more than `maxPodLists` namespaces, it lists the pods in all namespaces. */
 async function listPodsIn(call: CallApi, namespaces: ReadonlySet<string>, abortable: Abortable) {
   const allNamespaces = {};
   const scopes = namespaces.size > maxPodLists ? [allNamespaces] : [...namespaces].map((namespace) => ({ namespace }));
@@ -195,8 +198,10 @@ function readNode({ metadata = {}, spec, status }: V1Node): KubernetesNode {
 const stateTaintPrefix = "node.kubernetes.io/";
 
 function readTaints({ taints = [] }: V1NodeSpec = {}): KubernetesNode["taints"] {
-  const strict = taints.filter(({ key, effect }) => effect !== "PreferNoSchedule" && !key.startsWith(stateTaintPrefix));
-  return strict.length === 0 ? undefined : strict.map(({ key, value, effect }) => ({ key, value, effect }));
+  const blocking = taints.filter(
+    ({ key, effect }) => effect !== "PreferNoSchedule" && !key.startsWith(stateTaintPrefix),
+  );
+  return blocking.length === 0 ? undefined : blocking.map(({ key, value, effect }) => ({ key, value, effect }));
 }
 
 /** Parses our cordon annotation. An unreadable annotation still marks the cordon as ours. */
@@ -212,6 +217,7 @@ export function readCordonMark(text: string | undefined): CordonMark | undefined
 /** The kubelet sets this on the mirror pod of a static pod. */
 const mirrorAnnotation = "kubernetes.io/config.mirror";
 
+/** Returns a static pod's version. The format must match `manifestsCall` in talos/reading/read-static-pods.ts. */
 function readManifestVersion(annotations: Readonly<Record<string, string>>): string | undefined {
   const versions = ["config", "config-file", "secrets"].map((part) => annotations[`talos.dev/${part}-version`]);
   return versions.some(Boolean) ? versions.join("/") : undefined;

@@ -69,17 +69,17 @@ function readDeployment({ metadata, spec }: V1Deployment) {
 
 /** Lists the labels of unfinished Jobs. A Job keeps running even if its controller is suspended or removed. */
 async function listUnfinishedJobs(call: CallApi, objects: readonly LiveObject[], abortable: Abortable) {
-  const read = ({ metadata, status }: V1Job): readonly Labels[] => {
+  const labelsIfUnfinished = ({ metadata, status }: V1Job): readonly Labels[] => {
     const hasEnded = status?.conditions?.some(
       (condition) => ["Complete", "Failed"].includes(condition.type) && condition.status === "True",
     );
     return hasEnded ? [] : [metadata?.labels ?? {}];
   };
   const list = (labelSelector: string) =>
-    listAll(call, { path: "/apis/batch/v1/jobs", query: { labelSelector } }, read, abortable);
+    listAll(call, { path: "/apis/batch/v1/jobs", query: { labelSelector } }, labelsIfUnfinished, abortable);
 
-  const labels = new Set(objects.map(({ kind }) => kind.jobLabels.node));
-  return (await Promise.all([...labels].map(list))).flat(2);
+  const nodeLabelKeys = new Set(objects.map(({ kind }) => kind.jobLabels.node));
+  return (await Promise.all([...nodeLabelKeys].map(list))).flat(2);
 }
 
 interface Workloads {

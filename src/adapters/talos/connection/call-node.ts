@@ -93,7 +93,7 @@ export function createCallNode(caller: Caller): CallNode {
       failures.push(result.failure);
       // Check this before failing over, and report this very failure: the caller must learn that the call may have run.
       if (isUnsafeToRetry(call, result.failure)) throw new NodeCallError(result.failure);
-      if (!result.failure.canFailOver || hasTimedOutTwice(failures)) break;
+      if (!result.failure.canFailOver || hasTimedOutOnTwoEndpoints(failures)) break;
     }
 
     throw new NodeCallError(chooseFailureToReport(failures));
@@ -180,7 +180,7 @@ async function tryOnce<Value>(
   }
 }
 
-const hasTimedOutTwice = (failures: readonly CallFailure[]): boolean =>
+const hasTimedOutOnTwoEndpoints = (failures: readonly CallFailure[]): boolean =>
   failures.filter(({ problem }) => problem.kind === "timeout").length >= 2;
 
 /** Chooses the failure to report: preferably the node's own, then an endpoint failure that the user must fix. */
@@ -198,7 +198,7 @@ const endpointProblemsByPriority: readonly NodeProblem["kind"][] = [
   "unreachable",
 ];
 
-/** Ranks a failure. The lowest rank is reported. */
+/** Ranks a failure. The lowest rank is reported. An endpoint problem that isn't listed also gets -1. */
 function reportingRank({ about, problem }: CallFailure): number {
   const beforeAllEndpoints = -1;
   return about === "node" ? beforeAllEndpoints : endpointProblemsByPriority.indexOf(problem.kind);

@@ -31,6 +31,7 @@ export function classifyConnection(error: DialError | ConnectError, attempt: Att
   const codes = errorCodes(error);
   const problemFromCode = codes.map(problemOfCode).find((problem) => problem !== undefined);
   if (problemFromCode !== undefined) {
+    // Unlike the codes of a failed dial, a ping timeout comes during a call, which the node may have received.
     const hasPingTimedOut = codes.includes(silentPeerCode);
     return endpointFailure(problemFromCode, attempt, {
       isConnectionLost: hasPingTimedOut,
@@ -70,9 +71,11 @@ function problemOfCode(code: string): NodeProblem | undefined {
   return isRejectedCertificate(code) ? refusedCertificate : problemsByCode[code];
 }
 
-/** Detects a server that doesn't speak gRPC. The excluded protocol errors only mean that a response was truncated. */
-const isNotGrpc = (error: ConnectError): boolean =>
-  /^(HTTP \d|unsupported content type|protocol error(?!: (missing|incomplete|promised)))/.test(error.rawMessage);
+/** Detects a server that doesn't speak gRPC. */
+function isNotGrpc({ rawMessage }: ConnectError): boolean {
+  const isTruncatedGrpc = /^protocol error: (missing|incomplete|promised)/.test(rawMessage);
+  return !isTruncatedGrpc && /^(HTTP \d|unsupported content type|protocol error)/.test(rawMessage);
+}
 
 const unreachable = (message: string, hint = checkEndpoint): NodeProblem => ({ kind: "unreachable", message, hint });
 const credential = (message: string, hint = renewTalosconfig): NodeProblem => ({ kind: "credential", message, hint });

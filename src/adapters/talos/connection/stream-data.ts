@@ -79,6 +79,7 @@ function watchStatus(stream: ClientHttp2Stream): () => void {
 
   return () => {
     const status = trailers["grpc-status"];
+    // `isNotGrpc` in classify-connection.ts matches the text "unsupported content type".
     if (status === undefined)
       throw new ConnectError(isOtherProtocol ? "unsupported content type" : "no status", Code.Unknown);
     if (status !== "0") throw statusError(String(status), String(trailers["grpc-message"] ?? ""));
@@ -87,6 +88,7 @@ function watchStatus(stream: ClientHttp2Stream): () => void {
 
 function statusError(status: string, message: string): ConnectError {
   const code = Number(status) in Code ? Number(status) : Code.Unknown;
+  // The metadata tells `classifyFailure` that the server sent this status.
   return new ConnectError(decode(message), code, { "grpc-status": status });
 }
 
@@ -112,8 +114,8 @@ const dataField = 2;
 const wireTypes = { varint: 0, lengthDelimited: 2 };
 const maxMessageBytes = 32 * 1024 * 1024;
 
-/** What the reader expects next: a gRPC frame header, or part of a protobuf field. `other` is content to skip. */
-type Part = "frame" | "tag" | "varint" | "length" | "data" | "other";
+/** What the next byte belongs to. */
+type Part = "frame" | "tag" | "length" | "data" | "skipped-varint" | "skipped-bytes";
 
 /**
  * Creates a parser that extracts the payload from a gRPC stream of common.Data without assembling the messages.
@@ -129,82 +131,84 @@ type Part = "frame" | "tag" | "varint" | "length" | "data" | "other";
  */
 export function createDataReader(): (chunk: Buffer) => Buffer {
   let part: Part = "frame";
-  let headerBytesRead = 0;
-  let messageRemaining = 0;
-  let field = 0;
-  /** The number that is being decoded. */
+  /** The number that is being decoded, and how many of its bytes have been read. */
   let value = 0;
-  let shift = 0;
-  let contentRemaining = 0;
+  let valueBytes = 0;
+  let fieldNumber = 0;
+  let bytesLeftInMessage = 0;
+  let bytesLeftInField = 0;
 
   const begin = (next: Part) => {
-    const isMessageComplete = next === "tag" && messageRemaining === 0;
-    part = isMessageComplete ? "frame" : next;
+    part = next;
     value = 0;
-    shift = 0;
-    headerBytesRead = 0;
+    valueBytes = 0;
   };
+  const beginFieldOrFrame = () => begin(bytesLeftInMessage > 0 ? "tag" : "frame");
 
   const readFrameHeaderByte = (byte: number) => {
-    if (headerBytesRead === 0 && byte !== 0) throw new RangeError("a compressed message");
-    value = headerBytesRead === 0 ? 0 : value * 256 + byte;
-    headerBytesRead += 1;
-    if (headerBytesRead < frameHeaderBytes) return;
+    const isCompressionFlag = valueBytes === 0;
+    if (isCompressionFlag && byte !== 0) throw new RangeError("a compressed message");
+    if (!isCompressionFlag) value = value * 256 + byte;
+    valueBytes += 1;
+    if (valueBytes < frameHeaderBytes) return;
 
     if (value > maxMessageBytes) throw new RangeError("a message that is too long");
-    messageRemaining = value;
-    begin("tag");
+    bytesLeftInMessage = value;
+    beginFieldOrFrame();
   };
 
   /** A varint has seven bits per byte, lowest first. The top bit means that more follow. We accept five bytes. */
-  const readVarintByte = (byte: number) => {
-    if (messageRemaining === 0 || shift > 28) throw new RangeError("a malformed message");
-    messageRemaining -= 1;
-    value += (byte & 0x7f) * 2 ** shift;
-    shift += 7;
-    if (byte < 0x80) finishVarint();
+  const readVarintByte = (byte: number, onComplete: (varint: number) => void) => {
+    if (bytesLeftInMessage === 0 || valueBytes >= 5) throw new RangeError("a malformed message");
+    bytesLeftInMessage -= 1;
+    value += (byte & 0x7f) * 2 ** (7 * valueBytes);
+    valueBytes += 1;
+    if (byte < 0x80) onComplete(value);
   };
 
-  const finishVarint = () => {
-    if (part === "varint") return begin("tag");
-    if (part === "tag") {
-      const wireType = value & 7;
-      field = value >>> 3;
-      if (wireType === wireTypes.lengthDelimited) return begin("length");
-      if (wireType === wireTypes.varint) return begin("varint");
-      throw new RangeError("an unsupported wire type");
-    }
+  const onTag = (tag: number) => {
+    const wireType = tag & 7;
+    fieldNumber = tag >>> 3;
+    if (wireType === wireTypes.lengthDelimited) return begin("length");
+    if (wireType === wireTypes.varint) return begin("skipped-varint");
+    throw new RangeError("an unsupported wire type");
+  };
 
-    // The varint was a field's length.
-    if (value > messageRemaining) throw new RangeError("a field longer than its message");
-    contentRemaining = value;
-    begin(field === dataField ? "data" : "other");
-    if (contentRemaining === 0) begin("tag");
+  const onLength = (length: number) => {
+    if (length > bytesLeftInMessage) throw new RangeError("a field longer than its message");
+    if (length === 0) return beginFieldOrFrame();
+    bytesLeftInField = length;
+    begin(fieldNumber === dataField ? "data" : "skipped-bytes");
+  };
+
+  const readByte = (byte: number) => {
+    if (part === "frame") readFrameHeaderByte(byte);
+    else if (part === "tag") readVarintByte(byte, onTag);
+    else if (part === "length") readVarintByte(byte, onLength);
+    else readVarintByte(byte, beginFieldOrFrame);
   };
 
   const readContent = (chunk: Buffer, readOffset: number, writeOffset: number) => {
-    const length = Math.min(contentRemaining, chunk.length - readOffset);
+    const length = Math.min(bytesLeftInField, chunk.length - readOffset);
     const isData = part === "data";
     if (isData) chunk.copyWithin(writeOffset, readOffset, readOffset + length);
-    contentRemaining -= length;
-    messageRemaining -= length;
-    if (contentRemaining === 0) begin("tag");
-    return { length, data: isData ? length : 0 };
+    bytesLeftInField -= length;
+    bytesLeftInMessage -= length;
+    if (bytesLeftInField === 0) beginFieldOrFrame();
+    return { bytesRead: length, bytesWritten: isData ? length : 0 };
   };
 
   return (chunk) => {
     let writeOffset = 0;
     for (let readOffset = 0; readOffset < chunk.length; ) {
-      if (part === "data" || part === "other") {
-        const { length, data } = readContent(chunk, readOffset, writeOffset);
-        writeOffset += data;
-        readOffset += length;
-        continue;
+      if (part === "data" || part === "skipped-bytes") {
+        const { bytesRead, bytesWritten } = readContent(chunk, readOffset, writeOffset);
+        writeOffset += bytesWritten;
+        readOffset += bytesRead;
+      } else {
+        readByte(chunk[readOffset] ?? 0);
+        readOffset += 1;
       }
-      const byte = chunk[readOffset] ?? 0;
-      readOffset += 1;
-      if (part === "frame") readFrameHeaderByte(byte);
-      else readVarintByte(byte);
     }
     return chunk.subarray(0, writeOffset);
   };

@@ -49,67 +49,53 @@ export async function readMachineStatus(node: Node, options: Omit<QueryOptions, 
 
 async function readFacts(node: Node, callApi: CallTalosApi, mayReadConfig: boolean): Promise<NodeFacts> {
   const isControlPlane = node.role === "controlplane";
-  const readingServices = callApi(servicesCall);
-  // The names must stay in the order of the calls. A skipped call yields `false` or undefined.
-  const [
-    versions,
-    hostname,
-    role,
-    bootTime,
+  const services = callApi(servicesCall);
+  const calls = {
+    system: callApi(versionCall),
+    hostname: callApi(hostnameCall),
+    role: ifPresent(callApi(roleCall)),
+    bootTime: callApi(bootTimeCall),
     services,
-    status,
-    nodename,
-    extensions,
-    security,
-    meta,
-    entry,
-    configs,
-    virtualAddresses,
-    etcd,
-    staticPods,
-    kubePrism,
-    sideroLink,
-  ] = await Promise.all([
-    callApi(versionCall),
-    callApi(hostnameCall),
-    ifPresent(callApi(roleCall)),
-    callApi(bootTimeCall),
-    readingServices,
-    ifPresent(callApi(statusCall)),
-    ifPresent(callApi(nodenameCall)),
-    ifPresent(callApi(extensionsCall)),
-    ifPresent(callApi(securityCall)),
-    ifPresent(callApi(metaCall)),
-    readEntry(callApi),
-    mayReadConfig && ifPresent(callApi(configsCall)),
-    isControlPlane && ifPresent(callApi(virtualAddressesCall)),
-    isControlPlane && readingServices.then((list) => readEtcd(callApi, list)),
-    isControlPlane ? readStaticPods(callApi) : undefined,
-    isControlPlane ? ifPresent(callApi(kubePrismCall)) : undefined,
-    readSideroLink(callApi),
-  ]);
+    status: ifPresent(callApi(statusCall)),
+    nodename: ifPresent(callApi(nodenameCall)),
+    extensions: ifPresent(callApi(extensionsCall)),
+    security: ifPresent(callApi(securityCall)),
+    meta: ifPresent(callApi(metaCall)),
+    entry: readEntry(callApi),
+    configs: mayReadConfig ? ifPresent(callApi(configsCall)) : undefined,
+    virtualAddresses: isControlPlane ? ifPresent(callApi(virtualAddressesCall)) : undefined,
+    etcd: isControlPlane ? services.then((list) => readEtcd(callApi, list)) : undefined,
+    staticPods: isControlPlane ? readStaticPods(callApi) : undefined,
+    kubePrism: isControlPlane ? ifPresent(callApi(kubePrismCall)) : undefined,
+    sideroLink: readSideroLink(callApi),
+  };
+  // Await all calls together first, so that the earliest failure is thrown and no rejection goes unhandled.
+  await Promise.all(Object.values(calls));
 
+  const { version, platform } = await calls.system;
+  const nodename = await calls.nodename;
+  const meta = await calls.meta;
   const facts = {
-    hostname,
-    role,
+    hostname: await calls.hostname,
+    role: await calls.role,
     kubernetesName: nodename?.skipNodeRegistration ? undefined : nodename?.nodename || undefined,
-    version: versions.version,
-    platform: versions.platform,
-    secureBoot: security?.secureBoot ?? false,
-    ...describeImage(extensions ?? []),
-    ...(status ?? unknownStatus),
-    bootTime,
-    services,
-    staticPods,
-    reachesApi: kubePrism?.healthy,
+    version,
+    platform,
+    secureBoot: (await calls.security)?.secureBoot ?? false,
+    ...describeImage((await calls.extensions) ?? []),
+    ...((await calls.status) ?? unknownStatus),
+    bootTime: await calls.bootTime,
+    services: await calls.services,
+    staticPods: await calls.staticPods,
+    reachesApi: (await calls.kubePrism)?.healthy,
     fallbackPending: meta?.hasFallback ?? false,
     newerInstallFormat: meta?.newerFormat,
     isMetaFull: meta && meta.recordKey === undefined,
-    entry,
-    ...(configs || { stagedConfig: false }),
-    virtualAddresses: virtualAddresses || [],
-    sideroLink,
-    etcd: etcd || undefined,
+    entry: await calls.entry,
+    ...((await calls.configs) ?? { stagedConfig: false }),
+    virtualAddresses: (await calls.virtualAddresses) ?? [],
+    sideroLink: await calls.sideroLink,
+    etcd: await calls.etcd,
   };
   return { ...facts, install: meta?.install === "damaged" ? unknownInstall(facts) : meta?.install };
 }
@@ -232,9 +218,8 @@ const configsCall: ApiCall<Pick<NodeFacts, "stagedConfig" | "lastSave">> = {
   run: async (transport, options) => {
     const kind = { namespace: "config", type: "MachineConfigs.config.talos.dev" };
     const resources = await listResources(transport, kind, options);
-    const [active, persistent] = ["v1alpha1", "persistent"].map((id) =>
-      resources.find(({ metadata }) => metadata?.id === id),
-    );
+    const active = resources.find(({ metadata }) => metadata?.id === "v1alpha1");
+    const persistent = resources.find(({ metadata }) => metadata?.id === "persistent");
     const running = active?.spec?.protoSpec;
     const saved = persistent?.spec?.protoSpec;
 

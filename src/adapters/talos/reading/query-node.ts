@@ -50,7 +50,7 @@ export async function queryNode<Value>(
   }
 }
 
-/** Returns undefined if the node doesn't have the resource or method. Other failures still throw. */
+/** Returns undefined if the node lacks the resource or method, or denies it to our role. Other failures still throw. */
 export async function ifPresent<Value>(answer: Promise<Value>): Promise<Value | undefined> {
   try {
     return await answer;

@@ -5,6 +5,7 @@ import { MachineService } from "../proto/machine/machine_pb.ts";
 
 /** The value of `tailEvents` that replays every event. */
 const allEvents = -1;
+const onlyLastEvent = 1;
 
 /**
  * Tells whether the node has accepted a bootstrap request. Until etcd starts, this boot's events are the only evidence.
@@ -12,7 +13,7 @@ const allEvents = -1;
  */
 export async function readBootstrap(transport: Transport, options: CallOptions): Promise<boolean> {
   // The stream never ends, so find out first which event is the last one. Each stream starts with an empty event.
-  const last = await findEvent(transport, options, 1, ({ data }) => Boolean(data?.typeUrl));
+  const last = await findEvent(transport, options, onlyLastEvent, ({ data }) => Boolean(data?.typeUrl));
   const found = await findEvent(transport, options, allEvents, (event) => event.id === last.id || isBootstrap(event));
   return isBootstrap(found);
 }
@@ -36,6 +37,7 @@ async function findEvent(
       stop.abort();
     }
   } catch (error) {
+    // After a match, the error comes from our own abort.
     if (found === undefined) throw error;
   }
 

@@ -26,7 +26,7 @@ import {
  * The default role. The kubelet's and the API server's configs may contain secrets, so only admins can read them.
  * See Talos v1.13.9, pkg/machinery/resources/k8s/kubelet_spec.go and apiserver_config.go.
  */
-const neededRole = "os:admin";
+const defaultRole = "os:admin";
 
 type Options = Omit<QueryOptions, "neededRole">;
 
@@ -62,7 +62,7 @@ export async function queryOrThrow<Value>(
   read: (callApi: CallTalosApi) => Promise<Value>,
   options: Options & { readonly neededRole?: string },
 ): Promise<Value> {
-  const result = await queryNode(node, read, { neededRole, ...options });
+  const result = await queryNode(node, read, { neededRole: defaultRole, ...options });
   if (result.kind === "read") return result.value;
 
   const { kind, message, hint } = result.problem;
@@ -86,10 +86,10 @@ async function readAll(callApi: CallTalosApi): Promise<ComponentFacts> {
     })),
   ]);
 
-  const running = found.filter(({ config }) => config !== undefined && config.enabled !== false);
+  const enabled = found.filter(({ config }) => config !== undefined && config.enabled !== false);
   return {
     images: {
-      ...Object.fromEntries(running.map(({ pod, config }) => [pod, config?.image ?? ""])),
+      ...Object.fromEntries(enabled.map(({ pod, config }) => [pod, config?.image ?? ""])),
       ...(kubelet && { kubelet: kubelet.image }),
     },
   };

@@ -4,7 +4,7 @@ import * as z from "zod/mini";
 import type { DiskVolume } from "../../../health/bare-machine.ts";
 import { versionCall } from "./node-calls.ts";
 import { statusCall } from "./observe-node.ts";
-import { type ApiCall, type CallTalosApi, getResource, ifPresent, listResources, parseSpec } from "./query-node.ts";
+import { type ApiCall, type CallTalosApi, ifPresent, listResources, parseSpec, resourceCall } from "./query-node.ts";
 
 /** Reads the version and disks of a machine in maintenance mode. Returns undefined in any other stage. */
 export async function readMachine(callApi: CallTalosApi) {
@@ -19,7 +19,7 @@ export async function readMachine(callApi: CallTalosApi) {
     callApi(listCall("SystemDisks", z.object({ devPath: z.string() }))),
   ]);
 
-  const tag = version?.version ?? (await ifPresent(callApi(versionResourceCall)));
+  const tag = version?.version ?? (await ifPresent(callApi(versionResourceCall)))?.version;
   const allVolumes = [...volumes, ...listUndiscoveredPartitions(devices, volumes)];
   return {
     version: tag?.slice(0, 64),
@@ -30,13 +30,11 @@ export async function readMachine(callApi: CallTalosApi) {
 }
 
 /** Talos has this resource since 1.10. Source: `VersionController` in its `controllers/runtime/version.go`. */
-const versionResourceCall: ApiCall<string> = {
-  action: "read the version",
-  run: async (transport, options) => {
-    const resource = { namespace: "runtime", type: "Versions.runtime.talos.dev", id: "version" };
-    return parseSpec(await getResource(transport, resource, options), z.object({ version: z.string() })).version;
-  },
-};
+const versionResourceCall = resourceCall(
+  "read the version",
+  { namespace: "runtime", type: "Versions.runtime.talos.dev", id: "version" },
+  z.object({ version: z.string() }),
+);
 
 const text = z._default(z.string(), "");
 const flag = z._default(z.boolean(), false);
@@ -109,7 +107,8 @@ function volumesOn(device: string, all: readonly Volume[]): readonly DiskVolume[
   if (wholeDisk === undefined) return undefined;
 
   // Ceph, LVM and ZFS can use a disk without a partition table.
-  const unpartitioned = wholeDisk.name === "" || wholeDisk.name === "gpt" ? [] : [wholeDisk];
+  const { name: diskFormat } = wholeDisk;
+  const unpartitioned = diskFormat === "" || diskFormat === "gpt" ? [] : [wholeDisk];
   const partitions = all.filter(({ parent_dev_path }) => parent_dev_path === device);
   return [...unpartitioned, ...partitions].map((volume) => ({
     device: volume.dev_path,

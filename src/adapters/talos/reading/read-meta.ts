@@ -12,7 +12,7 @@ export interface Meta {
   readonly install: InstallRecord | "damaged" | undefined;
   /** The record's format version, if it is too new to read. `install` is then `damaged`. */
   readonly newerFormat: number | undefined;
-  /** The key for the next record. Undefined if other tools use all user keys. */
+  /** The key that holds our record, or else a free key for it. Undefined if other tools use all user keys. */
   readonly recordKey: number | undefined;
 }
 
@@ -34,18 +34,18 @@ export const metaCall: ApiCall<Meta> = {
       options,
     );
     /** Returns "" for a key that isn't set. */
-    const valueAt = (key: number | undefined) => {
+    const valueAt = (key: number) => {
       const resource = resources.find(({ metadata }) => Number(metadata?.id) === key);
       return resource ? parseSpec(resource, keySchema).value : "";
     };
 
-    const usedKey = userKeys.find((key) => valueAt(key).startsWith(recordPrefix));
-    const json = usedKey === undefined ? "" : valueAt(usedKey).slice(recordPrefix.length);
+    const ourKey = userKeys.find((key) => valueAt(key).startsWith(recordPrefix));
+    const json = ourKey === undefined ? "" : valueAt(ourKey).slice(recordPrefix.length);
     return {
       hasFallback: valueAt(fallbackKey) !== "",
-      install: usedKey === undefined ? undefined : parseRecord(json),
+      install: ourKey === undefined ? undefined : parseRecord(json),
       newerFormat: findNewerVersion("install record", json),
-      recordKey: usedKey ?? userKeys.find((key) => valueAt(key) === ""),
+      recordKey: ourKey ?? userKeys.find((key) => valueAt(key) === ""),
     };
   },
 };

@@ -21,6 +21,7 @@ export async function readStaticPods(callApi: CallTalosApi): Promise<readonly St
   const containers = lacksKubeletStatus ? await readRunningContainers(callApi) : undefined;
 
   const isEnabled = async (name: StaticPod, type: string) => {
+    // The API server's config has no `enabled`. See Talos v1.13.9, pkg/machinery/resources/k8s/apiserver_config.go.
     if (name === "kube-apiserver" || manifests?.has(name)) return true;
     return (await ifPresent(callApi(configCall(name, type))))?.enabled !== false;
   };
@@ -116,6 +117,7 @@ const manifestsCall: ApiCall<ReadonlyMap<string, string>> = {
     return new Map(
       components.map((resource) => {
         const { annotations } = parseSpec(resource, manifestSchema).metadata;
+        // The format must match `readManifestVersion` in kubernetes/reading/create-probe.ts.
         const versions = ["config", "config-file", "secrets"].map((part) => annotations[`talos.dev/${part}-version`]);
         return [resource.metadata?.id ?? "", versions.join("/")];
       }),

@@ -51,8 +51,8 @@ function verifyWith(keys: Keys, statement: Statement, signature: string): boolea
   const certificate = new X509Certificate(Buffer.from(encoded, "base64"));
 
   const hasRole = rolesOf(certificate).some((role) => signingRoles[statement.purpose].includes(role));
-  const wasValid = statement.at <= certificate.validToDate.getTime();
-  if (!hasRole || !wasValid || !isTrusted(certificate, keys)) return false;
+  const wasUnexpired = statement.at <= certificate.validToDate.getTime();
+  if (!hasRole || !wasUnexpired || !isTrusted(certificate, keys)) return false;
 
   const { publicKey } = certificate;
   return verify(hashFor(publicKey), encode(statement), publicKey, Buffer.from(proof, "base64"));

@@ -28,6 +28,7 @@ const optionalTexts = z.nullish(z.array(z.string()));
 
 const contextSchema = z.object({
   endpoints: optionalTexts,
+  /** The deprecated form of one endpoint. See Talos v1.13.9, pkg/machinery/client/config/config.go. */
   target: optionalText,
   ca: optionalText,
   crt: optionalText,
@@ -170,7 +171,7 @@ export function parseEndpoint(text: string): Endpoint {
   const [, bracketed, name, port] = hostAndPortPattern.exec(authority) ?? [];
   const host = bracketed ?? name;
   const hasInvalidBrackets = bracketed !== undefined && !isV6WithoutZone(bracketed);
-  if (host === undefined || hasInvalidBrackets || !isPort(port)) {
+  if (host === undefined || hasInvalidBrackets || !isAbsentOrValidPort(port)) {
     throw invalid(`Cannot use the endpoint ${JSON.stringify(text)} of the talosconfig: expected host or host:port`);
   }
 
@@ -182,7 +183,8 @@ function endpointOf(host: string, port: number): Endpoint {
   return { host, port, label: isV6(host) ? `[${host}]:${port}` : `${host}:${port}` };
 }
 
-const isPort = (text: string | undefined): boolean => text === undefined || (Number(text) > 0 && Number(text) < 65_536);
+const isAbsentOrValidPort = (text: string | undefined): boolean =>
+  text === undefined || (Number(text) > 0 && Number(text) < 65_536);
 
 /** Tells whether this is an IPv6 address without a zone (`%eth0`), which a URL cannot carry. */
 const isV6WithoutZone = (text: string): boolean => isV6(text) && !text.includes("%");

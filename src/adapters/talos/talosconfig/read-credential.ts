@@ -59,7 +59,7 @@ export function readCredential(context: TalosContext, { now }: { readonly now: D
 export function readCertificate(context: TalosContext, now: Date): ClientCertificate {
   const parsed = attempt(context, "crt", () => new X509Certificate(context.certificate));
   const { validFromDate: begins, validToDate: expires } = parsed;
-  const shortLived = daysBetween(begins, expires) <= 1;
+  const shortLived = daysBetween(begins, expires) < 2;
   return { roles: rolesOf(parsed), begins, expires, daysLeft: daysBetween(now, expires), shortLived };
 }
 

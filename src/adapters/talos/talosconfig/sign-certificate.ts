@@ -59,7 +59,8 @@ export function signCertificate(authority: TalosAuthority, { roles, hours, now }
 /** Returns the subject as it is encoded, because Go compares it with the issuer byte for byte. */
 function subjectOf({ raw }: X509Certificate): Buffer {
   const [body] = readElements(readElements(raw)[0]?.content);
-  const withoutVersion = readElements(body?.content).filter(({ tag }) => tag !== 0xa0);
+  const versionTag = 0xa0; // [0] EXPLICIT, which a version 1 certificate omits
+  const withoutVersion = readElements(body?.content).filter(({ tag }) => tag !== versionTag);
   const [_serial, _algorithm, _issuer, _validity, subject] = withoutVersion;
   if (subject === undefined) throw new TypeError("a parsed certificate without a subject");
   return subject.whole;

@@ -1,6 +1,7 @@
 /**
  * Executes one call that may change a node. Checks the role first, and turns two kinds of failure into UserErrors:
- * - A refusal: the node rejected the call, for example with "is busy with another apply". It is never retried.
+ * - A refusal: the node rejected the call, for example with "is busy with another apply". It causes no retry or
+ *   failover here, but callers may retry `node_busy`, as bootstrap-etcd.ts and restore-etcd.ts do.
  * - A connection or permission failure. `callNode` may retry or fail over first, and then throws NodeCallError.
  */
 
@@ -14,7 +15,7 @@ import { missingRole, readNodeLog } from "../connection/call-failure.ts";
 import { type CallNode, type NodeCall, NodeCallError } from "../connection/call-node.ts";
 
 export interface ControlCall<Value> extends Omit<NodeCall<Value>, "neededRole"> {
-  /** The roles that allow the call, besides os:admin. Error messages suggest the first role. */
+  /** Any of these roles allows the call. So does os:admin, even if unlisted. Error messages suggest the first role. */
   readonly roles: readonly string[];
   /** Explains the node's errors. The first match wins. */
   readonly refusals?: readonly TalosRefusal[];
@@ -71,7 +72,10 @@ type NodeResponse<Value> =
   | { readonly kind: "done"; readonly value: Value }
   | { readonly kind: "refused"; readonly error: UserError };
 
-/** Runs the call, and returns a refusal as a value. `callNode` would reclassify a thrown error, and might fail over. */
+/**
+ * Runs the call, and returns a refusal or a UserError from `run` as a value.
+ * `callNode` would reclassify a thrown error, and might fail over.
+ */
 async function runCatchingRefusal<Value>(
   node: Node,
   { action, refusals, run }: ControlCall<Value>,

@@ -30,7 +30,7 @@ const noActor = "";
 
 /**
  * Requests a sequence, such as a reboot, and follows the node's events to confirm it.
- * Resolves once the sequence has started, or the node has gone down after the request.
+ * Resolves once the sequence has started, or the node has rebooted or become unreachable after the request.
  */
 export async function startSequence(node: Node, request: SequenceRequest, options: StartOptions): Promise<void> {
   const { execute, startMs, workMs, signal } = options;
@@ -48,9 +48,9 @@ export async function startSequence(node: Node, request: SequenceRequest, option
 
     const deadline = setTimeout(() => stopFollowing.abort(), startMs);
     const pending = { node, request, actor: sent.actor, bootTime, following };
-    await untilStarted(events, pending).finally(() => clearTimeout(deadline));
+    await untilStartedOrGone(events, pending).finally(() => clearTimeout(deadline));
 
-    // `untilStarted` also returns after an abort or the deadline, so rule those out.
+    // The wait also ends after an abort or the deadline, so rule those out.
     signal.throwIfAborted();
     const hasTimedOut = stopFollowing.signal.aborted;
     if (hasTimedOut) throw sent.failure ?? notStartedError(node, request, startMs);
@@ -110,7 +110,7 @@ interface PendingSequence {
   readonly following: FollowOptions;
 }
 
-async function untilStarted(events: AsyncIterable<MachineEvent>, pending: PendingSequence): Promise<void> {
+async function untilStartedOrGone(events: AsyncIterable<MachineEvent>, pending: PendingSequence): Promise<void> {
   for await (const event of events) if (hasStarted(event, pending)) return;
 
   // The stream ended. Either the node is going down, or only the connection was lost.
@@ -118,25 +118,25 @@ async function untilStarted(events: AsyncIterable<MachineEvent>, pending: Pendin
     const resumed = await resubscribe(pending);
     if (resumed === undefined) return;
     for await (const event of resumed) {
-      if (mayBeOurs(event, pending) && hasStarted(event, pending)) return;
+      // A replayed `locked` event has no actor ID, so it may be from an earlier request.
+      const mayBeOld = canReplay(pending) && event.actor === noActor;
+      if (!mayBeOld && hasStarted(event, pending)) return;
     }
   }
 }
 
-/** Rules out a replayed event without an actor ID, which may be from an earlier request. */
-const mayBeOurs = (event: MachineEvent, { actor }: PendingSequence): boolean =>
-  actor === noActor || event.actor !== noActor;
+/** Tells whether we could recognize our own events among past events, which requires an actor ID. */
+const canReplay = ({ actor }: PendingSequence): boolean => actor !== noActor;
 
 /**
  * Subscribes to the events again.
- * Returns undefined if the node is down or has already rebooted. Actor IDs don't survive a reboot.
+ * Returns undefined after an abort, if a call to the node fails, or if the node has rebooted and lost its actor IDs.
  */
 async function resubscribe(pending: PendingSequence): Promise<AsyncIterable<MachineEvent> | undefined> {
-  const { node, actor, bootTime, following } = pending;
+  const { node, bootTime, following } = pending;
   try {
     await pause(reconnectMs, undefined, { signal: following.signal });
-    // Without an actor ID, we can't recognize our own events in a replay.
-    const events = await followEvents(node, { ...following, past: actor !== noActor });
+    const events = await followEvents(node, { ...following, past: canReplay(pending) });
     const hasRebooted = Math.abs((await readBootTime(node, following)) - bootTime) > clockStepSeconds;
     return hasRebooted ? undefined : events;
   } catch (error) {
@@ -171,7 +171,7 @@ function hasStarted(event: MachineEvent, { node, request, actor }: PendingSequen
     });
   }
 
-  return isOurs && event.state !== "locked";
+  return isOurs;
 }
 
 const notStartedError = (node: Node, { action }: SequenceRequest, startMs: number): UserError =>

@@ -43,13 +43,14 @@ export async function findMatch(
   const hasPatches = ({ settings }: Detected) =>
     isDeepStrictEqual(settings.config?.patches, configured.config?.patches);
   const exactMatch = soleItem(sameSource.filter(hasPatches)) ?? soleItem(candidates.filter(hasName));
+  if (exactMatch !== undefined) return exactMatch;
+
   const sharesSource = clusters.some((other) => other !== configured && sourceOf(other) === sourceOf(configured));
-  if (exactMatch !== undefined || sharesSource) return exactMatch;
+  if (sharesSource) return undefined;
   if (sameSource.length > 0) return soleItem(sameSource);
 
-  const inSameFolder = soleItem(
-    candidates.filter(({ proposal }) => proposal.folder === folderBefore(sourceOf(configured))),
-  );
+  const folder = folderBefore(sourceOf(configured));
+  const inSameFolder = soleItem(candidates.filter(({ proposal }) => proposal.folder === folder));
   return inSameFolder ?? (isGone ? findSuccessor(configured, candidates, matching) : undefined);
 }
 
@@ -63,10 +64,11 @@ const soleItem = (found: readonly Detected[]) => (found.length === 1 ? found[0] 
  * - several layouts in one folder, because we can't tell which layout is in use
  */
 function listUnclaimed(configured: RawCluster, { clusters, detected }: Matching): readonly Detected[] {
-  return detected
+  const unclaimed = detected
     .filter((found) => !clusters.some((cluster) => hasSource(found, cluster)))
-    .filter(({ settings }) => !(configured.config?.generate && settings.config?.base))
-    .filter(({ proposal }, _, all) => soleItem(all.filter((other) => other.proposal.folder === proposal.folder)));
+    .filter(({ settings }) => !(configured.config?.generate && settings.config?.base));
+  const byFolder = Map.groupBy(unclaimed, ({ proposal }) => proposal.folder);
+  return [...byFolder.values()].flatMap((inFolder) => soleItem(inFolder) ?? []);
 }
 
 /**

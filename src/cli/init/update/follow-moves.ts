@@ -50,22 +50,31 @@ export async function followMoves(
   const moves = new Map<string, string | undefined>();
   for (const cluster of all) {
     for (const path of listMissing(cluster, paths)) {
+      const removal = await readRemoval(path);
+      const renamed = listRenamedFiles(path, removal, cluster);
+      if (renamed.length > 0) {
+        moves.set(path, followRename(path, renamed, cluster));
+        continue;
+      }
+
       // Without Git history, any file is a candidate, except for an optional path, which may never have had a file.
-      const fallbackCandidates = path.endsWith("?") ? [] : paths;
-      const { renames = new Map<string, string>(), added = fallbackCandidates } = (await readRemoval(path)) ?? {};
-      const renamed = createFinder([...renames.keys()], cluster.config)(path).flatMap((old) => renames.get(old) ?? []);
-      const unclaimed = added.filter((file) => !claimed.has(file));
-      moves.set(
-        path,
-        renamed.length > 0 ? followRename(path, renamed, cluster) : findBySameName(path, unclaimed, cluster),
-      );
+      const candidates = removal?.added ?? (path.endsWith("?") ? [] : paths);
+      const unclaimed = candidates.filter((file) => !claimed.has(file));
+      moves.set(path, findBySameName(path, unclaimed, cluster));
     }
   }
 
+  // If two missing paths lead to the same new path, the move is ambiguous and neither is changed.
   const hasUniqueTarget = (path: string) =>
     [...moves.values()].filter((target) => target === moves.get(path)).length === 1;
   const follow = (path: string) => (hasUniqueTarget(path) ? (moves.get(path) ?? path) : path);
   return Object.fromEntries(Object.entries(clusters).map(([name, cluster]) => [name, mapPaths(cluster, follow)]));
+}
+
+/** Lists the new names of the files that the path used to match. */
+function listRenamedFiles(path: string, removal: Removal | undefined, { config }: RawCluster): readonly string[] {
+  const findOldFiles = createFinder([...(removal?.renames.keys() ?? [])], config);
+  return findOldFiles(path).flatMap((old) => removal?.renames.get(old) ?? []);
 }
 
 /**
@@ -87,8 +96,9 @@ function followRename(path: string, renamed: readonly string[], cluster: RawClus
 
 /** Finds the only path with the same file name. `{node}.yaml` matches any file, so its folder name must match too. */
 function findBySameName(path: string, candidates: readonly string[], cluster: RawCluster): string | undefined {
-  // `talos/nodes/{node}.yaml` → `nodes/{node}.yaml`, and `talos/base.yaml` → `base.yaml`
-  const [ending] = /[^/{]+\/[^/]*\{.*|(?<=^|\/)[^/{]+$/.exec(path) ?? [];
+  const fromLastFixedFolder = /[^/{]+\/[^/]*\{.*/; // `nodes/{node}.yaml` in `talos/nodes/{node}.yaml`
+  const fixedFileName = /(?<=^|\/)[^/{]+$/; // `base.yaml` in `talos/base.yaml`
+  const [ending] = fromLastFixedFolder.exec(path) ?? fixedFileName.exec(path) ?? [];
   return ending && findEnding(ending, candidates, cluster);
 }
 
@@ -97,22 +107,25 @@ function findEnding(ending: string, files: readonly string[], { config }: RawClu
   const depth = ending.split("/").length;
   const found = files.flatMap((file) => {
     const path = [...file.split("/").slice(0, -depth), ending].join("/");
-    return createFinder([file], config)(path).map(() => path);
+    const matchesFile = createFinder([file], config)(path).length > 0;
+    return matchesFile ? [path] : [];
   });
   return new Set(found).size === 1 ? found[0] : undefined;
 }
 
-/** Matches a path that is a whole value, or quoted in an expression: `{{ files['talos/versions.yaml'].talos }}`. */
-const pathInValue =
-  /^(?!\/)[\w./{}-]*\.(ya?ml|json|toml|j2|jinja2?|env|envrc|ini|hcl|tf|tfvars)\??$|(?<=\bfiles\[\s*["'])[^"']+/g;
+/** Matches a value that is just a relative path with a known file ending, such as `talos/{role}.yaml?`. */
+const wholeValuePath = /^(?!\/)[\w./{}-]*\.(ya?ml|json|toml|j2|jinja2?|env|envrc|ini|hcl|tf|tfvars)\??$/;
+/** Matches the path in `{{ files['talos/versions.yaml'].talos }}`. */
+const pathInExpression = /(?<=\bfiles\[\s*["'])[^"']+/g;
+const anyPath = new RegExp(`${wholeValuePath.source}|${pathInExpression.source}`, "g");
 
 /** Returns a copy of a cluster's settings with `map` applied to every repository path. */
 function mapPaths(cluster: RawCluster, map: (path: string) => string): RawCluster {
   const { config, versions, nodes, jobs, bootstrap } = cluster;
   const mapValue = (value: unknown, isTemplateValue: boolean): unknown => {
-    // Skip variables such as `KUBECONFIG: admin.yaml`, whose value goes into the config and isn't a repository path.
-    if (typeof value === "string")
-      return value.replace(pathInValue, (path) => (isTemplateValue && path === value ? path : map(path)));
+    // A variable's whole value, as in `KUBECONFIG: admin.yaml`, goes into the config and isn't a repository path.
+    const pattern = isTemplateValue ? pathInExpression : anyPath;
+    if (typeof value === "string") return value.replace(pattern, (path) => map(path));
     if (Array.isArray(value)) return value.map((item) => mapValue(item, isTemplateValue));
     if (!(value instanceof Object)) return value;
 

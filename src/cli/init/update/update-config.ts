@@ -32,8 +32,10 @@ export function updateConfig(merge: ConfigMerge): RawConfig {
   const { own, detected, paths, force } = merge;
   const find = createFinder(paths, own);
   const exists = (path: string | undefined) => path !== undefined && find(path).length > 0;
-  const chooseFile = (key: "schematic" | "secretsBundle") =>
-    exists(own[key]) && !(force && detected[key]) ? own[key] : detected[key];
+  const chooseFile = (key: "schematic" | "secretsBundle") => {
+    if (!exists(own[key])) return detected[key];
+    return force && detected[key] ? detected[key] : own[key];
+  };
   const mergeFileLists = (key: "envFiles" | "definitionFiles") => [
     ...new Set([...(own[key] ?? []).filter(exists), ...(detected[key] ?? [])]),
   ];
@@ -70,7 +72,7 @@ function isSchematicSplit({ own, detected, nodeSchematics, paths }: ConfigMerge)
 }
 
 /**
- * Returns the detected base and patches if the user's are outdated or `force` is set, and otherwise `{}`.
+ * Returns the detected base with the merged patches. Returns `{}` if the user's are up to date and `force` isn't set.
  *
  * For example, the user has the patches `[a, mine, b]`, and the recipe (the script that builds the configs) now applies
  * `[a, new, b]`. The result is `[a, new, mine, b]`.
@@ -79,14 +81,13 @@ function updateLayers(merge: ConfigMerge) {
   const layers = compareLayers(merge);
   if (!merge.force && !needsNewLayers(layers, merge)) return {};
 
-  const [ownBase] = layers.own;
-  const extraPatches = layers.extras.filter((layer) => layer !== ownBase);
-  const patches = mergePatches(layers.own, layers.detected.slice(1), extraPatches);
+  const detectedPatches = layers.detected.filter(({ isBase }) => !isBase);
+  const extraPatches = layers.extras.filter(({ isBase }) => !isBase);
+  const patches = mergePatches(layers.own, detectedPatches, extraPatches);
   const { base, roleNames } = merge.detected;
   return { base, patches, roleNames, todo: chooseTodos(layers, merge) };
 }
 
-/** In `own` and `detected`, the first layer is the base. */
 interface LayerComparison {
   readonly own: readonly FoundLayer[];
   readonly detected: readonly FoundLayer[];
@@ -100,14 +101,14 @@ function compareLayers(merge: ConfigMerge): LayerComparison {
   const nodeLayers = listLayers({ ...merge.own, patches: [...merge.nodePatches] }, find);
 
   // A patch that the user has assigned only to individual nodes must not become a patch of the whole cluster.
-  const detected = listLayers(merge.detected, createFinder(merge.paths, merge.detected)).filter(
-    (found, index) => index === 0 || isConfigured(found, own) || !isConfigured(found, nodeLayers),
-  );
+  const isOnlyForNodes = (found: FoundLayer) => !isConfigured(found, own) && isConfigured(found, nodeLayers);
+  const allDetected = listLayers(merge.detected, createFinder(merge.paths, merge.detected));
+  const detected = allDetected.filter((found) => found.isBase || !isOnlyForNodes(found));
   return { own, detected, extras: own.filter((layer) => !isMissing(layer) && !isDetected(layer, detected)) };
 }
 
 function needsNewLayers({ own, detected, extras }: LayerComparison, { isGuess }: ConfigMerge): boolean {
-  const [ownBase] = own;
+  const ownBase = own.find(({ isBase }) => isBase);
   if (ownBase === undefined) return true;
   // An existing base that the recipe doesn't use is the user's choice, so the base and its patches are kept.
   if (extras.includes(ownBase)) return false;
@@ -117,6 +118,7 @@ function needsNewLayers({ own, detected, extras }: LayerComparison, { isGuess }:
   return own.some(isMissing) || (!isGuess && detected.some(hasNewFile));
 }
 
+/** Keeps the user's TODOs if files only moved. Otherwise takes the detected ones, except those about `extras`. */
 function chooseTodos({ own, detected, extras }: LayerComparison, merge: ConfigMerge) {
   const isNothingAdded = detected.every((found) => isConfigured(found, own));
   const isOnlyMoved = isNothingAdded && own.filter(isMissing).every((layer) => isDetected(layer, detected));
@@ -145,17 +147,21 @@ function mergePatches(own: readonly FoundLayer[], detected: readonly FoundLayer[
 
 interface FoundLayer {
   readonly layer: Layer;
+  readonly isBase: boolean;
+  /** The existing files that the layer's path matches. Empty for an inline patch. */
   readonly files: readonly string[];
 }
 
 function listLayers({ base, patches = [] }: RawConfig, find: FindFiles): readonly FoundLayer[] {
   const layers = base === undefined ? [] : [base, ...patches];
-  return layers.map((layer) => ({ layer, files: typeof layer === "string" ? find(layer) : [] }));
+  const filesOf = (layer: Layer) => (typeof layer === "string" ? find(layer) : []);
+  return layers.map((layer, index) => ({ layer, isBase: index === 0, files: filesOf(layer) }));
 }
 
 /** Checks whether a required path matches no file. A trailing `?` marks an optional path. */
 const isMissing = ({ layer, files }: FoundLayer) => typeof layer === "string" && !layer.endsWith("?") && !files.length;
 
+// These two aren't interchangeable, because `isSameLayer` needs to know which layer is the user's.
 const isConfigured = (found: FoundLayer, own: readonly FoundLayer[]) => own.some((layer) => isSameLayer(layer, found));
 const isDetected = (layer: FoundLayer, detected: readonly FoundLayer[]) =>
   detected.some((found) => isSameLayer(layer, found));
@@ -171,7 +177,8 @@ type Values = Readonly<Record<string, unknown>>;
 /**
  * Merges variables or definitions. Adds the detected values, and drops the user's values that read a missing file.
  *
- * `null` marks an unknown value. The user's values take precedence unless `force` is set.
+ * `null` marks an unknown value. It is never added, and the user's `null` stays only while the detected one is `null`
+ * too. The user's other values take precedence unless `force` is set.
  */
 function updateValues(
   own: Values = {},

@@ -12,6 +12,7 @@ type RawNode = RawNodes[string];
  * @returns undefined if the settings don't need a node list
  */
 export function updateNodes(own: RawCluster, detected: RawNodes, find: FindFiles): RawNodes | undefined {
+  // Keeps the node's schematic while its file exists, and its patches while the cluster has a `base` to apply them to.
   const update = (node: RawNode, detectedNode: RawNode | undefined): RawNode => {
     const { schematic: ownSchematic, patches, ...rest } = node ?? {};
     const schematic = ownSchematic && find(ownSchematic).length > 0 ? ownSchematic : detectedNode?.schematic;
@@ -27,8 +28,9 @@ export function updateNodes(own: RawCluster, detected: RawNodes, find: FindFiles
   };
 
   if (own.nodes === undefined) {
-    const hasOwnSettings = (node: RawNode) => node?.role || update(null, node) !== null;
-    const needsList = Object.values(detected).some(hasOwnSettings);
+    // Without a list, nodes are discovered from their files. Add one only if a node has a role or gains a setting.
+    const gainsSettings = (node: RawNode) => update(null, node) !== null;
+    const needsList = Object.values(detected).some((node) => node?.role || gainsSettings(node));
     return needsList ? detected : undefined;
   }
   return Object.fromEntries(

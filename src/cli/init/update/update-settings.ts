@@ -105,10 +105,10 @@ async function updateCluster(name: string, own: RawCluster, update: Update) {
   };
 }
 
+/** Checks for the same source file. Any two `base` templates also count as the same tool. */
 function isSameTool(own: RawCluster, detected: RawCluster): boolean {
-  return (
-    sourceOf(own) === sourceOf(detected) || (own.config?.base !== undefined && detected.config?.base !== undefined)
-  );
+  const bothUseBase = own.config?.base !== undefined && detected.config?.base !== undefined;
+  return bothUseBase || sourceOf(own) === sourceOf(detected);
 }
 
 function missingFilesError(name: string, own: RawCluster, { detected }: Update): UserError {
@@ -143,8 +143,9 @@ function mergeCluster(
   return { ...own, config, ...(nodes && { nodes }), ...(secrets && { secrets }) };
 }
 
-/** Adds new nodes to an existing list, and a TODO for each template variable that the recipe doesn't provide. */
+/** Adds new nodes to an existing list, and the detected entry (a value or a TODO) of each undefined variable. */
 async function addMissing(own: RawCluster, match: Detected | undefined, { clusters, context }: Update) {
+  // Parse the cluster as a settings file of its own, to get the form that can be rendered. JSON is valid YAML.
   const text = JSON.stringify({ clusters: { main: { config: own.config, nodes: own.nodes } } });
   const [cluster] = (await readProposed(text, context.files).catch(ignoreUserError)) ?? [];
   if (cluster === undefined) return own;

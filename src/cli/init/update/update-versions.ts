@@ -25,7 +25,8 @@ export async function updateVersions(name: string, clusters: Readonly<Record<str
   const isComplete = own.nodes !== undefined && kept.talos !== undefined && kept.kubernetes !== undefined;
   const places = Object.keys(clusters).map((cluster) => ({ name: cluster, folder: "" }));
   // Without node addresses, we can't tell which of several clusters the talosconfig is for.
-  const live = isComplete || (places.length > 1 && nodes.length === 0) ? undefined : await survey.readLive();
+  const canIdentifyCluster = places.length <= 1 || nodes.length > 0;
+  const live = !isComplete && canIdentifyCluster ? await survey.readLive() : undefined;
   const { proposal, newFile } = await proposeVersionsFor({ name, folder: "", nodes, live, kept }, places, survey);
 
   const { todo: existingTodo, ...config } = own.config ?? {};

@@ -46,20 +46,19 @@ export function moveLines(source: string, move: Move): string {
     blocks,
   );
 
-  const kindLineIndex = rest.findIndex(({ text }) => text === `kind: ${move.kind}`);
-  const hasDocument = kindLineIndex >= 0;
-  // Conditions that all blocks share enclose the whole new document, so that it isn't rendered without its fields.
-  const shared = first.head.conditions.filter(
-    (condition) => !hasDocument && blocks.every(({ head }) => head.conditions.includes(condition)),
-  );
-  const body = documentBody(blocks, shared);
-
   const texts = rest.map(({ text }) => text);
-  const header = ["---", ...comments, "apiVersion: v1alpha1", `kind: ${move.kind}`];
-  const all = hasDocument
-    ? texts.toSpliced(kindLineIndex + 1, 0, ...comments, ...body)
-    : [...texts, ...wrapInConditions([...header, ...body], shared)];
-  const text = `${all.join("\n")}\n`.replace(emptyIfBlock, "").replace(emptyDocument, "");
+  const kindLineIndex = texts.indexOf(`kind: ${move.kind}`);
+  if (kindLineIndex >= 0) {
+    texts.splice(kindLineIndex + 1, 0, ...comments, ...documentBody(blocks, []));
+  } else {
+    // Conditions that all blocks share enclose the whole new document, so that it isn't rendered without its fields.
+    const isInAllBlocks = (condition: string) => blocks.every(({ head }) => head.conditions.includes(condition));
+    const shared = first.head.conditions.filter(isInAllBlocks);
+    const header = ["---", ...comments, "apiVersion: v1alpha1", `kind: ${move.kind}`];
+    texts.push(...wrapInConditions([...header, ...documentBody(blocks, shared)], shared));
+  }
+
+  const text = `${texts.join("\n")}\n`.replace(emptyIfBlock, "").replace(emptyDocument, "");
   return source.includes("\r\n") ? text.replaceAll("\n", "\r\n") : text;
 }
 
@@ -74,7 +73,7 @@ function documentBody(blocks: readonly (Block & { readonly field: FieldMove })[]
     const indent = parent ? 2 : 0;
     for (const block of group) {
       const conditions = block.head.conditions.filter((condition) => !shared.includes(condition));
-      body.push(...wrapInConditions(rewrite(block, block.field, indent), conditions));
+      body.push(...wrapInConditions(rewriteBlock(block, block.field, indent), conditions));
     }
   }
   return body;
@@ -127,21 +126,23 @@ function findBlocks(lines: readonly Line[], path: string): readonly Block[] {
   return lines.flatMap((head, index) => {
     if (!head.hasKey || head.path !== path) return [];
 
-    const next = lines.findIndex(
-      (line, at) => at > index && line.kind === "content" && !line.path.startsWith(`${path}.`),
-    );
-    const inside = lines.slice(index, next < 0 ? undefined : next);
-    const isPartOfValue = ({ kind, indent }: Line) =>
-      kind === "content" || (kind === "comment" && indent > head.indent);
-    let end = index + 1 + inside.findLastIndex(isPartOfValue);
-    // Include the `endif` or `endfor` of each statement that starts inside the value.
-    while (end < lines.length && hasOpenStatement(lines.slice(index, end))) end += 1;
-
     const describesKey = ({ kind, indent, text }: Line) =>
       kind === "comment" && indent === head.indent && !text.includes("yaml-language-server");
     const start = lines.slice(0, index).findLastIndex((line) => !describesKey(line)) + 1;
-    return { head, lines: lines.slice(start, end) };
+    return { head, lines: [...lines.slice(start, index), head, ...valueLines(head, lines.slice(index + 1))] };
   });
+}
+
+/** Returns the lines below a key that belong to its value. */
+function valueLines(head: Line, below: readonly Line[]): readonly Line[] {
+  const nextField = below.findIndex(({ kind, path }) => kind === "content" && !path.startsWith(`${head.path}.`));
+  const beforeNextField = nextField < 0 ? below : below.slice(0, nextField);
+  const isPartOfValue = ({ kind, indent }: Line) => kind === "content" || (kind === "comment" && indent > head.indent);
+
+  let count = beforeNextField.findLastIndex(isPartOfValue) + 1;
+  // Include the `endif` or `endfor` of each statement that starts inside the value.
+  while (count < below.length && hasOpenStatement([head, ...below.slice(0, count)])) count += 1;
+  return below.slice(0, count);
 }
 
 function hasOpenStatement(lines: readonly Line[]): boolean {
@@ -151,6 +152,7 @@ function hasOpenStatement(lines: readonly Line[]): boolean {
 
 /** Removes the parent keys that moving `blocks` left empty. Returns the remaining lines and the removed comments. */
 function withoutEmptyParents(lines: readonly Line[], blocks: readonly Block[]) {
+  // `machine.time.disabled` has the parents `machine` and `machine.time`.
   const parents = blocks.flatMap(({ head }) =>
     [...head.path.matchAll(/\./g)].map(({ index }) => head.path.slice(0, index)),
   );
@@ -180,11 +182,12 @@ const commentsOf = (lines: readonly Line[]) => lines.flatMap(({ text }) => /\{?#
  * - `addresses`: `- 1.1.1.1` becomes `- address: 1.1.1.1`, and `[1.1.1.1]` becomes `[{ address: 1.1.1.1 }]`
  * - `implied`: the document has no such field, so only the comments remain
  */
-function rewrite({ head, lines }: Block, field: FieldMove, indent: number): readonly string[] {
+function rewriteBlock({ head, lines }: Block, field: FieldMove, indent: number): readonly string[] {
   if (field.kind === "implied") return commentsOf(lines);
 
   return lines.map((line) => {
-    const text = line.text && " ".repeat(indent) + line.text.replace(new RegExp(`^ {0,${head.indent}}`), "");
+    const unindented = line.text.replace(new RegExp(`^ {0,${head.indent}}`), "");
+    const text = line.text === "" ? "" : " ".repeat(indent) + unindented;
     if (line !== head) return field.kind === "addresses" ? text.replace(/^ *- /, "$&address: ") : text;
 
     const newKey = field.to.replace(/.*\./, "");

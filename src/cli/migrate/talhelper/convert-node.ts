@@ -74,8 +74,8 @@ const factoryInstaller = /^(.+)\/([\w-]+)-installer(-secureboot)?\/([^/]+)$/;
 /** Returns topf's settings for a node's install image, without defaults. Undefined if topf can't describe it. */
 export function imageSettings({ image, schematic }: TalhelperNode) {
   const [, factory, platform, secureboot, idAndTag] = factoryInstaller.exec(image) ?? [];
-  if (![schematic.id, mark(".SchematicID")].some((id) => idAndTag === `${id}:${mark(".TalosVersion")}`))
-    return undefined;
+  const topfEndings = [schematic.id, mark(".SchematicID")].map((id) => `${id}:${mark(".TalosVersion")}`);
+  if (idAndTag === undefined || !topfEndings.includes(idAndTag)) return undefined;
 
   const settings: { factory?: string; platform?: string; secureboot?: boolean } = {};
   if (factory !== "factory.talos.dev") settings.factory = factory;
@@ -124,11 +124,12 @@ function copyEncrypted(text: string, file: string): string {
  * After a block scalar, the newline would become part of the value, so the header `|` or `>` becomes `|-` or `>-`.
  */
 function withFinalNewline(text: string): string {
+  if (text.endsWith("\n")) return text;
+
   const meaningOf = (candidate: string) => parseYaml(candidate, { file: "" }).map(comparisonKey).join();
-  const candidates = [`${text}\n`, `${text.replace(/^(.*[:-] [|>])\n/s, "$1-\n")}\n`];
-  return text.endsWith("\n")
-    ? text
-    : (candidates.find((candidate) => meaningOf(candidate) === meaningOf(text)) ?? text);
+  const upToLastBlockHeader = /^(.*[:-] [|>])\n/s;
+  const candidates = [`${text}\n`, `${text.replace(upToLastBlockHeader, "$1-\n")}\n`];
+  return candidates.find((candidate) => meaningOf(candidate) === meaningOf(text)) ?? text;
 }
 
 /** Names a patch after its kind, or else the first key of its first section, in kebab-case. */
@@ -205,8 +206,9 @@ function diffValues(
   if (equalNodes(before, after)) return {};
 
   const mergeRule = findField(undefined, path)?.merge;
-  const overwrites = (after && mergeRule === "replace") || (after?.kind === "scalar" && after.value);
-  if (before === undefined || overwrites) return { additions: after };
+  const isReplacedWhole = after !== undefined && mergeRule === "replace";
+  const isNonZeroScalar = after?.kind === "scalar" && Boolean(after.value);
+  if (before === undefined || isReplacedWhole || isNonZeroScalar) return { additions: after };
   if (before.kind === "map" && after?.kind === "map") return diffMaps(before, after, path);
   if (before.kind === "list" && after?.kind === "list" && !mergeRule) {
     const onlyAppends = before.items.every((item, index) => equalNodes(item, after.items[index]));

@@ -71,17 +71,17 @@ export async function convertTalhelper(
 
   const topf = posix.join(talconfig.folder, "topf.yaml");
   const isFirstMigration = (await files.read(topf)) === undefined;
-  const writes = await writeTopf(nodes, secrets.file, talconfig);
-  if (secrets.text !== undefined) writes.set(secrets.file, secrets.text);
-  if (isFirstMigration) await refuseExisting(writes.keys(), files);
+  const layoutFiles = await writeTopf(nodes, secrets.file, talconfig);
+  if (secrets.text !== undefined) layoutFiles.set(secrets.file, secrets.text);
+  if (isFirstMigration) await refuseExisting(layoutFiles.keys(), files);
 
-  const settings = new Map([
-    [request.settingsPath, await buildSettingsText(request.settingsPath, writes, nodes, talconfig)],
-  ]);
-  const filesToSave = new Map(isFirstMigration ? [...writes, ...settings] : []);
-  const { clusters } = await readSettings(withWrites(files, isFirstMigration ? filesToSave : settings), {
-    path: request.settingsPath,
-  });
+  const { settingsPath } = request;
+  const settingsText = await buildSettingsText(settingsPath, layoutFiles, nodes, talconfig);
+  const settingsFile = [settingsPath, settingsText] as const;
+  const filesToSave = new Map(isFirstMigration ? [...layoutFiles, settingsFile] : []);
+  // A repeated run saves nothing, but still needs settings that list the converted cluster.
+  const convertedFiles = withWrites(files, new Map([...filesToSave, settingsFile]));
+  const { clusters } = await readSettings(convertedFiles, { path: settingsPath });
   const cluster = clusters.find(({ config }) => config.topf === topf);
   if (cluster === undefined) throw new Error("the settings lack the converted cluster");
 
@@ -172,7 +172,8 @@ async function buildSettingsText(
   );
   const secrets = environment.length > 0 ? { ...proposal.secrets, environment } : { ...proposal.secrets };
 
-  const needsAddresses = nodes.some((node) => (dnsAddress(node) ?? node.host) !== node.host);
+  // topf.yaml can't hold a DNS name as an address, so the settings list the nodes if one differs from its host name.
+  const needsAddresses = nodes.some((node) => dnsAddress(node) !== undefined && dnsAddress(node) !== node.host);
   const listed = needsAddresses
     ? nodes.map((node) => ({ name: node.host, role: undefined, address: dnsAddress(node) }))
     : [];

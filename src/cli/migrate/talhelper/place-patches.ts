@@ -37,11 +37,11 @@ export function placePatches(nodes: readonly ConvertedNode[]): ReadonlyMap<TopfP
   const findMisplaced = ({ folders, uses }: (typeof stacks)[number]) =>
     uses.filter((use, index) => {
       const nodesOfFolder = stacks.filter((other) => other.folders[use.depth] === folders[use.depth]);
-      const isShared = nodesOfFolder.every((other) =>
+      const isUsedByAll = nodesOfFolder.every((other) =>
         other.uses.some(({ key, depth }) => key === use.key && depth <= use.depth),
       );
       const mustFollow = (earlier: PatchUse) => earlier.depth > use.depth && overlap(earlier, use);
-      return !isShared || uses.slice(0, index).some(mustFollow);
+      return !isUsedByAll || uses.slice(0, index).some(mustFollow);
     });
 
   // One move can misplace other patches. The loop ends, because no patch is misplaced in its node's own folder.
@@ -69,6 +69,7 @@ function numberPatches(folders: readonly string[], uses: readonly PatchUse[]) {
 
 function toUse(patch: TopfPatch, index: number, all: readonly TopfPatch[]): PatchUse {
   const identify = ({ name, scope, text }: TopfPatch) => `${scope} ${name} ${text}`;
+  // A node can apply the same patch twice. Each repetition is placed separately.
   const repeats = all.slice(0, index).filter((other) => identify(other) === identify(patch)).length;
   return {
     patch,

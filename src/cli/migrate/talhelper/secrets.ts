@@ -28,9 +28,12 @@ export async function convertBundle(talconfig: Talconfig) {
   // `marked` is the bundle's text with a placeholder (a "mark") for each variable.
   const { bundle, marked = "" } = await readBundle(talconfig);
 
+  // The AES-CBC encryption secret is passed to a patch as a variable, so it leaves the bundle even without marks.
   const { aescbc } = bundle;
-  if (isEncrypted(source)) talconfig.encrypted.set(file, parseSopsFile(source, file));
-  if (aescbc && isEncrypted(source)) variables.addEncrypted(aescbcVariable, file, `secrets/${aescbcVariable}`, aescbc);
+  if (isEncrypted(source)) {
+    talconfig.encrypted.set(file, parseSopsFile(source, file));
+    if (aescbc) variables.addEncrypted(aescbcVariable, file, `secrets/${aescbcVariable}`, aescbc);
+  }
 
   // A plain secret may be in a file that Git ignores, so it is never copied.
   let copied: readonly ScalarNode[] = [];

@@ -40,15 +40,19 @@ async function collect(
   const sources: Record<string, string> = {};
 
   for (const name of names) {
-    const localAgeKey = name === "SOPS_AGE_KEY" && !environment[name] ? await findAgeKey(context) : undefined;
-    const value =
-      environment[name] ||
-      (shouldPrompt(context.call) ? await askForValue(context.call, name, localAgeKey) : localAgeKey);
+    const fromEnvironment = environment[name];
+    if (fromEnvironment) {
+      values[name] = fromEnvironment;
+      sources[name] = `$${name}`;
+      continue;
+    }
+
+    const localAgeKey = name === "SOPS_AGE_KEY" ? await findAgeKey(context) : undefined;
+    const value = shouldPrompt(context.call) ? await askForValue(context.call, name, localAgeKey) : localAgeKey;
     if (!value) continue;
 
     values[name] = value;
     if (value === localAgeKey) sources[name] = sopsKey;
-    if (value === environment[name]) sources[name] = `$${name}`;
   }
   return { values, sources, result: await tryCredential(values, context) };
 }

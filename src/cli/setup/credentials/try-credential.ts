@@ -42,12 +42,14 @@ export async function tryCredential(
   values: SecretValues,
   context: CredentialContext,
 ): Promise<CredentialResult | undefined> {
+  // All parts belong to the same store, so the first part identifies the scheme of its references.
   const [name = ""] = Object.keys(values);
   const scheme = storeCredentials.get(name);
   if (scheme === undefined) return undefined;
   if (scheme === "ref+sops" && listIdentities(values[name] ?? "").length === 0)
     return { kind: "fails", reason: "An age key starts with AGE-SECRET-KEY-" };
 
+  // SOPS has no setting, so any cluster may use it.
   const clusters = context.layout.clusters.filter((one) => scheme === "ref+sops" || credentialsOf(one).includes(name));
   const tried = await Promise.all(
     clusters.map((cluster) => tryInCluster(cluster, scheme, values, context).catch(toResult)),
@@ -94,13 +96,12 @@ function listReferences(cluster: Cluster, scheme: string, { nodes }: SetupLayout
 async function whyUntestable(cluster: Cluster, scheme: string, values: SecretValues, { state }: CredentialContext) {
   const lacking = credentialsOf(cluster).find((name) => storeCredentials.get(name) === scheme && !(name in values));
   if (lacking !== undefined) return `$${lacking} isn't set`;
-  if (scheme === "ak" && cluster.secrets.akeyless?.accessType === "github")
-    return "OIDC login only works in a workflow job";
+  const isAkeyless = scheme === "ak";
+  if (isAkeyless && cluster.secrets.akeyless?.accessType === "github") return "OIDC login only works in a workflow job";
 
-  const isSentToConfiguredHost = scheme === "ak" || "OP_CONNECT_TOKEN" in values;
-  return isSentToConfiguredHost && (await hasUnmergedSettings(state))
-    ? "the store's address isn't on the default branch yet"
-    : undefined;
+  const isSentToConfiguredHost = isAkeyless || "OP_CONNECT_TOKEN" in values;
+  const isHostUntrusted = isSentToConfiguredHost && (await hasUnmergedSettings(state));
+  return isHostUntrusted ? "the store's address isn't on the default branch yet" : undefined;
 }
 
 /**

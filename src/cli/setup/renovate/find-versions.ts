@@ -32,8 +32,8 @@ export async function findVersionPatterns(
 
     return places.flatMap((place) => {
       const { product } = place;
-      const allowed = places.filter((other) => other.product === product).map(({ line }) => line);
-      const pattern = listPatterns(place, text).find((one) => matchesOnly(one, text, place.line, allowed));
+      const productLines = places.filter((other) => other.product === product).map(({ line }) => line);
+      const pattern = listPatterns(place, text).find((one) => matchesOnly(one, text, place.line, productLines));
       return pattern === undefined ? [] : { product, file, pattern };
     });
   });
@@ -54,6 +54,7 @@ async function readTrackedTexts(layout: RenderedLayout, local: Repository): Prom
  * Terraform replace a machine.
  */
 function listVersionLocations({ nodes, used }: RenderedLayout): readonly VersionLocation[] {
+  // `versions` is a setting of the cluster, so the first node stands for all nodes.
   const fromSettings = [...nodes.values()].flatMap(([first]) =>
     (["Talos", "Kubernetes"] as const).flatMap((product) => {
       const found = first?.versions?.[product === "Talos" ? "talos" : "kubernetes"];

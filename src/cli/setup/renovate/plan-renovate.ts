@@ -56,6 +56,7 @@ export async function planRenovate(call: CommandCall, state: SetupState, layout:
     ...planUnfound(versions),
   ];
   return {
+    // Report what the rules really do: without a version to update, "merge" adds no automerge rule.
     answer: readAnswer({ ...config, text }),
     followsTalos: answer !== "none" && versions.some(({ product }) => product === "Talos"),
     files: [[config.path, text]],

@@ -17,7 +17,8 @@ const runnerJobs = ["plan", "operate", "wait", "drift", "snapshot"];
  */
 export function moveJobs(workflow: Workflow, from: string, to: string): string {
   if (from === to) return workflow.text;
-  return isSelfHosted([from, to]) ? replaceLabel(workflow.text, from, to) : removeRunners(workflow);
+  const areBothSelfHosted = isSelfHosted([from]) && isSelfHosted([to]);
+  return areBothSelfHosted ? replaceLabel(workflow.text, from, to) : removeRunners(workflow);
 }
 
 function replaceLabel(text: string, from: string, to: string): string {

@@ -34,6 +34,8 @@ const defaultPaths: Readonly<Record<Purpose, string>> = {
   sync: ".github/workflows/talos-sync.yaml",
 };
 
+const isMaintained = ({ version }: Workflow) => version !== undefined;
+
 /**
  * Plans the workflow files. A workflow without a version is maintained by the user, so only its pins are updated.
  *
@@ -64,12 +66,14 @@ export async function planWorkflows(
     const existing = findWorkflow(state, purpose);
     const path = choosePath(state, purpose, choices.settings);
     // Don't add a second workflow for the same purpose, or every event would be handled twice.
-    if (existing && (existing.path === path || existing.version === undefined)) continue;
+    if (existing && (existing.path === path || !isMaintained(existing))) continue;
 
     await requireFreeName(state, path);
-    // An existing workflow is renamed, with the updated text from the first loop.
-    desired.set(path, existing ? desired.get(existing.path) : render(purpose, state, choices));
-    if (existing) desired.set(existing.path, undefined);
+    if (existing) {
+      // Rename the workflow to the file that the bot starts, with the updated text from the first loop.
+      desired.set(path, desired.get(existing.path));
+      desired.set(existing.path, undefined);
+    } else desired.set(path, render(purpose, state, choices));
   }
   return desired;
 }
@@ -77,7 +81,8 @@ export async function planWorkflows(
 function listPurposes(state: SetupState, { runner, settings }: WorkflowChoices): readonly Purpose[] {
   if (runner === undefined) return ["diff"];
 
-  const hasUserSyncWorkflow = state.workflows.some(({ version, tasks }) => version === undefined && tasks.has("wait"));
+  // The job "wait" identifies a sync, even in a workflow that also has another purpose.
+  const hasUserSyncWorkflow = state.workflows.some((workflow) => !isMaintained(workflow) && workflow.tasks.has("wait"));
   const needsSync = settings.clusters.some(usesSyncWorkflow) && !hasUserSyncWorkflow;
   return needsSync ? ["diff", "commands", "schedule", "sync"] : ["diff", "commands", "schedule"];
 }
@@ -93,7 +98,7 @@ function refuseNewer(path: string, version: number): void {
 /** Finds the workflow for a purpose, preferring a workflow that `setup` maintains over the user's own. */
 function findWorkflow({ workflows }: SetupState, purpose: Purpose): Workflow | undefined {
   const all = workflows.filter((workflow) => purposeOf(workflow) === purpose);
-  const maintained = all.filter(({ version }) => version !== undefined);
+  const maintained = all.filter(isMaintained);
   return maintained.find(({ path }) => path === defaultPaths[purpose]) ?? maintained[0] ?? all[0];
 }
 
@@ -138,6 +143,7 @@ function update(workflow: Workflow, state: SetupState, choices: WorkflowChoices,
 
 /** Throws if the user has renamed a template job. The update would add the job again, and both would run. */
 function refuseRenamedJobs({ path, tasks }: Workflow, rendered: string): void {
+  // `tasks` maps a job's name to its action inputs, such as "plan auto", which identify the job under any name.
   for (const [name, task] of readWorkflow(path, rendered)?.tasks ?? []) {
     const [renamed] = [...tasks].find(([, own]) => own === task) ?? [];
     if (renamed === undefined || tasks.has(name)) continue;

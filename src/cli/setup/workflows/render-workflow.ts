@@ -54,8 +54,8 @@ export const taskCrons = { drift: "17 5 * * *", snapshot: "43 2 * * *" } as cons
 /** Renders one workflow as YAML. */
 export function renderWorkflow(purpose: Purpose, values: WorkflowValues): string {
   const { secrets } = values;
-  const inputs = ["TALOSCONFIG", "TEAM_TOKEN", ...tailscaleSecrets];
-  const variables = secrets.filter((name) => !inputs.includes(name));
+  const passedAsInputs = ["TALOSCONFIG", "TEAM_TOKEN", ...tailscaleSecrets];
+  const variables = secrets.filter((name) => !passedAsInputs.includes(name));
   const urlVariables = variables.filter((name) => /^TALOS_\w+_URL$/.test(name));
 
   return openTemplates().render(`${purpose}.njk`, {

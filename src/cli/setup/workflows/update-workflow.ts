@@ -57,9 +57,10 @@ const alwaysOverwritten = [
   "jobs.sync.permissions",
 ];
 
-/** The keys that only some settings or versions need. They are removed if the template no longer has them. */
+/** The keys that only some settings or versions need. If the template lacks one, it is removed while rewiring. */
 const optionalKeys = /^on\.(issue_comment|workflow_dispatch\.inputs\.(request-id|until))$/;
 const formerPermission = "jobs.operate.permissions.deployments";
+/** If the template lacks one of these jobs, the job is removed in any update, provided that it uses our action. */
 const optionalJobs = /^jobs\.(snapshot|plan|watch|wait|operate|close|report)$/;
 
 /**
@@ -70,12 +71,15 @@ const triggerFilters = /^on\.\w+\.(paths|branches|workflows)$/;
 
 /** Merges a newly rendered workflow into the existing workflow, preserving comments and key order. */
 export function updateWorkflow(existing: string, rendered: string): UpdatedWorkflow {
-  const [document, template] = [parseDocument(existing), parseDocument(rendered)];
-  const [{ contents: own }, { contents: desired }] = [document, template];
+  const document = parseDocument(existing);
+  const template = parseDocument(rendered);
+  const own = document.contents;
+  const desired = template.contents;
   if (!isMap(own) || !isMap(desired)) throw new TypeError("a workflow must be a mapping");
 
   // The merge edits `document` in place, so compare the versions and find the new jobs first.
-  const merge: Merge = { document, rewires: wiringVersion(own) !== wiringVersion(desired), replaced: [] };
+  const rewires = versionOf(own) !== versionOf(desired) || hasBot(own) !== hasBot(desired);
+  const merge: Merge = { document, rewires, replaced: [] };
   inheritRunner(document, template);
   mergeMap(own, desired, "", merge);
 
@@ -84,11 +88,8 @@ export function updateWorkflow(existing: string, rendered: string): UpdatedWorkf
   return { text: updated, replaced: merge.replaced };
 }
 
-/** Returns a key for the workflow's version and bot mode. A changed key means that the wiring is outdated. */
-function wiringVersion(workflow: YAMLMap): string {
-  const hasBot = workflow.hasIn(["on", "workflow_dispatch", "inputs", "request-id"]);
-  return `${workflow.getIn(["env", versionVariable])} ${hasBot}`;
-}
+const versionOf = (workflow: YAMLMap) => String(workflow.getIn(["env", versionVariable]));
+const hasBot = (workflow: YAMLMap) => workflow.hasIn(["on", "workflow_dispatch", "inputs", "request-id"]);
 
 /** Copies the user's runner group or label list to new jobs, because the templates only have a single label. */
 function inheritRunner(existing: Document, desired: Document): void {
@@ -102,7 +103,7 @@ function inheritRunner(existing: Document, desired: Document): void {
 function listJobsWithTalosconfig(document: Document) {
   const jobs = document.get("jobs");
   const all = isMap(jobs) ? jobs.items.flatMap(({ key, value }) => (isMap(value) ? [{ key, job: value }] : [])) : [];
-  const inputsOf = (job: YAMLMap) => Object(toPlainValue(findOurStep(job.get("steps"), document), document)).with;
+  const inputsOf = (job: YAMLMap) => fieldsOf(findOurStep(job.get("steps"), document), document).with;
   return all.filter(({ job }) => inputsOf(job)?.talosconfig);
 }
 
@@ -129,21 +130,25 @@ function shouldRemove({ key, value }: Pair, prefix: string, { document, rewires 
   return optionalJobs.test(path) && isMap(value) && findOurStep(value.get("steps"), document) !== undefined;
 }
 
+/** Merges a key that both workflows have. If no case applies, the user's value stays. */
 function mergePair(pair: Pair, desired: unknown, path: string, merge: Merge): void {
   const existing = pair.value;
   const isEmpty = isScalar(existing) && existing.value === null;
   const isWiring = wiring.some((pattern) => pattern.test(path));
 
   if (isEmpty || alwaysOverwritten.includes(path)) replace(pair, desired, merge);
-  else if (isWiring) rewire(pair, desired, path, merge);
+  else if (isWiring) replaceIfRewiring(pair, desired, path, merge);
   else if (/^jobs\.[^.]+\.needs$/.test(path)) mergeNeeds(pair, desired, merge);
   else if (isMap(existing) && isMap(desired)) mergeMap(existing, desired, `${path}.`, merge);
   else if (isSeq(existing) && isSeq(desired)) mergeList(existing, desired, path, merge);
 }
 
-function rewire(pair: Pair, desired: unknown, path: string, merge: Merge): void {
+function replaceIfRewiring(pair: Pair, desired: unknown, path: string, merge: Merge): void {
   const was = JSON.stringify(toPlainValue(pair.value, merge.document));
-  if (merge.rewires && replace(pair, desired, merge)) merge.replaced.push({ path, was });
+  if (!merge.rewires) return;
+
+  const hasChanged = replace(pair, desired, merge);
+  if (hasChanged) merge.replaced.push({ path, was });
 }
 
 /** Replaces a pair's value, and returns whether the value changed. */
@@ -183,12 +188,13 @@ function mergePatterns(existing: readonly unknown[], desired: readonly unknown[]
 /** Merges the schedules. A user's entry replaces its task's default time, but not times that the settings require. */
 function mergeSchedules(existing: readonly unknown[], desired: readonly unknown[]): unknown[] {
   const defaults: readonly string[] = [...Object.values(taskCrons), dailySync.cron];
-  const isDefault = (entry: unknown) => defaults.includes(cronOf(entry)) && isMap(entry) && entry.items.length === 1;
+  const hasOnlyCron = (entry: unknown) => isMap(entry) && entry.items.length === 1;
+  const isDefault = (entry: unknown) => defaults.includes(cronOf(entry)) && hasOnlyCron(entry);
   const userEntries = existing.filter((entry) => !isDefault(entry) && !isDerived(cronOf(entry)));
   const userTasks = new Set(userEntries.map(taskOf));
 
-  const isNeeded = (entry: unknown) => !userTasks.has(taskOf(entry)) || !isDefault(entry);
-  return [...desired.filter(isNeeded), ...userEntries];
+  const isOverridden = (entry: unknown) => userTasks.has(taskOf(entry)) && isDefault(entry);
+  return [...desired.filter((entry) => !isOverridden(entry)), ...userEntries];
 }
 
 function cronOf(entry: unknown): string {
@@ -208,16 +214,17 @@ function mergeSteps(existing: YAMLSeq, desired: YAMLSeq, path: string, merge: Me
   else if (isMap(step) && isMap(desiredStep)) mergeMap(step, desiredStep, `${path}.`, merge);
 
   for (const id of [opStep, tunnelStep]) {
-    const hasId = (item: unknown) => Object(toPlainValue(item, merge.document)).id === id;
-    const [own, needed] = [existing.items.find(hasId), desired.items.find(hasId)];
+    const hasId = (item: unknown) => fieldsOf(item, merge.document).id === id;
+    const own = existing.items.find(hasId);
+    const needed = desired.items.find(hasId);
     if (needed === undefined) existing.items = existing.items.filter((item) => !hasId(item));
     else if (own === undefined) existing.items.splice(existing.items.indexOf(step ?? desiredStep), 0, needed);
-    else if (isMap(own) && isMap(needed)) addInputs(own, needed);
+    else if (isMap(own) && isMap(needed)) addTailscaleInputs(own, needed);
   }
 }
 
-/** Adds the inputs that an earlier `setup` may have omitted. The step keeps its pin and its existing inputs. */
-function addInputs(existing: YAMLMap, desired: YAMLMap): void {
+/** Adds the inputs of the Tailscale step that an earlier `setup` may have omitted. Its pin and other inputs stay. */
+function addTailscaleInputs(existing: YAMLMap, desired: YAMLMap): void {
   const inputs = existing.get("with");
   for (const name of ["args", "ping"]) {
     const value = desired.getIn(["with", name], true);
@@ -226,9 +233,15 @@ function addInputs(existing: YAMLMap, desired: YAMLMap): void {
 }
 
 function findOurStep(steps: unknown, document: Document): unknown {
-  return isSeq(steps)
-    ? steps.items.find((step) => isOurs(String(Object(toPlainValue(step, document)).uses)))
-    : undefined;
+  return isSeq(steps) ? steps.items.find((step) => isOurs(String(fieldsOf(step, document).uses))) : undefined;
+}
+
+/** Reads a step's fields. They are all undefined if the step is missing or isn't a mapping. */
+function fieldsOf(
+  step: unknown,
+  document: Document,
+): { id?: unknown; uses?: unknown; with?: { talosconfig?: unknown } } {
+  return Object(toPlainValue(step, document));
 }
 
 /** Returns a node's value, with its aliases resolved. */

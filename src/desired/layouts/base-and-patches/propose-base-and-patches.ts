@@ -37,8 +37,9 @@ function belongsToTool({ nodes, recipe }: ClusterBuild, toolFile: string, texts:
 
   return nodes.some(({ file }) => {
     const path = posix.relative(posix.dirname(toolFile), file);
-    const isNear = !path.startsWith("../") && !path.endsWith(".j2");
-    return isNear || texts.get(toolFile)?.includes(path);
+    const isInToolFolder = !path.startsWith("../");
+    const isJinja = path.endsWith(".j2"); // neither tool renders Jinja
+    return (isInToolFolder && !isJinja) || texts.get(toolFile)?.includes(path);
   });
 }
 
@@ -60,10 +61,7 @@ function proposeClusterSettings(
   const values = proposeValues(nodes, { isGuess: !build.recipe, defined: Object.keys(templates.definitions) });
   const schematic = sharedSchematic(nodes);
 
-  const sources = new Set(nodes.flatMap((node) => node.layers.concat(node.schematic ?? []).map(({ file }) => file)));
-  const inputs = [...sources].flatMap((file) => findInputs(file, texts));
-  const { include: includes = [], unknown: unknownInputs = [] } = Object.groupBy(inputs, ({ kind }) => kind);
-  const usedFiles = [...sources, ...includes.map(({ name }) => name)];
+  const { usedFiles, unknownInputs } = findUsedFiles(nodes, texts);
   const usedText = [...usedFiles.map((file) => texts.get(file)), JSON.stringify(values.config)].join("\n");
 
   const expectedFiles = [...usedFiles, ...listOtherExpectedFiles(build, allBuilds, paths)];
@@ -92,6 +90,7 @@ function proposeClusterSettings(
     remarks: listRemarks(build, folder, unusedOthers),
     config: { ...paths, schematic, ...values.config, todo: [...new Set(todo)] },
     nodes: nodes.map(({ name, role, address, schematic: nodeSchematic }) => {
+      // A path with `{node}` or `{role}` is only shared if it fits every node.
       const usesShared = schematic?.includes("{") || nodeSchematic?.file === schematic;
       const variables = values.byNode.get(name) ?? {};
       return { name, role, address, variables, schematic: usesShared ? undefined : nodeSchematic?.file };
@@ -106,6 +105,16 @@ function proposeClusterSettings(
       templateSettings: templateSettingsOf([...new Set(options)], texts),
     },
   };
+}
+
+type NodeWithSchematic = NodeBuild & { readonly schematic: Layer | undefined };
+
+/** Lists the nodes' layers and schematics with the files that they include, and the inputs that can't be identified. */
+function findUsedFiles(nodes: readonly NodeWithSchematic[], texts: Texts) {
+  const sources = new Set(nodes.flatMap((node) => node.layers.concat(node.schematic ?? []).map(({ file }) => file)));
+  const inputs = [...sources].flatMap((file) => findInputs(file, texts));
+  const includedFiles = inputs.filter(({ kind }) => kind === "include").map(({ name }) => name);
+  return { usedFiles: [...sources, ...includedFiles], unknownInputs: inputs.filter(({ kind }) => kind === "unknown") };
 }
 
 /** Lists the YAML files below a cluster's folder, except those in the folder of a nested cluster. */
@@ -184,8 +193,11 @@ function findSchematic(node: NodeBuild, files: readonly string[]): Layer | undef
   return file === undefined ? undefined : { ...layers[0], file };
 }
 
-/** Returns the schematic path for the whole cluster, or undefined if the nodes need individual settings. */
-function sharedSchematic(nodes: readonly (NodeBuild & { schematic: Layer | undefined })[]): string | undefined {
+/**
+ * Chooses `config.schematic`: the pattern that fits all nodes, or else a fixed `schematic.yaml` that some nodes
+ * override. Returns undefined if there is neither, or if a node has no schematic.
+ */
+function sharedSchematic(nodes: readonly NodeWithSchematic[]): string | undefined {
   const patterns = nodes.map((node) => node.schematic && toPattern(node.schematic.file, node));
   if (patterns.includes(undefined)) return undefined;
   if (new Set(patterns).size === 1) return patterns[0];
@@ -201,23 +213,31 @@ function toPattern(file: string, { name, assumedRole, role = assumedRole, file: 
   return role === undefined ? pattern : pattern.replace(roleWords[role], "{role}");
 }
 
-/** Derives `base`, `patches` and `roleNames` from the layers. `misbuilt` lists the nodes that these don't reproduce. */
-function proposePaths(nodes: readonly NodeBuild[], texts: Texts) {
+/** Finds the word that the repository's paths use for each role, such as `master` for `controlplane`. */
+function findRoleNames(nodes: readonly NodeBuild[]) {
   const paths = [...nodes.flatMap(filesOf), ...nodes.flatMap(({ trace }) => trace.testedPaths)];
   // A node name such as `master-1` must not be taken for the name of a role.
   const withoutNodeNames = nodes.reduce((text, { name }) => text.replaceAll(`/${name}.`, "/"), paths.join(" "));
-  const roleNames = {
+  return {
     controlplane: withoutNodeNames.match(roleWords.controlplane)?.[0] ?? "controlplane",
     worker: withoutNodeNames.match(roleWords.worker)?.[0] ?? "worker",
   };
+}
 
-  // The settings have one base, so the most common base wins. A patch that some node lacks gets `?`, for optional.
+/** Chooses the most common base, and all nodes' patches. A patch that some node lacks gets `?`, for optional. */
+function chooseLayers(nodes: readonly NodeBuild[]) {
   const patternsByNode = nodes.map((node) => node.layers.map(({ file }) => toPattern(file, node)));
-  const byBase = [...Map.groupBy(patternsByNode, ([first]) => first).values()];
+  const byBase = [...Map.groupBy(patternsByNode, ([nodeBase]) => nodeBase).values()];
   const commonestFirst = byBase.toSorted((a, b) => b.length - a.length).flat();
   const [base = "", ...rest] = commonestFirst.reduce(mergeInOrder);
   const patches = rest.map((path) => (patternsByNode.every((list) => list.includes(path)) ? path : `${path}?`));
+  return { base, patches };
+}
 
+/** Derives `base`, `patches` and `roleNames` from the layers. `misbuilt` lists the nodes that these don't reproduce. */
+function proposePaths(nodes: readonly NodeBuild[], texts: Texts) {
+  const roleNames = findRoleNames(nodes);
+  const { base, patches } = chooseLayers(nodes);
   const misbuilt = nodes.filter(({ name, role = "controlplane", layers }) => {
     const files = [base, ...patches]
       .map((path) => layerPath(path, { name, role }, roleNames))
@@ -236,7 +256,7 @@ function proposePaths(nodes: readonly NodeBuild[], texts: Texts) {
   };
 }
 
-/** Inserts each new patch of `list` after the path that precedes it there. The base stays first. */
+/** Inserts each new patch after its predecessor in `list`: [base, b] and [otherBase, a, b] give [base, a, b]. */
 function mergeInOrder(merged: string[], list: string[]): string[] {
   const result = [...merged];
   for (const [index, path] of list.entries()) {

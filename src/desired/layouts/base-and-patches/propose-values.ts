@@ -30,8 +30,8 @@ interface Use {
 /**
  * Proposes the variables, definitions and data files that the templates need.
  *
- * In the result, `byNode` has the variables that differ between nodes, and `assumed` has the values for an offline
- * diff.
+ * In the result, `byNode` has the variables that differ between nodes. `config` has a TODO for each unknown value.
+ * An offline diff uses `assumed` instead, which has a stand-in for such a value, unless its name is in `unset`.
  * @param options.isGuess there is no recipe, so shared values come from naming conventions
  * @param options.defined the names that `.minijinja.toml` already defines
  */
@@ -58,13 +58,15 @@ export function proposeValues(
 
     const { section, name } = first;
     const value = isGuess ? conventionalValue(name) : sharedValue(name, uses);
-    // The settings have per-node variables, but no per-node definitions.
-    const isPerNode = value === undefined && section === "variables" && dependsOnlyOn("name", uses);
-    if (isPerNode) {
+    if (value !== undefined) {
+      config[section].set(name, value);
+      assumed[section].set(name, value);
+    } else if (section === "variables" && hasOneValuePerNode(uses)) {
+      // The settings have per-node variables, but no per-node definitions.
       for (const use of uses) byNode.set(use.node.name, { ...byNode.get(use.node.name), [name]: use.value ?? "" });
     } else {
-      config[section].set(name, value ?? todoValue(uses.find((use) => use.value === undefined) ?? first));
-      assumed[section].set(name, value ?? assumeForOfflineDiff(first, uses));
+      config[section].set(name, todoValue(uses.find((use) => use.value === undefined) ?? first));
+      assumed[section].set(name, assumeForOfflineDiff(first, uses));
     }
 
     if (uses.some((use) => /^v?\d+\.\d+\.\d+$/.test(use.value ?? ""))) {
@@ -128,14 +130,19 @@ function findUses({ file, template }: Layer, node: Node, defined: readonly strin
       const passed = template?.variables.get(name) ?? implicitValue(name, texts.get(file) ?? "", node);
       return [{ section: "variables", name, node, file, passed, value: toSetting(passed, node) }];
     }
+    if (kind !== "definition") return [];
 
     // A typed definition, `-D name:=value`, is stored under `name:`.
     const typed = template?.definitions.get(`${name}:`);
-    const passed = typed ?? template?.definitions.get(name);
-    if (kind !== "definition" || (passed === undefined && [...defined, ...namesInDataFiles].includes(name))) return [];
-    const literal = simpleJson.test(typed ?? "") ? `{{ ${typed} }}` : undefined;
-    const value = typed === undefined ? toSetting(passed, node) : literal;
-    return [{ section: "definitions", name, node, file, passed, value }];
+    if (typed !== undefined) {
+      const value = simpleJson.test(typed) ? `{{ ${typed} }}` : undefined;
+      return [{ section: "definitions", name, node, file, passed: typed, value }];
+    }
+
+    const passed = template?.definitions.get(name);
+    const isDefinedElsewhere = defined.includes(name) || namesInDataFiles.includes(name);
+    if (passed === undefined && isDefinedElsewhere) return [];
+    return [{ section: "definitions", name, node, file, passed, value: toSetting(passed, node) }];
   });
 }
 
@@ -174,47 +181,60 @@ function toSetting(passed: string | undefined, { trace, schematic }: Node): stri
   });
 }
 
-/** A variable name, the template to propose for it, and the value that a recipe must pass for the template to fit. */
-type Convention = readonly [name: RegExp, value: string, valueFor: (node: Node) => string | undefined];
+/** The template to propose for a variable whose name matches `pattern`. */
+interface Convention {
+  readonly pattern: RegExp;
+  readonly template: string;
+  /** The value that a recipe must pass for the template to fit. Without it, the template is only used as a guess. */
+  readonly valueFor?: (node: Node) => string | undefined;
+}
 
-const roleFlag = (name: RegExp, role: string): readonly Convention[] => [
-  [name, `{{ 'true' if node.role == '${role}' else '' }}`, (node) => node.role && (node.role === role ? "true" : "")],
-  [name, `{{ node.role == '${role}' }}`, (node) => node.role && `{{ ${node.role === role} }}`],
+/** Builds the conventions for a flag that is passed as text (`true` or empty), or as a typed boolean. */
+const roleFlag = (pattern: RegExp, role: string): readonly Convention[] => [
+  {
+    pattern,
+    template: `{{ 'true' if node.role == '${role}' else '' }}`,
+    valueFor: (node) => node.role && (node.role === role ? "true" : ""),
+  },
+  { pattern, template: `{{ node.role == '${role}' }}`, valueFor: (node) => node.role && `{{ ${node.role === role} }}` },
 ];
 
 /** The meanings of common variable names. They keep the settings correct for roles that the cluster adds later. */
 const conventions: readonly Convention[] = [
   ...roleFlag(/^(IS_?)?(CONTROLLER|CONTROL_?PLANE|CP|MASTER)$/i, "controlplane"),
   ...roleFlag(/^(IS_?)?WORKER$/i, "worker"),
-  [/^(TALOS_)?SCHEMATIC(_ID)?$/i, "{{ node.schematic }}", () => undefined],
-  [/^((NODE|MACHINE)_?(ROLE|TYPE)|ROLE)$/i, "{{ node.role }}", (node) => node.role],
-  [/^(NODE|NODE_?NAME|HOSTNAME)$/i, "{{ node.name }}", (node) => node.name],
-  [/^NODE_(IP|ADDRESS)$/i, "{{ node.address }}", () => undefined],
+  { pattern: /^(TALOS_)?SCHEMATIC(_ID)?$/i, template: "{{ node.schematic }}" },
+  { pattern: /^((NODE|MACHINE)_?(ROLE|TYPE)|ROLE)$/i, template: "{{ node.role }}", valueFor: (node) => node.role },
+  { pattern: /^(NODE|NODE_?NAME|HOSTNAME)$/i, template: "{{ node.name }}", valueFor: (node) => node.name },
+  { pattern: /^NODE_(IP|ADDRESS)$/i, template: "{{ node.address }}" },
 ];
 
 function conventionalValue(name: string): string | undefined {
-  return conventions.find(([pattern]) => pattern.test(name))?.[1];
+  return conventions.find(({ pattern }) => pattern.test(name))?.template;
 }
 
 /** Finds one value or expression that is right for all nodes, if there is one. */
 function sharedValue(name: string, uses: readonly Use[]): string | undefined {
-  if (!dependsOnlyOn("name", uses)) return undefined;
+  if (!hasOneValuePerNode(uses)) return undefined;
 
   const convention = conventions.find(
-    ([pattern, , valueFor]) => pattern.test(name) && uses.every(({ node, value }) => valueFor(node) === value),
+    ({ pattern, valueFor }) => pattern.test(name) && uses.every(({ node, value }) => valueFor?.(node) === value),
   );
-  if (convention !== undefined) return convention[1];
+  if (convention !== undefined) return convention.template;
   if (uses.every(({ node, value }) => value === node.name)) return "{{ node.name }}";
   if (new Set(uses.map(({ value }) => value)).size === 1) return uses[0]?.value;
 
   const isAboutRole =
     /CONTROL|WORKER|ROLE|TYPE/i.test(name) &&
     uses.every(({ node, value }) => node.role && /^[\w-]*$/.test(value ?? ""));
-  if (!isAboutRole || !dependsOnlyOn("role", uses)) return undefined;
+  if (!isAboutRole || !hasOneValuePerRole(uses)) return undefined;
 
   const valueFor = (role: string) => uses.find(({ node }) => node.role === role)?.value;
   return `{{ '${valueFor("controlplane")}' if node.role == 'controlplane' else '${valueFor("worker")}' }}`;
 }
+
+const hasOneValuePerNode = (uses: readonly Use[]) => dependsOnlyOn("name", uses);
+const hasOneValuePerRole = (uses: readonly Use[]) => dependsOnlyOn("role", uses);
 
 /** Checks that all values are known, and equal for nodes with the same name or role. */
 function dependsOnlyOn(key: "name" | "role", uses: readonly Use[]): boolean {

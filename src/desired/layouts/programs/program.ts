@@ -35,7 +35,7 @@ const configFolder = /talos|patch|node|machine|template|manifest|schematic/i;
 export function referencedBy(files: readonly string[], texts: Texts): IsInput {
   const words = files.flatMap((file) => listPaths(texts.get(file)).map((word) => ({ file, word })));
   const paths = words.flatMap(({ file, word }) => {
-    const path = word.replace(/^\*\//, "");
+    const path = word.replace(/^\*\//, ""); // `$ROOT/patches` is read as `patches`
     return [posix.join(posix.dirname(file), path), posix.join(".", path)];
   });
   // Cut each path before its first segment with a variable: `sites/$SITE.yaml` gives `sites/`.
@@ -43,9 +43,13 @@ export function referencedBy(files: readonly string[], texts: Texts): IsInput {
   const isReferencedFolder = (folder: string) =>
     configFolder.test(folder) && (fixedPaths.has(folder) || fixedPaths.has(`${folder}/`));
 
-  // `sites/$SITE.yaml` is any YAML file in that folder, and `$SITE/hosts.csv` is that file in any folder.
-  const extensionGlobs = new Set(paths.filter((path) => /^[^*]+\/[^/]*\*[^/]*$/.test(path)).map(extensionGlobOf));
-  const inAnyFolder = words.filter(({ word }) => /^\*\/[^*]+\.\w+$/.test(word) && !commonName.test(word));
+  // `sites/$SITE.yaml` is any YAML file in that folder.
+  const variableNameInFixedFolder = /^[^*]+\/[^/]*\*[^/]*$/;
+  const extensionGlobs = new Set(paths.filter((path) => variableNameInFixedFolder.test(path)).map(extensionGlobOf));
+
+  // `$SITE/hosts.csv` is that file in any folder.
+  const fixedNameInVariableFolder = /^\*\/[^*]+\.\w+$/;
+  const inAnyFolder = words.filter(({ word }) => fixedNameInVariableFolder.test(word) && !commonName.test(word));
   const fileNames = new Set(inAnyFolder.map(({ word }) => posix.basename(word)));
 
   return (path) =>
@@ -80,7 +84,7 @@ const toolFile = /^(\.(?!env)|renovate|mise|aqua|devbox|flake|taskfile|justfile|
  * If the folder is the repository root, only the files directly in the root count.
  */
 export function isInProject(folders: ReadonlySet<string | undefined>, path: string): boolean {
-  const folder = foldersOf(path).find((one, depth) => folders.has(one) && (one !== "." || depth === 0));
+  const folder = foldersOf(path).find((parent, levelsUp) => folders.has(parent) && (parent !== "." || levelsUp === 0));
   return folder !== undefined && !appFolder.test(path.slice(folder.length)) && !toolFile.test(posix.basename(path));
 }
 

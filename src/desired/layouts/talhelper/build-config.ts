@@ -83,7 +83,8 @@ function generate({ role, image }: TalhelperNode, bundle: SecretsBundle, talconf
 function applyPatch(before: MachineConfig, patch: Patch, talconfig: Talconfig): PatchStep {
   const documents = patch.documents.map((root) => withPlainKeys(root, talconfig));
   const parsed = readPatchDocuments(documents, documents[0]?.origin?.file ?? talconfig.file);
-  const untouchedDocuments = parsed.kind === "strategic" ? [] : before.documents.slice(1);
+  const isJsonPatch = parsed.kind !== "strategic";
+  const untouchedDocuments = isJsonPatch ? before.documents.slice(1) : [];
   if (untouchedDocuments.length > 0)
     talconfig.remarks.warn(
       "patch_outdated",
@@ -140,9 +141,10 @@ function legacyFieldPatches({ declaration, section }: TalhelperNode, talconfig: 
 /** Lists a node's patches and extra manifests in the order in which they are applied. */
 function patchEntries({ declaration, section }: TalhelperNode, root: ConfigNode): readonly PatchEntry[] {
   const entriesAt = (map: ConfigNode | undefined, key: string, scope: PatchScope) =>
-    talconfigItemsAt(map, key).map((entry) => ({ entry, scope, isManifest: key !== "patches" }));
-  const inherited = (key: string, override: string) =>
-    flagAt(declaration, override) && nodeAt(declaration, key) ? [] : entriesAt(section, key, "role");
+    talconfigItemsAt(map, key).map((entry) => ({ entry, scope, isManifest: key === "extraManifests" }));
+  // An override flag drops the role's list only if the node has a list of its own.
+  const inherited = (key: string, overrideFlag: string) =>
+    flagAt(declaration, overrideFlag) && nodeAt(declaration, key) ? [] : entriesAt(section, key, "role");
   return [
     ...inherited("patches", "overridePatches"),
     ...entriesAt(declaration, "patches", "node"),

@@ -20,7 +20,11 @@ import { entriesOf, flagAt, type Talconfig, talconfigItemsAt } from "./talconfig
 import { mark } from "./variables.ts";
 import { versionContract } from "./versions.ts";
 
-/** A patch as plain data. `keys` lists the talconfig fields that the patch comes from, separated by spaces. */
+/**
+ * A patch as plain data. A document without `kind` patches the v1alpha1 config, and is dropped if it is empty.
+ *
+ * `keys` names talconfig fields, separated by spaces. It only decides the patch's `sources` and `scope`.
+ */
 type Draft = readonly [name: string, keys: string, ...documents: MapData[]];
 
 /** The internal variable in which `readBundle` stores the bundle's AES-CBC key. */
@@ -49,12 +53,12 @@ export async function fieldPatches(node: TalhelperNode, talconfig: Talconfig): P
 /** Removes empty lists and empty generated maps. A map that the user wrote has a line number, and is kept. */
 function withoutEmpty(node: ConfigNode): ConfigNode | undefined {
   if (node.kind === "scalar") return node;
-  const isUserWritten = node.kind === "map" && node.origin?.line !== undefined;
-  const rest = node.kind === "map" && !isUserWritten ? mapChildren(node, withoutEmpty) : node;
-  return isEmpty(rest) && !isUserWritten ? undefined : rest;
+  if (node.kind === "map" && node.origin?.line !== undefined) return node;
+  const pruned = node.kind === "map" ? mapChildren(node, withoutEmpty) : node;
+  return isEmpty(pruned) ? undefined : pruned;
 }
 
-const hasLinkDocuments = (talconfig: Talconfig) => hasFeature(versionContract(talconfig).text, "network-documents");
+const usesNetworkDocuments = (talconfig: Talconfig) => hasFeature(versionContract(talconfig).text, "network-documents");
 
 async function clusterDrafts(node: TalhelperNode, talconfig: Talconfig): Promise<readonly Draft[]> {
   const { root, variables } = talconfig;
@@ -67,7 +71,7 @@ async function clusterDrafts(node: TalhelperNode, talconfig: Talconfig): Promise
   const declaredHostname = scalarAt(node.declaration, "hostname");
   const hostname =
     declaredHostname && withText(declaredHostname, mark(".Node.Host") + declaredHostname.text.slice(node.host.length));
-  const hostnamePatch = hasLinkDocuments(talconfig)
+  const hostnamePatch = usesNetworkDocuments(talconfig)
     ? { kind: "HostnameConfig", auto: "off", hostname }
     : { machine: { network: { hostname } } };
 
@@ -94,7 +98,7 @@ async function nodeDrafts(node: TalhelperNode, talconfig: Talconfig): Promise<re
   const documentsFor = (key: string, kind: string) =>
     talconfigItemsAt(fields, key).map((item) => ({ kind, ...entriesOf(item) }));
 
-  const usesImageArguments = hasLinkDocuments(talconfig) || flagAt(fields, "machineSpec.useUKI");
+  const usesImageArguments = usesNetworkDocuments(talconfig) || flagAt(fields, "machineSpec.useUKI");
   const kernelArguments = "schematic.customization.extraKernelArgs";
   const extraKernelArgs = usesImageArguments ? [] : talconfigItemsAt(fields, kernelArguments);
   const overridesCertSANs = flagAt(declaration, "overrideMachineCertSANs") && nodeAt(declaration, "certSANs");
@@ -167,7 +171,7 @@ function resolver(fields: ConfigNode, talconfig: Talconfig): MapData {
   const disableDefault = flagAt(fields, "disableSearchDomain");
   if (nameservers.length === 0 && !disableDefault) return {};
 
-  if (hasLinkDocuments(talconfig)) {
+  if (usesNetworkDocuments(talconfig)) {
     return {
       kind: "ResolverConfig",
       nameservers: nameservers.map((address) => ({ address })),
@@ -178,7 +182,7 @@ function resolver(fields: ConfigNode, talconfig: Talconfig): MapData {
 }
 
 function links(interfaces: readonly ConfigNode[], talconfig: Talconfig): readonly MapData[] {
-  if (hasLinkDocuments(talconfig)) return linkDocuments(interfaces, talconfig);
+  if (usesNetworkDocuments(talconfig)) return linkDocuments(interfaces, talconfig);
   return [{ machine: { network: { interfaces } } }];
 }
 

@@ -1,7 +1,11 @@
 import { posix } from "node:path";
 import type { RepositoryFiles } from "../../cluster/repository-files.ts";
 
-/** Checks whether a .gitignore in any parent folder matches a file. Supports `*`, but not negation with `!`. */
+/**
+ * Estimates whether a .gitignore in any parent folder matches a file.
+ *
+ * It supports only `*`, and can match more than Git does: it skips `!` lines, and even `/a.yaml` matches at any depth.
+ */
 export async function isIgnored(file: string, files: RepositoryFiles): Promise<boolean> {
   const segments = file.split("/");
   for (const depth of segments.keys()) {

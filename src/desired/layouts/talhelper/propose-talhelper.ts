@@ -28,18 +28,17 @@ function proposeTalconfig(file: string, texts: Texts): Proposal {
 
   const patches = talconfig.match(/(?<=@)[\w./-]+/g)?.map((path) => posix.join(folder, path)) ?? [];
   const otherBundle = defaultFiles("talsecret").length === 0 ? findOtherBundle(folder, texts) : undefined;
-  const inputs = [file, ...patches, ...(otherBundle ? [otherBundle] : defaultFiles("talsecret"))];
+  const bundles = otherBundle ? [otherBundle] : defaultFiles("talsecret");
+  const inputText = readWithoutComments([file, ...patches, ...bundles]);
 
-  const otherEnvFile = findOtherEnvFile(
-    folder,
-    unsetIn(readWithoutComments(inputs), readWithoutComments(defaultFiles("talenv"))),
-    texts,
-  );
+  const unsetByDefault = unsetIn(inputText, readWithoutComments(defaultFiles("talenv")));
+  const otherEnvFile = findOtherEnvFile(folder, unsetByDefault, texts);
   const envFiles = [...defaultFiles("talenv"), ...(otherEnvFile ? [otherEnvFile] : [])];
+  const envText = readWithoutComments(envFiles);
 
   // An unset variable may be a secret, so treat it as a secret until the user moves it to config.variables.
-  const fromShell = unsetIn(readWithoutComments(inputs), readWithoutComments(envFiles)).map((name) => `env://${name}`);
-  const text = [readWithoutComments(inputs), readWithoutComments(envFiles), ...fromShell].join("\n");
+  const fromShell = unsetIn(inputText, envText).map((name) => `env://${name}`);
+  const text = [inputText, envText, ...fromShell].join("\n");
 
   const clusterName = /^clusterName: *(?:&\S+ +)?["']?([^\s"']+)/m.exec(talconfig)?.[1] ?? "";
   return {
@@ -49,7 +48,7 @@ function proposeTalconfig(file: string, texts: Texts): Proposal {
       `Nodes, versions and patches come from ${file}.`,
       ...(text.includes("ENC[") ? ["To compare with live nodes, set SOPS_AGE_KEY or SOPS_AGE_KEY_FILE."] : []),
     ],
-    config: { talhelper: file, envFiles: otherEnvFile && envFiles, secretsBundle: otherBundle },
+    config: { talhelper: file, envFiles: otherEnvFile ? envFiles : undefined, secretsBundle: otherBundle },
     nodes: [],
     secrets: proposeSecrets(text),
   };

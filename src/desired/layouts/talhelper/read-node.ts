@@ -23,6 +23,7 @@ export interface TalhelperNode {
   readonly fields: ConfigNode;
   /** The install image. The version and a computed schematic ID are still marks (see variables.ts). */
   readonly image: string;
+  /** `text` and `written` are absent if the node has no `schematic`, or if `talosImageURL` overrides it. */
   readonly schematic: { readonly id: string; readonly text?: string; readonly written?: ConfigNode };
 }
 
@@ -30,6 +31,7 @@ export interface TalhelperNode {
 export async function readNode(declaration: ConfigNode, talconfig: Talconfig): Promise<TalhelperNode> {
   const isControlPlane = flagAt(declaration, "controlPlane");
   const section = nodeAt(talconfig.root, isControlPlane ? "controlPlane" : "worker");
+  // A node's `""` or `false` doesn't override its section. Neither does a `machineSpec` with only such values.
   const ownFields = Object.entries(entriesOf(declaration)).filter(([key, node]) =>
     key === "machineSpec" ? !Object.values(entriesOf(node)).every(isGoZeroValue) : !isGoZeroValue(node),
   );
@@ -52,8 +54,9 @@ const isGoZeroValue = (node: ConfigNode) => node.kind === "scalar" && (node.text
 
 function readHost(declaration: ConfigNode): string {
   const { text } = requiredAt(declaration, "hostname", scalarAt);
-  const host = hasMark(text) ? text.replace(/\..*/, "") : text;
-  return hasMark(host) ? "" : host;
+  if (!hasMark(text)) return text;
+  const firstLabel = text.replace(/\..*/, "");
+  return hasMark(firstLabel) ? "" : firstLabel;
 }
 
 function factoryImage(fields: ConfigNode, talconfig: Talconfig): string {

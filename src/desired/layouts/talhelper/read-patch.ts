@@ -40,7 +40,14 @@ export interface PatchEntry {
   readonly isManifest?: boolean;
 }
 
-/** Reads an inline patch or a patch file, renders its template actions, and turns its variables into marks. */
+/**
+ * Reads a patch. How its entry is written decides what is expanded:
+ *
+ * - inline text: variables, then template actions
+ * - `@FILE`: template actions, then variables
+ * - `FILE`: nothing
+ * - an extra manifest: only template actions, unless the file is encrypted
+ */
 export async function readPatch(source: PatchEntry, node: TalhelperNode, talconfig: Talconfig): Promise<Patch> {
   const { entry, scope, isManifest } = source;
   if (entry.kind !== "scalar") throw refusal(entry, "A patch isn't text", "Start it with |- or write @FILE.");
@@ -54,7 +61,6 @@ export async function readPatch(source: PatchEntry, node: TalhelperNode, talconf
   const isVerbatim = /^[\w./-]+$/.test(entry.text) && !isManifest;
   const isInline = !isVerbatim && !isManifest && !entry.text.startsWith("@");
   if (isInline) {
-    // Here variables come before template actions. In a patch file, below, the order is the reverse.
     const start = startOfText(entry, talconfig);
     const { text, origins } = render(variables.markYaml(entry.text, start), start, node, talconfig);
     return { ...patch, text, documents: parseYaml(variables.withPlainValues(text), { file: start.file, origins }) };
@@ -65,18 +71,18 @@ export async function readPatch(source: PatchEntry, node: TalhelperNode, talconf
 
   const name = posix.basename(file).replace(/^\d+[-_]|\.(ya?ml|json|tpl)\b/g, "");
   const content = await readTalhelperFile(file, talconfig.files);
-  const hasVariables = !isVerbatim && !isManifest;
+  const expandsVariables = !isVerbatim && !isManifest;
   if (isEncrypted(content)) {
     talconfig.encrypted.set(file, parseSopsFile(content, file));
     const documents = await readWithReferences(file, talconfig);
     const expand = (root: ConfigNode) => mapScalars(root, (value) => expandScalar(value, node, talconfig));
-    return { ...patch, name, file, text: content, documents: hasVariables ? documents.map(expand) : documents };
+    return { ...patch, name, file, text: content, documents: expandsVariables ? documents.map(expand) : documents };
   }
 
   talconfig.plain.add(file);
   const start = { file, line: 1 };
   const rendered = isVerbatim ? asWritten(content, start) : render(content, start, node, talconfig);
-  const text = hasVariables ? variables.markYaml(rendered.text, start) : rendered.text;
+  const text = expandsVariables ? variables.markYaml(rendered.text, start) : rendered.text;
   const documents = parseYaml(variables.withPlainValues(text), { file, origins: rendered.origins });
   return { ...patch, name, file, text, documents };
 }
@@ -86,8 +92,9 @@ export async function skipIfGitIgnored(
   file: string,
   { files, remarks, allowsPlaceholders }: Talconfig,
 ): Promise<boolean> {
-  const isMissing = allowsPlaceholders && (await files.read(file)) === undefined;
-  if (!isMissing || !(await isIgnored(file, files))) return false;
+  if (!allowsPlaceholders) return false;
+  const exists = (await files.read(file)) !== undefined;
+  if (exists || !(await isIgnored(file, files))) return false;
 
   remarks.add({
     code: "file_ignored",

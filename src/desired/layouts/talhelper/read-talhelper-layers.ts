@@ -27,7 +27,7 @@ import { isUnknown, talosVersion, versionContract } from "./versions.ts";
 export async function readTalhelperLayers(cluster: Cluster, node: Node, context: RenderContext): Promise<ConfigLayers> {
   const { base: file, envFiles, secretsBundle: secretFile } = cluster.config;
   const remarks = new Remarks();
-  const shell = await openShell(cluster, node, context);
+  const shell = await createEnvironment(cluster, node, context);
   const reading = { ...context, shell, remarks, defaultVersion: cluster.talosVersion };
   const talconfig = await readTalconfig({ file, envFiles, secretFile }, reading);
 
@@ -57,7 +57,7 @@ export async function readTalhelperLayers(cluster: Cluster, node: Node, context:
 }
 
 /** Creates talhelper's environment. It has only the variables in the settings, so a pull request can't read others. */
-async function openShell(cluster: Cluster, node: Node, context: RenderContext): Promise<TalhelperEnvironment> {
+async function createEnvironment(cluster: Cluster, node: Node, context: RenderContext): Promise<TalhelperEnvironment> {
   const scope = { node: { ...node, schematic: "" }, cluster: { name: cluster.name } };
   // talhelper reads its env files itself, because they can be encrypted.
   const { environment } = await nodeVariables({ ...nodeSources(cluster, node.name), envFiles: [] }, scope, context);
@@ -137,6 +137,7 @@ function refuseNewerDocuments(steps: readonly PatchStep[], talconfig: Talconfig)
   const isOlder = !isUnknown(version) && !hasFeature(version.text, "kubernetes-documents");
   if (isOlder || !talconfig.allowsPlaceholders) return;
 
+  // A patch that failed isn't in `steps`, so its kind can only be found in the error's message.
   const kinds = steps.flatMap(({ patch }) => patch.documents.map((root) => scalarAt(root, "kind")?.text));
   const kind = newerKind.exec([...kinds, talconfig.remarks.firstError?.message].join(" "))?.[0];
   if (kind === undefined) return;
@@ -157,7 +158,8 @@ function checkAddress(entry: TalhelperNode, cluster: Cluster, node: Node, talcon
   const isContactedByName = node.address === nodeSources(cluster, node.name).fileName;
   if (talconfig.allowsPlaceholders || !isContactedByName || !ipAddress || !hasMark(ipAddress.text)) return [];
 
-  if (node.address !== entry.host)
+  const hasGeneratedName = node.address !== entry.host;
+  if (hasGeneratedName)
     throw refusal(ipAddress, `The address of ${node.name} is a secret`, "Set the node's address in the settings.");
 
   const message = `The ipAddress of ${node.name} is a secret, so the node is contacted by its name`;

@@ -26,6 +26,7 @@ const isEncrypted = (text: string) => text.startsWith("ENC[");
 /** Checks whether a text is encrypted, or still has a variable or a secret reference. */
 const isUnresolved = (text: string) => isEncrypted(text) || /\$|:\/\//.test(text);
 
+/** Reads the variables of the settings, except templates, and then of the env files. An encrypted value is null. */
 async function readPlainVariables(file: string, config: ConfigSources, files: RepositoryFiles) {
   const variables = new Map(Object.entries(config.variables).filter(([, text]) => !text?.includes("{")));
   for (const path of config.envFiles ?? (await findBeside(file, "talenv", files))) {
@@ -44,7 +45,8 @@ function talconfigSchema(variables: ReadonlyMap<string, string | null>) {
   const substitute = (value: unknown) =>
     String(value ?? "").replace(variableUse, (whole, bare, braced, fallback) => {
       const text = variables.get(bare ?? braced);
-      return text === null ? whole : text || (fallback ?? whole);
+      if (text === null) return whole;
+      return text || (fallback ?? whole);
     });
   const substitutedText = (rule: string, isValid: (value: string) => boolean) =>
     z.pipe(z.pipe(z.optional(z.unknown()), z.transform(substitute)), z.string().check(z.refine(isValid, rule)));
@@ -63,7 +65,10 @@ function talconfigSchema(variables: ReadonlyMap<string, string | null>) {
   return z.object({ nodes: z.array(node, listRule).check(z.minLength(1, listRule)) }, "must be a map");
 }
 
-/** Recognizes a true flag, even if encrypted: SOPS doesn't hide lengths, and `true` has four bytes, `false` five. */
+/**
+ * Recognizes a true flag, even if it is encrypted. SOPS doesn't hide lengths: in base64, the four bytes of `true` take
+ * six characters, and the five bytes of `false` take seven.
+ */
 const isTrue = (flag: string) => /^(true|y|yes|on|ENC\[AES256_GCM,data:[\w+/]{6}==,.*)$/i.test(flag);
 const isFalse = (flag: string) => /^(false|no?|off|ENC\[AES256_GCM,data:[\w+/]{7}=,.*|)$/i.test(flag);
 

@@ -59,7 +59,7 @@ export interface Talconfig extends ReadContext {
   readonly encrypted: Map<string, SopsFile>;
   /** The plain files that were read so far. */
   readonly plain: Set<string>;
-  /** The locations of the templates rendered so far that do more than print a value. */
+  /** The templates rendered so far that do more than print a value. A migration to topf warns about each of them. */
   readonly computed: RemarkLocation[];
 }
 

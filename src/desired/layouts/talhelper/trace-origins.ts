@@ -39,8 +39,10 @@ function definitionOf({ text, origin }: ScalarNode, { variables, written }: Talc
   const variable = variables.uses.findLast((use) => isOnLine(use.origin))?.variable;
   if (variable === undefined) return undefined;
 
-  // The images are built from the versions.
+  // Comparing the text doesn't work for a version, which becomes part of an image, or for a secret's reference.
   const isVersion = ["talosVersion", "kubernetesVersion"].some((key) => isOnLine(scalarAt(written, key)?.origin));
-  const isSecret = variable.kind === "secret";
-  return isVersion || isSecret || text === variable.text ? variable.origin : undefined;
+  if (isVersion || variable.kind === "secret") return variable.origin;
+
+  const isWholeValue = text === variable.text;
+  return isWholeValue ? variable.origin : undefined;
 }

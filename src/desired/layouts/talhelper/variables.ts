@@ -72,9 +72,15 @@ export class Variables {
   readEncrypted({ file, documents }: SopsFile): void {
     const read = (node: ConfigNode, path: readonly string[]): void => {
       const name = path.at(-1) ?? "";
-      if (node.kind === "map") for (const [key, child] of node.entries) read(child, [...path, key]);
-      else if (node.kind === "list" || !/^[\w./]+$/.test(path.join("/"))) throw invalidLineError(node);
-      else if (/^ENC\[|[$\\]/.test(node.text)) this.addEncrypted(name, file, path.join("/"), node);
+      if (node.kind === "map") {
+        for (const [key, child] of node.entries) read(child, [...path, key]);
+        return;
+      }
+
+      const pointer = path.join("/");
+      if (node.kind === "list" || !/^[\w./]+$/.test(pointer)) throw invalidLineError(node);
+      const isLiteral = !node.text.startsWith("ENC[") && !/[$\\]/.test(node.text);
+      if (!isLiteral) this.addEncrypted(name, file, pointer, node);
       else this.byName.set(name, { kind: "plain", text: node.text, origin: node.origin });
     };
     for (const root of documents) read(root, []);
@@ -116,12 +122,14 @@ export class Variables {
   /** Returns the mark for `NAME` or `NAME:-default`, or the default if it applies. Errors go to `remarks`. */
   markOne(expression: string, origin: Origin): string {
     const [, name, fallback] = nameWithDefault.exec(expression) ?? [];
-    const variable = this.byName.get(name ?? "");
-    if (name === undefined || (variable?.text === "" && !fallback)) {
-      const message = name ? `The variable ${name} is empty` : "Cannot read this use of $";
+    const reportError = (message: string) => {
       this.remarks.addError(refusal({ origin }, message, "Write the value itself. For a dollar sign, write $$."));
       return "";
-    }
+    };
+    if (name === undefined) return reportError("Cannot read this use of $");
+
+    const variable = this.byName.get(name);
+    if (variable?.text === "" && !fallback) return reportError(`The variable ${name} is empty`);
 
     // A variable that `addUnset` registered for an earlier use is still unset.
     const isSet = variable !== undefined && (variable.kind !== "shell" || this.shell.variables.has(name));

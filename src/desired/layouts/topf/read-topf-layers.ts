@@ -37,10 +37,11 @@ export async function readTopfLayers(cluster: Cluster, node: Node, context: Rend
   const file = cluster.config.base;
   const topf = await readTopfFile(file, context.files);
   const entry = findEntry(topf, nodeSources(cluster, node.name).fileName);
-  const version = desiredVersion(topf, entry, cluster, context);
-  const isVersionKnown = !hasPlaceholder(version.text);
-  const versionFromGit = isVersionKnown ? version.text : (context.assumedVersion ?? assumedTalos);
-  const talosVersion = context.runningVersion ?? versionFromGit;
+  const desired = desiredVersion(topf, entry, cluster, context);
+  const isVersionKnown = !hasPlaceholder(desired.text);
+  // The install image has the desired version. Templates and the config's format use the running version, if known.
+  const desiredOrAssumed = isVersionKnown ? desired.text : (context.assumedVersion ?? assumedTalos);
+  const talosVersion = context.runningVersion ?? desiredOrAssumed;
   const environment = await readEnvironment(cluster, node, context);
 
   // All of the node's templates count toward one work limit.
@@ -60,19 +61,19 @@ export async function readTopfLayers(cluster: Cluster, node: Node, context: Rend
   }
   const schematicId = schematic?.id ?? schematicSetting?.text ?? emptySchematic;
 
-  // The version contract is the Talos version whose config format is generated.
+  // The contract is the Talos version whose config format is generated. `newestForm` caps it, to mimic an older topf.
   const { newestForm = talosVersion } = context;
   const contractVersion = atLeast(talosVersion, newestForm) ? newestForm : talosVersion;
+  const defaultContract = isVersionKnown ? withText(desired, contractVersion) : withGuess(desired, contractVersion);
   const base = generateConfig({
     role: requiredAt(entry, "role").text === "worker" ? "worker" : "controlplane",
     bundle: await readBundle(topf, cluster, context),
-    talosVersion:
-      plainAt(topf.root, "versionContract") ?? (isVersionKnown ? withText : withGuess)(version, contractVersion),
+    talosVersion: plainAt(topf.root, "versionContract") ?? defaultContract,
     contractSetting: "versionContract",
     kubernetesVersion: requiredAt(topf.root, "kubernetesVersion"),
     clusterName: requiredAt(topf.root, "clusterName", scalarAt),
     endpoint: requiredAt(topf.root, "clusterEndpoint", scalarAt),
-    installImage: withText(version, `${installer(topf, entry)}/${schematicId}:v${version.text.replace(/^v/, "")}`),
+    installImage: withText(desired, `${installer(topf, entry)}/${schematicId}:v${desired.text.replace(/^v/, "")}`),
     origin: { file },
   });
 
@@ -101,9 +102,11 @@ function inherited({ root }: TopfFile, entry: ConfigNode, key: string): ScalarNo
  * There is no default, because topf's default depends on the installed topf release.
  */
 function desiredVersion(topf: TopfFile, entry: ConfigNode, cluster: Cluster, context: RenderContext): ScalarNode {
-  const text = cluster.talosVersion ?? (context.allowsPlaceholders ? placeholder("talosVersion") : undefined);
-  const fallback = text === undefined ? undefined : buildScalar(text, { file: topf.file });
-  return inherited(topf, entry, "talosVersion") ?? fallback ?? requiredAt(topf.root, "talosVersion");
+  const written = inherited(topf, entry, "talosVersion");
+  if (written !== undefined) return written;
+  if (cluster.talosVersion !== undefined) return buildScalar(cluster.talosVersion, { file: topf.file });
+  if (context.allowsPlaceholders) return buildScalar(placeholder("talosVersion"), { file: topf.file });
+  throw topfError(topf.root, "talosVersion is missing", "Add talosVersion.");
 }
 
 /** The Talos version that an offline diff generates configs for if no version is specified. */
@@ -114,6 +117,7 @@ function assumedVersionNote(file: string, contractVersion: string): Note {
   return { code: "layout_gap", severity: "info", message };
 }
 
+/** Builds the variables for `env`. A secret prints as `secretref+…+`, which `parsePrinted` turns into a reference. */
 async function readEnvironment(cluster: Cluster, node: Node, context: RenderContext) {
   const scope = { node: { ...node, schematic: "" }, cluster: { name: cluster.name } };
   const { environment } = await nodeVariables(nodeSources(cluster, node.name), scope, context);

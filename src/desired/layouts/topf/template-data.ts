@@ -63,6 +63,7 @@ function nodeFields(node: ConfigNode): Record<string, GoValue> {
     ...sharedFields(node),
     Host: textAt(node, "host"),
     Role: textAt(node, "role"),
+    // An empty struct is Go's nil pointer. A secret IP has no `Is4` or `Is6`.
     IP: new Struct(ip === "" ? {} : { String: ip, ...family }),
     Endpoint: ip || textAt(node, "host"),
     Classes: listAt(node, "classes").map(toValue),
@@ -92,6 +93,7 @@ export function topfScalar(node: ScalarNode) {
 function toPlaceholder(node: ScalarNode): Placeholder {
   const { text, quoted } = node;
   const lacksTerminator = findReferences(node, ["ref+sops"]).at(-1)?.end === text.length && !text.endsWith("+");
+  // `withReferences` in sops-file.ts writes `?version=`, and leaves a reference unquoted only if it is for a number.
   const isNumber = !quoted && /^ref\+sops:[^?]*\?version=/.test(text);
   const longForm = text.replace(/(?<!secret)ref\+(?=\w+:\/\/)/g, "secretref+") + (lacksTerminator ? "+" : "");
   return new Placeholder(longForm, isNumber ? "number" : "string");

@@ -31,8 +31,9 @@ export async function readTopfFile(file: string, files: RepositoryFiles): Promis
   if (root?.kind !== "map") throw topfError({ origin: { file } }, "it isn't a map", "Start from examples/topf.");
 
   for (const [key, node] of root.entries) {
-    const isProgram = key.endsWith("Provider") && key !== "secretsProvider" && nodeAt(root, key) !== undefined;
-    if (isProgram && (node.kind !== "scalar" || node.text !== "")) throw providerError(key, node);
+    const isRefusedProvider = key.endsWith("Provider") && key !== "secretsProvider";
+    const isEmptyText = node.kind === "scalar" && node.text === "";
+    if (isRefusedProvider && nodeAt(root, key) !== undefined && !isEmptyText) throw providerError(key, node);
     if (key === "configDir") throw topfError(node, "topf no longer supports configDir", "Rename it to patchesDir.");
   }
 
@@ -81,15 +82,8 @@ export function checkKeys({ root }: TopfFile, node: ConfigNode): readonly Note[]
 
       const nearest = nearestName(key, validKeys);
       const hint = nearest && `Did you mean ${nearest}?`;
-      return [
-        {
-          code: "topf_key_unknown",
-          severity: "warning",
-          message: `Unknown key ${key} is ignored`,
-          hint,
-          location: origin,
-        },
-      ];
+      const message = `Unknown key ${key} is ignored`;
+      return [{ code: "topf_key_unknown", severity: "warning", message, hint, location: origin }];
     });
   return [...check(root, clusterKeys), ...check(node, nodeKeys)];
 }

@@ -31,8 +31,9 @@ export function listHclValues(text: string): readonly NamedValue[] {
   const optionals = valuesUnder("type").filter(({ path, text }) => text !== undefined && !defaultKeys.has(path.join()));
 
   // List a variable without a default too, so that its name doesn't match an unrelated attribute instead.
-  const unset = variables.filter(({ path }) => path.length === 2 && !defaultKeys.has(path[1] ?? ""));
-  return [...defaults, ...optionals, ...unset.map((value) => ({ ...value, path: value.path.slice(1) })), ...others];
+  const declared = variables.map((value) => ({ ...value, path: value.path.slice(1) }));
+  const withoutDefault = declared.filter(({ path }) => path.length === 1 && !defaultKeys.has(path.join()));
+  return [...defaults, ...optionals, ...withoutDefault, ...others];
 }
 
 /** A token. For an opening bracket, `inner` holds the terms up to the matching closing bracket. */
@@ -68,8 +69,8 @@ function listBody(terms: readonly Term[], parent: readonly string[]): readonly N
     // Anything else is a block: its type, up to two labels, and its body, as in `resource "a" "b" { … }`.
     const labels = item.slice(0, -1).map(({ text }) => text);
     const path = [...parent, ...labels.slice(0, 3)];
-    const declared = path[0] === "variable" ? [{ path, text: undefined, line: name?.line ?? 1 }] : [];
-    return [...declared, ...listNested(item.slice(-1), path)];
+    const variableItself = path[0] === "variable" ? [{ path, text: undefined, line: name?.line ?? 1 }] : [];
+    return [...variableItself, ...listNested(item.slice(-1), path)];
   });
 }
 
@@ -77,8 +78,9 @@ function listBody(terms: readonly Term[], parent: readonly string[]): readonly N
 function listNested([first, second, ...rest]: readonly Term[], path: readonly string[]): readonly NamedValue[] {
   if (first === undefined || rest.length > 0) return [];
   if (second !== undefined) {
-    const isType = /^(object|optional)$/.test(first.text);
-    return isType ? listNested(splitItems(second.inner ?? [])[0] ?? [], path) : [];
+    // In `object({ … })` and `optional(object({ … }), …)`, the attributes are in the first argument.
+    const [firstArgument = []] = splitItems(second.inner ?? []);
+    return first.text === "object" || first.text === "optional" ? listNested(firstArgument, path) : [];
   }
 
   const { text, inner = [] } = first;

@@ -22,14 +22,11 @@ const cache = new WeakMap<RepositoryFiles, WeakMap<VersionSources, Promise<Desir
  */
 export function readVersions(sources: VersionSources, reading: ReadContext): Promise<DesiredVersions> {
   const { talos, kubernetes } = sources;
-  return once(
-    once(cache, reading.files, () => new WeakMap()),
-    sources,
-    async () => ({
-      talos: talos && (await readVersion("Talos", talos, reading)),
-      kubernetes: kubernetes && (await readVersion("Kubernetes", kubernetes, reading)),
-    }),
-  );
+  const bySources = once(cache, reading.files, () => new WeakMap());
+  return once(bySources, sources, async () => ({
+    talos: talos && (await readVersion("Talos", talos, reading)),
+    kubernetes: kubernetes && (await readVersion("Kubernetes", kubernetes, reading)),
+  }));
 }
 
 const release = /^v?([1-9]\d?(?:\.(?:0|[1-9]\d{0,2})){2}(?:-(?:alpha|beta|rc)\.\d{1,3})?)$/;
@@ -89,7 +86,7 @@ function showKey(value: NamedValue): string {
 
 function listKeys(values: readonly NamedValue[]): string {
   const maxListed = 4;
-  // Skip the values that `shortList` only counts, because reading `line` searches a whole TOML file.
+  // `shortList` shows up to `maxListed + 1` values. Skip the others, because reading `line` searches a whole TOML file.
   const describe = (value: NamedValue, index: number) =>
     index <= maxListed ? `${showKey(value)} (line ${value.line})` : "";
   return shortList(values.map(describe), maxListed);

@@ -20,7 +20,8 @@ import {
 
 /**
  * A template function. Its `length` is the required number of arguments, and 0 allows any number.
- * A default such as `a = null` keeps that parameter and all later ones out of `length`.
+ * A default keeps its parameter and all later ones out of `length`. So `(a = throwArgumentCount(), ...more)` takes one
+ * or more arguments, whereas `(a, ...more)` would take exactly one.
  */
 export type TemplateFunction = (...values: GoValue[]) => GoValue;
 type Table = Readonly<Record<string, TemplateFunction>>;
@@ -202,7 +203,7 @@ function requireScalar(value: GoValue): GoValue {
 
 function isEqual(a: GoValue, b: GoValue): boolean {
   if (a === null || b === null) return a === b;
-  // A secret is never empty.
+  // A secret is never empty, so it can be compared with "". `requireScalar` refuses to compare it with other text.
   if ([a, b].includes("") && isText(a) && isText(b)) return a === b;
   if (typeof requireScalar(a) === typeof requireScalar(b)) return a === b;
   throw new GoTemplateError("the values have different types");

@@ -23,6 +23,7 @@ export function semverCompare(constraints: string, text: string): boolean {
 
   // A prerelease version only matches a group whose constraints contain a prerelease.
   const admits = (group: readonly string[]) => version.prerelease === undefined || group.join().includes("-");
+  // `map` comes before `every`, so an unsupported constraint throws even if an earlier one in its group isn't met.
   return groups.some(
     (group) => group.map((constraint) => satisfies(version, constraint)).every(Boolean) && admits(group),
   );
@@ -37,7 +38,8 @@ function satisfies(version: Version, constraint: string): boolean {
   const [, operator = "", text = ""] = /^([<>!]=|[<>=~^]?)(.*)$/s.exec(constraint) ?? [];
   const bound = parseVersion(text);
   const isPartial = bound?.numbers.length !== 3;
-  if (bound === undefined || (operator === "!=" && isPartial) || (bound.numbers[0] === 0 && !/[<>]/.test(operator)))
+  const needsZeroMajorRules = bound?.numbers[0] === 0 && !/[<>]/.test(operator); // such as `^0.2`
+  if (bound === undefined || (operator === "!=" && isPartial) || needsZeroMajorRules)
     throw unsupportedGoFeature(`the constraint "${constraint}"`);
 
   /** Compares the first `count` numbers of the version and the bound. */

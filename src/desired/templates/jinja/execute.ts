@@ -167,8 +167,9 @@ function executeFor({ target, items, condition, body, otherwise }: SyntaxNode<"F
     return evaluateCondition(condition, context);
   });
 
-  // minijinja doesn't know the length of a loop over a string.
-  const hasLength = condition !== undefined || textOf(value) === undefined;
+  // minijinja doesn't know the length of a loop over a string, unless the loop has an `if`.
+  const isOverString = textOf(value) !== undefined;
+  const hasLength = !isOverString || condition !== undefined;
   let index = 0;
   const loop = new Opaque("loop", (name) => loopAttribute(name, selected, index, hasLength));
 

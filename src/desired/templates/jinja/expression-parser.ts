@@ -25,6 +25,7 @@ export class ExpressionParser extends nunjucks.Parser {
     return value;
   }
 
+  /** Parses an expression without an inline `if`, which in `for a in b if c` belongs to the loop. */
   protected parseCondition(): Expression {
     const parseNot = () => this.#unary("not", () => this.#compare());
     const parseAnd = () => this.#binary(["and"], parseNot);
@@ -73,9 +74,9 @@ export class ExpressionParser extends nunjucks.Parser {
   #test(target: Expression): Expression {
     const negated = this.accept("not");
     const name = this.parseName();
-    // One argument needs no parentheses: `is divisibleby 3`.
-    const isWord = this.peekToken()?.type !== lexer.TOKEN_OPERATOR && !this.isNext("and", "or", "else", "is");
-    const hasBareArgument = isWord || this.isNext("[", "{", "-", "+");
+    // One argument needs no parentheses: `is divisibleby 3`. Look ahead before `parseCall` consumes any `(…)`.
+    const isNameOrLiteral = this.peekToken()?.type !== lexer.TOKEN_OPERATOR && !this.isNext("and", "or", "else", "is");
+    const hasBareArgument = isNameOrLiteral || this.isNext("[", "{", "-", "+");
 
     let call = this.parseCall(name);
     if (hasBareArgument) call = { ...call, positional: [this.#operand()] };
@@ -198,6 +199,7 @@ export class ExpressionParser extends nunjucks.Parser {
     return word;
   }
 
+  /** Like `accept`, but throws if no word matches. The error only mentions the first word. */
   protected require(...words: readonly string[]): string {
     const word = this.accept(...words);
     if (word === undefined) throw this.#unexpected(`"${words[0]}"`);

@@ -18,8 +18,10 @@ export const defaultTemplateLimits = {
 
 export type Limits = Readonly<typeof defaultTemplateLimits>;
 
-const unitsPerItem = 8;
-const unitsPerStep = 8;
+/** A list item counts as much memory as this many characters. */
+const charactersPerItem = 8;
+/** Reading this many characters counts as one step. */
+const charactersPerStep = 8;
 
 /** Counts work and memory, so that a runaway template stops at the same place on every machine. */
 export class Meter {
@@ -38,12 +40,12 @@ export class Meter {
 
   /** Counts the work of reading a whole string. Call this before reading the string. */
   scan(text = ""): void {
-    this.step(Math.floor(text.length / unitsPerStep));
+    this.step(Math.floor(text.length / charactersPerStep));
   }
 
   /** Counts the memory of a list. Call it before building the list. */
   allocateItems(count: number): void {
-    this.allocate(count * unitsPerItem);
+    this.allocate(count * charactersPerItem);
   }
 
   /** Counts the memory of a string. Call it before building the string. */

@@ -35,7 +35,10 @@ function parse(tokenizer: TemplateTokenizer): Body {
 
 const reuseStatements = ["macro", "call", "import", "from", "extends", "block"];
 
-/** Whether `break` and `continue` can be used. minijinja mishandles them in some blocks. */
+/**
+ * Whether `break` and `continue` can be used. They are `invalid` outside of a loop, and `unsupported` where minijinja
+ * mishandles them: in a loop's `with`, `set` and `filter` blocks, and in the `else` of an outermost loop.
+ */
 type Jumps = "invalid" | "allowed" | "unsupported";
 
 class StatementParser extends ExpressionParser {
@@ -113,7 +116,12 @@ class StatementParser extends ExpressionParser {
     return keyword === end ? [] : this.#block(end, jumps);
   }
 
-  #block(end: string, jumps: Jumps = this.#jumps === "invalid" ? "invalid" : "unsupported"): Body {
+  /** Parses the body of `with`, `set` or `filter`, which `break` and `continue` can't leave. */
+  #blockWithoutJumps(end: string): Body {
+    return this.#block(end, this.#jumps === "invalid" ? "invalid" : "unsupported");
+  }
+
+  #block(end: string, jumps: Jumps): Body {
     const body = this.parseBody([end], jumps);
     this.require(end);
     this.require("%}");
@@ -136,7 +144,7 @@ class StatementParser extends ExpressionParser {
 
   #capture(at: Position, target: AssignmentTarget | undefined, filters: Call[]): JinjaStatement {
     while (this.require("%}", "|") === "|") filters.push(this.parseCall(this.parseName()));
-    return node("Capture", at, { target, filters, body: this.#block(target ? "endset" : "endfilter") });
+    return node("Capture", at, { target, filters, body: this.#blockWithoutJumps(target ? "endset" : "endfilter") });
   }
 
   #with(at: Position): JinjaStatement {
@@ -147,7 +155,7 @@ class StatementParser extends ExpressionParser {
       this.require("=");
       assignments.push(node("Set", at, { target, value: this.parseExpression() }));
     }
-    return node("With", at, { body: [...assignments, ...this.#block("endwith")] });
+    return node("With", at, { body: [...assignments, ...this.#blockWithoutJumps("endwith")] });
   }
 
   #include(at: Position): JinjaStatement {

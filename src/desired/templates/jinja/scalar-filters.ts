@@ -107,11 +107,15 @@ function format(value: Value, args: Arguments): Value {
   const text = asText(value).replace(/%(?:%|s|(0\d+)?([dx]))?/g, (field, width = "0", type?: string) => {
     if (field === "%%") return "%";
 
-    // A lone `%` starts an unsupported directive, and ends in the error below.
+    // A lone `%` starts an unsupported directive. Like a float or a negative `%d`, it ends in the error below.
     const item = field === "%" ? undefined : args.required();
-    const plain = field === "%s" && typeof item !== "number" ? display(item, args.meter) : undefined;
-    args.meter.allocate(plain?.length ?? Number(width));
-    if (plain !== undefined) return plain;
+    if (field === "%s" && typeof item !== "number") {
+      const printed = display(item, args.meter);
+      args.meter.allocate(printed.length);
+      return printed;
+    }
+
+    args.meter.allocate(Number(width));
     if (typeof item === "bigint" && item >= 0n)
       return item.toString(type === "x" ? 16 : 10).padStart(Number(width), "0");
     throw unsupported(
@@ -125,17 +129,18 @@ function format(value: Value, args: Arguments): Value {
 
 function indent(text: string, args: Arguments): string {
   const width = args.optional(asCount) ?? asCount(args.keyword("width") ?? 4n);
-  const first = args.optional(asBoolean) ?? args.flag("first");
-  const blank = args.optional(asBoolean) ?? args.flag("blank");
+  const indentsFirst = args.optional(asBoolean) ?? args.flag("first");
+  const indentsBlank = args.optional(asBoolean) ?? args.flag("blank");
 
   const parts = withoutLastNewline(text).split("\n");
   args.meter.allocate(text.length + width * parts.length);
-  const isIndented = (line: string, index: number) => (index > 0 || first) && (line !== "" || blank);
+  const isIndented = (line: string, index: number) => (index > 0 || indentsFirst) && (line !== "" || indentsBlank);
   const indented = parts
     .map((line, index) => (isIndented(line, index) ? " ".repeat(width) + line : line))
     .join("\n")
     .replace(/\r$/, "");
 
+  // Origins are looked up by text, so pass those of a `set` block on to its indented copy.
   args.context.captured.remember(indented, args.context.captured.get(text));
   return indented;
 }

@@ -63,11 +63,15 @@ export class TemplateTokenizer extends BaseTokenizer {
     if (tag?.index === this.index) return opening === "{#" ? this.#comment(written) : this.#tag(opening, written);
 
     const end = tag?.index ?? this.str.length;
-    const before = trimLineEnd(this.str.slice(0, end)).at(-1) ?? "\n";
-    return this.#text(end, control, { mayStrip: opening !== "{{" && "\r\n".includes(before) });
+    const characterBeforeIndent = trimLineEnd(this.str.slice(0, end)).at(-1) ?? "\n";
+    return this.#text(end, control, { mayStrip: opening !== "{{" && "\r\n".includes(characterBeforeIndent) });
   }
 
-  /** Takes the text up to `end`. `control` is the `-` or `+` of the tag that follows. */
+  /**
+   * Takes the text up to the tag at `end`.
+   * @param control that tag's `-`, `+` or "". Undefined if no tag follows.
+   * @param mayStrip whether `lstripBlocks` can remove that tag's indentation
+   */
   #text(end: number, control: string | undefined, { mayStrip }: { mayStrip: boolean }): Token {
     const text = this.str.slice(this.index, end);
     if (control === "-") return this.#take(lexer.TOKEN_DATA, text, trimEnd(text));
@@ -105,11 +109,12 @@ export class TemplateTokenizer extends BaseTokenizer {
 
   #tagEnd(): Token | undefined {
     const end = this.#match(tagEnd);
+    const [written = "", control, closing] = end ?? [];
     // Inside brackets, `}}` closes maps instead of the tag, as in `{{ {"a": {"b": 1}} }}`.
-    if (end === null || end[2] !== this.#closing || this.#openBrackets !== 0) return undefined;
+    if (end === null || closing !== this.#closing || this.#openBrackets !== 0) return undefined;
 
-    const token = this.#take(lexer.TOKEN_OPERATOR, end[0], end[2]);
-    this.#skipTag(end, end[1]);
+    const token = this.#take(lexer.TOKEN_OPERATOR, written, closing);
+    this.#skipTag(end, control);
     this.#closing = undefined;
     return token;
   }

@@ -18,13 +18,13 @@ type Planner = (source: StageSource) => Promise<Stage>;
  * @param defaultBranch set if `source` is another revision, such as a pull request
  */
 export function appPlanners(source: StageSource, defaultBranch: RepositoryFiles | undefined) {
-  const trusted = (plan: Planner) => () => (defaultBranch ? planAt(defaultBranch, plan, source) : plan(source));
+  const onDefaultBranch = (plan: Planner) => () => (defaultBranch ? planAt(defaultBranch, plan, source) : plan(source));
   return {
-    namespaces: trusted(planNamespaces),
-    resources: trusted(planResources),
-    crds: trusted(planCrds),
-    apps: trusted(planApps),
-    flux: trusted(planFlux),
+    namespaces: onDefaultBranch(planNamespaces),
+    resources: onDefaultBranch(planResources),
+    crds: onDefaultBranch(planCrds),
+    apps: onDefaultBranch(planApps),
+    flux: onDefaultBranch(planFlux),
   };
 }
 

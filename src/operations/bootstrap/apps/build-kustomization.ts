@@ -22,6 +22,7 @@ export async function buildKustomization(
   { cluster, context, kustomize }: StageSource,
 ): Promise<readonly ConfigNode[] | undefined> {
   const include = cluster.bootstrap?.include ?? [];
+  // Without releases, this reads only the paths in `include`.
   const included = await collectInputs([], { files: context.files, appsDirectory: "", include });
   const text = await kustomize(folder, new Map([...included, ...inputs]), context);
   if (text === undefined) return undefined;

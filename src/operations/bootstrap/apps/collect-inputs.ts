@@ -26,6 +26,7 @@ export async function collectInputs(releases: readonly Release[], { files, appsD
 
 /** Lists the files and folders that helmfile gets. */
 async function inputRoots(releases: readonly Release[], { files, appsDirectory, include }: InputOptions) {
+  // A helmfile in the root is read alone, because its folder is the whole repository.
   const folders = releases.map(({ file }) => (file.includes("/") ? posix.dirname(file) : file));
   const referenced = [...(await readAll(folders, files))].flatMap(([file, text]) => namedPaths(file, text));
   const apps = releases.map(({ id }) => `${appsDirectory}/${id}`);
@@ -50,6 +51,7 @@ export function namedPaths(file: string, text: string): readonly string[] {
 
 const binaryFile = /\.(png|jpe?g|gif|webp|ico|pdf|swp|DS_Store)$/;
 
+/** Reads files and folders. Each root is tried as both, and a path that doesn't exist is left out. */
 async function readAll(roots: readonly string[], files: RepositoryFiles): Promise<ReadonlyMap<string, string>> {
   const below = await Promise.all([...new Set(roots)].map((root) => files.list(root)));
   const paths = [...new Set([...roots, ...below.flat().filter((path) => !binaryFile.test(path))])].sort();

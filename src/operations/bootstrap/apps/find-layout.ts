@@ -32,6 +32,7 @@ export async function findAppsLayout(
   { bootstrap = {}, config }: LayoutSettings,
   files: RepositoryFiles,
 ): Promise<AppsLayout> {
+  // If there is a setting, it is the only candidate.
   const findFolder = async (setting: string | undefined, candidates: readonly string[]) => {
     for (const folder of candidates) {
       if ((await files.list(folder)).length > 0) return folder;
@@ -45,14 +46,14 @@ export async function findAppsLayout(
   const all = await files.list(directory);
   const matching = (pattern: RegExp) => all.filter((path) => pattern.test(path.slice(directory.length + 1)));
   const helmfiles = matching(helmfilePath);
-  const crds = helmfiles.filter((path) => crdInFileName.test(path) && !bootstrap.apps?.includes(path));
+  const detectedCrds = helmfiles.filter((path) => crdInFileName.test(path) && !bootstrap.apps?.includes(path));
 
   return {
     directory,
     appsDirectory: (await findFolder(bootstrap.appsDirectory, appsFolders)) ?? "kubernetes/apps",
     resources: bootstrap.resources ?? matching(resourcePath),
-    crds: bootstrap.crds ?? crds,
-    apps: bootstrap.apps ?? helmfiles.filter((path) => !crds.includes(path) && !bootstrap.crds?.includes(path)),
+    crds: bootstrap.crds ?? detectedCrds,
+    apps: bootstrap.apps ?? helmfiles.filter((path) => !detectedCrds.includes(path) && !bootstrap.crds?.includes(path)),
   };
 }
 

@@ -44,22 +44,27 @@ type IsUsed = (path: string) => boolean;
 
 /** Returns a predicate for the files that a stage reads, or that its templates or hooks mention. */
 async function readUses(layout: AppsLayout, include: readonly string[], files: RepositoryFiles): Promise<IsUsed> {
-  const kustomizations = await pMap(layout.resources, (path) => readKustomization(path, files));
-  const templates = layout.resources.filter((_, index) => kustomizations[index] === undefined);
+  const resources = await pMap(layout.resources, async (path) => ({
+    path,
+    kustomization: await readKustomization(path, files),
+  }));
+  const templates = resources.filter(({ kustomization }) => kustomization === undefined).map(({ path }) => path);
   const texts = await readAll([...templates, ...layout.crds, ...layout.apps], files);
 
-  const roots = [
+  const usedRoots = [
     ...include,
-    ...kustomizations.flatMap((kustomization) => [...(kustomization?.inputs.keys() ?? [])]),
+    ...resources.flatMap(({ kustomization }) => [...(kustomization?.inputs.keys() ?? [])]),
     ...[...texts].flatMap(([file, text]) => [file, ...namedPaths(file, text)]),
   ];
-  const words = new Set([...texts.values()].flatMap((text) => withoutComments(text).match(/[\w.-]+/g) ?? []));
-  return (path) => words.has(posix.basename(path)) || roots.some((root) => `${path}/`.startsWith(`${root}/`));
+  const mentionedWords = new Set([...texts.values()].flatMap((text) => withoutComments(text).match(/[\w.-]+/g) ?? []));
+  const isAtOrBelowRoot = (path: string) => usedRoots.some((root) => path === root || path.startsWith(`${root}/`));
+  return (path) => mentionedWords.has(posix.basename(path)) || isAtOrBelowRoot(path);
 }
 
 /** Matches a Kubernetes object or a helmfile, but not a Talos document, whose `v1alpha1` has no API group. */
 const appliesSomething = /^apiVersion: *["']?(v1\b|\S+\/)|^releases:|"apiVersion":/m;
 
+/** Lists the unused manifests. An unused kustomization is listed as its outermost folder, instead of its files. */
 async function findUnusedFiles({ directory }: AppsLayout, isUsed: IsUsed, files: RepositoryFiles) {
   const unused = (await files.list(directory)).filter((path) => !isUsed(path));
   const kustomizations = unused.filter((path) => kustomizationNames.includes(posix.basename(path)));
@@ -79,9 +84,9 @@ async function findOtherSteps(layout: AppsLayout, isUsed: IsUsed, files: Reposit
   const paths = (await files.list("")).filter(
     (path) => isRecipeFile(path) && (path.startsWith(`${layout.directory}/`) || bootstrapRecipes.test(path)),
   );
-  const notHooks = paths.filter((path) => !isUsed(path));
+  const unusedRecipes = paths.filter((path) => !isUsed(path));
 
-  return readRecipes(await readAll(notHooks, files)).flatMap((recipe) => {
+  return readRecipes(await readAll(unusedRecipes, files)).flatMap((recipe) => {
     const commands = pipelinesOf(recipe)
       .filter((pipeline) => !isCoveredByStage(pipeline, layout))
       .flatMap((pipeline) => [...pipeline.matchAll(changingCommand)].map(([, tool, verb]) => `${tool} ${verb}`));
@@ -92,11 +97,13 @@ async function findOtherSteps(layout: AppsLayout, isUsed: IsUsed, files: Reposit
   });
 }
 
+const changingVerbs = "apply|create|replace|patch|delete|label|annotate|scale|exec|install|upgrade|bootstrap";
+/** A flag with an optional value: ` -n flux-system`. */
+const flag = String.raw` +-\S+(?: +[^\s|;&-]\S*)?`;
 /** Captures the tool and the verb of a command that changes the cluster: `kubectl -n flux-system apply`. */
-const changingCommand =
-  /\b(kubectl|helm|flux)(?: +-\S+(?: +[^\s|;&-]\S*)?){0,6}? +(apply|create|replace|patch|delete|label|annotate|scale|exec|install|upgrade|bootstrap)\b/g;
+const changingCommand = new RegExp(String.raw`\b(kubectl|helm|flux)(?:${flag}){0,6}? +(${changingVerbs})\b`, "g");
 
-/** A task's text is JSON, where a line ends with an escaped `\n` or with the `","` between two commands. */
+/** The text of a Taskfile's task is JSON. A line ends with an escaped `\n`, or with the `","` between two commands. */
 const jsonLineBreak = /\\n|(?<!\\)","/g;
 /** A line break inside a pipeline: after `|`, or after a backslash that doesn't follow `;`, `do` or `then`. */
 const lineContinuation = /(?<!(?:;|\bdo|\bthen) *)\\\n|(?<=\|) *\n/g;
@@ -110,7 +117,7 @@ const mentionsHelmfileCrdOrNamespace = /\bhelmfile\b|\bcrds?\b|"Namespace\b|\bcr
 /** The `secrets.yaml` in `kubectl apply -f "$DIR/secrets.yaml"`. */
 const lastPathSegment = /(?<=\/)[\w.-]+(?=\/?(?:[\s"'\\]|$))/g;
 
-/** Checks whether a pipeline applies what a stage applies too: CRDs, Namespaces or one of the resources. */
+/** Checks whether a pipeline applies what a stage applies too: a helmfile, CRDs, Namespaces or one of the resources. */
 function isCoveredByStage(pipeline: string, { resources }: AppsLayout): boolean {
   if (mentionsHelmfileCrdOrNamespace.test(pipeline)) return true;
 

@@ -13,6 +13,7 @@ const liveSchema = z.looseObject({
 });
 
 export type LiveObject = z.infer<typeof liveSchema>;
+/** A `StageContext`, which has `ports`, while a stage runs. A `StageView` while checking whether it is done. */
 export type ObjectReader = StageView | StageContext;
 
 /**
@@ -62,7 +63,10 @@ function asStored({ stringData, status: _, ...object }: ManifestObject): object 
   return stringData ? { ...object, data: { ...Object(object["data"]), ...Object.fromEntries(encoded) } } : object;
 }
 
-/** Checks that `live` has every value of `desired`. Maps may have further keys, but lists must be equally long. */
+/**
+ * Checks that `live` has every value of `desired`. Maps may have further keys, but lists must be equally long.
+ * A desired `null` or `{}` matches anything, and `[]` also matches a missing list.
+ */
 function contains(live: unknown, desired: unknown): boolean {
   if (typeof desired !== "object") return live === desired;
   if (Array.isArray(desired) && desired.length !== (Array.isArray(live) ? live.length : 0)) return false;
@@ -74,9 +78,9 @@ const kindSeconds = 30;
 
 /** Applies the objects that need it, Namespaces and CRDs first. Returns how many it applied. */
 export async function applyObjects(objects: readonly ManifestObject[], context: StageContext): Promise<number> {
-  const isFirst = ({ kind }: ManifestObject) => Number(kind === "Namespace" || kind === "CustomResourceDefinition");
+  const priorityOf = ({ kind }: ManifestObject) => Number(kind === "Namespace" || kind === "CustomResourceDefinition");
   let applied = 0;
-  for (const object of objects.toSorted((a, b) => isFirst(b) - isFirst(a))) {
+  for (const object of objects.toSorted((a, b) => priorityOf(b) - priorityOf(a))) {
     if (!(await needsApply(object, context))) continue;
     context.detail(`${object.kind} ${object.metadata.name}`);
     await applyObject(object, context);

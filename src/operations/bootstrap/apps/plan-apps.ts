@@ -86,12 +86,13 @@ async function install(release: Release, { callFor }: HelmfilePlan, context: Sta
 async function readInstallStatus(release: Release, cluster: Cluster, reader: ObjectReader) {
   const secrets = { kind: "Secret", namespace: namespaceOf(release) };
   const revisions = await listLive({ ...secrets, apiVersion: "v1", labels: `owner=helm,name=${release.name}` }, reader);
-  const find = (status: string) => revisions.find(({ metadata }) => metadata.labels["status"]?.startsWith(status));
+  const revisionWith = (status: string) =>
+    revisions.find(({ metadata }) => metadata.labels["status"]?.startsWith(status));
   const isInterrupted = (await readNotes(cluster, reader))[noteKey(release)] === "started";
-  const pending = find("pending");
+  const pending = revisionWith("pending"); // Such as `pending-install` or `pending-upgrade`.
 
   return {
-    isDone: find("deployed") !== undefined && !isInterrupted,
+    isDone: revisionWith("deployed") !== undefined && !isInterrupted,
     isInterrupted,
     pending: pending && { ...secrets, group: "", name: pending.metadata.name },
   };

@@ -43,9 +43,12 @@ async function findProblem(reader: ObjectReader): Promise<string | undefined> {
   if (roots.length === 0) return "Flux has no Kustomization yet";
 
   for (const root of roots) {
-    // Prefer the source's error, which shows the cause, such as a wrong deploy key.
     const problem = whyNotReady(root);
-    if (problem !== undefined) return (await listSource(root, reader)).map(whyNotReady)[0] ?? problem;
+    if (problem === undefined) continue;
+
+    // Prefer the source's error, which shows the cause, such as a wrong deploy key.
+    const [source] = await listSource(root, reader);
+    return (source && whyNotReady(source)) ?? problem;
   }
   return undefined;
 }

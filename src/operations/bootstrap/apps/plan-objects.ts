@@ -59,6 +59,7 @@ export async function planResources(source: StageSource): Promise<Stage> {
   };
 
   const rendered = await Promise.all(resources.map(render));
+  // Only a kustomization renders as undefined, if no program is installed to build it.
   const unbuilt = resources.filter((_, index) => rendered[index] === undefined);
   if (unbuilt.length > 0) return withoutKustomize(unbuilt);
 

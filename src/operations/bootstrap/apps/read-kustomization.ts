@@ -89,8 +89,10 @@ const pathLists = ["resources", "bases", "components", "crds", "configurations"]
 const patchLists = ["patches", "patchesJson6902", "replacements"];
 const generatorLists = ["configMapGenerator", "secretGenerator"];
 
+/** The allowed fields. One that can hold a path must also be handled by `listPaths` or `readTransformers`. */
 const rootFields = [
   ...[...pathLists, ...patchLists, ...generatorLists, "patchesStrategicMerge", "transformers", "openapi"],
+  // These hold no paths.
   ...["apiVersion", "kind", "metadata", "namespace", "namePrefix", "nameSuffix", "images", "replicas", "vars"],
   ...["labels", "commonLabels", "commonAnnotations", "generatorOptions", "sortOptions", "buildMetadata"],
 ];
@@ -100,7 +102,7 @@ const generatorFields = ["name", "namespace", "type", "behavior", "options", "li
 const entriesOf = (root: ConfigNode | undefined, lists: readonly string[]) =>
   lists.flatMap((list) => itemsAt(root, list));
 
-/** Rejects unknown fields in every map that can hold a path, including case variants, which kustomize accepts. */
+/** Rejects unknown fields in every map that can hold a path. `Resources` is unknown too, though kustomize reads it. */
 function requireKnownFields(root: ConfigNode | undefined): void {
   requireOnly(rootFields, root);
   requireOnly(["path", "version"], nodeAt(root, "openapi"));
@@ -132,6 +134,7 @@ function listPaths(root: ConfigNode | undefined): readonly ScalarNode[] {
   ].filter((entry) => entry !== undefined);
 }
 
+/** Tells inline YAML (`kind: Secret`) from a path. A URL always counts as a path, so that `resolveEntry` refuses it. */
 const isInlineYaml = ({ text }: ScalarNode) => /:\s/.test(text) && !/^https?:/i.test(text);
 
 /** The built-in transformers that read no file. */

@@ -112,6 +112,7 @@ async function applyPatch(
   const path = resolveFrom(file, textAt(patch, "path") ?? "");
   const patchText = textAt(patch, "patch") ?? (path && (await search.files.read(path)));
   const [content] = parseYaml(patchText ?? "", { file });
+  // Without a `target`, the patch's own kind and name select the object.
   if (!isNamespace(target ?? content)) return namespaces;
 
   // A list is a JSON patch, and a map is a strategic merge patch.

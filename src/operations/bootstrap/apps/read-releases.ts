@@ -125,7 +125,9 @@ function suggest(unknown: string, releases: readonly Release[]): string {
 
 /** Throws if two releases can't be told apart. A release without a namespace can only be selected by its name. */
 function refuseDuplicates(releases: readonly Release[]): void {
-  const duplicate = releases.findLast((a) => releases.some((b) => a !== b && (a.id === b.id || a.id === b.name)));
+  // The ID `cilium`, which has no namespace, also selects `kube-system/cilium`.
+  const selects = (id: string, other: Release) => id === other.id || id === other.name;
+  const duplicate = releases.findLast((one) => releases.some((other) => other !== one && selects(one.id, other)));
   if (!duplicate) return;
 
   const hint = "Remove one, or choose the files with bootstrap.apps in the settings.";

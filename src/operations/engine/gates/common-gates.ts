@@ -51,7 +51,7 @@ export async function withCommonGates(
   const settings = {
     verification: describeVerification(plan, spec),
     silences: listSilences(plan, spec),
-    testPod: describeTestPod(plan, spec, found),
+    testPod: describeTestPod(plan, spec, found ?? spec.previous),
   };
   const withSettings = { ...plan, prepared: { ...prepared, ...settings } };
   return replaceFindings(withSettings, [
@@ -113,11 +113,11 @@ async function gateConfigOwner({ rollouts = [] }: ExecutablePlan, { cluster, con
 /** Returns the test pod's settings if the plan has a change to verify, including an inherited change. */
 function describeTestPod(
   { rollouts = [], intent }: ExecutablePlan,
-  { cluster, previous }: OperationSpec,
-  found = previous,
+  { cluster }: OperationSpec,
+  unfinished: PlanInputs["found"],
 ) {
   const changesNode = rollouts.some(({ tasks }) => tasks.some((task) => !task.unchanged && takesEffect(task)));
-  const inheritsChange = rollouts.length > 0 && found?.nodes.some(hasUnverifiedChange);
+  const inheritsChange = rollouts.length > 0 && unfinished?.nodes.some(hasUnverifiedChange);
   return changesNode || inheritsChange ? chooseTestPod(cluster.operations, intent.consents) : undefined;
 }
 

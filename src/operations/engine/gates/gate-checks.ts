@@ -39,13 +39,16 @@ export function gateCheck(failing: FailingCheck, plan: ExecutablePlan): GateFind
   if (meaningOf("check_false", consents) === "accepted") return requireConsent("failing-checks", finding, consents);
 
   const exempt = listExempt(failing, plan);
-  const isAwaited =
-    !failing.check || isWorse(failing, plan.carryover?.checkBaseline) || hasDisruptiveWork(plan, exempt);
+  const couldNotRun = failing.check === undefined;
+  const isAwaited = couldNotRun || isWorse(failing, plan.carryover?.checkBaseline) || hasDisruptiveWork(plan, exempt);
   const effect = `${describeEffect(failing, exempt, isAwaited)} To proceed without the checks, run \`<command> --allow failing-checks\`.`;
   return { ...asWarning(finding), isAwaited, hint: finding.hint ? `${finding.hint} ${effect}` : effect };
 }
 
-/** Lists the nodes whose change starts although the check fails. */
+/**
+ * Lists the nodes whose change may be the fix, and so starts although the check fails: a repair, a replacement for an
+ * unverified change, or a revert. A revert that reboots is only exempt from checks with `onFailure: revert`.
+ */
 function listExempt({ check }: FailingCheck, plan: ExecutablePlan): readonly string[] {
   const { intent, prepared, rounds, nodesToRevert = [], replacedNodes = [] } = plan;
   const journal = { rounds, nodesToRevert, replacedNodes };

@@ -22,11 +22,11 @@ import { atLeast, minorsBetween } from "../../../talos/images/talos-version.ts";
 import type { MachineConfig } from "../../../talos/tree/machine-config.ts";
 import { findUnreadableParts } from "../../../talos/validation/find-new-errors.ts";
 import { cannotPlanUnreadableError } from "../planning/choose-tasks.ts";
-import type { ExecutablePlan, PlanInputs } from "../planning/executable-plan.ts";
+import { type ExecutablePlan, kubernetesVersionsOf, type PlanInputs } from "../planning/executable-plan.ts";
 import type { PreparePorts } from "../planning/operation-spec.ts";
 import { unplannable } from "./gate-plan.ts";
 
-/** Returns one finding for each kind of dangerous change, with the affected nodes as evidence. */
+/** Reports the plan's dangerous changes, grants of access and release notes, with the affected nodes as evidence. */
 export async function gateDangers(
   plan: ExecutablePlan,
   inputs: PlanInputs,
@@ -121,8 +121,8 @@ async function dangersOf(
   architecturesOf: (image: string) => Promise<readonly string[] | undefined>,
 ) {
   const { desired, live: plannedLive } = bound.configs.get(node.name) ?? {};
-  const config = plannedLive && plan.intent.traits.appliesConfig ? desired?.config : undefined;
-  if (config === undefined && target?.image === undefined) return { dangers: [], grants: [], releaseNotes: [] };
+  const newConfig = plannedLive && plan.intent.traits.appliesConfig ? desired?.config : undefined;
+  if (newConfig === undefined && target?.image === undefined) return { dangers: [], grants: [], releaseNotes: [] };
 
   const reading: LiveReading = plannedLive
     ? { kind: "read", live: plannedLive }
@@ -130,10 +130,10 @@ async function dangersOf(
   if (reading.kind === "problem") return undefined;
 
   const { config: active } = parseLiveConfig(node, reading.live);
-  const bootConfig = config && bootsWithDesired(node.name, plan) ? config : active;
+  const bootConfig = newConfig && bootsWithDesired(node.name, plan) ? newConfig : active;
   const architectures = target?.image === undefined ? undefined : await architecturesOf(target.image);
   const { image, schematic, schematicProblem } = target ?? {};
-  const change = { config, image, schematic, schematicProblem, bootConfig, architectures };
+  const change = { config: newConfig, image, schematic, schematicProblem, bootConfig, architectures };
   const context = { keys: desired?.keys, trusted: desired?.trusted, factory: new URL(revision.cluster.factory).host };
   const { dangers, ...others } = findDangers(node, { ...reading.live, config: active }, { ...change, ...context });
   return {
@@ -149,9 +149,9 @@ async function dangersOf(
 async function findUnreadableConfig(
   config: MachineConfig,
   { version }: LiveNode,
-  target = version,
+  target: string | undefined,
 ): Promise<readonly Danger[]> {
-  if (atLeast(target, version)) return [];
+  if (target === undefined || atLeast(target, version)) return [];
 
   const errors = await findUnreadableParts(config, { on: target, writtenFor: version });
   return errors.length === 0 ? [] : [{ rule: unreadableConfigRule, place: `${version} → ${target}` }];
@@ -173,8 +173,7 @@ function bootsWithDesired(name: string, { rounds = [] }: ExecutablePlan): boolea
  * Undoing an upgrade that only some components got needs no consent. Another gate refuses an older minor version.
  */
 function gateKubernetesDowngrade({ intent, rounds }: ExecutablePlan, { observation: { kubernetes } }: PlanInputs) {
-  const versions = rounds?.flatMap((round) => (round.kind === "kubernetes" ? [round.version] : []));
-  const target = intent.kubernetesVersion ?? versions?.at(-1);
+  const target = intent.kubernetesVersion ?? kubernetesVersionsOf(rounds).at(-1);
   if (target === undefined || kubernetes.kind !== "read") return [];
 
   const running = [...new Set(runningComponents(kubernetes.facts).map(({ version }) => version))];

@@ -51,7 +51,7 @@ export function gateLock(plan: ExecutablePlan, lock: LockReading): readonly Gate
   return lock.hasInvalidJournal ? [invalidJournal] : gateUnfinished(plan, lock.record);
 }
 
-/** Checks whether the plan may run despite a manual lock. See `gateManualLock`. */
+/** Checks whether the plan may run despite a manual lock, which is the case if `gateManualLock` has only warned. */
 export function mayIgnoreManualLock({ prepared }: ExecutablePlan): boolean {
   return prepared.findings.some(({ code, severity }) => code === "lock_held" && severity === "warning");
 }
@@ -68,6 +68,7 @@ function gateManualLock({ prepared: { command, observation } }: ExecutablePlan, 
   const stuck = { ...finding, evidence: ["The lock can't be released while etcd has the NOSPACE alarm"] };
   const isRepair = command.name === "etcd defrag" && command.withoutLock;
   if (!isRepair) return { ...stuck, severity: "error", hint: defragmentHint(observation.nodes) };
+  // This severity is what lets the operation start. See `mayIgnoreManualLock`.
   return {
     ...stuck,
     severity: "warning",

@@ -27,10 +27,10 @@ export async function withManualChanges(
 ): Promise<ExecutablePlan> {
   const { configs, observation, findings } = draft.prepared;
   const deliveries = findDeliveries(spec.previous ?? inputs.found, configs, observation);
-  const compared = { ...draft, prepared: { ...draft.prepared, deliveries } };
+  const planWithDeliveries = { ...draft, prepared: { ...draft.prepared, deliveries } };
 
-  const manualChanges = await findManualChanges(compared, spec, inputs, ports);
-  const plan = { ...compared, prepared: { ...compared.prepared, manualChanges } };
+  const manualChanges = await findManualChanges(planWithDeliveries, spec, inputs, ports);
+  const plan = { ...planWithDeliveries, prepared: { ...planWithDeliveries.prepared, manualChanges } };
   const unaccepted = manualChanges.filter(({ id }) => !spec.previous?.overriddenManualChanges.includes(id));
   return unaccepted.length === 0 ? plan : replaceFindings(plan, [describeFinding(unaccepted, plan, spec), ...findings]);
 }
@@ -48,6 +48,7 @@ async function findManualChanges(
 
   const hasRecord = cluster.onMerge === "sync" && lock.kind !== "unreadable";
   const stored = hasRecord ? (await access.lock.readMerges({ signal })).applied : undefined;
+  // A resumed operation can detect a manual revert without a record, from its journal and `withUnrecorded`.
   if (!stored && !previous) return [];
 
   const hash = openKeyedHash(configs) ?? (await readKey(nodes, access.liveNodes, { signal }));

@@ -3,7 +3,7 @@ import { gateOmni } from "../../../health/gates/gate-omni.ts";
 import { gateUpgraderConflict } from "../../../health/gates/gate-upgraders.ts";
 import type { NodeIntent } from "../../../health/intent.ts";
 import { findKubernetesNode, runningComponents } from "../../../health/kubernetes-objects.ts";
-import type { ExecutablePlan } from "../planning/executable-plan.ts";
+import { type ExecutablePlan, kubernetesVersionsOf } from "../planning/executable-plan.ts";
 
 /** Reports the other tools that manage what the plan changes: Omni, tuppr and system-upgrade-controller. */
 export function gateOtherTools(plan: ExecutablePlan): readonly GateFinding[] {
@@ -37,8 +37,7 @@ function listTalosChanges({
 
 function listKubernetesChanges({ intent, rounds = [], prepared }: ExecutablePlan): readonly string[] {
   const { kubernetes } = prepared.observation;
-  const versions = rounds.flatMap((round) => (round.kind === "kubernetes" ? [round.version] : []));
-  const target = intent.kubernetesVersion ?? versions.at(-1);
+  const target = intent.kubernetesVersion ?? kubernetesVersionsOf(rounds).at(-1);
   if (target === undefined || kubernetes.kind === "problem") return [];
 
   return runningComponents(kubernetes.facts).flatMap(({ node, version }) => (version === target ? [] : [node]));

@@ -66,6 +66,7 @@ export function gateTalosLimits(
   });
 }
 
+/** Refuses work that a container can't do. See Talos v1.13.9, internal/app/machined/pkg/runtime/mode.go. */
 function gateContainer({ node, disrupts, target }: NodeIntent, { platform }: NodeFacts): readonly GateFinding[] {
   if (platform !== "container" || (!disrupts && target === undefined)) return [];
 

@@ -101,14 +101,21 @@ async function gateDowngrade(
   const configured = tasks
     .slice(0, firstDowngrade)
     .flatMap((task) => (task.changes?.length ? task.intent.node.name : []));
-  const nameIfMayHaveField = async (node: Node) => {
-    const desiredConfig = configured.includes(node.name) ? bound.configs.get(node.name)?.desired?.config : undefined;
-    const reading = desiredConfig ? undefined : await ports.access.liveNodes.read(node, revision.context);
-    const config = reading?.kind === "read" ? parseLiveConfig(node, reading.live).config : desiredConfig;
+  const readConfigAtDowngrade = async (node: Node) => {
+    const desiredConfig = bound.configs.get(node.name)?.desired?.config;
+    if (desiredConfig && configured.includes(node.name)) return desiredConfig;
+
+    const reading = await ports.access.liveNodes.read(node, revision.context);
+    return reading.kind === "read" ? parseLiveConfig(node, reading.live).config : undefined;
+  };
+  const nameIfMayHaveField = async ({ node }: ObservedNode) => {
+    const config = await readConfigAtDowngrade(node);
     return config === undefined || hasValue(config, "true", field) ? [node.name] : [];
   };
-  const newer = observation.nodes.filter((one) => !hasOldTrustd(versionOf(one, observation))).map(({ node }) => node);
-  const workers = newer.filter(({ role }) => role === "worker");
+  // A worker that is known to run an older Talos can't have the field.
+  const workers = observation.nodes.filter(
+    (one) => one.node.role === "worker" && !hasOldTrustd(versionOf(one, observation)),
+  );
   const evidence = (await pMap(workers, nameIfMayHaveField, { concurrency: concurrencyOf(ports) })).flat();
   if (evidence.length === 0) return [];
 

@@ -48,11 +48,11 @@ function gateLeftovers(
   }
 
   const leftovers = nodes.flatMap((node) => leftoversOf(node, observation));
-  const included = intent.traits.keepsCordons ? [] : intent.nodes.map(({ node }) => node.name);
-  const orphans = leftovers.filter(({ node, needsOwner }) => needsOwner && !included.includes(node));
+  const returnedToService = intent.traits.keepsCordons ? [] : intent.nodes.map(({ node }) => node.name);
+  const orphans = leftovers.filter(({ node, needsOwner }) => needsOwner && !returnedToService.includes(node));
   if (status.kind === "discarded") {
     const message = describe(`This operation takes over from ${title}, which ${status.by} aborted`, leftovers);
-    const isSettled = leftovers.every(({ node }) => included.includes(node));
+    const isSettled = leftovers.every(({ node }) => returnedToService.includes(node));
     if (isSettled) return { ...finding, severity: "info", message };
     return { ...finding, severity: "warning", message, hint: "Run `sync` when those nodes are healthy." };
   }

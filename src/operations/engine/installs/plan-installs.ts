@@ -59,11 +59,12 @@ export async function planInstalls(observed: readonly ObservedNode[], source: In
 
   const nodesToInstall = inMaintenance.map(({ node }) => node);
   const built = await desireNodes(cluster, nodesToInstall, context, { concurrency: 8 });
-  const desired = await resolveDesired(built, access.stores, context.signal);
+  const desiredResults = await resolveDesired(built, access.stores, context.signal);
   const plans = await Promise.all(
     inMaintenance.map(async ({ node, machine }, index): Promise<Partial<InstallPlan>> => {
       try {
-        const result = desired[index];
+        // There is one result for each of `nodesToInstall`, in the same order.
+        const result = desiredResults[index];
         if (result?.kind !== "built") throw result?.error;
         return await planInstall(result.desired, machine, source);
       } catch (error) {
@@ -73,11 +74,11 @@ export async function planInstalls(observed: readonly ObservedNode[], source: In
     }),
   );
 
-  const configs = desired.flatMap((result) => (result.kind === "built" ? [result.desired] : []));
+  const configs = desiredResults.flatMap((result) => (result.kind === "built" ? [result.desired] : []));
   const installs = plans.flatMap((plan) => plan.installs ?? []);
   return {
     installs,
-    desired,
+    desired: desiredResults,
     findings: [
       ...plans.flatMap((plan) => plan.findings ?? []),
       ...gateHostnames(configs, source.observation),
@@ -121,7 +122,8 @@ async function planInstall(
     const imageFindings = await gateImages({ nodes: [{ node, target }] }, access.registry, revision.context);
     findings.push(...imageFindings);
   }
-  if (disk?.volumes === undefined && !machine.isContainer) return { findings };
+  const isDiskKnown = disk?.volumes !== undefined;
+  if (!isDiskKnown && !machine.isContainer) return { findings };
 
   const bytes = Buffer.from(encodeMachineConfig(config, { secrets: "reveal" }));
   return {

@@ -13,10 +13,11 @@ const releaseTag = /^v\d+\.\d+\.\d+(-(alpha|beta|rc)\.\d+)?$/;
 /**
  * Wraps the registry so that an unapproved pull request can't choose which host the runner contacts, or what it sends.
  *
- * Only releases from Sidero or from the configured Image Factory are looked up. The operation plans again before its
- * first write, and looks up the other images then.
+ * Only the existence of releases from Sidero or from the configured Image Factory is looked up. The operation plans
+ * again before its first write, and looks up the other images and their architectures then.
  */
 export function beforeApproval(registry: ImageRegistry, { cluster, defaultBranch }: OperationSpec): ImageRegistry {
+  // `defaultBranch` is only set if the files come from another revision, such as a pull request.
   if (defaultBranch === undefined) return registry;
 
   const factories = [new URL(cluster.factory).host, "factory.talos.dev"];

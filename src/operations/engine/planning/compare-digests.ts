@@ -42,10 +42,11 @@ export function withCurrentJobs(record: OperationRecord, { parts }: PlanDigest):
  * stay the same on every node. A part below `pending/` is work to do, so it may disappear, but not change or appear.
  */
 export function changedSince({ digestParts, nodes }: OperationRecord, now: PlanDigest): readonly string[] {
-  const started = changedNodes(nodes);
+  const changedByOperation = changedNodes(nodes);
   return listDifferingParts(digestParts, now.parts).filter((part) => {
     const slash = part.indexOf("/");
-    const kind = part.slice(0, slash);
+    const isClusterWide = slash === -1;
+    const kind = isClusterWide ? "" : part.slice(0, slash);
     const node = part.slice(slash + 1);
 
     // A resumed operation reads its repairs, reverts and pending Jobs from the journal.
@@ -58,9 +59,8 @@ export function changedSince({ digestParts, nodes }: OperationRecord, now: PlanD
     // Secrets are hashed with the live config, so they can only be compared if the live config is unchanged.
     if (kind === "secrets" && isSameHash(digestParts[`live/${node}`], now.parts[`live/${node}`])) return true;
 
-    const isClusterWide = slash === -1;
     const isFromRepository = ["absent", "desired", "place", "reboot"].includes(kind);
-    return isClusterWide || isFromRepository || !started.has(node);
+    return isClusterWide || isFromRepository || !changedByOperation.has(node);
   });
 }
 

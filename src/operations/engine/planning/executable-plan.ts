@@ -93,10 +93,11 @@ export function intentOf(
   drain?: DrainPolicy,
 ): OperationIntent {
   const { acceptDowntime, allow = [], withoutLock } = command;
-  const isFirstAttempt = found !== undefined && found.nodesToRevert.length === 0;
+  // Without `found`, only a resumed revert has `failedValues`. See `findFailedValues`.
+  const hasRevertStarted = found === undefined || found.nodesToRevert.length > 0;
   return {
     traits,
-    unfinishedRevert: isFirstAttempt ? undefined : failedValues,
+    unfinishedRevert: hasRevertStarted ? failedValues : undefined,
     absent: absences.map(({ name }) => name),
     nodes: tasks.map(({ intent }) => intent),
     consents: { acceptDowntime, allow, withoutLock, drain },
@@ -140,7 +141,7 @@ export function toPrepared(
   };
 }
 
-/** Replaces the findings of a plan. Errors come first. */
+/** Replaces the findings of a plan, without duplicates and with errors first. */
 export function replaceFindings(plan: ExecutablePlan, findings: readonly GateFinding[]): ExecutablePlan {
   return { ...plan, prepared: { ...plan.prepared, findings: withoutDuplicates(findings) } };
 }
@@ -155,6 +156,11 @@ function withoutDuplicates(findings: readonly GateFinding[]): readonly GateFindi
     return isNew;
   });
   return errorsFirst(unique);
+}
+
+/** Lists the Kubernetes versions that the rounds of a sync install, in order. */
+export function kubernetesVersionsOf(rounds: readonly Round[] = []): readonly string[] {
+  return rounds.flatMap((round) => (round.kind === "kubernetes" ? round.version : []));
 }
 
 /** Checks whether the plan has work for which every check has to pass: a node goes down, or Kubernetes is upgraded. */

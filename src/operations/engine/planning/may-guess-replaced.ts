@@ -40,8 +40,9 @@ export async function mayGuessReplaced(
   ports: PreparePorts,
   signal: AbortSignal,
 ): Promise<boolean> {
+  const isPullRequest = spec.defaultBranch !== undefined;
   // A resumed operation has failed values only if it was approved as a revert.
-  if (spec.defaultBranch === undefined || spec.previous !== undefined) return false;
+  if (!isPullRequest || spec.previous !== undefined) return false;
 
   const fields = configs.flatMap((node) => listComparedFields(node, failed));
   const paths = new Map(fields.map(({ path }) => [JSON.stringify(path), path]));
@@ -69,8 +70,8 @@ function listComparedFields({ desired, live }: NodeConfigs, failed: ChangedValue
   const replacing = changes.filter((change) => change.from !== change.to && hasFailedValue(change, failed));
   return desired.config.documents.flatMap((document) => {
     const own = replacing.filter((change) => resolvedKey(change.document) === resolvedKey(document));
-    const names = pairs.has(document) ? [] : [["name"]];
-    return [...names, ...own.map(({ path }) => path)].map((path) => ({ document, path }));
+    const namePathIfNew = pairs.has(document) ? [] : [["name"]];
+    return [...namePathIfNew, ...own.map(({ path }) => path)].map((path) => ({ document, path }));
   });
 }
 

@@ -26,7 +26,7 @@ export interface AbsenceInputs {
   /** The command's node selectors. The settings never exclude a node that is selected by name. */
   readonly selectors: readonly string[];
   readonly observation: ClusterObservation;
-  /** The journal of an unfinished operation, which may be what took a worker down. */
+  /** The journal of an unfinished operation, which may have taken a worker down. `unknown`: the lock is unreadable. */
   readonly unfinished: OperationRecord | "unknown" | undefined;
 }
 
@@ -47,6 +47,7 @@ export function findAbsent({ command, cluster, previous }: OperationSpec, inputs
   // In order of precedence: the approved plan, the command, the settings, and then the worker's current state.
   const reasonFor = (observed: ObservedNode): Absence["reason"] | undefined => {
     const { name } = observed.node;
+    // The journal only has the hash of the reason, in the digest part that `bindAbsent` adds.
     const approved = absenceReasons.find((reason) =>
       isSameHash(previous?.digestParts[`absent/${name}`], sha256(reason)),
     );
@@ -114,11 +115,11 @@ function requireWorkers(absent: readonly Absence[], { nodes, kubernetes }: Clust
 }
 
 function requireNodesLeft(chosen: readonly IdentifiedNode[], absent: readonly Absence[]): void {
-  const reasons = chosen.map((node) => absent.find(({ name }) => name === node.name));
-  if (reasons.length === 0 || reasons.includes(undefined)) return;
+  const skipped = chosen.flatMap((node) => absent.find(({ name }) => name === node.name) ?? []);
+  if (chosen.length === 0 || skipped.length < chosen.length) return;
 
-  const names = firstFew(reasons, 5).map((absence) => `${absence?.name} is ${absence?.reason}`);
-  if (reasons.length > names.length) names.push(`and ${reasons.length - names.length} more`);
+  const names = firstFew(skipped, 5).map(({ name, reason }) => `${name} is ${reason}`);
+  if (skipped.length > names.length) names.push(`and ${skipped.length - names.length} more`);
   throw new UserError(`No node is left to change: ${names.join(", ")}`, {
     code: "input_invalid",
     hint: "Select other nodes. To change a worker that the settings exclude, specify it by name.",
@@ -135,6 +136,7 @@ export function bindAbsent(bound: BoundPlan, absent: readonly Absence[]): BoundP
   if (absent.length === 0) return bound;
 
   const names = new Set<string>(absent.map(({ name }) => name));
+  // A node's parts have names such as `live/w03`.
   const parts = Object.entries(bound.digest.parts).filter(([part]) => !names.has(part.split("/")[1] ?? ""));
   const configs = [...bound.configs.values()].map((node) =>
     names.has(node.name) ? { ...node, live: undefined } : node,

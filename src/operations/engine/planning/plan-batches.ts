@@ -60,7 +60,7 @@ function predictBatches(
   plan: ExecutablePlan,
   { cluster, previous }: OperationSpec,
 ) {
-  const verified = { ...previous?.verifiedCountByKind };
+  const verifiedCountByKind = { ...previous?.verifiedCountByKind };
   const finishedWorkers = new Set<string>();
   const list: PlannedBatch[] = [];
   const canaries = new Set<Node>();
@@ -69,9 +69,9 @@ function predictBatches(
     const { node } = rolloutNode.task.intent;
     if (node.role !== "worker") return;
 
-    const change = changeOf(rolloutNode);
-    if (rolloutNode.task.revertible && !verified[change]) canaries.add(node);
-    verified[change] = (verified[change] ?? 0) + 1;
+    const changeKind = changeOf(rolloutNode);
+    if (rolloutNode.task.revertible && !verifiedCountByKind[changeKind]) canaries.add(node);
+    verifiedCountByKind[changeKind] = (verifiedCountByKind[changeKind] ?? 0) + 1;
     finishedWorkers.add(node.name);
   };
 
@@ -83,7 +83,7 @@ function predictBatches(
     for (let pending of groupUnfinished(scope)) {
       while (pending.length > 0) {
         const down = survey.down.filter((name) => !finishedWorkers.has(name));
-        const capacity = { ...limits, survey: { ...survey, down }, verified };
+        const capacity = { ...limits, survey: { ...survey, down }, verified: verifiedCountByKind };
         const batch = chooseBatch(selectNextNodes(pending, 0, capacity, scope), capacity);
         list.push({ ...describeBatch(batch, rollout, survey), round });
         batch.forEach(simulateSuccess);
@@ -102,14 +102,14 @@ function scopeOf(
   record: OperationRecord | undefined,
 ) {
   const { intent, runnerNode, prepared, nodesToRevert = [], replacedNodes = [], carryover = emptyCarryover } = plan;
-  const rounds = plan.rounds?.slice(plan.rollouts?.indexOf(rollout));
+  const remainingRounds = plan.rounds?.slice(plan.rollouts?.indexOf(rollout));
   const tasks = rollout.tasks.filter(({ unchanged }) => !unchanged);
   const planned = tasks.map((task) => task.intent.node);
-  const nodes = record?.nodes ?? planned.map(({ name }) => newEntry(name, workOf(rounds)));
+  const nodes = record?.nodes ?? planned.map(({ name }) => newEntry(name, workOf(remainingRounds)));
   const state = { cluster: prepared.observation, running: new Set<string>() };
   return toScope(
     { tasks, runnerNode, intent, settings, owned: ownedBy(intent) },
-    { nodes, rounds, nodesToRevert, replacedNodes, carryover, verifiedCountByKind: {} },
+    { nodes, rounds: remainingRounds, nodesToRevert, replacedNodes, carryover, verifiedCountByKind: {} },
     state,
   );
 }

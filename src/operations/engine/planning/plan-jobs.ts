@@ -39,8 +39,9 @@ export function withJobs(plan: ExecutablePlan, spec: OperationSpec): ExecutableP
 
   // While the Kubernetes API is down, the journal is unreadable, so assume that the `when: after` Jobs are due.
   const afterJobsDue = runsAfterJobs && (inheritsAfterJobs || repairsApi(plan));
-  const takesNodeDown = isDisruptive(plan);
-  const due = { check: needsChecks(plan, spec), before: takesNodeDown, after: takesNodeDown || afterJobsDue };
+  const runsHooks = triggersHooks(plan);
+  const due = { check: needsChecks(plan, spec), before: runsHooks, after: runsHooks || afterJobsDue };
+  // A check Job with `guards: reboots` only runs if a node goes down or Kubernetes is upgraded.
   const wanted = settings.filter((job) => due[job.when] && (guardsAll(job) || hasDisruptiveWork(plan)));
   const skipped = wanted.filter(({ when }) => givenConsents.allow?.includes(consentToSkip[when]));
 
@@ -53,7 +54,7 @@ export function withJobs(plan: ExecutablePlan, spec: OperationSpec): ExecutableP
 
   // The digest covers all Jobs, because the set of due Jobs changes as the operation progresses.
   const parts: [string, string][] = [[jobsPart, JSON.stringify(settings)]];
-  if (!takesNodeDown && jobs.some(({ when }) => when === "after")) parts.push([owedJobsPart, "after"]);
+  if (!runsHooks && jobs.some(({ when }) => when === "after")) parts.push([owedJobsPart, "after"]);
 
   const prepared = bindParts(plan.prepared, parts);
   prepared.redactor.addVisible(jobs.flatMap(({ namespace, name, images }) => [namespace, name, ...images]));
@@ -69,7 +70,7 @@ function needsChecks({ rollouts, prepared }: ExecutablePlan, { previous }: Opera
 }
 
 /** Checks whether a rollout takes a node down, which triggers hooks. A Kubernetes upgrade only restarts components. */
-function isDisruptive({ rollouts = [] }: ExecutablePlan): boolean {
+function triggersHooks({ rollouts = [] }: ExecutablePlan): boolean {
   const tasks = rollouts.flatMap((rollout) => (rollout.isKubernetes ? [] : rollout.tasks));
   return tasks.some(({ intent, unchanged }) => intent.disrupts && !unchanged);
 }

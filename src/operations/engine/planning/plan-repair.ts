@@ -69,15 +69,17 @@ function findFailedUpgrades({ unfinished, bound }: RepairInputs): readonly strin
  * broken m02. The revert of that flag is a repair, but Renovate's next Talos release isn't.
  */
 function followsFailure(name: string, { unfinished, observation, bound }: RepairInputs): boolean {
-  if (unfinished === "unknown") return isApiDown(observation) && !isPlainUpdate(bound.diffs.get(name));
+  const diff = bound.diffs.get(name);
+  if (unfinished === "unknown") return isApiDown(observation) && !isPlainUpdate(diff);
 
   const entry = unfinished?.nodes.find((node) => node.name === name);
   const wasUpdate = entry?.attempt?.hasInstalled || hasSentComponent(entry);
-  if (isPlainUpdate(bound.diffs.get(name)) && !wasUpdate) return false;
+  if (isPlainUpdate(diff) && !wasUpdate) return false;
 
+  const isUnverified = openChangeOf(entry)?.before !== undefined;
   const hasFailedLater =
     unfinished !== undefined && stateOf(unfinished) === "failed" && changedNodes(unfinished.nodes).has(name);
-  return openChangeOf(entry)?.before !== undefined || hasFailedLater || needsNoWindow(bound.diffs.get(name));
+  return isUnverified || hasFailedLater || needsNoWindow(diff);
 }
 
 /** Checks whether a diff only changes the config, without a reboot or an upgrade. */
@@ -135,8 +137,9 @@ export function gateUnhealthyNodes(plan: ExecutablePlan, findings: readonly Gate
   const { intent, prepared } = plan;
   const { observation } = prepared;
   const { repairs } = intent;
-  const onlyReverts = Boolean(plan.nodesToRevert?.length) && !repairs?.length;
-  if (onlyReverts) return tolerateForRevert(protectQuorum(plan, findings), observation);
+  const revertsWithoutRepair = Boolean(plan.nodesToRevert?.length) && !repairs?.length;
+  if (revertsWithoutRepair) return tolerateForRevert(protectQuorum(plan, findings), observation);
+  // `repairs` is undefined if the command applies no config, and empty if it does but repairs no node.
   if (repairs === undefined || prepared.nodes.every(({ unchanged }) => unchanged)) return findings;
 
   const withQuorum = protectQuorum(plan, findings);

@@ -23,7 +23,7 @@ import {
 } from "../../state/operation-record.ts";
 import { stateOf } from "../../state/operation-status.ts";
 import { pendingReboot } from "../../state/pending-reboot.ts";
-import type { ExecutablePlan } from "./executable-plan.ts";
+import { type ExecutablePlan, kubernetesVersionsOf } from "./executable-plan.ts";
 import type { OperationSpec } from "./operation-spec.ts";
 
 /**
@@ -61,6 +61,7 @@ function onlyReverts(planned: NodeIntent, plan: ExecutablePlan, found: Operation
   const changes = listNodeChanges(planned.node, [planned], plan);
   if (changes.length > 0) return changes.every((change) => isRevert(change, failed));
 
+  // No planned value changes, so only a rollback, or the reboot that completes an earlier revert, can qualify.
   const { name } = planned.node;
   const facts = factsIn(plan.prepared.observation, name);
   if (facts === undefined || !planned.disrupts || planned.staysAway || planned.leavesEtcd) return false;
@@ -106,6 +107,6 @@ function listNodeChanges(
 function listKubernetesChanges({ rounds = [], kubernetesVersion, prepared }: ExecutablePlan): readonly ValueChange[] {
   const { kubernetes } = prepared.observation;
   const running = kubernetes.kind === "read" ? runningComponents(kubernetes.facts).map(({ version }) => version) : [];
-  const targets = rounds.flatMap((round) => (round.kind === "kubernetes" ? round.version : []));
-  return (kubernetesVersion ? [kubernetesVersion] : targets).flatMap((to) => kubernetesChanges(running, to));
+  const targets = kubernetesVersion ? [kubernetesVersion] : kubernetesVersionsOf(rounds);
+  return targets.flatMap((to) => kubernetesChanges(running, to));
 }

@@ -23,14 +23,13 @@ import {
   isSameHash,
   type NodeRecord,
   type OperationRecord,
-  type Round,
   unverifiedBaseline,
   workOf,
 } from "../../state/operation-record.ts";
 import { stateOf } from "../../state/operation-status.ts";
 import { bindParts } from "./bind-plan.ts";
 import { revertsPart } from "./compare-digests.ts";
-import type { ExecutablePlan, Inheritance } from "./executable-plan.ts";
+import { type ExecutablePlan, type Inheritance, kubernetesVersionsOf } from "./executable-plan.ts";
 import type { OperationSpec } from "./operation-spec.ts";
 import { findAccepted } from "./plan-repair.ts";
 import { failedChangeOf, findReverts } from "./plan-revert.ts";
@@ -48,11 +47,11 @@ interface TakeoverContext {
 /** Adds the inheritance to a plan, so that the gates can describe it. A resumed operation has it in its own journal. */
 export function withTakeover(
   plan: ExecutablePlan,
-  { previous }: OperationSpec,
+  { previous: resumed }: OperationSpec,
   { found, ...context }: TakeoverContext & { readonly found: OperationRecord | undefined },
 ): ExecutablePlan {
-  if (previous !== undefined) {
-    const { nodesToRevert, replacedNodes, carryover } = previous;
+  if (resumed !== undefined) {
+    const { nodesToRevert, replacedNodes, carryover } = resumed;
     return { ...plan, nodesToRevert, replacedNodes, carryover };
   }
   if (found === undefined) return plan;
@@ -96,8 +95,8 @@ export function inheritFrom(found: OperationRecord, plan: ExecutablePlan, contex
  */
 function inheritApps(found: OperationRecord, isRevert: boolean, { isUnattended }: TakeoverContext) {
   const skipsOverdue = !isUnattended && (found.status.kind === "discarded" || stateOf(found) === "cancelled");
-  const apps = found.carryover.evictedApps.filter(({ isOverdue }) => !(isOverdue && skipsOverdue));
-  return isRevert ? apps.map((app) => ({ ...app, isOverdue: true })) : apps;
+  const awaited = found.carryover.evictedApps.filter(({ isOverdue }) => !(isOverdue && skipsOverdue));
+  return isRevert ? awaited.map((app) => ({ ...app, isOverdue: true })) : awaited;
 }
 
 /**
@@ -129,15 +128,18 @@ function findReplacedNodes({ intent, prepared }: ExecutablePlan, reverts: readon
   const getsAnotherChange = ({ node: { name }, disrupts }: NodeIntent) => {
     if (reverts.includes(name)) return true;
 
-    // The unfinished operation may have been the fix itself.
-    const part = `desired/${name}`;
-    const isOtherConfig =
-      !isSameHash(found.digestParts[part], prepared.digest.parts[part]) || found.replacedNodes.includes(name);
-    return onlyAppliesConfigs && !disrupts && changing.has(name) && isOtherConfig;
+    if (!onlyAppliesConfigs || disrupts || !changing.has(name)) return false;
+
+    // The same config counts too if the unfinished operation was already applying it as the fix.
+    return !hasSameDesiredConfig(name, found, prepared) || found.replacedNodes.includes(name);
   };
   return intent.nodes
     .filter((planned) => unverified.has(planned.node.name) && getsAnotherChange(planned))
     .map(({ node }) => node.name);
+}
+
+function hasSameDesiredConfig(name: string, found: OperationRecord, { digest }: ExecutablePlan["prepared"]): boolean {
+  return isSameHash(found.digestParts[`desired/${name}`], digest.parts[`desired/${name}`]);
 }
 
 /**
@@ -155,7 +157,7 @@ function inheritNodes(plan: ExecutablePlan, found: OperationRecord): readonly No
     const before = unverifiedBaseline(entry);
     if (before === undefined || accepted.includes(name) || !verifiable.has(name)) return [];
 
-    const event = toInheritEvent(name, { ...before, ...inheritProbes(entry, before, plan, found) }, plan);
+    const event = toInheritEvent(name, inheritBaseline(entry, before, plan, found), plan);
     return transition(newEntry(name, workOf(plan.rounds)), event);
   });
 }
@@ -167,19 +169,26 @@ function inheritNodes(plan: ExecutablePlan, found: OperationRecord): readonly No
  * For example, m02 has lost its pod network, and only recovers when m01 has its previous MTU too.
  */
 function toInheritEvent(name: string, before: Baseline, plan: ExecutablePlan): NodeEvent {
-  const { nodesToRevert = [], rounds = [] } = plan;
-  const revertRounds = rounds.filter((round) => round.isRevert);
-  const isOnlyStep =
-    nodesToRevert.every((one) => one === name) && revertRounds.length <= 1 && revertRounds[0]?.kind !== "kubernetes";
-  if (nodesToRevert.length === 0 || (isOnlyStep && onlyReverts(plan))) return { kind: "inherit", before };
+  if (!plan.nodesToRevert?.length || isSingleRevertStep(name, plan)) return { kind: "inherit", before };
 
   // `mustLead` would test the new version of a controller, which the revert removes.
   const duringRevert = { ...before, probeTargets: undefined, mustLead: undefined };
   return { kind: "inherit", before: duringRevert, deferredBaseline: { ...before, mustLead: undefined } };
 }
 
+/** Checks whether the whole plan is one step, which reverts this node. */
+function isSingleRevertStep(name: string, plan: ExecutablePlan): boolean {
+  const { nodesToRevert = [], rounds = [] } = plan;
+  const revertRounds = rounds.filter((round) => round.isRevert);
+  // A Kubernetes round has one step for each component.
+  const hasOneStep = revertRounds.length <= 1 && revertRounds[0]?.kind !== "kubernetes";
+  const isOnlyNode = nodesToRevert.every((one) => one === name);
+  return isOnlyNode && hasOneStep && onlyReverts(plan);
+}
+
 /**
- * Returns the probes that an unverified node must still pass. For example, a Talos release left m02 short of memory:
+ * Returns the baseline with the probes that the node must still pass. For example, a Talos release left m02 short of
+ * memory:
  * - If the next push only sets a sysctl, m02 keeps the release and must pass all its probes. Otherwise, the bad release
  *   would count as verified, and be installed on m03.
  * - If the push only reverts the release, m02 skips the probes `apps` and `resources`, because an unrelated app failure
@@ -187,22 +196,25 @@ function toInheritEvent(name: string, before: Baseline, plan: ExecutablePlan): N
  * - If the push replaces a failed Kubernetes release, m02 skips all old probes. Components change one at a time, so m02
  *   would otherwise fail after the first component, before the fix is applied.
  */
-function inheritProbes(entry: NodeRecord, { probeTargets }: Baseline, plan: ExecutablePlan, found: OperationRecord) {
-  if (probeTargets === undefined) return {};
+function inheritBaseline(entry: NodeRecord, before: Baseline, plan: ExecutablePlan, found: OperationRecord): Baseline {
+  if (before.probeTargets === undefined) return before;
 
-  const kept = { ...probeTargets, hasRebooted: probeTargets.hasRebooted || mayHaveRebooted(entry) };
-  if (!plan.nodesToRevert?.includes(entry.name)) {
-    const isReplaced = hasWork(entry.name, plan) && getsOtherKubernetes(entry, plan, found);
-    return isReplaced ? { probeTargets: undefined, mustLead: undefined } : { probeTargets: kept };
+  const hasRebooted = before.probeTargets.hasRebooted || mayHaveRebooted(entry);
+  const probeTargets = { ...before.probeTargets, hasRebooted };
+  const isReverted = plan.nodesToRevert?.includes(entry.name);
+  if (isReverted && onlyReverts(plan)) {
+    const required = parseProbeTargets(probeTargets.keys).filter(({ probe }) => probe !== apps && probe !== resources);
+    return { ...before, probeTargets: { ...probeTargets, keys: required.map(({ key }) => key) } };
   }
-  if (!onlyReverts(plan)) return { probeTargets: kept };
-
-  const required = parseProbeTargets(kept.keys).filter(({ probe }) => probe !== apps && probe !== resources);
-  return { probeTargets: { ...kept, keys: required.map(({ key }) => key) } };
+  if (!isReverted && hasWork(entry.name, plan) && getsOtherKubernetes(entry, plan, found)) {
+    return { ...before, probeTargets: undefined, mustLead: undefined };
+  }
+  return { ...before, probeTargets };
 }
 
 /** Checks whether all of the plan's work is a revert. Any other work could spread part of the failed change. */
 function onlyReverts({ rollouts = [], rounds, nodesToRevert = [] }: ExecutablePlan): boolean {
+  // A sync has one rollout for each round, and `isRevertOf` takes the first of `rounds` as the current round.
   return rollouts.every(({ tasks }, index) =>
     tasks.every(
       ({ intent, unchanged }) =>
@@ -217,14 +229,10 @@ function hasWork(name: string, { rollouts = [] }: ExecutablePlan): boolean {
 
 /** Checks whether the node's unverified change is a Kubernetes version that the plan no longer wants. */
 function getsOtherKubernetes(entry: NodeRecord, { prepared, rounds = [] }: ExecutablePlan, found: OperationRecord) {
-  const part = `desired/${entry.name}`;
-  const isSameState = isSameHash(found.digestParts[part], prepared.digest.parts[part]);
-  if (isSameState || !hasSentComponent(entry)) return false;
+  if (hasSameDesiredConfig(entry.name, found, prepared) || !hasSentComponent(entry)) return false;
 
-  const versionsIn = (some: readonly Round[]) =>
-    some.flatMap((round) => (round.kind === "kubernetes" ? round.version : []));
-  const [failedVersion] = versionsIn(found.rounds ?? []);
-  const wanted = versionsIn(rounds);
+  const [failedVersion] = kubernetesVersionsOf(found.rounds);
+  const wanted = kubernetesVersionsOf(rounds);
   // `upgrade-k8s` has no rounds, so its version is unknown, and any other desired state counts.
   return failedVersion === undefined || (wanted.length > 0 && !wanted.includes(failedVersion));
 }

@@ -50,7 +50,8 @@ function hasPartition(volumes: readonly NodeVolume[], label: string): boolean {
  * Adds the separate partitions that have to be wiped together with EPHEMERAL.
  *
  * ETCD is always added, because old etcd data keeps a node from joining. If the config in STATE is wiped too, the node
- * must also lose its kubelet's keys and its pods.
+ * must also lose its kubelet's keys and its pods. Those that are only directories are left out, even if they were
+ * requested, because they are wiped with EPHEMERAL.
  */
 function withImpliedPartitions(labels: readonly string[], volumes: readonly NodeVolume[]): readonly string[] {
   if (!labels.includes("EPHEMERAL")) return labels;

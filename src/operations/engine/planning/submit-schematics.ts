@@ -37,6 +37,7 @@ export async function withNewSchematics(
   const { host } = new URL(inputs.revision.cluster.factory);
   const schematics = await findUnusedSchematics(inputs, ports);
   const submissions = missing.flatMap((finding) => {
+    // `gateImages` puts the image in the first line of the evidence.
     const [image = ""] = finding.evidence;
     const { registry, installer } = parseImageReference(image) ?? {};
     const schematic = schematics.find(({ id }) => id === installer?.schematic);

@@ -42,9 +42,10 @@ export async function readBaseline(
   const { node, leavesEtcd } = task.intent;
   const facts = factsOf(node, view.reading);
   const live = task.revertible ? await readLive({ ...execution, node }) : undefined;
-  const config = live && sha256(live.config);
+  const configHash = live && sha256(live.config);
   const system = bootedSystem(facts);
 
+  // The journal only has a baseline already if an earlier change of this node wasn't verified.
   const earlier = baselineOf(execution.journal.entry(node.name));
   const symptoms = findSymptoms({ node, reading: view.reading }, view.observation.kubernetes).map(keyOf);
   const wasDrained = hasOurCordon(view, view.observation);
@@ -55,23 +56,25 @@ export async function readBaseline(
     readEffects(task, view, execution),
   ]);
 
-  // The state left by an interrupted or failed change is only worth restoring if the node is healthy.
-  const matchesEarlierBaseline = earlier === undefined || (earlier.config === config && earlier.system === system);
-  const isHealthy = symptoms.length === 0 && passedChecks && !wasDrained && (servesApi || !earlier?.servedApi);
-  const keepsExtensions =
-    isCustomUpgrade(facts, task.intent) && !execution.intent.consents.allow?.includes("extensions");
+  const hasUnverifiedState = earlier !== undefined && (earlier.config !== configHash || earlier.system !== system);
+  const hasLostApi = earlier?.servedApi && !servesApi;
+  const isHealthy = symptoms.length === 0 && passedChecks && !wasDrained && !hasLostApi;
+  const isWorthRestoring = isHealthy || !hasUnverifiedState;
+
+  const { allow = [] } = execution.intent.consents;
+  const mustKeepExtensions = isCustomUpgrade(facts, task.intent) && !allow.includes("extensions");
   const leaders = isFirst ? await readCandidates(task, live, execution) : [];
   const before: Baseline = {
-    config: matchesEarlierBaseline || isHealthy ? config : undefined,
+    config: isWorthRestoring ? configHash : undefined,
     image: task.previousImage,
     system,
     kubernetesName: earlier?.kubernetesName ?? facts.kubernetesName,
     memberId: leavesEtcd ? undefined : facts.etcd?.memberId,
-    extensions: keepsExtensions ? facts.extensions.map(({ name }) => name) : undefined,
+    extensions: mustKeepExtensions ? facts.extensions.map(({ name }) => name) : undefined,
     symptoms,
     passedChecks,
     // With `--allow control-plane`, the change may cut off the runner from the node's API server.
-    servedApi: servesApi && !execution.intent.consents.allow?.includes("control-plane"),
+    servedApi: servesApi && !allow.includes("control-plane"),
     probeTargets,
     mustLead: leaders.length > 0 ? leaders : earlier?.mustLead,
     endpoints,
@@ -97,17 +100,24 @@ async function readEffects(task: NodeTask, view: NodeView, execution: Execution)
   const readOnce = () => retry(() => findMismatches(source, effects.names), execution, apiSeconds);
   const isIncomplete = (mismatches: readonly Mismatch[]) => mismatches.some(({ needsBaseline }) => needsBaseline);
   const read = async () => (await readUntilSure(readOnce, isIncomplete, execution)).at(-1) ?? [];
-  // An error from an earlier config mustn't hide the same error when that config is sent again.
+
+  // A failing controller may keep failing with any error if Talos changes, which can reword its errors, or if no new
+  // config is applied.
+  const toleratesAnyError = intent.target !== undefined || task.effects === undefined;
+  const mismatches = toleratesAnyError ? await read() : await readAfterBackOff(read, execution);
+  return toBaseline(effects, mismatches, toleratesAnyError);
+}
+
+/**
+ * Reads the mismatches once no controller is waiting to restart, or after `backOffSeconds` at the latest.
+ * Otherwise, an error from an earlier config would hide the same error when that config is sent again.
+ */
+async function readAfterBackOff(read: () => Promise<readonly Mismatch[]>, execution: Execution) {
   const readUnlessBackingOff = async () => {
     const mismatches = await read();
     return mismatches.some(({ state }) => state.kind === "backing-off") ? undefined : mismatches;
   };
-
-  // Compare errors by name only if Talos changes, which can reword them, or if no new config is applied.
-  const byName = intent.target !== undefined || task.effects === undefined;
-  const settled = byName ? undefined : await poll(readUnlessBackingOff, execution, backOffSeconds);
-  const mismatches = settled ?? (await read());
-  return toBaseline(effects, mismatches, byName);
+  return (await poll(readUnlessBackingOff, execution, backOffSeconds)) ?? (await read());
 }
 
 /** Lists the endpoints that lead to the node. Only the loss of these endpoints causes a revert. */

@@ -1,4 +1,8 @@
-/** The steps around every node change: record the baseline, run the task, uncordon the node, and verify it. */
+/**
+ * The steps around every node change: record the baseline, run the task, uncordon the node, and verify it.
+ *
+ * `status` describes only the task. A node whose task is `done` may still have to be uncordoned and verified.
+ */
 
 import type { Node } from "../../../desired/cluster/cluster.ts";
 import { sha256 } from "../../../diff/digest-plan.ts";
@@ -38,8 +42,8 @@ export interface NodeChange extends ChangeAction {
   readonly task: NodeTask;
   readonly view: NodeView;
   readonly awaitCordons: DrainOptions["awaitCordons"];
-  /** The nodes that were already sent back to `decide` after a slow preparation. Only an abort repeats that. */
-  readonly prepared: Set<string>;
+  /** The nodes that were already sent back to `decide` after a slow preparation. `watchPreparation` adds to it. */
+  readonly sentBack: Set<string>;
 }
 
 /** Thrown to return a node to `decide` before the node is disrupted. See `rules/stale-decision.ts`. */
@@ -50,7 +54,8 @@ const stillUnhealthyHint =
   "To proceed without this node, run `<command> --allow unhealthy-nodes`.";
 
 /**
- * Does what is left of a node's work, and returns when the node is verified.
+ * Does what is left of a node's work, and verifies the node.
+ * @returns the update that completes the node. After a `StaleDecision`, it does nothing, so the node stays pending.
  * @throws UserError that includes the node's state, and the log of what failed
  */
 export async function changeNode(change: NodeChange, execution: Execution): Promise<JournalUpdate> {
@@ -59,7 +64,8 @@ export async function changeNode(change: NodeChange, execution: Execution): Prom
   const endWork = progress.startWork(name);
   const requireFreshDecision = watchPreparation(change, execution);
   const isWatched = needsWatch(task, isFirst, journal.entry(name));
-  let hasWorked = status !== "done" || view.entry?.attempt !== undefined;
+  const hasWork = status !== "done" || view.entry?.attempt !== undefined;
+  let hasCompleted = false;
 
   try {
     await progress.step(name, "check", () => begin(change, execution));
@@ -74,19 +80,19 @@ export async function changeNode(change: NodeChange, execution: Execution): Prom
     // A failure on a later node must not bring the failed change back to this one.
     const revertible = isVerified && !isRevert ? await readRevertible(context, execution) : undefined;
     const verified = isVerified ? await readVerified(context.node, execution) : undefined;
-    return () => noteEnd(change, { kind: "complete", hasWorked, verified, revertible }, execution);
+    hasCompleted = true;
+    return () => noteEnd(change, { kind: "complete", hasWorked: hasWork, verified, revertible }, execution);
   } catch (error) {
-    hasWorked = false;
     if (!(error instanceof StaleDecision)) throw error;
     return () => undefined;
   } finally {
-    endWork(hasWorked);
+    endWork(hasWork && hasCompleted);
     observer.noteChange(task.intent.node);
   }
 }
 
 /** Returns a function that throws StaleDecision if `decide` has to be asked again. */
-function watchPreparation({ node: name, prepared }: NodeChange, execution: Execution): () => void {
+function watchPreparation({ node: name, sentBack }: NodeChange, execution: Execution): () => void {
   const { clock, cluster, journal } = execution;
   const startedAt = clock.now();
   const earlier = journal.entry(name);
@@ -99,8 +105,9 @@ function watchPreparation({ node: name, prepared }: NodeChange, execution: Execu
     }
 
     if (!isStale(clock.now() - startedAt, cluster)) return;
-    if (prepared.has(name) && checkStop(execution) === undefined) return;
-    prepared.add(name);
+    // Send a node back only once, or one that is always slow would never start. A request to stop still sends it back.
+    if (sentBack.has(name) && checkStop(execution) === undefined) return;
+    sentBack.add(name);
     throw new StaleDecision();
   };
 }
@@ -111,7 +118,9 @@ async function begin(action: NodeChange, execution: Execution) {
   const { journal, previousStates } = execution;
   if (status === "done") return;
 
-  if (status === "started" || !takesEffect(task)) return journal.note(name, { kind: "begin", changeKind });
+  // A task that has started may have changed the node, so the current state is no baseline.
+  const needsBaseline = status !== "started" && takesEffect(task);
+  if (!needsBaseline) return journal.note(name, { kind: "begin", changeKind });
 
   const { before, config } = await readBaseline(task, view, action, execution);
   const kubernetesNode = findKubernetesNode(view, view.observation.kubernetes);
@@ -138,16 +147,20 @@ async function runAndVerify(context: NodeContext, { status }: NodeChange, execut
     if (status !== "done") await task.run({ ...context, verify: verifyOnce }, status);
     // A repair that has brought the Kubernetes API back acquires the lock.
     if (observation.kubernetes.kind !== "read") await journal.open(execution);
-    const hasUncordoned = status !== "done" && journal.entry(node.name)?.attempt?.cordon === "removed";
-    if (!hasUncordoned && verifying === undefined) await returnToService(context, execution);
+    const hasTaskUncordoned = status !== "done" && journal.entry(node.name)?.attempt?.cordon === "removed";
+    const hasTaskVerified = verifying !== undefined;
+    if (!hasTaskUncordoned && !hasTaskVerified) await returnToService(context, execution);
     if (before === undefined || !takesEffect(task)) return false;
 
     await verifyOnce();
     return true;
   } catch (error) {
-    // All writes are done once the verification starts, unless a config in Talos' try mode has yet to be confirmed.
-    const isWritten = verifying !== undefined && openChangeOf(journal.entry(node.name))?.revertsAt === undefined;
-    const symptoms = isWritten ? findUnhealthy(error)?.symptoms : undefined;
+    // Symptoms can only be tolerated after all writes: the verification has started, and no config is in try mode.
+    if (verifying === undefined) throw error;
+    const isInTryMode = openChangeOf(journal.entry(node.name))?.revertsAt !== undefined;
+    if (isInTryMode) throw error;
+
+    const symptoms = findUnhealthy(error)?.symptoms;
     if (symptoms && mayContinueDespite(symptoms, node.name, execution)) return false;
     throw error;
   }
@@ -170,18 +183,20 @@ function mayContinueDespite(symptoms: readonly Symptom[], name: string, { journa
 async function returnToService(context: NodeContext, { owned }: Execution): Promise<void> {
   const { observation, reading, entry, task, limits } = context;
   const { node, staysAway } = task.intent;
-  const isCordoned =
+  const hasOurCordon =
     owned.has(node.name) && findKubernetesNode({ node, reading }, observation.kubernetes)?.cordon !== undefined;
   const { disruption } = entry?.attempt ?? {};
-  if (!isCordoned && disruption === undefined) return;
+  if (!hasOurCordon && disruption === undefined) return;
 
-  if (staysAway !== true || reading.kind === "read") {
+  const isDownOnPurpose = staysAway === true && reading.kind !== "read";
+  if (!isDownOnPurpose) {
+    // After a takeover, only the inherited baseline shows that the replaced operation rebooted the node.
     const { probeTargets } = context.before ?? {};
     const inherited = probeTargets?.hasRebooted ? ({ by: "reboot", at: probeTargets.at } as const) : undefined;
     const seconds = Math.max(resumeSeconds, bootSecondsLeft(disruption ?? inherited, limits, context.clock.now()));
     await context.step("wait", (detail) => waitUntilBack(context, { seconds, detail }));
   }
-  if (isCordoned) await uncordonCurrentNode(context);
+  if (hasOurCordon) await uncordonCurrentNode(context);
 }
 
 /** Rethrows the error. If the node is unhealthy, adds a hint and the log of the failed component. */
@@ -201,10 +216,10 @@ async function rethrowWithDiagnosis(
   }
 
   const isStillUnhealthy = obstacleOfSymptoms(symptoms, journal.entry(context.node.name)) === "damaged";
-  const repair = context.task.intent.wipes
+  const memberHint = context.task.intent.wipes
     ? undefined
     : damagedMemberHint(context.observation.nodes, context.node.name);
-  const hint = isStillUnhealthy ? (repair ?? stillUnhealthyHint) : error.hint;
+  const hint = isStillUnhealthy ? (memberHint ?? stillUnhealthyHint) : error.hint;
   throw new UserError(error.message, { ...details, hint });
 }
 

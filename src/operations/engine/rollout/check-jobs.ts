@@ -32,7 +32,7 @@ export class CheckJobs {
     this.#attempts = noAttempts(execution);
   }
 
-  /** Lists the Jobs that haven't passed since the last `reset`. @throws UserError `lock_held` */
+  /** Lists the Jobs that have no result, or whose latest result isn't a pass. @throws UserError `lock_held` */
   failures(): readonly FailedCheck[] {
     if (this.#error !== undefined) throw this.#error;
 
@@ -68,9 +68,9 @@ export class CheckJobs {
     };
 
     try {
-      const { kept } = attempts.result ?? {};
+      const previousJob = attempts.result?.kept;
       attempts.result = await runJob(job, this.#execution, { cancel, onPending });
-      if (kept) await deleteJob(kept, this.#execution).catch(ignoreUserError);
+      if (previousJob) await deleteJob(previousJob, this.#execution).catch(ignoreUserError);
     } catch (error) {
       if (!cancel.aborted) this.#error ??= error;
     }

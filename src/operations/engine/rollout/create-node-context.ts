@@ -69,8 +69,8 @@ export function createNodeContext(
   const { node } = task.intent;
   const { name } = node;
   const { observation } = view;
-  const repairs = isRepair(observation, name, intent);
-  const drains = task.intent.drains && (!repairs || canDrain(observation, name));
+  const isRepairing = isRepair(observation, name, intent);
+  const drains = task.intent.drains && (!isRepairing || canDrain(observation, name));
 
   const context: NodeContext = {
     ...view,
@@ -92,10 +92,10 @@ export function createNodeContext(
     },
     pullAhead: async (image) => {
       // An unhealthy node may be unable to pull, and the upgrade may be what repairs it.
-      if (!repairs) await pullOne({ node, image }, execution);
+      if (!isRepairing) await pullOne({ node, image }, execution);
     },
     snapshot: async () => {
-      if (repairs && isSoleMemberDown(observation)) return progress.skip(undefined, "snapshot", "etcd is down");
+      if (isRepairing && isSoleMemberDown(observation)) return progress.skip(undefined, "snapshot", "etcd is down");
       if (node.role === "controlplane") await snapshotOnce(observation, execution);
     },
   };

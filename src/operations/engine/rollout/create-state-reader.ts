@@ -25,7 +25,8 @@ import type { Waiting } from "./waiting.ts";
 
 const concurrency = 8;
 /** How long to reuse the check for a newer commit. Parallel workers finish too often to ask GitHub each time. */
-const holdValidMs = 30_000;
+const commitCheckValidMs = 30_000;
+/** If the check for a newer commit takes longer than this, the cluster is observed again. */
 const observationValidMs = 10_000;
 
 /** The rollout's background activity, which continues between observations. */
@@ -58,9 +59,10 @@ export function createStateReader(plan: Rollout, activity: Activity, execution: 
   const readAll = async ({ trustsCommit = false } = {}): Promise<ObservedState> => {
     readAllAt = clock.now();
     const running = new Set(actions.running.keys());
-    const { cluster, currentNodes } = await readCluster(running);
+    const { cluster, freshNames } = await readCluster(running);
     const scope = toScope(plan, journal.current(), { cluster, running });
-    const next = actions.failures.size > 0 ? [] : findNext(scope).next.filter(({ name }) => currentNodes.has(name));
+    // No node starts after a failure, or based on a reading from an earlier observation.
+    const next = actions.failures.size > 0 ? [] : findNext(scope).next.filter(({ name }) => freshNames.has(name));
 
     const readOne = async ({ name }: RolloutNode) =>
       [name, await readStatus(actions.task(name), cluster, execution)] as const;
@@ -97,14 +99,14 @@ export function createStateReader(plan: Rollout, activity: Activity, execution: 
 
 /**
  * Returns a function that observes the nodes that are next according to the previous observation.
- * All nodes are observed once before the rollout ends.
+ * `freshNames` lists those nodes. Other workers may keep an older reading, until all are observed once at the end.
  */
 function createClusterReader(plan: Rollout, actions: RunningActions, { journal, observer }: Execution) {
   const planned = plan.tasks.map(({ intent }) => intent.node);
   let last: ClusterObservation | undefined;
-  let hasReadAll = false;
+  let hasFinalObservation = false;
 
-  const findCurrentNodes = (running: ReadonlySet<string>) => {
+  const chooseNodesToObserve = (running: ReadonlySet<string>) => {
     if (last === undefined) return planned.filter(({ name }) => !isFinished(journal.entry(name))).slice(0, 1);
 
     const queue = findNext(toScope(plan, journal.current(), { cluster: last, running }));
@@ -114,20 +116,21 @@ function createClusterReader(plan: Rollout, actions: RunningActions, { journal, 
   };
 
   const read = async (running: ReadonlySet<string>) => {
-    const currentNodes = findCurrentNodes(running);
-    const isEnding = running.size === 0 && (currentNodes.length === 0 || actions.failures.size > 0);
-    last = await (isEnding && !hasReadAll ? observer.all() : observer.around(currentNodes));
-    hasReadAll ||= isEnding;
-    return { cluster: last, currentNodes: new Set(currentNodes.map(({ name }) => name)) };
+    const nodes = chooseNodesToObserve(running);
+    const isEnding = running.size === 0 && (nodes.length === 0 || actions.failures.size > 0);
+    last = await (isEnding && !hasFinalObservation ? observer.all() : observer.around(nodes));
+    hasFinalObservation ||= isEnding;
+    return { cluster: last, freshNames: new Set(nodes.map(({ name }) => name)) };
   };
 
   // The new observation may show that other nodes are next.
   return async (running: ReadonlySet<string>) => {
     const first = await read(running);
-    return findCurrentNodes(running).every(({ name }) => first.currentNodes.has(name)) ? first : read(running);
+    return chooseNodesToObserve(running).every(({ name }) => first.freshNames.has(name)) ? first : read(running);
   };
 }
 
+/** Returns how far a task has progressed, or the reason why it can't run. */
 async function readStatus(
   task: NodeTask,
   cluster: ClusterObservation,
@@ -165,20 +168,20 @@ async function readChecks(
   return [...failures.map((failure) => ({ ...failure, seconds: limitOf(failure.check) })), ...checkJobs.failures()];
 }
 
-/** Returns a function that finds a reason not to start new work, such as a closed window or a newer commit. */
+/** Returns a function that finds a *hold*: a reason not to start work, such as a closed window or a newer commit. */
 function createHoldReader({ reasonToPause, clock }: Execution) {
-  let lastFoundNoHoldAt = Number.NEGATIVE_INFINITY;
+  let commitTrustedUntil = Number.NEGATIVE_INFINITY;
 
   return async (
     next: readonly RolloutNode<PlannedTask>[],
     scope: RolloutScope<ClusterAndActions>,
     trustsCommit: boolean,
   ) => {
-    const isRecent = trustsCommit || (scope.state.running.size > 0 && clock.now() - lastFoundNoHoldAt < holdValidMs);
+    const skipsCommitCheck = trustsCommit || (scope.state.running.size > 0 && clock.now() < commitTrustedUntil);
     const disrupts = next.some((node) => needsWindow(node, scope));
-    const reason = await reasonToPause?.({ disrupts, trustsCommit: isRecent });
-    if (reason !== undefined) lastFoundNoHoldAt = Number.NEGATIVE_INFINITY;
-    else if (!isRecent) lastFoundNoHoldAt = clock.now();
+    const reason = await reasonToPause?.({ disrupts, trustsCommit: skipsCommitCheck });
+    if (reason !== undefined) commitTrustedUntil = Number.NEGATIVE_INFINITY;
+    else if (!skipsCommitCheck) commitTrustedUntil = clock.now() + commitCheckValidMs;
     return reason;
   };
 }

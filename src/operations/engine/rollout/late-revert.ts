@@ -31,14 +31,17 @@ const risksAfterBoot: readonly ConsentName[] = ["control-plane", "network"];
 export async function readRevertible(context: WaitContext, execution: Execution): Promise<NodeRecord["revertible"]> {
   const { node, before } = context;
   const entry = execution.journal.entry(node.name);
-  const risks = mayHaveRebooted(entry) ? [...lastingRisks, ...risksAfterBoot] : lastingRisks;
-  const isRiskyToRevert = execution.intent.consents.allow?.some((name) => risks.includes(name));
   // The plan doesn't cover the revert of a change that another operation has made.
-  if (!entry?.attempt?.hasChanged || before?.config === undefined || isRiskyToRevert) return undefined;
+  if (!entry?.attempt?.hasChanged || before?.config === undefined) return undefined;
+
+  // A dangerous change can't run without its consent, so the consents show which risks the change may have.
+  const risks = mayHaveRebooted(entry) ? [...lastingRisks, ...risksAfterBoot] : lastingRisks;
+  if (execution.intent.consents.allow?.some((name) => risks.includes(name))) return undefined;
 
   const live = await readLiveWithReconnect(node, execution);
   if (live === undefined) return undefined;
 
+  // If the previous config is lost, only the Talos versions can be compared.
   const config = findPreviousConfig(node.name, live, execution) ?? live.config;
   const previous = { ...live, version: parseBootedSystem(before.system).version, config };
   if (mayUpgradeEtcd(node, previous, live)) return undefined;
@@ -51,8 +54,8 @@ export async function readRevertible(context: WaitContext, execution: Execution)
 /**
  * Records the start of a late revert in the journal, and returns whether the revert is possible.
  *
- * A revert is impossible if the node is unreachable or was changed manually, perhaps as a repair, or if this run
- * doesn't have the previous config. The node then keeps the change, and the revert is never attempted again.
+ * A revert is impossible if the node is unreachable or was changed manually, perhaps as a repair, or if only its config
+ * has changed and the previous one is lost. The node then keeps the change, and the revert is never attempted again.
  */
 export async function beginLateRevert(
   node: Node,
@@ -61,6 +64,7 @@ export async function beginLateRevert(
 ): Promise<boolean> {
   const { journal, previousStates } = execution;
   const entry = journal.entry(node.name);
+  // Prefer the complete baseline in memory to the shortened one that `readRevertible` made for the journal.
   const before = previousStates.get(node.name)?.before ?? entry?.revertible?.before;
   // An upgrade can be rolled back even without the previous config.
   const canRestore = (live: LiveNode) =>
@@ -76,10 +80,11 @@ export async function beginLateRevert(
 /** Checks that the node's config and Talos system haven't changed since verification. */
 function isUntouched(live: LiveNode, entry: NodeRecord | undefined): boolean {
   const { revertible, sentConfigs = [] } = entry ?? {};
-  if (revertible === undefined || live.persistentConfig !== undefined) return false;
+  const hasStagedOrTryConfig = live.persistentConfig !== undefined;
+  if (revertible === undefined || hasStagedOrTryConfig) return false;
 
-  const latest = sentConfigs.at(-1) ?? revertible.before.config;
-  return runsSystem(live, parseBootedSystem(revertible.system)) && isOwnConfig(live.config, [], latest);
+  const verifiedHash = sentConfigs.at(-1) ?? revertible.before.config;
+  return runsSystem(live, parseBootedSystem(revertible.system)) && isOwnConfig(live.config, [], verifiedHash);
 }
 
 /**

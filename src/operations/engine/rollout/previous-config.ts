@@ -26,8 +26,10 @@ export function findPreviousConfig(
 
   const copies = [previousStates.get(name)?.config, live.persistentConfig, live.config];
   const copy = copies.find((config) => config && isSameHash(sha256(config), before.config));
-  if (copy !== undefined || before.image === undefined || !isOwnConfig(live.config, entry?.sentConfigs)) return copy;
+  if (copy !== undefined) return copy;
 
+  // Only a config that we sent is known to differ from the previous config in nothing but the image.
+  if (before.image === undefined || !isOwnConfig(live.config, entry?.sentConfigs)) return undefined;
   const { field, reference } = before.image;
   return Buffer.from(patchImage(Buffer.from(live.config).toString(), field, reference, name));
 }

@@ -58,26 +58,28 @@ export async function readProbeBaseline(task: NodeTask, view: NodeView, servesAp
     runTestPod: canRunPods ? runTestPod : undefined,
   };
 
-  // Only wait for a transient failure on the first node, because a policy may block test pods permanently.
-  const awaitsPodRestart = inheritedKeys.length === 0 && !execution.journal.nodes().some(({ verified }) => verified);
-  const test = () => runProbesWithRetries(subject, { inheritedKeys, observation, awaitsPodRestart }, execution);
+  // Waiting for test pods on every node would be slow if a policy blocks them permanently.
+  const isFirstChange = inheritedKeys.length === 0 && !execution.journal.nodes().some(({ verified }) => verified);
+  const options = { inheritedKeys, observation, awaitsPodRestart: isFirstChange };
+  const test = () => runProbesWithRetries(subject, options, execution);
   const first = await test();
   const isNew = ({ key }: ProbeTarget) => !inheritedKeys.includes(key);
   // If a node that passed these probes earlier fails them too, wait for it to recover, and then test this node again.
   const hasWaited = await awaitVerified([...first.failing, ...first.withoutRoom].filter(isNew), execution);
   const { keys, failing, withoutRoom, withoutRoute } = hasWaited ? await test() : first;
-  noteLeftOut(failing.filter(isNew), withoutRoute.filter(isNew), execution);
 
-  const unchecked = failing.filter(isNew);
-  noteUnchecked(unchecked, execution);
+  // A probe that already fails can't test this change, so the report says that it is skipped.
+  const skipped = failing.filter(isNew);
+  noteLeftOut(skipped, withoutRoute.filter(isNew), execution);
+  noteSkippedPodProbes(skipped, execution);
   if (runTestPod && !canRunPods && inheritedKeys.length === 0) execution.progress.note(downNote);
-  const lacksRoom = withoutRoom.some(isNew) || undefined;
+
   return {
     keys: [...new Set([...inheritedKeys, ...keys])],
     at,
-    // An inherited probe fails, so the earlier change has already broken the node.
-    hasOlderRegression: unchecked.length < failing.length,
-    lacksRoom,
+    hasOlderRegression: failing.some(({ key }) => inheritedKeys.includes(key)),
+    // Undefined leaves the field out of the journal.
+    lacksRoom: withoutRoom.some(isNew) || undefined,
   };
 }
 
@@ -108,7 +110,7 @@ export async function completeProbeBaseline({ node, reading, observation }: Node
   // The drain may just have moved a webhook or a DNS pod.
   const options = { inheritedKeys: [], observation, awaitsPodRestart: true, onlyTestPod: true };
   const { keys, failing, withoutRoom } = await runProbesWithRetries(subject, options, execution);
-  noteUnchecked(failing, execution);
+  noteSkippedPodProbes(failing, execution);
 
   const completed = {
     ...probeTargets,
@@ -147,7 +149,7 @@ async function runProbesWithRetries(
 
   const needsRetry = (one: ProbeResult, attempts: number) => {
     // Don't wait for probes that need an external host, because many clusters never resolve external names.
-    const mayBeTransient = one.state === "fails" && one.probe.podChecks && !one.probe.needsOtherHost;
+    const mayBeTransient = one.state === "fails" && usesTestPod(one) && !one.probe.needsOtherHost;
     if (mayBeTransient && awaitsPodRestart && clock.now() < restartEndsAt) return true;
     return attempts < (isUnanswered(one) && kubernetes.kind === "read" ? 4 : 2);
   };
@@ -155,7 +157,7 @@ async function runProbesWithRetries(
   for (let attempts = 1; ; attempts++) {
     const source = await openSource(subject, execution);
     const all = parseProbeTargets([...new Set([...listProbeTargets(source).map(({ key }) => key), ...inheritedKeys])]);
-    const wanted = all.filter(({ probe }) => probe.podChecks || !onlyTestPod);
+    const wanted = onlyTestPod ? all.filter(usesTestPod) : all;
     const tested = await runProbes(source, wanted.filter(needsRun));
     keys.push(...tested.filter(({ state }) => state === "works").map(({ key }) => key));
 
@@ -163,9 +165,12 @@ async function runProbesWithRetries(
     const withoutRoom = tested.filter(({ state }) => state === "no-room");
     const withoutRoute = all.filter(lacksRoute);
     if (!failing.some((one) => needsRetry(one, attempts))) return { keys, failing, withoutRoom, withoutRoute };
+    // The first retry is immediate.
     if (attempts > 1) await clock.sleep(sampleMs, signal);
   }
 }
+
+const usesTestPod = ({ probe }: ProbeTarget) => probe.podChecks !== undefined;
 
 /**
  * Checks whether the task can affect a test pod.
@@ -175,24 +180,24 @@ function concernsPods({ restartsKubernetes, restarts = [] }: NodeTask): boolean 
   return !restartsKubernetes || restarts.some((component) => component === "kube-apiserver" || component === "kubelet");
 }
 
-/**
- * Checks whether a probe's result is unknown because a response was lost.
- *
- * A probe that was skipped for a known reason doesn't count, unless it needs the node's API server. Such a probe only
- * runs if that server has just responded.
- */
-function isUnanswered({ state, probe, text, whyUntested }: ProbeResult): boolean {
+/** Checks whether a probe's result is unknown because a response was lost. */
+function isUnanswered(result: ProbeResult): boolean {
+  const { state, probe, text, whyUntested } = result;
+  if (state !== "unknown") return false;
+  // A known reason is final, unless the probe needs the node's API server, which has just responded.
   if (whyUntested !== undefined && !probe.needsRoute) return false;
-  return state === "unknown" && (probe.podChecks === undefined || (probe === podStart && text === undefined));
+  if (!usesTestPod(result)) return true;
+  // These probes share one pod, so `podStart` stands for all of them. A `text` is a known reason too.
+  return probe === podStart && text === undefined;
 }
 
 /** Notes which test pod probes are skipped. The text omits the node name, so that the report shows it only once. */
-function noteUnchecked(failing: readonly ProbeResult[], { progress, cluster }: Execution): void {
-  const first = failing.find(({ probe }) => probe.podChecks);
-  if (first !== undefined) progress.note(describeUnchecked(first, cluster.operations.lockNamespace));
+function noteSkippedPodProbes(failing: readonly ProbeResult[], { progress, cluster }: Execution): void {
+  const first = failing.find(usesTestPod);
+  if (first !== undefined) progress.note(describeSkipped(first, cluster.operations.lockNamespace));
 }
 
-function describeUnchecked({ probe, text }: ProbeResult, namespace: string): string {
+function describeSkipped({ probe, text }: ProbeResult, namespace: string): string {
   if (probe === podStart)
     return `New pods weren't checked on every node, because ${text ?? "the test pod doesn't run"}, even without the change.`;
   if (probe === searchList)

@@ -59,7 +59,7 @@ export async function restorePreviousState(revert: Restoration, execution: Execu
 
 /** Sends the previous config, then rolls back or reboots the node if that is needed. */
 async function restore({ task, cause, failure }: Restoration, execution: Execution): Promise<void> {
-  const context = await openNodeContext(task, execution);
+  const context = await openRevertContext(task, execution);
   const { node, before, ports, signal } = context;
   const facts = factsOf(node, context.reading);
   const live = await readLive(context);
@@ -78,30 +78,34 @@ async function restore({ task, cause, failure }: Restoration, execution: Executi
     runsOldSystem: runsSystem(facts, parseBootedSystem(before?.system)),
     needsReboot: hasRebooted && listRebootFields(node, live, config).length > 0,
   });
-  const rollsBack = strategy === "rollback";
-  const hasRolledBack = entry?.attempt?.disruption?.by === "rollback";
+  const needsTalosRollback = strategy === "rollback";
+  // An interrupted revert may already have done the rollback.
+  const revertsTalos = needsTalosRollback || entry?.attempt?.disruption?.by === "rollback";
   // Without the previous config, only a rollback of Talos can help. `verifyRevert` then reports the lost config.
-  if (previousConfig === undefined && !rollsBack && !hasRolledBack) throw new LostConfigError(node.name, execution);
+  if (previousConfig === undefined && !revertsTalos) throw new LostConfigError(node.name, execution);
 
   // Update the hash, because a config rebuilt from the previous image may be formatted differently than the original.
   const baseline = before && previousConfig ? { ...before, config: sha256(previousConfig) } : before;
-  if (rollsBack) requirePassed(toGateResult(errorsOf(await gateRollback(node, facts, config, baseline))));
+  if (needsTalosRollback) requirePassed(toGateResult(errorsOf(await gateRollback(node, facts, config, baseline))));
 
   const isAlreadyActive = Buffer.compare(config, live.config) === 0 && !facts.stagedConfig;
   execution.journal.note(node.name, { kind: "revert", cause, failure, before: baseline });
   // Send the previous config before the drain, so that an interruption can no longer lose the config.
   await context.write({ step: "revert", config: isAlreadyActive ? undefined : config }, async (detail) => {
-    detail(rollsBack ? "to its previous Talos" : "to its previous config");
+    detail(needsTalosRollback ? "to its previous Talos" : "to its previous config");
     const mode = strategy === "apply" ? "no-reboot" : "staged";
     if (!isAlreadyActive) await ports.nodeControl.apply(node, { config, mode }, { signal });
   });
 
-  if (rollsBack) await rollbackNode(node, facts).run({ ...context, before: baseline }, "pending");
+  if (needsTalosRollback) await rollbackNode(node, facts).run({ ...context, before: baseline }, "pending");
   if (strategy === "reboot") await drainAndReboot(context, task.rebootMode ?? context.limits.rebootMode);
 }
 
-/** Creates the context for a revert. Its gates tolerate the unhealthy node, and it only reboots if the change did. */
-async function openNodeContext(task: NodeTask, execution: Execution): Promise<NodeContext> {
+/**
+ * Creates the context for a revert, whose gates tolerate the unhealthy node.
+ * Its `task.intent.disrupts` says whether the change may have rebooted the node. Only then may the revert reboot it.
+ */
+async function openRevertContext(task: NodeTask, execution: Execution): Promise<NodeContext> {
   const { node } = task.intent;
   const observe = async () => {
     const view = viewOf(node.name, await observeWithKubernetes(execution), undefined);
@@ -112,7 +116,7 @@ async function openNodeContext(task: NodeTask, execution: Execution): Promise<No
   const view = await retry(observe, execution, apiSeconds);
 
   const disrupts = mayHaveRebooted(execution.journal.entry(node.name));
-  const intent = { node, disrupts, drains: disrupts, leavesEtcd: false, repairs: true };
+  const intent = { node, disrupts, drains: disrupts, leavesEtcd: false, isAutomaticRevert: true };
   const repair = { ...execution, intent: { ...execution.intent, nodes: [intent] } };
   // Skip the etcd snapshot. The change already took one, and a new snapshot would capture the broken state.
   return { ...createNodeContext({ ...task, intent }, view, {}, repair), snapshot: async () => undefined };
@@ -156,7 +160,7 @@ async function waitForTryModeExpiry(node: Node, execution: Execution): Promise<b
  * @returns a sentence about the node's state, and a hint if it still has the new config
  */
 export async function verifyRevert(task: NodeTask, execution: Execution): Promise<Problem> {
-  const reverted = verifyingOnlyControllers(await openNodeContext(task, execution));
+  const reverted = verifyingOnlyControllers(await openRevertContext(task, execution));
   noteStalePods(reverted, reverted.before?.probeTargets?.at, execution);
 
   const findAll = watchRegressions(reverted.node, reverted.before, execution);
@@ -166,7 +170,7 @@ export async function verifyRevert(task: NodeTask, execution: Execution): Promis
   await verifyNode(reverted, { findRegressions });
 
   // Observe again, because the cordon wasn't visible if the Kubernetes API has only just recovered.
-  const context = await openNodeContext(task, execution);
+  const context = await openRevertContext(task, execution);
   const { node, observation, before } = context;
   if (hasOurCordon(context, observation)) await uncordonCurrentNode(context);
 
@@ -179,7 +183,7 @@ export async function verifyRevert(task: NodeTask, execution: Execution): Promis
   return { message: `${node.name} was rolled back to ${target}, and is healthy again` };
 }
 
-/** Limits the verification of effects to the controllers, because the previous config may never have taken effect. */
+/** Skips the checks that fields take effect, which the previous config may never have passed. Controllers count. */
 function verifyingOnlyControllers(context: NodeContext): NodeContext {
   const { before } = context;
   return before?.effects ? { ...context, before: { ...before, effects: { ...before.effects, names: [] } } } : context;

@@ -36,7 +36,7 @@ function fixHint({ symptom, limit }: Revert): string {
 }
 
 /**
- * Reverts a node, or finishes an interrupted revert. Returns the error that ends the operation.
+ * Reverts a node that its change has broken, or finishes an interrupted revert. Returns the error to report.
  *
  * @param failure undefined if an earlier run has begun the revert
  */
@@ -49,6 +49,7 @@ export async function revertHarm(
   const { message = storedFailure(entry), log, limit, symptoms } = failure ?? {};
   const revert = { task, cause: "harm", failure: message, log, limit, symptom: symptoms?.[0] } as const;
 
+  // A `watch` action examines a node again after its task. Other nodes may have the change by then.
   const failedAfterVerification = failure?.action === "watch" && entry?.phase.kind !== "reverting";
   if (failedAfterVerification && !(await beginLateRevert(node, revert, execution))) {
     const hint = `${gitRevertHint([node.name], execution.journal.current())} If the change isn't the cause, fix the node and run \`continue\`.`;
@@ -66,6 +67,7 @@ export function storedFailure(entry: NodeRecord | undefined): string {
  * Reverts a config on a verified node, because the same config failed on another node.
  *
  * The node keeps the config if it was changed manually since, or if this run doesn't have the previous config.
+ * @returns the journal update, which the rollout applies before its next observation
  * @throws UserError if the previous config can't be applied, or the node is unhealthy afterward
  */
 export async function undoChange(
@@ -150,6 +152,7 @@ function describeStop({ task }: Revert, { journal }: Execution): string {
 function describeFailedRevert(name: string, error: UserError, { journal }: Execution) {
   if (error instanceof LostConfigError) return { state: error.message, hint: error.hint };
 
+  // The error has a symptom if the node was restored but failed verification. Otherwise the revert itself failed.
   const [symptom] = findUnhealthy(error)?.symptoms ?? [];
   const entry = journal.entry(name);
   if (symptom !== undefined && isRegression(symptom) && isChangeGone(name, journal.current())) {
@@ -181,6 +184,7 @@ function describeFailedRevert(name: string, error: UserError, { journal }: Execu
  * Only a reboot reliably clears a config's effects, and a change on one node can also break another node.
  */
 function isChangeGone(name: string, { nodes, changedValues, startedAt }: OperationRecord): boolean {
+  // A takeover inherits `since` from the failed operation, whose change may be on nodes that this journal doesn't show.
   const hasTakenOver = changedValues.since < startedAt;
   return !hasTakenOver && nodes.every((entry) => (entry.name === name ? mayHaveRebooted(entry) : !entry.verified));
 }

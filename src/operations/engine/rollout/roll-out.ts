@@ -57,6 +57,7 @@ async function runUntilEnd(plan: Rollout, activity: Activity, execution: Executi
   for (;;) {
     const next = decide(plan, journal.current(), state, clock.now());
     if (stopsWaitingForApps(next, journal.current())) updateApps(journal, (apps) => withOverdue(apps, state.apps));
+    // A warning means that the rollout ends although the awaited check still fails.
     if (next.kind === "finish" && next.warning) waiting.end({ hasFailed: true });
     if (isEnding(next)) return end(next, state, execution);
 
@@ -114,12 +115,15 @@ async function keepWaiting(firstWaits: readonly Wait[], state: ObservedState, lo
   const { plan, reader, actions, waiting, checkJobs } = loop;
   const { journal, clock } = execution;
 
-  for (let waits = firstWaits; ; ) {
-    if (state.checks !== undefined && state.running.size === 0) checkJobs.start();
+  const mayRunCheckJobs = state.checks !== undefined && state.running.size === 0;
+  let waits = firstWaits;
+  for (;;) {
+    if (mayRunCheckJobs) checkJobs.start();
     const readsAll = needsFullReading(waits, state, execution);
     await waiting.until(waits, actions.whenOneEnds(), { readsAll });
+    if (readsAll) return;
 
-    const partial = readsAll ? undefined : await reader.recheck(state);
+    const partial = await reader.recheck(state);
     const next = partial && decide(plan, journal.current(), partial, clock.now());
     if (next?.kind !== "wait") return;
     waits = next.waits;

@@ -35,8 +35,8 @@ export class RunningActions {
   readonly #execution: Execution;
   /** The results that wait for `collect`, by node. */
   readonly #ended = new Map<string, () => void>();
-  /** See `NodeChange.prepared`. */
-  readonly #prepared = new Set<string>();
+  /** See `NodeChange.sentBack`. */
+  readonly #sentBack = new Set<string>();
   /** The actions that have reconnected. Each may do so only once, because the action may be cutting the connection. */
   readonly #reconnected = new Set<string>();
 
@@ -112,7 +112,7 @@ export class RunningActions {
     switch (action.kind) {
       case "change":
         return changeNode(
-          { ...action, task: this.task(name), view, awaitCordons, prepared: this.#prepared },
+          { ...action, task: this.task(name), view, awaitCordons, sentBack: this.#sentBack },
           execution,
         );
       case "watch":

@@ -20,6 +20,7 @@ export class Waiting {
   async during(actions: readonly Action[], anyActionEnds: Promise<void> | undefined): Promise<void> {
     const isProgress = actions.some(({ kind }) => kind !== "uncordon");
     if (isProgress) this.since = new Map();
+    // An uncordon or a revert means that the rollout has stopped waiting without success.
     this.end({ hasFailed: actions.some(({ kind }) => kind === "uncordon" || kind === "revert") });
     await anyActionEnds;
   }
@@ -32,8 +33,9 @@ export class Waiting {
   }
 
   /**
-   * Sleeps until the next poll is due or an action ends. The interval grows over time, and doubles with `readsAll`.
+   * Sleeps until the next poll is due or an action ends. The interval grows over time.
    * @param anyActionEnds undefined if no action is running
+   * @param options.readsAll the next poll observes the cluster, which is expensive, so the interval is doubled
    */
   async until(waits: readonly Wait[], anyActionEnds: Promise<void> | undefined, { readsAll = true }): Promise<void> {
     const { clock, signal } = this.#execution;
