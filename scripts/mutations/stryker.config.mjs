@@ -1,7 +1,7 @@
 // `npm run test:mutations`. Paths are relative to the repository. CONTRIBUTING.md explains how to narrow a run.
 import { globSync } from "node:fs";
-import { findGuards } from "./find-guards.ts";
 import { chooseSafetyArea } from "../../test/support/safety-areas.ts";
+import { findGuards } from "./find-guards.ts";
 
 const { sources, guards } = chooseSafetyArea();
 

@@ -17,7 +17,7 @@ export type Availability =
   /** The cluster is available. With `isAtQuorum`, an etcd member is down, and losing another would stop etcd. */
   | { readonly kind: "serves"; readonly working: number; readonly total: number; readonly isAtQuorum: boolean };
 
-export interface KnownNodes {
+export interface AvailabilityContext {
   /** The workers that are optional according to the settings. They are only counted while they work. */
   readonly optional?: readonly string[];
   /** The nodes that still have a change that has failed. */
@@ -31,7 +31,7 @@ export interface KnownNodes {
 /** Assesses the cluster's availability from etcd's quorum, the Kubernetes API and the conditions of its nodes. */
 export function assessAvailability(
   observation: ClusterObservation,
-  { optional = [], harmed = [], unverified = [], missingApps = 0 }: KnownNodes = {},
+  { optional = [], harmed = [], unverified = [], missingApps = 0 }: AvailabilityContext = {},
 ): Availability {
   if (isApiDown(observation)) return { kind: "api-down" };
 

@@ -34,7 +34,7 @@ export function etcdSources(nodes: readonly ObservedNode[]): readonly EtcdSource
  *
  * It never decreases within one etcd cluster. A restore starts a new log.
  */
-export function leaderIndex(nodes: readonly ObservedNode[]): number | undefined {
+export function leaderRaftIndex(nodes: readonly ObservedNode[]): number | undefined {
   const leaders = etcdSources(nodes).filter(({ facts }) => facts.leaderId === facts.memberId);
   return leaders.length === 1 ? Number(leaders[0]?.facts.raftIndex) : undefined;
 }

@@ -12,7 +12,7 @@ import type { Cluster } from "../desired/cluster/cluster.ts";
 import type { RepositoryFiles } from "../desired/cluster/repository-files.ts";
 import { clusterAt } from "../desired/layouts/discover-nodes.ts";
 import { extendDigest } from "../diff/digest-plan.ts";
-import { leaderIndex } from "../health/etcd-members.ts";
+import { leaderRaftIndex } from "../health/etcd-members.ts";
 import { asWarning } from "../health/gate.ts";
 import type { Abortable } from "../health/probes.ts";
 import { summarizeBoot } from "../health/summarize-boot.ts";
@@ -167,7 +167,7 @@ function restoredSince({ id, command }: OperationRecord): UserError {
  * A snapshot taken during an operation contains that operation's journal, even if the operation finished long ago.
  */
 function isFromSnapshot({ raftIndexAtStart }: OperationRecord, plan: ExecutablePlan): boolean {
-  const raftIndex = leaderIndex(plan.prepared.observation.nodes);
+  const raftIndex = leaderRaftIndex(plan.prepared.observation.nodes);
   return raftIndex !== undefined && raftIndexAtStart !== undefined && raftIndex < raftIndexAtStart;
 }
 

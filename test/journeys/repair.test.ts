@@ -1,7 +1,7 @@
 /** Repairs simulated machines on which no API server runs, through the example workflows and the built bundles. */
 
-import { startChatops } from "../support/start-chatops.ts";
 import { describe, expect, it } from "vitest";
+import { startChatops } from "../support/start-chatops.ts";
 
 const names = ["talos-m01", "talos-m02", "talos-m03"] as const;
 const badLabel = ["  nodeLabels:\n", "  nodeLabels:\n        test: breaks-kube-apiserver\n"] as const;

@@ -4,10 +4,10 @@ import { listOwnComments } from "../../adapters/github/own-comments.ts";
 import { publishStickyComment } from "../../adapters/github/sticky-comment.ts";
 import type { Cluster } from "../../desired/cluster/cluster.ts";
 import type { SafePlan } from "../../diff/redaction/redacted.ts";
+import { planCommentKey } from "../job/diff-names.ts";
 import type { Job } from "../job/open-job.ts";
 import { writeSummary } from "../job/outputs.ts";
 import type { Target } from "../job/repository.ts";
-import { planCommentKey } from "../job/diff-names.ts";
 import { diffForComment } from "./diff-event.ts";
 
 /**

@@ -39,7 +39,7 @@ type PlannedDiff = Extract<ClusterDiff, { readonly kind: "planned" }>;
 
 /** Shows the diff on the dashboard, resolves problems that no longer exist, and reports unexplained differences. */
 export async function reportDrift(diff: ClusterDiff, comparison: Comparison, job: Job): Promise<void> {
-  const { publisher } = job;
+  const { cluster } = comparison;
   if (comparison.notifiesUsers && diff.failure)
     await markNotifiedIfPushIsBlocked(comparison, job).catch(ignoreUserError);
   if (diff.kind === "failed") return noteFailedDiff(cluster, diff.error, job);

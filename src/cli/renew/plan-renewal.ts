@@ -6,10 +6,10 @@ import { readSettings } from "../../desired/settings/read-settings.ts";
 import { UserError } from "../../shared/errors.ts";
 import { isDueForRenewal } from "../../shared/renewal.ts";
 import {
-  describeSecret,
   formatContexts,
   listPlaces,
   planGuarding,
+  secretTargetFor,
   whyNoContexts,
   workflowAccess,
 } from "../setup/plan-secrets.ts";
@@ -73,7 +73,7 @@ async function planSecret(call: CommandCall, state: SetupState, settings: Settin
     planGuarding({ ...exposure, hint: `${exposure.hint} Then run renew again.` }),
   );
   if (toReplace.length > 0) {
-    const { where, store } = describeSecret(call, state, secretName, toReplace);
+    const { where, store } = secretTargetFor(call, state, secretName, toReplace);
     const value = formatContexts(renewals.map(({ cluster, issued }) => [cluster, issued.entry]));
     steps.push({
       title: `Replace the secret ${secretName} in ${where}`,
@@ -84,7 +84,7 @@ async function planSecret(call: CommandCall, state: SetupState, settings: Settin
     });
   }
   if (withoutSecret.length > 0) {
-    const { where } = describeSecret(call, state, secretName, withoutSecret);
+    const { where } = secretTargetFor(call, state, secretName, withoutSecret);
     steps.push({ title: `Create the secret ${secretName} in ${where}`, manual: "Run talos-chatops setup." });
   }
   return steps;

@@ -73,7 +73,7 @@ export async function planSecrets(
   const missing = neededSecrets(layout, runner).flatMap((name): readonly MissingSecret[] => {
     const lacking = places.filter(({ existing }) => !existing?.includes(name));
     const creates = lacking.map(({ environment }) => secretCreation(name, environment));
-    return lacking.length === 0 ? [] : [{ ...describeSecret(call, state, name, lacking), name, creates }];
+    return lacking.length === 0 ? [] : [{ ...secretTargetFor(call, state, name, lacking), name, creates }];
   });
 
   const steps: SetupStep[] = [];
@@ -119,7 +119,7 @@ async function listExisting(call: CommandCall, { remote }: SetupState, environme
 }
 
 /** Prepares to store a secret in these places. Storing is manual if the token can't list the secrets of one of them. */
-export function describeSecret(
+export function secretTargetFor(
   call: CommandCall,
   { remote }: SetupState,
   name: string,

@@ -48,12 +48,12 @@ export function syncSchedule(clusters: readonly ScheduledCluster[]): readonly Sc
 export function fitsSettings(schedule: readonly ScheduleEntry[], clusters: readonly ScheduledCluster[]): boolean {
   // Ignore the user's entries, and `dailySync`, which the user may have replaced.
   const keysOf = (entries: readonly ScheduleEntry[]) =>
-    entries.filter(({ cron }) => isDerived(cron) && cron !== dailySync.cron).map(keyOf);
+    entries.filter(({ cron }) => isGeneratedCron(cron) && cron !== dailySync.cron).map(keyOf);
   return keysOf(schedule).sort().join() === keysOf(syncSchedule(clusters)).sort().join();
 }
 
 /** Checks whether a cron expression has the minute of the entries that `syncSchedule` derives. */
-export function isDerived(cron: string): boolean {
+export function isGeneratedCron(cron: string): boolean {
   return Number.parseInt(cron, 10) === generatedMinute;
 }
 

@@ -328,8 +328,11 @@ function followBuiltin([name = "", ...args]: readonly string[], shell: Shell): S
 
   if (name === "false") return status(false);
   const hasNoSimulatedEffect = /^(readonly|set|shopt|trap|umask|true|:)$/.test(name);
-  if (hasNoSimulatedEffect) return success();
+  return hasNoSimulatedEffect ? success() : changeShellState(name, args, shell);
+}
 
+/** Follows a builtin that changes the shell's variables, folder or arguments. Undefined for any other command. */
+function changeShellState(name: string, args: readonly string[], shell: Shell): ShellResult | undefined {
   if (name === "export") for (const variable of args) shell.exported.add(variable);
   else if (name === "local" || name === "declare") shell.locals?.push(...args);
   else if (name === "cd") shell.folder = shell.trace.path(shell.folder, args.at(-1) ?? "");

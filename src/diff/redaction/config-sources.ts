@@ -44,17 +44,17 @@ export class ConfigSourceIndex {
   }
 
   /** Checks that a trusted revision has this text at this place. */
-  hasValue(text: string, place: Place): boolean {
+  hasTrustedValue(text: string, place: Place): boolean {
     return this.trustedValues.has(valueKey(text, place));
   }
 
   /** Checks that a trusted revision has this line in a text at this place. */
-  hasLine(line: string, place: Place): boolean {
+  hasTrustedLine(line: string, place: Place): boolean {
     return this.trustedLines.has(valueKey(line, place));
   }
 
   /** Checks that a trusted revision has this text anywhere, also as a part of a value. */
-  isTrusted(text: string): boolean {
+  occursInTrustedText(text: string): boolean {
     return [...this.trustedTexts].some((trusted) => trusted.includes(text));
   }
 

@@ -86,7 +86,7 @@ function learnPlainValue(node: ScalarNode, place: Place, secrets: KnownSecrets):
   if (!isFirstTime || isReference(text)) return;
 
   // A live config has no references. If Git has a reference here instead of this text, assume that it gave the text.
-  const wasResolved = secrets.sources.hasReferenceAt(place) && !secrets.sources.hasValue(text, place);
+  const wasResolved = secrets.sources.hasReferenceAt(place) && !secrets.sources.hasTrustedValue(text, place);
   if (wasResolved) secrets.liveValues.add(valueKey(text, place));
   if (wasResolved || place.class === "secret") learnSecret(text, place, secrets);
   for (const suspect of suspects(text, place)) secrets.addSuspect(suspect);

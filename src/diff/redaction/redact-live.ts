@@ -9,7 +9,7 @@ import { joinPieces, Secret, type SecretPiece } from "../../talos/tree/secret.ts
 import { type Place, placeholderKind } from "./classify-path.ts";
 import type { KnownSecrets } from "./known-secrets.ts";
 import { asOld, joinWritten, piecesOf, placeholder, scalarText, showPieces } from "./placeholders.ts";
-import { isHidden, redactUnknown } from "./redact-unknown.ts";
+import { isHiddenByPlace, redactUnknown } from "./redact-unknown.ts";
 import { redactWritten, redactWrittenText } from "./redact-written.ts";
 
 /** Returns the text that a diff shows for the live value. */
@@ -22,13 +22,13 @@ export function redactLive(
   const { sources } = secrets;
   const text = scalarText(live);
   if (text !== "" && place.class === "text") return redactLines(text, desired, place, secrets);
-  if (text === "" || sources.hasValue(text, place)) return asOld(redactWritten(live, place, secrets));
+  if (text === "" || sources.hasTrustedValue(text, place)) return asOld(redactWritten(live, place, secrets));
 
   const hidden = asOld(placeholder("", placeholderKind(place)));
   if (sources.hasReferenceAt(place) || desired?.value instanceof Secret) return hidden;
 
   // The value may be a secret whose reference was removed from Git. If its place hides it, it gets a placeholder below.
-  const mayBePrivate = secrets.hidesUnknown && !isHidden(live, place) && !isPlainSetting(live, desired);
+  const mayBePrivate = secrets.hidesUnknown && !isHiddenByPlace(live, place) && !isPlainSetting(live, desired);
   if (mayBePrivate) return "<not in Git>";
 
   const redacted = redactUnknown(live, place, secrets);
@@ -62,7 +62,7 @@ export function isPlainSetting({ value, text }: ScalarNode, desired: ScalarNode 
 function redactLines(text: string, desired: ScalarNode | undefined, place: Place, secrets: KnownSecrets): string {
   const { sources } = secrets;
   const desiredLines = splitLines(desired ? piecesOf(desired) : []);
-  const trusted = desiredLines.filter((line) => sources.hasLine(joinWritten(line), place));
+  const trusted = desiredLines.filter((line) => sources.hasTrustedLine(joinWritten(line), place));
   const trustedByResolvedText = new Map(trusted.map((line) => [joinPieces(line), line]));
 
   const lines: { status: "unchanged" | "old" | "hidden"; pieces: readonly SecretPiece[] }[] = [];
@@ -72,7 +72,7 @@ function redactLines(text: string, desired: ScalarNode | undefined, place: Place
 
     const desiredLine = trustedByResolvedText.get(line);
     if (desiredLine !== undefined) lines.push({ status: "unchanged", pieces: desiredLine });
-    else if (sources.hasLine(line, place)) lines.push({ status: "old", pieces: [{ text: line }] });
+    else if (sources.hasTrustedLine(line, place)) lines.push({ status: "old", pieces: [{ text: line }] });
     else if (!followsHidden) lines.push({ status: "hidden", pieces: [{ text: placeholder() }] });
   }
   if (lines.every(({ status }) => status === "hidden")) return asOld(placeholder());

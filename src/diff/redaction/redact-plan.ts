@@ -175,7 +175,7 @@ function redactNote(note: Note, secrets: KnownSecrets): SafeNote {
 
 /** Redacts a note about a live setting. As in the diff, a name is only published if a trusted revision contains it. */
 function redactLiveSetting({ message }: Note, { name = "" }: { name?: string }, secrets: KnownSecrets): SafeText {
-  const isHidden = name !== "" && secrets.hidesUnknown && !secrets.sources.isTrusted(name);
+  const isHidden = name !== "" && secrets.hidesUnknown && !secrets.sources.occursInTrustedText(name);
   // In "Lost: `RegistryAuthConfig example.net username`", this matches `example.net username`.
   const nameAndField = /(?<=`\S+ ).*(?=`)/s;
   const publicMessage = isHidden ? message.replace(nameAndField, "<not in Git>") : message;

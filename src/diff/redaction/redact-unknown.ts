@@ -16,7 +16,7 @@ export function redactUnknown(node: ScalarNode, place: Place, secrets: KnownSecr
   const hidden = placeholder("", placeholderKind(place));
   if (secrets.isWhole(text, place.key)) return hidden;
   if (isBooleanOrEmpty(node) || isReference(text)) return secrets.forLive.replace(text, "setting");
-  if (isHidden(node, place)) return hidden;
+  if (isHiddenByPlace(node, place)) return hidden;
 
   if (place.class === "arguments") return redactArgument(text, place.key, secrets.forLive);
   // A `public` field, such as a serial number, may look random. Known secrets and `password=…` are still hidden.
@@ -25,7 +25,7 @@ export function redactUnknown(node: ScalarNode, place: Place, secrets: KnownSecr
 }
 
 /** Checks whether the place alone hides the value. An opaque structure shows its numbers, names and kinds. */
-export function isHidden(node: ScalarNode, place: Place): boolean {
+export function isHiddenByPlace(node: ScalarNode, place: Place): boolean {
   if (isBooleanOrEmpty(node)) return false;
   if (place.class === "opaque") return typeof node.value === "string" && !namingKeys.has(place.key);
   return isForSecrets(place) || place.class === "text";

@@ -1,6 +1,6 @@
 /** Builds the journal that a run starts with: a new journal, or the stored one for `continue`. */
 
-import { leaderIndex } from "../../health/etcd-members.ts";
+import { leaderRaftIndex } from "../../health/etcd-members.ts";
 import { factsIn } from "../../health/observe-cluster.ts";
 import { listArrived } from "../rules/interrupted-change.ts";
 import { listLostRuns } from "../state/lost-runs.ts";
@@ -34,7 +34,7 @@ export function newJournal(header: JournalHeader, plan: ExecutablePlan): Operati
     workedMs: 0,
     digest: digest.value,
     digestParts: shortParts(digest.parts),
-    raftIndexAtStart: leaderIndex(observation.nodes),
+    raftIndexAtStart: leaderRaftIndex(observation.nodes),
     nodes: withPlannedNodes(plan.unverifiedNodes ?? [], plan, workOf(rounds)),
     rounds,
     verifiedCountByKind: {},
@@ -59,7 +59,7 @@ export function resumeJournal(record: OperationRecord, plan: ExecutablePlan): Op
   return {
     ...transitionStatus(record, { kind: "resume" }),
     digestParts: shortParts(record.digestParts),
-    raftIndexAtStart: record.raftIndexAtStart ?? leaderIndex(observation.nodes),
+    raftIndexAtStart: record.raftIndexAtStart ?? leaderRaftIndex(observation.nodes),
     nodes: withPlannedNodes(entries, plan, workOf(record.rounds)),
     carryover: { ...record.carryover, afterJobsDue: plan.afterJobsDue ?? false },
     firstUnplannedBootAt: afterStop ? undefined : record.firstUnplannedBootAt,

@@ -92,7 +92,7 @@ export interface Regression extends Symptom {
 
 export interface Comparison {
   /** The results of the same probes on the reference nodes. */
-  readonly elsewhere: readonly ProbeResult[];
+  readonly onReferenceNodes: readonly ProbeResult[];
   /** When the change began, in Unix milliseconds. */
   readonly changedAt: number;
   readonly hasRebooted: boolean;
@@ -145,7 +145,7 @@ function assignBlame(result: ProbeResult, comparison: Comparison): { blamesChang
   if (result.state !== "fails") return { blamesChange: false };
   if (otherCause !== undefined) return { blamesChange: false, doubt: otherCause };
 
-  const references = comparison.elsewhere.filter((other) => other.key === key);
+  const references = comparison.onReferenceNodes.filter((other) => other.key === key);
   const passesOnReference = references.some(({ state }) => state === "works");
   const mayBeHostOutage = probe.needsOtherHost && !result.hasOtherHostAnswered;
   const usesTestPod = probe.podChecks !== undefined;

@@ -77,7 +77,12 @@ export function watchRegressions(
 
     const targetsToCompare = onlyRootCauses(failed).filter(needsReferenceNode);
     const elsewhere = await testOnReferenceNodes(node, facts, targetsToCompare, execution);
-    return attributeRegressions(failed, { elsewhere, changedAt, hasRebooted, settings: cluster.operations });
+    return attributeRegressions(failed, {
+      onReferenceNodes: elsewhere,
+      changedAt,
+      hasRebooted,
+      settings: cluster.operations,
+    });
   });
 }
 

@@ -2,7 +2,7 @@
 
 import type { Cluster } from "../../desired/cluster/cluster.ts";
 import { findOptionalWorkers } from "../../desired/cluster/optional-workers.ts";
-import { type Availability, assessAvailability, type KnownNodes } from "../../health/assess-availability.ts";
+import { type Availability, type AvailabilityContext, assessAvailability } from "../../health/assess-availability.ts";
 import type { ClusterObservation } from "../../health/observation.ts";
 import { factsIn, observeCluster } from "../../health/observe-cluster.ts";
 import type { OperatePorts, OperationPlan, OperationResult } from "../../operations/engine/planning/operation-spec.ts";
@@ -82,12 +82,16 @@ async function readJournalIfPaused({ progress }: OperationResult, { access, sign
   return state.kind === "free" ? state.record : undefined;
 }
 
-function availabilityOf(observation: ClusterObservation, cluster: Cluster, knownNodes: KnownNodes): Availability {
+function availabilityOf(
+  observation: ClusterObservation,
+  cluster: Cluster,
+  knownNodes: AvailabilityContext,
+): Availability {
   const nodes = observation.nodes.map(({ node }) => node);
   return assessAvailability(observation, { ...knownNodes, optional: listOptional(cluster, nodes) });
 }
 
-function listSuspectNodes(nodes: readonly NodeProgress[]): KnownNodes {
+function listSuspectNodes(nodes: readonly NodeProgress[]): AvailabilityContext {
   const harmed = nodes.filter(hasFaultyChange).map(({ name }) => name);
   return { harmed, unverified: nodes.filter(hasFailedVerification).map(({ name }) => name) };
 }

@@ -51,11 +51,11 @@ export function parseByteSize(text: string): number | undefined {
 }
 
 /** Checks whether Go accepts an IP address. IPv4 has no leading zeros. IPv6 may end in an IPv4 address and a zone. */
-export function isIp(text: string): boolean {
+export function isGoIp(text: string): boolean {
   if (!text.includes(":")) return isIpAddress(text) && !/\b0\d/.test(text);
   const withoutZone = text.replace(/%[^%/]+$/, "");
   // The IPv4 ending of `::ffff:192.0.2.1` takes the space of two groups.
-  return isIpAddress(withoutZone.replace(/(?<=:)[\d.]{7,15}$/, (tail) => (isIp(tail) ? "0:0" : tail)));
+  return isIpAddress(withoutZone.replace(/(?<=:)[\d.]{7,15}$/, (tail) => (isGoIp(tail) ? "0:0" : tail)));
 }
 
 /** Parses an address with a prefix length, such as `10.0.0.1/24`. */
@@ -63,7 +63,7 @@ export function parseCidr(text: string) {
   const [, address = "", length] = /^([^/%]+)\/(0|[1-9]\d*)$/.exec(text) ?? [];
   const family = address.includes(":") ? 6 : 4;
   const hostBits = (family === 4 ? 32 : 128) - Number(length);
-  return isIp(address) && hostBits >= 0 ? { address, family, length: Number(length), hostBits } : undefined;
+  return isGoIp(address) && hostBits >= 0 ? { address, family, length: Number(length), hostBits } : undefined;
 }
 
 /** Splits `host:port` or `[ipv6]:port`, without validating the parts. */

@@ -88,7 +88,10 @@ export type MergeRule =
 function mergeRule(field: Field, talosVersion: string): MergeRule | undefined {
   if (field.merge !== undefined) return field.merge;
   if (field.replacedSince !== undefined && atLeast(talosVersion, field.replacedSince)) return "replace";
+  return mergeRuleOfType(field, talosVersion);
+}
 
+function mergeRuleOfType(field: Field, talosVersion: string): MergeRule | undefined {
   switch (field.kind) {
     case "object":
       if (field.fields.get("key")?.kind === "base64-key") return "pair";

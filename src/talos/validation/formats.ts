@@ -1,5 +1,5 @@
 import type { TextFormat } from "../fields/field.ts";
-import { isIp, parseByteSize, parseCidr, parseDuration, parseHostPort, parseUrl } from "../fields/parse-scalar.ts";
+import { isGoIp, parseByteSize, parseCidr, parseDuration, parseHostPort, parseUrl } from "../fields/parse-scalar.ts";
 import type { Format } from "./config-value.ts";
 
 /** Builds a format from a pattern. `name` completes "… must be". */
@@ -11,7 +11,7 @@ const parsedBy = (parse: (text: string) => unknown, name: string): Format => ({
 });
 
 const isPort = (text: string) => /^\d+$/.test(text) && Number(text) <= 65535;
-const isIpOrCidr = (text: string) => isIp(text) || parseCidr(text) !== undefined;
+const isIpOrCidr = (text: string) => isGoIp(text) || parseCidr(text) !== undefined;
 const isSize = (text: string) => parseByteSize(text.replace(/^-/, "")) !== undefined;
 
 /** What a redacted config has in place of a private key. */
@@ -56,7 +56,7 @@ export const formats: Readonly<Record<TextFormat, Format>> = {
   ),
   duration: parsedBy(parseDuration, "a duration like 30s, 5m or 24h"),
   cidr: parsedBy(parseCidr, "an IP address with a prefix length, like 192.168.5.0/24"),
-  ip: { name: "an IP address without a prefix length", test: isIp },
+  ip: { name: "an IP address without a prefix length", test: isGoIp },
   "ip-or-cidr": { name: "an IP address like 192.168.5.10/24", test: isIpOrCidr },
   "subnet-filter": {
     name: "a subnet like 10.0.0.0/8 or !10.0.0.3/32",
@@ -72,7 +72,7 @@ export const formats: Readonly<Record<TextFormat, Format>> = {
     name: "an IP address and a port, like 192.168.5.10:51820",
     test(text) {
       const { host = "", port = "" } = parseHostPort(text) ?? {};
-      return isIp(host) && isPort(port);
+      return isGoIp(host) && isPort(port);
     },
   },
   "port-range": {

@@ -1,4 +1,4 @@
-import { hasHostBits, isInPrefix, isIp } from "../fields/parse-scalar.ts";
+import { hasHostBits, isGoIp, isInPrefix } from "../fields/parse-scalar.ts";
 import type { ConfigValue, Format } from "./config-value.ts";
 import { matching, urlScheme, urlWithHost } from "./formats.ts";
 import {
@@ -98,7 +98,7 @@ export const networkRules: Rules = {
     each("bootTimeout", notNegative),
     when(
       (time) => time.at("ntp.useNTS").flag,
-      each("ntp.servers.*", { name: "a hostname with useNTS", test: (text) => !isIp(text) }),
+      each("ntp.servers.*", { name: "a hostname with useNTS", test: (text) => !isGoIp(text) }),
     ),
   ],
   VethConfig: [...linkRules, each("peer", ...linkRules), each("name peer.name", vethName)],

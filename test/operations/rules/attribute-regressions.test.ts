@@ -21,8 +21,8 @@ describe("attributeRegressions()", () => {
     ["elsewhere", "the pod network without a witness", podNetwork, []],
   ] as const)("says %s for %s", (kind, _, probe, referenceNodes) => {
     const ability = { key: "one", subject: "one", probe };
-    const elsewhere = referenceNodes.map((outcome) => ({ ...ability, ...outcome }));
-    const comparison = { elsewhere, changedAt, hasRebooted: true, settings: toOperations(undefined) };
+    const onReferenceNodes = referenceNodes.map((outcome) => ({ ...ability, ...outcome }));
+    const comparison = { onReferenceNodes, changedAt, hasRebooted: true, settings: toOperations(undefined) };
 
     expect(attributeRegressions([{ ...ability, ...fails }], comparison)).toMatchObject([{ kind }]);
   });

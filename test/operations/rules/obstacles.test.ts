@@ -83,7 +83,12 @@ function measureSymptom(kind: Symptom["kind"]): string {
   if (kind !== "elsewhere") return outcome;
 
   const lost = parseProbeTargets(["names:"]).map((ability) => ({ ...ability, state: "fails" as const }));
-  const [regression] = attributeRegressions(lost, { elsewhere: lost, changedAt: 0, hasRebooted: false, settings });
+  const [regression] = attributeRegressions(lost, {
+    onReferenceNodes: lost,
+    changedAt: 0,
+    hasRebooted: false,
+    settings,
+  });
   return `${outcome}, after ${(regression?.seconds ?? 0) / 60} min of probes`;
 }
 

@@ -11,7 +11,7 @@ const onlyLastEvent = 1;
  * Tells whether the node has accepted a bootstrap request. Until etcd starts, this boot's events are the only evidence.
  * See Talos v1.13.9, internal/app/machined/pkg/system/services/etcd.go.
  */
-export async function readBootstrap(transport: Transport, options: CallOptions): Promise<boolean> {
+export async function hasAcceptedBootstrap(transport: Transport, options: CallOptions): Promise<boolean> {
   // The stream never ends, so find out first which event is the last one. Each stream starts with an empty event.
   const last = await findEvent(transport, options, onlyLastEvent, ({ data }) => Boolean(data?.typeUrl));
   const found = await findEvent(transport, options, allEvents, (event) => event.id === last.id || isBootstrap(event));

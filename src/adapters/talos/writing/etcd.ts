@@ -7,7 +7,7 @@ import type { NodeControl } from "../../../operations/ports/node-control.ts";
 import { failedCall, UserError } from "../../../shared/errors.ts";
 import { streamData } from "../connection/stream-data.ts";
 import { MachineService } from "../proto/machine/machine_pb.ts";
-import { readBootstrap } from "../reading/read-bootstrap.ts";
+import { hasAcceptedBootstrap } from "../reading/read-bootstrap.ts";
 import type { ControlCall, Execute } from "./execute.ts";
 
 type Etcd = Pick<
@@ -61,7 +61,7 @@ export const etcdDataCall: ControlCall<boolean> = {
     if (files.length === 0 || files.some(({ error }) => error !== "")) throw new TypeError("an incomplete list");
 
     const hasFiles = files.some(({ relativeName }) => relativeName !== ".");
-    return hasFiles || readBootstrap(transport, options);
+    return hasFiles || hasAcceptedBootstrap(transport, options);
   },
 };
 

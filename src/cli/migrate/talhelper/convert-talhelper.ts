@@ -58,7 +58,7 @@ export async function convertTalhelper(
   // These checks must follow the nodes' conversion, which records in `talconfig` the variables that are used.
   checkInexact(talconfig);
   await checkEncrypted(talconfig, request.readAgeKeys);
-  for (const file of await request.findIgnored([...talconfig.plain]))
+  for (const file of await request.findIgnored([...talconfig.plainFiles]))
     remarks.addError(
       refusal(
         { origin: { file } },
@@ -98,7 +98,7 @@ async function readSource(request: TalhelperRequest, files: RepositoryFiles, rem
   };
 
   const talconfig = await readTalconfig(request, { files, signal, remarks, shell: { variables: new Map(), referTo } });
-  if (talconfig.encrypted.has(file))
+  if (talconfig.encryptedFiles.has(file))
     throw refusal({ origin: { file } }, `${file} isn't a plain YAML map`, "Keep secrets in talenv.sops.yaml.");
   checkSource(await readTalhelperFile(file, files), file, remarks);
 
@@ -111,12 +111,12 @@ async function readSource(request: TalhelperRequest, files: RepositoryFiles, rem
     );
 
   const comments = new Comments();
-  for (const path of talconfig.plain) comments.read(path, await readTalhelperFile(path, files));
+  for (const path of talconfig.plainFiles) comments.read(path, await readTalhelperFile(path, files));
   return { ...talconfig, comments };
 }
 
 /** Reports values that render correctly but can't be converted exactly: computed templates and reformatted text. */
-function checkInexact({ remarks, computed }: Talconfig): void {
+function checkInexact({ remarks, computedTemplates: computed }: Talconfig): void {
   for (const place of computed)
     remarks.warn("template_replaced", place, "This template is replaced by its current result");
   for (const note of remarks.all.filter(({ code }) => code === reformatted))

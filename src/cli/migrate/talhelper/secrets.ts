@@ -31,7 +31,7 @@ export async function convertBundle(talconfig: Talconfig) {
   // The AES-CBC encryption secret is passed to a patch as a variable, so it leaves the bundle even without marks.
   const { aescbc } = bundle;
   if (isEncrypted(source)) {
-    talconfig.encrypted.set(file, parseSopsFile(source, file));
+    talconfig.encryptedFiles.set(file, parseSopsFile(source, file));
     if (aescbc) variables.addEncrypted(aescbcVariable, file, `secrets/${aescbcVariable}`, aescbc);
   }
 
@@ -58,7 +58,7 @@ export async function convertBundle(talconfig: Talconfig) {
  * talhelper interprets some characters in a decrypted value, but the new layout inserts the value literally.
  */
 export async function checkEncrypted(
-  { encrypted, variables, remarks, bundleFile }: Talconfig,
+  { encryptedFiles: encrypted, variables, remarks, bundleFile }: Talconfig,
   readKeys: () => Promise<string>,
 ): Promise<void> {
   for (const [file, source] of encrypted) {

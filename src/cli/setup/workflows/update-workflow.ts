@@ -20,7 +20,7 @@ import {
   type YAMLSeq,
 } from "yaml";
 import { isOurs, tunnelStep } from "../../../adapters/github/read-workflow.ts";
-import { dailySync, isDerived } from "../../../desired/cluster/sync-schedule.ts";
+import { dailySync, isGeneratedCron } from "../../../desired/cluster/sync-schedule.ts";
 import { versionVariable } from "../../../shared/workflow-version.ts";
 import { formatWorkflow } from "./format-workflow.ts";
 import { opStep, taskCrons } from "./render-workflow.ts";
@@ -190,7 +190,7 @@ function mergeSchedules(existing: readonly unknown[], desired: readonly unknown[
   const defaults: readonly string[] = [...Object.values(taskCrons), dailySync.cron];
   const hasOnlyCron = (entry: unknown) => isMap(entry) && entry.items.length === 1;
   const isDefault = (entry: unknown) => defaults.includes(cronOf(entry)) && hasOnlyCron(entry);
-  const userEntries = existing.filter((entry) => !isDefault(entry) && !isDerived(cronOf(entry)));
+  const userEntries = existing.filter((entry) => !isDefault(entry) && !isGeneratedCron(cronOf(entry)));
   const userTasks = new Set(userEntries.map(taskOf));
 
   const isOverridden = (entry: unknown) => userTasks.has(taskOf(entry)) && isDefault(entry);

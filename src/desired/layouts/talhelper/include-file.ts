@@ -36,7 +36,7 @@ export async function includeFile(
     throw refusal(entry, "Cannot include an encrypted file", "Move it into an encrypted patch.");
   }
 
-  talconfig.plain.add(file);
+  talconfig.plainFiles.add(file);
   if (isVerbatim) return content;
 
   if (!allowsPlaceholders) {

@@ -73,13 +73,13 @@ export async function readPatch(source: PatchEntry, node: TalhelperNode, talconf
   const content = await readTalhelperFile(file, talconfig.files);
   const expandsVariables = !isVerbatim && !isManifest;
   if (isEncrypted(content)) {
-    talconfig.encrypted.set(file, parseSopsFile(content, file));
+    talconfig.encryptedFiles.set(file, parseSopsFile(content, file));
     const documents = await readWithReferences(file, talconfig);
     const expand = (root: ConfigNode) => mapScalars(root, (value) => expandScalar(value, node, talconfig));
     return { ...patch, name, file, text: content, documents: expandsVariables ? documents.map(expand) : documents };
   }
 
-  talconfig.plain.add(file);
+  talconfig.plainFiles.add(file);
   const start = { file, line: 1 };
   const rendered = isVerbatim ? asWritten(content, start) : render(content, start, node, talconfig);
   const text = expandsVariables ? variables.markYaml(rendered.text, start) : rendered.text;

@@ -38,7 +38,7 @@ export function renderActions(source: string, { file, line = 1 }: Origin, node: 
     hasMark(resolveIfNeeded(text)) ? new Placeholder(resolveIfNeeded(text)) : resolveIfNeeded(text);
   const text = resolveIfNeeded(source);
   if (needsValues && actionWithMark.test(text)) throw unsupported("it uses a secret in an expression");
-  if (needsValues) talconfig.computed.push(place);
+  if (needsValues) talconfig.computedTemplates.push(place);
 
   const names = text.match(envCallName) ?? [];
   const environment = new Map(names.map((name) => [name, toValue(variables.markOne(name, place.origin))]));

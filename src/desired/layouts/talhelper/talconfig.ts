@@ -56,11 +56,11 @@ export interface Talconfig extends ReadContext {
   readonly bundleFile: string;
   readonly variables: Variables;
   /** The encrypted files that were read so far, by path. */
-  readonly encrypted: Map<string, SopsFile>;
+  readonly encryptedFiles: Map<string, SopsFile>;
   /** The plain files that were read so far. */
-  readonly plain: Set<string>;
+  readonly plainFiles: Set<string>;
   /** The templates rendered so far that do more than print a value. A migration to topf warns about each of them. */
-  readonly computed: RemarkLocation[];
+  readonly computedTemplates: RemarkLocation[];
 }
 
 /** Reads a talconfig and its env files, substitutes the variables, and finds the secrets bundle. */
@@ -94,7 +94,18 @@ export async function readTalconfig(
   const root = dropIgnored(substitute(written, variables, file), remarks);
   const found = secretFile ?? (await findBeside(file, "talsecret", files)).at(-1);
   const bundleFile = found ?? posix.join(folder, "talsecret.sops.yaml");
-  return { ...context, file, folder, root, written, bundleFile, variables, encrypted, plain, computed: [] };
+  return {
+    ...context,
+    file,
+    folder,
+    root,
+    written,
+    bundleFile,
+    variables,
+    encryptedFiles: encrypted,
+    plainFiles: plain,
+    computedTemplates: [],
+  };
 }
 
 /** Registers each encrypted value in the talconfig as a secret variable, and replaces the value with its mark. */

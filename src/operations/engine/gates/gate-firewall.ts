@@ -13,7 +13,7 @@ import { findKubernetesNode } from "../../../health/kubernetes-objects.ts";
 import type { ClusterObservation, ObservedNode } from "../../../health/observation.ts";
 import { requireConsent } from "../../../health/require-consent.ts";
 import { shortList } from "../../../shared/plain-text.ts";
-import { isIp } from "../../../talos/fields/parse-scalar.ts";
+import { isGoIp } from "../../../talos/fields/parse-scalar.ts";
 import type { ExecutablePlan, PlanInputs } from "../planning/executable-plan.ts";
 
 /**
@@ -100,7 +100,7 @@ function describeClosed(
   const isNewlyBlocked = (from: ObservedNode) => {
     const connections = flow
       .sourcesOf(from, cluster)
-      .filter(isIp)
+      .filter(isGoIp)
       .map((source) => ({ source, protocol, port }));
     return connections.some(before) && !connections.some(after);
   };

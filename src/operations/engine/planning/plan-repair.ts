@@ -112,7 +112,7 @@ export function withRepairs(
 }
 
 /** Lists the unhealthy nodes that the plan neither repairs nor waits for, because of `--allow unhealthy-nodes`. */
-export function findAccepted({ intent, prepared }: ExecutablePlan): readonly string[] {
+export function findAcceptedUnhealthyNodes({ intent, prepared }: ExecutablePlan): readonly string[] {
   if (intent.repairs === undefined || !intent.consents.allow?.includes("unhealthy-nodes")) return [];
   return findUnhealthyNodes(prepared.observation).filter((name) => !intent.repairs?.includes(name));
 }

@@ -31,7 +31,7 @@ import { bindParts } from "./bind-plan.ts";
 import { revertsPart } from "./compare-digests.ts";
 import { type ExecutablePlan, type Inheritance, kubernetesVersionsOf } from "./executable-plan.ts";
 import type { OperationSpec } from "./operation-spec.ts";
-import { findAccepted } from "./plan-repair.ts";
+import { findAcceptedUnhealthyNodes } from "./plan-repair.ts";
 import { failedChangeOf, findReverts } from "./plan-revert.ts";
 
 interface TakeoverContext {
@@ -149,7 +149,7 @@ function hasSameDesiredConfig(name: string, found: OperationRecord, { digest }: 
  * command accepts with `--allow unhealthy-nodes`.
  */
 function inheritNodes(plan: ExecutablePlan, found: OperationRecord): readonly NodeRecord[] {
-  const accepted = findAccepted(plan);
+  const accepted = findAcceptedUnhealthyNodes(plan);
   const verifiable = new Set([...plan.intent.nodes.map(({ node }) => node.name), ...findVerifiableNodes(plan)]);
 
   return found.nodes.flatMap((entry) => {
