@@ -41,9 +41,9 @@ export async function verifyMerge(push: Push, plan: OperationPlan, context: Sync
   const unseen = unseenIn(latestReceipt);
   if (unseen.length > 0)
     return `The sync would also change ${nameChanges(unseen, plan)}, which this merge doesn't approve`;
-  if (writeIds(plan.objects).some((id) => !latestReceipt.ids.includes(id))) {
-    return "The sync would write Kubernetes objects that the plan didn't list";
-  }
+
+  const listsAllObjects = ({ ids }: Receipt) => writeIds(plan.objects).every((id) => ids.includes(id));
+  if (!listsAllObjects(latestReceipt)) return "The sync would write Kubernetes objects that the plan didn't list";
 
   const hasSameJobs = ({ ids }: Receipt) => ids.includes(jobsId(cluster.jobs, signer));
   if (!hasSameJobs(latestReceipt)) return "The Kubernetes Jobs have changed since the plan";
@@ -51,8 +51,9 @@ export async function verifyMerge(push: Push, plan: OperationPlan, context: Sync
   // A stacked branch contains the changes of the branch below it, which a reviewer may have rejected since.
   const earlierPushes = context.recent.slice(1);
   const refusedAt = lastRefusal(earlierPushes, stored ?? {});
-  // A review only counts if it is newer than a plan with these changes and Jobs, so find the earliest such plan.
-  const earliestValid = matching.find((one) => one.at > refusedAt && hasSameJobs(one) && unseenIn(one).length === 0);
+  // A review only counts if it is newer than a plan that showed everything, so find the earliest such plan.
+  const showsEverything = (one: Receipt) => unseenIn(one).length === 0 && listsAllObjects(one) && hasSameJobs(one);
+  const earliestValid = matching.find((one) => one.at > refusedAt && showsEverything(one));
   if (earliestValid === undefined) return "The plan is older than a change that hasn't reached the nodes";
   return findApprover({ ...push, pull }, earliestValid.at, context);
 }

@@ -643,6 +643,21 @@ describe("followMerges() with bootstrap manifests", () => {
     expect(scene.world.proxy.image).toContain("v1.34.2");
   });
 
+  it("doesn't count a review from before a plan listed every object", async () => {
+    const scene = await mergeScene(oneNode);
+    Object.assign(scene.reviewers, { logins: ["bob"] });
+    scene.review(await scene.open({ kubernetes: "v1.34.2" }), "bob");
+    scene.world.objects.delete("ConfigMap coredns");
+    await scene.world.time.elapse(5_000);
+
+    // The same pull request gets a second plan, which lists the ConfigMap too.
+    const { plans = [], reviews } = scene.pulls.pop() ?? {};
+    const pull = await scene.open({ kubernetes: "v1.34.2" });
+    scene.merge(Object.assign(pull, { plans: [...plans, ...pull.plans], reviews }));
+    await scene.run();
+    expect(pull).toMatchObject(asked("No reviewer"));
+  });
+
   it("asks if the sync would write another object", async () => {
     const scene = await mergeScene();
     const pull = scene.merge(await scene.open({ kubernetes: "v1.34.2" }));
