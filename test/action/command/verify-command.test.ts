@@ -76,6 +76,20 @@ describe("refuseLaterPush()", () => {
     expect(await refuse(openCommand(event, run().repository)).catch((error) => error.code)).toBe(code);
   });
 
+  it("refuses a later merge whose pull request GitHub doesn't list yet", async () => {
+    const { comment, issue, repository, run, world } = await startRequestScene();
+    const event = { author: comment.user, lines: [], pullRequest: issue.number, commentId: comment.id };
+    world.mergePullRequest(issue, "alice", "squash");
+    for (const push of repository.activity) Object.assign(push, { timestamp: "2020-01-01T00:00:00Z" });
+
+    world.push(repository, "later", { "talos/a.yaml": "1" });
+    const later = world.openPullRequest({ base: repository, branch: "later", author: "bob" });
+    world.mergePullRequest(later, "bob", "squash");
+    repository.issues.delete(later.number);
+
+    await expect(refuse(openCommand(event, run().repository))).rejects.toMatchObject({ code: "head_moved" });
+  });
+
   it("refuses a comment that no longer exists", async () => {
     const { comment, issue, run } = await startRequestScene();
     const event = { author: comment.user, lines: [], pullRequest: issue.number, commentId: comment.id + 1000 };
