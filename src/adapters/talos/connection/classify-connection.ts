@@ -18,6 +18,9 @@ import {
 import { DialError } from "./channel.ts";
 import { silentPeerCode } from "./session-manager.ts";
 
+/** The codes in `problemsByCode` that can also end an established connection. */
+const lostConnectionCodes = [silentPeerCode, "ETIMEDOUT", "EHOSTUNREACH", "ENETUNREACH"];
+
 /** Explains a failure without a gRPC status from the server, such as a failed dial or a lost connection. */
 export function classifyConnection(error: DialError | ConnectError, attempt: Attempt): CallFailure {
   if (error instanceof DialError && error.reason === "silent") return endpointFailure(noResponse, attempt);
@@ -31,12 +34,9 @@ export function classifyConnection(error: DialError | ConnectError, attempt: Att
   const codes = errorCodes(error);
   const problemFromCode = codes.map(problemOfCode).find((problem) => problem !== undefined);
   if (problemFromCode !== undefined) {
-    // Unlike the codes of a failed dial, a ping timeout comes during a call, which the node may have received.
-    const hasPingTimedOut = codes.includes(silentPeerCode);
-    return endpointFailure(problemFromCode, attempt, {
-      isConnectionLost: hasPingTimedOut,
-      unanswered: hasPingTimedOut,
-    });
+    // Unlike a failed dial, a connection that is lost during a call may have delivered the request.
+    const isLost = !(error instanceof DialError) && codes.some((code) => lostConnectionCodes.includes(code));
+    return endpointFailure(problemFromCode, attempt, { isConnectionLost: isLost, unanswered: isLost });
   }
 
   if (error instanceof DialError) return endpointFailure(failedHandshake, attempt);

@@ -143,6 +143,11 @@ describe("classifyFailure() of a connection", () => {
     expect(classifyFailure(error, attempt)).toMatchObject({ problem: { kind }, isConnectionLost });
   });
 
+  test.each(["ETIMEDOUT", "EHOSTUNREACH", "ENETUNREACH"])("%s leaves a call unanswered, but not a dial", (code) => {
+    const errors = [new ConnectError("x", Code.Unavailable, {}, [], coded(code)), dialling(code)];
+    expect(errors.map((error) => classifyFailure(error, attempt).unanswered)).toEqual([true, false]);
+  });
+
   test("classifyFailure() suspects the client certificate if the endpoint sent nothing", () => {
     const error = new ConnectError("closed", Code.Canceled);
     expect(classifyFailure(error, { ...attempt, authenticated: false })).toMatchObject({
