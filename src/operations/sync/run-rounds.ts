@@ -107,9 +107,8 @@ async function planTasks(round: Round, sync: SyncPlan, execution: Execution): Pr
   const nodes = tasks.map(({ intent }) => intent.node);
   const order = sync.order(nodes, observation);
 
-  // Only the `nodes` round is checked. It includes all nodes, even those for which the plan found nothing to do.
   const unplannedReboot = tasks.find(({ intent }) => intent.disrupts && sync.stayUp.includes(intent.node.name));
-  if (unplannedReboot && round.kind === "nodes") throw unplanned(unplannedReboot.intent.node, "reboot");
+  if (unplannedReboot) throw unplanned(unplannedReboot.intent.node, "reboot");
 
   const places = new Map(order.map((node, index) => [node, index]));
   const placeOf = ({ intent }: NodeTask) => places.get(intent.node) ?? -1;
