@@ -23,6 +23,7 @@ import { poll, retry, type Timing } from "../execution/poll.ts";
 import { findUnhealthy } from "../execution/unhealthy-node.ts";
 import { wasReplacedManually } from "../rules/interrupted-change.ts";
 import { limitOf, obstacleOf } from "../rules/obstacles.ts";
+import { hasSentConfig } from "../state/node-attempt.ts";
 import { bootSecondsLeft, isFinished, type NodeRecord, openChangeOf } from "../state/operation-record.ts";
 import { changedSincePlan } from "../steps/read-own-config.ts";
 import { watchSeconds } from "../steps/verify-node.ts";
@@ -83,7 +84,8 @@ export async function isLostConnection(error: unknown, execution: Execution, nod
 /**
  * Waits until this process holds the lock again, and the node whose work was interrupted has settled.
  *
- * @throws UserError `kubernetes_unreachable`, `plan_changed`, or `lock_held` if another process has held the lock since
+ * @throws UserError `kubernetes_unreachable`, `unreachable`, `plan_changed`, or `lock_held` if another process has held
+ * the lock since
  */
 export function reconnect(execution: Execution, node?: Node): Promise<void> {
   const { journal, progress, cluster, ports } = execution;
@@ -103,18 +105,29 @@ export function reconnect(execution: Execution, node?: Node): Promise<void> {
 
 /**
  * Throws `plan_changed` if a user replaced the node's config during the outage. Planning applies the same rule.
- * An unreadable node passes. Before a task applies a config, `readOwnConfig` still refuses to overwrite an unknown one.
+ *
+ * Waits for a node that becomes reachable later than the Kubernetes API. `readOwnConfig` can't replace this check,
+ * because it accepts the config from before the change, which is what a manual revert restores.
  */
-async function requireNoManualChange(node: Node, { journal, ports, signal }: Execution): Promise<void> {
+async function requireNoManualChange(node: Node, execution: Execution): Promise<void> {
+  const { journal, cluster } = execution;
   const entry = journal.entry(node.name);
+  if (entry === undefined || !hasSentConfig(entry)) return;
+
+  const live = await retry(() => readSavedState(node, execution), execution, limitOf("no_answer", cluster.operations));
+  if (wasReplacedManually(entry, live, journal.current())) throw changedSincePlan(node);
+}
+
+/** Reads a node's configs, and the marker of its last save. @throws UserError `unreachable` */
+async function readSavedState(node: Node, { ports, signal }: Execution) {
   const [configs, reading] = await Promise.all([
     ports.liveNodes.read(node, { signal }),
     ports.probes.nodes.observe(node, { signal }),
   ]);
-  if (entry === undefined || configs.kind !== "read" || reading.kind !== "read") return;
+  if (configs.kind === "read" && reading.kind === "read") return { ...configs.live, lastSave: reading.facts.lastSave };
 
-  const live = { ...configs.live, lastSave: reading.facts.lastSave };
-  if (wasReplacedManually(entry, live, journal.current())) throw changedSincePlan(node);
+  const hint = "Run `continue` when the node is reachable again.";
+  throw new UserError(`Cannot resume: ${node.name} is unreachable`, { code: "unreachable", hint });
 }
 
 /** Runs cluster-wide work, and retries once after a lost connection. `work` must observe before it writes. */

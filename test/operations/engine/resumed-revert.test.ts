@@ -67,16 +67,23 @@ describe("continueOperation() with a node that an earlier run has upgraded", () 
 });
 
 describe("a Kubernetes upgrade whose API server a person puts back", () => {
-  it("stops after a lost connection", async () => {
+  it.each([
+    [0, "plan_changed"],
+    [30, "plan_changed"],
+    [1000, "waiting"],
+  ])("stops after a lost connection, if the node returns %i seconds later", async (seconds, code) => {
     const scene = await operateScene(kubernetes);
     const { world } = scene;
     const putBack = () => {
-      world.time.after(1000, () => cutOff(world, 600));
+      world.time.after(1000, () => {
+        for (const api of ["kubernetes", "m1", "m3", "w1"]) world.cutOff(api, 600_000);
+        world.cutOff("m2", (600 + seconds) * 1000);
+      });
       world.time.after(100_000, () => saveConfig(world, world.at("m2"), Buffer.from(kubernetes.config)));
     };
 
     const result = await scene.operate("sync", atWrite(scene, "apply-no-reboot m2", putBack));
-    expect([result?.progress.reason?.code, String(world.at("m2").config)]).toEqual(["plan_changed", kubernetes.config]);
+    expect([result?.progress.reason?.code, String(world.at("m2").config)]).toEqual([code, kubernetes.config]);
   });
 
   it.each([1, 2])("lets no other component overtake it after a kill in component %i", async (nth) => {
