@@ -100,6 +100,10 @@ describe("a file for op run", () => {
   test.each([
     { use: "ENV.HOST | urlencode", text: "template_invalid" },
     { use: "('a' ~ ENV.HOST) | upper", text: "template_invalid" },
+    { use: "[ENV.HOST] | map('urlencode') | first", text: "template_invalid" },
+    { use: "ENV.HOST | safe | urlencode", text: "template_invalid" },
+    { use: "dict(a=ENV.HOST) | urlencode", text: "template_invalid" },
+    { use: "ENV.HOST[0]", text: "template_invalid" },
     { use: "ENV.HOST[1:]", text: "template_invalid" },
     { use: "'a' if ENV.HOST == 'nas' else 'b'", text: "template_invalid" },
     { use: "ENV.HOST | default('a') if ENV.HOST != ''", text: resolved.text },

@@ -23,6 +23,7 @@ import {
   mapEntries,
   Namespace,
   Opaque,
+  requireNoSecret,
   textOf,
   type Value,
 } from "./values.ts";
@@ -95,6 +96,9 @@ export const globals: ReadonlyMap<string, Value> = new Map(
   [...builtins.function.keys(), ...unsupportedBuiltins.function].map((name) => [name, new Opaque(name)]),
 );
 
+/** Matches the filters and tests that are safe on a secret reference, because they treat it like the secret itself. */
+const keepsReference = /^(d|default|defined|undefined|none|safe|string|trim|indent|tojson)$/;
+
 /**
  * Finds a filter, test or function by name, or throws.
  *
@@ -102,7 +106,8 @@ export const globals: ReadonlyMap<string, Value> = new Map(
  */
 export function findBuiltin(kind: BuiltinKind, name: string, { computed = false } = {}): Filter {
   const builtin = builtins[kind].get(name);
-  if (builtin !== undefined) return builtin;
+  if (builtin !== undefined)
+    return keepsReference.test(name) ? builtin : (value, args) => builtin(requireNoSecret(value), args);
 
   if (unsupportedBuiltins[kind].includes(name)) throw unsupported(`the ${kind} "${name}"`);
   if (computed) throw new TemplateError(`the argument refers to an unknown ${kind}`);

@@ -7,7 +7,7 @@ import type { Meter } from "./limits.ts";
 import type { Call, Expression, SyntaxNode } from "./nodes.ts";
 import { calculate, lookUpMember, negate, slice } from "./operators.ts";
 import { TemplateError, unsupported } from "./template-error.ts";
-import { isMap, isTrue, isUndefined, type List, Omitted, Opaque, type Value } from "./values.ts";
+import { isMap, isTrue, isUndefined, type List, Omitted, Opaque, requireNoSecret, type Value } from "./values.ts";
 
 export interface Scope {
   readonly variables: Map<string, Value>;
@@ -43,26 +43,8 @@ export function evaluateCondition(condition: Expression, context: Evaluation): b
 /** Evaluates the arguments of a call, and passes them with `value` to the filter, test or function. */
 export function callBuiltin(kind: BuiltinKind, call: Call, value: Value, context: Evaluation): Value {
   const builtin = findBuiltin(kind, call.name);
-  if (!keepsReference.test(call.name)) requireNoSecret(value);
-
   const keywords = new Map([...call.keywords].map(([name, argument]) => [name, evaluate(argument, context)]));
   return new Arguments(context, evaluateAll(call.positional, context), keywords).passTo(builtin, value);
-}
-
-/** Matches the filters and tests that are safe on a secret reference, because they treat it like the secret itself. */
-const keepsReference = /^(d|default|defined|undefined|none|safe|string|trim|indent|tojson)$/;
-
-/**
- * Returns the value, or throws if it is a single line with a secret reference from an env file.
- *
- * A filter such as `urlencode` would corrupt the reference, and the corrupted text would be applied to the node.
- */
-function requireNoSecret(value: Value): Value {
-  const hasReference = typeof value === "string" && !value.includes("\n") && /ref\+op:\/\/[\w./%-]+\+/.test(value);
-  if (!hasReference) return value;
-
-  const hint = "Print the variable as it is, and store it in 1Password in the form that the config needs.";
-  throw new TemplateError("it uses a secret in an expression, but secrets are resolved only after rendering", hint);
 }
 
 function evaluateNode(expression: Expression, context: Evaluation): Value {
@@ -78,11 +60,7 @@ function evaluateNode(expression: Expression, context: Evaluation): Value {
     case "Lookup":
       return evaluateLookup(expression, context);
     case "Slice":
-      return slice(
-        requireNoSecret(evaluateDefined(expression.target, context)),
-        evaluateAll(expression.bounds, context),
-        context.meter,
-      );
+      return slice(evaluateDefined(expression.target, context), evaluateAll(expression.bounds, context), context.meter);
     case "Function":
       return callFunction(expression.call, context);
     case "Filter":

@@ -22,6 +22,7 @@ import {
   type List,
   MarkupText,
   mapEntries,
+  requireNoSecret,
   textOf,
   type Value,
 } from "./values.ts";
@@ -235,7 +236,7 @@ function trim(text: string, args: Arguments): string {
 function urlencode(value: Value, args: Arguments): Value {
   const encode = (part: Value) => {
     args.meter.allocate(textOf(part)?.length ?? 0);
-    return encodeURIComponent(args.text(part))
+    return encodeURIComponent(args.text(requireNoSecret(part)))
       .replaceAll("%2F", "/")
       .replace(/[!'()*~]/g, (character) => `%${character.charCodeAt(0).toString(16).toUpperCase()}`);
   };

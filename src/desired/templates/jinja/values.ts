@@ -121,8 +121,22 @@ export function itemsOf(value: Value): List {
   if (isMap(value)) return mapEntries(value).map(([key]) => key);
   if (isAbsent(value)) return [];
 
-  const text = textOf(value) ?? wrongType("a list, map or string", value);
+  const text = textOf(requireNoSecret(value)) ?? wrongType("a list, map or string", value);
   return [...text];
+}
+
+/**
+ * Returns the value, or throws if it is a single line with a secret reference from an env file.
+ *
+ * A filter such as `urlencode` would corrupt the reference, and the corrupted text would be applied to the node.
+ */
+export function requireNoSecret(value: Value): Value {
+  const text = textOf(value) ?? "";
+  const hasReference = !text.includes("\n") && /ref\+op:\/\/[\w./%-]+\+/.test(text);
+  if (!hasReference) return value;
+
+  const hint = "Print the variable as it is, and store it in 1Password in the form that the config needs.";
+  throw new TemplateError("it uses a secret in an expression, but secrets are resolved only after rendering", hint);
 }
 
 /** Throws a type error that names the value's kind, but never its content. */
