@@ -289,6 +289,11 @@ describe("a move that changes something", () => {
       [],
     ],
     [
+      links("{interface: b, bridge: {}}"),
+      linkDocuments(kind("Bridge", "name: b")),
+      ["Turned off: BridgeConfig b stp.enabled"],
+    ],
+    [
       links("{interface: b, bridge: {stp: {}}}"),
       linkDocuments(kind("Bridge", "name: b")),
       ["Turned off: BridgeConfig b stp.enabled"],

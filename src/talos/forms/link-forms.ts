@@ -116,8 +116,9 @@ function convertType(device: ConfigNode): MapData {
   }
   if (bridge !== undefined) {
     const vlan = { filtering: nodeAt(bridge, "vlan.vlanFiltering") };
-    const hasStpSection = nodeAt(bridge, "stp")?.kind === "map";
-    const stp = { enabled: nodeAt(bridge, "stp.enabled") ?? hasStpSection };
+    // The root form enables STP by default, even without an `stp` section.
+    // See Talos v1.13.9, pkg/machinery/config/types/v1alpha1/v1alpha1_provider.go (`STP.Enabled`).
+    const stp = { enabled: nodeAt(bridge, "stp.enabled") ?? true };
     return { kind: "BridgeConfig", links: itemsAt(bridge, "interfaces"), stp, vlan };
   }
   if (wireguard?.kind === "map") return { kind: "WireguardConfig", ...Object.fromEntries(wireguard.entries) };
