@@ -265,11 +265,12 @@ async function diffClusters(selection: Selection, optionsFor: (cluster: string) 
     const isDrift = options.purpose === "drift";
     if ((isDrift || isWholeDefaultBranch) && connector.hasTalosconfig) {
       const { reportDrift } = await import("./report-drift.ts");
-      await reportDrift(published, { cluster, sha: target.sha, notifiesUsers: isDrift }, job);
+      const comparison = { cluster, sha: target.sha, notifiesUsers: isDrift, isPartial: !isWholeDefaultBranch };
+      await reportDrift(published, comparison, job);
     }
     if (isDrift && published.kind === "planned") {
       const { followUp } = await import("./follow-up.ts");
-      await followUp(cluster, published.drift === "clean", job);
+      await followUp(cluster, isWholeDefaultBranch && published.drift === "clean", job);
     }
   }
   return diffs;

@@ -33,6 +33,8 @@ interface Comparison {
   readonly sha: string;
   /** Whether to notify users. Only the scheduled check does: otherwise a user is watching, or gets a sync's notice. */
   readonly notifiesUsers: boolean;
+  /** The diff is of only some nodes, or of another branch, so it can't show that a problem is resolved. */
+  readonly isPartial?: boolean;
 }
 
 type PlannedDiff = Extract<ClusterDiff, { readonly kind: "planned" }>;
@@ -56,7 +58,7 @@ export async function reportDrift(diff: ClusterDiff, comparison: Comparison, job
   if (diff.showsDetails) noteDiff(cluster, { plan: safe, drift: diff.drift, differences }, job);
 
   // Ignore errors, because some jobs aren't allowed to write issues and checks.
-  await resolveProblems(safe.nodes, comparison, job).catch(ignoreUserError);
+  if (!comparison.isPartial) await resolveProblems(safe.nodes, comparison, job).catch(ignoreUserError);
 
   const alreadyNotified = await listNotifiedNodes(namesOf(safe.nodes.filter(mayBeUnreachable)), cluster, job);
   const newlyUnreachable = unreachable.filter((name) => !alreadyNotified.includes(name));
