@@ -90,7 +90,7 @@ async function runDueSync(run: SyncRun, retriesLeft: number): Promise<void> {
     return markReported(planned.number);
   }
 
-  // Only called after queuing for the lock, which `syncPorts` refuses for a sync that a push or merge approved.
+  // Only called after queuing for the lock, which `syncPorts` refuses for an automatic or a resumed sync.
   const verifyAgain = async () => {
     const { sha } = await readBranch(repository);
     await withMergeContext({ ...branch, sha }, connector, (opened) => verifyReview(planned, opened, repository));

@@ -96,7 +96,10 @@ async function decideNow(context: OnMergeContext): Promise<SyncDecision> {
 }
 
 /** Creates the ports that store a sync's approval, refuse an aborted sync, and pause when the branch moves. */
-export function syncPorts({ origin, validAt, hold }: ApprovedSync, { history }: Branch): Partial<OperatePorts> {
+export function syncPorts(
+  { origin, validAt, hold, resumes }: ApprovedSync,
+  { history }: Branch,
+): Partial<OperatePorts> {
   const ports: Partial<OperatePorts> = {
     isUnattended: true,
     approvalFor: ({ configs }) => withDesired(origin, configs),
@@ -113,7 +116,8 @@ export function syncPorts({ origin, validAt, hold }: ApprovedSync, { history }: 
       return { code: "superseded", message, hint: "The next run continues if the latest state is approved too." };
     },
   };
-  if (!isFromGit(origin)) return ports;
+  // Only the run that a user approved can verify that approval again after waiting for the lock.
+  if (!isFromGit(origin) && resumes === undefined) return ports;
 
   // Don't queue behind another operation, which would make the decision stale. A later run decides again.
   const refuseToQueue = async () => {

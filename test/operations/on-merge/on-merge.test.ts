@@ -522,6 +522,12 @@ describe("an approved merge", () => {
     await expect(onDequeued?.()).rejects.toMatchObject({ code: "lock_held" });
   });
 
+  it("never queues to resume a reviewed sync", async () => {
+    const { scene, context, sync } = await approved();
+    const { onQueued } = syncPorts({ ...sync, origin: { ...sync.origin, kind: "review" }, resumes: "id" }, context);
+    await expect(onQueued?.(scene.process().holder)).rejects.toMatchObject({ code: "lock_held" });
+  });
+
   it("pauses if it is held, or if the default branch can't be read", async () => {
     const { context, sync } = await approved();
     const blind = { ...context, history: { ...context.history, ...unreadable } };
