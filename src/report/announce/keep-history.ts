@@ -65,7 +65,7 @@ function listChanges(progress: Progress, plan: OperationPlan): readonly HistoryC
 
     // The node's summary is "already runs v1.13.9", but an earlier run left steps to do, such as the uncordon.
     if (unchanged) return [{ name, state, summary: "finishes the change of an earlier run" }];
-    const fields = appliesConfig(plan, index) ? nameFields(name, plan) : undefined;
+    const fields = appliesConfig(plan) ? nameFields(name, plan) : undefined;
     return [{ name, state, summary: plan.redactor.text(summary), fields }];
   });
 
@@ -77,9 +77,9 @@ function listChanges(progress: Progress, plan: OperationPlan): readonly HistoryC
   });
 }
 
-/** Checks whether a task applies the plan's diff. Only `apply` does, and `sync` outside of its Kubernetes rounds. */
-function appliesConfig({ command, taskKinds: syncTaskKinds }: OperationPlan, taskIndex: number): boolean {
-  return syncTaskKinds ? syncTaskKinds[taskIndex] !== "kubernetes" : command.name === "apply";
+/** Checks whether the operation applies its diff. Only `apply` does, and a `sync` with more than Kubernetes rounds. */
+function appliesConfig({ command, taskKinds: syncTaskKinds }: OperationPlan): boolean {
+  return syncTaskKinds ? syncTaskKinds.some((kind) => kind !== "kubernetes") : command.name === "apply";
 }
 
 /** Lists the first few config fields in a node's diff. */

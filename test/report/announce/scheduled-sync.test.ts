@@ -18,7 +18,7 @@ import { renderTerminalResult } from "../../../src/report/operation/render-termi
 import { durationText } from "../../../src/shared/plain-text.ts";
 import { announcerFor, commandApproval } from "../../support/world/announcer-for.ts";
 import { operateScene, portsOf } from "../../support/world/operate-scene.ts";
-import { syncing } from "../../support/world/sync-configs.ts";
+import { needsNoReboot, syncing } from "../../support/world/sync-configs.ts";
 import { context } from "../operation/operation-cases.ts";
 
 const { signal } = new AbortController();
@@ -108,4 +108,16 @@ it("the work of a killed process counts up to its last write", async () => {
   await world.time.elapse(untilTuesdayMs);
 
   expect((await scene.continue())?.progress.resumed).toMatchObject({ workedMs });
+});
+
+it("the history lists the changed fields of every node if a sync also upgrades Kubernetes", async () => {
+  const { world, request } = await operateScene(syncing({}, { machine: needsNoReboot, kubernetes: "v1.34.2" }));
+  const spec = request("sync");
+  const entries: HistoryEntry[] = [];
+  const sync = (ports: OperatePorts) => operate(spec, ports, undefined, options);
+  const ports = portsOf(world, world.process("job"), {});
+  await world.time.pass(announceOperation(ports, announcerFor(spec.cluster, entries), sync));
+
+  const fields = entries.at(-1)?.changes.flatMap((change) => change.nodes.map(() => change.fields));
+  expect(fields).toEqual(Array(4).fill(expect.stringContaining("sysctls")));
 });
