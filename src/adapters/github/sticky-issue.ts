@@ -15,12 +15,12 @@ export interface StickyIssue {
   readonly title: string;
   /** The description in Markdown, or undefined if the problem is resolved. */
   readonly body: string | undefined;
-  /** The message to post when the problem is resolved. */
+  /** The message to post when the problem is resolved. Every caller that resolves a problem sets it. */
   readonly closingMessage?: string;
   /** Identifies one occurrence. An issue about the same incident is left alone, and a new incident adds a comment. */
   readonly incident?: string;
   /**
-   * The affected nodes. An additional node triggers a new comment, except on an issue about the same `incident`.
+   * The affected nodes. An additional node triggers a new comment, even on an issue about the same `incident`.
    * Without a `body`, these nodes may still be affected, and the issue stays open if it lists any of them.
    */
   readonly nodes?: readonly string[];
@@ -58,10 +58,11 @@ async function publish(github: GitHub, problem: StickyIssue, options: GitHubCall
   const { number, html_url: url } = issue;
   const isUnchanged = issue.body === text.body && issue.title === text.title;
   const isSameIncident = problem.incident !== undefined && issue.body?.replaceAll("\r\n", "\n").startsWith(markers);
-  if (isUnchanged || isSameIncident) return { action: "untouched", number, url };
+  const hasNewNode = affectsNewNode(problem, issue.body);
+  if (isUnchanged || (isSameIncident && !hasNewNode)) return { action: "untouched", number, url };
 
   // Post a comment too, because GitHub sends no notification for an edit.
-  if (problem.incident || affectsNewNode(problem, issue.body)) await comment(github, number, problem.body, options);
+  if (problem.incident || hasNewNode) await comment(github, number, problem.body, options);
   await rest.issues.update({ ...repo, issue_number: number, ...text });
   return { action: "updated", number, url };
 }

@@ -25,6 +25,16 @@ describe("publishStickyIssue()", () => {
     expect(repository.issues.get(2)).toMatchObject({ state: "open", body: expect.stringContaining("m03 differs") });
   });
 
+  it("reports an incident again only for a further node", async () => {
+    const github = (await start()).connect();
+    const publish = async (...nodes: string[]) =>
+      (await publishStickyIssue(github, { key: "main", title: "Drift", body: "a", incident: "7", nodes }, calm)).action;
+
+    expect(await publish("m1")).toBe("opened");
+    expect(await publish("m1", "m2")).toBe("updated");
+    expect(await publish("m2")).toBe("untouched");
+  });
+
   it("opens no second issue if the answer is lost", async () => {
     const { publish, repository, server } = await start();
     server.faults.add({ method: "POST", path: /issues$/, fault: { kind: "drop-answer" } });
