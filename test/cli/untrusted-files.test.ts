@@ -1,14 +1,24 @@
 import { execFileSync } from "node:child_process";
 import { chmodSync, existsSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { describe, expect, test } from "vitest";
+import { describe, expect, onTestFinished, test } from "vitest";
+import { openWorkspace } from "../../src/adapters/workspace/open-workspace.ts";
+import { chooseCluster } from "../../src/desired/cluster/choose-cluster.ts";
+import { readSettings } from "../../src/desired/settings/read-settings.ts";
+import { openCluster } from "../../src/open-cluster.ts";
+import { callCli } from "../support/call-cli.ts";
+import { startCliScene } from "../support/cli-scene.ts";
 import { editFile } from "../support/example-repository.ts";
+import { emptyJournal, pausedFor } from "../support/journals.ts";
 import { readFolder } from "../support/render-repository.ts";
 import { runCli } from "../support/run-cli.ts";
 import { temporaryFolder } from "../support/temporary-folder.ts";
 
 async function commit(files: Readonly<Record<string, string>>) {
-  const root = await temporaryFolder(files);
+  return commitFolder(await temporaryFolder(files));
+}
+
+function commitFolder(root: string) {
   const git = (line: string) =>
     execFileSync("git", ["-c", "user.name=a", "-c", "user.email=a@example.com", ...line.split(" ")], { cwd: root });
   for (const line of ["init -q -b main", "add -A", "commit -qm first"]) git(line);
@@ -157,4 +167,25 @@ describe("the CLI on another branch", () => {
     const run = await checkOut("tools/git", attack, "commands: { ak: [/bin/true] }");
     expect(await run("render talos-m01", folder)).toEqual({ asks: false, ran: false });
   });
+});
+
+test("continue asks before it resumes a bootstrap with the working tree of another branch", async () => {
+  const { root, reach } = await startCliScene();
+  const { signal } = new AbortController();
+  const files = await openWorkspace(root);
+  const cluster = chooseCluster(await readSettings(files, { signal }), {});
+  const folders = { root, currentFolder: root, temporaryFolder: await temporaryFolder() };
+  const options = { ...folders, talosconfig: { path: reach.at(-1) }, environment: process.env, signal };
+  const { write, close } = await openCluster(cluster, files, options);
+  onTestFinished(close);
+  const lock = await write.lock.acquire({ name: "ann", identity: "laptop" }, { signal });
+  const header = { id: "1", command: "bootstrap", cluster: "main", revision: files.revision, requester: "ann" };
+  const state = { startedAt: 1, status: pausedFor("waiting"), digest: "d", digestParts: {}, nodes: [] };
+  await lock.release({ keep: { ...emptyJournal, ...header, ...state } });
+
+  commitFolder(root).git("checkout -qb stranger");
+  await editFile(join(root, ".github/talos-chatops.yaml"), (text) => `${text}# changed\n`);
+
+  const { stdout } = await callCli(["continue", "--yes", "--json", ...reach]);
+  expect(stdout).toMatch(/"confirmation_missing".*--trust-branch/s);
 });

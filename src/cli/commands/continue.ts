@@ -7,11 +7,13 @@ import { noJournal, prepareResume, recordedCommand } from "../../operations/cont
 import { watchLock } from "../../operations/engine/watch-lock.ts";
 import { continueOperation } from "../../operations/operate.ts";
 import type { OperationRecord } from "../../operations/state/operation-record.ts";
+import { definitionOf } from "../../operations/table.ts";
 import { plannedJson } from "../../report/operation/operation-json.ts";
 import { renderTerminalOperation } from "../../report/operation/render-terminal.ts";
 import { UserError } from "../../shared/errors.ts";
 import type { CommandCall, ExitCode } from "../terminal/command.ts";
 import { confirm } from "../terminal/confirm.ts";
+import { confirmBranch } from "../terminal/confirm-branch.ts";
 import type { Repository } from "../terminal/open-repository.ts";
 import { readCommand } from "../terminal/read-command.ts";
 import { describeOperation, executeWithProgress } from "../terminal/show-operation.ts";
@@ -22,6 +24,7 @@ export async function runContinue(call: CommandCall): Promise<ExitCode> {
   return withCluster(call, readCommand(call, "continue"), async (session) => {
     const { cluster, ports, repository } = session;
     const record = await findRecord(call, session);
+    await confirmWorkingTree(call, session, record);
     const { output } = call;
     const openFiles = (revision: string) => filesAt(repository, revision);
     const spec = {
@@ -47,6 +50,14 @@ export async function runContinue(call: CommandCall): Promise<ExitCode> {
       continueOperation({ ...spec, approval }, portsWithProgress, signals),
     );
   });
+}
+
+/** Asks before helmfile runs with the working tree, which may be on another branch than when the operation started. */
+async function confirmWorkingTree(call: CommandCall, session: ClusterSession, record: OperationRecord): Promise<void> {
+  const { cluster, repository } = session;
+  const { traits } = definitionOf(recordedCommand(record));
+  const usesWorkingTree = record.revision === repository.files.revision;
+  if (traits.runsHelmfile && usesWorkingTree) await confirmBranch(call, repository, cluster, traits);
 }
 
 /** Asks for confirmation before resuming. For a destructive operation, the user must type a name. */
