@@ -38,7 +38,8 @@ function adviseOnExclusions(exclusions: ReadonlySet<string>, { pods, budgets }: 
  * Finds the `exclude` selectors that keep an operator from lifting the budget of a blocked pod.
  *
  * For example, Longhorn protects its own pod until the node's volumes are detached, and an excluded app never releases
- * its volume. A pod without a list of `claims` is assumed to have one.
+ * its volume. A pod without a list of `claims` is assumed to have one. That is rare, because the list is only missing
+ * if the pod has no volumes at all, not even a service account token.
  */
 export function findHoldingExclusions(blocked: KubernetesPod, { pods, exclude = [] }: DrainedNode): readonly string[] {
   if (!findBudgetOperator(blocked)?.waitsForVolumes) return [];

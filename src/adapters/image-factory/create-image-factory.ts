@@ -252,7 +252,12 @@ async function send(url: URL, init: RequestInit, { reference, options, hasRoute 
   return response;
 }
 
-/** Parses an address. Throws unless it is the configured factory, or HTTPS with a domain name. */
+/**
+ * Parses an address. Throws unless it is the configured factory, or HTTPS with a domain name.
+ *
+ * Internal names such as `kubernetes.default.svc` pass, because any name can resolve to a private address. The host
+ * still needs a trusted certificate, and `beforeApproval` keeps an unapproved pull request from choosing it.
+ */
 function requireAllowedUrl(address: string, { factory, reference }: ImageLookup): URL {
   const url = URL.canParse(address) ? new URL(address) : undefined;
   if (url === undefined || url.username !== "" || url.password !== "") {

@@ -110,7 +110,8 @@ function isSubjectToBudgets(pod: KubernetesPod, exclude: readonly string[]): boo
  * Checks whether evicting the pod counts against the budget.
  *
  * A pod that isn't ready is exempt if the budget requires at least one healthy pod, and has enough of them. This is
- * Kubernetes' default policy, `IfHealthyBudget`.
+ * Kubernetes' default policy, `IfHealthyBudget`. `AlwaysAllow` isn't read, which at worst causes a needless warning or
+ * a smaller batch. The API server decides each eviction.
  */
 function isProtected({ currentHealthy, desiredHealthy }: DisruptionBudget, { ready }: KubernetesPod): boolean {
   const isBudgetHealthy = desiredHealthy !== 0 && currentHealthy >= desiredHealthy;

@@ -152,7 +152,8 @@ function returnToService(head: RolloutNode | undefined, scope: RolloutScope): De
 /** Finishes the rollout once the evicted apps have recovered, and no check is worse than before the changes. */
 function finish(scope: RolloutScope, now: number): Decision {
   if (scope.state.running.size > 0) return waitForActions;
-  // A regular round follows the reverts of a sync, and waits for the apps and the checks.
+  // `planRounds` always puts a `nodes` round after the reverts, and that round waits for the apps and the checks.
+  // Other commands have no rounds, and are no longer reverting once all their nodes are finished.
   if (isReverting(scope)) return { kind: "finish" };
 
   const hasChanged = [...scope.nodes.values()].some(({ entry }) => entry.verified);

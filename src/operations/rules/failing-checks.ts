@@ -24,7 +24,10 @@ export function outdatesChecks(next: Decision, { tasks }: Rollout, { checks }: O
   return next.kind === "start" && !next.actions.every(changesNothing);
 }
 
-/** The most failing objects to store in the journal. Failures beyond this limit always count as new. */
+/**
+ * The most failing objects to store in the journal. Failures beyond this limit always count as new.
+ * They can't cause a revert: they already count as new before a change, so its node doesn't get `passedChecks`.
+ */
 const maxKnown = 200;
 
 /**

@@ -166,7 +166,10 @@ const isConfigured = (found: FoundLayer, own: readonly FoundLayer[]) => own.some
 const isDetected = (layer: FoundLayer, detected: readonly FoundLayer[]) =>
   detected.some((found) => isSameLayer(layer, found));
 
-/** Checks whether two layers share a file. If the user's file is missing, compares the file names instead. */
+/**
+ * Checks whether two layers share a file. If the user's file is missing, compares the file names instead.
+ * An inline patch matches nothing. It is kept exactly once, because only files are detected.
+ */
 function isSameLayer(own: FoundLayer, detected: FoundLayer): boolean {
   if (isMissing(own)) return posix.basename(String(own.layer)) === posix.basename(String(detected.layer));
   return own.files.some((file) => detected.files.includes(file));
