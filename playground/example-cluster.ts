@@ -18,7 +18,7 @@ import { identifyNodes } from "../src/desired/layouts/identify-nodes.ts";
 import type { SecretStore } from "../src/desired/secrets/secret-store.ts";
 import { readSettings } from "../src/desired/settings/read-settings.ts";
 import { openSopsStore } from "../src/open-cluster.ts";
-import { readInstallImage } from "../src/talos/images/image-reference.ts";
+import { readInstallImage } from "../src/talos/images/read-install-image.ts";
 import { encodeMachineConfig } from "../src/talos/tree/machine-config.ts";
 
 /** How the cluster differs from the repository. */

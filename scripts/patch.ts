@@ -5,7 +5,7 @@ import type { CommandCall, ExitCode } from "../src/cli/terminal/command.ts";
 import { readInput, writeResult } from "../src/cli/terminal/files.ts";
 import { showNotes } from "../src/cli/terminal/show-error.ts";
 import { UserError } from "../src/shared/errors.ts";
-import { readInstallImage } from "../src/talos/images/image-reference.ts";
+import { readInstallImage } from "../src/talos/images/read-install-image.ts";
 import { parseTalosVersion } from "../src/talos/images/talos-version.ts";
 import { applyPatches } from "../src/talos/merge/apply-patches.ts";
 import type { ConfigPatch } from "../src/talos/merge/config-patch.ts";

@@ -28,7 +28,11 @@ export function readCommandLine(rawArgs: readonly string[], columns: number): In
   refuseRecipe(rawArgs, nameIndex);
   const argv = joinName(rawArgs, nameIndex);
   refuseUnknownName(argv[nameIndex]);
+  return parseWithCommander(argv, findSpec(argv[nameIndex]), columns);
+}
 
+/** Runs commander, which reports a command through a callback, and help through its output and an exception. */
+function parseWithCommander(argv: readonly string[], spec: CliCommandSpec | undefined, columns: number): Invocation {
   let invocation: Invocation | undefined;
   const help: string[] = [];
   const program = buildProgram((found) => {
@@ -52,7 +56,7 @@ export function readCommandLine(rawArgs: readonly string[], columns: number): In
     if (!(error instanceof CommanderError)) throw error;
     if (error.exitCode === 0) return { kind: "help", text: help.join("") };
     if (error.code === "commander.help") return { kind: "usage", text: help.join("") };
-    throw translateError(error, findSpec(argv[nameIndex]));
+    throw translateError(error, spec);
   }
   return invocation ?? { kind: "usage", text: program.helpInformation() };
 }

@@ -7,9 +7,10 @@
 
 import { type ConfigNode, type MapNode, revealTextAt } from "../talos/tree/config-node.ts";
 import { type MachineConfig, resolvedKey, rootDocument } from "../talos/tree/machine-config.ts";
-import { type Leaf, leavesOf, unset } from "./compare-fields.ts";
+import { unset } from "./compare-fields.ts";
 import { canonicalText } from "./compare-trees.ts";
 import { sha256 } from "./digest-plan.ts";
+import { type Leaf, leavesOf } from "./leaves-of.ts";
 
 /** A change of one field or version. The texts can contain secrets. */
 export interface ValueChange {

@@ -3,14 +3,15 @@
  *
  * A field is a config value, such as `machine.sysctls."vm.swappiness"`, or a version. A whole list is one field.
  */
+
 import type { Node } from "../desired/cluster/cluster.ts";
 import type { DesiredState } from "../desired/config/desired-node.ts";
 import { once } from "../shared/memoize.ts";
 import { type Component, componentPlaces, imagePlace } from "../talos/images/kubernetes-images.ts";
-import { type ConfigNode, formatPath, scalarAt } from "../talos/tree/config-node.ts";
+import { type ConfigNode, scalarAt } from "../talos/tree/config-node.ts";
 import { type ConfigDocument, documentKey, type MachineConfig, resolvedKey } from "../talos/tree/machine-config.ts";
 import { Secret } from "../talos/tree/secret.ts";
-import { normalizeDocument, pairDocuments } from "./compare-configs.ts";
+import { pairDocuments } from "./compare-configs.ts";
 import { compareImages } from "./compare-images.ts";
 import { componentsOf, desiredVersionOf, readVersion } from "./compare-kubernetes.ts";
 import { parseLiveConfig } from "./compare-node.ts";
@@ -18,6 +19,7 @@ import { canonicalText } from "./compare-trees.ts";
 import type { NodeConfigs } from "./digest-plan.ts";
 import { isInstallOf, pendingInstall } from "./install-record.ts";
 import type { KeyedHash } from "./keyed-hash.ts";
+import { type Leaf, leavesOf } from "./leaves-of.ts";
 import { hasProposal } from "./limit-guesses.ts";
 import type { LiveNode } from "./live-nodes.ts";
 
@@ -30,7 +32,7 @@ export interface ComparedField {
   /** The display name. Redact it before showing it, because it can contain text from the node. */
   readonly name: string;
   readonly part: "talos" | "kubernetes" | "config";
-  /** One change of the value can combine several edits, as in a list or free text. See the function `isCompound`. */
+  /** One change of the value can combine several edits, as in a list or free text. */
   readonly isCompound?: boolean;
   /** The desired value, with its secrets resolved. */
   readonly wanted: string;
@@ -39,6 +41,9 @@ export interface ComparedField {
   /** The active value, followed by the value staged for the next boot if the two differ. */
   readonly live: readonly string[];
 }
+
+/** A field before hashing. Its `plainId` and values can contain secrets, so it must not leave this file. */
+type PlainField = Omit<ComparedField, "id"> & { readonly plainId: string };
 
 export interface NodeFields {
   readonly node: Node;
@@ -88,16 +93,15 @@ function createFieldHasher(hash: KeyedHash) {
   const shortHash = (text: string) =>
     once(cache, text, () => Buffer.from(hash("field", text), "hex").toString("base64", 0, 9));
 
-  return (field: ComparedField): ComparedField => {
-    const id = shortHash(field.id);
+  return ({ plainId, ...field }: PlainField): ComparedField => {
+    const id = shortHash(plainId);
     const hashValue = (value: string) => (value === unset ? unset : shortHash(`${id} ${value}`));
     const live = [...new Set(field.live)].map(hashValue);
-    return { ...field, id, wanted: hashValue(field.wanted), written: hashValue(field.written), live };
+    return { id, ...field, wanted: hashValue(field.wanted), written: hashValue(field.written), live };
   };
 }
 
-/** Lists the fields in plain text, with their secrets. */
-function listFields(desired: DesiredState, live: LiveNode, limitsGuesses: boolean): readonly ComparedField[] {
+function listFields(desired: DesiredState, live: LiveNode, limitsGuesses: boolean): readonly PlainField[] {
   const { config, persistent } = parseLiveConfig(desired.node, live);
   const liveConfigs = persistent ? [config, persistent] : [config];
 
@@ -115,16 +119,16 @@ function listFields(desired: DesiredState, live: LiveNode, limitsGuesses: boolea
   ];
 }
 
-function versionField(of: "Talos" | Component, wanted: string, live: readonly string[]): ComparedField {
+function versionField(of: "Talos" | Component, wanted: string, live: readonly string[]): PlainField {
   const name = versionName(of);
-  return { id: name, name, part: of === "Talos" ? "talos" : "kubernetes", wanted, written: wanted, live };
+  return { plainId: name, name, part: of === "Talos" ? "talos" : "kubernetes", wanted, written: wanted, live };
 }
 
 /**
  * Returns the fields for the Talos version and the schematic. Each defaults to the live value if Git doesn't set it.
  * If no upgrade is needed, the live version is wanted, because a custom build's version can differ from its tag.
  */
-function talosFields(desired: DesiredState, live: LiveNode): readonly ComparedField[] {
+function talosFields(desired: DesiredState, live: LiveNode): readonly PlainField[] {
   const image = compareImages(desired, live);
   const { upgrade, desiredVersion = live.version, liveSchematic = unset, desiredSchematic = liveSchematic } = image;
   const needsVersion = upgrade === "version" || upgrade === "version-and-schematic";
@@ -139,11 +143,11 @@ function talosFields(desired: DesiredState, live: LiveNode): readonly ComparedFi
   const wanted = needsSchematic ? desiredSchematic : liveSchematic;
   return [
     needsVersion ? version : { ...version, wanted: live.version },
-    { id: name, name, part: "talos", wanted, written: desiredSchematic, live: [liveSchematic] },
+    { plainId: name, name, part: "talos", wanted, written: desiredSchematic, live: [liveSchematic] },
   ];
 }
 
-const partByImageField = new Map<string, ComparedField["part"]>([
+const partByImageField = new Map<string, PlainField["part"]>([
   ["machine.install.image", "talos"],
   ["UnattendedInstallConfig installer.image", "talos"],
   ...Object.values(componentPlaces)
@@ -162,7 +166,7 @@ function configFields(
   { documents }: MachineConfig,
   liveConfigs: readonly MachineConfig[],
   guesses: readonly ConfigDocument[],
-): readonly ComparedField[] {
+): readonly PlainField[] {
   // A guess gets an id that no live field has, so a right guess looks the same as a wrong one.
   const desiredLeaves = leavesOf(documents, (one) =>
     guesses.includes(one) ? `guess ${documentKey(one.id)}` : resolvedKey(one),
@@ -176,14 +180,14 @@ function configFields(
     const wanted = textOf(desiredLeaves.get(id));
     const live = liveLeaves.map((side) => textOf(side.get(id)));
     const field = {
-      id,
+      plainId: id,
       name,
       part: partByImageField.get(name) ?? "config",
       wanted,
       live,
       written: wanted === unset ? unset : writtenText(value),
     };
-    return { ...field, isCompound: wanted !== unset && isCompound(value, field) };
+    return { ...field, isCompound: wanted !== unset && canCombineEdits(value, field) };
   });
   return [
     ...fields,
@@ -192,7 +196,7 @@ function configFields(
 }
 
 /** Returns false only for a single word or number, and for an image of which at most the version changes. */
-function isCompound(value: ConfigNode, { part, wanted, live }: ComparedField): boolean {
+function canCombineEdits(value: ConfigNode, { part, wanted, live }: PlainField): boolean {
   if (value.kind !== "scalar" || value.value instanceof Secret) return true;
 
   if (part === "config") return /\W/.test(value.text);
@@ -210,42 +214,15 @@ function isCompound(value: ConfigNode, { part, wanted, live }: ComparedField): b
  * contains only the reference. The field therefore differs from the node without a commit, and the sync requires
  * confirmation.
  */
-function secretNameField(document: ConfigDocument, liveConfigs: readonly MachineConfig[]): readonly ComparedField[] {
+function secretNameField(document: ConfigDocument, liveConfigs: readonly MachineConfig[]): readonly PlainField[] {
   const name = scalarAt(document.root, "name");
   if (!(name?.value instanceof Secret) || !name.value.references.some(isFromStore)) return [];
 
   const wanted = resolvedKey(document);
   const live = liveConfigs.map(({ documents }) => (documents.map(resolvedKey).includes(wanted) ? wanted : unset));
   const written = writtenText(name);
-  return [
-    { id: `${document.id.kind} ${written}`, name: `${document.id.kind} name`, part: "config", wanted, written, live },
-  ];
-}
-
-/** One field of a document: a scalar, a whole list or an empty map. */
-export interface Leaf {
-  readonly name: string;
-  readonly document: ConfigDocument;
-  readonly path: readonly string[];
-  readonly value: ConfigNode;
-}
-
-/** Lists the normalized fields of the documents, keyed by `keyOf(document)` followed by the field's path. */
-export function leavesOf(documents: readonly ConfigDocument[], keyOf: (document: ConfigDocument) => string) {
-  const leaves = new Map<string, Leaf>();
-  for (const document of documents) {
-    const key = keyOf(document);
-    for (const [path, value] of walk(normalizeDocument(document), [])) {
-      const name = [document.id.kind, formatPath(path)].filter(Boolean).join(" ");
-      leaves.set(`${key}${JSON.stringify(path)}`, { name, document, path, value });
-    }
-  }
-  return leaves;
-}
-
-function* walk(node: ConfigNode, path: readonly string[]): Generator<readonly [readonly string[], ConfigNode]> {
-  if (node.kind !== "map" || node.entries.size === 0) yield [path, node];
-  else for (const [key, value] of node.entries) yield* walk(value, [...path, key]);
+  const { kind } = document.id;
+  return [{ plainId: `${kind} ${written}`, name: `${kind} name`, part: "config", wanted, written, live }];
 }
 
 /** Writes a tree as `canonicalText` does, but without the values that come from a secret store. */

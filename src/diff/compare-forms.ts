@@ -88,9 +88,9 @@ export function withoutPureMoves(documents: readonly DocumentDiff[]): readonly D
   const changedPairs = formPairs.filter(
     (pair) => changesSettings(pair) || (pair.needsBootToMoveBack && movesBack(pair)),
   );
-  const sharesField = (pair: FormPair) =>
+  const overlapsChanged = (pair: FormPair) =>
     changedPairs.some(({ fields }) => fields.some((one) => pair.fields.includes(one)));
-  const purePairs = pairsFor(desired, live).filter((pair) => !changedPairs.includes(pair) && !sharesField(pair));
+  const purePairs = pairsFor(desired, live).filter((pair) => !changedPairs.includes(pair) && !overlapsChanged(pair));
   return compareConfigs(effectiveConfig(desired, purePairs), effectiveConfig(live, purePairs));
 }
 
@@ -113,17 +113,20 @@ function countMoved(documents: readonly DocumentDiff[]): FormChange["moved"] {
   const root = documents.find(({ id }) => id.kind === undefined);
   if (root === undefined || documents.length === 1) return { out: 0, back: 0 };
 
-  const count = (inRoot: Change["kind"], inDocument: Change["kind"]) => {
-    const others = documents.filter(({ changes }) => changes.some(({ kind }) => kind === inDocument));
+  const count = ({ inRoot, inDocument }: Record<"inRoot" | "inDocument", Change["kind"]>) => {
+    const counterparts = documents.filter(({ changes }) => changes.some(({ kind }) => kind === inDocument));
     const fields = formPairs
-      .filter((pair) => others.some(({ id }) => includesKind(pair, id)))
+      .filter((pair) => counterparts.some(({ id }) => includesKind(pair, id)))
       .flatMap((pair) => pair.fields);
     if (fields.length === 0) return 0;
 
     const tests = root.changes.filter(({ kind }) => kind === inRoot).map((change) => touchedBy(root, change));
     return new Set(fields.filter((field) => tests.some((touches) => touches(field)))).size;
   };
-  return { out: count("removed", "added"), back: count("added", "removed") };
+  return {
+    out: count({ inRoot: "removed", inDocument: "added" }),
+    back: count({ inRoot: "added", inDocument: "removed" }),
+  };
 }
 
 function listDifferences({ id, changes }: DocumentDiff): readonly Difference[] {

@@ -1,11 +1,7 @@
 import type { DesiredState } from "../desired/config/desired-node.ts";
 import type { Note } from "../shared/errors.ts";
-import {
-  type InstallImage,
-  isSecureBootInstaller,
-  parseImageReference,
-  readInstallImage,
-} from "../talos/images/image-reference.ts";
+import { isSecureBootInstaller, parseImageReference } from "../talos/images/image-reference.ts";
+import { type InstallImage, readInstallImage } from "../talos/images/read-install-image.ts";
 import { hasFeature } from "../talos/releases.ts";
 import { compareSchematics, runsSchematic } from "../talos/schematic/compare-schematics.ts";
 import { nodeAt } from "../talos/tree/config-node.ts";

@@ -2,7 +2,7 @@
  * Models Talos' ingress firewall.
  * See Talos v1.13.9, internal/app/machined/pkg/controllers/network/nftables_chain_config.go.
  */
-import { isInPrefix } from "../talos/fields/parse-scalar.ts";
+import { isInPrefix } from "../talos/fields/ip-address.ts";
 import type { MachineConfig } from "../talos/tree/machine-config.ts";
 import { type FoundValue, hasValue, textBelow, valuesAt, valuesBelow } from "./dangers/watched-value.ts";
 

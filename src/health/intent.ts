@@ -5,7 +5,7 @@ import type { DesiredState } from "../desired/config/desired-node.ts";
 import type { ChangedValues } from "../diff/changed-values.ts";
 import type { ConsentName } from "../shared/consents.ts";
 import { UserError } from "../shared/errors.ts";
-import { readInstallImage } from "../talos/images/image-reference.ts";
+import { readInstallImage } from "../talos/images/read-install-image.ts";
 import type { SchematicFacts } from "../talos/schematic/create-schematic-lookup.ts";
 import type { MachineConfig } from "../talos/tree/machine-config.ts";
 import type { GateFinding } from "./gate.ts";

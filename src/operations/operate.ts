@@ -9,8 +9,9 @@ import type { Command } from "../chatops/command.ts";
 import { planIdOf } from "../diff/digest-plan.ts";
 import { withoutUselessOffers } from "../health/require-consent.ts";
 import { acquireLock, awaitLock } from "./engine/acquire-lock.ts";
-import { executePlan, openOperation, refuse } from "./engine/execute-plan.ts";
+import { executePlan, refuse } from "./engine/execute-plan.ts";
 import { mayIgnoreManualLock } from "./engine/gates/gate-lock.ts";
+import { openOperation } from "./engine/open-operation.ts";
 import { beforeApproval } from "./engine/planning/before-approval.ts";
 import { changedParts, jobsPart, planChanged } from "./engine/planning/compare-digests.ts";
 import type {
@@ -25,14 +26,15 @@ import type {
 import { repairsApi } from "./engine/planning/plan-repair.ts";
 import { prepare, prepareWithRetries } from "./engine/prepare.ts";
 import { reasonOf } from "./execution/execution.ts";
-import { releaseOnError } from "./execution/journal.ts";
+import { releaseOnError } from "./execution/journal-lease.ts";
 import { withWorkaround } from "./plan-workaround.ts";
 import { objectTitle } from "./state/object-change.ts";
 import { compactTime } from "./steps/take-snapshot.ts";
 import { definitionOf } from "./table.ts";
 
-export { type ContinueRequest, continueOperation } from "./continue-operation.ts";
+export { continueOperation } from "./continue-operation.ts";
 export type * from "./engine/planning/operation-spec.ts";
+export type { ContinueRequest } from "./plan-remaining-work.ts";
 
 /**
  * Plans an operation for approval, without changing anything. Problems with nodes are reported as findings.

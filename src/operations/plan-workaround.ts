@@ -31,9 +31,9 @@ export async function withWorkaround(
 ): Promise<OperationPlan> {
   const unreachable = listUnreachableControlPlanes(plan);
   const errors = errorsOf(plan.findings);
-  const first = errors.find(({ code }) => causedCodes.includes(code));
+  const refusal = errors.find(({ code }) => causedCodes.includes(code));
   const needsOnlyConsent = errors.every(({ consent }) => consent);
-  if (unreachable.length === 0 || first === undefined || needsOnlyConsent) return plan;
+  if (unreachable.length === 0 || refusal === undefined || needsOnlyConsent) return plan;
 
   const command = applyToOthers(plan);
   const steps = command && (await findSteps({ ...spec, command }, plan, ports, abortable).catch(ignoreUserError));
@@ -41,8 +41,8 @@ export async function withWorkaround(
 
   const caution = `Make sure that this config didn't break ${unreachable.join(", ")}, because it could break the other nodes too.`;
   const hint = `${caution} To change them without a reboot, run ${steps}.`;
-  const others = plan.findings.filter((finding) => finding !== first).map(withoutFutileHint);
-  const lead = withoutFutileHint(first);
+  const others = plan.findings.filter((finding) => finding !== refusal).map(withoutFutileHint);
+  const lead = withoutFutileHint(refusal);
   return { ...plan, findings: [{ ...lead, hint: [hint, lead.hint].filter(Boolean).join(" ") }, ...others] };
 }
 
@@ -61,10 +61,8 @@ function applyToOthers({ command, safe, observation }: OperationPlan): Apply | u
     (diff) => diff.kind === "changed" && diff.documents.length > 0 && diff.reboot.kind === "none",
   );
   const names = new Set<string>(changing.map(({ name }) => name));
-  const nodes = toSelectors(
-    names,
-    observation.nodes.map(({ node }) => node),
-  );
+  const allNodes = observation.nodes.map(({ node }) => node);
+  const nodes = toSelectors(names, allNodes);
   if (nodes.length === 0) return undefined;
 
   const { allow, dryRun } = command;
@@ -99,8 +97,8 @@ async function findSteps(
     ...currentLock,
     record: currentLock.record && transitionStatus(currentLock.record, { kind: "discard", by: spec.requester }),
   };
-  const trial = { ...spec, commandText: formatCommand(spec.command), diff: undefined };
-  const plan = await prepare(applyOperation, trial, ports, { signal, lock });
+  const workaround = { ...spec, commandText: formatCommand(spec.command), diff: undefined };
+  const plan = await prepare(applyOperation, workaround, ports, { signal, lock });
   const errors = errorsOf(plan.prepared.findings);
   if (!errors.every(({ consent }) => consent)) return undefined;
 

@@ -54,7 +54,7 @@ export async function compareWithLive(
   ]);
   const usesRunningVersion = followsRunningVersion(request);
   if (!hasRenderedNode && !usesRunningVersion)
-    return (await building).map((result) => compareLiveNode(result, undefined, redactor));
+    return (await building).map((result) => learnAndCompare(result, undefined, redactor));
 
   const access = openAccess();
   try {
@@ -82,7 +82,7 @@ export async function compareWithLive(
     const withImages = resolved.map((result, index) => withImage(result, readings[index], cluster));
     const withSecrets = withKeys(withImages, { others: keySources, live: liveKeyHolder, isProposed });
 
-    // The redactor's sources must have no secret values, and must be added before `compareLiveNode` lets the redactor
+    // The redactor's sources must have no secret values, and must be added before `learnAndCompare` lets the redactor
     // learn the live configs.
     const source = isProposed ? "proposed" : "trusted";
     for (const config of configsOf(withReferences)) redactor.addSource(markReferences(config, stores), source);
@@ -93,7 +93,7 @@ export async function compareWithLive(
       withSecrets.map((result, index) => lookUpSchematic(result, readings[index], lookUp)),
     );
     const withAllNotes = withSecrets
-      .map((result, index) => compareLiveNode(result, readings[index], redactor, schematics[index]))
+      .map((result, index) => learnAndCompare(result, readings[index], redactor, schematics[index]))
       .map(({ diff, configs }) => ({ diff: noteAbsent(diff, optional), configs }));
     const compared = await dropStandingNotes(withAllNotes, {
       heads: byName(builtForGitVersion),
@@ -104,7 +104,7 @@ export async function compareWithLive(
 
     // `marksPending` is set for the diff of a pull request.
     if (baseOfProposal && request.marksPending)
-      return await withPending(compared, withReferences, baseOfProposal, request, stores);
+      return await withDefaultBranch(compared, withReferences, baseOfProposal, request, stores);
     return await noteNotInEffect(compared, await access, redactor, context);
   } finally {
     access.then(({ close }) => close()).catch(() => undefined);
@@ -172,7 +172,7 @@ type RenderedRevision = Revision & { readonly built: readonly DesiredResult[] };
  * Marks the changes that the default branch would make too.
  * If a reviewer can approve the sync by merging, also sets `configs.base` to the default branch's desired state.
  */
-async function withPending(
+async function withDefaultBranch(
   compared: readonly Compared[],
   heads: readonly DesiredResult[],
   trusted: RenderedRevision,
@@ -203,10 +203,8 @@ async function withPending(
   const resolved = byName((await resolveDesired(bases, storesAt(files, stores), signal).catch(ignoreUserError)) ?? []);
   return marked.map(({ diff, configs }) => {
     const base = [...resolved.values()].find(({ node }) => node.address === configs.desired?.node.address);
-    return {
-      diff,
-      configs: { ...configs, base: base && configs.live && withImageForNode(base, configs.live, cluster.factory) },
-    };
+    const baseWithImage = base && configs.live && withImageForNode(base, configs.live, cluster.factory);
+    return { diff, configs: { ...configs, base: baseWithImage } };
   });
 }
 
@@ -242,7 +240,7 @@ async function lookUpSchematic(result: DesiredResult, reading: LiveReading | und
 }
 
 /** Compares one node, and lets the redactor learn the secrets of its live configs. */
-function compareLiveNode(
+function learnAndCompare(
   result: DesiredResult,
   reading: LiveReading | undefined,
   redactor: Redactor,
@@ -260,9 +258,7 @@ function compareLiveNode(
   try {
     const { live } = reading;
     const liveConfig = parseLiveConfig(desired.node, live);
-    for (const config of [liveConfig.config, liveConfig.persistent].filter((parsed) => parsed !== undefined)) {
-      redactor.learn(config);
-    }
+    for (const config of [liveConfig.config, liveConfig.persistent]) if (config !== undefined) redactor.learn(config);
     return { diff: compareNode(desired, live, liveConfig, schematic), configs: { name, desired, live } };
   } catch (error) {
     if (error instanceof UserError) return invalid(name, error);

@@ -2,13 +2,12 @@ import { selectNodes } from "../chatops/select-nodes.ts";
 import type { Cluster } from "../desired/cluster/cluster.ts";
 import type { RepositoryFiles } from "../desired/cluster/repository-files.ts";
 import { openRenderContext, type RenderContext } from "../desired/config/open-render-context.ts";
-import { builtOf, type DesiredResult, type DesireOptions, desireStates } from "../desired/layouts/desire-nodes.ts";
+import type { DesireOptions } from "../desired/layouts/desire-nodes.ts";
 import { clusterAt } from "../desired/layouts/discover-nodes.ts";
 import { type IdentifiedNode, identifyNodes } from "../desired/layouts/identify-nodes.ts";
 import type { NodeConfigs } from "../diff/digest-plan.ts";
 import type { NodeDiff } from "../diff/node-diff.ts";
 import { isAboutFiles, UserError } from "../shared/errors.ts";
-import type { ImageFactory } from "../talos/schematic/image-factory.ts";
 import type { PlanPorts, PlanRequest } from "./plan-request.ts";
 
 export interface Revision {
@@ -28,6 +27,8 @@ export async function openRevision(
   return { cluster, context, nodes: await identifyNodes(cluster, context) };
 }
 
+const emptySettingsFile = "";
+
 /**
  * Prepares one side of an offline diff. This is the only place that allows placeholders.
  *
@@ -39,18 +40,20 @@ export async function openOffline(
   { factory }: PlanPorts,
   signal: AbortSignal,
 ): Promise<Revision> {
-  const openContext = async (templateSettings: string | undefined): Promise<RenderContext> => {
-    const options = { signal, factory: cluster.detected ? undefined : factory, templateSettings };
-    return { ...(await openRenderContext(files, options)), allowsPlaceholders: true };
+  // A detected layout never contacts the factory: a schematic ID that can't be computed locally becomes a placeholder.
+  const options = { signal, factory: cluster.detected ? undefined : factory };
+  const openContext = async (override: { readonly templateSettings?: string }): Promise<RenderContext> => {
+    return { ...(await openRenderContext(files, { ...options, ...override })), allowsPlaceholders: true };
   };
 
   let context: RenderContext;
   try {
-    context = await openContext(cluster.detected?.templateSettings);
+    // Unless template settings were detected, this reads `.minijinja.toml`.
+    context = await openContext({ templateSettings: cluster.detected?.templateSettings });
   } catch (error) {
     if (!isAboutFiles(error)) throw error;
-    // Empty settings take the place of the broken `.minijinja.toml`.
-    return { cluster, context: await openContext(""), nodes: cluster.nodes.map(({ name }) => ({ name, error })) };
+    const withDefaultSettings = await openContext({ templateSettings: emptySettingsFile });
+    return { cluster, context: withDefaultSettings, nodes: cluster.nodes.map(({ name }) => ({ name, error })) };
   }
 
   // A detected layout imitates the repository's own build script (its recipe), and may not fit every node.
@@ -66,34 +69,6 @@ export async function openOffline(
 /** Opens another revision, with its own list of nodes. */
 export async function openBase(cluster: Cluster, files: RepositoryFiles, ports: PlanPorts, signal: AbortSignal) {
   return openRevision(await clusterAt(cluster, files, { signal }), files, ports, signal);
-}
-
-/**
- * Returns ports that never upload a pull request's schematic to the Image Factory, which would store it permanently.
- *
- * Most schematic IDs are computed locally. A schematic that needs the factory must already be on the default branch.
- */
-export function withoutUploads(
-  ports: PlanPorts,
-  { cluster, defaultBranch }: Pick<PlanRequest, "cluster" | "defaultBranch">,
-): PlanPorts {
-  if (ports.factory === undefined || defaultBranch === undefined) return ports;
-
-  let rendering: Promise<readonly DesiredResult[]> | undefined;
-  const submit: ImageFactory["submit"] = async (text, { signal }) => {
-    rendering ??= openBase(cluster, defaultBranch, ports, signal).then((base) =>
-      desireStates(base.cluster, base.nodes, base.context, { concurrency: concurrencyOf(ports) }),
-    );
-    const schematics = (await rendering).flatMap(builtOf).map(({ schematic }) => schematic);
-    const onDefaultBranch = schematics.find((schematic) => schematic?.text === text);
-    if (onDefaultBranch !== undefined) return onDefaultBranch.id;
-
-    throw new UserError("Cannot compute the id of the new schematic without sending it to the Image Factory", {
-      code: "schematic_invalid",
-      hint: "Write its values in a simpler form, or run `sync` after the merge.",
-    });
-  };
-  return { ...ports, factory: { ...ports.factory, submit } };
 }
 
 /**
@@ -125,11 +100,7 @@ export function invalid(name: string, error: UserError): Compared {
   return { diff: { kind: "invalid", node: { name }, error }, configs: { name } };
 }
 
-/**
- * Returns how many nodes are processed in parallel.
- *
- * More than eight at a time isn't faster, and needs 50 % more memory.
- */
+/** Returns how many nodes are processed in parallel. More than eight isn't faster, and needs 50 % more memory. */
 export function concurrencyOf({ concurrency = 8 }: PlanPorts): number {
   return concurrency;
 }

@@ -23,15 +23,9 @@ import { compareVersions } from "./offline/compare-versions.ts";
 import { type BaseComparison, compareWithBase } from "./offline/compare-with-base.ts";
 import { noteUnreadable } from "./offline/note-unreadable.ts";
 import { findUnreadMoves, noteMoves, withMoves } from "./offline/unread-moves.ts";
-import {
-  type Compared,
-  chooseNodes,
-  openOffline,
-  openRevision,
-  type Revision,
-  withoutUploads,
-} from "./open-revision.ts";
+import { type Compared, chooseNodes, openOffline, openRevision, type Revision } from "./open-revision.ts";
 import type { PlanPorts, PlanRequest, PlanResult } from "./plan-request.ts";
+import { withoutProposedUploads } from "./without-proposed-uploads.ts";
 
 export type { PlanAccess, PlanPorts, PlanProgress, PlanRequest, PlanResult } from "./plan-request.ts";
 
@@ -57,7 +51,7 @@ export async function planChanges(
   // The node count of a live diff can be trusted, because forks don't get live diffs.
   if (isLive) ports.allowNodes?.(cluster.nodes.length);
   const openHead = isLive ? openRevision : openOffline;
-  const head = await openHead(cluster, files, withoutUploads(ports, request), signal);
+  const head = await openHead(cluster, files, withoutProposedUploads(ports, request), signal);
   redactor.addVisible([cluster.name, command, ...head.nodes.map(({ name }) => name)]);
 
   const planning = { request, head, ports, redactor, reads };

@@ -85,18 +85,18 @@ export function completeCommand(text: string, subject: HintSubject, reader: Read
   if (command === undefined && !hasPlaceholder) return undefined;
 
   // A line with a placeholder may not parse, so its text is searched too.
-  const namesCluster = line.includes(" --cluster ") || (command && clusterNamedBy(command));
-  const cluster = takesCluster(spec) && !namesCluster ? clusterToName(subject) : undefined;
-  const scoped = cluster === undefined ? line : `${line} --cluster ${cluster}`;
+  const namesCluster = line.includes(" --cluster ") || Boolean(command && clusterNamedBy(command));
+  const cluster = takesCluster(spec) && !namesCluster ? clusterFlagFor(subject) : undefined;
+  const withCluster = cluster === undefined ? line : `${line} --cluster ${cluster}`;
   const hasCommentPrefix = text !== line;
   const prefersComment = hasCommentPrefix || reader.kind === "comment" || !spec.sources.includes("cli");
-  if (prefersComment && spec.sources.includes("comment")) return `/talos ${scoped}`;
+  if (prefersComment && spec.sources.includes("comment")) return `/talos ${withCluster}`;
 
   const options = reader.kind === "terminal" ? reader.options : [];
   // The CLI uses the working tree, and takes no `@<commit>`.
   const isCommitPin = (word: string) => word.startsWith("@") && !word.startsWith("@plan-");
-  const words = splitWords(scoped).filter(({ text, quoted }) => quoted || !isCommitPin(text));
-  return shellLine([...words.map(({ text }) => text), ...options]);
+  const words = splitWords(withCluster).filter((word) => word.quoted || !isCommitPin(word.text));
+  return shellLine([...words.map((word) => word.text), ...options]);
 }
 
 /** Shows commands in a code block, ready to copy into a comment. */
@@ -150,7 +150,7 @@ function takesCluster({ risk }: CommandSpec): boolean {
 }
 
 /** Returns the value for `--cluster`, if needed. If the subject has no cluster yet, uses the one in its command. */
-function clusterToName({ command, cluster, ...subject }: HintSubject): string | undefined {
+function clusterFlagFor({ command, cluster, ...subject }: HintSubject): string | undefined {
   if (cluster !== undefined) return subject.hasNeighbors ? cluster : undefined;
   const current = command === undefined ? undefined : readLine(command);
   return current && clusterNamedBy(current);

@@ -7,7 +7,7 @@ import { createHistoryStore } from "../../src/adapters/kubernetes/audit/history-
 import type { CallApi } from "../../src/adapters/kubernetes/connection/call-api.ts";
 import { createClusterLock } from "../../src/adapters/kubernetes/lock/create-cluster-lock.ts";
 import { readLease } from "../../src/adapters/kubernetes/lock/lease.ts";
-import { readCordonMark } from "../../src/adapters/kubernetes/reading/create-probe.ts";
+import { readCordonMark } from "../../src/adapters/kubernetes/reading/read-node.ts";
 import { openFolder } from "../../src/adapters/snapshots/folder.ts";
 import { createSnapshotSource } from "../../src/adapters/snapshots/snapshot-source.ts";
 import { createSigner } from "../../src/adapters/talos/talosconfig/create-signer.ts";

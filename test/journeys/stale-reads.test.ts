@@ -5,7 +5,8 @@ import type { FaultRule } from "../../simulators/github/faults.ts";
 import { beginCheckRun, finishCheckRun } from "../../src/adapters/github/check-run.ts";
 import { awaitComment } from "../../src/adapters/github/comments.ts";
 import { awaitDefaultBranch } from "../../src/adapters/github/commits.ts";
-import { openLiveComment, publishStickyComment } from "../../src/adapters/github/sticky-comment.ts";
+import { openLiveComment } from "../../src/adapters/github/live-comment.ts";
+import { publishStickyComment } from "../../src/adapters/github/sticky-comment.ts";
 import { calm, startTestGitHub, type TestGitHub } from "../support/github.ts";
 
 type Place = Pick<TestGitHub, "world" | "server">;

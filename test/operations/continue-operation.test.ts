@@ -1,7 +1,9 @@
 import assert from "node:assert/strict";
 import { describe, expect, it } from "vitest";
-import { type ContinueRequest, continueOperation, prepareResume } from "../../src/operations/continue-operation.ts";
+import { continueOperation } from "../../src/operations/continue-operation.ts";
+import type { ContinueRequest } from "../../src/operations/plan-remaining-work.ts";
 import type { ClusterLock } from "../../src/operations/ports/cluster-lock.ts";
+import { prepareResume } from "../../src/operations/prepare-resume.ts";
 import type { OperationRecord } from "../../src/operations/state/operation-record.ts";
 import { UserError } from "../../src/shared/errors.ts";
 import { nextImage, operateScene, portsOf } from "../support/world/operate-scene.ts";

@@ -12,7 +12,7 @@ import { type PlanRequest, planChanges } from "../../src/plan/plan-changes.ts";
 import { buildPlanView } from "../../src/report/operation/operation-plan.ts";
 import { renderOperationPlan } from "../../src/report/operation/render-operation-plan.ts";
 import { renderTerminalOperation } from "../../src/report/operation/render-terminal.ts";
-import { collectNotes } from "../../src/report/plan/plan-facts.ts";
+import { collectNotes } from "../../src/report/plan/collect-notes.ts";
 import { emptySchematic } from "../../src/talos/images/image-reference.ts";
 import { context } from "../report/operation/operation-cases.ts";
 import { memoryFiles } from "../support/memory-files.ts";

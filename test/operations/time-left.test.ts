@@ -1,7 +1,7 @@
 /** The time that a plan expects, and the time left that its progress shows. */
 import { describe, expect, it } from "vitest";
 import { createRedactor } from "../../src/diff/redaction/create-redactor.ts";
-import { recordedCommand } from "../../src/operations/continue-operation.ts";
+import { recordedCommand } from "../../src/operations/recorded-command.ts";
 import type { OperationProgress } from "../../src/operations/state/operation.ts";
 import { definitionOf } from "../../src/operations/table.ts";
 import { buildPlanView } from "../../src/report/operation/operation-plan.ts";

@@ -3,7 +3,7 @@ import { describe, expect, test } from "vitest";
 import { grantRules } from "../../src/diff/dangers/find-grants.ts";
 import { compareFile } from "../../src/diff/files/compare-file.ts";
 import type { SafePlan } from "../../src/diff/redaction/redacted.ts";
-import { collectNotes } from "../../src/report/plan/plan-facts.ts";
+import { collectNotes } from "../../src/report/plan/collect-notes.ts";
 import { renderComment } from "../../src/report/plan/render-comment.ts";
 import { renderTerminal } from "../../src/report/plan/render-terminal.ts";
 import { resultJson } from "../../src/report/plan/result-json.ts";

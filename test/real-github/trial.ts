@@ -3,7 +3,8 @@ import type { ChildProcess } from "node:child_process";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { Octokit } from "@octokit/rest";
-import { readHead, readRemote } from "../../src/adapters/workspace/git.ts";
+import { readHead } from "../../src/adapters/workspace/git.ts";
+import { readRemote } from "../../src/adapters/workspace/read-remote.ts";
 import { UserError } from "../../src/shared/errors.ts";
 
 export interface TrialOptions {

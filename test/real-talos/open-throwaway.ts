@@ -3,7 +3,7 @@ import { parseAllDocuments } from "yaml";
 import * as z from "zod";
 import { connectKubernetes } from "../../src/adapters/kubernetes/connect-kubernetes.ts";
 import { connectTalos, type TalosConnection } from "../../src/adapters/talos/connect-talos.ts";
-import { parseEndpoint } from "../../src/adapters/talos/talosconfig/parse-talosconfig.ts";
+import { parseEndpoint } from "../../src/adapters/talos/talosconfig/parse-endpoint.ts";
 import type { Node } from "../../src/desired/cluster/cluster.ts";
 import type { LiveNode } from "../../src/diff/live-nodes.ts";
 import type { KubernetesProbe, ManifestObject, ObjectName, TalosResource } from "../../src/health/probes.ts";

@@ -2,7 +2,8 @@ import { defaultLimits as limits } from "../../src/adapters/talos/connection/cal
 import { createCallNode } from "../../src/adapters/talos/connection/call-node.ts";
 import { createChannel } from "../../src/adapters/talos/connection/channel.ts";
 import { type ApiCall, getResource } from "../../src/adapters/talos/reading/query-node.ts";
-import { parseEndpoint, parseTalosconfig } from "../../src/adapters/talos/talosconfig/parse-talosconfig.ts";
+import { parseEndpoint } from "../../src/adapters/talos/talosconfig/parse-endpoint.ts";
+import { parseTalosconfig } from "../../src/adapters/talos/talosconfig/parse-talosconfig.ts";
 import { readCredential } from "../../src/adapters/talos/talosconfig/read-credential.ts";
 import type { Node } from "../../src/desired/cluster/cluster.ts";
 import type { Abortable } from "../../src/health/probes.ts";

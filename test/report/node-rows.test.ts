@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { composeTable } from "../../src/report/plan/compose-plan.ts";
+import { composeTable } from "../../src/report/plan/compose-table.ts";
 import { needsUpgrade } from "../../src/report/plan/plan-facts.ts";
 import { renderTerminal } from "../../src/report/plan/render-terminal.ts";
 import { safePlan } from "./cases.ts";

@@ -2,7 +2,7 @@ import { expect } from "vitest";
 import { pairClusters } from "../../src/desired/settings/pair-clusters.ts";
 import { planChanges } from "../../src/plan/plan-changes.ts";
 import { checkRunOutput } from "../../src/report/plan/check-run-output.ts";
-import { collectNotes } from "../../src/report/plan/plan-facts.ts";
+import { collectNotes } from "../../src/report/plan/collect-notes.ts";
 import { renderComment } from "../../src/report/plan/render-comment.ts";
 import { isBroken, saysMoreThanGit, summarizePlan } from "../../src/report/plan/summarize-plan.ts";
 import { formatPath } from "../../src/talos/tree/config-node.ts";

@@ -59,7 +59,7 @@ export async function postMergeNotice(
   // The job that executed the sync has already reported these outcomes.
   if (kind === "succeeded" || kind === "failed") return;
   const context = await describeContext(request, repository, publisher);
-  const wasShownInCheck = await showOnCommit(request, context, publisher);
+  const check = await showOnCommit(request, context, publisher);
   const isDirectPush = to.pull === undefined;
   if (isDirectPush && !noticeRequiresAction(notice)) {
     // These two end the sync, so an earlier notice on the dashboard is obsolete.
@@ -74,14 +74,11 @@ export async function postMergeNotice(
   const notification = buildMergeNotification(notice, { ...context, pullRequest: number }, clusterState);
 
   // Notify once per state. The earlier comment shows the last state until `writeNotice` overwrites it.
-  let isNewState = !wasShownInCheck;
-  if (notification && place) {
-    const { isRepeat } = await deleteOutdatedNotice(place, mergeHeading(notice, context), publisher);
-    isNewState = !isRepeat;
-  }
+  const { isRepeat } =
+    notification && place ? await deleteOutdatedNotice(place, mergeHeading(notice, context), publisher) : check;
 
   await writeNotice(place, request, context, publisher);
-  if (notification && isNewState) await publisher.notify(notification, [cluster]);
+  if (notification && !isRepeat) await publisher.notify(notification, [cluster]);
   if (notification) publisher.notifiedClusters.add(cluster.name);
 
   // Throw only for an approval request: a failed sync must get its outcome, or it would be retried. If Issues are
@@ -108,21 +105,21 @@ async function describeContext(
   };
 }
 
-/** Shows in the commit's check why a sync hasn't started. Returns true if the check already showed that state. */
+/** Shows in the commit's check why a sync hasn't started. `isRepeat` is true if the check already showed that state. */
 async function showOnCommit(
   { cluster, to, notice }: NoticeRequest,
   context: MergeNoticeContext,
   { links, post }: Publisher,
 ) {
   const sha = to.pull?.headSha ?? to.sha;
-  if (sha === undefined || !["blocked", "waiting", "held"].includes(notice.kind)) return false;
+  if (sha === undefined || !["blocked", "waiting", "held"].includes(notice.kind)) return { isRepeat: false };
 
   const state = noticeRequiresAction(notice) ? "blocked" : "delayed";
   const reason = "reason" in notice ? `${hintText(context.redactor.text(notice.reason ?? ""))}. ` : "";
   const summary = `${reason}See ${link("the run", links.runUrl)}.`;
   const wasUpdated = await post((github, abortable) => showRemark(github, { cluster, sha, state, summary }, abortable));
   // A failed post returns undefined, which doesn't count as a repeat.
-  return wasUpdated === false;
+  return { isRepeat: wasUpdated === false };
 }
 
 async function writeNotice(

@@ -1,6 +1,6 @@
 /** Updates a command's comment while no operation shows its progress there. */
 
-import { openLiveComment } from "../../adapters/github/sticky-comment.ts";
+import { openLiveComment } from "../../adapters/github/live-comment.ts";
 import { isScheduled, type OperationRecord } from "../../operations/state/operation-record.ts";
 import { isStopped, stateOf } from "../../operations/state/operation-status.ts";
 import { approvalText, commandTitle, openStates, replaceStatus } from "../../report/operation/command-status.ts";

@@ -18,7 +18,7 @@ type Branch = { readonly name: string; readonly sha: string };
 
 /** Refreshes the dashboard of each cluster that the job has opened, using the default branch's settings. */
 export function updateDashboards(job: Job): Promise<void> {
-  return update([...job.connector.opened], job, async (cluster, { name, sha }) => ({
+  return update([...job.connector.usedClusters], job, async (cluster, { name, sha }) => ({
     ...job.publisher.dashboardSections.get(cluster.name),
     ...(await readSections(cluster, sha, job)),
     reviews: await readReviews(cluster, name, job),

@@ -22,13 +22,13 @@ import type { RunLog } from "./run-log.ts";
 export interface Connector {
   readonly hasTalosconfig: boolean;
   /** The names of the clusters whose credentials the job has used. */
-  readonly opened: ReadonlySet<string>;
+  readonly usedClusters: ReadonlySet<string>;
   /**
-   * Returns the options to open a cluster with, and adds the cluster to `opened`.
+   * Returns the options to open a cluster with, and adds the cluster to `usedClusters`.
    *
    * @throws UserError `talosconfig_invalid`
    */
-  optionsFor(cluster: Cluster): ClusterOptions;
+  optionsFor(cluster: Cluster): Omit<ClusterOptions, keyof SecretScope>;
   /**
    * Opens the cluster, runs `work`, and closes the cluster. Resolved secrets are redacted from any thrown error.
    *
@@ -51,8 +51,7 @@ type ClusterWork<T> = (ports: ClusterPorts, scope: SecretScope) => Promise<T>;
 
 interface ConnectorOptions extends Required<Pick<ClusterOptions, "signal" | "openArtifacts" | "workflow">> {
   readonly log: RunLog;
-  /** Whether anyone can read what the job posts. */
-  readonly isPublished: boolean;
+  readonly isPublicRepository: boolean;
   /** Whether a failed notification is retried for several minutes. */
   readonly outlastsOutages?: boolean;
 }
@@ -61,13 +60,14 @@ interface ConnectorOptions extends Required<Pick<ClusterOptions, "signal" | "ope
 export function createConnector(
   inputs: Inputs,
   environment: NodeJS.ProcessEnv,
-  { log, signal, openArtifacts, workflow, isPublished, outlastsOutages }: ConnectorOptions,
+  { log, signal, openArtifacts, workflow, isPublicRepository, outlastsOutages }: ConnectorOptions,
 ): Connector {
+  const { timeLimitSeconds } = inputs;
   const talosconfig = locateTalosconfig(inputs.talosconfig, environment);
-  const openedClusters = new Set<string>();
-  const optionsFor = (cluster: Cluster): ClusterOptions => {
+  const usedClusters = new Set<string>();
+  const optionsFor: Connector["optionsFor"] = (cluster) => {
     if (talosconfig === undefined) throw talosconfigMissing(cluster);
-    openedClusters.add(cluster.name);
+    usedClusters.add(cluster.name);
     return {
       talosconfig,
       environment: withoutRunnerVariables(environment),
@@ -82,33 +82,26 @@ export function createConnector(
     };
   };
   const openNotifiers = new Map<string, Notifier>();
-  const runInScope = async <T>(cluster: Cluster, files: RepositoryFiles, work: ClusterWork<T>, scope: SecretScope) => {
-    const { openCluster } = await import("../../open-cluster.ts");
-    const onResolved = (value: string) => {
-      scope.onResolved(value);
-      if (inputs.phase === "operate") log.maskRandom(value);
-    };
-    const options = { ...optionsFor(cluster), ...scope, onResolved };
-    const { read, close, ...opened } = await openCluster(cluster, files, options);
-    openNotifiers.set(cluster.name, opened.notifier);
-    try {
-      const runner = findRunnerPlace(environment);
-      const { onVisible } = scope;
-      const jobPorts = {
-        runner,
-        clock: realClock,
-        isPosted: true,
-        isPublished,
-        timeLimitSeconds: inputs.timeLimitSeconds,
-      };
-      return await work({ ...jobPorts, ...opened, access: read, onVisible }, scope);
-    } finally {
-      openNotifiers.delete(cluster.name);
-      close();
-    }
-  };
   const withCluster: Connector["withCluster"] = (cluster, files, work) =>
-    withSecretScope((scope) => runInScope(cluster, files, work, scope));
+    withSecretScope(async (scope) => {
+      const { openCluster } = await import("../../open-cluster.ts");
+      const { onVisible } = scope;
+      const onResolved = (secret: string) => {
+        scope.onResolved(secret);
+        if (inputs.phase === "operate") log.maskHighEntropyLines(secret);
+      };
+      const options = { ...optionsFor(cluster), onResolved, onVisible };
+      const { factory, read, write, audit, notifier, close } = await openCluster(cluster, files, options);
+      openNotifiers.set(cluster.name, notifier);
+      try {
+        const job = { runner: findRunnerPlace(environment), clock: realClock, timeLimitSeconds };
+        const redaction = { isPosted: true, isPublished: isPublicRepository, onVisible };
+        return await work({ factory, access: read, write, audit, notifier, ...job, ...redaction }, scope);
+      } finally {
+        openNotifiers.delete(cluster.name);
+        close();
+      }
+    });
 
   const retry: Retry = (call) =>
     outlastsOutages && !signal.aborted ? retryOutage(call, { clock: realClock, signal }) : call();
@@ -122,12 +115,13 @@ export function createConnector(
     const sendWithoutCluster = async () => (await openNotifier(cluster, { environment })).send(notice, retry);
     const hasInClusterTarget = cluster.notifications?.some(({ address }) => "service" in address);
     if (!hasInClusterTarget) return sendWithoutCluster();
+    // Whatever keeps the cluster from opening, the targets outside it can still get the notice.
     return withCluster(cluster, files, (ports) => ports.notifier.send(notice, retry)).catch(sendWithoutCluster);
   };
 
   return {
     hasTalosconfig: talosconfig !== undefined,
-    opened: openedClusters,
+    usedClusters,
     optionsFor,
     withCluster,
     async notify(notice, clusters, files) {

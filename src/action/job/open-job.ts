@@ -63,7 +63,7 @@ export function openJob({ context, environment }: Runner, options: PublisherOpti
   const repository = openJobRepository({ github, teams, run, signal }, inputs);
   const connector = createConnector(inputs, environment, {
     ...options,
-    isPublished,
+    isPublicRepository: isPublished,
     outlastsOutages,
     openArtifacts,
     workflow,

@@ -19,7 +19,7 @@ export interface RunLog {
   /** Registers the value with the redactor and the runner. */
   addSecret(value: string): void;
   /** Has the runner mask the long random lines of a value, in case a redactor misses them. */
-  maskRandom(value: string): void;
+  maskHighEntropyLines(value: string): void;
 }
 
 // The runner would replace a shorter value all over the log, which would reveal it.
@@ -54,7 +54,7 @@ export function createRunLog(write: (text: string) => void): RunLog {
       credentials.learnValue(value);
       mask(value, ({ length }) => length >= minSecretLength);
     },
-    maskRandom: (value) => mask(value, looksRandom),
+    maskHighEntropyLines: (value) => mask(value, looksRandom),
   };
 }
 

@@ -6,7 +6,7 @@ import { isScheduled, type JournalApproval, type OperationRecord } from "../../o
 import { openMergeHistory } from "../command/merge-history.ts";
 import type { Publisher } from "../job/publisher.ts";
 import type { ApprovedOperation } from "./approved-operation.ts";
-import { refuseRecordedAbort } from "./relay-abort.ts";
+import { refuseRecordedAbort } from "./refuse-abort.ts";
 import { keepsApproval, type VerifiedOperation } from "./verify-operation.ts";
 
 /** Builds the ports of an operation that a command started. The sync workflow provides its own ports. */

@@ -46,7 +46,7 @@ import { hasSteps, showProgress } from "./show-progress.ts";
 import { type VerifiedOperation, verifyResume } from "./verify-operation.ts";
 
 interface OpenCluster {
-  readonly opened: ClusterPorts;
+  readonly clusterPorts: ClusterPorts;
   readonly scope: SecretScope;
   /** Set for `continue`. */
   readonly lockState?: LockState;
@@ -60,13 +60,13 @@ interface OpenCluster {
  */
 export async function executeOperation(
   verified: VerifiedOperation,
-  { opened, scope, lockState }: OpenCluster,
+  { clusterPorts, scope, lockState }: OpenCluster,
   job: Job,
   options: OperateOptions,
 ): Promise<OperateOutcome> {
   const { cluster, context } = verified;
   const { publisher } = job;
-  const { lock } = opened.write;
+  const { lock } = clusterPorts.write;
   const holder = holderOf(verified, publisher.links.runUrl);
   const journal = lockState?.kind === "person" ? undefined : lockState?.record;
   const approved = findApprovedOperation(verified, journal);
@@ -76,7 +76,7 @@ export async function executeOperation(
   const display = showProgress(approved, holder, publisher);
   let dashboardUpdate: Promise<void> | undefined;
   const ports: OperatePorts = {
-    ...opened,
+    ...clusterPorts,
     holder,
     onOperation(progress) {
       display.update(progress);
@@ -84,7 +84,7 @@ export async function executeOperation(
     },
     onReplace: (replaced) => showReplaced(replaced, verified, publisher),
     ...(await nextRunPorts(approved, {
-      timeLimitSeconds: opened.timeLimitSeconds,
+      timeLimitSeconds: clusterPorts.timeLimitSeconds,
       tookOverNode: approvedJournal?.status.kind === "handed-over",
       onStarted: display.showNextRun,
     })),
@@ -97,15 +97,15 @@ export async function executeOperation(
   const stopRelay = new AbortController();
   const paused = isBetweenJobs(approvedJournal) ? approvedJournal : undefined;
   const relay = { cluster, context, publisher, lock, paused };
-  const relaying = relayAbort(relay, { clock: opened.clock, signal: stopRelay.signal });
+  const relaying = relayAbort(relay, { clock: clusterPorts.clock, signal: stopRelay.signal });
 
   try {
-    const result = await announceOperation(ports, announcerOf(approved, opened, publisher), execute);
+    const result = await announceOperation(ports, announcerOf(approved, clusterPorts, publisher), execute);
     if (result.snapshot) noteSnapshot(cluster, result.snapshot, job);
     const outlook = await findOutlook(result.progress, lock, cluster);
     const ending = {
       ...endingContextOf(result.progress, approved),
-      readAftermath: () => readAftermath(result, { ...opened, cluster, reader: inComment, signal: options.stop }),
+      readAftermath: () => readAftermath(result, { ...clusterPorts, cluster, reader: inComment, signal: options.stop }),
     };
     const writeComment = () => reportResult({ ...result, outlook }, verified, display, publisher);
     const outcome = await reportEnding(result.progress, ending, job, writeComment);

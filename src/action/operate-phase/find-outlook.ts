@@ -2,8 +2,8 @@
 
 import { riskOf } from "../../chatops/command-table.ts";
 import { type Cluster, usesSyncWorkflow } from "../../desired/cluster/cluster.ts";
-import { recordedCommand } from "../../operations/continue-operation.ts";
 import type { ClusterLock } from "../../operations/ports/cluster-lock.ts";
+import { recordedCommand } from "../../operations/recorded-command.ts";
 import { expiryOf } from "../../operations/state/approval.ts";
 import type { OperationProgress } from "../../operations/state/operation.ts";
 import { isScheduled, isWaiting, type OperationRecord } from "../../operations/state/operation-record.ts";

@@ -3,8 +3,8 @@
 import { type CheckResult, recordCheckRun } from "../../adapters/github/check-run.ts";
 import { riskOf } from "../../chatops/command-table.ts";
 import type { SafeNodeDiff } from "../../diff/redaction/redacted.ts";
-import { recordedCommand } from "../../operations/continue-operation.ts";
 import type { OperationResult } from "../../operations/engine/planning/operation-spec.ts";
+import { recordedCommand } from "../../operations/recorded-command.ts";
 import type { OperationState } from "../../operations/state/operation.ts";
 import { type JournalApproval, noNextRunCode } from "../../operations/state/operation-record.ts";
 import type { FinalState } from "../../operations/state/operation-status.ts";
@@ -14,8 +14,8 @@ import { describeSnapshot } from "../../report/operation/describe-snapshot.ts";
 import { requiresAction } from "../../report/operation/ending-status.ts";
 import { operationJson } from "../../report/operation/operation-json.ts";
 import { buildPlanView } from "../../report/operation/operation-plan.ts";
-import { completeProgress } from "../../report/operation/progress-events.ts";
 import { operationStates } from "../../report/operation/render-progress.ts";
+import { completeProgress } from "../../report/operation/resume-command.ts";
 import { shownState } from "../../report/operation/shown-state.ts";
 import { renderRefusal } from "../../report/render-error.ts";
 import { link } from "../../report/text/markdown.ts";
@@ -116,12 +116,8 @@ export async function reportLockCommand(
   const isUnlock = verified.command.name === "unlock";
   const result = commentUrl ? link("the operation's comment", commentUrl) : link("the run", publisher.links.runUrl);
   const text = isUnlock ? "The lock is released." : `See ${result}.`;
-  const status = composeStatusReply(
-    verified,
-    operationStates[shownState({ state, reason: progress?.reason })],
-    text,
-    publisher,
-  );
+  const title = operationStates[shownState({ state, reason: progress?.reason })];
+  const status = composeStatusReply(verified, title, text, publisher);
   await writeStatus(commandPlace(verified.context, verified.operation.number), status, publisher);
 }
 

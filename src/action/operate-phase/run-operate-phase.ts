@@ -18,7 +18,7 @@ import { markReported } from "../job/tell.ts";
 import { concludeMerge } from "./conclude-merge.ts";
 import { executeOperation } from "./execute-operation.ts";
 import { readOperationEvent } from "./read-operation-event.ts";
-import { refuseRecordedAbort } from "./relay-abort.ts";
+import { refuseRecordedAbort } from "./refuse-abort.ts";
 import { notifyOfRefusal } from "./report-ending.ts";
 import {
   isSuccess,
@@ -112,17 +112,18 @@ export async function executeCommand(
 
   const sha = appliesHead(command) ? operation.sha : settingsSha;
   const files = context.repository.filesAt(sha);
-  return connector.withCluster(cluster, files, async (opened, scope) => {
-    const { lock } = opened.write;
-    if (appliesHead(command)) return executeOperation(verified, { opened, scope }, job, options);
+  return connector.withCluster(cluster, files, async (clusterPorts, scope) => {
+    const { lock } = clusterPorts.write;
+    if (appliesHead(command)) return executeOperation(verified, { clusterPorts, scope }, job, options);
 
     // Only `continue` and `unlock` remain, and both act on what the lock holds.
-    const lockState = await watchLock(lock, { clock: opened.clock, signal: options.signal, say: publisher.log.info });
+    const watching = { clock: clusterPorts.clock, signal: options.signal, say: publisher.log.info };
+    const lockState = await watchLock(lock, watching);
     const isSyncWorkflow = verified.resumes !== undefined;
     // The sync workflow has already compared its approval with the last abort.
     if (!isSyncWorkflow) await refuseRecordedAbort(lockState.abortedAt, context);
     if (command.name === "unlock") return unlock(lock, lockState, operation, options.signal);
-    return executeOperation(verified, { opened, scope, lockState }, job, options);
+    return executeOperation(verified, { clusterPorts, scope, lockState }, job, options);
   });
 }
 

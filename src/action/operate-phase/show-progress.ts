@@ -3,25 +3,21 @@
 import { realClock } from "../../adapters/clock/real-clock.ts";
 import type { GitHub } from "../../adapters/github/connect-github.ts";
 import type { DispatchedRun } from "../../adapters/github/dispatch-workflow.ts";
-import type { LiveComment } from "../../adapters/github/sticky-comment.ts";
-import { openLiveComment } from "../../adapters/github/sticky-comment.ts";
+import { type LiveComment, openLiveComment } from "../../adapters/github/live-comment.ts";
 import type { Redactor } from "../../diff/redaction/create-redactor.ts";
 import type { LockHolder } from "../../operations/ports/cluster-lock.ts";
 import { endWithoutJournal } from "../../operations/state/derive-progress.ts";
 import type { FinalState } from "../../operations/state/operation-status.ts";
 import { keepFailure, replaceStatus } from "../../report/operation/command-status.ts";
 import { progressEvents } from "../../report/operation/progress-events.ts";
-import type { ProgressContext } from "../../report/operation/render-progress.ts";
-import { renderProgress } from "../../report/operation/render-progress.ts";
+import { type ProgressContext, renderProgress } from "../../report/operation/render-progress.ts";
 import { audienceOfCommand } from "../command/audience.ts";
 import { commandPlace } from "../command/command-context.ts";
 import { describeError } from "../job/outputs.ts";
-import type { Publisher } from "../job/publisher.ts";
-import { redactionFailed } from "../job/publisher.ts";
+import { type Publisher, redactionFailed } from "../job/publisher.ts";
 import type { CleanupState, SafeProgress } from "./saved-state.ts";
 import { createProgressSaver, removeProgress, saveCleanupState } from "./saved-state.ts";
-import type { PacedUpdates } from "./throttle-updates.ts";
-import { commentPacing, throttleUpdates } from "./throttle-updates.ts";
+import { commentPacing, type PacedUpdates, throttleUpdates } from "./throttle-updates.ts";
 import type { VerifiedOperation } from "./verify-operation.ts";
 
 export interface ProgressDisplay {

@@ -24,7 +24,7 @@ import {
   verifyCommand,
   verifyRun,
 } from "../command/verify-command.ts";
-import { refuseCommentedAbort } from "./relay-abort.ts";
+import { refuseCommentedAbort } from "./refuse-abort.ts";
 
 export interface VerifiedOperation {
   readonly operation: PlannedOperation;

@@ -2,10 +2,9 @@
 
 import { isDeepStrictEqual } from "node:util";
 import { chooseClusters } from "../../desired/cluster/choose-cluster.ts";
-import type { Cluster } from "../../desired/cluster/cluster.ts";
-import { unknownLayoutName } from "../../desired/cluster/cluster.ts";
+import { type Cluster, unknownLayoutName } from "../../desired/cluster/cluster.ts";
 import type { RepositoryFiles, Revisions } from "../../desired/cluster/repository-files.ts";
-import { editsCommands, mayBuildConfigs } from "../../desired/config/talos-files.ts";
+import { editsCommands, mayBuildConfigs } from "../../desired/config/build-scripts.ts";
 import { desireStates } from "../../desired/layouts/desire-nodes.ts";
 import { clusterAt } from "../../desired/layouts/discover-nodes.ts";
 import { readSettings } from "../../desired/settings/read-settings.ts";
@@ -80,18 +79,18 @@ export async function findUnaffected(
     // Look at the changed files first. Their content often settles the question without another API call.
     if (await hasTalosFile({ used: new Set(), mayMissScript: editsCommands })) return undefined;
 
-    const used: AccessedPaths = { files: new Set(), folders: new Set(), isCutShort: false };
+    const accessed: AccessedPaths = { files: new Set(), folders: new Set(), isCutShort: false };
     const hasSettings = settings !== undefined;
     const buildConfigs = hasSettings ? buildFromSettings : buildDetected;
-    const build: Build | undefined = await buildConfigs(changes, used, choice, signal);
-    if (build === undefined || used.isCutShort) return undefined;
+    const build: Build | undefined = await buildConfigs(changes, accessed, choice, signal);
+    if (build === undefined || accessed.isCutShort) return undefined;
 
-    if (paths.some((path) => affectsBuild(path, changes, used))) return undefined;
+    if (paths.some((path) => affectsBuild(path, changes, accessed))) return undefined;
 
     // Look at the changed files again, now with the inputs and variables that the build couldn't evaluate.
     const unevaluated = await findUnevaluated(changes, build, signal);
     const variables = [...(build.placeholders ?? []), ...unevaluated.variables];
-    if (await hasTalosFile({ ...unevaluated, used: used.files, variables })) return undefined;
+    if (await hasTalosFile({ ...unevaluated, used: accessed.files, variables })) return undefined;
 
     const names = build.clusters.map(({ name }) => name);
     if (names.length > 0) return { names, isProven: true };
@@ -104,11 +103,11 @@ export async function findUnaffected(
 }
 
 /** Checks whether the build read a changed file, or listed a folder that has gained or lost the file. */
-function affectsBuild(path: string, { before, after }: Changes, used: AccessedPaths): boolean {
-  if (used.files.has(path)) return true;
+function affectsBuild(path: string, { before, after }: Changes, accessed: AccessedPaths): boolean {
+  if (accessed.files.has(path)) return true;
 
   const isAddedOrRemoved = before.includes(path) !== after.includes(path);
-  return isAddedOrRemoved && [...used.folders].some((folder) => isBelow(folder, path)) && !path.endsWith(".md");
+  return isAddedOrRemoved && [...accessed.folders].some((folder) => isBelow(folder, path)) && !path.endsWith(".md");
 }
 
 /** Checks whether a path is in a folder, at any depth. `""` is the root. */
@@ -118,12 +117,12 @@ export function isBelow(folder: string, path: string): boolean {
 
 async function buildFromSettings(
   { base, head, settings }: Changes,
-  used: AccessedPaths,
+  accessed: AccessedPaths,
   choice: Choice,
   signal: AbortSignal,
 ) {
   const { settingsPath: path, cluster: name, selectors } = choice;
-  const watched = recordAccess(head, used);
+  const watched = recordAccess(head, accessed);
   const files: RepositoryFiles = { ...watched, read: async (file) => (file === path ? settings : watched.read(file)) };
 
   const parsedSettings = await readSettings(files, { path, signal }).catch(ignoreUserError);
@@ -135,7 +134,7 @@ async function buildFromSettings(
  * Builds the detected clusters, or returns undefined if the changes need a diff.
  * Detection reads nearly every file, so its results are compared instead of its reads.
  */
-async function buildDetected(changes: Changes, used: AccessedPaths, choice: Choice, signal: AbortSignal) {
+async function buildDetected(changes: Changes, accessed: AccessedPaths, choice: Choice, signal: AbortSignal) {
   const { base, head } = changes;
   const { settingsPath: path, cluster: name, selectors } = choice;
   const { detectClusters } = await import("../../desired/settings/detect-clusters.ts");
@@ -156,7 +155,7 @@ async function buildDetected(changes: Changes, used: AccessedPaths, choice: Choi
   if (withNodes.length === 0) return { clusters: [], isComplete: false };
   return buildClusters(
     chooseClusters({ path, clusters: withNodes }, { name, selectors }),
-    { base, head: recordAccess(head, used) },
+    { base, head: recordAccess(head, accessed) },
     choice,
     signal,
   );
@@ -188,21 +187,21 @@ async function buildClusters(
   return { clusters, isComplete, placeholders } satisfies Build;
 }
 
-/** Wraps `files` so that every read and listing is recorded in `used`. */
-function recordAccess(files: RepositoryFiles, used: AccessedPaths): RepositoryFiles {
+/** Wraps `files` so that every read and listing is recorded in `accessed`. */
+function recordAccess(files: RepositoryFiles, accessed: AccessedPaths): RepositoryFiles {
   const noteFailure = (error: unknown): never => {
-    if (error instanceof UserError && error.code === "github_failed") used.isCutShort = true;
+    if (error instanceof UserError && error.code === "github_failed") accessed.isCutShort = true;
     throw error;
   };
 
   return {
     revision: files.revision,
     read(path, options) {
-      used.files.add(path);
+      accessed.files.add(path);
       return files.read(path, options).catch(noteFailure);
     },
     list(directory, options) {
-      used.folders.add(directory);
+      accessed.folders.add(directory);
       return files.list(directory, options).catch(noteFailure);
     },
   };

@@ -5,7 +5,6 @@ import type { Cluster } from "../../desired/cluster/cluster.ts";
 import type { Safe } from "../../diff/redaction/redact-data.ts";
 import type { GateFinding } from "../../health/gate.ts";
 import { isUpgraderConflict } from "../../health/gates/gate-upgraders.ts";
-import { recordedCommand } from "../../operations/continue-operation.ts";
 import { compareStates } from "../../operations/on-merge/compare-states.ts";
 import { whyPlanNeedsConfirmation } from "../../operations/on-merge/decide-sync.ts";
 import {
@@ -15,6 +14,7 @@ import {
   prepareOperation,
 } from "../../operations/operate.ts";
 import type { LockState } from "../../operations/ports/cluster-lock.ts";
+import { recordedCommand } from "../../operations/recorded-command.ts";
 import { obstacleOf } from "../../operations/rules/obstacles.ts";
 import { suspendedSince } from "../../operations/rules/suspension.ts";
 import type { MergeState } from "../../operations/state/merge-schema.ts";
@@ -138,10 +138,8 @@ const isDelay = (finding: GateFinding) => finding.isAwaited === true && !isBlock
 
 /** Returns the sync command with the consent flags that it requires. Findings that only delay the sync need none. */
 function commandFor(plan: OperationPlan, { commandText }: OperationSpec): string {
-  const commandWithConsents = withConsents(
-    commandText,
-    plan.findings.filter((finding) => !isDelay(finding)),
-  );
+  const findings = plan.findings.filter((finding) => !isDelay(finding));
+  const commandWithConsents = withConsents(commandText, findings);
   return commandWithConsents === commandText ? commandWithConsents : withPlanId(commandWithConsents, plan);
 }
 

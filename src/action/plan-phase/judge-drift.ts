@@ -11,8 +11,8 @@
  */
 
 import type { NodeConfigs } from "../../diff/digest-plan.ts";
-import { recordedCommand } from "../../operations/continue-operation.ts";
 import { type Comparison, compareStates } from "../../operations/on-merge/compare-states.ts";
+import { recordedCommand } from "../../operations/recorded-command.ts";
 import { findDeliveries } from "../../operations/rules/interrupted-change.ts";
 import type { Conflict } from "../../operations/rules/last-applied.ts";
 import { listUnsettled } from "../../operations/state/derive-progress.ts";

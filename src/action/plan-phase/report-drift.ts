@@ -243,7 +243,8 @@ export async function compareAgain(job: Job): Promise<void> {
   const { sha } = await readDefaultBranch(repository.github, repository);
   const selection = await selectDefaultBranch(sha, repository);
 
-  for (const cluster of selection.clusters.filter(({ name, dashboard }) => dashboard && connector.opened.has(name))) {
+  const { usedClusters } = connector;
+  for (const cluster of selection.clusters.filter(({ name, dashboard }) => dashboard && usedClusters.has(name))) {
     const request = { ...selection, cluster, seeksDrift: true };
     try {
       const diff = presentDiff(await diffCluster(request, repository, connector, publisher.log), inputs, publisher);

@@ -47,7 +47,9 @@ async function follow(job: Job): Promise<void> {
 
 /** Checks whether to look for a waiting sync in this cluster. If an operate job follows, that job looks instead. */
 function mayWait({ name, windows }: Cluster, { connector, publisher }: Job): boolean {
-  return windows.length > 0 && connector.opened.has(name) && !publisher.planned.some(({ cluster }) => cluster === name);
+  return (
+    windows.length > 0 && connector.usedClusters.has(name) && !publisher.planned.some(({ cluster }) => cluster === name)
+  );
 }
 
 async function readWaitingSync(cluster: Cluster, sha: string, job: Job): Promise<WaitingSync | undefined> {

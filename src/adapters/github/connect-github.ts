@@ -36,7 +36,7 @@ export function connectGitHub(connection: GitHubConnection): GitHub {
  * Returns the client, and the common parameters to spread into a call, usually as `...repo`.
  *
  * Wrap a call in `onceFound` if its target may have been created a moment ago.
- * Use `repoForCreate` for a call that isn't idempotent. Such a call is only retried in an operation's job
+ * Use `repoForCreate` for a call that isn't idempotent. It is only retried in operate, close, snapshot and sync jobs
  * (`outlastsOutages`), where a duplicate run or issue is better than a missing follow-up run or report.
  */
 export async function openApi(github: GitHub, { signal }: GitHubCallOptions) {

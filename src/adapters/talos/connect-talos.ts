@@ -13,7 +13,8 @@ import { dialAhead } from "./connection/dial-ahead.ts";
 import type { OpenNodes } from "./open-nodes.ts";
 import { createSigner } from "./talosconfig/create-signer.ts";
 import { findTalosconfig, type TalosconfigSearch } from "./talosconfig/find-talosconfig.ts";
-import { type Endpoint, parseEndpoint, parseTalosconfig, type TalosContext } from "./talosconfig/parse-talosconfig.ts";
+import { type Endpoint, parseEndpoint } from "./talosconfig/parse-endpoint.ts";
+import { parseTalosconfig, type TalosContext } from "./talosconfig/parse-talosconfig.ts";
 import { type ClientCertificate, type Credential, readCredential } from "./talosconfig/read-credential.ts";
 import type { IssuedTalosconfig, TalosconfigRequest } from "./writing/issue-talosconfig.ts";
 

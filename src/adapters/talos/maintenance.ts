@@ -11,7 +11,7 @@ import { type CallNode, createCallNode } from "./connection/call-node.ts";
 import { createConnection, DialError, dialUnverified, hasMaintenanceName } from "./connection/channel.ts";
 import { queryNode } from "./reading/query-node.ts";
 import { readMachine } from "./reading/read-machine.ts";
-import type { Endpoint } from "./talosconfig/parse-talosconfig.ts";
+import type { Endpoint } from "./talosconfig/parse-endpoint.ts";
 import { apply } from "./writing/apply.ts";
 import { createExecute } from "./writing/execute.ts";
 

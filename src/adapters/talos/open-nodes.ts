@@ -19,7 +19,7 @@ import {
 } from "./reading/read-components.ts";
 import { readControllers } from "./reading/read-controllers.ts";
 import { readLiveNode } from "./reading/read-live-node.ts";
-import type { Endpoint } from "./talosconfig/parse-talosconfig.ts";
+import type { Endpoint } from "./talosconfig/parse-endpoint.ts";
 
 export interface OpenNodesOptions extends ChannelOptions, Omit<Caller, "channels"> {
   readonly endpoints: readonly Endpoint[];

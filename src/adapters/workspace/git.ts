@@ -1,4 +1,4 @@
-/** Reads revisions, branches and the remote of a local repository by running `git`. */
+/** Reads the revisions and the working tree of a local repository by running `git`. */
 
 import { execFile } from "node:child_process";
 import { existsSync } from "node:fs";
@@ -12,7 +12,7 @@ const run = promisify(execFile);
 const maxFileBytes = 4 * 1024 * 1024;
 const maxListBytes = 64 * 1024 * 1024;
 
-const remoteRefs = "refs/remotes/origin";
+export const remoteRefs = "refs/remotes/origin";
 
 const gitOptions = [
   // The user may be working in this tree.
@@ -110,9 +110,9 @@ export async function runGit(folder: string, args: readonly string[], maxBuffer 
 }
 
 /** Runs git like `runGit`, but returns undefined for any failure, even if git isn't installed. */
-const tryGit = (folder: string, args: readonly string[]) => runGit(folder, args).catch(() => undefined);
+export const tryGit = (folder: string, args: readonly string[]) => runGit(folder, args).catch(() => undefined);
 
-function cannotList(what: string): UserError {
+export function cannotList(what: string): UserError {
   return new UserError(`Cannot list ${what}: git failed`, {
     code: "input_invalid",
     hint: "Run `git status` and `git fsck` to see why.",
@@ -148,19 +148,6 @@ export async function readHead(folder: string): Promise<Head | undefined> {
   return status === undefined ? undefined : { commit: commit.trim(), isChanged: status.trim() !== "" };
 }
 
-/** Returns the default branch of `origin` when it was cloned. Otherwise `main`, or `master` if only that exists. */
-export async function guessDefaultBranch(folder: string): Promise<string> {
-  const findMainOrMaster = (prefix: string) =>
-    tryGit(folder, ["for-each-ref", "--format=%(refname)", `${prefix}/main`, `${prefix}/master`]);
-
-  // Local branches come last, because checking out a fork's pull request can create a local `main`.
-  const remoteHead = await tryGit(folder, ["symbolic-ref", `${remoteRefs}/HEAD`]);
-  const refs = remoteHead || (await findMainOrMaster(remoteRefs)) || (await findMainOrMaster("refs/heads"));
-  // Git sorts refs by name, so `main` precedes `master`.
-  const firstRef = refs?.split("\n")[0];
-  return firstRef?.replace(/^refs\/(remotes\/origin|heads)\//, "") || "main";
-}
-
 /**
  * Tells whether the folder is in a Git repository.
  * Looks for `.git` itself, so that a failing git can't make a repository pass for a plain folder.
@@ -181,68 +168,6 @@ export async function equalsCommit(folder: string, commit: string): Promise<bool
   // With --quiet, git exits with an error if there is a difference.
   const args = ["diff", "--quiet", "--no-ext-diff", "--no-textconv", "--ignore-submodules=untracked", commit, "--"];
   return (await runGit(findCheckout(folder) ?? folder, args)) !== undefined;
-}
-
-/**
- * Opens the local and the remote default branch.
- *
- * @returns undefined on the default branch or outside a repository, and an empty list if the default branch is unknown
- */
-export async function openDefaultBranches(folder: string): Promise<readonly RepositoryFiles[] | undefined> {
-  if (!isInRepository(folder)) return undefined;
-
-  const name = await guessDefaultBranch(folder);
-  if (!(await isCertainlyDefault(folder, name))) return [];
-
-  const current = await runGit(folder, ["symbolic-ref", "--quiet", "HEAD"]);
-  if (current?.trim() === `refs/heads/${name}`) return undefined;
-
-  const refs = [`refs/heads/${name}`, `${remoteRefs}/${name}`];
-  return (await Promise.all(refs.map((ref) => openGitRevision(folder, ref)))).filter((files) => files !== undefined);
-}
-
-/**
- * Checks that `name` is certain to be the default branch: `origin/HEAD` exists, or `origin` has no other branch.
- *
- * Otherwise the name is only a guess, because anyone with write access could have pushed a branch called `main`.
- */
-async function isCertainlyDefault(folder: string, name: string): Promise<boolean> {
-  const listed = await runGit(folder, ["for-each-ref", "--format=%(refname)", remoteRefs]);
-  if (listed === undefined) throw cannotList("the branches of origin");
-
-  const fetched = listed.split("\n").filter((ref) => ref !== "");
-  return fetched.includes(`${remoteRefs}/HEAD`) || fetched.every((ref) => ref === `${remoteRefs}/${name}`);
-}
-
-export interface Remote {
-  /** `github.com` */
-  readonly host: string;
-  /** `owner/name` */
-  readonly repository: string;
-}
-
-/** Reads `origin`. Returns undefined if it is missing or doesn't name a hosted repository. */
-export async function readRemote(folder: string): Promise<Remote | undefined> {
-  const url = await tryGit(folder, ["config", "--get", "remote.origin.url"]);
-  return parseRemote(url?.trim() ?? "");
-}
-
-/** Reads the name of the repository `origin`, without its owner. */
-export async function readRepositoryName(folder: string): Promise<string | undefined> {
-  return (await readRemote(folder))?.repository.split("/")[1];
-}
-
-/**
- * Reads the host and repository from a remote's address, such as
- * `https://github.com/owner/name.git`, `git@github.com:owner/name.git`, `ssh://git@github.com/owner/name`.
- */
-export function parseRemote(address: string): Remote | undefined {
-  const schemeAndUser = /(?:(?:https?|ssh|git):\/\/)?(?:[^@/]*@)?/.source;
-  const hostAndPort = /([A-Za-z0-9.-]+)(?::\d+)?/.source;
-  const ownerAndName = /([\w.-]+)\/([\w.-]+?)(?:\.git)?\/?/.source;
-  const [, host, owner, name] = new RegExp(`^${schemeAndUser}${hostAndPort}[/:]${ownerAndName}$`).exec(address) ?? [];
-  if (host === undefined || owner === undefined || name === undefined) return undefined;
-  return { host: host.toLowerCase(), repository: `${owner}/${name}` };
 }
 
 /** Lists those of `paths` that Git ignores. Outside a repository, there are none. */

@@ -3,9 +3,11 @@
 import { openGitRevision } from "../../adapters/workspace/git.ts";
 import { nameToConfirm, riskOf } from "../../chatops/command-table.ts";
 import type { RepositoryFiles } from "../../desired/cluster/repository-files.ts";
-import { noJournal, prepareResume, recordedCommand } from "../../operations/continue-operation.ts";
+import { noJournal } from "../../operations/continue-operation.ts";
 import { watchLock } from "../../operations/engine/watch-lock.ts";
 import { continueOperation } from "../../operations/operate.ts";
+import { prepareResume } from "../../operations/prepare-resume.ts";
+import { recordedCommand } from "../../operations/recorded-command.ts";
 import type { OperationRecord } from "../../operations/state/operation-record.ts";
 import { definitionOf } from "../../operations/table.ts";
 import { plannedJson } from "../../report/operation/operation-json.ts";

@@ -1,7 +1,7 @@
 import { join } from "node:path";
 import pMap from "p-map";
 import { readWorkflows } from "../../adapters/github/read-workflow.ts";
-import { readRepositoryName } from "../../adapters/workspace/git.ts";
+import { readRepositoryName } from "../../adapters/workspace/read-remote.ts";
 import { readRemoval } from "../../adapters/workspace/read-removal.ts";
 import { onlyTracked } from "../../adapters/workspace/tracked-files.ts";
 import { writeFileAtomically } from "../../adapters/workspace/write-file.ts";

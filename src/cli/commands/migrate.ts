@@ -1,13 +1,8 @@
 /** `migrate`: converts files in memory, and writes them only if the rendered configs stay equivalent. */
 
-import { rm, stat } from "node:fs/promises";
-import { join, relative, resolve, sep } from "node:path";
-import { readDefaultBranch } from "../../adapters/github/commits.ts";
-import { openRepositoryFiles } from "../../adapters/github/repository-files.ts";
-import { proposeFiles } from "../../adapters/github/setup-pull-request.ts";
+import { relative, resolve, sep } from "node:path";
 import { readAgeKeys } from "../../adapters/secret-stores/read-age-keys.ts";
 import { findIgnored } from "../../adapters/workspace/git.ts";
-import { writeFileAtomically } from "../../adapters/workspace/write-file.ts";
 import { Remarks } from "../../desired/config/remarks.ts";
 import { isCandidate } from "../../desired/layouts/read-texts.ts";
 import { readSettings } from "../../desired/settings/read-settings.ts";
@@ -15,28 +10,16 @@ import { openFactory, openPlanAccess } from "../../open-cluster.ts";
 import { planChanges } from "../../plan/plan-changes.ts";
 import { renderTerminal } from "../../report/plan/render-terminal.ts";
 import { resultJson } from "../../report/plan/result-json.ts";
-import { ignoreUserError, systemErrorCode, UserError } from "../../shared/errors.ts";
+import { ignoreUserError, UserError } from "../../shared/errors.ts";
 import { logText } from "../../shared/plain-text.ts";
-import { openGitHub } from "../doctor/open-github.ts";
 import { convertToDocuments } from "../migrate/documents/convert-to-documents.ts";
+import { openDestination } from "../migrate/open-destination.ts";
 import { type Conversion, type NodeProof, prove, withWrites } from "../migrate/prove.ts";
 import { convertTalhelper } from "../migrate/talhelper/convert-talhelper.ts";
 import type { CommandCall, ExitCode } from "../terminal/command.ts";
 import { confirmBranch } from "../terminal/confirm-branch.ts";
-import {
-  clusterOptions,
-  openRepository,
-  type Repository,
-  readCluster,
-  settingsPath,
-} from "../terminal/open-repository.ts";
+import { clusterOptions, type Repository, readCluster, settingsPath } from "../terminal/open-repository.ts";
 import { formatNote, showNotes } from "../terminal/show-error.ts";
-
-/** The repository to convert: the working tree, or the default branch with `--pull-request`. */
-interface Destination extends Repository {
-  /** Saves the converted files. Returns the pull request's URL, or undefined for the working tree. */
-  save(writes: Conversion["writes"], summary: string): Promise<string | undefined>;
-}
 
 /**
  * Migrates the configs. `prove` verifies the conversion by comparing each node's config before and after.
@@ -100,29 +83,6 @@ function describeChanges(files: readonly string[], written: boolean, pullRequest
 
   const verb = written ? "wrote" : "would write";
   return files.map((file) => `${verb} ${file}`);
-}
-
-async function openDestination(call: CommandCall): Promise<Destination> {
-  const local = await openRepository(call);
-  if (!call.options.flag("pullRequest")) return { ...local, save: (writes) => writeAll(local, writes) };
-
-  const { github } = await openGitHub(call, local.root);
-  if (github === undefined) {
-    const hint = "Run gh auth login or set GITHUB_TOKEN. Outside a clone, pass --repository.";
-    throw new UserError("Cannot open a pull request: the token or the repository is unknown", {
-      code: "input_invalid",
-      hint,
-    });
-  }
-
-  const branch = await readDefaultBranch(github, call);
-  const save: Destination["save"] = async (writes, summary) => {
-    const files = [...writes].map(([path, text]) => ({ path, text }));
-    const body = `Written by \`talos-chatops migrate\`.\n\n${summary}`;
-    const title = "Migrate the Talos configs";
-    return (await proposeFiles(github, branch, { command: "migrate", title, body, files }, call)).url;
-  };
-  return { root: local.root, files: openRepositoryFiles(github, branch.sha), save };
 }
 
 /**
@@ -194,30 +154,4 @@ function describeNode({ name, result, explained, accepted }: NodeProof): readonl
   if (result === "different" || result === "invalid") return [`${name}: ${result}`];
   const upgrade = accepted ? "Talos 1.14 accepts it" : "see the warnings about Talos 1.14";
   return [`${name}: ${result} before and after; ${upgrade}`, ...explained.map((line) => `  ${line}`)];
-}
-
-/** Writes the files to the working tree. If one file fails, the earlier ones are restored. */
-async function writeAll({ root, files }: Repository, writes: Conversion["writes"]): Promise<undefined> {
-  const writeOrDelete = async (path: string, text: string | undefined) => {
-    const file = join(root, path);
-    const mode = (await stat(file).catch(() => undefined))?.mode ?? 0o644;
-    if (text === undefined) await rm(file);
-    else await writeFileAtomically(file, text, { replace: true, mode });
-  };
-
-  const originalTexts = new Map<string, string | undefined>();
-  for (const [path, text] of writes) {
-    try {
-      const old = await files.read(path);
-      await writeOrDelete(path, text);
-      originalTexts.set(path, old);
-    } catch (cause) {
-      for (const entry of originalTexts) await writeOrDelete(...entry);
-      throw new UserError(`Cannot write ${path} (${systemErrorCode(cause)}). No file was changed`, {
-        code: "input_invalid",
-        hint: "Check that you can create its folder and write to it.",
-        cause,
-      });
-    }
-  }
 }

@@ -17,7 +17,7 @@ import type { Texts } from "../../desired/recipes/trace.ts";
 import { proposeClusters, readProposed } from "../../desired/settings/propose-clusters.ts";
 import { maySetVersion } from "../../diff/files/find-version-changes.ts";
 import { ignoreUserError } from "../../shared/errors.ts";
-import { isIpAddress } from "../../talos/fields/parse-scalar.ts";
+import { isIpAddress } from "../../talos/fields/ip-address.ts";
 import { askForAddresses } from "./ask-for-addresses.ts";
 import { findVersions, type VersionMention } from "./find-versions.ts";
 import { withBootstrap } from "./propose-bootstrap.ts";

@@ -245,32 +245,30 @@ interface Choice<Value> {
  * Uses the default with `--yes` or without a terminal.
  */
 async function choose<Value>({ call, state: { answers } }: Dialog, choice: Choice<Value>): Promise<Value> {
-  const { flag, cluster = "", question, label, hint, parse } = choice;
-  const { options, output } = call;
+  const { flag, cluster = "", question, hint, parse } = choice;
   const key = `${flag} ${cluster}`.trim();
   const defaultAnswer = answers.get(key) ?? choice.defaultAnswer;
   const flagValue = readFlag(flag, call);
   // This second entry lets `hasFlag` see the flag in later runs, until the pull request is merged.
   if (flagValue !== undefined) answers.set(`--${flag}`, flagValue);
 
-  const shouldPrompt = question !== undefined && flagValue === undefined && !options.flag("yes") && canAsk(call);
-  if (shouldPrompt) output.say(formatMenu(choice));
+  const shouldPrompt = question !== undefined && flagValue === undefined && !call.options.flag("yes") && canAsk(call);
+  const text = shouldPrompt ? await promptUntilValid(call, choice, defaultAnswer) : (flagValue ?? defaultAnswer);
+  const value = parse(text);
+  if (value === undefined)
+    throw new UserError(`Invalid --${flag} ${JSON.stringify(text)}`, { code: "input_invalid", hint });
 
+  const isExplicit = flagValue !== undefined || text !== defaultAnswer;
+  if (isExplicit) answers.set(key, text);
+  return value;
+}
+
+async function promptUntilValid(call: CommandCall, choice: Choice<unknown>, defaultAnswer: string): Promise<string> {
+  call.output.say(formatMenu(choice));
   for (;;) {
-    let text = flagValue ?? defaultAnswer;
-    if (shouldPrompt) {
-      const answer = await ask(call, `${label} [${defaultAnswer}]: `);
-      text = answer.trim() || defaultAnswer;
-    }
-
-    const value = parse(text);
-    if (value !== undefined) {
-      if (flagValue !== undefined || text !== defaultAnswer) answers.set(key, text);
-      return value;
-    }
-    if (!shouldPrompt)
-      throw new UserError(`Invalid --${flag} ${JSON.stringify(text)}`, { code: "input_invalid", hint });
-    output.say(hint);
+    const text = (await ask(call, `${choice.label} [${defaultAnswer}]: `)).trim() || defaultAnswer;
+    if (choice.parse(text) !== undefined) return text;
+    call.output.say(choice.hint);
   }
 }
 

@@ -78,11 +78,12 @@ async function planEnvironment(call: CommandCall, state: SetupState, name: strin
   const newReview = isReviewed ? chooseNewReview(rules, chosen, remote.login) : undefined;
   // `branches` is a list of patterns, or else "all" or "protected".
   const hasNoBranchList = typeof rules.branches === "string";
-  const creates = found?.kind === "missing" ? [`environment ${name}` as const] : [];
+  const isNew = found?.kind === "missing";
+  const creates = isNew ? [`environment ${name}` as const] : [];
   const steps: SetupStep[] = [];
   // Either step also switches the environment to a list of branches, which `allowBranch` requires.
   if (newReview) {
-    const title = found?.kind === "missing" ? createStep.title : `Set the reviewers of the environment ${name}`;
+    const title = isNew ? createStep.title : `Set the reviewers of the environment ${name}`;
     steps.push({ title, manual, creates, ...(await planReviewers(call, remote, name, newReview)) });
   } else if (hasNoBranchList) {
     const protection = { name, reviewers: [], preventsSelfReview: false };

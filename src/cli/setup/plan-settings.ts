@@ -1,5 +1,5 @@
 import { posix } from "node:path";
-import { readRepositoryName } from "../../adapters/workspace/git.ts";
+import { readRepositoryName } from "../../adapters/workspace/read-remote.ts";
 import { onlyTracked } from "../../adapters/workspace/tracked-files.ts";
 import { type Cluster, defaultSettingsPath } from "../../desired/cluster/cluster.ts";
 import { recordReads } from "../../desired/cluster/repository-files.ts";

@@ -1,10 +1,10 @@
 /** Chooses the GitHub Actions runner that connects to the nodes. */
 import { isSelfHosted } from "../../adapters/github/read-workflow.ts";
 import { readContext } from "../../adapters/talos/connect-talos.ts";
-import { parseEndpoint } from "../../adapters/talos/talosconfig/parse-talosconfig.ts";
+import { parseEndpoint } from "../../adapters/talos/talosconfig/parse-endpoint.ts";
 import type { Cluster } from "../../desired/cluster/cluster.ts";
 import { type Note, UserError } from "../../shared/errors.ts";
-import { isIpAddress } from "../../talos/fields/parse-scalar.ts";
+import { isIpAddress } from "../../talos/fields/ip-address.ts";
 import type { CommandCall } from "../terminal/command.ts";
 import { clusterOptions } from "../terminal/open-repository.ts";
 import { chooseRunner, currentRunnerLabel } from "./choose.ts";

@@ -10,7 +10,7 @@ import { isOurs, readWorkflows, type Workflow } from "../../adapters/github/read
 import { openRepositoryFiles } from "../../adapters/github/repository-files.ts";
 import { findOpenProposal, type OpenProposal, type ProposedFiles } from "../../adapters/github/setup-pull-request.ts";
 import { appFileOf, readAppFile } from "../../adapters/workspace/app-file.ts";
-import { guessDefaultBranch } from "../../adapters/workspace/git.ts";
+import { guessDefaultBranch } from "../../adapters/workspace/default-branch.ts";
 import { defaultSettingsPath } from "../../desired/cluster/cluster.ts";
 import type { RepositoryFiles } from "../../desired/cluster/repository-files.ts";
 import { UserError } from "../../shared/errors.ts";

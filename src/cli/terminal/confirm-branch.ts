@@ -3,7 +3,8 @@
  * hosts, and whose files can influence a program.
  */
 import { posix } from "node:path";
-import { equalsCommit, openDefaultBranches } from "../../adapters/workspace/git.ts";
+import { openDefaultBranches } from "../../adapters/workspace/default-branch.ts";
+import { equalsCommit } from "../../adapters/workspace/git.ts";
 import type { Cluster } from "../../desired/cluster/cluster.ts";
 import type { RepositoryFiles } from "../../desired/cluster/repository-files.ts";
 import { readSettings } from "../../desired/settings/read-settings.ts";

@@ -24,8 +24,9 @@ import {
   type NextStep,
   type OperationPlanView,
 } from "../../report/operation/operation-plan.ts";
-import { completeProgress, progressEvents } from "../../report/operation/progress-events.ts";
+import { progressEvents } from "../../report/operation/progress-events.ts";
 import { renderTerminalResult } from "../../report/operation/render-terminal.ts";
+import { completeProgress } from "../../report/operation/resume-command.ts";
 import { terminalProgress } from "../../report/operation/terminal-progress.ts";
 import { isBlocking } from "../../report/render-findings.ts";
 import type { CommandCall, ExitCode } from "./command.ts";

@@ -1,4 +1,4 @@
-import { isInPrefix } from "../../talos/fields/parse-scalar.ts";
+import { isInPrefix } from "../../talos/fields/ip-address.ts";
 import { type ConfigNode, itemsAt, nodeAt, scalarAt } from "../../talos/tree/config-node.ts";
 
 export type AddressFinding =

@@ -1,9 +1,9 @@
 /** Reads each node's role and address from its patches, unless the settings have them. */
 
 import pMap from "p-map";
-import { UserError } from "../../shared/errors.ts";
+import { ignoreUserError, UserError } from "../../shared/errors.ts";
 import { movedFileHint } from "../../shared/init-hints.ts";
-import { isIpAddress } from "../../talos/fields/parse-scalar.ts";
+import { isIpAddress } from "../../talos/fields/ip-address.ts";
 import type { Role } from "../../talos/role.ts";
 import { type ConfigNode, scalarAt } from "../../talos/tree/config-node.ts";
 import { parseYaml } from "../../talos/tree/parse-yaml.ts";
@@ -74,16 +74,7 @@ async function identify(
   const { context, explainError, hasPrintedBlank } = watchBlanks(baseContext, cluster);
   try {
     const layers = await findOwnFiles(cluster, entry, context);
-    const documents: ConfigNode[] = [];
-    const throwLikeliestCause = (error: unknown) => {
-      // A missing value is the likelier cause of a broken template.
-      if (!context.allowsPlaceholders) refuseUnfinished(nodeSources(cluster, name));
-      throw error;
-    };
-
-    for (const layer of layers)
-      documents.push(...(await renderLayer(cluster, entry, layer.path, context).catch(throwLikeliestCause)));
-
+    const documents = await renderOwnFiles(cluster, entry, layers, context);
     const role =
       entry.role ??
       layers.find((layer) => layer.role)?.role ??
@@ -142,6 +133,18 @@ async function findOwnFiles(cluster: Cluster, entry: NodeEntry, context: RenderC
   });
 }
 
+async function renderOwnFiles(cluster: Cluster, entry: NodeEntry, files: readonly NodeLayer[], context: RenderContext) {
+  try {
+    const documents: ConfigNode[] = [];
+    for (const { path } of files) documents.push(...(await renderLayer(cluster, entry, path, context)));
+    return documents;
+  } catch (error) {
+    // A missing value is the likelier cause of a broken template.
+    if (!context.allowsPlaceholders) refuseUnfinished(nodeSources(cluster, entry.name));
+    throw error;
+  }
+}
+
 async function renderLayer(
   cluster: Cluster,
   entry: NodeEntry,
@@ -177,15 +180,8 @@ async function renderShared(
   const { base, patches } = cluster.config;
   const patchFiles = patches.filter(({ inline }) => !inline).map(({ path }) => path);
   const paths = [base, ...patchFiles].filter((path) => !path.includes("{"));
-  const documents = paths.map(async (path) => {
-    try {
-      return await renderLayer(cluster, entry, path, context);
-    } catch (error) {
-      if (error instanceof UserError) return [];
-      throw error;
-    }
-  });
-  return (await Promise.all(documents)).flat();
+  const rendering = paths.map((path) => renderLayer(cluster, entry, path, context).catch(ignoreUserError));
+  return (await Promise.all(rendering)).flatMap((documents) => documents ?? []);
 }
 
 /** Reads the role from the shared files, but only if their machine.type doesn't depend on the role. */

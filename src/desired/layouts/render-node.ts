@@ -1,7 +1,7 @@
 /** Renders, merges and validates one node's config. Secret references stay unresolved. */
 
 import { type Note, UserError } from "../../shared/errors.ts";
-import { type InstallImage, readInstallImage } from "../../talos/images/image-reference.ts";
+import { type InstallImage, readInstallImage } from "../../talos/images/read-install-image.ts";
 import { applyPatches } from "../../talos/merge/apply-patches.ts";
 import { checkReferences } from "../../talos/references/check-references.ts";
 import { newestTalos } from "../../talos/releases.ts";

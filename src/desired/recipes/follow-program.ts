@@ -29,7 +29,7 @@ export function followProgram(words: readonly string[], input: string, shell: Sh
   const name = posix.basename(path).replace(/\.exe$/, "");
   const program = programs.find(([pattern]) => pattern.test([name, ...args, ""].join(" ")))?.[1];
   return (
-    program?.(args, input, shell) ?? followRepositoryScript(words, input, shell) ?? unknownProgram(words, input, shell)
+    program?.(args, input, shell) ?? followRepositoryScript(words, input, shell) ?? taintOutputs(words, input, shell)
   );
 }
 
@@ -58,10 +58,9 @@ const programs: readonly (readonly [RegExp, Program])[] = [
   [/^cat /, (args, input, shell) => success(args.map((file) => read(file, input, shell)).join("") || input)],
   [/^echo /, (args) => success(`${args.filter((arg) => !/^-[ne]$/.test(arg)).join(" ")}\n`)],
   [/^printf %s(\\n)? /, (args) => success(args.slice(1).join("\n"))],
-  // A path with a mark, which starts with U+E000, is unknown. This must precede the next two entries.
-  [/^(base|dir)name [^\uE000]*\uE000/, () => undefined],
-  [/^basename /, ([path = "", ending]) => success(posix.basename(path, ending))],
-  [/^dirname /, (args) => success(posix.dirname(args.at(-1) ?? ""))],
+  // A path with a mark, which starts with U+E000, is unknown.
+  [/^basename [^\uE000]*$/, ([path = "", ending]) => success(posix.basename(path, ending))],
+  [/^dirname [^\uE000]*$/, (args) => success(posix.dirname(args.at(-1) ?? ""))],
   [/^pwd /, (_, __, { folder }) => success(posix.join(root, folder))],
   [/^git rev-parse --show-toplevel /, () => success(root)],
   [/^mktemp /, (_, __, { trace }) => success(trace.temporary(""))],
@@ -92,7 +91,7 @@ function followRepositoryScript(words: readonly string[], input: string, shell: 
 }
 
 /** Simulates an unknown program. Its output, and every config file that it might edit, gets an `unknown` mark. */
-function unknownProgram(words: readonly string[], input: string, { trace, folder }: Shell): ShellResult {
+function taintOutputs(words: readonly string[], input: string, { trace, folder }: Shell): ShellResult {
   const command = words.join(" ");
   const unknown = trace.unknown(trace.hasUnknown(input) ? `${input} | ${command}` : command);
 
@@ -196,11 +195,10 @@ function patchConfig(args: readonly string[], input: string, shell: Shell): Shel
   const patches = values("patch", "config-patch").map((patch) =>
     /^@|\.ya?ml$/.test(patch) ? read(patch.replace(/^@/, ""), input, shell) : trace.unknown(`--patch ${patch}`),
   );
+  const otherArguments = positionals.slice(applies ? 1 : 3);
   const base = read(applies ? values("file")[0] : positionals[2], input, shell);
   const parts = [base, ...patches];
-  const unexpectedArguments = positionals
-    .slice(applies ? 1 : 3)
-    .filter((arg) => !harmlessArgument.test(trace.describe(arg)));
+  const unexpectedArguments = otherArguments.filter((arg) => !harmlessArgument.test(trace.describe(arg)));
 
   // If the base is unknown, the first patch must not take its place.
   const layers = trace.layers(base).length === 0 ? [] : trace.layers(parts.join(""));

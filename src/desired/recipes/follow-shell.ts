@@ -33,8 +33,8 @@ export interface Shell {
   folder: string;
   /** The current command may or may not run. */
   uncertain?: boolean;
-  /** A pending `exit`, `return`, `break` or `continue`. Commands are skipped while this is set. */
-  jump?: string;
+  /** Commands are skipped while a jump is pending. */
+  jump?: "exit" | "return" | "break" | "continue";
 }
 
 export interface ShellResult {
@@ -47,6 +47,7 @@ export interface ShellResult {
 export const success = (output = ""): ShellResult => ({ output, ok: true });
 const status = (ok: boolean | undefined): ShellResult => ({ output: "", ok });
 const not = (ok: boolean | undefined) => (ok === undefined ? undefined : !ok);
+const any = (oks: readonly ShellResult["ok"][]) => (oks.includes(undefined) ? undefined : oks.includes(true));
 
 /** The source of a value that is unknown only because a condition decides whether it is written. */
 const conditional = "(under a condition)";
@@ -80,20 +81,20 @@ export function exportVariable(shell: Shell, name: string, value: string): void 
 }
 
 function follow(node: SyntaxNode | undefined, shell: Shell, input = ""): ShellResult {
-  const next = (child: SyntaxNode | undefined) => follow(child, shell, input);
+  const visit = (child: SyntaxNode | undefined) => follow(child, shell, input);
   switch (node?.type) {
     case undefined:
       return success();
     case "Script":
     case "CompoundList":
       return node.commands.reduce(
-        (before, child) => (shell.jump ? before : joinResults(before, next(child))),
+        (before, child) => (shell.jump ? before : joinResults(before, visit(child))),
         success(),
       );
     case "Statement":
-      return next(node.command);
+      return visit(node.command);
     case "BraceGroup":
-      return next(node.body);
+      return visit(node.body);
     case "Subshell":
       return follow(node.body, subshell(shell), input);
     case "Function":
@@ -108,45 +109,43 @@ function follow(node: SyntaxNode | undefined, shell: Shell, input = ""): ShellRe
       return node.prefixes.some(({ type }) => type === "Negation") ? { ...last, ok: not(last.ok) } : last;
     }
     case "AndOr":
-      return followAndOr(node.commands, (index) => node.operators[index] === "||", shell, next);
+      return followAndOr(node.commands, (index) => node.operators[index] === "||", shell, visit);
     case "TestLogical":
-      return followAndOr(node.operands, () => node.operator === "||", shell, next);
+      return followAndOr(node.operands, () => node.operator === "||", shell, visit);
     case "If": {
-      const branches = [node, ...node.elif].map((arm): Branch => [() => next(arm.clause).ok, arm.then]);
-      return followBranches([...branches, [() => true, node.else]], shell, next);
+      const branches = [node, ...node.elif].map((arm): Branch => [() => visit(arm.clause).ok, arm.then]);
+      return followBranches([...branches, [() => true, node.else]], shell, visit);
     }
     case "Case": {
-      const matches = (pattern: Word) => testCondition([expand(node.word, shell), "==", expand(pattern, shell)], shell);
-      const any = (results: readonly ShellResult["ok"][]) =>
-        results.includes(undefined) ? undefined : results.includes(true);
+      const matches = (pattern: Word) => followTest([expand(node.word, shell), "==", expand(pattern, shell)], shell);
       const branches = node.items.map((item): Branch => [() => any(item.pattern.map(matches)), item.body]);
-      return followBranches(branches, shell, next);
+      return followBranches(branches, shell, visit);
     }
     case "For":
       return followFor(node, shell);
     case "While": {
       // The number of iterations is unknown, so the body is followed once.
       const endsOnSuccess = node.kind === "until";
-      return next(node.clause).ok === endsOnSuccess ? success() : followUncertain(shell, () => next(node.body));
+      return visit(node.clause).ok === endsOnSuccess ? success() : followUncertain(shell, () => visit(node.body));
     }
     case "TestCommand":
     case "TestGroup":
-      return next(node.expression);
+      return visit(node.expression);
     case "TestNot":
-      return status(not(next(node.operand).ok));
+      return status(not(visit(node.operand).ok));
     case "TestUnary":
-      return status(testCondition([node.operator, expand(node.operand, shell)], shell));
+      return status(followTest([node.operator, expand(node.operand, shell)], shell));
     case "TestBinary":
-      return status(testCondition([expand(node.left, shell), node.operator, expand(node.right, shell)], shell));
+      return status(followTest([expand(node.left, shell), node.operator, expand(node.right, shell)], shell));
     case "ArithmeticFor":
     case "Select":
-      return followUncertain(shell, () => next(node.body));
+      return followUncertain(shell, () => visit(node.body));
     default:
       return status(undefined);
   }
 }
 
-type Next = (node: SyntaxNode | undefined) => ShellResult;
+type Visit = (node: SyntaxNode | undefined) => ShellResult;
 type Branch = readonly [condition: () => ShellResult["ok"], body: SyntaxNode | undefined];
 
 function joinResults(first: ShellResult, second: ShellResult): ShellResult {
@@ -171,26 +170,26 @@ function followAndOr(
   nodes: readonly SyntaxNode[],
   isOr: (index: number) => boolean,
   shell: Shell,
-  next: Next,
+  visit: Visit,
 ): ShellResult {
   const [first, ...rest] = nodes;
-  let result = next(first);
+  let result = visit(first);
   for (const [index, node] of rest.entries()) {
     const isShortCircuited = isOr(index) ? result.ok === true : result.ok === false;
     if (shell.jump || isShortCircuited) continue;
 
-    const current = result.ok === undefined ? followUncertain(shell, () => next(node)) : next(node);
+    const current = result.ok === undefined ? followUncertain(shell, () => visit(node)) : visit(node);
     result = joinResults(result, current);
   }
   return result;
 }
 
 /** Follows the first branch whose condition holds. For an unknown condition, follows both paths as uncertain. */
-function followBranches([first, ...rest]: readonly Branch[], shell: Shell, next: Next): ShellResult {
+function followBranches([first, ...rest]: readonly Branch[], shell: Shell, visit: Visit): ShellResult {
   if (first === undefined) return success();
   const [condition, body] = first;
-  const taken = () => next(body);
-  const others = () => followBranches(rest, shell, next);
+  const taken = () => visit(body);
+  const others = () => followBranches(rest, shell, visit);
 
   const ok = condition();
   if (ok === undefined) return joinResults(followUncertain(shell, taken), followUncertain(shell, others));
@@ -211,11 +210,11 @@ function followFor({ name, wordlist, body }: For, shell: Shell): ShellResult {
   return result;
 }
 
-/** Evaluates the arguments of `test`. Returns undefined if it can't tell. */
-function testCondition(words: readonly string[], shell: Shell): ShellResult["ok"] {
+/** Evaluates the arguments of `test`, and records a tested path in the trace. Returns undefined if it can't tell. */
+function followTest(words: readonly string[], shell: Shell): ShellResult["ok"] {
   const { trace } = shell;
   const [first = "", second = "", third = ""] = words.map((word) => trace.toPlainText(word) ?? word);
-  if (first === "!") return not(testCondition(words.slice(1), shell));
+  if (first === "!") return not(followTest(words.slice(1), shell));
 
   if (words.length > 3 || trace.hasUnknown(words.join())) return undefined;
   // Any other mark is enough to tell that a value isn't empty, but not to compare it.
@@ -314,10 +313,13 @@ function assign({ name, value, append, index, text }: Assignment, shell: Shell):
   return result;
 }
 
-/** Follows a shell builtin. Returns undefined for any other command. */
+/**
+ * Follows a builtin that affects the control flow or the shell's state. Returns undefined for any other command,
+ * including the builtins `echo`, `printf` and `source`, which follow-program.ts handles.
+ */
 function followBuiltin([name = "", ...args]: readonly string[], shell: Shell): ShellResult | undefined {
-  if (name === "[" || name === "test") return status(testCondition(name === "[" ? args.slice(0, -1) : args, shell));
-  if (/^(exit|return|break|continue)$/.test(name)) {
+  if (name === "[" || name === "test") return status(followTest(name === "[" ? args.slice(0, -1) : args, shell));
+  if (name === "exit" || name === "return" || name === "break" || name === "continue") {
     shell.jump = name;
     return status((args[0] ?? "0") === "0");
   }

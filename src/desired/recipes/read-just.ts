@@ -36,6 +36,7 @@ export function readJust(texts: Texts, file: string): readonly Recipe[] {
     .some((line) => line.startsWith("import") && line.includes(file));
   const settings = `${texts.get(file)}\n${isImported ? texts.get(main) : ""}`;
   const exportsAll = /^set export( := true)?$/m.test(settings);
+  const folder = posix.dirname(isImported ? main : file);
 
   return [...`${texts.get(file)}\n`.matchAll(recipePattern)].map(
     ([, attributes = "", name = "", parameters = "", text = ""]) => ({
@@ -44,7 +45,6 @@ export function readJust(texts: Texts, file: string): readonly Recipe[] {
       name,
       text,
       follow(shell, input, args) {
-        const folder = posix.dirname(isImported ? main : file);
         shell.folder = shell.trace.path(folder, workingDirectory(attributes, settings));
 
         const scope = { file, shell, values: new Map([["justfile_dir()", posix.join(root, posix.dirname(main))]]) };

@@ -1,8 +1,7 @@
 /** Pairs the clusters of two revisions without settings, to determine what an offline diff compares. */
 
-import { posix } from "node:path";
 import { UserError } from "../../shared/errors.ts";
-import { isIpAddress } from "../../talos/fields/parse-scalar.ts";
+import { isIpAddress } from "../../talos/fields/ip-address.ts";
 import { hasNodes } from "../cluster/choose-cluster.ts";
 import { type Cluster, type NodeEntry, unknownLayoutName } from "../cluster/cluster.ts";
 import { findChangedFiles } from "../cluster/find-changed-files.ts";
@@ -14,6 +13,7 @@ import { findPrograms } from "../layouts/programs/find-programs.ts";
 import { formatSettings } from "../layouts/proposal.ts";
 import { layoutOf } from "../layouts/table.ts";
 import { detectClusters } from "./detect-clusters.ts";
+import { type ClusterMatch, matchClusters } from "./match-clusters.ts";
 import { readProposed } from "./propose-clusters.ts";
 
 /** A cluster in the head and base revisions. If a revision lacks the cluster, that side has no nodes. */
@@ -99,66 +99,20 @@ function hasAddressOf({ nodes }: Cluster, node: NodeEntry): boolean {
   return isIpAddress(addressOf(node)) && nodes.some((other) => addressOf(other) === addressOf(node));
 }
 
-type Match =
-  | { readonly head: Cluster; readonly base?: Cluster }
-  | { readonly head?: undefined; readonly base: Cluster };
-
 /** Checks that neither side was guessed. Otherwise, a difference might not be a real change to the nodes. */
-function hasNoGuess({ head, base }: Match): boolean {
+function hasNoGuess({ head, base }: ClusterMatch): boolean {
   return [head, base].every((side) => !side?.detected?.isGuess);
 }
 
-/** Matches head and base clusters, the most similar first. If each side has only one cluster, the two always match. */
-function matchClusters(heads: readonly Cluster[], bases: readonly Cluster[]): readonly Match[] {
-  const isOnlyPair = heads.length === 1 && bases.length === 1;
-  const candidates = heads
-    .flatMap((head) => bases.map((base) => ({ head, base, score: similarity(head, base) })))
-    .filter(({ score }) => score > 0 || isOnlyPair)
-    .toSorted((a, b) => b.score - a.score);
-
-  const baseOf = new Map<Cluster, Cluster>();
-  const isPaired = (base: Cluster) => [...baseOf.values()].includes(base);
-  for (const { head, base } of candidates) if (!baseOf.has(head) && !isPaired(base)) baseOf.set(head, base);
-
-  return [
-    ...heads.map((head) => ({ head, base: baseOf.get(head) })),
-    ...bases.filter((base) => !isPaired(base)).map((base) => ({ base })),
-  ];
-}
-
-/**
- * Scores how likely two clusters are the same. With 0, they have nothing in common.
- *
- * Clusters often use the same node names, so files and the cluster's name count more. `main` is only a default name.
- * For example, the base has the cluster `west` in `west/topf.yaml`, with the node `fig`:
- *
- * | File in the head | Cluster | Node | Score |
- * |---|---|---|---|
- * | `west/topf.yaml` | `orchard` | `plum` | 6, for the file and its folder |
- * | `sunset/topf.yaml` | `west` | `plum` | 2, for the name |
- * | `north/topf.yaml` | `north` | `fig` | 1, for the node |
- */
-function similarity(head: Cluster, base: Cluster): number {
-  const isShared = (node: NodeEntry) =>
-    base.nodes.some(({ name, address }) => name === node.name || (address !== undefined && address === node.address));
-
-  let score = 0;
-  if (head.config.base === base.config.base) score += 4;
-  if (posix.dirname(head.config.base) === posix.dirname(base.config.base)) score += 2;
-  if (head.name === base.name && head.name !== "main") score += 2;
-  if (head.nodes.some(isShared)) score += 1;
-  return score;
-}
-
 /** Turns a match into a pair by filling in a missing side, and keeps only the nodes that can be compared. */
-async function completePair(match: Match, revisions: Revisions, signal: AbortSignal): Promise<ClusterPair> {
-  if (match.head === undefined) {
-    const { own, other } = await inferMissingSide(match.base, revisions.base, revisions.head, signal);
-    return { cluster: other, baseCluster: own };
+async function completePair(match: ClusterMatch, revisions: Revisions, signal: AbortSignal): Promise<ClusterPair> {
+  if (match.kind === "only-base") {
+    const { found, inferred } = await inferMissingSide(match.base, revisions.base, revisions.head, signal);
+    return { cluster: inferred, baseCluster: found };
   }
-  if (match.base === undefined) {
-    const { own, other } = await inferMissingSide(match.head, revisions.head, revisions.base, signal);
-    return { cluster: own, baseCluster: other };
+  if (match.kind === "only-head") {
+    const { found, inferred } = await inferMissingSide(match.head, revisions.head, revisions.base, signal);
+    return { cluster: found, baseCluster: inferred };
   }
 
   const [cluster, baseCluster] = await Promise.all([
@@ -177,8 +131,6 @@ async function completePair(match: Match, revisions: Revisions, signal: AbortSig
  * | still has a node's patches, but no known layout | none | the changed files |
  * | has a new `talos.tf` instead | none | the changed files |
  * | has none of these | the base | removed nodes |
- *
- * @returns the cluster to use for each revision
  */
 async function inferMissingSide(cluster: Cluster, own: RepositoryFiles, other: RepositoryFiles, signal: AbortSignal) {
   const { config } = cluster;
@@ -187,11 +139,11 @@ async function inferMissingSide(cluster: Cluster, own: RepositoryFiles, other: R
 
   // If the cluster's main file, such as topf.yaml, still exists, keep the nodes so that rendering reports the error.
   const borrowed = { ...cluster, detected: { doubts: [], ...cluster.detected, isBorrowed: true } };
-  if (layoutOf(config).hasNodeList && otherPaths.has(config.base)) return { own: cluster, other: borrowed };
+  if (layoutOf(config).hasNodeList && otherPaths.has(config.base)) return { found: cluster, inferred: borrowed };
 
   const hasItsFiles = cluster.nodes.some((node) => filesOf(cluster, node).every((path) => otherPaths.has(path)));
   const mayStillExist = hasItsFiles || (await mayBeReplaced(own, other, signal));
-  return { own: mayStillExist ? withoutNodes : cluster, other: withoutNodes };
+  return { found: mayStillExist ? withoutNodes : cluster, inferred: withoutNodes };
 }
 
 /** Checks for a file that only the other revision has, and that may build the same nodes with another tool. */

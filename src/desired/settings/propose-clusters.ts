@@ -3,7 +3,7 @@
 import pMap from "p-map";
 import { ignoreUserError } from "../../shared/errors.ts";
 import { shortList } from "../../shared/plain-text.ts";
-import { isIpAddress } from "../../talos/fields/parse-scalar.ts";
+import { isIpAddress } from "../../talos/fields/ip-address.ts";
 import { type Cluster, defaultSettingsPath } from "../cluster/cluster.ts";
 import type { RepositoryFiles } from "../cluster/repository-files.ts";
 import { usableName } from "../cluster/settings-schema.ts";

@@ -1,33 +1,28 @@
 /** Reads the settings file, applies defaults, and discovers nodes that it doesn't list. */
 
-import { isPair, LineCounter, parseDocument, visit } from "yaml";
-import * as z from "zod/mini";
 import { UserError } from "../../shared/errors.ts";
 import { movedFileHint } from "../../shared/init-hints.ts";
 import {
   type Cluster,
   type ConfigSources,
   defaultSettingsPath,
-  type HealthCheck,
   type JobSetting,
   type NodeEntry,
-  type PatchLayer,
   type Settings,
 } from "../cluster/cluster.ts";
 import { withNeighbors } from "../cluster/neighbors.ts";
 import { durationSeconds, toBot, toNotifications, toOperations, toPermissions } from "../cluster/operation-settings.ts";
 import { findWrongSelector } from "../cluster/optional-workers.ts";
 import type { RepositoryFiles } from "../cluster/repository-files.ts";
-import { type RawCluster, type RawSettings, settingsSchema } from "../cluster/settings-schema.ts";
+import type { RawCluster } from "../cluster/settings-schema.ts";
 import { discoverNodes } from "../layouts/discover-nodes.ts";
-import type { Layout } from "../layouts/layout.ts";
 import { layoutOf } from "../layouts/table.ts";
 import { checkOrder } from "./check-order.ts";
 import { findWrongRule } from "./find-wrong-rule.ts";
-import { type SettingsDocument, settingsError, settingsProblem } from "./settings-problem.ts";
-
-const maxCharacters = 256 * 1024;
-const maxAliases = 100;
+import { parseSettingsYaml, validateSettings } from "./parse-settings.ts";
+import { type SettingsDocument, settingsError } from "./settings-problem.ts";
+import { toChecks } from "./to-checks.ts";
+import { isUsedBy, toLayer, toSources } from "./to-sources.ts";
 
 export interface ReadSettingsOptions {
   readonly path?: string;
@@ -52,8 +47,8 @@ export async function readSettings(files: RepositoryFiles, options: ReadSettings
     });
   }
 
-  const source = parse(path, text);
-  const raw = validate(source);
+  const source = parseSettingsYaml(path, text);
+  const raw = validateSettings(source);
 
   const clusters: Cluster[] = [];
   for (const [name, cluster] of Object.entries(raw.clusters)) {
@@ -65,75 +60,6 @@ export async function readSettings(files: RepositoryFiles, options: ReadSettings
 
   if (raw.bot === undefined) return { path, clusters: withNeighbors(clusters) };
   return { path, clusters: withNeighbors(clusters), bot: toBot(raw.bot) };
-}
-
-/** Validates the text of a settings file. It applies no defaults, and reads no other files. */
-export function parseSettings(path: string, text: string): RawSettings {
-  return validate(parse(path, text));
-}
-
-function parse(path: string, text: string): SettingsDocument {
-  if (text.length > maxCharacters) {
-    throw unreadableError(path, `it is longer than ${maxCharacters} characters`);
-  }
-
-  const lines = new LineCounter();
-  let document: SettingsDocument["document"];
-  try {
-    document = parseDocument(text, { lineCounter: lines, version: "1.2", merge: true, prettyErrors: false });
-  } catch (error) {
-    if (error instanceof RangeError) throw unreadableError(path, "its values are nested too deeply");
-    throw error;
-  }
-
-  const [problem] = document.errors;
-  if (problem !== undefined) {
-    const { line, col } = lines.linePos(problem.pos[0]);
-    throw unreadableError(path, firstLine(problem.message), { line, column: col });
-  }
-
-  clearPlaceholders(document);
-  return { path, document, lines };
-}
-
-/** Sets placeholders to null: `NAME: "" # TODO` has no value yet, just like `NAME:`. */
-function clearPlaceholders(document: SettingsDocument["document"]): void {
-  visit(document, {
-    Scalar(_, scalar, ancestors) {
-      if (scalar.value !== "" || !/\bTODO\b/i.test(scalar.comment ?? "")) return;
-
-      const section = String(ancestors.filter(isPair).at(-2)?.key);
-      if (section === "variables" || section === "definitions") scalar.value = null;
-    },
-  });
-}
-
-function validate(source: SettingsDocument): RawSettings {
-  const result = z.safeParse(settingsSchema, toData(source));
-  if (result.success) return result.data;
-  throw settingsProblem(source, result.error.issues);
-}
-
-function toData(source: SettingsDocument): unknown {
-  try {
-    return source.document.toJS({ maxAliasCount: maxAliases });
-  } catch (error) {
-    // The library throws ReferenceError for an unknown alias or too many aliases.
-    if (error instanceof ReferenceError) throw unreadableError(source.path, firstLine(error.message));
-    if (error instanceof RangeError) throw unreadableError(source.path, "its values are nested too deeply");
-    throw error;
-  }
-}
-
-function unreadableError(path: string, reason: string, place: { line?: number; column?: number } = {}): UserError {
-  return new UserError(`Cannot read ${path}: ${reason}`, {
-    code: "settings_invalid",
-    location: { file: path, ...place },
-  });
-}
-
-function firstLine(message: string): string {
-  return message.split("\n", 1)[0] ?? message;
 }
 
 async function completeCluster(
@@ -152,14 +78,14 @@ async function completeCluster(
   }
 
   const { nodesFrom = trustedFiles } = options;
-  const nodes =
-    raw.nodes === undefined ? await findNodes(source, name, config, nodesFrom, options) : listNodes(raw.nodes, source);
-  if (raw.nodes !== undefined && nodes.length === 0) {
+  const findsNodes = raw.nodes === undefined;
+  const nodes = raw.nodes ? listNodes(raw.nodes, source) : await findNodes(source, name, config, nodesFrom, options);
+  if (!findsNodes && nodes.length === 0) {
     throw settingsError(source, { path: ["clusters", name, "nodes"], message: "must list at least one node" });
   }
   if (config.versions) requireRolesAndAddresses(source, name, nodes);
   // Only check listed nodes. A discovered node can disappear at any time, which must not invalidate the settings.
-  if (raw.nodes !== undefined) checkOptionalWorkers(source, name, raw.operations, nodes);
+  if (!findsNodes) checkOptionalWorkers(source, name, raw.operations, nodes);
 
   const patched = nodes.find(({ patches }) => patches !== undefined);
   const layout = layoutOf(config).setting;
@@ -170,7 +96,7 @@ async function completeCluster(
 
   // Authorization compares roles with `defaultBranchNodes`, so they must come from the trusted revision.
   let defaultBranchNodes = nodes;
-  if (raw.nodes === undefined && nodesFrom !== trustedFiles) {
+  if (findsNodes && nodesFrom !== trustedFiles) {
     defaultBranchNodes = (await discoverNodes(config, trustedFiles, options)).nodes;
   }
 
@@ -181,7 +107,7 @@ async function completeCluster(
     config,
     nodes,
     defaultBranchNodes,
-    findsNodes: raw.nodes === undefined,
+    findsNodes,
     factory: (raw.factory ?? "https://factory.talos.dev").replace(/(?<!\/)\/+$/, ""),
     secrets: toSecrets(raw.secrets ?? {}),
     checks: await toChecks(source, name, raw.checks),
@@ -225,70 +151,6 @@ function requireRolesAndAddresses(source: SettingsDocument, cluster: string, nod
     const hint = "A cluster without configs needs the role and the address of each node.";
     throw settingsError(source, { path, message: "is missing", hint });
   }
-}
-
-function toSources(source: SettingsDocument, name: string, cluster: RawCluster): ConfigSources {
-  const raw = cluster.config ?? {};
-  const { patches = [], topf, talhelper, generate } = raw;
-  // `base` is the layout's main file. It is a machine config only if the settings have `config.base`.
-  const base = raw.base ?? topf ?? talhelper ?? generate?.secretsBundle;
-  if (base !== undefined && cluster.versions !== undefined) {
-    const hint = "The configs already contain the versions. Remove versions, or remove config.";
-    const message = "can't be used together with configs";
-    throw settingsError(source, { path: ["clusters", name, "versions"], message, hint, atKey: true });
-  }
-
-  // `versions`, even if empty, marks a cluster without configs. Its `base` is a version file or the settings file.
-  const versions = base === undefined ? (cluster.versions ?? {}) : undefined;
-  checkConfigKeys(source, name, Object.keys(raw), layoutOf({ ...raw, versions }).setting);
-
-  return {
-    variables: {},
-    definitions: {},
-    ...raw,
-    ...(versions && { versions }),
-    base: base ?? (versions?.talos ?? versions?.kubernetes)?.file ?? source.path,
-    roleNames: { controlplane: "controlplane", worker: "worker", ...raw.roleNames },
-    patches: patches.map((patch) => toLayer(patch, source)),
-  };
-}
-
-function checkConfigKeys(
-  source: SettingsDocument,
-  name: string,
-  keys: readonly string[],
-  layout: Layout["setting"],
-): void {
-  const unused = keys.find((key) => !isUsedBy(layout, key));
-  if (unused === undefined) return;
-
-  const path = ["clusters", name, "config"];
-  if (layout === "versions") {
-    const hint = `Set base, topf, talhelper or generate, or remove ${unused}.`;
-    throw settingsError(source, { path: [...path, "base"], message: "is missing", hint });
-  }
-  throw settingsError(source, {
-    path: [...path, unused],
-    message: `can't be used together with ${layout}`,
-    atKey: true,
-  });
-}
-
-const settingsWithNodeList = ["secretsBundle", "envFiles", "variables", "todo"];
-const settingsForSchematic = ["schematic", "roleNames", "variables", "definitions", "definitionFiles", "strict"];
-
-/** Checks whether a layout reads a key of `config`. */
-export function isUsedBy(layout: Layout["setting"], key: string): boolean {
-  if (layout === "versions") return key === "todo" || settingsForSchematic.includes(key);
-  if (layout === "topf" || layout === "talhelper") return key === layout || settingsWithNodeList.includes(key);
-  // The layouts `base` and `generate` accept all keys but these. The bundle for `generate` is `generate.secretsBundle`.
-  if (key === "base") return layout === "base";
-  return key !== "secretsBundle";
-}
-
-function toLayer(patch: string | { readonly inline: string }, source: SettingsDocument): PatchLayer {
-  if (typeof patch !== "string") return { path: source.path, optional: false, inline: patch.inline };
-  return patch.endsWith("?") ? { path: patch.slice(0, -1), optional: true } : { path: patch, optional: false };
 }
 
 function listNodes(raw: NonNullable<RawCluster["nodes"]>, source: SettingsDocument): readonly NodeEntry[] {
@@ -343,47 +205,6 @@ function toSecrets({ akeyless, ...others }: NonNullable<RawCluster["secrets"]>):
   return { ...secrets, akeyless: { gateway: "https://api.akeyless.io", ...akeyless } };
 }
 
-type RawCheck = NonNullable<RawCluster["checks"]>[number];
-
-async function toChecks(
-  source: SettingsDocument,
-  cluster: string,
-  raw: readonly RawCheck[] = [],
-): Promise<readonly HealthCheck[]> {
-  if (raw.length === 0) return [];
-  // The CEL library is slow to load, and most settings have no checks.
-  const { parseExpression } = await import("../cluster/check-expression.ts");
-  return raw.map((check, index) => {
-    const path = ["clusters", cluster, "checks", index];
-    if (check.name !== undefined && check.labelSelector !== undefined) {
-      const message = "can't be used together with name";
-      throw settingsError(source, { path: [...path, "labelSelector"], message, atKey: true });
-    }
-
-    if (check.guards === "reboots" && check.onFailure === "revert") {
-      throw settingsError(source, {
-        path: [...path, "guards"],
-        message: "can't be reboots together with onFailure: revert, because such a check isn't used to verify a change",
-        hint: "Remove one of the two settings.",
-      });
-    }
-
-    const parsed = parseExpression(check.expr);
-    if (parsed.kind === "invalid") {
-      const { reason, line, column } = parsed;
-      const place = describePosition(line, column);
-      const hint =
-        "Write a CEL expression that uses object, self or status, such as status.ceph.health in ['HEALTH_OK']";
-      throw settingsError(source, {
-        path: [...path, "expr"],
-        message: `isn't a valid expression: ${reason}${place}`,
-        hint,
-      });
-    }
-    return check;
-  });
-}
-
 type RawJob = NonNullable<RawCluster["jobs"]>[number];
 
 function requireValidJobs(source: SettingsDocument, cluster: string, jobs: readonly RawJob[]): readonly RawJob[] {
@@ -402,10 +223,4 @@ async function readJob(
 ): Promise<JobSetting> {
   const text = await files.read(file, { signal });
   return { file, when, timeoutSeconds: durationSeconds(timeout) ?? 600, guards, text };
-}
-
-function describePosition(line: number | undefined, column: number | undefined): string {
-  if (column === undefined) return "";
-  if (line === 1) return ` (column ${column} of the expression)`;
-  return ` (line ${line}, column ${column} of the expression)`;
 }

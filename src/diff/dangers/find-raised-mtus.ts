@@ -129,17 +129,17 @@ function pairLinks(live: LinkMtus, desired: LinkMtus): ReadonlyMap<MapNode, MapN
   const unpaired = new Set(live.keys());
   for (const old of pairs.values()) unpaired.delete(old);
 
-  // Pair links with equal MTUs first. Otherwise two renamed links could be swapped, and one would look raised.
-  for (const needsSameMtu of [true, false]) {
-    for (const [link, { text, bytes }] of [...desired].filter(([one]) => !pairs.has(one))) {
-      const old = [...unpaired].find(
-        (one) => mayBeRenamed(one, link, bytes) && (!needsSameMtu || live.get(one)?.text === text),
-      );
+  const pairRenamed = (accepts: (before: Mtu | undefined, after: Mtu) => boolean) => {
+    for (const [link, mtu] of [...desired].filter(([one]) => !pairs.has(one))) {
+      const old = [...unpaired].find((one) => mayBeRenamed(one, link, mtu.bytes) && accepts(live.get(one), mtu));
       if (old === undefined) continue;
       pairs.set(link, old);
       unpaired.delete(old);
     }
-  }
+  };
+  // Pair links with equal MTUs first. Otherwise two renamed links could be swapped, and one would look raised.
+  pairRenamed((before, after) => before?.text === after.text);
+  pairRenamed(() => true);
   return pairs;
 }
 

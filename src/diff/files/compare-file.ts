@@ -54,13 +54,8 @@ export async function compareFile(change: FileChange): Promise<FileDiff> {
   const isSecret = holdsSecrets(head, headFile, isEitherEncrypted) || holdsSecrets(base, baseFile, isEitherEncrypted);
   const versions = isSecret ? [] : versionsOf(change);
 
-  const content = describeContent(change, {
-    documents,
-    logic,
-    headFile,
-    isBump: versions.length > 0,
-    isReencrypted: Boolean(alignedText),
-  });
+  const isBump = versions.length > 0;
+  const content = describeContent(change, { documents, logic, headFile, isBump, isReencrypted: Boolean(alignedText) });
   const errors = await findErrors(change, headFile);
   const notes = isSecret
     ? errors

@@ -1,6 +1,7 @@
 /** Finds new versions of Talos and Kubernetes in a file of any language, by the name that each number belongs to. */
 
-import { buildsConfigs, cannotAffectNodes } from "../../desired/config/talos-files.ts";
+import { buildsConfigs } from "../../desired/config/build-scripts.ts";
+import { cannotAffectNodes } from "../../desired/config/talos-files.ts";
 import type { Product, SourceLocation } from "../../shared/errors.ts";
 import { findProduct } from "./find-product.ts";
 

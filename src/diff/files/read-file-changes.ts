@@ -1,13 +1,7 @@
 import pMap from "p-map";
 import type { RepositoryFiles, Revisions } from "../../desired/cluster/repository-files.ts";
-import {
-  changesVariable,
-  isScript,
-  mayBeTalosFile,
-  mayBuildConfigs,
-  maySetVariables,
-  talosFileKind,
-} from "../../desired/config/talos-files.ts";
+import { changesVariable, isScript, mayBuildConfigs, maySetVariables } from "../../desired/config/build-scripts.ts";
+import { mayBeTalosFile, talosFileKind } from "../../desired/config/talos-files.ts";
 import { isAboutFiles } from "../../shared/errors.ts";
 import type { FileChange, FileVersion } from "./compare-file.ts";
 import { findVersionChanges, maySetVersion } from "./find-version-changes.ts";
@@ -35,6 +29,10 @@ export interface OtherInputs {
   readonly mayMissScript?: (text: string, other: string) => boolean;
 }
 
+type FileRead =
+  | { readonly kind: "read"; readonly change: FileChange }
+  | { readonly kind: "unreadable" | "ignored"; readonly path: string };
+
 const suggestsTalos = /talos|patch|machine|control-?plane|worker/i;
 
 /** Checks by path alone whether a changed file can matter to Talos, and therefore has to be read. */
@@ -53,30 +51,29 @@ export async function readFileChanges(
   const readText = async (files: RepositoryFiles, path: string) =>
     (await files.read(path, { signal }))?.replaceAll("\r\n", "\n");
 
-  const unreadable: string[] = [];
-  const read = async (path: string): Promise<FileChange> => {
+  const read = async (path: string): Promise<FileRead> => {
     try {
       const [now, old] = await Promise.all([readText(head, path), readText(base, path)]);
       const isBump = maySetVersion(path) && findVersionChanges(path, old ?? "", now ?? "").length > 0;
       const fallbackKind = isBump ? "program" : undefined;
       const toVersion = (text: string | undefined, other = ""): FileVersion | undefined =>
         text === undefined ? undefined : { path, text, kind: kindOf(path, [text, other], inputs) ?? fallbackKind };
-      return { head: toVersion(now, old), base: toVersion(old, now), program: inputs.programOf?.(path) };
+      const change = { head: toVersion(now, old), base: toVersion(old, now), program: inputs.programOf?.(path) };
+      return { kind: "read", change };
     } catch (error) {
       if (!isAboutFiles(error)) throw error;
       const isKnownInput = inputs.isInput?.(path) || inputs.jobs?.includes(path);
-      if (isKnownInput || suggestsTalos.test(path) || talosFileKind(path, "")) unreadable.push(path);
-      return {};
+      const isReported = isKnownInput || suggestsTalos.test(path) || talosFileKind(path, "");
+      return { kind: isReported ? "unreadable" : "ignored", path };
     }
   };
 
-  const all = await pMap(
-    paths.filter((path) => mayMatter(path, inputs)),
-    read,
-    { concurrency: 64, signal },
-  );
+  const candidates = paths.filter((path) => mayMatter(path, inputs));
+  const results = await pMap(candidates, read, { concurrency: 64, signal });
+  const readable = results.flatMap((result) => (result.kind === "read" ? result.change : []));
+  const unreadable = results.flatMap((result) => (result.kind === "unreadable" ? result.path : []));
   const mattersToTalos = (change: FileChange) => (change.head?.kind ?? change.base?.kind) !== undefined;
-  const changes = all.filter((change) => mattersToTalos(change) && change.head?.text !== change.base?.text);
+  const changes = readable.filter((change) => mattersToTalos(change) && change.head?.text !== change.base?.text);
   return { changes: pairRenames(changes), unreadable: unreadable.sort() };
 }
 

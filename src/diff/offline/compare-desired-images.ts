@@ -1,11 +1,7 @@
 /** Compares the Talos version and the schematic of one node between two revisions. */
 import type { DesiredNode } from "../../desired/config/desired-node.ts";
-import {
-  emptySchematic,
-  isCustomInstaller,
-  parseImageReference,
-  readInstallImage,
-} from "../../talos/images/image-reference.ts";
+import { emptySchematic, isCustomInstaller, parseImageReference } from "../../talos/images/image-reference.ts";
+import { readInstallImage } from "../../talos/images/read-install-image.ts";
 import {
   compareSchematics,
   haveOtherKernelArguments,

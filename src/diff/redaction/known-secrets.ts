@@ -1,12 +1,12 @@
 import type { MachineConfig } from "../../talos/tree/machine-config.ts";
 import { SubtreeCache } from "../../talos/tree/subtree-cache.ts";
 import { type ConfigSource, ConfigSourceIndex } from "./config-sources.ts";
-import { byteForms, decodedBytes, encodedForms } from "./encoded-forms.ts";
 import { findShapes } from "./find-shapes.ts";
 import { isOrdinary } from "./looks-secret.ts";
 import { squeeze, ValueIndex, type ValueMatch } from "./match-values.ts";
 import { type PlaceholderKind, replaceRanges } from "./placeholders.ts";
 import type { SafeText } from "./redacted.ts";
+import { secretForms, secretParts } from "./secret-forms.ts";
 
 type SecretRange = ValueMatch & { readonly kind?: PlaceholderKind };
 /** Which random-looking tokens are hidden: all in `text`, all but UUIDs in a `setting`, and none if `public`. */
@@ -148,20 +148,15 @@ export class KnownSecrets implements Scrubber {
     return this.kindByValue.has(value) || this.shortSecrets.has(`${key}=${value}`);
   }
 
-  /** Redacts only by appearance, without using the learned values. */
-  private readonly byShape: Scrubber = {
-    replace: (text, context, more = []) => replaceRanges(text, [...this.findShapes(text, context), ...more]),
-  };
-
   /** Redacts text that comes from a node. Secrets stay hidden even if a pull request has guessed them. */
   readonly forLive: Scrubber = {
     replace: (text, context, more = []) =>
-      this.byShape.replace(text, context, [...this.find(text, this.sources.trustedTexts), ...more]),
+      this.replaceShapesAndRanges(text, context, [...this.find(text, this.sources.trustedTexts), ...more]),
   };
 
   /** Redacts text from Git or from us. Use `forLive` for text from a node. */
   replace(text: string, context: Context, more: readonly ValueMatch[] = []): string {
-    return this.byShape.replace(text, context, [...this.find(text), ...more]);
+    return this.replaceShapesAndRanges(text, context, [...this.find(text), ...more]);
   }
 
   /** Finds the known secrets in a text, except those that occur in the `visible` texts. */
@@ -170,10 +165,10 @@ export class KnownSecrets implements Scrubber {
     return matches.map((match) => ({ ...match, kind: this.kindByValue.get(match.value) }));
   }
 
-  private findShapes(text: string, context: Context): readonly SecretRange[] {
+  private replaceShapesAndRanges(text: string, context: Context, ranges: readonly SecretRange[]): string {
     const isPublic = context === "public" ? () => true : this.isPublic;
     const shapes = findShapes(text, { context: context === "text" ? context : "setting", isPublic });
-    return shapes.map((shape) => ({ ...shape, value: text.slice(shape.start, shape.end) }));
+    return replaceRanges(text, [...shapes, ...ranges]);
   }
 
   private formsIn(texts: ReadonlySet<string>): ReadonlySet<string> {
@@ -191,19 +186,11 @@ export class KnownSecrets implements Scrubber {
   /** Indexes all encodings of `part`, which is a piece (or all) of the secret `value`. */
   private addForms(index: ValueIndex, part: string, value: string): void {
     this.clearCaches();
-    for (const form of new Set([part.trim(), ...encodedForms(part), ...decodedForms(part)])) {
+    for (const form of secretForms(part)) {
       const compactForm = squeeze(form);
       if (compactForm.length >= minSearchLength) index.add(compactForm, value);
     }
   }
-}
-
-/** Lists the forms of what a base64 or hex secret decodes to, such as the PEM of a key. */
-function decodedForms(part: string): readonly string[] {
-  const bytes = decodedBytes(part);
-  if (bytes === undefined) return [];
-  const text = bytes.toString("utf8");
-  return [...byteForms(bytes), ...(isReadable(text) ? [text, ...secretParts(text)].flatMap(encodedForms) : [])];
 }
 
 /** Checks that a value is long enough not to occur by chance. */
@@ -212,34 +199,8 @@ function isDistinctive(value: string): boolean {
   return length >= 8 || (length >= minSearchLength && !/^([0-9]+|[a-z]+)$/i.test(value));
 }
 
-const userAndPassword = /^[^\s:]+:(\S{6,})$/;
-
-/** The value after `name=`, `name: ` or `"name":`. */
-const assignment =
-  /^[ \t{,]*(?:export )?["']?[\w.-]{1,100}["']?[ \t]{0,9}[:=][ \t]{0,9}["']?([^\s"',}]{8,})["']?[ \t,}]*$/gm;
-
-/** Returns the parts that are secret on their own: long lines, a PEM body, a password, an assigned value. */
-function secretParts(value: string): readonly string[] {
-  const password = userAndPassword.exec(value.trim())?.[1];
-  const settings = [...value.replace(/[{,]/g, "\n").matchAll(assignment)].map(([, assigned = ""]) => assigned);
-  const assignedSecrets = settings.filter((part) => !isOrdinary(part));
-  const credentials = password === undefined ? assignedSecrets : [password, ...assignedSecrets];
-  if (!value.includes("\n")) return credentials;
-
-  const body = value.replace(/-----(BEGIN|END) [A-Z0-9 ]+-----/g, "");
-  const lines = value.split("\n").map((line) => line.trim());
-  const longParts = [body, ...lines].filter(
-    (part) => part.length >= 16 && !part.startsWith("-----") && !isOrdinary(part),
-  );
-  return [...longParts, ...credentials];
-}
-
 function shapesIn(value: string): readonly string[] {
   return findShapes(value, { context: "text", isPublic: () => false })
     .filter((shape) => shape.kind === "secret")
     .map((shape) => value.slice(shape.start, shape.end));
-}
-
-function isReadable(text: string): boolean {
-  return /^[\P{C}\s]+$/u.test(text);
 }

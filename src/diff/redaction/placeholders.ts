@@ -94,11 +94,11 @@ export function piecesOf(node: ScalarNode): readonly SecretPiece[] {
 
 /** Returns a value as it is in Git, with references instead of secrets. */
 export function writtenText(node: ScalarNode): string {
-  return joinWritten(piecesOf(node));
+  return joinUnresolved(piecesOf(node));
 }
 
 /** Joins pieces, with references instead of secrets. */
-export function joinWritten(pieces: readonly SecretPiece[]): string {
+export function joinUnresolved(pieces: readonly SecretPiece[]): string {
   return pieces.map(({ text, reference }) => reference ?? text).join("");
 }
 

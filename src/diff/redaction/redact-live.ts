@@ -8,7 +8,7 @@ import type { ScalarNode } from "../../talos/tree/config-node.ts";
 import { joinPieces, Secret, type SecretPiece } from "../../talos/tree/secret.ts";
 import { type Place, placeholderKind } from "./classify-path.ts";
 import type { KnownSecrets } from "./known-secrets.ts";
-import { asOld, joinWritten, piecesOf, placeholder, scalarText, showPieces } from "./placeholders.ts";
+import { asOld, joinUnresolved, piecesOf, placeholder, scalarText, showPieces } from "./placeholders.ts";
 import { isHiddenByPlace, redactUnknown } from "./redact-unknown.ts";
 import { redactWritten, redactWrittenText } from "./redact-written.ts";
 
@@ -19,21 +19,37 @@ export function redactLive(
   place: Place,
   secrets: KnownSecrets,
 ): string {
-  const { sources } = secrets;
-  const text = scalarText(live);
-  if (text !== "" && place.class === "text") return redactLines(text, desired, place, secrets);
-  if (text === "" || sources.hasTrustedValue(text, place)) return asOld(redactWritten(live, place, secrets));
-
   const hidden = asOld(placeholder("", placeholderKind(place)));
-  if (sources.hasReferenceAt(place) || desired?.value instanceof Secret) return hidden;
+  const kind = classifyLive(live, desired, place, secrets);
+  switch (kind) {
+    case "file-content":
+      return redactLines(scalarText(live), desired, place, secrets);
+    case "public-in-git":
+      return asOld(redactWritten(live, place, secrets));
+    case "resolved-secret":
+      return hidden;
+    case "maybe-private":
+      return "<not in Git>";
+    case "only-on-node": {
+      const redacted = redactUnknown(live, place, secrets);
+      const showsPullRequestSecret = secrets.hasProposed(redacted);
+      return showsPullRequestSecret ? hidden : asOld(redacted);
+    }
+    default:
+      return kind satisfies never;
+  }
+}
 
-  // The value may be a secret whose reference was removed from Git. If its place hides it, it gets a placeholder below.
+/** The security policy, in order: show what Git has published, then hide possible secrets, and only then guess. */
+function classifyLive(live: ScalarNode, desired: ScalarNode | undefined, place: Place, secrets: KnownSecrets) {
+  const text = scalarText(live);
+  if (text !== "" && place.class === "text") return "file-content";
+  if (text === "" || secrets.sources.hasTrustedValue(text, place)) return "public-in-git";
+  if (secrets.sources.hasReferenceAt(place) || desired?.value instanceof Secret) return "resolved-secret";
+
+  // The value may be a secret whose reference was removed from Git. If its place hides it, so does `redactUnknown`.
   const mayBePrivate = secrets.hidesUnknown && !isHiddenByPlace(live, place) && !isPlainSetting(live, desired);
-  if (mayBePrivate) return "<not in Git>";
-
-  const redacted = redactUnknown(live, place, secrets);
-  // `redactUnknown` doesn't search for the secrets that only the pull request has.
-  return secrets.hasProposed(redacted) ? hidden : asOld(redacted);
+  return mayBePrivate ? "maybe-private" : "only-on-node";
 }
 
 /** The end of an image: an optional `/<schematic id>`, and a tag such as `:v1.13.9`. */
@@ -60,9 +76,22 @@ export function isPlainSetting({ value, text }: ScalarNode, desired: ScalarNode 
  * each other share one placeholder, which hides their number.
  */
 function redactLines(text: string, desired: ScalarNode | undefined, place: Place, secrets: KnownSecrets): string {
-  const { sources } = secrets;
+  const lines = classifyLines(text, desired, place, secrets);
+  if (lines.every(({ status }) => status === "hidden")) return asOld(placeholder());
+
+  const pieces = lines.flatMap((line) => [...line.pieces, { text: "\n" }]).slice(0, -1);
+  const redactedLines = showPieces(pieces, (marked) => redactWrittenText(marked, place, secrets)).split("\n");
+
+  // Unchanged lines must look the same on both sides. Once a placeholder spans lines (PEM), all of them count as old.
+  const keepsLineNumbers = redactedLines.length === lines.length;
+  const isUnchanged = (index: number) => keepsLineNumbers && lines[index]?.status === "unchanged";
+  const labelled = redactedLines.map((line, index) => (isUnchanged(index) ? line : asOld(line)));
+  return labelled.join("\n") + (text.endsWith("\n") ? "\n" : "");
+}
+
+function classifyLines(text: string, desired: ScalarNode | undefined, place: Place, { sources }: KnownSecrets) {
   const desiredLines = splitLines(desired ? piecesOf(desired) : []);
-  const trusted = desiredLines.filter((line) => sources.hasTrustedLine(joinWritten(line), place));
+  const trusted = desiredLines.filter((line) => sources.hasTrustedLine(joinUnresolved(line), place));
   const trustedByResolvedText = new Map(trusted.map((line) => [joinPieces(line), line]));
 
   const lines: { status: "unchanged" | "old" | "hidden"; pieces: readonly SecretPiece[] }[] = [];
@@ -75,15 +104,7 @@ function redactLines(text: string, desired: ScalarNode | undefined, place: Place
     else if (sources.hasTrustedLine(line, place)) lines.push({ status: "old", pieces: [{ text: line }] });
     else if (!followsHidden) lines.push({ status: "hidden", pieces: [{ text: placeholder() }] });
   }
-  if (lines.every(({ status }) => status === "hidden")) return asOld(placeholder());
-
-  const pieces = lines.flatMap((line) => [...line.pieces, { text: "\n" }]).slice(0, -1);
-  const redactedLines = showPieces(pieces, (marked) => redactWrittenText(marked, place, secrets)).split("\n");
-
-  // Unchanged lines must look the same on both sides. If redaction merged lines, they can't be found by position.
-  const isUnchanged = (index: number) => redactedLines.length === lines.length && lines[index]?.status === "unchanged";
-  const labelled = redactedLines.map((line, index) => (isUnchanged(index) ? line : asOld(line)));
-  return labelled.join("\n") + (text.endsWith("\n") ? "\n" : "");
+  return lines;
 }
 
 /** Splits at the line breaks that are written in Git. */

@@ -7,8 +7,8 @@ import * as z from "zod/mini";
 import { parseLiveConfig } from "../../diff/compare-node.ts";
 import { textBelow, valuesAt, valuesBelow } from "../../diff/dangers/watched-value.ts";
 import { UserError } from "../../shared/errors.ts";
+import { isInSubnet } from "../../talos/fields/ip-address.ts";
 import { listLinkKinds } from "../../talos/fields/network-fields.ts";
-import { isInSubnet } from "../../talos/fields/parse-scalar.ts";
 import type { MachineConfig } from "../../talos/tree/machine-config.ts";
 import { type Mismatch, type MismatchSource, openMismatch, readResources } from "./mismatch.ts";
 

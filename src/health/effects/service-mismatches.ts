@@ -3,7 +3,7 @@
  * See Talos v1.13.9, internal/app/machined/pkg/controllers/k8s/kubelet_service.go, and runtime/extension_service.go.
  */
 import * as z from "zod/mini";
-import { isInSubnet } from "../../talos/fields/parse-scalar.ts";
+import { isInSubnet } from "../../talos/fields/ip-address.ts";
 import type { TalosResource } from "../probes.ts";
 import { type Mismatch, type MismatchSource, openMismatch, readResources } from "./mismatch.ts";
 

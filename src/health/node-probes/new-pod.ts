@@ -20,7 +20,11 @@ const startOutcomes: Readonly<Record<TestPodResult["kind"], Outcome>> = {
   "no-room": { state: "no-room" },
   refused: { state: "fails", text: "the API server refuses a new pod", isByApiServer: true },
   // The kubelet only pulls once the pod's network is up, so the network works. The `registries` probe tests pulls.
-  "lacks-image": { state: "unknown", text: "the image in the setting operations.testPod can't be pulled" },
+  "lacks-image": {
+    state: "unknown",
+    lacksImage: true,
+    text: "the image in the setting operations.testPod can't be pulled",
+  },
 };
 
 export const podStart: Probe = {

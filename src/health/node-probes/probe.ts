@@ -70,6 +70,8 @@ export interface Outcome {
   readonly onlyWarns?: true;
   /** Why the probe couldn't run. Completes "Not tested, because …". */
   readonly whyUntested?: string;
+  /** The test pod's image can't be pulled. */
+  readonly lacksImage?: true;
   /** For a probe that needs another host: an outage of that host doesn't explain the failure. */
   readonly hasOtherHostAnswered?: true;
 }

@@ -1,4 +1,3 @@
-/** Applies the desired config to one node. */
 import type { Node, RebootMode } from "../../desired/cluster/cluster.ts";
 import { sha256 } from "../../diff/digest-plan.ts";
 import { UserError } from "../../shared/errors.ts";
@@ -50,29 +49,33 @@ export function applyConfig(node: Node, change: ConfigChange, options: ApplyOpti
       if (status === "started") return resumeTry(context, expectedConfig);
       if (options.mode === "try") return tryConfig(context, change, options.revertAfterSeconds);
       if (options.mode === "staged") return applyWith(context, change, "staged");
+      if (options.mode === "no-reboot") return applyAndVerify(context, change);
+      if (reboots) return applyWithPlannedReboot(context, change, options.rebootMode);
 
-      if (options.mode === "auto") {
-        // A dry run checks the plan's forecast. It can make a planned reboot unnecessary, but never adds a reboot.
-        if (!reboots) {
-          await rejectUnplannedReboot(context, change);
-        } else if (await needsReboot(context, change)) {
-          await drainAndReboot(context, options.rebootMode, () => applyWith(context, change, "staged"));
-          return context.verify({ config: change.config });
-        }
-        // Prefer try mode, in which Talos rolls back a config that makes the node unreachable.
-        if (canTry(context)) return tryConfig(context, change);
-      }
-      await applyWith(context, change, "no-reboot");
-      await context.verify({ config: change.config });
+      await rejectUnplannedReboot(context, change);
+      return applyWithoutReboot(context, change);
     },
   };
 }
 
-/** Checks with a dry run whether the planned reboot is needed. Returns true if no dry run is possible. */
-async function needsReboot(context: NodeContext, change: ConfigChange): Promise<boolean> {
-  const resolved = (await dryRun(context, change)) ?? "reboot";
+async function applyWithPlannedReboot(context: NodeContext, change: ConfigChange, mode: RebootMode): Promise<void> {
+  const reported = await dryRun(context, change);
   // `manual`: Talos accepts the change without a reboot, but the change only takes effect after one.
-  return resolved === "reboot" || change.reboot.kind === "manual";
+  const canSkipReboot = reported !== undefined && reported !== "reboot" && change.reboot.kind !== "manual";
+  if (canSkipReboot) return applyWithoutReboot(context, change);
+
+  await drainAndReboot(context, mode, () => applyWith(context, change, "staged"));
+  await context.verify({ config: change.config });
+}
+
+/** Prefers try mode, in which Talos rolls back a config that makes the node unreachable. */
+function applyWithoutReboot(context: NodeContext, change: ConfigChange): Promise<void> {
+  return canTry(context) ? tryConfig(context, change) : applyAndVerify(context, change);
+}
+
+async function applyAndVerify(context: NodeContext, change: ConfigChange): Promise<void> {
+  await applyWith(context, change, "no-reboot");
+  await context.verify({ config: change.config });
 }
 
 function summarize(

@@ -22,9 +22,10 @@ import { limitOf } from "../rules/obstacles.ts";
 import { confirmsFirst } from "../rules/revert-strategy.ts";
 import { hasSentConfig } from "../state/node-attempt.ts";
 import { openChangeOf } from "../state/operation-record.ts";
+import { unhealthy } from "../steps/unhealthy.ts";
 import { type ConfigChange, compareActive, configUnknown } from "../steps/verify-config.ts";
 import { isLockedOut, lockedOut } from "../steps/verify-effects.ts";
-import { restartStages, unhealthy, watchSeconds } from "../steps/verify-node.ts";
+import { restartStages, watchSeconds } from "../steps/verify-node.ts";
 
 /** The share of an explicit try timeout that verification may use. The rest is reserved for confirming. */
 const shareToVerify = 0.7;
@@ -52,25 +53,12 @@ export function canTry({ node, reading, observation, before, limits }: NodeConte
  * Tries a config, verifies the node, and confirms the config.
  * @param explicitSeconds how long the try lasts, apart from the stabilization time. Default: enough for all restarts.
  */
-export async function tryConfig(
-  context: NodeContext,
-  { config, restarts }: ConfigChange,
-  explicitSeconds?: number,
-): Promise<void> {
+export async function tryConfig(context: NodeContext, change: ConfigChange, explicitSeconds?: number): Promise<void> {
+  const { config } = change;
   const { node, reading, before, limits, clock, signal } = context;
   if (factsOf(node, reading).stagedConfig) throw alreadyStagedError(node.name);
 
-  // A try can't be extended, and a node that loses its network stays offline until the try ends. Therefore only changes
-  // that restart components get a long timeout.
-  const restartTimeouts = restarts.length > 0 ? restartStages : 1;
-  const verifySeconds =
-    explicitSeconds === undefined ? restartTimeouts * limits.restartSeconds : explicitSeconds * shareToVerify;
-  const trySeconds = explicitSeconds ?? verifySeconds + confirmSeconds;
-  const revertAfterSeconds = Math.ceil(trySeconds + watchSeconds(node, limits));
-  // Our timer starts before the request is sent, so it never ends later than the node's timer.
-  const revertsAt = clock.now() + revertAfterSeconds * 1000;
-  const endsAt = clock.now() + verifySeconds * 1000;
-
+  const { revertAfterSeconds, revertsAt, endsAt } = scheduleTry(context, change, explicitSeconds);
   await context.write({ step: "apply", config, revertsAt }, async (detail) => {
     const warnings = await sendTry(context, config, { revertAfterSeconds, endsAt });
     detail([`in try mode for up to ${revertAfterSeconds} seconds`, ...warnings].join("; "));
@@ -88,6 +76,20 @@ export async function tryConfig(
   const spareSeconds = (revertsAt - clock.now()) / 1000 - confirmSeconds;
   await requireGates(context, Math.min(limitOf("broken_elsewhere", limits), spareSeconds));
   await confirm(context, config, revertsAt);
+}
+
+function scheduleTry({ node, limits, clock }: NodeContext, { restarts }: ConfigChange, explicitSeconds?: number) {
+  // A try can't be extended, and a node that loses its network stays offline until the try ends. Therefore only changes
+  // that restart components get a long timeout.
+  const restartTimeouts = restarts.length > 0 ? restartStages : 1;
+  const verifySeconds =
+    explicitSeconds === undefined ? restartTimeouts * limits.restartSeconds : explicitSeconds * shareToVerify;
+  const trySeconds = explicitSeconds ?? verifySeconds + confirmSeconds;
+  const revertAfterSeconds = Math.ceil(trySeconds + watchSeconds(node, limits));
+  // Our timer starts before the request is sent, so it never ends later than the node's timer.
+  const revertsAt = clock.now() + revertAfterSeconds * 1000;
+  const endsAt = clock.now() + verifySeconds * 1000;
+  return { revertAfterSeconds, revertsAt, endsAt };
 }
 
 async function requireReachable(context: WaitContext): Promise<void> {

@@ -1,5 +1,6 @@
 /** Runs the stages of `bootstrap`. Each stage checks the live cluster first, so rerunning the command resumes it. */
 import type { StageName } from "../../desired/cluster/cluster.ts";
+import type { ClusterObservation } from "../../health/observation.ts";
 import { observeCluster } from "../../health/observe-cluster.ts";
 import { UserError } from "../../shared/errors.ts";
 import { checkStop, type Execution, type ExecutionResult, fail } from "../execution/execution.ts";
@@ -50,7 +51,6 @@ function cancelled(message: string, by?: string): ExecutionResult {
 
 /**
  * Runs a stage unless the cluster shows that it is done. A stage that waits for a stabilization time runs even then.
- * Acquires the lock as soon as Kubernetes is reachable.
  * @returns why the stage was skipped, or undefined if it ran
  */
 async function runUnlessDone(selected: SelectedStage, execution: Execution): Promise<string | undefined> {
@@ -60,9 +60,7 @@ async function runUnlessDone(selected: SelectedStage, execution: Execution): Pro
 
   const doneReason = await retryKubernetes(async () => {
     const observation = await observeCluster(nodes, probes, { signal });
-    const { kubernetes } = observation;
-    if (kubernetes.kind === "read") await journal.acquire(execution);
-    else if (needsApi(name)) throw new UserError(kubernetes.problem.message, { code: "kubernetes_unreachable", hint });
+    await lockIfApiIsUp(name, observation, execution);
     return stage.whyDone({ observation, probes, signal });
   }, execution);
   if (doneReason !== undefined && !stage.stabilizes) return doneReason;
@@ -72,11 +70,15 @@ async function runUnlessDone(selected: SelectedStage, execution: Execution): Pro
   return undefined;
 }
 
+async function lockIfApiIsUp(name: StageName, { kubernetes }: ClusterObservation, execution: Execution) {
+  if (kubernetes.kind === "read") await execution.journal.acquire(execution);
+  else if (needsApi(name)) throw new UserError(kubernetes.problem.message, { code: "kubernetes_unreachable", hint });
+}
+
 /** Runs a stage within its timeout. The error for a timeout quotes the last progress text. */
 async function runWithTimeout({ name, stage }: SelectedStage, execution: Execution, show: Detail): Promise<string> {
   let lastDetail = "no response yet";
-  let deadline: AbortSignal | undefined;
-  let running: Promise<string> | undefined;
+  let started: { readonly signal: AbortSignal; readonly result: Promise<string> } | undefined;
   const detail = (text: string) => {
     lastDetail = text;
     show(text);
@@ -84,17 +86,17 @@ async function runWithTimeout({ name, stage }: SelectedStage, execution: Executi
 
   try {
     return await withTimeout(`The stage ${name}`, execution, stage.timeoutSeconds, (signal) => {
-      deadline = signal;
-      running = stage.run({ ...execution, signal, detail });
-      return running;
+      started = { signal, result: stage.run({ ...execution, signal, detail }) };
+      return started.result;
     });
   } catch (error) {
     // Only a timeout is rewritten here. `withTimeout` aborts its signal with a UserError.
-    if (!(deadline?.reason instanceof UserError)) throw error;
+    const timeout: unknown = started?.signal.reason;
+    if (!(timeout instanceof UserError)) throw error;
 
-    const message = `${deadline.reason.message}: ${lastDetail}`;
+    const message = `${timeout.message}: ${lastDetail}`;
     // Keep the lock until the stage's programs have ended.
-    await running?.catch(() => undefined);
+    await started?.result.catch(() => undefined);
     throw new UserError(message, { code: "stage_timeout", hint });
   }
 }

@@ -2,7 +2,7 @@ import type { OperationTraits } from "../../health/intent.ts";
 import type { ClusterObservation } from "../../health/observation.ts";
 import { UserError } from "../../shared/errors.ts";
 import { isNewerFormat } from "../../shared/stored-format.ts";
-import { releaseUnused } from "../execution/journal.ts";
+import { releaseUnused } from "../execution/journal-lease.ts";
 import { poll } from "../execution/poll.ts";
 import type { HeldLock } from "../ports/cluster-lock.ts";
 import { awaitsNextRun } from "../state/operation-record.ts";
@@ -44,12 +44,12 @@ export async function acquireLock(
   // A long operation releases the lock between its workflow runs. Don't replace its journal in that gap.
   if (lock.kind === "held" && ports.timeLimit && awaitsNextRun(lock.held.previous, ports.clock.now())) {
     await releaseUnused(lock.held);
-    return (await queueForLock(spec, ports, options)) ?? { kind: "refused", error: betweenRunsError() };
+    return queueForLock(spec, ports, options, betweenRunsError());
   }
   if (lock.kind !== "refused") return lock;
 
   const { error } = lock;
-  if (error.code === "lock_held") return (await queueForLock(spec, ports, options)) ?? lock;
+  if (error.code === "lock_held") return queueForLock(spec, ports, options, error);
   if (error.code !== "kubernetes_unreachable") return lock;
   if (spec.command.withoutLock || traits.lock === "late") return { kind: "without" };
 
@@ -102,19 +102,16 @@ function toRefusal(error: unknown): Extract<LockResult, { kind: "refused" }> {
   throw error;
 }
 
-/**
- * Waits for the operations that hold the lock, then tries to acquire it.
- *
- * @returns undefined if the wait times out
- */
+/** Waits for the operations that hold the lock, then tries to acquire it. */
 async function queueForLock(
   { cluster }: OperationSpec,
   ports: OperatePorts,
   options: OperateOptions,
-): Promise<LockResult | undefined> {
+  timeoutError: UserError,
+): Promise<LockResult> {
   const { write, clock } = ports;
   const signal = AbortSignal.any([options.signal, options.stop]);
-  // The holder that `onQueued` last reported, or "" for an operation that is between two runs.
+  let hasReportedWait = false;
   let reportedHolder: string | undefined;
   // Until this time, an expired lock still counts as held.
   let graceEndsAt = 0;
@@ -131,12 +128,13 @@ async function queueForLock(
     if (state.kind === "operation" && (!state.expired || clock.now() < graceEndsAt)) {
       if (state.holder.name !== reportedHolder) await ports.onQueued?.(state.holder);
       reportedHolder = state.holder.name;
+      hasReportedWait = true;
       return undefined;
     }
 
     if (state.kind === "free" && awaitsNextRun(state.record, clock.now())) {
-      if (reportedHolder === undefined) await ports.onQueued?.({ name: "an earlier run", identity: "" });
-      reportedHolder ??= "";
+      if (!hasReportedWait) await ports.onQueued?.({ name: "an earlier run", identity: "" });
+      hasReportedWait = true;
       return undefined;
     }
 
@@ -149,8 +147,9 @@ async function queueForLock(
   };
 
   const seconds = Math.min(maxQueueSeconds, (ports.timeLimitSeconds ?? Infinity) / 2);
-  return poll(attempt, { clock, signal }, seconds).catch((cause: unknown) => {
+  const lock = await poll(attempt, { clock, signal }, seconds).catch((cause: unknown) => {
     if (!signal.aborted) throw cause;
     throw new UserError("Canceled while waiting for the cluster lock", { code: "cancelled", cause });
   });
+  return lock ?? { kind: "refused", error: timeoutError };
 }

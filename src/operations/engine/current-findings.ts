@@ -48,13 +48,9 @@ export async function listShownAtEnd(
 
   const latest = execution.observer.latest();
   const hasRecoveredCluster = latest === undefined && hasSucceeded && plan.command.name !== "etcd snapshot";
-  let current: readonly GateFinding[] = findings;
-  if (hasRecoveredCluster) {
-    current = await refreshChecks(withoutResolved(findings, plan, noProblems), execution);
-  } else if (latest?.kubernetes.kind === "read") {
-    const remaining = { keys: listProblems(latest), hasUnhealthyNode: !areAllHealthy(latest) };
-    current = await refreshChecks(withoutResolved(findings, plan, remaining), execution);
-  }
+  const remaining = hasRecoveredCluster ? noProblems : problemsIn(latest);
+  const current =
+    remaining === "unknown" ? findings : await refreshChecks(withoutResolved(findings, plan, remaining), execution);
 
   const isComplete = hasSucceeded && completesReplaced(plan, replaced, latest);
   return current.filter(({ code }) => !(isComplete && code === "operation_unfinished")).map(withoutObstacleHint);
@@ -93,6 +89,11 @@ interface Problems {
 
 const noProblems: Problems = { keys: new Set(), hasUnhealthyNode: false };
 
+function problemsIn(observation: ClusterObservation | undefined): Problems | "unknown" {
+  if (observation?.kubernetes.kind !== "read") return "unknown";
+  return { keys: listProblems(observation), hasUnhealthyNode: !areAllHealthy(observation) };
+}
+
 /** Drops the findings whose problem is gone. Findings about checks are left to `refreshChecks`. */
 function withoutResolved(findings: readonly GateFinding[], plan: OperationPlan, remaining: Problems) {
   const keysAtStart = listProblems(plan.observation);
@@ -112,7 +113,7 @@ async function refreshChecks(findings: readonly GateFinding[], { cluster, ports,
   if (failures === undefined) return findings;
 
   return findings.flatMap((finding) => {
-    if (!isAboutCheck(finding) || failures.some((now) => now.finding.message === finding.message)) return finding;
+    if (!isAboutCheck(finding) || failures.some((one) => one.finding.message === finding.message)) return finding;
     const now = failures.find(({ check }) => finding.message.includes(checkTitle(check)))?.finding;
     return now ? { ...finding, code: now.code, message: now.message, evidence: [] } : [];
   });

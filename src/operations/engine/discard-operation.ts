@@ -8,7 +8,7 @@
 
 import type { Abortable } from "../../health/probes.ts";
 import { shortList } from "../../shared/plain-text.ts";
-import { releaseUnused } from "../execution/journal.ts";
+import { releaseUnused } from "../execution/journal-lease.ts";
 import type { ClusterLock } from "../ports/cluster-lock.ts";
 import { mayBeCordoned } from "../state/node-attempt.ts";
 import { isFinished, type OperationRecord, openChangeOf } from "../state/operation-record.ts";

@@ -242,9 +242,12 @@ function listFailed({ plan, fieldsToSet }: Attempt, after: readonly NodeFields[]
   const hasChangeToBlock = filterByPart(failedParts, after).some(({ fields }) => fields.some(isChange));
 
   // Include the current fields, because a resumed operation can revert values that an earlier run applied.
-  const now = new Map(after.map(({ node, fields }) => [node.name, fields]));
-  const both = fieldsToSet.map(({ node, fields }) => ({ node, fields: [...fields, ...(now.get(node.name) ?? [])] }));
-  return filterByPart(hasChangeToBlock ? failedParts : plan.intent.traits.setsParts, both);
+  const current = new Map(after.map(({ node, fields }) => [node.name, fields]));
+  const touched = fieldsToSet.map(({ node, fields }) => ({
+    node,
+    fields: fields.concat(current.get(node.name) ?? []),
+  }));
+  return filterByPart(hasChangeToBlock ? failedParts : plan.intent.traits.setsParts, touched);
 }
 
 /**
@@ -265,9 +268,8 @@ function createOwnValueTest({ before }: Attempt, execution: Execution) {
 }
 
 function listReverted({ journal }: Execution): readonly string[] {
-  return journal
-    .nodes()
-    .flatMap(({ name }) => (journal.writesOn(name).some(({ step }) => step === "revert") ? name : []));
+  const names = journal.nodes().map(({ name }) => name);
+  return names.filter((name) => journal.writesOn(name).some(({ step }) => step === "revert"));
 }
 
 /**

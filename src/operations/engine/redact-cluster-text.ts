@@ -87,28 +87,25 @@ export function createProgressRedactor({ observation, redactor }: OperationPlan)
     steps: node.steps.map(redactStep),
   }));
   // The plan's findings have been through `redactFindings`. A *late* warning is added while the operation runs.
-  const redactLate = (finding: GateFinding): GateFinding => ({
+  const redactLateWarning = (finding: GateFinding): GateFinding => ({
     ...redactNames({ ...finding, evidence: finding.evidence.map(redactor.liveText) }),
     code: finding.code,
   });
-  const redactAll = memoizeByIdentity((findings: readonly GateFinding[]) =>
-    redactor.data(findings.map((finding) => (isLateWarning(finding) ? redactLate(finding) : finding))),
+  const redactProgressFindings = memoizeByIdentity((findings: readonly GateFinding[]) =>
+    redactor.data(findings.map((finding) => (isLateWarning(finding) ? redactLateWarning(finding) : finding))),
   );
 
   return (progress: OperationProgress): Safe<OperationProgress> => ({
     ...redact<OperationProgress>({ ...progress, nodes: [], findings: [] }),
     nodes: progress.nodes.map(redactNode),
-    findings: redactAll(progress.findings),
+    findings: redactProgressFindings(progress.findings),
   });
 }
 
 function memoizeByIdentity<Key extends object, Result>(compute: (key: Key) => Result): (key: Key) => Result {
   const results = new WeakMap<Key, Result>();
   return (key) => {
-    const cached = results.get(key);
-    if (cached !== undefined) return cached;
-
-    const result = compute(key);
+    const result = results.get(key) ?? compute(key);
     results.set(key, result);
     return result;
   };

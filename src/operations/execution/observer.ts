@@ -139,13 +139,24 @@ export class Observer {
     const chosen = new Set(this.#nodes.filter((node) => isAlwaysRead(node) || due.has(node.name)));
     this.#outdated.clear();
 
+    const first = await this.#readWithPods(chosen, isAlwaysRead);
+    const { kubernetes } = first;
+    const withChangedNodeObject = this.#nodes.filter(
+      (node) => !chosen.has(node) && mayDiffer(this.#lastOf(node), kubernetes),
+    );
+    const observe = async (node: Node) => ({ node, reading: await this.#probes.nodes.observe(node, { signal }) });
+    const further = await pMap(withChangedNodeObject, observe, { concurrency, signal });
+    this.#remember([...first.nodes, ...further], kubernetes);
+    return { ...first, nodes: this.#nodes.map((node) => this.#lastOf(node).observed) };
+  }
+
+  async #readWithPods(chosen: ReadonlySet<Node>, isAlwaysRead: (node: Node) => boolean): Promise<ClusterObservation> {
+    const { signal } = this.#timing;
     const needsPods = (node: Node) => isAlwaysRead(node) || this.#lastOf(node).lacksPodNetwork;
     const readsAllPods = chosen.size === this.#nodes.length;
     const podHosts = this.#nodes.filter(needsPods).map((node) => kubernetesNameOf(this.#lastOf(node)));
-    const first = await observeCluster([...chosen], this.#probes, {
-      signal,
-      podsOn: readsAllPods ? undefined : podHosts,
-    });
+    const podsOn = readsAllPods ? undefined : podHosts;
+    const first = await observeCluster([...chosen], this.#probes, { signal, podsOn });
 
     // If a node has registered or been renamed since its last reading, its pods were requested under the wrong name.
     const hasNewName = (observed: ObservedNode) => {
@@ -153,15 +164,7 @@ export class Observer {
       return kubernetesNode !== undefined && !podHosts.includes(kubernetesNode.name);
     };
     const lacksPods = !readsAllPods && first.nodes.filter(({ node }) => isAlwaysRead(node)).some(hasNewName);
-    const kubernetes = lacksPods ? await this.#probes.kubernetes.observe({ signal }) : first.kubernetes;
-
-    const withChangedNodeObject = this.#nodes.filter(
-      (node) => !chosen.has(node) && mayDiffer(this.#lastOf(node), kubernetes),
-    );
-    const observe = async (node: Node) => ({ node, reading: await this.#probes.nodes.observe(node, { signal }) });
-    const further = await pMap(withChangedNodeObject, observe, { concurrency, signal });
-    this.#remember([...first.nodes, ...further], kubernetes);
-    return { ...first, kubernetes, nodes: this.#nodes.map((node) => this.#lastOf(node).observed) };
+    return lacksPods ? { ...first, kubernetes: await this.#probes.kubernetes.observe({ signal }) } : first;
   }
 
   /** Returns the names of the workers to read even if their Kubernetes Node is unchanged. */

@@ -157,12 +157,15 @@ async function decidePlan(plan: OperationPlan, comparison: Comparison, context: 
     return notifyOrIdle(openPush, { kind: "unchanged" }, plan);
   }
 
-  const obstacle = findBlockingNotice(plan, comparison, context);
-  if (obstacle) return notifyOrIdle(openPush, obstacle, plan);
+  const blockingNotice = findBlockingNotice(plan, comparison, context);
+  if (blockingNotice) return notifyOrIdle(openPush, blockingNotice, plan);
 
-  const origin = await findApproval(plan, comparison, context);
-  if (typeof origin === "string") return notifyOrIdle(openPush, { kind: "asked", reason: origin }, plan);
-  return { kind: "execute", sync: { origin, command: "sync", sha, validAt: sha, digest: plan.digest.value } };
+  const approvalOrReason = await findApproval(plan, comparison, context);
+  if (typeof approvalOrReason === "string")
+    return notifyOrIdle(openPush, { kind: "asked", reason: approvalOrReason }, plan);
+
+  const sync = { origin: approvalOrReason, command: "sync", sha, validAt: sha, digest: plan.digest.value };
+  return { kind: "execute", sync };
 }
 
 /** Returns a notice if the sync is suspended, blocked or waiting, regardless of any approval. */

@@ -7,9 +7,9 @@
 
 import { isWindowOpen } from "../../desired/cluster/windows.ts";
 import { isUpgraderConflict } from "../../health/gates/gate-upgraders.ts";
-import { recordedCommand } from "../continue-operation.ts";
 import { changedSince, jobsPart } from "../engine/planning/compare-digests.ts";
 import type { OperationPlan } from "../engine/planning/operation-spec.ts";
+import { recordedCommand } from "../recorded-command.ts";
 import { describeInvalidReason, findInvalidReason, isFromGit } from "../state/approval.ts";
 import type { Push } from "../state/merge-schema.ts";
 import { isUnfinishedAfterCordon } from "../state/node-attempt.ts";
@@ -65,12 +65,12 @@ export async function decideUnfinished(
   const resume = (validAt: string) => decideResume(journal, plan, { hold, validAt }, openPush);
   // A command may have applied an open pull request, so it follows that branch.
   const head = approval.kind === "command" ? await context.history.readHead(approval.pullRequest) : context.sha;
-  const change = await whyPlanChanged(journal, head, plan, context);
-  if (change === undefined) return windowWait ?? resume(context.sha);
+  const deviation = await compareAndRecord(journal, head, plan, context);
+  if (deviation === undefined) return windowWait ?? resume(context.sha);
 
   // With the old commit as `validAt`, the operation finishes the drained node, and then pauses for the newer commit.
-  const canFinishNode = hasLeftDrained(journal) && !(await whyPlanChanged(journal, revision, plan, context));
-  return canFinishNode ? resume(revision) : { kind: "cannot-resume", reason: change, plan };
+  const canFinishNode = hasLeftDrained(journal) && !(await compareAndRecord(journal, revision, plan, context));
+  return canFinishNode ? resume(revision) : { kind: "cannot-resume", reason: deviation, plan };
 }
 
 function decideWindowWait(journal: OperationRecord, push: Push | undefined, { cluster, ports }: SyncContext) {
@@ -123,7 +123,7 @@ export async function whyApprovalInvalid(
  * For a paused automatic sync, the search for conflicts also updates the last-applied record.
  * @param branchPlan the plan of a plain `sync` at `context.sha`, which is reused if possible
  */
-async function whyPlanChanged(
+async function compareAndRecord(
   journal: ApprovedJournal,
   sha: string | undefined,
   branchPlan: OperationPlan,

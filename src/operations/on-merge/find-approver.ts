@@ -2,7 +2,7 @@
 
 import type { Identity } from "../../chatops/permission.ts";
 import type { Cluster } from "../../desired/cluster/cluster.ts";
-import { recordedCommand } from "../continue-operation.ts";
+import { recordedCommand } from "../recorded-command.ts";
 import type { MergedPull, Push } from "../state/merge-schema.ts";
 import type { JournalApproval } from "../state/operation-record.ts";
 import type { Branch } from "./merge-ports.ts";

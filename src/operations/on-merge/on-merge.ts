@@ -6,40 +6,19 @@
 import { isAbsence } from "../../health/absent-workers.ts";
 import { errorsOf } from "../../health/gate.ts";
 import { UserError } from "../../shared/errors.ts";
-import type { OperatePorts, OperationPlan } from "../engine/planning/operation-spec.ts";
+import type { OperatePorts } from "../engine/planning/operation-spec.ts";
 import { retryOutage } from "../execution/poll.ts";
 import { obstacleOf } from "../rules/obstacles.ts";
 import { isAborted, isFromGit } from "../state/approval.ts";
-import type { MergeState, Push } from "../state/merge-schema.ts";
+import type { Push } from "../state/merge-schema.ts";
 import type { OperationProgress, Reason } from "../state/operation.ts";
 import { timeLimitCode, waitingCode } from "../state/operation-record.ts";
 import { type ApprovedSync, decideSync, type SyncDecision } from "./decide-sync.ts";
-import {
-  findPush,
-  formatPush,
-  isApprovalFor,
-  isOpen,
-  lastRefusal,
-  readPushes,
-  recipientOf,
-  seemsOpen,
-} from "./find-push.ts";
+import { findPush, formatPush, isApprovalFor, readPushes, recipientOf } from "./find-push.ts";
 import type { MergeNotice } from "./merge-notice.ts";
-import type { Branch, MergeOutcome, OnMergeContext, StoredBranch } from "./merge-ports.ts";
+import type { Branch, OnMergeContext, StoredBranch } from "./merge-ports.ts";
+import { recordCurrentPush, reportOnPush } from "./report-on-push.ts";
 import { withDesired } from "./signatures.ts";
-
-/** The notices that conclude a push, and what its check run then shows. Other notices leave the push open. */
-const finalOutcomeByNotice: Partial<Record<MergeNotice["kind"], MergeOutcome>> = {
-  asked: "asked",
-  cancelled: "cancelled",
-  failed: "failed",
-  "not-active": "not-active",
-  outdated: "failed",
-  partial: "partial",
-  succeeded: "succeeded",
-  suspended: "suspended",
-  unchanged: "succeeded",
-};
 
 /** Decides whether a sync should start or resume, and posts any notice. The caller executes the sync. */
 export async function followMerges(context: OnMergeContext): Promise<SyncDecision> {
@@ -152,21 +131,12 @@ type EndedSync = Pick<ApprovedSync, "origin" | "resumes">;
 type SyncEnd = Pick<OperationProgress, "state" | "nodes"> &
   Partial<Pick<OperationProgress, "findings">> & { readonly reason?: Omit<Reason, "hint"> };
 
-/**
- * Reports how the operation ended.
- *
- * @returns whether the workflow has to run again now
- */
+/** Reports how the operation ended, and returns whether the workflow has to run again now. */
 export async function concludeSync(sync: EndedSync, end: SyncEnd, branch: StoredBranch): Promise<boolean> {
   const { history } = branch;
   const { origin } = sync;
   const notice = noticeOf(sync, end);
-  if (notice) {
-    const isOwn = ({ id }: Push) => id === origin.push;
-    const push = (await readPushes(branch)).recent.find(isOwn) ?? (await findPush(branch, isOwn));
-    if (push) await reportOnPush(push, notice, branch);
-    else await history.notify(recipientOf(origin), notice);
-  }
+  if (notice) await reportToOrigin(origin, notice, branch);
 
   // Read the branch again, because more pushes may have arrived during the sync.
   const sha = (await history.readHead()) ?? branch.sha;
@@ -188,6 +158,13 @@ export async function concludeSync(sync: EndedSync, end: SyncEnd, branch: Stored
   // After a success, an open push needs another run, unless it is our own push that waits for powered-off workers.
   const waitsForWorkers = notice?.kind === "partial" && openPush !== undefined && isApprovalFor(origin, openPush);
   return end.state === "succeeded" && openPush !== undefined && !waitsForWorkers;
+}
+
+async function reportToOrigin(origin: EndedSync["origin"], notice: MergeNotice, branch: StoredBranch): Promise<void> {
+  const isOwn = ({ id }: Push) => id === origin.push;
+  const push = (await readPushes(branch)).recent.find(isOwn) ?? (await findPush(branch, isOwn));
+  if (push) await reportOnPush(push, notice, branch);
+  else await branch.history.notify(recipientOf(origin), notice);
 }
 
 /** Marks the open push as succeeded if a command has left nothing to sync. */
@@ -234,75 +211,4 @@ export async function cancelOpenPush(requester: string, branch: StoredBranch): P
   const { openPush: push } = await readPushes(branch);
   if (push) await reportOnPush(push, { kind: "cancelled", reason: `${requester} aborted the sync`, nodes: [] }, branch);
   return push && formatPush(push);
-}
-
-/**
- * Posts a notice, and records the push's outcome if the notice is final. Powered-off workers keep the push open.
- *
- * The state in the cluster is saved last, so that an interrupted run can't lose a notice.
- */
-async function reportOnPush(
-  push: Push,
-  notice: MergeNotice,
-  branch: StoredBranch,
-  plan?: OperationPlan,
-): Promise<void> {
-  const { history, lock } = branch;
-  const storedPush = await recordCurrentPush(push, branch);
-  const outcome = finalOutcomeByNotice[notice.kind];
-  if (outcome === undefined) return history.notify(push, notice, plan);
-
-  // Don't wait again for a worker that was synced and has been powered off since.
-  const awaitedWorkers = storedPush?.status.kind === "waiting-for-workers" ? storedPush.status.workers : [];
-  const isFirstOutcome = storedPush === undefined || storedPush.status.kind === "open";
-  const offWorkers = listOffWorkers(notice, branch).filter((name) => isFirstOutcome || awaitedWorkers.includes(name));
-  const staysOpen = offWorkers.length > 0;
-  await history.notify(push, notice.kind === "partial" ? { ...notice, isOpen: staysOpen } : notice, plan);
-  // The list of awaited workers can only shrink, so the same length means that there is nothing new to record.
-  if (staysOpen && offWorkers.length === awaitedWorkers.length) return;
-
-  await history.showOutcome(push, staysOpen ? "waiting" : outcome);
-  if (storedPush === undefined) return;
-
-  // `verifyMerge` rejects plans from before `refusedAt`, which may include this push's unsynced changes.
-  const refusedAt = ["asked", "failed", "cancelled", "suspended"].includes(outcome) ? push.at : storedPush.refusedAt;
-  const suspendedAt = outcome === "suspended" ? push.at : storedPush.suspendedAt;
-  // A push that changed the nodes restarts the soak, even if a later push reverts it.
-  const hadNothingToDo = plan?.nodes.every(({ unchanged }) => unchanged);
-  const endsSoak = isFirstOutcome && !hadNothingToDo;
-  const status = staysOpen ? { kind: "waiting-for-workers" as const, workers: offWorkers } : { kind: "ended" as const };
-  const handled = { push, status, refusedAt, suspendedAt };
-  // `null` removes the stored soak, and `undefined` keeps it.
-  await lock.saveMerges({ handled, soak: endsSoak ? null : undefined }, branch);
-}
-
-/** Lists the powered-off workers that scheduled runs may still sync under the push's approval. */
-function listOffWorkers(notice: MergeNotice, { cluster }: Branch): readonly string[] {
-  if (notice.kind !== "partial" || cluster.onMerge !== "sync") return [];
-  return notice.findings.flatMap(({ code, node }) => (code === "node_off" && node ? [node] : []));
-}
-
-/**
- * Stores a push as the cluster's current push, and marks earlier open pushes as superseded.
- *
- * @returns the stored entry. Undefined while the Kubernetes API is down, or if a later push has replaced this push.
- */
-async function recordCurrentPush(push: Push, branch: StoredBranch): Promise<MergeState["handled"]> {
-  const { stored, recent } = await readPushes(branch);
-  const position = recent.findIndex(({ id }) => id === push.id);
-  if (stored === undefined || position === -1) return undefined;
-  if (stored.handled?.push.id === push.id) return stored.handled;
-
-  const earlierPushes = recent.slice(position + 1);
-  for (const earlier of earlierPushes) {
-    // Ask both the cluster and the check runs, which alone have the outcomes from an API outage.
-    if (!isOpen(earlier, stored) || !(await seemsOpen(earlier, branch))) continue;
-    await branch.history.notify(earlier, { kind: "superseded", by: formatPush(push) });
-    await branch.history.showOutcome(earlier, "superseded");
-  }
-
-  const refusedAt = lastRefusal(earlierPushes, stored);
-  const handled = { push, status: { kind: "open" }, refusedAt, suspendedAt: stored.handled?.suspendedAt } as const;
-  await branch.lock.saveMerges({ handled }, branch);
-  return handled;
 }

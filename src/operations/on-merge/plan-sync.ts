@@ -2,10 +2,10 @@ import { clusterAt } from "../../desired/layouts/discover-nodes.ts";
 import { errorsFirst, type GateFinding } from "../../health/gate.ts";
 import { isUpgraderConflict } from "../../health/gates/gate-upgraders.ts";
 import { isAboutFiles } from "../../shared/errors.ts";
-import { recordedCommand } from "../continue-operation.ts";
 import type { OperationPlan } from "../engine/planning/operation-spec.ts";
 import { requireLookups } from "../engine/planning/require-lookups.ts";
 import { prepareOperation } from "../operate.ts";
+import { recordedCommand } from "../recorded-command.ts";
 import type { OnMergeContext } from "./merge-ports.ts";
 
 /** Plans a sync at the context's commit. Manual changes are only warnings, because callers require confirmation. */

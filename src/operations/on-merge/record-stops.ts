@@ -3,8 +3,8 @@
 import { compareFields, isChange } from "../../diff/compare-fields.ts";
 import { openKeyedHash } from "../../diff/keyed-hash.ts";
 import { isAbsence } from "../../health/absent-workers.ts";
-import { recordedCommand } from "../continue-operation.ts";
 import type { OperationPlan } from "../engine/planning/operation-spec.ts";
+import { recordedCommand } from "../recorded-command.ts";
 import { matchFailures, withFailed } from "../rules/failed-changes.ts";
 import { recordFor } from "../rules/last-applied.ts";
 import { suspendedSince, withCancel, withResumption } from "../rules/suspension.ts";

@@ -35,7 +35,9 @@ export function resetNode(node: Node, requested: ResetRequest, facts: NodeFacts 
     summary: summarize(node, request, comesBack),
     status: async (view) => status(view, comesBack),
     run: async (context) => {
-      await reset(context, request, comesBack);
+      if (status(context, comesBack) === "started") await cleanUpAfterEarlierReset(context);
+      else await reset(context, request, comesBack);
+
       if (comesBack) return;
       if (request.reboot) return verifyWiped(context, "Then run `continue`.");
       await context.step("verify", async (detail) =>
@@ -81,17 +83,19 @@ function status(view: NodeView, comesBack: boolean): TaskStatus {
   return reading.kind === "read" ? "pending" : "started";
 }
 
+async function cleanUpAfterEarlierReset(context: NodeContext): Promise<void> {
+  const { node, observation } = context;
+  await waitUntilGone(context);
+  if (node.role === "controlplane") {
+    if (etcdMembers(observation.nodes).length === 0) throw membersUnknownError(node);
+    await removeMember(context, memberOf(observation, node));
+  }
+  await uncordonCurrentNode(context);
+}
+
 async function reset(context: NodeContext, request: ResetRequest, comesBack: boolean): Promise<void> {
   const { node, reading, observation, ports, signal } = context;
   const isControlPlane = node.role === "controlplane";
-
-  if (status(context, comesBack) === "started") {
-    // The node went down after an earlier run sent the reset. Only etcd and Kubernetes still need cleaning up.
-    await waitUntilGone(context);
-    if (isControlPlane && etcdMembers(observation.nodes).length === 0) throw membersUnknownError(node);
-    if (isControlPlane) await removeMember(context, memberOf(observation, node));
-    return uncordonCurrentNode(context);
-  }
 
   const facts = factsOf(node, reading);
   requirePartitions(node, request);

@@ -140,7 +140,7 @@ const runAgainHint = "Check the node's console, then run `<command>`.";
 
 async function waitUntilBootedWithoutEtcdData(context: WaitContext, step: "install" | "reboot"): Promise<void> {
   const { node, ports } = context;
-  await waitFor(context, step, async (observed) => {
+  await waitFor(context, step, "waits for etcd", async (observed) => {
     const { reading } = observed;
     if (reading.kind === "maintenance") return "it is in maintenance mode";
     if (reading.kind !== "read") return "it is unreachable";
@@ -184,7 +184,7 @@ function recover(context: WaitContext, snapshot: VerifiedSnapshot, execution: Ex
 
 /** Waits until etcd and Kubernetes are available. The restore can still fail after the bootstrap call returns. */
 function waitForApi(context: WaitContext): Promise<void> {
-  return waitFor(context, "verify", async (observed) => {
+  return waitFor(context, "verify", "etcd and Kubernetes are available", async (observed) => {
     if (etcdService(observed)?.state === "Failed") {
       const hint = "Run `talosctl service etcd` to see why. Then restore again, with another snapshot if needed.";
       throw new UserError(`etcd on ${context.node.name} could not restore the snapshot`, { code: "node_failed", hint });
@@ -201,6 +201,7 @@ function waitForApi(context: WaitContext): Promise<void> {
 function waitFor(
   context: WaitContext,
   step: "install" | "reboot" | "verify",
+  successDetail: string,
   findProblem: (observed: ObservedNode) => Promise<string | undefined>,
 ): Promise<void> {
   const { node, ports } = context;
@@ -208,8 +209,7 @@ function waitFor(
 
   return context.step(step, async (detail) => {
     const problem = await waitWhile(check, context, setupSeconds(context), detail);
-    if (problem === undefined)
-      return detail(step === "verify" ? "etcd and Kubernetes are available" : "waits for etcd");
+    if (problem === undefined) return detail(successDetail);
     throw new UserError(`${node.name} isn't ready after ${setupSeconds(context)} seconds: ${problem}`, {
       code: "node_timeout",
       hint: runAgainHint,

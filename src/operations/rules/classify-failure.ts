@@ -1,13 +1,12 @@
-/** Maps a failed action to an obstacle (see obstacles.ts), and decides whether to revert the change. */
+/** Maps a failed action to an obstacle (see obstacles.ts), and decides whether it counts against the change. */
 
 import { quorumOf } from "../../health/etcd-members.ts";
 import { isUnreachableSymptom, type Symptom } from "../../health/node-symptoms.ts";
 import type { ClusterObservation } from "../../health/observation.ts";
-import { hasSentConfig, mayHaveRebooted } from "../state/node-attempt.ts";
 import { type Baseline, baselineOf, type NodeRecord, openChangeOf, waitingCode } from "../state/operation-record.ts";
 import { type ObstacleName, obstacleOf, obstacles } from "./obstacles.ts";
 import type { Failure } from "./rollout.ts";
-import { isReachable, type RolloutNode, type RolloutScope } from "./rollout-scope.ts";
+import type { RolloutScope } from "./rollout-scope.ts";
 
 /** Returns the key under which the journal stores a symptom, such as `service/etcd`. */
 export function keyOf({ kind, name }: Symptom): string {
@@ -85,56 +84,4 @@ function othersTookQuorum(name: string, { nodes }: ClusterObservation): boolean 
   const controlPlane = nodes.filter(({ node }) => node.role === "controlplane");
   const unreachable = controlPlane.filter(({ node, reading }) => node.name !== name && reading.kind === "problem");
   return controlPlane.length - unreachable.length < quorumOf(controlPlane.length);
-}
-
-/**
- * Checks whether a failed node is reverted. It has to be unhealthy, and a failed revert is never repeated.
- *
- * As a rule, a revert needs `autoRevert`, a failure that isn't tolerated, and a plan that covers the revert. For
- * example, m02 is reverted if its kubelet exits with a new config. The exceptions are commented below.
- */
-export function canRevert(node: RolloutNode, failure: Failure, scope: RolloutScope): boolean {
-  const { name, entry } = node;
-  const { plan } = scope;
-  if (failure.symptoms === undefined || failure.action === "revert" || failure.action === "undo") return false;
-  if (revertRebootsRunner(node, scope)) return false;
-  // Resume a revert that was interrupted by a lost connection.
-  if (entry.phase.kind === "reverting") return true;
-
-  const mayRevert = plan.settings.autoRevert && !isTolerated(name, failure, scope);
-  // `watch` rechecks a node outside its task, so the journal says whether a revert is still safe. See late-revert.ts.
-  if (failure.action === "watch") return mayRevert && canRevertLate(node, scope);
-  if (!plansRevert(node) || baselineOf(entry)?.config === undefined) return false;
-
-  // Talos would restore the old config anyway, so `mayRevert` doesn't matter.
-  const isInTryMode = openChangeOf(entry)?.revertsAt !== undefined;
-  if (isInTryMode) return true;
-
-  const obstacle = obstacleOfSymptoms(failure.symptoms, entry);
-  // Talos has already rolled back the upgrade. Only a config that came with the upgrade is left to revert.
-  if (obstacle === "rolled_back") return mayRevert && hasSentConfig(entry);
-  // A node that hasn't come back can't be told to revert.
-  return mayRevert && obstacle !== "node_lost";
-}
-
-/** Checks whether a revert could reboot the runner's node, because an earlier run rebooted it for the change. */
-export function revertRebootsRunner({ name, entry }: RolloutNode, { plan }: RolloutScope): boolean {
-  return name === plan.runnerNode && (mayHaveRebooted(entry) || entry.revertible?.hasRebooted === true);
-}
-
-/** Checks whether a verified node can be reverted. It must not reboot while another node is down for its change. */
-function canRevertLate({ name, entry: { revertible } }: RolloutNode, { nodes }: RolloutScope): boolean {
-  if (revertible === undefined) return false;
-
-  const isDown = (other: RolloutNode) =>
-    openChangeOf(other.entry) && other.entry.attempt?.disruption && !isReachable(other);
-  return !revertible.hasRebooted || ![...nodes.values()].some((other) => other.name !== name && isDown(other));
-}
-
-/** Checks whether the approved plan covers a revert of the node in this run. */
-function plansRevert({ entry, task, takesRunnerDown }: RolloutNode): boolean {
-  if (!task?.revertible || takesRunnerDown) return false;
-
-  const isFromAnotherOperation = task.unchanged && !entry.attempt?.hasChanged;
-  return !isFromAnotherOperation;
 }

@@ -69,12 +69,12 @@ export function decide(plan: Rollout, journal: RolloutJournal, state: ObservedSt
 
 /** Marks the verified nodes as done and updates the check baseline, if no check has become worse. */
 function settle(scope: RolloutScope): Decision | undefined {
-  const { checks } = scope.state;
-  if (checks === undefined || findWorseChecks(scope).length > 0) return undefined;
+  const { failedChecks } = scope.state;
+  if (failedChecks === undefined || findWorseChecks(scope).length > 0) return undefined;
 
   const stable = idleNodes(scope).filter(({ entry }) => entry.phase.kind === "stable");
   const nodes = stable.map(({ name }) => name);
-  const knownFailures = hashFailures(checks);
+  const knownFailures = hashFailures(failedChecks);
   const changesJournal =
     nodes.length > 0 ||
     !isDeepStrictEqual({ kind: "recorded", failures: knownFailures }, scope.journal.carryover.checkBaseline);

@@ -16,8 +16,8 @@ export function canRunChecks({ nodes, state }: RolloutScope<ClusterAndActions>):
 }
 
 /** Checks whether to discard the results of the check Jobs: the cluster is about to change, or can't be checked. */
-export function outdatesChecks(next: Decision, { tasks }: Rollout, { checks }: ObservedState): boolean {
-  if (checks === undefined || next.kind === "run-before-jobs") return true;
+export function outdatesChecks(next: Decision, { tasks }: Rollout, { failedChecks }: ObservedState): boolean {
+  if (failedChecks === undefined || next.kind === "run-before-jobs") return true;
 
   const changesNothing = ({ kind, node }: Action) =>
     kind === "change" && tasks.some(({ intent, unchanged }) => intent.node.name === node && unchanged);
@@ -56,7 +56,7 @@ function idOf({ apiVersion, kind, name, namespace, labelSelector, expr }: Failed
  * Ceph has `HEALTH_ERR` after the sysctl is applied to m01, the check is worse, and m02 waits.
  */
 export function findWorseChecks({ journal, state }: RolloutScope): readonly FailedCheck[] {
-  return (state.checks ?? []).filter((failed) => isWorse(failed, journal.carryover.checkBaseline));
+  return (state.failedChecks ?? []).filter((failed) => isWorse(failed, journal.carryover.checkBaseline));
 }
 
 /** Checks whether a check is unreadable, or has a failure that a recorded baseline lacks. */
@@ -88,10 +88,10 @@ export function waitsForChecks(
   scope: RolloutScope,
   { isDisruptive }: { readonly isDisruptive: boolean },
 ): readonly Wait[] {
-  const { checks } = scope.state;
-  if (checks === undefined) return [cannotRun(scope)];
+  const { failedChecks } = scope.state;
+  if (failedChecks === undefined) return [cannotRun(scope)];
 
-  const blocking = isDisruptive ? checks : findWorseChecks(scope);
+  const blocking = isDisruptive ? failedChecks : findWorseChecks(scope);
   return blocking.map(toWait);
 }
 

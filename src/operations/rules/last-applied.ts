@@ -107,8 +107,7 @@ export function withDeliveries(
 ): LastApplied {
   const begun = nodes.filter(({ node }) => deliveries?.has(node.name) && node.address in applied.nodes);
   return updateFields(applied, begun, (field, record, node) => {
-    // `withSent` appends the new value to the earlier ones, so a list with one value means that nothing was sent.
-    const sent = record.lastAppliedValues.length > 1 ? record.lastAppliedValues.at(-1) : undefined;
+    const sent = unconfirmedValueOf(record);
     if (sent === undefined || field.live.includes(sent)) return record;
 
     const delivery = deliveryOf(field, node, deliveries);
@@ -146,6 +145,8 @@ export function withUnrecorded(applied: LastApplied, nodes: readonly NodeFields[
 }
 
 const withValues = (record: FieldRecord, lastAppliedValues: readonly string[]) => ({ ...record, lastAppliedValues });
+/** Returns the value that `withSent` has appended to the earlier ones, if any. */
+const unconfirmedValueOf = ({ lastAppliedValues: all }: FieldRecord) => (all.length > 1 ? all.at(-1) : undefined);
 /** Removes duplicates, and moves or appends `last` to the end, which is the place of the value being sent. */
 const endWith = (values: readonly string[], last: string) => [...new Set(values.filter((one) => one !== last)), last];
 

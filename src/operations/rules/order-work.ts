@@ -1,8 +1,8 @@
-/** Chooses the next nodes, and which of them may change concurrently. Used for both planning and execution. */
+/** Chooses the next nodes. Used for both planning and execution. */
 
 import type { WorkerLimit } from "../../desired/cluster/cluster.ts";
 import { isLeader } from "../../health/etcd-members.ts";
-import { countEvictions, type Evictions, type NodeEvictions } from "../../health/gates/gate-budgets.ts";
+import { countEvictions, type Evictions } from "../../health/gates/gate-budgets.ts";
 import { findKubernetesNode } from "../../health/kubernetes-objects.ts";
 import { isRepair } from "../../health/repair.ts";
 import { sharesZone, surveyWorkers, type WorkerSurvey } from "../../health/survey-workers.ts";
@@ -42,6 +42,7 @@ const priorities = [
   "leader",
 ] as const;
 
+export type QueuedNode = RolloutNode<PlannedTask>;
 type Priority = (typeof priorities)[number];
 
 /** What limits the workers that change at the same time. */
@@ -65,8 +66,8 @@ export function isOneByOne({ maxUnavailable = 1, topologyKey }: WorkerLimit): bo
 
 export interface Queue {
   /** The candidates to start next. The concurrency limits always allow the first node once nothing else is running. */
-  readonly next: readonly RolloutNode<PlannedTask>[];
-  readonly running: readonly RolloutNode<PlannedTask>[];
+  readonly next: readonly QueuedNode[];
+  readonly running: readonly QueuedNode[];
   readonly capacity: Capacity;
 }
 
@@ -85,7 +86,7 @@ export function findNext(scope: RolloutScope<ClusterAndActions>): Queue {
  * Groups the nodes whose work isn't finished by priority, the most urgent first.
  * A group keeps the order of the plan.
  */
-export function groupUnfinished(scope: RolloutScope<ClusterAndActions>): readonly RolloutNode<PlannedTask>[][] {
+export function groupUnfinished(scope: RolloutScope<ClusterAndActions>): readonly QueuedNode[][] {
   const unfinished = [...scope.nodes.values()].filter(hasTask).filter(({ entry }) => !isFinished(entry));
   const groups = Map.groupBy(unfinished, (node) => priorityOf(node, scope));
   return priorities.map((priority) => groups.get(priority)).filter((group) => group !== undefined);
@@ -97,7 +98,7 @@ export function groupUnfinished(scope: RolloutScope<ClusterAndActions>): readonl
  * The plan's order isn't enough for a resumed operation, because that order changes with the etcd leader. A drained
  * node must be back in service before the next drain.
  */
-export function priorityOf(node: RolloutNode<PlannedTask>, scope: RolloutScope<ClusterAndActions>): Priority {
+export function priorityOf(node: QueuedNode, scope: RolloutScope<ClusterAndActions>): Priority {
   const { name, entry, task, observed, isDrained, takesRunnerDown } = node;
   if (isRepair(scope.state.cluster, name, scope.plan.intent)) return "repair";
   // Another run has to change the runner's node, so that node keeps its place in the plan.
@@ -123,7 +124,7 @@ function holdsMissingApp(
 }
 
 /** Checks whether the node's work must wait for a maintenance window. A repair is exempt until the node recovers. */
-export function needsWindow(node: RolloutNode<PlannedTask>, scope: RolloutScope<ClusterAndActions>): boolean {
+export function needsWindow(node: QueuedNode, scope: RolloutScope<ClusterAndActions>): boolean {
   return isDisruptive(node.task) && priorityOf(node, scope) !== "repair";
 }
 
@@ -151,11 +152,11 @@ export function capacityOf({ plan, journal, state: { cluster } }: RolloutScope<C
  * @param pending nodes of one priority
  */
 export function selectNextNodes(
-  pending: readonly RolloutNode<PlannedTask>[],
+  pending: readonly QueuedNode[],
   runningCount: number,
   capacity: Capacity,
   scope: RolloutScope<ClusterAndActions>,
-): readonly RolloutNode<PlannedTask>[] {
+): readonly QueuedNode[] {
   const [head] = pending;
   if (head === undefined) return [];
   if (head.goesAlone || capacity.isOneByOne) return [head];
@@ -164,129 +165,39 @@ export function selectNextNodes(
   const inZone = firstZone(peers, capacity.survey);
   const canary = inZone.find((node) => isCanary(node, capacity));
   // Finish the nodes that an interrupted run left drained before starting a new canary.
-  const hasLeftovers = priorityOf(head, scope) === "drained" && inZone.some(isExempt);
+  const hasLeftovers = priorityOf(head, scope) === "drained" && inZone.some(skipsCanaryAndBudgets);
   if (canary !== undefined && !hasLeftovers) return [canary];
 
   const freeSlots = Math.max(1, capacity.survey.allowed - runningCount);
   const length = capacity.evictions ? lookAhead * capacity.survey.allowed : freeSlots;
-  const exempt = inZone.filter(isExempt);
-  const others = inZone.filter((node) => !isExempt(node));
+  const exempt = inZone.filter(skipsCanaryAndBudgets);
+  const others = inZone.filter((node) => !skipsCanaryAndBudgets(node));
   return [...exempt, ...others].slice(0, length);
 }
 
 /** Returns the nodes of the alphabetically first zone. The order is stateless, so a resumed run finishes its zone. */
-function firstZone(
-  nodes: readonly RolloutNode<PlannedTask>[],
-  survey: WorkerSurvey,
-): readonly RolloutNode<PlannedTask>[] {
+function firstZone(nodes: readonly QueuedNode[], survey: WorkerSurvey): readonly QueuedNode[] {
   const first = nodes.reduce((best, node) => (isInEarlierZone(node, best, survey) ? node : best));
   return nodes.filter(({ name }) => sharesZone(survey, name, first.name));
 }
 
 /** Compares the zones of two nodes by name. A node without a zone label (`isOwn`) comes after all named zones. */
-function isInEarlierZone(
-  one: RolloutNode<PlannedTask>,
-  other: RolloutNode<PlannedTask>,
-  { zones }: WorkerSurvey,
-): boolean {
+function isInEarlierZone(one: QueuedNode, other: QueuedNode, { zones }: WorkerSurvey): boolean {
   const [zone, otherZone] = [zones.get(one.name), zones.get(other.name)];
   if (zone === undefined || zone.isOwn) return false;
   return otherZone === undefined || otherZone.isOwn || zone.name < otherZone.name;
 }
 
-function isCanary(node: RolloutNode<PlannedTask>, { verified }: Capacity): boolean {
-  return !isExempt(node) && !verified[changeOf(node)];
+function isCanary(node: QueuedNode, { verified }: Capacity): boolean {
+  return !skipsCanaryAndBudgets(node) && !verified[changeOf(node)];
 }
 
 /** Checks whether a node is exempt from canaries and budgets, because it is unchanged or we already drained it. */
-function isExempt({ task, entry, isDrained }: RolloutNode<PlannedTask>): boolean {
+export function skipsCanaryAndBudgets({ task, entry, isDrained }: QueuedNode): boolean {
   return task.unchanged || (isDrained && openChangeOf(entry)?.changeKind !== undefined);
 }
 
 /** Returns the kind of change that has begun on the node, or else the kind that its task plans. */
-export function changeOf({ task, entry }: RolloutNode<PlannedTask>): string {
+export function changeOf({ task, entry }: QueuedNode): string {
   return openChangeOf(entry)?.changeKind ?? kindOfChange(task);
-}
-
-/** Checks whether a node may start while `others` are changing. The node's gates are evaluated separately. */
-export function canRunConcurrently(
-  node: RolloutNode<PlannedTask>,
-  others: readonly RolloutNode<PlannedTask>[],
-  capacity: Capacity,
-): boolean {
-  if (others.length === 0) return true;
-
-  const together = [...others, node];
-  if (capacity.isOneByOne || together.some(({ goesAlone }) => goesAlone) || !hasRoom(together, capacity)) return false;
-  if (isExempt(node)) return true;
-  return (
-    isVerifiedEnough(changeOf(node), others, capacity) &&
-    fitsBudgets(node, others, capacity) &&
-    !canDeadlock(together, capacity)
-  );
-}
-
-/** Checks that the nodes, plus the workers that are already down, fit in `maxUnavailable` and share one zone. */
-function hasRoom(together: readonly RolloutNode<PlannedTask>[], { survey }: Capacity): boolean {
-  const unavailable = [...new Set([...survey.down, ...together.map(({ name }) => name)])];
-  const [first = ""] = unavailable;
-  return unavailable.length <= survey.allowed && unavailable.every((name) => sharesZone(survey, first, name));
-}
-
-/**
- * Checks whether a change has been verified often enough to start on one more worker at the same time.
- *
- * A change that is verified on n workers may be under way on n + 1. So batches grow as 1, 2, 4, 8. The first worker
- * with a change is its canary, and no other change runs beside it.
- */
-function isVerifiedEnough(
-  change: string,
-  others: readonly RolloutNode<PlannedTask>[],
-  { verified }: Capacity,
-): boolean {
-  const changing = others.filter(({ task, entry }) => !task.unchanged || openChangeOf(entry) !== undefined);
-  if (changing.length === 0) return true;
-
-  const timesVerified = verified[change] ?? 0;
-  const hasCanary = timesVerified === 0 || changing.some((other) => !verified[changeOf(other)]);
-  const alike = changing.filter((other) => changeOf(other) === change);
-  return !hasCanary && alike.length <= timesVerified;
-}
-
-/**
- * Checks that the disruption budgets allow a node's drain beside the drains of the others.
- *
- * For example, a budget allows one disruption. If w01 and w02 each have one of its pods, they don't go together. If w02
- * has two of its pods and w01 has none, they do: w02 evicts one pod after the other, as it would alone. That exception
- * ends while the budget lacks pods, because w01 may have none only since its drain has evicted them.
- */
-function fitsBudgets(
-  node: RolloutNode<PlannedTask>,
-  others: readonly RolloutNode<PlannedTask>[],
-  capacity: Capacity,
-): boolean {
-  return [...evictionsOf(node, capacity)].every(([budget, own]) => {
-    const byOthers = others.reduce((sum, other) => sum + (evictionsOf(other, capacity).get(budget) ?? 0), 0);
-    const hasItToItself = byOthers === 0 && !budget.lacksPods;
-    return hasItToItself || own + byOthers <= budget.disruptionsAllowed;
-  });
-}
-
-/**
- * Checks whether two drains could wait for each other.
- *
- * For example, w01 has two pods of one app and w02 has two of another, and each budget allows one disruption. The
- * second pod can leave only when the first one runs elsewhere. If the only free place is the other node, which is
- * cordoned, neither drain ends.
- */
-function canDeadlock(together: readonly RolloutNode<PlannedTask>[], capacity: Capacity): boolean {
-  const waitsForReplacementPod = (node: RolloutNode<PlannedTask>) =>
-    [...evictionsOf(node, capacity)].some(([budget, own]) => own > Math.max(budget.disruptionsAllowed, 1));
-  return together.filter(waitsForReplacementPod).length > 1;
-}
-
-/** Counts the pods of each budget that the node's drain evicts. */
-function evictionsOf({ name, task }: RolloutNode<PlannedTask>, { evictions }: Capacity): NodeEvictions {
-  const counts = task.intent.drains ? evictions?.get(name) : undefined;
-  return counts ?? new Map();
 }

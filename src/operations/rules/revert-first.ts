@@ -43,10 +43,10 @@ const guardHint =
  * checks with `onFailure: revert` are ignored, because they are known to fail as a result of a faulty change.
  */
 export function waitsBeforeRevert(scope: RolloutScope, now: number): readonly Wait[] {
-  const { checks } = scope.state;
-  if (checks === undefined) return waitsForChecks(scope, { isDisruptive: true });
+  const { failedChecks } = scope.state;
+  if (failedChecks === undefined) return waitsForChecks(scope, { isDisruptive: true });
 
-  const guards = checks.filter(({ check }) => guardsRevert(check));
+  const guards = failedChecks.filter(({ check }) => guardsRevert(check));
   if (guards.length === 0) return waitsForMovedApps(scope, now);
   return guards.map((failed) => ({ ...toWait(failed), hint: guardHint }));
 }

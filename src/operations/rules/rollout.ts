@@ -34,7 +34,7 @@ export interface ObservedState {
   /** The task status of each node that is next, or the reason why the status couldn't be read. */
   readonly statuses: ReadonlyMap<string, TaskStatus | Reason>;
   /** The checks that fail. Undefined if the checks weren't run: see `canRunChecks`. */
-  readonly checks: readonly FailedCheck[] | undefined;
+  readonly failedChecks: readonly FailedCheck[] | undefined;
   /** The evicted apps that should be back by now. */
   readonly apps?: readonly AppStatus[];
   /** The Jobs with `when: before` have yet to run. */

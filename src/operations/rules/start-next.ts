@@ -12,12 +12,13 @@ import {
   openChangeOf,
   resumeSeconds,
 } from "../state/operation-record.ts";
-import { isDisruptive, type PlannedTask, type TaskStatus } from "../state/planned-task.ts";
+import { isDisruptive, type TaskStatus } from "../state/planned-task.ts";
 import { waitsForApps } from "./await-apps.ts";
+import { canRunConcurrently } from "./can-run-concurrently.ts";
 import { evaluateGates, type GateResult } from "./evaluate-gates.ts";
 import { findWorseChecks, waitsForChecks } from "./failing-checks.ts";
 import { obstacleOf } from "./obstacles.ts";
-import { canRunConcurrently, changeOf, priorityOf, type Queue } from "./order-work.ts";
+import { changeOf, priorityOf, type Queue, type QueuedNode } from "./order-work.ts";
 import { isRemedy, isReverting, waitsBeforeRevert } from "./revert-first.ts";
 import type { ChangeAction, Decision, Wait } from "./rollout.ts";
 import { isRevertOf, type RolloutNode, type RolloutScope } from "./rollout-scope.ts";
@@ -70,12 +71,12 @@ function holdBack(
 
 /** Checks whether a node can start. Only a `pending` task is gated, because other tasks have made their change. */
 function checkReadiness(
-  node: RolloutNode<PlannedTask>,
-  concurrent: readonly RolloutNode<PlannedTask>[],
+  node: QueuedNode,
+  concurrent: readonly QueuedNode[],
   scope: RolloutScope,
   now: number,
 ): Readiness {
-  const taskReadiness = readStatus(node, scope, now);
+  const taskReadiness = checkTaskReadiness(node, scope, now);
   const hasMadeChange = taskReadiness.kind === "go" && taskReadiness.status !== "pending";
   if (hasMadeChange) return node.takesRunnerDown ? { kind: "hand-over" } : taskReadiness;
 
@@ -100,8 +101,8 @@ function holdOrAwaitApps(reason: Reason, scope: RolloutScope): Readiness {
 }
 
 function preflightChecks(
-  node: RolloutNode<PlannedTask>,
-  concurrent: readonly RolloutNode<PlannedTask>[],
+  node: QueuedNode,
+  concurrent: readonly QueuedNode[],
   scope: RolloutScope,
   now: number,
 ): GateResult {
@@ -118,7 +119,7 @@ function preflightChecks(
   // Neither the checks nor the apps can recover before a drained node is back.
   if (gates.kind === "refuse" || mayRemediate(node, scope) || priorityOf(node, scope) === "drained") return gates;
   // Let the running actions finish, because the checks can only run while no node is drained.
-  if (state.checks === undefined && state.running.size > 0) return { kind: "wait", waits: [] };
+  if (state.failedChecks === undefined && state.running.size > 0) return { kind: "wait", waits: [] };
 
   const forGates = gates.kind === "wait" ? gates.waits : [];
   const waits = [...forGates, ...waitsForRecovery(node, scope, now)];
@@ -126,11 +127,11 @@ function preflightChecks(
 }
 
 /** Checks whether the work may fix the failing checks or missing apps, and therefore doesn't wait for them. */
-function mayRemediate({ name, task }: RolloutNode<PlannedTask>, { plan, state, journal }: RolloutScope): boolean {
+function mayRemediate({ name, task }: QueuedNode, { plan, state, journal }: RolloutScope): boolean {
   return isRepair(state.cluster, name, plan.intent) || isRemedy(task.intent, journal);
 }
 
-function waitsForRecovery(node: RolloutNode<PlannedTask>, scope: RolloutScope, now: number): readonly Wait[] {
+function waitsForRecovery(node: QueuedNode, scope: RolloutScope, now: number): readonly Wait[] {
   if (isRevertOf(node.name, scope.journal)) return waitsBeforeRevert(scope, now);
 
   const forApps = isDisruptive(node.task) ? waitsForApps(scope.state.apps) : [];
@@ -143,17 +144,17 @@ function waitsForRecovery(node: RolloutNode<PlannedTask>, scope: RolloutScope, n
  * Work that passes `mayRemediate` skips the Jobs, because pods may be unable to run. But the Jobs may protect data, so
  * they still run before a reboot that isn't a repair, if all checks pass.
  */
-function needsBeforeJobs(node: RolloutNode<PlannedTask>, scope: RolloutScope): boolean {
+function needsBeforeJobs(node: QueuedNode, scope: RolloutScope): boolean {
   const { state } = scope;
   if (!state.awaitsBeforeJobs || state.cluster.kubernetes.kind !== "read") return false;
   if (!mayRemediate(node, scope)) return true;
 
-  const allChecksPass = state.checks?.length === 0;
+  const allChecksPass = state.failedChecks?.length === 0;
   return priorityOf(node, scope) !== "repair" && node.task.intent.disrupts && allChecksPass;
 }
 
 /** Returns the status of the node's task, or a wait if the node or the Kubernetes API is unreachable. */
-function readStatus(node: RolloutNode<PlannedTask>, scope: RolloutScope, now: number): Readiness {
+function checkTaskReadiness(node: QueuedNode, scope: RolloutScope, now: number): Readiness {
   const { plan, state } = scope;
   const { name, observed, entry } = node;
   const priority = priorityOf(node, scope);
@@ -182,7 +183,7 @@ function waitForAnswer(message: string, hint?: string, seconds?: number): Readin
 
 /** Waits for a node that an earlier run took down. Returns undefined once the task can resume and verify the node. */
 function awaitBoot(
-  { name, task, observed, entry }: RolloutNode<PlannedTask>,
+  { name, task, observed, entry }: QueuedNode,
   { plan, state }: RolloutScope,
   now: number,
 ): Readiness | undefined {
@@ -203,7 +204,7 @@ function awaitBoot(
   return { kind: "refuse", reason: { code: "node_timeout", message: `Cannot resume on ${name}: ${why}`, hint } };
 }
 
-function toAction(node: RolloutNode<PlannedTask>, status: TaskStatus, scope: RolloutScope): ChangeAction {
+function toAction(node: QueuedNode, status: TaskStatus, scope: RolloutScope): ChangeAction {
   const { name, entry } = node;
   const change = changeOf(node);
   return {
@@ -218,6 +219,6 @@ function toAction(node: RolloutNode<PlannedTask>, status: TaskStatus, scope: Rol
 
 /** Checks that no check has become worse. If the checks can't run, as during a drain, uses the recorded result. */
 function haveChecksPassed(entry: NodeRecord, scope: RolloutScope): boolean {
-  if (scope.state.checks === undefined) return baselineOf(entry)?.passedChecks === true;
+  if (scope.state.failedChecks === undefined) return baselineOf(entry)?.passedChecks === true;
   return findWorseChecks(scope).length === 0;
 }

@@ -46,7 +46,7 @@ export async function bootstrapEtcd(
   let isSent = false;
   // Returns a reason to try again, or undefined when etcd has been bootstrapped.
   const attempt = async () => {
-    const start = await confirmStart(execution);
+    const start = await observeStartOrRefuse(execution);
     if (start.kind === "started") return undefined;
     if (start.kind === "unknown") return start.why;
 
@@ -73,7 +73,7 @@ export async function bootstrapEtcd(
  *
  * In that case, the cluster endpoint leads to etcd nodes that are missing from the repository.
  */
-async function confirmStart(execution: Execution): Promise<EtcdStart> {
+async function observeStartOrRefuse(execution: Execution): Promise<EtcdStart> {
   const first = await observeStart(execution);
   if (first.kind !== "waiting") return first;
 

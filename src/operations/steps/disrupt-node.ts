@@ -1,13 +1,11 @@
 /** Wraps a disruptive step: takes the node out of service first, and returns it to service afterward. */
 
 import { describePending, pendingInstall } from "../../diff/install-record.ts";
-import { etcdOf, etcdService, hasLeader } from "../../health/etcd-members.ts";
-import type { EtcdFacts } from "../../health/observation.ts";
 import { UserError } from "../../shared/errors.ts";
-import { type NodeContext, type StepContext, unplanned, type WaitContext } from "../execution/node-task.ts";
-import { poll, retryKubernetes, waitWhile } from "../execution/poll.ts";
-import type { Detail } from "../execution/record-progress.ts";
+import { type NodeContext, unplanned, type WaitContext } from "../execution/node-task.ts";
+import { retryKubernetes, waitWhile } from "../execution/poll.ts";
 import { findUnhealthy } from "../execution/unhealthy-node.ts";
+import { moveLeader } from "./move-leader.ts";
 import { whyOutOfService } from "./wait-for-node.ts";
 
 /** How long to wait for a failed node to recover. Kubernetes needs time to notice that a node is up again. */
@@ -29,7 +27,8 @@ export interface Disruption {
  * @throws UserError that includes the node's state
  */
 export async function disruptNode(context: NodeContext, { afterDrain, act, wait }: Disruption): Promise<void> {
-  refuseUnplanned(context);
+  // The approval and the gates only cover planned disruptions.
+  if (!context.task.intent.disrupts) throw unplanned(context.node, "reboot");
   await context.snapshot();
   await context.endPreparation();
 
@@ -49,11 +48,6 @@ export async function takeDown(context: NodeContext, act: Disruption["act"]): Pr
   await context.gate();
   await moveLeader(context);
   await act();
-}
-
-/** Throws unless the plan disrupts the node, because the approval and the gates only cover planned disruptions. */
-function refuseUnplanned({ node, task }: NodeContext): void {
-  if (!task.intent.disrupts) throw unplanned(node, "reboot");
 }
 
 /** Uncordons the node if talos-chatops cordoned it. */
@@ -105,78 +99,4 @@ async function uncordonIfHealthy(context: WaitContext): Promise<void> {
 async function findProblem(context: WaitContext): Promise<string | undefined> {
   const [symptom] = await whyOutOfService(context, await context.ports.probes.nodes.observe(context.node, context));
   return symptom?.text;
-}
-
-/** The timeout for an etcd leadership transfer, which usually takes less than a second. */
-const electionSeconds = 30;
-
-/** Moves etcd's leadership away before the node goes down, so that the cluster needs no election. */
-async function moveLeader(context: NodeContext): Promise<void> {
-  const { node, signal } = context;
-  if (node.role !== "controlplane") return;
-
-  const etcd = await requireEtcdStatus(context);
-  if (etcd === undefined || etcd.memberId !== etcd.leaderId) return;
-
-  const voters = etcd.members?.filter(({ isLearner }) => !isLearner);
-  if (voters?.length === 1) return;
-
-  await context.write("move-leader", async (detail) => {
-    await context.ports.nodeControl.forfeitLeadership(node, { signal });
-    await waitForLeader(context, detail);
-  });
-}
-
-/**
- * Reads the status of the node's etcd member. Returns undefined only if Talos reports no healthy etcd service.
- *
- * @throws UserError `unreachable` if the status can't be read, because the node may still be the leader
- */
-async function requireEtcdStatus(context: NodeContext): Promise<EtcdFacts | undefined> {
-  const { node, ports, signal } = context;
-  const read = async () => {
-    const reading = await ports.probes.nodes.observe(node, { signal });
-    if (reading.kind !== "read") return undefined;
-    const isConclusive = reading.facts.etcd || !etcdService({ node, reading })?.healthy;
-    return isConclusive ? reading.facts : undefined;
-  };
-  const readAgain = async () => {
-    await poll(read, context, electionSeconds);
-    // Another node may have failed during the wait.
-    await context.gate();
-    return read();
-  };
-
-  const facts = (await read()) ?? (await readAgain());
-  if (facts !== undefined) return facts.etcd;
-  throw leaderUnknownError(node.name);
-}
-
-function leaderUnknownError(name: string): UserError {
-  return new UserError(`Cannot check whether ${name} leads etcd: the node is unreachable`, {
-    code: "unreachable",
-    hint: "Run `continue` when the node is reachable again.",
-  });
-}
-
-async function waitForLeader(context: StepContext, detail: Detail): Promise<void> {
-  const { node, ports, signal } = context;
-  let wasLastReadUnreachable = false;
-  const read = async () => {
-    const reading = await ports.probes.nodes.observe(node, { signal });
-    wasLastReadUnreachable = reading.kind === "problem";
-    const etcd = etcdOf({ node, reading });
-    const hasMoved = etcd !== undefined && etcd.leaderId !== etcd.memberId && hasLeader(etcd);
-    return hasMoved ? etcd : undefined;
-  };
-
-  const moved = await poll(read, context, electionSeconds);
-  if (wasLastReadUnreachable) throw leaderUnknownError(node.name);
-  if (moved === undefined) {
-    const message = `${node.name} still leads etcd after ${electionSeconds} seconds`;
-    throw new UserError(message, { code: "node_timeout", hint: "Run `etcd status` to check the other members." });
-  }
-
-  const leader = moved.members?.find(({ id }) => id === moved.leaderId)?.hostname;
-  if (leader !== undefined) detail(`to ${leader}`);
 }

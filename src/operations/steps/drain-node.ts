@@ -87,8 +87,10 @@ async function evictAll(drain: Drain): Promise<Drained> {
     const pods = await retry(() => control.podsOn(drain.nodeName, { signal }), drain);
     const listedAt = clock.now();
     updateLeaving(pods, drain);
-    const staying = scanIfAllGone(pods, drain);
-    if (leaving.size === 0) return { evicted, deleted, remaining: staying };
+    if (leaving.size === 0) {
+      const remaining = refillLeaving(pods, drain);
+      if (leaving.size === 0) return { evicted, deleted, remaining };
+    }
 
     const next = nextToLeave(entriesOf(drain), budgets);
     const due = next.filter(({ pod, nextAt }) => !pod.deleting && nextAt <= clock.now());
@@ -128,13 +130,8 @@ function countAsGone({ pod, wasDeleted }: LeavingPod, drain: Drain): void {
   drain.progressAt = drain.clock.now();
 }
 
-/**
- * Scans for more pods to evict, but only after all known pods are gone.
- *
- * @returns the pods that stay on the node, or an empty list if no scan was due
- */
-function scanIfAllGone(pods: readonly KubernetesPod[], drain: Drain): readonly RemainingPod[] {
-  if (drain.leaving.size > 0) return [];
+/** Scans for more pods to evict, and returns the pods that stay on the node. */
+function refillLeaving(pods: readonly KubernetesPod[], drain: Drain): readonly RemainingPod[] {
   drain.scans++;
 
   const staying: RemainingPod[] = [];

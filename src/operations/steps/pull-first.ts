@@ -29,13 +29,17 @@ export async function pullFirst(wanted: readonly ImagePull[], execution: Executi
   const pulls = wanted.filter((pull) => !pulled.has(keyOf(pull)));
   if (pulls.length === 0 || journal.nodes().some(({ attempt }) => attempt)) return undefined;
 
-  const failures: Failure[] = [];
+  let failedNode: Node | undefined;
   try {
     if (checkStop(execution) ?? (await execution.reasonToPause?.({ disrupts: true }))) return undefined;
-    await progress.step(undefined, "pull", (detail) => pullAll(pulls, execution, failures, detail));
+    await progress.step(undefined, "pull", async (detail) => {
+      const [failure] = await pullAll(pulls, execution, detail);
+      failedNode = failure?.node;
+      if (failure) throw failure.error;
+    });
     return undefined;
   } catch (error) {
-    return pauseOrFail(error, execution, failures[0]?.node);
+    return pauseOrFail(error, execution, failedNode);
   }
 }
 
@@ -49,12 +53,12 @@ interface Failure {
 }
 
 /**
- * Runs the pulls. After a failure or a stop, only running pulls are finished. Fills `failures` in the order of the
- * plan and throws the first error, so the caller finds that error's node in `failures[0]`.
+ * Runs the pulls, and returns their failures. After a failure or a stop, only running pulls are finished.
  *
  * When the workflow run is short of time, each image is pulled on only one node, to leave time for a batch of nodes.
  */
-async function pullAll(pulls: readonly ImagePull[], execution: Execution, failures: Failure[], detail: Detail) {
+async function pullAll(pulls: readonly ImagePull[], execution: Execution, detail: Detail) {
+  const failures: Failure[] = [];
   let count = 0;
   const startedImages = new Set<string>();
   const attempt = async (pull: ImagePull, position: number) => {
@@ -74,8 +78,7 @@ async function pullAll(pulls: readonly ImagePull[], execution: Execution, failur
   };
 
   await pMap(pulls, attempt, { concurrency });
-  failures.sort((a, b) => a.position - b.position);
-  if (failures[0]) throw failures[0].error;
+  return failures.toSorted((a, b) => a.position - b.position);
 }
 
 /** Pulls an image, unless this process has already pulled it on that node. */

@@ -105,7 +105,9 @@ async function runHook(job: KubernetesJob, execution: Execution): Promise<JobRes
 
   try {
     show(undefined);
-    result = (await stopEarlierHook(execution)) ?? (await runJob(job, execution, { onCreate, onPending: show }));
+    const problem = await stopEarlierHook(execution);
+    if (problem === undefined) result = await runJob(job, execution, { onCreate, onPending: show });
+    else result = { kind: "unknown", text: `can't start (${problem})`, log: [] };
     // Unless the Job has certainly ended, `stopEarlierHook` has to check it. Only a finished Job is `kept` for its log.
     const hasEnded = result.kind === "passed" || result.kept !== undefined;
     if (hasEnded) execution.journal.update({ carryover: { runningHook: undefined } });
@@ -122,9 +124,9 @@ const stopSeconds = 120;
 /**
  * Deletes a hook that is left from a timeout or a killed run, and waits for its pod, which could undo the next hook.
  *
- * @returns the next hook's result if the earlier hook can't be stopped, otherwise undefined
+ * @returns why the earlier hook can't be stopped, or undefined on success
  */
-async function stopEarlierHook(execution: Execution): Promise<JobResult | undefined> {
+async function stopEarlierHook(execution: Execution): Promise<string | undefined> {
   const { journal, ports, signal } = execution;
   const hook = journal.current().carryover.runningHook;
   if (hook === undefined || !(await isOurCopy(hook, execution))) return undefined;
@@ -136,10 +138,7 @@ async function stopEarlierHook(execution: Execution): Promise<JobResult | undefi
     return `the pod of the earlier Job ${jobTitle(hook)} doesn't stop`;
   };
 
-  const problem = await waitWhile(() => retryKubernetes(stop, execution), execution, stopSeconds).catch(
-    toMessageOrRethrow,
-  );
-  return problem === undefined ? undefined : { kind: "unknown", text: `can't start (${problem})`, log: [] };
+  return waitWhile(() => retryKubernetes(stop, execution), execution, stopSeconds).catch(toMessageOrRethrow);
 }
 
 /** Checks that a Job is a copy of a configured Job. An edited journal must not make us delete arbitrary Jobs. */

@@ -43,8 +43,9 @@ async function hasBacklog({ kubernetesName: node }: NodeFacts, { ports, signal }
 /**
  * Returns a polling function for one boot. It lists all regressions if any of them keeps the cordon, and else none.
  *
- * A failure whose cause is on the node keeps the cordon as long as it lasts. An inconclusive one, such as a lost
- * response, keeps it for a grace period, which starts again after each definite failure.
+ * `keepsCordon` exempts some failures even if their cause is on the node, such as a pod that may need a pending pod.
+ * Any other definite failure keeps the cordon as long as it lasts. An inconclusive one, such as a lost response, keeps
+ * it for a grace period, which starts again after each definite failure.
  */
 function watchBoot({ node }: NodeView, mayFillUp: boolean, execution: Execution): FindRegressions {
   const { journal, ports, cluster, clock, signal } = execution;

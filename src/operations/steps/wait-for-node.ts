@@ -14,7 +14,10 @@ import type { StepContext, WaitContext } from "../execution/node-task.ts";
 import { type NoteState, poll } from "../execution/poll.ts";
 import type { Detail } from "../execution/record-progress.ts";
 import { UnhealthyNodeError } from "../execution/unhealthy-node.ts";
-import { describeWaitFor, readSymptoms, unhealthy, unhealthyHint, watchForFinal } from "./verify-node.ts";
+import { readSymptoms } from "./read-symptoms.ts";
+import { unhealthy, unhealthyHint } from "./unhealthy.ts";
+import { describeWaitFor } from "./verify-node.ts";
+import { watchForFinal } from "./watch-for-final.ts";
 
 export interface BackOptions {
   /** The previous boot time, in Unix seconds. If set, the node must have rebooted since. */
@@ -57,18 +60,10 @@ export async function waitUntilBack(context: WaitContext, options: BackOptions):
   if (facts !== undefined) return facts;
   if (isRegression(symptoms[0])) throw unhealthy(node, symptoms, "rebootTimeout");
 
-  throw new UnhealthyNodeError(
-    `${node.name} didn't come back within ${durationText(seconds * 1000)}: ${symptoms[0]?.text}`,
-    {
-      code: "node_timeout",
-      hint: symptoms.some(isUnreachableSymptom)
-        ? "Check the node's console. Run `continue` when the node is back."
-        : unhealthyHint,
-      limit: "rebootTimeout",
-      node,
-      symptoms,
-    },
-  );
+  const message = `${node.name} didn't come back within ${durationText(seconds * 1000)}: ${symptoms[0]?.text}`;
+  const consoleHint = "Check the node's console. Run `continue` when the node is back.";
+  const hint = symptoms.some(isUnreachableSymptom) ? consoleHint : unhealthyHint;
+  throw new UnhealthyNodeError(message, { code: "node_timeout", hint, limit: "rebootTimeout", node, symptoms });
 }
 
 /** The interval between full readings within one boot stage. Only they show progress or a failing service. */

@@ -16,7 +16,8 @@ import type { Round } from "../state/operation-record.ts";
 import { readOwnConfig } from "../steps/read-own-config.ts";
 import type { ConfigChange } from "../steps/verify-config.ts";
 import { type UpgradeTarget, upgradeNode } from "../upgrade/upgrade-node.ts";
-import { chooseConfigTiming, configChangeOf, type NodeDrift } from "./node-goal.ts";
+import { chooseConfigTiming } from "./choose-config-timing.ts";
+import { configChangeOf, type NodeDrift } from "./node-goal.ts";
 
 /** Chooses a node's work in a round: a Talos upgrade, a config change, or both. `predictDrift` has to agree with it. */
 export async function chooseSyncTask(round: Round, drift: NodeDrift): Promise<NodeTask> {

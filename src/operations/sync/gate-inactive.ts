@@ -2,7 +2,7 @@
 import { describeInactive, type InactiveNote, joinInactive } from "../../diff/describe-inactive.ts";
 import type { GateFinding } from "../../health/gate.ts";
 import type { Trigger } from "../../talos/changes/delay-rules.ts";
-import type { Forecast } from "./plan-rounds.ts";
+import type { Forecast } from "./forecast-tasks.ts";
 
 /**
  * Reports the config changes that still aren't active after a node's last round.

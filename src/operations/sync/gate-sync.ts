@@ -11,7 +11,8 @@ import type { GateFinding } from "../../health/gate.ts";
 import { gateAbsentSkew, gateHeldProxy } from "../../health/gates/gate-absent-skew.ts";
 import { gateKubernetesApi } from "../../health/gates/gate-kubernetes.ts";
 import { gateOperation } from "../../health/gates/gate-operation.ts";
-import { gateKubernetesVersion, gateTalosPath } from "../../health/gates/gate-versions.ts";
+import { gateTalosPath } from "../../health/gates/gate-talos-path.ts";
+import { gateKubernetesVersion } from "../../health/gates/gate-versions.ts";
 import type { OperationIntent } from "../../health/intent.ts";
 import type { ClusterObservation } from "../../health/observation.ts";
 import type { Abortable } from "../../health/probes.ts";
@@ -19,8 +20,8 @@ import type { ReadAccess } from "../engine/planning/operation-spec.ts";
 import { checkRemoved, gateUpgrade } from "../upgrade-kubernetes/gate-upgrade.ts";
 import { lowestVersion } from "../upgrade-kubernetes/plan-kubernetes.ts";
 import { kubernetesTraits } from "../upgrade-kubernetes/traits.ts";
+import type { Forecast } from "./forecast-tasks.ts";
 import { replacesStaged } from "./node-goal.ts";
-import type { Forecast } from "./plan-rounds.ts";
 
 /** Checks the Talos version step that each node takes in each round. */
 export function gateTalosRounds(

@@ -1,4 +1,4 @@
-/** Compares a node with the repository, and decides when its config can be applied. */
+/** Compares a node with the repository. */
 
 import type { RebootMode } from "../../desired/cluster/cluster.ts";
 import { type DesiredNode, type DesiredState, hasConfig } from "../../desired/config/desired-node.ts";
@@ -14,18 +14,14 @@ import type { LiveNode } from "../../diff/live-nodes.ts";
 import type { DocumentDiff } from "../../diff/node-diff.ts";
 import { lacksApiServer } from "../../health/api-outage.ts";
 import { findKubernetesNode, runningComponents } from "../../health/kubernetes-objects.ts";
-import { runsTarget } from "../../health/node-state.ts";
 import type { ClusterObservation, NodeFacts } from "../../health/observation.ts";
 import { withMirrorPods } from "../../health/static-pods.ts";
 import { UserError } from "../../shared/errors.ts";
 import { type Component, imageOf, imagePlace } from "../../talos/images/kubernetes-images.ts";
 import { minorsBetween } from "../../talos/images/talos-version.ts";
 import { withoutOptions } from "../../talos/kubernetes/without-options.ts";
-import { formatPath } from "../../talos/tree/config-node.ts";
 import { encodeMachineConfig, type MachineConfig } from "../../talos/tree/machine-config.ts";
 import { Secret } from "../../talos/tree/secret.ts";
-import { optionCode } from "../../talos/validation/check-options.ts";
-import { addsUnknownNames, findNewErrors } from "../../talos/validation/find-new-errors.ts";
 import { listOlderTrustds } from "../engine/gates/gate-trustd.ts";
 import { factsOf, viewOf } from "../execution/node-task.ts";
 import { withImage } from "../steps/patch-image.ts";
@@ -193,55 +189,4 @@ export function configChangeOf(drift: NodeDrift, awaitsImage: boolean): ConfigCh
     restarts: forecastRestarts(documents, desired.node.role),
     effects: expectEffects(documents, { ...facts, role: desired.node.role, awaitsImage }),
   };
-}
-
-/**
- * Decides whether the config is applied before, with or after the Talos upgrade.
- * - `with` is the usual case, as for a sysctl. The config is staged, so that one reboot activates both.
- * - `after`: the running Talos can't read the config, such as a document that only the new version has. Or a worker's
- *   config needs the new Talos on the control plane, which is upgraded last.
- * - `before`: the installer needs the config, such as a registry mirror. That is also so for a downgrade to an older
- *   minor version.
- */
-export async function chooseConfigTiming(drift: NodeDrift): Promise<"before" | "with" | "after"> {
-  const { config, desired, documents, facts, live, target } = drift;
-  if (drift.awaitsControlPlane && documents.length > 0) return "after";
-  if (target === undefined || runsTarget(facts, target) || documents.length === 0) return "with";
-
-  // The running Talos version validates even a staged config.
-  // See Talos v1.13.9, internal/app/machined/internal/server/v1alpha1/v1alpha1_server.go.
-  if (!(await isAlsoValid(config, { on: facts.version, writtenFor: target.version }))) return "after";
-
-  // The installer parses the active config, and an older installer rejects unknown fields.
-  // See Talos v1.13.9, cmd/installer/cmd/installer/install.go.
-  const isDowngrade = (minorsBetween(facts.version, target.version) ?? 0) < 0;
-  if (isDowngrade) return "before";
-
-  // The target is newer than our tables, and the config adds a name that the running Talos may not know.
-  if (await addsUnknownNames(config, parseLiveConfig(desired.node, live).config, target.version, documents))
-    return "after";
-  return documents.some(affectsInstaller) ? "before" : "with";
-}
-
-/** Checks that a config for the Talos version `writtenFor` has no additional errors on the version `on`. */
-export async function isAlsoValid(
-  config: MachineConfig,
-  versions: { readonly on: string; readonly writtenFor: string },
-) {
-  if (versions.on === versions.writtenFor) return true;
-  // The rounds of a sync keep Kubernetes within the support matrix. Talos itself doesn't check a component's options.
-  const ignoredCodes = ["kubernetes_unsupported", optionCode];
-  return (await findNewErrors(config, versions)).every(({ code }) => ignoredCodes.includes(code));
-}
-
-/**
- * Matches the registries, `machine.install` as a whole, and its three boot loader fields, but not its image or disk.
- */
-const installerPaths = /^machine\.(registries|install($|\.(extraKernelArgs|grubUseUKICmdline|legacyBIOSSupport)))/;
-
-/** Checks whether a change affects the installer, or how its image is pulled. */
-function affectsInstaller({ id: { kind }, changes }: DocumentDiff): boolean {
-  // Only the main (v1alpha1) document has no kind.
-  if (kind !== undefined) return /^(Registry|TrustedRoots|ImageVerification)/.test(kind);
-  return changes.some(({ path }) => installerPaths.test(formatPath(path)));
 }

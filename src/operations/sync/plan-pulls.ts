@@ -2,7 +2,7 @@
 
 import type { Round } from "../state/operation-record.ts";
 import type { ImagePull } from "../steps/pull-first.ts";
-import type { Forecast } from "./plan-rounds.ts";
+import type { Forecast } from "./forecast-tasks.ts";
 
 /**
  * Lists the installer images of the remaining rounds that can be pulled now.

@@ -6,25 +6,20 @@
  * - `kubernetes` upgrades Kubernetes by one step.
  *
  * After each round, every node's Talos version supports its Kubernetes version.
- *
- * A node's *drift* is how it differs from Git. `drift.documents` is its config diff, so an empty list means that the
- * config is up to date. Planning simulates the rounds with `predictDrift`, which has to agree with `chooseSyncTask`.
  */
 
 import { isRevert, kubernetesChanges } from "../../diff/changed-values.ts";
-import { compareConfigs } from "../../diff/compare-configs.ts";
-import { pendingInstall } from "../../diff/install-record.ts";
 import type { GateFinding } from "../../health/gate.ts";
 import { supports } from "../../health/gates/gate-versions.ts";
 import { parseTalosVersion } from "../../talos/images/talos-version.ts";
 import { kubernetesReleases } from "../../talos/kubernetes/kubernetes-releases.ts";
 import { kubernetesRange, lastKnownPatch } from "../../talos/releases.ts";
-import type { NodeTask } from "../execution/node-task.ts";
 import type { Round } from "../state/operation-record.ts";
 import { findRefused } from "../upgrade-kubernetes/gate-upgrade.ts";
-import { chooseSyncTask } from "./choose-task.ts";
-import { afterKubernetes, chooseConfigTiming, type NodeDrift } from "./node-goal.ts";
-import { driftIn, listRevertDrifts } from "./split-revert.ts";
+import { chooseConfigTiming } from "./choose-config-timing.ts";
+import { nameOf, predictDrift, withVersionAfter } from "./forecast-tasks.ts";
+import type { NodeDrift } from "./node-goal.ts";
+import { listRevertDrifts } from "./split-revert.ts";
 
 export interface KubernetesDrift {
   /** The versions of all components, lowest first. */
@@ -43,7 +38,6 @@ export interface Route {
 
 /** Returns NaN for an invalid version, so that every comparison with it is false. */
 const minorOf = (version: string) => parseTalosVersion(version)?.minor ?? Number.NaN;
-const nameOf = ({ desired }: NodeDrift) => desired.node.name;
 
 /** Orders the work into rounds, starting with the rounds that revert a failed change. */
 export async function planRounds(drifts: readonly NodeDrift[], kubernetes: KubernetesDrift): Promise<Route> {
@@ -170,28 +164,6 @@ async function dropsRefusedOption(drift: NodeDrift, version: string): Promise<bo
   return (await chooseConfigTiming(drift)) !== "after";
 }
 
-/** Predicts a node's versions and config after a round. */
-async function predictDrift(round: Round, drift: NodeDrift): Promise<NodeDrift> {
-  if (!round.nodes.includes(nameOf(drift))) return drift;
-  if (round.kind === "kubernetes") return afterKubernetes(drift, round.version);
-  if (round.isRevert) return predictRevert(round, drift);
-
-  const isApplied =
-    round.kind === "config" || (round.kind === "nodes" && (await chooseConfigTiming(drift)) !== "after");
-  const upgraded = withVersionAfter(round, drift);
-  return isApplied ? { ...upgraded, current: drift.config, documents: [] } : upgraded;
-}
-
-/** Predicts the round on the reverted part of the drift alone, and then returns what is left of the whole drift. */
-async function predictRevert(round: Round, drift: NodeDrift): Promise<NodeDrift> {
-  const revertPart = driftIn(round, drift);
-  const { current, facts } = await predictDrift({ ...round, isRevert: false }, revertPart);
-  // `driftIn` keeps the same target object if the revert goes all the way to Git's image.
-  const hasReachedTarget = round.kind === "nodes" && revertPart.target === drift.target;
-  const documents = compareConfigs(drift.config, current);
-  return { ...drift, current, facts, documents, target: hasReachedTarget ? undefined : drift.target };
-}
-
 /**
  * Gives some nodes, such as unhealthy ones or a canary, their own rounds before all others.
  *
@@ -283,13 +255,6 @@ function minorsInBetween(from: string, to: string): readonly number[] {
   return length > maxSteps ? [] : Array.from({ length }, (_, index) => minorOf(from) + 1 + index);
 }
 
-function withVersionAfter(round: Round, drift: NodeDrift): NodeDrift {
-  const { target, facts } = drift;
-  if (target === undefined || !round.nodes.includes(nameOf(drift))) return drift;
-  if (round.kind !== "talos" && round.kind !== "nodes") return drift;
-  return { ...drift, facts: { ...facts, version: round.kind === "talos" ? round.version : target.version } };
-}
-
 /** Reports the first node whose Talos doesn't support one of these Kubernetes versions. */
 function findConflict(drifts: readonly NodeDrift[], versions: readonly string[]): GateFinding | undefined {
   for (const { facts, desired } of drifts) {
@@ -309,31 +274,4 @@ function findConflict(drifts: readonly NodeDrift[], versions: readonly string[])
     };
   }
   return undefined;
-}
-
-/** The predicted work on one node in one round. */
-export interface Forecast {
-  readonly round: Round;
-  /** The node as the earlier rounds leave it. */
-  readonly drift: NodeDrift;
-  /** The node's task. Undefined in a Kubernetes round. */
-  readonly task?: NodeTask;
-}
-
-/** Predicts a node's work in each of its rounds. */
-export async function forecastTasks(rounds: readonly Round[], start: NodeDrift): Promise<readonly Forecast[]> {
-  const forecasts: Forecast[] = [];
-  let drift = start;
-  for (const round of rounds.filter(({ nodes }) => nodes.includes(nameOf(start)))) {
-    const task = round.kind === "kubernetes" ? undefined : await chooseSyncTask(round, driftIn(round, drift));
-    forecasts.push({ round, drift, task });
-
-    drift = await predictDrift(round, drift);
-    if (task === undefined) continue;
-    // The install record identifies the previous Talos. A reboot ends it if the node has a new or pending install.
-    const hasInstall = task.intent.target !== undefined || pendingInstall(drift.facts) !== undefined;
-    const install = task.intent.disrupts && hasInstall ? undefined : drift.facts.install;
-    drift = { ...drift, facts: { ...drift.facts, stagedConfig: false, install } };
-  }
-  return forecasts;
 }

@@ -14,8 +14,8 @@ import type { KubernetesRound } from "../upgrade-kubernetes/plan-kubernetes.ts";
 import { currentPart, upgradeKubernetes } from "../upgrade-kubernetes/upgrade-kubernetes.ts";
 import { chooseSyncTask } from "./choose-task.ts";
 import { compareAgain, type SyncGoals } from "./compare-again.ts";
+import type { Forecast } from "./forecast-tasks.ts";
 import { planPulls } from "./plan-pulls.ts";
-import type { Forecast } from "./plan-rounds.ts";
 import { approvedConfig, readDrifts } from "./read-drifts.ts";
 import { driftIn } from "./split-revert.ts";
 

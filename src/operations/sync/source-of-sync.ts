@@ -3,8 +3,8 @@ import { imageOf, versionOf } from "../../talos/images/kubernetes-images.ts";
 import { hasFeature } from "../../talos/releases.ts";
 import { manifestSource } from "../upgrade-kubernetes/forecast-manifests.ts";
 import type { ManifestSource } from "../upgrade-kubernetes/list-objects.ts";
+import type { Forecast } from "./forecast-tasks.ts";
 import { imageIn } from "./node-goal.ts";
-import type { Forecast } from "./plan-rounds.ts";
 
 /**
  * Describes where the bootstrap manifests of a sync come from.

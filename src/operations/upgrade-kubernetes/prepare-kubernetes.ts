@@ -196,33 +196,33 @@ async function planCluster(
 
   const from = lowestVersion(kubernetes.facts) ?? kubernetes.facts.version;
   const inOrder = [...nodes.filter(isControlPlane), ...nodes.filter((node) => !isControlPlane(node))];
-  const planOne = async (node: Node): Promise<NodeResult> => {
+  const planOne = async (node: Node): Promise<NodeAndPlan | UnplannedNode> => {
     try {
       const read = await readNode(node, observation, access, signal);
-      if (!read.live) return read;
-      return { ...read, plan: planNode(read.live, { version: to, desiredImage }, kubernetes.facts.pods) };
+      if (read.kind !== "read") return read;
+      const plan = planNode(read.live, { version: to, desiredImage }, kubernetes.facts.pods);
+      return { kind: "planned", live: read.live, plan };
     } catch (error) {
       if (!(error instanceof UserError)) throw error;
-      return { finding: unplannable(node.name, error) };
+      return { kind: "refused", finding: unplannable(node.name, error) };
     }
   };
 
   const results = await pMap(inOrder, planOne, { concurrency: readConcurrency });
-  const plans = results.flatMap(({ plan }) => plan ?? []);
+  const planned = results.filter((result) => result.kind === "planned");
+  const plans = planned.map(({ plan }) => plan);
   return {
     plan: { from, to, nodes: from === to ? plans : ensureChangedNode(plans, `bootstrap manifests: ${from} → ${to}`) },
-    liveNodes: results.flatMap(({ live }) => live ?? []),
-    nodeErrors: results.flatMap(({ finding }) => finding ?? []),
+    liveNodes: planned.map(({ live }) => live),
+    nodeErrors: results.flatMap((result) => (result.kind === "refused" ? [result.finding] : [])),
   };
 }
 
 const isControlPlane = ({ role }: Node): boolean => role === "controlplane";
 
-interface NodeResult {
-  readonly live?: LiveKubernetesNode;
-  readonly plan?: KubernetesNodePlan;
-  readonly finding?: GateFinding;
-}
+type UnplannedNode = { readonly kind: "skipped" } | { readonly kind: "refused"; readonly finding: GateFinding };
+type ReadNode = { readonly kind: "read"; readonly live: LiveKubernetesNode };
+type NodeAndPlan = { readonly kind: "planned"; readonly live: LiveKubernetesNode; readonly plan: KubernetesNodePlan };
 
 /**
  * Reads a node's config and components.
@@ -234,17 +234,17 @@ async function readNode(
   observation: ClusterObservation,
   { nodes, liveNodes }: PreparePorts["access"],
   signal: AbortSignal,
-): Promise<NodeResult> {
+): Promise<ReadNode | UnplannedNode> {
   const observed = observation.nodes.find((candidate) => candidate.node.name === node.name);
   const kubernetesNode = observed && findKubernetesNode(observed, observation.kubernetes);
-  if (observed?.reading.kind !== "read" || kubernetesNode === undefined) return {};
-  if (observed.reading.facts.stagedConfig) return { finding: stagedConfigError(node) };
+  if (observed?.reading.kind !== "read" || kubernetesNode === undefined) return { kind: "skipped" };
+  if (observed.reading.facts.stagedConfig) return { kind: "refused", finding: stagedConfigError(node) };
 
   const [read, facts] = await Promise.all([liveNodes.read(node, { signal }), nodes.components(node, { signal })]);
   if (read.kind !== "read") throw new UserError(read.problem.message, { code: "unreachable", hint: read.problem.hint });
   // A config may have been staged since the observation.
-  if (read.live.persistentConfig !== undefined) return { finding: stagedConfigError(node) };
-  return { live: { node, kubernetesNode, facts, config: read.live.config } };
+  if (read.live.persistentConfig !== undefined) return { kind: "refused", finding: stagedConfigError(node) };
+  return { kind: "read", live: { node, kubernetesNode, facts, config: read.live.config } };
 }
 
 /**

@@ -7,8 +7,9 @@ import type { DesiredVersion } from "../../desired/config/desired-node.ts";
 import { valueFiles } from "../../desired/config/node-variables.ts";
 import { builtOf, type DesiredResult } from "../../desired/layouts/desire-nodes.ts";
 import { asRelease } from "../../desired/layouts/versions/read-versions.ts";
+import { once } from "../../shared/memoize.ts";
 import { imageOf, imagePlace, versionOf } from "../../talos/images/kubernetes-images.ts";
-import type { ConfigNode } from "../../talos/tree/config-node.ts";
+import { type ConfigNode, childrenOf } from "../../talos/tree/config-node.ts";
 import type { MachineConfig } from "../../talos/tree/machine-config.ts";
 import type { SuggestedChange } from "../state/operation.ts";
 import type { KubernetesPlan } from "./plan-kubernetes.ts";
@@ -72,7 +73,7 @@ export async function suggestChange(
   if (outdated.length === 0) return undefined;
 
   const changes = await findChanges(plan.to, outdated, repository);
-  const remaining = outdatedImages(plan, repository.cluster, await tryChanges(plan.to, changes, outdated, repository));
+  const remaining = outdatedImages(plan, repository.cluster, await renderWith(plan.to, changes, outdated, repository));
   const values = new Map(remaining.map(({ path, after }) => [`${path} ${after}`, { path, value: after }]));
   return { changes, unplaced: [...values.values()] };
 }
@@ -88,19 +89,15 @@ async function findChanges(
   outdated: readonly OutdatedImage[],
   { cluster, files, desired }: RepositorySources,
 ): Promise<readonly Change[]> {
-  const texts = new Map<string, readonly string[]>();
-  const linesOf = async (file: string) => {
-    const lines = texts.get(file) ?? ((await files.read(file)) ?? "").split("\n");
-    texts.set(file, lines);
-    return lines;
-  };
+  const cache = new Map<string, Promise<readonly string[]>>();
+  const linesOf = (file: string) => once(cache, file, async () => ((await files.read(file)) ?? "").split("\n"));
 
   const dataFiles = [...valueFiles(cluster.config), ...(cluster.config.definitionFiles ?? [])];
   const values = { ...cluster.config.variables, ...cluster.config.definitions };
   const candidates = [...new Set([...desired.flatMap(filesOf), ...dataFiles, defaultSettingsPath])];
 
   const changes = new Map<string, Change>();
-  const add = (file: string, line: number, before: string, oldVersion: string) => {
+  const suggestIfChanged = (file: string, line: number, before: string, oldVersion: string) => {
     const after = withVersion(before, oldVersion, to);
     if (after !== before) changes.set(`${file}:${line}`, { file, line, before, after });
   };
@@ -111,7 +108,7 @@ async function findChanges(
 
     const sourceLine = (await linesOf(file))[line - 1] ?? "";
     if (withVersion(sourceLine, oldVersion, to) !== sourceLine) {
-      add(file, line, sourceLine, oldVersion);
+      suggestIfChanged(file, line, sourceLine, oldVersion);
       continue;
     }
 
@@ -119,7 +116,7 @@ async function findChanges(
     const names = variablesIn(sourceLine).flatMap((name) => [name, ...variablesIn(String(values[name])).slice(-1)]);
     for (const candidate of candidates) {
       for (const [index, text] of (await linesOf(candidate)).entries()) {
-        if (names.some((name) => hasWord(text, name))) add(candidate, index + 1, text, oldVersion);
+        if (names.some((name) => hasWord(text, name))) suggestIfChanged(candidate, index + 1, text, oldVersion);
       }
     }
   }
@@ -130,15 +127,12 @@ async function findChanges(
 /** Lists the files that a node's config was rendered from. */
 function filesOf(result: DesiredResult): readonly string[] {
   if (result.kind === "failed") return [];
+  return (result.desired.config?.documents ?? []).flatMap(({ root }) => originFiles(root));
+}
 
-  const found = new Set<string>();
-  const walk = (node: ConfigNode) => {
-    if (node.origin !== undefined) found.add(node.origin.file);
-    if (node.kind === "list") for (const item of node.items) walk(item);
-    if (node.kind === "map") for (const item of node.entries.values()) walk(item);
-  };
-  for (const { root } of result.desired.config?.documents ?? []) walk(root);
-  return [...found];
+function originFiles(node: ConfigNode): readonly string[] {
+  const below = [...childrenOf(node)].flatMap(([, child]) => originFiles(child));
+  return node.origin === undefined ? below : [node.origin.file, ...below];
 }
 
 /** Replaces a whole version, with or without `v`. Drops the digest, which belongs to the old image. */
@@ -164,7 +158,7 @@ const hasWord = (text: string, word: string): boolean => new RegExp(`(?<!\\w)${w
  * Variables in the settings are edited in memory instead of reloaded, because only the default branch's settings are
  * trusted.
  */
-async function tryChanges(
+async function renderWith(
   to: string,
   changes: readonly Change[],
   outdated: readonly OutdatedImage[],
@@ -174,7 +168,7 @@ async function tryChanges(
     revision: files.revision,
     read: async (path, options) => {
       const text = await files.read(path, options);
-      return text === undefined ? undefined : edit(text, changes, path);
+      return text === undefined ? undefined : applyChanges(text, changes, path);
     },
     list: (directory, options) => files.list(directory, options),
   };
@@ -198,7 +192,7 @@ async function tryChanges(
   return render({ ...cluster, config, nodes }, editedFiles);
 }
 
-function edit(text: string, changes: readonly Change[], path: string): string {
+function applyChanges(text: string, changes: readonly Change[], path: string): string {
   const newLines = new Map(changes.filter(({ file }) => file === path).map(({ line, after }) => [line, after]));
   return text
     .split("\n")

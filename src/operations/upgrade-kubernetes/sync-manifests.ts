@@ -10,7 +10,7 @@ import type { Detail } from "../execution/record-progress.ts";
 import type { ManifestControl } from "../ports/kubernetes-control.ts";
 import { isWritten, objectTitle } from "../state/object-change.ts";
 import { inventoryName, objectKey, objectName, parseObjectKey, readInventory, withOwner } from "./inventory.ts";
-import { type ManifestOptions, type PlannedObject, planManifests } from "./plan-manifests.ts";
+import { type ManifestOptions, planManifests } from "./plan-manifests.ts";
 import { countPods, rolloutStatus } from "./rollout-status.ts";
 
 /** How long to retry an unknown kind. The API server needs a moment to serve a new CRD. */
@@ -45,7 +45,7 @@ export async function syncManifests(
 ): Promise<ExecutionResult | undefined> {
   const sync = { ...options, control };
   const { objects, inventory } = await retryKubernetes(() => planManifests(manifests, control, options), sync);
-  const kept = objects.filter(({ change }) => !isWritten(change));
+  const leftAlone = objects.filter(({ change }) => !isWritten(change));
   const updated = objects.filter(({ change }) => isWritten(change)).flatMap(({ desired }) => desired ?? []);
   const deleted = objects.map(({ change }) => change).filter(({ action }) => action === "delete");
 
@@ -57,8 +57,8 @@ export async function syncManifests(
 
   // Also wait for unchanged workloads, because an interrupted run may have started their rollout.
   const all = manifests.flatMap((manifest) => manifest.objects);
-  const ours = all.filter((object) => !kept.some(({ desired }) => desired === object));
-  const workloads = ours.filter(isWorkload);
+  const objectsLeftAlone = new Set(leftAlone.map(({ desired }) => desired));
+  const workloads = all.filter((object) => !objectsLeftAlone.has(object) && isWorkload(object));
   for (const object of workloads) {
     const interruption = await waitForRollout(object, sync);
     if (interruption !== undefined) return interruption;
@@ -66,7 +66,8 @@ export async function syncManifests(
   if (workloads.length > 0) await requireStable(workloads, sync);
 
   const removed = deleted.length === 0 ? "" : `, ${deleted.length} deleted`;
-  options.detail(`${updated.length} of ${all.length} objects changed${removed}${describeKept(kept)}`);
+  const kept = leftAlone.length === 0 ? "" : `; kept ${leftAlone.map(({ change }) => objectTitle(change)).join(", ")}`;
+  options.detail(`${updated.length} of ${all.length} objects changed${removed}${kept}`);
   return undefined;
 }
 
@@ -96,10 +97,6 @@ async function write(object: ManifestObject, sync: Sync): Promise<void> {
   sync.detail(titleOf(object));
   if ((await poll(attempt, sync, kindSeconds)) !== undefined) return;
   throw new UserError(`Cannot apply ${titleOf(object)}: unknown kind`, { code: "kubernetes_failed" });
-}
-
-function describeKept(kept: readonly PlannedObject[]): string {
-  return kept.length === 0 ? "" : `; kept ${kept.map(({ change }) => objectTitle(change)).join(", ")}`;
 }
 
 /**

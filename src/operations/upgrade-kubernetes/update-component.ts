@@ -10,14 +10,15 @@ import { ignoreCodes, type UserError } from "../../shared/errors.ts";
 import { type Component, imagePlace, versionOf } from "../../talos/images/kubernetes-images.ts";
 import { parseMachineConfig } from "../../talos/tree/machine-config.ts";
 import type { Execution } from "../execution/execution.ts";
-import type { NodeTask, WaitContext } from "../execution/node-task.ts";
+import type { NodeContext, NodeTask, WaitContext } from "../execution/node-task.ts";
 import { retryNode, waitInStages } from "../execution/poll.ts";
 import type { Detail } from "../execution/record-progress.ts";
 import { UnhealthyNodeError } from "../execution/unhealthy-node.ts";
 import type { WriteStep } from "../state/operation.ts";
 import { patchImage } from "../steps/patch-image.ts";
 import { changedSincePlan, readOwnConfig } from "../steps/read-own-config.ts";
-import { readSymptoms, watchForFinal } from "../steps/verify-node.ts";
+import { readSymptoms } from "../steps/read-symptoms.ts";
+import { watchForFinal } from "../steps/watch-for-final.ts";
 import type { ComponentTarget, KubernetesNodePlan } from "./plan-kubernetes.ts";
 
 export interface ComponentUpdate {
@@ -29,10 +30,8 @@ export interface ComponentUpdate {
 /** Plans the work that brings one component of a node to its target image. */
 export function updateComponent(plan: KubernetesNodePlan, target: ComponentTarget, update: ComponentUpdate): NodeTask {
   const { node } = plan.intent;
-  const isConfigured = async () => {
-    const config = await readConfig(plan, target, update.execution);
-    return (await configuredImage(node, target.component, config, update)) === target.image;
-  };
+  const { execution } = update;
+  const isConfigured = async () => (await configuredImage(plan, target, execution)) === target.image;
 
   return {
     // The plan's intent counts a restarting control plane as a disruption, but this task never takes the node down.
@@ -48,27 +47,34 @@ export function updateComponent(plan: KubernetesNodePlan, target: ComponentTarge
     previousImage: target.current ? { field: target.component, reference: target.current } : undefined,
     status: async () => {
       if (!(await isConfigured())) return "pending";
-      return (await whyNotRunning(plan, target, update.execution)) === undefined ? "done" : "started";
+      return (await whyNotRunning(plan, target, execution)) === undefined ? "done" : "started";
     },
     run: async (context) => {
-      const needsImage = !(await retryNode(isConfigured, context));
-      if (needsImage) {
-        await update.snapshot();
-        await context.endPreparation();
-      }
-
-      // Read again, because a snapshot can take minutes.
-      const config = needsImage ? await readPatched(plan, target, update.execution) : undefined;
+      const isAlreadyConfigured = await retryNode(isConfigured, context);
+      const config = isAlreadyConfigured ? undefined : await prepareConfig(context, plan, target, update);
       await context.write({ step: steps[target.component], config }, async (detail) => {
         const title = `${target.component} ${versionOf(target.image) ?? ""}`;
         detail(title);
         if (config)
           await context.ports.nodeControl.apply(node, { config, mode: "no-reboot" }, { signal: context.signal });
-        await waitUntilRunning(context, plan, target, update.execution, (problem) => detail(`${title}: ${problem}`));
+        await waitUntilRunning(context, plan, target, execution, (problem) => detail(`${title}: ${problem}`));
         detail(title);
       });
     },
   };
+}
+
+/** Takes the snapshot, and only then reads and patches the config, because a snapshot can take minutes. */
+async function prepareConfig(
+  context: NodeContext,
+  plan: KubernetesNodePlan,
+  target: ComponentTarget,
+  update: ComponentUpdate,
+) {
+  await update.snapshot();
+  await context.endPreparation();
+  const live = await retryNode(() => readVerifiedConfig(plan, target, update.execution), update.execution);
+  return Buffer.from(patchImage(Buffer.from(live).toString(), target.component, target.image, plan.intent.node.name));
 }
 
 async function waitUntilRunning(
@@ -90,11 +96,6 @@ async function waitUntilRunning(
   if (problem !== undefined) throw await notRunningError(context, target, problem);
 }
 
-async function readPatched(plan: KubernetesNodePlan, target: ComponentTarget, execution: Execution) {
-  const text = Buffer.from(await retryNode(() => readConfig(plan, target, execution), execution)).toString();
-  return Buffer.from(patchImage(text, target.component, target.image, plan.intent.node.name));
-}
-
 const steps: Readonly<Record<Component, WriteStep>> = {
   "kube-apiserver": "static-pods",
   "kube-controller-manager": "static-pods",
@@ -104,7 +105,7 @@ const steps: Readonly<Record<Component, WriteStep>> = {
 };
 
 /** Reads the node's live config, and throws if it was changed outside this operation. */
-async function readConfig(
+async function readVerifiedConfig(
   plan: KubernetesNodePlan,
   target: ComponentTarget,
   execution: Execution,
@@ -122,7 +123,10 @@ async function readConfig(
   return config;
 }
 
-async function configuredImage(node: Node, component: Component, config: Uint8Array, { execution }: ComponentUpdate) {
+async function configuredImage(plan: KubernetesNodePlan, target: ComponentTarget, execution: Execution) {
+  const { node } = plan.intent;
+  const { component } = target;
+  const config = await readVerifiedConfig(plan, target, execution);
   if (component !== "kube-proxy") {
     const { images } = await execution.ports.components.components(node, { signal: execution.signal });
     return images[component];

@@ -9,7 +9,7 @@ import { UserError } from "../../shared/errors.ts";
 import { type Component, components } from "../../talos/images/kubernetes-images.ts";
 import { withReconnect } from "../engine/resume.ts";
 import { rollOut } from "../engine/rollout/roll-out.ts";
-import { checkStop, type Execution, type ExecutionResult, pauseOrFail } from "../execution/execution.ts";
+import { checkStop, type Execution, type ExecutionResult, type NextWork, pauseOrFail } from "../execution/execution.ts";
 import { poll, retryKubernetes, waitInStages } from "../execution/poll.ts";
 import { hasSentComponent, isComponent } from "../state/node-attempt.ts";
 import type { WorkName } from "../state/operation.ts";
@@ -73,11 +73,9 @@ async function runSteps(upgrade: Upgrade, repositoryNote?: string): Promise<Exec
 
   // The stabilization time starts now, and passes while the manifests are applied.
   const stableAt = endOfStabilization(upgrade);
-  const stopped = checkStop(execution);
-  if (stopped !== undefined) return stopped;
   // The manifests restart kube-proxy and CoreDNS.
-  const reason = await execution.reasonToPause?.({ disrupts: true });
-  if (reason !== undefined) return { state: "paused", reason };
+  const stopOrPause = await findStopOrPause(execution, { disrupts: true });
+  if (stopOrPause !== undefined) return stopOrPause;
 
   const [first] = plan.nodes;
   const interruption = first && (await withReconnect(() => applyManifests(first, upgrade), execution));
@@ -96,16 +94,16 @@ async function runSteps(upgrade: Upgrade, repositoryNote?: string): Promise<Exec
  * would then be upgraded out of order
  */
 function listRemaining({ plan, execution: { journal } }: Upgrade): readonly Component[] {
-  const position = parts.indexOf(currentPart(journal.nodes()) ?? "kube-apiserver");
+  const currentIndex = parts.indexOf(currentPart(journal.nodes()) ?? "kube-apiserver");
   for (const { intent, targets } of plan.nodes) {
     const { node } = intent;
     const entry = journal.entry(node.name);
     const hasFinishedCurrent = isComponent(entry?.phase.work) && isFinished(entry);
-    const finished = components.slice(0, hasFinishedCurrent ? position + 1 : position);
+    const finished = components.slice(0, hasFinishedCurrent ? currentIndex + 1 : currentIndex);
     if (targets.some(({ component, current, image }) => finished.includes(component) && current !== image))
       throw changedSincePlan(node);
   }
-  return components.slice(position);
+  return components.slice(currentIndex);
 }
 
 /**
@@ -172,7 +170,7 @@ async function applyManifests(first: KubernetesNodePlan, upgrade: Upgrade): Prom
       allow: upgrade.execution.intent.consents.allow,
       approved: journal.current().digestParts,
       readStranded: () => readStranded(upgrade),
-      findInterruption: () => interruptRollout(upgrade.execution),
+      findInterruption: () => findStopOrPause(upgrade.execution, { disrupts: false, isMidStep: true }),
     });
   });
 }
@@ -184,12 +182,11 @@ async function readStranded({ observation, execution }: Upgrade) {
   return (await Promise.all(down.map(({ name }) => retryKubernetes(() => podsOn(name), execution)))).flat();
 }
 
-/** Checks whether the operation has to stop or pause while it waits for a rollout, which can take hours. */
-async function interruptRollout(execution: Execution): Promise<ExecutionResult | undefined> {
+async function findStopOrPause(execution: Execution, next: NextWork): Promise<ExecutionResult | undefined> {
   const stopped = checkStop(execution);
   if (stopped !== undefined) return stopped;
 
-  const reason = await execution.reasonToPause?.({ disrupts: false, isMidStep: true });
+  const reason = await execution.reasonToPause?.(next);
   return reason && { state: "paused", reason };
 }
 

@@ -26,8 +26,8 @@ import {
 } from "../steps/boot-entries.ts";
 import { afterFailure, disruptNode, takeDown, uncordonCurrentNode } from "../steps/disrupt-node.ts";
 import { pullWithRetries } from "../steps/pull-image.ts";
-import { describeReboot } from "../steps/reboot-node.ts";
 import { waitUntilBack } from "../steps/wait-for-node.ts";
+import { summarizeUpgrade } from "./summarize-upgrade.ts";
 
 export type { UpgradeTarget };
 
@@ -67,7 +67,7 @@ export function upgradeNode(node: Node, target: UpgradeTarget, options: UpgradeO
     pulls: hasImage ? undefined : target.image,
     revertible: !staysUp,
     rebootMode: mode,
-    summary: summarize(facts, target, { staysUp, mode }),
+    summary: summarizeUpgrade(facts, target, { staysUp, mode }),
     status: async ({ reading, entry }) => {
       if (reading.kind !== "read") return "pending";
       if (isDone(reading.facts)) return "done";
@@ -79,10 +79,7 @@ export function upgradeNode(node: Node, target: UpgradeTarget, options: UpgradeO
       if (status === "started") return reportRollback(context, target);
       if (!hasInstallApi(running)) return upgradeAtOnce(context, running, target, options);
       if (stage) return installOnly(context, running, target);
-
-      const otherInstall = isStaged(running, target) ? undefined : pendingInstall(running);
-      if (otherInstall !== undefined) return rebootFirst(context, otherInstall, target, options);
-      return installAndReboot(context, running, target, options);
+      return bootIntoTarget(context, running, target, options);
     },
   };
 }
@@ -95,36 +92,6 @@ export function keepRunning(node: Node, options: UpgradeOptions & { readonly fac
 }
 
 const hasInstallApi = ({ version }: NodeFacts): boolean => hasFeature(version, "install-api");
-
-function summarize(
-  facts: NodeFacts | undefined,
-  target: UpgradeTarget,
-  { staysUp, mode }: { readonly staysUp: boolean; readonly mode: RebootMode },
-): string {
-  const schematic = target.schematicId === undefined ? "" : ` with schematic ${target.schematicId.slice(0, 8)}`;
-  const keepsVersion = facts?.version === target.version;
-  const step = keepsVersion ? `${target.version}${schematic}` : `${facts?.version ?? "?"} → ${target.version}`;
-  const staysWithFactory = target.schematicId !== undefined && facts?.schematicId !== undefined;
-  const change = staysWithFactory ? step : `${step} (${target.image})`;
-  const howItBoots = staysUp ? "boots into it at the next reboot" : describeReboot(mode);
-  if (facts !== undefined && isStaged(facts, target)) return `${change} is already installed, ${howItBoots}`;
-
-  const isRunning = facts !== undefined && runsTarget(facts, target);
-  const pending = facts && pendingInstall(facts);
-  if (pending === undefined) {
-    if (isRunning) return `already runs ${target.version}`;
-    return staysUp ? `installs ${change}, ${howItBoots}` : `${change}, ${howItBoots}`;
-  }
-
-  const purpose = describeClearing(pending);
-  if (isRunning) return `stays at ${target.version}, reboots ${purpose}`;
-  return `${change}, ${howItBoots}, after a reboot ${purpose}`;
-}
-
-function describeClearing({ state, version }: InstallRecord): string {
-  if (state === "installed") return `to discard the staged ${version}`;
-  return `to find out whether an interrupted install starts ${version}`;
-}
 
 /** Checks whether the interrupted operation rebooted the node, and it came back with the old version. */
 function wasRolledBack(running: NodeFacts, entry: NodeRecord | undefined, target: UpgradeTarget): boolean {
@@ -152,19 +119,21 @@ async function reportRollback(context: NodeContext, target: UpgradeTarget): Prom
   }
 }
 
-/** Installs the target unless it is staged, and reboots into it. No other install may be pending. */
-async function installAndReboot(
+/** Installs the target unless it is staged, and reboots into it. */
+async function bootIntoTarget(
   context: NodeContext,
   running: NodeFacts,
   target: UpgradeTarget,
-  { mode, beforeReboot }: UpgradeOptions,
+  options: UpgradeOptions,
 ) {
-  const staged = pendingInstall(running);
-  const pinnedImage = staged ? target.image : await pull(context, target.image);
+  const pending = pendingInstall(running);
+  if (pending !== undefined && !isStaged(running, target)) return rebootFirst(context, pending, target, options);
 
+  const { mode, beforeReboot } = options;
+  const pinnedImage = pending ? target.image : await snapshotAndPull(context, target.image);
   await disruptNode(context, {
     afterDrain: async () => {
-      if (staged) await awaitInstaller(context, running, staged);
+      if (pending) await awaitInstaller(context, running, pending);
       else await installOnce(context, running, target, pinnedImage);
       await beforeReboot?.(context);
     },
@@ -192,7 +161,7 @@ async function rebootFirst(
 ) {
   const { mode, beforeReboot } = options;
   const before = factsOf(context.node, context.reading);
-  const pinnedImage = runsTarget(before, target) ? target.image : await pull(context, target.image);
+  const pinnedImage = runsTarget(before, target) ? target.image : await snapshotAndPull(context, target.image);
   const isPendingTheDefault = pending.state === "installed";
 
   await disruptNode(context, {
@@ -224,12 +193,12 @@ async function rollBackIfUnwanted(context: NodeContext, booted: NodeFacts, befor
 }
 
 async function installOnly(context: NodeContext, running: NodeFacts, target: UpgradeTarget): Promise<void> {
-  await installOnce(context, running, target, await pull(context, target.image));
+  await installOnce(context, running, target, await snapshotAndPull(context, target.image));
   await context.step("verify", async (detail) => detail(`${target.version} starts at the next reboot`));
 }
 
 /** Takes the etcd snapshot if one is due, pulls the installer, and returns the image reference to install. */
-async function pull(context: NodeContext, image: string): Promise<string> {
+async function snapshotAndPull(context: NodeContext, image: string): Promise<string> {
   const { node, ports, limits } = context;
   await context.snapshot();
   return context.write("pull", (detail) => {

@@ -8,8 +8,8 @@
 import type { Cluster } from "../../desired/cluster/cluster.ts";
 import { findChangedFiles } from "../../desired/cluster/find-changed-files.ts";
 import { belongsToNeighbor } from "../../desired/cluster/neighbors.ts";
+import { editsCommands } from "../../desired/config/build-scripts.ts";
 import type { DesiredNode } from "../../desired/config/desired-node.ts";
-import { editsCommands } from "../../desired/config/talos-files.ts";
 import type { FileDiff } from "../../diff/file-diff.ts";
 import { compareFile, type FileChange, versionsOf } from "../../diff/files/compare-file.ts";
 import { noteEncryption } from "../../diff/files/note-encryption.ts";
@@ -59,15 +59,14 @@ export async function compareByFile(
   const head = request.committed ?? request.files;
   if (base === undefined || base === head || !selectsAll(cluster, selectors)) return { notes: [] };
 
-  const { nodes, built, read: used, placeholders = [], isPartial } = coverage;
+  const { nodes, built, read, placeholders = [], isPartial } = coverage;
   const isComplete = nodes.length > 0 && !isPartial && nodes.every(({ kind }) => kind !== "invalid");
-  const build = { clusters: [cluster], isComplete };
-  const unevaluated = await findUnevaluated({ head, base }, build, signal);
+  const unevaluated = await findUnevaluated({ head, base }, { clusters: [cluster], isComplete }, signal);
 
   const jobs = [...jobFilesOf(request), ...jobFilesOf({ cluster: baseCluster })];
   const inputs: OtherInputs = {
     ...unevaluated,
-    used,
+    used: read,
     jobs,
     variables: [...placeholders, ...unevaluated.variables],
     mayMissScript: (...texts) => mayMissScript(texts, [cluster, baseCluster], coverage),
@@ -76,15 +75,15 @@ export async function compareByFile(
   const { changes, unreadable } = await readFileChanges(paths, { head, base }, inputs, { signal });
 
   // If a node failed to build, reading a file doesn't prove that any diff covers it.
-  const covered = isComplete ? used : tracedFiles(nodes);
-  const isOwn = (path: string) => used.has(path) || jobs.includes(path) || !belongsToNeighbor(cluster, path);
+  const covered = isComplete ? read : tracedFiles(nodes);
+  const isOwn = (path: string) => read.has(path) || jobs.includes(path) || !belongsToNeighbor(cluster, path);
   const ownChanges = changes.filter((change) => pathsOf(change).some(isOwn));
 
-  const builtCluster = { cluster, nodes: built, diffs: nodes, files: head, read: used, signal };
-  const encryptionNotes = new Map(ownChanges.map((change) => [change, noteEncryption(change, changes)]));
+  const builtCluster = { cluster, nodes: built, diffs: nodes, files: head, read, signal };
+  const encryptionNotesByChange = new Map(ownChanges.map((change) => [change, noteEncryption(change, changes)]));
   const diffs: FileDiff[] = [];
   const changesWithFieldNotes: FileChange[] = [];
-  for (const [change, notesOnEncryption] of encryptionNotes) {
+  for (const [change, notesOnEncryption] of encryptionNotesByChange) {
     const isCovered = pathsOf(change).every((path) => covered.has(path) || !isOwn(path));
     const diff = await diffIfNeeded(change, builtCluster, { isCovered, isReencrypted: notesOnEncryption.length > 0 });
     if (diff === undefined) continue;
@@ -97,10 +96,10 @@ export async function compareByFile(
   }
 
   const fileDiffs = [...diffs, ...unreadable.filter((path) => isOwn(path) && !covered.has(path)).map(unreadableFile)];
-  const encryptionWarnings = [...encryptionNotes.values()].flat();
+  const encryptionNotes = [...encryptionNotesByChange.values()].flat();
   const isUnchanged =
-    fileDiffs.length + encryptionWarnings.length === 0 && !isPartial && nodes.every(({ kind }) => kind === "unchanged");
-  const notes = isUnchanged ? ownChanges.map((change) => noteSame(change, covered)) : encryptionWarnings;
+    fileDiffs.length + encryptionNotes.length === 0 && !isPartial && nodes.every(({ kind }) => kind === "unchanged");
+  const notes = isUnchanged ? ownChanges.map((change) => noteSame(change, covered)) : encryptionNotes;
   const upgrades = await noteUpgrades(ownChanges, builtCluster);
   return { files: fileDiffs, notes: [...noteLostSettings(changesWithFieldNotes), ...notes, ...upgrades] };
 }

@@ -69,8 +69,6 @@ function findContradiction(head: DesiredNode, base: DesiredNode | undefined, { d
   return isLayoutsFault ? new UserError(message, { code: "layout_unknown", location: mismatch.location }) : undefined;
 }
 
-const versionCodes = ["talos_too_old", "kubernetes_unsupported"];
-
 const toolLimitationCodes: readonly ErrorCode[] = [
   "template_unsupported",
   "factory_failed",
@@ -114,7 +112,7 @@ function compareNew(head: DesiredNode, { head: cluster, baseNodes }: ClusterSide
   const others = baseNodes.flatMap(builtOf);
   const oldNotes = others.flatMap(({ notes }) => notes);
   const isDoubtful = baseNodes.length === 0 && (cluster.detected?.doubts.length ?? 0) > 0;
-  const notes = excuseOldErrors(head.notes, oldNotes).map((note) => (isDoubtful ? withoutError(note) : note));
+  const notes = excuseOldErrors(head.notes, oldNotes).map((note) => (isDoubtful ? errorAsWarning(note) : note));
 
   // Only warn of the access that the new node grants beyond what an existing node already does.
   const peer = others.find(({ node }) => node.role === head.node.role) ?? others[0];
@@ -122,16 +120,14 @@ function compareNew(head: DesiredNode, { head: cluster, baseNodes }: ClusterSide
   return compareRevisions({ ...head, notes: [...grants.map(explainGrant), ...notes] }, undefined);
 }
 
-function withoutError(note: Note): Note {
+function errorAsWarning(note: Note): Note {
   return note.severity === "error" ? { ...note, severity: "warning" } : note;
 }
 
-function compareExisting(written: DesiredNode, base: DesiredNode, cluster: Cluster): NodeDiff {
-  const newNotes = excuseOldErrors(written.notes, base.notes);
-  const head = {
-    ...written,
-    notes: mayRunNewerTalos(written, base, cluster) ? newNotes.map(versionErrorAsWarning) : newNotes,
-  };
+function compareExisting(rendered: DesiredNode, base: DesiredNode, cluster: Cluster): NodeDiff {
+  const excusedNotes = excuseOldErrors(rendered.notes, base.notes);
+  const isVersionUncertain = mayRunNewerTalos(rendered, base, cluster);
+  const head = { ...rendered, notes: isVersionUncertain ? excusedNotes.map(versionErrorAsWarning) : excusedNotes };
   const diff = compareRevisions(head, base);
   if (diff.kind === "invalid") return diff;
 
@@ -143,12 +139,8 @@ function compareExisting(written: DesiredNode, base: DesiredNode, cluster: Clust
   // The Talos version is the exception: keep a note such as "Talos 1.13.9 → unknown".
   const isTalosChange = ({ code }: Note) => code === "talos_change";
   const talosChangeNotes = notes.some(isTalosChange) ? [] : diff.notes.filter(isTalosChange);
-  const allNotes = [
-    ...notes,
-    ...talosChangeNotes,
-    ...noteAddress(head.node, base.node),
-    ...noteLostBundle(head, base, cluster),
-  ];
+  const nodeNotes = [...noteAddress(head.node, base.node), ...noteLostBundle(head, base, cluster)];
+  const allNotes = [...notes, ...talosChangeNotes, ...nodeNotes];
   return diff.kind === "changed" ? { ...diff, reboot, notes: allNotes } : { ...diff, notes: allNotes };
 }
 
@@ -156,6 +148,8 @@ function compareExisting(written: DesiredNode, base: DesiredNode, cluster: Clust
 function mayRunNewerTalos(head: DesiredNode, base: DesiredNode, { detected }: Cluster): boolean {
   return detected !== undefined && head.talosVersion === undefined && talosVersionOf(head) === talosVersionOf(base);
 }
+
+const versionCodes = ["talos_too_old", "kubernetes_unsupported"];
 
 function versionErrorAsWarning(note: Note): Note {
   if (note.severity !== "error" || !versionCodes.includes(note.code)) return note;

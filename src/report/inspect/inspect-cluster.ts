@@ -12,8 +12,6 @@ import type { LiveNodes } from "../../diff/live-nodes.ts";
 import type { Redactor } from "../../diff/redaction/create-redactor.ts";
 import type { Safe } from "../../diff/redaction/redact-data.ts";
 import { type Absence, isOff } from "../../health/absent-workers.ts";
-import { describeMissingApps } from "../../health/apps/describe-missing-apps.ts";
-import { type AppSource, listMissing, readAppStatuses } from "../../health/apps/read-app-statuses.ts";
 import type { ClusterReport, LockReport } from "../../health/cluster-report.ts";
 import { describeCluster } from "../../health/describe-cluster.ts";
 import { toDrainPolicy } from "../../health/drained-pods.ts";
@@ -30,14 +28,11 @@ import type { EffectProbe, KubernetesProbe, NodeProbe, OutboundProbe } from "../
 import { withRedactedReasons } from "../../health/redact-reasons.ts";
 import type { ClusterLock, LockState } from "../../operations/ports/cluster-lock.ts";
 import { describeBadChanges, listAffectedNodes } from "../../operations/state/bad-changes.ts";
-import { hasActivated } from "../../operations/state/node-attempt.ts";
-import { emptyCarryover, openChangeOf } from "../../operations/state/operation-record.ts";
-import { missingAppsHint } from "../../operations/state/revert-hint.ts";
 import { UserError } from "../../shared/errors.ts";
 import { effectNames } from "../../talos/changes/effect-table.ts";
 import type { ImageFactory } from "../../talos/schematic/image-factory.ts";
 import { describeJournal } from "../describe-journal.ts";
-import { journalOf } from "../sync-state.ts";
+import { findDueJobs, findMissingApps, findUnverified } from "./journal-findings.ts";
 
 export interface InspectRequest {
   readonly cluster: Cluster;
@@ -100,32 +95,24 @@ export async function inspectCluster(
 
     const selectedNodes = observation.nodes.filter(({ node }) => chosen.has(node.name));
     const kubernetes = observation.kubernetes.kind === "read" ? access.kubernetes : undefined;
-    const mismatches = await describeMismatches(selectedNodes, effectNames, {
-      ...access,
-      kubernetes,
-      redactor,
-      signal,
-    });
+    const effectSource = { ...access, kubernetes, redactor, signal };
+    const mismatches = await describeMismatches(selectedNodes, effectNames, effectSource);
 
     const ports = { probes: access, components: access.nodes, liveNodes: access.liveNodes };
-    const failedProbes = await describeFailedProbes(selectedNodes, observation.kubernetes, {
-      ports,
-      nodes,
-      signal,
-      withOptional: runsChecks,
-    });
+    const probeOptions = { ports, nodes, signal, withOptional: runsChecks };
+    const failedProbes = await describeFailedProbes(selectedNodes, observation.kubernetes, probeOptions);
 
-    const lockState = lockReading?.kind === "unknown" ? undefined : lockReading;
+    const knownLock = lockReading?.kind === "unknown" ? undefined : lockReading;
     const lockReport = lockReading && describeLock(lockReading, cluster, now);
-    const badChangeFindings = await findBadChanges(lockState, observation, access, signal);
+    const badChangeFindings = await findBadChanges(knownLock, observation, access, signal);
     const absent = findAbsent(cluster, identified, observation, lockReport);
     const skippedJobFindings = runsChecks ? checkJobsOf(cluster).map(describeUnrunJob) : [];
     const findings = [
       ...badChangeFindings,
       ...findNewerRecords(lockReading),
-      ...findUnverified(lockState),
-      ...(await findMissingApps(lockState, { kubernetes: access.kubernetes, observation, signal })),
-      ...findDueJobs(lockState),
+      ...findUnverified(knownLock),
+      ...(await findMissingApps(knownLock, { kubernetes: access.kubernetes, observation, signal })),
+      ...findDueJobs(knownLock),
       ...failedProbes,
       ...checkFindings,
       ...skippedJobFindings,
@@ -134,14 +121,8 @@ export async function inspectCluster(
     const invalid = identified.flatMap((node) =>
       "error" in node ? [{ name: node.name, reason: node.error.message }] : [],
     );
-    const options = {
-      cluster: cluster.name,
-      chosen,
-      targets,
-      findings,
-      checks: checks.length + skippedJobFindings.length,
-      invalid,
-    };
+    const checkCount = checks.length + skippedJobFindings.length;
+    const options = { cluster: cluster.name, chosen, targets, findings, checks: checkCount, invalid };
     return redactor.data(describeCluster(observation, { ...options, mismatches, lock: lockReport }));
   } finally {
     access.close();
@@ -199,51 +180,6 @@ function describeLock(state: LockReading, cluster: Cluster, now: number): LockRe
   const holder = { by: state.holder.name, since: state.since };
   if (state.kind === "person") return { kind: "person", ...holder, reason: state.reason };
   return { kind: "operation", ...holder, expired: state.expired, command };
-}
-
-/** Reports changed nodes that are unverified. Only the journal knows, since inspecting starts no test pod. */
-function findUnverified(lock: LockState | undefined): readonly GateFinding[] {
-  if (lock?.kind !== "free" || lock.record === undefined || lock.record.status.kind === "discarded") return [];
-
-  const { nodes, command } = lock.record;
-  const hint = "Run `continue` to check the node again. If you have undone the change manually, run `abort`.";
-  const unverified = nodes.filter((entry) => {
-    // The journal keeps a baseline, which is the node's earlier health, until a verification has compared with it.
-    const awaitsCheckAfterRevert = entry.deferredBaseline !== undefined;
-    const hasBaseline = openChangeOf(entry)?.before !== undefined;
-    return awaitsCheckAfterRevert || (hasBaseline && hasActivated(entry));
-  });
-  return unverified.map(({ name }) => {
-    const message = `${name} hasn't passed its verification since "${command}" changed it`;
-    return { code: "node_unverified", severity: "error", message, evidence: [], hint, node: name };
-  });
-}
-
-/** Reports evicted apps that haven't recovered. While the operation is running, only overdue apps count. */
-async function findMissingApps(lock: LockState | undefined, source: AppSource): Promise<readonly GateFinding[]> {
-  if (lock === undefined) return [];
-
-  const { carryover = emptyCarryover, command = "", status } = journalOf(lock) ?? {};
-  const isRunning = lock.kind === "operation" && !lock.expired;
-  const due = carryover.evictedApps.filter(({ isOverdue }) => isOverdue || !isRunning);
-  const missing = listMissing(await readAppStatuses(due, source));
-  if (missing.length === 0) return [];
-
-  const finding = describeMissingApps(missing);
-  if (status?.kind === "discarded") return [{ ...finding, severity: "warning" }];
-  return [{ ...finding, hint: `${finding.hint} ${missingAppsHint.replace("<command>", () => command)}` }];
-}
-
-/** Reports `when: after` Jobs that haven't run. Until then, effects of `before` Jobs remain, such as Ceph's `noout`. */
-function findDueJobs(lock: LockState | undefined): readonly GateFinding[] {
-  if (lock === undefined || !("record" in lock) || !lock.record?.carryover.afterJobsDue) return [];
-
-  const isRunning = lock.kind === "operation" && !lock.expired;
-  const message = `The Jobs with \`when: after\` of \`${lock.record.command}\` haven't run yet`;
-  if (isRunning) return [{ code: "job_due", severity: "warning", message, evidence: [] }];
-
-  const hint = "Run `continue` to start them now. Otherwise, they run with the next operation.";
-  return [{ code: "job_due", severity: "error", message, evidence: [], hint }];
 }
 
 /** Reports the nodes that still have a change that failed on another node. Only those nodes' configs are read. */

@@ -7,7 +7,7 @@ import { durationText, plural, shorten, shortList } from "../../shared/plain-tex
 import { completeHint, type Reader } from "../complete-hint.ts";
 import { describeAvailability } from "../describe-availability.ts";
 import { type Ending, statusOf, unsettledNodesOf, warningsOf } from "../operation/ending-status.ts";
-import { canResume, hintSuggests, resumesByRerun } from "../operation/progress-events.ts";
+import { canResume, hintSuggests, resumesByRerun } from "../operation/resume-command.ts";
 import { shortenHint } from "../shorten-hint.ts";
 import { isActionRequired, type Status, statuses } from "../status.ts";
 

@@ -13,7 +13,7 @@ import type { PlannedJob } from "../../operations/state/planned-job.ts";
 import type { PlannedStage } from "../../operations/state/planned-stage.ts";
 import { plural, shortList } from "../../shared/plain-text.ts";
 import { completeHint, completeHints, inComment, type Reader, withConsents, withPlanId } from "../complete-hint.ts";
-import { collectNotes } from "../plan/plan-facts.ts";
+import { collectNotes } from "../plan/collect-notes.ts";
 import { type AlertLine, isAlert } from "../render-alerts.ts";
 import { describeConsequences } from "./describe-consequences.ts";
 
@@ -139,12 +139,15 @@ function describeResumed({ id, requester, nodes }: OperationRecord): string {
 }
 
 function describeSafeguard(plan: UnredactedPlan, nodes: readonly PlannedNode[]) {
+  const { canaries = [], verification, pullsFirst } = plan;
+  const isVerified = canaries.length > 0 && verification !== undefined;
+  const pulls = pullsFirst && "Images are pulled on all nodes first.";
+  const test = isVerified && `The change is tested on ${nameSome(canaries)} first.`;
+
   // The order of pulls and canaries doesn't matter for a single node.
   const isSingleNode = nodes.filter(({ unchanged }) => !unchanged).length === 1;
-  const order = isSingleNode
-    ? []
-    : [plan.pullsFirst && "Images are pulled on all nodes first.", describeCanaries(plan)];
-  const revert = describeRevert(plan, isSingleNode ? "the node" : "a node");
+  const order = isSingleNode ? [] : [pulls, test];
+  const revert = isVerified && describeRevert(verification, isSingleNode ? "the node" : "a node");
   return [...order, revert, describeSilences(plan)].filter(Boolean).join(" ") || undefined;
 }
 
@@ -157,15 +160,7 @@ function describeSilences({ silences }: UnredactedPlan): string | undefined {
   return alerts && `While nodes are down, these alerts are silenced: ${alerts.join(", ")}.`;
 }
 
-function describeCanaries({ canaries = [], verification }: UnredactedPlan) {
-  if (canaries.length === 0 || verification === undefined) return undefined;
-
-  return `The change is tested on ${nameSome(canaries)} first.`;
-}
-
-function describeRevert({ canaries = [], verification }: UnredactedPlan, subject: string) {
-  if (canaries.length === 0 || verification === undefined) return undefined;
-
+function describeRevert(verification: NonNullable<UnredactedPlan["verification"]>, subject: string) {
   const outcome = verification.autoRevert
     ? "it is rolled back and the operation stops"
     : "the operation stops without a rollback";

@@ -1,13 +1,6 @@
-/** Helpers for reporting progress: log lines, durations, and whether and how an operation can be resumed. */
-
-import { findCommandOfLine } from "../../chatops/command-table.ts";
 import type { Safe } from "../../diff/redaction/redact-data.ts";
 import type { NodeProgress, OperationProgress, StepProgress } from "../../operations/state/operation.ts";
-import { isFinal } from "../../operations/state/operation.ts";
-import { waitingCode } from "../../operations/state/operation-record.ts";
-import type { ErrorCode, Problem } from "../../shared/errors.ts";
 import { durationText, logText } from "../../shared/plain-text.ts";
-import { completeHints, type Reader } from "../complete-hint.ts";
 import { logLine } from "../text/terminal.ts";
 
 type Progress = Safe<OperationProgress>;
@@ -77,81 +70,4 @@ function withoutNumbers({ detail }: Step): string | undefined {
 /** Adds up the time of the steps. A step that is still running counts up to `now`, if given. */
 export function totalMs(steps: readonly Step[], now?: number): number {
   return steps.reduce((sum, { startedAt, endedAt }) => sum + (endedAt ?? now ?? startedAt) - startedAt, 0);
-}
-
-/** Checks whether the command has to be run again, because `continue` needs a Kubernetes API that may be missing. */
-export function resumesByRerun({ command, nodes, findings }: Safe<OperationProgress>): boolean {
-  if (findings.some(({ code }) => code === "lock_unavailable")) return true;
-
-  // `restore` only starts to wait for its nodes once it has restored etcd.
-  const isEtcdRestored = nodes.some(({ steps }) => steps.some(({ name }) => name === "wait"));
-  const rule = findCommandOfLine(command)?.resumesByRerun;
-  return rule === "always" || (rule === "until-etcd-runs" && !isEtcdRestored);
-}
-
-/** Completes the commands in an operation's hints. If `continue` can't resume, the original command is suggested. */
-export function completeProgress(progress: Progress, reader: Reader): Progress {
-  return completeHints(progress, { ...progress, resumesByRerun: resumesByRerun(progress) }, reader);
-}
-
-/** Returns the command that resumes the operation, in canonical form. Undefined if resuming can't finish it. */
-export function resumeCommand(progress: Progress): string | undefined {
-  if (!canResume(progress)) return undefined;
-  return resumesByRerun(progress) ? progress.command : "continue";
-}
-
-/**
- * Checks whether a reason's hint already suggests a command, so that a report doesn't suggest the command twice.
- *
- * Only the text can tell, because errors with the same code have different hints.
- * @param command as the hint would write it, including the backticks
- */
-export function hintSuggests(reason: Problem | undefined, command: string): boolean {
-  return reason?.hint?.includes(command) ?? false;
-}
-
-/** Failures that resuming would repeat, in addition to those of `isFinal`. Their own hint names the next step. */
-const lastingFailures: readonly string[] = [
-  "config_invalid",
-  "input_invalid",
-  "node_rolled_back",
-  "operation_refused",
-  "operation_unsupported",
-  "plan_changed",
-] satisfies ErrorCode[];
-
-/** Checks whether resuming the operation can finish it. */
-export function canResume({ state, reason }: Safe<OperationProgress>): boolean {
-  // Other pauses have their own hints, or resume automatically.
-  if (state === "paused") return reason?.code === waitingCode;
-  if (state !== "failed" && state !== "cancelled") return false;
-  return !isFinal(reason) && !lastingFailures.includes(reason?.code ?? "");
-}
-
-/** Removes all `info` findings, and whatever would show the operation's reason a second time. Only for display. */
-export function withoutRepeats(progress: Progress): Progress {
-  const { reason, state } = progress;
-  const nodes = progress.nodes.map((node) => {
-    const { reason: nodeReason, ...rest } = node;
-    return nodeReason && isQuotedBy(reason, nodeReason.message) ? rest : node;
-  });
-
-  const isPausedFor = (text: string) => state === "paused" && isQuotedBy(reason, text);
-  const findings = progress.findings.filter(({ severity, message }) => severity !== "info" && !isPausedFor(message));
-  const steps = progress.steps.filter(({ detail }) => !(detail && isPausedFor(detail)));
-
-  // A refusal keeps the finding and drops the reason, because only the finding has the evidence.
-  const isRefusedByFinding =
-    state === "refused" &&
-    findings.some(({ severity, message }) => severity === "error" && isQuotedBy(reason, message));
-  return { ...progress, nodes, findings, steps, reason: isRefusedByFinding ? undefined : reason };
-}
-
-/**
- * Checks whether a reason was built from a text. The engine copies the text, and may append to it: ", and 2 more".
- *
- * Codes can't tell. The reason has a general code such as `waiting` or `gate_refused`, and a step has none.
- */
-function isQuotedBy(reason: Problem | undefined, text: string): boolean {
-  return reason?.message.startsWith(text) ?? false;
 }

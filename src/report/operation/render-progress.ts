@@ -29,10 +29,12 @@ import { describeOutlook, type PauseOutlook } from "./describe-outlook.ts";
 import { describeRemaining } from "./describe-remaining.ts";
 import { requiresAction } from "./ending-status.ts";
 import { nodeStates } from "./operation-rows.ts";
-import { canResume, completeProgress, resumeCommand, totalMs, withoutRepeats } from "./progress-events.ts";
+import { totalMs } from "./progress-events.ts";
 import { composeStageProgress } from "./render-stages.ts";
+import { canResume, completeProgress, resumeCommand } from "./resume-command.ts";
 import { type ShownState, shownState } from "./shown-state.ts";
 import { byUrgency, countStates, isActive, timeLeftText, withIdleNodes } from "./summarize-progress.ts";
+import { withoutRepeats } from "./without-repeats.ts";
 
 export interface ProgressContext extends ReportContext {
   /** Unix milliseconds. */
@@ -103,7 +105,8 @@ function titleOf(progress: Progress): string {
   const isYetToStart = shownState(progress) === "scheduled" && done === 0;
   const count = working.length === 0 || isYetToStart ? "" : `, ${done} of ${plural(working.length, "node")}`;
   const hasWarning = state === "succeeded" && progress.findings.some(isLateWarning);
-  return `${commandTitle(progress)}: ${hasWarning ? "⚠️ done with a warning" : operationStates[shownState(progress)]}${count}`;
+  const outcome = hasWarning ? "⚠️ done with a warning" : operationStates[shownState(progress)];
+  return `${commandTitle(progress)}: ${outcome}${count}`;
 }
 
 function leadText(progress: Progress, context: ProgressContext): string {
@@ -171,9 +174,8 @@ function composeRunningSteps(progress: Progress, { now }: ProgressContext): read
   });
   if (running.length > lines.length) lines.push(`and ${running.length - lines.length} more`);
 
-  return progress.state === "running" && lines.length > 0
-    ? [paragraph(`▶️ ${lines.join("<br>▶️ ")}`, "the current step")]
-    : [];
+  if (progress.state !== "running" || lines.length === 0) return [];
+  return [paragraph(`▶️ ${lines.join("<br>▶️ ")}`, "the current step")];
 }
 
 const maxDetailRows = 10;
@@ -274,9 +276,8 @@ function describeResuming(progress: Progress, { nextRunUrl, remaining }: Progres
 
   const resume = resumeCommand(progress);
   if (resume !== undefined) return `When you are ready to resume, comment:\n\n${commandBlock([resume], progress)}`;
-  return progress.state === "failed"
-    ? `To check the nodes, comment:\n\n${commandBlock(["status"], progress)}`
-    : undefined;
+  if (progress.state !== "failed") return undefined;
+  return `To check the nodes, comment:\n\n${commandBlock(["status"], progress)}`;
 }
 
 function suggestionText({ changes, unplaced }: Safe<SuggestedChange>): string {

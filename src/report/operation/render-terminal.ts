@@ -32,17 +32,12 @@ import {
   type OperationPlanView,
 } from "./operation-plan.ts";
 import { nodeStates, orderRows } from "./operation-rows.ts";
-import {
-  canResume,
-  completeProgress,
-  hintSuggests,
-  resumesByRerun,
-  totalMs,
-  withoutRepeats,
-} from "./progress-events.ts";
+import { totalMs } from "./progress-events.ts";
 import { stageCells, terminalStagePlan } from "./render-stages.ts";
+import { canResume, completeProgress, hintSuggests, resumesByRerun } from "./resume-command.ts";
 import { type ShownState, shownState } from "./shown-state.ts";
 import { byUrgency } from "./summarize-progress.ts";
+import { withoutRepeats } from "./without-repeats.ts";
 
 /** Renders the plan that a person confirms: the order, diffs, findings and consequences. */
 export function renderTerminalOperation(operation: OperationPlanView, options: TerminalOptions): string {

@@ -2,9 +2,10 @@ import type { SafeLocation, SafePlan, SafeText } from "../../diff/redaction/reda
 import { plural, visibleText } from "../../shared/plain-text.ts";
 import type { ReportContext } from "../text/markdown.ts";
 import { commentLimits, omissionNotice, type Piece, packPieces } from "../text/pack-pieces.ts";
+import { collectNotes } from "./collect-notes.ts";
 import { composeDiffs } from "./compose-diffs.ts";
 import { composeLead, composeOverview } from "./compose-plan.ts";
-import { collectNotes, nameField, nameNodes } from "./plan-facts.ts";
+import { nameField, nameNodes } from "./plan-facts.ts";
 import { composeFooter } from "./render-comment.ts";
 import { summarizePlan } from "./summarize-plan.ts";
 

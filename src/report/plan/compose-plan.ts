@@ -12,20 +12,14 @@ import { plural, shortList } from "../../shared/plain-text.ts";
 import { composeAlerts, isAlert } from "../render-alerts.ts";
 import { bold, codeSpan, escapeMarkdown, hintText } from "../text/escape-markdown.ts";
 import { alertBlock, foldedList, link, paragraph, type ReportContext } from "../text/markdown.ts";
-import { composeNodeTable, isLarge } from "../text/node-tables.ts";
+import { isLarge } from "../text/node-tables.ts";
 import type { Piece } from "../text/pack-pieces.ts";
+import { collectNotes, type SharedNote } from "./collect-notes.ts";
+import { composeTable } from "./compose-table.ts";
 import { describeFile } from "./describe-file.ts";
 import { type Highlight, isInHeadline, listHighlights } from "./list-highlights.ts";
-import { type ImageChange, type NodeRow, nodeRows } from "./node-rows.ts";
-import {
-  collectNotes,
-  groupNodes,
-  isHighlight,
-  nameNodes,
-  needsReboot,
-  needsUpgrade,
-  type SharedNote,
-} from "./plan-facts.ts";
+import { nodeRows } from "./node-rows.ts";
+import { groupNodes, isHighlight, nameNodes, needsReboot, needsUpgrade } from "./plan-facts.ts";
 import { linkSource } from "./source-lines.ts";
 
 /** Renders the top of a diff: the alerts, and a note if the base isn't the default branch. */
@@ -100,14 +94,9 @@ function composeHighlights(plan: SafePlan, context: ReportContext): readonly Pie
   ]);
   const line = [...details, links.filter(Boolean).join(" · ")].filter(Boolean).join(" ");
   const lines = [line, ...inHeadline.flatMap((one) => imageLines(one, plan))].filter(Boolean);
-  return [
-    ...(lines.length === 0 ? [] : [paragraph(lines.join("<br>"), "highlights")]),
-    ...listItems(
-      others.map((one) => highlightText(one, plan, context)),
-      "",
-      "highlights",
-    ),
-  ];
+  const lead = lines.length === 0 ? [] : [paragraph(lines.join("<br>"), "highlights")];
+  const items = others.map((one) => highlightText(one, plan, context));
+  return [...lead, ...listItems(items, "", "highlights")];
 }
 
 function highlightText(highlight: Highlight, plan: SafePlan, context: ReportContext): string {
@@ -128,45 +117,6 @@ function imageLines({ images }: Highlight, plan: SafePlan): readonly string[] {
 function linkPlaces(locations: readonly SafeLocation[], plan: SafePlan, context: ReportContext): string {
   const links = locations.map((location) => linkSource(location, plan, context));
   return shortList(links, 3);
-}
-
-/**
- * Writes the node table. An offline plan knows no reboots or images.
- *
- * @param pending the collapsed part of the plan. Its reboots are named here too.
- */
-export function composeTable(plan: SafePlan, pending?: SafePlan): readonly Piece[] {
-  const liveTitles = plan.mode === "offline" ? [] : ["Reboot", "Image"];
-  const titles = ["Role", plan.isVersionsOnly ? "Versions" : "Config", ...liveTitles];
-  const rows = nodeRows(plan, pending).map((row) => ({
-    name: row.name,
-    cells: nodeCells(row).slice(0, titles.length),
-  }));
-  return composeNodeTable(["Node", ...titles], rows);
-}
-
-function nodeCells(row: NodeRow): readonly string[] {
-  const { role = "–", config, isChanged, image } = row;
-  const state = isChanged ? bold(config.text) : config.text;
-  return [role, `${config.icon} ${state}`, rebootCell(row), imageCell(image)];
-}
-
-const rebootCauses = { upgrade: "to upgrade", config: "after a drain", pending: "for pending changes" } as const;
-
-function rebootCell({ reboot, isChanged }: NodeRow): string {
-  if (reboot !== undefined) return `**yes**, ${rebootCauses[reboot]}`;
-  return isChanged ? "no" : "–";
-}
-
-function imageCell(image: ImageChange | undefined): string {
-  if (image === undefined) return "–";
-
-  const { liveVersion, newVersion, changesSchematic } = image;
-  const live = codeSpan(liveVersion);
-  if (newVersion === undefined) return changesSchematic ? `${live}, **different schematic**` : live;
-
-  const schematic = changesSchematic ? ", different schematic" : "";
-  return `${live} → **${codeSpan(newVersion)}${schematic}**`;
 }
 
 /** Writes the remarks of an operation's plan: problems, notes, reboots and upgrades. */

@@ -11,7 +11,8 @@ import type {
 import type { Product } from "../../shared/errors.ts";
 import { shortId } from "../../shared/plain-text.ts";
 import { emptySchematic } from "../../talos/images/image-reference.ts";
-import { collectNotes, isHighlight, nameUpgrade, needsUpgrade } from "./plan-facts.ts";
+import { collectNotes } from "./collect-notes.ts";
+import { isHighlight, nameUpgrade, needsUpgrade } from "./plan-facts.ts";
 import { listTopics } from "./summarize-plan.ts";
 
 export interface Highlight {

@@ -5,18 +5,16 @@ import { absentCode } from "../../diff/note-absent.ts";
 import type {
   SafeChange,
   SafeImage,
-  SafeLocation,
   SafeNodeDiff,
   SafeNote,
   SafePlan,
   SafeText,
 } from "../../diff/redaction/redacted.ts";
-import { formatLocation } from "../../shared/errors.ts";
 import { parseTalosVersion } from "../../talos/images/talos-version.ts";
 import { formatPath } from "../../talos/tree/config-node.ts";
 import { type DocumentId, formatDocumentId } from "../../talos/tree/machine-config.ts";
 import { controllerCode, isRefusedByTalos } from "../../talos/validation/finding.ts";
-import { isLarge, listNames } from "../text/node-tables.ts";
+import { listNames } from "../text/node-tables.ts";
 
 /** Checks whether the node's config can't be built, or Talos or one of its controllers would refuse it. */
 export function isInvalid(node: SafeNodeDiff): boolean {
@@ -41,15 +39,8 @@ export const topicCodes = ["talos_change", "kubernetes_change", "secrets_reencry
 
 /** Checks whether a note says what the change is. A diff shows such notes first. */
 export function isHighlight({ code }: SafeNote): boolean {
-  return [
-    ...topicCodes,
-    "node_added",
-    "node_removed",
-    "node_renamed",
-    "fields_moved",
-    "same_configs",
-    "tuppr_version",
-  ].includes(code);
+  const nodeCodes = ["node_added", "node_removed", "node_renamed"];
+  return [...topicCodes, ...nodeCodes, "fields_moved", "same_configs", "tuppr_version"].includes(code);
 }
 
 /** Counts the changes in all documents of a node. */
@@ -60,41 +51,6 @@ export function countChanges(node: Extract<SafeNodeDiff, { kind: "changed" }>): 
 /** Checks whether the node's config changes need a reboot. An upgrade doesn't count. */
 export function needsReboot(node: SafeNodeDiff): node is Extract<SafeNodeDiff, { kind: "changed" }> {
   return node.kind === "changed" && node.reboot.kind !== "none";
-}
-
-export interface SharedNote {
-  readonly note: SafeNote;
-  /** Empty for a note on the whole plan. */
-  readonly nodes: readonly SafeText[];
-  /** The source locations, which can differ between nodes. */
-  readonly locations: readonly SafeLocation[];
-}
-
-const severities = ["error", "warning", "info"] as const;
-
-/** Collects all notes, most severe first. A note that several nodes share appears once. */
-export function collectNotes(plan: SafePlan): readonly SharedNote[] {
-  const all = [
-    ...[...plan.notes, ...(plan.files ?? []).flatMap(({ notes }) => notes)].map((note) => ({ note, nodes: [] })),
-    ...plan.nodes.flatMap(({ name, notes }) => notes.map((note) => ({ note, nodes: [name] }))),
-  ];
-  // Ignore the hint of `grants_access`: for an invalid node it offers no `--allow`, but the grant is the same.
-  const hintOf = ({ code, hint }: SafeNote) => (code === "grants_access" ? "" : hint);
-  const alike = Map.groupBy(all, ({ note }) => JSON.stringify([note.code, note.severity, note.message, hintOf(note)]));
-
-  const shared = [...alike.values()].flatMap((entries) => {
-    const nodes = [...new Set(entries.flatMap((entry) => entry.nodes))];
-    const places = entries.flatMap(({ note }) => note.location ?? []);
-    const locations = [...new Map(places.map((place) => [formatLocation(place), place])).values()];
-    return entries.slice(0, 1).map(({ note }) => ({ note: withNodeNames(note, nodes), nodes, locations }));
-  });
-  return shared.sort((a, b) => severities.indexOf(a.note.severity) - severities.indexOf(b.note.severity));
-}
-
-/** Fills in `<nodes>` in a note's hint. This happens after grouping, because node names would make the notes differ. */
-function withNodeNames(note: SafeNote, nodes: readonly SafeText[]): SafeNote {
-  if (note.hint === undefined || nodes.length === 0 || isLarge(nodes)) return note;
-  return { ...note, hint: note.hint.replace("<nodes>", nodes.join(" ")) as SafeText }; // all parts are redacted
 }
 
 /** Groups the nodes that `describe` gives the same text. Drops those with an empty text. */

@@ -29,19 +29,12 @@ import {
   type TerminalOptions,
   wrapText,
 } from "../text/terminal.ts";
+import { collectNotes, type SharedNote } from "./collect-notes.ts";
 import { placeOf } from "./compose-diffs.ts";
 import { describeFile, perFileNotice } from "./describe-file.ts";
 import { type Highlight, isInHeadline, listHighlights } from "./list-highlights.ts";
 import { type ImageChange, type NodeRow, nodeRows } from "./node-rows.ts";
-import {
-  collectNotes,
-  groupNodes,
-  isHighlight,
-  nameNodes,
-  needsReboot,
-  needsUpgrade,
-  type SharedNote,
-} from "./plan-facts.ts";
+import { groupNodes, isHighlight, nameNodes, needsReboot, needsUpgrade } from "./plan-facts.ts";
 import { describeSources } from "./source-lines.ts";
 import { summarizePlan } from "./summarize-plan.ts";
 

@@ -1,9 +1,9 @@
 /** The counts and the headline of a plan, for all output formats. */
 
-import type { SafeFileDiff, SafeNodeDiff, SafeNote, SafePlan } from "../../diff/redaction/redacted.ts";
+import type { SafeNodeDiff, SafeNote, SafePlan } from "../../diff/redaction/redacted.ts";
 import { plural, shortList } from "../../shared/plain-text.ts";
+import { collectNotes } from "./collect-notes.ts";
 import {
-  collectNotes,
   differs,
   isInvalid,
   listChangedFields,
@@ -152,7 +152,7 @@ function offlineParts(plan: SafePlan, { nodes }: Counts): readonly string[] {
   });
 
   const kept = changed.filter(({ presence }) => presence !== "added" && presence !== "removed");
-  const { length: moved } = plan.nodes.filter(({ notes }) => notes.some(({ code }) => code === "address_changed"));
+  const moved = plan.nodes.filter(({ notes }) => notes.some(({ code }) => code === "address_changed")).length;
   return [
     ...presences,
     ...(moved === 0 || kept.some(changesMoreThanVersion) ? [] : [`${plural(moved, "node")} with a new address`]),
@@ -165,8 +165,8 @@ function offlineParts(plan: SafePlan, { nodes }: Counts): readonly string[] {
 function describeWork(differing: readonly SafeNodeDiff[], total: number): readonly string[] {
   if (!differing.some(changesMoreThanVersion)) return describeReboots(differing);
 
-  const { length: changing } = differing.filter((node) => hasChanges(node) || needsUpgrade(node));
-  const { length: reboots } = listRebooting(differing);
+  const changing = differing.filter((node) => hasChanges(node) || needsUpgrade(node)).length;
+  const reboots = listRebooting(differing).length;
   const changes = `${changing} of ${plural(total, "node")} ${verb("change", changing)}`;
   if (reboots === changing) return [`${changes} and ${verb("reboot", reboots)}`];
   return reboots === 0 ? [changes] : [changes, `${reboots} ${verb("reboot", reboots)}`];
@@ -191,15 +191,13 @@ function describeFiles({ files = [] }: SafePlan, { invalidFiles, changed }: Coun
   const { compared = [], unevaluated = [] } = Object.groupBy(rest, ({ content }) =>
     content === "unevaluated" ? "unevaluated" : "compared",
   );
-  const count = ({ length }: readonly SafeFileDiff[], noun: string) =>
-    `${plural(length, noun)} ${verb("change", length)}`;
 
   const [program, ...otherPrograms] = new Set(unevaluated.map((file) => file.program));
-  const unevaluatedNoun =
-    program && otherPrograms.length === 0 ? `${program} file` : `${compared.length > 0 ? "other " : ""}file`;
+  const genericNoun = compared.length > 0 ? "other file" : "file";
+  const unevaluatedNoun = program && otherPrograms.length === 0 ? `${program} file` : genericNoun;
   const comparedNoun = changed > 0 ? "more file" : "file";
   return [
-    compared.length > 0 ? count(compared, comparedNoun) : [],
+    compared.length > 0 ? `${plural(compared.length, comparedNoun)} ${verb("change", compared.length)}` : [],
     invalidFiles > 0 ? `${invalidFiles} invalid` : [],
     unevaluated.length > 0 ? `${plural(unevaluated.length, unevaluatedNoun)} not evaluated` : [],
   ].flat();

@@ -1,7 +1,7 @@
 /** The conditions for the rules in delay-rules.ts. They read both the root document and typed documents. */
 
 import { isDeepStrictEqual } from "node:util";
-import { isInSubnet } from "../fields/parse-scalar.ts";
+import { isInSubnet } from "../fields/ip-address.ts";
 import { effectiveConfig, effectiveSettings } from "../forms/effective-config.ts";
 import { etcdForms } from "../forms/kubernetes-forms.ts";
 import { flagOf, revealText, without } from "../forms/values.ts";

@@ -185,8 +185,8 @@ const credentialPlaceholder = /^(?:\$[A-Z_][A-Z0-9_]*|\$\{.*\}|\$\(.*\)|\{\{.*\}
 /**
  * Checks for a `${VARIABLE}` that a tool like envsubst should have replaced.
  *
- * Pods (`opaque`) and the `talos.config` URL legitimately contain variables, and are never reported. So do scripts and
- * manifests (`text`) and udev rules (`public`), which are reported only if they are just `${NAME}` or `KEY=${NAME}`.
+ * Some values have variables of their own. Pods (`opaque`) and the `talos.config` URL are never reported. Scripts and
+ * manifests (`text`) and udev rules (`public`) are reported only if the whole value is `${NAME}` or `KEY=${NAME}`.
  */
 function hasVariable(text: string, visibility: Visibility | undefined): boolean {
   if (!variable.test(text) || visibility === "opaque" || text.startsWith("talos.config=")) return false;
@@ -198,10 +198,8 @@ function noStore(scheme: string): BadReference {
   const subject = `the ${scheme}:// reference`;
   const isUnsafe = /^ref\+(?:exec|file|envsubst|http)/.test(scheme);
   if (isUnsafe) {
-    return {
-      subject,
-      hint: "Use env:// or file:// instead. This backend would give pull requests access to the runner.",
-    };
+    const hint = "Use env:// or file:// instead. This backend would give pull requests access to the runner.";
+    return { subject, hint };
   }
 
   const program = scheme.startsWith("ref+") ? '[vals, eval, -f, "-"]' : "a program that reads such references";

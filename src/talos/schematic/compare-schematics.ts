@@ -49,7 +49,7 @@ export function haveOtherKernelArguments(live: string, desired: string): boolean
 
 function describeDifferences(from: Schematic, to: Schematic): readonly string[] {
   const extensions = compareExtensions(from.officialExtensions, to.officialExtensions);
-  const kernelArguments = compareLists(from.extraKernelArgs, to.extraKernelArgs, "kernel argument", describeArgument);
+  const kernelArguments = compareLists(from.extraKernelArgs, to.extraKernelArgs, "kernel argument", redactArgument);
   const changeWithoutValue = (name: string, key: keyof Schematic) => {
     if (from[key] === to[key]) return [];
     if (!from[key]) return [`adds the ${name}`];
@@ -94,10 +94,7 @@ function compareExtensions(from: readonly string[], to: readonly string[]): List
   const updated = from.map((name) => (isRenamed(name) ? extensionName(name) : name));
   const { sentences, moved } = compareLists(updated, to, "extension", shortName);
   const renames = from.filter(isRenamed).map((name) => `${shortName(name)} to ${shortName(extensionName(name))}`);
-  return {
-    sentences: [...renames.map((rename) => `renames the extension ${rename}`), ...sentences],
-    moved,
-  };
+  return { sentences: [...renames.map((rename) => `renames the extension ${rename}`), ...sentences], moved };
 }
 
 const shortName = (extension: string) => extension.replace(/^siderolabs\//, "");
@@ -134,8 +131,8 @@ function without(list: readonly string[], other: readonly string[]): readonly st
   });
 }
 
-/** Formats a kernel argument, hiding long values and embedded configs. A URL may hold a token, so it shows its host. */
-function describeArgument(argument: string): string {
+/** Hides long values and embedded configs. Shows only the host of a URL, because the rest may hold a token. */
+function redactArgument(argument: string): string {
   const [name = argument] = argument.split("=", 1);
   const value = argument.slice(name.length + 1);
   const isHarmless = value.length <= 32 && !value.includes("://") && !name.startsWith("talos.config");

@@ -72,8 +72,8 @@ const empty: ScalarNode = { kind: "scalar", value: null, text: "", quoted: false
 class Reader {
   private aliases = 0;
   private readonly anchors = new Map<string, ParsedNode>();
-  /** The depth of alias expansion. Anchors inside an alias are already registered. */
-  private expanding = 0;
+  /** Anchors inside an alias are already registered. */
+  private aliasDepth = 0;
   private nodes = 0;
   private readonly text: string;
   private readonly options: ParseOptions;
@@ -102,7 +102,7 @@ class Reader {
     if (depth > maxDepth) throw this.invalid(`values are nested deeper than ${maxDepth}`, node.range[0]);
     if (isAlias(node)) return this.followAlias(node, depth);
 
-    if (node.anchor !== undefined && this.expanding === 0) this.anchors.set(node.anchor, node);
+    if (node.anchor !== undefined && this.aliasDepth === 0) this.anchors.set(node.anchor, node);
     if (node.tag !== undefined && !supportedTags.has(node.tag)) {
       throw this.invalid("a tag is not supported", node.range[0]);
     }
@@ -122,9 +122,9 @@ class Reader {
     const target = this.anchors.get(alias.source);
     if (target === undefined) throw this.invalid("an alias has no anchor before it", alias.range[0], YamlContentError);
 
-    this.expanding += 1;
+    this.aliasDepth += 1;
     const node = this.convert(target, depth + 1);
-    this.expanding -= 1;
+    this.aliasDepth -= 1;
     return node;
   }
 
@@ -138,7 +138,7 @@ class Reader {
   private convertMap(map: YAMLMap.Parsed, depth: number): MapNode {
     const entries = new Map<string, ConfigNode>();
     const mergedKeys = new Set<string>();
-    const counts = new Map<string, number>();
+    const occurrences = new Map<string, number>();
 
     for (const { key, value } of map.items) {
       if (key === null || !isScalar(key)) throw this.invalid("a key must be a plain value", (key ?? map).range[0]);
@@ -149,12 +149,13 @@ class Reader {
       }
 
       // A key that came from `<<` may be overridden once.
-      const overridesMerged = mergedKeys.delete(name);
-      if (entries.has(name) && !overridesMerged) {
+      if (mergedKeys.has(name)) {
+        mergedKeys.delete(name);
+      } else if (entries.has(name)) {
         if (!this.options.numbersDuplicates)
           throw this.invalid("a key occurs twice in one map", key.range[0], YamlContentError);
-        counts.set(name, (counts.get(name) ?? 1) + 1);
-        name = `${name} (${counts.get(name)})`;
+        occurrences.set(name, (occurrences.get(name) ?? 1) + 1);
+        name = `${name} (${occurrences.get(name)})`;
       }
       const node = value === null ? { ...empty, origin: this.originAt(key.range[0]) } : this.convert(value, depth + 1);
       entries.set(name, this.withKeyOrigin(node, key.range[0]));

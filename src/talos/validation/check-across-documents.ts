@@ -62,7 +62,7 @@ function requireUntilReplaced(section: ConfigValue, replacements: readonly Confi
   else section.warn("value_missing", "is required before Talos 1.14");
 }
 
-/** Checks the settings that need another one. Runs only from Talos 1.14 on, and reports each need on its first user. */
+/** Checks settings that need another one. Each unmet need is reported once, and only for Talos 1.14 or later. */
 function checkDependencies(find: Find): void {
   const has = (kind: string, ...patterns: string[]) => find(kind, ...patterns).length > 0;
   const reportNeed = (need: string, ...values: ConfigValue[]) =>

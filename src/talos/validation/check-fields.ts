@@ -23,20 +23,20 @@ export function checkFields(value: ConfigValue, isActive = true): void {
   const { talosVersion, secretSchemes, notes, ignores } = validation;
   // With `ignores`, a map without findings may still be invalid, so it must not be cached.
   if (node?.kind !== "map" || ignores !== undefined) {
-    checkField(value, isActive);
+    checkUncached(value, isActive);
     return;
   }
 
   const notesBefore = notes.length;
   const inputs = JSON.stringify([kind, path, isActive, talosVersion, secretSchemes]);
-  validMaps.get(node, inputs, () => checkField(value, isActive));
+  validMaps.get(node, inputs, () => checkUncached(value, isActive));
   if (notes.length > notesBefore) validMaps.forget(node);
 }
 
 /** Remembers the maps that had no findings, so that subtrees shared between configs are checked only once. */
 const validMaps = new SubtreeCache<void>();
 
-function checkField(value: ConfigValue, isActive: boolean): void {
+function checkUncached(value: ConfigValue, isActive: boolean): void {
   const { field, node } = value;
   if (field === undefined || node === undefined || field.kind === "any") return;
 

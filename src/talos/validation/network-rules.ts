@@ -1,4 +1,5 @@
-import { hasHostBits, isGoIp, isInPrefix } from "../fields/parse-scalar.ts";
+import { hasHostBits, isInPrefix } from "../fields/ip-address.ts";
+import { isGoIp } from "../fields/parse-scalar.ts";
 import type { ConfigValue, Format } from "./config-value.ts";
 import { matching, urlScheme, urlWithHost } from "./formats.ts";
 import {

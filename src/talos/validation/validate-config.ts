@@ -3,7 +3,7 @@
 import { type Note, UserError } from "../../shared/errors.ts";
 import { nearestName } from "../../shared/nearest-name.ts";
 import { documentFields } from "../fields/find-field.ts";
-import { type InstallImage, readInstallImage } from "../images/image-reference.ts";
+import { type InstallImage, readInstallImage } from "../images/read-install-image.ts";
 import { parseTalosVersion } from "../images/talos-version.ts";
 import { knownSchemes } from "../references/find-references.ts";
 import { hasFeature, mayHaveMoreFields } from "../releases.ts";

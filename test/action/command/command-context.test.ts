@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { openCommand } from "../../../src/action/command/command-context.ts";
-import { recordedCommand } from "../../../src/operations/continue-operation.ts";
+import { recordedCommand } from "../../../src/operations/recorded-command.ts";
 import { startRequestScene } from "../../support/request-scene.ts";
 
 describe("openCommand()", () => {

@@ -3,7 +3,7 @@ import { startRun } from "../../../simulators/github/runs/run-lifecycle.ts";
 import { openCommand } from "../../../src/action/command/command-context.ts";
 import type { CommandEvent } from "../../../src/action/command/command-event.ts";
 import { notNextRun, whyNeedsNewApproval } from "../../../src/action/command/earlier-approval.ts";
-import { recordedCommand } from "../../../src/operations/continue-operation.ts";
+import { recordedCommand } from "../../../src/operations/recorded-command.ts";
 import type { OperationRecord } from "../../../src/operations/state/operation-record.ts";
 import { emptyJournal, pausedFor } from "../../support/journals.ts";
 import { clusterSettings, startRequestScene } from "../../support/request-scene.ts";

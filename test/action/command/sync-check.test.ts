@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { operationCheckOf, syncCheckOf } from "../../../src/action/command/sync-check.ts";
-import { recordedCommand } from "../../../src/operations/continue-operation.ts";
+import { recordedCommand } from "../../../src/operations/recorded-command.ts";
 
 test.each([
   ["sync", true],

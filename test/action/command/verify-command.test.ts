@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { type CommandContext, openCommand } from "../../../src/action/command/command-context.ts";
-import { refuseLaterPush } from "../../../src/action/command/verify-command.ts";
+import { refuseLaterPush } from "../../../src/action/command/refuse-later-push.ts";
 import { startRequestScene } from "../../support/request-scene.ts";
 
 const refuse = async (context: CommandContext) => refuseLaterPush(context, await context.clusterOf({ name: "abort" }));

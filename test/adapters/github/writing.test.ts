@@ -7,7 +7,7 @@ import { readComment } from "../../../src/adapters/github/comments.ts";
 import { isAncestor, readLastPush } from "../../../src/adapters/github/commits.ts";
 import { dispatchWorkflow } from "../../../src/adapters/github/dispatch-workflow.ts";
 import { readDeploymentReviews, readEnvironment } from "../../../src/adapters/github/environment.ts";
-import { openLiveComment } from "../../../src/adapters/github/sticky-comment.ts";
+import { openLiveComment } from "../../../src/adapters/github/live-comment.ts";
 import { calm, startTestGitHub } from "../../support/github.ts";
 import { startSingleCalls } from "../../support/single-calls.ts";
 

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { parseRemote, readRemote } from "../../../src/adapters/workspace/git.ts";
+import { parseRemote, readRemote } from "../../../src/adapters/workspace/read-remote.ts";
 import { temporaryFolder } from "../../support/temporary-folder.ts";
 
 describe("parseRemote()", () => {

@@ -286,7 +286,7 @@ function ask(model: Model, state: State, isLate: boolean): Decision {
   const observedState = {
     ...clusterAndActions,
     statuses: new Map(model.names.map((name) => [name, machines[name]?.hasChange ? "done" : "pending"] as const)),
-    checks: canRun ? failedChecks(model, state) : undefined,
+    failedChecks: canRun ? failedChecks(model, state) : undefined,
     isFailing: false,
     failures: new Map(Object.entries(process.failures)),
     stop: process.isAborted && { code: "cancelled", message: "" },

@@ -1,10 +1,10 @@
 import { describe, expect, it, vi } from "vitest";
-import { recordedCommand } from "../../../src/operations/continue-operation.ts";
 import { abortOperation } from "../../../src/operations/engine/watch-lock.ts";
 import { cancelOpenPush, followMerges, reasonToYield, syncPorts } from "../../../src/operations/on-merge/on-merge.ts";
 import { planSync } from "../../../src/operations/on-merge/plan-sync.ts";
 import { withDesired } from "../../../src/operations/on-merge/signatures.ts";
 import { type OperatePorts, operate } from "../../../src/operations/operate.ts";
+import { recordedCommand } from "../../../src/operations/recorded-command.ts";
 import { serializeApprovalSettings } from "../../../src/operations/state/approval.ts";
 import { UserError } from "../../../src/shared/errors.ts";
 import { calm } from "../../support/github.ts";

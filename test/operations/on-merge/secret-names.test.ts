@@ -1,9 +1,9 @@
 /** The name of a document can be a secret, and the record finds a field by that name. */
 
 import { expect, it } from "vitest";
-import { recordedCommand } from "../../../src/operations/continue-operation.ts";
 import { compareStates } from "../../../src/operations/on-merge/compare-states.ts";
 import { prepareOperation } from "../../../src/operations/operate.ts";
+import { recordedCommand } from "../../../src/operations/recorded-command.ts";
 import { memoryFiles } from "../../support/memory-files.ts";
 import { mergeScene } from "../../support/world/merge-scene.ts";
 

@@ -92,7 +92,7 @@ function decideFor(
   };
   const situation: ObservedState = {
     ...{ cluster: observedCluster(names, cluster), statuses: new Map(names.map((name) => [name, "pending"])) },
-    ...{ checks: [], running: new Set(), isFailing: false, failures: new Map(), startedAt: 0 },
+    ...{ failedChecks: [], running: new Set(), isFailing: false, failures: new Map(), startedAt: 0 },
     waitingSince: Object.assign(new Map(), { get: () => 0 }),
     ...state,
   };
@@ -116,11 +116,16 @@ const inPool = (cases: readonly Case[]) => cases.map((one) => ({ ...one, setting
 
 const tables: Readonly<Record<string, readonly Case[]>> = {
   "a check": [
-    { name: "that is false holds the first reboot", journal: known, state: { checks: [warning] }, expected: waits },
+    {
+      name: "that is false holds the first reboot",
+      journal: known,
+      state: { failedChecks: [warning] },
+      expected: waits,
+    },
     {
       name: "that turns false holds the next reboot",
       entries: { "c-w1": stable },
-      state: { checks: [warning] },
+      state: { failedChecks: [warning] },
       expected: waits,
     },
     { name: "that passes makes the last node done", entries: { "c-w1": stable }, expected: "settle c-w1" },
@@ -128,65 +133,65 @@ const tables: Readonly<Record<string, readonly Case[]>> = {
       name: "that is no worse lets a config go",
       reboots: false,
       journal: known,
-      state: { checks: [warning] },
+      state: { failedChecks: [warning] },
       expected: "change c-w1",
     },
     {
       name: "with another value holds a config",
       reboots: false,
       journal: known,
-      state: { checks: [ceph("HEALTH_ERR")] },
+      state: { failedChecks: [ceph("HEALTH_ERR")] },
       expected: waits,
     },
     { name: "that has recovered is no longer tolerated", reboots: false, journal: known, expected: "settle" },
-    { name: "that is worse holds the end", entries: allDone, state: { checks: [warning] }, expected: waits },
+    { name: "that is worse holds the end", entries: allDone, state: { failedChecks: [warning] }, expected: waits },
     {
       name: "that is no worse doesn't hold the end",
       entries: allDone,
       journal: known,
-      state: { checks: [warning] },
+      state: { failedChecks: [warning] },
       expected: "finish",
     },
     {
       name: "doesn't hold a fix",
       journal: { replacedNodes: ["c-w2"] },
-      state: { checks: [warning] },
+      state: { failedChecks: [warning] },
       expected: "change c-w2",
     },
     {
       name: "that passes leaves the Jobs before in front of a revert's reboot",
       journal: { replacedNodes: ["c-w2"], nodesToRevert: ["c-w2"] },
-      state: { checks: [], awaitsBeforeJobs: true },
+      state: { failedChecks: [], awaitsBeforeJobs: true },
       expected: "run-before-jobs",
     },
     {
       name: "doesn't hold a drained node",
       cluster: { kubernetesNodes: { "c-w3": drained } },
-      state: { checks: undefined },
+      state: { failedChecks: undefined },
       expected: "change c-w3",
     },
     {
       name: "with onFailure: revert blames the change after its timeout",
       entries: { "c-w1": stable },
-      state: { checks: [reverting] },
+      state: { failedChecks: [reverting] },
       expected: ["wait check_broken", "blame c-w1"],
     },
     {
       name: "with onFailure: revert gets its verdict before a pause or a stop",
       entries: { "c-w1": stable },
-      state: { checks: [reverting], hold: reason, stop: reason },
+      state: { failedChecks: [reverting], hold: reason, stop: reason },
       expected: ["wait check_broken", "blame c-w1"],
     },
     {
       name: "with onFailure: revert blames no node that it has passed with",
       entries: { "c-w1": done },
-      state: { checks: [reverting] },
+      state: { failedChecks: [reverting] },
       expected: waits,
     },
     {
       name: "that can't be read blames nothing",
       entries: { "c-w1": stable },
-      state: { checks: [ceph("", { onFailure: "revert", code: "check_error" })] },
+      state: { failedChecks: [ceph("", { onFailure: "revert", code: "check_error" })] },
       expected: ["wait check_unreadable", "pause waiting"],
     },
   ],
@@ -227,19 +232,19 @@ const tables: Readonly<Record<string, readonly Case[]>> = {
     {
       name: "comes before a wait",
       journal: known,
-      state: { hold: reason, checks: [warning] },
+      state: { hold: reason, failedChecks: [warning] },
       expected: "pause outside_window",
     },
     {
       name: "comes after a drained node",
       cluster: { kubernetesNodes: { "c-w2": drained } },
-      state: { hold: reason, checks: undefined },
+      state: { hold: reason, failedChecks: undefined },
       expected: "change c-w2",
     },
     {
       name: "uncordons first",
       cluster: { kubernetesNodes: { "c-w2": drained }, readings: { "c-w4": silent } },
-      state: { checks: undefined },
+      state: { failedChecks: undefined },
       expected: ["wait no_answer", "uncordon c-w2"],
     },
     {
@@ -325,7 +330,7 @@ const tables: Readonly<Record<string, readonly Case[]>> = {
       name: "none starts until the checks can run",
       verified: 2,
       entries: { "c-w1": done, "c-w2": done },
-      state: { running: new Set(["c-w3"]), checks: undefined },
+      state: { running: new Set(["c-w3"]), failedChecks: undefined },
       expected: "wait",
     },
     {

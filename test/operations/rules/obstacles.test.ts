@@ -68,7 +68,7 @@ const tasks = sync.nodes.map((one) => ({ intent: one, summary: "", unchanged: fa
 const plan = { tasks, intent: sync, settings, owned: new Set(names) };
 const journal = { ...emptyJournal, nodes: names.map((name) => entryAfter(name, [begin])) };
 const state: ObservedState = {
-  ...{ cluster: observedCluster(names), statuses: new Map(), checks: [], running: new Set(), isFailing: false },
+  ...{ cluster: observedCluster(names), statuses: new Map(), failedChecks: [], running: new Set(), isFailing: false },
   ...{
     failures: new Map(),
     startedAt: 0,

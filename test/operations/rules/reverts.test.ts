@@ -6,7 +6,7 @@ import type { NodeIntent } from "../../../src/health/intent.ts";
 import type { Symptom } from "../../../src/health/node-symptoms.ts";
 import { describeAffectedNodes, nextToUndo } from "../../../src/operations/rules/affected-nodes.ts";
 import { chooseReferenceNodes, hasOtherRebooted } from "../../../src/operations/rules/attribute-regressions.ts";
-import { canRevert } from "../../../src/operations/rules/classify-failure.ts";
+import { canRevert } from "../../../src/operations/rules/can-revert.ts";
 import { reconcileFailures } from "../../../src/operations/rules/reconcile-failures.ts";
 import type { Failure, ObservedState } from "../../../src/operations/rules/rollout.ts";
 import { toScope } from "../../../src/operations/rules/rollout-scope.ts";
@@ -64,7 +64,13 @@ function afterStop({ autoRevert = true, cluster, runnerNode, ...more }: Case) {
   const failure: Failure = { code: "node_timeout", message: "", action: "change", ...showing("node"), ...more.failure };
   const failures = new Map([["c-m3", failure]]);
   const state: ObservedState = {
-    ...{ cluster: observedCluster(names, cluster), statuses: new Map(), checks: [], running: new Set(), startedAt: 0 },
+    ...{
+      cluster: observedCluster(names, cluster),
+      statuses: new Map(),
+      failedChecks: [],
+      running: new Set(),
+      startedAt: 0,
+    },
     ...{ isFailing: true, failures, waitingSince: new Map() },
   };
   return { failure, failures, scope: toScope(plan, { ...emptyJournal, nodes }, state) };

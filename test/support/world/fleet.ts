@@ -1,10 +1,10 @@
 /** Several in-memory clusters that share a default branch and a clock, and the workflow that follows their merges. */
 
 import { type Cluster, clustersAfter } from "../../../src/desired/cluster/cluster.ts";
-import { recordedCommand } from "../../../src/operations/continue-operation.ts";
 import { concludeSync, followMerges } from "../../../src/operations/on-merge/on-merge.ts";
 import { reportOnCluster } from "../../../src/operations/on-merge/report-on-cluster.ts";
 import { operate } from "../../../src/operations/operate.ts";
+import { recordedCommand } from "../../../src/operations/recorded-command.ts";
 import { UserError } from "../../../src/shared/errors.ts";
 import { type MergeScene, mergeScene, type Pull, type Values } from "./merge-scene.ts";
 import { portsOf, type SceneOptions } from "./operate-scene.ts";

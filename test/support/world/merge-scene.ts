@@ -5,7 +5,6 @@ import type { Identity } from "../../../src/chatops/permission.ts";
 import type { Cluster } from "../../../src/desired/cluster/cluster.ts";
 import { hasConfigs } from "../../../src/desired/cluster/require-configs.ts";
 import type { SecretStore } from "../../../src/desired/secrets/secret-store.ts";
-import { recordedCommand } from "../../../src/operations/continue-operation.ts";
 import type { ApprovedSync } from "../../../src/operations/on-merge/decide-sync.ts";
 import type { MergeNotice } from "../../../src/operations/on-merge/merge-notice.ts";
 import type {
@@ -31,6 +30,7 @@ import {
   operate,
   prepareOperation,
 } from "../../../src/operations/operate.ts";
+import { recordedCommand } from "../../../src/operations/recorded-command.ts";
 import { serializeApprovalSettings } from "../../../src/operations/state/approval.ts";
 import type { Push } from "../../../src/operations/state/merge-schema.ts";
 import { writeIds } from "../../../src/operations/state/object-change.ts";

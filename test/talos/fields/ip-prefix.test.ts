@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { isInPrefix, isIpAddress } from "../../../src/talos/fields/parse-scalar.ts";
+import { isInPrefix, isIpAddress } from "../../../src/talos/fields/ip-address.ts";
 
 describe("isInPrefix()", () => {
   test.each([

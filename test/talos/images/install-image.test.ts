@@ -1,5 +1,6 @@
 import { describe, expect, test } from "vitest";
-import { installerImage, parseImageReference, readInstallImage } from "../../../src/talos/images/image-reference.ts";
+import { installerImage, parseImageReference } from "../../../src/talos/images/image-reference.ts";
+import { readInstallImage } from "../../../src/talos/images/read-install-image.ts";
 import { parseMachineConfig } from "../../../src/talos/tree/machine-config.ts";
 
 const id = "376567988ad370138ad8b2698212367b8edcb69b5fd68c80be1f2ec7d603b4ba";

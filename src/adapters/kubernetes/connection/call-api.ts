@@ -62,12 +62,12 @@ export function createCallApi(credentials: Credentials, limits: RequestLimits): 
   async function sendWithCredential(call: ApiCall): Promise<ApiResponse> {
     const access = await accessFor(call);
     const outcome = await sendWithRetries(call, access);
-    if (!isUnauthorized(outcome)) return unwrap(outcome);
+    if (!isUnauthorized(outcome)) return responseOrThrow(outcome);
 
     credentials.renew(access);
     const retried = await sendWithRetries(call, await accessFor(call));
     if ("response" in retried && retried.response.status === 401) throw credentialFailure();
-    return unwrap(retried);
+    return responseOrThrow(retried);
   }
 
   function accessFor({ signal }: ApiCall): Promise<Access> {
@@ -89,7 +89,7 @@ export function createCallApi(credentials: Credentials, limits: RequestLimits): 
 
   /** Tries each server until a response is final. Otherwise returns a temporary error response, or the failures. */
   async function tryServers(call: ApiCall, servers: readonly Server[]): Promise<Outcome> {
-    const tries: FailedAttempt[] = [];
+    const failures: FailedAttempt[] = [];
     let temporaryError: Outcome | undefined;
     for (const server of preferredFirst(servers)) {
       const result = await tryServer(call, server).catch((error: unknown) => {
@@ -99,7 +99,7 @@ export function createCallApi(credentials: Credentials, limits: RequestLimits): 
         throw error;
       });
       if ("error" in result) {
-        tries.push(result);
+        failures.push(result);
         continue;
       }
 
@@ -109,7 +109,7 @@ export function createCallApi(credentials: Credentials, limits: RequestLimits): 
     }
 
     // Don't wait for a cluster that is down. Only the caller knows how long that may take.
-    return temporaryError ?? { tries, limits: call.limits };
+    return temporaryError ?? { failures, limits: call.limits };
   }
 
   function preferredFirst(servers: readonly Server[]): readonly Server[] {
@@ -128,7 +128,7 @@ interface ApiCall {
 /** A response, or each server's failure if none responded. */
 type Outcome =
   | { readonly response: ApiResponse }
-  | { readonly tries: readonly FailedAttempt[]; readonly limits: RequestLimits };
+  | { readonly failures: readonly FailedAttempt[]; readonly limits: RequestLimits };
 
 /** Returns the server's response or failure. Throws only if the call's signal is aborted. */
 async function tryServer(
@@ -150,12 +150,12 @@ async function tryServer(
 
 function isUnauthorized(outcome: Outcome): boolean {
   if ("response" in outcome) return outcome.response.status === 401;
-  return outcome.tries.some(({ error }) => isRefusedCredential(error));
+  return outcome.failures.some(({ error }) => isRefusedCredential(error));
 }
 
-function unwrap(outcome: Outcome): ApiResponse {
+function responseOrThrow(outcome: Outcome): ApiResponse {
   if ("response" in outcome) return outcome.response;
-  throw classifyAttempts(outcome.tries, outcome.limits);
+  throw classifyAttempts(outcome.failures, outcome.limits);
 }
 
 function backoffMs(round: number, { headers: { "retry-after": seconds = "" } }: ApiResponse): number {

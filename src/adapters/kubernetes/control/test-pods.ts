@@ -7,7 +7,7 @@ import { ApiRefusal, attempt, expectPresent, ignoreNotFound, onRefusal } from ".
 import type { CallApi } from "../connection/call-api.ts";
 import { fieldManager, requestJson } from "../connection/rest.ts";
 import type { CallVia } from "../reading/ask-one-server.ts";
-import { readTrouble } from "../reading/create-probe.ts";
+import { readTrouble } from "../reading/read-pod.ts";
 import { deleteJob, jobsIn } from "./jobs.ts";
 import { describeOwner, describeTestPod, testContainer } from "./test-pod-manifests.ts";
 

@@ -15,9 +15,8 @@ import { UserError } from "../../../shared/errors.ts";
 import { attempt, refused } from "../connection/api-failure.ts";
 import type { CallApi } from "../connection/call-api.ts";
 import { type CheckpointStore, createCheckpointStore } from "./checkpoint-store.ts";
-import { type HeldLockOptions, holdLock, momentOf } from "./held-lock.ts";
-import type { Lease } from "./lease.ts";
-import { describeHolder, readTime } from "./lease.ts";
+import { holdLock, momentOf } from "./held-lock.ts";
+import { describeHolder, type Lease, readTime } from "./lease.ts";
 import { abortRequested, acquired, heldByPerson, released } from "./lease-change.ts";
 import { LeaseClock, type Timers } from "./lease-clock.ts";
 import { createLeaseStore, type LeaseStore } from "./lease-store.ts";
@@ -53,8 +52,6 @@ export function createClusterLock(call: CallApi, options: LockOptions): ClusterL
     requestAbort: (by, abortable) => attempt("ask the operation to stop", () => lock.requestAbort(by, abortable)),
   };
 }
-
-type FoundJournal = Pick<HeldLockOptions, "previous" | "permit">;
 
 const maxTries = 20;
 
@@ -103,7 +100,7 @@ class LeaseLock {
     const acquisition = randomUUID();
     return this.#retryOnConflict<HeldLock>(abortable, async (current) => {
       this.#refuseWhenHeld(current, holder, "operation");
-      const { previous, permit } = await this.#findJournal(current, holder, abortable);
+      const { previous, permit } = await this.#adoptJournal(current, holder, abortable);
       const acquiredAt = momentOf({ timers: this.#timers, now: this.#now });
       const change = acquired(current, { holder, acquisition, at: this.#clock.stamp() });
       const lease = await this.#store.change(current, change, abortable);
@@ -189,8 +186,8 @@ class LeaseLock {
     await this.#readRecords(await this.#readLease(abortable), abortable);
   }
 
-  /** Returns the previous journal and the new holder's permit. A journal under another permit becomes canceled. */
-  async #findJournal(lease: Lease | undefined, { identity }: LockHolder, abortable: Abortable): Promise<FoundJournal> {
+  /** Returns the journal and a permit. Unless its holder is returning, a journal under another permit is canceled. */
+  async #adoptJournal(lease: Lease | undefined, { identity }: LockHolder, abortable: Abortable) {
     const { journal } = await this.#readRecords(lease, abortable);
 
     // A holder that returns after an outage keeps its permit to finish its node. It notices an abort at its next save.

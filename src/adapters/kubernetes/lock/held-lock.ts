@@ -74,7 +74,7 @@ export function holdLock(options: HeldLockOptions): HeldLock {
     abortRequested: held.abortRequested,
     previous: options.previous,
     save: (record, { signal }) => held.save(record, signal),
-    check: () => held.check(),
+    check: () => held.requireHeld(),
     release: ({ keep }) => held.release(keep),
   };
 }
@@ -83,6 +83,8 @@ class LockSession {
   readonly #options: HeldLockOptions;
   readonly #lost = new AbortController();
   readonly #abortRequested = new AbortController();
+  readonly lost = this.#lost.signal;
+  readonly abortRequested = this.#abortRequested.signal;
   #lease: Lease;
   /** When the last successful write was sent. We can't be sure that we held the lock any later. */
   #confirmedAt: Moment;
@@ -106,16 +108,8 @@ class LockSession {
     this.#permittedOperationId = options.previous?.id;
   }
 
-  get lost(): AbortSignal {
-    return this.#lost.signal;
-  }
-
-  get abortRequested(): AbortSignal {
-    return this.#abortRequested.signal;
-  }
-
   start(): void {
-    this.#requireHeld();
+    this.requireHeld();
     this.#adopt(this.#lease);
     this.#restartLossTimer();
     this.#scheduleHeartbeat(heartbeatMs);
@@ -123,10 +117,6 @@ class LockSession {
 
   save(record: OperationRecord, signal: AbortSignal): Promise<void> {
     return attempt("save the operation's progress", () => this.#enqueue(() => this.#saveJournal(record, { signal })));
-  }
-
-  check(): void {
-    this.#requireHeld();
   }
 
   /** Saves the final journal, or removes it if there is none to keep, and then frees the Lease. */
@@ -194,11 +184,18 @@ class LockSession {
    * In the opposite order, a crash would leave the checkpoint at B, and a journal that doesn't mention B.
    */
   async #saveJournal(record: OperationRecord | undefined, callOptions: CallOptions): Promise<void> {
-    const { checkpoints, signer } = this.#options;
+    const { checkpoints, permits, signer } = this.#options;
     const options = { ...callOptions, signal: AbortSignal.any([callOptions.signal, this.lost]) };
-    this.#requireHeld();
+    this.requireHeld();
 
-    const checkpoint = await this.#checkPermitAndReadCheckpoint(record, options);
+    // Read the permit first. `abort` writes `abortedBy` before it revokes the permit, so the name is then up to date.
+    const isRevoked = !this.#isReplacingPermit && (await permits.read(options)) !== this.#permit;
+    const checkpoint = await checkpoints.read(options);
+
+    // After an abort, the progress is still saved, but with the revoked permit. A new permit would undo the abort.
+    if (isRevoked) this.#abortRequested.abort(describeHolder({ name: checkpoint.abortedBy ?? "" }));
+    else if (record && record.id !== this.#permittedOperationId) await this.#replacePermit(record.id, options);
+
     const previousWriteId = checkpoint.writeId ?? randomUUID();
     // Before the cluster's first journal, the checkpoint has no ID that step 1 could refer to.
     if (checkpoint.writeId === undefined) await checkpoints.update({ writeId: previousWriteId }, options);
@@ -207,24 +204,9 @@ class LockSession {
     await this.#writeLease((at) => saved(at, record && signJournal(record, position, signer)), options);
 
     // Checkpoint writes have no conflict check. After losing the lock, we would invalidate the new holder's journal.
-    this.#requireHeld();
+    this.requireHeld();
     const failedOperationId = record && stateOf(record) === "failed" ? record.id : null; // null clears the field
     await checkpoints.update({ writeId: position.writeId, failed: failedOperationId }, options);
-  }
-
-  /** Requests an abort if someone else revoked the permit. Otherwise replaces the permit if the operation is new. */
-  async #checkPermitAndReadCheckpoint(record: OperationRecord | undefined, options: CallOptions) {
-    const { checkpoints, permits } = this.#options;
-    // Read the permit first. `abort` writes `abortedBy` before it revokes the permit, so the name is then up to date.
-    const isRevoked = !this.#isReplacingPermit && (await permits.read(options)) !== this.#permit;
-    const checkpoint = await checkpoints.read(options);
-    if (isRevoked) {
-      // The progress is still saved, but with the revoked permit. A new permit would undo the abort.
-      this.#abortRequested.abort(describeHolder({ name: checkpoint.abortedBy ?? "" }));
-    } else if (record && record.id !== this.#permittedOperationId) {
-      await this.#replacePermit(record.id, options);
-    }
-    return checkpoint;
   }
 
   /** Gives a new operation its own permit, so that a restored copy of the previous journal can't be resumed. */
@@ -247,7 +229,7 @@ class LockSession {
     const callOptions = { ...options, signal: AbortSignal.any([signal, this.lost]) };
 
     for (let tries = 0; tries < maxWriteConflicts; tries++) {
-      this.#requireHeld();
+      this.requireHeld();
       const sentAt = momentOf(this.#options);
       const renewTime = this.#nextRenewTime();
       const written = await store.change(this.#lease, buildChange(renewTime), callOptions);
@@ -299,7 +281,7 @@ class LockSession {
    * Throws if the lock is lost, released, or wasn't renewed in time.
    * Also checks the wall clock, because the monotonic clock stops while the machine sleeps.
    */
-  #requireHeld(): void {
+  requireHeld(): void {
     this.lost.throwIfAborted();
     if (this.#isReleasedOrLost) throw releasedError();
 

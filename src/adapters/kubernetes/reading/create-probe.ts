@@ -1,22 +1,7 @@
 /** Reads the state of Kubernetes for gates and health checks. */
 
-import type {
-  V1Node,
-  V1NodeSpec,
-  V1ObjectMeta,
-  V1Pod,
-  V1PodDisruptionBudget,
-  V1PodStatus,
-  VersionInfo,
-} from "@kubernetes/client-node";
-import { cordonMarkSchema } from "../../../health/cordon-mark-schema.ts";
-import type {
-  CordonMark,
-  DisruptionBudget,
-  KubernetesNode,
-  KubernetesPod,
-  KubernetesReading,
-} from "../../../health/observation.ts";
+import type { V1PodDisruptionBudget, VersionInfo } from "@kubernetes/client-node";
+import type { DisruptionBudget, KubernetesReading } from "../../../health/observation.ts";
 import type { Abortable, KubernetesProbe, KubernetesScope } from "../../../health/probes.ts";
 import { failedCall, type UserError } from "../../../shared/errors.ts";
 import { ApiFailure, attempt, expectPresent } from "../connection/api-failure.ts";
@@ -25,6 +10,8 @@ import { findCollection, listAll, requestJson } from "../connection/rest.ts";
 import type { CallVia, ServerProbe } from "./ask-one-server.ts";
 import type { ReadUpgraders } from "./create-upgrader-reader.ts";
 import { readLeaderLease } from "./leader-lease.ts";
+import { readNode } from "./read-node.ts";
+import { readPod } from "./read-pod.ts";
 import { readSelector } from "./read-selector.ts";
 
 /** The timeout for a kubelet request. The API server would wait 30 seconds for an unreachable kubelet. */
@@ -138,171 +125,6 @@ function listSystemPods(call: CallApi, apps: readonly string[], abortable: Abort
 async function listBudgets(call: CallApi, abortable: Abortable) {
   const budgets = await listAll(call, { path: "/apis/policy/v1/poddisruptionbudgets" }, readBudget, abortable);
   return budgets.filter((budget) => budget !== undefined);
-}
-
-/** Marks a cordon as ours, and names the operation. */
-export const cordonAnnotation = "talos-chatops/cordon";
-
-/**
- * The annotations of Talos' own cordons. Whoever sets an annotation also removes any cordon that has it.
- * - `node` is set by a node that shuts down. See Talos v1.13.9,
- *   internal/app/machined/pkg/controllers/k8s/node_apply.go.
- * - `client` is set during a drain by talosctl 1.15 or later, and by other Sidero Labs clients.
- */
-export const talosCordonAnnotations = { node: "talos.dev/cordoned", client: "talos.dev/client-cordoned" } as const;
-
-/**
- * Tells which part of Talos has cordoned the Node, if any.
- *
- * Our cordons always remove Talos' annotations, so if a Node has both, our annotation is stale.
- */
-export function readTalosCordon({ metadata, spec }: V1Node): KubernetesNode["talosCordon"] {
-  if (!spec?.unschedulable) return undefined;
-  return (["node", "client"] as const).find((by) => metadata?.annotations?.[talosCordonAnnotations[by]] !== undefined);
-}
-
-const controlPlaneLabel = "node-role.kubernetes.io/control-plane";
-/** Captures the version in `Talos (v1.11.5)`. */
-const talosOsImage = /^Talos \((v[\w.-]+)\)$/;
-
-/** Reduces a Node to what gates and drains need. */
-function readNode({ metadata = {}, spec, status }: V1Node): KubernetesNode {
-  const addresses = (status?.addresses ?? []).filter(({ type }) => type === "InternalIP" || type === "ExternalIP");
-  const ready = status?.conditions?.find(({ type }) => type === "Ready");
-  const talosCordon = readTalosCordon({ metadata, spec });
-  const cordon = talosCordon ? undefined : readCordonMark(metadata.annotations?.[cordonAnnotation]);
-  // The condition's reason is always KubeletNotReady. The container runtime's reason is part of the message.
-  const lacksNetwork = ready?.status === "False" && ready.message?.includes("NetworkPluginNotReady");
-  const pressure = status?.conditions?.filter(({ type, status: is }) => type.endsWith("Pressure") && is === "True");
-
-  return {
-    name: expectPresent(metadata.name),
-    addresses: addresses.map(({ address }) => address),
-    controlPlane: metadata.labels?.[controlPlaneLabel] !== undefined,
-    labels: metadata.labels,
-    ready: ready?.status === "True",
-    awaitsCni: lacksNetwork || undefined,
-    pressure: pressure?.length ? pressure.map(({ type }) => type) : undefined,
-    maxPods: Number(status?.allocatable?.["pods"]) || undefined,
-    unschedulable: spec?.unschedulable ?? false,
-    taints: readTaints(spec),
-    cordon,
-    talosCordon,
-    kubeletVersion: status?.nodeInfo?.kubeletVersion ?? "",
-    talosVersion: talosOsImage.exec(status?.nodeInfo?.osImage ?? "")?.[1],
-    bootId: status?.nodeInfo?.bootID,
-  };
-}
-
-/** Kubernetes sets taints with this prefix for a cordon or a condition, which have their own fields. */
-const stateTaintPrefix = "node.kubernetes.io/";
-
-function readTaints({ taints = [] }: V1NodeSpec = {}): KubernetesNode["taints"] {
-  const blocking = taints.filter(
-    ({ key, effect }) => effect !== "PreferNoSchedule" && !key.startsWith(stateTaintPrefix),
-  );
-  return blocking.length === 0 ? undefined : blocking.map(({ key, value, effect }) => ({ key, value, effect }));
-}
-
-/** Parses our cordon annotation. An unreadable annotation still marks the cordon as ours. */
-export function readCordonMark(text: string | undefined): CordonMark | undefined {
-  if (text === undefined) return undefined;
-  try {
-    return cordonMarkSchema.parse(JSON.parse(text));
-  } catch {
-    return { operation: "unknown", at: "" };
-  }
-}
-
-/** The kubelet sets this on the mirror pod of a static pod. */
-const mirrorAnnotation = "kubernetes.io/config.mirror";
-
-/** Returns a static pod's version. The format must match `manifestsCall` in talos/reading/read-static-pods.ts. */
-function readManifestVersion(annotations: Readonly<Record<string, string>>): string | undefined {
-  const versions = ["config", "config-file", "secrets"].map((part) => annotations[`talos.dev/${part}-version`]);
-  return versions.some(Boolean) ? versions.join("/") : undefined;
-}
-
-/** Reduces a Pod to what gates and drains need. */
-export function readPod({ metadata = {}, spec, status }: V1Pod): KubernetesPod {
-  const owner = metadata.ownerReferences?.find(({ controller }) => controller === true);
-  const ready = status?.conditions?.find(({ type }) => type === "Ready");
-  return {
-    namespace: expectPresent(metadata.namespace),
-    name: expectPresent(metadata.name),
-    uid: expectPresent(metadata.uid),
-    node: spec?.nodeName || undefined,
-    phase: status?.phase ?? "Unknown",
-    ready: ready?.status === "True",
-    startedAt: toMs(status?.startTime),
-    readyChangedAt: toMs(ready?.lastTransitionTime),
-    recoveredAt: readLastCrashRestart(status),
-    labels: metadata.labels ?? {},
-    owner: owner?.kind,
-    ownerName: owner?.name,
-    ownerApiVersion: owner?.apiVersion,
-    manifestVersion: readManifestVersion(metadata.annotations ?? {}),
-    mirror: metadata.annotations?.[mirrorAnnotation] !== undefined,
-    restarts: status?.containerStatuses?.reduce((sum, { restartCount }) => sum + restartCount, 0),
-    deleting: metadata.deletionTimestamp !== undefined,
-    grace: readGrace(metadata),
-    images: Object.fromEntries(spec?.containers?.map(({ name, image = "" }) => [name, image]) ?? []),
-    hasEmptyDir: spec?.volumes?.some(({ emptyDir }) => emptyDir !== undefined),
-    hasHostPath: spec?.volumes?.some(({ hostPath }) => hostPath !== undefined) || undefined,
-    hostNetwork: spec?.hostNetwork || undefined,
-    address: status?.podIP,
-    priorityClass: spec?.priorityClassName,
-    installsCni: spec?.volumes?.some(({ hostPath }) => hostPath?.path.startsWith("/etc/cni")) || undefined,
-    tolerations: spec?.tolerations,
-    trouble: readTrouble(status),
-    claims: spec?.volumes?.flatMap(({ name, ephemeral, persistentVolumeClaim }) => {
-      const claim = ephemeral ? `${metadata.name}-${name}` : persistentVolumeClaim?.claimName;
-      return claim === undefined ? [] : [`${metadata.namespace}/${claim}`];
-    }),
-  };
-}
-
-const imageReasons = ["ErrImagePull", "ImagePullBackOff", "InvalidImageName"];
-
-/** Tells why a pod doesn't run, if its status says so. */
-export function readTrouble(status: V1PodStatus = {}): KubernetesPod["trouble"] {
-  const { conditions = [], initContainerStatuses = [], containerStatuses = [] } = status;
-  if (conditions.some(({ type, reason }) => type === "PodScheduled" && reason === "Unschedulable")) return "no-node";
-
-  const states = [...initContainerStatuses, ...containerStatuses].flatMap(({ state }) => state ?? []);
-  if (states.some(({ waiting }) => imageReasons.includes(waiting?.reason ?? ""))) return "lacks-image";
-
-  const hasCrashed = states.some(({ waiting, terminated }) => {
-    return waiting?.reason === "CrashLoopBackOff" || ["Error", "OOMKilled"].includes(terminated?.reason ?? "");
-  });
-  return hasCrashed && status.phase !== "Failed" ? "crashes" : undefined;
-}
-
-/** The kubelet gives these reasons for a container that it finds dead after a power cut. */
-const powerLossReasons: readonly (string | undefined)[] = ["Unknown", "ContainerStatusUnknown"];
-
-/** Returns when a container of the pod last restarted after a crash, in Unix milliseconds. */
-function readLastCrashRestart({ conditions = [], containerStatuses = [] }: V1PodStatus = {}): number | undefined {
-  // A reboot stops containers with any exit code, but unlike a crash, a reboot also gives the pod a new sandbox.
-  const sandbox = conditions.find(({ type }) => type === "PodReadyToStartContainers");
-  const sandboxAt = toMs(sandbox?.lastTransitionTime) ?? 0;
-
-  const starts = containerStatuses.flatMap(({ state, lastState: { terminated } = {} }) => {
-    if (terminated === undefined || powerLossReasons.includes(terminated.reason)) return [];
-    const endedBeforeSandbox = (toMs(terminated.finishedAt) ?? 0) < sandboxAt;
-    if (endedBeforeSandbox) return [];
-    return toMs(state?.running?.startedAt) ?? [];
-  });
-  return starts.length > 0 ? Math.max(...starts) : undefined;
-}
-
-/** Converts a time to Unix milliseconds. The client's types say Date, but the JSON has a string or null. */
-const toMs = (time: Date | undefined): number | undefined => (time ? new Date(time).getTime() : undefined);
-
-/** Reads a terminating pod's grace period. `deletionTimestamp` is the end of that period, not its start. */
-function readGrace({ deletionTimestamp, deletionGracePeriodSeconds = 0 }: V1ObjectMeta): KubernetesPod["grace"] {
-  if (deletionTimestamp === undefined) return undefined;
-  return { seconds: deletionGracePeriodSeconds, endsAt: new Date(deletionTimestamp).getTime() };
 }
 
 /** Converts a PodDisruptionBudget. Returns undefined if it has no selector, and so matches no pods in policy/v1. */

@@ -1,7 +1,7 @@
 /** Describes a failed call: what failed, and whether a retry can help. */
 import type { Node } from "../../../desired/cluster/cluster.ts";
 import type { NodeProblem } from "../../../diff/live-nodes.ts";
-import type { Endpoint } from "../talosconfig/parse-talosconfig.ts";
+import type { Endpoint } from "../talosconfig/parse-endpoint.ts";
 
 /** One attempt to call a node through one endpoint. */
 export interface Attempt {

@@ -6,18 +6,13 @@
  * that connection drops, the call reconnects to cp-1 once, and then fails over to cp-2.
  */
 import type { Transport } from "@connectrpc/connect";
-import { ConnectError } from "@connectrpc/connect";
 import type { Node } from "../../../desired/cluster/cluster.ts";
 import type { NodeProblem } from "../../../diff/live-nodes.ts";
-import { UserError } from "../../../shared/errors.ts";
 import { untilAborted } from "../../../shared/network.ts";
-import type { CallFailure } from "./call-failure.ts";
-import { type Attempt, aboutEndpoint, aboutNode, nodeGone } from "./call-failure.ts";
+import { type CallFailure, nodeGone } from "./call-failure.ts";
 import type { CallLimits } from "./call-limits.ts";
 import type { Channel, Connection } from "./channel.ts";
-import { DialError } from "./channel.ts";
-import { classifyConnection } from "./classify-connection.ts";
-import { classifyStatus } from "./classify-status.ts";
+import { classifyFailure } from "./classify-failure.ts";
 import { type Heartbeat, startHeartbeat } from "./start-heartbeat.ts";
 import type { DataCallOptions, Sessions } from "./stream-data.ts";
 
@@ -104,11 +99,7 @@ const isUnsafeToRetry = ({ once }: NodeCall<unknown>, { unanswered }: CallFailur
 
 const isDirect = ({ endpoint }: Channel, { address }: Node): boolean => endpoint.host === address;
 
-function inFailoverOrder(
-  node: Node,
-  lastWorking: Channel | undefined,
-  channels: readonly Channel[],
-): readonly Channel[] {
+function inFailoverOrder(node: Node, lastWorking: Channel | undefined, channels: readonly Channel[]): Channel[] {
   const direct = channels.find((channel) => isDirect(channel, node));
   return [...new Set([direct, lastWorking, ...channels])].filter((channel) => channel !== undefined);
 }
@@ -183,13 +174,6 @@ async function tryOnce<Value>(
 const hasTimedOutOnTwoEndpoints = (failures: readonly CallFailure[]): boolean =>
   failures.filter(({ problem }) => problem.kind === "timeout").length >= 2;
 
-/** Chooses the failure to report: preferably the node's own, then an endpoint failure that the user must fix. */
-function chooseFailureToReport(failures: readonly CallFailure[]): CallFailure {
-  const [mostUseful] = failures.toSorted((left, right) => reportingRank(left) - reportingRank(right));
-  if (mostUseful === undefined) throw new TypeError("a caller needs at least one channel");
-  return mostUseful;
-}
-
 const endpointProblemsByPriority: readonly NodeProblem["kind"][] = [
   "credential",
   "maintenance",
@@ -198,45 +182,11 @@ const endpointProblemsByPriority: readonly NodeProblem["kind"][] = [
   "unreachable",
 ];
 
-/** Ranks a failure. The lowest rank is reported. An endpoint problem that isn't listed also gets -1. */
-function reportingRank({ about, problem }: CallFailure): number {
-  const beforeAllEndpoints = -1;
-  return about === "node" ? beforeAllEndpoints : endpointProblemsByPriority.indexOf(problem.kind);
-}
-
-/**
- * Turns a call's error into a problem, and decides whether another attempt could help.
- * The result never includes text from the node, which may contain secrets.
- */
-export function classifyFailure(error: unknown, attempt: Attempt): CallFailure {
-  const talosconfigError = findUserError(error);
-  if (talosconfigError !== undefined) return invalidTalosconfigFailure(talosconfigError);
-
-  // Only a status that the server sent has this metadata. The client also creates ConnectErrors for network failures.
-  if (error instanceof ConnectError && error.metadata.has("grpc-status")) return classifyStatus(error, attempt);
-  if (error instanceof DialError || error instanceof ConnectError) return classifyConnection(error, attempt);
-  return unexpectedResponseFailure(attempt);
-}
-
-function findUserError(error: unknown): UserError | undefined {
-  for (let cause = error; cause instanceof Error; cause = cause.cause) {
-    if (cause instanceof UserError) return cause;
-  }
-  return undefined;
-}
-
-/** Describes a talosconfig that was read again for a new connection, and is no longer valid. */
-function invalidTalosconfigFailure({ message, hint }: UserError): CallFailure {
-  return aboutEndpoint({ kind: "credential", message, hint }, { messageIncludesAction: true });
-}
-
-function unexpectedResponseFailure({ node, action }: Attempt): CallFailure {
-  return aboutNode(
-    {
-      kind: "unsupported",
-      message: `Cannot ${action}: ${node.name} sent an unexpected response`,
-      hint: "Update talos-chatops. This Talos version may be too new for it.",
-    },
-    { messageIncludesAction: true },
-  );
+/** Chooses the failure to report: preferably the node's own, then an endpoint failure that the user must fix. */
+function chooseFailureToReport(failures: readonly CallFailure[]): CallFailure {
+  const isUnranked = ({ problem }: CallFailure) => !endpointProblemsByPriority.includes(problem.kind);
+  const ranked = endpointProblemsByPriority.flatMap((kind) => failures.filter(({ problem }) => problem.kind === kind));
+  const mostUseful = failures.find((failure) => failure.about === "node" || isUnranked(failure)) ?? ranked[0];
+  if (mostUseful === undefined) throw new TypeError("a caller needs at least one channel");
+  return mostUseful;
 }

@@ -7,7 +7,7 @@ import { createGrpcTransport } from "@connectrpc/connect-node";
 import { isUnknownAuthority } from "../../../shared/network.ts";
 import { openTunnel } from "../../../shared/proxy/open-tunnel.ts";
 import { SilentProxyError } from "../../../shared/proxy/proxy-error.ts";
-import type { Endpoint } from "../talosconfig/parse-talosconfig.ts";
+import type { Endpoint } from "../talosconfig/parse-endpoint.ts";
 import { errorCodes } from "./call-failure.ts";
 import type { CallLimits } from "./call-limits.ts";
 import type { AheadConnection } from "./dial-ahead.ts";

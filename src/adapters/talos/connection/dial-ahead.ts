@@ -1,5 +1,5 @@
 import { connect, type Socket } from "node:net";
-import type { Endpoint } from "../talosconfig/parse-talosconfig.ts";
+import type { Endpoint } from "../talosconfig/parse-endpoint.ts";
 
 /** A TCP connection that opens while the gRPC code is still loading. */
 export interface AheadConnection {

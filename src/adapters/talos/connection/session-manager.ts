@@ -4,7 +4,7 @@ import { type ClientHttp2Stream, constants, type Http2Session } from "node:http2
 import { isIP, type Socket } from "node:net";
 import { connect, type SecureContext, type TLSSocket } from "node:tls";
 import { Http2SessionManager } from "@connectrpc/connect-node";
-import type { Endpoint } from "../talosconfig/parse-talosconfig.ts";
+import type { Endpoint } from "../talosconfig/parse-endpoint.ts";
 import type { CallLimits } from "./call-limits.ts";
 import { readByEvents } from "./read-by-events.ts";
 

@@ -4,7 +4,7 @@
  */
 import type { Node } from "../../../desired/cluster/cluster.ts";
 import { type CallNode, NodeCallError } from "../connection/call-node.ts";
-import type { Endpoint } from "../talosconfig/parse-talosconfig.ts";
+import type { Endpoint } from "../talosconfig/parse-endpoint.ts";
 import { hostnameCall } from "./node-calls.ts";
 
 export interface Dialler {

@@ -117,7 +117,7 @@ const manifestsCall: ApiCall<ReadonlyMap<string, string>> = {
     return new Map(
       components.map((resource) => {
         const { annotations } = parseSpec(resource, manifestSchema).metadata;
-        // The format must match `readManifestVersion` in kubernetes/reading/create-probe.ts.
+        // The format must match `readManifestVersion` in kubernetes/reading/read-pod.ts.
         const versions = ["config", "config-file", "secrets"].map((part) => annotations[`talos.dev/${part}-version`]);
         return [resource.metadata?.id ?? "", versions.join("/")];
       }),

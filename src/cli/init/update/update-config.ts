@@ -6,7 +6,7 @@
 
 import { posix } from "node:path";
 import { valueFiles } from "../../../desired/config/node-variables.ts";
-import { isUsedBy } from "../../../desired/settings/read-settings.ts";
+import { isUsedBy } from "../../../desired/settings/to-sources.ts";
 import { createFinder, type FindFiles, type RawConfig } from "./follow-moves.ts";
 
 /** The base config or one patch. */

@@ -10,8 +10,8 @@ import { desireNodes } from "../../../desired/layouts/desire-nodes.ts";
 import { discoverNodes } from "../../../desired/layouts/discover-nodes.ts";
 import { identifyNodes } from "../../../desired/layouts/identify-nodes.ts";
 import { formatSettings } from "../../../desired/layouts/proposal.ts";
+import { parseSettings } from "../../../desired/settings/parse-settings.ts";
 import { proposeClusters, readProposed } from "../../../desired/settings/propose-clusters.ts";
-import { parseSettings } from "../../../desired/settings/read-settings.ts";
 import { ignoreUserError, type Note, UserError } from "../../../shared/errors.ts";
 import type { ProposedSettings, Survey } from "../propose-settings.ts";
 import { editYaml } from "./edit-yaml.ts";
@@ -100,7 +100,7 @@ async function updateCluster(name: string, own: RawCluster, update: Update) {
   // This merge is never saved. It only tells the user what `--force` would change.
   const forced = match && mergeCluster(own, match, { ...update, force: true });
   return {
-    cluster: await addMissing(merged, usesMatch ? match : undefined, update),
+    cluster: await addNodesAndVariables(merged, usesMatch ? match : undefined, update),
     notes: [...noteDropped(own, merged, paths), ...(forced ? noteDifferences(name, merged, forced) : [])],
   };
 }
@@ -144,7 +144,7 @@ function mergeCluster(
 }
 
 /** Adds new nodes to an existing list, and the detected entry (a value or a TODO) of each undefined variable. */
-async function addMissing(own: RawCluster, match: Detected | undefined, { clusters, context }: Update) {
+async function addNodesAndVariables(own: RawCluster, match: Detected | undefined, { clusters, context }: Update) {
   // Parse the cluster as a settings file of its own, to get the form that can be rendered. JSON is valid YAML.
   const text = JSON.stringify({ clusters: { main: { config: own.config, nodes: own.nodes } } });
   const [cluster] = (await readProposed(text, context.files).catch(ignoreUserError)) ?? [];

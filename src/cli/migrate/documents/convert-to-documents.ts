@@ -6,7 +6,7 @@ import type { Desired } from "../../../desired/layouts/desire-nodes.ts";
 import { layoutOf } from "../../../desired/layouts/table.ts";
 import { compareSettings } from "../../../diff/compare-forms.ts";
 import { nameSetting } from "../../../diff/describe-forms.ts";
-import { readInstallImage } from "../../../talos/images/image-reference.ts";
+import { readInstallImage } from "../../../talos/images/read-install-image.ts";
 import { hasFeature } from "../../../talos/releases.ts";
 import { scalarsOf } from "../../../talos/tree/config-node.ts";
 import { type Conversion, type Expectation, isError, renderAll, withWrites } from "../prove.ts";

@@ -8,14 +8,14 @@ import { splitComments } from "../../../desired/layouts/talhelper/split-comments
 import { entriesOf, isEncrypted, type Talconfig } from "../../../desired/layouts/talhelper/talconfig.ts";
 import { mark } from "../../../desired/layouts/talhelper/variables.ts";
 import { requiredAt } from "../../../desired/layouts/topf/topf-file.ts";
-import { findField } from "../../../talos/fields/find-field.ts";
 import type { SecretsBundle } from "../../../talos/generate/secrets-bundle.ts";
-import { buildMap, type MapData } from "../../../talos/tree/build-map.ts";
-import { type ConfigNode, comparisonKey, equalNodes, nodeAt, scalarAt } from "../../../talos/tree/config-node.ts";
+import { buildMap } from "../../../talos/tree/build-map.ts";
+import { type ConfigNode, comparisonKey, nodeAt, scalarAt } from "../../../talos/tree/config-node.ts";
 import type { MachineConfig } from "../../../talos/tree/machine-config.ts";
 import { parseYaml } from "../../../talos/tree/parse-yaml.ts";
 import { checkResult, checkSource } from "./check-reencoding.ts";
 import type { Comments } from "./comments.ts";
+import { diffMaps } from "./diff-maps.ts";
 
 /** A talconfig, with the comments of its files. */
 export interface Source extends Talconfig {
@@ -166,53 +166,4 @@ function toStrategic(
     documents,
     text: heading.join("") + comments.encode(documents),
   };
-}
-
-/** The two patches that turn one value into another. An empty patch is undefined. */
-interface PatchPair<Value> {
-  readonly deletions?: Value;
-  readonly additions?: Value;
-}
-
-function diffMaps(
-  before: ConfigNode | undefined,
-  after: ConfigNode | undefined,
-  path: readonly string[],
-): PatchPair<MapData> {
-  const oldEntries = entriesOf(before);
-  const newEntries = entriesOf(after);
-  const changes = Object.keys({ ...oldEntries, ...newEntries }).map((key) => ({
-    key,
-    pair: diffValues(oldEntries[key], newEntries[key], [...path, key]),
-  }));
-
-  const collect = (part: "deletions" | "additions") => {
-    const entries = changes.flatMap(({ key, pair }) => (pair[part] ? [[key, pair[part]] as const] : []));
-    return entries.length > 0 ? Object.fromEntries(entries) : undefined;
-  };
-  return { deletions: collect("deletions"), additions: collect("additions") };
-}
-
-/**
- * Adds the new value if merging it gives the right result, and otherwise deletes the old value first.
- *
- * A merge ignores `0` and `""`, and appends most lists. See Talos v1.13.9, pkg/machinery/config/merge/merge.go.
- */
-function diffValues(
-  before: ConfigNode | undefined,
-  after: ConfigNode | undefined,
-  path: readonly string[],
-): PatchPair<MapData[string]> {
-  if (equalNodes(before, after)) return {};
-
-  const mergeRule = findField(undefined, path)?.merge;
-  const isReplacedWhole = after !== undefined && mergeRule === "replace";
-  const isNonZeroScalar = after?.kind === "scalar" && Boolean(after.value);
-  if (before === undefined || isReplacedWhole || isNonZeroScalar) return { additions: after };
-  if (before.kind === "map" && after?.kind === "map") return diffMaps(before, after, path);
-  if (before.kind === "list" && after?.kind === "list" && !mergeRule) {
-    const onlyAppends = before.items.every((item, index) => equalNodes(item, after.items[index]));
-    if (onlyAppends) return { additions: after.items.slice(before.items.length) };
-  }
-  return { deletions: { $patch: "delete" }, additions: after };
 }

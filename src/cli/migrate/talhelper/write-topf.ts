@@ -8,7 +8,7 @@ import { posix } from "node:path";
 import type { Talconfig } from "../../../desired/layouts/talhelper/talconfig.ts";
 import { hasMark, replaceMarks } from "../../../desired/layouts/talhelper/variables.ts";
 import { talosVersion } from "../../../desired/layouts/talhelper/versions.ts";
-import { isIpAddress } from "../../../talos/fields/parse-scalar.ts";
+import { isIpAddress } from "../../../talos/fields/ip-address.ts";
 import { emptySchematic } from "../../../talos/images/image-reference.ts";
 import { buildMap, buildScalar, type MapData } from "../../../talos/tree/build-map.ts";
 import { mapScalars, type ScalarNode, scalarAt, withText } from "../../../talos/tree/config-node.ts";

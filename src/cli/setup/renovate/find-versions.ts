@@ -1,5 +1,6 @@
 /** Generates Renovate patterns for the nodes' versions, so that the user's files need no annotations. */
 import { onlyTracked } from "../../../adapters/workspace/tracked-files.ts";
+import type { DesiredVersion } from "../../../desired/config/desired-node.ts";
 import { listMentions, type Mention } from "../../../diff/files/find-version-changes.ts";
 import type { Product } from "../../../shared/errors.ts";
 import { withNewFiles } from "../../init/propose-settings.ts";
@@ -18,25 +19,30 @@ export type RenderedLayout = Pick<SetupLayout, "nodes" | "used" | "newFiles">;
 type VersionLocation = Mention & { readonly file: string };
 
 const currentValue = String.raw`(?<currentValue>\d+\.\d+\.\d+(?:-\w+\.\d+)?)`;
-const maxLinesAbove = 30;
+const maxPatternLines = 30;
+const sopsValueStart = "ENC[AES256_GCM,";
 
 /** Lists a pattern for each version that the nodes use. Skips SOPS files, because an edit breaks their MAC. */
 export async function findVersionPatterns(
   layout: RenderedLayout,
   local: Repository,
 ): Promise<readonly VersionPattern[]> {
-  const used = await readTrackedTexts(layout, local);
-  return [...Map.groupBy(listVersionLocations({ ...layout, used }), ({ file }) => file)].flatMap(([file, places]) => {
-    const text = used.get(file) ?? "";
-    if (text.includes("ENC[AES256_GCM,")) return [];
+  const texts = await readTrackedTexts(layout, local);
+  const locationsByFile = Map.groupBy(listVersionLocations(layout.nodes, texts), ({ file }) => file);
 
-    return places.flatMap((place) => {
-      const { product } = place;
-      const productLines = places.filter((other) => other.product === product).map(({ line }) => line);
-      const pattern = listPatterns(place, text).find((one) => matchesOnly(one, text, place.line, productLines));
-      return pattern === undefined ? [] : { product, file, pattern };
-    });
-  });
+  const patterns: VersionPattern[] = [];
+  for (const [file, locations] of locationsByFile) {
+    const text = texts.get(file) ?? "";
+    if (text.includes(sopsValueStart)) continue;
+
+    for (const { product, version, line } of locations) {
+      const productLines = locations.filter((other) => other.product === product).map((other) => other.line);
+      const candidates = listCandidatePatterns(text, line, version);
+      const pattern = candidates.find((candidate) => matchesOnly(candidate, text, line, productLines));
+      if (pattern !== undefined) patterns.push({ product, file, pattern });
+    }
+  }
+  return patterns;
 }
 
 /** Reads the files from Git, because patterns quote file contents and the working tree may have a decrypted copy. */
@@ -53,19 +59,22 @@ async function readTrackedTexts(layout: RenderedLayout, local: Repository): Prom
  * If the settings select a key in a file, the file's other versions are skipped, because changing them could make
  * Terraform replace a machine.
  */
-function listVersionLocations({ nodes, used }: RenderedLayout): readonly VersionLocation[] {
+function listVersionLocations(nodes: SetupLayout["nodes"], texts: SetupLayout["used"]): readonly VersionLocation[] {
   // `versions` is a setting of the cluster, so the first node stands for all nodes.
-  const fromSettings = [...nodes.values()].flatMap(([first]) =>
-    (["Talos", "Kubernetes"] as const).flatMap((product) => {
-      const found = first?.versions?.[product === "Talos" ? "talos" : "kubernetes"];
-      return found ? { product, version: found.version.slice(1), ...found.location } : [];
-    }),
-  );
-  const others = [...used].filter(([file]) => !fromSettings.some((place) => place.file === file));
-  return [
-    ...fromSettings,
-    ...others.flatMap(([file, text = ""]) => listMentions(text).map((one) => ({ ...one, file }))),
-  ];
+  const selected = [...nodes.values()].flatMap(([firstNode]) => [
+    ...locate("Talos", firstNode?.versions?.talos),
+    ...locate("Kubernetes", firstNode?.versions?.kubernetes),
+  ]);
+
+  const selectedFiles = new Set(selected.map(({ file }) => file));
+  const mentioned = [...texts]
+    .filter(([file]) => !selectedFiles.has(file))
+    .flatMap(([file, text = ""]) => listMentions(text).map((mention) => ({ ...mention, file })));
+  return [...selected, ...mentioned];
+}
+
+function locate(product: Product, desired: DesiredVersion | undefined): readonly VersionLocation[] {
+  return desired ? [{ product, version: desired.version.slice("v".length), ...desired.location }] : [];
 }
 
 /**
@@ -74,34 +83,39 @@ function listVersionLocations({ nodes, used }: RenderedLayout): readonly Version
  * For `talosVersion: v1.13.9`, the line is enough. But Terraform has `default = "v1.13.9"` for many variables, so the
  * pattern has to start at the line `variable "talos_version" {`.
  */
-function listPatterns({ line, version }: Mention, text: string): readonly string[] {
+function listCandidatePatterns(text: string, lineNumber: number, version: string): readonly string[] {
   const lines = text.split("\n");
-  const [lead = "", rest] = lines[line - 1]?.split(version) ?? [];
+  const lineIndex = lineNumber - 1;
+  const [beforeVersion = "", afterVersion] = lines[lineIndex]?.split(version) ?? [];
   // Skip images with a digest, because a new tag with the old digest would install the old version.
-  if (rest === undefined || rest.startsWith("@")) return [];
+  if (afterVersion === undefined || afterVersion.startsWith("@")) return [];
 
-  return Array.from({ length: Math.min(line, maxLinesAbove) }, (_, above) => {
-    const before = [...lines.slice(line - 1 - above, line - 1), lead].join("\n").trimStart();
-    return String.raw`(?:^|\n)\s*${toPattern(before)}${currentValue}`;
-  });
+  const leadingLines = [...lines.slice(0, lineIndex), beforeVersion].slice(-maxPatternLines);
+  const longestFirst = leadingLines.map((_, start) => leadingLines.slice(start).join("\n").trimStart());
+  return longestFirst.toReversed().map((prefix) => String.raw`(?:^|\n)\s*${toPattern(prefix)}${currentValue}`);
 }
 
-/**
- * Escapes text for a regular expression, with wildcards for the parts that may change later: whitespace, schematic IDs,
- * other versions, and the names in `{{ }}` or `${ }`.
- */
+/** Matches the name in `{{ name }}` or `${name}`. */
+const variableName = /(?<=[{$]\{)[^{}\n]+(?=\})/.source;
+const schematicIdOrVersion = /[0-9a-f]{64}|\d+\.\d+\.\d+/.source;
+const regexSyntax = /[\\^$.*+?()[\]{}|]/.source;
+const specialPart = new RegExp(String.raw`(${variableName})|(${schematicIdOrVersion})|(\s+)|${regexSyntax}`, "g");
+
+/** Escapes text for a regular expression, with wildcards for the parts that may change later. */
 function toPattern(text: string): string {
-  const escaped = text.replace(/[\\^$.*+?()[\]{}|]/g, "\\$&");
-  // These two match the escaped text, in which `1.2.3` is `1\.2\.3` and `${ID}` is `\$\{ID\}`.
-  const schematicIdOrVersion = /[0-9a-f]{64}|\d+\\\.\d+\\\.\d+/g;
-  const variableName = /(?<=\\[{$]\\\{)[^{}\n]+(?=\\\})/g;
-  return escaped.replace(schematicIdOrVersion, "[\\w.]+").replace(variableName, "[^}]+").replace(/\s+/g, "\\s+");
+  return text.replace(specialPart, (part, variable, idOrVersion, whitespace) => {
+    if (variable) return "[^}]+";
+    if (idOrVersion) return "[\\w.]+";
+    if (whitespace) return "\\s+";
+    return `\\${part}`;
+  });
 }
 
 /** Checks that a pattern matches the version on `targetLine`, and only versions on the `allowed` lines. */
 function matchesOnly(pattern: string, text: string, targetLine: number, allowed: readonly number[]): boolean {
   const matches = [...text.matchAll(new RegExp(pattern, "g"))];
-  const lines = matches.map(({ 0: found, index }) => text.slice(0, index + found.length).split("\n").length);
+  const lineNumberAt = (offset: number) => text.slice(0, offset).split("\n").length;
+  const lines = matches.map((match) => lineNumberAt(match.index + match[0].length));
   // A match must contain the version only once, because Renovate replaces the first occurrence.
   const isAmbiguous = matches.some(([found, version = ""]) => found.split(version).length > 2);
   return !isAmbiguous && lines.includes(targetLine) && lines.every((line) => allowed.includes(line));

@@ -55,10 +55,11 @@ export async function planWorkflows(
     const { path, text, version } = workflow;
     if (version === undefined) {
       note(`setup updates only the pinned action versions in ${path}, because it has no ${versionVariable}.`);
-      desired.set(path, pin(text, choices.action));
+      desired.set(path, pinAction(text, choices.action));
     } else {
       refuseNewer(path, version);
-      desired.set(path, purposes.includes(purposeOf(workflow)) ? update(workflow, state, choices, note) : undefined);
+      const isNeeded = purposes.includes(purposeOf(workflow));
+      desired.set(path, isNeeded ? update(workflow, state, choices, note) : undefined);
     }
   }
 
@@ -73,7 +74,7 @@ export async function planWorkflows(
       // Rename the workflow to the file that the bot starts, with the updated text from the first loop.
       desired.set(path, desired.get(existing.path));
       desired.set(existing.path, undefined);
-    } else desired.set(path, render(purpose, state, choices));
+    } else desired.set(path, renderDesired(purpose, state, choices));
   }
   return desired;
 }
@@ -130,7 +131,7 @@ async function requireFreeName({ files }: SetupState, path: string): Promise<voi
 
 function update(workflow: Workflow, state: SetupState, choices: WorkflowChoices, note: (text: string) => void): string {
   const purpose = purposeOf(workflow);
-  const rendered = render(purpose, state, choices);
+  const rendered = renderDesired(purpose, state, choices);
   refuseRenamedJobs(workflow, rendered);
 
   const { runner } = choices;
@@ -138,14 +139,14 @@ function update(workflow: Workflow, state: SetupState, choices: WorkflowChoices,
   const moved = keepsRunner ? workflow.text : moveJobs(workflow, currentRunnerLabel(state), runner.label);
   const { text, replaced } = updateWorkflow(moved, rendered);
   for (const { path, was } of replaced) note(`setup replaces ${path} in ${workflow.path}. It was ${was}.`);
-  return pin(text, choices.action);
+  return pinAction(text, choices.action);
 }
 
 /** Throws if the user has renamed a template job. The update would add the job again, and both would run. */
 function refuseRenamedJobs({ path, tasks }: Workflow, rendered: string): void {
   // `tasks` maps a job's name to its action inputs, such as "plan auto", which identify the job under any name.
   for (const [name, task] of readWorkflow(path, rendered)?.tasks ?? []) {
-    const [renamed] = [...tasks].find(([, own]) => own === task) ?? [];
+    const [renamed] = [...tasks].find(([, existingTask]) => existingTask === task) ?? [];
     if (renamed === undefined || tasks.has(name)) continue;
 
     throw new UserError(`Cannot update ${path}: the job ${name} was renamed to ${renamed}`, {
@@ -156,7 +157,7 @@ function refuseRenamedJobs({ path, tasks }: Workflow, rendered: string): void {
 }
 
 /** Renders a workflow. The sync workflow calls the commands workflow, so it grants the latter's updated permissions. */
-function render(purpose: Purpose, state: SetupState, choices: WorkflowChoices): string {
+function renderDesired(purpose: Purpose, state: SetupState, choices: WorkflowChoices): string {
   const values = valuesOf(state, choices);
   const commandsWorkflow = findWorkflow(state, "commands");
   if (purpose !== "sync" || commandsWorkflow?.version === undefined) return renderWorkflow(purpose, values);
@@ -193,7 +194,7 @@ function valuesOf(state: SetupState, { settings, action, runner, secrets, paths 
 }
 
 /** Pins every `uses:` of talos-chatops to `action`. A pin that is already correct keeps its comment. */
-function pin(text: string, action: ActionSource): string {
+function pinAction(text: string, action: ActionSource): string {
   const pinned = `${action.owner}/talos-chatops@${action.commit}`;
   // In `uses: &anchor "acme/talos-chatops@v1" # comment`, the anchor, the quotes and the comment are optional.
   const uses = /(?<=uses: (?:&\S+ )?)["']?([\w-]+\/talos-chatops@[\w./-]+)["']?( +#.*)?(?=(.*))/g;

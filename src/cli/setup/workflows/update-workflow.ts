@@ -20,10 +20,10 @@ import {
   type YAMLSeq,
 } from "yaml";
 import { isOurs, tunnelStep } from "../../../adapters/github/read-workflow.ts";
-import { dailySync, isGeneratedCron } from "../../../desired/cluster/sync-schedule.ts";
 import { versionVariable } from "../../../shared/workflow-version.ts";
 import { formatWorkflow } from "./format-workflow.ts";
-import { opStep, taskCrons } from "./render-workflow.ts";
+import { mergeSchedules } from "./merge-schedules.ts";
+import { opStep } from "./render-workflow.ts";
 
 export interface UpdatedWorkflow {
   /** The updated text, which is identical to the existing text if no change is needed. */
@@ -183,28 +183,6 @@ function mergePatterns(existing: readonly unknown[], desired: readonly unknown[]
   const own = existing.filter((pattern) => String(pattern) !== "**");
   const known = new Set(own.map(String));
   return [...desired.filter((pattern) => !known.has(String(pattern))), ...own];
-}
-
-/** Merges the schedules. A user's entry replaces its task's default time, but not times that the settings require. */
-function mergeSchedules(existing: readonly unknown[], desired: readonly unknown[]): unknown[] {
-  const defaults: readonly string[] = [...Object.values(taskCrons), dailySync.cron];
-  const hasOnlyCron = (entry: unknown) => isMap(entry) && entry.items.length === 1;
-  const isDefault = (entry: unknown) => defaults.includes(cronOf(entry)) && hasOnlyCron(entry);
-  const userEntries = existing.filter((entry) => !isDefault(entry) && !isGeneratedCron(cronOf(entry)));
-  const userTasks = new Set(userEntries.map(taskOf));
-
-  const isOverridden = (entry: unknown) => userTasks.has(taskOf(entry)) && isDefault(entry);
-  return [...desired.filter((entry) => !isOverridden(entry)), ...userEntries];
-}
-
-function cronOf(entry: unknown): string {
-  return isMap(entry) ? String(entry.get("cron")) : "";
-}
-
-/** Identifies a schedule's task (drift, snapshot or sync) by the cron minute, as the templates do. */
-function taskOf(entry: unknown): string {
-  const minuteOf = (cron: string) => cron.split(" ")[0];
-  return Object.entries(taskCrons).find(([, cron]) => minuteOf(cron) === minuteOf(cronOf(entry)))?.[0] ?? "sync";
 }
 
 /** Merges our action's step, which must be last in a template job, and adds or removes the helper steps before it. */

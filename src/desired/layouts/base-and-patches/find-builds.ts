@@ -67,7 +67,10 @@ export function findBuilds(texts: Texts): readonly ClusterBuild[] {
   for (const recipe of applyRecipes.toSorted((a, b) => rankRecipe(a) - rankRecipe(b))) {
     const simulate = (node: NodeFile) => simulateRecipe(recipe, recipes, new Trace(texts, node));
     const builds = candidates.flatMap((node) => buildsOfNode(node, simulate));
-    for (const nodes of groupByCluster(dropSharedFiles(builds))) addClusterBuild(clusters, titleOf(recipe), nodes);
+    for (const nodes of groupByCluster(dropSharedFiles(builds))) {
+      const cluster = findOrAddCluster(clusters, titleOf(recipe), nodes);
+      cluster.questions.push(...questionsAboutConflict(cluster, titleOf(recipe), nodes));
+    }
   }
 
   const coveredFolders = clusters.flatMap(({ nodes }) => nodes.map(folderOf));
@@ -197,28 +200,27 @@ export function folderOf(node: NodeBuild): string {
   return "";
 }
 
-/**
- * Adds a cluster to `clusters` if it is new. If the recipe also builds a node from other files, adds a question.
- *
- * @param builds one group from `groupByCluster`. Its order is needed to keep only the first build of each node.
- */
-function addClusterBuild(clusters: ClusterBuild[], recipe: string, builds: readonly NodeBuild[]): void {
+/** Returns the cluster for one group from `groupByCluster`. A new cluster gets the first build of each node. */
+function findOrAddCluster(clusters: ClusterBuild[], recipe: string, builds: readonly NodeBuild[]): ClusterBuild {
   const keys = builds.map(clusterKeyOf);
-  let cluster = clusters.find(({ nodes }) => nodes.some((node) => keys.includes(clusterKeyOf(node))));
-  if (cluster === undefined) {
-    const nodes = builds.filter((build, index) => build.name !== builds[index - 1]?.name);
-    cluster = { recipe, nodes, questions: [] };
-    clusters.push(cluster);
-  }
+  const existing = clusters.find(({ nodes }) => nodes.some((node) => keys.includes(clusterKeyOf(node))));
+  if (existing) return existing;
 
-  // This applies to a new cluster too, because one recipe can build a node in two ways.
+  const nodes = builds.filter((build, index) => build.name !== builds[index - 1]?.name);
+  const added: ClusterBuild = { recipe, nodes, questions: [] };
+  clusters.push(added);
+  return added;
+}
+
+/** Asks about a node that the recipe builds from other files. Even a cluster's own recipe can build it in two ways. */
+function questionsAboutConflict(cluster: ClusterBuild, recipe: string, builds: readonly NodeBuild[]): string[] {
   const usesOtherFiles = (build: NodeBuild) =>
     cluster.nodes.some((node) => node.name === build.name && filesOf(node).join() !== filesOf(build).join());
   const conflicting = builds.find((build) => !build.unsimulatedSteps && usesOtherFiles(build));
-  if (conflicting === undefined) return;
+  if (conflicting === undefined) return [];
 
   const files = filesOf(conflicting).join(", ");
-  cluster.questions.push(`${recipe} can also build ${conflicting.name} from ${files}. Check which files you use.`);
+  return [`${recipe} can also build ${conflicting.name} from ${files}. Check which files you use.`];
 }
 
 /** Matches code in any language that builds or applies configs, including Terraform's Talos provider. */

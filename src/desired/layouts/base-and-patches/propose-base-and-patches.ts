@@ -7,8 +7,6 @@
  */
 
 import { posix } from "node:path";
-import { layerPath } from "../../cluster/node-sources.ts";
-import { usableName } from "../../cluster/settings-schema.ts";
 import { clusterFolder } from "../../recipes/recipe.ts";
 import type { Layer, Texts } from "../../recipes/trace.ts";
 import { findInputs, type TemplateSettings } from "../../templates/jinja/index.ts";
@@ -19,6 +17,7 @@ import { proposeSecrets } from "../propose-secrets.ts";
 import { findTalconfigs } from "../talhelper/find-talconfigs.ts";
 import { findTopfFiles } from "../topf/propose-topf.ts";
 import { type ClusterBuild, filesOf, findBuilds, folderOf, isLayer, type NodeBuild, roleWords } from "./find-builds.ts";
+import { proposePaths, toPattern } from "./propose-paths.ts";
 import { proposeValues } from "./propose-values.ts";
 import { isReproducibleOption, templateSettingsOf } from "./read-template-options.ts";
 
@@ -202,70 +201,6 @@ function sharedSchematic(nodes: readonly NodeWithSchematic[]): string | undefine
   if (patterns.includes(undefined)) return undefined;
   if (new Set(patterns).size === 1) return patterns[0];
   return patterns.find((pattern) => /^[^{]*\bschematic\.(ya?ml|j2)/.test(pattern ?? ""));
-}
-
-/** Replaces the node's name and role in a path by `{node}` and `{role}`. */
-function toPattern(file: string, { name, assumedRole, role = assumedRole, file: nodeFile }: NodeBuild): string {
-  const upToLastName = new RegExp(`^(.*)(?<![a-z\\d])${name.replaceAll(".", "\\.")}(?![a-z\\d])`, "i");
-  // For the node in talos/nodes/talos.yaml, the folder of talos/base.yaml has the node's name only by coincidence.
-  const isNameRepeated = nodeFile.split(name).length > 2;
-  const pattern = file !== nodeFile && isNameRepeated ? file : file.replace(upToLastName, "$1{node}");
-  return role === undefined ? pattern : pattern.replace(roleWords[role], "{role}");
-}
-
-/** Finds the word that the repository's paths use for each role, such as `master` for `controlplane`. */
-function findRoleNames(nodes: readonly NodeBuild[]) {
-  const paths = [...nodes.flatMap(filesOf), ...nodes.flatMap(({ trace }) => trace.testedPaths)];
-  // A node name such as `master-1` must not be taken for the name of a role.
-  const withoutNodeNames = nodes.reduce((text, { name }) => text.replaceAll(`/${name}.`, "/"), paths.join(" "));
-  return {
-    controlplane: withoutNodeNames.match(roleWords.controlplane)?.[0] ?? "controlplane",
-    worker: withoutNodeNames.match(roleWords.worker)?.[0] ?? "worker",
-  };
-}
-
-/** Chooses the most common base, and all nodes' patches. A patch that some node lacks gets `?`, for optional. */
-function chooseLayers(nodes: readonly NodeBuild[]) {
-  const patternsByNode = nodes.map((node) => node.layers.map(({ file }) => toPattern(file, node)));
-  const byBase = [...Map.groupBy(patternsByNode, ([nodeBase]) => nodeBase).values()];
-  const commonestFirst = byBase.toSorted((a, b) => b.length - a.length).flat();
-  const [base = "", ...rest] = commonestFirst.reduce(mergeInOrder);
-  const patches = rest.map((path) => (patternsByNode.every((list) => list.includes(path)) ? path : `${path}?`));
-  return { base, patches };
-}
-
-/** Derives `base`, `patches` and `roleNames` from the layers. `misbuilt` lists the nodes that these don't reproduce. */
-function proposePaths(nodes: readonly NodeBuild[], texts: Texts) {
-  const roleNames = findRoleNames(nodes);
-  const { base, patches } = chooseLayers(nodes);
-  const misbuilt = nodes.filter(({ name, role = "controlplane", layers }) => {
-    const files = [base, ...patches]
-      .map((path) => layerPath(path, { name, role }, roleNames))
-      .filter((path) => !path.endsWith("?") || texts.has(path.slice(0, -1)));
-    return files.join().replaceAll("?", "") !== layers.map(({ file }) => file).join();
-  });
-
-  return {
-    base,
-    patches,
-    roleNames: Object.fromEntries(Object.entries(roleNames).filter(([role, word]) => role !== word)),
-    misbuilt: misbuilt.map(({ name }) => usableName(name)),
-    questions: misbuilt.map(
-      (node) => `${node.name} is built from ${filesOf(node).join(", ")}. Change base and patches to match.`,
-    ),
-  };
-}
-
-/** Inserts each new patch after its predecessor in `list`: [base, b] and [otherBase, a, b] give [base, a, b]. */
-function mergeInOrder(merged: string[], list: string[]): string[] {
-  const result = [...merged];
-  for (const [index, path] of list.entries()) {
-    if (index === 0 || result.includes(path)) continue;
-
-    const previousIndex = Math.max(0, result.indexOf(list[index - 1] ?? ""));
-    result.splice(previousIndex + 1, 0, path);
-  }
-  return result;
 }
 
 /** Finds the options of minijinja-cli that differ from the repository's template settings. */

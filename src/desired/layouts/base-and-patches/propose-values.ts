@@ -116,16 +116,16 @@ function assumeForOfflineDiff({ name, section, node }: Use, uses: readonly Use[]
 /** Matches JSON that is also a Jinja literal, such as `true` or `["a", 1]`. */
 const simpleJson = /^(true|false|[\d\s,:[\]{}]|"[\w ./:-]*")+$/;
 
-function findUses({ file, template }: Layer, node: Node, defined: readonly string[]): readonly Use[] {
+function findUses({ file: layerFile, template }: Layer, node: Node, defined: readonly string[]): readonly Use[] {
   const { texts } = node.trace;
   const namesInDataFiles =
     template?.dataFiles.flatMap((dataFile) => entriesAt(readData(texts, dataFile)).map(([key]) => key)) ?? [];
   // A template may set a name in one branch only, so keep every definition that it mentions.
   const mentioned = [...(template?.definitions.keys() ?? [])]
-    .map((name) => ({ kind: "definition", name: name.replace(/:$/, ""), file }))
-    .filter(({ name }) => texts.get(file)?.includes(name));
+    .map((name) => ({ kind: "definition", name: name.replace(/:$/, ""), file: layerFile }))
+    .filter(({ name }) => texts.get(layerFile)?.includes(name));
 
-  return [...mentioned, ...findInputs(file, texts)].flatMap(({ kind, name, file }): Use[] => {
+  return [...mentioned, ...findInputs(layerFile, texts)].flatMap(({ kind, name, file }): Use[] => {
     if (kind === "variable") {
       const passed = template?.variables.get(name) ?? implicitValue(name, texts.get(file) ?? "", node);
       return [{ section: "variables", name, node, file, passed, value: toSetting(passed, node) }];

@@ -1,4 +1,4 @@
-import { buildsConfigs, isScript } from "../../config/talos-files.ts";
+import { buildsConfigs, isScript } from "../../config/build-scripts.ts";
 import type { Texts } from "../../recipes/trace.ts";
 import { filesWith, type IsInput, referencedBy } from "./program.ts";
 

@@ -37,11 +37,7 @@ export async function readTopfLayers(cluster: Cluster, node: Node, context: Rend
   const file = cluster.config.base;
   const topf = await readTopfFile(file, context.files);
   const entry = findEntry(topf, nodeSources(cluster, node.name).fileName);
-  const desired = desiredVersion(topf, entry, cluster, context);
-  const isVersionKnown = !hasPlaceholder(desired.text);
-  // The install image has the desired version. Templates and the config's format use the running version, if known.
-  const desiredOrAssumed = isVersionKnown ? desired.text : (context.assumedVersion ?? assumedTalos);
-  const talosVersion = context.runningVersion ?? desiredOrAssumed;
+  const { desired, isVersionKnown, talosVersion } = chooseVersions(topf, entry, cluster, context);
   const environment = await readEnvironment(cluster, node, context);
 
   // All of the node's templates count toward one work limit.
@@ -94,6 +90,14 @@ function findEntry({ nodes, root }: TopfFile, host: string): ConfigNode {
 
 function inherited({ root }: TopfFile, entry: ConfigNode, key: string): ScalarNode | undefined {
   return plainAt(entry, key) ?? plainAt(root, key);
+}
+
+function chooseVersions(topf: TopfFile, entry: ConfigNode, cluster: Cluster, context: RenderContext) {
+  const desired = desiredVersion(topf, entry, cluster, context);
+  const isVersionKnown = !hasPlaceholder(desired.text);
+  // The install image has the desired version. Templates and the config's format use the running version, if known.
+  const desiredOrAssumed = isVersionKnown ? desired.text : (context.assumedVersion ?? assumedTalos);
+  return { desired, isVersionKnown, talosVersion: context.runningVersion ?? desiredOrAssumed };
 }
 
 /**

@@ -18,18 +18,14 @@ import {
   wrongGoType,
 } from "./values.ts";
 
-/**
- * A template function. Its `length` is the required number of arguments, and 0 allows any number.
- * A default keeps its parameter and all later ones out of `length`. So `(a = throwArgumentCount(), ...more)` takes one
- * or more arguments, whereas `(a, ...more)` would take exactly one.
- */
+/** A template function. Its `length` is the required number of arguments, and 0 allows any number. */
 export type TemplateFunction = (...values: GoValue[]) => GoValue;
 type Table = Readonly<Record<string, TemplateFunction>>;
 
 const logic: Table = {
   not: (value) => !isTrueInGo(value),
   empty: (value) => !isTrueInGo(value),
-  eq: (a = null, b = throwArgumentCount(), ...more) => [b, ...more].some((other) => isEqual(a, other)),
+  eq: variadic(2, (first, ...others) => others.some((other) => isEqual(first, other))),
   ne: (a, b) => !isEqual(a, b),
   lt: (a, b) => compare(a, b) < 0,
   le: (a, b) => compare(a, b) <= 0,
@@ -47,7 +43,7 @@ const logic: Table = {
 };
 
 const collections: Table = {
-  index: (owner = throwArgumentCount(), ...keys) => keys.reduce(index, owner),
+  index: variadic(1, (owner, ...keys) => keys.reduce(index, owner)),
   len: (value) => {
     if (typeof value === "string") return BigInt(Buffer.byteLength(value));
     if (value instanceof Map) return BigInt(value.size);
@@ -140,7 +136,7 @@ const strings: Readonly<Record<string, (...texts: string[]) => GoValue>> = {
 
 /** The functions that only copy their arguments into the result, and therefore also accept secrets. */
 const printers: Readonly<Record<string, (...values: GoValue[]) => string>> = {
-  printf: (format = throwArgumentCount(), ...values) => printf(asString(format), values),
+  printf: variadic(1, (format, ...values) => printf(asString(format), values)),
   print: (...values) => {
     const parts = values.map((value, at) => {
       // Go adds a space between two values if neither is a string.
@@ -166,6 +162,10 @@ export const functions: ReadonlyMap<string, TemplateFunction> = new Map([
   ...Object.entries(strings).map(([name, compute]) => [name, onStrings(compute)] as const),
   ...Object.entries(printers).map(([name, compute]) => [name, keepingSecrets(compute)] as const),
 ]);
+
+function variadic<Result>(minArguments: number, compute: (...values: GoValue[]) => Result) {
+  return (...values: GoValue[]): Result => (values.length < minArguments ? throwArgumentCount() : compute(...values));
+}
 
 function onStrings(compute: (...texts: string[]) => GoValue): TemplateFunction {
   return (...values) => callFunction(compute, values.map(asString));

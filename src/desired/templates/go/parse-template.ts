@@ -98,12 +98,11 @@ function parseBranches(kind: Block["kind"], parser: Parser): Pick<Block, "body" 
 function parsePipeline(tokens: string[], parser: Parser): Pipeline {
   const assignment = takeAssignment(tokens);
 
-  const commands: Pipeline["commands"][number][] = [];
-  do {
-    const command: [Operand, ...Operand[]] = [parseOperand(tokens, parser)];
-    while (!endsCommand(tokens[0])) command.push(parseOperand(tokens, parser));
-    commands.push(command);
-  } while (tokens[0] === "|" && tokens.shift());
+  const commands = [parseCommand(tokens, parser)];
+  while (tokens[0] === "|") {
+    tokens.shift();
+    commands.push(parseCommand(tokens, parser));
+  }
 
   const variables = assignment.filter((token) => token.startsWith("$"));
   return { variables, declares: assignment.includes(":="), commands };
@@ -119,8 +118,11 @@ function takeAssignment(tokens: string[]): readonly string[] {
   return [];
 }
 
-function endsCommand(token: string | undefined): boolean {
-  return token === undefined || token === "|" || token.startsWith(")");
+function parseCommand(tokens: string[], parser: Parser): readonly [Operand, ...Operand[]] {
+  const endsCommand = (token: string | undefined) => token === undefined || token === "|" || token.startsWith(")");
+  const command: [Operand, ...Operand[]] = [parseOperand(tokens, parser)];
+  while (!endsCommand(tokens[0])) command.push(parseOperand(tokens, parser));
+  return command;
 }
 
 /** Parses one operand, and removes its tokens. Literals come before paths, because `.5` is a number. */

@@ -34,7 +34,7 @@ export function renderGoTemplate(source: string, { file, data, environment, spen
   const evaluation = new Evaluation(file, allFunctions, spent);
 
   try {
-    // `and` and `or` aren't in the table, because `apply` evaluates their operands lazily.
+    // `and` and `or` aren't in the table, because `runCommand` evaluates their operands lazily.
     const isFunction = (name: string) => allFunctions.has(name) || name === "and" || name === "or";
     const globals = new Map([
       ["$", data],
@@ -44,10 +44,8 @@ export function renderGoTemplate(source: string, { file, data, environment, spen
     if (jump !== undefined) throw new GoTemplateError(`${jump} is outside a range`);
     return { text: evaluation.text, origins: evaluation.origins };
   } catch (cause) {
-    let error = cause;
-    if (cause instanceof RangeError) {
-      error = new GoTemplateError("it is too large or nested too deeply", undefined, "template_limit");
-    }
+    const tooLarge = "it is too large or nested too deeply";
+    const error = cause instanceof RangeError ? new GoTemplateError(tooLarge, undefined, "template_limit") : cause;
     if (!(error instanceof GoTemplateError)) throw error;
     throw new UserError(`Cannot render ${file}: ${error.message}`, {
       ...error,
@@ -109,13 +107,14 @@ class Evaluation implements Cursor {
     }
   }
 
-  private executeBlock({ kind, pipeline, body, otherwise }: Block, scopes: Scopes): Jump {
-    const value = this.evaluate(pipeline, scopes);
-    if (kind !== "range") {
-      if (kind === "with" && isTrueInGo(value)) scopes[0].set(".", value);
-      return this.execute(isTrueInGo(value) ? body : otherwise, scopes);
-    }
+  private executeBlock(block: Block, scopes: Scopes): Jump {
+    const value = this.evaluate(block.pipeline, scopes);
+    if (block.kind === "range") return this.executeRange(block, value, scopes);
+    if (block.kind === "with" && isTrueInGo(value)) scopes[0].set(".", value);
+    return this.execute(isTrueInGo(value) ? block.body : block.otherwise, scopes);
+  }
 
+  private executeRange({ pipeline, body, otherwise }: Block, value: GoValue, scopes: Scopes): Jump {
     const entries = this.entriesOf(value);
     for (const [key, item] of entries) {
       assign(pipeline, pipeline.variables.length === 2 ? [key, item] : [item], scopes);
@@ -146,8 +145,8 @@ class Evaluation implements Cursor {
     // The previous command's result, which becomes the last argument of the next. Empty for the first command.
     let piped: GoValue[] = [];
     for (const [first, ...operands] of pipeline.commands) {
-      if (first.kind === "function") piped = [this.apply(first.name, operands, piped, scopes)];
-      else if (operands.length + piped.length === 0) piped = [this.read(first, scopes)];
+      if (first.kind === "function") piped = [this.runCommand(first.name, operands, piped, scopes)];
+      else if (operands.length + piped.length === 0) piped = [this.readOperand(first, scopes)];
       else throw new GoTemplateError("only a function can take arguments");
     }
 
@@ -155,11 +154,11 @@ class Evaluation implements Cursor {
     return piped[0] ?? null;
   }
 
-  private apply(name: string, operands: readonly Operand[], piped: readonly GoValue[], scopes: Scopes): GoValue {
+  private runCommand(name: string, operands: readonly Operand[], piped: readonly GoValue[], scopes: Scopes): GoValue {
     const values: GoValue[] = [];
     const isLogic = name === "and" || name === "or";
     for (const operand of operands) {
-      const value = this.charge(this.read(operand, scopes));
+      const value = this.charge(this.readOperand(operand, scopes));
       if (name === "or" && isTrueInGo(value)) return value;
       if (name === "and" && !isTrueInGo(value)) return value;
       values.push(value);
@@ -178,7 +177,7 @@ class Evaluation implements Cursor {
     }
   }
 
-  private read(operand: Operand, scopes: Scopes): GoValue {
+  private readOperand(operand: Operand, scopes: Scopes): GoValue {
     if (operand.kind === "literal") return this.charge(operand.value);
     if (operand.kind === "function") return this.call(operand.name, []);
 

@@ -129,11 +129,11 @@ function writeOutput({ children: [child], lineno }: SyntaxNode<"Output">, contex
 
 function writeExpression(expression: Expression, lineno: number, context: Execution): undefined {
   writeValue(evaluateDefined(expression, context), lineno, context);
+  for (const name of findUndefined(expression, context)) noteUndefined(name, "printed", lineno, context);
+}
 
-  const location = { file: context.path, line: lineno + 1 };
-  for (const name of findUndefined(expression, context)) {
-    context.blanks.set(`${context.path}:${lineno} ${name}`, { name, location, use: "printed" });
-  }
+function noteUndefined(name: string, use: UndefinedUse["use"], lineno: number, { path, blanks }: Execution): void {
+  blanks.set(`${path}:${lineno} ${name}`, { name, location: { file: path, line: lineno + 1 }, use });
 }
 
 function writeValue(value: Value, lineno: number, { autoescape, meter, captured, output, path }: Execution): undefined {
@@ -146,11 +146,10 @@ function writeValue(value: Value, lineno: number, { autoescape, meter, captured,
 
 /** Records the undefined variables in an `if` or `set`. In a `set` they are optional, as the result may be unused. */
 function noteTested(expression: Expression, { typename, lineno }: JinjaStatement, context: Execution): void {
-  const location = { file: context.path, line: lineno + 1 };
   const tested = findTested(expression, context, typename === "Set");
   for (const { name } of tested) {
     const use = tested.some((other) => other.name === name && other.isOptional) ? "optional" : "tested";
-    context.blanks.set(`${context.path}:${lineno} ${name}`, { name, location, use });
+    noteUndefined(name, use, lineno, context);
   }
 }
 

@@ -59,17 +59,18 @@ export class TemplateTokenizer extends BaseTokenizer {
 
   #textOrTag(): Token | undefined {
     const tag = this.#match(tagStart);
-    const [written = "", opening = "", control] = tag ?? [];
-    if (tag?.index === this.index) return opening === "{#" ? this.#comment(written) : this.#tag(opening, written);
+    if (tag === null) return this.#take(lexer.TOKEN_DATA, this.str.slice(this.index));
 
-    const end = tag?.index ?? this.str.length;
-    const characterBeforeIndent = trimLineEnd(this.str.slice(0, end)).at(-1) ?? "\n";
-    return this.#text(end, control, { mayStrip: opening !== "{{" && "\r\n".includes(characterBeforeIndent) });
+    const [written, opening = "", control] = tag;
+    if (tag.index === this.index) return opening === "{#" ? this.#comment(written) : this.#tag(opening, written);
+
+    const characterBeforeIndent = trimLineEnd(this.str.slice(0, tag.index)).at(-1) ?? "\n";
+    return this.#text(tag.index, control, { mayStrip: opening !== "{{" && "\r\n".includes(characterBeforeIndent) });
   }
 
   /**
    * Takes the text up to the tag at `end`.
-   * @param control that tag's `-`, `+` or "". Undefined if no tag follows.
+   * @param control that tag's `-`, `+` or ""
    * @param mayStrip whether `lstripBlocks` can remove that tag's indentation
    */
   #text(end: number, control: string | undefined, { mayStrip }: { mayStrip: boolean }): Token {

@@ -76,10 +76,12 @@ async function include(entry: ScalarNode, file: string, inherited: Namespaces, s
   // Skip ks.yaml to save a GitHub API call. The file only holds an app's Flux Kustomization.
   if (path?.endsWith("/ks.yaml")) return inherited;
 
-  const isFile = path !== undefined && /\.(ya?ml|json)$/.test(path);
-  const found = path && (isFile ? await readFile(path, search) : await build(path, inherited, search));
-  if (!found) search.warn(`${file} includes ${entry.text}, which isn't in the repository`);
-  return found || inherited;
+  if (path) {
+    const found = /\.(ya?ml|json)$/.test(path) ? await readFile(path, search) : await build(path, inherited, search);
+    if (found) return found;
+  }
+  search.warn(`${file} includes ${entry.text}, which isn't in the repository`);
+  return inherited;
 }
 
 async function readPlain(paths: readonly string[], search: Search): Promise<Namespaces> {
@@ -116,14 +118,15 @@ async function applyPatch(
   if (!isNamespace(target ?? content)) return namespaces;
 
   // A list is a JSON patch, and a map is a strategic merge patch.
-  const changes: readonly MetadataChange[] =
+  const operations: readonly (MetadataChange | "unsupported")[] =
     content?.kind === "list" ? content.items.map(parseJsonPatchOperation) : [plainAt(content, "metadata")];
+  const changes = operations.filter((operation) => operation !== "unsupported");
   const name = target ? textAt(target, "name") : textAt(content, "metadata.name");
   const hasSelector = nodeAt(target, "labelSelector") ?? nodeAt(target, "annotationSelector");
   const targetsAll = name === undefined || name === ".*";
   const matching = namespaces.filter(({ metadata }) => targetsAll || metadata.name === name);
   const needsKustomize =
-    hasSelector || nodeAt(content, "$patch") || matching.length === 0 || changes.includes(undefined);
+    hasSelector || nodeAt(content, "$patch") || matching.length === 0 || operations.includes("unsupported");
   if (needsKustomize) {
     search.warn(`${file} has a patch for a Namespace that only kustomize can apply`);
     return namespaces;
@@ -134,21 +137,16 @@ async function applyPatch(
   );
 }
 
-/**
- * A change to labels or annotations, or undefined for an unsupported patch.
- * A null value removes its key. The field in `replaces` is replaced instead of merged.
- */
-type MetadataChange =
-  | { readonly labels?: object; readonly annotations?: object; readonly replaces?: string }
-  | undefined;
+/** A null value removes its key. The field in `replaces` is replaced instead of merged. */
+type MetadataChange = { readonly labels?: object; readonly annotations?: object; readonly replaces?: string };
 
 /** Captures the field and the optional key of `/metadata/labels/example.com~1team`, where `~1` is an escaped `/`. */
 const metadataPointer = /^\/metadata\/(labels|annotations)(?:\/(.+))?$/;
 
-function parseJsonPatchOperation(operation: ConfigNode): MetadataChange {
+function parseJsonPatchOperation(operation: ConfigNode): MetadataChange | "unsupported" {
   const [, field, key] = metadataPointer.exec(textAt(operation, "path") ?? "") ?? [];
   const supported = key === undefined ? ["add", "replace"] : ["add", "replace", "remove"];
-  if (field === undefined || !supported.includes(textAt(operation, "op") ?? "")) return undefined;
+  if (field === undefined || !supported.includes(textAt(operation, "op") ?? "")) return "unsupported";
 
   if (key === undefined) return { [field]: plainAt(operation, "value"), replaces: field };
   const value = nodeAt(operation, "value");
@@ -170,8 +168,8 @@ function transform(namespace: ManifestObject, root: ConfigNode | undefined): Man
 
 function withMetadata({ metadata, ...object }: ManifestObject, change: MetadataChange): ManifestObject {
   const merge = (field: "labels" | "annotations") => {
-    const kept = change?.replaces === field ? {} : Object(metadata[field]);
-    const entries = Object.entries({ ...kept, ...change?.[field] });
+    const kept = change.replaces === field ? {} : Object(metadata[field]);
+    const entries = Object.entries({ ...kept, ...change[field] });
     return Object.fromEntries(entries.flatMap(([key, value]) => (value === null ? [] : [[key, String(value)]])));
   };
   return { ...object, metadata: { ...metadata, labels: merge("labels"), annotations: merge("annotations") } };

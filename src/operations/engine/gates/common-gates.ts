@@ -15,7 +15,6 @@ import { type ExecutablePlan, type PlanInputs, replaceFindings } from "../planni
 import type { OperationSpec, PreparePorts } from "../planning/operation-spec.ts";
 import type { AbsenceInputs } from "../planning/plan-absent.ts";
 import { withJobs } from "../planning/plan-jobs.ts";
-import { gateUnhealthyNodes } from "../planning/plan-repair.ts";
 import { gateBadChanges } from "./gate-bad-changes.ts";
 import { findFailingChecks, gateCheck } from "./gate-checks.ts";
 import { gateDangers } from "./gate-dangers.ts";
@@ -31,6 +30,7 @@ import { gateSnapshot } from "./gate-snapshots.ts";
 import { gateSuspects } from "./gate-suspects.ts";
 import { gateTakeover } from "./gate-takeover.ts";
 import { gateTrustdOrder } from "./gate-trustd.ts";
+import { gateUnhealthyNodes } from "./gate-unhealthy-nodes.ts";
 
 /** Adds the findings of the common gates to those of the planner. */
 export async function withCommonGates(

@@ -44,14 +44,15 @@ export async function gateDangers(
   );
   const examine = async (planned: NodeIntent) => ({
     node: planned.node,
-    risks: await dangersOf(planned, plan, inputs, ports, architecturesOf),
+    risks: await readRisks(planned, plan, inputs, ports, architecturesOf),
   });
   const examined = await pMap(nodes, examine, { concurrency: concurrencyOf(ports) });
 
-  const unreachable = examined.filter(({ risks }) => risks === undefined);
-  const allDangers = examined.flatMap(({ node, risks }) => risks?.dangers.map((danger) => ({ ...danger, node })) ?? []);
-  const grants = examined.flatMap(({ node, risks }) => risks?.grants.map((grant) => ({ ...grant, node })) ?? []);
-  const notes = examined.flatMap(({ node, risks }) => risks?.releaseNotes.map((note) => ({ ...note, node })) ?? []);
+  const unreachable = examined.filter(({ risks }) => risks === "unreachable");
+  const reachable = examined.flatMap(({ node, risks }) => (risks === "unreachable" ? [] : [{ node, risks }]));
+  const allDangers = reachable.flatMap(({ node, risks }) => risks.dangers.map((danger) => ({ ...danger, node })));
+  const grants = reachable.flatMap(({ node, risks }) => risks.grants.map((grant) => ({ ...grant, node })));
+  const notes = reachable.flatMap(({ node, risks }) => risks.releaseNotes.map((note) => ({ ...note, node })));
   const findings = [...Map.groupBy(allDangers, ({ rule }) => rule)].flatMap(([rule, dangers]) => {
     const evidence = dangers.map(({ node, place }) => `${node.name}: ${place}`);
     return gateRule(rule, evidence, intent.consents);
@@ -112,8 +113,8 @@ function gateStranded(dangers: readonly Danger[], { absences }: PlanInputs): rea
   return [{ code: "dangerous_change", severity: "warning", message, evidence: [...changes], hint }];
 }
 
-/** Finds the dangers in one node's new config and image. Returns undefined if the node is unreachable. */
-async function dangersOf(
+/** Finds the dangers in one node's new config and image. */
+async function readRisks(
   { node, target }: NodeIntent,
   plan: ExecutablePlan,
   { bound, revision }: PlanInputs,
@@ -127,7 +128,7 @@ async function dangersOf(
   const reading: LiveReading = plannedLive
     ? { kind: "read", live: plannedLive }
     : await access.liveNodes.read(node, revision.context);
-  if (reading.kind === "problem") return undefined;
+  if (reading.kind === "problem") return "unreachable" as const;
 
   const { config: active } = parseLiveConfig(node, reading.live);
   const bootConfig = newConfig && bootsWithDesired(node.name, plan) ? newConfig : active;

@@ -5,8 +5,8 @@ import type { DesiredNode } from "../../../desired/config/desired-node.ts";
 import { type Desired, desireNodes, resolveDesired } from "../../../desired/layouts/desire-nodes.ts";
 import { canonicalText } from "../../../diff/compare-trees.ts";
 import type { Redactor } from "../../../diff/redaction/create-redactor.ts";
-import type { BareMachine, DiskVolume, MachineDisk, MachineReading } from "../../../health/bare-machine.ts";
-import type { GateCode, GateFinding } from "../../../health/gate.ts";
+import type { BareMachine, MachineReading } from "../../../health/bare-machine.ts";
+import type { GateFinding } from "../../../health/gate.ts";
 import { gateImages } from "../../../health/gates/gate-images.ts";
 import { desiredTarget } from "../../../health/intent.ts";
 import type { ClusterObservation, ObservedNode } from "../../../health/observation.ts";
@@ -20,6 +20,7 @@ import { unplannable } from "../gates/gate-plan.ts";
 import { gateTrustdOfNew } from "../gates/gate-trustd.ts";
 import type { ReadAccess } from "../planning/operation-spec.ts";
 import { gateBootedVersion } from "./gate-booted-version.ts";
+import { describeInstall, gateDisks } from "./gate-disks.ts";
 import { gateHostnames } from "./gate-hostnames.ts";
 import { matchInstallDisks } from "./match-install-disks.ts";
 
@@ -33,6 +34,8 @@ export interface InstallPlan {
   /** The digest parts for the installs, without their `pending/` prefix. */
   readonly pending: Readonly<Record<string, string>>;
 }
+
+type MachinePlan = Pick<InstallPlan, "installs" | "findings" | "pending">;
 
 export interface InstallSource {
   readonly revision: Revision;
@@ -61,26 +64,20 @@ export async function planInstalls(observed: readonly ObservedNode[], source: In
   const built = await desireNodes(cluster, nodesToInstall, context, { concurrency: 8 });
   const desiredResults = await resolveDesired(built, access.stores, context.signal);
   const plans = await Promise.all(
-    inMaintenance.map(async ({ node, machine }, index): Promise<Partial<InstallPlan>> => {
-      try {
-        // There is one result for each of `nodesToInstall`, in the same order.
-        const result = desiredResults[index];
-        if (result?.kind !== "built") throw result?.error;
-        return await planInstall(result.desired, machine, source);
-      } catch (error) {
-        if (!(error instanceof UserError)) throw error;
-        return { findings: [unplannable(node.name, error)] };
-      }
+    inMaintenance.map(async ({ node, machine }, index): Promise<MachinePlan> => {
+      const result = desiredResults[index];
+      if (result?.kind !== "built") return refuseInstall(node, result?.error);
+      return planInstall(result.desired, machine, source).catch((error: unknown) => refuseInstall(node, error));
     }),
   );
 
   const configs = desiredResults.flatMap((result) => (result.kind === "built" ? [result.desired] : []));
-  const installs = plans.flatMap((plan) => plan.installs ?? []);
+  const installs = plans.flatMap((plan) => plan.installs);
   return {
     installs,
     desired: desiredResults,
     findings: [
-      ...plans.flatMap((plan) => plan.findings ?? []),
+      ...plans.flatMap((plan) => plan.findings),
       ...gateHostnames(configs, source.observation),
       ...gateFingerprints(installs),
       ...configs.flatMap(gateFirstConfig),
@@ -91,12 +88,17 @@ export async function planInstalls(observed: readonly ObservedNode[], source: In
   };
 }
 
+function refuseInstall({ name }: Node, error: unknown): MachinePlan {
+  if (!(error instanceof UserError)) throw error;
+  return { installs: [], findings: [unplannable(name, error)], pending: {} };
+}
+
 /** Chooses the machine's disk and runs its gates. If the disk is unknown, it returns only findings. */
 async function planInstall(
   desired: DesiredNode,
   machine: BareMachine,
   { access, redactor, revision }: InstallSource,
-): Promise<Partial<InstallPlan>> {
+): Promise<MachinePlan> {
   const { node, config } = desired;
   const target = desiredTarget(desired);
 
@@ -123,7 +125,7 @@ async function planInstall(
     findings.push(...imageFindings);
   }
   const isDiskKnown = disk?.volumes !== undefined;
-  if (!isDiskKnown && !machine.isContainer) return { findings };
+  if (!isDiskKnown && !machine.isContainer) return { installs: [], findings, pending: {} };
 
   const bytes = Buffer.from(encodeMachineConfig(config, { secrets: "reveal" }));
   return {
@@ -148,47 +150,6 @@ function requireRole({ node, config }: DesiredNode): void {
     code: "config_invalid",
     hint: `Set machine.type to ${node.role}.`,
   });
-}
-
-/** Reports an install disk that is missing, unread or ambiguous, or may hold old etcd data. */
-function gateDisks(
-  { name, role }: Node,
-  machine: BareMachine,
-  matches: readonly MachineDisk[],
-): readonly GateFinding[] {
-  const [disk] = matches;
-  const shownDisks = disk ? matches : machine.disks.filter(({ spec }) => !spec.readonly);
-  const evidence = shownDisks.map(describeDisk);
-  const report = (code: GateCode, severity: GateFinding["severity"], message: string, hint: string) => [
-    { code, severity, message, evidence, hint, node: name },
-  ];
-
-  const selectHint = "Set `machine.install.diskSelector.serial` to the serial number of the right disk.";
-  if (disk === undefined) {
-    return report("disk_not_found", "error", `The config of ${name} selects none of its disks`, selectHint);
-  }
-  if (disk.volumes === undefined) {
-    return report("disk_not_found", "error", `${name} hasn't read its install disk yet`, "Try again in a minute.");
-  }
-  if (matches.length > 1) {
-    return report(
-      "disk_ambiguous",
-      "warning",
-      `The config of ${name} selects ${matches.length} disks, and Talos takes the first`,
-      selectHint,
-    );
-  }
-
-  const keepsData =
-    machine.systemDisk &&
-    disk.volumes.some(({ label, format }) => ["EPHEMERAL", "ETCD"].includes(label) && format !== "");
-  if (!keepsData || role === "worker") return [];
-  return report(
-    "disk_not_empty",
-    "warning",
-    `${name} can't join if old etcd data is left on its EPHEMERAL or ETCD partition`,
-    "Boot the ISO and select its reset entry to wipe the disk.",
-  );
 }
 
 /**
@@ -242,32 +203,4 @@ function gateMissing({ node: { name }, reading }: ObservedNode, found: MachineRe
   const hint =
     "Wait if it is booting. Otherwise check the address and the talosconfig: it may belong to another cluster.";
   return [{ ...finding, message: `The machine for ${name} has a config, but can't be read`, evidence, hint }];
-}
-
-function describeInstall({ name }: Node, disk: MachineDisk | undefined, needsInstall: boolean) {
-  if (disk === undefined) return { summary: "receives its config", consequences: [] };
-
-  const title = describeDisk(disk);
-  const volumes = disk.volumes?.map(describeVolume).join(", ");
-  if (!needsInstall) {
-    const consequences = [`${name} keeps its installed Talos, and takes over ${title}: ${volumes}.`];
-    return { summary: `uses the installed Talos on ${title}`, consequences };
-  }
-
-  if (!volumes) return { summary: `installs Talos on the empty disk ${title}`, consequences: [] };
-  return { summary: `installs Talos on ${title}`, consequences: [`${name} loses all data on ${title}: ${volumes}.`] };
-}
-
-function describeDisk({ spec: { dev_path, model, serial, size } }: MachineDisk): string {
-  return `${dev_path} (${[model, serial && `serial ${serial}`, sizeText(size)].filter(Boolean).join(", ")})`;
-}
-
-function describeVolume({ device, label, format, bytes }: DiskVolume): string {
-  const size = bytes === 0 ? "unknown content" : sizeText(bytes);
-  return `${label || device} (${[format, size].filter(Boolean).join(", ")})`;
-}
-
-/** Formats a size in decimal units, as on a disk's label. */
-function sizeText(bytes: number): string {
-  return bytes < 1e9 ? `${Math.round(bytes / 1e6)} MB` : `${Math.round(bytes / 1e9)} GB`;
 }

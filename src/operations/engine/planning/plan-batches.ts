@@ -8,9 +8,9 @@
 import type { Node, OperationSettings, WorkerLimit } from "../../../desired/cluster/cluster.ts";
 import { gateTopologyKey } from "../../../health/gates/gate-topology-key.ts";
 import { countMaxUnavailable, type WorkerSurvey } from "../../../health/survey-workers.ts";
+import { canRunConcurrently } from "../../rules/can-run-concurrently.ts";
 import {
   type Capacity,
-  canRunConcurrently,
   capacityOf,
   changeOf,
   groupUnfinished,

@@ -26,41 +26,37 @@ const droppedJobs: GateFinding = {
 /** Adds the Jobs to a plan. An invalid manifest is reported as a finding. */
 export function withJobs(plan: ExecutablePlan, spec: OperationSpec): ExecutablePlan {
   const { jobs: settings = [] } = spec.cluster;
-  const { traits, consents: givenConsents } = plan.intent;
+  const { traits, consents } = plan.intent;
   // An operation without the lock doesn't replace the journal, so pending Jobs aren't affected.
   if (traits.lock === "none") return plan;
 
   const inheritsAfterJobs = plan.carryover?.afterJobsDue === true;
   // An operation that acquires the lock late can't rely on Kubernetes.
-  const runsJobs = traits.lock !== "late" && settings.length > 0;
-  const runsAfterJobs = runsJobs && settings.some(({ when }) => when === "after");
-  const baseFindings = [...plan.prepared.findings, ...(inheritsAfterJobs && !runsAfterJobs ? [droppedJobs] : [])];
-  if (!runsJobs) return replaceFindings(plan, baseFindings);
+  const canRunJobs = traits.lock !== "late" && settings.length > 0;
+  const canRunAfterJobs = canRunJobs && settings.some(({ when }) => when === "after");
+  const baseFindings = [...plan.prepared.findings, ...(inheritsAfterJobs && !canRunAfterJobs ? [droppedJobs] : [])];
+  if (!canRunJobs) return replaceFindings(plan, baseFindings);
 
   // While the Kubernetes API is down, the journal is unreadable, so assume that the `when: after` Jobs are due.
-  const afterJobsDue = runsAfterJobs && (inheritsAfterJobs || repairsApi(plan));
-  const runsHooks = triggersHooks(plan);
-  const due = { check: needsChecks(plan, spec), before: runsHooks, after: runsHooks || afterJobsDue };
+  const afterJobsDue = canRunAfterJobs && (inheritsAfterJobs || repairsApi(plan));
+  const hooksDue = triggersHooks(plan);
+  const due = { check: needsChecks(plan, spec), before: hooksDue, after: hooksDue || afterJobsDue };
   // A check Job with `guards: reboots` only runs if a node goes down or Kubernetes is upgraded.
   const wanted = settings.filter((job) => due[job.when] && (guardsAll(job) || hasDisruptiveWork(plan)));
-  const skipped = wanted.filter(({ when }) => givenConsents.allow?.includes(consentToSkip[when]));
+  const skipped = wanted.filter(({ when }) => consents.allow?.includes(consentToSkip[when]));
 
-  const parsed = wanted.filter((setting) => !skipped.includes(setting)).map(tryParse);
-  const jobs = parsed.flatMap((one) => ("manifest" in one ? [one] : []));
-  const findings = [
-    ...parsed.flatMap((one) => ("code" in one ? [one] : [])),
-    ...skipped.map((setting) => requireConsent(consentToSkip[setting.when], describeSkipped(setting), givenConsents)),
-  ];
+  const { jobs, errors } = parseJobs(wanted.filter((setting) => !skipped.includes(setting)));
+  const skipFindings = skipped.map((job) => requireConsent(consentToSkip[job.when], describeSkipped(job), consents));
 
   // The digest covers all Jobs, because the set of due Jobs changes as the operation progresses.
   const parts: [string, string][] = [[jobsPart, JSON.stringify(settings)]];
-  if (!runsHooks && jobs.some(({ when }) => when === "after")) parts.push([owedJobsPart, "after"]);
+  if (!hooksDue && jobs.some(({ when }) => when === "after")) parts.push([owedJobsPart, "after"]);
 
   const prepared = bindParts(plan.prepared, parts);
   prepared.redactor.addVisible(jobs.flatMap(({ namespace, name, images }) => [namespace, name, ...images]));
   const kubernetesJobs = jobs.map(({ when, namespace, name, images }) => ({ when, namespace, name, images }));
   const planned = { ...plan, jobs, afterJobsDue, prepared: { ...prepared, kubernetesJobs } };
-  return replaceFindings(planned, [...baseFindings, ...findings]);
+  return replaceFindings(planned, [...baseFindings, ...errors, ...skipFindings]);
 }
 
 /** Checks whether the check Jobs run: a rollout has work, or is resumed and may still have to check its last node. */
@@ -75,17 +71,22 @@ function triggersHooks({ rollouts = [] }: ExecutablePlan): boolean {
   return tasks.some(({ intent, unchanged }) => intent.disrupts && !unchanged);
 }
 
-function tryParse(setting: JobSetting): KubernetesJob | GateFinding {
-  try {
-    return parseJob(setting);
-  } catch (error) {
-    if (!(error instanceof UserError)) throw error;
+function parseJobs(settings: readonly JobSetting[]) {
+  const jobs: KubernetesJob[] = [];
+  const errors: GateFinding[] = [];
+  for (const setting of settings) {
+    try {
+      jobs.push(parseJob(setting));
+    } catch (error) {
+      if (!(error instanceof UserError)) throw error;
 
-    const { message, location, hint = "" } = error;
-    const evidence = location === undefined ? [] : [formatLocation(location)];
-    const skip = `To proceed without the Job, run \`<command> --allow ${consentToSkip[setting.when]}\`.`;
-    return { code: "job_invalid", severity: "error", message, evidence, hint: `${hint} ${skip}`.trim() };
+      const { message, location, hint = "" } = error;
+      const evidence = location === undefined ? [] : [formatLocation(location)];
+      const skip = `To proceed without the Job, run \`<command> --allow ${consentToSkip[setting.when]}\`.`;
+      errors.push({ code: "job_invalid", severity: "error", message, evidence, hint: `${hint} ${skip}`.trim() });
+    }
   }
+  return { jobs, errors };
 }
 
 function describeSkipped({ file }: JobSetting): Omit<GateFinding, "severity"> {

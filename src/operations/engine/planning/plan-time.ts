@@ -49,16 +49,18 @@ function markElections(
   const needsElections = (task: PlannedTask) =>
     !task.unchanged && findLeaders(listUnproven(task), nodes, cluster.operations, intent.consents).length > 0;
 
-  const marked = new Set<ExpectedBatch | undefined>();
+  const marked = [...batches];
   for (const { tasks, isKubernetes } of rollouts) {
     const first = tasks.find(needsElections);
     if (first === undefined) continue;
 
     const work = isKubernetes ? "kubernetes" : longestWork([first]);
     const { name } = first.intent.node;
-    marked.add(batches.find((batch) => batch.work === work && batch.nodes.includes(name) && !marked.has(batch)));
+    const index = marked.findIndex((batch) => batch.work === work && batch.nodes.includes(name) && !batch.hasElections);
+    const batch = marked[index];
+    if (batch) marked[index] = { ...batch, hasElections: true };
   }
-  return batches.map((batch) => (marked.has(batch) ? { ...batch, hasElections: true } : batch));
+  return marked;
 }
 
 /** Counts the runs. Undefined if one is enough. */
@@ -69,8 +71,11 @@ function countRuns(batches: readonly ExpectedBatch[], { cluster }: OperationSpec
   let usedSeconds = 0;
   for (const batch of batches) {
     const isFull = usedSeconds > 0 && usedSeconds + reserveSeconds(cluster, batch.work !== "config") > timeLimitSeconds;
-    if (isFull) runs += 1;
-    usedSeconds = (isFull ? 0 : usedSeconds) + secondsOf(batch);
+    if (isFull) {
+      runs += 1;
+      usedSeconds = 0;
+    }
+    usedSeconds += secondsOf(batch);
   }
   return runs === 1 ? undefined : runs;
 }

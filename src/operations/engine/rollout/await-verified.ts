@@ -5,7 +5,7 @@ import type { Execution } from "../../execution/execution.ts";
 import { waitWhile } from "../../execution/poll.ts";
 import { limitOf } from "../../rules/obstacles.ts";
 import { openChangeOf, waitingCode } from "../../state/operation-record.ts";
-import { elsewhereHint } from "../../steps/verify-node.ts";
+import { elsewhereHint } from "../../steps/unhealthy.ts";
 import { watchRegressions } from "../../steps/watch-regressions.ts";
 
 /**

@@ -46,7 +46,6 @@ export interface StateReader {
   recheck(last: ObservedState): Promise<ObservedState | undefined>;
 }
 
-/** Creates the reader of one rollout. */
 export function createStateReader(plan: Rollout, activity: Activity, execution: Execution): StateReader {
   const { actions, waiting, checkJobs } = activity;
   const { journal, clock } = execution;
@@ -55,8 +54,7 @@ export function createStateReader(plan: Rollout, activity: Activity, execution: 
   const readHold = createHoldReader(execution);
   let readAllAt = startedAt;
 
-  // `trustsCommit` skips the check for a newer commit. It also limits the recursion below to one repeat.
-  const readAll = async ({ trustsCommit = false } = {}): Promise<ObservedState> => {
+  const observe = async () => {
     readAllAt = clock.now();
     const running = new Set(actions.running.keys());
     const { cluster, freshNames } = await readCluster(running);
@@ -67,17 +65,27 @@ export function createStateReader(plan: Rollout, activity: Activity, execution: 
     const readOne = async ({ name }: RolloutNode) =>
       [name, await readStatus(actions.task(name), cluster, execution)] as const;
     const statuses = new Map(await pMap(next, readOne, { concurrency }));
-    const checks = await readChecks(scope, checkJobs, execution);
+    const failedChecks = await readFailedChecks(scope, checkJobs, execution);
     const apps = await readDueApps(scope, execution);
-    const waitsAtEnd = next.length === 0 && (Boolean(checks?.length) || listMissing(apps).length > 0);
+    const waitsAtEnd = next.length === 0 && (Boolean(failedChecks?.length) || listMissing(apps).length > 0);
     const hasMoreToDo = next.some(({ task }) => !task.unchanged) || waitsAtEnd;
+    return { next, scope, hasMoreToDo, readings: { cluster, statuses, failedChecks, apps, running } };
+  };
+
+  const readAll = async (): Promise<ObservedState> => {
+    let observed = await observe();
     const observedAt = clock.now();
-    const hold = hasMoreToDo ? await readHold(next, scope, trustsCommit) : undefined;
+    let hold = await readHold(observed, { trustsCommit: false });
     // GitHub can take minutes to respond, and another node may have failed in that time.
-    if (!trustsCommit && clock.now() - observedAt > observationValidMs) return readAll({ trustsCommit: true });
+    if (clock.now() - observedAt > observationValidMs) {
+      observed = await observe();
+      hold = await readHold(observed, { trustsCommit: true });
+    }
 
     return {
-      ...{ cluster, statuses, checks, apps, hold, running, startedAt },
+      ...observed.readings,
+      hold,
+      startedAt,
       awaitsBeforeJobs: awaitsBeforeJobs(execution),
       isFailing: execution.failing.size > 0,
       failures: new Map(actions.failures),
@@ -90,8 +98,11 @@ export function createStateReader(plan: Rollout, activity: Activity, execution: 
     if (await isRereadDue(last.cluster, readAllAt, execution)) return undefined;
 
     const scope = toScope(plan, journal.current(), last);
-    const [checks, apps] = await Promise.all([readChecks(scope, checkJobs, execution), readDueApps(scope, execution)]);
-    return { ...last, checks, apps, stop: checkStop(execution)?.reason, waitingSince: waiting.since };
+    const [failedChecks, apps] = await Promise.all([
+      readFailedChecks(scope, checkJobs, execution),
+      readDueApps(scope, execution),
+    ]);
+    return { ...last, failedChecks, apps, stop: checkStop(execution)?.reason, waitingSince: waiting.since };
   };
 
   return { readAll, recheck };
@@ -141,8 +152,7 @@ async function readStatus(
   const entry = journal.entry(node.name);
   try {
     const status = await task.status(viewOf(node.name, cluster, entry), ports, { signal });
-    if (status === "pending" && task.unchanged) throw unplanned(node, "change");
-    return status;
+    return status === "pending" && task.unchanged ? reasonOf(unplanned(node, "change"), signal) : status;
   } catch (error) {
     if (!(error instanceof UserError)) throw error;
     return reasonOf(error, signal);
@@ -150,7 +160,7 @@ async function readStatus(
 }
 
 /** Runs the checks and returns the failures, or undefined if they can't run now. Jobs report their latest result. */
-async function readChecks(
+async function readFailedChecks(
   scope: RolloutScope<ClusterAndActions>,
   checkJobs: CheckJobs,
   execution: Execution,
@@ -168,15 +178,19 @@ async function readChecks(
   return [...failures.map((failure) => ({ ...failure, seconds: limitOf(failure.check) })), ...checkJobs.failures()];
 }
 
+interface RemainingWork {
+  readonly next: readonly RolloutNode<PlannedTask>[];
+  readonly scope: RolloutScope<ClusterAndActions>;
+  readonly hasMoreToDo: boolean;
+}
+
 /** Returns a function that finds a *hold*: a reason not to start work, such as a closed window or a newer commit. */
 function createHoldReader({ reasonToPause, clock }: Execution) {
   let commitTrustedUntil = Number.NEGATIVE_INFINITY;
 
-  return async (
-    next: readonly RolloutNode<PlannedTask>[],
-    scope: RolloutScope<ClusterAndActions>,
-    trustsCommit: boolean,
-  ) => {
+  return async ({ next, scope, hasMoreToDo }: RemainingWork, { trustsCommit }: { trustsCommit: boolean }) => {
+    if (!hasMoreToDo) return undefined;
+
     const skipsCommitCheck = trustsCommit || (scope.state.running.size > 0 && clock.now() < commitTrustedUntil);
     const disrupts = next.some((node) => needsWindow(node, scope));
     const reason = await reasonToPause?.({ disrupts, trustsCommit: skipsCommitCheck });

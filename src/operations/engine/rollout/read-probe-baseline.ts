@@ -46,9 +46,8 @@ export async function readProbeBaseline(task: NodeTask, view: NodeView, servesAp
   const inheritedKeys = listInheritedKeys(execution.journal.entry(node.name));
   const runTestPod = concernsPods(task) ? openTestPods(execution) : undefined;
   const canRunPods = canDrain(observation, node.name);
-  const isSecondTry = execution.journal
-    .current()
-    .carryover.inconclusiveAttempts.some((attempt) => attempt.node === node.name);
+  const { inconclusiveAttempts } = execution.journal.current().carryover;
+  const isSecondTry = inconclusiveAttempts.some((attempt) => attempt.node === node.name);
   const subject = {
     node,
     facts: factsOf(node, reading),
@@ -100,13 +99,8 @@ export async function completeProbeBaseline({ node, reading, observation }: Node
 
   const { probeTargets, servedApi } = phase.before;
   const server = servedApi ? node : undefined;
-  const subject = {
-    node,
-    facts: reading.facts,
-    steadySince: probeTargets.at,
-    server,
-    runTestPod: openTestPods(execution),
-  };
+  const runTestPod = openTestPods(execution);
+  const subject = { node, facts: reading.facts, steadySince: probeTargets.at, server, runTestPod };
   // The drain may just have moved a webhook or a DNS pod.
   const options = { inheritedKeys: [], observation, awaitsPodRestart: true, onlyTestPod: true };
   const { keys, failing, withoutRoom } = await runProbesWithRetries(subject, options, execution);
@@ -129,16 +123,13 @@ interface BaselineTest {
 
 /**
  * Runs the probes and retries the failures, because a probe that fails now is skipped after the change.
- *
- * For example, one lost DNS response would let a config with a dead nameserver pass. A failing probe therefore gets two
- * attempts, and a probe without a response gets four if Kubernetes is reachable. With `awaitsPodRestart`, a failing
- * test pod is retried for 20 seconds, in case a webhook or a DNS pod is restarting.
+ * For example, one lost DNS response would let a config with a dead nameserver pass.
  * @returns the `keys` that passed, the probes that failed or have no result, and those that couldn't run: for lack of
  * room for the test pod, or of a route to the node's API server
  */
 async function runProbesWithRetries(
   subject: ProbeSubject,
-  { inheritedKeys, observation: { kubernetes }, awaitsPodRestart, onlyTestPod }: BaselineTest,
+  { inheritedKeys, observation, awaitsPodRestart, onlyTestPod }: BaselineTest,
   execution: Execution,
 ) {
   const { clock, signal } = execution;
@@ -146,13 +137,7 @@ async function runProbesWithRetries(
   const lacksRoute = ({ probe }: ProbeTarget) => probe.needsRoute && subject.server === undefined;
   const needsRun = (one: ProbeTarget) => !keys.includes(one.key) && !lacksRoute(one);
   const restartEndsAt = clock.now() + podRestartMs;
-
-  const needsRetry = (one: ProbeResult, attempts: number) => {
-    // Don't wait for probes that need an external host, because many clusters never resolve external names.
-    const mayBeTransient = one.state === "fails" && usesTestPod(one) && !one.probe.needsOtherHost;
-    if (mayBeTransient && awaitsPodRestart && clock.now() < restartEndsAt) return true;
-    return attempts < (isUnanswered(one) && kubernetes.kind === "read" ? 4 : 2);
-  };
+  const isAwaitingRestart = () => awaitsPodRestart && clock.now() < restartEndsAt;
 
   for (let attempts = 1; ; attempts++) {
     const source = await openSource(subject, execution);
@@ -164,10 +149,31 @@ async function runProbesWithRetries(
     const failing = tested.filter(({ state }) => state === "fails" || state === "unknown");
     const withoutRoom = tested.filter(({ state }) => state === "no-room");
     const withoutRoute = all.filter(lacksRoute);
-    if (!failing.some((one) => needsRetry(one, attempts))) return { keys, failing, withoutRoom, withoutRoute };
+    const hasAttemptsLeft = failing.some((one) => attempts < maxAttempts(one, observation));
+    const mayRecover = failing.some(mayPassAfterPodRestart) && isAwaitingRestart();
+    if (!hasAttemptsLeft && !mayRecover) return { keys, failing, withoutRoom, withoutRoute };
     // The first retry is immediate.
     if (attempts > 1) await clock.sleep(sampleMs, signal);
   }
+}
+
+function maxAttempts(result: ProbeResult, { kubernetes }: ClusterObservation): number {
+  return isUnanswered(result) && kubernetes.kind === "read" ? 4 : 2;
+}
+
+/** Checks whether a probe's result is unknown because a response was lost. */
+function isUnanswered(result: ProbeResult): boolean {
+  const { state, probe, lacksImage, whyUntested } = result;
+  if (state !== "unknown" || lacksImage) return false;
+  // A known reason is final, unless the probe needs the node's API server, which has just responded.
+  if (whyUntested !== undefined && !probe.needsRoute) return false;
+  // The test pod's probes share one pod, so `podStart` stands for all of them.
+  return probe === podStart || !usesTestPod(result);
+}
+
+/** Excludes the probes that need an external host, because many clusters never resolve external names. */
+function mayPassAfterPodRestart(result: ProbeResult): boolean {
+  return result.state === "fails" && usesTestPod(result) && !result.probe.needsOtherHost;
 }
 
 const usesTestPod = ({ probe }: ProbeTarget) => probe.podChecks !== undefined;
@@ -178,17 +184,6 @@ const usesTestPod = ({ probe }: ProbeTarget) => probe.podChecks !== undefined;
  */
 function concernsPods({ restartsKubernetes, restarts = [] }: NodeTask): boolean {
   return !restartsKubernetes || restarts.some((component) => component === "kube-apiserver" || component === "kubelet");
-}
-
-/** Checks whether a probe's result is unknown because a response was lost. */
-function isUnanswered(result: ProbeResult): boolean {
-  const { state, probe, text, whyUntested } = result;
-  if (state !== "unknown") return false;
-  // A known reason is final, unless the probe needs the node's API server, which has just responded.
-  if (whyUntested !== undefined && !probe.needsRoute) return false;
-  if (!usesTestPod(result)) return true;
-  // These probes share one pod, so `podStart` stands for all of them. A `text` is a known reason too.
-  return probe === podStart && text === undefined;
 }
 
 /** Notes which test pod probes are skipped. The text omits the node name, so that the report shows it only once. */

@@ -179,11 +179,12 @@ export async function verifyRevert(task: NodeTask, execution: Execution): Promis
     const { message, hint } = new LostConfigError(node.name, execution);
     return { message: `${node.name} was rolled back to ${version}. ${message}`, hint };
   }
-  const target = context.task.intent.disrupts ? `${version} and its previous config` : "its previous config";
+  const hasRebooted = context.task.intent.disrupts;
+  const target = hasRebooted ? `${version} and its previous config` : "its previous config";
   return { message: `${node.name} was rolled back to ${target}, and is healthy again` };
 }
 
-/** Skips the checks that fields take effect, which the previous config may never have passed. Controllers count. */
+/** Limits the verification of effects to the controllers, because the previous config may never have taken effect. */
 function verifyingOnlyControllers(context: NodeContext): NodeContext {
   const { before } = context;
   return before?.effects ? { ...context, before: { ...before, effects: { ...before.effects, names: [] } } } : context;

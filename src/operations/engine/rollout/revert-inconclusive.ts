@@ -31,7 +31,7 @@ const recoverySeconds = 60;
 const kubeletBackOffSeconds = 300;
 
 /**
- * Reverts the node, and returns the error that ends the operation. The caller throws it.
+ * Reverts the node, and returns the error that ends the operation.
  *
  * @param failure undefined if an earlier run began the revert. A recovery after so much time proves nothing.
  */
@@ -60,44 +60,33 @@ export async function revertInconclusive(
   const pendingRebootError = await findPendingRebootError(revert, execution);
   if (pendingRebootError !== undefined) return pendingRebootError;
 
-  const rolledBackMessage = `${message}. ${name} was rolled back to its previous config`;
+  const report = (verdict: string, code: UserError["code"], hint: string | undefined) =>
+    new UserError(`${message}. ${name} was rolled back to its previous config. ${verdict}`, { code, hint, log });
+
   // A probe already failed before this change, so the node can't recover fully, and the attempt isn't counted.
   if (before?.probeTargets?.hasOlderRegression) {
     journal.note(name, { kind: "restored" });
-    return new UserError(`${rolledBackMessage}. An earlier change to the node still hasn't passed verification`, {
-      code: waitingCode,
-      hint: failure?.hint,
-      log,
-    });
+    return report("An earlier change to the node still hasn't passed verification", waitingCode, failure?.hint);
   }
 
   // This must precede the event `restored`, which drops the baseline that `verifyRevert` reads from the journal.
-  const evidence = failure && (await findEvidence(view, task, before, execution));
+  const hasRecovered = failure !== undefined && (await returnToService(view, task, before, execution));
+  const evidence = failure && (await findEvidence(view, hasRecovered, before, execution));
   if (evidence !== undefined) {
     journal.note(name, { kind: "revert", cause: "harm", failure: message, before });
     const hint = "Fix or revert the change, then run `<command>`.";
-    return new UserError(`${rolledBackMessage}. ${evidence}, so the change is the cause`, {
-      code: "canary_failed",
-      hint,
-      log,
-    });
+    return report(`${evidence}, so the change is the cause`, "canary_failed", hint);
   }
 
   journal.note(name, { kind: "restored" });
   const earlier = journal.current().carryover.inconclusiveAttempts;
   journal.update({ carryover: { inconclusiveAttempts: [...earlier, { node: name, at: execution.clock.now() }] } });
   const hint = "Run `continue` to retry the change when the cluster is healthy.";
-  return new UserError(`${rolledBackMessage}. There is no evidence that the change is the cause`, {
-    code: waitingCode,
-    hint,
-    log,
-  });
+  return report("There is no evidence that the change is the cause", waitingCode, hint);
 }
 
 /** Returns the evidence that the change caused the failure, as a sentence without a period, or undefined. */
-async function findEvidence(view: NodeView, task: NodeTask, before: Baseline | undefined, execution: Execution) {
-  const hasRecovered = await waitForRecovery(view, task, before, execution);
-
+async function findEvidence(view: NodeView, hasRecovered: boolean, before: Baseline | undefined, execution: Execution) {
   // The baseline's probes ran right before the change. Without them, 0 makes every boot count as a later reboot.
   const changedAt = before?.probeTargets?.at ?? 0;
   // Another node's reboot could explain both the failure and the recovery. Observe after the wait, to cover all of it.
@@ -114,7 +103,7 @@ async function findEvidence(view: NodeView, task: NodeTask, before: Baseline | u
  * Verifies and uncordons the reverted node, then waits for its gates and for every probe that passed before the change.
  * Returns false if any of these fails. The probes get extra time if the kubelet was seen backing off.
  */
-async function waitForRecovery(view: NodeView, task: NodeTask, before: Baseline | undefined, execution: Execution) {
+async function returnToService(view: NodeView, task: NodeTask, before: Baseline | undefined, execution: Execution) {
   const findRegressions = watchRegressions(view.node, before, execution);
   let isBackingOff = false;
   // Returns undefined to keep polling.

@@ -15,7 +15,7 @@ import { mayHaveRebooted } from "../../state/node-attempt.ts";
 import { baselineOf, isUndoing, type NodeRecord, type OperationRecord } from "../../state/operation-record.ts";
 import { describePendingReboot, pendingReboot } from "../../state/pending-reboot.ts";
 import { gitRevertHint } from "../../state/revert-hint.ts";
-import { effectHint, intendedRegressionHint, withPodAdvice } from "../../steps/verify-node.ts";
+import { effectHint, intendedRegressionHint, withPodAdvice } from "../../steps/unhealthy.ts";
 import type { JournalUpdate } from "./change-node.ts";
 import { beginLateRevert } from "./late-revert.ts";
 import { LostConfigError } from "./previous-config.ts";

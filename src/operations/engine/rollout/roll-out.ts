@@ -115,7 +115,7 @@ async function keepWaiting(firstWaits: readonly Wait[], state: ObservedState, lo
   const { plan, reader, actions, waiting, checkJobs } = loop;
   const { journal, clock } = execution;
 
-  const mayRunCheckJobs = state.checks !== undefined && state.running.size === 0;
+  const mayRunCheckJobs = state.failedChecks !== undefined && state.running.size === 0;
   let waits = firstWaits;
   for (;;) {
     if (mayRunCheckJobs) checkJobs.start();

@@ -11,18 +11,11 @@
  */
 
 import type { ClusterObservation } from "../../../health/observation.ts";
-import { UserError } from "../../../shared/errors.ts";
 import { bugOf, type Execution, reasonToEnd, recordFault } from "../../execution/execution.ts";
-import { type NodeTask, type NodeView, viewOf } from "../../execution/node-task.ts";
+import { type NodeTask, viewOf } from "../../execution/node-task.ts";
 import { findUnhealthy } from "../../execution/unhealthy-node.ts";
 import type { Action, Failure } from "../../rules/rollout.ts";
-import { rebootNode } from "../../steps/reboot-node.ts";
-import { isLostConnection, reconnect } from "../resume.ts";
-import { changeNode, type JournalUpdate } from "./change-node.ts";
-import { uncordonNode } from "./hand-over.ts";
-import { revertInconclusive } from "./revert-inconclusive.ts";
-import { revertHarm, undoChange } from "./revert-node.ts";
-import { watchNode } from "./watch-node.ts";
+import { type ActionOutcome, createActionPerformer } from "./create-action-performer.ts";
 
 export class RunningActions {
   /** The collected failures, by node. They are never removed, because any failure ends the rollout. */
@@ -31,22 +24,20 @@ export class RunningActions {
   readonly running = new Map<string, Promise<void>>();
   /** The first internal error. */
   bug: unknown;
-  readonly #tasks: ReadonlyMap<string, NodeTask>;
+  readonly tasks: ReadonlyMap<string, NodeTask>;
   readonly #execution: Execution;
   /** The results that wait for `collect`, by node. */
   readonly #ended = new Map<string, () => void>();
-  /** See `NodeChange.sentBack`. */
-  readonly #sentBack = new Set<string>();
-  /** The actions that have reconnected. Each may do so only once, because the action may be cutting the connection. */
-  readonly #reconnected = new Set<string>();
+  readonly #perform: ReturnType<typeof createActionPerformer>;
 
   constructor(tasks: readonly NodeTask[], execution: Execution) {
-    this.#tasks = new Map(tasks.map((task) => [task.intent.node.name, task]));
+    this.tasks = new Map(tasks.map((task) => [task.intent.node.name, task]));
     this.#execution = execution;
+    this.#perform = createActionPerformer(this, execution);
   }
 
   task(name: string): NodeTask {
-    const task = this.#tasks.get(name);
+    const task = this.tasks.get(name);
     if (task === undefined) throw new Error(`${name} has no task`);
     return task;
   }
@@ -65,14 +56,9 @@ export class RunningActions {
     for (const action of actions) {
       const { node } = action;
       const view = viewOf(node, cluster, this.#execution.journal.entry(node));
-      const performing = this.#perform(action, view, () => awaitCordons(node))
-        .catch((error: unknown) => {
-          this.#execution.failing.add(node);
-          return this.#reconnect(error, action, view);
-        })
-        // If the action ends before its cordon, the rest of the batch must not wait for it.
-        .finally(cordons.get(node)?.resolve);
-      this.running.set(node, this.#awaitResult(action, performing));
+      // If the action ends before its cordon, the rest of the batch must not wait for it.
+      const performing = this.#perform(action, view, () => awaitCordons(node)).finally(cordons.get(node)?.resolve);
+      this.running.set(node, this.#keepForCollect(action, performing));
     }
     return this.whenOneEnds();
   }
@@ -106,72 +92,22 @@ export class RunningActions {
     }
   }
 
-  async #perform(action: Action, view: NodeView, awaitCordons: () => Promise<void>) {
-    const execution = this.#execution;
-    const { node: name } = action;
-    switch (action.kind) {
-      case "change":
-        return changeNode(
-          { ...action, task: this.task(name), view, awaitCordons, sentBack: this.#sentBack },
-          execution,
-        );
-      case "watch":
-        return watchNode(view, this.#tasks.has(name), execution);
-      case "revert": {
-        const revert = action.isHarm ? revertHarm : revertInconclusive;
-        // Even a successful revert ends the operation, so it returns the error to report.
-        throw await revert(view, this.#lastTask(view), this.failures.get(name), execution);
-      }
-      case "undo":
-        return undoChange(view, this.#lastTask(view), execution);
-      case "uncordon":
-        await uncordonNode(view, execution);
-        return () => undefined;
-    }
-  }
-
-  /** Returns the task that has changed the node, maybe in an earlier round. A revert takes its reboot mode from it. */
-  #lastTask({ node }: NodeView): NodeTask {
-    const { previousStates, cluster } = this.#execution;
-    return (
-      previousStates.get(node.name)?.task ??
-      this.#tasks.get(node.name) ??
-      rebootNode(node, cluster.operations.rebootMode)
-    );
-  }
-
-  /**
-   * Waits for the connection if the action only failed for lack of one, and otherwise throws the error again.
-   * The action then ends without a result, and `decide` resumes it from the journal.
-   */
-  async #reconnect(error: unknown, { kind }: Action, { node }: NodeView): Promise<JournalUpdate> {
-    const execution = this.#execution;
-    const key = `${kind} ${node.name}`;
-    // The error of a revert describes the node. If the revert itself failed, that failure is its cause.
-    const cause = kind === "revert" && error instanceof UserError ? error.cause : error;
-    if (this.#reconnected.has(key) || !(await isLostConnection(cause, execution, node))) throw error;
-
-    this.#reconnected.add(key);
-    await reconnect(execution, node).catch((reconnectError: unknown) => {
-      throw kind === "revert" && reconnectError instanceof UserError ? error : reconnectError;
-    });
-    return () => undefined;
-  }
-
-  /** Waits for an action, and keeps its result or failure for `collect`. Never rejects. */
-  async #awaitResult({ kind, node: name }: Action, performing: Promise<JournalUpdate>): Promise<void> {
+  async #keepForCollect({ kind, node: name }: Action, performing: Promise<ActionOutcome>): Promise<void> {
     const { underWay, signal } = this.#execution;
     underWay.add(name);
-    try {
-      this.#ended.set(name, await performing);
-    } catch (error) {
-      this.bug ??= bugOf(error, signal);
-      // For a revert, keep the symptoms of the original failure.
-      const symptoms = kind === "revert" ? this.failures.get(name)?.symptoms : findUnhealthy(error)?.symptoms;
-      const cause = { action: kind, symptoms, limit: findUnhealthy(error)?.limit };
-      this.#ended.set(name, () => this.failures.set(name, { ...reasonToEnd(error, signal), ...cause }));
-    } finally {
-      underWay.delete(name);
+    const outcome = await performing;
+    underWay.delete(name);
+
+    if (outcome.kind === "continue") {
+      this.#ended.set(name, () => outcome.updateJournal?.());
+      return;
     }
+
+    const { error } = outcome;
+    this.bug ??= bugOf(error, signal);
+    // For a revert, keep the symptoms of the original failure.
+    const symptoms = kind === "revert" ? this.failures.get(name)?.symptoms : findUnhealthy(error)?.symptoms;
+    const cause = { action: kind, symptoms, limit: findUnhealthy(error)?.limit };
+    this.#ended.set(name, () => this.failures.set(name, { ...reasonToEnd(error, signal), ...cause }));
   }
 }

@@ -1,8 +1,8 @@
 import { Code, ConnectError } from "@connectrpc/connect";
 import { describe, expect, test } from "vitest";
 import type { Attempt } from "../../../../src/adapters/talos/connection/call-failure.ts";
-import { classifyFailure } from "../../../../src/adapters/talos/connection/call-node.ts";
 import { DialError } from "../../../../src/adapters/talos/connection/channel.ts";
+import { classifyFailure } from "../../../../src/adapters/talos/connection/classify-failure.ts";
 import { UserError } from "../../../../src/shared/errors.ts";
 
 const attempt: Attempt = {

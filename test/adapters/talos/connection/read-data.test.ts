@@ -1,7 +1,7 @@
 import { create, toBinary } from "@bufbuild/protobuf";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { createDataReader } from "../../../../src/adapters/talos/connection/stream-data.ts";
+import { createDataReader } from "../../../../src/adapters/talos/connection/create-data-reader.ts";
 import { DataSchema } from "../../../../src/adapters/talos/proto/common/common_pb.ts";
 
 function frame(message: Uint8Array): Buffer {

@@ -4,7 +4,7 @@ import { type AddressInfo, connect } from "node:net";
 import type { TLSSocket } from "node:tls";
 import { expect, onTestFinished, test } from "vitest";
 import { defaultLimits } from "../../../../src/adapters/talos/connection/call-limits.ts";
-import { classifyFailure } from "../../../../src/adapters/talos/connection/call-node.ts";
+import { classifyFailure } from "../../../../src/adapters/talos/connection/classify-failure.ts";
 import { SessionManager } from "../../../../src/adapters/talos/connection/session-manager.ts";
 import { streamData } from "../../../../src/adapters/talos/connection/stream-data.ts";
 

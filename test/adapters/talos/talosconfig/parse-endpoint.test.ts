@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { parseEndpoint } from "../../../../src/adapters/talos/talosconfig/parse-talosconfig.ts";
+import { parseEndpoint } from "../../../../src/adapters/talos/talosconfig/parse-endpoint.ts";
 
 test.each([
   { text: "192.168.5.201", host: "192.168.5.201", port: 50000, label: "192.168.5.201:50000" },

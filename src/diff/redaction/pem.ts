@@ -1,0 +1,28 @@
+/** A PEM block. A truncated block extends to the end of the text. */
+export const pem = /-----BEGIN ([A-Z0-9 ]+)-----[\s\S]*?(?:-----END [A-Z0-9 ]+-----|$)/g;
+/** Whitespace, or `\n` as it is written in a quoted string. */
+const gap = String.raw`(?:\s|\\n)+`;
+const pemLine = `${gap}[A-Za-z0-9+/=]{16,}`;
+/** An optional short line, an optional PGP checksum, and the closing line. */
+const pemEnd = `${gap}(?:[A-Za-z0-9+/=]{1,15}${gap})?(?:=[A-Za-z0-9+/]{4}${gap})?-----END [A-Z0-9 ]+-----`;
+/** Like `pem`, but the match ends at the first text that isn't base64. */
+export const strictPem = new RegExp(`-----BEGIN ([A-Z0-9 ]+)-----(?:${pemLine})*(?:${pemEnd})?`, "g");
+
+const minPemLineLength = 56;
+
+/** Checks for a complete PEM block, in which only the last line is short. A trailing PGP checksum is ignored. */
+export function isWholePem(block: string): boolean {
+  const armorOrChecksum = /-----[A-Z0-9 ]+-----|(?<=\s|\\n)=[A-Za-z0-9+/]{4}(?=\s|\\n)/g;
+  const lines = block
+    .replace(armorOrChecksum, "")
+    .split(/\s+|\\n/)
+    .filter(Boolean);
+  const fullLines = lines.length === 1 ? lines : lines.slice(0, -1);
+  const isWholeBase64 = lines.join("").length % 4 === 0;
+  return block.includes("-----END") && isWholeBase64 && fullLines.every(({ length }) => length >= minPemLineLength);
+}
+
+/** Checks whether base64 text decodes to nothing but PEM blocks, because a script can start like a key. */
+export function decodesToPem(base64: string): boolean {
+  return Buffer.from(base64, "base64").toString().replace(strictPem, "").trim() === "";
+}

@@ -1,0 +1,40 @@
+import type { ExecutionResult } from "../execution/execution.ts";
+import type { Journal } from "../execution/journal.ts";
+import { isUnfinishedAfterCordon } from "../state/node-attempt.ts";
+import { isFinal, type Reason } from "../state/operation.ts";
+import { type NodeRecord, namesWithFault, waitingCode } from "../state/operation-record.ts";
+import { gitRevertHint, withRevertHint } from "../state/revert-hint.ts";
+
+/** Returns the result's reason, with the nodes that are still cordoned and the advice on how to revert. */
+export function completeReason({ state, reason }: ExecutionResult, journal: Journal): Reason | undefined {
+  if (reason === undefined) return undefined;
+
+  // A paused operation never leaves a node cordoned.
+  const described = state === "paused" ? reason : withCordons(reason, journal);
+  return withRevertAdvice(described, state, journal);
+}
+
+/** Appends each node's cordon state to a reason. Uses the journal, because Kubernetes may be unreachable. */
+function withCordons(reason: Reason, journal: Journal): Reason {
+  const describe = ({ name }: NodeRecord): readonly string[] => {
+    const writes = journal.writesOn(name);
+    const last = writes.findLast(({ step }) => step === "cordon" || step === "uncordon");
+    if (!last?.hasSucceeded) return [`${name} may still be cordoned`];
+    if (last.step === "cordon") return [`${name} stays cordoned`];
+    // The message of a revert already describes the node's state.
+    return writes.some(({ step }) => step === "revert") ? [] : [`${name} is uncordoned`];
+  };
+
+  const cordoned = journal.nodes().filter(isUnfinishedAfterCordon);
+  return { ...reason, message: [reason.message, ...cordoned.flatMap(describe)].join(". ") };
+}
+
+function withRevertAdvice(reason: Reason, state: ExecutionResult["state"], journal: Journal): Reason {
+  const affected = namesWithFault("keeps-bad-change", journal.current());
+  if (affected.length > 0)
+    return { ...reason, hint: `${reason.hint ?? ""} ${gitRevertHint(affected, journal.current())}`.trim() };
+
+  const hasTriedRevert = isFinal(reason) || reason.code === "canary_not_reverted";
+  const isStuck = (state === "failed" && !hasTriedRevert) || reason.code === waitingCode;
+  return isStuck ? { ...reason, hint: withRevertHint(reason.hint, journal.current()) } : reason;
+}

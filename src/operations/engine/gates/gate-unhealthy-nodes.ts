@@ -1,0 +1,72 @@
+import { etcdMembers } from "../../../health/etcd-members.ts";
+import { asWarning, type GateFinding } from "../../../health/gate.ts";
+import type { ClusterObservation } from "../../../health/observation.ts";
+import { canDrain, gateLastMembers, gateSpread, tolerateForRepair, tolerateForRevert } from "../../../health/repair.ts";
+import type { ExecutablePlan } from "../planning/executable-plan.ts";
+
+/**
+ * Adjusts a plan's findings for unhealthy nodes.
+ *
+ * Repairs and reverts may start despite unhealthy nodes. Any other work must still pass all gates when its turn comes.
+ */
+export function gateUnhealthyNodes(plan: ExecutablePlan, findings: readonly GateFinding[]): readonly GateFinding[] {
+  const { intent, prepared } = plan;
+  const { observation } = prepared;
+  const { repairs } = intent;
+  const revertsWithoutRepair = Boolean(plan.nodesToRevert?.length) && !repairs?.length;
+  if (revertsWithoutRepair) return tolerateForRevert(protectQuorum(plan, findings), observation);
+  // `repairs` is undefined if the command applies no config, and empty if it does but repairs no node.
+  if (repairs === undefined || prepared.nodes.every(({ unchanged }) => unchanged)) return findings;
+
+  const withQuorum = protectQuorum(plan, findings);
+  if (repairs.length === 0) return [...withQuorum, ...gateSpread(observation, intent)];
+
+  const planned = intent.nodes.map(({ node }) => node.name);
+  // A healthy worker goes down only after the repairs, and its own gate counts the workers again then.
+  const isClearedByRepairs = (finding: GateFinding) =>
+    finding.code === "workers_unavailable" || isQuorumAfterRepair(finding, observation, repairs);
+  const tolerated = tolerateForRepair(withQuorum, observation, planned).map((finding) =>
+    isClearedByRepairs(finding) ? asWarning(finding) : finding,
+  );
+  return [describeRepair(plan, repairs), ...tolerated];
+}
+
+/** Adds the gates for etcd members that change without a reboot. They replace the warnings about the same members. */
+function protectQuorum({ intent, prepared }: ExecutablePlan, findings: readonly GateFinding[]) {
+  const { observation, nodes } = prepared;
+  const staysUp = (name: string) => !intent.nodes.some(({ node, disrupts }) => node.name === name && disrupts);
+  const quorumFindings = nodes
+    .filter(({ node, unchanged }) => !unchanged && staysUp(node.name))
+    .flatMap(({ node }) => gateLastMembers(observation, node, intent));
+
+  const isReplaced = ({ code, node, severity }: GateFinding) =>
+    severity === "warning" && quorumFindings.some((added) => added.code === code && added.node === node);
+  return [...findings.filter((finding) => !isReplaced(finding)), ...quorumFindings];
+}
+
+/**
+ * Checks whether the repairs will clear this quorum finding.
+ *
+ * A healthy member goes down only after the repairs, and its own gate counts the votes again then.
+ */
+function isQuorumAfterRepair({ code, node }: GateFinding, { nodes }: ClusterObservation, repairs: readonly string[]) {
+  if (code !== "etcd_quorum" || node === undefined) return false;
+
+  const failed = etcdMembers(nodes).flatMap((member) => (member.problem ? [member.node?.name ?? ""] : []));
+  return !failed.includes(node) && failed.every((name) => repairs.includes(name));
+}
+
+function describeRepair({ intent, prepared }: ExecutablePlan, repairs: readonly string[]): GateFinding {
+  const rebooting = intent.nodes.filter(({ node, disrupts }) => disrupts && repairs.includes(node.name));
+  const undrained = rebooting.map(({ node }) => node.name).filter((name) => !canDrain(prepared.observation, name));
+  const drainNote =
+    undrained.length === 0 ? "" : `. A drain can't run now, so ${undrained.join(", ")} may reboot without one`;
+
+  return {
+    code: "node_damaged",
+    severity: "warning",
+    message: `This is a repair: it starts with ${repairs.join(", ")}, even outside a maintenance window${drainNote}`,
+    evidence: [],
+    hint: "Healthy nodes change only after all nodes are healthy again.",
+  };
+}

@@ -1,0 +1,53 @@
+import { describeMissingApps } from "../../health/apps/describe-missing-apps.ts";
+import { type AppSource, listMissing, readAppStatuses } from "../../health/apps/read-app-statuses.ts";
+import type { GateFinding } from "../../health/gate.ts";
+import type { LockState } from "../../operations/ports/cluster-lock.ts";
+import { hasActivated } from "../../operations/state/node-attempt.ts";
+import { emptyCarryover, openChangeOf } from "../../operations/state/operation-record.ts";
+import { missingAppsHint } from "../../operations/state/revert-hint.ts";
+import { journalOf } from "../sync-state.ts";
+
+/** Reports changed nodes that are unverified. Only the journal knows, since inspecting starts no test pod. */
+export function findUnverified(lock: LockState | undefined): readonly GateFinding[] {
+  if (lock?.kind !== "free" || lock.record === undefined || lock.record.status.kind === "discarded") return [];
+
+  const { nodes, command } = lock.record;
+  const hint = "Run `continue` to check the node again. If you have undone the change manually, run `abort`.";
+  const unverified = nodes.filter((entry) => {
+    // The journal keeps a baseline, which is the node's earlier health, until a verification has compared with it.
+    const awaitsCheckAfterRevert = entry.deferredBaseline !== undefined;
+    const hasBaseline = openChangeOf(entry)?.before !== undefined;
+    return awaitsCheckAfterRevert || (hasBaseline && hasActivated(entry));
+  });
+  return unverified.map(({ name }) => {
+    const message = `${name} hasn't passed its verification since "${command}" changed it`;
+    return { code: "node_unverified", severity: "error", message, evidence: [], hint, node: name };
+  });
+}
+
+/** Reports evicted apps that haven't recovered. While the operation is running, only overdue apps count. */
+export async function findMissingApps(lock: LockState | undefined, source: AppSource): Promise<readonly GateFinding[]> {
+  if (lock === undefined) return [];
+
+  const { carryover = emptyCarryover, command = "", status } = journalOf(lock) ?? {};
+  const isRunning = lock.kind === "operation" && !lock.expired;
+  const due = carryover.evictedApps.filter(({ isOverdue }) => isOverdue || !isRunning);
+  const missing = listMissing(await readAppStatuses(due, source));
+  if (missing.length === 0) return [];
+
+  const finding = describeMissingApps(missing);
+  if (status?.kind === "discarded") return [{ ...finding, severity: "warning" }];
+  return [{ ...finding, hint: `${finding.hint} ${missingAppsHint.replace("<command>", () => command)}` }];
+}
+
+/** Reports `when: after` Jobs that haven't run. Until then, effects of `before` Jobs remain, such as Ceph's `noout`. */
+export function findDueJobs(lock: LockState | undefined): readonly GateFinding[] {
+  if (lock === undefined || !("record" in lock) || !lock.record?.carryover.afterJobsDue) return [];
+
+  const isRunning = lock.kind === "operation" && !lock.expired;
+  const message = `The Jobs with \`when: after\` of \`${lock.record.command}\` haven't run yet`;
+  if (isRunning) return [{ code: "job_due", severity: "warning", message, evidence: [] }];
+
+  const hint = "Run `continue` to start them now. Otherwise, they run with the next operation.";
+  return [{ code: "job_due", severity: "error", message, evidence: [], hint }];
+}
