@@ -91,10 +91,7 @@ async function runDueSync(run: SyncRun, retriesLeft: number): Promise<void> {
   }
 
   // Only called after queuing for the lock, which `syncPorts` refuses for an automatic or a resumed sync.
-  const verifyAgain = async () => {
-    const { sha } = await readBranch(repository);
-    await withMergeContext({ ...branch, sha }, connector, (opened) => verifyReview(planned, opened, repository));
-  };
+  const verifyAgain = () => Promise.reject(new Error("an automatic sync has queued for the lock"));
   const verified = { ...toOperation(decision.sync, run), verifyAgain };
 
   cancel.enableGracePeriod();
