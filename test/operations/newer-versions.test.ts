@@ -1,6 +1,7 @@
 import { assert, describe, expect, test } from "vitest";
 import { unreadableConfigRule } from "../../src/diff/dangers/image-rules.ts";
 import { errorsOf } from "../../src/health/gate.ts";
+import { clusterToRecover, installConfig, snapshotName } from "../support/world/cluster-to-recover.ts";
 import { nextImage, operateScene, type RunOptions, type Scene } from "../support/world/operate-scene.ts";
 import { syncing } from "../support/world/sync-configs.ts";
 
@@ -111,6 +112,17 @@ describe("trustdCheckExtKeyUsage", () => {
 
     expect(errorsOf(findings)).toContainEqual(expect.objectContaining({ code: "config_invalid", node: "w1" }));
   });
+
+  test.each(["bootstrap --confirm main", `restore ${snapshotName} --confirm main`])(
+    "doesn't block `%s` on empty machines",
+    async (command) => {
+      const image = nextImage.replace("v1.13.9", "v1.15.0");
+      const desired = `${installConfig}    image: ${image}\n  features: {trustdCheckExtKeyUsage: true}\n`;
+      const scene = await clusterToRecover({ lost: ["m1", "m2", "m3", "w1"], version: "v1.15.0", desired });
+
+      expect(errorsOf((await scene.prepare(command)).findings)).toEqual([]);
+    },
+  );
 
   test("waits for the control plane also on a worker that is ahead", async () => {
     const scene = await start();

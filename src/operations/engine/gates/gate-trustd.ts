@@ -37,13 +37,17 @@ export function listOlderTrustds(
   if (node.role !== "worker" || config === undefined || !hasValue(config, "true", field)) return [];
   if (live !== undefined && hasValue(parseLiveConfig(node, live).config, "true", field)) return [];
 
+  const mayHaveOldTrustd = (observed: ObservedNode) => {
+    const version = versionOf(observed, observation);
+    if (version !== undefined) return hasOldTrustd(version);
+    // An unreachable node could come back with any version. But `bootstrap` and `restore` install new workers together
+    // with a control plane that has no version yet.
+    return live !== undefined && observed.reading.kind === "problem";
+  };
   return observation.nodes
-    .filter((one) => one.node.role === "controlplane" && mayHaveOldTrustd(versionOf(one, observation)))
+    .filter((one) => one.node.role === "controlplane" && mayHaveOldTrustd(one))
     .map((one) => one.node.name);
 }
-
-/** A node whose version neither Talos nor Kubernetes reports could come back with an old trustd. */
-const mayHaveOldTrustd = (version: string | undefined) => version === undefined || hasOldTrustd(version);
 
 const hasOldTrustd = (version: string | undefined) => version !== undefined && !hasFeature(version, "trustd-key-usage");
 
