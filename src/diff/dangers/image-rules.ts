@@ -141,7 +141,9 @@ function findOtherPlatform({ live, image, schematic }: ImagePair): string | unde
   const platform = platformOf(image);
   if (platform === undefined || !live.platform || live.platform === "container") return undefined;
 
-  const isOverridden = schematic?.extraKernelArgs.includes(`talos.platform=${live.platform}`);
+  const isOverridden = schematic?.extraKernelArgs
+    .flatMap(splitKernelArguments)
+    .includes(`talos.platform=${live.platform}`);
   return isOverridden || platform === live.platform.toLowerCase() ? undefined : `${live.platform} → ${platform}`;
 }
 

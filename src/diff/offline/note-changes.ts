@@ -3,7 +3,7 @@
 import type { DesiredNode } from "../../desired/config/desired-node.ts";
 import type { Note } from "../../shared/errors.ts";
 import type { Trigger } from "../../talos/changes/delay-rules.ts";
-import { isSchematicId, parseImageReference } from "../../talos/images/image-reference.ts";
+import { isSchematicId, isSecureBootInstaller, parseImageReference } from "../../talos/images/image-reference.ts";
 import { parseTalosVersion } from "../../talos/images/talos-version.ts";
 import { formatDocumentId } from "../../talos/tree/machine-config.ts";
 import { checkImageChange } from "../compare-images.ts";
@@ -106,7 +106,7 @@ function noteTalos(head: DesiredNode, { image = "" }: DesiredNode, version: stri
     return [{ code: "talos_change", severity: "info", message: `Talos ${version.replace(/^v/, "")} → unknown`, hint }];
   }
 
-  const current = { version, secureBoot: image.includes("-secureboot") };
+  const current = { version, secureBoot: isSecureBootInstaller(image) === true };
   return checkImageChange(head, current, { isOffline: true }).map(asOfflineWarning);
 }
 

@@ -5,8 +5,7 @@ import { revertHint } from "../../health/repair.ts";
 import { shortList } from "../../shared/plain-text.ts";
 import { UnhealthyNodeError } from "../execution/unhealthy-node.ts";
 
-export const effectHint =
-  "Fix or revert the change, then run `<command>`. To keep a config that isn't in effect, run `<command> --allow no-effect`.";
+export const keepIneffectiveHint = "To keep a config that isn't in effect, run `<command> --allow no-effect`.";
 
 export const intendedRegressionHint = "If the loss of functionality is intended, run `<command> --allow no-effect`.";
 
@@ -44,7 +43,8 @@ export function withPodAdvice(symptom: Symptom | undefined, hint: string): strin
 }
 
 function leadAndHintFor(name: string, symptom: Symptom | undefined) {
-  if (isMismatch(symptom)) return { lead: `The config of ${name} isn't in effect`, hint: effectHint };
+  if (isMismatch(symptom))
+    return { lead: `The config of ${name} isn't in effect`, hint: `${revertHint} ${keepIneffectiveHint}` };
   // A regression has the kind `ability` if it is blamed on the change, and `elsewhere` if it may have another cause.
   if (symptom?.kind === "ability")
     return {

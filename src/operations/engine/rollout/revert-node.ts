@@ -15,7 +15,7 @@ import { mayHaveRebooted } from "../../state/node-attempt.ts";
 import { baselineOf, isUndoing, type NodeRecord, type OperationRecord } from "../../state/operation-record.ts";
 import { describePendingReboot, pendingReboot } from "../../state/pending-reboot.ts";
 import { gitRevertHint } from "../../state/revert-hint.ts";
-import { effectHint, intendedRegressionHint, withPodAdvice } from "../../steps/unhealthy.ts";
+import { intendedRegressionHint, keepIneffectiveHint, withPodAdvice } from "../../steps/unhealthy.ts";
 import type { JournalUpdate } from "./change-node.ts";
 import { beginLateRevert } from "./late-revert.ts";
 import { LostConfigError } from "./previous-config.ts";
@@ -29,7 +29,7 @@ interface Revert extends Restoration {
 }
 
 function fixHint({ symptom, limit }: Revert): string {
-  if (isMismatch(symptom)) return effectHint;
+  if (isMismatch(symptom)) return `Fix or revert the change, then run \`<command>\`. ${keepIneffectiveHint}`;
   const slow = limit ? ` If the node was just slow, raise \`operations.${limit}\`.` : "";
   const intended = symptom?.kind === "ability" ? ` ${intendedRegressionHint}` : "";
   return `Fix or revert the change, then run \`<command>\`.${intended}${slow}`;
