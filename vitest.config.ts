@@ -37,6 +37,7 @@ const env = {
   TALOSCONFIG: "",
   GITHUB_ACTIONS: "",
   GITHUB_EVENT_PATH: "",
+  GITHUB_OUTPUT: "",
   FAST_RUN: "",
   QUICK_RETRIES: "1",
   FAIR_TIMEOUTS: "1",

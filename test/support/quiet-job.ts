@@ -25,7 +25,7 @@ function hideWorkflowCommands(): void {
 
   const write = process.stdout.write.bind(process.stdout);
   vi.spyOn(process.stdout, "write").mockImplementation(
-    (text, ...rest) => String(text).startsWith("::") || write(text, ...rest),
+    (text, ...rest) => String(text).startsWith("::") || text === "\n" || write(text, ...rest),
   );
 }
 

@@ -22,12 +22,16 @@ const areas: Readonly<Record<string, SafetyArea>> = {
   approvals: {
     sources: [
       "src/action/admit-author.ts",
-      "src/action/command/{*approval*,verify-*,command-context,refuse-outdated,request-event}.ts",
-      "src/action/{operate-phase/verify-operation,plan-phase/admit-request,plan-phase/decide-plan}.ts",
+      "src/action/command/{*approval*,verify-*,command-context,refuse-*,request-event}.ts",
+      "src/action/{operate-phase/{approved,verify}-operation,plan-phase/admit-request,plan-phase/decide-plan}.ts",
       "src/adapters/github/{environment,people,read-request,request-runs,reviews}.ts",
+      "src/bot/relay/{decide-request,read-access}.ts",
       "src/chatops/{authorize-command,decide-permission,require-own-comment}.ts",
     ],
-    tests: ["test/{action/command,action/operate-phase,action/plan-phase,adapters/github,chatops}/**/*.test.ts"],
+    tests: [
+      "test/{action/command,action/operate-phase,action/plan-phase,adapters/github,bot/relay,chatops}/**/*.test.ts",
+      "test/action/admit-author.test.ts",
+    ],
   },
   merges: {
     sources: [

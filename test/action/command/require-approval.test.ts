@@ -2,6 +2,7 @@ import { describe, expect, it } from "vitest";
 import { startRun } from "../../../simulators/github/runs/run-lifecycle.ts";
 import type { ApprovalPolicy } from "../../../src/action/command/approval-policy.ts";
 import { openCommand } from "../../../src/action/command/command-context.ts";
+import type { CommentApproval } from "../../../src/action/command/command-event.ts";
 import { requireApproval } from "../../../src/action/command/require-approval.ts";
 import { parseCommand } from "../../../src/chatops/parse-command.ts";
 import { type ErrorCode, UserError } from "../../../src/shared/errors.ts";
@@ -17,7 +18,12 @@ async function verify(
   {
     line = "reboot talos-m02",
     ...given
-  }: { readonly line?: string; readonly runId?: string; readonly token?: string } = {},
+  }: {
+    readonly line?: string;
+    readonly runId?: string;
+    readonly token?: string;
+    readonly byComment?: CommentApproval;
+  } = {},
 ): Promise<readonly string[] | ErrorCode> {
   const { issue, comment: asked } = scene;
   const run = scene.run({
@@ -25,7 +31,10 @@ async function verify(
     ...(given.token !== undefined && { "INPUT_GITHUB-TOKEN": given.token }),
   });
   const author = { login: "alice", id: asked.user.id };
-  const context = openCommand({ pullRequest: issue.number, author, lines: [] }, run.repository);
+  const context = openCommand(
+    { pullRequest: issue.number, author, lines: [], approval: given.byComment },
+    run.repository,
+  );
   const [cluster] = (await context.settings()).clusters;
   const parsed = parseCommand(line);
   if (cluster === undefined || parsed.kind !== "command") throw new Error("the scene has a cluster and commands");
@@ -40,6 +49,29 @@ async function verify(
 
 it("requireApproval() refuses a command that no comment has approved", async () => {
   expect(await verify(await startRequestScene(), { kind: "comment" })).toBe("approval_missing");
+});
+
+describe("requireApproval() for an approval by comment", () => {
+  const id = digest.slice(0, 32);
+
+  it.each([
+    { name: "accepts the approver's comment", body: `/talos status\n/talos approve ${id}`, result: ["bob"] },
+    { name: "refuses a rejection with the plan's ID", body: `/talos reject ${id}`, result: "plan_changed" },
+    { name: "refuses a comment that the requester wrote", writer: "alice", result: "comment_changed" },
+    { name: "refuses a comment on another pull request", pullRequest: 99, result: "comment_changed" },
+  ])("$name", async ({ body = `/talos approve ${id}`, writer = "bob", pullRequest, result }) => {
+    const scene = await startRequestScene();
+    const { id: commentId } = scene.world.comment(scene.issue, { author: writer, body });
+    const comment = {
+      author: scene.world.addUser("bob"),
+      lines: [],
+      commentId,
+      pullRequest: pullRequest ?? scene.issue.number,
+    };
+    const byComment = { comment, planCommentId: 1, expectedId: async () => id };
+
+    expect(await verify(scene, { kind: "comment" }, { byComment })).toEqual(result);
+  });
 });
 
 /** A run that people have reviewed for the environment. */
@@ -77,6 +109,31 @@ describe("requireApproval() for a request that waits for an environment", () => 
   ])("checks the review of $name", async ({ people, line, prevents, is }) => {
     const scene = await startRequestScene();
     expect(await verify(scene, environment, { line, runId: reviewed(scene, people, prevents) })).toEqual(is);
+  });
+
+  it.each([
+    { name: "a rejection", review: { state: "rejected" } },
+    { name: "an approval for another environment", review: { environment: "staging" } },
+  ])("doesn't count $name", async ({ review }) => {
+    const scene = await startRequestScene();
+    scene.world.addEnvironment(scene.repository, "staging", {});
+    const runId = reviewed(scene, ["bob"]);
+    for (const stored of scene.repository.runs.get(Number(runId))?.reviews ?? []) Object.assign(stored, review);
+
+    expect(await verify(scene, environment, { runId })).toBe("approval_missing");
+  });
+
+  it("accepts a destructive command that another person has approved in addition to the requester", async () => {
+    const scene = await startRequestScene();
+    const runId = reviewed(scene, ["alice", "bob"]);
+    expect(await verify(scene, environment, { line: shutdown, runId })).toContain("bob");
+  });
+
+  it("refuses the requester's own review if the environment's rules can't be read", async () => {
+    const scene = await startRequestScene();
+    const runId = reviewed(scene, ["alice"], true);
+    scene.repository.environments.clear();
+    expect(await verify(scene, environment, { runId })).toBe("approval_missing");
   });
 
   it("refuses if the token can't read the reviews", async () => {

@@ -34,6 +34,9 @@ describe("verifyOperation()", () => {
       ({ variables }) => Object.assign(variables, { GITHUB_REF: "refs/heads/change" }),
     ],
     ["another command", "comment_changed", ({ operation }) => Object.assign(operation, { command: "reboot all" })],
+    ["a second operation in the comment", "several_operations", ({ event }) => event.lines.push("reboot talos-m01")],
+    ["a mistyped operation in the comment", "several_operations", ({ event }) => event.lines.push("rebot talos-m01")],
+    ["a dispatch for another head", "head_moved", ({ event }) => Object.assign(event, { sha: "1".repeat(40) })],
     ["a closed pull request", "input_invalid", ({ issue }) => Object.assign(issue, { state: "closed" })],
     [
       "an outdated branch",
@@ -144,6 +147,23 @@ describe("verifyOperation()", () => {
     await expect(verify()).rejects.toMatchObject({ code: "plan_changed" });
   });
 
+  it.each([
+    { name: "under the rules for a change", line: "reset talos-m02 --confirm talos-m02", code: "plan_changed" },
+    { name: "that its comment doesn't confirm", line: "reset talos-m02", code: "comment_changed" },
+  ])("refuses a destructive command $name", async ({ line, code }) => {
+    const { world, repository, event, verify } = await planned("reset talos-m02 --confirm talos-m02");
+    world.setRole(repository, "alice", "admin");
+    event.lines = [line];
+    await expect(verify()).rejects.toMatchObject({ code });
+  });
+
+  it("accepts a branch that has the default branch's newer change too", async () => {
+    const { world, repository, operation, verify } = await planned();
+    world.push(repository, "main", { "talos/a.yaml": "1", "talos/README.md": "Only on main" });
+    operation.sha = world.push(repository, "change", { "talos/a.yaml": "1" });
+    await expect(verify()).resolves.toMatchObject({ command: { name: "reboot" } });
+  });
+
   it("refuses a plan for another cluster", async () => {
     const { operation, verify } = await planned();
     operation.cluster = "staging";
@@ -183,6 +203,16 @@ describe("verifyResume()", () => {
   it("doesn't trust the plan job that the earlier approval still counts", async () => {
     const { sha, verify } = await planned("continue", { change: "environment", keepsApproval: true });
     const resuming = verifyResume({ kind: "free", record: { ...record, revision: sha } }, await verify(), noMerges);
+    await expect(resuming).rejects.toMatchObject({ code: "approval_missing" });
+  });
+
+  it("requires the journal's approval for a handover, whose author has no permission of its own", async () => {
+    const { event, sha, verify } = await planned("continue");
+    Object.assign(event, { handOver: { operation: record.id } });
+    const handedOver = { ...record, revision: sha, status: pausedFor("time_limit") };
+
+    const resuming = verifyResume({ kind: "free", record: handedOver }, await verify(), noMerges);
+
     await expect(resuming).rejects.toMatchObject({ code: "approval_missing" });
   });
 

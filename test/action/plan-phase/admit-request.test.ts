@@ -110,6 +110,31 @@ describe("admitRequest()", () => {
     expect(await admit(dispatch(again.id))).toBeDefined();
   });
 
+  it.each([0, 1])("refuses a replay if a run from %i min after the comment hides the deleted run", async (minutes) => {
+    const { admit, dispatch, comment, repository } = await startRelay();
+    repository.runs.delete(dispatch().id);
+    shifted(Object.assign(dispatch(1), { createdAt: comment.createdAt }), minutes);
+
+    await expect(admit(shifted(dispatch(), 2))).rejects.toMatchObject({ code: "request_unknown" });
+  });
+
+  it("doesn't reply to a dispatch that a user has forged", async () => {
+    const { admit, dispatch, comment, issue } = await startRelay();
+    await expect(admit(dispatch(comment.id, { actor: comment.user }))).rejects.toThrow();
+    expect(issue.comments).toHaveLength(1);
+  });
+
+  it("refuses a label that a user has removed again, but not one that the bot has removed", async () => {
+    const { admit, dispatch, label, world, issue, app } = await startRelay();
+    const handled = label("talos/sync");
+    world.removeLabel(issue, "talos/sync", app.bot.login);
+    const withdrawn = label("talos/sync");
+    world.removeLabel(issue, "talos/sync", "bob");
+
+    expect(await admit(dispatch(handled))).toBeDefined();
+    await expect(admit(dispatch(withdrawn))).rejects.toMatchObject({ code: "comment_changed" });
+  });
+
   it("refuses a re-run", async () => {
     const { admit, dispatch } = await startRelay();
     await expect(admit(dispatch(), { GITHUB_RUN_ATTEMPT: "2" })).rejects.toMatchObject({ code: "rerun_refused" });

@@ -650,7 +650,7 @@ describe("followMerges() with bootstrap manifests", () => {
   });
 
   it("doesn't count a review from before a plan listed every object", async () => {
-    const scene = await mergeScene(oneNode);
+    const scene = await mergeScene();
     Object.assign(scene.reviewers, { logins: ["bob"] });
     scene.review(await scene.open({ kubernetes: "v1.34.2" }), "bob");
     scene.world.objects.delete("ConfigMap coredns");
