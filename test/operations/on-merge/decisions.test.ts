@@ -1,7 +1,9 @@
 /** No bot, schedule or resumed run undoes an abort or a manual change. */
 
 import { describe, expect, it } from "vitest";
+import { readBranchState } from "../../../src/action/command/read-sync-state.ts";
 import { errorsOf } from "../../../src/health/gate.ts";
+import { resolvesWhenInSync } from "../../../src/report/sync-state.ts";
 import { type MergeScene, mergeScene } from "../../support/world/merge-scene.ts";
 import { saveConfig } from "../../support/world/open-ports.ts";
 import type { SceneOptions } from "../../support/world/operate-scene.ts";
@@ -93,6 +95,20 @@ describe("after an abort,", () => {
 
     await scene.world.time.elapse(untilNoonMs);
     expect((await follow(scene, { talos: "v1.13.10" })).outcome).toBe("succeeded");
+  });
+
+  it("the check of a suspended push can be resolved once a command has synced the push", async () => {
+    const scene = await solo();
+    const canResolve = async () =>
+      resolvesWhenInSync(await readBranchState(scene.contextOf(scene.process()), scene.world.time.now()));
+    scene.push({ sysctl: 2 });
+    await abort(scene);
+    expect((await follow(scene, { sysctl: 3 })).outcome).toBe("suspended");
+    expect(await canResolve()).toBe(false);
+
+    expect(await scene.comment("sync")).toBe("succeeded");
+    expect(await canResolve()).toBe(true);
+    expect(await readDashboard(scene)).toMatchObject({ needsYou: false });
   });
 
   it("a revert ends the suspension, although a worker is off", async () => {
