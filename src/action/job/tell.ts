@@ -29,6 +29,8 @@ export interface Message {
   readonly audience: Audience;
   /** The deduplication key. Users get one notice per incident, however many jobs report it. */
   readonly incident: string;
+  /** The affected nodes, so that a later check of only these nodes can resolve the notice. */
+  readonly nodes?: readonly string[];
   /** The clusters whose `notifications` receive the notice. */
   readonly clusters: readonly Cluster[];
   readonly detailsUrl?: string;
@@ -77,7 +79,7 @@ function withoutSecrets(notice: Notice, { isClean }: Publisher): Notice {
 
 /** Posts a notice on the audience's thread, or else with `postProblem`. `isNew` is false for a known incident. */
 async function postNotice(
-  { notice, audience, incident, clusters, detailsUrl }: Message,
+  { notice, audience, incident, nodes, clusters, detailsUrl }: Message,
   github: GitHub,
   { usersToMention, links, log }: Publisher,
   abortable: Abortable,
@@ -92,7 +94,7 @@ async function postNotice(
     return { isNew: created > 0, url };
   }
 
-  const problem = { ...problemOf(notice, clusters), body, incident };
+  const problem = { ...problemOf(notice, clusters), body, incident, nodes };
   const { action, url } = await postProblem(problem, { links })(github, abortable);
   log.info(`Notice: ${url}`);
   return { isNew: action !== "untouched", url };

@@ -7,6 +7,7 @@ import type { Cluster } from "../../desired/cluster/cluster.ts";
 import type { SafeNodeDiff } from "../../diff/redaction/redacted.ts";
 import type { Availability } from "../../health/assess-availability.ts";
 import { planSync } from "../../operations/on-merge/plan-sync.ts";
+import { selectsAll } from "../../plan/open-revision.ts";
 import { aboutCluster } from "../../report/complete-hint.ts";
 import { wasNotifiedAbout } from "../../report/dashboard/render-dashboard.ts";
 import { describeUnreachableNodes, renderDrift } from "../../report/notice/describe-drift.ts";
@@ -23,7 +24,7 @@ import { showRemark } from "../command/sync-check.ts";
 import { noteDiff, noteFailedDiff, noteNotifiedNodes } from "../dashboard/note-news.ts";
 import type { Job } from "../job/open-job.ts";
 import { postProblem } from "../job/post-problem.ts";
-import { tell } from "../job/tell.ts";
+import { problemOf, tell } from "../job/tell.ts";
 import { diffCluster, selectDefaultBranch } from "./diff-cluster.ts";
 import { compareWithRecord, type Explanations, explainDifferences, findUnexplainedOutages } from "./judge-drift.ts";
 import { type ClusterDiff, presentDiff } from "./present-diff.ts";
@@ -31,10 +32,11 @@ import { type ClusterDiff, presentDiff } from "./present-diff.ts";
 interface Comparison {
   readonly cluster: Cluster;
   readonly sha: string;
+  /** The head of the default branch. */
+  readonly settingsSha: string;
+  readonly selectors: readonly string[];
   /** Whether to notify users. Only the scheduled check does: otherwise a user is watching, or gets a sync's notice. */
   readonly notifiesUsers: boolean;
-  /** The diff is of only some nodes, or of another branch, so it can't show that a problem is resolved. */
-  readonly isPartial?: boolean;
 }
 
 type PlannedDiff = Extract<ClusterDiff, { readonly kind: "planned" }>;
@@ -42,9 +44,11 @@ type PlannedDiff = Extract<ClusterDiff, { readonly kind: "planned" }>;
 /** Shows the diff on the dashboard, resolves problems that no longer exist, and reports unexplained differences. */
 export async function reportDrift(diff: ClusterDiff, comparison: Comparison, job: Job): Promise<void> {
   const { cluster } = comparison;
+  const isDefaultBranch = comparison.sha === comparison.settingsSha;
+  const updatesGitSection = isDefaultBranch && selectsAll(cluster, comparison.selectors);
   if (comparison.notifiesUsers && diff.failure)
     await markNotifiedIfPushIsBlocked(comparison, job).catch(ignoreUserError);
-  if (diff.kind === "failed") return noteFailedDiff(cluster, diff.error, job);
+  if (diff.kind === "failed") return updatesGitSection ? noteFailedDiff(cluster, diff.error, job) : undefined;
 
   const { safe } = diff.result;
   if (safe.mode === "offline") return;
@@ -55,12 +59,13 @@ export async function reportDrift(diff: ClusterDiff, comparison: Comparison, job
   const found = needsReasons ? await readExplanations(diff, comparison, job).catch(ignoreUserError) : undefined;
   const explanations = found ?? noExplanations;
   const differences = explainDifferences(differing, explanations);
-  if (diff.showsDetails) noteDiff(cluster, { plan: safe, drift: diff.drift, differences }, job);
+  if (updatesGitSection && diff.showsDetails) noteDiff(cluster, { plan: safe, drift: diff.drift, differences }, job);
 
   // Ignore errors, because some jobs aren't allowed to write issues and checks.
-  if (!comparison.isPartial) await resolveProblems(safe.nodes, comparison, job).catch(ignoreUserError);
+  if (isDefaultBranch) await resolveProblems(safe.nodes, comparison, job).catch(ignoreUserError);
 
-  const alreadyNotified = await listNotifiedNodes(namesOf(safe.nodes.filter(mayBeUnreachable)), cluster, job);
+  const possiblyUnreachable = [...namesOf(safe.nodes.filter(mayBeUnreachable)), ...listUnselected(safe.nodes, cluster)];
+  const alreadyNotified = await listNotifiedNodes(possiblyUnreachable, cluster, job);
   const newlyUnreachable = unreachable.filter((name) => !alreadyNotified.includes(name));
   if (comparison.notifiesUsers) {
     await reportUnreachable(findUnexplainedOutages(newlyUnreachable, explanations), comparison, job);
@@ -69,7 +74,7 @@ export async function reportDrift(diff: ClusterDiff, comparison: Comparison, job
 
   // This must follow the reports above, because posting them changes what `hasNotifiedUsers` returns.
   const newlyNotified = hasNotifiedUsers(cluster, job) ? newlyUnreachable : [];
-  noteNotifiedNodes(cluster, [...alreadyNotified, ...newlyNotified], job);
+  if (isDefaultBranch) noteNotifiedNodes(cluster, [...alreadyNotified, ...newlyNotified], job);
 }
 
 /** Checks whether this job has delivered a notice. That of a failed or blocked sync lists unreachable nodes too. */
@@ -82,6 +87,11 @@ const noExplanations: Explanations = { conflicts: [], changes: new Map(), pulls:
 
 const namesOf = (nodes: readonly SafeNodeDiff[]) => nodes.map(({ name }) => name);
 
+/** Lists the nodes that the diff left out. They may still have any problem that was reported earlier. */
+function listUnselected(selected: readonly SafeNodeDiff[], { nodes }: Cluster): readonly string[] {
+  return nodes.map(({ name }) => name).filter((name) => !selected.some((node) => node.name === name));
+}
+
 /** Checks whether a node may be unreachable. A node whose config doesn't render may not have been contacted. */
 const mayBeUnreachable = (node: SafeNodeDiff) => isMissing(node) || node.kind === "invalid";
 
@@ -89,17 +99,18 @@ const mayBeUnreachable = (node: SafeNodeDiff) => isMissing(node) || node.kind ==
 async function resolveProblems(nodes: readonly SafeNodeDiff[], comparison: Comparison, job: Job): Promise<void> {
   const { cluster } = comparison;
   const { publisher, repository } = job;
-  if (!nodes.some(mayBeUnreachable)) await resolveUnreachableNotice(cluster, job);
+  const unselected = listUnselected(nodes, cluster);
+  if (!nodes.some(mayBeUnreachable)) await resolveUnreachableNotice(unselected, cluster, job);
 
   // Without a body, the problem is resolved, unless it is about one of the `nodes` that still don't match.
   const resolution = {
     ...driftProblem(cluster),
-    nodes: namesOf(nodes.filter((node) => !isMatch(node))),
+    nodes: [...namesOf(nodes.filter((node) => !isMatch(node))), ...unselected],
     body: undefined,
   };
   await postProblem(resolution, publisher)(repository.github, repository);
   // Unlike `isMatch`, `isSettled` also accepts a worker that the settings allow to be off.
-  if (nodes.every(isSettled)) await resolvePushCheck(comparison, job);
+  if (unselected.length === 0 && nodes.every(isSettled)) await resolvePushCheck(comparison, job);
 }
 
 /** Keeps `reportTask` from reporting a failure, such as a broken template, that a blocked push has already reported. */
@@ -220,7 +231,16 @@ async function reportUnreachable(nodes: readonly string[], { cluster, sha }: Com
   await updateUnreachableNotice(stillUnreachable, cluster, availability, job);
 }
 
-const resolveUnreachableNotice = (cluster: Cluster, job: Job) => updateUnreachableNotice([], cluster, undefined, job);
+/** Resolves the notice about unreachable nodes and its alert, unless the notice on GitHub lists an unselected node. */
+async function resolveUnreachableNotice(unselected: readonly string[], cluster: Cluster, job: Job): Promise<void> {
+  if (unselected.length > 0) {
+    const problem = problemOf(describeUnreachableNodes([], cluster, { kind: "unknown" }), [cluster]);
+    const resolution = { ...problem, nodes: unselected, body: undefined, closingMessage: problem.title };
+    const { action } = await postProblem(resolution, job.publisher)(job.repository.github, job.repository);
+    if (action !== "closed") return;
+  }
+  await updateUnreachableNotice([], cluster, undefined, job);
+}
 
 /** Posts the notice about unreachable nodes, or resolves it if `nodes` is empty. */
 async function updateUnreachableNotice(
@@ -234,7 +254,7 @@ async function updateUnreachableNotice(
     url: publisher.links.runUrl,
   };
   const incident = shortList(nodes, 10);
-  await tell({ notice, audience: { people: [] }, incident, clusters: [cluster] }, publisher);
+  await tell({ notice, audience: { people: [] }, incident, nodes, clusters: [cluster] }, publisher);
 }
 
 /** Compares the clusters that a job has changed with the default branch, for their dashboards. */
@@ -248,7 +268,7 @@ export async function compareAgain(job: Job): Promise<void> {
     const request = { ...selection, cluster, seeksDrift: true };
     try {
       const diff = presentDiff(await diffCluster(request, repository, connector, publisher.log), inputs, publisher);
-      await reportDrift(diff, { cluster, sha, notifiesUsers: false }, job);
+      await reportDrift(diff, { ...request, ...selection.target, notifiesUsers: false }, job);
     } catch (error) {
       if (!(error instanceof UserError)) throw error;
       noteFailedDiff(cluster, error, job);

@@ -1,7 +1,9 @@
 import { expect, it, vi } from "vitest";
 import type { Job } from "../../../src/action/job/open-job.ts";
+import { dashboardOf } from "../../../src/action/job/post-problem.ts";
 import type { ClusterDiff } from "../../../src/action/plan-phase/present-diff.ts";
 import { reportDrift } from "../../../src/action/plan-phase/report-drift.ts";
+import { updateDashboard } from "../../../src/adapters/github/dashboard-issue.ts";
 import { publishStickyIssue } from "../../../src/adapters/github/sticky-issue.ts";
 import { calm } from "../../support/github.ts";
 import { startRequestScene } from "../../support/request-scene.ts";
@@ -28,27 +30,52 @@ it.each([
     connector: { ...opened.connector, withCluster: (_cluster, _files, work) => work(Object(ports), Object({})) },
   };
   const notify = vi.spyOn(job.publisher, "notify");
+  const comparison = { cluster, sha, settingsSha: sha, selectors: ["all"], notifiesUsers: true };
   // Only the plan is read from the diff.
-  await reportDrift({ kind: "planned", result } as unknown as ClusterDiff, { cluster, sha, notifiesUsers: true }, job);
+  await reportDrift({ kind: "planned", result } as unknown as ClusterDiff, comparison, job);
 
   expect(notify.mock.calls.map(([{ text }]) => text)).toEqual(texts);
 });
 
 it.each([
-  { line: "sync", isPartial: false, state: "closed" },
-  { line: "sync w1", isPartial: true, state: "open" },
-])("reportDrift() leaves the drift of m2 $state after a clean plan of $line", async ({ line, isPartial, state }) => {
-  const { prepare, request } = await operateScene(syncing({}, {}));
-  const { cluster } = request(line);
-  const diff = { kind: "planned", result: await prepare(line) } as unknown as ClusterDiff;
+  { nodes: "all", branch: "main", resolves: true, sections: { git: expect.any(String), told: "" } },
+  { nodes: "controlplane", branch: "main", resolves: true, sections: { told: "" } },
+  { nodes: "w1", branch: "main", resolves: false, sections: { told: "<!-- m2 -->" } },
+  { nodes: "all", branch: "change", resolves: false, sections: undefined },
+])(
+  "reportDrift() of $nodes on $branch resolves m2's notices: $resolves",
+  async ({ nodes, branch, resolves, sections }) => {
+    const { world, prepare, request } = await operateScene(syncing({}, {}));
+    const { cluster, files } = request("sync");
+    const { repository, run, sha, world: hub } = await startRequestScene();
+    const opened = run({ "INPUT_GITHUB-TOKEN": hub.addWorkflowToken(repository, { issues: "write" }).value });
+    const ports = portsOf(world, world.process("runner"), {});
+    const job: Job = {
+      ...opened,
+      publisher: { ...opened.publisher, usersToMention: async () => ["alice"] },
+      repository: { ...opened.repository, filesAt: () => files },
+      connector: { ...opened.connector, withCluster: (_cluster, _files, work) => work(Object(ports), Object({})) },
+    };
+    const {
+      publisher,
+      repository: { github },
+    } = job;
+    const check = async (selector: string, settingsSha: string) => {
+      const diff = { kind: "planned", showsDetails: true, drift: "clean", result: await prepare(`sync ${selector}`) };
+      await reportDrift(Object(diff), { cluster, sha, settingsSha, selectors: [selector], notifiesUsers: true }, job);
+      return publisher.dashboardSections.get(cluster.name);
+    };
 
-  const { connect, repository, run, sha } = await startRequestScene();
-  const github = connect();
-  const drift = { key: cluster.name, title: "Drift", body: "m2 differs", nodes: ["m2"] };
-  const { number = 0 } = await publishStickyIssue(github, drift, calm);
-  const opened = run({});
-  const job = { ...opened, repository: { ...opened.repository, github } };
-  await reportDrift(diff, { cluster, sha, notifiesUsers: true, isPartial }, job);
+    world.at("m2").phase = "down";
+    await updateDashboard(github, dashboardOf(cluster, { ...(await check("controlplane", sha)) }, publisher), calm);
+    const drift = { key: cluster.name, title: "Drift", body: "m2 differs", nodes: ["m2"] };
+    const { number = 0 } = await publishStickyIssue(github, drift, calm);
+    publisher.dashboardSections.clear();
+    world.at("m2").phase = "running";
+    const notify = vi.spyOn(publisher, "notify");
 
-  expect(repository.issues.get(number)?.state).toBe(state);
-});
+    expect(await check(nodes, branch === "main" ? sha : "0".repeat(40))).toEqual(sections);
+    expect(repository.issues.get(number)?.state).toBe(resolves ? "closed" : "open");
+    expect(notify.mock.calls.map(([{ event }]) => event)).toEqual(resolves ? ["resolved"] : []);
+  },
+);
