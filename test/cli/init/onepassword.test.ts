@@ -103,9 +103,17 @@ describe("a file for op run", () => {
     { use: "[ENV.HOST] | map('urlencode') | first", text: "template_invalid" },
     { use: "ENV.HOST | safe | urlencode", text: "template_invalid" },
     { use: "dict(a=ENV.HOST) | urlencode", text: "template_invalid" },
+    { use: "'nas' in [ENV.HOST]", text: "template_invalid" },
+    { use: "'nas' is eq(ENV.HOST)", text: "template_invalid" },
+    { use: "[ENV.HOST] | select('ne', 'nas') | join", text: "template_invalid" },
+    { use: "[ENV.HOST] | upper", text: "template_invalid" },
+    { use: "ENV.HOST | trim('+')", text: "template_invalid" },
     { use: "ENV.HOST[0]", text: "template_invalid" },
     { use: "ENV.HOST[1:]", text: "template_invalid" },
     { use: "'a' if ENV.HOST == 'nas' else 'b'", text: "template_invalid" },
+    { use: "[ENV.HOST] | select('ne', '') | join", text: resolved.text },
+    { use: "[ENV.HOST] | reject('eq', '') | join", text: resolved.text },
+    { use: "(' ' ~ ENV.HOST) | trim", text: resolved.text },
     { use: "ENV.HOST | default('a') if ENV.HOST != ''", text: resolved.text },
   ])("lets no template take a reference for its secret: $use", async ({ use, text }) => {
     const files = { ...jinja(proxy(`{{ ${use} }}`, "8080")), "op.env": opFile };

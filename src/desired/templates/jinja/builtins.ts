@@ -96,8 +96,8 @@ export const globals: ReadonlyMap<string, Value> = new Map(
   [...builtins.function.keys(), ...unsupportedBuiltins.function].map((name) => [name, new Opaque(name)]),
 );
 
-/** Matches the filters and tests that are safe on a secret reference, because they treat it like the secret itself. */
-const keepsReference = /^(d|default|defined|undefined|none|safe|string|trim|indent|tojson)$/;
+/** Matches the filters and tests that treat a secret reference like the secret itself, or do their own check. */
+const keepsReference = /^(d|default|defined|undefined|none|safe|string|trim|indent|tojson|==|eq|equalto|!=|ne)$/;
 
 /**
  * Finds a filter, test or function by name, or throws.

@@ -18,6 +18,7 @@ import {
   kinds,
   type List,
   mapEntries,
+  requireNoSecret,
   textOf,
   type Value,
   wrongType,
@@ -43,6 +44,8 @@ function equals(left: Value, right: Value, meter: Meter): boolean {
     if (left.size !== right.size) return false;
     return [...left].every(([key, item]) => right.has(key) && equals(item, right.get(key), meter));
   }
+  // Neither a secret nor its reference ever equals "" or a value that isn't a string.
+  if (textOf(left) && textOf(right)) [left, right].forEach(requireNoSecret);
   return compare(integerOf(left) ?? left, integerOf(right) ?? right, meter) === 0;
 }
 

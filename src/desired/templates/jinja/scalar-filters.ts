@@ -53,7 +53,13 @@ export const scalarFilters: Readonly<Record<string, Filter>> = {
 };
 
 function textFilter(change: (text: string, args: Arguments) => string): Filter {
-  return (value, args) => keepSafety(value, change(args.text(value), args));
+  return (value, args) => {
+    const text = args.text(value);
+    const changed = change(text, args);
+    // Only the whitespace around a secret reference may change.
+    if (changed.trim() !== text.trim()) requireNoSecret(text);
+    return keepSafety(value, changed);
+  };
 }
 
 function splitFilter(divide: (text: string, args: Arguments) => string[]): Filter {
