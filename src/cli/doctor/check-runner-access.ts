@@ -56,5 +56,6 @@ function serviceAccountOf(text: string): string | undefined {
   if (!nameOrAlias.startsWith("*")) return nameOrAlias;
 
   const words = text.split(/[\s"',]+/);
-  return words[words.indexOf(nameOrAlias.replace("*", "&")) + 1];
+  const anchor = words.indexOf(nameOrAlias.replace("*", "&"));
+  return anchor === -1 ? undefined : words[anchor + 1];
 }
