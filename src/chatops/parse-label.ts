@@ -21,10 +21,9 @@ export function parseLabel(label: string): ParsedCommand | undefined {
 
   const typed = labelName(name.text.toLowerCase());
   const spec = commandTable.find((candidate) => labelNames([candidate]).includes(typed));
-  if (spec === undefined) return suggestCommand(typed, name, rest);
+  if (spec === undefined) return reportUnknownCommand(typed, name, rest);
 
-  const nameWords = spec.name.split(" ").map((text) => ({ ...name, text }));
-  const parsed = parseWords([...nameWords, ...restWords(spec, rest)]);
+  const parsed = parseWords(toCommentWords(spec, name, rest));
   if (!spec.sources.includes("label")) return suggestComment(spec, parsed, name);
   if (parsed.kind !== "problem" || parsed.problem.code !== "argument_missing") return parsed;
   return { kind: "problem", problem: { ...parsed.problem, hint: `Write it as ${labelForm(spec)}.` } };
@@ -34,16 +33,23 @@ function labelNames(specs: readonly CommandSpec[]): readonly string[] {
   return specs.flatMap(namesOf).map(labelName);
 }
 
-function suggestCommand(typed: string, name: Word, rest: readonly Word[]): ParsedCommand | undefined {
-  const problem = { code: "command_unknown", message: "Unknown command", ...spanOf(name) } as const;
-  const hint = adviseOnRecipe([typed, rest.map(({ text }) => text).join("/")].filter(Boolean));
-  if (hint !== undefined) return { kind: "problem", problem: { ...problem, hint } };
+function reportUnknownCommand(typed: string, name: Word, rest: readonly Word[]): ParsedCommand | undefined {
+  const advice = adviseOnRecipeLabel(typed, rest) ?? adviseOnTerminal(typed) ?? adviseOnTypo(typed);
+  if (advice === undefined) return undefined;
+  return {
+    kind: "problem",
+    problem: { code: "command_unknown", message: "Unknown command", ...spanOf(name), ...advice },
+  };
+}
 
-  const terminal = adviseOnTerminal(typed);
-  if (terminal !== undefined) return { kind: "problem", problem: { ...problem, ...terminal } };
+function adviseOnRecipeLabel(typed: string, rest: readonly Word[]) {
+  const hint = adviseOnRecipe([typed, joinSegments(rest)].filter(Boolean));
+  return hint === undefined ? undefined : { hint };
+}
 
+function adviseOnTypo(typed: string) {
   const guess = guessCommand(typed.replace(/^etcd-/, "etcd "), commandTable);
-  return guess === undefined ? undefined : { kind: "problem", problem: { ...problem, nearest: labelName(guess) } };
+  return guess === undefined ? undefined : { nearest: labelName(guess) };
 }
 
 function suggestComment(spec: CommandSpec, parsed: ParsedCommand, name: Word): ParsedCommand {
@@ -67,12 +73,22 @@ function splitSegments(label: string): readonly Word[] {
   return words.at(-1)?.text === "" ? words.slice(0, -1) : words;
 }
 
-/** Turns the segments after the command's name into its node argument, or else into `--cluster`. */
-function restWords({ args }: CommandSpec, rest: readonly Word[]): readonly Word[] {
-  if (rest[0] === undefined) return [];
-  const word = { text: rest.map(({ text }) => text).join("/"), ...spanOf(rest[0], rest.at(-1)), quoted: true };
-  if (args.some(({ kind }) => kind === "node" || kind === "nodes")) return [word];
-  return [{ ...word, text: "--cluster", quoted: false }, word];
+const joinSegments = (segments: readonly Word[]): string => segments.map(({ text }) => text).join("/");
+
+/**
+ * Translates a label into the words of the equivalent comment, so that both share one parser. `talos/reboot/m01` gives
+ * `reboot m01`. If the command takes no nodes, a final `/prod` gives `--cluster prod`.
+ *
+ * Each word keeps the position of the segment that it stands for, so that a problem points into the label.
+ */
+function toCommentWords(spec: CommandSpec, name: Word, rest: readonly Word[]): readonly Word[] {
+  const command = spec.name.split(" ").map((text) => ({ ...name, text }));
+  if (rest[0] === undefined) return command;
+
+  const target = { text: joinSegments(rest), ...spanOf(rest[0], rest.at(-1)), quoted: true };
+  const clusterFlag = { ...target, text: "--cluster", quoted: false };
+  const takesNodes = spec.args.some(({ kind }) => kind === "node" || kind === "nodes");
+  return takesNodes ? [...command, target] : [...command, clusterFlag, target];
 }
 
 /** GitHub's limit for the name of a label. */

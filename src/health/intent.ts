@@ -16,10 +16,7 @@ export interface OperationIntent {
   /** The planned work for each node, in execution order. */
   readonly nodes: readonly NodeIntent[];
   readonly consents: Consents;
-  /**
-   * The unhealthy nodes to change first. Empty if the operation applies the repository's config but repairs no node.
-   * Undefined if it doesn't apply that config. The gates rely on this difference.
-   */
+  /** The unhealthy nodes to change first. Set, even if empty, exactly when `rollsOutConfig` is to be true. */
   readonly repairs?: readonly string[];
   /** The changes of a failed operation, if an earlier run has started to revert them. */
   readonly unfinishedRevert?: ChangedValues;
@@ -36,6 +33,9 @@ export interface OperationIntent {
   /** Target of `upgrade-k8s`, `v1.34.1`. */
   readonly kubernetesVersion?: string;
 }
+
+/** Checks whether the plan applies the repository's config, as `sync` does and `reboot` doesn't. */
+export const rollsOutConfig = ({ repairs }: OperationIntent): boolean => repairs !== undefined;
 
 /** Declares how an operation behaves, so that a new command doesn't require changes to the engine or the gates. */
 export interface OperationTraits {

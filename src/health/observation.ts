@@ -186,8 +186,9 @@ export interface Upgrader {
   readonly selector?: LabelSelector;
   /** The tool's controller is running, and the object isn't suspended. */
   readonly isActive: boolean;
-  /** The Nodes being upgraded. Empty during an upgrade without a current Node, and undefined if the tool is idle. */
-  readonly work?: readonly string[];
+  readonly isUpgrading: boolean;
+  /** The Nodes being upgraded. Can be empty during an upgrade, such as between two Nodes. */
+  readonly upgradingNodes: readonly string[];
 }
 
 export interface KubernetesNode {

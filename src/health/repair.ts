@@ -28,13 +28,17 @@ function findHealthErrors(observation: ClusterObservation): readonly GateFinding
 }
 
 /**
- * Checks whether the node's work is a repair. The rollback of a failed change always is. A planned repair only counts
+ * Checks whether the node's work is a repair. An automatic revert always is. A planned repair only counts
  * while the node is unhealthy, so a node that has recovered since the plan has to pass all gates.
  */
 export function isRepair(observation: ClusterObservation, name: string, intent: OperationIntent): boolean {
-  const isRollback = intent.nodes.some(({ node, isAutomaticRevert }) => isAutomaticRevert && node.name === name);
   const isPlannedRepair = intent.repairs?.includes(name) === true;
-  return isRollback || (isPlannedRepair && findUnhealthyNodes(observation).includes(name));
+  return isAutomaticRevertOf(name, intent) || (isPlannedRepair && findUnhealthyNodes(observation).includes(name));
+}
+
+/** Checks whether the operation is restoring the node's previous config, after its own change failed there. */
+export function isAutomaticRevertOf(name: string, { nodes }: OperationIntent): boolean {
+  return nodes.some(({ node, isAutomaticRevert }) => isAutomaticRevert && node.name === name);
 }
 
 /** Checks that evicted pods can terminate. That needs the Kubernetes API and the node's kubelet. */

@@ -2,7 +2,6 @@
  * Renders and reads the nodes in parallel, resolves the secrets, then compares each node.
  *
  * `request.defaultBranch` is set if the files aren't trusted, as in a pull request. Their configs are then *proposed*.
- * The lists of results match `nodes` and `readings` by index, so none may be filtered or sorted.
  */
 
 import pMap from "p-map";
@@ -76,31 +75,19 @@ export async function compareWithLive(
 
     // The diff has to recognize the cluster's keys, and only control plane configs have them all.
     const keySources = baseOfProposal?.built ?? (await renderControlPlane(withReferences, context, cluster));
-    const readingOf = async (node: Node) =>
-      readings[nodes.findIndex(({ name }) => name === node.name)] ?? liveNodes.read(node, context);
+    const readingOf = async (node: Node) => readings.get(node.name) ?? liveNodes.read(node, context);
     const liveKeyHolder = await readKeyHolder([...withReferences, ...keySources], readingOf);
-    const withImages = resolved.map((result, index) => withImage(result, readings[index], cluster));
+    const withImages = resolved.map((result) => withImage(result, readings.get(result.name), cluster));
     const withSecrets = withKeys(withImages, { others: keySources, live: liveKeyHolder, isProposed });
 
-    // The redactor's sources must have no secret values, and must be added before `learnAndCompare` lets the redactor
-    // learn the live configs.
-    const source = isProposed ? "proposed" : "trusted";
-    for (const config of configsOf(withReferences)) redactor.addSource(markReferences(config, stores), source);
-    redactor.addVisible([...withReferences, ...withSecrets].flatMap(renderedTexts));
-
-    const lookUp = createSchematicLookup(ports.factory, context);
-    const schematics = await Promise.all(
-      withSecrets.map((result, index) => lookUpSchematic(result, readings[index], lookUp)),
-    );
-    const withAllNotes = withSecrets
-      .map((result, index) => learnAndCompare(result, readings[index], redactor, schematics[index]))
-      .map(({ diff, configs }) => ({ diff: noteAbsent(diff, optional), configs }));
+    const configs = { withReferences, withSecrets, readings, stores, isProposed };
+    const diffs = await learnAndCompareAll(configs, redactor, createSchematicLookup(ports.factory, context));
+    const withAllNotes = diffs.map((node) => ({ ...node, diff: noteAbsent(node.diff, optional) }));
     const compared = await dropStandingNotes(withAllNotes, {
       heads: byName(builtForGitVersion),
       bases: base && byName(base.built),
       isStepFromBase: request.marksPending === true || request.beforePush !== undefined,
     });
-    for (const config of configsOf(withSecrets)) redactor.learnProposed(config);
 
     // `marksPending` is set for the diff of a pull request.
     if (baseOfProposal && request.marksPending)
@@ -109,6 +96,42 @@ export async function compareWithLive(
   } finally {
     access.then(({ close }) => close()).catch(() => undefined);
   }
+}
+
+/** The readings by node name. A node that couldn't be identified has none. */
+type Readings = ReadonlyMap<string, LiveReading | undefined>;
+
+interface ConfigsToCompare {
+  readonly withReferences: readonly DesiredResult[];
+  readonly withSecrets: readonly DesiredResult[];
+  readonly readings: Readings;
+  readonly stores: readonly SecretStore[];
+  readonly isProposed: boolean;
+}
+
+/**
+ * Compares the nodes, and passes their configs to the redactor in the order that `Redactor` requires: Git's text
+ * without secret values, then the live configs, then the resolved configs. Call it after `learnDefaultBranch`.
+ */
+async function learnAndCompareAll(
+  { withReferences, withSecrets, readings, stores, isProposed }: ConfigsToCompare,
+  redactor: Redactor,
+  lookUp: SchematicLookup,
+): Promise<readonly Compared[]> {
+  const source = isProposed ? "proposed" : "trusted";
+  for (const config of configsOf(withReferences)) redactor.addSource(markReferences(config, stores), source);
+  redactor.addVisible([...withReferences, ...withSecrets].flatMap(renderedTexts));
+
+  const nodes = await Promise.all(
+    withSecrets.map(async (result) => {
+      const reading = readings.get(result.name);
+      return { result, reading, schematic: await lookUpSchematic(result, reading, lookUp) };
+    }),
+  );
+  const compared = nodes.map(({ result, reading, schematic }) => learnAndCompare(result, reading, redactor, schematic));
+
+  for (const config of configsOf(withSecrets)) redactor.learnProposed(config);
+  return compared;
 }
 
 const isBuilt = ({ kind }: DesiredResult): boolean => kind === "built";
@@ -183,11 +206,9 @@ async function withDefaultBranch(
     compared.map(({ configs: { name, live } }) => [name, live && { kind: "read" as const, live }]),
   );
 
-  let bases = trusted.built;
-  if (followsRunningVersion(request)) {
-    const trustedReadings = trusted.nodes.map(({ name }) => readings.get(name));
-    bases = await desireForRunning(request, trusted, trusted.built, trustedReadings);
-  }
+  const bases = followsRunningVersion(request)
+    ? await desireForRunning(request, trusted, trusted.built, readings)
+    : trusted.built;
 
   const [headOf, baseOf] = [byName(heads), byName(bases)];
   const marked = compared.map(({ diff, configs }) => {
@@ -219,14 +240,14 @@ async function readLiveNodes(
   liveNodes: LiveNodes,
   ports: PlanPorts,
   signal: AbortSignal,
-) {
-  const read = async (node: IdentifiedNode): Promise<LiveReading | undefined> => {
-    if ("error" in node) return undefined;
+): Promise<Readings> {
+  const read = async (node: IdentifiedNode): Promise<[string, LiveReading | undefined]> => {
+    if ("error" in node) return [node.name, undefined];
     const reading = await liveNodes.read(node, { signal });
     ports.onProgress?.({ step: "read", node: node.name, total: nodes.length });
-    return reading;
+    return [node.name, reading];
   };
-  return pMap(nodes, read, { concurrency: concurrencyOf(ports), signal });
+  return new Map(await pMap(nodes, read, { concurrency: concurrencyOf(ports), signal }));
 }
 
 /** Reads a node's new schematic from the factory, if the repository has only its id. */

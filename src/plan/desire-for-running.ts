@@ -27,21 +27,23 @@ export function followsRunningVersion({ cluster, command }: PlanRequest): boolea
 /**
  * Renders each node again for the Talos that it runs, and warns if its patches fit only one of the versions.
  *
- * @param built rendered for the versions in Git, in the order of `nodes` and `readings`
+ * @param built rendered for the versions in Git
+ * @param readings by node name
  */
 export function desireForRunning(
   { command }: PlanRequest,
   { cluster, nodes, context }: Revision,
   built: readonly DesiredResult[],
-  readings: readonly (LiveReading | undefined)[],
+  readings: ReadonlyMap<string, LiveReading | undefined>,
 ): Promise<readonly DesiredResult[]> {
-  const desire = async (forGit: DesiredResult, index: number): Promise<DesiredResult> => {
-    const reading = readings[index];
+  const desire = async (forGit: DesiredResult): Promise<DesiredResult> => {
+    const reading = readings.get(forGit.name);
     if (reading?.kind !== "read") return forGit;
 
     const { version } = reading.live;
     const running = { ...context, runningVersion: version };
-    const [forNode = forGit] = await desireStates(cluster, nodes.slice(index, index + 1), running, { concurrency: 1 });
+    const onlyThisNode = nodes.filter(({ name }) => name === forGit.name);
+    const [forNode = forGit] = await desireStates(cluster, onlyThisNode, running, { concurrency: 1 });
 
     const problemNow = problemOf(forNode);
     const problemAfterUpgrade = problemOf(forGit);

@@ -47,8 +47,8 @@ export interface PlanPorts {
   /** Connects to the nodes and secret stores. Required for a live plan, and never called for an offline plan. */
   readonly openAccess?: () => Promise<PlanAccess>;
   readonly factory?: ImageFactory;
-  /** The plan is posted to GitHub, so live text that isn't in Git is hidden. Readers may lack access to secrets. */
-  readonly isPosted?: boolean;
+  /** Hides live text that isn't in Git. Set it for a plan on GitHub, whose readers may lack access to secrets. */
+  readonly hidesLiveOnlyText?: boolean;
   /** The files may contain rendered secrets, because earlier workflow steps wrote to their folder. */
   readonly mayBeRendered?: boolean;
   /** Called with each text that the redactor records as visible, such as a node's name. */

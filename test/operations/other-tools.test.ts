@@ -14,7 +14,11 @@ import type { World } from "../support/world/world.ts";
 function addTuppr(world: World, changes: Partial<Upgrader> = {}): void {
   const selector = { matchLabels: {}, matchExpressions: [] };
   const object = { tool: "tuppr", kind: "TalosUpgrade", name: "cluster", product: "Talos" } as const;
-  world.upgraders = { kind: "read", found: [{ ...object, version: "v1.13.8", selector, isActive: true, ...changes }] };
+  const idle = { isUpgrading: false, upgradingNodes: [] };
+  world.upgraders = {
+    kind: "read",
+    found: [{ ...object, version: "v1.13.8", selector, isActive: true, ...idle, ...changes }],
+  };
 }
 
 const unreadable = { kind: "problem", problem: { kind: "refused", message: "Kubernetes answered 403" } } as const;
@@ -25,7 +29,7 @@ const aboutTools = (findings: readonly GateFinding[]) =>
 describe("another upgrader that is at work", () => {
   it("is named by the plan and by health, and is waited for", async () => {
     const scene = await operateScene();
-    addTuppr(scene.world, { work: ["m2"] });
+    addTuppr(scene.world, { isUpgrading: true, upgradingNodes: ["m2"] });
     const { findings, observation } = await scene.prepare("reboot w1");
     expect(aboutTools(findings)).toEqual(["warning upgrader_at_work"]);
     expect(aboutTools(gateCluster(observation))).toEqual(["warning upgrader_at_work"]);
@@ -39,7 +43,7 @@ describe("another upgrader that is at work", () => {
 
   it("keeps a node up if it starts during the drain", async () => {
     const scene = await operateScene();
-    const starting = atStep("w1", "drain", () => addTuppr(scene.world, { work: [] }));
+    const starting = atStep("w1", "drain", () => addTuppr(scene.world, { isUpgrading: true, upgradingNodes: [] }));
 
     expect((await scene.operate("reboot w1", starting))?.progress.state).toBe("paused");
     expect(reboots(scene.world)).toBe(0);
@@ -50,7 +54,7 @@ describe("another upgrader that is at work", () => {
     const desired = versionedConfig({ machine: `${needsReboot}  nodeLabels: { a: breaks-kubelet }\n` });
     const { world, operate } = await operateScene({ config, desired });
     const process = world.process("first");
-    process.afterWrite = (what) => what === "reboot w1" && addTuppr(world, { work: [] });
+    process.afterWrite = (what) => what === "reboot w1" && addTuppr(world, { isUpgrading: true, upgradingNodes: [] });
 
     expect((await operate("apply w1", { process }))?.progress.state).toBe("failed");
     expect([String(world.at("w1").config), reboots(world)]).toEqual([config, 2]);
@@ -58,13 +62,13 @@ describe("another upgrader that is at work", () => {
 
   it("doesn't hold up a snapshot", async () => {
     const scene = await operateScene();
-    addTuppr(scene.world, { work: ["m2"] });
+    addTuppr(scene.world, { isUpgrading: true, upgradingNodes: ["m2"] });
 
     expect((await scene.operate("etcd snapshot"))?.progress.state).toBe("succeeded");
   });
 
   it.each<[string, (world: World) => void]>([
-    ["is known", (world) => addTuppr(world, { work: [] })],
+    ["is known", (world) => addTuppr(world, { isUpgrading: true, upgradingNodes: [] })],
     ["can't be ruled out", (world) => Object.assign(world, { upgraders: unreadable })],
   ])("doesn't hold up a repair if it %s", async (_, interfere) => {
     const { world, operate } = await operateScene({ config: versionedConfig() });

@@ -37,7 +37,7 @@ test.each([
   { mode: "pull request", name: "ak://talos/PASSWORD", shown: "<not in Git>" },
   { mode: "merged", name: "zfs", shown: "<not in Git>" },
 ] as const)("a published plan ($mode) shows the lost $name as $shown", async ({ mode, name, shown }) => {
-  const safe = await diff(mode, moved, modules("nbd", name), { isPosted: true });
+  const safe = await diff(mode, moved, modules("nbd", name), { hidesLiveOnlyText: true });
 
   expect(renderComment(safe, {})[0]).toContain(`Lost: \`KernelModuleConfig ${shown}\``);
 });

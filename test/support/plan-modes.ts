@@ -53,13 +53,18 @@ function openStores(head: RepositoryFiles): readonly SecretStore[] {
 
 const signal = new AbortController().signal;
 
-async function plan(files: RepositoryFiles, request: Partial<PlanRequest>, liveNodes?: LiveNodes, isPosted = false) {
+async function plan(
+  files: RepositoryFiles,
+  request: Partial<PlanRequest>,
+  liveNodes?: LiveNodes,
+  hidesLiveOnlyText = false,
+) {
   const text = JSON.stringify({ clusters: { main: settings } });
   const cluster = chooseCluster(await readSettings(memoryFiles({ ".github/talos-chatops.yaml": text }), {}), {});
   const openAccess = liveNodes && (async () => ({ liveNodes, stores: openStores(files), close: () => undefined }));
   return planChanges(
     { cluster, files, selectors: ["all"], command: "diff", ...request },
-    { openAccess, isPosted },
+    { openAccess, hidesLiveOnlyText },
     { signal },
   );
 }
@@ -86,7 +91,7 @@ export async function diff(
   mode: (typeof modes)[number],
   inHead: Files,
   inBase: Files = {},
-  { off = "", only = "all", isPosted = false } = {},
+  { off = "", only = "all", hidesLiveOnlyText = false } = {},
 ) {
   const [base, head] = [
     memoryFiles({ ...repository, ...inBase }),
@@ -96,5 +101,5 @@ export async function diff(
 
   const proposal =
     mode === "pull request" ? { defaultBranch: base, marksPending: true, changedPaths: Object.keys(inHead) } : {};
-  return (await plan(head, { ...proposal, selectors: [only] }, await running(base, off), isPosted)).safe;
+  return (await plan(head, { ...proposal, selectors: [only] }, await running(base, off), hidesLiveOnlyText)).safe;
 }

@@ -18,7 +18,7 @@ export interface RedactionInput {
   readonly live?: object;
   /** The value of each reference. */
   readonly values?: Readonly<Record<string, string>>;
-  readonly isPosted?: boolean;
+  readonly hidesLiveOnlyText?: boolean;
   readonly mayBeRendered?: boolean;
 }
 
@@ -40,11 +40,11 @@ export async function resolveWith(config: MachineConfig, values: RedactionInput[
 
 /** Returns the redactor, and what its plan shows. `before` and `after` are the two sides of the diff. */
 export async function redactConfigs(input: RedactionInput) {
-  const { main = {}, head = main, live = {}, values, isPosted, mayBeRendered } = input;
+  const { main = {}, head = main, live = {}, values, hidesLiveOnlyText, mayBeRendered } = input;
   const proposed = createProposalMarker([machineConfig(main)])(machineConfig(head));
   const configs = { live: machineConfig(live), desired: await resolveWith(proposed, values) };
 
-  const redactor = createRedactor({ isPosted });
+  const redactor = createRedactor({ hidesLiveOnlyText });
   if (mayBeRendered) redactor.expectRendered();
   redactor.addSource(markReferences(machineConfig(main), []), "trusted");
   redactor.addSource(markReferences(proposed, []), "proposed");

@@ -95,7 +95,7 @@ export function createConnector(
       openNotifiers.set(cluster.name, notifier);
       try {
         const job = { runner: findRunnerPlace(environment), clock: realClock, timeLimitSeconds };
-        const redaction = { isPosted: true, isPublished: isPublicRepository, onVisible };
+        const redaction = { hidesLiveOnlyText: true, isPublished: isPublicRepository, onVisible };
         return await work({ factory, access: read, write, audit, notifier, ...job, ...redaction }, scope);
       } finally {
         openNotifiers.delete(cluster.name);

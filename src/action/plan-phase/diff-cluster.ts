@@ -52,7 +52,7 @@ export async function diffCluster(
   const request = { cluster, files, selectors, proposedJobs, command: `diff ${selectors.join(" ")}` };
   // Earlier workflow steps may have rendered secrets into the workspace (the input `root`).
   const mayBeRendered = files.revision === "working-tree";
-  const ports = { isPosted: true, mayBeRendered, onProgress, allowNodes: limit.allowNodes };
+  const ports = { hidesLiveOnlyText: true, mayBeRendered, onProgress, allowNodes: limit.allowNodes };
   if (isLive) {
     const isDefaultHead = sha === settingsSha;
     const before = isDefaultHead ? await target.readBase() : undefined;

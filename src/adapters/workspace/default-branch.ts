@@ -14,22 +14,24 @@ export async function guessDefaultBranch(folder: string): Promise<string> {
   return firstRef?.replace(/^refs\/(remotes\/origin|heads)\//, "") || "main";
 }
 
-/**
- * Opens the local and the remote default branch.
- *
- * @returns undefined on the default branch or outside a repository, and an empty list if the default branch is unknown
- */
-export async function openDefaultBranches(folder: string): Promise<readonly RepositoryFiles[] | undefined> {
-  if (!isInRepository(folder)) return undefined;
+type DefaultBranches =
+  | { readonly kind: "no-repository" | "checked-out" | "unknown" }
+  | { readonly kind: "opened"; readonly branches: readonly RepositoryFiles[] };
+
+/** Opens the local and the remote default branch, unless the default branch is checked out. */
+export async function openDefaultBranches(folder: string): Promise<DefaultBranches> {
+  if (!isInRepository(folder)) return { kind: "no-repository" };
 
   const name = await guessDefaultBranch(folder);
-  if (!(await isCertainlyDefault(folder, name))) return [];
+  if (!(await isCertainlyDefault(folder, name))) return { kind: "unknown" };
 
   const current = await runGit(folder, ["symbolic-ref", "--quiet", "HEAD"]);
-  if (current?.trim() === `refs/heads/${name}`) return undefined;
+  if (current?.trim() === `refs/heads/${name}`) return { kind: "checked-out" };
 
   const refs = [`refs/heads/${name}`, `${remoteRefs}/${name}`];
-  return (await Promise.all(refs.map((ref) => openGitRevision(folder, ref)))).filter((files) => files !== undefined);
+  const revisions = await Promise.all(refs.map((ref) => openGitRevision(folder, ref)));
+  const branches = revisions.filter((files) => files !== undefined);
+  return branches.length === 0 ? { kind: "unknown" } : { kind: "opened", branches };
 }
 
 /**

@@ -8,6 +8,7 @@ import { isDueForRenewal } from "../../shared/renewal.ts";
 import {
   formatContexts,
   listPlaces,
+  type Place,
   planGuarding,
   secretTargetFor,
   whyNoContexts,
@@ -61,13 +62,11 @@ export async function planRenewal(call: CommandCall, state: SetupState): Promise
  * Missing secrets are left to `setup`, which protects the environment before it creates a secret.
  */
 async function planSecret(call: CommandCall, state: SetupState, settings: Settings, renewals: readonly Renewal[]) {
-  // A place is an environment or the repository. If the token can't list its secrets, `existing` is undefined, and the
-  // place is in neither list. It stays in `toReplace`, which makes that step manual.
   const places = await listPlaces(call, state, settings);
-  const withoutSecret = places.filter(({ existing }) => existing?.includes(secretName) === false);
-  const withSecret = places.filter(({ existing }) => existing?.includes(secretName));
+  const withoutSecret = places.filter((place) => secretStateIn(place) === "missing");
+  const withSecret = places.filter((place) => secretStateIn(place) === "present");
   const exposures = await findExposures(call, state, settings, withSecret);
-  const toReplace = places.filter((place) => !withoutSecret.includes(place) && !exposures.has(place.environment));
+  const toReplace = places.filter((place) => secretStateIn(place) !== "missing" && !exposures.has(place));
 
   const steps = [...exposures.values()].map((exposure) =>
     planGuarding({ ...exposure, hint: `${exposure.hint} Then run renew again.` }),
@@ -75,13 +74,13 @@ async function planSecret(call: CommandCall, state: SetupState, settings: Settin
   if (toReplace.length > 0) {
     const { where, store } = secretTargetFor(call, state, secretName, toReplace);
     const value = formatContexts(renewals.map(({ cluster, issued }) => [cluster, issued.entry]));
-    steps.push({
+    const manualStep = {
       title: `Replace the secret ${secretName} in ${where}`,
-      details: store && renewals.map(describeIssued),
       manual:
         "Log in as a repository admin with gh auth login, or set GITHUB_TOKEN. Then run talos-chatops renew again.",
-      apply: store && (() => store(value)),
-    });
+    };
+    if (store === undefined) steps.push(manualStep);
+    else steps.push({ ...manualStep, details: renewals.map(describeIssued), apply: () => store(value) });
   }
   if (withoutSecret.length > 0) {
     const { where } = secretTargetFor(call, state, secretName, withoutSecret);
@@ -90,20 +89,26 @@ async function planSecret(call: CommandCall, state: SetupState, settings: Settin
   return steps;
 }
 
-/** Returns why each unprotected place is unsafe, by environment name. The key `undefined` is the repository. */
+/** Looks for the secret in an environment or the repository. One `unlistable` place makes the replacement manual. */
+function secretStateIn({ existing }: Place): "present" | "missing" | "unlistable" {
+  if (existing === undefined) return "unlistable";
+  return existing.includes(secretName) ? "present" : "missing";
+}
+
+/** Returns why each unprotected place is unsafe. */
 async function findExposures(
   call: CommandCall,
   { remote, files }: SetupState,
   settings: Settings,
-  places: readonly { readonly environment: string | undefined }[],
+  places: readonly Place[],
 ) {
-  const exposures = new Map<string | undefined, Exposure>();
+  const exposures = new Map<Place, Exposure>();
   if (remote === undefined || places.length === 0) return exposures;
 
   const branch = await readBranchGuard(call, remote, { settings, files });
-  for (const { environment } of places) {
-    const exposure = whyUnguarded(await readPlace(call, remote, environment), branch);
-    if (exposure) exposures.set(environment, exposure);
+  for (const place of places) {
+    const exposure = whyUnguarded(await readPlace(call, remote, place.environment), branch);
+    if (exposure) exposures.set(place, exposure);
   }
   return exposures;
 }

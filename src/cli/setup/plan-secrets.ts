@@ -25,7 +25,7 @@ import type { SetupStep } from "./setup-step.ts";
 import type { Exposure } from "./why-unguarded.ts";
 
 /** A place for secrets: an environment, or the repository if the GitHub plan has no environments. */
-interface Place {
+export interface Place {
   readonly environment: string | undefined;
   /** The names of the existing secrets. Undefined if the token can't list them. */
   readonly existing: readonly string[] | undefined;

@@ -34,13 +34,13 @@ export async function confirmBranch(
   const isHarmless = sensitiveSettings.length === 0 && !runsHelmfile;
   if (isHarmless || call.options.flag("trustBranch")) return repository;
 
-  // These are the local and the remote default branch. Matching either is enough.
-  const defaultBranches = await openDefaultBranches(root);
-  // Undefined means that the default branch itself is checked out, or that this is no Git repository.
-  if (defaultBranches === undefined) return repository;
-  if (defaultBranches.length === 0)
+  const found = await openDefaultBranches(root);
+  if (found.kind === "no-repository" || found.kind === "checked-out") return repository;
+  if (found.kind === "unknown")
     call.output.say("The default branch is unknown. Run `git remote set-head origin --auto`.");
 
+  // These are the local and the remote default branch. Matching either is enough.
+  const defaultBranches = found.kind === "opened" ? found.branches : [];
   const trustedSettings = await Promise.all(
     defaultBranches.map((branch) => listTrusted(branch, settingsPath(call, root), cluster)),
   );

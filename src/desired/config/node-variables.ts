@@ -16,7 +16,7 @@ export type VariableScope = {
 };
 
 type Sources = Pick<ConfigSources, "variables" | "definitions" | "definitionFiles" | "envFiles">;
-type FileAccess = {
+type Revision = {
   readonly files: RepositoryFiles;
   readonly signal?: AbortSignal;
   readonly allowsPlaceholders?: boolean;
@@ -27,28 +27,41 @@ type FileAccess = {
  *
  * Each value is a small template: `{{ node.role }}`, `{{ files['talos/version.yaml'].talos }}`.
  */
-export async function nodeVariables(sources: Sources, scope: VariableScope, revision: FileAccess) {
-  const files = new Map<string, InlineValue>();
+export async function nodeVariables(sources: Sources, scope: VariableScope, revision: Revision) {
+  const dataByFile = new Map<string, InlineValue>();
   for (const file of valueFiles(sources))
-    files.set(file, parseDataFile(await read(file, revision), file, { asText: true }));
+    dataByFile.set(file, parseDataFile(await read(file, revision), file, { asText: true }));
 
-  const fileDefinitions: [string, InlineValue][] = [];
+  const definitionsFromFiles: [string, InlineValue][] = [];
   for (const file of sources.definitionFiles ?? [])
-    fileDefinitions.push(...Object.entries(parseDefinitions(await read(file, revision), file)));
+    definitionsFromFiles.push(...Object.entries(parseDefinitions(await read(file, revision), file)));
 
-  const names = { ...scope, files: Object.fromEntries(files) };
-  // In the settings, null marks a value that the user has yet to fill in.
-  const placeholderIfAllowed = (name: string) => (revision.allowsPlaceholders ? placeholder(name) : null);
-  const variables = Object.entries(sources.variables).map(
-    ([name, text]) => [name, render(name, text ?? placeholderIfAllowed(name) ?? "", names)] as const,
-  );
-  const definitions = Object.entries(sources.definitions).map(
-    ([name, value]) => [name, renderDefinition(name, value ?? placeholderIfAllowed(name), names)] as const,
-  );
-  const fileVariables = await Promise.all((sources.envFiles ?? []).map((file) => readEnvFile(file, revision)));
+  const fromSettings = renderSettings(sources, { ...scope, files: Object.fromEntries(dataByFile) }, revision);
+  const environmentFromFiles = await Promise.all((sources.envFiles ?? []).map((file) => readEnvFile(file, revision)));
   return {
-    environment: Object.fromEntries([...fileVariables.flat(), ...variables]),
-    definitions: Object.fromEntries([...fileDefinitions, ...definitions]),
+    environment: withOverrides(environmentFromFiles.flat(), fromSettings.environment),
+    definitions: withOverrides(definitionsFromFiles, fromSettings.definitions),
+  };
+}
+
+type Entries<Value> = readonly (readonly [name: string, value: Value])[];
+
+function withOverrides<Value>(defaults: Entries<Value>, overrides: Entries<Value>): Record<string, Value> {
+  return Object.fromEntries([...defaults, ...overrides]);
+}
+
+/** Renders the values in the settings, where null marks a value that the user has yet to fill in. */
+function renderSettings({ variables, definitions }: Sources, scope: InlineNames, { allowsPlaceholders }: Revision) {
+  // An environment variable is always text, whereas a definition can stay null.
+  const unfilledVariable = (name: string) => (allowsPlaceholders ? placeholder(name) : "");
+  const unfilledDefinition = (name: string) => (allowsPlaceholders ? placeholder(name) : null);
+  return {
+    environment: Object.entries(variables).map(
+      ([name, text]) => [name, render(name, text ?? unfilledVariable(name), scope)] as const,
+    ),
+    definitions: Object.entries(definitions).map(
+      ([name, value]) => [name, renderDefinition(name, value ?? unfilledDefinition(name), scope)] as const,
+    ),
   };
 }
 
@@ -60,7 +73,7 @@ export function valueFiles({ variables, definitions }: Sources): ReadonlySet<str
   return new Set(texts.flatMap((text) => text.match(/(?<=\bfiles\[\s*["'])[^"']+/g) ?? []));
 }
 
-async function readEnvFile(file: string, revision: FileAccess) {
+async function readEnvFile(file: string, revision: Revision) {
   return parseEnvFile(await read(file, revision)).map(({ name, text, line }) => {
     if (name !== undefined) return [name, text] as const;
 
@@ -72,7 +85,7 @@ async function readEnvFile(file: string, revision: FileAccess) {
   });
 }
 
-async function read(file: string, revision: FileAccess): Promise<string> {
+async function read(file: string, revision: Revision): Promise<string> {
   const text = await revision.files.read(file, revision);
   if (text !== undefined) return text;
 
@@ -90,19 +103,24 @@ const singleExpression = /^\{\{[-+]?((?:(?!\{\{).)*?)[-+]?\}\}$/;
  *
  * A single expression keeps its type. As text, `false` would count as true in an `if`.
  */
-function renderDefinition(name: string, value: Definition, names: InlineNames): InlineValue {
+function renderDefinition(name: string, value: Definition, scope: InlineNames): InlineValue {
   if (typeof value !== "string") return value;
 
-  const text = render(name, value, names);
+  // Render it as written first: an expression that prints nothing stays "", and isn't evaluated for its type.
+  const text = render(name, value, scope);
   const expression = singleExpression.exec(value)?.[1];
   if (expression === undefined || text === "") return text;
-  return JSON.parse(render(name, `{{ (${expression}) | tojson }}`, names));
+  return evaluateWithType(name, expression, scope);
 }
 
-function render(name: string, source: string, names: InlineNames): string {
+function evaluateWithType(name: string, expression: string, scope: InlineNames): InlineValue {
+  return JSON.parse(render(name, `{{ (${expression}) | tojson }}`, scope));
+}
+
+function render(name: string, source: string, scope: InlineNames): string {
   if (!/\{[{%]/.test(source)) return source;
   try {
-    return renderInline(source, names, { name: `variable ${name} of the settings` });
+    return renderInline(source, scope, { name: `variable ${name} of the settings` });
   } catch (error) {
     // Drop the location: it is inside the variable, not in a file.
     throw error instanceof UserError ? new UserError(error.message, { code: error.code, hint: error.hint }) : error;

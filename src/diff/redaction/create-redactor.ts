@@ -61,15 +61,15 @@ export interface Redactor {
 }
 
 interface RedactorOptions {
-  /** Whether the reports go to GitHub. Live text that Git lacks is then hidden. */
-  readonly isPosted?: boolean;
+  /** Hides live text that isn't in Git. Set it for reports that go to GitHub, even to a private repository. */
+  readonly hidesLiveOnlyText?: boolean;
   /** Called with each text that is recorded as visible, and therefore isn't redacted as a learned secret. */
   readonly onVisible?: (text: string) => void;
 }
 
 /** Creates a redactor that knows no secret yet. */
-export function createRedactor({ isPosted = false, onVisible }: RedactorOptions = {}): Redactor {
-  const secrets = new KnownSecrets(isPosted, onVisible);
+export function createRedactor({ hidesLiveOnlyText = false, onVisible }: RedactorOptions = {}): Redactor {
+  const secrets = new KnownSecrets(hidesLiveOnlyText, onVisible);
   const { text } = secrets;
   return {
     addSource(config, source) {

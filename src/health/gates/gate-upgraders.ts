@@ -25,10 +25,10 @@ export function gateUpgraderWork(
   }
 
   return upgradersIn(observation).flatMap((upgrader): readonly GateFinding[] => {
-    const { tool, work } = upgrader;
-    if (work === undefined) return [];
+    const { tool, isUpgrading, upgradingNodes: nodes } = upgrader;
+    if (!isUpgrading) return [];
 
-    const message = `${tool} is running an upgrade on ${work.length === 0 ? "the cluster" : shortList(work, 3)}`;
+    const message = `${tool} is running an upgrade on ${nodes.length === 0 ? "the cluster" : shortList(nodes, 3)}`;
     const hint = `Let it finish. If it is stuck, ${describeRemedy(upgrader)}.`;
     return [{ code: "upgrader_at_work", severity: "error", message, evidence: [describeObject(upgrader)], hint }];
   });

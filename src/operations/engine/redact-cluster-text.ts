@@ -141,7 +141,9 @@ function liveNames(observation: ClusterObservation): readonly string[] {
     ...[...pods, ...budgets].flatMap(({ namespace, name }) => [namespace, name]),
     ...pods.flatMap(({ ownerName }) => ownerName ?? []),
     ...pods.flatMap(({ claims = [] }) => claims),
-    ...upgradersIn(observation).flatMap(({ namespace = [], name, work = [] }) => [namespace, name, work].flat()),
+    ...upgradersIn(observation).flatMap(({ namespace = [], name, upgradingNodes }) =>
+      [namespace, name, upgradingNodes].flat(),
+    ),
     // A hint selects a blocked pod by its labels.
     ...pods.flatMap(({ labels }) => Object.entries(labels).flat()),
   ];

@@ -18,7 +18,7 @@ import { findPush, formatPush, isApprovalFor, readPushes, recipientOf } from "./
 import type { MergeNotice } from "./merge-notice.ts";
 import type { Branch, OnMergeContext, StoredBranch } from "./merge-ports.ts";
 import { recordCurrentPush, reportOnPush } from "./report-on-push.ts";
-import { withDesired } from "./signatures.ts";
+import { bindToDesiredState } from "./signatures.ts";
 
 /** Decides whether a sync should start or resume, and posts any notice. The caller executes the sync. */
 export async function followMerges(context: OnMergeContext): Promise<SyncDecision> {
@@ -81,7 +81,7 @@ export function syncPorts(
 ): Partial<OperatePorts> {
   const ports: Partial<OperatePorts> = {
     isUnattended: true,
-    approvalFor: ({ configs }) => withDesired(origin, configs),
+    approvalFor: ({ configs }) => bindToDesiredState(origin, configs),
     onEarlierAbort(abortedAt) {
       if (isAborted(origin.at, abortedAt)) throw new UserError("The sync was aborted", { code: "cancelled" });
     },

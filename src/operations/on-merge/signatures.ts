@@ -122,6 +122,6 @@ function signatureOf({ at, ids }: Receipt, subject: PlanSubject, { desiredStateH
 }
 
 /** Binds an approval to the desired state of its plan, so that the sync workflow can resume the operation. */
-export function withDesired(approval: JournalApproval, configs: readonly NodeConfigs[]): JournalApproval {
+export function bindToDesiredState(approval: JournalApproval, configs: readonly NodeConfigs[]): JournalApproval {
   return { ...approval, desiredStateHash: openSigner(configs)?.desiredStateHash };
 }

@@ -4,9 +4,16 @@ import type { Node, OperationSettings } from "../../desired/cluster/cluster.ts";
 import { isApiDown } from "../../health/api-outage.ts";
 import { errorsOf, type GateFinding } from "../../health/gate.ts";
 import { gateNode } from "../../health/gates/gate-node.ts";
-import type { OperationIntent } from "../../health/intent.ts";
+import { type OperationIntent, rollsOutConfig } from "../../health/intent.ts";
 import type { ClusterObservation } from "../../health/observation.ts";
-import { gateLastMembers, gateSpread, isRepair, tolerateForRepair, tolerateForRevert } from "../../health/repair.ts";
+import {
+  gateLastMembers,
+  gateSpread,
+  isAutomaticRevertOf,
+  isRepair,
+  tolerateForRepair,
+  tolerateForRevert,
+} from "../../health/repair.ts";
 import type { Reason } from "../state/operation.ts";
 import type { NodeRecord } from "../state/operation-record.ts";
 import { obstacleOf } from "./obstacles.ts";
@@ -24,8 +31,8 @@ export interface GateInputs {
   /** The names of the nodes that are changing. Their own steps monitor their health. */
   readonly underWay: readonly string[];
   readonly formerPodHosts: OperationIntent["formerPodHosts"];
-  /** The work reverts the change of a failed operation. */
-  readonly isRevert?: boolean;
+  /** The work applies a commit that reverts an earlier operation's failed change. Compare `isAutomaticRevertOf`. */
+  readonly isGitRevert?: boolean;
   /** The node's journal entries, which show whether the node has already left etcd. */
   readonly entries: readonly (NodeRecord | undefined)[];
 }
@@ -33,12 +40,13 @@ export interface GateInputs {
 /** Evaluates a node's gates, before its work starts and again right before the node goes down. */
 export function evaluateGates(
   node: Node,
-  { cluster, intent, settings, underWay, formerPodHosts, entries, isRevert }: GateInputs,
+  { cluster, intent, settings, underWay, formerPodHosts, entries, isGitRevert }: GateInputs,
 ): GateResult {
   const removedMember = entries.some((entry) => entry?.attempt?.etcd === "left") ? node.name : undefined;
-  const current = { ...intent, workerLimit: settings, underWay, removedMember, formerPodHosts };
+  const workerLimit = { maxUnavailable: settings.maxUnavailable, topologyKey: settings.topologyKey };
+  const current = { ...intent, workerLimit, underWay, removedMember, formerPodHosts };
   if (isRepair(cluster, node.name, intent)) return toGateResult(errorsOf(runRepairGates(cluster, node, current)));
-  if (isRevert) return toGateResult(errorsOf(runRevertGates(cluster, node, current)));
+  if (isGitRevert) return toGateResult(errorsOf(runGitRevertGates(cluster, node, current)));
   return toGateResult(errorsOf(runNormalGates(cluster, node, current)));
 }
 
@@ -62,7 +70,7 @@ function refusalOf(errors: readonly GateFinding[]): Reason {
 }
 
 /**
- * Runs the gates for a repair, whose change may fix the unhealthy nodes.
+ * Runs the gates for a planned repair or an automatic revert, whose change may fix the unhealthy nodes.
  *
  * For example, a bad config has broken the kubelets of m01 and m02, and a sync brings the fix. m01 is a repair, so the
  * errors about both broken nodes become warnings.
@@ -71,14 +79,18 @@ function runRepairGates(observation: ClusterObservation, node: Node, intent: Ope
   const findings = gateNode(observation, node, intent);
   // An unreachable API stays an error unless it is down for everyone, because another process could acquire the lock.
   const unconfirmedOutage = findings.filter(({ code }) => code === "kubernetes_unreadable" && !isApiDown(observation));
+  const tolerable = findings.filter((finding) => !unconfirmedOutage.includes(finding));
   // Any config but that of an automatic revert may be what broke a missing etcd member.
-  const restoresWorkingConfig = intent.nodes.some(({ isAutomaticRevert }) => isAutomaticRevert);
-  const quorum = restoresWorkingConfig ? [] : gateLastMembers(observation, node, intent);
-  return [...tolerateForRepair(findings, observation, [node.name]), ...unconfirmedOutage, ...quorum];
+  const quorum = isAutomaticRevertOf(node.name, intent) ? [] : gateLastMembers(observation, node, intent);
+  return [...tolerateForRepair(tolerable, observation, [node.name]), ...unconfirmedOutage, ...quorum];
 }
 
 /** Runs the gates for a Git revert. Unhealthy nodes are tolerated, as a previous value can't spread the failure. */
-function runRevertGates(observation: ClusterObservation, node: Node, intent: OperationIntent): readonly GateFinding[] {
+function runGitRevertGates(
+  observation: ClusterObservation,
+  node: Node,
+  intent: OperationIntent,
+): readonly GateFinding[] {
   const findings = tolerateForRevert(gateNode(observation, node, intent), observation);
   return errorsOf(findings).length > 0 ? findings : gateLastMembers(observation, node, intent);
 }
@@ -86,9 +98,7 @@ function runRevertGates(observation: ClusterObservation, node: Node, intent: Ope
 /** Runs the gates for any other work. A new config also waits for unhealthy nodes, because it may have broken them. */
 function runNormalGates(observation: ClusterObservation, node: Node, intent: OperationIntent): readonly GateFinding[] {
   const findings = gateNode(observation, node, intent);
-  // A command such as `reboot` has no list of nodes to repair, not even an empty one.
-  const appliesConfig = intent.repairs !== undefined;
-  if (!appliesConfig || errorsOf(findings).length > 0) return findings;
+  if (!rollsOutConfig(intent) || errorsOf(findings).length > 0) return findings;
 
   // Until its work starts, the node's own health counts too, because a node with a hung kubelet can't be drained.
   const idle = observation.nodes.filter(({ node: { name } }) => !intent.underWay?.includes(name));

@@ -114,7 +114,7 @@ function preflightChecks(
     underWay,
     formerPodHosts: scope.journal.carryover.formerPodHosts,
     entries: [node.entry],
-    isRevert: isRevertOf(node.name, scope.journal),
+    isGitRevert: isRevertOf(node.name, scope.journal),
   });
   // Neither the checks nor the apps can recover before a drained node is back.
   if (gates.kind === "refuse" || mayRemediate(node, scope) || priorityOf(node, scope) === "drained") return gates;

@@ -15,6 +15,7 @@ import { hasFeature } from "../../talos/releases.ts";
 import { factsOf, type NodeContext, type NodeTask, type WaitContext } from "../execution/node-task.ts";
 import { retryNode } from "../execution/poll.ts";
 import type { NodeRecord } from "../state/operation-record.ts";
+import type { TaskStatus } from "../state/planned-task.ts";
 import {
   awaitInstaller,
   installOnce,
@@ -40,6 +41,9 @@ export interface UpgradeOptions {
   /** Runs on the drained node. */
   readonly beforeReboot?: (context: NodeContext) => Promise<void>;
 }
+
+/** The status of an upgrade that Talos rolled back. It has to be reported, whereas `pending` would repeat it. */
+const rolledBack: TaskStatus = "started";
 
 /**
  * Plans the work that brings one node to the target image.
@@ -71,12 +75,11 @@ export function upgradeNode(node: Node, target: UpgradeTarget, options: UpgradeO
     status: async ({ reading, entry }) => {
       if (reading.kind !== "read") return "pending";
       if (isDone(reading.facts)) return "done";
-      // `started` makes `run` report the failed upgrade instead of repeating it.
-      return wasRolledBack(reading.facts, entry, target) ? "started" : "pending";
+      return wasRolledBack(reading.facts, entry, target) ? rolledBack : "pending";
     },
     run: async (context, status) => {
       const running = factsOf(node, context.reading);
-      if (status === "started") return reportRollback(context, target);
+      if (status === rolledBack) return reportRollback(context, target);
       if (!hasInstallApi(running)) return upgradeAtOnce(context, running, target, options);
       if (stage) return installOnly(context, running, target);
       return bootIntoTarget(context, running, target, options);

@@ -42,12 +42,12 @@ describe("KubernetesProbe.observe() reads tuppr's object", () => {
     [
       "that has completed",
       {},
-      { product: "Talos", version: "v1.13.8", selector: all, isActive: true, work: undefined },
+      { product: "Talos", version: "v1.13.8", selector: all, isActive: true, isUpgrading: false },
     ],
-    ["that has failed", { status: { ...status, phase: "Failed" } }, { isActive: true, work: undefined }],
-    ["that reboots a node", { status }, { work: ["talos-m02"] }],
-    ["between two nodes", { status: { phase: "HealthChecking" } }, { work: [] }],
-    ["that is suspended", { metadata, status }, { isActive: false, work: undefined }],
+    ["that has failed", { status: { ...status, phase: "Failed" } }, { isActive: true, isUpgrading: false }],
+    ["that reboots a node", { status }, { isUpgrading: true, upgradingNodes: ["talos-m02"] }],
+    ["between two nodes", { status: { phase: "HealthChecking" } }, { isUpgrading: true, upgradingNodes: [] }],
+    ["that is suspended", { metadata, status }, { isActive: false, isUpgrading: false }],
     ["that selects a node", { spec: { nodeSelector: onlyWorker } }, { selector: onlyWorker }],
   ])("%s", async (_, fields, expected) => {
     const { kubernetes, read } = await scene();
@@ -61,7 +61,7 @@ describe("KubernetesProbe.observe() reads tuppr's object", () => {
     const { kubernetes, read } = await scene();
     installUpgrader(kubernetes, "tuppr", { replicas: 0 });
     kubernetes.apply(tupprObject("Talos", "v1.13.8", { status }));
-    expect(await read()).toMatchObject({ found: [{ isActive: false, work: undefined }] });
+    expect(await read()).toMatchObject({ found: [{ isActive: false, isUpgrading: false }] });
 
     const labels = { "app.kubernetes.io/instance": "cluster", "tuppr.home-operations.com/target-node": "talos-m03" };
     const spec = { restartPolicy: "Never", containers: [{ name: "talosctl", image: "talosctl" }] };
@@ -70,10 +70,12 @@ describe("KubernetesProbe.observe() reads tuppr's object", () => {
       spec: { template: { spec } },
     };
     kubernetes.apply(job);
-    expect(await read()).toMatchObject({ found: [{ isActive: false, work: ["talos-m03"] }] });
+    expect(await read()).toMatchObject({
+      found: [{ isActive: false, isUpgrading: true, upgradingNodes: ["talos-m03"] }],
+    });
 
     kubernetes.apply({ ...job, status: { conditions: [{ type: "Failed", status: "True" }] } });
-    expect(await read()).toMatchObject({ found: [{ work: undefined }] });
+    expect(await read()).toMatchObject({ found: [{ isUpgrading: false }] });
   });
 });
 
@@ -82,7 +84,7 @@ describe("KubernetesProbe.observe() reads a Plan", () => {
   const outdated = { matchExpressions: [{ key: "kubernetes.io/os", operator: "NotIn", values: ["linux", "v1.13.8"] }] };
 
   test.each<[string, JsonObject, Parameters<typeof upgradePlan>[2], object]>([
-    ["for Talos", talosctl("upgrade"), {}, { product: "Talos", selector: enabled, isActive: true, work: undefined }],
+    ["for Talos", talosctl("upgrade"), {}, { product: "Talos", selector: enabled, isActive: true, isUpgrading: false }],
     ["that runs tnu", { image: "ghcr.io/jfroy/tnu:0.4.0" }, {}, { product: "Talos" }],
     [
       "for Kubernetes",
@@ -91,7 +93,12 @@ describe("KubernetesProbe.observe() reads a Plan", () => {
       { product: "Kubernetes", selector: onlyWorker },
     ],
     ["for something else", { image: "firmware", args: ["upgrade"] }, {}, { product: undefined }],
-    ["that is at work", talosctl("upgrade"), { status: { applying: ["talos-w01"] } }, { work: ["talos-w01"] }],
+    [
+      "that is at work",
+      talosctl("upgrade"),
+      { status: { applying: ["talos-w01"] } },
+      { isUpgrading: true, upgradingNodes: ["talos-w01"] },
+    ],
     [
       "that skips the nodes with its version",
       talosctl("upgrade"),

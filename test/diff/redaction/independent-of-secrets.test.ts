@@ -28,11 +28,11 @@ interface Scene {
   /** Without it, the plan is offline. */
   readonly live?: object;
   readonly values?: object;
-  readonly isPosted?: boolean;
+  readonly hidesLiveOnlyText?: boolean;
   readonly revision?: string;
 }
 
-async function publish({ head, main, live, values = {}, isPosted, revision }: Scene) {
+async function publish({ head, main, live, values = {}, hidesLiveOnlyText, revision }: Scene) {
   const files = repository(head, revision);
   const cluster = chooseCluster(await readSettings(files), { selectors: [] });
   const stored = new Map(Object.entries(values).map(([key, value]) => [sops(key), value]));
@@ -46,7 +46,7 @@ async function publish({ head, main, live, values = {}, isPosted, revision }: Sc
 
   const { safe, redactor } = await planChanges(
     { cluster, files, ...revisions, selectors: ["all"], command: "diff all" },
-    { openAccess: async () => ({ liveNodes: { read }, stores: [store], close: () => undefined }), isPosted },
+    { openAccess: async () => ({ liveNodes: { read }, stores: [store], close: () => undefined }), hidesLiveOnlyText },
     { signal: new AbortController().signal },
   );
   expect(safe.nodes[0]?.kind).toBe("changed");
@@ -103,9 +103,9 @@ describe("planChanges()", () => {
       seed: fc.integer({ min: 1000, max: 9999 }),
       guesses: fc.array(guess, { minLength: 1, maxLength: 6 }),
       chosen: fc.subarray([...probes], { minLength: 1 }),
-      isPosted: fc.boolean(),
+      hidesLiveOnlyText: fc.boolean(),
     });
-    const property = fc.asyncProperty(attack, async ({ seed, guesses, chosen, isPosted }) => {
+    const property = fc.asyncProperty(attack, async ({ seed, guesses, chosen, hidesLiveOnlyText }) => {
       const texts = guesses.map(({ key, slice, encode }) => encode(secretsOf(seed)[key].slice(...slice)));
       const written = texts.map((text, index) => (guesses[index]?.isEncrypted ? sops(index) : text));
       const nodeLabels = Object.fromEntries(texts.slice(3).map((text) => [text, "as a key"]));
@@ -114,7 +114,7 @@ describe("planChanges()", () => {
       const publishFor = async (secrets: ReturnType<typeof secretsOf>) => {
         const values = { ...secrets, ...texts, wrong: "wrong.example" };
         const live = machineOf((key) => secrets[key]);
-        const { text, isWithheld } = await publish({ head, main, live, values, isPosted });
+        const { text, isWithheld } = await publish({ head, main, live, values, hidesLiveOnlyText });
         return `${text}\nwithheld: ${isWithheld}`;
       };
       expect(await publishFor(secretsOf(seed))).toBe(await publishFor(secretsOf(seed + 100_000)));
@@ -182,7 +182,7 @@ describe("planChanges()", () => {
   it("hides a value in public after its reference has left Git", async () => {
     const live = { certSANs: ["vpn.family-name.example"], sysctls: { a: "1500" } };
     const scene = { head: { sysctls: { a: "9000" } }, live };
-    const { text } = await publish({ ...scene, isPosted: true });
+    const { text } = await publish({ ...scene, hidesLiveOnlyText: true });
     expect(text).not.toContain("family-name");
     expect(text).not.toContain("1500");
     expect((await publish(scene)).text).toContain("family-name");

@@ -53,7 +53,7 @@ async function openPullRequest(line: string, layout: Layout, head: string, secre
   return {
     world,
     spec: { ...request(line), defaultBranch: memoryFiles({ "talos/base.yaml": layout([reference]) }) },
-    ports: { ...ports, isPosted: true, isPublished: true, access: { ...ports.access, stores: [store] } },
+    ports: { ...ports, hidesLiveOnlyText: true, isPublished: true, access: { ...ports.access, stores: [store] } },
   };
 }
 

@@ -125,12 +125,12 @@ describe("the live side", () => {
   });
 
   it("shows a value that the default branch has", async () => {
-    const scene = { main: setting("plum"), head: setting("pear"), live: setting("plum"), isPosted: true };
+    const scene = { main: setting("plum"), head: setting("pear"), live: setting("plum"), hidesLiveOnlyText: true };
     expect((await redactConfigs(scene)).before).toContain("a: plum");
   });
 
   it("hides a value in public that the default branch has only at another key", async () => {
-    const scene = { main: { env: { A: "plum" } }, live: setting("plum"), isPosted: true };
+    const scene = { main: { env: { A: "plum" } }, live: setting("plum"), hidesLiveOnlyText: true };
     expect((await redactConfigs(scene)).before).toContain("a: <not in Git>");
   });
 
@@ -146,7 +146,7 @@ describe("the live side", () => {
     ["an image of a private registry", image("family.example/kubelet:v1.34.3"), image("a.example/kubelet:v1.35.0")],
     ["a guessed image without a release", image("family.example/kubelet"), image("family.example/kubelet:v1.35.0")],
   ])("hides %s that Git lacks in public", async (_, live, head) => {
-    expect((await redactConfigs({ head, live, isPosted: true })).before).toContain(": <not in Git>");
+    expect((await redactConfigs({ head, live, hidesLiveOnlyText: true })).before).toContain(": <not in Git>");
   });
 
   it.each([
@@ -154,7 +154,7 @@ describe("the live side", () => {
     ["an official image", image("ghcr.io/siderolabs/kubelet:v1.34.3"), {}],
     ["another release of the desired image", image("a.example/kubelet:v1.34.3"), image("a.example/kubelet:v1.35.0")],
   ])("shows %s in public", async (_, live, head) => {
-    expect((await redactConfigs({ head, live, isPosted: true })).before).not.toContain("<");
+    expect((await redactConfigs({ head, live, hidesLiveOnlyText: true })).before).not.toContain("<");
   });
 
   it("shows a change to a value that imitates the placeholder", async () => {
@@ -208,7 +208,7 @@ describe("the live side", () => {
   it("hides the name of a removed document in public", () => {
     const live = "apiVersion: v1alpha1\nkind: ExtensionServiceConfig\nname: plum\n";
     const given = changedNode("a", { live, desired: "machine: {}" });
-    const redactor = createRedactor({ isPosted: true });
+    const redactor = createRedactor({ hidesLiveOnlyText: true });
     expect(JSON.stringify(redactor.plan(plan([given])))).not.toContain("plum");
   });
 });

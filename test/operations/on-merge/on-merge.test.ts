@@ -2,7 +2,7 @@ import { describe, expect, it, vi } from "vitest";
 import { abortOperation } from "../../../src/operations/engine/watch-lock.ts";
 import { cancelOpenPush, followMerges, reasonToYield, syncPorts } from "../../../src/operations/on-merge/on-merge.ts";
 import { planSync } from "../../../src/operations/on-merge/plan-sync.ts";
-import { withDesired } from "../../../src/operations/on-merge/signatures.ts";
+import { bindToDesiredState } from "../../../src/operations/on-merge/signatures.ts";
 import { type OperatePorts, operate } from "../../../src/operations/operate.ts";
 import { recordedCommand } from "../../../src/operations/recorded-command.ts";
 import { serializeApprovalSettings } from "../../../src/operations/state/approval.ts";
@@ -732,7 +732,10 @@ describe("followMerges() while a command is between two jobs", () => {
   });
 
   it("resumes a sync whose next run was lost", async () => {
-    const scene = await betweenJobs("sync", (scene) => (plan) => withDesired(commandApproval(scene), plan.configs));
+    const scene = await betweenJobs(
+      "sync",
+      (scene) => (plan) => bindToDesiredState(commandApproval(scene), plan.configs),
+    );
     await scene.world.time.elapse(dayMs);
     await scene.run();
     expect(upgraded(scene)).toBe(4);

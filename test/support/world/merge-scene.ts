@@ -16,11 +16,11 @@ import type {
 import { checkedSha, type Recipient } from "../../../src/operations/on-merge/merge-ports.ts";
 import { concludeSync, followMerges, syncPorts } from "../../../src/operations/on-merge/on-merge.ts";
 import {
+  bindToDesiredState,
   formatReceipt,
   jobsId,
   listShown,
   openSigner,
-  withDesired,
 } from "../../../src/operations/on-merge/signatures.ts";
 import {
   type ApprovedPlan,
@@ -272,7 +272,7 @@ export class MergeScene {
       ...people,
     } as const;
     const approvalFor: OperatePorts["approvalFor"] = ({ configs }) =>
-      spec.command.name === "sync" ? withDesired(approval, configs) : approval;
+      spec.command.name === "sync" ? bindToDesiredState(approval, configs) : approval;
     return this.#operate(spec, { approvalFor }, { digest: digest.value });
   }
 

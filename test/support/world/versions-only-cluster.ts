@@ -40,7 +40,7 @@ export async function versionsOnlyCluster(files: Readonly<Record<string, string>
     const { access } = portsOf(scene.world, scene.world.process("diff"), {});
     const planning = planChanges(
       { cluster, files: memoryFiles(files), selectors: ["all"], command: "diff all", ...request },
-      { openAccess: async () => ({ ...access, stores: [] }), isPosted: true },
+      { openAccess: async () => ({ ...access, stores: [] }), hidesLiveOnlyText: true },
       { signal: new AbortController().signal },
     );
     return (await planning).safe;

@@ -5,7 +5,7 @@ import type { LabelSelector, Upgrader } from "../../../health/observation.ts";
 import type { Product } from "../../../shared/errors.ts";
 import { readSelector } from "./read-selector.ts";
 
-export interface UpgraderKind extends Pick<Upgrader, "tool" | "kind"> {
+export interface UpgraderCrd extends Pick<Upgrader, "tool" | "kind"> {
   readonly path: string;
   /** The Job labels that hold the name of the custom resource and of the target node. */
   readonly jobLabels: { readonly object: string; readonly node: string };
@@ -13,7 +13,8 @@ export interface UpgraderKind extends Pick<Upgrader, "tool" | "kind"> {
 }
 
 /** The upgrade that a custom resource describes. It only takes effect while a controller is running. */
-interface DeclaredUpgrade extends Pick<Upgrader, "product" | "version" | "selector" | "work"> {
+interface DeclaredUpgrade
+  extends Pick<Upgrader, "product" | "version" | "selector" | "isUpgrading" | "upgradingNodes"> {
   readonly isSuspended: boolean;
 }
 
@@ -42,7 +43,7 @@ const tuppr = {
   jobLabels: { object: "app.kubernetes.io/instance", node: "tuppr.home-operations.com/target-node" },
 } as const;
 
-export const upgraderKinds: readonly UpgraderKind[] = [
+export const upgraderKinds: readonly UpgraderCrd[] = [
   {
     ...tuppr,
     kind: "TalosUpgrade",
@@ -73,6 +74,7 @@ function readTuppr(
   version?: string,
 ): DeclaredUpgrade {
   const { phase = "", currentNode, currentNodes = [], rebootingNodes = [] } = status;
+  const isUpgrading = !idlePhases.has(phase);
   const upgradingNodes = [currentNode || [], currentNodes, rebootingNodes.map(({ nodeName }) => nodeName)].flat();
   return {
     product,
@@ -80,7 +82,8 @@ function readTuppr(
     selector: readSelector(spec?.nodeSelector ?? {}),
     // tuppr ignores the annotation's value, so `false` suspends it too.
     isSuspended: metadata?.annotations?.["tuppr.home-operations.com/suspend"] !== undefined,
-    work: idlePhases.has(phase) ? undefined : upgradingNodes,
+    isUpgrading,
+    upgradingNodes: isUpgrading ? upgradingNodes : [],
   };
 }
 
@@ -91,7 +94,8 @@ function readPlan({ metadata, spec = {}, status = {} }: UpgraderObject): Declare
     version,
     selector: spec.nodeSelector && selectForPlan(readSelector(spec.nodeSelector), metadata?.name, version),
     isSuspended: false,
-    work: status.applying?.length ? status.applying : undefined,
+    isUpgrading: Boolean(status.applying?.length),
+    upgradingNodes: status.applying ?? [],
   };
 }
 

@@ -2,7 +2,7 @@
 
 import type { Removal } from "../../../desired/cluster/repository-files.ts";
 import type { RawCluster } from "../../../desired/cluster/settings-schema.ts";
-import { roleWords } from "../../../desired/layouts/base-and-patches/find-builds.ts";
+import { roleWords } from "../../../desired/layouts/base-and-patches/role-paths.ts";
 import { pathPattern } from "../../../desired/layouts/find-node-files.ts";
 
 export type RawConfig = NonNullable<RawCluster["config"]>;

@@ -20,6 +20,14 @@ import { followRecipe, readRecipes } from "../../recipes/read-recipes.ts";
 import { clusterFolder, type Recipe } from "../../recipes/recipe.ts";
 import { type Layer, type NodeFile, type Texts, Trace, writtenRole } from "../../recipes/trace.ts";
 import { stemOf, yamlEnding } from "../file-names.ts";
+import {
+  nodeFilePath,
+  patchFilePath,
+  roleFolderName,
+  roleInPath,
+  roleWords,
+  sharedRoleFilePath,
+} from "./role-paths.ts";
 
 /** How one node's config is built. A layer is one of the files that are merged into the config. */
 export interface NodeBuild extends NodeFile {
@@ -40,18 +48,8 @@ export interface ClusterBuild {
   readonly recipe?: string;
   readonly nodes: readonly NodeBuild[];
   /** What the user has to check. Each question becomes an entry of `config.todo`. */
-  readonly questions: string[];
+  readonly questions: readonly string[];
 }
-
-/**
- * Matches the words for each role in a path, such as `masters` or the `control` of `nodes/control/`.
- *
- * Use them with `match` or `replace`. They have the `g` flag, so `test` and `exec` would keep state between calls.
- */
-export const roleWords = {
-  controlplane: /\b(control-?plane|controller|master)s?\b|(?<=\bnodes\/)control(?=\/|$)/g,
-  worker: /\bworkers?\b/g,
-};
 
 /** Matches the commands that make a recipe worth simulating, such as `talosctl apply-config` or `talosctl mc patch`. */
 const applyOrPatchCommand = /apply-config|(machineconfig|mc) patch|talosctl .{0,1000}apply /;
@@ -62,23 +60,27 @@ export function findBuilds(texts: Texts): readonly ClusterBuild[] {
   const candidates = findCandidates(texts);
   const applyRecipes = recipes.filter(({ text }) => applyOrPatchCommand.test(text));
 
-  // The order matters: the first recipe that builds a cluster defines it, and later recipes can only add questions.
-  const clusters: ClusterBuild[] = [];
-  for (const recipe of applyRecipes.toSorted((a, b) => rankRecipe(a) - rankRecipe(b))) {
+  const preferredFirst = applyRecipes.toSorted((a, b) => rankRecipe(a) - rankRecipe(b));
+  const clusterByKey = new Map<string, ClusterBuild>();
+  for (const recipe of preferredFirst) {
+    const title = titleOf(recipe);
     const simulate = (node: NodeFile) => simulateRecipe(recipe, recipes, new Trace(texts, node));
-    const builds = candidates.flatMap((node) => buildsOfNode(node, simulate));
-    for (const nodes of groupByCluster(dropSharedFiles(builds))) {
-      const cluster = findOrAddCluster(clusters, titleOf(recipe), nodes);
-      cluster.questions.push(...questionsAboutConflict(cluster, titleOf(recipe), nodes));
+    const allBuilds = dropSharedFiles(candidates.flatMap((node) => buildsOfNode(node, simulate)));
+    for (const [key, builds] of groupByCluster(allBuilds)) {
+      // The first recipe that builds a cluster defines it. Later recipes can only add questions.
+      const cluster = clusterByKey.get(key) ?? { recipe: title, nodes: oneBuildPerNode(builds), questions: [] };
+      const questions = [...cluster.questions, ...questionsAboutConflict(cluster, title, builds)];
+      clusterByKey.set(key, { ...cluster, questions });
     }
   }
+  const clusters = [...clusterByKey.values()];
 
   const coveredFolders = clusters.flatMap(({ nodes }) => nodes.map(folderOf));
   const questions = [questionAboutGuess(applyRecipes, texts)];
   const guesses = candidates
     .flatMap((node) => guessNode(new Trace(texts, node)))
     .filter((node) => !coveredFolders.includes(folderOf(node)));
-  return [...clusters, ...groupByCluster(guesses).map((nodes) => ({ nodes, questions }))];
+  return [...clusters, ...Array.from(groupByCluster(guesses).values(), (nodes) => ({ nodes, questions }))];
 }
 
 /** Lists the files that may belong to a node, once for each name that the node may have. */
@@ -91,8 +93,7 @@ function findCandidates(texts: Texts): readonly NodeFile[] {
   const defaultRole = !mayHaveWorkers && layers.some(([, text]) => writtenRole(text)) ? "controlplane" : undefined;
 
   return layers.flatMap(([file, text]) => {
-    const isRoleFile = /\b(controlplane|worker)\/\1\./.test(file); // such as worker/worker.yaml
-    if (isRoleFile) return [];
+    if (sharedRoleFilePath.test(file)) return [];
 
     const role = writtenRole(text) ?? roleInPath(posix.dirname(file)) ?? defaultRole;
     return possibleNodeNames(file).map((name) => ({ name, file, role }));
@@ -100,7 +101,6 @@ function findCandidates(texts: Texts): readonly NodeFile[] {
 }
 
 const folderBelowNodes = /(?<=\bnodes?\/)[^/]+(?=\/)/;
-const roleFolderName = /^(control(-?plane)?|worker)s?$/;
 const validNodeName = /^[a-z\d]([\w.-]*[a-z\d])?$/i;
 
 /** Names a node after its file and its folder: `nodes/m01/patch.yaml` gives `patch` and `m01`. */
@@ -115,7 +115,7 @@ function possibleNodeNames(file: string): readonly string[] {
 export function isLayer(file: string, text = ""): boolean {
   if (!yamlEnding.test(file) || /schematic|talconfig|topf\./.test(file)) return false;
 
-  const isInPatchFolder = /(^|\/)(nodes|patches|controlplane|workers?)\/[^/]+$/.test(file);
+  const isInPatchFolder = patchFilePath.test(file);
   return (isInPatchFolder && !/^apiVersion:/m.test(text)) || isTalosConfig(text);
 }
 
@@ -126,10 +126,6 @@ const secretsBundleKey = /^trustdinfo:/m;
 
 function isTalosConfig(text = ""): boolean {
   return configContent.test(text) && !secretsBundleKey.test(text);
-}
-
-function roleInPath(path: string): Role | undefined {
-  return (["controlplane", "worker"] as const).find((role) => path.match(roleWords[role]));
 }
 
 /** Ranks a recipe by its name, from 0 for the recipe for everyday changes. */
@@ -177,11 +173,13 @@ function dropSharedFiles(builds: readonly NodeBuild[]): readonly NodeBuild[] {
   );
 }
 
-/** Groups builds by cluster. Each group is sorted by node name, and for the same name, a known role comes first. */
-function groupByCluster(builds: readonly NodeBuild[]): readonly (readonly NodeBuild[])[] {
+function groupByCluster(builds: readonly NodeBuild[]): ReadonlyMap<string, readonly NodeBuild[]> {
+  return Map.groupBy(builds.toSorted(byNameThenKnownRole), clusterKeyOf);
+}
+
+function byNameThenKnownRole(a: NodeBuild, b: NodeBuild): number {
   const roleRank = ({ role }: NodeBuild) => (role ? 0 : 1);
-  const sorted = builds.toSorted((a, b) => compareNames(a.name, b.name) || roleRank(a) - roleRank(b));
-  return [...Map.groupBy(sorted, clusterKeyOf).values()];
+  return compareNames(a.name, b.name) || roleRank(a) - roleRank(b);
 }
 
 /** Identifies a node's cluster. One folder can hold several clusters if the recipe takes the cluster as an argument. */
@@ -200,16 +198,10 @@ export function folderOf(node: NodeBuild): string {
   return "";
 }
 
-/** Returns the cluster for one group from `groupByCluster`. A new cluster gets the first build of each node. */
-function findOrAddCluster(clusters: ClusterBuild[], recipe: string, builds: readonly NodeBuild[]): ClusterBuild {
-  const keys = builds.map(clusterKeyOf);
-  const existing = clusters.find(({ nodes }) => nodes.some((node) => keys.includes(clusterKeyOf(node))));
-  if (existing) return existing;
-
-  const nodes = builds.filter((build, index) => build.name !== builds[index - 1]?.name);
-  const added: ClusterBuild = { recipe, nodes, questions: [] };
-  clusters.push(added);
-  return added;
+/** Keeps one build of each node, preferably one that knows the node's role. */
+function oneBuildPerNode(builds: readonly NodeBuild[]): readonly NodeBuild[] {
+  const sorted = builds.toSorted(byNameThenKnownRole);
+  return sorted.filter((build, index) => build.name !== sorted[index - 1]?.name);
 }
 
 /** Asks about a node that the recipe builds from other files. Even a cluster's own recipe can build it in two ways. */
@@ -232,13 +224,6 @@ function questionAboutGuess([recipe]: readonly Recipe[], texts: Texts): string {
   if (builder) return `Cannot interpret ${builder}. Check that base, patches and values match it.`;
   return "Each node's files were guessed from their names. Check base and patches.";
 }
-
-/**
- * Matches a file in a folder for nodes or for a role, and captures the cluster's folder above it: `talos/` for
- * talos/nodes/m01.yaml, talos/nodes/control/m01.yaml, talos/nodes/workers/w01.yaml and talos/workers/w01.yaml.
- */
-const nodeFilePath =
-  /^((?:[^/]+\/)*?)(?:nodes?\/(?:control\/)?|(?:nodes\/)?(?:control-?plane|controller|worker)s?\/)[^/]+$/;
 
 /** Guesses a node's layers from file names: a base, a file for its role, then its own file. Empty for other files. */
 function guessNode(trace: Trace): readonly NodeBuild[] {

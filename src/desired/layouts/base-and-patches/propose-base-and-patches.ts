@@ -16,10 +16,11 @@ import type { Proposal } from "../proposal.ts";
 import { proposeSecrets } from "../propose-secrets.ts";
 import { findTalconfigs } from "../talhelper/find-talconfigs.ts";
 import { findTopfFiles } from "../topf/propose-topf.ts";
-import { type ClusterBuild, filesOf, findBuilds, folderOf, isLayer, type NodeBuild, roleWords } from "./find-builds.ts";
+import { type ClusterBuild, filesOf, findBuilds, folderOf, isLayer, type NodeBuild } from "./find-builds.ts";
 import { proposePaths, toPattern } from "./propose-paths.ts";
 import { proposeValues } from "./propose-values.ts";
 import { isReproducibleOption, templateSettingsOf } from "./read-template-options.ts";
+import { roleWords } from "./role-paths.ts";
 
 /** Proposes a cluster for each folder with a base and per-node files, unless topf or talhelper owns the files. */
 export function proposeBaseAndPatches({ texts, context, inTime }: Survey): readonly Proposal[] {

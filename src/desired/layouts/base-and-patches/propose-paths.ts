@@ -1,7 +1,8 @@
 import { layerPath } from "../../cluster/node-sources.ts";
 import { usableName } from "../../cluster/settings-schema.ts";
 import type { Texts } from "../../recipes/trace.ts";
-import { filesOf, type NodeBuild, roleWords } from "./find-builds.ts";
+import { filesOf, type NodeBuild } from "./find-builds.ts";
+import { roleWords } from "./role-paths.ts";
 
 /** Derives `base`, `patches` and `roleNames` from the layers. `misbuilt` lists the nodes that these don't reproduce. */
 export function proposePaths(nodes: readonly NodeBuild[], texts: Texts) {

@@ -1,20 +1,20 @@
 /**
  * Parses the output of a topf template, in which secrets are still placeholders.
  *
- * topf inserts secrets before parsing the YAML. We parse first and insert each secret unchanged, so that a secret can't
- * be split into keys and values. A secret that topf would misread isn't rejected, because the error would reveal some
- * of its characters to a pull request.
+ * topf inserts secrets and then parses the YAML, so a secret such as `a: b` can change the structure. We parse first,
+ * so a secret always stays one value. Don't reject such secrets: the error would tell a pull request what they contain.
  */
 import { type ConfigNode, mapScalars, type ScalarNode, withText } from "../../../talos/tree/config-node.ts";
 import { type ParseOptions, parseYaml } from "../../../talos/tree/parse-yaml.ts";
+import { isStillQuoted, quoteMarkPattern } from "../../templates/go/quote-mark.ts";
 
-/**
- * Matches a placeholder such as `secretref+env://TOKEN+`, which becomes the reference `ref+env://TOKEN+`.
- *
- * If the template quoted the secret, a quote mark follows (see templates/go/format.ts). The mark is written with
- * Unicode escapes, which YAML decodes to `|quote&` only if it reads the quotes as those of a double-quoted string.
- */
-const placeholderPattern = /secret(ref\+\w+:\/\/[^+\s]*\+)((?:\||\\u007c)quote(?:&|\\u0026))?/g;
+/** A reference has a short form, `ref+env://TOKEN+`. Placeholders use its long form, `secretref+env://TOKEN+`. */
+const longFormPrefix = "secret";
+const shortFormPattern = /ref\+\w+:\/\/[^+\s]*\+/;
+const placeholderPattern = new RegExp(
+  `${longFormPrefix}(${shortFormPattern.source})(${quoteMarkPattern.source})?`,
+  "g",
+);
 
 /** Parses a template's output, and turns its placeholders into references. */
 export function parsePrinted(text: string, options: ParseOptions): readonly ConfigNode[] {
@@ -22,11 +22,12 @@ export function parsePrinted(text: string, options: ParseOptions): readonly Conf
 }
 
 function toReferences(node: ScalarNode): ScalarNode {
-  const text = node.text.replace(placeholderPattern, (_all, reference, quoteMark, offset) => {
-    // After the literal word "secret", keep the long form. Otherwise, the word would be read as part of `secretref+`.
-    const prefix = node.text.endsWith("secret", offset) ? "secret" : "";
-    // If YAML didn't decode the mark's escape, the quotes are still in the value, so the secret needs escaping.
-    return prefix + reference + (quoteMark?.startsWith("\\") ? "|quote" : "");
+  const text = node.text.replace(placeholderPattern, (_all, shortForm, mark, offset) => {
+    // In `mysecret{{ .token }}`, the short form would give `mysecretref+…`, which reads as `my` and a long form.
+    const needsLongForm = node.text.endsWith(longFormPrefix, offset);
+    const reference = needsLongForm ? longFormPrefix + shortForm : shortForm;
+    const needsEscaping = mark !== undefined && isStillQuoted(mark);
+    return needsEscaping ? `${reference}|quote` : reference;
   });
   return text === node.text ? node : withText(node, text);
 }

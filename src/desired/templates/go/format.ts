@@ -1,3 +1,4 @@
+import { quoteMark } from "./quote-mark.ts";
 import {
   asString,
   GoTemplateError,
@@ -48,13 +49,6 @@ function formatValue(value: GoValue, verb: string): string {
   if (typeof value !== "bigint") throw wrongGoType(value, "an integer");
   return value.toString(verb === "d" ? 10 : 16);
 }
-
-/**
- * The marker that is appended to a quoted secret, and read by layouts/topf/parse-printed.ts.
- *
- * If `\u007c` has become `|`, YAML has consumed the quotes. If `&` has become `\u0026`, `toJson` wrote them.
- */
-const quoteMark = "\\u007cquote&";
 
 /** Prints a value in double quotes. A secret in it gets a mark, so that it can be escaped when it is resolved. */
 export function quote(value: GoValue): string {

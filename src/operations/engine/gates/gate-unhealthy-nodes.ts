@@ -1,5 +1,6 @@
 import { etcdMembers } from "../../../health/etcd-members.ts";
 import { asWarning, type GateFinding } from "../../../health/gate.ts";
+import { rollsOutConfig } from "../../../health/intent.ts";
 import type { ClusterObservation } from "../../../health/observation.ts";
 import { canDrain, gateLastMembers, gateSpread, tolerateForRepair, tolerateForRevert } from "../../../health/repair.ts";
 import type { ExecutablePlan } from "../planning/executable-plan.ts";
@@ -12,11 +13,10 @@ import type { ExecutablePlan } from "../planning/executable-plan.ts";
 export function gateUnhealthyNodes(plan: ExecutablePlan, findings: readonly GateFinding[]): readonly GateFinding[] {
   const { intent, prepared } = plan;
   const { observation } = prepared;
-  const { repairs } = intent;
-  const revertsWithoutRepair = Boolean(plan.nodesToRevert?.length) && !repairs?.length;
+  const { repairs = [] } = intent;
+  const revertsWithoutRepair = Boolean(plan.nodesToRevert?.length) && repairs.length === 0;
   if (revertsWithoutRepair) return tolerateForRevert(protectQuorum(plan, findings), observation);
-  // `repairs` is undefined if the command applies no config, and empty if it does but repairs no node.
-  if (repairs === undefined || prepared.nodes.every(({ unchanged }) => unchanged)) return findings;
+  if (!rollsOutConfig(intent) || prepared.nodes.every(({ unchanged }) => unchanged)) return findings;
 
   const withQuorum = protectQuorum(plan, findings);
   if (repairs.length === 0) return [...withQuorum, ...gateSpread(observation, intent)];

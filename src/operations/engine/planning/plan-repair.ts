@@ -2,7 +2,7 @@
 
 import type { NodeDiff } from "../../../diff/node-diff.ts";
 import { isApiDown } from "../../../health/api-outage.ts";
-import type { NodeIntent, OperationIntent } from "../../../health/intent.ts";
+import { type NodeIntent, type OperationIntent, rollsOutConfig } from "../../../health/intent.ts";
 import { findUnhealthyNodes } from "../../../health/repair.ts";
 import { atLeast } from "../../../talos/images/talos-version.ts";
 import { hasSentComponent } from "../../state/node-attempt.ts";
@@ -103,7 +103,7 @@ export function withRepairs(
 
 /** Lists the unhealthy nodes that the plan neither repairs nor waits for, because of `--allow unhealthy-nodes`. */
 export function findAcceptedUnhealthyNodes({ intent, prepared }: ExecutablePlan): readonly string[] {
-  if (intent.repairs === undefined || !intent.consents.allow?.includes("unhealthy-nodes")) return [];
+  if (!rollsOutConfig(intent) || !intent.consents.allow?.includes("unhealthy-nodes")) return [];
   return findUnhealthyNodes(prepared.observation).filter((name) => !intent.repairs?.includes(name));
 }
 

@@ -129,7 +129,7 @@ function awaitNodeGates({ node, entry }: NodeView, execution: Execution, seconds
       underWay: [...underWay],
       formerPodHosts: journal.current().carryover.formerPodHosts,
       entries: [entry, journal.entry(node.name)],
-      isRevert: isRevertOf(node.name, journal.current()),
+      isGitRevert: isRevertOf(node.name, journal.current()),
     });
   return awaitGates(evaluate, execution, { seconds, detail, observe: () => observer.around([node]) });
 }
