@@ -6,6 +6,8 @@ import { without } from "../talos/forms/values.ts";
 import { imagePlace, isProxyDisabled } from "../talos/images/kubernetes-images.ts";
 import {
   type ConfigNode,
+  type ConfigPath,
+  formatPath,
   isEmpty,
   isNull,
   type ListNode,
@@ -170,4 +172,9 @@ function equalsAbsent(node: ConfigNode, field: Field): boolean {
 
 function revealScalar({ value, text }: ScalarNode): string {
   return value instanceof Secret ? value.reveal() : text;
+}
+
+/** Formats a change's path for `RebootForecast.paths`. */
+export function formatRebootPath({ kind }: DocumentDiff["id"], path: ConfigPath): string {
+  return formatPath(kind === undefined ? path : [kind, ...path]);
 }

@@ -1,7 +1,8 @@
 import type { Note } from "../shared/errors.ts";
 import { findField } from "../talos/fields/find-field.ts";
 import { hasFeature } from "../talos/releases.ts";
-import { type ConfigPath, formatPath } from "../talos/tree/config-node.ts";
+import type { ConfigPath } from "../talos/tree/config-node.ts";
+import { formatRebootPath } from "./compare-configs.ts";
 import { withoutPureMoves } from "./compare-forms.ts";
 import { findDelays } from "./delayed-changes.ts";
 import type { Change, DocumentDiff, RebootForecast } from "./node-diff.ts";
@@ -32,11 +33,6 @@ export function forecastReboot(
 export function explainReboot(documents: readonly DocumentDiff[], talosVersion: string): readonly Note[] {
   const reasons = new Set(findDelays(withoutPureMoves(documents), talosVersion).flatMap(({ reason }) => reason ?? []));
   return [...reasons].map((reason) => ({ code: "reboot_needed", severity: "info", ...reason }));
-}
-
-/** Formats a change's path for `RebootForecast.paths`. */
-export function formatRebootPath({ kind }: DocumentDiff["id"], path: ConfigPath): string {
-  return formatPath(kind === undefined ? path : [kind, ...path]);
 }
 
 function pathsOf(documents: readonly DocumentDiff[], matches: (document: DocumentDiff, change: Change) => boolean) {

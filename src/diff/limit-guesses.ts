@@ -1,9 +1,3 @@
-/**
- * Prevents a pull request from using diffs to guess secrets.
- *
- * Any value that a pull request adds (a *proposal*) may be a guess at a secret, and a match with a live value would
- * confirm the guess. A proposal is therefore only compared with a value that it replaces, and never searched for.
- */
 import { type ConfigNode, mapScalars, type ScalarNode, scalarsOf } from "../talos/tree/config-node.ts";
 import type { MachineConfig } from "../talos/tree/machine-config.ts";
 
@@ -29,11 +23,6 @@ function withoutFilter({ text }: ScalarNode): string {
 /** Checks whether a pull request wrote a value in this tree. */
 export function hasProposal(node: ConfigNode | undefined): boolean {
   return node !== undefined && scalarsOf(node).some(({ isProposed }) => isProposed);
-}
-
-/** Checks whether a secret reference takes its value from the repository, so that a pull request controls the value. */
-export function resolvesFromGit(reference: string): boolean {
-  return /^(ref\+)?(sops|echo|file):/.test(reference);
 }
 
 interface Matching<Item> {

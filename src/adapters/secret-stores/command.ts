@@ -1,9 +1,9 @@
 import { isAbsolute } from "node:path";
 import { isDeepStrictEqual } from "node:util";
-import { opInject } from "../../desired/layouts/propose-secrets.ts";
 import type { SecretLookup, SecretStore } from "../../desired/secrets/secret-store.ts";
 import { UserError } from "../../shared/errors.ts";
 import { installStep, renderingJobs } from "../../shared/install-step.ts";
+import { opInject } from "../../shared/op-inject.ts";
 import { isInside, pathOutside } from "../../shared/search-path.ts";
 import type { SecretReference } from "../../talos/references/find-references.ts";
 import { exchangeReferences } from "./exchange-references.ts";

@@ -13,11 +13,11 @@ import { resultJson } from "../../report/plan/result-json.ts";
 import { ignoreUserError, UserError } from "../../shared/errors.ts";
 import { logText } from "../../shared/plain-text.ts";
 import { convertToDocuments } from "../migrate/documents/convert-to-documents.ts";
-import { openDestination } from "../migrate/open-destination.ts";
 import { type Conversion, type NodeProof, prove, withWrites } from "../migrate/prove.ts";
 import { convertTalhelper } from "../migrate/talhelper/convert-talhelper.ts";
 import type { CommandCall, ExitCode } from "../terminal/command.ts";
 import { confirmBranch } from "../terminal/confirm-branch.ts";
+import { openDestination } from "./open-destination.ts";
 import { clusterOptions, type Repository, readCluster, settingsPath } from "../terminal/open-repository.ts";
 import { formatNote, showNotes } from "../terminal/show-error.ts";
 

@@ -1,11 +1,9 @@
+import { opInject } from "../../shared/op-inject.ts";
 export interface ProposedSecrets {
   akeyless?: object;
   environment?: readonly string[];
   commands?: object;
 }
-
-/** The command of 1Password's CLI. It also reads `ref+op://`, so the runner needs no vals for that. */
-export const opInject = ["op", "inject"];
 
 /**
  * Matches the vals backends that are safe to propose. With `exec` or `file`, a pull request could run or read anything.

@@ -1,10 +1,10 @@
 /** Detects the file for 1Password's `op run --env-file FILE`. It holds only references, so it can be committed. */
 
 import { posix } from "node:path";
+import { opInject } from "../../shared/op-inject.ts";
 import { parseEnvFile } from "../config/parse-env-file.ts";
 import { folderBefore } from "../layouts/file-names.ts";
 import type { Proposal } from "../layouts/proposal.ts";
-import { opInject } from "../layouts/propose-secrets.ts";
 import { defaultPaths } from "../layouts/talhelper/talenv.ts";
 import type { Texts } from "../recipes/trace.ts";
 

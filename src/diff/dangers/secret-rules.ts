@@ -7,17 +7,18 @@
  * A finding is published, so it must not depend on whether a secret equals text that a pull request controls.
  * Otherwise, the author could use the finding to *confirm a guess*.
  */
+
 import { posix } from "node:path";
 import { unescape as percentDecode } from "node:querystring";
 import type { ClusterKeys } from "../../desired/config/desired-node.ts";
 import { findField } from "../../talos/fields/find-field.ts";
+import { resolvesFromGit } from "../../talos/references/find-references.ts";
 import { type ConfigNode, type ConfigPath, childrenOf, type ScalarNode } from "../../talos/tree/config-node.ts";
 import type { DocumentId, MachineConfig } from "../../talos/tree/machine-config.ts";
 import { hasPlaceholder } from "../../talos/tree/placeholder.ts";
 import { Secret } from "../../talos/tree/secret.ts";
 import { compareConfigs } from "../compare-configs.ts";
 import { listKeptLines } from "../compare-forms.ts";
-import { resolvesFromGit } from "../limit-guesses.ts";
 import { documentPlace, isInProgram, placeBelow } from "../redaction/classify-path.ts";
 import type { ConfigPair, ConfigRule } from "./config-rule.ts";
 import { nameReference, writtenPieces } from "./read-host.ts";

@@ -8,7 +8,6 @@
 
 import { isOpaqueWord, isPassword, looksRandom } from "./looks-secret.ts";
 import { decodesToPem, isWholePem, pem, strictPem } from "./pem.ts";
-import { dottedHost } from "./redact-url.ts";
 
 /** A range of text that looks like a secret. */
 export interface Shape {
@@ -133,6 +132,8 @@ const likelyFormats: readonly RegExp[] = [
 /** Captures `me:pw` in `https://me:pw@host`. */
 const urlUser = /\b[a-z][a-z0-9+.-]{0,20}:\/\/([^\s/?#@]+)@/dgi;
 
+/** A domain or an IPv4 address, unlike the `main` or `v1.2` in `app@main` and `app@v1.2`. */
+export const dottedHost = String.raw`(?:[\w.-]+\.[a-z]{2,}|\d+(?:\.\d+){3})(?!\.?[\w-])`;
 const passwordText = String.raw`[^\s@"',]{1,200}`;
 /** Digits before a `/` are a port, as in `https://host:8443/app@main`, unless a host follows the `@`. */
 const notAPort = String.raw`(?:(?!\d+[/?#,])|(?=${passwordText}@${dottedHost}))`;

@@ -1,9 +1,8 @@
-import { isReference } from "../../talos/references/find-references.ts";
+import { isReference, resolvesFromGit } from "../../talos/references/find-references.ts";
 import { type ConfigNode, childrenOf, type ScalarNode } from "../../talos/tree/config-node.ts";
 import type { MachineConfig } from "../../talos/tree/machine-config.ts";
 import { Secret } from "../../talos/tree/secret.ts";
 import type { SubtreeCache } from "../../talos/tree/subtree-cache.ts";
-import { resolvesFromGit } from "../limit-guesses.ts";
 import { documentPlace, namingKeys, type Place, placeBelow, placeholderKind, visitPlaces } from "./classify-path.ts";
 import { valueKey } from "./config-sources.ts";
 import type { KnownSecrets } from "./known-secrets.ts";

@@ -10,6 +10,7 @@
  *
  * The text must start with the URL's scheme, or with a login. `find-shapes.ts` searches all other text.
  */
+import { dottedHost } from "./find-shapes.ts";
 import type { Scrubber } from "./known-secrets.ts";
 import type { ValueMatch } from "./match-values.ts";
 
@@ -50,8 +51,6 @@ const url = new RegExp(`^${scheme}${optionalLogin}${hostAndPath}${optionalQuery}
 
 /** A bracket starts an IPv6 address, and a comma starts the next URL of a list. */
 const user = "[^/?#:[,]*";
-/** A domain or an IPv4 address, unlike the `main` or `v1.2` in `app@main` and `app@v1.2`. */
-export const dottedHost = String.raw`(?:[\w.-]+\.[a-z]{2,}|\d+(?:\.\d+){3})(?!\.?[\w-])`;
 const notAPort = String.raw`(?:(?!\d+[/?#,])|(?=[^@,]*@${dottedHost}))`;
 const unescapedPassword = "[^@/?#]*[/?#][^@]*";
 /**

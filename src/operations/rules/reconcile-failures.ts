@@ -1,4 +1,11 @@
-/** Handles failures in a rollout: start no new work, revert the broken nodes, and then end the rollout. */
+/**
+ * Handles failures in a rollout: start no new work, revert the broken nodes, and then end the rollout.
+ *
+ * It chooses between three actions. Messages call the first two a rollback.
+ * - `revert` restores a node that has failed. Without `isHarm`, it also tests whether the change was the cause.
+ * - `undo` takes the same config off a node that had passed its own verification.
+ * - `watch` verifies a changed node again. If the node fails, it is reverted in the next decision.
+ */
 
 import { revertHint } from "../../health/repair.ts";
 import { isFinal, type Reason } from "../state/operation.ts";
@@ -22,9 +29,10 @@ export function reconcileFailures(scope: RolloutScope, now: number): Decision | 
   if (failures.size === 0 && !isFailing && !isReverting) return undefined;
   if (running.size > 0) return waitForActions;
 
+  // Only a running action can be failing or reverting, so at least one failure has been recorded by now.
+  const [first] = failures.values();
   // A tolerated failure, such as a timeout, is no evidence against the change, and only pauses the operation.
   const serious = new Map([...failures].filter(([name, failure]) => !isTolerated(name, failure, scope)));
-  const [first] = failures.values();
   const areAllTolerated = first !== undefined && serious.size === 0;
   if (!areAllTolerated) return handleEarlierNodes(serious, scope) ?? stop(serious, scope, now);
   // Check the earlier nodes before pausing. The timeout may be due to an earlier node that the change broke.
@@ -58,6 +66,7 @@ function startReverts(nodes: readonly RolloutNode[], scope: RolloutScope): Decis
     return { kind: "revert", node: name, isHarm: failure === undefined || !isTolerated(name, failure, scope) };
   };
 
+  // Either this run's task reboots the runner's node, or an earlier run did and the revert has to reboot it again.
   const endsRunner = (node: RolloutNode) => node.takesRunnerDown || revertRebootsRunner(node, scope);
   // Without a failure in this run, the revert was started by an earlier run.
   const isInterrupted = ({ name }: RolloutNode) => !state.failures.has(name);

@@ -114,3 +114,8 @@ function withoutVals(written: string, schemes: readonly string[]): string {
   if (isOnePassword) return written.slice("ref+".length).replaceAll("%20", " ");
   return written.startsWith("ref+env://") ? written.slice("ref+".length) : written;
 }
+
+/** Checks whether a secret reference takes its value from the repository, so that a pull request controls the value. */
+export function resolvesFromGit(reference: string): boolean {
+  return /^(ref\+)?(sops|echo|file):/.test(reference);
+}

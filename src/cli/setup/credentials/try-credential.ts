@@ -4,13 +4,13 @@ import { createSecretStores } from "../../../adapters/secret-stores/create-secre
 import { onlyTracked } from "../../../adapters/workspace/tracked-files.ts";
 import { type Cluster, defaultSettingsPath, type SecretSettings } from "../../../desired/cluster/cluster.ts";
 import { credentialsOf, storeCredentials } from "../../../desired/cluster/runner-needs.ts";
-import { opInject } from "../../../desired/layouts/propose-secrets.ts";
 import { lookUpReferences } from "../../../desired/secrets/look-up-references.ts";
 import { collectReferences } from "../../../desired/secrets/resolve-secrets.ts";
 import type { SecretStore } from "../../../desired/secrets/secret-store.ts";
 import { listIdentities } from "../../../desired/sops/decrypt-sops.ts";
 import { openSopsStore } from "../../../open-cluster.ts";
 import { UserError } from "../../../shared/errors.ts";
+import { opInject } from "../../../shared/op-inject.ts";
 import type { CommandCall } from "../../terminal/command.ts";
 import type { SetupLayout } from "../plan-settings.ts";
 import type { SetupState } from "../setup-state.ts";

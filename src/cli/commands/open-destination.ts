@@ -6,9 +6,9 @@ import { proposeFiles } from "../../adapters/github/setup-pull-request.ts";
 import { writeFileAtomically } from "../../adapters/workspace/write-file.ts";
 import { systemErrorCode, UserError } from "../../shared/errors.ts";
 import { openGitHub } from "../doctor/open-github.ts";
+import type { Conversion } from "../migrate/prove.ts";
 import type { CommandCall } from "../terminal/command.ts";
 import { openRepository, type Repository } from "../terminal/open-repository.ts";
-import type { Conversion } from "./prove.ts";
 
 /** The repository to convert: the working tree, or the default branch with `--pull-request`. */
 interface Destination extends Repository {
