@@ -22,8 +22,11 @@ export interface PendingPush {
   readonly name: string;
   /** The commit that has the push's sync check. */
   readonly sha: string;
-  /** `waits` means that the sync starts automatically. In the other states, a user has been notified. */
-  readonly state: "waits" | "asks" | "blocked" | "failed";
+  /**
+   * `waits` means that the sync starts automatically. `was-suspended` means that the push's check still reports a
+   * suspension that has ended. In the other states, a user has been notified.
+   */
+  readonly state: "waits" | "asks" | "blocked" | "failed" | "was-suspended";
 }
 
 /** Why a node differs from Git. `isNews` means that nobody was notified, and no automatic sync will fix it. */
@@ -58,11 +61,11 @@ export function pendingOperation(
   return { record, text, state: stateOf(record) === "cancelled" ? "ended" : "stuck" };
 }
 
-/** Checks whether the push failed or required approval, and can be considered resolved once the nodes match Git. */
+/** Checks whether the push ended without a sync, and can be considered resolved once the nodes match Git. */
 export function resolvesWhenInSync({ push, lock }: SyncState): boolean {
   // Matching Git isn't enough while a journal remains: an operation can fail after changing its last node.
   const isIdle = lock?.kind === "free" && (lock.record === undefined || lock.record.status.kind === "discarded");
-  return isIdle && (push?.state === "asks" || push?.state === "failed");
+  return isIdle && push !== undefined && ["asks", "failed", "was-suspended"].includes(push.state);
 }
 
 /** Returns the journal, whoever holds the lock. */

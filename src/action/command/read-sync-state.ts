@@ -111,8 +111,8 @@ async function readPendingPush(
   if (check && journal && isFullSyncApprovedAfter(journal, check.at)) return undefined;
 
   // These outcomes are final but still require action, so they must come before the test of `unfinishedPush`.
-  // A push that arrived during a suspension needs a command, just like a push that required approval.
-  if (check?.state === "asked" || check?.state === "suspended") return { ...subject, state: "asks" };
+  if (check?.state === "asked") return { ...subject, state: "asks" };
+  if (check?.state === "suspended") return { ...subject, state: "was-suspended" };
   if (check?.state === "failed") return { ...subject, state: "failed" };
   if (unfinishedPush === undefined) return undefined;
 

@@ -265,7 +265,7 @@ async function diffClusters(selection: Selection, optionsFor: (cluster: string) 
     const isDrift = options.purpose === "drift";
     if ((isDrift || isWholeDefaultBranch) && connector.hasTalosconfig) {
       const { reportDrift } = await import("./report-drift.ts");
-      await reportDrift(published, { ...target, cluster, selectors, notifiesUsers: isDrift }, job);
+      await reportDrift(published, { ...target, cluster, notifiesUsers: isDrift }, job);
     }
     if (isDrift && published.kind === "planned") {
       const { followUp } = await import("./follow-up.ts");

@@ -7,7 +7,6 @@ import type { Cluster } from "../../desired/cluster/cluster.ts";
 import type { SafeNodeDiff } from "../../diff/redaction/redacted.ts";
 import type { Availability } from "../../health/assess-availability.ts";
 import { planSync } from "../../operations/on-merge/plan-sync.ts";
-import { selectsAll } from "../../plan/open-revision.ts";
 import { aboutCluster } from "../../report/complete-hint.ts";
 import { wasNotifiedAbout } from "../../report/dashboard/render-dashboard.ts";
 import { describeUnreachableNodes, renderDrift } from "../../report/notice/describe-drift.ts";
@@ -34,7 +33,6 @@ interface Comparison {
   readonly sha: string;
   /** The head of the default branch. */
   readonly settingsSha: string;
-  readonly selectors: readonly string[];
   /** Whether to notify users. Only the scheduled check does: otherwise a user is watching, or gets a sync's notice. */
   readonly notifiesUsers: boolean;
 }
@@ -45,10 +43,9 @@ type PlannedDiff = Extract<ClusterDiff, { readonly kind: "planned" }>;
 export async function reportDrift(diff: ClusterDiff, comparison: Comparison, job: Job): Promise<void> {
   const { cluster } = comparison;
   const isDefaultBranch = comparison.sha === comparison.settingsSha;
-  const updatesGitSection = isDefaultBranch && selectsAll(cluster, comparison.selectors);
   if (comparison.notifiesUsers && diff.failure)
     await markNotifiedIfPushIsBlocked(comparison, job).catch(ignoreUserError);
-  if (diff.kind === "failed") return updatesGitSection ? noteFailedDiff(cluster, diff.error, job) : undefined;
+  if (diff.kind === "failed") return isDefaultBranch ? noteFailedDiff(cluster, diff.error, job) : undefined;
 
   const { safe } = diff.result;
   if (safe.mode === "offline") return;
@@ -59,7 +56,10 @@ export async function reportDrift(diff: ClusterDiff, comparison: Comparison, job
   const found = needsReasons ? await readExplanations(diff, comparison, job).catch(ignoreUserError) : undefined;
   const explanations = found ?? noExplanations;
   const differences = explainDifferences(differing, explanations);
-  if (updatesGitSection && diff.showsDetails) noteDiff(cluster, { plan: safe, drift: diff.drift, differences }, job);
+  // A check of only some nodes can show that the cluster has drifted, but not that it is in sync.
+  const isConclusive = differing.length > 0 || listUnselected(safe.nodes, cluster).length === 0;
+  if (isDefaultBranch && isConclusive && diff.showsDetails)
+    noteDiff(cluster, { plan: safe, drift: diff.drift, differences }, job);
 
   // Ignore errors, because some jobs aren't allowed to write issues and checks.
   if (isDefaultBranch) await resolveProblems(safe.nodes, comparison, job).catch(ignoreUserError);
@@ -234,6 +234,9 @@ async function reportUnreachable(nodes: readonly string[], { cluster, sha }: Com
 /** Resolves the notice about unreachable nodes and its alert, unless the notice on GitHub lists an unselected node. */
 async function resolveUnreachableNotice(unselected: readonly string[], cluster: Cluster, job: Job): Promise<void> {
   if (unselected.length > 0) {
+    // The notice only lists the latest outage. The dashboard also remembers the earlier ones.
+    if ((await listNotifiedNodes(unselected, cluster, job)).length > 0) return;
+
     const problem = problemOf(describeUnreachableNodes([], cluster, { kind: "unknown" }), [cluster]);
     const resolution = { ...problem, nodes: unselected, body: undefined, closingMessage: problem.title };
     const { action } = await postProblem(resolution, job.publisher)(job.repository.github, job.repository);
@@ -268,7 +271,7 @@ export async function compareAgain(job: Job): Promise<void> {
     const request = { ...selection, cluster, seeksDrift: true };
     try {
       const diff = presentDiff(await diffCluster(request, repository, connector, publisher.log), inputs, publisher);
-      await reportDrift(diff, { ...request, ...selection.target, notifiesUsers: false }, job);
+      await reportDrift(diff, { ...selection.target, cluster, notifiesUsers: false }, job);
     } catch (error) {
       if (!(error instanceof UserError)) throw error;
       noteFailedDiff(cluster, error, job);

@@ -1,13 +1,14 @@
-/** A PEM block. A truncated block extends to the end of the text. */
+/** Matches a PEM block with any content, which hides the most. A truncated block extends to the end of the text. */
 export const pem = /-----BEGIN ([A-Z0-9 ]+)-----[\s\S]*?(?:-----END [A-Z0-9 ]+-----|$)/g;
 /** Whitespace, or `\n` as it is written in a quoted string. */
 const gap = String.raw`(?:\s|\\n)+`;
 const pemLine = `${gap}[A-Za-z0-9+/=]{16,}`;
 /** An optional short line, an optional PGP checksum, and the closing line. */
 const pemEnd = `${gap}(?:[A-Za-z0-9+/=]{1,15}${gap})?(?:=[A-Za-z0-9+/]{4}${gap})?-----END [A-Z0-9 ]+-----`;
-/** Like `pem`, but the match ends at the first text that isn't base64. */
+/** Like `pem`, but the match ends at the first text that isn't base64, so that it can't hide code from a reviewer. */
 export const strictPem = new RegExp(`-----BEGIN ([A-Z0-9 ]+)-----(?:${pemLine})*(?:${pemEnd})?`, "g");
 
+/** A little less than the usual 64 characters. */
 const minPemLineLength = 56;
 
 /** Checks for a complete PEM block, in which only the last line is short. A trailing PGP checksum is ignored. */

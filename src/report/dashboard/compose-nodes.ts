@@ -96,7 +96,9 @@ function describeHealth(report: Report, context: NodesContext): string | undefin
   return statusLine("unhealthy", `${line} ${advise("Comment `health` to see why.", context)}`);
 }
 
-function describePush({ name, sha, state }: PendingPush, { repositoryUrl }: NodesContext): string {
+function describePush({ name, sha, state }: PendingPush, { repositoryUrl }: NodesContext): string | undefined {
+  if (state === "was-suspended") return undefined;
+
   const checks = repositoryUrl && `${repositoryUrl}/commit/${sha}/checks`;
   return statusLine(state, `The sync of ${name} ${link(statuses[state].phrase, checks)}.`);
 }

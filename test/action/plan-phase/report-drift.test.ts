@@ -30,7 +30,7 @@ it.each([
     connector: { ...opened.connector, withCluster: (_cluster, _files, work) => work(Object(ports), Object({})) },
   };
   const notify = vi.spyOn(job.publisher, "notify");
-  const comparison = { cluster, sha, settingsSha: sha, selectors: ["all"], notifiesUsers: true };
+  const comparison = { cluster, sha, settingsSha: sha, notifiesUsers: true };
   // Only the plan is read from the diff.
   await reportDrift({ kind: "planned", result } as unknown as ClusterDiff, comparison, job);
 
@@ -40,6 +40,7 @@ it.each([
 it.each([
   { nodes: "all", branch: "main", resolves: true, sections: { git: expect.any(String), told: "" } },
   { nodes: "controlplane", branch: "main", resolves: true, sections: { told: "" } },
+  { nodes: "controlplane w1", branch: "main", resolves: true, sections: { git: expect.any(String), told: "" } },
   { nodes: "w1", branch: "main", resolves: false, sections: { told: "<!-- m2 -->" } },
   { nodes: "all", branch: "change", resolves: false, sections: undefined },
 ])(
@@ -62,7 +63,7 @@ it.each([
     } = job;
     const check = async (selector: string, settingsSha: string) => {
       const diff = { kind: "planned", showsDetails: true, drift: "clean", result: await prepare(`sync ${selector}`) };
-      await reportDrift(Object(diff), { cluster, sha, settingsSha, selectors: [selector], notifiesUsers: true }, job);
+      await reportDrift(Object(diff), { cluster, sha, settingsSha, notifiesUsers: true }, job);
       return publisher.dashboardSections.get(cluster.name);
     };
 

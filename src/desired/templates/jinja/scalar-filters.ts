@@ -23,6 +23,7 @@ import {
   MarkupText,
   mapEntries,
   requireNoSecret,
+  secretReferencesIn,
   textOf,
   type Value,
 } from "./values.ts";
@@ -56,8 +57,8 @@ function textFilter(change: (text: string, args: Arguments) => string): Filter {
   return (value, args) => {
     const text = args.text(value);
     const changed = change(text, args);
-    // Only the whitespace around a secret reference may change.
-    if (changed.trim() !== text.trim()) requireNoSecret(text);
+    // Only the text around a secret reference may change.
+    if (secretReferencesIn(text).some((reference) => !changed.includes(reference))) requireNoSecret(text);
     return keepSafety(value, changed);
   };
 }
@@ -163,7 +164,11 @@ function join(value: Value, args: Arguments): Value {
 function replace(value: Value, args: Arguments): Value {
   const [from, to] = [args.required(), args.required()];
   return combine([value, from, to], args, (print) =>
-    joinTexts(splitAt(print(stringify(value, args)), args.text(from)), print(stringify(to, args)), args.meter),
+    joinTexts(
+      splitAt(print(requireNoSecret(stringify(value, args))), args.text(from)),
+      print(stringify(to, args)),
+      args.meter,
+    ),
   );
 }
 
@@ -214,7 +219,9 @@ function splitAt(text: string, separator: string): string[] {
 function title(value: Value, args: Arguments): Value {
   const asciiPunctuation = /[!-/:-@[-`{-~]/;
   const startsWord = (before = " ") => whitespace.test(before) || asciiPunctuation.test(before);
-  return [...args.text(value)]
+  const text = args.text(value);
+  requireNoSecret(text);
+  return [...text]
     .map((letter, index, letters) => (startsWord(letters[index - 1]) ? letter.toUpperCase() : letter.toLowerCase()))
     .join("");
 }

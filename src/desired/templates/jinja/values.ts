@@ -132,12 +132,15 @@ export function itemsOf(value: Value): List {
  */
 export function requireNoSecret(value: Value): Value {
   const text = textOf(value) ?? "";
-  const hasReference = !text.includes("\n") && /ref\+op:\/\/[\w./%-]+\+/.test(text);
+  const hasReference = !text.includes("\n") && secretReferencesIn(text).length > 0;
   if (!hasReference) return value;
 
   const hint = "Print the variable as it is, and store it in 1Password in the form that the config needs.";
   throw new TemplateError("it uses a secret in an expression, but secrets are resolved only after rendering", hint);
 }
+
+/** Lists the secret references from an env file, such as `ref+op://home/nas/host+`. */
+export const secretReferencesIn = (text: string): readonly string[] => text.match(/ref\+op:\/\/[\w./%-]+\+/g) ?? [];
 
 /** Throws a type error that names the value's kind, but never its content. */
 export function wrongType(expected: string, value: Value): never {

@@ -42,7 +42,8 @@ export function listOlderTrustds(
     if (version !== undefined) return hasOldTrustd(version);
     // An unreachable node could come back with any version. But `bootstrap` and `restore` install new workers together
     // with a control plane that has no version yet.
-    return live !== undefined && observed.reading.kind === "problem";
+    const isRebuild = live === undefined && observation.kubernetes.kind !== "read";
+    return !isRebuild && observed.reading.kind === "problem";
   };
   return observation.nodes
     .filter((one) => one.node.role === "controlplane" && mayHaveOldTrustd(one))
