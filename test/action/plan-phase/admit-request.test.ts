@@ -154,6 +154,11 @@ describe("admitRequest()", () => {
       ({ dispatch, comment, world }) =>
         dispatch(comment.id, { actor: world.addUser("github-actions[bot]", { type: "Bot" }) }),
     ],
+    [
+      "an App's run that isn't a dispatch",
+      "request_unknown",
+      ({ dispatch, comment }) => dispatch(comment.id, { event: "push" }),
+    ],
     ["a title without the ID", "request_unknown", ({ dispatch, comment }) => dispatch(comment.id, { title: "Talos" })],
     [
       "another workflow",

@@ -108,6 +108,22 @@ describe("/talos approve", () => {
     expect(results.map(({ operation }) => operation?.command)).toEqual([command, undefined]);
   });
 
+  it("takes no decision from a re-run", async () => {
+    const { answer, approve, openJob, say } = await startPlan();
+    for (const decision of [say("bob", "reject"), approve()]) {
+      expect(await answer(decision, openJob({ GITHUB_RUN_ATTEMPT: "2" }))).toEqual(refusal("rerun_refused"));
+    }
+  });
+
+  it("refuses a plan whose request is on another pull request", async () => {
+    const { answer, approve, world, repository, issue, request } = await startPlan();
+    world.push(repository, "other", { "x.yaml": "1" });
+    const other = world.openPullRequest({ base: repository, branch: "other", author: "alice" });
+    other.comments.push(...issue.comments.splice(issue.comments.indexOf(request), 1));
+
+    expect(await answer(approve())).toEqual(refusal("comment_changed"));
+  });
+
   it("accepts the right ID after a mistyped one", async () => {
     const { answer, approve, say, id } = await startPlan();
     expect(await answer(say("bob", `approve ${id.slice(0, 8).padEnd(32, "0")}`))).toEqual(refusal("plan_changed"));
