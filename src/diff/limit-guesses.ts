@@ -1,3 +1,9 @@
+/**
+ * Prevents a pull request from using diffs to guess secrets.
+ *
+ * Any value that a pull request adds (a *proposal*) may be a guess at a secret, and a match with a live value would
+ * confirm the guess. A proposal is therefore only compared with a value that it replaces, and never searched for.
+ */
 import { type ConfigNode, mapScalars, type ScalarNode, scalarsOf } from "../talos/tree/config-node.ts";
 import type { MachineConfig } from "../talos/tree/machine-config.ts";
 

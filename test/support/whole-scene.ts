@@ -1,3 +1,7 @@
+/**
+ * The end-to-end setup: the bot's bundle in its own process, webhooks over HTTP, runners that run the shipped workflows
+ * with the action's bundle, and simulated nodes.
+ */
 import { setTimeout } from "node:timers/promises";
 import { expect } from "vitest";
 import { letTimePass } from "../../playground/playground-repository.ts";

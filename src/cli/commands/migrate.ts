@@ -17,9 +17,9 @@ import { type Conversion, type NodeProof, prove, withWrites } from "../migrate/p
 import { convertTalhelper } from "../migrate/talhelper/convert-talhelper.ts";
 import type { CommandCall, ExitCode } from "../terminal/command.ts";
 import { confirmBranch } from "../terminal/confirm-branch.ts";
-import { openDestination } from "./open-destination.ts";
 import { clusterOptions, type Repository, readCluster, settingsPath } from "../terminal/open-repository.ts";
 import { formatNote, showNotes } from "../terminal/show-error.ts";
+import { openDestination } from "./open-destination.ts";
 
 /**
  * Migrates the configs. `prove` verifies the conversion by comparing each node's config before and after.

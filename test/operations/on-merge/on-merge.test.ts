@@ -140,15 +140,18 @@ describe("a merge", () => {
     expect([pull.notice, upgraded(scene)]).toEqual([{ kind }, nodes]);
   });
 
-  it("doesn't approve a change that its plan didn't show, because the nodes had it then", async () => {
+  it.each([
+    { field: "machine.certSANs", trial: { names: ["unseen"] } },
+    { field: "machine.sysctls", trial: { sysctl: 2 } },
+  ])("doesn't approve $field if its plan didn't show it, because the nodes had it then", async ({ field, trial }) => {
     const scene = await mergeScene(oneNode);
-    await scene.command("sync", { names: ["unseen"] });
+    await scene.command("sync", trial);
     const pull = await scene.open({ names: ["unseen"], sysctl: 2 });
     await scene.command("sync");
 
     scene.merge(pull);
     await scene.run();
-    expect(pull).toMatchObject(asked("also change machine.certSANs"));
+    expect(pull).toMatchObject(asked(`also change ${field}`));
   });
 
   it("approves the rest of its plan after a trial on one node", async () => {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { formatReceipt, openSigner, readReceipt } from "../../../src/operations/on-merge/signatures.ts";
+import { formatReceipt, listShown, openSigner, readReceipt } from "../../../src/operations/on-merge/signatures.ts";
 import type { MapNode } from "../../../src/talos/tree/config-node.ts";
 import { Secret } from "../../../src/talos/tree/secret.ts";
 
@@ -36,6 +36,10 @@ describe("the receipt of a plan", () => {
   const subject = { cluster: "main", pullRequest: 1, headSha: "a" };
   const shown = { at: 1_000, ids: ["c", "d"] };
   const text = `Summary\n${formatReceipt(shown, subject, signerFor())}`;
+
+  it("covers no change to a node whose config on the default branch is unknown", () => {
+    expect(listShown(configsFor(), signerFor())).toEqual([]);
+  });
 
   it("survives GitHub's changes to white space", () => {
     expect(readReceipt(`${text}\r\n`, subject, signerFor())).toEqual({ ...shown, matches: true });
