@@ -27,8 +27,8 @@ var __commonJS = (cb, mod) => function __require2() {
   }
 };
 var __export = (target, all) => {
-  for (var name3 in all)
-    __defProp(target, name3, { get: all[name3], enumerable: true });
+  for (var name2 in all)
+    __defProp(target, name2, { get: all[name2], enumerable: true });
 };
 var __copyProps = (to, from, except, desc) => {
   if (from && typeof from === "object" || typeof from === "function") {
@@ -359,8 +359,8 @@ async function openTunnel(url3, target, limitMs) {
   if (proxy2 === void 0) throw new ProxyRefusedError("the proxy's address isn't a valid http, https or socks5 URL");
   const socket = dial(proxy2);
   const timeout = Promise.withResolvers();
-  const silent = `the proxy ${proxy2.label} didn't open a connection within ${limitMs / 1e3} s`;
-  const timer = setTimeout(() => timeout.reject(new SilentProxyError(silent)), limitMs);
+  const timeoutMessage = `the proxy ${proxy2.label} didn't open a connection within ${limitMs / 1e3} s`;
+  const timer = setTimeout(() => timeout.reject(new SilentProxyError(timeoutMessage)), limitMs);
   try {
     await Promise.race([handshake(socket, proxy2, target), timeout.promise]);
     return socket;
@@ -795,7 +795,7 @@ function newError(Definition) {
   return new Definition();
 }
 // @__NO_SIDE_EFFECTS__
-function $constructor(name3, initializer2, proto, params) {
+function $constructor(name2, initializer2, proto, params) {
   const zodProto = {};
   function Internals(def) {
     this.def = def;
@@ -813,10 +813,10 @@ function $constructor(name3, initializer2, proto, params) {
       } finally {
         _zodDesc.value = void 0;
       }
-    } else if (inst._zod.traits.has(name3)) {
+    } else if (inst._zod.traits.has(name2)) {
       return;
     }
-    inst._zod.traits.add(name3);
+    inst._zod.traits.add(name2);
     initializer2(inst, def);
     if (initialized) {
       const own2 = Object.getPrototypeOf(inst);
@@ -842,7 +842,7 @@ function $constructor(name3, initializer2, proto, params) {
   const Parent = params?.Parent ?? Object;
   class Definition extends Parent {
   }
-  Object.defineProperty(Definition, "name", { value: name3 });
+  Object.defineProperty(Definition, "name", { value: name2 });
   function _(def) {
     const inst = params?.Parent ? newError(Definition) : this;
     init2(inst, def);
@@ -863,10 +863,10 @@ function $constructor(name3, initializer2, proto, params) {
     value: (inst) => {
       if (params?.Parent && inst instanceof params.Parent)
         return true;
-      return inst?._zod?.traits?.has(name3);
+      return inst?._zod?.traits?.has(name2);
     }
   });
-  Object.defineProperty(_, "name", { value: name3 });
+  Object.defineProperty(_, "name", { value: name2 });
   return _;
 }
 function config(newConfig) {
@@ -886,8 +886,8 @@ var init_core = __esm({
       }
     };
     $ZodEncodeError = class extends Error {
-      constructor(name3) {
-        super(`Encountered unidirectional transform during encode: ${name3}`);
+      constructor(name2) {
+        super(`Encountered unidirectional transform during encode: ${name2}`);
         this.name = "ZodEncodeError";
       }
     };
@@ -1256,7 +1256,7 @@ function capSize(inst, size) {
   if (!caps.length)
     return;
   const cap = Math.min(...caps.map((c) => c[0]));
-  const parse7 = inst._zod.parse;
+  const parse6 = inst._zod.parse;
   inst._zod.parse = (payload, ctx) => {
     const n = size(payload.value);
     if (n > cap && !ctx?.skipChecks && ctx?.direction !== "backward") {
@@ -1270,7 +1270,7 @@ function capSize(inst, size) {
         }
       }
     }
-    return parse7(payload, ctx);
+    return parse6(payload, ctx);
   };
 }
 function handleArrayResult(result, final, index) {
@@ -2814,7 +2814,7 @@ var init_network = __esm({
 
 // src/shared/plain-text.ts
 function visibleText(text3) {
-  return text3.replaceAll("\r\n", "\n").toWellFormed().replace(hidden, (character) => `\\u{${character.codePointAt(0)?.toString(16)}}`);
+  return text3.replaceAll("\r\n", "\n").toWellFormed().replace(invisibleCharacters, (character) => `\\u{${character.codePointAt(0)?.toString(16)}}`);
 }
 function logText(text3) {
   return visibleText(text3).replace(/(^|\s):(?=:[^\n]*?::)/g, "$1\\u{3a}").replace(/##(?=\[)/g, "#\\u{23}");
@@ -2830,39 +2830,39 @@ function firstFew(items, max) {
   return items.length > max + 1 ? items.slice(0, max) : items;
 }
 function shortList(items, max, separator = ", ") {
-  const shown3 = firstFew(items, max);
-  return shown3.join(separator) + (shown3.length < items.length ? ` and ${items.length - shown3.length} more` : "");
+  const shown2 = firstFew(items, max);
+  return shown2.join(separator) + (shown2.length < items.length ? ` and ${items.length - shown2.length} more` : "");
 }
 function underlineWord(line, { offset, length }) {
-  const start = offset > around.total - around.before ? offset - around.before : 0;
-  const cut = line.slice(start, start + around.total);
-  const before = `${start > 0 ? "\u2026" : ""}${shown(line.slice(start, offset))}`;
-  const word3 = shown(line.slice(offset, Math.min(offset + length, start + around.total)));
-  const after = shown(cut.slice(offset + length - start));
-  const more = start + around.total < line.length ? "\u2026" : "";
-  const mark2 = " ".repeat([...before].length) + "^".repeat(Math.max(1, [...word3].length));
-  return [`${before}${word3}${after}${more}`.trimEnd(), mark2].join("\n");
+  const start = offset > excerptLength.total - excerptLength.before ? offset - excerptLength.before : 0;
+  const excerpt = line.slice(start, start + excerptLength.total);
+  const before = `${start > 0 ? "\u2026" : ""}${visibleOnOneLine(line.slice(start, offset))}`;
+  const word = visibleOnOneLine(line.slice(offset, Math.min(offset + length, start + excerptLength.total)));
+  const after = visibleOnOneLine(excerpt.slice(offset + length - start));
+  const ellipsis = start + excerptLength.total < line.length ? "\u2026" : "";
+  const mark2 = " ".repeat([...before].length) + "^".repeat(Math.max(1, [...word].length));
+  return [`${before}${word}${after}${ellipsis}`.trimEnd(), mark2].join("\n");
 }
-function shown(text3) {
+function visibleOnOneLine(text3) {
   return visibleText(text3).replace(/[\n\t]/g, " ");
 }
 function shorten(text3, maxLength2) {
   const line = singleLine(visibleText(text3));
   return line.length <= maxLength2 ? line : `${line.slice(0, maxLength2 - 1).toWellFormed()}\u2026`;
 }
-var hidden, around;
+var invisibleCharacters, excerptLength;
 var init_plain_text = __esm({
   "src/shared/plain-text.ts"() {
     "use strict";
-    hidden = new RegExp("[\\p{Cf}\\u2028\\u2029\\u115f\\u1160\\u3164\\uffa0]|(?![\\n\\t])\\p{Cc}", "gu");
-    around = { before: 40, total: 100 };
+    invisibleCharacters = new RegExp("[\\p{Cf}\\u2028\\u2029\\u115f\\u1160\\u3164\\uffa0]|(?![\\n\\t])\\p{Cc}", "gu");
+    excerptLength = { before: 40, total: 100 };
   }
 });
 
 // src/shared/untrusted-json.ts
-function field(body, name3) {
+function field(body, name2) {
   if (typeof body !== "object" || body === null) return void 0;
-  return Object.hasOwn(body, name3) ? Reflect.get(body, name3) : void 0;
+  return Object.hasOwn(body, name2) ? Reflect.get(body, name2) : void 0;
 }
 function fieldsOf(value) {
   return typeof value === "object" && !Array.isArray(value) ? Object(value) : {};
@@ -2875,8 +2875,8 @@ var init_untrusted_json = __esm({
 
 // src/adapters/github/describe-request.ts
 function describeRequestError(error) {
-  const { name: name3, request: request3, response, cause } = fieldsOf(error);
-  if (name3 === "GraphqlResponseError") return describeGraphqlErrors(response);
+  const { name: name2, request: request3, response, cause } = fieldsOf(error);
+  if (name2 === "GraphqlResponseError") return describeGraphqlErrors(response);
   const { method, url: url3 } = fieldsOf(request3);
   if (typeof method !== "string" || typeof url3 !== "string") return void 0;
   const { status, data } = fieldsOf(response);
@@ -2891,12 +2891,13 @@ function describeResponse(call, status, body) {
   return [`${call} returned ${status}`, quoteMessage(messageOf(body))].filter(Boolean).join(": ");
 }
 function quoteMessage(message) {
-  const line = singleLine(message.slice(0, 1e4)).replace(tokenPattern, "***").replace(/\/\/[^\s/]+@/g, "//***@").replace(/\?[\w-]+=\S+/g, "?***");
+  const line = singleLine(message.slice(0, 1e4)).replace(tokenPattern, "***").replace(urlLoginPattern, "//***@").replace(urlQueryPattern, "?***");
   if (line.length <= maxQuoteLength) return logText(line).replace(/\.$/, "");
   return `${logText(line.slice(0, line.lastIndexOf(" ", maxQuoteLength) + 1))}\u2026`;
 }
 function pathOf(url3) {
-  const path5 = url3.replace(/^\w+:\/\/[^/]*|\?.*/g, "");
+  const originOrQuery = /^\w+:\/\/[^/]*|\?.*/g;
+  const path5 = url3.replace(originOrQuery, "");
   return quoteMessage(path5.replace(/(?<=\/app-manifests\/)[^/]+/, "{code}").replace(/[0-9a-f]{40,}/g, "{sha}"));
 }
 function messageOf(body) {
@@ -2915,7 +2916,7 @@ function detailOf(entry) {
 function joinStrings(parts, separator) {
   return parts.filter((part) => typeof part === "string" && part !== "").join(separator);
 }
-var requestTimeoutMs, tokenPattern, maxQuoteLength;
+var requestTimeoutMs, tokenPattern, urlLoginPattern, urlQueryPattern, maxQuoteLength;
 var init_describe_request = __esm({
   "src/adapters/github/describe-request.ts"() {
     "use strict";
@@ -2924,6 +2925,8 @@ var init_describe_request = __esm({
     init_untrusted_json();
     requestTimeoutMs = 3e4;
     tokenPattern = /\bgh[a-z]_[\w.-]{16,}|\bgithub_pat_\w{16,}|\beyJ[\w-]{8,}\.[\w-]{8,}\.[\w-]{8,}/g;
+    urlLoginPattern = /\/\/[^\s/]+@/g;
+    urlQueryPattern = /\?[\w-]+=\S+/g;
     maxQuoteLength = 300;
   }
 });
@@ -2949,16 +2952,16 @@ function ignoreStatus(...statuses) {
   };
 }
 function failureStatus(error) {
-  return answerOf(error)?.status;
+  return responseOf(error)?.status;
 }
 function isRefused(error) {
   const cause = error instanceof UserError ? error.cause : error;
-  return answerOf(cause) !== void 0 && !isUnavailable(cause);
+  return responseOf(cause) !== void 0 && !isUnavailable(cause);
 }
 function isUnavailable(error) {
-  const answer2 = answerOf(error);
-  if (answer2 === void 0) return error instanceof Error && isNetworkFailure(error.cause);
-  return isOutageStatus(answer2.status) || answer2.status === 403 && isRateLimit(answer2);
+  const response = responseOf(error);
+  if (response === void 0) return error instanceof Error && isNetworkFailure(error.cause);
+  return isOutageStatus(response.status) || response.status === 403 && isRateLimit(response);
 }
 function failureReason(error, needs) {
   const reason = describeRequestError(error) ?? `unexpected ${error instanceof Error ? error.name : "error"}`;
@@ -2974,14 +2977,14 @@ function lacksPermission(error) {
   return String(error).includes("Resource not accessible");
 }
 function acceptedPermissions(error) {
-  const accepted = answerOf(error)?.headers["x-accepted-github-permissions"];
+  const accepted = responseOf(error)?.headers["x-accepted-github-permissions"];
   if (typeof accepted !== "string" || !/^[a-z_=;, ]{1,200}$/.test(accepted)) return void 0;
   return accepted.replaceAll("=", ": ").replaceAll("_", "-").replaceAll("; ", " or ");
 }
-function isRateLimit(answer2) {
-  return answer2?.headers["x-ratelimit-remaining"] === "0" || answer2?.headers["retry-after"] !== void 0;
+function isRateLimit(response) {
+  return response?.headers["x-ratelimit-remaining"] === "0" || response?.headers["retry-after"] !== void 0;
 }
-function answerOf(error) {
+function responseOf(error) {
   if (!(error instanceof Error) || !("response" in error) || !("status" in error)) return void 0;
   const { response, status } = error;
   if (typeof status !== "number" || typeof response !== "object" || response === null) return void 0;
@@ -3007,7 +3010,8 @@ function memoize(compute) {
   let totalLength = 0;
   return (text3) => {
     const result = results.get(text3) ?? compute(text3);
-    if (!results.delete(text3)) totalLength += text3.length;
+    const wasCached = results.delete(text3);
+    if (!wasCached) totalLength += text3.length;
     results.set(text3, result);
     for (const oldest of results.keys()) {
       if (results.size <= maxEntries && totalLength <= maxTotalLength) break;
@@ -3028,6 +3032,1791 @@ var init_memoize = __esm({
     "use strict";
     maxEntries = 256;
     maxTotalLength = 1024 * 1024;
+  }
+});
+
+// src/shared/init-hints.ts
+var movedFileHint;
+var init_init_hints = __esm({
+  "src/shared/init-hints.ts"() {
+    "use strict";
+    movedFileHint = "If the Talos files have moved, run `talos-chatops init` to update the settings.";
+  }
+});
+
+// src/chatops/command.ts
+var rebootModes, stageNames;
+var init_command = __esm({
+  "src/chatops/command.ts"() {
+    "use strict";
+    rebootModes = ["default", "powercycle"];
+    stageNames = [
+      "talos",
+      "kubernetes",
+      "kubeconfig",
+      "wait",
+      "namespaces",
+      "resources",
+      "crds",
+      "apps",
+      "flux"
+    ];
+  }
+});
+
+// src/chatops/control-commands.ts
+var sources, lockCommands, plan, approvalCommands;
+var init_control_commands = __esm({
+  "src/chatops/control-commands.ts"() {
+    "use strict";
+    sources = ["comment", "cli", "dispatch"];
+    lockCommands = {
+      lock: {
+        name: "lock",
+        aliases: [],
+        risk: "change",
+        usesCommit: false,
+        sources,
+        args: [],
+        flags: [
+          {
+            name: "reason",
+            field: "reason",
+            value: { kind: "text" },
+            description: "reason, shown to others while the cluster is locked"
+          }
+        ],
+        summary: "lock the cluster against changes",
+        description: "The cluster stays locked until you unlock it. The lock is a Lease in the cluster.",
+        examples: [{ line: 'lock --reason "switch is being replaced"', does: "with a reason" }]
+      },
+      unlock: {
+        name: "unlock",
+        aliases: [],
+        risk: "change",
+        usesCommit: false,
+        sources,
+        args: [],
+        flags: [],
+        summary: "release the cluster lock",
+        description: "Releases a manual lock, or the lock of an interrupted operation.",
+        examples: [{ line: "unlock", does: "allow changes again" }]
+      },
+      continue: {
+        name: "continue",
+        aliases: [],
+        risk: "change",
+        usesCommit: false,
+        sources,
+        args: [],
+        flags: [],
+        summary: "resume an interrupted operation",
+        description: "Checks the state of each node and executes the rest of the approved plan.",
+        examples: [{ line: "continue", does: "resume the last operation" }]
+      },
+      abort: {
+        name: "abort",
+        aliases: ["cancel"],
+        risk: "change",
+        usesCommit: false,
+        sources,
+        args: [],
+        flags: [],
+        summary: "abort a running, paused or failed operation",
+        description: "A running operation stops after the current node or batch, and commands that are already planned don't start. Aborting a failed or paused operation doesn't uncordon its nodes. Use continue to resume later.",
+        examples: [{ line: "abort", does: "stop after this node" }]
+      }
+    };
+    plan = {
+      field: "plan",
+      kind: "plan",
+      required: true,
+      description: "the approval ID from the plan's job summary"
+    };
+    approvalCommands = {
+      approve: {
+        name: "approve",
+        aliases: [],
+        risk: "approval",
+        usesCommit: false,
+        sources: ["comment"],
+        args: [plan],
+        flags: [],
+        summary: "approve another user's plan",
+        description: "Approves a plan that requires approval by comment. You need permission to run the command yourself. You can't approve your own request.",
+        examples: [{ line: "approve 3f9a1c2e77b04d58a6e1c90b52d7f843", does: "approve the plan with this ID" }]
+      },
+      reject: {
+        name: "reject",
+        aliases: [],
+        risk: "approval",
+        usesCommit: false,
+        sources: ["comment"],
+        args: [
+          { ...plan, required: false, description: `${plan.description} (default: all pending plans on the pull request)` }
+        ],
+        flags: [
+          { name: "reason", field: "reason", value: { kind: "text" }, description: "reason, shown to the requester" }
+        ],
+        summary: "reject a pending plan",
+        description: "Rejects a plan that requires approval by comment. You need permission to run the command yourself, but you can always reject your own request.",
+        examples: [
+          { line: 'reject 3f9a1c2e77b04d58a6e1c90b52d7f843 --reason "not before the backup"', does: "with a reason" }
+        ]
+      }
+    };
+  }
+});
+
+// src/chatops/credential-commands.ts
+var credentialCommands;
+var init_credential_commands = __esm({
+  "src/chatops/credential-commands.ts"() {
+    "use strict";
+    credentialCommands = {
+      kubeconfig: {
+        name: "kubeconfig",
+        aliases: [],
+        risk: "change",
+        usesCommit: false,
+        sources: ["cli"],
+        args: [],
+        flags: [],
+        summary: "add the cluster to your kubeconfig, as an admin",
+        description: "Keeps your other clusters and backs up the existing file. Uses a node's address if the cluster endpoint is unreachable.",
+        examples: [{ line: "kubeconfig", does: "merge into $KUBECONFIG or ~/.kube/config" }]
+      },
+      talosconfig: {
+        name: "talosconfig",
+        aliases: [],
+        risk: "change",
+        usesCommit: false,
+        sources: ["cli"],
+        args: [],
+        flags: [
+          {
+            name: "role",
+            field: "roles",
+            value: { kind: "roles" },
+            description: "os:reader, os:operator, os:etcd:backup or os:admin, separated by commas (default: os:reader)"
+          },
+          {
+            name: "hours",
+            field: "hours",
+            value: { kind: "hours" },
+            description: "certificate lifetime in hours (default: 12)"
+          }
+        ],
+        summary: "issue a talosconfig with limited roles and lifetime",
+        description: "A control plane node signs a new certificate. Requires the os:admin role. Talos can't revoke the certificate once it is issued.",
+        examples: [
+          { line: "talosconfig --role os:reader --hours 12", does: "read-only access for today" },
+          { line: "talosconfig --role os:reader,os:etcd:backup --hours 8760", does: "a year of scheduled snapshots" }
+        ]
+      }
+    };
+  }
+});
+
+// src/chatops/maintenance-commands.ts
+var nodes, node, dryRun, acceptDowntime, allow, withoutLock, exclude, drainFlags, rebootMode, confirm, confirmCluster, allSources, sourcesExceptLabels, maintenanceCommands;
+var init_maintenance_commands = __esm({
+  "src/chatops/maintenance-commands.ts"() {
+    "use strict";
+    init_command();
+    nodes = {
+      field: "nodes",
+      kind: "nodes",
+      required: true,
+      description: "names, globs, all, controlplane, workers, <cluster>/<node>"
+    };
+    node = {
+      field: "node",
+      kind: "node",
+      required: true,
+      description: "the name of one node, or <cluster>/<node>"
+    };
+    dryRun = {
+      name: "dry-run",
+      field: "dryRun",
+      value: { kind: "switch", sets: true },
+      description: "show the plan without changing anything"
+    };
+    acceptDowntime = {
+      name: "accept-downtime",
+      field: "acceptDowntime",
+      value: { kind: "switch", sets: true },
+      description: "accept Kubernetes API downtime while the only control plane node is down"
+    };
+    allow = {
+      name: "allow",
+      field: "allow",
+      value: { kind: "risks" },
+      description: "accept the risks listed in the plan, separated by commas"
+    };
+    withoutLock = {
+      name: "without-lock",
+      field: "withoutLock",
+      value: { kind: "switch", sets: true },
+      description: "proceed without the cluster lock if the Kubernetes API is down"
+    };
+    exclude = {
+      name: "exclude",
+      field: "exclude",
+      value: { kind: "workers" },
+      description: "skip these workers and don't wait for them: names or globs, separated by commas"
+    };
+    drainFlags = [
+      {
+        name: "no-drain",
+        field: "noDrain",
+        value: { kind: "switch", sets: true, optional: true },
+        description: "skip the drain: pods stop with their node, regardless of disruption budgets"
+      },
+      {
+        name: "drain-exclude",
+        field: "drainExclude",
+        value: { kind: "selector" },
+        description: "don't evict the pods with these labels, such as app=postgres"
+      },
+      {
+        name: "drain-delete",
+        field: "drainDelete",
+        value: { kind: "selector" },
+        description: "delete the pods with these labels if a disruption budget still blocks them after the drain's timeout"
+      }
+    ];
+    rebootMode = {
+      name: "mode",
+      field: "mode",
+      value: { kind: "choice", choices: rebootModes },
+      description: "powercycle reboots through the firmware, not with kexec (default: rebootMode in the settings)"
+    };
+    confirm = {
+      name: "confirm",
+      field: "confirm",
+      value: { kind: "node" },
+      description: "repeat the node's name to confirm"
+    };
+    confirmCluster = {
+      ...confirm,
+      value: { kind: "cluster" },
+      description: "type the cluster's name to confirm"
+    };
+    allSources = ["comment", "label", "cli", "dispatch"];
+    sourcesExceptLabels = ["comment", "cli", "dispatch"];
+    maintenanceCommands = {
+      sync: {
+        name: "sync",
+        aliases: [],
+        risk: "change",
+        usesCommit: true,
+        sources: allSources,
+        args: [{ ...nodes, required: false, description: `${nodes.description} (default: all)` }],
+        flags: [
+          {
+            name: "canary",
+            field: "canary",
+            value: { kind: "node" },
+            description: "change this node first (default: the first node of the plan)"
+          },
+          {
+            name: "now",
+            field: "now",
+            value: { kind: "switch", sets: true },
+            description: "ignore the maintenance windows"
+          },
+          rebootMode,
+          ...drainFlags,
+          exclude,
+          dryRun,
+          acceptDowntime,
+          allow,
+          withoutLock
+        ],
+        summary: "make nodes match the repository: Talos, config, Kubernetes",
+        description: "Upgrades Talos, applies the config and upgrades Kubernetes as needed, with one drain and one reboot where possible. Upgrades one minor version at a time.",
+        examples: [
+          { line: "sync", does: "the whole cluster" },
+          { line: "sync --canary talos-w01", does: "one node first, then the others if it stays healthy" }
+        ]
+      },
+      apply: {
+        name: "apply",
+        aliases: [],
+        risk: "change",
+        usesCommit: true,
+        sources: allSources,
+        args: [nodes],
+        flags: [
+          {
+            name: "mode",
+            field: "mode",
+            value: { kind: "choice", choices: ["auto", "powercycle", "no-reboot", "staged", "try"], fallback: "auto" },
+            description: "auto drains and reboots nodes that need it; powercycle does the same without kexec; staged waits for the next reboot; try rolls back automatically"
+          },
+          {
+            name: "for",
+            field: "revertAfterSeconds",
+            value: { kind: "seconds" },
+            description: "time until Talos restores the previous config in try mode, such as 90s or 5m",
+            onlyWith: { flag: "mode", value: "try" }
+          },
+          ...drainFlags,
+          exclude,
+          dryRun,
+          acceptDowntime,
+          allow,
+          withoutLock
+        ],
+        summary: "apply the desired config to nodes",
+        description: "Changes one node or batch at a time. If a change needs a reboot, drains the node first and waits for it to return.",
+        examples: [
+          { line: "apply all", does: "every node that differs" },
+          { line: "apply talos-m01 --mode try --for 5m", does: "try a change that is rolled back unless it is confirmed" },
+          { line: "apply workers --dry-run", does: "show only the plan" }
+        ]
+      },
+      reboot: {
+        name: "reboot",
+        aliases: [],
+        risk: "change",
+        usesCommit: true,
+        sources: allSources,
+        args: [nodes],
+        flags: [rebootMode, ...drainFlags, exclude, dryRun, acceptDowntime, allow, withoutLock],
+        summary: "drain and reboot nodes",
+        description: "Reboots one node or batch at a time. Waits for each to become healthy before starting the next.",
+        examples: [{ line: "reboot talos-w01 talos-w02", does: "two nodes, one after the other" }]
+      },
+      upgrade: {
+        name: "upgrade",
+        aliases: [],
+        risk: "change",
+        usesCommit: true,
+        sources: allSources,
+        args: [nodes],
+        flags: [
+          {
+            name: "version",
+            field: "version",
+            value: { kind: "version" },
+            description: "Talos version (default: the version in the repository)",
+            excludes: "image"
+          },
+          {
+            name: "image",
+            field: "image",
+            value: { kind: "image" },
+            description: "installer image with a tag or digest (default: the image in the repository)"
+          },
+          {
+            name: "stage",
+            field: "stage",
+            value: { kind: "switch", sets: true },
+            description: "install now, reboot later (before Talos 1.13: reboots now)"
+          },
+          rebootMode,
+          ...drainFlags,
+          exclude,
+          dryRun,
+          acceptDowntime,
+          allow,
+          withoutLock
+        ],
+        summary: "upgrade nodes to the desired Talos version and schematic",
+        description: "Upgrades workers first and the etcd leader last. Stops if a node doesn't boot the desired version and schematic.",
+        examples: [
+          { line: "upgrade all", does: "every node, to the version in the repository" },
+          { line: "upgrade talos-m02 --version v1.13.9", does: "one node, to a specific version" }
+        ]
+      },
+      "upgrade-k8s": {
+        name: "upgrade-k8s",
+        aliases: ["upgrade-kubernetes"],
+        risk: "change",
+        usesCommit: true,
+        changesAllNodes: true,
+        sources: sourcesExceptLabels,
+        args: [
+          {
+            field: "version",
+            kind: "version",
+            required: false,
+            description: "Kubernetes version (default: the version in the repository)"
+          }
+        ],
+        flags: [exclude, dryRun, acceptDowntime, allow, withoutLock],
+        summary: "upgrade Kubernetes",
+        description: "Upgrades the control plane components, then the kubelets, one node or batch at a time. If it is interrupted, run it again.",
+        examples: [
+          { line: "upgrade-k8s", does: "to the version in the repository" },
+          { line: "upgrade-k8s v1.34.1 --dry-run", does: "show only the plan" }
+        ]
+      },
+      rollback: {
+        name: "rollback",
+        aliases: [],
+        risk: "change",
+        usesCommit: true,
+        sources: allSources,
+        args: [node],
+        flags: [...drainFlags, exclude, dryRun, acceptDowntime, allow, withoutLock],
+        summary: "roll a node back to its previous Talos version",
+        description: "Drains the node, switches to the other boot entry, reboots and waits for it.",
+        examples: [{ line: "rollback talos-m02", does: "undo the last upgrade" }]
+      },
+      "etcd snapshot": {
+        name: "etcd snapshot",
+        aliases: ["snapshot"],
+        risk: "change",
+        usesCommit: true,
+        resumesByRerun: "always",
+        sources: allSources,
+        args: [],
+        flags: [dryRun],
+        summary: "take a snapshot of etcd",
+        description: "Verifies the snapshot's length and hash, then encrypts and saves it to the configured destination.",
+        examples: [{ line: "etcd snapshot", does: "one snapshot, from a healthy member" }]
+      },
+      "etcd defrag": {
+        name: "etcd defrag",
+        aliases: [],
+        risk: "change",
+        usesCommit: true,
+        sources: allSources,
+        args: [],
+        flags: [
+          dryRun,
+          acceptDowntime,
+          { ...withoutLock, description: "proceed without the cluster lock if etcd is out of space" }
+        ],
+        summary: "free the unused space in etcd's database",
+        description: "Defragments one member at a time, and the leader last. Then disarms a NOSPACE alarm.",
+        examples: [{ line: "etcd defrag", does: "all members, with their sizes before and after" }]
+      },
+      bootstrap: {
+        name: "bootstrap",
+        aliases: [],
+        risk: "destroy",
+        usesCommit: true,
+        changesAllNodes: true,
+        installsMachines: true,
+        resumesByRerun: "always",
+        sources: sourcesExceptLabels,
+        args: [
+          { field: "stages", kind: "stages", required: false, description: `${stageNames.join(", ")} (default: all)` }
+        ],
+        flags: [confirmCluster, dryRun],
+        summary: "build the cluster from machines in maintenance mode",
+        description: "Installs Talos, starts etcd and installs the core apps. Skips completed stages. If it is interrupted, run it again.",
+        examples: [
+          { line: "bootstrap --dry-run", does: "show the stages and the disks" },
+          { line: "bootstrap --confirm main", does: "all stages" },
+          { line: "bootstrap crds apps --confirm main", does: "two stages" }
+        ]
+      },
+      join: {
+        name: "join",
+        aliases: [],
+        risk: "change",
+        usesCommit: true,
+        installsMachines: true,
+        isRecovery: true,
+        sources: allSources,
+        args: [node],
+        flags: [{ ...confirm, description: "repeat the node's name to allow a disk that has partitions" }, dryRun, allow],
+        summary: "add a new or wiped machine to the cluster",
+        description: "Applies the config to a machine in maintenance mode and waits until the node is Ready. With --confirm, the command is destructive and also requires permission to run replace.",
+        examples: [
+          { line: "join talos-w02", does: "install on an empty disk" },
+          { line: "join talos-w02 --confirm talos-w02", does: "overwrite a disk that has partitions" }
+        ]
+      },
+      replace: {
+        name: "replace",
+        aliases: [],
+        risk: "destroy",
+        usesCommit: true,
+        installsMachines: true,
+        isRecovery: true,
+        sources: sourcesExceptLabels,
+        args: [node],
+        flags: [confirm, dryRun, allow],
+        summary: "replace a dead node with a new machine",
+        description: "Removes the node's etcd member and its Node object, then joins the new machine. The old machine must be powered off.",
+        examples: [
+          { line: "replace talos-m02 --confirm talos-m02", does: "after you booted the new machine from the ISO" }
+        ]
+      },
+      restore: {
+        name: "restore",
+        aliases: [],
+        risk: "destroy",
+        usesCommit: true,
+        changesAllNodes: true,
+        installsMachines: true,
+        isRecovery: true,
+        resumesByRerun: "until-etcd-runs",
+        sources: sourcesExceptLabels,
+        args: [
+          {
+            field: "snapshot",
+            kind: "snapshot",
+            required: true,
+            description: "a name listed by etcd snapshots, latest, or a file path (CLI only)"
+          }
+        ],
+        flags: [confirmCluster, dryRun],
+        summary: "restore etcd from a snapshot after quorum loss",
+        description: "Verifies the snapshot, sets up machines in maintenance mode, and wipes the partition with old etcd data on the others. If it is interrupted, run it again.",
+        examples: [
+          { line: "restore latest --dry-run", does: "show what would be lost" },
+          { line: "restore main-20261123T084026Z --confirm main", does: "restore this snapshot" }
+        ]
+      },
+      reset: {
+        name: "reset",
+        aliases: [],
+        risk: "destroy",
+        usesCommit: true,
+        sources: sourcesExceptLabels,
+        args: [node],
+        flags: [
+          {
+            name: "partitions",
+            field: "partitions",
+            value: { kind: "partitions", fallback: ["STATE", "EPHEMERAL"] },
+            description: "partitions to wipe: STATE, EPHEMERAL, META, ETCD, CRI, KUBELET, LOG, user volumes as u-<name>"
+          },
+          {
+            name: "no-graceful",
+            field: "graceful",
+            value: { kind: "switch", sets: false },
+            description: "skip Talos' own drain and etcd leave"
+          },
+          {
+            name: "no-reboot",
+            field: "reboot",
+            value: { kind: "switch", sets: false },
+            description: "halt after the reset instead of rebooting"
+          },
+          confirm,
+          ...drainFlags,
+          exclude,
+          dryRun,
+          acceptDowntime,
+          allow,
+          withoutLock
+        ],
+        summary: "wipe a node's state and data",
+        description: "The node leaves etcd and boots without a config. Only the partitions in the plan are wiped, so Talos stays installed.",
+        examples: [
+          { line: "reset talos-w01 --confirm talos-w01", does: "wipe STATE and EPHEMERAL" },
+          { line: "reset talos-w01 --partitions EPHEMERAL,u-local --confirm talos-w01", does: "keep the node's config" }
+        ]
+      },
+      "reset-cluster": {
+        name: "reset-cluster",
+        aliases: [],
+        risk: "destroy",
+        usesCommit: true,
+        changesAllNodes: true,
+        isRecovery: true,
+        resumesByRerun: "always",
+        sources: sourcesExceptLabels,
+        args: [],
+        flags: [confirmCluster, dryRun],
+        summary: "wipe all nodes",
+        description: "Wipes STATE and EPHEMERAL, workers first. All nodes reboot into maintenance mode. If it is interrupted, run it again.",
+        examples: [
+          { line: "reset-cluster --dry-run", does: "list what would be lost" },
+          { line: "reset-cluster --confirm main", does: "wipe the cluster" }
+        ]
+      },
+      shutdown: {
+        name: "shutdown",
+        aliases: [],
+        risk: "destroy",
+        usesCommit: true,
+        sources: sourcesExceptLabels,
+        args: [node],
+        flags: [
+          {
+            name: "force",
+            field: "force",
+            value: { kind: "switch", sets: true },
+            description: "skip the drain"
+          },
+          confirm,
+          ...drainFlags,
+          exclude,
+          dryRun,
+          acceptDowntime,
+          allow,
+          withoutLock
+        ],
+        summary: "power a node off",
+        description: "Drains the node first. You have to power it back on manually.",
+        examples: [{ line: "shutdown talos-w01 --confirm talos-w01", does: "power it off" }]
+      }
+    };
+  }
+});
+
+// src/chatops/read-commands.ts
+var someNodes, oneNode, allSources2, readCommands;
+var init_read_commands = __esm({
+  "src/chatops/read-commands.ts"() {
+    "use strict";
+    someNodes = {
+      field: "nodes",
+      kind: "nodes",
+      required: false,
+      description: "names, globs, all, controlplane, workers, <cluster>/<node> (default: all)"
+    };
+    oneNode = {
+      field: "node",
+      kind: "node",
+      required: true,
+      description: "a node's name, or <cluster>/<node>"
+    };
+    allSources2 = ["comment", "label", "cli", "dispatch"];
+    readCommands = {
+      help: {
+        name: "help",
+        aliases: [],
+        risk: "none",
+        usesCommit: false,
+        sources: ["comment"],
+        args: [{ field: "topic", kind: "command", required: false, description: "a command" }],
+        flags: [],
+        summary: "list the commands, or describe one",
+        description: "Without an argument, lists all commands.",
+        examples: [{ line: "help upgrade", does: "details of one command" }]
+      },
+      whoami: {
+        name: "whoami",
+        aliases: [],
+        risk: "none",
+        usesCommit: false,
+        sources: ["comment"],
+        args: [],
+        flags: [],
+        summary: "show your role and permissions",
+        description: "Shows your repository role and the commands that you can run on each cluster.",
+        examples: [{ line: "whoami", does: "your role and permissions" }]
+      },
+      status: {
+        name: "status",
+        aliases: [],
+        risk: "read",
+        usesCommit: true,
+        sources: allSources2,
+        args: [someNodes],
+        flags: [],
+        summary: "show the version and state of nodes",
+        description: "Shows each node's version, schematic, state, services and etcd membership, and the cluster lock.",
+        examples: [
+          { line: "status", does: "every node" },
+          { line: "status workers", does: "only the workers" }
+        ]
+      },
+      health: {
+        name: "health",
+        aliases: [],
+        risk: "read",
+        usesCommit: true,
+        sources: allSources2,
+        args: [],
+        flags: [],
+        summary: "check whether the cluster is ready for changes",
+        description: "Runs the built-in checks, and your checks from the settings.",
+        examples: [{ line: "health", does: "run all checks" }]
+      },
+      history: {
+        name: "history",
+        aliases: [],
+        risk: "read",
+        usesCommit: false,
+        sources: allSources2,
+        args: [someNodes],
+        flags: [],
+        summary: "list past operations",
+        description: "Shows when each operation ran, what it changed, who requested and approved it, and how it ended.",
+        examples: [
+          { line: "history", does: "the most recent operations" },
+          { line: "history talos-m02", does: "the history of one node" }
+        ]
+      },
+      diff: {
+        name: "diff",
+        aliases: ["plan"],
+        risk: "read",
+        usesCommit: true,
+        sources: allSources2,
+        args: [someNodes],
+        flags: [],
+        summary: "compare the desired config with the live nodes",
+        description: "Ignores formatting, redacts secrets, and shows which changes need a reboot.",
+        examples: [
+          { line: "diff", does: "every node" },
+          { line: "diff talos-m01 workers", does: "some nodes" }
+        ]
+      },
+      render: {
+        name: "render",
+        aliases: [],
+        risk: "read",
+        usesCommit: true,
+        sources: ["comment", "label", "cli"],
+        args: [oneNode],
+        flags: [],
+        summary: "show a node's desired config, with secrets redacted",
+        description: "Renders the templates in the repository and merges the patches.",
+        examples: [{ line: "render talos-m01", does: "the whole configuration" }]
+      },
+      schematic: {
+        name: "schematic",
+        aliases: [],
+        risk: "read",
+        usesCommit: true,
+        sources: ["comment", "label", "cli"],
+        args: [oneNode],
+        flags: [],
+        summary: "show a node's schematic ID and installer image",
+        description: "Computes the ID from the schematic template. Contacts the Image Factory only if needed.",
+        examples: [{ line: "schematic talos-m01", does: "ID and image" }]
+      },
+      "etcd status": {
+        name: "etcd status",
+        aliases: [],
+        risk: "read",
+        usesCommit: true,
+        sources: allSources2,
+        args: [],
+        flags: [],
+        summary: "show etcd's members, leader, alarms and lag",
+        description: "Queries every control plane node and reports members that disagree.",
+        examples: [{ line: "etcd status", does: "every member" }]
+      },
+      "etcd snapshots": {
+        name: "etcd snapshots",
+        aliases: ["snapshots"],
+        risk: "read",
+        usesCommit: false,
+        sources: allSources2,
+        args: [],
+        flags: [],
+        summary: "list the saved etcd snapshots",
+        description: "Reads directly from the configured destination, so it also works while the cluster is down.",
+        examples: [{ line: "etcd snapshots", does: "all snapshots, newest first" }]
+      },
+      "download-image": {
+        name: "download-image",
+        aliases: [],
+        risk: "read",
+        usesCommit: true,
+        sources: allSources2,
+        args: [{ ...oneNode, required: false, description: `${oneNode.description} (default: all nodes)` }],
+        flags: [
+          {
+            name: "version",
+            field: "version",
+            value: { kind: "version" },
+            description: "Talos version (default: from the install image)"
+          },
+          {
+            name: "arch",
+            field: "arch",
+            value: { kind: "choice", choices: ["amd64", "arm64"] },
+            description: "CPU architecture (default: amd64, or arm64 if the schematic has an overlay)"
+          }
+        ],
+        summary: "get the ISO for a node's schematic",
+        description: "The CLI downloads it from the Image Factory. On GitHub, the reply links to the image for the default branch.",
+        examples: [{ line: "download-image talos-m01", does: "the ISO with this node's extensions and version" }]
+      }
+    };
+  }
+});
+
+// src/chatops/command-table.ts
+function flagsOf({ flags }) {
+  return [...flags, clusterFlag];
+}
+function isRepeatable(flag) {
+  return flag?.value.kind === "risks" || flag?.value.kind === "selector";
+}
+function findCommand(name2) {
+  return commandTable.find((spec) => namesOf(spec).includes(name2));
+}
+function findCommandOfLine(line) {
+  return commandTable.find(({ name: name2 }) => line === name2 || line.startsWith(`${name2} `));
+}
+function namesOf({ name: name2, aliases: aliases2 }) {
+  return [name2, ...aliases2];
+}
+function riskOf(command2) {
+  if ("dryRun" in command2 && command2.dryRun) return "read";
+  if ("confirm" in command2 && command2.confirm !== void 0) return "destroy";
+  return risks.get(command2.name) ?? "destroy";
+}
+function installsMachines({ name: name2 }) {
+  return entries[name2].installsMachines === true;
+}
+function selectorsOf(command2) {
+  if ("nodes" in command2) return command2.nodes;
+  return "node" in command2 && command2.node !== void 0 ? [command2.node] : [];
+}
+function nameToConfirm(command2, cluster3) {
+  const node3 = "node" in command2 ? command2.node : void 0;
+  return node3?.slice(node3.indexOf("/") + 1) ?? cluster3;
+}
+var entries, commandTable, commandNames, clusterFlag, risks;
+var init_command_table = __esm({
+  "src/chatops/command-table.ts"() {
+    "use strict";
+    init_control_commands();
+    init_credential_commands();
+    init_maintenance_commands();
+    init_read_commands();
+    entries = {
+      ...readCommands,
+      ...maintenanceCommands,
+      ...credentialCommands,
+      ...lockCommands,
+      ...approvalCommands
+    };
+    commandTable = Object.values(entries);
+    commandNames = commandTable.map(({ name: name2 }) => name2);
+    clusterFlag = {
+      name: "cluster",
+      field: "cluster",
+      value: { kind: "cluster" },
+      description: "cluster name (default: the only cluster, or the one in <cluster>/<node>)"
+    };
+    risks = new Map(commandTable.map(({ name: name2, risk }) => [name2, risk]));
+  }
+});
+
+// src/chatops/permission.ts
+function isSubjectToRules(entry) {
+  return permissionRisks.some((risk) => risk === entry.risk);
+}
+function ruleMatches({ commands, nodes: nodes2 }, command2, nodeRole) {
+  const isNamed = commands === void 0 || commands.includes(command2.name) || commands.includes(command2.risk);
+  return isNamed && (nodes2 === void 0 || nodes2 === nodeRole);
+}
+var permissionRisks, permissionNames;
+var init_permission = __esm({
+  "src/chatops/permission.ts"() {
+    "use strict";
+    init_command_table();
+    permissionRisks = ["read", "change", "destroy"];
+    permissionNames = [
+      ...permissionRisks,
+      ...commandTable.filter(isSubjectToRules).map(({ name: name2 }) => name2)
+    ];
+  }
+});
+
+// src/shared/consents.ts
+function isConsentName(text3) {
+  return Object.hasOwn(consentReasons, text3);
+}
+var consentReasons;
+var init_consents = __esm({
+  "src/shared/consents.ts"() {
+    "use strict";
+    consentReasons = {
+      keys: "A CA, key or token changes. Nodes, pods and stored data depend on the old one.",
+      access: "A cluster key is exposed in a new place, or another host gains control of a node.",
+      identity: "The name, endpoint or role of the cluster or a node changes.",
+      network: "A cluster-wide network setting changes.",
+      "control-plane": "etcd or a control plane component can become unavailable.",
+      disks: "Data on a disk can be lost, or become unreadable.",
+      boot: "The node keeps running, but its next boot can fail.",
+      hardware: "The image may not match the node's platform, architecture, board or Secure Boot mode.",
+      downgrade: "Talos, Kubernetes or etcd is downgraded. The older version may be unable to read the current config or data.",
+      extensions: "The new image is missing extensions that the node currently uses. Storage, network or GPU drivers can stop working.",
+      "kubernetes-version": "The Kubernetes version changes without the ordered rollout and checks of `upgrade-k8s`.",
+      "unhealthy-nodes": "A config is applied to healthy nodes while another node is unhealthy. If the config is the cause, they fail too.",
+      "no-effect": "Talos may reject or ignore part of the config. The node may lose functionality, or fail at its next boot.",
+      "failing-checks": "The operation doesn't wait for your checks. If a check is failing, a reboot can make the problem worse.",
+      "no-hooks": "Your Jobs before and after the operation don't run. The cluster isn't prepared for the operation, and isn't cleaned up afterwards.",
+      "lose-fallback": "The install overwrites the node's last working Talos version. If the new version fails, you need console access to recover.",
+      "manifest-delete": "Kubernetes objects that are no longer in any bootstrap manifest are deleted, along with everything they contain.",
+      "manifest-overwrite": "A bootstrap manifest overwrites fields set by another manager, such as Flux, Helm or kubectl."
+    };
+  }
+});
+
+// src/shared/nearest-name.ts
+function nearestName(word, candidates) {
+  const typed = word.toLowerCase();
+  const limit2 = Math.max(1, Math.floor(typed.length / 3));
+  let nearest;
+  let shortest = limit2 + 1;
+  for (const candidate of candidates) {
+    const distance = editDistance(typed, candidate.toLowerCase(), shortest);
+    if (distance < shortest) {
+      nearest = candidate;
+      shortest = distance;
+    }
+  }
+  return nearest ?? candidates.find((candidate) => typed.length >= 3 && candidate.toLowerCase().startsWith(typed));
+}
+function editDistance(from, to, limit2) {
+  if (Math.abs(from.length - to.length) >= limit2) return limit2;
+  let beforePrevious = [];
+  let previous = Array.from({ length: to.length + 1 }, (_, index) => index);
+  for (let row = 1; row <= from.length; row++) {
+    const current = [row];
+    for (let column = 1; column <= to.length; column++) {
+      const same = from[row - 1] === to[column - 1];
+      const swapped = row > 1 && column > 1 && from[row - 1] === to[column - 2] && from[row - 2] === to[column - 1];
+      const deletion = at(previous, column) + 1;
+      const insertion = at(current, column - 1) + 1;
+      const substitution = at(previous, column - 1) + (same ? 0 : 1);
+      const transposition = swapped ? at(beforePrevious, column - 2) + 1 : Number.POSITIVE_INFINITY;
+      current.push(Math.min(deletion, insertion, substitution, transposition));
+    }
+    [beforePrevious, previous] = [previous, current];
+  }
+  return Math.min(limit2, at(previous, to.length));
+}
+function at(row, column) {
+  return row[column] ?? Number.POSITIVE_INFINITY;
+}
+var init_nearest_name = __esm({
+  "src/shared/nearest-name.ts"() {
+    "use strict";
+  }
+});
+
+// src/chatops/parsed-command.ts
+function catchProblem(parse6) {
+  try {
+    return parse6();
+  } catch (error) {
+    if (error instanceof ParseError) return { kind: "problem", problem: error.problem };
+    throw error;
+  }
+}
+function spanOf(first, last = first) {
+  return { offset: first.offset, length: last.offset + last.length - first.offset };
+}
+var ParseError;
+var init_parsed_command = __esm({
+  "src/chatops/parsed-command.ts"() {
+    "use strict";
+    ParseError = class extends Error {
+      problem;
+      constructor(code2, message, { offset, length }, { nearest, hint } = {}) {
+        super(message);
+        this.problem = { code: code2, message, offset, length, nearest, hint };
+      }
+    };
+  }
+});
+
+// src/chatops/read-value.ts
+function readFlagValue(word, value) {
+  if (value.kind === "switch") return value.sets;
+  if (value.kind !== "choice") return valueReaders[value.kind](word);
+  if (value.choices.includes(word.text)) return word.text;
+  const nearest = nearestName(word.text, value.choices);
+  throw new ParseError("value_invalid", `The value must be one of ${value.choices.join(", ")}`, word, { nearest });
+}
+function readCluster(word) {
+  if (clusterNamePattern.test(word.text)) return word.text;
+  return throwInvalid(word, "This isn't a cluster name");
+}
+function readSelector(word) {
+  if (nodeSelector.test(word.text)) return word.text;
+  return throwInvalid(word, "This isn't a node selector", selectorHint);
+}
+function readSelectors(word) {
+  return [...new Set(word.text.split(","))].map((text3) => readSelector({ ...word, text: text3 }));
+}
+function readNode(word) {
+  const { text: text3 } = word;
+  const isGroup2 = groups.has(text3.slice(text3.indexOf("/") + 1)) || /[*?,]/.test(text3);
+  if (isGroup2) throwInvalid(word, "This command takes one node", "Use one command per node, with the node's name.");
+  return nodeNamePattern.test(text3) ? text3 : throwInvalid(word, "This isn't a node name");
+}
+function readLabelSelector(word) {
+  if (labelSelector.test(word.text)) return [word.text];
+  return throwInvalid(
+    word,
+    "This isn't a label selector",
+    "Write it as app=postgres, or as cnpg.io/cluster for any value."
+  );
+}
+function readPlan(word) {
+  if (/^[0-9a-f]{32}$/i.test(word.text)) return word.text.toLowerCase();
+  return throwInvalid(
+    word,
+    "This isn't an approval ID",
+    "Copy all 32 characters of the ID from the plan's job summary."
+  );
+}
+function readSnapshot(word) {
+  if (/^[\w./][\w./:+-]{0,500}$/.test(word.text)) return word.text;
+  return throwInvalid(
+    word,
+    "This isn't a snapshot",
+    "Use a name from `etcd snapshots`, latest, or a path without spaces."
+  );
+}
+function readVersion(word) {
+  const plain = versionPattern.exec(word.text)?.[1];
+  return plain ? `v${plain}` : throwInvalid(word, "This isn't a version", "Write the full version, such as v1.13.9.");
+}
+function readImage(word) {
+  const { text: text3 } = word;
+  const hint = "Write it as registry/path:tag or registry/path@sha256:\u2026.";
+  if (text3.length > 512 || !imagePattern.test(text3)) throwInvalid(word, "This isn't an image reference", hint);
+  const isPinned = /[:@]/.test(text3.slice(text3.lastIndexOf("/") + 1));
+  return isPinned ? text3 : throwInvalid(word, "The image has neither a tag nor a digest", hint);
+}
+function readSeconds(word) {
+  if (!/^(?:\d{1,6}[smh])+$/.test(word.text))
+    throwInvalid(word, "This isn't a duration", "Write it as 90s, 5m or 1h30m.");
+  const parts = [...word.text.matchAll(/(?<!\d)(\d+)([smh])/g)];
+  const seconds = parts.reduce((sum, [, amount, unit = ""]) => sum + Number(amount) * (unitSeconds[unit] ?? 0), 0);
+  if (seconds >= 1 && seconds <= 24 * 3600) return seconds;
+  return throwInvalid(word, "The duration must be between 1s and 24h");
+}
+function readPartitions(word) {
+  const labels = word.text.split(",").filter((label) => label !== "");
+  if (labels.length === 0) throwInvalid(word, "The partition list is empty", "Write it as STATE,EPHEMERAL.");
+  const wrong = labels.find((label) => !systemPartitions.includes(label) && !volumeLabel.test(label));
+  if (wrong === void 0) return [...new Set(labels)];
+  const message = `Partitions are ${systemPartitions.join(", ")}, and volumes such as u-<name>`;
+  throw new ParseError("value_invalid", message, word, { nearest: nearestName(wrong, systemPartitions) });
+}
+function readHours(word) {
+  const isValid = /^[1-9]\d*$/.test(word.text) && Number(word.text) <= maxHours;
+  return isValid ? Number(word.text) : throwInvalid(word, `The hours must be a whole number from 1 to ${maxHours}`);
+}
+function readRoles(word) {
+  const roles2 = [...new Set(word.text.split(","))];
+  const wrong = roles2.find((role2) => !talosRoles.includes(role2));
+  if (wrong === void 0) return roles2;
+  const nearest = nearestName(wrong, talosRoles);
+  throw new ParseError("value_invalid", "This isn't a Talos role", word, {
+    nearest,
+    hint: `Use ${talosRoles.join(", ")}.`
+  });
+}
+function readRisks(word) {
+  const risks3 = [...new Set(word.text.split(","))].sort();
+  const wrong = risks3.find((risk) => !isConsentName(risk));
+  if (wrong === void 0) return risks3.filter(isConsentName);
+  const validRisks = Object.keys(consentReasons);
+  throw new ParseError("value_invalid", "This isn't a risk that you can allow", word, {
+    nearest: nearestName(wrong, validRisks),
+    hint: `Use ${validRisks.join(", ")}.`
+  });
+}
+function readText(word) {
+  const { text: text3 } = word;
+  if (text3.trim() === "") throwInvalid(word, "The text is empty");
+  if (text3.length > maxTextLength) throwInvalid(word, `The text is longer than ${maxTextLength} characters`);
+  if (/[\p{Cc}\p{Cf}\p{Cs}\u2028\u2029]/u.test(text3)) throwInvalid(word, "The text contains control characters");
+  return text3;
+}
+function throwInvalid(word, message, hint) {
+  throw new ParseError("value_invalid", message, word, { hint });
+}
+var valueReaders, clusterPart, clusterNamePattern, nodeNamePattern, nodeSelector, selectorHint, groups, requirement, labelSelector, versionPattern, registry2, pathSegment, tag, digest, imagePattern, unitSeconds, systemPartitions, volumeLabel, maxHours, talosRoles, maxTextLength;
+var init_read_value = __esm({
+  "src/chatops/read-value.ts"() {
+    "use strict";
+    init_consents();
+    init_nearest_name();
+    init_parsed_command();
+    valueReaders = {
+      cluster: readCluster,
+      hours: readHours,
+      image: readImage,
+      node: readNode,
+      nodes: readSelector,
+      partitions: readPartitions,
+      plan: readPlan,
+      risks: readRisks,
+      roles: readRoles,
+      seconds: readSeconds,
+      selector: readLabelSelector,
+      snapshot: readSnapshot,
+      text: readText,
+      version: readVersion,
+      workers: readSelectors
+    };
+    clusterPart = "[A-Za-z0-9](?:[A-Za-z0-9._-]{0,251}[A-Za-z0-9])?";
+    clusterNamePattern = new RegExp(`^${clusterPart}$`);
+    nodeNamePattern = new RegExp(`^(?:${clusterPart}/)?[A-Za-z0-9](?:[A-Za-z0-9._:-]{0,251}[A-Za-z0-9])?$`);
+    nodeSelector = new RegExp(`^(?:${clusterPart}/)?[A-Za-z0-9*?][A-Za-z0-9*?._:-]{0,252}$`);
+    selectorHint = "Write names, globs such as talos-m*, all, controlplane or workers, or <cluster>/<node>.";
+    groups = /* @__PURE__ */ new Set(["all", "controlplane", "workers"]);
+    requirement = "[A-Za-z0-9][\\w./-]*(?:=[\\w.-]*)?";
+    labelSelector = new RegExp(`^${requirement}(?:,${requirement})*$`);
+    versionPattern = /^v?(\d{1,4}\.\d{1,4}\.\d{1,4}(?:-[0-9A-Za-z]+(?:[.-][0-9A-Za-z]+)*)?)$/;
+    registry2 = "[A-Za-z0-9](?:[A-Za-z0-9.-]*[A-Za-z0-9])?(?::\\d{1,5})?";
+    pathSegment = "[a-z0-9]+(?:(?:[._]|__|-+)[a-z0-9]+)*";
+    tag = "\\w[\\w.-]{0,127}";
+    digest = "[a-z0-9]+:[0-9a-f]{32,128}";
+    imagePattern = new RegExp(`^(?:${registry2}/)?${pathSegment}(?:/${pathSegment})*(?::${tag})?(?:@${digest})?$`);
+    unitSeconds = { s: 1, m: 60, h: 3600 };
+    systemPartitions = ["STATE", "EPHEMERAL", "META", "ETCD", "CRI", "KUBELET", "LOG"];
+    volumeLabel = /^[urs]-[A-Za-z0-9-]{1,34}$/;
+    maxHours = 87600;
+    talosRoles = ["os:reader", "os:operator", "os:etcd:backup", "os:admin"];
+    maxTextLength = 200;
+  }
+});
+
+// src/desired/cluster/silence-rules.ts
+function isGoPattern(pattern) {
+  const withoutFlags = pattern.replace(/\(\?[imsU-]+\)/g, "");
+  const withPlainGroups = withoutFlags.replace(/\(\?([imsU-]+:|P<\w+>)/g, "(");
+  try {
+    new RegExp(withPlainGroups);
+    return true;
+  } catch {
+    return false;
+  }
+}
+function silencesEverything(labels) {
+  return Object.entries(labels).every(([name2, pattern]) => {
+    const catchAlls = name2 === "alertname" ? ["", ".*", ".+"] : ["", ".*"];
+    const unwrapped = pattern.replace(/^\^?\(?|\)?\$?$/g, "");
+    const hasInnerGroups = /[()]/.test(unwrapped);
+    return !hasInnerGroups && unwrapped.split("|").some((alternative) => catchAlls.includes(alternative));
+  });
+}
+var init_silence_rules = __esm({
+  "src/desired/cluster/silence-rules.ts"() {
+    "use strict";
+  }
+});
+
+// src/desired/cluster/windows.ts
+function isTimezone(name2) {
+  try {
+    formatFor(name2);
+    return true;
+  } catch {
+    return false;
+  }
+}
+function formatFor(timeZone) {
+  const key = timeZone.toLowerCase();
+  const format2 = formats.get(key) ?? new Intl.DateTimeFormat("en-US", { timeZone, ...dateParts, ...timeParts });
+  formats.set(key, format2);
+  return format2;
+}
+var weekdays, dayMinutes, formats, dateParts, timeParts;
+var init_windows = __esm({
+  "src/desired/cluster/windows.ts"() {
+    "use strict";
+    weekdays = ["mon", "tue", "wed", "thu", "fri", "sat", "sun"];
+    dayMinutes = 24 * 60;
+    formats = /* @__PURE__ */ new Map();
+    dateParts = { weekday: "short", year: "numeric", month: "2-digit", day: "2-digit" };
+    timeParts = { hour: "2-digit", minute: "2-digit", hourCycle: "h23" };
+  }
+});
+
+// src/desired/cluster/settings-schema.ts
+function optional2(schema7, description) {
+  return exactOptional(description === void 0 ? schema7 : schema7.check(described(description)));
+}
+function defaultSecretOf(type) {
+  return `TALOS_${type.toUpperCase()}_URL`;
+}
+var described, matching2, nonEmpty, nameRule, namePattern, name, reserved, usableName, nodeName, addressPattern, addressRule, address, pathPattern, patchPattern, pathRule, path, patchPath, patches, texts, url, role, workers, node2, generate, config2, versionSource, versions, variable, secrets, durationRule, duration2, selector, guards, checkSchema, job, approvals, permission, bucket, retention, snapshotFields, snapshots, limitRule, workerLimit, labelKey, podSelectors, defaultTestPodImage, testPodRule, operations, time2, window2, fixedPath, bootstrap, alertLabel, alertMatchers, notification, notifications, cluster, bot, settingsSchema;
+var init_settings_schema = __esm({
+  "src/desired/cluster/settings-schema.ts"() {
+    "use strict";
+    init_mini();
+    init_command();
+    init_permission();
+    init_read_value();
+    init_silence_rules();
+    init_windows();
+    described = describe2;
+    matching2 = (pattern, rule) => string2().check(_regex(pattern, rule));
+    nonEmpty = string2().check(_minLength(1, "must not be empty"));
+    nameRule = "must be a name of letters, digits, dots, dashes and underscores";
+    namePattern = /^[A-Za-z0-9]([A-Za-z0-9._-]{0,251}[A-Za-z0-9])?$/;
+    name = matching2(namePattern, nameRule);
+    reserved = /* @__PURE__ */ new Set(["all", "controlplane", "workers"]);
+    usableName = (text3) => reserved.has(text3) ? `${text3}-node` : text3;
+    nodeName = name.check(
+      refine((text3) => !reserved.has(text3), "must not be all, controlplane or workers: these words are selectors")
+    );
+    addressPattern = /^([A-Za-z0-9]([A-Za-z0-9.-]*[A-Za-z0-9])?|[0-9A-Fa-f]*:[0-9A-Fa-f.]*:[0-9A-Fa-f:.]*)$/;
+    addressRule = "must be a host name or an IP address, without a port or prefix length";
+    address = matching2(addressPattern, addressRule);
+    pathPattern = /^(?!\/)(?!.*(^|\/)\.\.?(\/|$))(?!.*\\)([^{}?]|\{node\}|\{role\})+$/;
+    patchPattern = new RegExp(pathPattern.source.replace(/\$$/, "\\??$"));
+    pathRule = "must be a path below the repository's root; {node} and {role} are its only placeholders";
+    path = matching2(pathPattern, pathRule);
+    patchPath = matching2(patchPattern, pathRule);
+    patches = array(
+      union([patchPath, strictObject({ inline: nonEmpty.check(described("The patch as text.")) })])
+    );
+    texts = record(nonEmpty, string2());
+    url = matching2(/^https?:\/\/[^\s/?#@]+(\/[^\s?#]*)?$/, "must be an http or https URL");
+    role = _enum(["controlplane", "worker"]);
+    workers = array(matching2(nodeSelector, "must be a worker's name, a glob such as gpu-*, or workers"));
+    node2 = strictObject({
+      address: optional2(
+        address,
+        "Host name or IP address of the Talos API (default: from the node's patch, otherwise the node's name)."
+      ),
+      role: optional2(role, "The node's role (default: from {role} in its path, or machine.type)."),
+      rebootMode: optional2(_enum(rebootModes), "Overrides operations.rebootMode for this node."),
+      fileName: optional2(name, "Value of {node} in paths (default: the node's name)."),
+      schematic: optional2(path, "Overrides config.schematic for this node."),
+      patches: optional2(patches, "Overrides config.patches for this node."),
+      variables: optional2(texts, "Adds to or overrides config.variables for this node.")
+    });
+    generate = strictObject({
+      secretsBundle: path.check(described("The file from talosctl gen secrets, with SOPS or secret references.")),
+      clusterName: nonEmpty.check(described("Name of the cluster in the configs.")),
+      endpoint: nonEmpty.check(described("URL of the Kubernetes API.")),
+      talosVersion: nonEmpty.check(
+        described("The Talos version that the config is generated for, as in talosctl gen config.")
+      ),
+      kubernetesVersion: nonEmpty.check(described("Version of the Kubernetes images.")),
+      installImage: nonEmpty.check(described("Installer image, with its tag.")),
+      installDisk: optional2(string2(), "Disk to install Talos on (default: /dev/sda)."),
+      additionalSans: optional2(
+        array(nonEmpty),
+        "Additional subject alternative names for the Talos and Kubernetes API certificates."
+      )
+    });
+    config2 = strictObject({
+      base: optional2(
+        path,
+        "Template of the machine config that all nodes share. Set one of base, topf, talhelper and generate."
+      ),
+      topf: optional2(path, "Path of topf.yaml."),
+      talhelper: optional2(path, "Path of talconfig.yaml."),
+      envFiles: optional2(
+        array(path),
+        "Files of NAME=value lines, such as the file for op run. With talhelper, they replace talenv.yaml and talenv.sops.yaml."
+      ),
+      secretsBundle: optional2(path, "Replaces talsecret.sops.yaml, or secretsPath and secretsProvider of topf.yaml."),
+      generate: optional2(generate, "Options for talosctl gen config. The generated config is used instead of base."),
+      patches: optional2(
+        patches,
+        "Strategic merge patches or JSON patches, in order. Paths may contain {node} and {role}. A trailing ? marks an optional file. Use inline to write a patch directly in the settings."
+      ),
+      plainPatches: optional2(
+        boolean2(),
+        "Read patches as plain files instead of rendering them as templates (default: false)."
+      ),
+      schematic: optional2(path, "Template of the image factory schematic."),
+      roleNames: optional2(
+        strictObject({
+          controlplane: optional2(name, "For control plane nodes (default: controlplane)."),
+          worker: optional2(name, "For workers (default: worker).")
+        }),
+        "Value of {role} in paths (default: controlplane and worker)."
+      ),
+      variables: optional2(
+        record(nonEmpty, nullable(string2())),
+        "The values of ENV.* in templates. Each value is a template that can use node."
+      ),
+      definitions: optional2(
+        record(nonEmpty, any()),
+        "Top-level template variables, like minijinja-cli -D. Each string is a template that can use node."
+      ),
+      definitionFiles: optional2(
+        array(path),
+        "YAML, JSON, TOML or dotenv files whose top-level keys become template variables."
+      ),
+      todo: optional2(
+        array(string2()),
+        "Open questions from init. Until you answer and remove the questions, only an offline diff works."
+      ),
+      strict: optional2(
+        boolean2(),
+        "Fail on undefined variables in templates (default: from .minijinja.toml, otherwise false)."
+      )
+    });
+    versionSource = strictObject({
+      file: matching2(/^(?!\/)(?!.*(^|\/)\.\.?(\/|$))[^{}?\\]+$/, "must be a path below the repository's root").check(
+        described("A YAML, JSON, TOML or Terraform file, or a file with lines such as NAME=value.")
+      ),
+      key: nonEmpty.check(described("The value's name, or its dotted path, such as spec.talos.version."))
+    });
+    versions = strictObject({
+      talos: optional2(
+        versionSource,
+        "Location of the Talos version in the repository (default: the nodes keep their version)."
+      ),
+      kubernetes: optional2(
+        versionSource,
+        "Location of the Kubernetes version in the repository (default: the cluster keeps its version)."
+      )
+    });
+    variable = matching2(/^[A-Za-z_][A-Za-z0-9_]*$/, "must be the name of an environment variable, without $");
+    secrets = strictObject({
+      akeyless: optional2(
+        strictObject({
+          gateway: optional2(url, "API address (default: https://api.akeyless.io)."),
+          accessId: optional2(string2(), "Access ID (default: $AKEYLESS_ACCESS_ID)."),
+          accessType: optional2(
+            _enum(["api_key", "github"]),
+            "Use github to sign in with the job's OIDC token. The role must then require the default branch and the environment (default: api_key if the key is set, otherwise github)."
+          ),
+          audience: optional2(string2(), "Audience of the job's OIDC token (default: set by GitHub).")
+        }),
+        "ak:// references."
+      ),
+      onepassword: optional2(
+        strictObject({ host: url.check(described("Address of the 1Password Connect server.")) }),
+        "op:// references."
+      ),
+      file: optional2(
+        strictObject({
+          directory: string2().check(_minLength(1), described("Folder that holds one file per secret."))
+        }),
+        "file:// references."
+      ),
+      environment: optional2(array(variable), "The only environment variables that env:// references may read."),
+      commands: optional2(
+        record(
+          matching2(/^[a-z][a-z0-9+.-]*$/, "must be a scheme such as op or sops"),
+          array(string2()).check(_minLength(1, "must specify a program"))
+        ),
+        "A command for each scheme. It reads references from stdin and prints their values."
+      ),
+      commandEnvironment: optional2(
+        array(variable),
+        "Extra environment variables for these commands. PATH, HOME and the program's own variables, such as OP_*, are always passed."
+      )
+    });
+    durationRule = "must be a duration such as 90s or 10m";
+    duration2 = matching2(/^(\d+(\.\d+)?(ms|s|m|h))+$/, durationRule);
+    selector = strictObject({
+      matchLabels: optional2(record(string2(), string2()), "Labels that an object must have."),
+      matchExpressions: optional2(
+        array(
+          strictObject({
+            key: string2().check(described("The label's name.")),
+            operator: _enum(["In", "NotIn", "Exists", "DoesNotExist"]).check(described("How the label is compared.")),
+            values: optional2(array(string2()), "Values for In and NotIn.")
+          })
+        ),
+        "Conditions that an object's labels must meet."
+      )
+    });
+    guards = optional2(
+      _enum(["all", "reboots"]),
+      "Which changes the check blocks: all of them, or only Kubernetes upgrades and changes that take a node down (default: all)."
+    );
+    checkSchema = strictObject({
+      apiVersion: nonEmpty.check(described("API version of the objects, such as ceph.rook.io/v1.")),
+      kind: nonEmpty.check(described("Kind of the objects, such as CephCluster.")),
+      name: optional2(nonEmpty, "Name of one object (default: all objects of the kind)."),
+      namespace: optional2(nonEmpty, "Namespace of the objects (default: all namespaces)."),
+      labelSelector: optional2(selector, "Selects objects by label. Can't be used with name."),
+      expr: string2().check(described("CEL expression that must be true for every object. It can use object, self and status.")),
+      allowEmpty: optional2(boolean2(), "Pass if no object matches. The kind must still exist (default: false)."),
+      timeout: optional2(
+        duration2,
+        "How long an operation waits for the check to pass before pausing or rolling back (default: 10m)."
+      ),
+      onFailure: optional2(
+        _enum(["wait", "revert"]),
+        "Whether to wait or roll back when the check passed before a change but keeps failing afterwards (default: wait)."
+      ),
+      guards,
+      description: optional2(string2(), "The check's name in reports (default: kind and name).")
+    });
+    job = strictObject({
+      file: path.check(described("Manifest of a batch/v1 Job. It is read from the default branch.")),
+      when: _enum(["check", "before", "after"]).check(described("When the Job runs: as a check, or before or after an operation that takes a node down.")),
+      timeout: optional2(duration2, "How long the Job may take, and how long an operation waits for a check (default: 10m)."),
+      guards
+    });
+    approvals = strictObject({
+      change: optional2(
+        _enum(["environment", "comment", "none"]),
+        "Approval method for changes, such as upgrade (default: environment)."
+      ),
+      destroy: optional2(
+        _enum(["environment", "comment", "cli"]),
+        "Approval method for destructive commands, such as reset (default: environment)."
+      )
+    });
+    permission = strictObject({
+      commands: optional2(
+        array(_enum(permissionNames)).check(_minLength(1, "must list at least one command")),
+        "Names of commands, or read, change or destroy for all commands of that kind (default: all commands)."
+      ),
+      nodes: optional2(role, "The rule applies only to commands for nodes of this role (default: both roles)."),
+      role: optional2(
+        _enum(["read", "triage", "write", "maintain", "admin"]),
+        "Minimum role in the repository (default: write, but none for Apps and team members)."
+      ),
+      users: optional2(array(nonEmpty), "Allowed logins (default: anyone)."),
+      teams: optional2(
+        array(matching2(/^[^/\s]+\/[^/\s]+$/, "must be organization/team")),
+        "Allowed teams, as organization/team (default: anyone)."
+      )
+    });
+    bucket = strictObject({
+      url: matching2(/^https?:\/\/[\w.:[\]-]+(\/[\w.-]+)?\/?$/, "must be a URL such as https://s3.example.com/bucket").check(
+        described("The bucket's URL, with its name in the host or as the path.")
+      ),
+      region: optional2(name, "The bucket's region (default: us-east-1)."),
+      prefix: optional2(
+        matching2(/^\w[\w.-]*(\/\w[\w.-]*)*\/?$/, "must be a folder such as backups/etcd"),
+        "Folder in the bucket."
+      )
+    });
+    retention = strictObject({
+      last: optional2(
+        int().check(_gte(1, "must be at least 1")),
+        "Number of daily snapshots to keep (at least two). The first snapshot of each day is kept, plus the newest snapshot. Days without a snapshot don't count (default: 7)."
+      ),
+      days: optional2(int().check(_gte(1, "must be at least 1")), "Also keep every snapshot for this many days.")
+    }).check(refine(({ last, days }) => (last ?? days) !== void 0, "must have last or days"));
+    snapshotFields = strictObject({
+      directory: optional2(nonEmpty, "Folder for snapshots (default: the run's temporary folder)."),
+      s3: optional2(bucket, "Upload snapshots to an S3-compatible bucket."),
+      artifact: optional2(boolean2(), "Upload snapshots as workflow artifacts (default: false)."),
+      keep: optional2(retention, "Which snapshots to keep (default: all)."),
+      recipients: optional2(
+        array(matching2(/^age1[0-9a-z]+$/, "must be an age recipient, age1\u2026")),
+        "age recipients that snapshots are encrypted to. Required for uploads and public repositories."
+      ),
+      beforeControlPlanes: optional2(
+        boolean2(),
+        "Take a snapshot before the first control plane node changes (default: true)."
+      )
+    });
+    snapshots = snapshotFields.check(
+      refine(
+        ({ directory, s3, artifact }) => [directory, s3, artifact].filter(Boolean).length <= 1,
+        "must have only one of directory, s3 and artifact"
+      ),
+      refine(
+        ({ s3, artifact, recipients = [] }) => !(s3 || artifact) || recipients.length > 0,
+        "must have recipients, because uploaded snapshots are always encrypted"
+      )
+    );
+    limitRule = "must be a whole number from 1 without quotes, or a percentage from 1% to 100%";
+    workerLimit = union(
+      [int(limitRule).check(_gte(1, limitRule)), matching2(/^([1-9]\d?|100)%$/, limitRule)],
+      limitRule
+    );
+    labelKey = matching2(
+      /^([a-z0-9]([a-z0-9.-]{0,251}[a-z0-9])?\/)?[A-Za-z0-9]([A-Za-z0-9._-]{0,61}[A-Za-z0-9])?$/,
+      "must be the key of a label, such as topology.kubernetes.io/zone"
+    );
+    podSelectors = array(matching2(labelSelector, "must be a label selector such as app=postgres"));
+    defaultTestPodImage = "registry.k8s.io/e2e-test-images/busybox:1.36.1-1";
+    testPodRule = "must be the name of an image with BusyBox, or false";
+    operations = strictObject({
+      lockNamespace: optional2(name, "Namespace of the lock's Lease and of the test pods (default: talos-chatops)."),
+      drain: optional2(
+        boolean2(),
+        "Evict the pods before a node goes down. Disable this for a single-node cluster (default: true)."
+      ),
+      drainExclude: optional2(
+        podSelectors,
+        "Label selectors for pods that a drain doesn't evict. They stop with their node."
+      ),
+      drainDelete: optional2(
+        podSelectors,
+        "Label selectors for pods that a drain deletes if a disruption budget still blocks them after drainTimeout."
+      ),
+      exclude: optional2(workers, "Workers that operations skip, unless the command selects them by name."),
+      mayBeOff: optional2(workers, "Workers that operations skip while they are offline. A later sync updates them."),
+      drainTimeout: optional2(duration2, "How long a drain waits without any pod or volume leaving the node (default: 10m)."),
+      rebootTimeout: optional2(
+        duration2,
+        "How long to wait for a rebooting node that is making no progress (default: 15m). Upgrades from Talos 1.12 or older also get `installTimeout`, because they install during this wait."
+      ),
+      restartTimeout: optional2(
+        duration2,
+        "Like rebootTimeout, but for a node or a rollout after a change without a reboot (default: 5m, or rebootTimeout if that is shorter)."
+      ),
+      rebootMode: optional2(
+        _enum(rebootModes),
+        "How nodes reboot: default uses kexec, powercycle goes through the firmware (default: default)."
+      ),
+      installTimeout: optional2(duration2, "Time limit for an image pull, an install or an etcd snapshot (default: 15m)."),
+      stabilization: optional2(
+        duration2,
+        "How long a changed node has to stay healthy before the next node starts (default: 30s)."
+      ),
+      autoRevert: optional2(boolean2(), "Automatically roll back a node that fails after a change (default: true)."),
+      testPod: optional2(
+        union([matching2(/^[a-z0-9[][\w.:/@[\]-]*$/, testPodRule), literal(false)], testPodRule),
+        `The BusyBox image of the pod that tests a node before and after its change, or false to disable the test pod (default: ${defaultTestPodImage}).`
+      ),
+      maxUnavailable: optional2(
+        workerLimit,
+        "How many workers may change or be down at once: a number, or a percentage such as 25% (default: 1)."
+      ),
+      topologyKey: optional2(labelKey, "The Node label that identifies a worker's zone. Only one zone changes at a time.")
+    });
+    time2 = matching2(/^([01]\d|2[0-3]):[0-5]\d$/, 'must be a time such as "02:00"');
+    window2 = strictObject({
+      days: optional2(
+        array(_enum(weekdays)).check(_minLength(1, "must list at least one day")),
+        "Days on which the window opens, mon to sun (default: every day)."
+      ),
+      from: time2.check(described("Local time when the window opens, such as 02:00.")),
+      to: time2.check(
+        described("Local time when the window closes. With from 22:00 and to 02:00, the window closes on the next day.")
+      ),
+      timezone: string2().check(refine(isTimezone, "must be a time zone such as Europe/Berlin"), described("IANA time zone."))
+    });
+    fixedPath = matching2(
+      /^(?!\/)(?!.*(^|\/)\.\.?(\/|$))[^{}?*\\]*[^{}?*\\/]$/,
+      "must be a path below the repository's root, without wildcards or a trailing slash"
+    );
+    bootstrap = strictObject({
+      directory: optional2(
+        fixedPath,
+        "Folder with resources and helmfiles (default: the bootstrap or kubernetes/bootstrap nearest to config.base)."
+      ),
+      appsDirectory: optional2(
+        fixedPath,
+        "Folder with one folder per namespace (default: the kubernetes/apps or apps nearest to config.base)."
+      ),
+      resources: optional2(
+        array(fixedPath),
+        "Templates of Kubernetes objects, and folders with a kustomization (default: *.yaml.j2 and *.sops.yaml in the directory, and in its folders resources and kustomize)."
+      ),
+      crds: optional2(
+        array(fixedPath),
+        "Helmfiles whose CRDs are applied (default: files in helmfile.d or helmfile with crd in their name)."
+      ),
+      apps: optional2(
+        array(fixedPath),
+        "Helmfiles whose releases are installed (default: the other files there, and helmfile.yaml)."
+      ),
+      include: optional2(array(fixedPath), "Additional files and folders that helmfile or kustomize reads."),
+      variables: optional2(
+        record(variable, string2()),
+        "Environment variables for helmfile, and ENV.* in resources. Values can be secret references."
+      ),
+      timeout: optional2(duration2, "Time limit for each of the stages crds, apps and flux (default: 10m, 30m and 10m).")
+    });
+    alertLabel = matching2(/^[A-Za-z_]\w*$/, "must be the name of a label, such as alertname");
+    alertMatchers = record(alertLabel, nonEmpty.check(refine(isGoPattern, "must be a regular expression, such as Ceph.*"))).check(
+      refine(
+        (labels) => !silencesEverything(labels),
+        "must specify a label and match only some alerts, such as alertname: Ceph.*"
+      )
+    );
+    notification = strictObject({
+      type: _enum(["ntfy", "discord", "slack", "webhook", "alertmanager"]).check(described("The kind of service.")),
+      secret: optional2(
+        // Restricting the name prevents an unrelated secret from being sent to a service by mistake.
+        matching2(/^TALOS_[A-Z0-9_]+_URL$/, "must be the name of a secret such as TALOS_NTFY_URL, and not the URL itself"),
+        "Name of the secret or environment variable with the URL (default: TALOS_NTFY_URL for ntfy, and so on)."
+      ),
+      also: optional2(
+        array(_enum(["started", "succeeded"])),
+        "Also send a notification when an operation starts or succeeds (default: only when action is required). Not supported for Alertmanager."
+      ),
+      service: optional2(
+        matching2(/^[a-z0-9-]+\/[a-z0-9-]+$/, "must be a namespace and a Service, such as monitoring/alertmanager"),
+        "Namespace and Service of an in-cluster Alertmanager. Used instead of secret."
+      ),
+      silence: optional2(
+        array(alertMatchers),
+        "For Alertmanager: the alerts to silence while nodes are down. Each entry maps labels to regular expressions."
+      )
+    }).check(
+      refine(
+        ({ type, service, silence }) => type === "alertmanager" || (service ?? silence) === void 0,
+        "can have service and silence only with the type alertmanager"
+      ),
+      refine(
+        ({ type, also }) => type !== "alertmanager" || also === void 0,
+        "can't use the setting also with Alertmanager"
+      ),
+      refine(({ secret: secret3, service }) => !(secret3 && service), "must have only one of secret and service")
+    );
+    notifications = array(notification).check(
+      superRefine((targets, context) => {
+        const keys = targets.map(({ type, secret: secret3, service }) => `${type} ${service ?? secret3 ?? defaultSecretOf(type)}`);
+        const index = keys.findIndex((key, at2) => keys.indexOf(key) !== at2);
+        const message = "has the same type and address as an earlier target. Remove it, or give it its own secret";
+        if (index >= 0) context.addIssue({ code: "custom", path: [index], message, input: targets });
+      })
+    );
+    cluster = strictObject({
+      context: optional2(string2(), "Context of the talosconfig (default: the active context)."),
+      environment: optional2(string2(), "GitHub environment whose reviewers approve changes."),
+      runner: optional2(nonEmpty, "Label of the runner that changes this cluster (default: the workflow's runner)."),
+      talosVersion: optional2(
+        matching2(/^v?\d+\.\d+(\.\d+)?(-[0-9A-Za-z.-]+)?$/, "must be a version such as v1.13.8"),
+        "Talos version for patching and validation (default: from the install image)."
+      ),
+      versions: optional2(
+        versions,
+        "Location of the Talos and Kubernetes versions, for clusters without machine configs (default: in the configs)."
+      ),
+      config: optional2(nullable(config2), "The files that make up a node's config (default: each node keeps its config)."),
+      nodes: optional2(
+        record(nodeName, nullable(node2)),
+        "All nodes of the cluster (default: one for each file that matches a patch path with {node})."
+      ),
+      maintenanceAddresses: optional2(
+        record(nodeName, matching2(/^[A-Za-z0-9.:[\]-]+$/, "must be a host name or an IP address, with an optional port")),
+        "Address of each machine in maintenance mode, such as its DHCP address (default: the node's address)."
+      ),
+      factory: optional2(url, "Image factory (default: https://factory.talos.dev)."),
+      secrets: optional2(secrets, "Secret stores used to resolve secret references."),
+      checks: optional2(array(checkSchema), "Custom health checks that must pass before the next node is changed."),
+      jobs: optional2(array(job), "Kubernetes Jobs that run as checks, or before and after an operation."),
+      notifications: optional2(notifications, "Where to send notifications when action is required, in addition to GitHub."),
+      approvals: optional2(approvals, "How commands are approved (default: by the environment's reviewers)."),
+      onMerge: optional2(
+        _enum(["plan", "ask", "sync"]),
+        "What happens after a merge or push: plan changes nothing, ask requests approval for a sync, and sync treats the merge or push as approval and syncs automatically (default: plan)."
+      ),
+      after: optional2(
+        union([name, array(name).check(_minLength(1, "must list at least one cluster"))]),
+        "Clusters that must be running a commit and be healthy before it is automatically synced to this cluster."
+      ),
+      soak: optional2(
+        duration2,
+        "How long the clusters listed in after must have run a commit before it is synced to this cluster (default: 0s)."
+      ),
+      permissions: optional2(
+        array(permission),
+        "Who may run each command. With onMerge: sync and no reviewer, a push or merge needs no permission. The first matching rule decides (default: admin for destroy, otherwise write)."
+      ),
+      snapshots: optional2(snapshots, "Where etcd snapshots are stored (default: a temporary folder, unencrypted)."),
+      bootstrap: optional2(bootstrap, "What bootstrap installs in a new cluster (default: found in the bootstrap folder)."),
+      operations: optional2(operations, "Timeouts, reboot mode and lock (default: see each setting)."),
+      dashboard: optional2(
+        boolean2(),
+        "Maintain a dashboard issue that shows the cluster's status and accepts commands (default: true)."
+      ),
+      acceptDowntime: optional2(
+        boolean2(),
+        "Let sync take down the only control plane node without --accept-downtime (default: false)."
+      ),
+      windows: optional2(
+        array(window2),
+        "Maintenance windows in which sync may reboot nodes and upgrade Kubernetes (default: at any time)."
+      )
+    });
+    bot = strictObject({
+      appId: int().check(
+        _positive("must be the ID of a GitHub App"),
+        described("ID of the bot's GitHub App. Bots that run as another App ignore this repository.")
+      ),
+      workflow: optional2(
+        matching2(/^[A-Za-z0-9._-]+\.ya?ml$/, "must be the name of a file in .github/workflows"),
+        "File in .github/workflows that the bot starts (default: talos-chatops.yaml)."
+      )
+    });
+    settingsSchema = strictObject({
+      clusters: record(name, cluster).check(described("One entry for each Talos cluster of the repository.")),
+      bot: optional2(bot, "Set this if the repository uses the bot.")
+    });
+  }
+});
+
+// omitted:./propose-base-and-patches.ts
+var propose_base_and_patches_exports = {};
+__export(propose_base_and_patches_exports, {
+  default: () => propose_base_and_patches_default
+});
+var propose_base_and_patches_default;
+var init_propose_base_and_patches = __esm({
+  "omitted:./propose-base-and-patches.ts"() {
+    propose_base_and_patches_default = void 0;
+  }
+});
+
+// omitted:./read-written-layers.ts
+var read_written_layers_exports = {};
+__export(read_written_layers_exports, {
+  default: () => read_written_layers_default
+});
+var read_written_layers_default;
+var init_read_written_layers = __esm({
+  "omitted:./read-written-layers.ts"() {
+    read_written_layers_default = void 0;
+  }
+});
+
+// omitted:./read-generated-layers.ts
+var read_generated_layers_exports = {};
+__export(read_generated_layers_exports, {
+  default: () => read_generated_layers_default
+});
+var read_generated_layers_default;
+var init_read_generated_layers = __esm({
+  "omitted:./read-generated-layers.ts"() {
+    read_generated_layers_default = void 0;
+  }
+});
+
+// omitted:./propose-talhelper.ts
+var propose_talhelper_exports = {};
+__export(propose_talhelper_exports, {
+  default: () => propose_talhelper_default
+});
+var propose_talhelper_default;
+var init_propose_talhelper = __esm({
+  "omitted:./propose-talhelper.ts"() {
+    propose_talhelper_default = void 0;
+  }
+});
+
+// src/desired/config/parse-env-file.ts
+function parseEnvFile(source) {
+  const earlierValues = /* @__PURE__ */ new Map();
+  const expand2 = (text3) => text3.replace(expansion, (_, name2) => name2 ? earlierValues.get(name2) ?? "" : "$");
+  const isForOp = source.includes("op://");
+  const usesShell = (text3) => text3.match(variableName)?.some((name2) => !earlierValues.has(name2));
+  let totalLength = 0;
+  return source.split(/\r?\n/).flatMap((lineText, index) => {
+    if (ignoredLine.test(lineText)) return [];
+    const [, name2, singleQuoted, doubleQuoted2, bare] = assignment.exec(lineText) ?? [];
+    const expandable = doubleQuoted2 ?? bare ?? "";
+    if (isForOp && usesShell(expandable)) return [];
+    const text3 = singleQuoted ?? expand2(expandable);
+    totalLength += text3.length;
+    if (name2 === void 0 || totalLength > maxLength) return { name: void 0, text: "", line: index + 1 };
+    earlierValues.set(name2, text3);
+    const reference3 = toReference(text3);
+    return { name: name2, text: reference3 ?? text3, isReference: reference3 !== void 0, line: index + 1 };
+  });
+}
+function toReference(text3) {
+  const reference3 = /^(?:\{\{ ?)?(op:\/\/[\w./ -]+)(?:\}\})?$/.exec(text3)?.[1];
+  return reference3 && `ref+${reference3.trim().replaceAll(" ", "%20")}+`;
+}
+var maxLength, assignment, expansion, variableName, ignoredLine;
+var init_parse_env_file = __esm({
+  "src/desired/config/parse-env-file.ts"() {
+    "use strict";
+    maxLength = 1e6;
+    assignment = /^\s*(?:export )?([\w.]+)\s*[:=]\s*(?:'([^']*)'|"([^"\\]*)"|(?!["'\s])(|.*?\S))(?:\s+#.*|\s*)$/;
+    expansion = /\\\$|\$\{?([A-Z\d_]+)\}?/g;
+    variableName = /(?<=(?<!\\)\$\{?)[A-Z\d_]+/g;
+    ignoredLine = /^\s*(#|$)|^---$/;
   }
 });
 
@@ -3287,16 +5076,16 @@ var init_directives = __esm({
           this.atNextDocument = false;
         }
         const parts = line.trim().split(/[ \t]+/);
-        const name3 = parts.shift();
-        switch (name3) {
+        const name2 = parts.shift();
+        switch (name2) {
           case "%TAG": {
             if (parts.length !== 2) {
               onError(0, "%TAG directive should contain exactly two parts");
               if (parts.length < 2)
                 return false;
             }
-            const [handle, prefix3] = parts;
-            this.tags[handle] = prefix3;
+            const [handle, prefix2] = parts;
+            this.tags[handle] = prefix2;
             return true;
           }
           case "%YAML": {
@@ -3305,18 +5094,18 @@ var init_directives = __esm({
               onError(0, "%YAML directive should contain exactly one part");
               return false;
             }
-            const [version3] = parts;
-            if (version3 === "1.1" || version3 === "1.2") {
-              this.yaml.version = version3;
+            const [version2] = parts;
+            if (version2 === "1.1" || version2 === "1.2") {
+              this.yaml.version = version2;
               return true;
             } else {
-              const isValid = /^\d+\.\d+$/.test(version3);
-              onError(6, `Unsupported YAML version ${version3}`, isValid);
+              const isValid = /^\d+\.\d+$/.test(version2);
+              onError(6, `Unsupported YAML version ${version2}`, isValid);
               return false;
             }
           }
           default:
-            onError(0, `Unknown directive ${name3}`, true);
+            onError(0, `Unknown directive ${name2}`, true);
             return false;
         }
       }
@@ -3346,10 +5135,10 @@ var init_directives = __esm({
         const [, handle, suffix] = source.match(/^(.*!)([^!]*)$/s);
         if (!suffix)
           onError(`The ${source} tag has no suffix`);
-        const prefix3 = this.tags[handle];
-        if (prefix3) {
+        const prefix2 = this.tags[handle];
+        if (prefix2) {
           try {
-            return prefix3 + decodeURIComponent(suffix);
+            return prefix2 + decodeURIComponent(suffix);
           } catch (error) {
             onError(String(error));
             return null;
@@ -3364,12 +5153,12 @@ var init_directives = __esm({
        * Given a fully resolved tag, returns its printable string form,
        * taking into account current tag prefixes and defaults.
        */
-      tagString(tag) {
-        for (const [handle, prefix3] of Object.entries(this.tags)) {
-          if (tag.startsWith(prefix3))
-            return handle + escapeTagName(tag.substring(prefix3.length));
+      tagString(tag2) {
+        for (const [handle, prefix2] of Object.entries(this.tags)) {
+          if (tag2.startsWith(prefix2))
+            return handle + escapeTagName(tag2.substring(prefix2.length));
         }
-        return tag[0] === "!" ? tag : `!<${tag}>`;
+        return tag2[0] === "!" ? tag2 : `!<${tag2}>`;
       }
       toString(doc) {
         const lines = this.yaml.explicit ? [`%YAML ${this.yaml.version || "1.2"}`] : [];
@@ -3384,11 +5173,11 @@ var init_directives = __esm({
           tagNames = Object.keys(tags);
         } else
           tagNames = [];
-        for (const [handle, prefix3] of tagEntries) {
-          if (handle === "!!" && prefix3 === "tag:yaml.org,2002:")
+        for (const [handle, prefix2] of tagEntries) {
+          if (handle === "!!" && prefix2 === "tag:yaml.org,2002:")
             continue;
-          if (!doc || tagNames.some((tn) => tn.startsWith(prefix3)))
-            lines.push(`%TAG ${handle} ${prefix3}`);
+          if (!doc || tagNames.some((tn) => tn.startsWith(prefix2)))
+            lines.push(`%TAG ${handle} ${prefix2}`);
         }
         return lines.join("\n");
       }
@@ -3417,14 +5206,14 @@ function anchorNames(root) {
   });
   return anchors;
 }
-function findNewAnchor(prefix3, exclude2) {
+function findNewAnchor(prefix2, exclude2) {
   for (let i = 1; true; ++i) {
-    const name3 = `${prefix3}${i}`;
-    if (!exclude2.has(name3))
-      return name3;
+    const name2 = `${prefix2}${i}`;
+    if (!exclude2.has(name2))
+      return name2;
   }
 }
-function createNodeAnchors(doc, prefix3) {
+function createNodeAnchors(doc, prefix2) {
   const aliasObjects = [];
   const sourceObjects = /* @__PURE__ */ new Map();
   let prevAnchors = null;
@@ -3432,7 +5221,7 @@ function createNodeAnchors(doc, prefix3) {
     onAnchor: (source) => {
       aliasObjects.push(source);
       prevAnchors ?? (prevAnchors = anchorNames(doc));
-      const anchor = findNewAnchor(prefix3, prevAnchors);
+      const anchor = findNewAnchor(prefix2, prevAnchors);
       prevAnchors.add(anchor);
       return anchor;
     },
@@ -3625,22 +5414,22 @@ var init_Alias = __esm({
       resolve(doc, ctx) {
         if (ctx?.maxAliasCount === 0)
           throw new ReferenceError("Alias resolution is disabled");
-        let nodes3;
+        let nodes2;
         if (ctx?.aliasResolveCache) {
-          nodes3 = ctx.aliasResolveCache;
+          nodes2 = ctx.aliasResolveCache;
         } else {
-          nodes3 = [];
+          nodes2 = [];
           visit(doc, {
             Node: (_key, node3) => {
               if (isAlias(node3) || hasAnchor(node3))
-                nodes3.push(node3);
+                nodes2.push(node3);
             }
           });
           if (ctx)
-            ctx.aliasResolveCache = nodes3;
+            ctx.aliasResolveCache = nodes2;
         }
         let found = void 0;
-        for (const node3 of nodes3) {
+        for (const node3 of nodes2) {
           if (node3 === this)
             break;
           if (node3.anchor === this.source)
@@ -4306,7 +6095,7 @@ function plainString(item, ctx, onComment, onChompKeep) {
   const str = value.replace(/\n+/g, `$&
 ${indent}`);
   if (actualString) {
-    const test = (tag) => tag.default && tag.tag !== "tag:yaml.org,2002:str" && tag.test?.test(str);
+    const test = (tag2) => tag2.default && tag2.tag !== "tag:yaml.org,2002:str" && tag2.test?.test(str);
     const { compat, tags } = ctx.doc.schema;
     if (tags.some(test) || compat?.some(test))
       return quotedString(value, ctx);
@@ -4430,8 +6219,8 @@ function getTagObject(tags, item) {
     tagObj = tags.find((t) => t.nodeClass && obj instanceof t.nodeClass);
   }
   if (!tagObj) {
-    const name3 = obj?.constructor?.name ?? (obj === null ? "null" : typeof obj);
-    throw new Error(`Tag not resolved for ${name3} value`);
+    const name2 = obj?.constructor?.name ?? (obj === null ? "null" : typeof obj);
+    throw new Error(`Tag not resolved for ${name2} value`);
   }
   return tagObj;
 }
@@ -4444,9 +6233,9 @@ function stringifyProps(node3, tagObj, { anchors, doc }) {
     anchors.add(anchor);
     props.push(`&${anchor}`);
   }
-  const tag = node3.tag ?? (tagObj.default ? null : tagObj.tag);
-  if (tag)
-    props.push(doc.directives.tagString(tag));
+  const tag2 = node3.tag ?? (tagObj.default ? null : tagObj.tag);
+  if (tag2)
+    props.push(doc.directives.tagString(tag2));
   return props.join(" ");
 }
 function stringify(item, ctx, onComment, onChompKeep) {
@@ -4681,7 +6470,7 @@ var init_merge = __esm({
       }),
       stringify: () => MERGE_KEY
     };
-    isMergeKey = (ctx, key) => (merge2.identify(key) || isScalar(key) && (!key.type || key.type === Scalar.PLAIN) && merge2.identify(key.value)) && ctx?.doc.schema.tags.some((tag) => tag.tag === merge2.tag && tag.default);
+    isMergeKey = (ctx, key) => (merge2.identify(key) || isScalar(key) && (!key.type || key.type === Scalar.PLAIN) && merge2.identify(key.value)) && ctx?.doc.schema.tags.some((tag2) => tag2.tag === merge2.tag && tag2.default);
   }
 });
 
@@ -5292,14 +7081,14 @@ var init_bool = __esm({
 });
 
 // node_modules/yaml/browser/dist/stringify/stringifyNumber.js
-function stringifyNumber({ format: format2, minFractionDigits, tag, value }) {
+function stringifyNumber({ format: format2, minFractionDigits, tag: tag2, value }) {
   if (typeof value === "bigint")
     return String(value);
   const num = typeof value === "number" ? value : Number(value);
   if (!isFinite(num))
     return isNaN(num) ? ".nan" : num < 0 ? "-.inf" : ".inf";
   let n = Object.is(value, -0) ? "-0" : JSON.stringify(value);
-  if (!format2 && minFractionDigits && (!tag || tag === "tag:yaml.org,2002:float") && /^-?\d/.test(n) && !n.includes("e")) {
+  if (!format2 && minFractionDigits && (!tag2 || tag2 === "tag:yaml.org,2002:float") && /^-?\d/.test(n) && !n.includes("e")) {
     let i = n.indexOf(".");
     if (i < 0) {
       i = n.length;
@@ -5360,10 +7149,10 @@ var init_float = __esm({
 });
 
 // node_modules/yaml/browser/dist/schema/core/int.js
-function intStringify(node3, radix, prefix3) {
+function intStringify(node3, radix, prefix2) {
   const { value } = node3;
   if (intIdentify(value) && value >= 0)
-    return prefix3 + value.toString(radix);
+    return prefix2 + value.toString(radix);
   return stringifyNumber(node3);
 }
 var intIdentify, intResolve, intOct, int2, intHex;
@@ -5805,11 +7594,11 @@ function intResolve2(str, offset, radix, { intAsBigInt }) {
   const n = parseInt(str, radix);
   return sign2 === "-" ? -1 * n : n;
 }
-function intStringify2(node3, radix, prefix3) {
+function intStringify2(node3, radix, prefix2) {
   const { value } = node3;
   if (intIdentify3(value)) {
     const str = value.toString(radix);
-    return value < 0 ? "-" + prefix3 + str.substr(1) : prefix3 + str;
+    return value < 0 ? "-" + prefix2 + str.substr(1) : prefix2 + str;
   }
   return stringifyNumber(node3);
 }
@@ -6087,17 +7876,17 @@ function getTags(customTags, schemaName, addMergeTag) {
     }
   }
   if (Array.isArray(customTags)) {
-    for (const tag of customTags)
-      tags = tags.concat(tag);
+    for (const tag2 of customTags)
+      tags = tags.concat(tag2);
   } else if (typeof customTags === "function") {
     tags = customTags(tags.slice());
   }
   if (addMergeTag)
     tags = tags.concat(merge2);
-  return tags.reduce((tags2, tag) => {
-    const tagObj = typeof tag === "string" ? tagsByName[tag] : tag;
+  return tags.reduce((tags2, tag2) => {
+    const tagObj = typeof tag2 === "string" ? tagsByName[tag2] : tag2;
     if (!tagObj) {
-      const tagName = JSON.stringify(tag);
+      const tagName = JSON.stringify(tag2);
       const keys = Object.keys(tagsByName).map((key) => JSON.stringify(key)).join(", ");
       throw new Error(`Unknown custom tag ${tagName}; use one of ${keys}`);
     }
@@ -6317,14 +8106,14 @@ var init_Document = __esm({
           version: "1.2"
         }, options2);
         this.options = opt;
-        let { version: version3 } = opt;
+        let { version: version2 } = opt;
         if (options2?._directives) {
           this.directives = options2._directives.atDocument();
           if (this.directives.yaml.explicit)
-            version3 = this.directives.yaml.version;
+            version2 = this.directives.yaml.version;
         } else
-          this.directives = new Directives({ version: version3 });
-        this.setSchema(version3, options2);
+          this.directives = new Directives({ version: version2 });
+        this.setSchema(version2, options2);
         this.contents = value === void 0 ? null : this.createNode(value, _replacer, options2);
       }
       /**
@@ -6368,11 +8157,11 @@ var init_Document = __esm({
        * `name` will be used as a prefix for a new unique anchor.
        * If `name` is undefined, the generated anchor will use 'a' as a prefix.
        */
-      createAlias(node3, name3) {
+      createAlias(node3, name2) {
         if (!node3.anchor) {
           const prev = anchorNames(this);
           node3.anchor = // eslint-disable-next-line @typescript-eslint/prefer-nullish-coalescing
-          !name3 || prev.has(name3) ? findNewAnchor(name3 || "a", prev) : name3;
+          !name2 || prev.has(name2) ? findNewAnchor(name2 || "a", prev) : name2;
         }
         return new Alias(node3.anchor);
       }
@@ -6391,7 +8180,7 @@ var init_Document = __esm({
           options2 = replacer;
           replacer = void 0;
         }
-        const { aliasDuplicateObjects, anchorPrefix, flow, keepUndefined, onTagObj, tag } = options2 ?? {};
+        const { aliasDuplicateObjects, anchorPrefix, flow, keepUndefined, onTagObj, tag: tag2 } = options2 ?? {};
         const { onAnchor, setAnchors, sourceObjects } = createNodeAnchors(
           this,
           // eslint-disable-next-line @typescript-eslint/prefer-nullish-coalescing
@@ -6406,7 +8195,7 @@ var init_Document = __esm({
           schema: this.schema,
           sourceObjects
         };
-        const node3 = createNode(value, tag, ctx);
+        const node3 = createNode(value, tag2, ctx);
         if (flow && isCollection(node3))
           node3.flow = true;
         setAnchors();
@@ -6504,11 +8293,11 @@ var init_Document = __esm({
        *
        * Overrides all previously set schema options.
        */
-      setSchema(version3, options2 = {}) {
-        if (typeof version3 === "number")
-          version3 = String(version3);
+      setSchema(version2, options2 = {}) {
+        if (typeof version2 === "number")
+          version2 = String(version2);
         let opt;
-        switch (version3) {
+        switch (version2) {
           case "1.1":
             if (this.directives)
               this.directives.yaml.version = "1.1";
@@ -6519,9 +8308,9 @@ var init_Document = __esm({
           case "1.2":
           case "next":
             if (this.directives)
-              this.directives.yaml.version = version3;
+              this.directives.yaml.version = version2;
             else
-              this.directives = new Directives({ version: version3 });
+              this.directives = new Directives({ version: version2 });
             opt = { resolveKnownTags: true, schema: "core" };
             break;
           case null:
@@ -6530,7 +8319,7 @@ var init_Document = __esm({
             opt = null;
             break;
           default: {
-            const sv = JSON.stringify(version3);
+            const sv = JSON.stringify(version2);
             throw new Error(`Expected '1.1', '1.2' or null as first argument, but found: ${sv}`);
           }
         }
@@ -6585,9 +8374,9 @@ var YAMLError, YAMLParseError, YAMLWarning, prettifyError;
 var init_errors3 = __esm({
   "node_modules/yaml/browser/dist/errors.js"() {
     YAMLError = class extends Error {
-      constructor(name3, pos, code2, message) {
+      constructor(name2, pos, code2, message) {
         super();
-        this.name = name3;
+        this.name = name2;
         this.code = code2;
         this.message = message;
         this.pos = pos;
@@ -6652,7 +8441,7 @@ function resolveProps(tokens, { flow, indicator, next, offset, onError, parentIn
   let reqSpace = false;
   let tab = null;
   let anchor = null;
-  let tag = null;
+  let tag2 = null;
   let newlineAfterProp = null;
   let comma = null;
   let found = null;
@@ -6698,7 +8487,7 @@ function resolveProps(tokens, { flow, indicator, next, offset, onError, parentIn
           commentSep += token2.source;
         atNewline = true;
         hasNewline = true;
-        if (anchor || tag)
+        if (anchor || tag2)
           newlineAfterProp = token2;
         hasSpace = true;
         break;
@@ -6714,9 +8503,9 @@ function resolveProps(tokens, { flow, indicator, next, offset, onError, parentIn
         reqSpace = true;
         break;
       case "tag": {
-        if (tag)
+        if (tag2)
           onError(token2, "MULTIPLE_TAGS", "A node can have at most one tag");
-        tag = token2;
+        tag2 = token2;
         start ?? (start = token2.offset);
         atNewline = false;
         hasSpace = false;
@@ -6724,7 +8513,7 @@ function resolveProps(tokens, { flow, indicator, next, offset, onError, parentIn
         break;
       }
       case indicator:
-        if (anchor || tag)
+        if (anchor || tag2)
           onError(token2, "BAD_PROP_ORDER", `Anchors and tags must be after the ${token2.source} indicator`);
         if (found)
           onError(token2, "UNEXPECTED_TOKEN", `Unexpected ${token2.source} in ${flow ?? "collection"}`);
@@ -6762,7 +8551,7 @@ function resolveProps(tokens, { flow, indicator, next, offset, onError, parentIn
     comment,
     hasNewline,
     anchor,
-    tag,
+    tag: tag2,
     newlineAfterProp,
     end: end2,
     start: start ?? end2
@@ -6844,8 +8633,8 @@ var init_util_map_includes = __esm({
 });
 
 // node_modules/yaml/browser/dist/compose/resolve-block-map.js
-function resolveBlockMap({ composeNode: composeNode2, composeEmptyNode: composeEmptyNode2 }, ctx, bm, onError, tag) {
-  const NodeClass = tag?.nodeClass ?? YAMLMap;
+function resolveBlockMap({ composeNode: composeNode2, composeEmptyNode: composeEmptyNode2 }, ctx, bm, onError, tag2) {
+  const NodeClass = tag2?.nodeClass ?? YAMLMap;
   const map3 = new NodeClass(ctx.schema);
   if (ctx.atRoot)
     ctx.atRoot = false;
@@ -6951,8 +8740,8 @@ var init_resolve_block_map = __esm({
 });
 
 // node_modules/yaml/browser/dist/compose/resolve-block-seq.js
-function resolveBlockSeq({ composeNode: composeNode2, composeEmptyNode: composeEmptyNode2 }, ctx, bs, onError, tag) {
-  const NodeClass = tag?.nodeClass ?? YAMLSeq;
+function resolveBlockSeq({ composeNode: composeNode2, composeEmptyNode: composeEmptyNode2 }, ctx, bs, onError, tag2) {
+  const NodeClass = tag2?.nodeClass ?? YAMLSeq;
   const seq2 = new NodeClass(ctx.schema);
   if (ctx.atRoot)
     ctx.atRoot = false;
@@ -7041,10 +8830,10 @@ var init_resolve_end = __esm({
 });
 
 // node_modules/yaml/browser/dist/compose/resolve-flow-collection.js
-function resolveFlowCollection({ composeNode: composeNode2, composeEmptyNode: composeEmptyNode2 }, ctx, fc, onError, tag) {
+function resolveFlowCollection({ composeNode: composeNode2, composeEmptyNode: composeEmptyNode2 }, ctx, fc, onError, tag2) {
   const isMap2 = fc.start.source === "{";
   const fcName = isMap2 ? "flow map" : "flow sequence";
-  const NodeClass = tag?.nodeClass ?? (isMap2 ? YAMLMap : YAMLSeq);
+  const NodeClass = tag2?.nodeClass ?? (isMap2 ? YAMLMap : YAMLSeq);
   const coll = new NodeClass(ctx.schema);
   coll.flow = true;
   const atRoot = ctx.atRoot;
@@ -7197,8 +8986,8 @@ function resolveFlowCollection({ composeNode: composeNode2, composeEmptyNode: co
   if (ce?.source === expectedEnd)
     cePos = ce.offset + ce.source.length;
   else {
-    const name3 = fcName[0].toUpperCase() + fcName.substring(1);
-    const msg = atRoot ? `${name3} must end with a ${expectedEnd}` : `${name3} in block collection must be sufficiently indented and end with a ${expectedEnd}`;
+    const name2 = fcName[0].toUpperCase() + fcName.substring(1);
+    const msg = atRoot ? `${name2} must end with a ${expectedEnd}` : `${name2} in block collection must be sufficiently indented and end with a ${expectedEnd}`;
     onError(offset, atRoot ? "MISSING_CHAR" : "BAD_INDENT", msg);
     if (ce && ce.source.length !== 1)
       ee.unshift(ce);
@@ -7234,8 +9023,8 @@ var init_resolve_flow_collection = __esm({
 });
 
 // node_modules/yaml/browser/dist/compose/compose-collection.js
-function resolveCollection(CN2, ctx, token2, onError, tagName, tag) {
-  const coll = token2.type === "block-map" ? resolveBlockMap(CN2, ctx, token2, onError, tag) : token2.type === "block-seq" ? resolveBlockSeq(CN2, ctx, token2, onError, tag) : resolveFlowCollection(CN2, ctx, token2, onError, tag);
+function resolveCollection(CN2, ctx, token2, onError, tagName, tag2) {
+  const coll = token2.type === "block-map" ? resolveBlockMap(CN2, ctx, token2, onError, tag2) : token2.type === "block-seq" ? resolveBlockSeq(CN2, ctx, token2, onError, tag2) : resolveFlowCollection(CN2, ctx, token2, onError, tag2);
   const Coll = coll.constructor;
   if (tagName === "!" || tagName === Coll.tagName) {
     coll.tag = Coll.tagName;
@@ -7260,12 +9049,12 @@ function composeCollection(CN2, ctx, token2, props, onError) {
   if (!tagToken || !tagName || tagName === "!" || tagName === YAMLMap.tagName && expType === "map" || tagName === YAMLSeq.tagName && expType === "seq") {
     return resolveCollection(CN2, ctx, token2, onError, tagName);
   }
-  let tag = ctx.schema.tags.find((t) => t.tag === tagName && t.collection === expType);
-  if (!tag) {
+  let tag2 = ctx.schema.tags.find((t) => t.tag === tagName && t.collection === expType);
+  if (!tag2) {
     const kt = ctx.schema.knownTags[tagName];
     if (kt?.collection === expType) {
       ctx.schema.tags.push(Object.assign({}, kt, { default: false }));
-      tag = kt;
+      tag2 = kt;
     } else {
       if (kt) {
         onError(tagToken, "BAD_COLLECTION_TYPE", `${kt.tag} used for ${expType} collection, but expects ${kt.collection ?? "scalar"}`, true);
@@ -7275,13 +9064,13 @@ function composeCollection(CN2, ctx, token2, props, onError) {
       return resolveCollection(CN2, ctx, token2, onError, tagName);
     }
   }
-  const coll = resolveCollection(CN2, ctx, token2, onError, tagName, tag);
-  const res = tag.resolve?.(coll, (msg) => onError(tagToken, "TAG_RESOLVE_FAILED", msg), ctx.options) ?? coll;
+  const coll = resolveCollection(CN2, ctx, token2, onError, tagName, tag2);
+  const res = tag2.resolve?.(coll, (msg) => onError(tagToken, "TAG_RESOLVE_FAILED", msg), ctx.options) ?? coll;
   const node3 = isNode(res) ? res : new Scalar(res);
   node3.range = coll.range;
   node3.tag = tagName;
-  if (tag?.format)
-    node3.format = tag.format;
+  if (tag2?.format)
+    node3.format = tag2.format;
   return node3;
 }
 var init_compose_collection = __esm({
@@ -7701,18 +9490,18 @@ var init_resolve_flow_scalar = __esm({
 function composeScalar(ctx, token2, tagToken, onError) {
   const { value, type, comment, range } = token2.type === "block-scalar" ? resolveBlockScalar(ctx, token2, onError) : resolveFlowScalar(token2, ctx.options.strict, onError);
   const tagName = tagToken ? ctx.directives.tagName(tagToken.source, (msg) => onError(tagToken, "TAG_RESOLVE_FAILED", msg)) : null;
-  let tag;
+  let tag2;
   if (ctx.options.stringKeys && ctx.atKey) {
-    tag = ctx.schema[SCALAR];
+    tag2 = ctx.schema[SCALAR];
   } else if (tagName)
-    tag = findScalarTagByName(ctx.schema, value, tagName, tagToken, onError);
+    tag2 = findScalarTagByName(ctx.schema, value, tagName, tagToken, onError);
   else if (token2.type === "scalar")
-    tag = findScalarTagByTest(ctx, value, token2, onError);
+    tag2 = findScalarTagByTest(ctx, value, token2, onError);
   else
-    tag = ctx.schema[SCALAR];
+    tag2 = ctx.schema[SCALAR];
   let scalar;
   try {
-    const res = tag.resolve(value, (msg) => onError(tagToken ?? token2, "TAG_RESOLVE_FAILED", msg), ctx.options);
+    const res = tag2.resolve(value, (msg) => onError(tagToken ?? token2, "TAG_RESOLVE_FAILED", msg), ctx.options);
     scalar = isScalar(res) ? res : new Scalar(res);
   } catch (error) {
     const msg = error instanceof Error ? error.message : String(error);
@@ -7725,8 +9514,8 @@ function composeScalar(ctx, token2, tagToken, onError) {
     scalar.type = type;
   if (tagName)
     scalar.tag = tagName;
-  if (tag.format)
-    scalar.format = tag.format;
+  if (tag2.format)
+    scalar.format = tag2.format;
   if (comment)
     scalar.comment = comment;
   return scalar;
@@ -7735,17 +9524,17 @@ function findScalarTagByName(schema7, value, tagName, tagToken, onError) {
   if (tagName === "!")
     return schema7[SCALAR];
   const matchWithTest = [];
-  for (const tag of schema7.tags) {
-    if (!tag.collection && tag.tag === tagName) {
-      if (tag.default && tag.test)
-        matchWithTest.push(tag);
+  for (const tag2 of schema7.tags) {
+    if (!tag2.collection && tag2.tag === tagName) {
+      if (tag2.default && tag2.test)
+        matchWithTest.push(tag2);
       else
-        return tag;
+        return tag2;
     }
   }
-  for (const tag of matchWithTest)
-    if (tag.test?.test(value))
-      return tag;
+  for (const tag2 of matchWithTest)
+    if (tag2.test?.test(value))
+      return tag2;
   const kt = schema7.knownTags[tagName];
   if (kt && !kt.collection) {
     schema7.tags.push(Object.assign({}, kt, { default: false, test: void 0 }));
@@ -7755,17 +9544,17 @@ function findScalarTagByName(schema7, value, tagName, tagToken, onError) {
   return schema7[SCALAR];
 }
 function findScalarTagByTest({ atKey, directives, schema: schema7 }, value, token2, onError) {
-  const tag = schema7.tags.find((tag2) => (tag2.default === true || atKey && tag2.default === "key") && tag2.test?.test(value)) || schema7[SCALAR];
+  const tag2 = schema7.tags.find((tag3) => (tag3.default === true || atKey && tag3.default === "key") && tag3.test?.test(value)) || schema7[SCALAR];
   if (schema7.compat) {
-    const compat = schema7.compat.find((tag2) => tag2.default && tag2.test?.test(value)) ?? schema7[SCALAR];
-    if (tag.tag !== compat.tag) {
-      const ts = directives.tagString(tag.tag);
+    const compat = schema7.compat.find((tag3) => tag3.default && tag3.test?.test(value)) ?? schema7[SCALAR];
+    if (tag2.tag !== compat.tag) {
+      const ts = directives.tagString(tag2.tag);
       const cs = directives.tagString(compat.tag);
       const msg = `Value may be parsed as either ${ts} or ${cs}`;
       onError(token2, "TAG_RESOLVE_FAILED", msg, true);
     }
   }
-  return tag;
+  return tag2;
 }
 var init_compose_scalar = __esm({
   "node_modules/yaml/browser/dist/compose/compose-scalar.js"() {
@@ -7807,20 +9596,20 @@ var init_util_empty_scalar_position = __esm({
 // node_modules/yaml/browser/dist/compose/compose-node.js
 function composeNode(ctx, token2, props, onError) {
   const atKey = ctx.atKey;
-  const { spaceBefore, comment, anchor, tag } = props;
+  const { spaceBefore, comment, anchor, tag: tag2 } = props;
   let node3;
   let isSrcToken = true;
   switch (token2.type) {
     case "alias":
       node3 = composeAlias(ctx, token2, onError);
-      if (anchor || tag)
+      if (anchor || tag2)
         onError(token2, "ALIAS_PROPS", "An alias node must not specify any properties");
       break;
     case "scalar":
     case "single-quoted-scalar":
     case "double-quoted-scalar":
     case "block-scalar":
-      node3 = composeScalar(ctx, token2, tag, onError);
+      node3 = composeScalar(ctx, token2, tag2, onError);
       if (anchor)
         node3.anchor = anchor.source.substring(1);
       break;
@@ -7847,7 +9636,7 @@ function composeNode(ctx, token2, props, onError) {
     onError(anchor, "BAD_ALIAS", "Anchor cannot be an empty string");
   if (atKey && ctx.options.stringKeys && (!isScalar(node3) || typeof node3.value !== "string" || node3.tag && node3.tag !== "tag:yaml.org,2002:str")) {
     const msg = "With stringKeys, all keys must be strings";
-    onError(tag ?? token2, "NON_STRING_KEY", msg);
+    onError(tag2 ?? token2, "NON_STRING_KEY", msg);
   }
   if (spaceBefore)
     node3.spaceBefore = true;
@@ -7861,14 +9650,14 @@ function composeNode(ctx, token2, props, onError) {
     node3.srcToken = token2;
   return node3;
 }
-function composeEmptyNode(ctx, offset, before, pos, { spaceBefore, comment, anchor, tag, end: end2 }, onError) {
+function composeEmptyNode(ctx, offset, before, pos, { spaceBefore, comment, anchor, tag: tag2, end: end2 }, onError) {
   const token2 = {
     type: "scalar",
     offset: emptyScalarPosition(offset, before, pos),
     indent: -1,
     source: ""
   };
-  const node3 = composeScalar(ctx, token2, tag, onError);
+  const node3 = composeScalar(ctx, token2, tag2, onError);
   if (anchor) {
     node3.anchor = anchor.source.substring(1);
     if (node3.anchor === "")
@@ -8878,9 +10667,9 @@ var init_lexer = __esm({
         }
       }
       *parseQuotedScalar() {
-        const quote3 = this.charAt(0);
-        let end2 = this.buffer.indexOf(quote3, this.pos + 1);
-        if (quote3 === "'") {
+        const quote2 = this.charAt(0);
+        let end2 = this.buffer.indexOf(quote2, this.pos + 1);
+        if (quote2 === "'") {
           while (end2 !== -1 && this.buffer[end2 + 1] === "'")
             end2 = this.buffer.indexOf("'", end2 + 2);
         } else {
@@ -10204,1779 +11993,16 @@ var init_browser = __esm({
   }
 });
 
-// src/shared/init-hints.ts
-var movedFileHint;
-var init_init_hints = __esm({
-  "src/shared/init-hints.ts"() {
-    "use strict";
-    movedFileHint = "If the Talos files have moved, run `talos-chatops init` to update the settings.";
-  }
-});
-
-// src/chatops/command.ts
-var rebootModes, stageNames;
-var init_command = __esm({
-  "src/chatops/command.ts"() {
-    "use strict";
-    rebootModes = ["default", "powercycle"];
-    stageNames = [
-      "talos",
-      "kubernetes",
-      "kubeconfig",
-      "wait",
-      "namespaces",
-      "resources",
-      "crds",
-      "apps",
-      "flux"
-    ];
-  }
-});
-
-// src/chatops/control-commands.ts
-var sources, lockCommands, plan, approvalCommands;
-var init_control_commands = __esm({
-  "src/chatops/control-commands.ts"() {
-    "use strict";
-    sources = ["comment", "cli", "dispatch"];
-    lockCommands = {
-      lock: {
-        name: "lock",
-        aliases: [],
-        risk: "change",
-        usesCommit: false,
-        sources,
-        args: [],
-        flags: [
-          {
-            name: "reason",
-            field: "reason",
-            value: { kind: "text" },
-            description: "reason, shown to others while the cluster is locked"
-          }
-        ],
-        summary: "lock the cluster against changes",
-        description: "The cluster stays locked until you unlock it. The lock is a Lease in the cluster.",
-        examples: [{ line: 'lock --reason "switch is being replaced"', does: "with a reason" }]
-      },
-      unlock: {
-        name: "unlock",
-        aliases: [],
-        risk: "change",
-        usesCommit: false,
-        sources,
-        args: [],
-        flags: [],
-        summary: "release the cluster lock",
-        description: "Releases a manual lock, or the lock of an interrupted operation.",
-        examples: [{ line: "unlock", does: "allow changes again" }]
-      },
-      continue: {
-        name: "continue",
-        aliases: [],
-        risk: "change",
-        usesCommit: false,
-        sources,
-        args: [],
-        flags: [],
-        summary: "resume an interrupted operation",
-        description: "Checks the state of each node and executes the rest of the approved plan.",
-        examples: [{ line: "continue", does: "resume the last operation" }]
-      },
-      abort: {
-        name: "abort",
-        aliases: ["cancel"],
-        risk: "change",
-        usesCommit: false,
-        sources,
-        args: [],
-        flags: [],
-        summary: "abort a running, paused or failed operation",
-        description: "A running operation stops after the current node or batch, and commands that are already planned don't start. Aborting a failed or paused operation doesn't uncordon its nodes. Use continue to resume later.",
-        examples: [{ line: "abort", does: "stop after this node" }]
-      }
-    };
-    plan = {
-      field: "plan",
-      kind: "plan",
-      required: true,
-      description: "the approval ID from the plan's job summary"
-    };
-    approvalCommands = {
-      approve: {
-        name: "approve",
-        aliases: [],
-        risk: "approval",
-        usesCommit: false,
-        sources: ["comment"],
-        args: [plan],
-        flags: [],
-        summary: "approve another user's plan",
-        description: "Approves a plan that requires approval by comment. You need permission to run the command yourself. You can't approve your own request.",
-        examples: [{ line: "approve 3f9a1c2e77b04d58a6e1c90b52d7f843", does: "approve the plan with this ID" }]
-      },
-      reject: {
-        name: "reject",
-        aliases: [],
-        risk: "approval",
-        usesCommit: false,
-        sources: ["comment"],
-        args: [
-          { ...plan, required: false, description: `${plan.description} (default: all pending plans on the pull request)` }
-        ],
-        flags: [
-          { name: "reason", field: "reason", value: { kind: "text" }, description: "reason, shown to the requester" }
-        ],
-        summary: "reject a pending plan",
-        description: "Rejects a plan that requires approval by comment. You need permission to run the command yourself, but you can always reject your own request.",
-        examples: [
-          { line: 'reject 3f9a1c2e77b04d58a6e1c90b52d7f843 --reason "not before the backup"', does: "with a reason" }
-        ]
-      }
-    };
-  }
-});
-
-// src/chatops/credential-commands.ts
-var credentialCommands;
-var init_credential_commands = __esm({
-  "src/chatops/credential-commands.ts"() {
-    "use strict";
-    credentialCommands = {
-      kubeconfig: {
-        name: "kubeconfig",
-        aliases: [],
-        risk: "change",
-        usesCommit: false,
-        sources: ["cli"],
-        args: [],
-        flags: [],
-        summary: "add the cluster to your kubeconfig, as an admin",
-        description: "Keeps your other clusters and backs up the existing file. Uses a node's address if the cluster endpoint is unreachable.",
-        examples: [{ line: "kubeconfig", does: "merge into $KUBECONFIG or ~/.kube/config" }]
-      },
-      talosconfig: {
-        name: "talosconfig",
-        aliases: [],
-        risk: "change",
-        usesCommit: false,
-        sources: ["cli"],
-        args: [],
-        flags: [
-          {
-            name: "role",
-            field: "roles",
-            value: { kind: "roles" },
-            description: "os:reader, os:operator, os:etcd:backup or os:admin, separated by commas (default: os:reader)"
-          },
-          {
-            name: "hours",
-            field: "hours",
-            value: { kind: "hours" },
-            description: "certificate lifetime in hours (default: 12)"
-          }
-        ],
-        summary: "issue a talosconfig with limited roles and lifetime",
-        description: "A control plane node signs a new certificate. Requires the os:admin role. Talos can't revoke the certificate once it is issued.",
-        examples: [
-          { line: "talosconfig --role os:reader --hours 12", does: "read-only access for today" },
-          { line: "talosconfig --role os:reader,os:etcd:backup --hours 8760", does: "a year of scheduled snapshots" }
-        ]
-      }
-    };
-  }
-});
-
-// src/chatops/maintenance-commands.ts
-var nodes, node, dryRun, acceptDowntime, allow, withoutLock, exclude, drainFlags, rebootMode, confirm, confirmCluster, everywhere, typed, maintenanceCommands;
-var init_maintenance_commands = __esm({
-  "src/chatops/maintenance-commands.ts"() {
-    "use strict";
-    init_command();
-    nodes = {
-      field: "nodes",
-      kind: "nodes",
-      required: true,
-      description: "names, globs, all, controlplane, workers, <cluster>/<node>"
-    };
-    node = {
-      field: "node",
-      kind: "node",
-      required: true,
-      description: "the name of one node, or <cluster>/<node>"
-    };
-    dryRun = {
-      name: "dry-run",
-      field: "dryRun",
-      value: { kind: "switch", sets: true },
-      description: "show the plan without changing anything"
-    };
-    acceptDowntime = {
-      name: "accept-downtime",
-      field: "acceptDowntime",
-      value: { kind: "switch", sets: true },
-      description: "accept Kubernetes API downtime while the only control plane node is down"
-    };
-    allow = {
-      name: "allow",
-      field: "allow",
-      value: { kind: "risks" },
-      description: "accept the risks listed in the plan, separated by commas"
-    };
-    withoutLock = {
-      name: "without-lock",
-      field: "withoutLock",
-      value: { kind: "switch", sets: true },
-      description: "proceed without the cluster lock if the Kubernetes API is down"
-    };
-    exclude = {
-      name: "exclude",
-      field: "exclude",
-      value: { kind: "workers" },
-      description: "skip these workers and don't wait for them: names or globs, separated by commas"
-    };
-    drainFlags = [
-      {
-        name: "no-drain",
-        field: "noDrain",
-        value: { kind: "switch", sets: true, optional: true },
-        description: "skip the drain: pods stop with their node, regardless of disruption budgets"
-      },
-      {
-        name: "drain-exclude",
-        field: "drainExclude",
-        value: { kind: "selector" },
-        description: "don't evict the pods with these labels, such as app=postgres"
-      },
-      {
-        name: "drain-delete",
-        field: "drainDelete",
-        value: { kind: "selector" },
-        description: "delete the pods with these labels if a disruption budget still blocks them after the drain's timeout"
-      }
-    ];
-    rebootMode = {
-      name: "mode",
-      field: "mode",
-      value: { kind: "choice", choices: rebootModes },
-      description: "powercycle reboots through the firmware, not with kexec (default: rebootMode in the settings)"
-    };
-    confirm = {
-      name: "confirm",
-      field: "confirm",
-      value: { kind: "node" },
-      description: "repeat the node's name to confirm"
-    };
-    confirmCluster = {
-      ...confirm,
-      value: { kind: "cluster" },
-      description: "type the cluster's name to confirm"
-    };
-    everywhere = ["comment", "label", "cli", "dispatch"];
-    typed = ["comment", "cli", "dispatch"];
-    maintenanceCommands = {
-      sync: {
-        name: "sync",
-        aliases: [],
-        risk: "change",
-        usesCommit: true,
-        sources: everywhere,
-        args: [{ ...nodes, required: false, description: `${nodes.description} (default: all)` }],
-        flags: [
-          {
-            name: "canary",
-            field: "canary",
-            value: { kind: "node" },
-            description: "change this node first (default: the first node of the plan)"
-          },
-          {
-            name: "now",
-            field: "now",
-            value: { kind: "switch", sets: true },
-            description: "ignore the maintenance windows"
-          },
-          rebootMode,
-          ...drainFlags,
-          exclude,
-          dryRun,
-          acceptDowntime,
-          allow,
-          withoutLock
-        ],
-        summary: "make nodes match the repository: Talos, config, Kubernetes",
-        description: "Upgrades Talos, applies the config and upgrades Kubernetes as needed, with one drain and one reboot where possible. Upgrades one minor version at a time.",
-        examples: [
-          { line: "sync", does: "the whole cluster" },
-          { line: "sync --canary talos-w01", does: "one node first, then the others if it stays healthy" }
-        ]
-      },
-      apply: {
-        name: "apply",
-        aliases: [],
-        risk: "change",
-        usesCommit: true,
-        sources: everywhere,
-        args: [nodes],
-        flags: [
-          {
-            name: "mode",
-            field: "mode",
-            value: { kind: "choice", choices: ["auto", "powercycle", "no-reboot", "staged", "try"], fallback: "auto" },
-            description: "auto drains and reboots nodes that need it; powercycle does the same without kexec; staged waits for the next reboot; try rolls back automatically"
-          },
-          {
-            name: "for",
-            field: "revertAfterSeconds",
-            value: { kind: "seconds" },
-            description: "time until Talos restores the previous config in try mode, such as 90s or 5m",
-            onlyWith: { flag: "mode", value: "try" }
-          },
-          ...drainFlags,
-          exclude,
-          dryRun,
-          acceptDowntime,
-          allow,
-          withoutLock
-        ],
-        summary: "apply the desired config to nodes",
-        description: "Changes one node or batch at a time. If a change needs a reboot, drains the node first and waits for it to return.",
-        examples: [
-          { line: "apply all", does: "every node that differs" },
-          { line: "apply talos-m01 --mode try --for 5m", does: "try a change that is rolled back unless it is confirmed" },
-          { line: "apply workers --dry-run", does: "show only the plan" }
-        ]
-      },
-      reboot: {
-        name: "reboot",
-        aliases: [],
-        risk: "change",
-        usesCommit: true,
-        sources: everywhere,
-        args: [nodes],
-        flags: [rebootMode, ...drainFlags, exclude, dryRun, acceptDowntime, allow, withoutLock],
-        summary: "drain and reboot nodes",
-        description: "Reboots one node or batch at a time. Waits for each to become healthy before starting the next.",
-        examples: [{ line: "reboot talos-w01 talos-w02", does: "two nodes, one after the other" }]
-      },
-      upgrade: {
-        name: "upgrade",
-        aliases: [],
-        risk: "change",
-        usesCommit: true,
-        sources: everywhere,
-        args: [nodes],
-        flags: [
-          {
-            name: "version",
-            field: "version",
-            value: { kind: "version" },
-            description: "Talos version (default: the version in the repository)",
-            excludes: "image"
-          },
-          {
-            name: "image",
-            field: "image",
-            value: { kind: "image" },
-            description: "installer image with a tag or digest (default: the image in the repository)"
-          },
-          {
-            name: "stage",
-            field: "stage",
-            value: { kind: "switch", sets: true },
-            description: "install now, reboot later (before Talos 1.13: reboots now)"
-          },
-          rebootMode,
-          ...drainFlags,
-          exclude,
-          dryRun,
-          acceptDowntime,
-          allow,
-          withoutLock
-        ],
-        summary: "upgrade nodes to the desired Talos version and schematic",
-        description: "Upgrades workers first and the etcd leader last. Stops if a node doesn't boot the desired version and schematic.",
-        examples: [
-          { line: "upgrade all", does: "every node, to the version in the repository" },
-          { line: "upgrade talos-m02 --version v1.13.9", does: "one node, to a specific version" }
-        ]
-      },
-      "upgrade-k8s": {
-        name: "upgrade-k8s",
-        aliases: ["upgrade-kubernetes"],
-        risk: "change",
-        usesCommit: true,
-        changesAllNodes: true,
-        sources: typed,
-        args: [
-          {
-            field: "version",
-            kind: "version",
-            required: false,
-            description: "Kubernetes version (default: the version in the repository)"
-          }
-        ],
-        flags: [exclude, dryRun, acceptDowntime, allow, withoutLock],
-        summary: "upgrade Kubernetes",
-        description: "Upgrades the control plane components, then the kubelets, one node or batch at a time. If it is interrupted, run it again.",
-        examples: [
-          { line: "upgrade-k8s", does: "to the version in the repository" },
-          { line: "upgrade-k8s v1.34.1 --dry-run", does: "show only the plan" }
-        ]
-      },
-      rollback: {
-        name: "rollback",
-        aliases: [],
-        risk: "change",
-        usesCommit: true,
-        sources: everywhere,
-        args: [node],
-        flags: [...drainFlags, exclude, dryRun, acceptDowntime, allow, withoutLock],
-        summary: "roll a node back to its previous Talos version",
-        description: "Drains the node, switches to the other boot entry, reboots and waits for it.",
-        examples: [{ line: "rollback talos-m02", does: "undo the last upgrade" }]
-      },
-      "etcd snapshot": {
-        name: "etcd snapshot",
-        aliases: ["snapshot"],
-        risk: "change",
-        usesCommit: true,
-        resumesByRerun: "always",
-        sources: everywhere,
-        args: [],
-        flags: [dryRun],
-        summary: "take a snapshot of etcd",
-        description: "Verifies the snapshot's length and hash, then encrypts and saves it to the configured destination.",
-        examples: [{ line: "etcd snapshot", does: "one snapshot, from a healthy member" }]
-      },
-      "etcd defrag": {
-        name: "etcd defrag",
-        aliases: [],
-        risk: "change",
-        usesCommit: true,
-        sources: everywhere,
-        args: [],
-        flags: [
-          dryRun,
-          acceptDowntime,
-          { ...withoutLock, description: "proceed without the cluster lock if etcd is out of space" }
-        ],
-        summary: "free the unused space in etcd's database",
-        description: "Defragments one member at a time, and the leader last. Then disarms a NOSPACE alarm.",
-        examples: [{ line: "etcd defrag", does: "all members, with their sizes before and after" }]
-      },
-      bootstrap: {
-        name: "bootstrap",
-        aliases: [],
-        risk: "destroy",
-        usesCommit: true,
-        changesAllNodes: true,
-        installsMachines: true,
-        resumesByRerun: "always",
-        sources: typed,
-        args: [
-          { field: "stages", kind: "stages", required: false, description: `${stageNames.join(", ")} (default: all)` }
-        ],
-        flags: [confirmCluster, dryRun],
-        summary: "build the cluster from machines in maintenance mode",
-        description: "Installs Talos, starts etcd and installs the core apps. Skips completed stages. If it is interrupted, run it again.",
-        examples: [
-          { line: "bootstrap --dry-run", does: "show the stages and the disks" },
-          { line: "bootstrap --confirm main", does: "all stages" },
-          { line: "bootstrap crds apps --confirm main", does: "two stages" }
-        ]
-      },
-      join: {
-        name: "join",
-        aliases: [],
-        risk: "change",
-        usesCommit: true,
-        installsMachines: true,
-        isRecovery: true,
-        sources: everywhere,
-        args: [node],
-        flags: [{ ...confirm, description: "repeat the node's name to allow a disk that has partitions" }, dryRun, allow],
-        summary: "add a new or wiped machine to the cluster",
-        description: "Applies the config to a machine in maintenance mode and waits until the node is Ready. With --confirm, the command is destructive and also requires permission to run replace.",
-        examples: [
-          { line: "join talos-w02", does: "install on an empty disk" },
-          { line: "join talos-w02 --confirm talos-w02", does: "overwrite a disk that has partitions" }
-        ]
-      },
-      replace: {
-        name: "replace",
-        aliases: [],
-        risk: "destroy",
-        usesCommit: true,
-        installsMachines: true,
-        isRecovery: true,
-        sources: typed,
-        args: [node],
-        flags: [confirm, dryRun, allow],
-        summary: "replace a dead node with a new machine",
-        description: "Removes the node's etcd member and its Node object, then joins the new machine. The old machine must be powered off.",
-        examples: [
-          { line: "replace talos-m02 --confirm talos-m02", does: "after you booted the new machine from the ISO" }
-        ]
-      },
-      restore: {
-        name: "restore",
-        aliases: [],
-        risk: "destroy",
-        usesCommit: true,
-        changesAllNodes: true,
-        installsMachines: true,
-        isRecovery: true,
-        resumesByRerun: "until-etcd-runs",
-        sources: typed,
-        args: [
-          {
-            field: "snapshot",
-            kind: "snapshot",
-            required: true,
-            description: "a name listed by etcd snapshots, latest, or a file path (CLI only)"
-          }
-        ],
-        flags: [confirmCluster, dryRun],
-        summary: "restore etcd from a snapshot after quorum loss",
-        description: "Verifies the snapshot, sets up machines in maintenance mode, and wipes the partition with old etcd data on the others. If it is interrupted, run it again.",
-        examples: [
-          { line: "restore latest --dry-run", does: "show what would be lost" },
-          { line: "restore main-20261123T084026Z --confirm main", does: "restore this snapshot" }
-        ]
-      },
-      reset: {
-        name: "reset",
-        aliases: [],
-        risk: "destroy",
-        usesCommit: true,
-        sources: typed,
-        args: [node],
-        flags: [
-          {
-            name: "partitions",
-            field: "partitions",
-            value: { kind: "partitions", fallback: ["STATE", "EPHEMERAL"] },
-            description: "partitions to wipe: STATE, EPHEMERAL, META, ETCD, CRI, KUBELET, LOG, user volumes as u-<name>"
-          },
-          {
-            name: "no-graceful",
-            field: "graceful",
-            value: { kind: "switch", sets: false },
-            description: "skip Talos' own drain and etcd leave"
-          },
-          {
-            name: "no-reboot",
-            field: "reboot",
-            value: { kind: "switch", sets: false },
-            description: "halt after the reset instead of rebooting"
-          },
-          confirm,
-          ...drainFlags,
-          exclude,
-          dryRun,
-          acceptDowntime,
-          allow,
-          withoutLock
-        ],
-        summary: "wipe a node's state and data",
-        description: "The node leaves etcd and boots without a config. Only the partitions in the plan are wiped, so Talos stays installed.",
-        examples: [
-          { line: "reset talos-w01 --confirm talos-w01", does: "wipe STATE and EPHEMERAL" },
-          { line: "reset talos-w01 --partitions EPHEMERAL,u-local --confirm talos-w01", does: "keep the node's config" }
-        ]
-      },
-      "reset-cluster": {
-        name: "reset-cluster",
-        aliases: [],
-        risk: "destroy",
-        usesCommit: true,
-        changesAllNodes: true,
-        isRecovery: true,
-        resumesByRerun: "always",
-        sources: typed,
-        args: [],
-        flags: [confirmCluster, dryRun],
-        summary: "wipe all nodes",
-        description: "Wipes STATE and EPHEMERAL, workers first. All nodes reboot into maintenance mode. If it is interrupted, run it again.",
-        examples: [
-          { line: "reset-cluster --dry-run", does: "list what would be lost" },
-          { line: "reset-cluster --confirm main", does: "wipe the cluster" }
-        ]
-      },
-      shutdown: {
-        name: "shutdown",
-        aliases: [],
-        risk: "destroy",
-        usesCommit: true,
-        sources: typed,
-        args: [node],
-        flags: [
-          {
-            name: "force",
-            field: "force",
-            value: { kind: "switch", sets: true },
-            description: "skip the drain"
-          },
-          confirm,
-          ...drainFlags,
-          exclude,
-          dryRun,
-          acceptDowntime,
-          allow,
-          withoutLock
-        ],
-        summary: "power a node off",
-        description: "Drains the node first. You have to power it back on manually.",
-        examples: [{ line: "shutdown talos-w01 --confirm talos-w01", does: "power it off" }]
-      }
-    };
-  }
-});
-
-// src/chatops/read-commands.ts
-var someNodes, oneNode, everywhere2, readCommands;
-var init_read_commands = __esm({
-  "src/chatops/read-commands.ts"() {
-    "use strict";
-    someNodes = {
-      field: "nodes",
-      kind: "nodes",
-      required: false,
-      description: "names, globs, all, controlplane, workers, <cluster>/<node> (default: all)"
-    };
-    oneNode = {
-      field: "node",
-      kind: "node",
-      required: true,
-      description: "a node's name, or <cluster>/<node>"
-    };
-    everywhere2 = ["comment", "label", "cli", "dispatch"];
-    readCommands = {
-      help: {
-        name: "help",
-        aliases: [],
-        risk: "none",
-        usesCommit: false,
-        sources: ["comment"],
-        args: [{ field: "topic", kind: "command", required: false, description: "a command" }],
-        flags: [],
-        summary: "list the commands, or describe one",
-        description: "Without an argument, lists all commands.",
-        examples: [{ line: "help upgrade", does: "details of one command" }]
-      },
-      whoami: {
-        name: "whoami",
-        aliases: [],
-        risk: "none",
-        usesCommit: false,
-        sources: ["comment"],
-        args: [],
-        flags: [],
-        summary: "show your role and permissions",
-        description: "Shows your repository role and the commands that you can run on each cluster.",
-        examples: [{ line: "whoami", does: "your role and permissions" }]
-      },
-      status: {
-        name: "status",
-        aliases: [],
-        risk: "read",
-        usesCommit: true,
-        sources: everywhere2,
-        args: [someNodes],
-        flags: [],
-        summary: "show the version and state of nodes",
-        description: "Shows each node's version, schematic, state, services and etcd membership, and the cluster lock.",
-        examples: [
-          { line: "status", does: "every node" },
-          { line: "status workers", does: "only the workers" }
-        ]
-      },
-      health: {
-        name: "health",
-        aliases: [],
-        risk: "read",
-        usesCommit: true,
-        sources: everywhere2,
-        args: [],
-        flags: [],
-        summary: "check whether the cluster is ready for changes",
-        description: "Runs the built-in checks, and your checks from the settings.",
-        examples: [{ line: "health", does: "run all checks" }]
-      },
-      history: {
-        name: "history",
-        aliases: [],
-        risk: "read",
-        usesCommit: false,
-        sources: everywhere2,
-        args: [someNodes],
-        flags: [],
-        summary: "list past operations",
-        description: "Shows when each operation ran, what it changed, who requested and approved it, and how it ended.",
-        examples: [
-          { line: "history", does: "the most recent operations" },
-          { line: "history talos-m02", does: "the history of one node" }
-        ]
-      },
-      diff: {
-        name: "diff",
-        aliases: ["plan"],
-        risk: "read",
-        usesCommit: true,
-        sources: everywhere2,
-        args: [someNodes],
-        flags: [],
-        summary: "compare the desired config with the live nodes",
-        description: "Ignores formatting, redacts secrets, and shows which changes need a reboot.",
-        examples: [
-          { line: "diff", does: "every node" },
-          { line: "diff talos-m01 workers", does: "some nodes" }
-        ]
-      },
-      render: {
-        name: "render",
-        aliases: [],
-        risk: "read",
-        usesCommit: true,
-        sources: ["comment", "label", "cli"],
-        args: [oneNode],
-        flags: [],
-        summary: "show a node's desired config, with secrets redacted",
-        description: "Renders the templates in the repository and merges the patches.",
-        examples: [{ line: "render talos-m01", does: "the whole configuration" }]
-      },
-      schematic: {
-        name: "schematic",
-        aliases: [],
-        risk: "read",
-        usesCommit: true,
-        sources: ["comment", "label", "cli"],
-        args: [oneNode],
-        flags: [],
-        summary: "show a node's schematic ID and installer image",
-        description: "Computes the ID from the schematic template. Contacts the Image Factory only if needed.",
-        examples: [{ line: "schematic talos-m01", does: "ID and image" }]
-      },
-      "etcd status": {
-        name: "etcd status",
-        aliases: [],
-        risk: "read",
-        usesCommit: true,
-        sources: everywhere2,
-        args: [],
-        flags: [],
-        summary: "show etcd's members, leader, alarms and lag",
-        description: "Queries every control plane node and reports members that disagree.",
-        examples: [{ line: "etcd status", does: "every member" }]
-      },
-      "etcd snapshots": {
-        name: "etcd snapshots",
-        aliases: ["snapshots"],
-        risk: "read",
-        usesCommit: false,
-        sources: everywhere2,
-        args: [],
-        flags: [],
-        summary: "list the saved etcd snapshots",
-        description: "Reads directly from the configured destination, so it also works while the cluster is down.",
-        examples: [{ line: "etcd snapshots", does: "all snapshots, newest first" }]
-      },
-      "download-image": {
-        name: "download-image",
-        aliases: [],
-        risk: "read",
-        usesCommit: true,
-        sources: everywhere2,
-        args: [{ ...oneNode, required: false, description: `${oneNode.description} (default: all nodes)` }],
-        flags: [
-          {
-            name: "version",
-            field: "version",
-            value: { kind: "version" },
-            description: "Talos version (default: from the install image)"
-          },
-          {
-            name: "arch",
-            field: "arch",
-            value: { kind: "choice", choices: ["amd64", "arm64"] },
-            description: "CPU architecture (default: amd64, or arm64 if the schematic has an overlay)"
-          }
-        ],
-        summary: "get the ISO for a node's schematic",
-        description: "The CLI downloads it from the Image Factory. On GitHub, the reply links to the image for the default branch.",
-        examples: [{ line: "download-image talos-m01", does: "the ISO with this node's extensions and version" }]
-      }
-    };
-  }
-});
-
-// src/chatops/command-table.ts
-function flagsOf({ flags }) {
-  return [...flags, clusterFlag];
-}
-function findCommand(name3) {
-  return commandTable.find((spec) => namesOf(spec).includes(name3));
-}
-function findCommandOfLine(line) {
-  return commandTable.find(({ name: name3 }) => line === name3 || line.startsWith(`${name3} `));
-}
-function namesOf({ name: name3, aliases: aliases2 }) {
-  return [name3, ...aliases2];
-}
-function riskOf(command2) {
-  if ("dryRun" in command2 && command2.dryRun) return "read";
-  if ("confirm" in command2 && command2.confirm !== void 0) return "destroy";
-  return risks.get(command2.name) ?? "destroy";
-}
-function installsMachines({ name: name3 }) {
-  return entries[name3].installsMachines === true;
-}
-function selectorsOf(command2) {
-  if ("nodes" in command2) return command2.nodes;
-  return "node" in command2 && command2.node !== void 0 ? [command2.node] : [];
-}
-function nameToConfirm(command2, cluster3) {
-  const node3 = "node" in command2 ? command2.node : void 0;
-  return node3?.slice(node3.indexOf("/") + 1) ?? cluster3;
-}
-var entries, commandTable, commandNames, clusterFlag, risks;
-var init_command_table = __esm({
-  "src/chatops/command-table.ts"() {
-    "use strict";
-    init_control_commands();
-    init_credential_commands();
-    init_maintenance_commands();
-    init_read_commands();
-    entries = {
-      ...readCommands,
-      ...maintenanceCommands,
-      ...credentialCommands,
-      ...lockCommands,
-      ...approvalCommands
-    };
-    commandTable = Object.values(entries);
-    commandNames = commandTable.map(({ name: name3 }) => name3);
-    clusterFlag = {
-      name: "cluster",
-      field: "cluster",
-      value: { kind: "cluster" },
-      description: "cluster name (default: the only cluster, or the one in <cluster>/<node>)"
-    };
-    risks = new Map(commandTable.map(({ name: name3, risk }) => [name3, risk]));
-  }
-});
-
-// src/chatops/permission.ts
-function isRuled(entry) {
-  return permissionRisks.some((risk) => risk === entry.risk);
-}
-function ruleMatches({ commands, nodes: nodes3 }, command2, nodeRole) {
-  const isNamed = commands === void 0 || commands.includes(command2.name) || commands.includes(command2.risk);
-  return isNamed && (nodes3 === void 0 || nodes3 === nodeRole);
-}
-var permissionRisks, permissionNames;
-var init_permission = __esm({
-  "src/chatops/permission.ts"() {
-    "use strict";
-    init_command_table();
-    permissionRisks = ["read", "change", "destroy"];
-    permissionNames = [
-      ...permissionRisks,
-      ...commandTable.filter(isRuled).map(({ name: name3 }) => name3)
-    ];
-  }
-});
-
-// src/shared/consents.ts
-function isConsentName(text3) {
-  return Object.hasOwn(consentReasons, text3);
-}
-var consentReasons;
-var init_consents = __esm({
-  "src/shared/consents.ts"() {
-    "use strict";
-    consentReasons = {
-      keys: "A CA, key or token changes. Nodes, pods and stored data depend on the old one.",
-      access: "A cluster key is exposed in a new place, or another host gains control of a node.",
-      identity: "The name, endpoint or role of the cluster or a node changes.",
-      network: "A cluster-wide network setting changes.",
-      "control-plane": "etcd or a control plane component can become unavailable.",
-      disks: "Data on a disk can be lost, or become unreadable.",
-      boot: "The node keeps running, but its next boot can fail.",
-      hardware: "The image may not match the node's platform, architecture, board or Secure Boot mode.",
-      downgrade: "Talos, Kubernetes or etcd is downgraded. The older version may be unable to read the current config or data.",
-      extensions: "The new image is missing extensions that the node currently uses. Storage, network or GPU drivers can stop working.",
-      "kubernetes-version": "The Kubernetes version changes without the ordered rollout and checks of `upgrade-k8s`.",
-      "unhealthy-nodes": "A config is applied to healthy nodes while another node is unhealthy. If the config is the cause, they fail too.",
-      "no-effect": "Talos may reject or ignore part of the config. The node may lose functionality, or fail at its next boot.",
-      "failing-checks": "The operation doesn't wait for your checks. If a check is failing, a reboot can make the problem worse.",
-      "no-hooks": "Your Jobs before and after the operation don't run. The cluster isn't prepared for the operation, and isn't cleaned up afterwards.",
-      "lose-fallback": "The install overwrites the node's last working Talos version. If the new version fails, you need console access to recover.",
-      "manifest-delete": "Kubernetes objects that are no longer in any bootstrap manifest are deleted, along with everything they contain.",
-      "manifest-overwrite": "A bootstrap manifest overwrites fields set by another manager, such as Flux, Helm or kubectl."
-    };
-  }
-});
-
-// src/shared/nearest-name.ts
-function nearestName(word3, candidates) {
-  const typed2 = word3.toLowerCase();
-  const limit2 = Math.max(1, Math.floor(typed2.length / 3));
-  let nearest;
-  let shortest = limit2 + 1;
-  for (const candidate of candidates) {
-    const distance = editDistance(typed2, candidate.toLowerCase(), shortest);
-    if (distance < shortest) {
-      nearest = candidate;
-      shortest = distance;
-    }
-  }
-  return nearest ?? candidates.find((candidate) => typed2.length >= 3 && candidate.toLowerCase().startsWith(typed2));
-}
-function editDistance(from, to, limit2) {
-  if (Math.abs(from.length - to.length) >= limit2) return limit2;
-  let beforePrevious = [];
-  let previous = Array.from({ length: to.length + 1 }, (_, index) => index);
-  for (let row = 1; row <= from.length; row++) {
-    const current = [row];
-    for (let column = 1; column <= to.length; column++) {
-      const same = from[row - 1] === to[column - 1];
-      const swapped = row > 1 && column > 1 && from[row - 1] === to[column - 2] && from[row - 2] === to[column - 1];
-      current.push(
-        Math.min(
-          at(previous, column) + 1,
-          at(current, column - 1) + 1,
-          at(previous, column - 1) + (same ? 0 : 1),
-          swapped ? at(beforePrevious, column - 2) + 1 : Number.POSITIVE_INFINITY
-        )
-      );
-    }
-    [beforePrevious, previous] = [previous, current];
-  }
-  return Math.min(limit2, at(previous, to.length));
-}
-function at(row, column) {
-  return row[column] ?? Number.POSITIVE_INFINITY;
-}
-var init_nearest_name = __esm({
-  "src/shared/nearest-name.ts"() {
-    "use strict";
-  }
-});
-
-// src/chatops/parsed-command.ts
-function catchProblem(parse7) {
-  try {
-    return parse7();
-  } catch (error) {
-    if (error instanceof ParseError) return { kind: "problem", problem: error.problem };
-    throw error;
-  }
-}
-function spanOf(first, last = first) {
-  return { offset: first.offset, length: last.offset + last.length - first.offset };
-}
-var ParseError;
-var init_parsed_command = __esm({
-  "src/chatops/parsed-command.ts"() {
-    "use strict";
-    ParseError = class extends Error {
-      problem;
-      constructor(code2, message, { offset, length }, { nearest, hint } = {}) {
-        super(message);
-        this.problem = { code: code2, message, offset, length, nearest, hint };
-      }
-    };
-  }
-});
-
-// src/chatops/read-value.ts
-function readFlagValue(word3, value) {
-  if (value.kind === "switch") return value.sets;
-  if (value.kind !== "choice") return valueReaders[value.kind](word3);
-  if (value.choices.includes(word3.text)) return word3.text;
-  const nearest = nearestName(word3.text, value.choices);
-  throw new ParseError("value_invalid", `The value must be one of ${value.choices.join(", ")}`, word3, { nearest });
-}
-function readCluster(word3) {
-  if (names.test(word3.text)) return word3.text;
-  return invalid(word3, "This isn't a cluster name");
-}
-function readSelector(word3) {
-  if (nodeSelector.test(word3.text)) return word3.text;
-  return invalid(word3, "This isn't a node selector", selectorHint);
-}
-function readSelectors(word3) {
-  return [...new Set(word3.text.split(","))].map((text3) => readSelector({ ...word3, text: text3 }));
-}
-function readNode(word3) {
-  const { text: text3 } = word3;
-  const isGroup2 = groups.has(text3.slice(text3.indexOf("/") + 1)) || /[*?,]/.test(text3);
-  if (isGroup2) invalid(word3, "This command takes one node", "Use one command per node, with the node's name.");
-  return nodes2.test(text3) ? text3 : invalid(word3, "This isn't a node name");
-}
-function readLabelSelector(word3) {
-  if (labelSelector.test(word3.text)) return [word3.text];
-  return invalid(word3, "This isn't a label selector", "Write it as app=postgres, or as cnpg.io/cluster for any value.");
-}
-function readPlan(word3) {
-  if (/^[0-9a-f]{32}$/i.test(word3.text)) return word3.text.toLowerCase();
-  return invalid(word3, "This isn't an approval ID", "Copy all 32 characters of the ID from the plan's job summary.");
-}
-function readSnapshot(word3) {
-  if (/^[\w./][\w./:+-]{0,500}$/.test(word3.text)) return word3.text;
-  return invalid(word3, "This isn't a snapshot", "Use a name from `etcd snapshots`, latest, or a path without spaces.");
-}
-function readVersion(word3) {
-  const plain = version2.exec(word3.text)?.[1];
-  return plain ? `v${plain}` : invalid(word3, "This isn't a version", "Write the full version, such as v1.13.9.");
-}
-function readImage(word3) {
-  const { text: text3 } = word3;
-  const hint = "Write it as registry/path:tag or registry/path@sha256:\u2026.";
-  if (text3.length > 512 || !image.test(text3)) invalid(word3, "This isn't an image reference", hint);
-  const isPinned = /[:@]/.test(text3.slice(text3.lastIndexOf("/") + 1));
-  return isPinned ? text3 : invalid(word3, "The image has neither a tag nor a digest", hint);
-}
-function readSeconds(word3) {
-  if (!/^(?:\d{1,6}[smh])+$/.test(word3.text)) invalid(word3, "This isn't a duration", "Write it as 90s, 5m or 1h30m.");
-  const parts = [...word3.text.matchAll(/(?<!\d)(\d+)([smh])/g)];
-  const seconds2 = parts.reduce((sum, [, amount, unit = ""]) => sum + Number(amount) * (unitSeconds[unit] ?? 0), 0);
-  if (seconds2 >= 1 && seconds2 <= 24 * 3600) return seconds2;
-  return invalid(word3, "The duration must be between 1s and 24h");
-}
-function readPartitions(word3) {
-  const labels = word3.text.split(",").filter((label) => label !== "");
-  if (labels.length === 0) invalid(word3, "The partition list is empty", "Write it as STATE,EPHEMERAL.");
-  const wrong = labels.find((label) => !systemPartitions.includes(label) && !/^[urs]-[A-Za-z0-9-]{1,34}$/.test(label));
-  if (wrong === void 0) return [...new Set(labels)];
-  const message = `Partitions are ${systemPartitions.join(", ")}, and volumes such as u-<name>`;
-  throw new ParseError("value_invalid", message, word3, { nearest: nearestName(wrong, systemPartitions) });
-}
-function readHours(word3) {
-  const isValid = /^[1-9]\d*$/.test(word3.text) && Number(word3.text) <= maxHours;
-  return isValid ? Number(word3.text) : invalid(word3, `The hours must be a whole number from 1 to ${maxHours}`);
-}
-function readRoles(word3) {
-  const roles2 = [...new Set(word3.text.split(","))];
-  const wrong = roles2.find((role2) => !talosRoles.includes(role2));
-  if (wrong === void 0) return roles2;
-  const nearest = nearestName(wrong, talosRoles);
-  throw new ParseError("value_invalid", "This isn't a Talos role", word3, {
-    nearest,
-    hint: `Use ${talosRoles.join(", ")}.`
-  });
-}
-function readRisks(word3) {
-  const given = [...new Set(word3.text.split(","))].sort();
-  const wrong = given.find((risk) => !isConsentName(risk));
-  if (wrong === void 0) return given.filter(isConsentName);
-  const known2 = Object.keys(consentReasons);
-  throw new ParseError("value_invalid", "This isn't a risk that you can allow", word3, {
-    nearest: nearestName(wrong, known2),
-    hint: `Use ${known2.join(", ")}.`
-  });
-}
-function readText(word3) {
-  const { text: text3 } = word3;
-  if (text3.trim() === "") invalid(word3, "The text is empty");
-  if (text3.length > maxTextLength) invalid(word3, `The text is longer than ${maxTextLength} characters`);
-  if (/[\p{Cc}\p{Cf}\p{Cs}\u2028\u2029]/u.test(text3)) invalid(word3, "The text contains control characters");
-  return text3;
-}
-function invalid(word3, message, hint) {
-  throw new ParseError("value_invalid", message, word3, { hint });
-}
-var valueReaders, clusterPart, names, nodes2, nodeSelector, selectorHint, groups, requirement, labelSelector, version2, name, image, unitSeconds, systemPartitions, maxHours, talosRoles, maxTextLength;
-var init_read_value = __esm({
-  "src/chatops/read-value.ts"() {
-    "use strict";
-    init_consents();
-    init_nearest_name();
-    init_parsed_command();
-    valueReaders = {
-      cluster: readCluster,
-      hours: readHours,
-      image: readImage,
-      node: readNode,
-      nodes: readSelector,
-      partitions: readPartitions,
-      plan: readPlan,
-      risks: readRisks,
-      roles: readRoles,
-      seconds: readSeconds,
-      selector: readLabelSelector,
-      snapshot: readSnapshot,
-      text: readText,
-      version: readVersion,
-      workers: readSelectors
-    };
-    clusterPart = "[A-Za-z0-9](?:[A-Za-z0-9._-]{0,251}[A-Za-z0-9])?";
-    names = new RegExp(`^${clusterPart}$`);
-    nodes2 = new RegExp(`^(?:${clusterPart}/)?[A-Za-z0-9](?:[A-Za-z0-9._:-]{0,251}[A-Za-z0-9])?$`);
-    nodeSelector = new RegExp(`^(?:${clusterPart}/)?[A-Za-z0-9*?][A-Za-z0-9*?._:-]{0,252}$`);
-    selectorHint = "Write names, globs such as talos-m*, all, controlplane or workers, or <cluster>/<node>.";
-    groups = /* @__PURE__ */ new Set(["all", "controlplane", "workers"]);
-    requirement = "[A-Za-z0-9][\\w./-]*(?:=[\\w.-]*)?";
-    labelSelector = new RegExp(`^${requirement}(?:,${requirement})*$`);
-    version2 = /^v?(\d{1,4}\.\d{1,4}\.\d{1,4}(?:-[0-9A-Za-z]+(?:[.-][0-9A-Za-z]+)*)?)$/;
-    name = "[a-z0-9]+(?:(?:[._]|__|-+)[a-z0-9]+)*";
-    image = new RegExp(
-      `^(?:[A-Za-z0-9](?:[A-Za-z0-9.-]*[A-Za-z0-9])?(?::\\d{1,5})?/)?${name}(?:/${name})*(?::\\w[\\w.-]{0,127})?(?:@[a-z0-9]+:[0-9a-f]{32,128})?$`
-    );
-    unitSeconds = { s: 1, m: 60, h: 3600 };
-    systemPartitions = ["STATE", "EPHEMERAL", "META", "ETCD", "CRI", "KUBELET", "LOG"];
-    maxHours = 87600;
-    talosRoles = ["os:reader", "os:operator", "os:etcd:backup", "os:admin"];
-    maxTextLength = 200;
-  }
-});
-
-// src/desired/cluster/silence-rules.ts
-function isGoPattern(pattern) {
-  try {
-    new RegExp(pattern.replace(/\(\?[imsU-]+\)/g, "").replace(/\(\?([imsU-]+:|P<\w+>)/g, "("));
-    return true;
-  } catch {
-    return false;
-  }
-}
-function silencesEverything(labels) {
-  return Object.entries(labels).every(([name3, pattern]) => {
-    const wide = name3 === "alertname" ? ["", ".*", ".+"] : ["", ".*"];
-    const bare = pattern.replace(/^\^?\(?|\)?\$?$/g, "");
-    return !/[()]/.test(bare) && bare.split("|").some((choice) => wide.includes(choice));
-  });
-}
-var init_silence_rules = __esm({
-  "src/desired/cluster/silence-rules.ts"() {
-    "use strict";
-  }
-});
-
-// src/desired/cluster/windows.ts
-function isTimezone(name3) {
-  try {
-    formatFor(name3);
-    return true;
-  } catch {
-    return false;
-  }
-}
-function formatFor(timeZone) {
-  const key = timeZone.toLowerCase();
-  const format2 = formats.get(key) ?? new Intl.DateTimeFormat("en-US", { timeZone, ...dateParts, ...timeParts });
-  formats.set(key, format2);
-  return format2;
-}
-var weekdays, dayMinutes, formats, dateParts, timeParts;
-var init_windows = __esm({
-  "src/desired/cluster/windows.ts"() {
-    "use strict";
-    weekdays = ["mon", "tue", "wed", "thu", "fri", "sat", "sun"];
-    dayMinutes = 24 * 60;
-    formats = /* @__PURE__ */ new Map();
-    dateParts = { weekday: "short", year: "numeric", month: "2-digit", day: "2-digit" };
-    timeParts = { hour: "2-digit", minute: "2-digit", hourCycle: "h23" };
-  }
-});
-
-// src/desired/cluster/settings-schema.ts
-function optional2(schema7, description) {
-  return exactOptional(description === void 0 ? schema7 : schema7.check(described(description)));
-}
-function defaultSecretOf(type) {
-  return `TALOS_${type.toUpperCase()}_URL`;
-}
-var described, matching2, nonEmpty, nameRule, namePattern, name2, reserved, usableName, nodeName, addressPattern, addressRule, address, pathPattern, patchPattern, pathRule, path, patchPath, patches, texts, url, role, workers, node2, generate, config2, versionSource, versions, variable, secrets, durationRule, duration2, selector, guards, checkSchema, job, approvals, permission, bucket, retention, snapshotFields, snapshots, limitRule, workerLimit, labelKey, podSelectors, defaultTestPodImage, testPodRule, operations, time2, window2, fixedPath, bootstrap, alertLabel, alertMatchers, notification, notifications, cluster, bot, settingsSchema;
-var init_settings_schema = __esm({
-  "src/desired/cluster/settings-schema.ts"() {
-    "use strict";
-    init_mini();
-    init_command();
-    init_permission();
-    init_read_value();
-    init_silence_rules();
-    init_windows();
-    described = describe2;
-    matching2 = (pattern, rule) => string2().check(_regex(pattern, rule));
-    nonEmpty = string2().check(_minLength(1, "must not be empty"));
-    nameRule = "must be a name of letters, digits, dots, dashes and underscores";
-    namePattern = /^[A-Za-z0-9]([A-Za-z0-9._-]{0,251}[A-Za-z0-9])?$/;
-    name2 = matching2(namePattern, nameRule);
-    reserved = /* @__PURE__ */ new Set(["all", "controlplane", "workers"]);
-    usableName = (text3) => reserved.has(text3) ? `${text3}-node` : text3;
-    nodeName = name2.check(
-      refine((text3) => !reserved.has(text3), "must not be all, controlplane or workers: these words are selectors")
-    );
-    addressPattern = /^([A-Za-z0-9]([A-Za-z0-9.-]*[A-Za-z0-9])?|[0-9A-Fa-f]*:[0-9A-Fa-f.]*:[0-9A-Fa-f:.]*)$/;
-    addressRule = "must be a host name or an IP address, without a port or prefix length";
-    address = matching2(addressPattern, addressRule);
-    pathPattern = /^(?!\/)(?!.*(^|\/)\.\.?(\/|$))(?!.*\\)([^{}?]|\{node\}|\{role\})+$/;
-    patchPattern = new RegExp(pathPattern.source.replace(/\$$/, "\\??$"));
-    pathRule = "must be a path below the repository's root; {node} and {role} are its only placeholders";
-    path = matching2(pathPattern, pathRule);
-    patchPath = matching2(patchPattern, pathRule);
-    patches = array(
-      union([patchPath, strictObject({ inline: nonEmpty.check(described("The patch as text.")) })])
-    );
-    texts = record(nonEmpty, string2());
-    url = matching2(/^https?:\/\/[^\s/?#@]+(\/[^\s?#]*)?$/, "must be an http or https URL");
-    role = _enum(["controlplane", "worker"]);
-    workers = array(matching2(nodeSelector, "must be a worker's name, a glob such as gpu-*, or workers"));
-    node2 = strictObject({
-      address: optional2(
-        address,
-        "Host name or IP address of the Talos API (default: from the node's patch, otherwise the node's name)."
-      ),
-      role: optional2(role, "The node's role (default: from {role} in its path, or machine.type)."),
-      rebootMode: optional2(_enum(rebootModes), "Overrides operations.rebootMode for this node."),
-      fileName: optional2(name2, "Value of {node} in paths (default: the node's name)."),
-      schematic: optional2(path, "Overrides config.schematic for this node."),
-      patches: optional2(patches, "Overrides config.patches for this node."),
-      variables: optional2(texts, "Adds to or overrides config.variables for this node.")
-    });
-    generate = strictObject({
-      secretsBundle: path.check(described("The file from talosctl gen secrets, with SOPS or secret references.")),
-      clusterName: nonEmpty.check(described("Name of the cluster in the configs.")),
-      endpoint: nonEmpty.check(described("URL of the Kubernetes API.")),
-      talosVersion: nonEmpty.check(
-        described("The Talos version that the config is generated for, as in talosctl gen config.")
-      ),
-      kubernetesVersion: nonEmpty.check(described("Version of the Kubernetes images.")),
-      installImage: nonEmpty.check(described("Installer image, with its tag.")),
-      installDisk: optional2(string2(), "Disk to install Talos on (default: /dev/sda)."),
-      additionalSans: optional2(
-        array(nonEmpty),
-        "Additional subject alternative names for the Talos and Kubernetes API certificates."
-      )
-    });
-    config2 = strictObject({
-      base: optional2(
-        path,
-        "Template of the machine config that all nodes share. Set one of base, topf, talhelper and generate."
-      ),
-      topf: optional2(path, "Path of topf.yaml."),
-      talhelper: optional2(path, "Path of talconfig.yaml."),
-      envFiles: optional2(
-        array(path),
-        "Files of NAME=value lines, such as the file for op run. With talhelper, they replace talenv.yaml and talenv.sops.yaml."
-      ),
-      secretsBundle: optional2(path, "Replaces talsecret.sops.yaml, or secretsPath and secretsProvider of topf.yaml."),
-      generate: optional2(generate, "Options for talosctl gen config. The generated config is used instead of base."),
-      patches: optional2(
-        patches,
-        "Strategic merge patches or JSON patches, in order. Paths may contain {node} and {role}. A trailing ? marks an optional file. Use inline to write a patch directly in the settings."
-      ),
-      plainPatches: optional2(
-        boolean2(),
-        "Read patches as plain files instead of rendering them as templates (default: false)."
-      ),
-      schematic: optional2(path, "Template of the image factory schematic."),
-      roleNames: optional2(
-        strictObject({
-          controlplane: optional2(name2, "For control plane nodes (default: controlplane)."),
-          worker: optional2(name2, "For workers (default: worker).")
-        }),
-        "Value of {role} in paths (default: controlplane and worker)."
-      ),
-      variables: optional2(
-        record(nonEmpty, nullable(string2())),
-        "The values of ENV.* in templates. Each value is a template that can use node."
-      ),
-      definitions: optional2(
-        record(nonEmpty, any()),
-        "Top-level template variables, like minijinja-cli -D. Each string is a template that can use node."
-      ),
-      definitionFiles: optional2(
-        array(path),
-        "YAML, JSON, TOML or dotenv files whose top-level keys become template variables."
-      ),
-      todo: optional2(
-        array(string2()),
-        "Open questions from init. Until you answer and remove the questions, only an offline diff works."
-      ),
-      strict: optional2(
-        boolean2(),
-        "Fail on undefined variables in templates (default: from .minijinja.toml, otherwise false)."
-      )
-    });
-    versionSource = strictObject({
-      file: matching2(/^(?!\/)(?!.*(^|\/)\.\.?(\/|$))[^{}?\\]+$/, "must be a path below the repository's root").check(
-        described("A YAML, JSON, TOML or Terraform file, or a file with lines such as NAME=value.")
-      ),
-      key: nonEmpty.check(described("The value's name, or its dotted path, such as spec.talos.version."))
-    });
-    versions = strictObject({
-      talos: optional2(
-        versionSource,
-        "Location of the Talos version in the repository (default: the nodes keep their version)."
-      ),
-      kubernetes: optional2(
-        versionSource,
-        "Location of the Kubernetes version in the repository (default: the cluster keeps its version)."
-      )
-    });
-    variable = matching2(/^[A-Za-z_][A-Za-z0-9_]*$/, "must be the name of an environment variable, without $");
-    secrets = strictObject({
-      akeyless: optional2(
-        strictObject({
-          gateway: optional2(url, "API address (default: https://api.akeyless.io)."),
-          accessId: optional2(string2(), "Access ID (default: $AKEYLESS_ACCESS_ID)."),
-          accessType: optional2(
-            _enum(["api_key", "github"]),
-            "Use github to sign in with the job's OIDC token. The role must then require the default branch and the environment (default: api_key if the key is set, otherwise github)."
-          ),
-          audience: optional2(string2(), "Audience of the job's OIDC token (default: set by GitHub).")
-        }),
-        "ak:// references."
-      ),
-      onepassword: optional2(
-        strictObject({ host: url.check(described("Address of the 1Password Connect server.")) }),
-        "op:// references."
-      ),
-      file: optional2(
-        strictObject({
-          directory: string2().check(_minLength(1), described("Folder that holds one file per secret."))
-        }),
-        "file:// references."
-      ),
-      environment: optional2(array(variable), "The only environment variables that env:// references may read."),
-      commands: optional2(
-        record(
-          matching2(/^[a-z][a-z0-9+.-]*$/, "must be a scheme such as op or sops"),
-          array(string2()).check(_minLength(1, "must specify a program"))
-        ),
-        "A command for each scheme. It reads references from stdin and prints their values."
-      ),
-      commandEnvironment: optional2(
-        array(variable),
-        "Extra environment variables for these commands. PATH, HOME and the program's own variables, such as OP_*, are always passed."
-      )
-    });
-    durationRule = "must be a duration such as 90s or 10m";
-    duration2 = matching2(/^(\d+(\.\d+)?(ms|s|m|h))+$/, durationRule);
-    selector = strictObject({
-      matchLabels: optional2(record(string2(), string2()), "Labels that an object must have."),
-      matchExpressions: optional2(
-        array(
-          strictObject({
-            key: string2().check(described("The label's name.")),
-            operator: _enum(["In", "NotIn", "Exists", "DoesNotExist"]).check(described("How the label is compared.")),
-            values: optional2(array(string2()), "Values for In and NotIn.")
-          })
-        ),
-        "Conditions that an object's labels must meet."
-      )
-    });
-    guards = optional2(
-      _enum(["all", "reboots"]),
-      "Which changes the check blocks: all of them, or only Kubernetes upgrades and changes that take a node down (default: all)."
-    );
-    checkSchema = strictObject({
-      apiVersion: nonEmpty.check(described("API version of the objects, such as ceph.rook.io/v1.")),
-      kind: nonEmpty.check(described("Kind of the objects, such as CephCluster.")),
-      name: optional2(nonEmpty, "Name of one object (default: all objects of the kind)."),
-      namespace: optional2(nonEmpty, "Namespace of the objects (default: all namespaces)."),
-      labelSelector: optional2(selector, "Selects objects by label. Can't be used with name."),
-      expr: string2().check(described("CEL expression that must be true for every object. It can use object, self and status.")),
-      allowEmpty: optional2(boolean2(), "Pass if no object matches. The kind must still exist (default: false)."),
-      timeout: optional2(
-        duration2,
-        "How long an operation waits for the check to pass before pausing or rolling back (default: 10m)."
-      ),
-      onFailure: optional2(
-        _enum(["wait", "revert"]),
-        "Whether to wait or roll back when the check passed before a change but keeps failing afterwards (default: wait)."
-      ),
-      guards,
-      description: optional2(string2(), "The check's name in reports (default: kind and name).")
-    });
-    job = strictObject({
-      file: path.check(described("Manifest of a batch/v1 Job. It is read from the default branch.")),
-      when: _enum(["check", "before", "after"]).check(described("When the Job runs: as a check, or before or after an operation that takes a node down.")),
-      timeout: optional2(duration2, "How long the Job may take, and how long an operation waits for a check (default: 10m)."),
-      guards
-    });
-    approvals = strictObject({
-      change: optional2(
-        _enum(["environment", "comment", "none"]),
-        "Approval method for changes, such as upgrade (default: environment)."
-      ),
-      destroy: optional2(
-        _enum(["environment", "comment", "cli"]),
-        "Approval method for destructive commands, such as reset (default: environment)."
-      )
-    });
-    permission = strictObject({
-      commands: optional2(
-        array(_enum(permissionNames)).check(_minLength(1, "must list at least one command")),
-        "Names of commands, or read, change or destroy for all commands of that kind (default: all commands)."
-      ),
-      nodes: optional2(role, "The rule applies only to commands for nodes of this role (default: both roles)."),
-      role: optional2(
-        _enum(["read", "triage", "write", "maintain", "admin"]),
-        "Minimum role in the repository (default: write, but none for Apps and team members)."
-      ),
-      users: optional2(array(nonEmpty), "Allowed logins (default: anyone)."),
-      teams: optional2(
-        array(matching2(/^[^/\s]+\/[^/\s]+$/, "must be organization/team")),
-        "Allowed teams, as organization/team (default: anyone)."
-      )
-    });
-    bucket = strictObject({
-      url: matching2(/^https?:\/\/[\w.:[\]-]+(\/[\w.-]+)?\/?$/, "must be a URL such as https://s3.example.com/bucket").check(
-        described("The bucket's URL, with its name in the host or as the path.")
-      ),
-      region: optional2(name2, "The bucket's region (default: us-east-1)."),
-      prefix: optional2(
-        matching2(/^\w[\w.-]*(\/\w[\w.-]*)*\/?$/, "must be a folder such as backups/etcd"),
-        "Folder in the bucket."
-      )
-    });
-    retention = strictObject({
-      last: optional2(
-        int().check(_gte(1, "must be at least 1")),
-        "Number of daily snapshots to keep (at least two). The first snapshot of each day is kept, plus the newest snapshot. Days without a snapshot don't count (default: 7)."
-      ),
-      days: optional2(int().check(_gte(1, "must be at least 1")), "Also keep every snapshot for this many days.")
-    }).check(refine(({ last, days }) => (last ?? days) !== void 0, "must have last or days"));
-    snapshotFields = strictObject({
-      directory: optional2(nonEmpty, "Folder for snapshots (default: the run's temporary folder)."),
-      s3: optional2(bucket, "Upload snapshots to an S3-compatible bucket."),
-      artifact: optional2(boolean2(), "Upload snapshots as workflow artifacts (default: false)."),
-      keep: optional2(retention, "Which snapshots to keep (default: all)."),
-      recipients: optional2(
-        array(matching2(/^age1[0-9a-z]+$/, "must be an age recipient, age1\u2026")),
-        "age recipients that snapshots are encrypted to. Required for uploads and public repositories."
-      ),
-      beforeControlPlanes: optional2(
-        boolean2(),
-        "Take a snapshot before the first control plane node changes (default: true)."
-      )
-    });
-    snapshots = snapshotFields.check(
-      refine(
-        ({ directory, s3, artifact }) => [directory, s3, artifact].filter(Boolean).length <= 1,
-        "must have only one of directory, s3 and artifact"
-      ),
-      refine(
-        ({ s3, artifact, recipients = [] }) => !(s3 || artifact) || recipients.length > 0,
-        "must have recipients, because uploaded snapshots are always encrypted"
-      )
-    );
-    limitRule = "must be a whole number from 1 without quotes, or a percentage from 1% to 100%";
-    workerLimit = union(
-      [int(limitRule).check(_gte(1, limitRule)), matching2(/^([1-9]\d?|100)%$/, limitRule)],
-      limitRule
-    );
-    labelKey = matching2(
-      /^([a-z0-9]([a-z0-9.-]{0,251}[a-z0-9])?\/)?[A-Za-z0-9]([A-Za-z0-9._-]{0,61}[A-Za-z0-9])?$/,
-      "must be the key of a label, such as topology.kubernetes.io/zone"
-    );
-    podSelectors = array(matching2(labelSelector, "must be a label selector such as app=postgres"));
-    defaultTestPodImage = "registry.k8s.io/e2e-test-images/busybox:1.36.1-1";
-    testPodRule = "must be the name of an image with BusyBox, or false";
-    operations = strictObject({
-      lockNamespace: optional2(name2, "Namespace of the lock's Lease and of the test pods (default: talos-chatops)."),
-      drain: optional2(
-        boolean2(),
-        "Evict the pods before a node goes down. Disable this for a single-node cluster (default: true)."
-      ),
-      drainExclude: optional2(
-        podSelectors,
-        "Label selectors for pods that a drain doesn't evict. They stop with their node."
-      ),
-      drainDelete: optional2(
-        podSelectors,
-        "Label selectors for pods that a drain deletes if a disruption budget still blocks them after drainTimeout."
-      ),
-      exclude: optional2(workers, "Workers that operations skip, unless the command selects them by name."),
-      mayBeOff: optional2(workers, "Workers that operations skip while they are offline. A later sync updates them."),
-      drainTimeout: optional2(duration2, "How long a drain waits without any pod or volume leaving the node (default: 10m)."),
-      rebootTimeout: optional2(
-        duration2,
-        "How long to wait for a rebooting node that is making no progress (default: 15m). Upgrades from Talos 1.12 or older also get `installTimeout`, because they install during this wait."
-      ),
-      restartTimeout: optional2(
-        duration2,
-        "Like rebootTimeout, but for a node or a rollout after a change without a reboot (default: 5m, or rebootTimeout if that is shorter)."
-      ),
-      rebootMode: optional2(
-        _enum(rebootModes),
-        "How nodes reboot: default uses kexec, powercycle goes through the firmware (default: default)."
-      ),
-      installTimeout: optional2(duration2, "Time limit for an image pull, an install or an etcd snapshot (default: 15m)."),
-      stabilization: optional2(
-        duration2,
-        "How long a changed node has to stay healthy before the next node starts (default: 30s)."
-      ),
-      autoRevert: optional2(boolean2(), "Automatically roll back a node that fails after a change (default: true)."),
-      testPod: optional2(
-        union([matching2(/^[a-z0-9[][\w.:/@[\]-]*$/, testPodRule), literal(false)], testPodRule),
-        `The BusyBox image of the pod that tests a node before and after its change, or false to disable the test pod (default: ${defaultTestPodImage}).`
-      ),
-      maxUnavailable: optional2(
-        workerLimit,
-        "How many workers may change or be down at once: a number, or a percentage such as 25% (default: 1)."
-      ),
-      topologyKey: optional2(labelKey, "The Node label that identifies a worker's zone. Only one zone changes at a time.")
-    });
-    time2 = matching2(/^([01]\d|2[0-3]):[0-5]\d$/, 'must be a time such as "02:00"');
-    window2 = strictObject({
-      days: optional2(
-        array(_enum(weekdays)).check(_minLength(1, "must list at least one day")),
-        "Days on which the window opens, mon to sun (default: every day)."
-      ),
-      from: time2.check(described("Local time when the window opens, such as 02:00.")),
-      to: time2.check(
-        described("Local time when the window closes. With from 22:00 and to 02:00, the window closes on the next day.")
-      ),
-      timezone: string2().check(refine(isTimezone, "must be a time zone such as Europe/Berlin"), described("IANA time zone."))
-    });
-    fixedPath = matching2(
-      /^(?!\/)(?!.*(^|\/)\.\.?(\/|$))[^{}?*\\]*[^{}?*\\/]$/,
-      "must be a path below the repository's root, without wildcards or a trailing slash"
-    );
-    bootstrap = strictObject({
-      directory: optional2(
-        fixedPath,
-        "Folder with resources and helmfiles (default: the bootstrap or kubernetes/bootstrap nearest to config.base)."
-      ),
-      appsDirectory: optional2(
-        fixedPath,
-        "Folder with one folder per namespace (default: the kubernetes/apps or apps nearest to config.base)."
-      ),
-      resources: optional2(
-        array(fixedPath),
-        "Templates of Kubernetes objects, and folders with a kustomization (default: *.yaml.j2 and *.sops.yaml in the directory, and in its folders resources and kustomize)."
-      ),
-      crds: optional2(
-        array(fixedPath),
-        "Helmfiles whose CRDs are applied (default: files in helmfile.d or helmfile with crd in their name)."
-      ),
-      apps: optional2(
-        array(fixedPath),
-        "Helmfiles whose releases are installed (default: the other files there, and helmfile.yaml)."
-      ),
-      include: optional2(array(fixedPath), "Additional files and folders that helmfile or kustomize reads."),
-      variables: optional2(
-        record(variable, string2()),
-        "Environment variables for helmfile, and ENV.* in resources. Values can be secret references."
-      ),
-      timeout: optional2(duration2, "Time limit for each of the stages crds, apps and flux (default: 10m, 30m and 10m).")
-    });
-    alertLabel = matching2(/^[A-Za-z_]\w*$/, "must be the name of a label, such as alertname");
-    alertMatchers = record(alertLabel, nonEmpty.check(refine(isGoPattern, "must be a regular expression, such as Ceph.*"))).check(
-      refine(
-        (labels) => !silencesEverything(labels),
-        "must specify a label and match only some alerts, such as alertname: Ceph.*"
-      )
-    );
-    notification = strictObject({
-      type: _enum(["ntfy", "discord", "slack", "webhook", "alertmanager"]).check(described("The kind of service.")),
-      secret: optional2(
-        // Restricting the name prevents an unrelated secret from being sent to a service by mistake.
-        matching2(/^TALOS_[A-Z0-9_]+_URL$/, "must be the name of a secret such as TALOS_NTFY_URL, and not the URL itself"),
-        "Name of the secret or environment variable with the URL (default: TALOS_NTFY_URL for ntfy, and so on)."
-      ),
-      also: optional2(
-        array(_enum(["started", "succeeded"])),
-        "Also send a notification when an operation starts or succeeds (default: only when action is required). Not supported for Alertmanager."
-      ),
-      service: optional2(
-        matching2(/^[a-z0-9-]+\/[a-z0-9-]+$/, "must be a namespace and a Service, such as monitoring/alertmanager"),
-        "Namespace and Service of an in-cluster Alertmanager. Used instead of secret."
-      ),
-      silence: optional2(
-        array(alertMatchers),
-        "For Alertmanager: the alerts to silence while nodes are down. Each entry maps labels to regular expressions."
-      )
-    }).check(
-      refine(
-        ({ type, service, silence }) => type === "alertmanager" || (service ?? silence) === void 0,
-        "can have service and silence only with the type alertmanager"
-      ),
-      refine(
-        ({ type, also }) => type !== "alertmanager" || also === void 0,
-        "can't use the setting also with Alertmanager"
-      ),
-      refine(({ secret: secret3, service }) => !(secret3 && service), "must have only one of secret and service")
-    );
-    notifications = array(notification).check(
-      superRefine((targets, context) => {
-        const keys = targets.map(({ type, secret: secret3, service }) => `${type} ${service ?? secret3 ?? defaultSecretOf(type)}`);
-        const index = keys.findIndex((key, at2) => keys.indexOf(key) !== at2);
-        const message = "has the same type and address as an earlier target. Remove it, or give it its own secret";
-        if (index >= 0) context.addIssue({ code: "custom", path: [index], message, input: targets });
-      })
-    );
-    cluster = strictObject({
-      context: optional2(string2(), "Context of the talosconfig (default: the active context)."),
-      environment: optional2(string2(), "GitHub environment whose reviewers approve changes."),
-      runner: optional2(nonEmpty, "Label of the runner that changes this cluster (default: the workflow's runner)."),
-      talosVersion: optional2(
-        matching2(/^v?\d+\.\d+(\.\d+)?(-[0-9A-Za-z.-]+)?$/, "must be a version such as v1.13.8"),
-        "Talos version for patching and validation (default: from the install image)."
-      ),
-      versions: optional2(
-        versions,
-        "Location of the Talos and Kubernetes versions, for clusters without machine configs (default: in the configs)."
-      ),
-      config: optional2(nullable(config2), "The files that make up a node's config (default: each node keeps its config)."),
-      nodes: optional2(
-        record(nodeName, nullable(node2)),
-        "All nodes of the cluster (default: one for each file that matches a patch path with {node})."
-      ),
-      maintenanceAddresses: optional2(
-        record(nodeName, matching2(/^[A-Za-z0-9.:[\]-]+$/, "must be a host name or an IP address, with an optional port")),
-        "Address of each machine in maintenance mode, such as its DHCP address (default: the node's address)."
-      ),
-      factory: optional2(url, "Image factory (default: https://factory.talos.dev)."),
-      secrets: optional2(secrets, "Secret stores used to resolve secret references."),
-      checks: optional2(array(checkSchema), "Custom health checks that must pass before the next node is changed."),
-      jobs: optional2(array(job), "Kubernetes Jobs that run as checks, or before and after an operation."),
-      notifications: optional2(notifications, "Where to send notifications when action is required, in addition to GitHub."),
-      approvals: optional2(approvals, "How commands are approved (default: by the environment's reviewers)."),
-      onMerge: optional2(
-        _enum(["plan", "ask", "sync"]),
-        "What happens after a merge or push: plan changes nothing, ask requests approval for a sync, and sync treats the merge or push as approval and syncs automatically (default: plan)."
-      ),
-      after: optional2(
-        union([name2, array(name2).check(_minLength(1, "must list at least one cluster"))]),
-        "Clusters that must be running a commit and be healthy before it is automatically synced to this cluster."
-      ),
-      soak: optional2(
-        duration2,
-        "How long the clusters listed in after must have run a commit before it is synced to this cluster (default: 0s)."
-      ),
-      permissions: optional2(
-        array(permission),
-        "Who may run each command. With onMerge: sync and no reviewer, a push or merge needs no permission. The first matching rule decides (default: admin for destroy, otherwise write)."
-      ),
-      snapshots: optional2(snapshots, "Where etcd snapshots are stored (default: a temporary folder, unencrypted)."),
-      bootstrap: optional2(bootstrap, "What bootstrap installs in a new cluster (default: found in the bootstrap folder)."),
-      operations: optional2(operations, "Timeouts, reboot mode and lock (default: see each setting)."),
-      dashboard: optional2(
-        boolean2(),
-        "Maintain a dashboard issue that shows the cluster's status and accepts commands (default: true)."
-      ),
-      acceptDowntime: optional2(
-        boolean2(),
-        "Let sync take down the only control plane node without --accept-downtime (default: false)."
-      ),
-      windows: optional2(
-        array(window2),
-        "Maintenance windows in which sync may reboot nodes and upgrade Kubernetes (default: at any time)."
-      )
-    });
-    bot = strictObject({
-      appId: int().check(
-        _positive("must be the ID of a GitHub App"),
-        described("ID of the bot's GitHub App. Bots that run as another App ignore this repository.")
-      ),
-      workflow: optional2(
-        matching2(/^[A-Za-z0-9._-]+\.ya?ml$/, "must be the name of a file in .github/workflows"),
-        "File in .github/workflows that the bot starts (default: talos-chatops.yaml)."
-      )
-    });
-    settingsSchema = strictObject({
-      clusters: record(name2, cluster).check(described("One entry for each Talos cluster of the repository.")),
-      bot: optional2(bot, "Set this if the repository uses the bot.")
-    });
-  }
-});
-
-// omitted:./propose-base-and-patches.ts
-var propose_base_and_patches_exports = {};
-__export(propose_base_and_patches_exports, {
-  default: () => propose_base_and_patches_default
-});
-var propose_base_and_patches_default;
-var init_propose_base_and_patches = __esm({
-  "omitted:./propose-base-and-patches.ts"() {
-    propose_base_and_patches_default = void 0;
-  }
-});
-
-// omitted:./read-written-layers.ts
-var read_written_layers_exports = {};
-__export(read_written_layers_exports, {
-  default: () => read_written_layers_default
-});
-var read_written_layers_default;
-var init_read_written_layers = __esm({
-  "omitted:./read-written-layers.ts"() {
-    read_written_layers_default = void 0;
-  }
-});
-
-// omitted:./read-generated-layers.ts
-var read_generated_layers_exports = {};
-__export(read_generated_layers_exports, {
-  default: () => read_generated_layers_default
-});
-var read_generated_layers_default;
-var init_read_generated_layers = __esm({
-  "omitted:./read-generated-layers.ts"() {
-    read_generated_layers_default = void 0;
-  }
-});
-
-// omitted:./propose-talhelper.ts
-var propose_talhelper_exports = {};
-__export(propose_talhelper_exports, {
-  default: () => propose_talhelper_default
-});
-var propose_talhelper_default;
-var init_propose_talhelper = __esm({
-  "omitted:./propose-talhelper.ts"() {
-    propose_talhelper_default = void 0;
-  }
-});
-
-// src/desired/config/parse-env-file.ts
-function parseEnvFile(source) {
-  const earlier = /* @__PURE__ */ new Map();
-  const expand2 = (text3) => text3.replace(/\\\$|\$\{?([A-Z\d_]+)\}?/g, (_, name3) => name3 ? earlier.get(name3) ?? "" : "$");
-  const isForOp = source.includes("op://");
-  const usesShell = (text3) => text3.match(/(?<=(?<!\\)\$\{?)[A-Z\d_]+/g)?.some((name3) => !earlier.has(name3));
-  let length = 0;
-  return source.split(/\r?\n/).flatMap((written, index) => {
-    if (/^\s*(#|$)|^---$/.test(written)) return [];
-    const [, name3, single, double, bare] = assignment.exec(written) ?? [];
-    if (isForOp && usesShell(double ?? bare ?? "")) return [];
-    const text3 = single ?? expand2(double ?? bare ?? "");
-    length += text3.length;
-    if (name3 === void 0 || length > maxLength) return { name: void 0, text: "", line: index + 1 };
-    earlier.set(name3, text3);
-    const reference3 = toReference(text3);
-    return { name: name3, text: reference3 ?? text3, isReference: reference3 !== void 0, line: index + 1 };
-  });
-}
-function toReference(text3) {
-  const reference3 = /^(?:\{\{ ?)?(op:\/\/[\w./ -]+)(?:\}\})?$/.exec(text3)?.[1];
-  return reference3 && `ref+${reference3.trim().replaceAll(" ", "%20")}+`;
-}
-var maxLength, assignment;
-var init_parse_env_file = __esm({
-  "src/desired/config/parse-env-file.ts"() {
-    "use strict";
-    maxLength = 1e6;
-    assignment = /^\s*(?:export )?([\w.]+)\s*[:=]\s*(?:'([^']*)'|"([^"\\]*)"|(?!["'\s])(|.*?\S))(?:\s+#.*|\s*)$/;
-  }
-});
-
 // src/talos/tree/parse-documents.ts
 function createParser({ merge: merge5 }) {
   return memoize((text3) => {
     const lineCounter = new LineCounter();
     const composer = new Composer({ merge: merge5, schema: "core", uniqueKeys: false, logLevel: "silent" });
     keepFirstProblem(composer);
-    const overruns = [];
-    const documents = [...composer.compose(readTokens(text3, lineCounter, overruns))];
+    const limitErrors = [];
+    const documents = [...composer.compose(readTokens(text3, lineCounter, limitErrors))];
     if (!text3.endsWith("\n")) dropAddedNewline(documents.at(-1)?.contents, text3);
-    documents.at(-1)?.errors.unshift(...overruns);
+    documents.at(-1)?.errors.unshift(...limitErrors);
     return { documents, lineCounter };
   });
 }
@@ -11984,11 +12010,12 @@ function keepFirstProblem(composer) {
   const report = composer["onError"];
   const reported = /* @__PURE__ */ new Set();
   composer["onError"] = (source, code2, message, isWarning = false) => {
-    if (!reported.has(isWarning)) report(source, code2, message, isWarning);
-    reported.add(isWarning);
+    const severity = isWarning ? "warning" : "error";
+    if (!reported.has(severity)) report(source, code2, message, isWarning);
+    reported.add(severity);
   };
 }
-function* readTokens(text3, lineCounter, overruns) {
+function* readTokens(text3, lineCounter, limitErrors) {
   const parser2 = new Parser(lineCounter.addNewLine);
   lineCounter.addNewLine(0);
   let count = 0;
@@ -12000,7 +12027,7 @@ function* readTokens(text3, lineCounter, overruns) {
     }
     if (hasError) break;
     if (++count > maxTokens || parser2.stack.length > maxOpenTokens) {
-      overruns.push(new YAMLParseError([parser2.offset, parser2.offset], "RESOURCE_EXHAUSTION", "too large"));
+      limitErrors.push(new YAMLParseError([parser2.offset, parser2.offset], "RESOURCE_EXHAUSTION", "too large"));
       yield { type: "document", offset: parser2.offset, start: [] };
       return;
     }
@@ -12030,14 +12057,14 @@ var init_parse_documents = __esm({
 
 // src/desired/layouts/read-node-list.ts
 async function readNodeList(list4, files, options2) {
-  const nodes3 = await readEntries(list4, files, options2);
-  return nodes3 instanceof UserError ? { nodes: [], ambiguous: [], problem: nodes3 } : { nodes: nodes3, ambiguous: [] };
+  const nodes2 = await readEntries(list4, files, options2);
+  return nodes2 instanceof UserError ? { nodes: [], ambiguous: [], problem: nodes2 } : { nodes: nodes2, ambiguous: [] };
 }
 async function readEntries({ layout, file, schema: schema7, toEntries: toEntries2 }, files, options2) {
   const text3 = await files.read(file, options2);
   const source = text3?.replace(/^ *- ENC\[.*,type:comment\]$/gm, "") ?? "";
   const { documents, lineCounter } = parseWithMergeKeys(source);
-  const invalid3 = (reason, offset = 0) => new UserError(`Cannot read the nodes in ${file}: ${reason}`, {
+  const invalid2 = (reason, offset = 0) => new UserError(`Cannot read the nodes in ${file}: ${reason}`, {
     code: "config_invalid",
     hint: `Fix the file. See docs/guides/layouts.md for help with ${layout}.`,
     location: { file, line: lineCounter.linePos(offset).line }
@@ -12048,25 +12075,25 @@ async function readEntries({ layout, file, schema: schema7, toEntries: toEntries
       hint: `Check config.${layout} in the settings. ${movedFileHint}`
     });
   const [document = new Document()] = documents;
-  if (document.errors[0]) return invalid3("it isn't valid YAML", document.errors[0].pos[0]);
+  if (document.errors[0]) return invalid2("it isn't valid YAML", document.errors[0].pos[0]);
   const offsetOf2 = (path5) => [path5, path5.slice(0, -1)].map((steps) => document.getIn(steps, true)).find(isNode)?.range?.[0];
   let data;
   try {
     data = document.toJS({ maxAliasCount: 1e3 });
   } catch {
-    return invalid3("an alias can't be resolved");
+    return invalid2("an alias can't be resolved");
   }
   const result = safeParse(schema7, data);
   const [issue2] = result.error?.issues ?? [];
-  if (issue2) return invalid3(`${issue2.path.join(".") || "it"} ${issue2.message}`, offsetOf2(issue2.path));
-  const nodes3 = /* @__PURE__ */ new Map();
+  if (issue2) return invalid2(`${issue2.path.join(".") || "it"} ${issue2.message}`, offsetOf2(issue2.path));
+  const nodes2 = /* @__PURE__ */ new Map();
   for (const [index, item] of result.data?.nodes.entries() ?? []) {
     for (const entry of toEntries2(item, index)) {
-      if (nodes3.has(entry.name)) return invalid3("two nodes have the same host", offsetOf2(["nodes", index]));
-      nodes3.set(entry.name, entry);
+      if (nodes2.has(entry.name)) return invalid2("two nodes have the same host", offsetOf2(["nodes", index]));
+      nodes2.set(entry.name, entry);
     }
   }
-  return nodes3.size > maxNodes ? invalid3(`nodes must list at most ${maxNodes} nodes`) : [...nodes3.values()];
+  return nodes2.size > maxNodes ? invalid2(`nodes must list at most ${maxNodes} nodes`) : [...nodes2.values()];
 }
 var maxNodes;
 var init_read_node_list = __esm({
@@ -12082,14 +12109,14 @@ var init_read_node_list = __esm({
 });
 
 // src/desired/layouts/talhelper/talenv.ts
-async function findBeside(talconfig, name3, files) {
-  const paths2 = defaultPaths(talconfig, name3);
+async function findBeside(talconfig, name2, files) {
+  const paths2 = defaultPaths(talconfig, name2);
   const texts3 = await Promise.all(paths2.map((path5) => files.read(path5)));
   return paths2.filter((_, index) => texts3[index] !== void 0);
 }
-function defaultPaths(talconfig, name3) {
+function defaultPaths(talconfig, name2) {
   const endings = ["yaml", "sops.yaml", "yml", "sops.yml"];
-  return endings.map((ending) => import_node_path4.posix.join(import_node_path4.posix.dirname(talconfig), `${name3}.${ending}`));
+  return endings.map((ending) => import_node_path4.posix.join(import_node_path4.posix.dirname(talconfig), `${name2}.${ending}`));
 }
 var import_node_path4;
 var init_talenv = __esm({
@@ -12113,23 +12140,24 @@ async function readPlainVariables(file, config5, files) {
   const variables2 = new Map(Object.entries(config5.variables).filter(([, text3]) => !text3?.includes("{")));
   for (const path5 of config5.envFiles ?? await findBeside(file, "talenv", files)) {
     const source = await files.read(path5) ?? "";
-    for (const { name: name3, text: text3 } of parseEnvFile(source.replace(/^sops:.*/ms, "")))
-      if (name3 !== void 0) variables2.set(name3, isEncrypted(text3) ? null : text3);
+    for (const { name: name2, text: text3 } of parseEnvFile(source.replace(/^sops:.*/ms, "")))
+      if (name2 !== void 0) variables2.set(name2, isEncrypted(text3) ? null : text3);
   }
   return variables2;
 }
 function talconfigSchema(variables2) {
-  const substitute = (value) => String(value ?? "").replace(/\$(\w+)|\$\{(\w+)(?::?[-=]([^${}]*))?\}/g, (whole, bare, braced, fallback) => {
-    const text4 = variables2.get(bare ?? braced);
-    return text4 === null ? whole : text4 || (fallback ?? whole);
+  const substitute = (value) => String(value ?? "").replace(variableUse, (whole, bare, braced, fallback) => {
+    const text3 = variables2.get(bare ?? braced);
+    if (text3 === null) return whole;
+    return text3 || (fallback ?? whole);
   });
-  const text3 = (rule, isValid) => pipe(pipe(optional(unknown()), transform(substitute)), string2().check(refine(isValid, rule)));
-  const isAddress2 = (address4) => isUnknown(address4) || addressPattern.test(address4);
+  const substitutedText = (rule, isValid) => pipe(pipe(optional(unknown()), transform(substitute)), string2().check(refine(isValid, rule)));
+  const isAddress = (address4) => isUnresolved(address4) || addressPattern.test(address4);
   const node3 = object(
     {
-      hostname: text3("must be a host name", (name3) => isUnknown(name3) || namePattern.test(name3)),
-      ipAddress: text3("must be an IP address or a host name", (list4) => addressesOf(list4).every(isAddress2)),
-      controlPlane: text3("must be true or false", (flag) => isTrue(flag) || isFalse(flag))
+      hostname: substitutedText("must be a host name", (name2) => isUnresolved(name2) || namePattern.test(name2)),
+      ipAddress: substitutedText("must be an IP address or a host name", (list4) => addressesOf(list4).every(isAddress)),
+      controlPlane: substitutedText("must be true or false", (flag) => isTrue(flag) || isFalse(flag))
     },
     "must have a hostname and an ipAddress"
   );
@@ -12147,8 +12175,8 @@ function toEntries({ hostname, ipAddress, controlPlane: controlPlane2 }, positio
     name: usableName(fileName),
     fileName,
     role: role2,
-    address: isUnknown(address4) ? fileName : address4,
-    hasUnreadAddress: isUnknown(address4) || void 0,
+    address: isUnresolved(address4) ? fileName : address4,
+    hasUnreadAddress: isUnresolved(address4) || void 0,
     position,
     variables: {}
   });
@@ -12158,13 +12186,13 @@ function toEntries({ hostname, ipAddress, controlPlane: controlPlane2 }, positio
 }
 function hostOf(hostname) {
   if (isEncrypted(hostname)) return void 0;
-  return isUnknown(hostname) ? toName(hostname.replace(/\..*/s, "")) : hostname;
+  return isUnresolved(hostname) ? toName(hostname.replace(/\..*/s, "")) : hostname;
 }
 function toName(text3) {
   const words = text3.match(/[\w.]+/g) ?? [];
   return namePattern.exec(words.join("-"))?.[0];
 }
-var isEncrypted, isUnknown, isTrue, isFalse;
+var isEncrypted, isUnresolved, variableUse, isTrue, isFalse;
 var init_read_talhelper_nodes = __esm({
   "src/desired/layouts/talhelper/read-talhelper-nodes.ts"() {
     "use strict";
@@ -12174,7 +12202,8 @@ var init_read_talhelper_nodes = __esm({
     init_read_node_list();
     init_talenv();
     isEncrypted = (text3) => text3.startsWith("ENC[");
-    isUnknown = (text3) => isEncrypted(text3) || /\$|:\/\//.test(text3);
+    isUnresolved = (text3) => isEncrypted(text3) || /\$|:\/\//.test(text3);
+    variableUse = /\$(\w+)|\$\{(\w+)(?::?[-=]([^${}]*))?\}/g;
     isTrue = (flag) => /^(true|y|yes|on|ENC\[AES256_GCM,data:[\w+/]{6}==,.*)$/i.test(flag);
     isFalse = (flag) => /^(false|no?|off|ENC\[AES256_GCM,data:[\w+/]{7}=,.*|)$/i.test(flag);
   }
@@ -12288,12 +12317,12 @@ var init_list_topf_inputs = __esm({
 });
 
 // node_modules/@marcbachmann/cel-js/lib/errors.js
-function normalizeArgs(name3, defaultCode, message, node3, cause) {
-  if (typeof message === "string") return { name: name3, code: defaultCode, message, node: node3, cause };
+function normalizeArgs(name2, defaultCode, message, node3, cause) {
+  if (typeof message === "string") return { name: name2, code: defaultCode, message, node: node3, cause };
   const opts = message;
   if (typeof opts !== "object") throw new Error("First param to error must be a string or object");
   return {
-    name: name3,
+    name: name2,
     code: opts.code || defaultCode,
     message: opts.message,
     node: opts.node,
@@ -12358,9 +12387,9 @@ var init_errors4 = __esm({
       #code;
       #range;
       #summary;
-      constructor({ name: name3, code: code2, message, node: node3, cause, range }) {
+      constructor({ name: name2, code: code2, message, node: node3, cause, range }) {
         super(message, cause ? { cause } : void 0);
-        this.name = name3;
+        this.name = name2;
         this.#code = code2;
         this.#summary = message;
         this.#node = node3;
@@ -12407,20 +12436,20 @@ var init_errors4 = __esm({
 });
 
 // node_modules/@marcbachmann/cel-js/lib/optional.js
-function toggleOptionalTypes(registry2, enable) {
+function toggleOptionalTypes(registry3, enable) {
   const optionalConstant = enable ? optionalNamespace : void 0;
-  registry2.deleteVariable("optional");
-  registry2.registerConstant("optional", "OptionalNamespace", optionalConstant);
+  registry3.deleteVariable("optional");
+  registry3.registerConstant("optional", "OptionalNamespace", optionalConstant);
 }
-function register(registry2) {
+function register(registry3) {
   const sync = { async: false };
-  const functionOverload = (sig, handler2) => registry2.registerFunctionOverload(sig, handler2, sync);
-  const optionalConstant = registry2.enableOptionalTypes ? optionalNamespace : void 0;
-  registry2.registerType("OptionalNamespace", OptionalNamespace);
-  registry2.registerConstant("optional", "OptionalNamespace", optionalConstant);
+  const functionOverload = (sig, handler2) => registry3.registerFunctionOverload(sig, handler2, sync);
+  const optionalConstant = registry3.enableOptionalTypes ? optionalNamespace : void 0;
+  registry3.registerType("OptionalNamespace", OptionalNamespace);
+  registry3.registerConstant("optional", "OptionalNamespace", optionalConstant);
   functionOverload("optional.hasValue(): bool", (v) => v.hasValue());
   functionOverload("optional<A>.value(): A", (v) => v.value());
-  registry2.registerFunctionOverload("OptionalNamespace.none(): optional<T>", () => Optional.none());
+  registry3.registerFunctionOverload("OptionalNamespace.none(): optional<T>", () => Optional.none());
   functionOverload("OptionalNamespace.of(A): optional<A>", (_, value) => Optional.of(value));
   function ensureOptional(value, ast, description) {
     if (value instanceof Optional) return value;
@@ -12457,7 +12486,7 @@ function register(registry2) {
   const invalidOrValueReceiver = "optional.orValue() receiver";
   const invalidOrReceiver = "optional.or(optional) receiver";
   const invalidOrArg = "optional.or(optional) argument";
-  registry2.registerFunctionOverload(
+  registry3.registerFunctionOverload(
     "optional.or(ast): optional<dyn>",
     createOptionalMacro({
       functionDesc: "optional.or(optional)",
@@ -12483,7 +12512,7 @@ function register(registry2) {
       }
     })
   );
-  registry2.registerFunctionOverload(
+  registry3.registerFunctionOverload(
     "optional.orValue(ast): dyn",
     createOptionalMacro({
       functionDesc: "optional.orValue(value)",
@@ -12600,9 +12629,9 @@ var init_globals = __esm({
 });
 
 // node_modules/@marcbachmann/cel-js/lib/functions.js
-function registerFunctions(registry2) {
+function registerFunctions(registry3) {
   const sync = { async: false };
-  const functionOverload = (sig, handler2) => registry2.registerFunctionOverload(sig, handler2, sync);
+  const functionOverload = (sig, handler2) => registry3.registerFunctionOverload(sig, handler2, sync);
   const identity2 = (v) => v;
   functionOverload("dyn(dyn): dyn", identity2);
   for (const _t in TYPES) {
@@ -12856,9 +12885,9 @@ function registerFunctions(registry2) {
   });
   const TS = "google.protobuf.Timestamp";
   const GPD = "google.protobuf.Duration";
-  const TimestampType = registry2.registerType(TS, Date).typeType;
-  const DurationType = registry2.registerType(GPD, Duration).typeType;
-  registry2.registerConstant("google", "map<string, map<string, type>>", {
+  const TimestampType = registry3.registerType(TS, Date).typeType;
+  const DurationType = registry3.registerType(GPD, Duration).typeType;
+  registry3.registerConstant("google", "map<string, map<string, type>>", {
     protobuf: { Duration: DurationType, Timestamp: TimestampType }
   });
   function tzDate(d, timeZone) {
@@ -12927,17 +12956,17 @@ function registerFunctions(registry2) {
       nanoseconds += intVal + fracNanos;
       if (string4 === "") break;
     }
-    const seconds2 = nanoseconds >= billionBigInt ? nanoseconds / billionBigInt : 0n;
+    const seconds = nanoseconds >= billionBigInt ? nanoseconds / billionBigInt : 0n;
     const nanos = Number(nanoseconds % billionBigInt);
-    if (isNegative) return new Duration(-seconds2, -nanos);
-    return new Duration(seconds2, nanos);
+    if (isNegative) return new Duration(-seconds, -nanos);
+    return new Duration(seconds, nanos);
   }
   functionOverload(`duration(string): google.protobuf.Duration`, (s) => parseDuration2(s));
   functionOverload(`google.protobuf.Duration.getHours(): int`, (d) => d.getHours());
   functionOverload(`google.protobuf.Duration.getMinutes(): int`, (d) => d.getMinutes());
   functionOverload(`google.protobuf.Duration.getSeconds(): int`, (d) => d.getSeconds());
   functionOverload(`google.protobuf.Duration.getMilliseconds(): int`, (d) => d.getMilliseconds());
-  register(registry2);
+  register(registry3);
 }
 function stringSize(str) {
   let count = 0;
@@ -12992,8 +13021,8 @@ var init_functions = __esm({
     Duration = class _Duration {
       #seconds;
       #nanos;
-      constructor(seconds2, nanos = 0) {
-        this.#seconds = BigInt(seconds2);
+      constructor(seconds, nanos = 0) {
+        this.#seconds = BigInt(seconds);
         this.#nanos = nanos;
       }
       get seconds() {
@@ -13007,9 +13036,9 @@ var init_functions = __esm({
       }
       static fromMilliseconds(ms) {
         const totalNanos = BigInt(Math.trunc(ms * 1e6));
-        const seconds2 = totalNanos / billionBigInt;
+        const seconds = totalNanos / billionBigInt;
         const nanos = Number(totalNanos % billionBigInt);
-        return new _Duration(seconds2, nanos);
+        return new _Duration(seconds, nanos);
       }
       addDuration(other) {
         const nanos = this.#nanos + other.nanos;
@@ -13062,8 +13091,8 @@ var init_functions = __esm({
 });
 
 // node_modules/@marcbachmann/cel-js/lib/registry.js
-function wrapMacroExpander(name3, handler2) {
-  const p = `Macro '${name3}' must`;
+function wrapMacroExpander(name2, handler2) {
+  const p = `Macro '${name2}' must`;
   return function macroExpander(opts) {
     const macro = handler2(opts);
     if (!macro || typeof macro !== "object") throw new Error(`${p} return an object.`);
@@ -13081,19 +13110,19 @@ function _createListType(valueType) {
     valueType
   });
 }
-function _createPrimitiveType(name3) {
-  return new TypeDeclaration({ kind: "primitive", name: name3, type: name3 });
+function _createPrimitiveType(name2) {
+  return new TypeDeclaration({ kind: "primitive", name: name2, type: name2 });
 }
-function _createMessageType(name3) {
-  return new TypeDeclaration({ kind: "message", name: name3, type: name3 });
+function _createMessageType(name2) {
+  return new TypeDeclaration({ kind: "message", name: name2, type: name2 });
 }
 function _createDynType(valueType) {
-  const name3 = valueType ? `dyn<${valueType}>` : "dyn";
-  return new TypeDeclaration({ kind: "dyn", name: name3, type: name3, valueType });
+  const name2 = valueType ? `dyn<${valueType}>` : "dyn";
+  return new TypeDeclaration({ kind: "dyn", name: name2, type: name2, valueType });
 }
 function _createOptionalType(valueType) {
-  const name3 = `optional<${valueType}>`;
-  return new TypeDeclaration({ kind: "optional", name: name3, type: "optional", valueType });
+  const name2 = `optional<${valueType}>`;
+  return new TypeDeclaration({ kind: "optional", name: name2, type: "optional", valueType });
 }
 function _createMapType(keyType, valueType) {
   return new TypeDeclaration({
@@ -13104,8 +13133,8 @@ function _createMapType(keyType, valueType) {
     valueType
   });
 }
-function _createPlaceholderType(name3) {
-  return new TypeDeclaration({ kind: "param", name: name3, type: name3 });
+function _createPlaceholderType(name2) {
+  return new TypeDeclaration({ kind: "param", name: name2, type: name2 });
 }
 function splitByComma(str) {
   const parts = [];
@@ -13180,8 +13209,8 @@ var init_registry = __esm({
     init_globals();
     Type = class {
       #name;
-      constructor(name3) {
-        this.#name = name3;
+      constructor(name2) {
+        this.#name = name2;
         objFreeze(this);
       }
       get name() {
@@ -13283,10 +13312,10 @@ var init_registry = __esm({
     valueTypeMatchers.param = valueTypeMatchers.dyn;
     TypeDeclaration = class {
       #matchesCache = /* @__PURE__ */ new WeakMap();
-      constructor({ kind, type, name: name3, keyType, valueType }) {
+      constructor({ kind, type, name: name2, keyType, valueType }) {
         this.kind = kind;
         this.type = type;
-        this.name = name3;
+        this.name = name2;
         this.keyType = keyType;
         this.valueType = valueType;
         this.unwrappedType = kind === "dyn" && valueType ? valueType.unwrappedType : this;
@@ -13297,7 +13326,7 @@ var init_registry = __esm({
         else if (kind === "map") this.fieldLazy = this.#getMapField;
         else if (kind === "message") this.fieldLazy = this.#getMessageField;
         else if (kind === "optional") this.fieldLazy = this.#getOptionalField;
-        this.matchesValueType = valueTypeMatchers[name3] || valueTypeMatchers[kind];
+        this.matchesValueType = valueTypeMatchers[name2] || valueTypeMatchers[kind];
         objFreeze(this);
       }
       isDynOrBool() {
@@ -13447,8 +13476,8 @@ var init_registry = __esm({
     macroEvaluateErr = `have a .callAst property or .evaluate(checker, macro, ctx) method.`;
     macroTypeCheckErr = `have a .callAst property or .typeCheck(checker, macro, ctx) method.`;
     VariableDeclaration = class {
-      constructor(name3, type, description, value) {
-        this.name = name3;
+      constructor(name2, type, description, value) {
+        this.name = name2;
         this.type = type;
         this.description = description ?? null;
         this.constant = value !== void 0;
@@ -13457,10 +13486,10 @@ var init_registry = __esm({
       }
     };
     FunctionDeclaration = class {
-      constructor({ name: name3, receiverType, returnType, handler: handler2, description, params, async }) {
-        if (typeof name3 !== "string") throw new Error("name must be a string");
+      constructor({ name: name2, receiverType, returnType, handler: handler2, description, params, async }) {
+        if (typeof name2 !== "string") throw new Error("name must be a string");
         if (typeof handler2 !== "function") throw new Error("handler must be a function");
-        this.name = name3;
+        this.name = name2;
         this.async = isAsync(handler2, async);
         this.receiverType = receiverType ?? null;
         this.returnType = returnType;
@@ -13469,9 +13498,9 @@ var init_registry = __esm({
         this.argTypes = params.map((p) => p.type);
         this.macro = this.argTypes.includes(astType);
         const receiverString = receiverType ? `${receiverType}.` : "";
-        this.signature = `${receiverString}${name3}(${this.argTypes.join(", ")}): ${returnType}`;
+        this.signature = `${receiverString}${name2}(${this.argTypes.join(", ")}): ${returnType}`;
         this.handler = this.macro ? wrapMacroExpander(this.signature, handler2) : handler2;
-        this.partitionKey = `${receiverType ? "rcall" : "call"}:${name3}:${params.length}`;
+        this.partitionKey = `${receiverType ? "rcall" : "call"}:${name2}:${params.length}`;
         this.hasPlaceholderType = this.returnType.hasPlaceholderType || this.receiverType?.hasPlaceholderType || this.argTypes.some((t) => t.hasPlaceholderType) || false;
         objFreeze(this);
       }
@@ -13531,8 +13560,8 @@ var init_registry = __esm({
       #checkCache = null;
       /** @type {Array<FunctionDeclaration>|Array<OperatorDeclaration>} */
       declarations = [];
-      constructor(registry2) {
-        this.registry = registry2;
+      constructor(registry3) {
+        this.registry = registry3;
       }
       [Symbol.iterator]() {
         return this.declarations[Symbol.iterator]();
@@ -13688,7 +13717,7 @@ var init_registry = __esm({
       [Optional, "optional", optionalType, celTypes.optional],
       [Uint8Array, "bytes", TYPES.bytes, celTypes.bytes],
       ...typeof Buffer !== "undefined" ? [[Buffer, "bytes", TYPES.bytes, celTypes.bytes]] : []
-    ].map(([ctor, name3, typeType, type]) => Object.freeze({ name: name3, typeType, type, ctor }));
+    ].map(([ctor, name2, typeType, type]) => Object.freeze({ name: name2, typeType, type, ctor }));
     objTypes = objTypesDecls.map((t) => [t.name, t]);
     objTypesCtor = objTypesDecls.map((t) => [t.ctor, t]);
     invalidVar = (postfix) => new Error(`Invalid variable declaration: ${postfix}`);
@@ -13755,9 +13784,9 @@ var init_registry = __esm({
         this.#ownsVariables = true;
       }
       // Used by toggleOptionalTypes in optional.js to clear a variable before re-registering it
-      deleteVariable(name3) {
+      deleteVariable(name2) {
         this.#ensureOwnVariables();
-        this.variables.delete(name3);
+        this.variables.delete(name2);
       }
       #pushOperator(decl) {
         if (!this.#operators) this.#operatorsByOp = null;
@@ -13786,8 +13815,8 @@ var init_registry = __esm({
         for (const decl of this.#getOperators()) this.#ensureCandiate(c, decl.operator).add(decl);
         return this.#ensureCandiate(c, op);
       }
-      functionCandidates(rec, name3, argLen) {
-        return this.#functionCandidates(`${rec ? "rcall" : "call"}:${name3}:${argLen}`);
+      functionCandidates(rec, name2, argLen) {
+        return this.#functionCandidates(`${rec ? "rcall" : "call"}:${name2}:${argLen}`);
       }
       #functionCandidates(key) {
         if (this.#functionsByKey) return this.#ensureCandiate(this.#functionsByKey, key);
@@ -13795,48 +13824,48 @@ var init_registry = __esm({
         for (const decl of this.#getFunctions()) this.#ensureCandiate(c, decl.partitionKey).add(decl);
         return this.#ensureCandiate(c, key);
       }
-      registerVariable(name3, type, opts) {
+      registerVariable(name2, type, opts) {
         if (this.#locked) throw new Error("Cannot modify frozen registry");
         let description = opts?.description;
         let value;
-        if (typeof name3 === "string" && typeof type === "object" && !(type instanceof TypeDeclaration)) {
+        if (typeof name2 === "string" && typeof type === "object" && !(type instanceof TypeDeclaration)) {
           description = type.description;
           value = type.value;
-          if (type.schema) type = this.registerType({ name: `$${name3}`, schema: type.schema }).type;
+          if (type.schema) type = this.registerType({ name: `$${name2}`, schema: type.schema }).type;
           else type = type.type;
-        } else if (typeof name3 === "object") {
-          if (name3.schema) type = this.registerType({ name: `$${name3.name}`, schema: name3.schema }).type;
-          else type = name3.type;
-          description = name3.description;
-          value = name3.value;
-          name3 = name3.name;
+        } else if (typeof name2 === "object") {
+          if (name2.schema) type = this.registerType({ name: `$${name2.name}`, schema: name2.schema }).type;
+          else type = name2.type;
+          description = name2.description;
+          value = name2.value;
+          name2 = name2.name;
         }
-        if (typeof name3 !== "string" || !name3) throw invalidVar(`name must be a string`);
-        if (RESERVED.has(name3)) throw invalidVar(`'${name3}' is a reserved name`);
-        if (this.variables.get(name3) !== void 0) throw invalidVar(`'${name3}' is already registered`);
+        if (typeof name2 !== "string" || !name2) throw invalidVar(`name must be a string`);
+        if (RESERVED.has(name2)) throw invalidVar(`'${name2}' is a reserved name`);
+        if (this.variables.get(name2) !== void 0) throw invalidVar(`'${name2}' is already registered`);
         if (typeof type === "string") type = this.getType(type);
         else if (!(type instanceof TypeDeclaration)) throw invalidVar(`type is required`);
         this.#ensureOwnVariables();
-        this.variables.set(name3, new VariableDeclaration(name3, type, description, value));
+        this.variables.set(name2, new VariableDeclaration(name2, type, description, value));
         return this;
       }
-      #registerSchemaAsType(name3, schema7) {
+      #registerSchemaAsType(name2, schema7) {
         const fields = /* @__PURE__ */ Object.create(null);
         for (const key of objKeys(schema7)) {
           const def = schema7[key];
           if (typeof def === "object" && def) {
-            fields[key] = this.registerType({ name: `${name3}.${key}`, schema: def }).type.name;
+            fields[key] = this.registerType({ name: `${name2}.${key}`, schema: def }).type.name;
           } else if (typeof def === "string") {
             fields[key] = def;
           } else {
-            throw new Error(`Invalid field definition for '${name3}.${key}'`);
+            throw new Error(`Invalid field definition for '${name2}.${key}'`);
           }
         }
         return fields;
       }
-      registerConstant(name3, type, value) {
-        if (typeof name3 === "object") this.registerVariable(name3);
-        else this.registerVariable({ name: name3, type, value });
+      registerConstant(name2, type, value) {
+        if (typeof name2 === "object") this.registerVariable(name2);
+        else this.registerVariable({ name: name2, type, value });
         return this;
       }
       getType(typename) {
@@ -13865,31 +13894,31 @@ var init_registry = __esm({
         if (t.kind === "dyn" && t.valueType) throw new Error(`type '${t.name}' is not supported`);
         return t;
       }
-      registerType(name3, _d) {
+      registerType(name2, _d) {
         if (this.#locked) throw new Error("Cannot modify frozen registry");
-        if (typeof name3 === "object") _d = name3, name3 = _d.fullName || _d.name || _d.ctor?.name;
-        if (typeof name3 === "string" && name3[0] === ".") name3 = name3.slice(1);
-        if (typeof name3 !== "string" || name3.length < 2 || RESERVED.has(name3)) {
-          throw invalidType(`name '${name3}' is not valid`);
+        if (typeof name2 === "object") _d = name2, name2 = _d.fullName || _d.name || _d.ctor?.name;
+        if (typeof name2 === "string" && name2[0] === ".") name2 = name2.slice(1);
+        if (typeof name2 !== "string" || name2.length < 2 || RESERVED.has(name2)) {
+          throw invalidType(`name '${name2}' is not valid`);
         }
-        if (this.objectTypes.has(name3)) throw invalidType(`type '${name3}' already registered`);
-        const type = this.#parseTypeString(name3, false);
-        if (type.kind !== "message") throw invalidType(`type '${name3}' is not valid`);
+        if (this.objectTypes.has(name2)) throw invalidType(`type '${name2}' already registered`);
+        const type = this.#parseTypeString(name2, false);
+        if (type.kind !== "message") throw invalidType(`type '${name2}' is not valid`);
         const decl = {
-          name: name3,
-          typeType: new Type(name3),
+          name: name2,
+          typeType: new Type(name2),
           type,
           ctor: typeof _d === "function" ? _d : _d?.ctor,
           convert: typeof _d === "function" ? void 0 : _d?.convert,
-          fields: typeof _d?.schema === "object" ? this.#normalizeFields(name3, this.#registerSchemaAsType(name3, _d.schema)) : this.#normalizeFields(name3, typeof _d === "function" ? void 0 : _d?.fields)
+          fields: typeof _d?.schema === "object" ? this.#normalizeFields(name2, this.#registerSchemaAsType(name2, _d.schema)) : this.#normalizeFields(name2, typeof _d === "function" ? void 0 : _d?.fields)
         };
         if (typeof decl.ctor !== "function") {
-          if (!decl.fields) throw invalidType(`type '${name3}' requires a constructor or fields`);
-          Object.assign(decl, this.#createDefaultConvert(name3, decl.fields));
+          if (!decl.fields) throw invalidType(`type '${name2}' requires a constructor or fields`);
+          Object.assign(decl, this.#createDefaultConvert(name2, decl.fields));
         }
-        this.objectTypes.set(name3, Object.freeze(decl));
+        this.objectTypes.set(name2, Object.freeze(decl));
         this.objectTypesByConstructor.set(decl.ctor, decl);
-        this.registerFunctionOverload(`type(${name3}): type`, () => decl.typeType, { async: false });
+        this.registerFunctionOverload(`type(${name2}): type`, () => decl.typeType, { async: false });
         return decl;
       }
       /** @returns {TypeDeclaration} */
@@ -13938,8 +13967,8 @@ var init_registry = __esm({
       #createDeclaration(creator, key, ...args) {
         return this.#typeDeclarations.get(key) || this.#typeDeclarations.set(key, creator(...args)).get(key);
       }
-      findMacro(name3, hasReceiver, argLen) {
-        return this.functionCandidates(hasReceiver, name3, argLen).macro;
+      findMacro(name2, hasReceiver, argLen) {
+        return this.functionCandidates(hasReceiver, name2, argLen).macro;
       }
       findUnaryOverload(op, left) {
         return this.operatorCandidates(op).findUnaryOverload(left);
@@ -13968,7 +13997,7 @@ var init_registry = __esm({
         for (const k of objKeys(fields)) all[k] = this.#toCelFieldDeclaration(typename, fields, k);
         return all;
       }
-      #createDefaultConvert(name3, fields) {
+      #createDefaultConvert(name2, fields) {
         const keys = objKeys(fields);
         const conversions = /* @__PURE__ */ Object.create(null);
         for (const k of keys) {
@@ -13978,7 +14007,7 @@ var init_registry = __esm({
           else conversions[k] = decl.convert ? decl : false;
         }
         const Ctor = {
-          [name3]: class extends Map {
+          [name2]: class extends Map {
             #raw;
             constructor(v) {
               super();
@@ -14005,7 +14034,7 @@ var init_registry = __esm({
               return super.set(field2, v), v;
             }
           }
-        }[name3];
+        }[name2];
         return {
           ctor: Ctor,
           convert(v) {
@@ -14104,7 +14133,7 @@ var init_registry = __esm({
         else if (!opts) opts = {};
         const sig = typeof s === "string" ? s : opts.signature ?? void 0;
         const parsed = sig !== void 0 ? this.#parseSignature(sig) : void 0;
-        const name3 = parsed?.name || opts.name;
+        const name2 = parsed?.name || opts.name;
         const receiverType = parsed?.receiverType || opts.receiverType;
         const argTypes = parsed?.argTypes;
         const returnType = parsed?.returnType || opts.returnType;
@@ -14112,7 +14141,7 @@ var init_registry = __esm({
         handler2 = typeof handler2 === "function" ? handler2 : opts.handler;
         let dec;
         try {
-          if (!name3) throw new Error(`signature or name are required`);
+          if (!name2) throw new Error(`signature or name are required`);
           if (!returnType) throw new Error(`must have a returnType`);
           if (params) {
             if (argTypes && params.length !== argTypes.length) {
@@ -14120,7 +14149,7 @@ var init_registry = __esm({
             }
           } else if (!argTypes) throw new Error(`signature or params are required`);
           dec = new FunctionDeclaration({
-            name: name3,
+            name: name2,
             async: opts?.async,
             receiverType: receiverType ? this.getType(receiverType) : null,
             returnType: this.getType(returnType),
@@ -14132,7 +14161,7 @@ var init_registry = __esm({
           });
         } catch (e) {
           if (typeof sig === "string") e.message = `Invalid function declaration '${sig}': ${e.message}`;
-          else if (name3) e.message = `Invalid function declaration '${name3}': ${e.message}`;
+          else if (name2) e.message = `Invalid function declaration '${name2}': ${e.message}`;
           else e.message = `Invalid function declaration: ${e.message}`;
           throw e;
         }
@@ -14239,8 +14268,8 @@ var init_registry = __esm({
       #contextObj;
       #contextMap;
       #convertCache;
-      constructor(registry2, context) {
-        this.#vars = registry2.variables;
+      constructor(registry3, context) {
+        this.#vars = registry3.variables;
         if (context === void 0 || context === null) return;
         if (typeof context !== "object") {
           throw evaluationError("invalid_context", "Context must be an object");
@@ -14251,8 +14280,8 @@ var init_registry = __esm({
       getValue(key) {
         return this.#convertCache?.get(key) || (this.#contextObj ? this.#contextObj[key] : this.#contextMap?.get(key));
       }
-      getVariable(name3) {
-        return this.#vars.get(name3) ?? (this.#vars.dyn && !RESERVED.has(name3) ? new VariableDeclaration(name3, dynType) : void 0);
+      getVariable(name2) {
+        return this.#vars.get(name2) ?? (this.#vars.dyn && !RESERVED.has(name2) ? new VariableDeclaration(name2, dynType) : void 0);
       }
       getCheckedValue(ev, ast) {
         const v = this.getValue(ast.args);
@@ -14319,9 +14348,9 @@ var init_registry = __esm({
         if (this.iterVar === ast.args) return this.iterValue;
         return this.#parent.getCheckedValue(ev, ast);
       }
-      getVariable(name3) {
-        if (this.iterVar === name3) return new VariableDeclaration(name3, this.iterType);
-        return this.#parent.getVariable(name3);
+      getVariable(name2) {
+        if (this.iterVar === name2) return new VariableDeclaration(name2, this.iterType);
+        return this.#parent.getVariable(name2);
       }
     };
   }
@@ -15106,12 +15135,12 @@ function createQuantifierExpander(opts) {
 function createHasExpander() {
   const invalidHasArgument = "has() invalid argument";
   function evaluate3(ev, macro, ctx) {
-    const nodes3 = macro.macroHasProps;
-    let i = nodes3.length;
-    let obj = ev.run(nodes3[--i], ctx);
+    const nodes2 = macro.macroHasProps;
+    let i = nodes2.length;
+    let obj = ev.run(nodes2[--i], ctx);
     let inOptionalContext;
     while (i--) {
-      const node3 = nodes3[i];
+      const node3 = nodes2[i];
       if (node3.op === ".?") inOptionalContext ??= true;
       obj = ev.debugType(obj).fieldLazy(obj, node3.args[1], node3, ev);
       if (obj !== void 0) continue;
@@ -15137,8 +15166,8 @@ function createHasExpander() {
     return { args, evaluate: evaluate3, typeCheck, async: false };
   };
 }
-function registerMacros(registry2) {
-  const functionOverload = (sig, handler2) => registry2.registerFunctionOverload(sig, handler2);
+function registerMacros(registry3) {
+  const functionOverload = (sig, handler2) => registry3.registerFunctionOverload(sig, handler2);
   functionOverload("has(ast): bool", createHasExpander());
   functionOverload(
     "list.all(ast, ast): bool",
@@ -15201,8 +15230,8 @@ function registerMacros(registry2) {
   class CelNamespace {
   }
   const celNamespace = new CelNamespace();
-  registry2.registerType("CelNamespace", CelNamespace);
-  registry2.registerConstant("cel", "CelNamespace", celNamespace);
+  registry3.registerType("CelNamespace", CelNamespace);
+  registry3.registerConstant("cel", "CelNamespace", celNamespace);
   function bindTypeCheck(checker, m, ctx) {
     m.bindCtx = ctx.forkWithVariable(m.var, checker.check(m.val, ctx));
     const type = checker.check(m.exp, m.bindCtx);
@@ -15246,9 +15275,9 @@ var init_macros = __esm({
 });
 
 // node_modules/@marcbachmann/cel-js/lib/overloads.js
-function registerOverloads(registry2) {
-  const unaryOverload = (op, t, h, ret2) => registry2.unaryOverload(op, t, h, ret2, false);
-  const binaryOverload = (l, op, r, h, ret2) => registry2.binaryOverload(l, op, r, h, ret2, false);
+function registerOverloads(registry3) {
+  const unaryOverload = (op, t, h, ret2) => registry3.unaryOverload(op, t, h, ret2, false);
+  const binaryOverload = (l, op, r, h, ret2) => registry3.binaryOverload(l, op, r, h, ret2, false);
   function verifyInteger(v, ast) {
     if (v <= MAX_INT && v >= MIN_INT) return v;
     throw evaluationError("numeric_overflow", `integer overflow: ${v}`, ast);
@@ -15887,13 +15916,13 @@ var init_parser2 = __esm({
         }
         return this._parseAsBigInt(start, this.pos = pos, false, input[pos]);
       }
-      readString(del, prefix3) {
+      readString(del, prefix2) {
         const { input: i, pos: s } = this;
-        if (i[s + 1] === del && i[s + 2] === del) return this.readTripleQuotedString(del, prefix3);
-        return this.readSingleQuotedString(del, prefix3);
+        if (i[s + 1] === del && i[s + 2] === del) return this.readTripleQuotedString(del, prefix2);
+        return this.readSingleQuotedString(del, prefix2);
       }
-      _closeQuotedString(rawStart, rawValue, prefix3, pos) {
-        switch (prefix3) {
+      _closeQuotedString(rawStart, rawValue, prefix2, pos) {
+        switch (prefix2) {
           case "b":
           case "B": {
             const processed = this.processEscapes(rawStart, rawValue, true);
@@ -15911,7 +15940,7 @@ var init_parser2 = __esm({
           }
         }
       }
-      readSingleQuotedString(delimiter, prefix3) {
+      readSingleQuotedString(delimiter, prefix2) {
         const { input, length, pos: start } = this;
         let ch;
         let pos = this.pos + 1;
@@ -15921,7 +15950,7 @@ var init_parser2 = __esm({
               const rawStart = start + 1;
               const rawValue = input.slice(rawStart, pos);
               this.pos = ++pos;
-              return this._closeQuotedString(rawStart, rawValue, prefix3, start);
+              return this._closeQuotedString(rawStart, rawValue, prefix2, start);
             case "\n":
             case "\r":
               throw parseError("newline_in_string", "Newlines not allowed in single-quoted strings", {
@@ -15942,7 +15971,7 @@ var init_parser2 = __esm({
           input
         });
       }
-      readTripleQuotedString(delimiter, prefix3) {
+      readTripleQuotedString(delimiter, prefix2) {
         const { input, length, pos: start } = this;
         let ch;
         let pos = this.pos + 3;
@@ -15953,7 +15982,7 @@ var init_parser2 = __esm({
                 const rawStart = start + 3;
                 const rawValue = input.slice(rawStart, pos);
                 this.pos = pos + 3;
-                return this._closeQuotedString(rawStart, rawValue, prefix3, start);
+                return this._closeQuotedString(rawStart, rawValue, prefix2, start);
               }
               break;
             case "\\":
@@ -16048,9 +16077,9 @@ var init_parser2 = __esm({
       astNodesRemaining = null;
       type = null;
       pos = null;
-      constructor(limits2, registry2) {
+      constructor(limits2, registry3) {
         this.limits = limits2;
-        this.registry = registry2;
+        this.registry = registry3;
       }
       #limitExceeded(limitKey, pos = this.pos) {
         throw parseError("limit_exceeded", `Exceeded ${limitKey} (${this.limits[limitKey]})`, {
@@ -16366,10 +16395,10 @@ var init_parser2 = __esm({
 });
 
 // node_modules/@marcbachmann/cel-js/lib/options.js
-function createLimits(overrides, base2 = DEFAULT_LIMITS) {
+function createLimits(overrides, base = DEFAULT_LIMITS) {
   const keys = overrides ? objKeys(overrides) : void 0;
-  if (!keys?.length) return base2;
-  const merged2 = { ...base2 };
+  if (!keys?.length) return base;
+  const merged2 = { ...base };
   for (const key of keys) {
     if (!LIMIT_KEYS.has(key)) throw new TypeError(`Unknown limits option: ${key}`);
     const value = overrides[key];
@@ -16383,13 +16412,13 @@ function bool(a, b, key) {
   if (typeof value !== "boolean") throw new TypeError(`Invalid option: ${key}`);
   return value;
 }
-function createOptions(opts, base2 = DEFAULT_OPTIONS) {
-  if (!opts) return base2;
+function createOptions(opts, base = DEFAULT_OPTIONS) {
+  if (!opts) return base;
   return objFreeze({
-    unlistedVariablesAreDyn: bool(opts, base2, "unlistedVariablesAreDyn"),
-    homogeneousAggregateLiterals: bool(opts, base2, "homogeneousAggregateLiterals"),
-    enableOptionalTypes: bool(opts, base2, "enableOptionalTypes"),
-    limits: createLimits(opts.limits, base2.limits)
+    unlistedVariablesAreDyn: bool(opts, base, "unlistedVariablesAreDyn"),
+    homogeneousAggregateLiterals: bool(opts, base, "homogeneousAggregateLiterals"),
+    enableOptionalTypes: bool(opts, base, "enableOptionalTypes"),
+    limits: createLimits(opts.limits, base.limits)
   });
 }
 var DEFAULT_LIMITS, LIMIT_KEYS, DEFAULT_OPTIONS;
@@ -16461,16 +16490,16 @@ var init_evaluator = __esm({
         this.#registry.registerType(typename, constructor);
         return this;
       }
-      registerVariable(name3, type, opts) {
-        this.#registry.registerVariable(name3, type, opts);
+      registerVariable(name2, type, opts) {
+        this.#registry.registerVariable(name2, type, opts);
         return this;
       }
-      registerConstant(name3, type, value) {
-        this.#registry.registerConstant(name3, type, value);
+      registerConstant(name2, type, value) {
+        this.#registry.registerConstant(name2, type, value);
         return this;
       }
-      hasVariable(name3) {
-        return this.#registry.variables.has(name3);
+      hasVariable(name2) {
+        return this.#registry.variables.has(name2);
       }
       getDefinitions() {
         return this.#registry.getDefinitions();
@@ -16589,22 +16618,22 @@ __export(check_expression_exports, {
   parseExpression: () => parseExpression
 });
 function parseExpression(text3) {
-  if (text3.length > maxCharacters) return { kind: "invalid", reason: `is longer than ${maxCharacters} characters` };
+  if (text3.length > maxCharacters2) return { kind: "invalid", reason: `is longer than ${maxCharacters2} characters` };
   try {
     const expression = environment.parse(text3);
     const { valid, type, error } = expression.check();
-    if (!valid) return invalid2(text3, error);
+    if (!valid) return invalid(text3, error);
     if (type !== "bool" && type !== "dyn") return { kind: "invalid", reason: `returns a ${type}, not true or false` };
-    if (nestedMacros(expression.ast) > maxNestedMacros) {
+    if (macroDepth(expression.ast) > maxNestedMacros) {
       return { kind: "invalid", reason: `has more than ${maxNestedMacros} nested macros` };
     }
-    const reads = { paths: pathsOf(expression.ast), words: new Set(text3.match(/\w+/g)) };
+    const reads = { paths: listFieldPaths(expression.ast), words: new Set(text3.match(/\w+/g)) };
     return { kind: "expression", evaluate: (object3) => evaluate2(expression, object3, reads) };
   } catch (error) {
-    return invalid2(text3, error);
+    return invalid(text3, error);
   }
 }
-function invalid2(text3, error) {
+function invalid(text3, error) {
   if (!(error instanceof ParseError2) && !(error instanceof TypeError2) && !(error instanceof EvaluationError))
     throw error;
   const reason = lowerFirst(error.summary);
@@ -16632,7 +16661,7 @@ function evaluate2(expression, object3, { paths: paths2, words }) {
 function describeFailure2(error) {
   if (error instanceof RangeError) return "the object is nested too deeply";
   if (!(error instanceof EvaluationError) && !(error instanceof TypeError2)) throw error;
-  return quotesNoValue.has(error.code) ? lowerFirst(error.summary) : error.code.replaceAll("_", " ");
+  return safeErrorCodes.has(error.code) ? lowerFirst(error.summary) : error.code.replaceAll("_", " ");
 }
 function toCel(value) {
   if (typeof value === "number") return Number.isSafeInteger(value) ? BigInt(value) : value;
@@ -16647,8 +16676,8 @@ function readField(context, path5, words) {
   let value = context;
   for (const step of path5) value = isRecord(value) && Object.hasOwn(value, step) ? value[step] : void 0;
   const described2 = describeValue(value);
-  const isCounted = typeof value === "object" && /^a (list|map) of /.test(described2);
-  return { path: path5.join("."), value: described2, content: isCounted ? describeContent(value, words) : void 0 };
+  const isOnlyCount = typeof value === "object" && /^a (list|map) of /.test(described2);
+  return { path: path5.join("."), value: described2, content: isOnlyCount ? describeContent(value, words) : void 0 };
 }
 function describeContent(value, words) {
   const keepNamed = (item) => isRecord(item) ? Object.fromEntries(Object.entries(item).filter(([key]) => words.has(key))) : item;
@@ -16672,22 +16701,22 @@ function describeList(list4) {
   if (conditions.length === 0 || conditions.length < list4.length) return `a list of ${list4.length}`;
   return describeValue(conditions.join(", "));
 }
-function pathsOf(node3) {
-  const path5 = pathOf2(node3);
+function listFieldPaths(node3) {
+  const path5 = asFieldPath(node3);
   if (path5 !== void 0) return path5.length > 1 ? [path5] : [];
-  const paths2 = childNodes(node3.args).flatMap(pathsOf);
+  const paths2 = childNodes(node3.args).flatMap(listFieldPaths);
   const byText = new Map(paths2.map((steps) => [steps.join("."), steps]));
   return [...byText.values()];
 }
-function pathOf2(node3) {
-  if (node3.op === "id") return variables.some((name3) => name3 === node3.args) ? [node3.args] : void 0;
+function asFieldPath(node3) {
+  if (node3.op === "id") return variables.some((name2) => name2 === node3.args) ? [node3.args] : void 0;
   if (node3.op !== "." && node3.op !== ".?") return void 0;
   const [parent, field2] = node3.args;
-  const path5 = pathOf2(parent);
+  const path5 = asFieldPath(parent);
   return path5 && [...path5, field2];
 }
-function nestedMacros(node3) {
-  const inner = Math.max(0, ...childNodes(node3.args).map(nestedMacros));
+function macroDepth(node3) {
+  const inner = Math.max(0, ...childNodes(node3.args).map(macroDepth));
   return node3.op === "rcall" && macros.has(node3.args[0]) ? inner + 1 : inner;
 }
 function childNodes(value) {
@@ -16697,20 +16726,20 @@ function childNodes(value) {
 function isNode2(value) {
   return isRecord(value) && "op" in value && "args" in value;
 }
-var maxCharacters, limits, maxNestedMacros, maxValues, maxValueCharacters, variables, environment, quotesNoValue, macros;
+var maxCharacters2, limits, maxNestedMacros, maxValues, maxValueCharacters, variables, environment, safeErrorCodes, macros;
 var init_check_expression = __esm({
   "src/desired/cluster/check-expression.ts"() {
     "use strict";
     init_lib();
-    maxCharacters = 2e3;
+    maxCharacters2 = 2e3;
     limits = { maxAstNodes: 500, maxDepth: 40, maxListElements: 100, maxMapEntries: 100 };
     maxNestedMacros = 2;
     maxValues = 5;
     maxValueCharacters = 100;
     variables = ["object", "self", "status"];
     environment = new Environment({ homogeneousAggregateLiterals: false, enableOptionalTypes: true, limits });
-    for (const name3 of variables) environment.registerVariable(name3, "dyn");
-    quotesNoValue = /* @__PURE__ */ new Set([
+    for (const name2 of variables) environment.registerVariable(name2, "dyn");
+    safeErrorCodes = /* @__PURE__ */ new Set([
       "index_out_of_bounds",
       "no_matching_overload",
       "no_such_key",
@@ -16726,7 +16755,7 @@ var require_punycode = __commonJS({
   "node_modules/punycode.js/punycode.js"(exports2, module2) {
     "use strict";
     var maxInt = 2147483647;
-    var base2 = 36;
+    var base = 36;
     var tMin = 1;
     var tMax = 26;
     var skew = 38;
@@ -16742,7 +16771,7 @@ var require_punycode = __commonJS({
       "not-basic": "Illegal input >= 0x80 (not a basic code point)",
       "invalid-input": "Invalid input"
     };
-    var baseMinusTMin = base2 - tMin;
+    var baseMinusTMin = base - tMin;
     var floor = Math.floor;
     var stringFromCharCode = String.fromCharCode;
     function error(type) {
@@ -16799,7 +16828,7 @@ var require_punycode = __commonJS({
       if (codePoint >= 97 && codePoint < 123) {
         return codePoint - 97;
       }
-      return base2;
+      return base;
     };
     var digitToBasic = function(digit, flag) {
       return digit + 22 + 75 * (digit < 26) - ((flag != 0) << 5);
@@ -16808,7 +16837,7 @@ var require_punycode = __commonJS({
       let k = 0;
       delta = firstTime ? floor(delta / damp) : delta >> 1;
       delta += floor(delta / numPoints);
-      for (; delta > baseMinusTMin * tMax >> 1; k += base2) {
+      for (; delta > baseMinusTMin * tMax >> 1; k += base) {
         delta = floor(delta / baseMinusTMin);
       }
       return floor(k + (baseMinusTMin + 1) * delta / (delta + skew));
@@ -16831,12 +16860,12 @@ var require_punycode = __commonJS({
       }
       for (let index = basic > 0 ? basic + 1 : 0; index < inputLength; ) {
         const oldi = i;
-        for (let w = 1, k = base2; ; k += base2) {
+        for (let w = 1, k = base; ; k += base) {
           if (index >= inputLength) {
             error("invalid-input");
           }
           const digit = basicToDigit(input.charCodeAt(index++));
-          if (digit >= base2) {
+          if (digit >= base) {
             error("invalid-input");
           }
           if (digit > floor((maxInt - i) / w)) {
@@ -16847,7 +16876,7 @@ var require_punycode = __commonJS({
           if (digit < t) {
             break;
           }
-          const baseMinusT = base2 - t;
+          const baseMinusT = base - t;
           if (w > floor(maxInt / baseMinusT)) {
             error("overflow");
           }
@@ -16900,13 +16929,13 @@ var require_punycode = __commonJS({
           }
           if (currentValue === n) {
             let q = delta;
-            for (let k = base2; ; k += base2) {
+            for (let k = base; ; k += base) {
               const t = k <= bias ? tMin : k >= bias + tMax ? tMax : k - bias;
               if (q < t) {
                 break;
               }
               const qMinusT = q - t;
-              const baseMinusT = base2 - t;
+              const baseMinusT = base - t;
               output.push(
                 stringFromCharCode(digitToBasic(t + qMinusT % baseMinusT, 0))
               );
@@ -17587,13 +17616,13 @@ var require_redact = __commonJS({
       }
       return current;
     }
-    function redactPaths(obj, paths2, censor, remove2 = false) {
+    function redactPaths(obj, paths2, censor, remove = false) {
       for (const path5 of paths2) {
         const parts = parsePath(path5);
         if (parts.includes("*")) {
-          redactWildcardPath(obj, parts, censor, path5, remove2);
+          redactWildcardPath(obj, parts, censor, path5, remove);
         } else {
-          if (remove2) {
+          if (remove) {
             removeKey(obj, parts);
           } else {
             const value = getValueIfExists(obj, parts);
@@ -17606,7 +17635,7 @@ var require_redact = __commonJS({
         }
       }
     }
-    function redactWildcardPath(obj, parts, censor, originalPath, remove2 = false) {
+    function redactWildcardPath(obj, parts, censor, originalPath, remove = false) {
       const wildcardIndex = parts.indexOf("*");
       if (wildcardIndex === parts.length - 1) {
         const parentParts = parts.slice(0, -1);
@@ -17617,7 +17646,7 @@ var require_redact = __commonJS({
           current = current[part];
         }
         if (Array.isArray(current)) {
-          if (remove2) {
+          if (remove) {
             for (let i = 0; i < current.length; i++) {
               current[i] = void 0;
             }
@@ -17629,7 +17658,7 @@ var require_redact = __commonJS({
             }
           }
         } else if (typeof current === "object" && current !== null) {
-          if (remove2) {
+          if (remove) {
             const keysToDelete = [];
             for (const key in current) {
               if (Object.prototype.hasOwnProperty.call(current, key)) {
@@ -17648,10 +17677,10 @@ var require_redact = __commonJS({
           }
         }
       } else {
-        redactIntermediateWildcard(obj, parts, censor, wildcardIndex, originalPath, remove2);
+        redactIntermediateWildcard(obj, parts, censor, wildcardIndex, originalPath, remove);
       }
     }
-    function redactIntermediateWildcard(obj, parts, censor, wildcardIndex, originalPath, remove2 = false) {
+    function redactIntermediateWildcard(obj, parts, censor, wildcardIndex, originalPath, remove = false) {
       const beforeWildcard = parts.slice(0, wildcardIndex);
       const afterWildcard = parts.slice(wildcardIndex + 1);
       const pathArray = [];
@@ -17680,9 +17709,9 @@ var require_redact = __commonJS({
               const fullPath = [...pathArray.slice(0, pathLength), ...path5];
               return censor(value, fullPath);
             } : censor;
-            redactWildcardPath(current, afterWildcard, wrappedCensor, originalPath, remove2);
+            redactWildcardPath(current, afterWildcard, wrappedCensor, originalPath, remove);
           } else {
-            if (remove2) {
+            if (remove) {
               removeKey(current, afterWildcard);
             } else {
               const actualCensor = typeof censor === "function" ? censor(getValue(current, afterWildcard), [...pathArray.slice(0, pathLength), ...afterWildcard]) : censor;
@@ -17818,7 +17847,7 @@ var require_redact = __commonJS({
         censor = "[REDACTED]",
         serialize: serialize2 = JSON.stringify,
         strict = true,
-        remove: remove2 = false
+        remove = false
       } = options2;
       validatePaths(paths2);
       const pathStructure = buildPathStructure(paths2);
@@ -17837,7 +17866,7 @@ var require_redact = __commonJS({
         if (typeof censor === "function") {
           actualCensor = censor;
         }
-        redactPaths(cloned, paths2, actualCensor, remove2);
+        redactPaths(cloned, paths2, actualCensor, remove);
         if (serialize2 === false) {
           cloned.restore = function() {
             return deepClone(original);
@@ -17937,7 +17966,7 @@ var require_redaction = __commonJS({
     var CENSOR = "[Redacted]";
     var strict = false;
     function redaction(opts, serialize2) {
-      const { paths: paths2, censor, remove: remove2 } = handle(opts);
+      const { paths: paths2, censor, remove } = handle(opts);
       const shape = paths2.reduce((o, str) => {
         rx.lastIndex = 0;
         const first = rx.exec(str);
@@ -17970,7 +17999,7 @@ var require_redaction = __commonJS({
         return o;
       }, /* @__PURE__ */ Object.create(null));
       const result = Object.assign(/* @__PURE__ */ Object.create(null), {
-        [redactFmtSym]: Redact({ paths: paths2, censor, serialize: serialize2, strict, remove: remove2 })
+        [redactFmtSym]: Redact({ paths: paths2, censor, serialize: serialize2, strict, remove })
       });
       const topCensor = (...args) => {
         return typeof censor === "function" ? serialize2(censor(...args)) : serialize2(censor);
@@ -17987,7 +18016,7 @@ var require_redaction = __commonJS({
             censor: wrappedCensor,
             serialize: serialize2,
             strict,
-            remove: remove2
+            remove
           });
         }
         return o;
@@ -17998,12 +18027,12 @@ var require_redaction = __commonJS({
         opts = { paths: opts, censor: CENSOR };
         return opts;
       }
-      let { paths: paths2, censor = CENSOR, remove: remove2 } = opts;
+      let { paths: paths2, censor = CENSOR, remove } = opts;
       if (Array.isArray(paths2) === false) {
         throw Error("pino \u2013 redact must contain an array of strings");
       }
-      if (remove2 === true) censor = void 0;
-      return { paths: paths2, censor, remove: remove2 };
+      if (remove === true) censor = void 0;
+      return { paths: paths2, censor, remove };
     }
     module2.exports = redaction;
   }
@@ -18033,8 +18062,8 @@ var require_time = __commonJS({
       const day = date2.getUTCDate().toString().padStart(2, "0");
       const hours = date2.getUTCHours().toString().padStart(2, "0");
       const minutes = date2.getUTCMinutes().toString().padStart(2, "0");
-      const seconds2 = date2.getUTCSeconds().toString().padStart(2, "0");
-      return `,"time":"${year}-${month}-${day}T${hours}:${minutes}:${seconds2}.${nanosWithinSecond.toString().padStart(9, "0")}Z"`;
+      const seconds = date2.getUTCSeconds().toString().padStart(2, "0");
+      return `,"time":"${year}-${month}-${day}T${hours}:${minutes}:${seconds}.${nanosWithinSecond.toString().padStart(9, "0")}Z"`;
     };
     module2.exports = { nullTime, epochTime, unixTime, isoTime, isoTimeNano };
   }
@@ -18412,8 +18441,8 @@ var require_sonic_boom = __commonJS({
           }
         }
       };
-      this.on("newListener", function(name3) {
-        if (name3 === "drain") {
+      this.on("newListener", function(name2) {
+        if (name2 === "drain") {
           this._asyncDrainScheduled = false;
         }
       });
@@ -18793,10 +18822,10 @@ var require_on_exit_leak_free = __commonJS({
       exit: onExit,
       beforeExit: onBeforeExit
     };
-    var registry2;
+    var registry3;
     function ensureRegistry() {
-      if (registry2 === void 0) {
-        registry2 = new FinalizationRegistry(clear);
+      if (registry3 === void 0) {
+        registry3 = new FinalizationRegistry(clear);
       }
     }
     function install2(event) {
@@ -18811,7 +18840,7 @@ var require_on_exit_leak_free = __commonJS({
       }
       process.removeListener(event, functions[event]);
       if (refs.exit.length === 0 && refs.beforeExit.length === 0) {
-        registry2 = void 0;
+        registry3 = void 0;
       }
     }
     function onExit() {
@@ -18845,7 +18874,7 @@ var require_on_exit_leak_free = __commonJS({
       const ref = new WeakRef(obj);
       ref.fn = fn;
       ensureRegistry();
-      registry2.register(obj, ref);
+      registry3.register(obj, ref);
       refs[event].push(ref);
     }
     function register3(obj, fn) {
@@ -18855,10 +18884,10 @@ var require_on_exit_leak_free = __commonJS({
       _register("beforeExit", obj, fn);
     }
     function unregister(obj) {
-      if (registry2 === void 0) {
+      if (registry3 === void 0) {
         return;
       }
-      registry2.unregister(obj);
+      registry3.unregister(obj);
       for (const event of ["exit", "beforeExit"]) {
         refs[event] = refs[event].filter((ref) => {
           const _obj = ref.deref();
@@ -19025,7 +19054,7 @@ var require_indexes = __commonJS({
 var require_thread_stream = __commonJS({
   "node_modules/thread-stream/index.js"(exports2, module2) {
     "use strict";
-    var { version: version3 } = require_package();
+    var { version: version2 } = require_package();
     var { EventEmitter } = __require("node:events");
     var { Worker } = __require("node:worker_threads");
     var { join: join3 } = __require("node:path");
@@ -19071,7 +19100,7 @@ var require_thread_stream = __commonJS({
     };
     var FinalizationRegistry2 = process.env.NODE_V8_COVERAGE ? FakeFinalizationRegistry : global.FinalizationRegistry || FakeFinalizationRegistry;
     var WeakRef2 = process.env.NODE_V8_COVERAGE ? FakeWeakRef : global.WeakRef || FakeWeakRef;
-    var registry2 = new FinalizationRegistry2((worker) => {
+    var registry3 = new FinalizationRegistry2((worker) => {
       if (worker.exited) {
         return;
       }
@@ -19091,7 +19120,7 @@ var require_thread_stream = __commonJS({
           stateBuf: stream[kImpl].stateBuf,
           workerData: {
             $context: {
-              threadStreamVersion: version3
+              threadStreamVersion: version2
             },
             ...workerData
           }
@@ -19100,7 +19129,7 @@ var require_thread_stream = __commonJS({
       worker.stream = new FakeWeakRef(stream);
       worker.on("message", onWorkerMessage);
       worker.on("exit", onWorkerExit);
-      registry2.register(stream, worker);
+      registry3.register(stream, worker);
       return worker;
     }
     function drain(stream) {
@@ -19201,7 +19230,7 @@ var require_thread_stream = __commonJS({
       if (stream === void 0) {
         return;
       }
-      registry2.unregister(stream);
+      registry3.unregister(stream);
       stream.worker.exited = true;
       stream.worker.off("exit", onWorkerExit);
       destroy(stream, code2 !== 0 ? new Error("the worker thread exited") : null);
@@ -19676,7 +19705,7 @@ var require_transport = __commonJS({
       }
       return value;
     }
-    function buildStream(filename, workerData, workerOpts, sync, name3) {
+    function buildStream(filename, workerData, workerOpts, sync, name2) {
       if (!workerOpts.execArgv && hasPreloadFlags() && __require.main === void 0) {
         workerOpts = {
           ...workerOpts,
@@ -19695,7 +19724,7 @@ var require_transport = __commonJS({
           };
         }
       }
-      workerOpts = { ...workerOpts, name: name3 };
+      workerOpts = { ...workerOpts, name: name2 };
       const stream = new ThreadStream({
         filename,
         workerData,
@@ -19784,8 +19813,8 @@ var require_transport = __commonJS({
         options2.dedupe = dedupe;
       }
       options2.pinoWillSendConfig = true;
-      const name3 = targets || pipeline ? "pino.transport" : target;
-      const stream = buildStream(fixTarget(target), options2, worker, sync, name3);
+      const name2 = targets || pipeline ? "pino.transport" : target;
+      const stream = buildStream(fixTarget(target), options2, worker, sync, name2);
       if (usesMultistream) {
         stream[transportUsesMultistreamSym] = true;
       }
@@ -20418,7 +20447,7 @@ var require_proto = __commonJS({
       noop: noop4
     } = require_tools();
     var {
-      version: version3
+      version: version2
     } = require_meta();
     var redaction = require_redaction();
     var constructor = class Pino {
@@ -20430,7 +20459,7 @@ var require_proto = __commonJS({
       setBindings,
       flush,
       isLevelEnabled,
-      version: version3,
+      version: version2,
       get level() {
         return this[getLevelSym]();
       },
@@ -21216,7 +21245,7 @@ var require_multistream = __commonJS({
       const res = {
         write,
         add,
-        remove: remove2,
+        remove,
         emit,
         flushSync,
         end: end2,
@@ -21309,7 +21338,7 @@ var require_multistream = __commonJS({
         this.minLevel = streams[0].level;
         return this;
       }
-      function remove2(id2) {
+      function remove(id2) {
         const { streams } = this;
         const index = streams.findIndex((s) => s.id === id2);
         if (index >= 0) {
@@ -21338,7 +21367,7 @@ var require_multistream = __commonJS({
         return {
           write,
           add,
-          remove: remove2,
+          remove,
           emit,
           flushSync,
           end: end2,
@@ -21389,7 +21418,7 @@ var require_pino = __commonJS({
       normalizeDestFileDescriptor,
       noop: noop4
     } = require_tools();
-    var { version: version3 } = require_meta();
+    var { version: version2 } = require_meta();
     var {
       chindingsSym,
       redactFmtSym,
@@ -21452,11 +21481,11 @@ var require_pino = __commonJS({
       depthLimit: 5,
       edgeLimit: 100
     };
-    var normalize2 = createArgsNormalizer(defaultOptions3);
+    var normalize3 = createArgsNormalizer(defaultOptions3);
     var serializers = Object.assign(/* @__PURE__ */ Object.create(null), stdSerializers);
     function pino4(...args) {
       const instance = {};
-      const { opts, stream } = normalize2(instance, caller(), ...args);
+      const { opts, stream } = normalize3(instance, caller(), ...args);
       if (opts.level && typeof opts.level === "string" && DEFAULT_LEVELS[opts.level.toLowerCase()] !== void 0) opts.level = opts.level.toLowerCase();
       const {
         redact: redact2,
@@ -21466,8 +21495,8 @@ var require_pino = __commonJS({
         messageKey,
         errorKey,
         nestedKey,
-        base: base2,
-        name: name3,
+        base,
+        name: name2,
         level,
         customLevels,
         levelComparison,
@@ -21505,11 +21534,11 @@ var require_pino = __commonJS({
         [formattersSym]: allFormatters
       });
       let chindings = "";
-      if (base2 !== null) {
-        if (name3 === void 0) {
-          chindings = coreChindings(base2);
+      if (base !== null) {
+        if (name2 === void 0) {
+          chindings = coreChindings(base);
         } else {
-          chindings = coreChindings(Object.assign({}, base2, { name: name3 }));
+          chindings = coreChindings(Object.assign({}, base, { name: name2 }));
         }
       }
       const time5 = timestamp2 instanceof Function ? timestamp2 : timestamp2 ? epochTime : nullTime;
@@ -21591,7 +21620,7 @@ var require_pino = __commonJS({
     module2.exports.stdSerializers = serializers;
     module2.exports.stdTimeFunctions = Object.assign({}, time4);
     module2.exports.symbols = symbols;
-    module2.exports.version = version3;
+    module2.exports.version = version2;
     module2.exports.default = pino4;
     module2.exports.pino = pino4;
   }
@@ -21837,7 +21866,7 @@ var require_colorette = __commonJS({
       italic,
       underline,
       inverse,
-      hidden: hidden2,
+      hidden,
       strikethrough,
       black,
       red,
@@ -21901,7 +21930,7 @@ var require_colorette = __commonJS({
     exports2.gray = gray;
     exports2.green = green;
     exports2.greenBright = greenBright;
-    exports2.hidden = hidden2;
+    exports2.hidden = hidden;
     exports2.inverse = inverse;
     exports2.isColorSupported = isColorSupported;
     exports2.italic = italic;
@@ -21953,12 +21982,12 @@ var require_wrappy = __commonJS({
 var require_once = __commonJS({
   "node_modules/once/once.js"(exports2, module2) {
     var wrappy = require_wrappy();
-    module2.exports = wrappy(once5);
+    module2.exports = wrappy(once4);
     module2.exports.strict = wrappy(onceStrict);
-    once5.proto = once5(function() {
+    once4.proto = once4(function() {
       Object.defineProperty(Function.prototype, "once", {
         value: function() {
-          return once5(this);
+          return once4(this);
         },
         configurable: true
       });
@@ -21969,7 +21998,7 @@ var require_once = __commonJS({
         configurable: true
       });
     });
-    function once5(fn) {
+    function once4(fn) {
       var f = function() {
         if (f.called) return f.value;
         f.called = true;
@@ -21985,8 +22014,8 @@ var require_once = __commonJS({
         f.called = true;
         return f.value = fn.apply(this, arguments);
       };
-      var name3 = fn.name || "Function wrapped with `once`";
-      f.onceError = name3 + " shouldn't be called more than once";
+      var name2 = fn.name || "Function wrapped with `once`";
+      f.onceError = name2 + " shouldn't be called more than once";
       f.called = false;
       return f;
     }
@@ -21996,7 +22025,7 @@ var require_once = __commonJS({
 // node_modules/end-of-stream/index.js
 var require_end_of_stream = __commonJS({
   "node_modules/end-of-stream/index.js"(exports2, module2) {
-    var once5 = require_once();
+    var once4 = require_once();
     var noop4 = function() {
     };
     var qnt = global.Bare ? queueMicrotask : process.nextTick.bind(process);
@@ -22009,7 +22038,7 @@ var require_end_of_stream = __commonJS({
     var eos = function(stream, opts, callback) {
       if (typeof opts === "function") return eos(stream, null, opts);
       if (!opts) opts = {};
-      callback = once5(callback || noop4);
+      callback = once4(callback || noop4);
       var ws = stream._writableState;
       var rs = stream._readableState;
       var readable = opts.readable || opts.readable !== false && stream.readable;
@@ -22079,7 +22108,7 @@ var require_end_of_stream = __commonJS({
 // node_modules/pump/index.js
 var require_pump = __commonJS({
   "node_modules/pump/index.js"(exports2, module2) {
-    var once5 = require_once();
+    var once4 = require_once();
     var eos = require_end_of_stream();
     var fs3;
     try {
@@ -22101,7 +22130,7 @@ var require_pump = __commonJS({
       return stream.setHeader && isFn(stream.abort);
     };
     var destroyer = function(stream, reading, writing, callback) {
-      callback = once5(callback);
+      callback = once4(callback);
       var closed2 = false;
       stream.on("close", function() {
         closed2 = true;
@@ -22793,8 +22822,8 @@ var require_sonic_boom2 = __commonJS({
           scheduleDrain(this);
         }
       };
-      this.on("newListener", function(name3) {
-        if (name3 === "drain" || name3 === kFlush) {
+      this.on("newListener", function(name2) {
+        if (name2 === "drain" || name2 === kFlush) {
           this._asyncDrainScheduled = false;
         }
       });
@@ -23511,9 +23540,9 @@ var require_cjs2 = __commonJS({
         clone2[property] = descriptor.get ? descriptor.get() : descriptor.value;
       }
     }
-    function copyOwnPropertiesStrict(value, clone2, state, names3, start) {
-      for (let index = start; index < names3.length; ++index) {
-        copyOwnDescriptor(value, clone2, names3[index], state);
+    function copyOwnPropertiesStrict(value, clone2, state, names2, start) {
+      for (let index = start; index < names2.length; ++index) {
+        copyOwnDescriptor(value, clone2, names2[index], state);
       }
       for (const symbol of Object.getOwnPropertySymbols(value)) {
         copyOwnDescriptor(value, clone2, symbol, state);
@@ -23650,9 +23679,9 @@ var require_cjs2 = __commonJS({
       const clone2 = copyPrimitiveWrapper(string4, state);
       state.cache.set(string4, clone2);
       const { length } = string4;
-      const names3 = Object.getOwnPropertyNames(string4);
-      const start = names3[length] === "length" ? length + 1 : length;
-      return copyOwnPropertiesStrict(string4, clone2, state, names3, start);
+      const names2 = Object.getOwnPropertyNames(string4);
+      const start = names2[length] === "length" ? length + 1 : length;
+      return copyOwnPropertiesStrict(string4, clone2, state, names2, start);
     }
     var DEFAULT_MAX_DEPTH = 1e3;
     function createDefaultCache() {
@@ -24110,9 +24139,9 @@ var require_format_time = __commonJS({
       if (upperFormat === "SYS:STANDARD") {
         return dateformat(instant, DATE_FORMAT);
       }
-      const prefix3 = upperFormat.substr(0, 4);
-      if (prefix3 === "SYS:" || prefix3 === "UTC:") {
-        if (prefix3 === "UTC:") {
+      const prefix2 = upperFormat.substr(0, 4);
+      if (prefix2 === "SYS:" || prefix2 === "UTC:") {
+        if (prefix2 === "UTC:") {
           return dateformat(instant, translateTime);
         }
         return dateformat(instant, translateTime.slice(4));
@@ -24911,9 +24940,9 @@ var require_secure_json_parse = __commonJS({
     function filter(obj, { protoAction = "error", constructorAction = "error", safe } = {}) {
       let next = [obj];
       while (next.length) {
-        const nodes3 = next;
+        const nodes2 = next;
         next = [];
-        for (const node3 of nodes3) {
+        for (const node3 of nodes2) {
           if (protoAction !== "ignore" && Object.prototype.hasOwnProperty.call(node3, "__proto__")) {
             if (safe === true) {
               return null;
@@ -24940,7 +24969,7 @@ var require_secure_json_parse = __commonJS({
       }
       return obj;
     }
-    function parse7(text3, reviver, options2) {
+    function parse6(text3, reviver, options2) {
       const { stackTraceLimit } = Error;
       Error.stackTraceLimit = 0;
       try {
@@ -24962,9 +24991,9 @@ var require_secure_json_parse = __commonJS({
       }
       return result;
     }
-    module2.exports = parse7;
-    module2.exports.default = parse7;
-    module2.exports.parse = parse7;
+    module2.exports = parse6;
+    module2.exports.default = parse6;
+    module2.exports.parse = parse6;
     module2.exports.safeParse = safeParse2;
     module2.exports.scan = filter;
   }
@@ -25314,19 +25343,19 @@ function merge4(defaults, route3, options2) {
 }
 function addQueryParameters(url3, parameters) {
   const separator = /\?/.test(url3) ? "&" : "?";
-  const names3 = Object.keys(parameters);
-  if (names3.length === 0) {
+  const names2 = Object.keys(parameters);
+  if (names2.length === 0) {
     return url3;
   }
-  return url3 + separator + names3.map((name3) => {
-    if (name3 === "q") {
+  return url3 + separator + names2.map((name2) => {
+    if (name2 === "q") {
       return "q=" + parameters.q.split("+").map(encodeURIComponent).join("+");
     }
-    return `${name3}=${encodeURIComponent(parameters[name3])}`;
+    return `${name2}=${encodeURIComponent(parameters[name2])}`;
   }).join("&");
 }
-function removeNonChars(variableName) {
-  return variableName.replace(/(?:^\W+)|(?:(?<!\W)\W+$)/g, "").split(/,/);
+function removeNonChars(variableName2) {
+  return variableName2.replace(/(?:^\W+)|(?:(?<!\W)\W+$)/g, "").split(/,/);
 }
 function extractUrlVariableNames(url3) {
   const matches2 = url3.match(urlVariableRegex);
@@ -25474,7 +25503,7 @@ function expand(template, context) {
     return template.replace(/\/$/, "");
   }
 }
-function parse5(options2) {
+function parse4(options2) {
   let method = options2.method.toUpperCase();
   let url3 = (options2.url || "/").replace(/:([a-z]\w+)/g, "{$1}");
   let headers = Object.assign({}, options2.headers);
@@ -25538,7 +25567,7 @@ function parse5(options2) {
   );
 }
 function endpointWithDefaults(defaults, route3, options2) {
-  return parse5(merge4(defaults, route3, options2));
+  return parse4(merge4(defaults, route3, options2));
 }
 function withDefaults(oldDefaults, newDefaults) {
   const DEFAULTS2 = merge4(oldDefaults, newDefaults);
@@ -25547,7 +25576,7 @@ function withDefaults(oldDefaults, newDefaults) {
     DEFAULTS: DEFAULTS2,
     defaults: withDefaults.bind(null, DEFAULTS2),
     merge: merge4.bind(null, DEFAULTS2),
-    parse: parse5
+    parse: parse4
   });
 }
 var VERSION2, userAgent, DEFAULTS, urlVariableRegex, endpoint;
@@ -25573,7 +25602,7 @@ var init_dist_bundle = __esm({
 });
 
 // node_modules/content-type/dist/index.js
-function parse6(header, options2) {
+function parse5(header, options2) {
   const stopFlags = SEMI_FLAG | (options2?.comma === true ? COMMA_FLAG : 0);
   const len = header.length;
   let valueStart = options2?.start ?? 0;
@@ -26165,8 +26194,8 @@ async function fetchWrapper(requestOptions) {
   const parseSuccessResponseBody = requestOptions.request?.parseSuccessResponseBody !== false;
   const body = isPlainObject3(requestOptions.body) || Array.isArray(requestOptions.body) ? JSONStringify(requestOptions.body) : requestOptions.body;
   const requestHeaders = Object.fromEntries(
-    Object.entries(requestOptions.headers).map(([name3, value]) => [
-      name3,
+    Object.entries(requestOptions.headers).map(([name2, value]) => [
+      name2,
       String(value)
     ])
   );
@@ -26257,7 +26286,7 @@ async function getResponseData(response) {
   if (!contentType) {
     return response.text().catch(noop);
   }
-  const mimetype = parse6(contentType);
+  const mimetype = parse5(contentType);
   if (isJSONResponse(mimetype)) {
     let text3 = "";
     try {
@@ -26338,23 +26367,23 @@ var init_dist_bundle2 = __esm({
 });
 
 // node_modules/before-after-hook/lib/register.js
-function register2(state, name3, method, options2) {
+function register2(state, name2, method, options2) {
   if (typeof method !== "function") {
     throw new Error("method for before hook must be a function");
   }
   if (!options2) {
     options2 = {};
   }
-  if (Array.isArray(name3)) {
-    return name3.reverse().reduce((callback, name4) => {
-      return register2.bind(null, state, name4, callback, options2);
+  if (Array.isArray(name2)) {
+    return name2.reverse().reduce((callback, name3) => {
+      return register2.bind(null, state, name3, callback, options2);
     }, method)();
   }
   return Promise.resolve().then(() => {
-    if (!state.registry[name3]) {
+    if (!state.registry[name2]) {
       return method(options2);
     }
-    return state.registry[name3].reduce((method2, registered) => {
+    return state.registry[name2].reduce((method2, registered) => {
       return registered.hook.bind(null, method2, options2);
     }, method)();
   });
@@ -26365,10 +26394,10 @@ var init_register = __esm({
 });
 
 // node_modules/before-after-hook/lib/add.js
-function addHook(state, kind, name3, hook7) {
+function addHook(state, kind, name2, hook7) {
   const orig = hook7;
-  if (!state.registry[name3]) {
-    state.registry[name3] = [];
+  if (!state.registry[name2]) {
+    state.registry[name2] = [];
   }
   if (kind === "before") {
     hook7 = (method, options2) => {
@@ -26393,7 +26422,7 @@ function addHook(state, kind, name3, hook7) {
       });
     };
   }
-  state.registry[name3].push({
+  state.registry[name2].push({
     hook: hook7,
     orig
   });
@@ -26404,17 +26433,17 @@ var init_add = __esm({
 });
 
 // node_modules/before-after-hook/lib/remove.js
-function removeHook(state, name3, method) {
-  if (!state.registry[name3]) {
+function removeHook(state, name2, method) {
+  if (!state.registry[name2]) {
     return;
   }
-  const index = state.registry[name3].map((registered) => {
+  const index = state.registry[name2].map((registered) => {
     return registered.orig;
   }).indexOf(method);
   if (index === -1) {
     return;
   }
-  state.registry[name3].splice(index, 1);
+  state.registry[name2].splice(index, 1);
 }
 var init_remove = __esm({
   "node_modules/before-after-hook/lib/remove.js"() {
@@ -26422,15 +26451,15 @@ var init_remove = __esm({
 });
 
 // node_modules/before-after-hook/index.js
-function bindApi(hook7, state, name3) {
+function bindApi(hook7, state, name2) {
   const removeHookRef = bindable(removeHook, null).apply(
     null,
-    name3 ? [state, name3] : [state]
+    name2 ? [state, name2] : [state]
   );
   hook7.api = { remove: removeHookRef };
   hook7.remove = removeHookRef;
   ["before", "error", "after", "wrap"].forEach((kind) => {
-    const args = name3 ? [state, kind, name3] : [state, kind];
+    const args = name2 ? [state, kind, name2] : [state, kind];
     hook7[kind] = hook7.api[kind] = bindable(addHook, null).apply(null, args);
   });
 }
@@ -26468,9 +26497,9 @@ function _buildMessageForResponseErrors(data) {
   return `Request failed due to following response errors:
 ` + data.errors.map((e) => ` - ${e.message}`).join("\n");
 }
-function graphql(request22, query, options2) {
+function graphql(request22, query2, options2) {
   if (options2) {
-    if (typeof query === "string" && "query" in options2) {
+    if (typeof query2 === "string" && "query" in options2) {
       return Promise.reject(
         new Error(`[@octokit/graphql] "query" cannot be used as variable name`)
       );
@@ -26484,7 +26513,7 @@ function graphql(request22, query, options2) {
       );
     }
   }
-  const parsedOptions = typeof query === "string" ? Object.assign({ query }, options2) : query;
+  const parsedOptions = typeof query2 === "string" ? Object.assign({ query: query2 }, options2) : query2;
   const requestOptions = Object.keys(
     parsedOptions
   ).reduce((result, key) => {
@@ -26519,8 +26548,8 @@ function graphql(request22, query, options2) {
 }
 function withDefaults3(request22, newDefaults) {
   const newRequest = request22.defaults(newDefaults);
-  const newApi = (query, options2) => {
-    return graphql(newRequest, query, options2);
+  const newApi = (query2, options2) => {
+    return graphql(newRequest, query2, options2);
   };
   return Object.assign(newApi, {
     defaults: withDefaults3.bind(null, newRequest),
@@ -29239,17 +29268,17 @@ function decorate(octokit, scope, methodName, defaults, decorations) {
     }
     if (decorations.renamedParameters) {
       const options22 = requestWithDefaults.endpoint.merge(...args);
-      for (const [name3, alias] of Object.entries(
+      for (const [name2, alias] of Object.entries(
         decorations.renamedParameters
       )) {
-        if (name3 in options22) {
+        if (name2 in options22) {
           octokit.log.warn(
-            `"${name3}" parameter is deprecated for "octokit.${scope}.${methodName}()". Use "${alias}" instead`
+            `"${name2}" parameter is deprecated for "octokit.${scope}.${methodName}()". Use "${alias}" instead`
           );
           if (!(alias in options22)) {
-            options22[alias] = options22[name3];
+            options22[alias] = options22[name2];
           }
-          delete options22[name3];
+          delete options22[name2];
         }
       }
       return requestWithDefaults(options22);
@@ -29485,48 +29514,48 @@ var require_light = __commonJS({
           if (this.instance.on != null || this.instance.once != null || this.instance.removeAllListeners != null) {
             throw new Error("An Emitter already exists for this object");
           }
-          this.instance.on = (name3, cb) => {
-            return this._addListener(name3, "many", cb);
+          this.instance.on = (name2, cb) => {
+            return this._addListener(name2, "many", cb);
           };
-          this.instance.once = (name3, cb) => {
-            return this._addListener(name3, "once", cb);
+          this.instance.once = (name2, cb) => {
+            return this._addListener(name2, "once", cb);
           };
-          this.instance.removeAllListeners = (name3 = null) => {
-            if (name3 != null) {
-              return delete this._events[name3];
+          this.instance.removeAllListeners = (name2 = null) => {
+            if (name2 != null) {
+              return delete this._events[name2];
             } else {
               return this._events = {};
             }
           };
         }
-        _addListener(name3, status, cb) {
-          var base2;
-          if ((base2 = this._events)[name3] == null) {
-            base2[name3] = [];
+        _addListener(name2, status, cb) {
+          var base;
+          if ((base = this._events)[name2] == null) {
+            base[name2] = [];
           }
-          this._events[name3].push({ cb, status });
+          this._events[name2].push({ cb, status });
           return this.instance;
         }
-        listenerCount(name3) {
-          if (this._events[name3] != null) {
-            return this._events[name3].length;
+        listenerCount(name2) {
+          if (this._events[name2] != null) {
+            return this._events[name2].length;
           } else {
             return 0;
           }
         }
-        async trigger(name3, ...args) {
+        async trigger(name2, ...args) {
           var e, promises;
           try {
-            if (name3 !== "debug") {
-              this.trigger("debug", `Event triggered: ${name3}`, args);
+            if (name2 !== "debug") {
+              this.trigger("debug", `Event triggered: ${name2}`, args);
             }
-            if (this._events[name3] == null) {
+            if (this._events[name2] == null) {
               return;
             }
-            this._events[name3] = this._events[name3].filter(function(listener) {
+            this._events[name2] = this._events[name2].filter(function(listener) {
               return listener.status !== "none";
             });
-            promises = this._events[name3].map(async (listener) => {
+            promises = this._events[name2].map(async (listener) => {
               var e2, returned;
               if (listener.status === "none") {
                 return;
@@ -29776,9 +29805,9 @@ var require_light = __commonJS({
           this._startHeartbeat();
         }
         _startHeartbeat() {
-          var base2;
+          var base;
           if (this.heartbeat == null && (this.storeOptions.reservoirRefreshInterval != null && this.storeOptions.reservoirRefreshAmount != null || this.storeOptions.reservoirIncreaseInterval != null && this.storeOptions.reservoirIncreaseAmount != null)) {
-            return typeof (base2 = this.heartbeat = setInterval(() => {
+            return typeof (base = this.heartbeat = setInterval(() => {
               var amount, incr, maximum, now, reservoir;
               now = Date.now();
               if (this.storeOptions.reservoirRefreshInterval != null && now >= this._lastReservoirRefresh + this.storeOptions.reservoirRefreshInterval) {
@@ -29799,7 +29828,7 @@ var require_light = __commonJS({
                   return this.instance._drainAll(this.computeCapacity());
                 }
               }
-            }, this.heartbeatInterval)).unref === "function" ? base2.unref() : void 0;
+            }, this.heartbeatInterval)).unref === "function" ? base.unref() : void 0;
           } else {
             return clearInterval(this.heartbeat);
           }
@@ -30015,9 +30044,9 @@ var require_light = __commonJS({
       var DLList$2, Sync;
       DLList$2 = DLList_1;
       Sync = class Sync {
-        constructor(name3, Promise2) {
+        constructor(name2, Promise2) {
           this.schedule = this.schedule.bind(this);
-          this.name = name3;
+          this.name = name2;
           this.Promise = Promise2;
           this._running = 0;
           this._queue = new DLList$2();
@@ -30061,12 +30090,12 @@ var require_light = __commonJS({
         }
       };
       var Sync_1 = Sync;
-      var version3 = "2.19.5";
+      var version2 = "2.19.5";
       var version$1 = {
-        version: version3
+        version: version2
       };
       var version$2 = /* @__PURE__ */ Object.freeze({
-        version: version3,
+        version: version2,
         default: version$1
       });
       var require$$2 = () => console.log("You must import the full version of Bottleneck in order to use this feature.");
@@ -30158,9 +30187,9 @@ var require_light = __commonJS({
             return keys;
           }
           _startAutoCleanup() {
-            var base2;
+            var base;
             clearInterval(this.interval);
-            return typeof (base2 = this.interval = setInterval(async () => {
+            return typeof (base = this.interval = setInterval(async () => {
               var e, k, ref, results, time4, v;
               time4 = Date.now();
               ref = this.instances;
@@ -30179,7 +30208,7 @@ var require_light = __commonJS({
                 }
               }
               return results;
-            }, this.timeout / 2)).unref === "function" ? base2.unref() : void 0;
+            }, this.timeout / 2)).unref === "function" ? base.unref() : void 0;
           }
           updateSettings(options2 = {}) {
             parser$3.overwrite(options2, this.defaults, this);
@@ -30267,10 +30296,10 @@ var require_light = __commonJS({
       Sync$1 = Sync_1;
       Bottleneck3 = (function() {
         class Bottleneck4 {
-          constructor(options2 = {}, ...invalid3) {
+          constructor(options2 = {}, ...invalid2) {
             var storeInstanceOptions, storeOptions;
             this._addToQueue = this._addToQueue.bind(this);
-            this._validateOptions(options2, invalid3);
+            this._validateOptions(options2, invalid2);
             parser$5.load(options2, this.instanceDefaults, this);
             this._queues = new Queues$1(NUM_PRIORITIES$1);
             this._scheduled = {};
@@ -30300,8 +30329,8 @@ var require_light = __commonJS({
               return (ref = this._store.heartbeat) != null ? typeof ref.unref === "function" ? ref.unref() : void 0 : void 0;
             });
           }
-          _validateOptions(options2, invalid3) {
-            if (!(options2 != null && typeof options2 === "object" && invalid3.length === 0)) {
+          _validateOptions(options2, invalid2) {
+            if (!(options2 != null && typeof options2 === "object" && invalid2.length === 0)) {
               throw new Bottleneck4.prototype.BottleneckError("Bottleneck v2 takes a single object argument. Refer to https://github.com/SGrondin/bottleneck#upgrading-to-v2 if you're upgrading from Bottleneck v1.");
             }
           }
@@ -31151,53 +31180,53 @@ var require_Events = __commonJS({
         if (this.instance.on != null || this.instance.once != null || this.instance.removeAllListeners != null) {
           throw new Error("An Emitter already exists for this object");
         }
-        this.instance.on = (name3, cb) => {
-          return this._addListener(name3, "many", cb);
+        this.instance.on = (name2, cb) => {
+          return this._addListener(name2, "many", cb);
         };
-        this.instance.once = (name3, cb) => {
-          return this._addListener(name3, "once", cb);
+        this.instance.once = (name2, cb) => {
+          return this._addListener(name2, "once", cb);
         };
-        this.instance.removeAllListeners = (name3 = null) => {
-          if (name3 != null) {
-            return delete this._events[name3];
+        this.instance.removeAllListeners = (name2 = null) => {
+          if (name2 != null) {
+            return delete this._events[name2];
           } else {
             return this._events = {};
           }
         };
       }
-      _addListener(name3, status, cb) {
-        var base2;
-        if ((base2 = this._events)[name3] == null) {
-          base2[name3] = [];
+      _addListener(name2, status, cb) {
+        var base;
+        if ((base = this._events)[name2] == null) {
+          base[name2] = [];
         }
-        this._events[name3].push({
+        this._events[name2].push({
           cb,
           status
         });
         return this.instance;
       }
-      listenerCount(name3) {
-        if (this._events[name3] != null) {
-          return this._events[name3].length;
+      listenerCount(name2) {
+        if (this._events[name2] != null) {
+          return this._events[name2].length;
         } else {
           return 0;
         }
       }
-      trigger(name3, ...args) {
+      trigger(name2, ...args) {
         var _this = this;
         return _asyncToGenerator2(function* () {
           var e, promises;
           try {
-            if (name3 !== "debug") {
-              _this.trigger("debug", `Event triggered: ${name3}`, args);
+            if (name2 !== "debug") {
+              _this.trigger("debug", `Event triggered: ${name2}`, args);
             }
-            if (_this._events[name3] == null) {
+            if (_this._events[name2] == null) {
               return;
             }
-            _this._events[name3] = _this._events[name3].filter(function(listener) {
+            _this._events[name2] = _this._events[name2].filter(function(listener) {
               return listener.status !== "none";
             });
-            promises = _this._events[name3].map(
+            promises = _this._events[name2].map(
               /* @__PURE__ */ (function() {
                 var _ref = _asyncToGenerator2(function* (listener) {
                   var e2, returned;
@@ -31582,9 +31611,9 @@ var require_LocalDatastore = __commonJS({
         this._startHeartbeat();
       }
       _startHeartbeat() {
-        var base2;
+        var base;
         if (this.heartbeat == null && (this.storeOptions.reservoirRefreshInterval != null && this.storeOptions.reservoirRefreshAmount != null || this.storeOptions.reservoirIncreaseInterval != null && this.storeOptions.reservoirIncreaseAmount != null)) {
-          return typeof (base2 = this.heartbeat = setInterval(() => {
+          return typeof (base = this.heartbeat = setInterval(() => {
             var amount, incr, maximum, now, reservoir;
             now = Date.now();
             if (this.storeOptions.reservoirRefreshInterval != null && now >= this._lastReservoirRefresh + this.storeOptions.reservoirRefreshInterval) {
@@ -31604,7 +31633,7 @@ var require_LocalDatastore = __commonJS({
                 return this.instance._drainAll(this.computeCapacity());
               }
             }
-          }, this.heartbeatInterval)).unref === "function" ? base2.unref() : void 0;
+          }, this.heartbeatInterval)).unref === "function" ? base.unref() : void 0;
         } else {
           return clearInterval(this.heartbeat);
         }
@@ -32079,12 +32108,12 @@ var require_Scripts = __commonJS({
       }
     };
     exports2.names = Object.keys(templates);
-    exports2.keys = function(name3, id2) {
-      return templates[name3].keys(id2);
+    exports2.keys = function(name2, id2) {
+      return templates[name2].keys(id2);
     };
-    exports2.payload = function(name3) {
+    exports2.payload = function(name2) {
       var template;
-      template = templates[name3];
+      template = templates[name2];
       return Array.prototype.concat(headers.refs, template.headers.map(function(h) {
         return headers[h];
       }), template.refresh_expiration ? headers.refresh_expiration : "", template.code).join("\n");
@@ -32177,15 +32206,15 @@ var require_RedisConnection = __commonJS({
             }
           });
         }
-        _loadScript(name3) {
+        _loadScript(name2) {
           return new this.Promise((resolve2, reject) => {
             var payload;
-            payload = Scripts.payload(name3);
+            payload = Scripts.payload(name2);
             return this.client.multi([["script", "load", payload]]).exec((err, replies) => {
               if (err != null) {
                 return reject(err);
               }
-              this.shas[name3] = replies[0];
+              this.shas[name2] = replies[0];
               return resolve2(replies[0]);
             });
           });
@@ -32251,12 +32280,12 @@ var require_RedisConnection = __commonJS({
             })()
           ));
         }
-        __scriptArgs__(name3, id2, args, cb) {
+        __scriptArgs__(name2, id2, args, cb) {
           var keys;
-          keys = Scripts.keys(name3, id2);
-          return [this.shas[name3], keys.length].concat(keys, args, cb);
+          keys = Scripts.keys(name2, id2);
+          return [this.shas[name2], keys.length].concat(keys, args, cb);
         }
-        __scriptFn__(name3) {
+        __scriptFn__(name2) {
           return this.client.evalsha.bind(this.client);
         }
         disconnect(flush = true) {
@@ -32410,9 +32439,9 @@ var require_IORedisConnection = __commonJS({
           });
         }
         _loadScripts() {
-          return Scripts.names.forEach((name3) => {
-            return this.client.defineCommand(name3, {
-              lua: Scripts.payload(name3)
+          return Scripts.names.forEach((name2) => {
+            return this.client.defineCommand(name2, {
+              lua: Scripts.payload(name2)
             });
           });
         }
@@ -32455,13 +32484,13 @@ var require_IORedisConnection = __commonJS({
             })()
           );
         }
-        __scriptArgs__(name3, id2, args, cb) {
+        __scriptArgs__(name2, id2, args, cb) {
           var keys;
-          keys = Scripts.keys(name3, id2);
+          keys = Scripts.keys(name2, id2);
           return [keys.length].concat(keys, args, cb);
         }
-        __scriptFn__(name3) {
-          return this.client[name3].bind(this.client);
+        __scriptFn__(name2) {
+          return this.client[name2].bind(this.client);
         }
         disconnect(flush = true) {
           var i, k, len, ref;
@@ -32604,13 +32633,13 @@ var require_RedisDatastore = __commonJS({
         }).then(() => {
           return this.runScript("register_client", [this.instance.queued()]);
         }).then(() => {
-          var base2;
-          if (typeof (base2 = this.heartbeat = setInterval(() => {
+          var base;
+          if (typeof (base = this.heartbeat = setInterval(() => {
             return this.runScript("heartbeat", []).catch((e) => {
               return this.instance.Events.trigger("error", e);
             });
           }, this.heartbeatInterval)).unref === "function") {
-            base2.unref();
+            base.unref();
           }
           return this.clients;
         });
@@ -32685,35 +32714,35 @@ var require_RedisDatastore = __commonJS({
           return this.connection.disconnect(flush);
         }
       }
-      runScript(name3, args) {
+      runScript(name2, args) {
         var _this3 = this;
         return _asyncToGenerator2(function* () {
-          if (!(name3 === "init" || name3 === "register_client")) {
+          if (!(name2 === "init" || name2 === "register_client")) {
             yield _this3.ready;
           }
           return new _this3.Promise((resolve2, reject) => {
             var all_args, arr;
             all_args = [Date.now(), _this3.clientId].concat(args);
-            _this3.instance.Events.trigger("debug", `Calling Redis script: ${name3}.lua`, all_args);
-            arr = _this3.connection.__scriptArgs__(name3, _this3.originalId, all_args, function(err, replies) {
+            _this3.instance.Events.trigger("debug", `Calling Redis script: ${name2}.lua`, all_args);
+            arr = _this3.connection.__scriptArgs__(name2, _this3.originalId, all_args, function(err, replies) {
               if (err != null) {
                 return reject(err);
               }
               return resolve2(replies);
             });
-            return _this3.connection.__scriptFn__(name3)(...arr);
+            return _this3.connection.__scriptFn__(name2)(...arr);
           }).catch((e) => {
             if (e.message === "SETTINGS_KEY_NOT_FOUND") {
-              if (name3 === "heartbeat") {
+              if (name2 === "heartbeat") {
                 return _this3.Promise.resolve();
               } else {
                 return _this3.runScript("init", _this3.prepareInitSettings(false)).then(() => {
-                  return _this3.runScript(name3, args);
+                  return _this3.runScript(name2, args);
                 });
               }
             } else if (e.message === "UNKNOWN_CLIENT") {
               return _this3.runScript("register_client", [_this3.instance.queued()]).then(() => {
-                return _this3.runScript(name3, args);
+                return _this3.runScript(name2, args);
               });
             } else {
               return _this3.Promise.reject(e);
@@ -32963,9 +32992,9 @@ var require_Sync = __commonJS({
     var Sync;
     DLList = require_DLList();
     Sync = class Sync {
-      constructor(name3, Promise2) {
+      constructor(name2, Promise2) {
         this.schedule = this.schedule.bind(this);
-        this.name = name3;
+        this.name = name2;
         this.Promise = Promise2;
         this._running = 0;
         this._queue = new DLList();
@@ -33200,9 +33229,9 @@ var require_Group = __commonJS({
         }
         _startAutoCleanup() {
           var _this3 = this;
-          var base2;
+          var base;
           clearInterval(this.interval);
-          return typeof (base2 = this.interval = setInterval(
+          return typeof (base = this.interval = setInterval(
             /* @__PURE__ */ _asyncToGenerator2(function* () {
               var e, k, ref, results, time4, v;
               time4 = Date.now();
@@ -33224,7 +33253,7 @@ var require_Group = __commonJS({
               return results;
             }),
             this.timeout / 2
-          )).unref === "function" ? base2.unref() : void 0;
+          )).unref === "function" ? base.unref() : void 0;
         }
         updateSettings(options2 = {}) {
           parser2.overwrite(options2, this.defaults, this);
@@ -33405,10 +33434,10 @@ var require_Bottleneck = __commonJS({
     Sync = require_Sync();
     Bottleneck3 = function() {
       class Bottleneck4 {
-        constructor(options2 = {}, ...invalid3) {
+        constructor(options2 = {}, ...invalid2) {
           var storeInstanceOptions, storeOptions;
           this._addToQueue = this._addToQueue.bind(this);
-          this._validateOptions(options2, invalid3);
+          this._validateOptions(options2, invalid2);
           parser2.load(options2, this.instanceDefaults, this);
           this._queues = new Queues(NUM_PRIORITIES);
           this._scheduled = {};
@@ -33438,8 +33467,8 @@ var require_Bottleneck = __commonJS({
             return (ref = this._store.heartbeat) != null ? typeof ref.unref === "function" ? ref.unref() : void 0 : void 0;
           });
         }
-        _validateOptions(options2, invalid3) {
-          if (!(options2 != null && typeof options2 === "object" && invalid3.length === 0)) {
+        _validateOptions(options2, invalid2) {
+          if (!(options2 != null && typeof options2 === "object" && invalid2.length === 0)) {
             throw new Bottleneck4.prototype.BottleneckError("Bottleneck v2 takes a single object argument. Refer to https://github.com/SGrondin/bottleneck#upgrading-to-v2 if you're upgrading from Bottleneck v1.");
           }
         }
@@ -34187,7 +34216,8 @@ function createTokenBuckets(refillMs) {
   const takeToken = async (id2) => {
     const now = Date.now();
     const last = buckets.get(id2) ?? { tokens: burst, at: now };
-    const tokens = Math.min(burst, last.tokens + Math.max(0, now - last.at) / refillMs) - 1;
+    const refilled = Math.max(0, now - last.at) / refillMs;
+    const tokens = Math.min(burst, last.tokens + refilled) - 1;
     buckets.set(id2, { tokens, at: now });
     if (tokens < 0) await new Promise((resolve2) => setTimeout(resolve2, -tokens * refillMs));
   };
@@ -34363,14 +34393,14 @@ var require_registry = __commonJS({
       }
       async getMetricsAsString(metrics) {
         const metric = typeof metrics.getForPromString === "function" ? await metrics.getForPromString() : await metrics.get();
-        const name3 = escapeString(metric.name);
-        const help = `# HELP ${name3} ${escapeString(metric.help)}`;
-        const type = `# TYPE ${name3} ${metric.type}`;
+        const name2 = escapeString(metric.name);
+        const help = `# HELP ${name2} ${escapeString(metric.help)}`;
+        const type = `# TYPE ${name2} ${metric.type}`;
         const values = [help, type];
         const defaultLabels = Object.keys(this._defaultLabels).length > 0 ? this._defaultLabels : null;
         const isOpenMetrics = this.contentType === _Registry.OPENMETRICS_CONTENT_TYPE;
         for (const val of metric.values || []) {
-          let { metricName = name3, labels = {} } = val;
+          let { metricName = name2, labels = {} } = val;
           const { sharedLabels = {} } = val;
           if (isOpenMetrics && metric.type === "counter") {
             metricName = `${metricName}_total`;
@@ -34443,14 +34473,14 @@ var require_registry = __commonJS({
         }
         return metrics;
       }
-      removeSingleMetric(name3) {
-        delete this._metrics[name3];
+      removeSingleMetric(name2) {
+        delete this._metrics[name2];
       }
-      getSingleMetricAsString(name3) {
-        return this.getMetricsAsString(this._metrics[name3]);
+      getSingleMetricAsString(name2) {
+        return this.getMetricsAsString(this._metrics[name2]);
       }
-      getSingleMetric(name3) {
-        return this._metrics[name3];
+      getSingleMetric(name2) {
+        return this._metrics[name2];
       }
       setDefaultLabels(labels) {
         this._defaultLabels = labels;
@@ -34491,9 +34521,9 @@ var require_registry = __commonJS({
     function formatLabels(labels, exclude2) {
       const { hasOwnProperty } = Object.prototype;
       const formatted = [];
-      for (const [name3, value] of Object.entries(labels)) {
-        if (!exclude2 || !hasOwnProperty.call(exclude2, name3)) {
-          formatted.push(`${name3}="${escapeLabelValue(value)}"`);
+      for (const [name2, value] of Object.entries(labels)) {
+        if (!exclude2 || !hasOwnProperty.call(exclude2, name2)) {
+          formatted.push(`${name2}="${escapeLabelValue(value)}"`);
         }
       }
       return formatted;
@@ -34518,8 +34548,8 @@ var require_registry = __commonJS({
     function escapeString(str) {
       return str.replace(/\\/g, "\\\\").replace(/\n/g, "\\n");
     }
-    function standardizeCounterName(name3) {
-      return name3.replace(/_total$/, "");
+    function standardizeCounterName(name2) {
+      return name2.replace(/_total$/, "");
     }
     module2.exports = Registry3;
     module2.exports.globalRegistry = new Registry3();
@@ -34533,11 +34563,11 @@ var require_validation = __commonJS({
     var util = __require("node:util");
     var metricRegexp = /^[a-zA-Z_:][a-zA-Z0-9_:]*$/;
     var labelRegexp = /^[a-zA-Z_][a-zA-Z0-9_]*$/;
-    exports2.validateMetricName = function(name3) {
-      return metricRegexp.test(name3);
+    exports2.validateMetricName = function(name2) {
+      return metricRegexp.test(name2);
     };
-    exports2.validateLabelName = function(names3 = []) {
-      return names3.every((name3) => labelRegexp.test(name3));
+    exports2.validateLabelName = function(names2 = []) {
+      return names2.every((name2) => labelRegexp.test(name2));
     };
     exports2.validateLabel = function validateLabel(savedLabels, labels) {
       for (const label in labels) {
@@ -35190,7 +35220,7 @@ var require_histogram = __commonJS({
       };
     }
     function extractBucketValuesForExport(histogram) {
-      const name3 = `${histogram.name}_bucket`;
+      const name2 = `${histogram.name}_bucket`;
       return (bucketData) => {
         let acc = 0;
         const buckets = histogram.upperBounds.map((upperBound) => {
@@ -35198,7 +35228,7 @@ var require_histogram = __commonJS({
           return setValuePair(
             { le: upperBound },
             acc,
-            name3,
+            name2,
             bucketData.bucketExemplars ? bucketData.bucketExemplars[upperBound] : null,
             bucketData.labels
           );
@@ -36192,11 +36222,11 @@ var require_pushgateway = __commonJS({
     var { gzipSync } = __require("node:zlib");
     var { globalRegistry: globalRegistry3 } = require_registry();
     var Pushgateway = class {
-      constructor(gatewayUrl, options2, registry2) {
-        if (!registry2) {
-          registry2 = globalRegistry3;
+      constructor(gatewayUrl, options2, registry3) {
+        if (!registry3) {
+          registry3 = globalRegistry3;
         }
-        this.registry = registry2;
+        this.registry = registry3;
         this.gatewayUrl = gatewayUrl;
         const { requireJobName, ...requestOptions } = {
           requireJobName: true,
@@ -37335,13 +37365,13 @@ var require_NoopTracer = __commonJS({
     var require_spancontext_utils2 = require_spancontext_utils();
     var contextApi = require_context3.ContextAPI.getInstance();
     var NoopTracer = class {
-      startSpan(name3, options2, context = contextApi.active()) {
+      startSpan(name2, options2, context = contextApi.active()) {
         if (Boolean(options2 === null || options2 === void 0 ? void 0 : options2.root)) return new require_NonRecordingSpan2.NonRecordingSpan();
         const parentFromContext = context && require_context_utils2.getSpanContext(context);
         if (isSpanContext(parentFromContext) && require_spancontext_utils2.isSpanContextValid(parentFromContext)) return new require_NonRecordingSpan2.NonRecordingSpan(parentFromContext);
         else return new require_NonRecordingSpan2.NonRecordingSpan();
       }
-      startActiveSpan(name3, arg2, arg3, arg4) {
+      startActiveSpan(name2, arg2, arg3, arg4) {
         var _ctx;
         let opts;
         let ctx;
@@ -37357,7 +37387,7 @@ var require_NoopTracer = __commonJS({
           fn = arg4;
         }
         const parentContext = (_ctx = ctx) !== null && _ctx !== void 0 ? _ctx : contextApi.active();
-        const span = this.startSpan(name3, opts, parentContext);
+        const span = this.startSpan(name2, opts, parentContext);
         const contextWithSpanSet = require_context_utils2.setSpan(parentContext, span);
         return contextApi.with(contextWithSpanSet, fn, void 0, span);
       }
@@ -37374,14 +37404,14 @@ var require_ProxyTracer = __commonJS({
   "node_modules/@opentelemetry/api/dist/trace/ProxyTracer.cjs"(exports2) {
     var NOOP_TRACER = new (require_NoopTracer()).NoopTracer();
     var ProxyTracer = class {
-      constructor(provider, name3, version3, options2) {
+      constructor(provider, name2, version2, options2) {
         this._provider = provider;
-        this.name = name3;
-        this.version = version3;
+        this.name = name2;
+        this.version = version2;
         this.options = options2;
       }
-      startSpan(name3, options2, context) {
-        return this._getTracer().startSpan(name3, options2, context);
+      startSpan(name2, options2, context) {
+        return this._getTracer().startSpan(name2, options2, context);
       }
       startActiveSpan(_name, _options, _context, _fn) {
         const tracer = this._getTracer();
@@ -37550,9 +37580,9 @@ var require_ProxyTracerProvider = __commonJS({
       /**
       * Get a {@link ProxyTracer}
       */
-      getTracer(name3, version3, options2) {
+      getTracer(name2, version2, options2) {
         var _this$getDelegateTrac;
-        return (_this$getDelegateTrac = this.getDelegateTracer(name3, version3, options2)) !== null && _this$getDelegateTrac !== void 0 ? _this$getDelegateTrac : new require_ProxyTracer2.ProxyTracer(this, name3, version3, options2);
+        return (_this$getDelegateTrac = this.getDelegateTracer(name2, version2, options2)) !== null && _this$getDelegateTrac !== void 0 ? _this$getDelegateTrac : new require_ProxyTracer2.ProxyTracer(this, name2, version2, options2);
       }
       getDelegate() {
         var _this$_delegate;
@@ -37564,9 +37594,9 @@ var require_ProxyTracerProvider = __commonJS({
       setDelegate(delegate) {
         this._delegate = delegate;
       }
-      getDelegateTracer(name3, version3, options2) {
+      getDelegateTracer(name2, version2, options2) {
         var _this$_delegate2;
-        return (_this$_delegate2 = this._delegate) === null || _this$_delegate2 === void 0 ? void 0 : _this$_delegate2.getTracer(name3, version3, options2);
+        return (_this$_delegate2 = this._delegate) === null || _this$_delegate2 === void 0 ? void 0 : _this$_delegate2.getTracer(name2, version2, options2);
       }
     };
     exports2.ProxyTracerProvider = ProxyTracerProvider;
@@ -37622,10 +37652,10 @@ var require_ProxyLogger = __commonJS({
   "node_modules/@opentelemetry/api/dist/logs/ProxyLogger.cjs"(exports2) {
     var require_NoopLogger2 = require_NoopLogger();
     var ProxyLogger = class {
-      constructor(provider, name3, version3, options2) {
+      constructor(provider, name2, version2, options2) {
         this._provider = provider;
-        this.name = name3;
-        this.version = version3;
+        this.name = name2;
+        this.version = version2;
         this.options = options2;
       }
       /**
@@ -37661,9 +37691,9 @@ var require_ProxyLoggerProvider = __commonJS({
     var require_NoopLoggerProvider2 = require_NoopLoggerProvider();
     var require_ProxyLogger2 = require_ProxyLogger();
     var ProxyLoggerProvider = class {
-      getLogger(name3, version3, options2) {
+      getLogger(name2, version2, options2) {
         var _this$_getDelegateLog;
-        return (_this$_getDelegateLog = this._getDelegateLogger(name3, version3, options2)) !== null && _this$_getDelegateLog !== void 0 ? _this$_getDelegateLog : new require_ProxyLogger2.ProxyLogger(this, name3, version3, options2);
+        return (_this$_getDelegateLog = this._getDelegateLogger(name2, version2, options2)) !== null && _this$_getDelegateLog !== void 0 ? _this$_getDelegateLog : new require_ProxyLogger2.ProxyLogger(this, name2, version2, options2);
       }
       /**
       * Get the delegate logger provider.
@@ -37684,9 +37714,9 @@ var require_ProxyLoggerProvider = __commonJS({
       /**
       * @internal
       */
-      _getDelegateLogger(name3, version3, options2) {
+      _getDelegateLogger(name2, version2, options2) {
         var _this$_delegate2;
-        return (_this$_delegate2 = this._delegate) === null || _this$_delegate2 === void 0 ? void 0 : _this$_delegate2.getLogger(name3, version3, options2);
+        return (_this$_delegate2 = this._delegate) === null || _this$_delegate2 === void 0 ? void 0 : _this$_delegate2.getLogger(name2, version2, options2);
       }
     };
     exports2.ProxyLoggerProvider = ProxyLoggerProvider;
@@ -37736,8 +37766,8 @@ var require_logs = __commonJS({
       * @param options The options of the logger or instrumentation library.
       * @returns {@link Logger}
       */
-      getLogger(name3, version3, options2) {
-        return this.getLoggerProvider().getLogger(name3, version3, options2);
+      getLogger(name2, version2, options2) {
+        return this.getLoggerProvider().getLogger(name2, version2, options2);
       }
       /** Remove the global logger provider */
       disable() {
@@ -37804,8 +37834,8 @@ var require_metrics = __commonJS({
       /**
       * Returns a meter from the global meter provider.
       */
-      getMeter(name3, version3, options2) {
-        return this.getMeterProvider().getMeter(name3, version3, options2);
+      getMeter(name2, version2, options2) {
+        return this.getMeterProvider().getMeter(name2, version2, options2);
       }
       /** Remove the global meter provider */
       disable() {
@@ -37993,8 +38023,8 @@ var require_trace = __commonJS({
       /**
       * Returns a tracer from the global tracer provider.
       */
-      getTracer(name3, version3) {
-        return this.getTracerProvider().getTracer(name3, version3);
+      getTracer(name2, version2) {
+        return this.getTracerProvider().getTracer(name2, version2);
       }
       /** Remove the global tracer provider */
       disable() {
@@ -38096,8 +38126,8 @@ var require_processCpuTotal = __commonJS({
     var PROCESS_CPU_USER_SECONDS = "process_cpu_user_seconds_total";
     var PROCESS_CPU_SYSTEM_SECONDS = "process_cpu_system_seconds_total";
     var PROCESS_CPU_SECONDS = "process_cpu_seconds_total";
-    module2.exports = (registry2, config5 = {}) => {
-      const registers = registry2 ? [registry2] : void 0;
+    module2.exports = (registry3, config5 = {}) => {
+      const registers = registry3 ? [registry3] : void 0;
       const namePrefix = config5.prefix ? config5.prefix : "";
       const labels = config5.labels ? config5.labels : {};
       const exemplars = config5.enableExemplars ? config5.enableExemplars : false;
@@ -38179,14 +38209,14 @@ var require_processStartTime = __commonJS({
     var Gauge2 = require_gauge();
     var startInSeconds = Math.round(Date.now() / 1e3 - process.uptime());
     var PROCESS_START_TIME = "process_start_time_seconds";
-    module2.exports = (registry2, config5 = {}) => {
+    module2.exports = (registry3, config5 = {}) => {
       const namePrefix = config5.prefix ? config5.prefix : "";
       const labels = config5.labels ? config5.labels : {};
       const labelNames2 = Object.keys(labels);
       new Gauge2({
         name: namePrefix + PROCESS_START_TIME,
         help: "Start time of the process since unix epoch in seconds.",
-        registers: registry2 ? [registry2] : void 0,
+        registers: registry3 ? [registry3] : void 0,
         labelNames: labelNames2,
         aggregator: "omit",
         collect() {
@@ -38221,8 +38251,8 @@ var require_osMemoryHeapLinux = __commonJS({
         return acc;
       }, {});
     }
-    module2.exports = (registry2, config5 = {}) => {
-      const registers = registry2 ? [registry2] : void 0;
+    module2.exports = (registry3, config5 = {}) => {
+      const registers = registry3 ? [registry3] : void 0;
       const namePrefix = config5.prefix ? config5.prefix : "";
       const labels = config5.labels ? config5.labels : {};
       const labelNames2 = Object.keys(labels);
@@ -38287,14 +38317,14 @@ var require_osMemoryHeap = __commonJS({
     var linuxVariant = require_osMemoryHeapLinux();
     var safeMemoryUsage = require_safeMemoryUsage();
     var PROCESS_RESIDENT_MEMORY = "process_resident_memory_bytes";
-    function notLinuxVariant(registry2, config5 = {}) {
+    function notLinuxVariant(registry3, config5 = {}) {
       const namePrefix = config5.prefix ? config5.prefix : "";
       const labels = config5.labels ? config5.labels : {};
       const labelNames2 = Object.keys(labels);
       new Gauge2({
         name: namePrefix + PROCESS_RESIDENT_MEMORY,
         help: "Resident memory size in bytes.",
-        registers: registry2 ? [registry2] : void 0,
+        registers: registry3 ? [registry3] : void 0,
         labelNames: labelNames2,
         collect() {
           const memUsage = safeMemoryUsage();
@@ -38304,7 +38334,7 @@ var require_osMemoryHeap = __commonJS({
         }
       });
     }
-    module2.exports = (registry2, config5) => process.platform === "linux" ? linuxVariant(registry2, config5) : notLinuxVariant(registry2, config5);
+    module2.exports = (registry3, config5) => process.platform === "linux" ? linuxVariant(registry3, config5) : notLinuxVariant(registry3, config5);
     module2.exports.metricNames = process.platform === "linux" ? linuxVariant.metricNames : [PROCESS_RESIDENT_MEMORY];
   }
 });
@@ -38317,7 +38347,7 @@ var require_processOpenFileDescriptors = __commonJS({
     var fs3 = __require("node:fs");
     var process2 = __require("node:process");
     var PROCESS_OPEN_FDS = "process_open_fds";
-    module2.exports = (registry2, config5 = {}) => {
+    module2.exports = (registry3, config5 = {}) => {
       if (process2.platform !== "linux") {
         return;
       }
@@ -38327,7 +38357,7 @@ var require_processOpenFileDescriptors = __commonJS({
       new Gauge2({
         name: namePrefix + PROCESS_OPEN_FDS,
         help: "Number of open file descriptors.",
-        registers: registry2 ? [registry2] : void 0,
+        registers: registry3 ? [registry3] : void 0,
         labelNames: labelNames2,
         collect() {
           try {
@@ -38350,7 +38380,7 @@ var require_processMaxFileDescriptors = __commonJS({
     var fs3 = __require("node:fs");
     var PROCESS_MAX_FDS = "process_max_fds";
     var maxFds;
-    module2.exports = (registry2, config5 = {}) => {
+    module2.exports = (registry3, config5 = {}) => {
       if (maxFds === void 0) {
         try {
           const limits2 = fs3.readFileSync("/proc/self/limits", "utf8");
@@ -38373,7 +38403,7 @@ var require_processMaxFileDescriptors = __commonJS({
       new Gauge2({
         name: namePrefix + PROCESS_MAX_FDS,
         help: "Maximum number of open file descriptors.",
-        registers: registry2 ? [registry2] : void 0,
+        registers: registry3 ? [registry3] : void 0,
         labelNames: labelNames2,
         collect() {
           if (maxFds !== void 0) this.set(labels, maxFds);
@@ -38405,14 +38435,14 @@ var require_eventLoopLag = __commonJS({
     function reportEventloopLag(start, gauge, labels) {
       const delta = process.hrtime(start);
       const nanosec = delta[0] * 1e9 + delta[1];
-      const seconds2 = nanosec / 1e9;
-      gauge.set(labels, seconds2);
+      const seconds = nanosec / 1e9;
+      gauge.set(labels, seconds);
     }
-    module2.exports = (registry2, config5 = {}) => {
+    module2.exports = (registry3, config5 = {}) => {
       const namePrefix = config5.prefix ? config5.prefix : "";
       const labels = config5.labels ? config5.labels : {};
       const labelNames2 = Object.keys(labels);
-      const registers = registry2 ? [registry2] : void 0;
+      const registers = registry3 ? [registry3] : void 0;
       let collect = () => {
         const start = process.hrtime();
         setImmediate(reportEventloopLag, start, lag, labels);
@@ -38555,11 +38585,11 @@ var require_processHandles = __commonJS({
     var Gauge2 = require_gauge();
     var NODEJS_ACTIVE_HANDLES = "nodejs_active_handles";
     var NODEJS_ACTIVE_HANDLES_TOTAL = "nodejs_active_handles_total";
-    module2.exports = (registry2, config5 = {}) => {
+    module2.exports = (registry3, config5 = {}) => {
       if (typeof process._getActiveHandles !== "function") {
         return;
       }
-      const registers = registry2 ? [registry2] : void 0;
+      const registers = registry3 ? [registry3] : void 0;
       const namePrefix = config5.prefix ? config5.prefix : "";
       const labels = config5.labels ? config5.labels : {};
       const labelNames2 = Object.keys(labels);
@@ -38600,7 +38630,7 @@ var require_processRequests = __commonJS({
     var { updateMetrics } = require_processMetricsHelpers();
     var NODEJS_ACTIVE_REQUESTS = "nodejs_active_requests";
     var NODEJS_ACTIVE_REQUESTS_TOTAL = "nodejs_active_requests_total";
-    module2.exports = (registry2, config5 = {}) => {
+    module2.exports = (registry3, config5 = {}) => {
       if (typeof process._getActiveRequests !== "function") {
         return;
       }
@@ -38611,7 +38641,7 @@ var require_processRequests = __commonJS({
         name: namePrefix + NODEJS_ACTIVE_REQUESTS,
         help: "Number of active libuv requests grouped by request type. Every request type is C++ class name.",
         labelNames: ["type", ...labelNames2],
-        registers: registry2 ? [registry2] : void 0,
+        registers: registry3 ? [registry3] : void 0,
         collect() {
           const requests = process._getActiveRequests();
           updateMetrics(this, aggregateByObjectName(requests), labels);
@@ -38620,7 +38650,7 @@ var require_processRequests = __commonJS({
       new Gauge2({
         name: namePrefix + NODEJS_ACTIVE_REQUESTS_TOTAL,
         help: "Total number of active requests.",
-        registers: registry2 ? [registry2] : void 0,
+        registers: registry3 ? [registry3] : void 0,
         labelNames: labelNames2,
         collect() {
           const requests = process._getActiveRequests();
@@ -38643,7 +38673,7 @@ var require_processResources = __commonJS({
     var { updateMetrics } = require_processMetricsHelpers();
     var NODEJS_ACTIVE_RESOURCES = "nodejs_active_resources";
     var NODEJS_ACTIVE_RESOURCES_TOTAL = "nodejs_active_resources_total";
-    module2.exports = (registry2, config5 = {}) => {
+    module2.exports = (registry3, config5 = {}) => {
       if (typeof process.getActiveResourcesInfo !== "function") {
         return;
       }
@@ -38654,7 +38684,7 @@ var require_processResources = __commonJS({
         name: namePrefix + NODEJS_ACTIVE_RESOURCES,
         help: "Number of active resources that are currently keeping the event loop alive, grouped by async resource type.",
         labelNames: ["type", ...labelNames2],
-        registers: registry2 ? [registry2] : void 0,
+        registers: registry3 ? [registry3] : void 0,
         collect() {
           const resources3 = process.getActiveResourcesInfo();
           const data = {};
@@ -38672,7 +38702,7 @@ var require_processResources = __commonJS({
       new Gauge2({
         name: namePrefix + NODEJS_ACTIVE_RESOURCES_TOTAL,
         help: "Total number of active resources.",
-        registers: registry2 ? [registry2] : void 0,
+        registers: registry3 ? [registry3] : void 0,
         labelNames: labelNames2,
         collect() {
           const resources3 = process.getActiveResourcesInfo();
@@ -38696,13 +38726,13 @@ var require_heapSizeAndUsed = __commonJS({
     var NODEJS_HEAP_SIZE_TOTAL = "nodejs_heap_size_total_bytes";
     var NODEJS_HEAP_SIZE_USED = "nodejs_heap_size_used_bytes";
     var NODEJS_EXTERNAL_MEMORY = "nodejs_external_memory_bytes";
-    module2.exports = (registry2, config5 = {}) => {
+    module2.exports = (registry3, config5 = {}) => {
       if (typeof process.memoryUsage !== "function") {
         return;
       }
       const labels = config5.labels ? config5.labels : {};
       const labelNames2 = Object.keys(labels);
-      const registers = registry2 ? [registry2] : void 0;
+      const registers = registry3 ? [registry3] : void 0;
       const namePrefix = config5.prefix ? config5.prefix : "";
       const collect = () => {
         const memUsage = safeMemoryUsage();
@@ -38754,7 +38784,7 @@ var require_heapSpacesSizeAndUsed = __commonJS({
     METRICS.forEach((metricType) => {
       NODEJS_HEAP_SIZE[metricType] = `nodejs_heap_space_size_${metricType}_bytes`;
     });
-    module2.exports = (registry2, config5 = {}) => {
+    module2.exports = (registry3, config5 = {}) => {
       try {
         v8.getHeapSpaceStatistics();
       } catch (e) {
@@ -38763,7 +38793,7 @@ var require_heapSpacesSizeAndUsed = __commonJS({
         }
         throw e;
       }
-      const registers = registry2 ? [registry2] : void 0;
+      const registers = registry3 ? [registry3] : void 0;
       const namePrefix = config5.prefix ? config5.prefix : "";
       const labels = config5.labels ? config5.labels : {};
       const labelNames2 = ["space", ...Object.keys(labels)];
@@ -38800,10 +38830,10 @@ var require_version3 = __commonJS({
   "node_modules/prom-client/lib/metrics/version.js"(exports2, module2) {
     "use strict";
     var Gauge2 = require_gauge();
-    var version3 = process.version;
-    var versionSegments = version3.slice(1).split(".").map(Number);
+    var version2 = process.version;
+    var versionSegments = version2.slice(1).split(".").map(Number);
     var NODE_VERSION_INFO = "nodejs_version_info";
-    module2.exports = (registry2, config5 = {}) => {
+    module2.exports = (registry3, config5 = {}) => {
       const namePrefix = config5.prefix ? config5.prefix : "";
       const labels = config5.labels ? config5.labels : {};
       const labelNames2 = Object.keys(labels);
@@ -38811,11 +38841,11 @@ var require_version3 = __commonJS({
         name: namePrefix + NODE_VERSION_INFO,
         help: "Node.js version info.",
         labelNames: ["version", "major", "minor", "patch", ...labelNames2],
-        registers: registry2 ? [registry2] : void 0,
+        registers: registry3 ? [registry3] : void 0,
         aggregator: "first",
         collect() {
           this.labels(
-            version3,
+            version2,
             versionSegments[0],
             versionSegments[1],
             versionSegments[2],
@@ -38847,7 +38877,7 @@ var require_gc = __commonJS({
       kinds[perf_hooks.constants.NODE_PERFORMANCE_GC_INCREMENTAL] = "incremental";
       kinds[perf_hooks.constants.NODE_PERFORMANCE_GC_WEAKCB] = "weakcb";
     }
-    module2.exports = (registry2, config5 = {}) => {
+    module2.exports = (registry3, config5 = {}) => {
       if (!perf_hooks) {
         return;
       }
@@ -38861,7 +38891,7 @@ var require_gc = __commonJS({
         labelNames: ["kind", ...labelNames2],
         enableExemplars: false,
         buckets,
-        registers: registry2 ? [registry2] : void 0
+        registers: registry3 ? [registry3] : void 0
       });
       const obs = new perf_hooks.PerformanceObserver((list4) => {
         const entry = list4.getEntries()[0];
@@ -38890,7 +38920,7 @@ var require_defaultMetrics = __commonJS({
     var processResources = require_processResources();
     var heapSizeAndUsed = require_heapSizeAndUsed();
     var heapSpacesSizeAndUsed = require_heapSpacesSizeAndUsed();
-    var version3 = require_version3();
+    var version2 = require_version3();
     var gc = require_gc();
     var metrics = {
       processCpuTotal,
@@ -38904,7 +38934,7 @@ var require_defaultMetrics = __commonJS({
       processRequests,
       heapSizeAndUsed,
       heapSpacesSizeAndUsed,
-      version: version3,
+      version: version2,
       gc
     };
     var metricsList = Object.keys(metrics);
@@ -39129,13 +39159,13 @@ var require_cluster = __commonJS({
               request3.done(new Error(message.error));
               return;
             }
-            message.metrics.forEach((registry2) => request3.responses.push(registry2));
+            message.metrics.forEach((registry3) => request3.responses.push(registry3));
             request3.pending--;
             if (request3.pending === 0) {
               requests.delete(message.requestId);
               clearTimeout(request3.errorTimeout);
-              const registry2 = AggregatorRegistry.aggregate(request3.responses);
-              const promString = registry2.metrics();
+              const registry3 = AggregatorRegistry.aggregate(request3.responses);
+              const promString = registry3.metrics();
               request3.done(null, promString);
             }
           }
@@ -39272,8 +39302,6 @@ var package_default = {
     "@octokit/webhooks-examples": "7.6.1",
     "@octokit/webhooks-methods": "6.0.0",
     "@octokit/webhooks-schemas": "7.6.1",
-    "@stryker-mutator/core": "10.1.1",
-    "@stryker-mutator/vitest-runner": "10.1.1",
     "@talos-chatops/node": "file:scripts/node",
     "@types/node": "24.19.2",
     "@types/pngjs": "6.0.5",
@@ -39311,7 +39339,7 @@ var package_default = {
     "test:talos": "node test/real-talos/run.ts",
     "test:github": "node --import ./scripts/require-node.js test/real-github/run.ts",
     "test:coverage": "NODE_DISABLE_COMPILE_CACHE=1 vitest run --mode safety --coverage",
-    "test:mutations": "stryker run",
+    "test:mutations": "npm ci --prefix scripts/mutations && scripts/mutations/node_modules/.bin/stryker run scripts/mutations/stryker.config.mjs",
     fuzz: "node scripts/fuzz.ts",
     interrupt: "node scripts/interrupt.ts",
     outages: "OUTAGE_STRIDE=1 vitest run test/fuzz/outages.test.ts",
@@ -39346,16 +39374,17 @@ init_errors();
 // src/shared/proxy/choose-proxy.ts
 var import_node_net = __toESM(require_node_net(), 1);
 function chooseWebProxy(protocol, target, environment2) {
-  const read = (name3) => environment2[name3] || environment2[name3.toUpperCase()] || void 0;
+  const read = (name2) => environment2[name2] || environment2[name2.toUpperCase()] || void 0;
   return isExempt(target, read("no_proxy")) ? void 0 : read(protocol === "https:" ? "https_proxy" : "http_proxy");
 }
 var loopback = "localhost,127.0.0.0/8,::1";
+var hostAndPortPattern = /^(?:\[(.+)\]|([^:]+))(?::(\d+))?$/;
 function isExempt({ host, port }, noProxy = "") {
   const entries2 = `${loopback},${noProxy}`.toLowerCase().split(/[\s,]+/);
   return entries2.some((entry) => {
-    const [, bracketed, name3, onlyPort] = /^(?:\[(.+)\]|([^:]+))(?::(\d+))?$/.exec(entry) ?? [];
+    const [, bracketed, name2, onlyPort] = hostAndPortPattern.exec(entry) ?? [];
     if (onlyPort !== void 0 && Number(onlyPort) !== port) return false;
-    return matches(host.toLowerCase(), bracketed ?? name3 ?? entry);
+    return matches(host.toLowerCase(), bracketed ?? name2 ?? entry);
   });
 }
 function matches(host, pattern) {
@@ -39366,10 +39395,10 @@ function matches(host, pattern) {
   return domain.startsWith(".") ? host.endsWith(domain) : host === domain || host.endsWith(`.${domain}`);
 }
 function isInRange(address4, range) {
-  const [, network2 = "", prefix3] = /^([^/]+)(?:\/(\d+))?$/.exec(range) ?? [];
+  const [, network2 = "", prefix2] = /^([^/]+)(?:\/(\d+))?$/.exec(range) ?? [];
   if ((0, import_node_net.isIP)(network2) !== (0, import_node_net.isIP)(address4)) return false;
   const [family, bits] = (0, import_node_net.isIP)(address4) === 4 ? ["ipv4", 32] : ["ipv6", 128];
-  const length = Number(prefix3 ?? bits);
+  const length = Number(prefix2 ?? bits);
   if (length > bits) return false;
   const list4 = new import_node_net.BlockList();
   list4.addSubnet(network2, length, family);
@@ -39380,7 +39409,7 @@ function isInRange(address4, range) {
 init_parse_proxy();
 var tunnelMs = 8e3;
 async function useProxy(environment2) {
-  const hasProxy = ["https_proxy", "HTTPS_PROXY", "http_proxy", "HTTP_PROXY"].some((name3) => environment2[name3]);
+  const hasProxy = ["https_proxy", "HTTPS_PROXY", "http_proxy", "HTTP_PROXY"].some((name2) => environment2[name2]);
   if (!hasProxy) return;
   const { Agent, buildConnector, fetch: fetch2 } = await Promise.resolve().then(() => __toESM(require_undici(), 1));
   const dispatcher = new Agent({ connect: throughProxy(buildConnector({}), environment2) });
@@ -39414,7 +39443,8 @@ init_errors();
 async function listBotFiles(environment2) {
   const folder = configFolder(environment2);
   const paths2 = await (0, import_promises2.readdir)(folder, { recursive: true }).catch(ignoreMissing) ?? [];
-  return paths2.filter((path5) => path5.split(/[\\/]/)[2] === "bot.env").map((path5) => (0, import_node_path2.join)(folder, path5));
+  const isBotFile = (path5) => path5.split(/[\\/]/)[2] === "bot.env";
+  return paths2.filter(isBotFile).map((path5) => (0, import_node_path2.join)(folder, path5));
 }
 async function readAppFile(path5) {
   const text3 = await (0, import_promises2.readFile)(path5, "utf8").catch(ignoreMissing);
@@ -39426,8 +39456,8 @@ function configFolder({ XDG_CONFIG_HOME, HOME }) {
 
 // src/bot/options/find-variables.ts
 init_errors();
-async function findVariables(environment2, given) {
-  const path5 = given ?? (environment2["APP_ID"] ? void 0 : await findOnlyFile(environment2));
+async function findVariables(environment2, explicitPath) {
+  const path5 = explicitPath ?? (environment2["APP_ID"] ? void 0 : await findOnlyFile(environment2));
   if (path5 === void 0) return environment2;
   const saved = await readAppFile(path5);
   if (saved !== void 0) return { ...saved, ...environment2 };
@@ -39494,8 +39524,8 @@ var optionTable = [
   }
 ];
 function formatUsage() {
-  const width = Math.max(...optionTable.map(({ name: name3 }) => name3.length));
-  const rows = optionTable.map(({ name: name3, about }) => `  ${name3.padEnd(width)}  ${about}`);
+  const width = Math.max(...optionTable.map(({ name: name2 }) => name2.length));
+  const rows = optionTable.map(({ name: name2, about }) => `  ${name2.padEnd(width)}  ${about}`);
   return `talos-chatops-bot: the GitHub App that turns comments on pull requests into operations on Talos clusters.
 
 Usage: talos-chatops-bot [<environment file> | --help | --version]
@@ -39511,7 +39541,7 @@ Exit codes: 0 stopped by a signal, 1 failed, 2 an option is missing or invalid.
 `;
 }
 function formatProblems(problems) {
-  return problems.map(({ name: name3, problem, hint }) => `error: ${name3} ${problem}
+  return problems.map(({ name: name2, problem, hint }) => `error: ${name2} ${problem}
 hint: ${hint}
 `).join("");
 }
@@ -39546,9 +39576,9 @@ var logLevels = ["debug", "info", "warn", "error"];
 
 // src/bot/options/read-options.ts
 function readOptions(environment2, readFile3) {
-  const given = Object.fromEntries(optionTable.map(({ name: name3 }) => [name3, environment2[name3]?.trim() || void 0]));
-  const result = schema.safeParse(given);
-  const key = readPrivateKey(given["PRIVATE_KEY"], given["PRIVATE_KEY_PATH"], readFile3);
+  const variables2 = Object.fromEntries(optionTable.map(({ name: name2 }) => [name2, environment2[name2]?.trim() || void 0]));
+  const result = schema.safeParse(variables2);
+  const key = readPrivateKey(variables2["PRIVATE_KEY"], variables2["PRIVATE_KEY_PATH"], readFile3);
   if (!result.success || key.kind === "problem") {
     const problems = (result.error?.issues ?? []).map((issue2) => toProblem(String(issue2.path[0]), issue2.message));
     if (key.kind === "problem") problems.push(toProblem(...key.problem));
@@ -39584,6 +39614,7 @@ var secret = text.check((context) => {
   const problem = findSecretProblem(context.value);
   if (problem !== void 0) context.issues.push({ code: "custom", message: problem, input: context.value });
 });
+var relativeYamlPath = /^(?!\/)(?!.*\.\.)\S+\.ya?ml$/;
 var schema = object({
   APP_ID: wholeNumber(1, Number.MAX_SAFE_INTEGER),
   WEBHOOK_SECRET: optional(secret),
@@ -39592,16 +39623,16 @@ var schema = object({
   HOST: _default(matching(/^[\w.:%-]+$/, "is not a valid listen address"), "127.0.0.1"),
   PORT: _default(wholeNumber(0, 65535), 3e3),
   GHE_HOST: optional(matching(/^[A-Za-z0-9.-]+(:\d{1,5})?$/, "is not a host name")),
-  GITHUB_API_URL: optional(text.check(refine(isAddress, { error: "is not a secure URL" }))),
+  GITHUB_API_URL: optional(text.check(refine(isSecureApiUrl, { error: "is not a secure URL" }))),
   LOG_LEVEL: _default(_enum(logLevels, "is not a log level"), "info"),
   SETTINGS_PATH: _default(
-    matching(/^(?!\/)(?!.*\.\.)\S+\.ya?ml$/, "is not the path of a YAML file in a repository"),
+    matching(relativeYamlPath, "is not the path of a YAML file in a repository"),
     ".github/talos-chatops.yaml"
   )
 });
-function toProblem(name3, problem) {
-  const hint = optionTable.find((row) => row.name === name3)?.hint ?? "";
-  return { name: name3, problem, hint };
+function toProblem(name2, problem) {
+  const hint = optionTable.find((row) => row.name === name2)?.hint ?? "";
+  return { name: name2, problem, hint };
 }
 function readPrivateKey(text3, path5, readFile3) {
   if (text3 !== void 0) return parseKey(text3, "PRIVATE_KEY");
@@ -39612,13 +39643,13 @@ function readPrivateKey(text3, path5, readFile3) {
     return { kind: "problem", problem: ["PRIVATE_KEY_PATH", "points to a file that cannot be read"] };
   }
 }
-function parseKey(text3, name3) {
+function parseKey(text3, name2) {
   const parsed = parsePrivateKey(text3);
   if (parsed.kind === "key") {
     return { kind: "key", pem: parsed.key.export({ type: "pkcs8", format: "pem" }).toString() };
   }
   const problem = parsed.kind === "not-rsa" ? "is not an RSA key" : "is not a private key in PEM format";
-  return { kind: "problem", problem: [name3, problem] };
+  return { kind: "problem", problem: [name2, problem] };
 }
 var minBytes = 32;
 var minDistinctCharacters = 6;
@@ -39630,7 +39661,7 @@ function findSecretProblem(secret3) {
   if (new Set(secret3).size < minDistinctCharacters) return "is too easy to guess";
   return void 0;
 }
-function isAddress(url3) {
+function isSecureApiUrl(url3) {
   if (!URL.canParse(url3)) return false;
   const { protocol, hostname, username, search, hash } = new URL(url3);
   if (username !== "" || search !== "" || hash !== "") return false;
@@ -39642,8 +39673,8 @@ function findAddresses(apiUrl, host) {
   if (host === void 0 || host === "github.com") {
     return { apiUrl: "https://api.github.com", serverUrl: "https://github.com" };
   }
-  const apiHost = host.endsWith(".ghe.com") ? `https://api.${host}` : `https://${host}/api/v3`;
-  return { apiUrl: apiHost, serverUrl: `https://${host}` };
+  const enterpriseApiUrl = host.endsWith(".ghe.com") ? `https://api.${host}` : `https://${host}/api/v3`;
+  return { apiUrl: enterpriseApiUrl, serverUrl: `https://${host}` };
 }
 function webAddress({ protocol, host, pathname }) {
   const isApiHost = host === "api.github.com" || /^api\..+\.ghe\.com$/.test(host);
@@ -39680,10 +39711,10 @@ function laneOf(id2, payload) {
   const scope = readScope(payload);
   return scope?.pullRequest === void 0 ? id2 : `${scope.owner}/${scope.repo} #${scope.pullRequest}`;
 }
-function logFor({ id: id2, name: name3, payload }, log) {
+function logFor({ id: id2, name: name2, payload }, log) {
   const scope = readScope(payload);
   const repository = scope && `${scope.owner}/${scope.repo}`;
-  return log.with({ delivery: id2, event: name3, repository, pullRequest: scope?.pullRequest });
+  return log.with({ delivery: id2, event: name2, repository, pullRequest: scope?.pullRequest });
 }
 
 // src/bot/create-app.ts
@@ -39988,10 +40019,10 @@ init_github_error();
 var pausesSeconds = [0.25, 0.75, 1, 2];
 var maxLagMs = 1e3 * pausesSeconds.reduce((sum, pause) => sum + pause);
 async function awaitVisible({ secondMs = 1e3 }, read, isVisible, { signal }) {
-  for (const seconds2 of pausesSeconds) {
+  for (const seconds of pausesSeconds) {
     const answer2 = await read();
     if (isVisible(answer2)) return answer2;
-    await (0, import_promises5.setTimeout)(seconds2 * secondMs, void 0, { signal });
+    await (0, import_promises5.setTimeout)(seconds * secondMs, void 0, { signal });
   }
   return read();
 }
@@ -40015,9 +40046,12 @@ async function openApi(github, { signal }) {
   const onceFound = (call) => awaitFound(github, call, { signal });
   return { rest, paginate: paginate2, request: request3, repo, repoWithoutRetry, repoForCreate, onceFound };
 }
-function paginateWith({ paginate: paginate2 }, request3) {
-  return new Proxy(paginate2, {
-    apply: (target, _, [route3, ...rest]) => Reflect.apply(target, void 0, [typeof route3 === "string" ? route3 : route3.defaults({ request: request3 }), ...rest])
+function paginateWith(client, request3) {
+  return new Proxy(client.paginate, {
+    apply: (target, _, [route3, ...rest]) => {
+      const method = typeof route3 === "string" ? client.request.defaults(client.request.endpoint.merge(route3)) : route3;
+      return Reflect.apply(target, void 0, [method.defaults({ request: request3 }), ...rest]);
+    }
   });
 }
 
@@ -40033,7 +40067,7 @@ async function despiteLock(github, number2, write, options2) {
   const { rest, repo } = await openApi(github, options2);
   const issue2 = { ...repo, issue_number: number2 };
   const { data } = await rest.issues.get(issue2);
-  const reason = lockReasons.find((known2) => known2 === data.active_lock_reason);
+  const reason = lockReasons.find((known) => known === data.active_lock_reason);
   await rest.issues.unlock(issue2);
   try {
     return await write();
@@ -40051,6 +40085,7 @@ init_github_error();
 // src/adapters/github/own-comments.ts
 init_memoize();
 init_network();
+init_untrusted_json();
 init_github_error();
 function commentMarker(key, part) {
   return `${markerStart2(key)}${part} -->`;
@@ -40083,16 +40118,16 @@ function markedPart(body, key) {
   return part === void 0 ? void 0 : Number(part);
 }
 var actionsLogin = "github-actions[bot]";
-var known = /* @__PURE__ */ new WeakMap();
+var identityCache = /* @__PURE__ */ new WeakMap();
 function readIdentity(github, { signal }) {
-  const read = () => once2(known, github, () => queryViewer(github));
+  const read = () => once2(identityCache, github, () => queryViewer(github));
   return signal === void 0 ? read() : untilAborted(read, signal);
 }
 async function queryViewer(github) {
   const { graphql: graphql3 } = await github.octokit();
   const call = graphql3("{ viewer { login databaseId } }", { request: { retries: 1 } });
   const answer2 = await call.catch((error) => {
-    if (isUnavailable(error)) known.delete(github);
+    if (isUnavailable(error)) identityCache.delete(github);
   });
   return parseViewer(answer2) ?? { login: actionsLogin };
 }
@@ -40101,12 +40136,9 @@ function isAuthor(identity2, author) {
   return identity2.id === author.id || identity2.login === author.login;
 }
 function parseViewer(answer2) {
-  if (typeof answer2 !== "object" || answer2 === null || !("viewer" in answer2)) return void 0;
-  const { viewer } = answer2;
-  if (typeof viewer !== "object" || viewer === null || !("login" in viewer)) return void 0;
-  if (typeof viewer.login !== "string") return void 0;
-  const id2 = "databaseId" in viewer && typeof viewer.databaseId === "number" ? viewer.databaseId : void 0;
-  return { login: viewer.login, id: id2 };
+  const { login, databaseId } = fieldsOf(fieldsOf(answer2)["viewer"]);
+  if (typeof login !== "string") return void 0;
+  return { login, id: typeof databaseId === "number" ? databaseId : void 0 };
 }
 
 // src/adapters/github/rate-limit.ts
@@ -40163,25 +40195,26 @@ init_errors();
 
 // src/adapters/github/list-tree.ts
 init_errors();
+init_memoize();
 init_github_error();
 var listings = /* @__PURE__ */ new WeakMap();
 var maxFolders = 500;
 function openTree(github, revision) {
-  const known2 = /* @__PURE__ */ new Map();
-  const unlisted = /* @__PURE__ */ new Map([["", revision]]);
+  const entriesByPath = /* @__PURE__ */ new Map();
+  const pendingFolders = /* @__PURE__ */ new Map([["", revision]]);
   let listedFolders = 0;
   const listFolder = async (folder, sha, options2) => {
     const { entries: entries2, isDeep } = await listOnce(github, sha, options2);
-    if (!unlisted.delete(folder)) return;
+    if (!pendingFolders.delete(folder)) return;
     listedFolders += 1;
     for (const entry of entries2) {
       const path5 = `${folder}${entry.path}`;
-      known2.set(path5, { ...entry, path: path5 });
-      if (!isDeep && entry.kind === "directory") unlisted.set(`${path5}/`, entry.sha);
+      entriesByPath.set(path5, { ...entry, path: path5 });
+      if (!isDeep && entry.kind === "directory") pendingFolders.set(`${path5}/`, entry.sha);
     }
   };
   const listAll = async (isNeeded, options2) => {
-    const needed = [...unlisted].filter(([folder]) => isNeeded(folder));
+    const needed = [...pendingFolders].filter(([folder]) => isNeeded(folder));
     if (needed.length === 0) return;
     if (listedFolders + needed.length > maxFolders) throw tooManyFolders();
     await Promise.all(needed.map(([folder, sha]) => listFolder(folder, sha, options2)));
@@ -40190,21 +40223,19 @@ function openTree(github, revision) {
   return {
     async find(path5, options2) {
       await listAll((folder) => path5.startsWith(folder), options2);
-      return known2.get(path5);
+      return entriesByPath.get(path5);
     },
     async below(directory, options2) {
-      const prefix3 = directory === "" ? "" : `${directory}/`;
-      await listAll((folder) => prefix3.startsWith(folder) || folder.startsWith(prefix3), options2);
-      return [...known2.values()].filter(({ path: path5 }) => path5.startsWith(prefix3)).sort((a, b) => a.path < b.path ? -1 : 1);
+      const prefix2 = directory === "" ? "" : `${directory}/`;
+      await listAll((folder) => prefix2.startsWith(folder) || folder.startsWith(prefix2), options2);
+      return [...entriesByPath.values()].filter(({ path: path5 }) => path5.startsWith(prefix2)).sort((a, b) => a.path < b.path ? -1 : 1);
     },
-    known: () => [...known2.values()]
+    known: () => [...entriesByPath.values()]
   };
 }
 function listOnce(github, sha, options2) {
-  const cache = listings.get(github) ?? /* @__PURE__ */ new Map();
-  listings.set(github, cache);
-  const listing = cache.get(sha) ?? list(github, sha, options2);
-  cache.set(sha, listing);
+  const cache = once2(listings, github, () => /* @__PURE__ */ new Map());
+  const listing = once2(cache, sha, () => list(github, sha, options2));
   listing.catch(() => cache.delete(sha));
   return listing;
 }
@@ -40233,6 +40264,7 @@ function tooManyFolders() {
 
 // src/adapters/github/read-blobs.ts
 init_errors();
+init_memoize();
 
 // src/adapters/github/choose-batch.ts
 var import_node_path3 = __toESM(require_node_path(), 1);
@@ -40253,7 +40285,7 @@ function isLikelyFile(path5) {
 // src/adapters/github/choose-batch.ts
 var maxBatchBytes = 4 * 1024 * 1024;
 var maxTextBytes = 512e3;
-var noConfig = /\.(png|jpe?g|gif|svg|webp|ico|pdf|mp4|woff2?|ttf|zip|t?gz|xz|zst|iso|bin)$/i;
+var binaryFilePattern = /\.(png|jpe?g|gif|svg|webp|ico|pdf|mp4|woff2?|ttf|zip|t?gz|xz|zst|iso|bin)$/i;
 function chooseBatch(file, candidates) {
   const { waiting, size } = candidates;
   const batch = /* @__PURE__ */ new Map();
@@ -40268,21 +40300,23 @@ function chooseBatch(file, candidates) {
 }
 function rankAround(file, { others, fillsUp }) {
   const texts3 = others.filter(
-    ({ kind, path: path5, bytes }) => kind === "file" && bytes <= maxTextBytes && !noConfig.test(path5)
+    ({ kind, path: path5, bytes }) => kind === "file" && bytes <= maxTextBytes && !binaryFilePattern.test(path5)
   );
   const folder = import_node_path3.posix.dirname(file.path);
   const ranked = texts3.map((entry) => ({
     entry,
-    sibling: Number(import_node_path3.posix.dirname(entry.path) === folder),
-    likely: Number(isLikelyFile(entry.path)),
-    shared: countSharedFolders(entry.path, folder),
+    isSibling: import_node_path3.posix.dirname(entry.path) === folder,
+    isLikely: isLikelyFile(entry.path),
+    sharedFolders: countSharedFolders(entry.path, folder),
     depth: entry.path.split("/").length
   }));
-  return ranked.filter(({ likely: likely2, shared }) => likely2 + shared > 0 || fillsUp).sort((a, b) => b.sibling - a.sibling || b.likely - a.likely || b.shared - a.shared || a.depth - b.depth).map(({ entry }) => entry);
+  return ranked.filter(({ isLikely, sharedFolders }) => isLikely || sharedFolders > 0 || fillsUp).sort(
+    (a, b) => Number(b.isSibling) - Number(a.isSibling) || Number(b.isLikely) - Number(a.isLikely) || b.sharedFolders - a.sharedFolders || a.depth - b.depth
+  ).map(({ entry }) => entry);
 }
 function countSharedFolders(path5, folder) {
-  const names3 = folder.split("/");
-  return path5.split("/").findIndex((name3, index) => name3 !== names3[index]);
+  const names2 = folder.split("/");
+  return path5.split("/").findIndex((name2, index) => name2 !== names2[index]);
 }
 
 // src/adapters/github/read-blobs.ts
@@ -40306,8 +40340,8 @@ async function queryRepository(github, fields, options2) {
 }
 async function sendQuery(github, fields, options2) {
   const { repo } = await openApi(github, options2);
-  const query = `query ($owner: String!, $repo: String!) { repository(owner: $owner, name: $repo) { ${fields.join(" ")} } }`;
-  const answer2 = await github.query?.(query, repo);
+  const query2 = `query ($owner: String!, $repo: String!) { repository(owner: $owner, name: $repo) { ${fields.join(" ")} } }`;
+  const answer2 = await github.query?.(query2, repo);
   if (!answer2?.repository) throw new Error("The GraphQL query returned no repository");
   return answer2.repository;
 }
@@ -40317,20 +40351,21 @@ function exactText(blob, id2 = blob?.oid) {
 }
 
 // src/adapters/github/read-blobs.ts
-var connections = /* @__PURE__ */ new WeakMap();
+var caches = /* @__PURE__ */ new WeakMap();
 var batchSizes = [500, 100];
-var maxAheadBytes = 32 * 1024 * 1024;
+var maxPrefetchBytes = 32 * 1024 * 1024;
 function readBlob(github, file, tree, options2) {
   const blobs = blobsOf(github);
-  const read = async () => await readInBulk(github, file, tree, options2) ?? readAlone(github, file, options2);
-  const text3 = blobs.texts.get(file.sha) ?? read();
-  blobs.texts.set(file.sha, text3);
-  text3.catch((error) => isAboutContent(error) || blobs.texts.delete(file.sha));
+  const read = async () => await readInBulk(github, file, tree, options2) ?? readThroughRest(github, file, options2);
+  const text3 = once2(blobs.texts, file.sha, read);
+  text3.catch((error) => {
+    if (!isAboutContent(error)) blobs.texts.delete(file.sha);
+  });
   return text3;
 }
 var isAboutContent = (error) => error instanceof UserError && error.code === "config_invalid";
 function blobsOf(github) {
-  const blobs = connections.get(github) ?? {
+  const blobs = caches.get(github) ?? {
     texts: /* @__PURE__ */ new Map(),
     fetched: /* @__PURE__ */ new Map(),
     waiting: /* @__PURE__ */ new Set(),
@@ -40338,7 +40373,7 @@ function blobsOf(github) {
     fetchedBytes: 0,
     failures: 0
   };
-  connections.set(github, blobs);
+  caches.set(github, blobs);
   return blobs;
 }
 async function readInBulk(github, file, tree, options2) {
@@ -40346,32 +40381,32 @@ async function readInBulk(github, file, tree, options2) {
   if (github.query === void 0) return void 0;
   if (!blobs.fetched.has(file.sha)) {
     blobs.waiting.add(file);
-    const done = blobs.turn.then(() => fetchWith(github, file, tree, options2));
+    const done = blobs.turn.then(() => fetchBatchWith(github, file, tree, options2));
     blobs.turn = done.catch(() => void 0);
     await done.finally(() => blobs.waiting.delete(file));
   }
   return blobs.fetched.get(file.sha);
 }
-async function fetchWith(github, file, tree, options2) {
+async function fetchBatchWith(github, file, tree, options2) {
   const blobs = blobsOf(github);
   const size = batchSizes[blobs.failures];
   if (size === void 0 || blobs.fetched.has(file.sha)) return;
   const isNew = ({ sha }) => !blobs.fetched.has(sha);
-  const others = blobs.fetchedBytes < maxAheadBytes ? tree.known().filter(isNew) : [];
+  const others = blobs.fetchedBytes < maxPrefetchBytes ? tree.known().filter(isNew) : [];
   const waiting = [...blobs.waiting].filter(isNew);
   const batch = chooseBatch(file, { waiting, others, size, fillsUp: blobs.fetched.size === 0 });
   const fields = batch.map(({ sha }, index) => `f${index}: object(oid: "${sha}") { ... on Blob { text } }`);
   const answer2 = await queryRepository(github, fields, options2);
   if (answer2 === void 0) {
     blobs.failures += 1;
-    return fetchWith(github, file, tree, options2);
+    return fetchBatchWith(github, file, tree, options2);
   }
   for (const [index, { sha, bytes }] of batch.entries()) {
     blobs.fetched.set(sha, exactText(answer2[`f${index}`], sha));
     blobs.fetchedBytes += bytes;
   }
 }
-async function readAlone(github, { path: path5, sha }, options2) {
+async function readThroughRest(github, { path: path5, sha }, options2) {
   const { rest, repo } = await openApi(github, options2);
   const { data } = await awaitApi(rest.git.getBlob({ ...repo, file_sha: sha }), `read ${path5}`, "contents: read");
   try {
@@ -40397,10 +40432,10 @@ function openRepositoryFiles(github, revision, limits2 = defaultLimits) {
     async read(path5, { signal } = {}) {
       const entry = await tree.find(path5, { signal });
       if (entry === void 0 || entry.kind === "directory") return void 0;
-      refuseOddFile(path5, entry, limits2);
+      requireSmallRegularFile(path5, entry, limits2);
       if (!requested.has(entry.sha)) requestedBytes += entry.bytes;
       requested.add(entry.sha);
-      refuseTooMuch(requested.size, requestedBytes, limits2);
+      requireWithinTotals(requested.size, requestedBytes, limits2);
       return readBlob(github, entry, tree, { signal });
     },
     async list(directory, { signal, links } = {}) {
@@ -40413,7 +40448,7 @@ function openRepositoryFiles(github, revision, limits2 = defaultLimits) {
     }
   };
 }
-function refuseOddFile(path5, entry, { maxBytes }) {
+function requireSmallRegularFile(path5, entry, { maxBytes }) {
   if (entry.kind === "symlink" || entry.kind === "submodule") {
     throw new UserError(`Cannot read ${path5}: it is a ${entry.kind === "symlink" ? "symbolic link" : "submodule"}`, {
       code: "file_missing",
@@ -40429,7 +40464,7 @@ function refuseOddFile(path5, entry, { maxBytes }) {
     });
   }
 }
-function refuseTooMuch(files, bytes, { maxFiles, maxBytes }) {
+function requireWithinTotals(files, bytes, { maxFiles, maxBytes }) {
   const maxTotal = maxBytes * maxLargeFiles;
   if (files <= maxFiles && bytes <= maxTotal) return;
   const limit2 = files > maxFiles ? `${maxFiles} files` : `${maxTotal} bytes`;
@@ -40440,15 +40475,13 @@ function refuseTooMuch(files, bytes, { maxFiles, maxBytes }) {
 }
 
 // src/desired/settings/read-settings.ts
-init_browser();
-init_mini();
 init_errors();
 init_init_hints();
 
 // src/desired/cluster/cluster.ts
 var defaultSettingsPath = ".github/talos-chatops.yaml";
-function clustersAfter({ name: name3 }, clusters) {
-  return clusters.filter(({ after }) => after?.includes(name3));
+function clustersAfter({ name: name2 }, clusters) {
+  return clusters.filter(({ after }) => after?.includes(name2));
 }
 
 // src/desired/cluster/node-sources.ts
@@ -40457,8 +40490,8 @@ function compareNames(a, b) {
   collator ??= new Intl.Collator("en", { numeric: true });
   return collator.compare(a, b);
 }
-function listPatches({ config: config5, nodes: nodes3 }) {
-  return [...config5.patches, ...nodes3.flatMap((node3) => node3.patches ?? [])];
+function listPatches({ config: config5, nodes: nodes2 }) {
+  return [...config5.patches, ...nodes2.flatMap((node3) => node3.patches ?? [])];
 }
 
 // src/desired/cluster/neighbors.ts
@@ -40470,20 +40503,20 @@ function withNeighbors(clusters) {
     return { ...cluster3, neighborPaths: others.flatMap(configPaths), isAwaited };
   });
 }
-function configPaths({ config: config5, nodes: nodes3 }) {
-  const patches2 = listPatches({ config: config5, nodes: nodes3 });
+function configPaths({ config: config5, nodes: nodes2 }) {
+  const patches2 = listPatches({ config: config5, nodes: nodes2 });
   const patterns = [config5.base, config5.schematic ?? [], ...patches2.map(({ path: path5 }) => path5)].flat();
   const paths2 = patterns.flatMap(
-    (pattern) => nodes3.map(({ name: name3, fileName = name3 }) => pattern.replaceAll("{node}", fileName))
+    (pattern) => nodes2.map(({ name: name2, fileName = name2 }) => pattern.replaceAll("{node}", fileName))
   );
   return [.../* @__PURE__ */ new Set([...patterns, ...paths2])];
 }
 
 // src/desired/cluster/operation-settings.ts
 init_settings_schema();
-var seconds = (text3, fallback) => durationSeconds(text3 ?? "") ?? fallback;
+var secondsOr = (text3, fallback) => durationSeconds(text3 ?? "") ?? fallback;
 function toOperations(raw) {
-  const rebootSeconds = seconds(raw?.rebootTimeout, 900);
+  const rebootSeconds = secondsOr(raw?.rebootTimeout, 900);
   return {
     lockNamespace: raw?.lockNamespace ?? "talos-chatops",
     drain: raw?.drain,
@@ -40491,13 +40524,14 @@ function toOperations(raw) {
     drainDelete: raw?.drainDelete,
     exclude: raw?.exclude,
     mayBeOff: raw?.mayBeOff,
-    drainSeconds: seconds(raw?.drainTimeout, 600),
+    drainSeconds: secondsOr(raw?.drainTimeout, 600),
     rebootSeconds,
-    restartSeconds: seconds(raw?.restartTimeout, Math.min(300, rebootSeconds)),
+    restartSeconds: secondsOr(raw?.restartTimeout, Math.min(300, rebootSeconds)),
     rebootMode: raw?.rebootMode ?? "default",
-    installSeconds: seconds(raw?.installTimeout, 900),
-    stabilizationSeconds: seconds(raw?.stabilization, 30),
+    installSeconds: secondsOr(raw?.installTimeout, 900),
+    stabilizationSeconds: secondsOr(raw?.stabilization, 30),
     autoRevert: raw?.autoRevert ?? true,
+    // `testPod: false` disables the test pod.
     testPodImage: (raw?.testPod ?? defaultTestPodImage) || void 0,
     maxUnavailable: raw?.maxUnavailable,
     topologyKey: raw?.topologyKey
@@ -40517,11 +40551,11 @@ function toPermissions(raw) {
 var unitSeconds2 = { ms: 1e-3, s: 1, m: 60, h: 3600 };
 function durationSeconds(text3) {
   if (!/^(\d+(\.\d+)?(ms|s|m|h))+$/.test(text3)) return void 0;
-  let seconds2 = 0;
+  let seconds = 0;
   for (const [, amount, unit] of text3.matchAll(/(?<!\d)(\d+(?:\.\d+)?)(ms|s|m|h)/g)) {
-    seconds2 += Number(amount) * unitSeconds2[unit];
+    seconds += Number(amount) * unitSeconds2[unit];
   }
-  return seconds2;
+  return seconds;
 }
 
 // src/chatops/select-nodes.ts
@@ -40529,25 +40563,25 @@ init_errors();
 init_nearest_name();
 init_plain_text();
 var groups2 = ["all", "controlplane", "workers"];
-function selectNodes(clusterName, nodes3, selectors) {
-  const words = selectors.flatMap((selector2) => selector2.split(",")).filter((word3) => word3 !== "");
+function selectNodes(clusterName, nodes2, selectors) {
+  const words = selectors.flatMap((selector2) => selector2.split(",")).filter((word) => word !== "");
   if (words.length === 0) {
     throw new UserError("Cannot select nodes: no node was specified", {
       code: "input_invalid",
       hint: "Use node names, all, controlplane or workers."
     });
   }
-  const chosen = new Set(words.flatMap((word3) => select(clusterName, nodes3, word3)));
-  return nodes3.filter((node3) => chosen.has(node3));
+  const chosen = new Set(words.flatMap((word) => select(clusterName, nodes2, word)));
+  return nodes2.filter((node3) => chosen.has(node3));
 }
-function select(clusterName, nodes3, word3) {
-  const slash = word3.indexOf("/");
-  if (slash !== -1 && word3.slice(0, slash) !== clusterName) throw unknownNodeError(clusterName, nodes3, word3);
-  const selector2 = word3.slice(slash + 1);
-  const found = nodes3.filter(matcher(selector2));
+function select(clusterName, nodes2, word) {
+  const slash = word.indexOf("/");
+  if (slash !== -1 && word.slice(0, slash) !== clusterName) throw unknownNodeError(clusterName, nodes2, word);
+  const selector2 = word.slice(slash + 1);
+  const found = nodes2.filter(matcher(selector2));
   if (found.length > 0) return found;
-  if (isGroup(selector2)) throw emptyGroupError(clusterName, nodes3, selector2);
-  throw unknownNodeError(clusterName, nodes3, selector2);
+  if (isGroup(selector2)) throw emptyGroupError(clusterName, nodes2, selector2);
+  throw unknownNodeError(clusterName, nodes2, selector2);
 }
 function matcher(selector2) {
   if (selector2 === "all") return () => true;
@@ -40558,36 +40592,36 @@ function matcher(selector2) {
 function isGroup(selector2) {
   return groups2.some((group) => group === selector2);
 }
-function emptyGroupError(clusterName, nodes3, group) {
+function emptyGroupError(clusterName, nodes2, group) {
   const what = { all: "any node", controlplane: "control plane nodes", workers: "workers" }[group];
   return new UserError(`Cannot find ${what} in cluster ${clusterName}`, {
     code: "node_unknown",
-    hint: nodes3.length === 0 ? void 0 : `The cluster has ${listSome(nodes3.map(({ name: name3 }) => name3))}.`
+    hint: nodes2.length === 0 ? void 0 : `The cluster has ${listSome(nodes2.map(({ name: name2 }) => name2))}.`
   });
 }
-function unknownNodeError(clusterName, nodes3, selector2) {
-  const names3 = nodes3.map((node3) => node3.name);
-  const present = groups2.filter((group) => nodes3.some(matcher(group)));
-  const nearest = nearestName(selector2, [...names3, ...present]);
+function unknownNodeError(clusterName, nodes2, selector2) {
+  const names2 = nodes2.map((node3) => node3.name);
+  const present = groups2.filter((group) => nodes2.some(matcher(group)));
+  const nearest = nearestName(selector2, [...names2, ...present]);
   return new UserError(`Cannot find a node ${JSON.stringify(selector2)} in cluster ${clusterName}`, {
     code: "node_unknown",
-    hint: nearest === void 0 ? `The cluster has ${listSome(names3)}.` : `Did you mean ${nearest}?`
+    hint: nearest === void 0 ? `The cluster has ${listSome(names2)}.` : `Did you mean ${nearest}?`
   });
 }
-function listSome(names3) {
-  return shortList(names3, 10);
+function listSome(names2) {
+  return shortList(names2, 10);
 }
-function matchGlob(glob, name3) {
+function matchGlob(glob, name2) {
   let globIndex = 0;
   let nameIndex = 0;
   let starIndex = -1;
   let starMatchEnd = 0;
-  while (nameIndex < name3.length) {
+  while (nameIndex < name2.length) {
     if (glob[globIndex] === "*") {
       starIndex = globIndex;
       starMatchEnd = nameIndex;
       globIndex++;
-    } else if (glob[globIndex] === "?" || glob[globIndex] === name3[nameIndex]) {
+    } else if (glob[globIndex] === "?" || glob[globIndex] === name2[nameIndex]) {
       globIndex++;
       nameIndex++;
     } else if (starIndex !== -1) {
@@ -40604,18 +40638,15 @@ function matchGlob(glob, name3) {
 
 // src/desired/cluster/optional-workers.ts
 init_errors();
-function findWrongSelector(cluster3, nodes3, selector2) {
+function findWrongSelector(cluster3, nodes2, selector2) {
   try {
-    const controlPlane2 = selectNodes(cluster3, nodes3, [selector2]).find(({ role: role2 }) => role2 === "controlplane");
+    const controlPlane2 = selectNodes(cluster3, nodes2, [selector2]).find(({ role: role2 }) => role2 === "controlplane");
     return controlPlane2 && { message: `includes a control plane node: ${controlPlane2.name}`, hint: "Specify only workers." };
   } catch (error) {
     if (!(error instanceof UserError)) throw error;
     return { message: `matches no node: ${selector2}`, hint: error.hint };
   }
 }
-
-// src/desired/settings/read-settings.ts
-init_settings_schema();
 
 // src/desired/layouts/find-node-files.ts
 async function findNodeFiles(config5, files, options2) {
@@ -40626,16 +40657,16 @@ async function findNodeFiles(config5, files, options2) {
     for (const path5 of await files.list(fixedFolder(layer.path), options2)) {
       const entry = match(path5);
       if (entry === void 0) continue;
-      const before = found.get(entry.name);
-      if (before !== void 0 && before.layer === layer) {
-        ambiguous2.set(entry.name, (ambiguous2.get(entry.name) ?? /* @__PURE__ */ new Set([before.path])).add(path5));
+      const earlier = found.get(entry.name);
+      if (earlier !== void 0 && earlier.layer === layer) {
+        ambiguous2.set(entry.name, (ambiguous2.get(entry.name) ?? /* @__PURE__ */ new Set([earlier.path])).add(path5));
       }
-      if (before === void 0 || before.entry.role === void 0) found.set(entry.name, { entry, path: path5, layer });
+      if (earlier === void 0 || earlier.entry.role === void 0) found.set(entry.name, { entry, path: path5, layer });
     }
   }
   return {
     nodes: [...found.values()].map(({ entry }) => entry).sort((a, b) => compareNames(a.name, b.name)),
-    ambiguous: [...ambiguous2].map(([name3, paths2]) => ({ name: name3, paths: [...paths2] }))
+    ambiguous: [...ambiguous2].map(([name2, paths2]) => ({ name: name2, paths: [...paths2] }))
   };
 }
 function fixedFolder(path5) {
@@ -40645,15 +40676,15 @@ function fixedFolder(path5) {
 function pathMatcher(path5, config5) {
   const pattern = pathPattern2(path5, config5);
   const shared = [config5.base, ...config5.patches.map((patch) => patch.path)].filter((file) => !file.includes("{node}"));
-  const others = [...shared, config5.schematic ?? ""].map((file) => pathPattern2(file, config5));
+  const nonNodePatterns = [...shared, config5.schematic ?? ""].map((file) => pathPattern2(file, config5));
   return (candidate) => {
     const groups4 = pattern.exec(candidate)?.groups;
-    const name3 = groups4?.["node"];
-    if (name3 === void 0 || others.some((other) => other.test(candidate))) return void 0;
-    if (/(^|[._-])schematic($|[._-])/.test(name3)) return void 0;
+    const name2 = groups4?.["node"];
+    if (name2 === void 0 || nonNodePatterns.some((other) => other.test(candidate))) return void 0;
+    if (/(^|[._-])schematic($|[._-])/.test(name2)) return void 0;
     const role2 = roleNamed(groups4?.["role"], config5);
-    if (role2 === void 0) return { name: name3, variables: {} };
-    return { name: name3, role: role2, variables: {} };
+    if (role2 === void 0) return { name: name2, variables: {} };
+    return { name: name2, role: role2, variables: {} };
   };
 }
 function pathPattern2(path5, config5) {
@@ -40664,8 +40695,8 @@ function pathPattern2(path5, config5) {
   ]);
   const source = path5.split(/(\{node\}|\{role\})/).map((part, index, parts) => {
     if (!groups4.has(part)) return escapeRegExp(part);
-    const name3 = part.slice(1, -1);
-    return parts.indexOf(part) === index ? `(?<${name3}>${groups4.get(part)})` : `\\k<${name3}>`;
+    const name2 = part.slice(1, -1);
+    return parts.indexOf(part) === index ? `(?<${name2}>${groups4.get(part)})` : `\\k<${name2}>`;
   });
   return new RegExp(`^${source.join("")}$`);
 }
@@ -40722,8 +40753,8 @@ var topf = {
 
 // src/desired/cluster/require-configs.ts
 init_errors();
-function configsMissing({ name: name3 }) {
-  return new UserError(`This command needs the machine configs, but the settings of ${name3} have none`, {
+function configsMissing({ name: name2 }) {
+  return new UserError(`This command needs the machine configs, but the settings of ${name2} have none`, {
     code: "configs_missing",
     hint: "Use the tool that builds your configs. Or replace versions with config in the settings: see docs/guides/layouts.md#add-configs."
   });
@@ -40755,7 +40786,7 @@ function discoverNodes(config5, files, options2 = {}) {
 // src/desired/settings/check-order.ts
 init_nearest_name();
 
-// src/desired/cluster/follows-branch.ts
+// src/desired/cluster/is-branch-approval.ts
 function isBranchApproval({ onMerge, approvals: approvals2 }) {
   return onMerge === "sync" && approvals2.change === "none";
 }
@@ -40804,9 +40835,9 @@ function messageOf2(issue2) {
   return issue2 === void 0 || issue2.message === "Invalid input" ? void 0 : issue2.message;
 }
 function unknownKey(path5) {
-  const known2 = knownKeys(path5.slice(0, -1));
-  const nearest = nearestName(String(path5.at(-1)), known2);
-  const hint = nearest === void 0 ? `Use one of: ${known2.join(", ")}.` : `Did you mean ${nearest}?`;
+  const validKeys = knownKeys(path5.slice(0, -1));
+  const nearest = nearestName(String(path5.at(-1)), validKeys);
+  const hint = nearest === void 0 ? `Use one of: ${validKeys.join(", ")}.` : `Did you mean ${nearest}?`;
   return { path: path5, message: "is an unknown setting", hint, atKey: true };
 }
 var typeNames = {
@@ -40867,16 +40898,16 @@ function formatSettingsPath(path5) {
 // src/desired/settings/check-order.ts
 var approvalDays = 14;
 function checkOrder(source, clusters) {
-  const refuse2 = ({ name: name3 }, key, problem) => {
-    if (problem) throw settingsError(source, { path: ["clusters", name3, key], ...problem });
+  const throwIfProblem = ({ name: name2 }, key, problem) => {
+    if (problem) throw settingsError(source, { path: ["clusters", name2, key], ...problem });
   };
-  for (const cluster3 of clusters) refuse2(cluster3, "after", findWrongAfter(cluster3, clusters));
-  for (const cluster3 of clusters) refuse2(cluster3, "soak", findWrongSoak(cluster3, clusters));
+  for (const cluster3 of clusters) throwIfProblem(cluster3, "after", findWrongAfter(cluster3, clusters));
+  for (const cluster3 of clusters) throwIfProblem(cluster3, "soak", findWrongSoak(cluster3, clusters));
 }
 function findWrongAfter(cluster3, clusters) {
-  const { name: name3, after = [] } = cluster3;
+  const { name: name2, after = [] } = cluster3;
   const others = clusters.filter((other) => other !== cluster3).map((other) => other.name);
-  if (after.includes(name3))
+  if (after.includes(name2))
     return { message: "refers to the cluster itself", hint: "Specify the cluster that should be synced first." };
   const unknown2 = after.find((earlier) => !others.includes(earlier));
   if (unknown2 !== void 0) {
@@ -40890,8 +40921,9 @@ function findWrongAfter(cluster3, clusters) {
       message: `is a cycle: ${cycle.join(" after ")}`,
       hint: "Remove after from the cluster that should be synced first."
     };
+  if (after.length === 0) return void 0;
   const unsynced = [cluster3, ...clustersBefore(cluster3, clusters)].find(({ onMerge }) => onMerge === "plan");
-  if (after.length === 0 || unsynced === void 0) return void 0;
+  if (unsynced === void 0) return void 0;
   return {
     message: `requires automatic sync, which is disabled for ${unsynced.name}`,
     hint: `Set onMerge of ${unsynced.name} to sync or ask.`
@@ -40899,7 +40931,7 @@ function findWrongAfter(cluster3, clusters) {
 }
 function findCycle(path5, clusters, seen) {
   for (const earlier of clustersBefore(path5.at(-1) ?? {}, clusters)) {
-    if (earlier === path5[0]) return [...path5, earlier].map(({ name: name3 }) => name3);
+    if (earlier === path5[0]) return [...path5, earlier].map(({ name: name2 }) => name2);
     if (seen.has(earlier)) continue;
     seen.add(earlier);
     const cycle = findCycle([...path5, earlier], clusters, seen);
@@ -40911,8 +40943,8 @@ function findWrongSoak(cluster3, clusters) {
   if (cluster3.soakSeconds === void 0) return void 0;
   if (cluster3.after === void 0)
     return { message: "has no effect without after", hint: "Set after, or remove soak." };
-  const expires = cluster3.onMerge === "sync" && !isBranchApproval(cluster3);
-  if (!expires || totalSoakSeconds(cluster3, clusters) < approvalDays * 86400) return void 0;
+  const reliesOnMergeApproval = cluster3.onMerge === "sync" && !isBranchApproval(cluster3);
+  if (!reliesOnMergeApproval || totalSoakSeconds(cluster3, clusters) < approvalDays * 86400) return void 0;
   return {
     message: `would delay a sync until its approval expires, after ${approvalDays} days`,
     hint: "Shorten it. The soak times of a chain add up."
@@ -40923,7 +40955,7 @@ function totalSoakSeconds(cluster3, clusters) {
   return (cluster3.soakSeconds ?? 0) + Math.max(0, ...earlier);
 }
 function clustersBefore({ after }, clusters) {
-  return clusters.filter(({ name: name3 }) => after?.includes(name3));
+  return clusters.filter(({ name: name2 }) => after?.includes(name2));
 }
 
 // src/desired/settings/find-wrong-rule.ts
@@ -40934,49 +40966,55 @@ init_command_table();
 init_permission();
 function decidePermission(command2, person2, rules, nodeRoles) {
   const subject = { name: command2.name, risk: riskOf(command2) };
-  if (subject.risk === "none") return decideOpen(person2, rules);
-  if (!isRuled(subject)) return needsRequest(subject.name);
-  const decisions = rolesToCheck(subject.name, nodeRoles).map((role2) => decideFor(subject, person2, rules, role2));
+  if (subject.risk === "none") return decideRiskFreeCommand(person2, rules);
+  if (!isSubjectToRules(subject)) return denyApprovalCommand(subject.name);
+  const scopes = rolesToCheck(subject.name, nodeRoles);
+  const decisions = scopes.map((scope) => decideForScope(subject, person2, rules, scope));
   return decisions.find(({ kind }) => kind === "denied") ?? decisions[0] ?? noRuleMatches(subject.name);
 }
-function needsRequest(name3) {
-  const reason = `${name3} needs permission for the requested command`;
+function denyApprovalCommand(name2) {
+  const reason = `${name2} needs permission for the requested command`;
   return { kind: "denied", rule: void 0, reason };
 }
 var bothRoles = ["controlplane", "worker"];
-function rolesToCheck(name3, nodeRoles) {
-  if (findCommand(name3)?.changesAllNodes) return [void 0, ...bothRoles];
-  if (nodeRoles.length === 0) return [void 0];
-  return [...new Set(nodeRoles.flatMap((role2) => role2 === void 0 ? bothRoles : [role2]))];
+var wholeCluster = void 0;
+var allScopes = [wholeCluster, ...bothRoles];
+function rolesToCheck(name2, nodeRoles) {
+  if (findCommand(name2)?.changesAllNodes) return allScopes;
+  if (nodeRoles.length === 0) return [wholeCluster];
+  return [...new Set(nodeRoles.flatMap((role2) => role2 ?? bothRoles))];
 }
-function decideFor(subject, person2, rules, nodeRole) {
+function decideForScope(subject, person2, rules, scope) {
   if (subject.name === "join" && subject.risk === "destroy") {
-    const join3 = decideFor({ name: "join", risk: "change" }, person2, rules, nodeRole);
-    return join3.kind === "denied" ? join3 : decideFor({ name: "replace", risk: "destroy" }, person2, rules, nodeRole);
+    const join3 = decideForScope({ name: "join", risk: "change" }, person2, rules, scope);
+    if (join3.kind === "denied") return join3;
+    return decideForScope({ name: "replace", risk: "destroy" }, person2, rules, scope);
   }
-  const index = rules.findIndex((rule2) => ruleMatches(rule2, subject, nodeRole));
+  const index = rules.findIndex((rule2) => ruleMatches(rule2, subject, scope));
   const rule = rules[index];
   if (rule === void 0) return noRuleMatches(subject.name);
-  const what = rule.nodes === void 0 ? subject.name : `${subject.name} on ${nodeNames[rule.nodes]}`;
-  const missing2 = unmetCondition(rule, person2);
+  const what = rule.nodes === void 0 ? subject.name : `${subject.name} on ${nodeRoleLabels[rule.nodes]}`;
+  const missing = unmetCondition(rule, person2);
   const position = index + 1;
-  if (missing2 !== void 0) {
-    return { kind: "denied", rule: position, reason: `Permission rule ${position} applies to ${what} and ${missing2}` };
+  if (missing !== void 0) {
+    return { kind: "denied", rule: position, reason: `Permission rule ${position} applies to ${what} and ${missing}` };
   }
   if (subject.name === "sync") {
-    const isOverridden = (part) => rule.commands?.includes("sync") && (part.rule ?? Infinity) > index;
-    const denied = partsOfSync(nodeRole).map(([name3, role2]) => decideFor({ ...subject, name: name3 }, person2, rules, role2)).find((part) => part.kind === "denied" && !isOverridden(part));
+    const listsSync = rule.commands?.includes("sync") === true;
+    const isFromEarlierRule = (part) => part.rule !== void 0 && part.rule < position;
+    const denials = partsOfSync(scope).map(([name2, partScope]) => decideForScope({ ...subject, name: name2 }, person2, rules, partScope)).filter(({ kind }) => kind === "denied");
+    const denied = listsSync ? denials.find(isFromEarlierRule) : denials[0];
     if (denied) return { ...denied, reason: `sync includes apply, upgrade and upgrade-k8s. ${denied.reason}` };
   }
   return { kind: "allowed", rule: position, reason: `Permission rule ${position} allows ${what}` };
 }
-function partsOfSync(role2) {
-  const kubernetes = role2 === "worker" ? [] : rolesToCheck("upgrade-k8s", []);
-  return [["apply", role2], ["upgrade", role2], ...kubernetes.map((nodeRole) => ["upgrade-k8s", nodeRole])];
+function partsOfSync(scope) {
+  const kubernetesScopes = scope === "worker" ? [] : rolesToCheck("upgrade-k8s", []);
+  return [["apply", scope], ["upgrade", scope], ...kubernetesScopes.map((each) => ["upgrade-k8s", each])];
 }
-var nodeNames = { controlplane: "control plane nodes", worker: "workers" };
-function noRuleMatches(name3) {
-  return { kind: "denied", rule: void 0, reason: `No permission rule matches ${name3}` };
+var nodeRoleLabels = { controlplane: "control plane nodes", worker: "workers" };
+function noRuleMatches(name2) {
+  return { kind: "denied", rule: void 0, reason: `No permission rule matches ${name2}` };
 }
 var ranks = {
   none: 0,
@@ -40987,24 +41025,23 @@ var ranks = {
   admin: 5
 };
 var defaultRole = "write";
-function minRoleOf({ role: role2, users, userIds, teams }, person2) {
-  const isApp = users !== void 0 && person2.login.endsWith("[bot]");
-  const isListed = userIds?.includes(person2.id) === true;
-  const isDecidedByTeam = teams !== void 0 && (!isListed || teams.some((team) => person2.teams.includes(team)));
-  return role2 ?? (isApp || isDecidedByTeam ? void 0 : defaultRole);
+function minRoleOf(rule, person2) {
+  if (rule.role !== void 0) return rule.role;
+  if (rule.users !== void 0 && person2.login.endsWith("[bot]")) return "none";
+  if (isInListedTeam(rule, person2)) return "none";
+  if (isListedUser(rule, person2)) return defaultRole;
+  return rule.teams !== void 0 ? "none" : defaultRole;
 }
+var isListedUser = ({ userIds = [] }, person2) => userIds.includes(person2.id);
+var isInListedTeam = ({ teams = [] }, person2) => teams.some((team) => person2.teams.includes(team));
 function unmetCondition(rule, person2) {
-  const { users, userIds = [], teams } = rule;
-  const namesPeople = users !== void 0 || teams !== void 0;
-  const minRole = minRoleOf(rule, person2) ?? "none";
-  if (ranks[person2.role] < ranks[minRole]) {
-    return `requires the role ${minRole}. Your role is ${person2.role}`;
-  }
-  const isNamed = userIds.includes(person2.id) || (teams ?? []).some((team) => person2.teams.includes(team));
-  return !namesPeople || isNamed ? void 0 : "doesn't list you or your teams";
+  const minRole = minRoleOf(rule, person2);
+  if (ranks[person2.role] < ranks[minRole]) return `requires the role ${minRole}. Your role is ${person2.role}`;
+  if (rule.users === void 0 && rule.teams === void 0) return void 0;
+  return isListedUser(rule, person2) || isInListedTeam(rule, person2) ? void 0 : "doesn't list you or your teams";
 }
-function decideOpen(person2, rules) {
-  const allowed = commandTable.filter(isRuled).flatMap((entry) => [void 0, ...bothRoles].map((role2) => decideFor(entry, person2, rules, role2))).find(({ kind }) => kind === "allowed");
+function decideRiskFreeCommand(person2, rules) {
+  const allowed = commandTable.filter(isSubjectToRules).flatMap((entry) => allScopes.map((scope) => decideForScope(entry, person2, rules, scope))).find(({ kind }) => kind === "allowed");
   if (allowed === void 0) {
     return { kind: "denied", rule: void 0, reason: "No permission rule allows you to run any command" };
   }
@@ -41030,7 +41067,7 @@ function findWrongRule(rules) {
   return void 0;
 }
 function reachedRules(rules) {
-  const commands = commandTable.filter(isRuled);
+  const commands = commandTable.filter(isSubjectToRules);
   return new Set(
     commands.flatMap((command2) => {
       const isForNodes = command2.args.some(({ kind }) => kind === "node" || kind === "nodes");
@@ -41040,47 +41077,29 @@ function reachedRules(rules) {
   );
 }
 
-// src/desired/settings/read-settings.ts
-var maxCharacters2 = 256 * 1024;
+// src/desired/settings/parse-settings.ts
+init_browser();
+init_mini();
+init_errors();
+init_settings_schema();
+var maxCharacters = 256 * 1024;
 var maxAliases = 100;
-async function readSettings(files, options2 = {}) {
-  const path5 = options2.path ?? defaultSettingsPath;
-  const text3 = await files.read(path5, options2);
-  if (text3 === void 0) {
-    throw new UserError(`Cannot find the settings: there is no ${path5}`, {
-      code: "settings_missing",
-      hint: "Run talos-chatops init in the repository to create the file. diff --base main works without it.",
-      location: { file: path5 }
-    });
-  }
-  const source = parse4(path5, text3);
-  const raw = validate2(source);
-  const clusters = [];
-  for (const [name3, cluster3] of Object.entries(raw.clusters)) {
-    clusters.push(await completeCluster(source, name3, cluster3, files, options2));
-  }
-  if (clusters.length === 0)
-    throw settingsError(source, { path: ["clusters"], message: "must list at least one cluster" });
-  checkOrder(source, clusters);
-  if (raw.bot === void 0) return { path: path5, clusters: withNeighbors(clusters) };
-  return { path: path5, clusters: withNeighbors(clusters), bot: toBot(raw.bot) };
-}
-function parse4(path5, text3) {
-  if (text3.length > maxCharacters2) {
-    throw unreadable(path5, `it is longer than ${maxCharacters2} characters`);
+function parseSettingsYaml(path5, text3) {
+  if (text3.length > maxCharacters) {
+    throw unreadableError(path5, `it is longer than ${maxCharacters} characters`);
   }
   const lines = new LineCounter();
   let document;
   try {
     document = parseDocument(text3, { lineCounter: lines, version: "1.2", merge: true, prettyErrors: false });
   } catch (error) {
-    if (error instanceof RangeError) throw unreadable(path5, "its values are nested too deeply");
+    if (error instanceof RangeError) throw unreadableError(path5, "its values are nested too deeply");
     throw error;
   }
   const [problem] = document.errors;
   if (problem !== void 0) {
     const { line, col } = lines.linePos(problem.pos[0]);
-    throw unreadable(path5, firstLine(problem.message), { line, column: col });
+    throw unreadableError(path5, firstLine(problem.message), { line, column: col });
   }
   clearPlaceholders(document);
   return { path: path5, document, lines };
@@ -41094,7 +41113,7 @@ function clearPlaceholders(document) {
     }
   });
 }
-function validate2(source) {
+function validateSettings(source) {
   const result = safeParse(settingsSchema, toData(source));
   if (result.success) return result.data;
   throw settingsProblem(source, result.error.issues);
@@ -41103,12 +41122,12 @@ function toData(source) {
   try {
     return source.document.toJS({ maxAliasCount: maxAliases });
   } catch (error) {
-    if (error instanceof ReferenceError) throw unreadable(source.path, firstLine(error.message));
-    if (error instanceof RangeError) throw unreadable(source.path, "its values are nested too deeply");
+    if (error instanceof ReferenceError) throw unreadableError(source.path, firstLine(error.message));
+    if (error instanceof RangeError) throw unreadableError(source.path, "its values are nested too deeply");
     throw error;
   }
 }
-function unreadable(path5, reason, place = {}) {
+function unreadableError(path5, reason, place = {}) {
   return new UserError(`Cannot read ${path5}: ${reason}`, {
     code: "settings_invalid",
     location: { file: path5, ...place }
@@ -41117,157 +41136,8 @@ function unreadable(path5, reason, place = {}) {
 function firstLine(message) {
   return message.split("\n", 1)[0] ?? message;
 }
-async function completeCluster(source, name3, raw, files, options2) {
-  const config5 = toSources(source, name3, raw);
-  const wrongRule = findWrongRule(raw.permissions ?? []);
-  if (wrongRule !== void 0) {
-    const { index, message, hint } = wrongRule;
-    throw settingsError(source, { path: ["clusters", name3, "permissions", index], message, hint });
-  }
-  const { nodesFrom = files } = options2;
-  const nodes3 = raw.nodes === void 0 ? await findNodes(source, name3, config5, nodesFrom, options2) : listNodes(raw.nodes, source);
-  if (raw.nodes !== void 0 && nodes3.length === 0) {
-    throw settingsError(source, { path: ["clusters", name3, "nodes"], message: "must list at least one node" });
-  }
-  if (config5.versions) checkListedNodes(source, name3, nodes3);
-  if (raw.nodes !== void 0) checkOptionalWorkers(source, name3, raw.operations, nodes3);
-  const patched = nodes3.find(({ patches: patches2 }) => patches2 !== void 0);
-  const layout = layoutOf(config5).setting;
-  if (patched !== void 0 && !isUsedBy(layout, "patches")) {
-    const path5 = ["clusters", name3, "nodes", patched.name, "patches"];
-    throw settingsError(source, { path: path5, message: `can't be used together with ${layout}`, atKey: true });
-  }
-  let defaultBranchNodes = nodes3;
-  if (raw.nodes === void 0 && nodesFrom !== files) {
-    defaultBranchNodes = (await discoverNodes(config5, files, options2)).nodes;
-  }
-  const { after, soak, versions: _, ...others } = raw;
-  return {
-    name: name3,
-    ...others,
-    config: config5,
-    nodes: nodes3,
-    defaultBranchNodes,
-    findsNodes: raw.nodes === void 0,
-    factory: (raw.factory ?? "https://factory.talos.dev").replace(/(?<!\/)\/+$/, ""),
-    secrets: toSecrets(raw.secrets ?? {}),
-    checks: await toChecks(source, name3, raw.checks),
-    jobs: raw.jobs && await Promise.all(requireValidJobs(source, name3, raw.jobs).map((job2) => readJob(job2, files, options2))),
-    notifications: toNotifications(raw.notifications),
-    approvals: { change: "environment", destroy: "environment", ...raw.approvals },
-    onMerge: raw.onMerge ?? "plan",
-    dashboard: raw.dashboard ?? true,
-    after: typeof after === "string" ? [after] : after,
-    soakSeconds: durationSeconds(soak ?? ""),
-    permissions: toPermissions(raw.permissions),
-    snapshots: { recipients: [], beforeControlPlanes: true, ...raw.snapshots },
-    operations: toOperations(raw.operations),
-    windows: raw.windows ?? []
-  };
-}
-function checkOptionalWorkers(source, cluster3, operations2, nodes3) {
-  for (const key of ["exclude", "mayBeOff"]) {
-    for (const [index, selector2] of (operations2?.[key] ?? []).entries()) {
-      const problem = findWrongSelector(cluster3, nodes3, selector2);
-      if (problem) throw settingsError(source, { path: ["clusters", cluster3, "operations", key, index], ...problem });
-    }
-  }
-}
-function checkListedNodes(source, cluster3, nodes3) {
-  for (const node3 of nodes3) {
-    const missing2 = ["role", "address"].find((key) => node3[key] === void 0);
-    if (missing2 === void 0) continue;
-    const hint = "A cluster without configs needs the role and the address of each node.";
-    throw settingsError(source, {
-      path: ["clusters", cluster3, "nodes", node3.name, missing2],
-      message: "is missing",
-      hint
-    });
-  }
-}
-function toSources(source, name3, cluster3) {
-  const raw = cluster3.config ?? {};
-  const { patches: patches2 = [], topf: topf2, talhelper: talhelper2, generate: generate2, base: base2 = topf2 ?? talhelper2 ?? generate2?.secretsBundle } = raw;
-  if (base2 !== void 0 && cluster3.versions !== void 0) {
-    const hint = "The configs already contain the versions. Remove versions, or remove config.";
-    const message = "can't be used together with configs";
-    throw settingsError(source, { path: ["clusters", name3, "versions"], message, hint, atKey: true });
-  }
-  const versions2 = base2 === void 0 ? cluster3.versions ?? {} : void 0;
-  checkConfigKeys(source, name3, Object.keys(raw), layoutOf({ ...raw, versions: versions2 }).setting);
-  return {
-    variables: {},
-    definitions: {},
-    ...raw,
-    ...versions2 && { versions: versions2 },
-    base: base2 ?? (versions2?.talos ?? versions2?.kubernetes)?.file ?? source.path,
-    roleNames: { controlplane: "controlplane", worker: "worker", ...raw.roleNames },
-    patches: patches2.map((patch) => toLayer(patch, source))
-  };
-}
-function checkConfigKeys(source, name3, keys, layout) {
-  const unused = keys.find((key) => !isUsedBy(layout, key));
-  if (unused === void 0) return;
-  const path5 = ["clusters", name3, "config"];
-  if (layout === "versions") {
-    const hint = `Set base, topf, talhelper or generate, or remove ${unused}.`;
-    throw settingsError(source, { path: [...path5, "base"], message: "is missing", hint });
-  }
-  throw settingsError(source, {
-    path: [...path5, unused],
-    message: `can't be used together with ${layout}`,
-    atKey: true
-  });
-}
-var settingsWithNodeList = ["secretsBundle", "envFiles", "variables", "todo"];
-var settingsForSchematic = ["schematic", "roleNames", "variables", "definitions", "definitionFiles", "strict"];
-function isUsedBy(layout, key) {
-  if (layout === "versions") return key === "todo" || settingsForSchematic.includes(key);
-  if (layout === "topf" || layout === "talhelper") return key === layout || settingsWithNodeList.includes(key);
-  if (key === "base") return layout === "base";
-  return key !== "secretsBundle";
-}
-function toLayer(patch, source) {
-  if (typeof patch !== "string") return { path: source.path, optional: false, inline: patch.inline };
-  return patch.endsWith("?") ? { path: patch.slice(0, -1), optional: true } : { path: patch, optional: false };
-}
-function listNodes(raw, source) {
-  return Object.entries(raw).map(([name3, node3]) => {
-    const { patches: patches2, ...settings } = node3 ?? {};
-    const entry = { name: name3, variables: {}, ...settings };
-    return patches2 === void 0 ? entry : { ...entry, patches: patches2.map((patch) => toLayer(patch, source)) };
-  });
-}
-async function findNodes(source, cluster3, config5, files, options2) {
-  if (config5.versions && config5.todo?.length) return [];
-  const place = ["clusters", cluster3, "config", "patches"];
-  const patterns = config5.patches.map((patch) => patch.path).filter((path5) => path5.includes("{node}"));
-  if (patterns.length === 0 && !layoutOf(config5).hasNodeList) {
-    throw settingsError(source, {
-      path: ["clusters", cluster3],
-      message: "has no nodes",
-      hint: config5.versions ? "List them as nodes, each with its role and address." : "List them as nodes, or use a patch path with {node}, such as talos/nodes/{node}.yaml.j2.",
-      atKey: true
-    });
-  }
-  const { nodes: nodes3, ambiguous: ambiguous2, problem } = await discoverNodes(config5, files, options2);
-  if (problem !== void 0) throw problem;
-  const [twice] = ambiguous2;
-  if (twice !== void 0) {
-    const message = `finds node ${twice.name} twice: ${twice.paths.join(", ")}`;
-    throw settingsError(source, { path: place, message, hint: "Remove one of the files, or list the nodes." });
-  }
-  if (nodes3.length === 0) {
-    const message = `finds no node: no file matches ${patterns.join(" or ")}`;
-    throw settingsError(source, { path: place, message, hint: movedFileHint });
-  }
-  return nodes3;
-}
-function toSecrets({ akeyless, ...others }) {
-  const secrets2 = { commands: {}, ...others };
-  if (akeyless === void 0) return secrets2;
-  return { ...secrets2, akeyless: { gateway: "https://api.akeyless.io", ...akeyless } };
-}
+
+// src/desired/settings/to-checks.ts
 async function toChecks(source, cluster3, raw = []) {
   if (raw.length === 0) return [];
   const { parseExpression: parseExpression2 } = await Promise.resolve().then(() => (init_check_expression(), check_expression_exports));
@@ -41298,6 +41168,187 @@ async function toChecks(source, cluster3, raw = []) {
     return check2;
   });
 }
+function describePosition(line, column) {
+  if (column === void 0) return "";
+  if (line === 1) return ` (column ${column} of the expression)`;
+  return ` (line ${line}, column ${column} of the expression)`;
+}
+
+// src/desired/settings/to-sources.ts
+function toSources(source, name2, cluster3) {
+  const raw = cluster3.config ?? {};
+  const { patches: patches2 = [], topf: topf2, talhelper: talhelper2, generate: generate2 } = raw;
+  const base = raw.base ?? topf2 ?? talhelper2 ?? generate2?.secretsBundle;
+  if (base !== void 0 && cluster3.versions !== void 0) {
+    const hint = "The configs already contain the versions. Remove versions, or remove config.";
+    const message = "can't be used together with configs";
+    throw settingsError(source, { path: ["clusters", name2, "versions"], message, hint, atKey: true });
+  }
+  const versions2 = base === void 0 ? cluster3.versions ?? {} : void 0;
+  checkConfigKeys(source, name2, Object.keys(raw), layoutOf({ ...raw, versions: versions2 }).setting);
+  return {
+    variables: {},
+    definitions: {},
+    ...raw,
+    ...versions2 && { versions: versions2 },
+    base: base ?? (versions2?.talos ?? versions2?.kubernetes)?.file ?? source.path,
+    roleNames: { controlplane: "controlplane", worker: "worker", ...raw.roleNames },
+    patches: patches2.map((patch) => toLayer(patch, source))
+  };
+}
+function checkConfigKeys(source, name2, keys, layout) {
+  const unused = keys.find((key) => !isUsedBy(layout, key));
+  if (unused === void 0) return;
+  const path5 = ["clusters", name2, "config"];
+  if (layout === "versions") {
+    const hint = `Set base, topf, talhelper or generate, or remove ${unused}.`;
+    throw settingsError(source, { path: [...path5, "base"], message: "is missing", hint });
+  }
+  throw settingsError(source, {
+    path: [...path5, unused],
+    message: `can't be used together with ${layout}`,
+    atKey: true
+  });
+}
+var settingsWithNodeList = ["secretsBundle", "envFiles", "variables", "todo"];
+var settingsForSchematic = ["schematic", "roleNames", "variables", "definitions", "definitionFiles", "strict"];
+function isUsedBy(layout, key) {
+  if (layout === "versions") return key === "todo" || settingsForSchematic.includes(key);
+  if (layout === "topf" || layout === "talhelper") return key === layout || settingsWithNodeList.includes(key);
+  if (key === "base") return layout === "base";
+  return key !== "secretsBundle";
+}
+function toLayer(patch, source) {
+  if (typeof patch !== "string") return { path: source.path, optional: false, inline: patch.inline };
+  return patch.endsWith("?") ? { path: patch.slice(0, -1), optional: true } : { path: patch, optional: false };
+}
+
+// src/desired/settings/read-settings.ts
+async function readSettings(files, options2 = {}) {
+  const path5 = options2.path ?? defaultSettingsPath;
+  const text3 = await files.read(path5, options2);
+  if (text3 === void 0) {
+    throw new UserError(`Cannot find the settings: there is no ${path5}`, {
+      code: "settings_missing",
+      hint: "Run talos-chatops init in the repository to create the file. diff --base main works without it.",
+      location: { file: path5 }
+    });
+  }
+  const source = parseSettingsYaml(path5, text3);
+  const raw = validateSettings(source);
+  const clusters = [];
+  for (const [name2, cluster3] of Object.entries(raw.clusters)) {
+    clusters.push(await completeCluster(source, name2, cluster3, files, options2));
+  }
+  if (clusters.length === 0)
+    throw settingsError(source, { path: ["clusters"], message: "must list at least one cluster" });
+  checkOrder(source, clusters);
+  if (raw.bot === void 0) return { path: path5, clusters: withNeighbors(clusters) };
+  return { path: path5, clusters: withNeighbors(clusters), bot: toBot(raw.bot) };
+}
+async function completeCluster(source, name2, raw, trustedFiles, options2) {
+  const config5 = toSources(source, name2, raw);
+  const wrongRule = findWrongRule(raw.permissions ?? []);
+  if (wrongRule !== void 0) {
+    const { index, message, hint } = wrongRule;
+    throw settingsError(source, { path: ["clusters", name2, "permissions", index], message, hint });
+  }
+  const { nodesFrom = trustedFiles } = options2;
+  const findsNodes = raw.nodes === void 0;
+  const nodes2 = raw.nodes ? listNodes(raw.nodes, source) : await findNodes(source, name2, config5, nodesFrom, options2);
+  if (!findsNodes && nodes2.length === 0) {
+    throw settingsError(source, { path: ["clusters", name2, "nodes"], message: "must list at least one node" });
+  }
+  if (config5.versions) requireRolesAndAddresses(source, name2, nodes2);
+  if (!findsNodes) checkOptionalWorkers(source, name2, raw.operations, nodes2);
+  const patched = nodes2.find(({ patches: patches2 }) => patches2 !== void 0);
+  const layout = layoutOf(config5).setting;
+  if (patched !== void 0 && !isUsedBy(layout, "patches")) {
+    const path5 = ["clusters", name2, "nodes", patched.name, "patches"];
+    throw settingsError(source, { path: path5, message: `can't be used together with ${layout}`, atKey: true });
+  }
+  let defaultBranchNodes = nodes2;
+  if (findsNodes && nodesFrom !== trustedFiles) {
+    defaultBranchNodes = (await discoverNodes(config5, trustedFiles, options2)).nodes;
+  }
+  const { after, soak, versions: _, ...others } = raw;
+  return {
+    name: name2,
+    ...others,
+    config: config5,
+    nodes: nodes2,
+    defaultBranchNodes,
+    findsNodes,
+    factory: (raw.factory ?? "https://factory.talos.dev").replace(/(?<!\/)\/+$/, ""),
+    secrets: toSecrets(raw.secrets ?? {}),
+    checks: await toChecks(source, name2, raw.checks),
+    jobs: raw.jobs && await Promise.all(requireValidJobs(source, name2, raw.jobs).map((job2) => readJob(job2, trustedFiles, options2))),
+    notifications: toNotifications(raw.notifications),
+    approvals: { change: "environment", destroy: "environment", ...raw.approvals },
+    onMerge: raw.onMerge ?? "plan",
+    dashboard: raw.dashboard ?? true,
+    after: typeof after === "string" ? [after] : after,
+    soakSeconds: durationSeconds(soak ?? ""),
+    permissions: toPermissions(raw.permissions),
+    snapshots: { recipients: [], beforeControlPlanes: true, ...raw.snapshots },
+    operations: toOperations(raw.operations),
+    windows: raw.windows ?? []
+  };
+}
+function checkOptionalWorkers(source, cluster3, operations2, nodes2) {
+  for (const key of ["exclude", "mayBeOff"]) {
+    for (const [index, selector2] of (operations2?.[key] ?? []).entries()) {
+      const problem = findWrongSelector(cluster3, nodes2, selector2);
+      if (problem) throw settingsError(source, { path: ["clusters", cluster3, "operations", key, index], ...problem });
+    }
+  }
+}
+function requireRolesAndAddresses(source, cluster3, nodes2) {
+  for (const node3 of nodes2) {
+    const missing = ["role", "address"].find((key) => node3[key] === void 0);
+    if (missing === void 0) continue;
+    const path5 = ["clusters", cluster3, "nodes", node3.name, missing];
+    const hint = "A cluster without configs needs the role and the address of each node.";
+    throw settingsError(source, { path: path5, message: "is missing", hint });
+  }
+}
+function listNodes(raw, source) {
+  return Object.entries(raw).map(([name2, node3]) => {
+    const { patches: patches2, ...settings } = node3 ?? {};
+    const entry = { name: name2, variables: {}, ...settings };
+    return patches2 === void 0 ? entry : { ...entry, patches: patches2.map((patch) => toLayer(patch, source)) };
+  });
+}
+async function findNodes(source, cluster3, config5, files, options2) {
+  if (config5.versions && config5.todo?.length) return [];
+  const place = ["clusters", cluster3, "config", "patches"];
+  const patterns = config5.patches.map((patch) => patch.path).filter((path5) => path5.includes("{node}"));
+  if (patterns.length === 0 && !layoutOf(config5).hasNodeList) {
+    throw settingsError(source, {
+      path: ["clusters", cluster3],
+      message: "has no nodes",
+      hint: config5.versions ? "List them as nodes, each with its role and address." : "List them as nodes, or use a patch path with {node}, such as talos/nodes/{node}.yaml.j2.",
+      atKey: true
+    });
+  }
+  const { nodes: nodes2, ambiguous: ambiguous2, problem } = await discoverNodes(config5, files, options2);
+  if (problem !== void 0) throw problem;
+  const [duplicate] = ambiguous2;
+  if (duplicate !== void 0) {
+    const message = `finds node ${duplicate.name} twice: ${duplicate.paths.join(", ")}`;
+    throw settingsError(source, { path: place, message, hint: "Remove one of the files, or list the nodes." });
+  }
+  if (nodes2.length === 0) {
+    const message = `finds no node: no file matches ${patterns.join(" or ")}`;
+    throw settingsError(source, { path: place, message, hint: movedFileHint });
+  }
+  return nodes2;
+}
+function toSecrets({ akeyless, ...others }) {
+  const secrets2 = { commands: {}, ...others };
+  if (akeyless === void 0) return secrets2;
+  return { ...secrets2, akeyless: { gateway: "https://api.akeyless.io", ...akeyless } };
+}
 function requireValidJobs(source, cluster3, jobs) {
   const index = jobs.findIndex(({ when, guards: guards2 }) => guards2 !== void 0 && when !== "check");
   if (index < 0) return jobs;
@@ -41307,11 +41358,6 @@ function requireValidJobs(source, cluster3, jobs) {
 async function readJob({ file, when, timeout = "", guards: guards2 }, files, { signal }) {
   const text3 = await files.read(file, { signal });
   return { file, when, timeoutSeconds: durationSeconds(timeout) ?? 600, guards: guards2, text: text3 };
-}
-function describePosition(line, column) {
-  if (column === void 0) return "";
-  if (line === 1) return ` (column ${column} of the expression)`;
-  return ` (line ${line}, column ${column} of the expression)`;
 }
 
 // src/bot/github/repository.ts
@@ -41355,10 +41401,10 @@ async function readPullRequest(github, number2, options2) {
   return describePullRequest(data);
 }
 function describePullRequest(data) {
-  const { number: number2, state, head, base: base2, merged_at: at2, merged_by: by } = data;
-  const pull = { number: number2, open: state === "open", headSha: head.sha, headRef: head.ref, baseSha: base2.sha };
-  const isMergedIntoDefault = at2 !== null && base2.ref === base2.repo.default_branch;
-  if (!isMergedIntoDefault) return { ...pull, otherBase: otherBaseOf(base2), fork: isFork(head.repo?.id, base2.repo.id) };
+  const { number: number2, state, head, base, merged_at: at2, merged_by: by } = data;
+  const pull = { number: number2, open: state === "open", headSha: head.sha, headRef: head.ref, baseSha: base.sha };
+  const isMergedIntoDefault = at2 !== null && base.ref === base.repo.default_branch;
+  if (!isMergedIntoDefault) return { ...pull, otherBase: otherBaseOf(base), fork: isFork(head.repo?.id, base.repo.id) };
   const merger = { login: by?.login ?? "ghost", id: by?.id ?? 0 };
   return { ...pull, fork: false, merged: { by: merger, at: at2, isAutomatic: Boolean(data.auto_merge) } };
 }
@@ -41386,8 +41432,8 @@ function formatRequestId({ kind, id: id2 }) {
   return kind === "label" ? `label-${id2}` : String(id2);
 }
 function parseRequestId(text3) {
-  const [, prefix3, digits] = /^(label-)?([1-9]\d{0,14})$/.exec(text3) ?? [];
-  return digits === void 0 ? void 0 : { kind: prefix3 ? "label" : "comment", id: Number(digits) };
+  const [, prefix2, digits] = /^(label-)?([1-9]\d{0,14})$/.exec(text3) ?? [];
+  return digits === void 0 ? void 0 : { kind: prefix2 ? "label" : "comment", id: Number(digits) };
 }
 function requestIdInTitle(title) {
   return /(?<![\w-])request ((?:label-)?\d+)(?![\w-])/.exec(title)?.[1];
@@ -41865,13 +41911,13 @@ var BASE91_INVERSE = /* @__PURE__ */ (() => {
   return table2;
 })();
 function decodeTrieDict(input, resultLength, atomCount, dict1AtomCount, ngramCount, dictSize) {
-  const base2 = 91;
+  const base = 91;
   const inputLength = input.length;
-  const twoCharBias = dictSize * (base2 - 1);
+  const twoCharBias = dictSize * (base - 1);
   let pos = 0;
   const readSlotCode = () => {
     const c12 = BASE91_INVERSE[input.charCodeAt(pos++)];
-    return c12 < dictSize ? c12 : c12 * base2 - twoCharBias + BASE91_INVERSE[input.charCodeAt(pos++)];
+    return c12 < dictSize ? c12 : c12 * base - twoCharBias + BASE91_INVERSE[input.charCodeAt(pos++)];
   };
   const dict2AtomCount = atomCount - dict1AtomCount;
   const slotCount = atomCount + ngramCount;
@@ -41896,7 +41942,7 @@ function decodeTrieDict(input, resultLength, atomCount, dict1AtomCount, ngramCou
       } else {
         const next = BASE91_INVERSE[input.charCodeAt(pos++)];
         previous += 89 + // eslint-disable-next-line unicorn/prefer-minimal-ternary -- branches read a different number of side-effecting input bytes
-        (next < 90 ? next * base2 + BASE91_INVERSE[input.charCodeAt(pos++)] : BASE91_INVERSE[input.charCodeAt(pos++)] * 8281 + BASE91_INVERSE[input.charCodeAt(pos++)] * base2 + BASE91_INVERSE[input.charCodeAt(pos++)]);
+        (next < 90 ? next * base + BASE91_INVERSE[input.charCodeAt(pos++)] : BASE91_INVERSE[input.charCodeAt(pos++)] * 8281 + BASE91_INVERSE[input.charCodeAt(pos++)] * base + BASE91_INVERSE[input.charCodeAt(pos++)]);
         single[slot++] = previous;
       }
     }
@@ -41943,7 +41989,7 @@ function decodeTrieDict(input, resultLength, atomCount, dict1AtomCount, ngramCou
   while (pos < inputLength) {
     let slot = BASE91_INVERSE[input.charCodeAt(pos++)];
     if (slot >= dictSize) {
-      slot = slot * base2 - twoCharBias + BASE91_INVERSE[input.charCodeAt(pos++)];
+      slot = slot * base - twoCharBias + BASE91_INVERSE[input.charCodeAt(pos++)];
     }
     const value = single[slot];
     if (value < 0) {
@@ -42390,7 +42436,7 @@ var REBuilder = class {
     return this.cache.mailto_validator ??= new RegExp(`${this.get_mail_name().source}@${this.get_mail_host().source}`, "iy");
   }
   get_schema_names() {
-    return this.cache.schema_names ??= new RegExp((this.opts.schema_names || []).map((name3) => this.escapeRE(name3)).join("|"));
+    return this.cache.schema_names ??= new RegExp((this.opts.schema_names || []).map((name2) => this.escapeRE(name2)).join("|"));
   }
   get_schema_search() {
     return this.cache.schema_search ??= new RegExp(`(^|(?!_)(?:[><\uFF5C]|${this.src_ZPCc}))(${this.get_schema_names().source})`, "ig");
@@ -42442,8 +42488,8 @@ function unpackTlds() {
   const result = tlds_default.split("|");
   tlds_2ch.split("|").forEach((item) => {
     const sep2 = item.indexOf(":");
-    const prefix3 = item.slice(0, sep2);
-    for (const suffix of item.slice(sep2 + 1)) result.push(prefix3 + suffix);
+    const prefix2 = item.slice(0, sep2);
+    for (const suffix of item.slice(sep2 + 1)) result.push(prefix2 + suffix);
   });
   return result;
 }
@@ -42593,8 +42639,8 @@ var LinkifyIt = class {
         const mailNameRe = this.re.get_mail_name_validator();
         mailHostRe.lastIndex = 0;
         while ((m = mailHostRe.exec(text3)) !== null) {
-          const name3 = text3.slice(Math.max(0, m.index - 65), m.index);
-          if (mailNameRe.test(name3)) return true;
+          const name2 = text3.slice(Math.max(0, m.index - 65), m.index);
+          if (mailNameRe.test(name2)) return true;
         }
       }
     }
@@ -42653,11 +42699,11 @@ var LinkifyIt = class {
             fuzzyEmailCandidate = void 0;
             break;
           }
-          const name3 = mailNameRe.exec(text3.slice(Math.max(0, m.index - 65), m.index));
-          if (!name3) continue;
+          const name2 = mailNameRe.exec(text3.slice(Math.max(0, m.index - 65), m.index));
+          if (!name2) continue;
           fuzzyEmailCandidate = {
             schema: "mailto:",
-            index: m.index - name3[1].length,
+            index: m.index - name2[1].length,
             lastIndex: m.index + m[0].length
           };
           if (fuzzyEmailCandidate.index >= pos) break;
@@ -42704,14 +42750,14 @@ var LinkifyIt = class {
           continue;
         }
         if (fuzzyCandidate && schemaPrefix.index > fuzzyCandidate.index) break;
-        const prefix3 = schemaPrefix;
+        const prefix2 = schemaPrefix;
         schemaPrefix = void 0;
-        const len = this.testSchemaAt(text3, prefix3.schema, prefix3.lastIndex);
+        const len = this.testSchemaAt(text3, prefix2.schema, prefix2.lastIndex);
         if (len) {
           schemaCandidate = {
-            schema: prefix3.schema,
-            index: prefix3.index,
-            lastIndex: prefix3.lastIndex + len
+            schema: prefix2.schema,
+            index: prefix2.index,
+            lastIndex: prefix2.lastIndex + len
           };
           break;
         }
@@ -42787,8 +42833,8 @@ var import_punycode = __toESM(require_punycode(), 1);
 var __defProp2 = Object.defineProperty;
 var __exportAll = (all, no_symbols) => {
   let target = {};
-  for (var name3 in all) __defProp2(target, name3, {
-    get: all[name3],
+  for (var name2 in all) __defProp2(target, name2, {
+    get: all[name2],
     enumerable: true
   });
   if (!no_symbols) __defProp2(target, Symbol.toStringTag, { value: "Module" });
@@ -42847,9 +42893,9 @@ function fromCodePoint(c) {
 var UNESCAPE_MD_RE = /\\([!"#$%&'()*+,\-./:;<=>?@[\\\]^_`{|}~])/g;
 var UNESCAPE_ALL_RE = new RegExp(`${UNESCAPE_MD_RE.source}|${/&([a-z#][a-z0-9]{1,31});/gi.source}`, "gi");
 var DIGITAL_ENTITY_TEST_RE = /^#((?:x[a-f0-9]{1,8}|[0-9]{1,8}))$/i;
-function replaceEntityPattern(match, name3) {
-  if (name3.charCodeAt(0) === 35 && DIGITAL_ENTITY_TEST_RE.test(name3)) {
-    const code2 = name3[1].toLowerCase() === "x" ? parseInt(name3.slice(2), 16) : parseInt(name3.slice(1), 10);
+function replaceEntityPattern(match, name2) {
+  if (name2.charCodeAt(0) === 35 && DIGITAL_ENTITY_TEST_RE.test(name2)) {
+    const code2 = name2[1].toLowerCase() === "x" ? parseInt(name2.slice(2), 16) : parseInt(name2.slice(1), 10);
     if (isValidEntityCode(code2)) return fromCodePoint(code2);
     return match;
   }
@@ -43137,7 +43183,7 @@ function _defineProperty(e, r, t) {
   }) : e[r] = t, e;
 }
 var Token = class {
-  constructor(type, tag, nesting) {
+  constructor(type, tag2, nesting) {
     _defineProperty(
       this,
       /**
@@ -43210,7 +43256,7 @@ var Token = class {
       false
     );
     this.type = type;
-    this.tag = tag;
+    this.tag = tag2;
     this.attrs = null;
     this.nesting = nesting;
     this.meta = null;
@@ -43218,10 +43264,10 @@ var Token = class {
   /**
   * Search attribute index by name.
   */
-  attrIndex(name3) {
+  attrIndex(name2) {
     if (!this.attrs) return -1;
     const attrs = this.attrs;
-    for (let i = 0, len = attrs.length; i < len; i++) if (attrs[i][0] === name3) return i;
+    for (let i = 0, len = attrs.length; i < len; i++) if (attrs[i][0] === name2) return i;
     return -1;
   }
   /**
@@ -43234,17 +43280,17 @@ var Token = class {
   /**
   * Set `name` attribute to `value`. Override old value if exists.
   */
-  attrSet(name3, value) {
-    const idx = this.attrIndex(name3);
-    const attrData = [name3, value];
+  attrSet(name2, value) {
+    const idx = this.attrIndex(name2);
+    const attrData = [name2, value];
     if (idx < 0) this.attrPush(attrData);
     else this.attrs[idx] = attrData;
   }
   /**
   * Get the value of attribute `name`, or null if it does not exist.
   */
-  attrGet(name3) {
-    const idx = this.attrIndex(name3);
+  attrGet(name2) {
+    const idx = this.attrIndex(name2);
     let value = null;
     if (idx >= 0) value = this.attrs[idx][1];
     return value;
@@ -43253,9 +43299,9 @@ var Token = class {
   * Join value to existing attribute via space. Or create new attribute if not
   * exists. Useful to operate with token classes.
   */
-  attrJoin(name3, value) {
-    const idx = this.attrIndex(name3);
-    if (idx < 0) this.attrPush([name3, value]);
+  attrJoin(name2, value) {
+    const idx = this.attrIndex(name2);
+    if (idx < 0) this.attrPush([name2, value]);
     else this.attrs[idx][1] = `${this.attrs[idx][1]} ${value}`;
   }
 };
@@ -43275,8 +43321,8 @@ var Ruler = class {
     );
   }
   /** @internal */
-  __find__(name3) {
-    for (let i = 0; i < this.__rules__.length; i++) if (this.__rules__[i].name === name3) return i;
+  __find__(name2) {
+    for (let i = 0; i < this.__rules__.length; i++) if (this.__rules__[i].name === name2) return i;
     return -1;
   }
   /** @internal */
@@ -43314,9 +43360,9 @@ var Ruler = class {
   * });
   * ```
   */
-  at(name3, fn, options2 = {}) {
-    const index = this.__find__(name3);
-    if (index === -1) throw new Error(`Parser rule not found: ${name3}`);
+  at(name2, fn, options2 = {}) {
+    const index = this.__find__(name2);
+    if (index === -1) throw new Error(`Parser rule not found: ${name2}`);
     this.__rules__[index].fn = fn;
     this.__rules__[index].alt = options2.alt || [];
     this.__cache__ = null;
@@ -43405,14 +43451,14 @@ var Ruler = class {
   enable(list4, ignoreInvalid = false) {
     if (!Array.isArray(list4)) list4 = [list4];
     const result = [];
-    list4.forEach((name3) => {
-      const idx = this.__find__(name3);
+    list4.forEach((name2) => {
+      const idx = this.__find__(name2);
       if (idx < 0) {
         if (ignoreInvalid) return;
-        throw new Error(`Rules manager: invalid rule name ${name3}`);
+        throw new Error(`Rules manager: invalid rule name ${name2}`);
       }
       this.__rules__[idx].enabled = true;
-      result.push(name3);
+      result.push(name2);
     });
     this.__cache__ = null;
     return result;
@@ -43441,14 +43487,14 @@ var Ruler = class {
   disable(list4, ignoreInvalid = false) {
     if (!Array.isArray(list4)) list4 = [list4];
     const result = [];
-    list4.forEach((name3) => {
-      const idx = this.__find__(name3);
+    list4.forEach((name2) => {
+      const idx = this.__find__(name2);
       if (idx < 0) {
         if (ignoreInvalid) return;
-        throw new Error(`Rules manager: invalid rule name ${name3}`);
+        throw new Error(`Rules manager: invalid rule name ${name2}`);
       }
       this.__rules__[idx].enabled = false;
-      result.push(name3);
+      result.push(name2);
     });
     this.__cache__ = null;
     return result;
@@ -43725,7 +43771,7 @@ function linkify$1(state) {
       if (currentToken.type === "text" && state.md.linkify.test(currentToken.content)) {
         const text3 = currentToken.content;
         let links = state.md.linkify.match(text3);
-        const nodes3 = [];
+        const nodes2 = [];
         let level = currentToken.level;
         let lastPos = 0;
         if (links.length > 0 && links[0].index === 0 && i > 0 && tokens[i - 1].type === "text_special") links = links.slice(1);
@@ -43742,34 +43788,34 @@ function linkify$1(state) {
             const token2 = new state.Token("text", "", 0);
             token2.content = text3.slice(lastPos, pos);
             token2.level = level;
-            nodes3.push(token2);
+            nodes2.push(token2);
           }
           const token_o = new state.Token("link_open", "a", 1);
           token_o.attrs = [["href", fullUrl]];
           token_o.level = level++;
           token_o.markup = "linkify";
           token_o.info = "auto";
-          nodes3.push(token_o);
+          nodes2.push(token_o);
           const token_t = new state.Token("text", "", 0);
           token_t.content = urlText;
           token_t.level = level;
-          nodes3.push(token_t);
+          nodes2.push(token_t);
           const token_c = new state.Token("link_close", "a", -1);
           token_c.level = --level;
           token_c.markup = "linkify";
           token_c.info = "auto";
-          nodes3.push(token_c);
+          nodes2.push(token_c);
           lastPos = links[ln].lastIndex;
         }
         if (lastPos < text3.length) {
           const token2 = new state.Token("text", "", 0);
           token2.content = text3.slice(lastPos);
           token2.level = level;
-          nodes3.push(token2);
+          nodes2.push(token2);
         }
         replacements.push({
           index: i,
-          nodes: nodes3
+          nodes: nodes2
         });
       }
     }
@@ -43799,8 +43845,8 @@ var SCOPED_ABBR = {
   r: "\xAE",
   tm: "\u2122"
 };
-function replaceFn(match, name3) {
-  return SCOPED_ABBR[name3.toLowerCase()];
+function replaceFn(match, name2) {
+  return SCOPED_ABBR[name2.toLowerCase()];
 }
 function replace_scoped(inlineTokens) {
   let inside_autolink = 0;
@@ -44081,8 +44127,8 @@ var StateBlock = class {
     this.bsCount.push(0);
     this.lineMax = this.bMarks.length - 1;
   }
-  push(type, tag, nesting) {
-    const token2 = new Token(type, tag, nesting);
+  push(type, tag2, nesting) {
+    const token2 = new Token(type, tag2, nesting);
     token2.block = true;
     if (nesting < 0) this.level--;
     token2.level = this.level;
@@ -45162,9 +45208,9 @@ var StateInline = class {
     this.pending = "";
     return token2;
   }
-  push(type, tag, nesting) {
+  push(type, tag2, nesting) {
     if (this.pending) this.pushPending();
-    const token2 = new Token(type, tag, nesting);
+    const token2 = new Token(type, tag2, nesting);
     let token_meta = void 0;
     if (nesting < 0) {
       this.level--;
@@ -45648,7 +45694,7 @@ function link2(state, silent) {
   state.posMax = max;
   return true;
 }
-function image2(state, silent) {
+function image(state, silent) {
   let code2, content, label, pos, ref, res, title, start;
   let href = "";
   const oldPos = state.pos;
@@ -45964,7 +46010,7 @@ var _rules = [
   ["strikethrough", strikethrough_default.tokenize],
   ["emphasis", emphasis_default.tokenize],
   ["link", link2],
-  ["image", image2],
+  ["image", image],
   ["autolink", autolink],
   ["html_inline", html_inline],
   ["entity", entity]
@@ -46355,10 +46401,10 @@ var MarkdownIt = class {
         "core",
         "block",
         "inline"
-      ].forEach((name3) => {
+      ].forEach((name2) => {
         var _components$name;
-        const rules = (_components$name = components2[name3]) === null || _components$name === void 0 ? void 0 : _components$name.rules;
-        if (rules) this[name3].ruler.enableOnly(rules);
+        const rules = (_components$name = components2[name2]) === null || _components$name === void 0 ? void 0 : _components$name.rules;
+        if (rules) this[name2].ruler.enableOnly(rules);
       });
       const rules2 = (_components$inline = components2.inline) === null || _components$inline === void 0 ? void 0 : _components$inline.rules2;
       if (rules2) this.inline.ruler2.enableOnly(rules2);
@@ -46390,7 +46436,7 @@ var MarkdownIt = class {
       result = result.concat(this[chain].ruler.enable(list4, true));
     });
     result = result.concat(this.inline.ruler2.enable(list4, true));
-    const missed = list4.filter((name3) => result.indexOf(name3) < 0);
+    const missed = list4.filter((name2) => result.indexOf(name2) < 0);
     if (missed.length && !ignoreInvalid) throw new Error(`MarkdownIt. Failed to enable unknown rule(s): ${missed}`);
     return this;
   }
@@ -46408,7 +46454,7 @@ var MarkdownIt = class {
       result = result.concat(this[chain].ruler.disable(list4, true));
     });
     result = result.concat(this.inline.ruler2.disable(list4, true));
-    const missed = list4.filter((name3) => result.indexOf(name3) < 0);
+    const missed = list4.filter((name2) => result.indexOf(name2) < 0);
     if (missed.length && !ignoreInvalid) throw new Error(`MarkdownIt. Failed to disable unknown rule(s): ${missed}`);
     return this;
   }
@@ -46491,9 +46537,9 @@ var MarkdownItCallable = callable(MarkdownIt);
 // node_modules/markdown-it-footnote/index.mjs
 function render_footnote_anchor_name(tokens, idx, options2, env) {
   const n = Number(tokens[idx].meta.id + 1).toString();
-  let prefix3 = "";
-  if (typeof env.docId === "string") prefix3 = `-${env.docId}-`;
-  return prefix3 + n;
+  let prefix2 = "";
+  if (typeof env.docId === "string") prefix2 = `-${env.docId}-`;
+  return prefix2 + n;
 }
 function render_footnote_caption(tokens, idx) {
   let n = Number(tokens[idx].meta.id + 1).toString();
@@ -46761,8 +46807,8 @@ function plainDashes(line) {
   return line.replace(/(^|\s)[\u2014\u2013](?=\w)/g, "$1--").replace(/[\u2010\u2011\u2012\u2212]/g, "-");
 }
 var maxTags = 1e3;
-var prose = /* @__PURE__ */ new Set(["b", "div", "em", "i", "ol", "p", "span", "strong", "ul"]);
-var formula = /\$\$[^$]*\$\$/g;
+var proseTags = /* @__PURE__ */ new Set(["b", "div", "em", "i", "ol", "p", "span", "strong", "ul"]);
+var mathBlock = /\$\$[^$]*\$\$/g;
 var markdown = new MarkdownItCallable({ html: true }).use(footnote_plugin).disable(["emphasis", "footnote_inline", "table"]);
 markdown.core.ruler.after("block", "quote_continuations", quoteContinuations);
 markdown.core.ruler.before("text_join", "keep_escapes", keepEscapes);
@@ -46770,17 +46816,18 @@ markdown.validateLink = () => true;
 function visibleCommentText(comment) {
   const html = markdown.render(comment);
   if (html.split("<").length > maxTags) return "";
-  const text3 = (0, import_parse5.parseFragment)(html).childNodes.map(textOf).join("").replace(formula, quote);
+  const text3 = (0, import_parse5.parseFragment)(html).childNodes.map(textOf).join("").replace(mathBlock, toInlineCode);
   const lines = text3.split("\n");
-  const last = lines.findIndex(hasUnparsedTag);
-  return last === -1 ? text3 : lines.slice(0, last + 1).join("\n");
+  const lastVisibleLine = lines.findIndex(hasUnparsedTag);
+  return lastVisibleLine === -1 ? text3 : lines.slice(0, lastVisibleLine + 1).join("\n");
 }
 function quoteContinuations({ src, tokens }) {
   const lines = src.split("\n");
   for (const [index, { type, map: map3 }] of tokens.entries()) {
     const followsContainer = /(blockquote|footnote_reference|list)_close/.test(tokens[index - 1]?.type ?? "");
     if (type !== "paragraph_open" || !followsContainer || !map3) continue;
-    const followsBlankLine = !/[^ \t]/.test(lines[map3[0] - 1] ?? "");
+    const [firstLineIndex] = map3;
+    const followsBlankLine = !/[^ \t]/.test(lines[firstLineIndex - 1] ?? "");
     if (followsBlankLine) continue;
     const inline2 = tokens[index + 1];
     if (inline2) inline2.content = `<q>${inline2.content}</q>`;
@@ -46796,14 +46843,14 @@ function textOf(node3) {
   if (!("tagName" in node3)) return "";
   if (node3.tagName === "br") return "\n";
   const text3 = node3.childNodes.map(textOf).join("");
-  if (node3.attrs.some(({ name: name3 }) => name3 !== "start")) return quote(text3);
+  if (node3.attrs.some(({ name: name2 }) => name2 !== "start")) return toInlineCode(text3);
   if (node3.tagName === "li") return `- ${text3.trimStart()}`;
-  return prose.has(node3.tagName) ? text3 : quote(text3);
+  return proseTags.has(node3.tagName) ? text3 : toInlineCode(text3);
 }
 function hasUnparsedTag(line) {
   return /<[!?a-z]/i.test(line.replace(/`[^`]*`/g, ""));
 }
-function quote(text3) {
+function toInlineCode(text3) {
   return `\`${text3.replaceAll("\n", " ")}\``;
 }
 
@@ -46814,7 +46861,7 @@ init_command_table();
 // src/chatops/format-command.ts
 init_command_table();
 function formatCommand(command2) {
-  const entry = commandTable.find(({ name: name3 }) => name3 === command2.name);
+  const entry = commandTable.find(({ name: name2 }) => name2 === command2.name);
   const fields = { ...command2 };
   const flags = [...entry?.flags ?? [], clusterFlag].flatMap((flag) => formatFlag(flag, fields[flag.field]));
   const pin = command2.planId === void 0 ? command2.commit : `plan-${command2.planId}`;
@@ -46827,34 +46874,34 @@ function formatArguments(entry, fields) {
     return value === void 0 ? [] : [String(value)];
   });
 }
-function formatFlag({ name: name3, value: spec }, value) {
+function formatFlag({ name: name2, value: spec }, value) {
   switch (spec.kind) {
     case "switch":
-      return value === spec.sets ? [`--${name3}`] : [];
+      return value === spec.sets ? [`--${name2}`] : [];
     case "choice":
-      return value === void 0 || value === spec.fallback ? [] : [`--${name3}`, String(value)];
+      return value === void 0 || value === spec.fallback ? [] : [`--${name2}`, String(value)];
     case "partitions": {
       const labels = Array.isArray(value) ? value.join(",") : "";
-      return labels === "" || labels === spec.fallback.join(",") ? [] : [`--${name3}`, labels];
+      return labels === "" || labels === spec.fallback.join(",") ? [] : [`--${name2}`, labels];
     }
     case "seconds":
-      return value === void 0 ? [] : [`--${name3}`, `${String(value)}s`];
+      return value === void 0 ? [] : [`--${name2}`, `${String(value)}s`];
     case "selector":
-      return Array.isArray(value) ? value.flatMap((selector2) => [`--${name3}`, String(selector2)]) : [];
+      return Array.isArray(value) ? value.flatMap((selector2) => [`--${name2}`, String(selector2)]) : [];
     case "text":
-      return value === void 0 ? [] : [`--${name3}`, quote2(String(value))];
+      return value === void 0 ? [] : [`--${name2}`, quote(String(value))];
     default:
-      return value === void 0 ? [] : [`--${name3}`, String(value)];
+      return value === void 0 ? [] : [`--${name2}`, String(value)];
   }
 }
-function quote2(text3) {
+function quote(text3) {
   return `"${text3.replace(/["\\]/g, (character) => `\\${character}`)}"`;
 }
 function prefixOf({ sources: sources2 }) {
   return sources2.includes("comment") ? "/talos" : "talos-chatops";
 }
-function usageOf({ name: name3, args, flags }) {
-  const words = [name3, ...args.map(argumentForm)];
+function usageOf({ name: name2, args, flags }) {
+  const words = [name2, ...args.map(argumentForm)];
   if (flags.length > 0) words.push("[flags]");
   return words.join(" ");
 }
@@ -46862,27 +46909,27 @@ function argumentForm({ field: field2, kind, required: required3 }) {
   const what = kind === "nodes" || kind === "stages" ? `${field2}\u2026` : field2;
   return required3 ? `<${what}>` : `[${what}]`;
 }
-function labelName(name3) {
-  return name3.trim().replace(/ +/g, "-");
+function labelName(name2) {
+  return name2.trim().replace(/ +/g, "-");
 }
-function labelForm({ name: name3, args: [arg] }) {
+function labelForm({ name: name2, args: [arg] }) {
   const node3 = arg?.required ? "/<node>" : "[/<node>]";
-  return `talos/${labelName(name3)}${arg === void 0 ? "" : node3}`;
+  return `talos/${labelName(name2)}${arg === void 0 ? "" : node3}`;
 }
 var commitForm = "@<commit>";
 var commitDescription = "run only if this commit is the head (at least 7 characters of its SHA)";
-function flagForm({ name: name3, value }) {
+function flagForm({ name: name2, value }) {
   switch (value.kind) {
     case "switch":
-      return `--${name3}`;
+      return `--${name2}`;
     case "choice":
-      return `--${name3} ${value.choices.join("|")}`;
+      return `--${name2} ${value.choices.join("|")}`;
     case "partitions":
-      return `--${name3} <labels>`;
+      return `--${name2} <labels>`;
     case "seconds":
-      return `--${name3} <duration>`;
+      return `--${name2} <duration>`;
     default:
-      return `--${name3} <${value.kind}>`;
+      return `--${name2} <${value.kind}>`;
   }
 }
 function fallbackOf({ value }) {
@@ -46893,30 +46940,31 @@ function fallbackOf({ value }) {
 // src/chatops/guess-command.ts
 init_nearest_name();
 var maxEdits = 2;
-function guessCommand(word3, commands) {
-  const typed2 = word3.toLowerCase();
-  const isPlausible = (name3) => name3.startsWith(typed2) || isTypoOf(typed2, name3) || spellsSubcommand(typed2, name3);
+function guessCommand(word, commands) {
+  const typed = word.toLowerCase();
+  const isPlausible = (name2) => name2.startsWith(typed) || isTypoOf(typed, name2) || spellsSubcommand(typed, name2);
   const candidates = commands.flatMap(
-    (command2) => [command2.name, ...command2.aliases ?? []].filter(isPlausible).map((name3) => ({ name: name3, reach: reachOf(command2) }))
+    (command2) => [command2.name, ...command2.aliases ?? []].filter(isPlausible).map((name2) => ({ name: name2, impact: impactOf(command2) }))
   );
-  const least = Math.min(reaches.cluster, ...candidates.map(({ reach }) => reach));
-  const names3 = candidates.filter(({ reach }) => reach === least).map(({ name: name3 }) => name3);
-  return nearestName(typed2, names3) ?? names3.find((name3) => spellsSubcommand(typed2, name3));
+  const safe = candidates.filter(({ impact }) => impact < impacts.data);
+  const leastImpact = Math.min(...safe.map(({ impact }) => impact));
+  const names2 = safe.filter(({ impact }) => impact === leastImpact).map(({ name: name2 }) => name2);
+  return nearestName(typed, names2) ?? names2.find((name2) => spellsSubcommand(typed, name2));
 }
-function isTypoOf(typed2, name3) {
-  const [firstWord = name3] = name3.split(" ");
-  return [name3, firstWord].some((meant) => editDistance(typed2, meant, maxEdits + 1) <= maxEdits);
+function isTypoOf(typed, name2) {
+  const [firstWord = name2] = name2.split(" ");
+  return [name2, firstWord].some((meant) => editDistance(typed, meant, maxEdits + 1) <= maxEdits);
 }
-function spellsSubcommand(typed2, name3) {
-  const [, subcommand] = name3.split(" ");
-  return subcommand !== void 0 && (typed2.startsWith(name3) || typed2.startsWith(subcommand));
+function spellsSubcommand(typed, name2) {
+  const [, subcommand] = name2.split(" ");
+  return subcommand !== void 0 && (typed.startsWith(name2) || typed.startsWith(subcommand));
 }
-var reaches = { nothing: 0, nodes: 1, cluster: 2, data: 3 };
-function reachOf({ name: name3, risk = "read", changesAllNodes, installsMachines: installsMachines2 }) {
-  if (risk === "destroy" || installsMachines2) return reaches.data;
-  if (changesAllNodes || name3 === "sync") return reaches.cluster;
-  const changesNothing = risk === "read" || risk === "none" || name3 === "etcd snapshot";
-  return changesNothing ? reaches.nothing : reaches.nodes;
+var impacts = { nothing: 0, nodes: 1, cluster: 2, data: 3 };
+function impactOf({ name: name2, risk = "read", changesAllNodes, installsMachines: installsMachines2 }) {
+  if (risk === "destroy" || installsMachines2) return impacts.data;
+  if (changesAllNodes || name2 === "sync") return impacts.cluster;
+  const changesNothing = risk === "read" || risk === "none" || name2 === "etcd snapshot";
+  return changesNothing ? impacts.nothing : impacts.nodes;
 }
 
 // src/chatops/parse-command.ts
@@ -46927,23 +46975,21 @@ init_nearest_name();
 init_command_table();
 init_parsed_command();
 init_read_value();
-function sortWords(command2, words) {
+function partitionWords(command2, words) {
   const flags = [];
   const args = [];
   const commits = [];
   const rest = [...words];
-  for (let word3 = rest.shift(); word3 !== void 0; word3 = rest.shift()) {
-    if (!isFlag(word3)) {
-      const isCommit2 = !word3.quoted && word3.text.startsWith("@");
-      if (isCommit2) commits.push(word3);
-      else args.push(word3);
+  for (let word = rest.shift(); word !== void 0; word = rest.shift()) {
+    if (!isFlag(word)) {
+      const isCommit2 = !word.quoted && word.text.startsWith("@");
+      if (isCommit2) commits.push(word);
+      else args.push(word);
       continue;
     }
-    const flag = takeFlag(word3, rest, flagsOf(command2));
+    const flag = takeFlag(word, rest, flagsOf(command2));
     const isRepeated = flags.some(({ spec }) => spec === flag.spec);
-    if (isRepeated && !["risks", "selector"].includes(flag.spec.value.kind)) {
-      throw new ParseError("flag_repeated", "Duplicate flag", flag.name);
-    }
+    if (isRepeated && !isRepeatable(flag.spec)) throw new ParseError("flag_repeated", "Duplicate flag", flag.name);
     flags.push(flag);
   }
   return { flags, args, commits };
@@ -46951,28 +46997,29 @@ function sortWords(command2, words) {
 function isFlag({ text: text3, quoted }) {
   return !quoted && text3.startsWith("-");
 }
-function takeFlag(word3, rest, known2) {
-  const { text: text3, offset, length } = word3;
-  const equals = text3.indexOf("=");
-  const typed2 = (equals === -1 ? text3 : text3.slice(0, equals)).replace(/^-+/, "");
-  const name3 = { offset, length: equals === -1 ? length : equals };
-  const spec = known2.find((flag) => flag.name === typed2);
-  if (spec === void 0 || !text3.startsWith("--")) throw unknownFlag(typed2, name3, known2);
+function takeFlag(word, rest, specs) {
+  const { text: text3, offset, length } = word;
+  const equalsIndex = text3.indexOf("=");
+  const typed = (equalsIndex === -1 ? text3 : text3.slice(0, equalsIndex)).replace(/^-+/, "");
+  const name2 = { offset, length: equalsIndex === -1 ? length : equalsIndex };
+  const spec = specs.find((flag) => flag.name === typed);
+  if (spec === void 0 || !text3.startsWith("--")) throw unknownFlag(typed, name2, specs);
   if (spec.value.kind === "switch") {
-    if (equals !== -1) throw new ParseError("value_invalid", `--${spec.name} takes no value`, word3);
-    return { spec, name: name3, value: word3 };
+    if (equalsIndex !== -1) throw new ParseError("value_invalid", `--${spec.name} takes no value`, word);
+    return { spec, name: name2, value: word };
   }
-  const inline2 = { text: text3.slice(equals + 1), offset: offset + equals + 1, length: length - equals - 1 };
-  const value = equals === -1 ? rest.shift() : { ...inline2, quoted: true };
-  if (value !== void 0 && !isFlag(value)) return { spec, name: name3, value };
-  throw new ParseError("value_missing", `--${spec.name} needs a value`, name3, {
+  const valueStart = equalsIndex + 1;
+  const inline2 = { text: text3.slice(valueStart), offset: offset + valueStart, length: length - valueStart };
+  const value = equalsIndex === -1 ? rest.shift() : { ...inline2, quoted: true };
+  if (value !== void 0 && !isFlag(value)) return { spec, name: name2, value };
+  throw new ParseError("value_missing", `--${spec.name} needs a value`, name2, {
     hint: `Write it as ${flagForm(spec)}.`
   });
 }
-function unknownFlag(typed2, span, known2) {
-  const names3 = known2.map(({ name: name3 }) => name3);
-  const nearest = nearestName(typed2, names3);
-  const advice = nearest ? { nearest: `--${nearest}` } : { hint: `Use one of --${names3.join(", --")}.` };
+function unknownFlag(typed, span, specs) {
+  const names2 = specs.map(({ name: name2 }) => name2);
+  const nearest = nearestName(typed, names2);
+  const advice = nearest ? { nearest: `--${nearest}` } : { hint: `Use one of --${names2.join(", --")}.` };
   return new ParseError("flag_unknown", "Unknown flag for this command", span, advice);
 }
 var writeFlags = {
@@ -46980,31 +47027,32 @@ var writeFlags = {
   acceptDowntime: false,
   withoutLock: false
 };
-function readFlags({ flags }, given) {
-  const fields = flags.some(({ field: field2 }) => field2 === "dryRun") ? { ...writeFlags } : {};
+function readFlags({ flags }, parsedFlags) {
+  const isOperation = flags.some(({ field: field2 }) => field2 === "dryRun");
+  const fields = isOperation ? { ...writeFlags } : {};
   for (const { field: field2, value } of flags) {
     if (value.kind === "switch" && !value.optional) fields[field2] = !value.sets;
     else if ("fallback" in value) fields[field2] = value.fallback;
   }
-  for (const flag of given) fields[flag.spec.field] = addValue(flag, fields[flag.spec.field]);
+  for (const flag of parsedFlags) fields[flag.spec.field] = addValue(flag, fields[flag.spec.field]);
   return fields;
 }
 function addValue({ spec, value }, earlier) {
   if (!Array.isArray(earlier)) return readFlagValue(value, spec.value);
   if (spec.value.kind === "risks")
     return readFlagValue({ ...value, text: [...earlier, value.text].join() }, spec.value);
-  const read = readFlagValue(value, spec.value);
-  return spec.value.kind === "selector" ? [earlier, read].flat() : read;
+  const newValue = readFlagValue(value, spec.value);
+  return spec.value.kind === "selector" ? [earlier, newValue].flat() : newValue;
 }
-function requireCompatibleFlags(command2, given, fields) {
-  for (const { spec, name: name3 } of given) {
-    if (given.some((other) => other.spec.name === spec.excludes)) {
-      throw new ParseError("flag_conflict", `--${spec.name} and --${spec.excludes} can't be used together`, name3);
+function requireCompatibleFlags(command2, parsedFlags, fields) {
+  for (const { spec, name: name2 } of parsedFlags) {
+    if (parsedFlags.some((other) => other.spec.name === spec.excludes)) {
+      throw new ParseError("flag_conflict", `--${spec.name} and --${spec.excludes} can't be used together`, name2);
     }
     const condition = command2.flags.find((flag) => flag.name === spec.onlyWith?.flag);
     if (condition && fields[condition.field] !== spec.onlyWith?.value) {
       const needed = `--${condition.name} ${spec.onlyWith?.value}`;
-      throw new ParseError("flag_conflict", `--${spec.name} is only for ${needed}`, name3, { hint: `Add ${needed}.` });
+      throw new ParseError("flag_conflict", `--${spec.name} is only for ${needed}`, name2, { hint: `Add ${needed}.` });
     }
   }
 }
@@ -47014,32 +47062,32 @@ init_read_value();
 
 // src/chatops/split-words.ts
 init_parsed_command();
-var closing = { '"': '"', "'": "'", "\u201C": '\u201D"\u201C', "\u2018": "\u2019'\u2018" };
+var closingQuotesByOpening = { '"': '"', "'": "'", "\u201C": '\u201D"\u201C', "\u2018": "\u2019'\u2018" };
 function splitWords(line) {
   const words = [];
   const token2 = /\S+/g;
   for (let match = token2.exec(line); match !== null; match = token2.exec(line)) {
-    const word3 = readWord(line, match[0], match.index);
-    words.push(word3);
-    token2.lastIndex = word3.offset + word3.length;
+    const word = readWord(line, match[0], match.index);
+    words.push(word);
+    token2.lastIndex = word.offset + word.length;
   }
   return words;
 }
 function readWord(line, token2, offset) {
-  const start = closing[token2.charAt(0)] ? 0 : token2.indexOf("=") + 1;
-  const ends = closing[token2.charAt(start)];
-  if (ends === void 0) return { text: token2, offset, length: token2.length, quoted: false };
-  const { text: text3, end: end2 } = readQuoted(line, offset + start, ends);
+  const quoteIndex = closingQuotesByOpening[token2.charAt(0)] ? 0 : token2.indexOf("=") + 1;
+  const closingQuotes = closingQuotesByOpening[token2.charAt(quoteIndex)];
+  if (closingQuotes === void 0) return { text: token2, offset, length: token2.length, quoted: false };
+  const { text: text3, end: end2 } = readQuoted(line, offset + quoteIndex, closingQuotes);
   if (/\S/.test(line.charAt(end2))) {
     throw new ParseError("quote_open", "A space must follow the closing quote", { offset: end2 - 1, length: 1 });
   }
-  return { text: token2.slice(0, start) + text3, offset, length: end2 - offset, quoted: start === 0 };
+  return { text: token2.slice(0, quoteIndex) + text3, offset, length: end2 - offset, quoted: quoteIndex === 0 };
 }
-function readQuoted(line, start, ends) {
+function readQuoted(line, start, closingQuotes) {
   let text3 = "";
   for (let position = start + 1; position < line.length; position++) {
     const character = line.charAt(position);
-    if (ends.includes(character)) return { text: text3, end: position + 1 };
+    if (closingQuotes.includes(character)) return { text: text3, end: position + 1 };
     if (character === "\\") position++;
     text3 += line.charAt(position);
   }
@@ -47047,13 +47095,13 @@ function readQuoted(line, start, ends) {
 }
 
 // src/chatops/terminal-commands.ts
-var names2 = [
+var names = [
   ...["setup", "uninstall", "migrate", "init", "renew", "doctor"],
   ...["validate", "redact", "completion"]
 ];
-function adviseOnTerminal(name3) {
-  if (!names2.includes(name3)) return void 0;
-  return { message: `${name3} runs only in a terminal`, hint: `Run in a terminal: talos-chatops ${name3}` };
+function adviseOnTerminal(name2) {
+  if (!names.includes(name2)) return void 0;
+  return { message: `${name2} runs only in a terminal`, hint: `Run in a terminal: talos-chatops ${name2}` };
 }
 
 // src/chatops/translate-recipe.ts
@@ -47084,20 +47132,21 @@ var appRecipes = /* @__PURE__ */ new Map([
   ["cnpg", "Keep that recipe, and run it after the bootstrap. It belongs to one app, so it has no stage."],
   ["rook-ceph-external", "Move the objects that its script creates to `bootstrap.resources` in the settings."]
 ]);
-function translateRecipe([name3 = "", ...rest]) {
-  if (name3 === "bootstrap") return translateStages(rest);
+function translateRecipe([name2 = "", ...rest]) {
+  if (name2 === "bootstrap") return translateStages(rest);
   const [first = "", ...others] = rest;
-  if (name3 === "download-image" && /^v\d+\.\d+\.\d+$/.test(first)) return command(name3, "--version", first, ...others);
-  const isInsecure = name3 === "apply-node" && rest.includes("--insecure");
-  const recipe = isInsecure ? ["join"] : nodeRecipes.get(name3);
+  if (name2 === "download-image" && /^v\d+\.\d+\.\d+$/.test(first)) return command(name2, "--version", first, ...others);
+  const isInsecure = name2 === "apply-node" && rest.includes("--insecure");
+  const recipe = isInsecure ? ["join"] : nodeRecipes.get(name2);
   if (recipe === void 0) return void 0;
-  const [ours, ...flags] = recipe;
-  const node3 = first === "" || first.startsWith("-") ? ["<node>"] : [];
-  const given = rest.filter((word3) => !(isInsecure && word3 === "--insecure"));
-  return command(ours, ...node3, ...given, ...given.some((word3) => word3.startsWith("--mode")) ? [] : flags);
+  const [commandName, ...recipeFlags] = recipe;
+  const nodePlaceholder = first === "" || first.startsWith("-") ? ["<node>"] : [];
+  const userWords = rest.filter((word) => !(isInsecure && word === "--insecure"));
+  const hasOwnMode = userWords.some((word) => word.startsWith("--mode"));
+  return command(commandName, ...nodePlaceholder, ...userWords, ...hasOwnMode ? [] : recipeFlags);
 }
 function translateStages(words) {
-  const firstFlag = words.findIndex((word3) => /^[-@]/.test(word3));
+  const firstFlag = words.findIndex((word) => /^[-@]/.test(word));
   const stages = firstFlag === -1 ? words : words.slice(0, firstFlag);
   const [hint] = stages.flatMap((stage) => appRecipes.get(stage) ?? []);
   if (hint !== void 0) return { kind: "none", hint };
@@ -47125,11 +47174,11 @@ function readCommand(all) {
   const words = all[0]?.text === "/talos" ? all.slice(1) : all;
   const [first, second] = words;
   if (first === void 0) return { kind: "command", command: { name: "help" }, selectors: [] };
-  const recipe = adviseOnRecipe(words.map(({ text: text3 }) => text3));
-  if (recipe !== void 0) throw recipeName(first, second, recipe);
+  const recipeHint = adviseOnRecipe(words.map(({ text: text3 }) => text3));
+  if (recipeHint !== void 0) throw justRecipeError(first, second, recipeHint);
   const subcommand = second && findCommand(`${first.text} ${second.text}`);
   const spec = subcommand ?? findCommand(first.text);
-  if (spec === void 0) throw unknownCommand(first, second);
+  if (spec === void 0) throw unknownCommandError(first, second);
   const rest = words.slice(subcommand ? 2 : 1);
   const nameSpan = spanOf(first, subcommand && second);
   return readFields(spec, rest, nameSpan);
@@ -47137,19 +47186,19 @@ function readCommand(all) {
 function adviseOnRecipe(words) {
   const translation = translateRecipe(words);
   if (translation?.kind !== "command") return translation?.hint;
-  const line = translation.words.map((word3) => /\s/.test(word3) ? JSON.stringify(word3) : word3).join(" ");
+  const line = translation.words.map((word) => /\s/.test(word) ? JSON.stringify(word) : word).join(" ");
   return `Run \`${line}\`.`;
 }
-function recipeName(first, second, hint) {
+function justRecipeError(first, second, hint) {
   const span = spanOf(first, findCommand(first.text) && second);
   return new ParseError("command_unknown", "This is a just recipe, not a command", span, { hint });
 }
-function unknownCommand(first, second) {
-  const group = commandTable.filter(({ name: name3 }) => name3.startsWith(`${first.text} `));
+function unknownCommandError(first, second) {
+  const group = commandTable.filter(({ name: name2 }) => name2.startsWith(`${first.text} `));
   if (group.length > 0) {
-    const names3 = group.map(({ name: name3 }) => name3);
-    const nearest2 = second ? guessCommand(`${first.text} ${second.text}`, group) : names3[0];
-    return new ParseError("command_unknown", `Use ${names3.join(" or ")}`, spanOf(first, second), { nearest: nearest2 });
+    const names2 = group.map(({ name: name2 }) => name2);
+    const nearest2 = second ? guessCommand(`${first.text} ${second.text}`, group) : names2[0];
+    return new ParseError("command_unknown", `Use ${names2.join(" or ")}`, spanOf(first, second), { nearest: nearest2 });
   }
   const terminal = adviseOnTerminal(first.text);
   if (terminal !== void 0) return new ParseError("command_unknown", terminal.message, first, terminal);
@@ -47158,7 +47207,7 @@ function unknownCommand(first, second) {
   return new ParseError("command_unknown", "Unknown command", first, advice);
 }
 function readFields(spec, words, nameSpan) {
-  const { flags, args, commits } = sortWords(spec, words);
+  const { flags, args, commits } = partitionWords(spec, words);
   const flagFields = readFlags(spec, flags);
   const commit = readCommit(spec, commits);
   const { fields, selectors } = readArguments(spec, args, nameSpan);
@@ -47170,125 +47219,132 @@ function readFields(spec, words, nameSpan) {
   const span = flags.find((flag) => flag.spec.field === "confirm")?.value ?? selectors[0] ?? nameSpan;
   return checkConfirmation(command2, selectors, span);
 }
-function readCommit({ name: name3, usesCommit }, [word3, second]) {
-  if (word3 === void 0) return {};
+function readCommit({ name: name2, usesCommit }, [word, second]) {
+  if (word === void 0) return {};
   if (!usesCommit)
-    throw new ParseError("argument_surplus", `${name3} doesn't accept a commit`, word3, { hint: "Remove it." });
+    throw new ParseError("argument_surplus", `${name2} doesn't accept a commit`, word, { hint: "Remove it." });
   if (second !== void 0) throw new ParseError("argument_surplus", "A command takes only one commit", second);
-  if (/^@[0-9a-f]{7,64}$/i.test(word3.text)) return { commit: word3.text.slice(1).toLowerCase() };
-  if (/^@plan-[0-9a-f]{12}$/.test(word3.text)) return { planId: word3.text.slice("@plan-".length) };
+  if (/^@[0-9a-f]{7,64}$/i.test(word.text)) return { commit: word.text.slice(1).toLowerCase() };
+  if (/^@plan-[0-9a-f]{12}$/.test(word.text)) return { planId: word.text.slice("@plan-".length) };
   const hint = "Write @ and at least 7 characters of the SHA, such as @3f9a1c2.";
-  throw new ParseError("value_invalid", "This isn't a commit SHA", word3, { hint });
+  throw new ParseError("value_invalid", "This isn't a commit SHA", word, { hint });
 }
 function requireOneCluster({ risk }, { cluster: cluster3 }, selectors) {
+  if (risk === "read" && cluster3 === void 0) return;
   const qualified = selectors.filter(({ selector: selector2 }) => selector2.includes("/"));
-  const expected = cluster3 ?? (risk === "read" ? void 0 : qualified[0]?.selector.split("/")[0]);
-  const other = expected && qualified.find(({ selector: selector2 }) => !selector2.startsWith(`${expected}/`));
-  if (!other) return;
-  throw new ParseError("flag_conflict", "This is a different cluster", other, { hint: "Use one command per cluster." });
+  const expectedCluster = cluster3 ?? qualified[0]?.selector.split("/")[0];
+  const conflicting = qualified.find(({ selector: selector2 }) => !selector2.startsWith(`${expectedCluster}/`));
+  if (!conflicting) return;
+  throw new ParseError("flag_conflict", "This is a different cluster", conflicting, {
+    hint: "Use one command per cluster."
+  });
 }
 function checkConfirmation(command2, selectors, span) {
-  if (!("node" in command2)) return checkClusterConfirmation(command2, span);
-  const { name: name3, node: node3, confirm: confirm2, dryRun: dryRun2 } = command2;
-  const bare = node3.slice(node3.indexOf("/") + 1);
-  const isConfirmed = confirm2 === node3 || confirm2 === bare;
-  if (isConfirmed || confirm2 === void 0 && dryRun2) return { kind: "command", command: command2, selectors };
-  if (confirm2 !== void 0) {
-    throw new ParseError("confirmation_wrong", "--confirm doesn't match the node's name", span, { nearest: bare });
+  const { name: name2, confirm: confirm2, dryRun: dryRun2 } = command2;
+  if (confirm2 === void 0 && !dryRun2) {
+    const message = `${name2} must be confirmed with the ${"node" in command2 ? "node" : "cluster"}'s name`;
+    const hint = `Type: ${confirmedLine(command2)}`;
+    const problem = { code: "confirmation_missing", message, ...spanOf(span), hint };
+    return { kind: "unconfirmed", command: command2, selectors, problem };
   }
-  const message = `${name3} must be confirmed with the node's name`;
-  const hint = `Type: ${confirmedLine(command2)}`;
-  const problem = { code: "confirmation_missing", message, ...spanOf(span), hint };
-  return { kind: "unconfirmed", command: command2, selectors, problem };
-}
-function checkClusterConfirmation(command2, span) {
-  if (command2.confirm !== void 0 || command2.dryRun) return { kind: "command", command: command2, selectors: [] };
-  const message = `${command2.name} must be confirmed with the cluster's name`;
-  const hint = `Type: ${confirmedLine(command2)}`;
-  const problem = { code: "confirmation_missing", message, ...spanOf(span), hint };
-  return { kind: "unconfirmed", command: command2, selectors: [], problem };
+  if (confirm2 !== void 0 && "node" in command2) {
+    const bareName = command2.node.slice(command2.node.indexOf("/") + 1);
+    if (confirm2 !== command2.node && confirm2 !== bareName) {
+      throw new ParseError("confirmation_wrong", "--confirm doesn't match the node's name", span, {
+        nearest: bareName
+      });
+    }
+  }
+  return { kind: "command", command: command2, selectors };
 }
 function confirmedLine(command2) {
   const confirm2 = nameToConfirm(command2, command2.cluster ?? "<cluster>");
   return `/talos ${formatCommand({ ...command2, confirm: confirm2 })}`;
 }
-function readArguments({ args: [spec], name: name3 }, all, nameSpan) {
+function readArguments({ args: [spec], name: name2 }, all, nameSpan) {
   const words = spec?.kind === "nodes" ? all.flatMap(splitAtCommas) : all;
   const [first, second] = words;
-  if (first === void 0 && spec?.required) throw missing(name3, spec, nameSpan);
+  if (first === void 0 && spec?.required) throw missingArgumentError(name2, spec, nameSpan);
   if (spec?.kind === "nodes") return readSelectors2(spec, words);
   if (spec?.kind === "stages") return { fields: { [spec.field]: readStages(words) }, selectors: [] };
   if (first === void 0) return { fields: {}, selectors: [] };
-  if (spec === void 0) throw surplus(`${name3} takes no arguments`, first);
+  if (spec === void 0) throw surplusArgumentError(`${name2} takes no arguments`, first);
   if (spec.kind === "command") {
     return { fields: { [spec.field]: readTopic(words, spanOf(first, words.at(-1))) }, selectors: [] };
   }
   const value = valueReaders[spec.kind](first);
-  if (second !== void 0) throw surplus(`${name3} takes one ${spec.kind}`, second);
+  if (second !== void 0) throw surplusArgumentError(`${name2} takes one ${spec.kind}`, second);
   const selectors = spec.kind === "node" ? [{ selector: value, ...spanOf(first) }] : [];
   return { fields: { [spec.field]: value }, selectors };
 }
-function splitAtCommas(word3) {
-  return [...word3.text.matchAll(/[^,]+/g)].map(
-    ({ 0: text3, index }) => word3.quoted ? { ...word3, text: text3 } : { ...word3, text: text3, offset: word3.offset + index, length: text3.length }
+function splitAtCommas(word) {
+  return [...word.text.matchAll(/[^,]+/g)].map(
+    ({ 0: text3, index }) => word.quoted ? { ...word, text: text3 } : { ...word, text: text3, offset: word.offset + index, length: text3.length }
   );
 }
 function readSelectors2({ field: field2 }, words) {
-  const unique2 = new Map(words.map((word3) => [word3.text, { selector: valueReaders.nodes(word3), ...spanOf(word3) }]));
+  const unique2 = new Map(words.map((word) => [word.text, { selector: valueReaders.nodes(word), ...spanOf(word) }]));
   return { fields: { [field2]: [...unique2.keys()] }, selectors: [...unique2.values()] };
 }
 function readStages(words) {
-  const named = words.flatMap(splitAtCommas).map((word3) => readFlagValue(word3, { kind: "choice", choices: stageNames }));
+  const named = words.flatMap(splitAtCommas).map((word) => readFlagValue(word, { kind: "choice", choices: stageNames }));
   return stageNames.filter((stage) => named.includes(stage));
 }
 function readTopic(words, span) {
-  const typed2 = words.map(({ text: text3 }) => text3).join(" ");
-  const found = findCommand(typed2.replace(/^\/talos /, ""));
+  const typed = words.map(({ text: text3 }) => text3).join(" ");
+  const found = findCommand(typed.replace(/^\/talos /, ""));
   if (found !== void 0) return found.name;
-  const nearest = guessCommand(typed2, commandTable);
+  const nearest = guessCommand(typed, commandTable);
   throw new ParseError("command_unknown", "Unknown command", span, { nearest });
 }
-function missing(name3, { kind, description }, span) {
+function missingArgumentError(name2, { kind, description }, span) {
   const what = kind === "nodes" ? "nodes" : `a ${kind}`;
-  return new ParseError("argument_missing", `${name3} needs ${what}`, span, {
+  return new ParseError("argument_missing", `${name2} needs ${what}`, span, {
     hint: `Specify ${what}: ${description}.`
   });
 }
-function surplus(message, word3) {
-  return new ParseError("argument_surplus", message, word3, { hint: "Put text with spaces in quotes." });
+function surplusArgumentError(message, word) {
+  return new ParseError("argument_surplus", message, word, { hint: "Put text with spaces in quotes." });
 }
 
 // src/chatops/parse-label.ts
 init_command_table();
 init_parsed_command();
 function parseLabel(label) {
-  const [prefix3, name3, ...rest] = splitSegments(label);
-  if (prefix3?.text.toLowerCase() !== "talos" || name3 === void 0) return void 0;
-  const typed2 = labelName(name3.text.toLowerCase());
-  const spec = commandTable.find((candidate) => labelNames([candidate]).includes(typed2));
-  if (spec === void 0) return suggestCommand(typed2, name3, rest);
-  const parsed = parseWords([...spec.name.split(" ").map((text3) => ({ ...name3, text: text3 })), ...restWords(spec, rest)]);
-  if (!spec.sources.includes("label")) return suggestComment(spec, parsed, name3);
+  const [prefix2, name2, ...rest] = splitSegments(label);
+  if (prefix2?.text.toLowerCase() !== "talos" || name2 === void 0) return void 0;
+  const typed = labelName(name2.text.toLowerCase());
+  const spec = commandTable.find((candidate) => labelNames([candidate]).includes(typed));
+  if (spec === void 0) return reportUnknownCommand(typed, name2, rest);
+  const parsed = parseWords(toCommentWords(spec, name2, rest));
+  if (!spec.sources.includes("label")) return suggestComment(spec, parsed, name2);
   if (parsed.kind !== "problem" || parsed.problem.code !== "argument_missing") return parsed;
   return { kind: "problem", problem: { ...parsed.problem, hint: `Write it as ${labelForm(spec)}.` } };
 }
 function labelNames(specs) {
   return specs.flatMap(namesOf).map(labelName);
 }
-function suggestCommand(typed2, name3, rest) {
-  const problem = { code: "command_unknown", message: "Unknown command", ...spanOf(name3) };
-  const hint = adviseOnRecipe([typed2, rest.map(({ text: text3 }) => text3).join("/")].filter(Boolean));
-  if (hint !== void 0) return { kind: "problem", problem: { ...problem, hint } };
-  const terminal = adviseOnTerminal(typed2);
-  if (terminal !== void 0) return { kind: "problem", problem: { ...problem, ...terminal } };
-  const guess = guessCommand(typed2.replace(/^etcd-/, "etcd "), commandTable);
-  return guess === void 0 ? void 0 : { kind: "problem", problem: { ...problem, nearest: labelName(guess) } };
+function reportUnknownCommand(typed, name2, rest) {
+  const advice = adviseOnRecipeLabel(typed, rest) ?? adviseOnTerminal(typed) ?? adviseOnTypo(typed);
+  if (advice === void 0) return void 0;
+  return {
+    kind: "problem",
+    problem: { code: "command_unknown", message: "Unknown command", ...spanOf(name2), ...advice }
+  };
 }
-function suggestComment(spec, parsed, name3) {
+function adviseOnRecipeLabel(typed, rest) {
+  const hint = adviseOnRecipe([typed, joinSegments(rest)].filter(Boolean));
+  return hint === void 0 ? void 0 : { hint };
+}
+function adviseOnTypo(typed) {
+  const guess = guessCommand(typed.replace(/^etcd-/, "etcd "), commandTable);
+  return guess === void 0 ? void 0 : { nearest: labelName(guess) };
+}
+function suggestComment(spec, parsed, name2) {
   const confirmed = parsed.kind === "unconfirmed" ? confirmedLine(parsed.command) : void 0;
   const hint = spec.sources.includes("comment") ? `Comment instead: ${confirmed ?? `/talos ${usageOf(spec)}`}` : `Run in a terminal: talos-chatops ${usageOf(spec)}`;
   const message = `${spec.name} isn't available as a label`;
-  return { kind: "problem", problem: { code: "label_refused", message, ...spanOf(name3), hint } };
+  return { kind: "problem", problem: { code: "label_refused", message, ...spanOf(name2), hint } };
 }
 function splitSegments(label) {
   let position = 0;
@@ -47299,11 +47355,14 @@ function splitSegments(label) {
   });
   return words.at(-1)?.text === "" ? words.slice(0, -1) : words;
 }
-function restWords({ args }, rest) {
-  if (rest[0] === void 0) return [];
-  const word3 = { text: rest.map(({ text: text3 }) => text3).join("/"), ...spanOf(rest[0], rest.at(-1)), quoted: true };
-  if (args.some(({ kind }) => kind === "node" || kind === "nodes")) return [word3];
-  return [{ ...word3, text: "--cluster", quoted: false }, word3];
+var joinSegments = (segments) => segments.map(({ text: text3 }) => text3).join("/");
+function toCommentWords(spec, name2, rest) {
+  const command2 = spec.name.split(" ").map((text3) => ({ ...name2, text: text3 }));
+  if (rest[0] === void 0) return command2;
+  const target = { text: joinSegments(rest), ...spanOf(rest[0], rest.at(-1)), quoted: true };
+  const clusterFlag2 = { ...target, text: "--cluster", quoted: false };
+  const takesNodes = spec.args.some(({ kind }) => kind === "node" || kind === "nodes");
+  return takesNodes ? [...command2, target] : [...command2, clusterFlag2, target];
 }
 
 // src/chatops/request.ts
@@ -47378,8 +47437,8 @@ function withoutMarkup(text3) {
 }
 var entities = { amp: "&", lt: "<", gt: ">", quot: '"', apos: "'", nbsp: " " };
 function decodeEntities(text3) {
-  return text3.replace(/&(?:#([0-9]{1,7})|#x([0-9a-f]{1,6})|([a-z]{2,4}));/gi, (whole, decimal, hex, name3) => {
-    if (name3 !== void 0) return entities[String(name3).toLowerCase()] ?? whole;
+  return text3.replace(/&(?:#([0-9]{1,7})|#x([0-9a-f]{1,6})|([a-z]{2,4}));/gi, (whole, decimal, hex, name2) => {
+    if (name2 !== void 0) return entities[String(name2).toLowerCase()] ?? whole;
     const code2 = decimal === void 0 ? Number.parseInt(hex, 16) : Number(decimal);
     return code2 <= 1114111 ? String.fromCodePoint(code2) : whole;
   });
@@ -47396,8 +47455,8 @@ var SubtreeCache = class {
    */
   get(subtree, inputs, compute) {
     if (subtree.kind === "scalar") return compute();
-    const known2 = this.entries.get(subtree);
-    if (known2 !== void 0 && known2.inputs === inputs) return known2.result;
+    const cached2 = this.entries.get(subtree);
+    if (cached2 !== void 0 && cached2.inputs === inputs) return cached2.result;
     const result = compute();
     this.entries.set(subtree, { inputs, result });
     return result;
@@ -47422,7 +47481,7 @@ var Secret = class {
     this.references = references;
     this.#pieces = pieces;
   }
-  /** Returns the plain value. Only for a config that goes to a node, and for redaction. */
+  /** Returns the plain value, for a node's config, a comparison or redaction. It must never reach a report or a log. */
   reveal() {
     return this.#value;
   }
@@ -47508,7 +47567,9 @@ var unitSeconds3 = {
   ns: 1e-9,
   us: 1e-6,
   \u00B5s: 1e-6,
+  // U+00B5, the micro sign
   \u03BCs: 1e-6,
+  // U+03BC, the Greek letter mu
   ms: 1e-3,
   s: 1,
   m: 60,
@@ -47519,23 +47580,24 @@ function parseDuration(text3) {
   if (unsigned === "0") return 0;
   const parts = [...unsigned.matchAll(/(\d+(?:\.\d*)?|\.\d+)([nu\u00b5\u03bcm]?s|m|h)/gy)];
   if (unsigned === "" || parts.map(([part]) => part).join("") !== unsigned) return void 0;
-  const seconds2 = parts.reduce((sum, [, count, unit = ""]) => sum + Number(count) * (unitSeconds3[unit] ?? 0), 0);
-  return text3.startsWith("-") ? -seconds2 : seconds2;
+  const seconds = parts.reduce((sum, [, count, unit = ""]) => sum + Number(count) * (unitSeconds3[unit] ?? 0), 0);
+  return text3.startsWith("-") ? -seconds : seconds;
 }
 var prefixExponents = { k: 1, m: 2, g: 3, t: 4, p: 5, e: 6 };
 function parseByteSize(text3) {
-  const [, digits, prefix3 = "", binary2] = /^([\d.,]+)\s*(?:([kmgtpe])(i)?)?b?$/.exec(text3.trimEnd().toLowerCase()) ?? [];
-  const base2 = binary2 ? 1024 : 1e3;
-  const exponent = prefixExponents[prefix3] ?? 0;
-  const bytes = Number(digits?.replaceAll(",", "")) * base2 ** exponent;
+  const [, digits, prefix2 = "", binary2] = /^([\d.,]+)\s*(?:([kmgtpe])(i)?)?b?$/.exec(text3.trimEnd().toLowerCase()) ?? [];
+  const base = binary2 ? 1024 : 1e3;
+  const exponent = prefixExponents[prefix2] ?? 0;
+  const bytes = Number(digits?.replaceAll(",", "")) * base ** exponent;
   return bytes < 2 ** 64 ? bytes : void 0;
 }
+var controlCharacter = new RegExp("\\p{Cc}", "u");
 
 // src/talos/fields/canonical-spelling.ts
 function canonicalSpelling(text3, field2) {
   if (field2.trimmed) return text3.replace(/^[\t\n\v\f\r]+/, "");
   if (field2.kind === "enum") return field2.values.find((value) => value.toLowerCase() === text3.toLowerCase()) ?? text3;
-  return spellings[field2.kind]?.(text3) ?? text3;
+  return normalizers[field2.kind]?.(text3) ?? text3;
 }
 function zeroSpelling(field2) {
   return field2.zero ?? zeros[field2.kind] ?? "";
@@ -47547,36 +47609,36 @@ var zeros = {
   duration: "0s",
   "routing-table": "unspec"
 };
-var spellings = {
+var normalizers = {
   bool: (text3) => parseBoolean(text3)?.toString(),
   int: (text3) => parseInteger(text3)?.toString(),
   "file-mode": (text3) => parseInteger(text3)?.toString(8).replace(/^/, "0o"),
-  duration: spellDuration,
-  "byte-size": spellSize,
-  "byte-size-or-percent": spellSize,
+  duration: normalizeDuration,
+  "byte-size": normalizeSize,
+  "byte-size-or-percent": normalizeSize,
   "size-condition": (text3) => text3.trim(),
-  base64: spellBase64,
-  "base64-certificate": spellBase64,
-  "base64-key": spellBase64,
-  ip: spellAddress,
-  cidr: spellAddress,
-  "ip-port": spellAddress,
-  mac: spellMac,
+  base64: normalizeBase64,
+  "base64-certificate": normalizeBase64,
+  "base64-key": normalizeBase64,
+  ip: normalizeAddress,
+  cidr: normalizeAddress,
+  "ip-port": normalizeAddress,
+  mac: normalizeMac,
   "routing-table": (text3) => /^[a-z]+$/i.exec(text3)?.[0].toLowerCase(),
-  "port-range": spellPorts,
-  url: spellUrl
+  "port-range": normalizePorts,
+  url: normalizeUrl
 };
 function parseInteger(text3) {
   const number2 = parseNumber(text3);
   return Number.isSafeInteger(number2) ? number2 : void 0;
 }
-function spellDuration(text3) {
-  const seconds2 = parseDuration(text3);
-  if (seconds2 === void 0) return void 0;
-  return seconds2 < 0 ? `-${formatSeconds(-seconds2)}` : formatSeconds(seconds2);
+function normalizeDuration(text3) {
+  const seconds = parseDuration(text3);
+  if (seconds === void 0) return void 0;
+  return seconds < 0 ? `-${formatSeconds(-seconds)}` : formatSeconds(seconds);
 }
-function formatSeconds(seconds2) {
-  const ns = Math.round(seconds2 * 1e9);
+function formatSeconds(seconds) {
+  const ns = Math.round(seconds * 1e9);
   if (ns === 0) return "0s";
   if (ns < 1e3) return `${ns}ns`;
   if (ns < 1e6) return `${ns / 1e3}\xB5s`;
@@ -47586,41 +47648,42 @@ function formatSeconds(seconds2) {
   return `${Math.floor(minutes / 60)}h${minutes % 60}m${rest}s`.replace(/^0h(0m)?/, "");
 }
 var sizeUnits = ["TiB", "TB", "GiB", "GB", "MiB", "MB", "KiB", "kB", "B"];
-function spellSize(text3) {
+function normalizeSize(text3) {
   const bytesOf = (size) => Math.floor(parseByteSize(size) ?? Number.NaN);
   const bytes = bytesOf(text3);
   return sizeUnits.filter((unit) => unit === "B" || bytes >= bytesOf(`1${unit}`)).map((unit) => `${Number((bytes / bytesOf(`1${unit}`)).toFixed(1))}${unit}`).find((size) => bytesOf(size) === bytes);
 }
-function spellBase64(text3) {
+function normalizeBase64(text3) {
   return text3.replace(/[\r\n]/g, "");
 }
-function spellAddress(text3) {
+function normalizeAddress(text3) {
   return text3.replace(
     /(?<=^\[?)[\da-f:.]+/i,
     (address4) => URL.parse(`http://[${address4}]`)?.hostname.slice(1, -1) ?? address4
   );
 }
-function spellMac(text3) {
+function normalizeMac(text3) {
   const digits = text3.replaceAll(":", "").toLowerCase();
   return /^[\da-f]+$/.test(digits) ? digits.replace(/..(?!$)/g, "$&:") : void 0;
 }
-function spellPorts(text3) {
+function normalizePorts(text3) {
   if (!/^\d+-\d+$/.test(text3)) return parseInteger(text3)?.toString();
   return [...new Set(text3.split("-").map(Number))].join("-");
 }
-function spellUrl(text3) {
+function normalizeUrl(text3) {
   const [, scheme2, user2, host, path5 = "", rest = ""] = /^(https?|tcp|udp|grpc):\/\/(?:([^/?#]*)@)?([^/?#]*)([^?#]*)(.*)$/is.exec(text3) ?? [];
   const hasSecretReference = text3.split("://").length > 2;
   if (scheme2 === void 0 || hasSecretReference) return void 0;
-  const login = user2 === void 0 ? "" : `${spellLogin(user2)}@`;
-  const escapedPath = /[^\w.~$&+,;=:@/!'()*[\]%-]/.test(path5) ? escapeAnew(path5, /[^\w.~$&+,;=:@/-]+/g) : path5;
+  const login = user2 === void 0 ? "" : `${normalizeLogin(user2)}@`;
+  const needsEscaping = /[^\w.~$&+,;=:@/!'()*[\]%-]/.test(path5);
+  const escapedPath = needsEscaping ? reescape(path5, /[^\w.~$&+,;=:@/-]+/g) : path5;
   return `${scheme2.toLowerCase()}://${login}${host}${escapedPath}${rest.replace(/#$/, "")}`;
 }
-function spellLogin(user2) {
-  const [name3 = "", ...password] = user2.split(":").map((part) => escapeAnew(part, /[^\w.~$&+,;=-]+/g));
-  return password.length > 0 ? `${name3}:${password.join("%3A")}` : name3;
+function normalizeLogin(user2) {
+  const [name2 = "", ...password] = user2.split(":").map((part) => reescape(part, /[^\w.~$&+,;=-]+/g));
+  return password.length > 0 ? `${name2}:${password.join("%3A")}` : name2;
 }
-function escapeAnew(text3, reserved2) {
+function reescape(text3, reserved2) {
   const decoded = (0, import_node_querystring.unescape)(text3);
   if (decoded.includes("\uFFFD")) return text3;
   return decoded.replace(reserved2, (part) => Buffer.from(part).toString("hex").toUpperCase().replace(/../g, "%$&"));
@@ -47634,7 +47697,7 @@ function toField(spec) {
 var mark = (spec, marks2) => ({ ...toField(spec), ...marks2 });
 var object2 = (fields) => ({
   kind: "object",
-  fields: new Map(Object.entries(fields).map(([name3, spec]) => [name3, toField(spec)]))
+  fields: new Map(Object.entries(fields).map(([name2, spec]) => [name2, toField(spec)]))
 });
 var map2 = (item) => ({ kind: "map", item: toField(item) });
 var list3 = (item) => ({ kind: "list", item: toField(item) });
@@ -47644,85 +47707,85 @@ var uint = int4(0);
 var uint8 = int4(0, 2 ** 8 - 1);
 var uint16 = int4(0, 2 ** 16 - 1);
 var uint32 = int4(0, 2 ** 32 - 1);
-var since = (version3, spec) => mark(spec, { since: version3 });
+var since = (version2, spec) => mark(spec, { since: version2 });
 var required2 = (spec) => mark(spec, { required: true });
 var pointer = (spec) => mark(spec, { pointer: true });
 var kept = (spec) => mark(spec, { kept: true });
-var shown2 = (visibility, spec) => mark(spec, { shown: visibility });
+var shown = (visibility, spec) => mark(spec, { shown: visibility });
 var zero = (text3, spec) => mark(spec, { zero: text3 });
 var offByDefault = (spec) => mark(spec, { offByDefault: true });
 var trimmed = (spec) => mark(spec, { trimmed: true });
 var merged = (merge5, spec) => mark(spec, { merge: merge5 });
-var replacedSince = (version3, spec) => mark(spec, { replacedSince: version3 });
+var replacedSince = (version2, spec) => mark(spec, { replacedSince: version2 });
 var shorthand = (key, spec) => mark(spec, { shorthand: key });
 var immediate = (spec) => mark(spec, { immediate: true });
 var requiredString = required2(kept("string"));
 
 // src/talos/fields/kubernetes-fields.ts
 var certificateAndKey = object2({
-  cert: shown2("certificate", required2("pem-certificate")),
-  key: shown2("secret", required2("pem-key"))
+  cert: shown("certificate", required2("pem-certificate")),
+  key: shown("secret", required2("pem-key"))
 });
 var resources = object2({ requests: map2("any"), limits: map2("any") });
 var issuerServiceAccount = object2({
-  privateKey: shown2("secret", required2(kept("pem-key"))),
-  issuerURL: shown2("url", required2(kept("url")))
+  privateKey: shown("secret", required2(kept("pem-key"))),
+  issuerURL: shown("url", required2(kept("url")))
 });
 var acceptedServiceAccount = object2({
-  publicKeys: shown2("certificate", list3("string")),
-  issuers: shown2("url", list3("url")),
+  publicKeys: shown("certificate", list3("string")),
+  issuers: shown("url", list3("url")),
   audiences: list3("string")
 });
-var providerFile = object2({ name: requiredString, content: shown2("text", kept("string")) });
+var providerFile = object2({ name: requiredString, content: shown("text", kept("string")) });
 var kubernetesFields = {
   DiscoveryIdentityConfig: since(
     "1.14",
     object2({
-      clusterID: shown2("secret", requiredString),
-      clusterSecret: shown2("secret", required2(kept("base64-32")))
+      clusterID: shown("secret", requiredString),
+      clusterSecret: shown("secret", required2(kept("base64-32")))
     })
   ),
   DiscoveryServiceConfig: since(
     "1.14",
-    object2({ name: requiredString, endpoint: shown2("url", required2(kept("url"))) })
+    object2({ name: requiredString, endpoint: shown("url", required2(kept("url"))) })
   ),
   EtcdCAConfig: since(
     "1.15",
     object2({
       issuingCA: required2(kept(pointer(certificateAndKey))),
-      acceptedCAs: shown2("certificate", list3("pem-certificate"))
+      acceptedCAs: shown("certificate", list3("pem-certificate"))
     })
   ),
   EtcdMemberConfig: since(
     "1.15",
     object2({
       image: "string",
-      extraArgs: shown2("arguments", map2("string-or-list")),
+      extraArgs: shown("arguments", map2("string-or-list")),
       advertisedSubnets: list3("subnet-filter"),
       listenSubnets: list3("subnet-filter")
     })
   ),
   KubeAdmissionControlConfig: since(
     "1.14",
-    object2({ name: requiredString, configuration: shown2("arguments", kept(map2("any"))) })
+    object2({ name: requiredString, configuration: shown("arguments", kept(map2("any"))) })
   ),
   KubeAggregatorCAConfig: since(
     "1.14",
     object2({
       issuingCA: required2(pointer(certificateAndKey)),
-      acceptedCAs: shown2("certificate", list3("pem-certificate"))
+      acceptedCAs: shown("certificate", list3("pem-certificate"))
     })
   ),
   KubeAPIServerCAConfig: since(
     "1.14",
-    object2({ issuingCA: pointer(certificateAndKey), acceptedCAs: shown2("certificate", list3("pem-certificate")) })
+    object2({ issuingCA: pointer(certificateAndKey), acceptedCAs: shown("certificate", list3("pem-certificate")) })
   ),
   KubeAPIServerConfig: since(
     "1.14",
     object2({
       image: requiredString,
-      extraArgs: shown2("arguments", map2("string-or-list")),
-      env: shown2("text", map2("string")),
+      extraArgs: shown("arguments", map2("string-or-list")),
+      env: shown("text", map2("string")),
       resources,
       apiPort: pointer("int"),
       certExtraSANs: list3("string"),
@@ -47732,12 +47795,12 @@ var kubernetesFields = {
   KubeAuditPolicyConfig: since("1.14", object2({ configuration: merged("replace", kept(map2("any"))) })),
   KubeAuthenticationConfig: since(
     "1.14",
-    object2({ configuration: merged("replace", shown2("opaque", kept(map2("any")))) })
+    object2({ configuration: merged("replace", shown("opaque", kept(map2("any")))) })
   ),
   KubeAuthenticationWebhookConfig: since(
     "1.15",
     object2({
-      kubeconfig: shown2("text", requiredString),
+      kubeconfig: shown("text", requiredString),
       version: oneOf("v1", "v1beta1"),
       cacheTTL: pointer("duration")
     })
@@ -47747,21 +47810,21 @@ var kubernetesFields = {
     object2({
       name: requiredString,
       type: required2(kept(oneOf("Node", "RBAC", "Webhook"))),
-      webhook: shown2("opaque", map2("any")),
-      kubeconfig: since("1.15", shown2("text", "string"))
+      webhook: shown("opaque", map2("any")),
+      kubeconfig: since("1.15", shown("text", "string"))
     })
   ),
   KubeClusterConfig: since(
     "1.14",
-    object2({ clusterName: requiredString, endpoint: shown2("url", required2(kept("url"))) })
+    object2({ clusterName: requiredString, endpoint: shown("url", required2(kept("url"))) })
   ),
   KubeControllerManagerConfig: since(
     "1.14",
     object2({
       enabled: pointer("bool"),
       image: kept("string"),
-      extraArgs: shown2("arguments", map2("string-or-list")),
-      env: shown2("text", map2("string")),
+      extraArgs: shown("arguments", map2("string-or-list")),
+      env: shown("text", map2("string")),
       resources
     })
   ),
@@ -47769,17 +47832,17 @@ var kubernetesFields = {
   KubeCredentialProviderConfig: since(
     "1.14",
     object2({
-      configuration: merged("replace", shown2("opaque", kept(map2("any")))),
+      configuration: merged("replace", shown("opaque", kept(map2("any")))),
       configFiles: since("1.15", merged("replace", list3(providerFile)))
     })
   ),
-  KubeEtcdEncryptionConfig: since("1.14", object2({ config: shown2("opaque", required2(kept(map2("any")))) })),
+  KubeEtcdEncryptionConfig: since("1.14", object2({ config: shown("opaque", required2(kept(map2("any")))) })),
   KubeExternalManifestConfig: since(
     "1.14",
     object2({
       name: requiredString,
-      headers: shown2("text", map2("string")),
-      url: shown2("url", required2(kept("url")))
+      headers: shown("text", map2("string")),
+      url: shown("url", required2(kept("url")))
     })
   ),
   KubeFlannelCNIConfig: since(
@@ -47788,20 +47851,20 @@ var kubernetesFields = {
       backendType: requiredString,
       backendPort: uint16,
       backendMTU: uint32,
-      backendExtraConfig: shown2("arguments", map2("any")),
+      backendExtraConfig: shown("arguments", map2("any")),
       resources,
-      extraArgs: shown2("arguments", list3("string")),
+      extraArgs: shown("arguments", list3("string")),
       kubeNetworkPoliciesEnabled: pointer("bool"),
-      kubeNetworkPoliciesArgs: since("1.15", shown2("arguments", list3("string")))
+      kubeNetworkPoliciesArgs: since("1.15", shown("arguments", list3("string")))
     })
   ),
-  KubeInlineManifestConfig: since("1.14", object2({ name: requiredString, manifest: shown2("text", kept("string")) })),
+  KubeInlineManifestConfig: since("1.14", object2({ name: requiredString, manifest: shown("text", kept("string")) })),
   KubeletConfig: since(
     "1.14",
     object2({
       image: requiredString,
-      config: shown2("arguments", kept(map2("any"))),
-      extraArgs: shown2("arguments", map2("string-or-list")),
+      config: shown("arguments", kept(map2("any"))),
+      extraArgs: shown("arguments", map2("string-or-list")),
       clusterDNS: list3("string"),
       defaultRuntimeSeccompProfileEnabled: pointer("bool")
     })
@@ -47841,8 +47904,8 @@ var kubernetesFields = {
       enabled: pointer("bool"),
       image: "string",
       mode: oneOf("iptables", "ipvs", "nftables"),
-      config: shown2("arguments", kept(map2("any"))),
-      extraArgs: shown2("arguments", map2("string-or-list")),
+      config: shown("arguments", kept(map2("any"))),
+      extraArgs: shown("arguments", map2("string-or-list")),
       resources
     })
   ),
@@ -47851,9 +47914,9 @@ var kubernetesFields = {
     object2({
       enabled: pointer("bool"),
       image: kept("string"),
-      config: shown2("arguments", kept(map2("any"))),
-      extraArgs: shown2("arguments", map2("string-or-list")),
-      env: shown2("text", map2("string")),
+      config: shown("arguments", kept(map2("any"))),
+      extraArgs: shown("arguments", map2("string-or-list")),
+      env: shown("text", map2("string")),
       resources
     })
   ),
@@ -47863,7 +47926,7 @@ var kubernetesFields = {
   ),
   KubeStaticPodConfig: since(
     "1.14",
-    object2({ name: requiredString, pod: merged("replace", shown2("opaque", required2(kept(map2("any"))))) })
+    object2({ name: requiredString, pod: merged("replace", shown("opaque", required2(kept(map2("any"))))) })
   ),
   KubeTalosAPIAccessConfig: since(
     "1.14",
@@ -47895,7 +47958,7 @@ var bgpNeighbor = object2({
   passive: "bool",
   holdTime: "duration",
   bfd: pointer(bfd),
-  authPassword: since("1.15", shown2("secret", "string")),
+  authPassword: since("1.15", shown("secret", "string")),
   ebgpMultiHop: since("1.15", uint8),
   gracefulRestart: since("1.15", pointer(object2({ enabled: pointer("bool"), notification: pointer("bool") })))
 });
@@ -47961,7 +48024,7 @@ var hostDNS = object2({
 var ntp = object2({ servers: list3("string"), useNTS: since("1.14", pointer("bool")) });
 var wireguardPeer = object2({
   publicKey: required2("base64-32"),
-  presharedKey: shown2("secret", "base64-32"),
+  presharedKey: shown("secret", "base64-32"),
   endpoint: "ip-port",
   persistentKeepaliveInterval: "duration",
   allowedIPs: list3("cidr")
@@ -48077,7 +48140,7 @@ var networkFields = {
     object2({
       name: required2(kept("ip")),
       link: requiredString,
-      apiToken: shown2("secret", requiredString)
+      apiToken: shown("secret", requiredString)
     })
   ),
   HostnameConfig: since("1.12", object2({ auto: pointer(oneOf("off", "stable")), hostname: "string" })),
@@ -48087,7 +48150,7 @@ var networkFields = {
       name: requiredString,
       interval: "duration",
       failureThreshold: "int",
-      url: shown2("url", required2(kept("url"))),
+      url: shown("url", required2(kept("url"))),
       timeout: "duration"
     })
   ),
@@ -48161,7 +48224,7 @@ var networkFields = {
       name: requiredString,
       interval: "duration",
       failureThreshold: "int",
-      endpoint: shown2("url", requiredString),
+      endpoint: shown("url", requiredString),
       timeout: "duration"
     })
   ),
@@ -48220,7 +48283,7 @@ var networkFields = {
     "1.12",
     object2({
       name: requiredString,
-      privateKey: shown2("secret", required2("base64-32")),
+      privateKey: shown("secret", required2("base64-32")),
       listenPort: uint16,
       firewallMark: "int",
       peers: list3(wireguardPeer),
@@ -48231,8 +48294,8 @@ var networkFields = {
 
 // src/talos/fields/root-fields.ts
 var certificateAndKey2 = object2({
-  crt: kept(shown2("certificate", "base64-certificate")),
-  key: kept(shown2("secret", "base64-key"))
+  crt: kept(shown("certificate", "base64-certificate")),
+  key: kept(shown("secret", "base64-key"))
 });
 var machineControlPlane = object2({
   controllerManager: pointer(object2({ disabled: pointer("bool") })),
@@ -48250,10 +48313,10 @@ var extraMount = object2({
 var kubelet = object2({
   image: "string",
   clusterDNS: list3("string"),
-  extraArgs: shown2("arguments", map2("string-or-list")),
+  extraArgs: shown("arguments", map2("string-or-list")),
   extraMounts: list3(extraMount),
-  extraConfig: shown2("arguments", map2("any")),
-  credentialProviderConfig: shown2("opaque", map2("any")),
+  extraConfig: shown("arguments", map2("any")),
+  credentialProviderConfig: shown("opaque", map2("any")),
   defaultRuntimeSeccompProfileEnabled: pointer("bool"),
   registerWithFQDN: pointer("bool"),
   nodeIP: pointer(object2({ validSubnets: list3("subnet-filter") })),
@@ -48313,8 +48376,8 @@ var vlanRoute = object2({
 });
 var vlanVip = object2({
   ip: "string",
-  equinixMetal: shown2("secret", pointer(object2({ apiToken: kept("string") }))),
-  hcloud: shown2("secret", pointer(object2({ apiToken: kept("string") })))
+  equinixMetal: shown("secret", pointer(object2({ apiToken: kept("string") }))),
+  hcloud: shown("secret", pointer(object2({ apiToken: kept("string") })))
 });
 var dhcpOptions = object2({
   routeMetric: kept(uint32),
@@ -48339,15 +48402,15 @@ var deviceWireguardPeer = object2({
   allowedIPs: list3("cidr")
 });
 var deviceWireguard = object2({
-  privateKey: shown2("secret", required2("base64-32")),
+  privateKey: shown("secret", required2("base64-32")),
   listenPort: "int",
   firewallMark: "int",
   peers: list3(deviceWireguardPeer)
 });
 var vip = object2({
   ip: required2("ip"),
-  equinixMetal: shown2("secret", pointer(object2({ apiToken: kept("string") }))),
-  hcloud: shown2("secret", pointer(object2({ apiToken: kept("string") })))
+  equinixMetal: shown("secret", pointer(object2({ apiToken: kept("string") }))),
+  hcloud: shown("secret", pointer(object2({ apiToken: kept("string") })))
 });
 var device = object2({
   interface: "string",
@@ -48389,7 +48452,7 @@ var network = object2({
   disableSearchDomain: pointer("bool")
 });
 var machineDisk = object2({
-  device: shown2("public", "string"),
+  device: shown("public", "string"),
   partitions: list3(object2({ size: zero("0B", "byte-size"), mountpoint: "string" }))
 });
 var installDiskSelector = object2({
@@ -48404,47 +48467,47 @@ var installDiskSelector = object2({
   busPath: "string"
 });
 var install = object2({
-  disk: shown2("public", "string"),
-  diskSelector: shown2("public", pointer(installDiskSelector)),
-  extraKernelArgs: shown2("arguments", list3("string")),
+  disk: shown("public", "string"),
+  diskSelector: shown("public", pointer(installDiskSelector)),
+  extraKernelArgs: shown("arguments", list3("string")),
   image: "string",
-  extensions: shown2("public", list3(object2({ image: kept("string") }))),
+  extensions: shown("public", list3(object2({ image: kept("string") }))),
   bootloader: pointer("bool"),
   wipe: offByDefault(kept(pointer("bool"))),
   legacyBIOSSupport: offByDefault(pointer("bool")),
   grubUseUKICmdline: since("1.12", pointer("bool"))
 });
 var machineFile = object2({
-  content: shown2("text", kept("string")),
+  content: shown("text", kept("string")),
   permissions: kept("file-mode"),
   path: kept("string"),
   op: kept("string")
 });
 var time3 = object2({ disabled: pointer("bool"), servers: list3("string"), bootTimeout: "duration" });
 var registryMirror = object2({
-  endpoints: shown2("url", kept(list3("string"))),
+  endpoints: shown("url", kept(list3("string"))),
   overridePath: pointer("bool"),
   skipFallback: pointer("bool")
 });
 var registryTLS = object2({
   clientIdentity: pointer(certificateAndKey2),
-  ca: shown2("certificate", "base64"),
+  ca: shown("certificate", "base64"),
   insecureSkipVerify: pointer("bool")
 });
 var registryAuth = object2({
-  username: shown2("text", "string"),
-  password: shown2("secret", "string"),
-  auth: shown2("secret", "string"),
-  identityToken: shown2("secret", "string")
+  username: shown("text", "string"),
+  password: shown("secret", "string"),
+  auth: shown("secret", "string"),
+  identityToken: shown("secret", "string")
 });
 var registries = object2({
   mirrors: map2(registryMirror),
   config: map2(object2({ tls: pointer(registryTLS), auth: pointer(registryAuth) }))
 });
 var encryptionKey = object2({
-  static: shown2("secret", pointer(object2({ passphrase: "string" }))),
+  static: shown("secret", pointer(object2({ passphrase: "string" }))),
   nodeID: pointer(object2({})),
-  kms: pointer(object2({ endpoint: shown2("url", kept("string")) })),
+  kms: pointer(object2({ endpoint: shown("url", kept("string")) })),
   slot: kept("int"),
   tpm: pointer(object2({ checkSecurebootStatusOnEnroll: pointer("bool") }))
 });
@@ -48489,32 +48552,32 @@ var features = object2({
   nodeAddressSortAlgorithm: immediate(oneOf("v1", "v2"))
 });
 var loggingDestination = object2({
-  endpoint: shown2("url", required2(kept(pointer("url")))),
+  endpoint: shown("url", required2(kept(pointer("url")))),
   format: required2(kept(oneOf("json_lines"))),
-  extraTags: shown2("text", map2("string"))
+  extraTags: shown("text", map2("string"))
 });
-var kernelModule = object2({ name: kept("string"), parameters: shown2("arguments", list3("string")) });
+var kernelModule = object2({ name: kept("string"), parameters: shown("arguments", list3("string")) });
 var machine = object2({
   type: kept(oneOf("controlplane", "worker", "init", "join")),
-  token: shown2("secret", kept("string")),
+  token: shown("secret", kept("string")),
   ca: immediate(pointer(certificateAndKey2)),
-  acceptedCAs: immediate(shown2("certificate", list3(object2({ crt: kept("base64-certificate") })))),
+  acceptedCAs: immediate(shown("certificate", list3(object2({ crt: kept("base64-certificate") })))),
   certSANs: immediate(kept(list3("string"))),
   controlPlane: immediate(pointer(machineControlPlane)),
   kubelet: immediate(pointer(kubelet)),
-  pods: immediate(shown2("opaque", list3(map2("any")))),
+  pods: immediate(shown("opaque", list3(map2("any")))),
   network: immediate(offByDefault(pointer(network))),
   disks: list3(machineDisk),
   install: immediate(pointer(install)),
   files: list3(machineFile),
-  env: shown2("text", map2("string")),
+  env: shown("text", map2("string")),
   time: immediate(offByDefault(pointer(time3))),
   sysctls: immediate(map2("string")),
   sysfs: immediate(map2("string")),
   registries: immediate(registries),
   systemDiskEncryption: pointer(object2({ state: pointer(encryption), ephemeral: pointer(encryption) })),
   features: pointer(features),
-  udev: pointer(object2({ rules: shown2("public", list3("string")) })),
+  udev: pointer(object2({ rules: shown("public", list3("string")) })),
   logging: immediate(pointer(object2({ destinations: kept(list3(loggingDestination)) }))),
   kernel: immediate(pointer(object2({ modules: list3(kernelModule) }))),
   seccompProfiles: immediate(list3(object2({ name: kept("string"), value: kept(map2("any")) }))),
@@ -48523,14 +48586,14 @@ var machine = object2({
   nodeAnnotations: immediate(map2("string")),
   nodeTaints: immediate(map2("string"))
 });
-var controlPlane = object2({ endpoint: shown2("url", required2(kept(pointer("url")))), localAPIServerPort: "int" });
+var controlPlane = object2({ endpoint: shown("url", required2(kept(pointer("url")))), localAPIServerPort: "int" });
 var flannelCNI = object2({
-  extraArgs: shown2("arguments", list3("string")),
+  extraArgs: shown("arguments", list3("string")),
   kubeNetworkPoliciesEnabled: since("1.13", pointer("bool"))
 });
 var cni = object2({
   name: oneOf("flannel", "custom", "none"),
-  urls: shown2("url", list3("url")),
+  urls: shown("url", list3("url")),
   flannel: pointer(flannelCNI)
 });
 var clusterNetwork = object2({
@@ -48540,18 +48603,18 @@ var clusterNetwork = object2({
   serviceSubnets: merged("replace", kept(list3("string")))
 });
 var volumeMount = object2({ hostPath: kept("string"), mountPath: kept("string"), readonly: "bool" });
-var admissionPlugin = object2({ name: kept("string"), configuration: shown2("arguments", kept(map2("any"))) });
+var admissionPlugin = object2({ name: kept("string"), configuration: shown("arguments", kept(map2("any"))) });
 var resources2 = object2({ requests: map2("any"), limits: map2("any") });
 var authorizationConfigAuthorizer = object2({
   type: required2(kept(oneOf("Node", "RBAC", "Webhook"))),
   name: requiredString,
-  webhook: shown2("opaque", map2("any"))
+  webhook: shown("opaque", map2("any"))
 });
 var apiServer = object2({
   image: "string",
-  extraArgs: shown2("arguments", map2("string-or-list")),
+  extraArgs: shown("arguments", map2("string-or-list")),
   extraVolumes: list3(volumeMount),
-  env: shown2("text", map2("string")),
+  env: shown("text", map2("string")),
   certSANs: list3("string"),
   disablePodSecurityPolicy: pointer("bool"),
   admissionControl: merged({ key: "name" }, list3(admissionPlugin)),
@@ -48561,53 +48624,53 @@ var apiServer = object2({
 });
 var controllerManager = object2({
   image: "string",
-  extraArgs: shown2("arguments", map2("string-or-list")),
+  extraArgs: shown("arguments", map2("string-or-list")),
   extraVolumes: list3(volumeMount),
-  env: shown2("text", map2("string")),
+  env: shown("text", map2("string")),
   resources: pointer(resources2)
 });
 var proxy = object2({
   disabled: pointer("bool"),
   image: "string",
   mode: "string",
-  extraArgs: shown2("arguments", map2("string-or-list"))
+  extraArgs: shown("arguments", map2("string-or-list"))
 });
 var scheduler = object2({
   image: "string",
-  extraArgs: shown2("arguments", map2("string-or-list")),
+  extraArgs: shown("arguments", map2("string-or-list")),
   extraVolumes: list3(volumeMount),
-  env: shown2("text", map2("string")),
+  env: shown("text", map2("string")),
   resources: pointer(resources2),
-  config: shown2("arguments", map2("any"))
+  config: shown("arguments", map2("any"))
 });
 var discoveryRegistries = object2({
   kubernetes: kept(object2({ disabled: pointer("bool") })),
-  service: kept(object2({ disabled: pointer("bool"), endpoint: merged("replace", shown2("url", "url")) }))
+  service: kept(object2({ disabled: pointer("bool"), endpoint: merged("replace", shown("url", "url")) }))
 });
 var clusterDiscovery = object2({ enabled: pointer("bool"), registries: kept(discoveryRegistries) });
 var etcd = object2({
   image: "string",
   ca: kept(pointer(certificateAndKey2)),
-  extraArgs: shown2("arguments", map2("string-or-list")),
+  extraArgs: shown("arguments", map2("string-or-list")),
   subnet: "subnet-filter",
   advertisedSubnets: list3("subnet-filter"),
   listenSubnets: list3("subnet-filter")
 });
-var externalCloudProvider = object2({ enabled: pointer("bool"), manifests: shown2("url", list3("url")) });
-var clusterInlineManifest = object2({ name: requiredString, contents: trimmed(shown2("text", kept("string"))) });
+var externalCloudProvider = object2({ enabled: pointer("bool"), manifests: shown("url", list3("url")) });
+var clusterInlineManifest = object2({ name: requiredString, contents: trimmed(shown("text", kept("string"))) });
 var cluster2 = object2({
-  id: shown2("secret", "string"),
-  secret: shown2("secret", "string"),
+  id: shown("secret", "string"),
+  secret: shown("secret", "string"),
   controlPlane: pointer(controlPlane),
   clusterName: "string",
   network: pointer(clusterNetwork),
-  token: shown2("secret", "string"),
-  aescbcEncryptionSecret: shown2("secret", "string"),
-  secretboxEncryptionSecret: shown2("secret", "string"),
+  token: shown("secret", "string"),
+  aescbcEncryptionSecret: shown("secret", "string"),
+  secretboxEncryptionSecret: shown("secret", "string"),
   ca: pointer(certificateAndKey2),
-  acceptedCAs: shown2("certificate", list3(object2({ crt: kept("base64-certificate") }))),
+  acceptedCAs: shown("certificate", list3(object2({ crt: kept("base64-certificate") }))),
   aggregatorCA: pointer(certificateAndKey2),
-  serviceAccount: shown2("secret", pointer(object2({ key: kept("base64-key") }))),
+  serviceAccount: shown("secret", pointer(object2({ key: kept("base64-key") }))),
   apiServer: pointer(apiServer),
   controllerManager: pointer(controllerManager),
   proxy: pointer(proxy),
@@ -48616,8 +48679,8 @@ var cluster2 = object2({
   etcd: pointer(etcd),
   coreDNS: pointer(object2({ disabled: pointer("bool"), image: "string" })),
   externalCloudProvider: pointer(externalCloudProvider),
-  extraManifests: shown2("url", list3("string")),
-  extraManifestHeaders: shown2("text", map2("string")),
+  extraManifests: shown("url", list3("string")),
+  extraManifestHeaders: shown("text", map2("string")),
   inlineManifests: list3(clusterInlineManifest),
   adminKubeconfig: pointer(object2({ certLifetime: "duration" })),
   allowSchedulingOnMasters: pointer("bool"),
@@ -48692,9 +48755,9 @@ var encryptionKeyTPM = object2({
 });
 var encryptionKey2 = object2({
   slot: kept("int"),
-  static: shown2("secret", pointer(object2({ passphrase: "string" }))),
+  static: shown("secret", pointer(object2({ passphrase: "string" }))),
   nodeID: pointer(object2({})),
-  kms: pointer(object2({ endpoint: shown2("url", kept("string")) })),
+  kms: pointer(object2({ endpoint: shown("url", kept("string")) })),
   tpm: pointer(encryptionKeyTPM),
   lockToState: since("1.11", pointer("bool"))
 });
@@ -48805,11 +48868,11 @@ var storageFields = {
 };
 
 // src/talos/fields/system-fields.ts
-var configFile = object2({ content: shown2("text", requiredString), mountPath: requiredString });
-var registryEndpoint = object2({ url: shown2("url", required2(kept("url"))), overridePath: pointer("bool") });
+var configFile = object2({ content: shown("text", requiredString), mountPath: requiredString });
+var registryEndpoint = object2({ url: shown("url", required2(kept("url"))), overridePath: pointer("bool") });
 var certificateAndKey3 = object2({
-  cert: shown2("certificate", required2("pem-certificate")),
-  key: shown2("secret", required2("pem-key"))
+  cert: shown("certificate", required2("pem-certificate")),
+  key: shown("secret", required2("pem-key"))
 });
 var provisioning2 = object2({ diskSelector: required2(object2({ match: required2("cel") })), wipe: pointer("bool") });
 var systemFields = {
@@ -48824,18 +48887,18 @@ var systemFields = {
       maxFrequencyKhz: uint
     })
   ),
-  CRIBaseRuntimeSpecConfig: since("1.14", object2({ overrides: merged("replace", shown2("opaque", map2("any"))) })),
-  CRICustomizationConfig: since("1.14", object2({ name: requiredString, content: shown2("text", kept("string")) })),
-  EnvironmentConfig: since("1.13", object2({ variables: shown2("text", kept(map2("string"))) })),
+  CRIBaseRuntimeSpecConfig: since("1.14", object2({ overrides: merged("replace", shown("opaque", map2("any"))) })),
+  CRICustomizationConfig: since("1.14", object2({ name: requiredString, content: shown("text", kept("string")) })),
+  EnvironmentConfig: since("1.13", object2({ variables: shown("text", kept(map2("string"))) })),
   EtcFileConfig: since(
     "1.14",
-    object2({ name: requiredString, mode: kept("file-mode"), contents: shown2("text", kept("string")) })
+    object2({ name: requiredString, mode: kept("file-mode"), contents: shown("text", kept("string")) })
   ),
-  EventSinkConfig: object2({ endpoint: shown2("url", required2(kept("host-port"))) }),
+  EventSinkConfig: object2({ endpoint: shown("url", required2(kept("host-port"))) }),
   ExtensionServiceConfig: object2({
     name: requiredString,
     configFiles: merged({ key: "mountPath" }, list3(configFile)),
-    environment: shown2("text", list3("string"))
+    environment: shown("text", list3("string"))
   }),
   ImageCacheConfig: since("1.14", object2({ local: kept(object2({ enabled: pointer("bool") })) })),
   ImageVerificationConfig: since(
@@ -48849,17 +48912,17 @@ var systemFields = {
             skip: pointer("bool"),
             deny: pointer("bool"),
             keyless: pointer(object2({ issuer: required2("string"), subject: "string", subjectRegex: "string" })),
-            publicKey: shown2("certificate", pointer(object2({ certificate: required2("string") })))
+            publicKey: shown("certificate", pointer(object2({ certificate: required2("string") })))
           })
         )
       )
     })
   ),
-  KernelModuleConfig: since("1.14", object2({ name: requiredString, parameters: shown2("arguments", list3("string")) })),
+  KernelModuleConfig: since("1.14", object2({ name: requiredString, parameters: shown("arguments", list3("string")) })),
   KmsgLogConfig: object2({
     name: requiredString,
-    url: shown2("url", required2(kept("url"))),
-    extraTags: since("1.15", shown2("text", map2("string")))
+    url: shown("url", required2(kept("url"))),
+    extraTags: since("1.15", shown("text", map2("string")))
   }),
   OOMConfig: since(
     "1.12",
@@ -48875,10 +48938,10 @@ var systemFields = {
     "1.12",
     object2({
       name: requiredString,
-      username: shown2("text", "string"),
-      password: shown2("secret", "string"),
-      auth: shown2("secret", "string"),
-      identityToken: shown2("secret", "string")
+      username: shown("text", "string"),
+      password: shown("secret", "string"),
+      auth: shown("secret", "string"),
+      identityToken: shown("secret", "string")
     })
   ),
   RegistryMirrorConfig: since(
@@ -48890,7 +48953,7 @@ var systemFields = {
     object2({
       name: requiredString,
       clientIdentity: pointer(certificateAndKey3),
-      ca: shown2("certificate", "pem-certificate"),
+      ca: shown("certificate", "pem-certificate"),
       insecureSkipVerify: pointer("bool")
     })
   ),
@@ -48907,14 +48970,14 @@ var systemFields = {
     })
   ),
   SideroLinkConfig: object2({
-    apiUrl: shown2("url", required2(kept("url"))),
-    uniqueToken: since("1.10", shown2("secret", "string"))
+    apiUrl: shown("url", required2(kept("url"))),
+    uniqueToken: since("1.10", shown("secret", "string"))
   }),
   StaticEndpointsConfig: since("1.15", object2({ addresses: list3("ip"), hostnames: list3("string") })),
   SysctlConfig: since("1.14", object2({ params: kept(map2("string")) })),
   SysfsConfig: since("1.14", object2({ params: kept(map2("string")) })),
-  TrustedRootsConfig: object2({ name: kept("string"), certificates: shown2("certificate", kept("string")) }),
-  UdevRulesConfig: since("1.14", object2({ rules: shown2("public", list3("string")) })),
+  TrustedRootsConfig: object2({ name: kept("string"), certificates: shown("certificate", kept("string")) }),
+  UdevRulesConfig: since("1.14", object2({ rules: shown("public", list3("string")) })),
   UnattendedInstallConfig: since(
     "1.14",
     object2({
@@ -48959,7 +49022,7 @@ var containerDependsOn = object2({
 });
 var healthCheck = object2({
   tcp: pointer(object2({ port: kept(uint16) })),
-  http: pointer(object2({ port: kept(uint16), path: shown2("url", "string") })),
+  http: pointer(object2({ port: kept(uint16), path: shown("url", "string") })),
   grpc: pointer(object2({ port: kept(uint16), service: "string" })),
   initialDelay: "duration",
   interval: "duration",
@@ -48977,7 +49040,7 @@ var containerLifecycle = object2({
 var cpuSet = pointer(object2({ cpus: kept("string") }));
 var cpuSlice = object2({ name: kept("string"), cpus: kept("string"), exclusive: "bool" });
 var memoryLimit = pointer(object2({ memory: pointer(object2({ limit: "byte-size-or-percent" })) }));
-var inlineFile = object2({ mode: pointer("file-mode"), contents: shown2("text", kept("string")) });
+var inlineFile = object2({ mode: pointer("file-mode"), contents: shown("text", kept("string")) });
 var toggle = object2({ enabled: pointer("bool") });
 var guestTopology = object2({
   sockets: pointer(uint32),
@@ -48996,7 +49059,7 @@ var guestMemory = object2({
 var guestImage = object2({
   library: kept("string"),
   file: kept("string"),
-  digest: shown2("public", "string"),
+  digest: shown("public", "string"),
   mode: oneOf("copy", "linked")
 });
 var guestDisk = object2({
@@ -49020,9 +49083,9 @@ var guestTimer = pointer(object2({ tickPolicy: "string" }));
 var guestTimers = object2({ rtc: guestTimer, pit: guestTimer, hpet: pointer(toggle) });
 var cloudInit = object2({
   pool: kept("string"),
-  metaData: shown2("text", "string"),
-  userData: shown2("text", "string"),
-  networkConfig: shown2("text", "string")
+  metaData: shown("text", "string"),
+  userData: shown("text", "string"),
+  networkConfig: shown("text", "string")
 });
 var cpuModel = object2({
   mode: kept(oneOf("host-model", "host-passthrough", "custom")),
@@ -49038,11 +49101,11 @@ var workloadFields = {
     object2({
       name: requiredString,
       image: requiredString,
-      entrypoint: replacedSince("1.15", shown2("text", list3("string"))),
-      args: replacedSince("1.15", shown2("text", list3("string"))),
+      entrypoint: replacedSince("1.15", shown("text", list3("string"))),
+      args: replacedSince("1.15", shown("text", list3("string"))),
       workingDir: "string",
       runAs: pointer(containerRunAs),
-      environment: shown2("text", list3("string")),
+      environment: shown("text", list3("string")),
       mounts: list3(containerMount),
       devices: since("1.15", list3(containerDevice)),
       security: pointer(containerSecurity),
@@ -49123,12 +49186,12 @@ function childField(parent, step) {
 
 // src/talos/forms/values.ts
 function without(map3, ...paths2) {
-  const remove2 = (parent, [step, ...rest]) => mapChildren(parent, (child, key) => {
+  const remove = (parent, [step, ...rest]) => mapChildren(parent, (child, key) => {
     if (key !== step) return child;
-    const remaining = rest.length > 0 && child.kind === "map" ? remove2(child, rest) : void 0;
+    const remaining = rest.length > 0 && child.kind === "map" ? remove(child, rest) : void 0;
     return remaining && !isEmpty2(remaining) ? remaining : void 0;
   });
-  return paths2.reduce((parent, path5) => remove2(parent, path5.split(".")), map3);
+  return paths2.reduce((parent, path5) => remove(parent, path5.split(".")), map3);
 }
 
 // src/talos/tree/machine-config.ts
@@ -49152,6 +49215,7 @@ var verbatimTag = {
   default: true,
   identify: (value) => value instanceof Verbatim,
   resolve: (text3) => new Verbatim(text3),
+  // This never matches, so no ordinary text is taken for this tag.
   test: /(?!)/,
   stringify: (node3) => node3.value.text
 };
@@ -49173,9 +49237,10 @@ function toSecret(text3, node3) {
   return isPlainSecret(text3, node3) ? new Scalar(new Verbatim(text3)) : toText(text3, true);
 }
 function isPlainSecret(text3, node3) {
-  const isWhole = node3.value instanceof Secret && node3.value.revealPieces().some((piece) => piece.text === text3);
-  const isSignedOrDecimal = isWhole && /^-?(0|[1-9]\d*)(\.\d*[1-9])?$/.test(text3);
-  return !node3.quoted && (isSignedOrDecimal || /^(true|false|0|[1-9][0-9]*)$/.test(text3));
+  if (node3.quoted) return false;
+  if (/^(true|false|0|[1-9][0-9]*)$/.test(text3)) return true;
+  const isSinglePiece = node3.value instanceof Secret && node3.value.revealPieces().some((piece) => piece.text === text3);
+  return isSinglePiece && /^-?(0|[1-9]\d*)(\.\d*[1-9])?$/.test(text3);
 }
 function toKey(key) {
   const needsQuotes2 = ambiguous.test(key) || key === "" || unprintable.test(key) || key.includes("\n");
@@ -49250,24 +49315,24 @@ function parseYaml(text3, options2) {
 }
 function refuseLarge(text3, options2) {
   const maxBytes = options2.maxBytes ?? 4 * 1024 * 1024;
-  if (Buffer.byteLength(text3) > maxBytes) throw tooMuch(options2.file, `it is larger than ${maxBytes} bytes`);
+  if (Buffer.byteLength(text3) > maxBytes) throw limitError(options2.file, `it is larger than ${maxBytes} bytes`);
   const separators = text3.match(/^(---|\.\.\.)/gm)?.length ?? 0;
-  if (separators > maxDocuments) throw tooMuch(options2.file, `it has more than ${maxDocuments} documents`);
+  if (separators > maxDocuments) throw limitError(options2.file, `it has more than ${maxDocuments} documents`);
 }
-function tooMuch(file, reason) {
+function limitError(file, reason) {
   return new UserError(`Cannot read ${file}: ${reason}`, { code: "config_invalid", location: { file } });
 }
 var stringTag = "tag:yaml.org,2002:str";
 var supportedTags = /* @__PURE__ */ new Set([
   stringTag,
-  ...["bool", "float", "int", "map", "null", "seq"].map((name3) => `tag:yaml.org,2002:${name3}`)
+  ...["bool", "float", "int", "map", "null", "seq"].map((name2) => `tag:yaml.org,2002:${name2}`)
 ]);
 var empty2 = { kind: "scalar", value: null, text: "", quoted: false };
 var Reader = class {
   aliases = 0;
   anchors = /* @__PURE__ */ new Map();
-  /** The depth of alias expansion. Anchors inside an alias are already registered. */
-  expanding = 0;
+  /** Anchors inside an alias are already registered. */
+  aliasDepth = 0;
   nodes = 0;
   text;
   options;
@@ -49291,7 +49356,7 @@ var Reader = class {
     if (this.nodes > maxNodes2) throw this.invalid(`more than ${maxNodes2} values`, node3.range[0]);
     if (depth > maxDepth) throw this.invalid(`values are nested deeper than ${maxDepth}`, node3.range[0]);
     if (isAlias(node3)) return this.followAlias(node3, depth);
-    if (node3.anchor !== void 0 && this.expanding === 0) this.anchors.set(node3.anchor, node3);
+    if (node3.anchor !== void 0 && this.aliasDepth === 0) this.anchors.set(node3.anchor, node3);
     if (node3.tag !== void 0 && !supportedTags.has(node3.tag)) {
       throw this.invalid("a tag is not supported", node3.range[0]);
     }
@@ -49308,9 +49373,9 @@ var Reader = class {
     if (this.aliases > maxAliases2) throw this.invalid(`more than ${maxAliases2} aliases`, alias.range[0]);
     const target = this.anchors.get(alias.source);
     if (target === void 0) throw this.invalid("an alias has no anchor before it", alias.range[0], YamlContentError);
-    this.expanding += 1;
+    this.aliasDepth += 1;
     const node3 = this.convert(target, depth + 1);
-    this.expanding -= 1;
+    this.aliasDepth -= 1;
     return node3;
   }
   /** Reads 1Password's `{{ op://\u2026 }}` without quotes as text. To YAML, it is a map in a map. */
@@ -49321,23 +49386,25 @@ var Reader = class {
   }
   convertMap(map3, depth) {
     const entries2 = /* @__PURE__ */ new Map();
-    const merged2 = /* @__PURE__ */ new Set();
-    const counts = /* @__PURE__ */ new Map();
+    const mergedKeys = /* @__PURE__ */ new Set();
+    const occurrences = /* @__PURE__ */ new Map();
     for (const { key, value } of map3.items) {
       if (key === null || !isScalar(key)) throw this.invalid("a key must be a plain value", (key ?? map3).range[0]);
-      let name3 = scalarText(key);
-      if (name3 === "<<" && key.type === "PLAIN") {
-        this.mergeInto(entries2, merged2, value, depth, key.range[0]);
+      let name2 = scalarText(key);
+      if (name2 === "<<" && key.type === "PLAIN") {
+        this.mergeInto(entries2, mergedKeys, value, depth, key.range[0]);
         continue;
       }
-      if (entries2.has(name3) && !merged2.delete(name3)) {
+      if (mergedKeys.has(name2)) {
+        mergedKeys.delete(name2);
+      } else if (entries2.has(name2)) {
         if (!this.options.numbersDuplicates)
           throw this.invalid("a key occurs twice in one map", key.range[0], YamlContentError);
-        counts.set(name3, (counts.get(name3) ?? 1) + 1);
-        name3 = `${name3} (${counts.get(name3)})`;
+        occurrences.set(name2, (occurrences.get(name2) ?? 1) + 1);
+        name2 = `${name2} (${occurrences.get(name2)})`;
       }
       const node3 = value === null ? { ...empty2, origin: this.originAt(key.range[0]) } : this.convert(value, depth + 1);
-      entries2.set(name3, this.withKeyOrigin(node3, key.range[0]));
+      entries2.set(name2, this.withKeyOrigin(node3, key.range[0]));
     }
     return { kind: "map", entries: entries2, origin: this.originAt(map3.range[0]) };
   }
@@ -49347,7 +49414,7 @@ var Reader = class {
     return origin === void 0 || origin.line === node3.origin?.line ? node3 : { ...node3, keyOrigin: origin };
   }
   /** Applies a `<<` key. The map's own keys win, then the first merged map: https://yaml.org/type/merge.html */
-  mergeInto(entries2, merged2, value, depth, offset) {
+  mergeInto(entries2, mergedKeys, value, depth, offset) {
     if (value === null) return;
     const source = this.convert(value, depth + 1);
     const maps = source.kind === "list" ? source.items : [source];
@@ -49356,7 +49423,7 @@ var Reader = class {
       for (const [key, entry] of map3.entries) {
         if (entries2.has(key)) continue;
         entries2.set(key, entry);
-        merged2.add(key);
+        mergedKeys.add(key);
       }
     }
   }
@@ -49406,11 +49473,11 @@ function exactNumber(value, text3) {
 // src/talos/tree/parse-in-sections.ts
 var NotSeparable = class extends Error {
 };
-var parseSection = memoize((description) => {
+var parseSection = memoize((cacheKey) => {
   const file = "live config";
-  const end2 = description.indexOf("\n");
-  const origins = description.slice(0, end2).split(",").map((line) => ({ file, line: Number(line) }));
-  const [root] = parseYaml(description.slice(end2 + 1), { file, origins, maxAliases: 0 });
+  const end2 = cacheKey.indexOf("\n");
+  const origins = cacheKey.slice(0, end2).split(",").map((line) => ({ file, line: Number(line) }));
+  const [root] = parseYaml(cacheKey.slice(end2 + 1), { file, origins, maxAliases: 0 });
   if (root?.kind !== "map") throw new NotSeparable();
   return root;
 });
@@ -49450,9 +49517,9 @@ function isProxyDisabled(config5) {
 // src/diff/compare-trees.ts
 var comparisons = new SubtreeCache();
 function canonicalText(node3, secrets2 = "values") {
-  return secrets2 === "names" ? namedTexts.get(node3, secrets2, () => writeText(node3, secrets2)) : writeText(node3, secrets2);
+  return secrets2 === "names" ? textsWithReferences.get(node3, secrets2, () => writeText(node3, secrets2)) : writeText(node3, secrets2);
 }
-var namedTexts = new SubtreeCache();
+var textsWithReferences = new SubtreeCache();
 function writeText(node3, secrets2) {
   if (node3.kind === "scalar") return JSON.stringify(secrets2 === "names" ? withoutSecret(node3) : plainValue2(node3));
   if (node3.kind === "list") return `[${node3.items.map((item) => canonicalText(item, secrets2))}]`;
@@ -49462,7 +49529,7 @@ function writeText(node3, secrets2) {
 function plainValue2({ value, text: written, quoted }) {
   if (value === null) return null;
   let text3;
-  if (typeof value === "object") text3 = value.reveal();
+  if (value instanceof Secret) text3 = value.reveal();
   else if (typeof value === "number") text3 = written;
   else text3 = String(value);
   return quoted && needsQuotes(text3) ? { quoted: text3 } : text3;
@@ -49471,45 +49538,45 @@ function needsQuotes(text3) {
   return text3 === "true" || text3 === "false" || parseNumber(text3) !== void 0;
 }
 function withoutSecret(node3) {
-  return typeof node3.value === "object" && node3.value !== null ? [node3.value.references] : plainValue2(node3);
+  return node3.value instanceof Secret ? [node3.value.references] : plainValue2(node3);
 }
 
 // src/diff/compare-configs.ts
-function normaliseDocument(document) {
-  return normaliseMap(withoutUnusedImage(document), findField(document.id.kind) ?? freeYaml);
+function normalizeDocument(document) {
+  return normalizeMap(withoutUnusedImage(document), findField(document.id.kind) ?? freeYaml);
 }
 var officialProxy = /^registry\.k8s\.io\/kube-proxy:v1\.\d\d\.\d\d?$/;
 function withoutUnusedImage(document) {
   const config5 = { documents: [document] };
   if (!isProxyDisabled(config5)) return document.root;
   const { node: node3, path: path5 } = imagePlace(config5, "kube-proxy");
-  return node3 && officialProxy.test(textOf2(node3)) ? without(document.root, path5.join(".")) : document.root;
+  return node3 && officialProxy.test(revealScalar(node3)) ? without(document.root, path5.join(".")) : document.root;
 }
 var freeYaml = { kind: "any" };
-var normalised = new SubtreeCache();
-function normaliseMap(map3, field2) {
+var normalizedSubtrees = new SubtreeCache();
+function normalizeMap(map3, field2) {
   return mapChildren(map3, (value, key) => {
     const child = childField(field2, key) ?? freeYaml;
-    const normal = normalise(value, child);
+    const normal = normalize2(value, child);
     const isUnset = field2.kind === "object" && (isNull(value) || equalsAbsent(normal, child));
     return isUnset ? void 0 : normal;
   });
 }
-function normalise(node3, field2) {
-  if (node3.kind === "scalar") return field2.kind === "any" ? normaliseFree(node3) : normaliseTyped(node3, field2);
-  return normalised.get(
+function normalize2(node3, field2) {
+  if (node3.kind === "scalar") return field2.kind === "any" ? normalizeFreeForm(node3) : normalizeTyped(node3, field2);
+  return normalizedSubtrees.get(
     node3,
     field2,
-    () => node3.kind === "map" ? normaliseMap(node3, field2) : normaliseList(node3, field2)
+    () => node3.kind === "map" ? normalizeMap(node3, field2) : normalizeList(node3, field2)
   );
 }
-function normaliseList(list4, field2) {
+function normalizeList(list4, field2) {
   return mapChildren(
     list4,
-    (item) => field2.kind === "list" && isNull(item) ? void 0 : normalise(item, childField(field2, 0) ?? freeYaml)
+    (item) => field2.kind === "list" && isNull(item) ? void 0 : normalize2(item, childField(field2, 0) ?? freeYaml)
   );
 }
-function normaliseFree(node3) {
+function normalizeFreeForm(node3) {
   if (node3.value instanceof Secret) return { ...node3, quoted: !isPlainSecret(node3.value.reveal(), node3) };
   if (node3.quoted) return { ...node3, quoted: needsQuotes(node3.text) };
   if (typeof node3.value === "bigint") return node3;
@@ -49518,10 +49585,11 @@ function normaliseFree(node3) {
   const timestamp2 = `${node3.text}T00:00:00Z`;
   return /^\d{4}-\d\d-\d\d$/.test(node3.text) ? { ...node3, value: timestamp2, text: timestamp2 } : node3;
 }
-function normaliseTyped(node3, field2) {
+function normalizeTyped(node3, field2) {
   const { value } = node3;
-  const text3 = value === null ? zeroSpelling(field2) : canonicalSpelling(textOf2(node3), field2);
-  if (text3 === node3.text && !node3.quoted && value === typedValue(text3, field2)) return node3;
+  const text3 = value === null ? zeroSpelling(field2) : canonicalSpelling(revealScalar(node3), field2);
+  const isAlreadyNormal = text3 === node3.text && !node3.quoted && value === typedValue(text3, field2);
+  if (isAlreadyNormal) return node3;
   if (!(value instanceof Secret)) return { ...node3, value: typedValue(text3, field2), text: text3, quoted: false };
   return { ...node3, value: new Secret(text3, value.references, value.revealPieces()), quoted: false };
 }
@@ -49532,28 +49600,39 @@ function typedValue(text3, { kind }) {
 }
 function equalsAbsent(node3, field2) {
   if (field2.kind === "any" || field2.pointer && !field2.offByDefault) return false;
-  if (node3.kind === "scalar") return textOf2(node3) === zeroSpelling(field2) || textOf2(node3) === "";
+  if (node3.kind === "scalar") return revealScalar(node3) === zeroSpelling(field2) || revealScalar(node3) === "";
   return isEmpty2(node3);
 }
-function textOf2({ value, text: text3 }) {
+function revealScalar({ value, text: text3 }) {
   return value instanceof Secret ? value.reveal() : text3;
+}
+function formatRebootPath({ kind }, path5) {
+  return formatPath(kind === void 0 ? path5 : [kind, ...path5]);
 }
 
 // src/diff/redaction/classify-path.ts
-function documentPlace({ apiVersion, kind }) {
-  const mayBeKnown = kind === void 0 || apiVersion === "v1alpha1" && kind !== "v1alpha1";
-  const field2 = mayBeKnown ? findField(kind) : void 0;
-  return { class: field2 === void 0 ? "opaque" : field2.shown, key: "", path: kind ?? "", field: field2 };
+function documentPlace(id2) {
+  const field2 = findDocumentField(id2);
+  return { class: field2 === void 0 ? "opaque" : field2.shown, key: "", path: id2.kind ?? "", field: field2 };
+}
+function findDocumentField({ apiVersion, kind }) {
+  if (kind === "v1alpha1") return void 0;
+  return kind === void 0 || apiVersion === "v1alpha1" ? findField(kind) : void 0;
 }
 function placeBelow(place, step) {
   const key = typeof step === "number" ? place.key : step;
   const field2 = childField(place.field, step);
   const path5 = `${place.path}
 ${typeof step === "number" ? "[]" : step}`;
-  const isInTalos = place.field?.kind === "object" && place.path !== "";
-  const isUnknown2 = isInTalos && field2 === void 0 && !["apiVersion", "kind"].includes(key);
-  const own2 = isUnknown2 && !isForSecrets(place) ? "opaque" : field2?.shown;
-  return { class: own2 ?? place.class ?? (publicKeys.has(key) ? "public" : void 0), key, path: path5, field: field2 };
+  return { class: classifyChild(place, key, field2), key, path: path5, field: field2 };
+}
+function classifyChild(parent, key, field2) {
+  if (field2?.shown !== void 0) return field2.shown;
+  if (isForSecrets(parent)) return parent.class;
+  const isInTalosObject = parent.field?.kind === "object" && parent.path !== "";
+  if (isInTalosObject && field2 === void 0 && !["apiVersion", "kind"].includes(key)) return "opaque";
+  if (parent.class !== void 0) return parent.class;
+  return publicKeys.has(key) ? "public" : void 0;
 }
 function visitPlaces(node3, place, visit3) {
   visit3(node3, place);
@@ -49563,9 +49642,21 @@ function visitPlaces(node3, place, visit3) {
 function isForSecrets(place) {
   return place.class === "secret" || place.class === "certificate";
 }
-var programPath = /^(\nmachine\n(files|pods)|\ncluster\ninlineManifests|Job|(KubeInlineManifest|KubeStaticPod|EtcFile|CRICustomization|Container)Config|ExtensionServiceConfig\nconfigFiles)(\n|$)/;
+var programPaths = [
+  "\nmachine\nfiles",
+  "\nmachine\npods",
+  "\ncluster\ninlineManifests",
+  "ContainerConfig",
+  "CRICustomizationConfig",
+  "EtcFileConfig",
+  "ExtensionServiceConfig\nconfigFiles",
+  "Job",
+  "KubeInlineManifestConfig",
+  "KubeStaticPodConfig"
+];
 function isInProgram({ path: path5 }) {
-  return programPath.test(path5);
+  return programPaths.some((program) => path5 === program || path5.startsWith(`${program}
+`));
 }
 function placeholderKind(place) {
   return place.class === "certificate" ? "certificate" : "secret";
@@ -49580,8 +49671,8 @@ var publicKeys = /* @__PURE__ */ new Set([
 var firstMark = 983040;
 var marks = /[\u{f0000}-\u{10ffff}]/gu;
 var markedPlaceholder = /<(secret|certificate)([\u{f0000}-\u{10ffff}]+)>|[\u{f0000}-\u{10ffff}]/gu;
-function placeholder2(hidden2 = "", kind = "secret") {
-  return `<${kind}${hidden2.match(marks)?.join("") ?? ""}>`;
+function placeholder2(hidden = "", kind = "secret") {
+  return `<${kind}${hidden.match(marks)?.join("") ?? ""}>`;
 }
 function replaceRanges(text3, ranges) {
   const merged2 = [];
@@ -49616,8 +49707,10 @@ function showPieces(pieces, redact2) {
     (whole, kind = "secret", inside = whole) => `<${kind} ${[...inside].map(nameOf).join(", ")}>`
   );
 }
+var echoedValue = /(?<=^ref\+echo:\/\/).*/;
+var query = /(?<=\?)(?!version=[\da-f]{8}#)[^#]*/;
 function withoutParameters(reference3) {
-  return reference3.replace(/(?<=^ref\+echo:\/\/).*|(?<=\?)(?!version=[\da-f]{8}#)[^#]*/, "\u2026");
+  return reference3.replace(echoedValue.test(reference3) ? echoedValue : query, "\u2026");
 }
 function piecesOf(node3) {
   const { value } = node3;
@@ -49627,9 +49720,9 @@ function piecesOf(node3) {
   return isSplit ? pieces : [{ text: value.reveal(), reference: value.references.join(", ") }];
 }
 function writtenText(node3) {
-  return joinWritten(piecesOf(node3));
+  return joinUnresolved(piecesOf(node3));
 }
-function joinWritten(pieces) {
+function joinUnresolved(pieces) {
   return pieces.map(({ text: text3, reference: reference3 }) => reference3 ?? text3).join("");
 }
 function scalarText2({ value, text: text3 }) {
@@ -49643,10 +49736,12 @@ var ConfigSourceIndex = class {
   visibleTexts = /* @__PURE__ */ new Set();
   /** The subset of `visibleTexts` that doesn't come from a pull request. */
   trustedTexts = /* @__PURE__ */ new Set();
-  kinds = /* @__PURE__ */ new Set();
+  /** Whether `add` was called. */
+  hasConfigs = false;
   trustedValues = /* @__PURE__ */ new Set();
   trustedLines = /* @__PURE__ */ new Set();
   referencePlaces = /* @__PURE__ */ new Set();
+  /** Nodes share most of their config. `get` skips a subtree that it last saw with the same key. */
   addedPaths = new SubtreeCache();
   addedPlaces = new SubtreeCache();
   onVisible;
@@ -49654,24 +49749,25 @@ var ConfigSourceIndex = class {
     this.onVisible = onVisible;
   }
   add({ documents }, source) {
-    this.kinds.add(source);
+    this.hasConfigs = true;
     for (const document of documents) {
       this.addPaths(document.root, [], source);
-      this.addPlaces(normaliseDocument(document), documentPlace(document.id), source);
+      this.addPlaces(normalizeDocument(document), documentPlace(document.id), source);
     }
   }
   /** Checks that a trusted revision has this text at this place. */
-  hasValue(text3, place) {
+  hasTrustedValue(text3, place) {
     return this.trustedValues.has(valueKey(text3, place));
   }
   /** Checks that a trusted revision has this line in a text at this place. */
-  hasLine(line, place) {
+  hasTrustedLine(line, place) {
     return this.trustedLines.has(valueKey(line, place));
   }
   /** Checks that a trusted revision has this text anywhere, also as a part of a value. */
-  isTrusted(text3) {
+  occursInTrustedText(text3) {
     return [...this.trustedTexts].some((trusted) => trusted.includes(text3));
   }
+  /** Checks that any revision, even a pull request, has a secret reference at this place. */
   hasReferenceAt({ path: path5 }) {
     return this.referencePlaces.has(path5);
   }
@@ -49720,15 +49816,16 @@ function looksRandom(token2) {
 function isNoise(token2) {
   const symbols = token2.replace(/[-_/+=.]/g, "");
   if (symbols.length < minRandomLength) return false;
-  if (symbols.length >= 32 && /[0-9]/.test(symbols) && /^([0-9a-f]+|[0-9A-F]+)$/.test(symbols)) return true;
-  const name3 = symbols.replace(/(?<![0-9])[0-9]+$/, "");
-  return classChanges(name3) / symbols.length >= expectedChanges(token2, name3);
+  const isLongHex = symbols.length >= 32 && /[0-9]/.test(symbols) && /^([0-9a-f]+|[0-9A-F]+)$/.test(symbols);
+  if (isLongHex) return true;
+  const stem = symbols.replace(/(?<![0-9])[0-9]+$/, "");
+  return classChanges(stem) / symbols.length >= minChangeRate(token2, stem);
 }
-function expectedChanges(token2, name3) {
-  const hasDigit = /[0-9]/.test(name3);
-  if (hasDigit && /^([0-9a-z]+|[0-9A-Z]+)$/.test(token2)) return 0.15;
-  if (hasDigit) return 0.3;
-  return name3.length < 28 ? 0.45 : 0.36;
+function minChangeRate(token2, stem) {
+  const hasDigit = /[0-9]/.test(stem);
+  if (!hasDigit) return stem.length < 28 ? 0.45 : 0.36;
+  const isBase36 = /^([0-9a-z]+|[0-9A-Z]+)$/.test(token2);
+  return isBase36 ? 0.15 : 0.3;
 }
 function classChanges(text3) {
   let changes = 0;
@@ -49740,28 +49837,44 @@ function classChanges(text3) {
   }
   return changes;
 }
+var codeOf9 = 57;
+var codeOfZ = 90;
 function characterClass(code2) {
-  if (code2 <= 57) return 0;
-  return code2 <= 90 ? 1 : 2;
+  if (code2 <= codeOf9) return "digit";
+  return code2 <= codeOfZ ? "upper" : "lower";
 }
-var secretName = /token|secret|passw|passphrase|pwd|credential|private[-_]?key|api[-_]?key|access[-_]?key|auth[-_]?key|psk|preshared|bearer/i;
-var secretLastWord = /(?<![a-z]|(?:public|topology|label)[-_]?)(?:pass|passcode|pw|pin|md5|md5sig|basic|(?:basic)?auth|login|creds?|salt|hmac|community|cookie|(?:enc|encryption|license)?key)[0-9]?$/i;
-var passwordName = /(?:pass(?:w(?:or)?d|code|phrase)?|pwd?|pin|md5|psk|secret|token|key)$/i;
-function namesSecret(name3) {
-  return secretName.test(name3) || secretLastWord.test(name3.replace(/(?<=[a-z0-9])(?=[A-Z])|(?<=[A-Z])(?=[A-Z][a-z])/g, "-"));
+var secretWords = [
+  ...["token", "secret", "passw", "passphrase", "pwd", "credential", "psk", "preshared", "bearer"],
+  "(?:private|api|access|auth)[-_]?key"
+].join("|");
+var secretWordAnywhere = new RegExp(secretWords, "i");
+var shortSecretWords = [
+  ...["pass", "passcode", "pw", "pin", "md5", "md5sig", "basic", "(?:basic)?auth", "login", "creds?", "salt", "hmac"],
+  ...["community", "cookie", "(?:enc|encryption|license)?key"]
+].join("|");
+var secretLastWord = new RegExp(`(?<![a-z]|(?:public|topology|label)[-_]?)(?:${shortSecretWords})[0-9]?$`, "i");
+var numericSecretName = /(?:pass(?:w(?:or)?d|code|phrase)?|pwd?|pin|md5|psk|secret|token|key)$/i;
+var camelCaseBoundary = /(?<=[a-z0-9])(?=[A-Z])|(?<=[A-Z])(?=[A-Z][a-z])/g;
+function namesSecret(name2) {
+  return secretWordAnywhere.test(name2) || secretLastWord.test(name2.replace(camelCaseBoundary, "-"));
 }
-function isNamedSecret(name3, value) {
-  return namesSecret(name3) && (!isHarmless(value) || passwordName.test(name3) && /^[0-9]{4}/.test(value));
+function isNamedSecret(name2, value) {
+  if (!namesSecret(name2)) return false;
+  const isNumericSecret = numericSecretName.test(name2) && /^[0-9]{4}/.test(value);
+  return isNumericSecret || !isHarmless(value);
 }
 var passwordWord = /(?:pass(?:w(?:or)?d|phrase)?|token|secret|psk|(?<![a-z])pin|(?:api|auth|access|private|encryption)[-_]?key)$/i;
 function isOpaqueWord(text3) {
-  if (/^\w[\w ]*$/.test(text3)) return true;
-  return /^(?![-/])[^\s"'`|;&<>(){}[\],$]+$/.test(text3) && !text3.includes("://");
+  const isPlainWords = /^\w[\w ]*$/.test(text3);
+  if (isPlainWords) return true;
+  const isFlagPathOrUrl = /^[-/]/.test(text3) || text3.includes("://");
+  const hasShellSyntax = /[\s"'`|;&<>(){}[\],$]/.test(text3);
+  return text3 !== "" && !isFlagPathOrUrl && !hasShellSyntax;
 }
-function isPassword(name3, value) {
-  return passwordWord.test(name3) && isOpaqueWord(value) && isNamedSecret(name3, value);
+function isPassword(name2, value) {
+  return passwordWord.test(name2) && isOpaqueWord(value) && isNamedSecret(name2, value);
 }
-var harmless = [
+var harmlessFormats = [
   /^(true|false|yes|no|on|off|none|null|enabled|disabled|always|never|auto)$/i,
   // numbers, versions, sizes, durations
   /^[-+]?[0-9]{1,6}(\.[0-9]{1,6}){0,3}(%|[a-z]{1,3})?$/i,
@@ -49770,24 +49883,43 @@ var harmless = [
   /^(\/[a-z0-9._*-]+)+\/?$/
 ];
 function isHarmless(value) {
-  return value.length <= 100 && harmless.some((pattern) => pattern.test(value)) && !looksRandom(value);
+  return value.length <= 100 && harmlessFormats.some((pattern) => pattern.test(value)) && !looksRandom(value);
 }
-var places = [
+var addressFormats = [
+  // IPv4 and IPv6, with an optional prefix length and port
   /^[0-9]{1,3}(\.[0-9]{1,3}){3}(\/[0-9]{1,2})?(:[0-9]{1,5})?$/,
   /^\[?(?=.*:.*:)[0-9a-f:]{2,39}\]?(\/[0-9]{1,3})?(:[0-9]{1,5})?$/,
   // host names and plain URLs
   /^([a-z][a-z0-9+.-]{0,20}:\/\/)?(\*?\.)?([a-z0-9-]{1,63}\.)+[a-z]{2,24}(:[0-9]{1,5})?(\/[a-z0-9._/-]*)?$/
 ];
-var word = /^[A-Za-z]{0,11}$/;
+var shortWord = /^[A-Za-z]{0,11}$/;
 function isOrdinary(value) {
   return value.split(/[,;]\s*|\n/).every((item) => {
     const parts = item.split(/\s+/);
-    return parts.every((part) => isOrdinaryPart(part) || parts.length <= 2 && word.test(part));
+    return parts.every((part) => isOrdinaryPart(part) || parts.length <= 2 && shortWord.test(part));
   });
 }
 function isOrdinaryPart(part) {
   if (part.length > 200 || looksRandom(part)) return false;
-  return isHarmless(part) || places.some((pattern) => pattern.test(part));
+  return isHarmless(part) || addressFormats.some((pattern) => pattern.test(part));
+}
+
+// src/diff/redaction/pem.ts
+var pem = /-----BEGIN ([A-Z0-9 ]+)-----[\s\S]*?(?:-----END [A-Z0-9 ]+-----|$)/g;
+var gap = String.raw`(?:\s|\\n)+`;
+var pemLine = `${gap}[A-Za-z0-9+/=]{16,}`;
+var pemEnd = `${gap}(?:[A-Za-z0-9+/=]{1,15}${gap})?(?:=[A-Za-z0-9+/]{4}${gap})?-----END [A-Z0-9 ]+-----`;
+var strictPem = new RegExp(`-----BEGIN ([A-Z0-9 ]+)-----(?:${pemLine})*(?:${pemEnd})?`, "g");
+var minPemLineLength = 56;
+function isWholePem(block2) {
+  const armorOrChecksum = /-----[A-Z0-9 ]+-----|(?<=\s|\\n)=[A-Za-z0-9+/]{4}(?=\s|\\n)/g;
+  const lines = block2.replace(armorOrChecksum, "").split(/\s+|\\n/).filter(Boolean);
+  const fullLines = lines.length === 1 ? lines : lines.slice(0, -1);
+  const isWholeBase64 = lines.join("").length % 4 === 0;
+  return block2.includes("-----END") && isWholeBase64 && fullLines.every(({ length }) => length >= minPemLineLength);
+}
+function decodesToPem(base64) {
+  return Buffer.from(base64, "base64").toString().replace(strictPem, "").trim() === "";
 }
 
 // src/diff/redaction/find-shapes.ts
@@ -49796,7 +49928,7 @@ function findShapes(text3, options2) {
   if (text3.length < shortestShape.length) return [];
   const shapes = [
     ...findPem(text3, pem),
-    ...findFormats(text3, [...formats2, urlUser, unescapedLogin, ...namedFormats]),
+    ...findFormats(text3, [...likelyFormats, urlUser, unescapedLogin, ...namedFormats]),
     ...findRandom(text3, options2)
   ];
   shapes.sort((a, b) => a.start - b.start || b.end - a.end);
@@ -49810,7 +49942,7 @@ function findShapes(text3, options2) {
 function findWrittenShapes(text3, isPublic) {
   const isHash = ({ start, end: end2 }) => /^[0-9a-f]+$/.test(text3.slice(start, end2));
   const random = findRandom(text3, { context: "setting", isPublic }).filter((shape) => !isHash(shape));
-  const words = [...findFormats(text3, formats2), ...random, ...findPasswords(text3)].filter(isWholeWordOf(text3));
+  const words = [...findFormats(text3, likelyFormats), ...random, ...findPasswords(text3)].filter(isWholeWordOf(text3));
   const opaque = [...words, ...findFormats(text3, [urlUser])].filter(
     ({ start, end: end2 }) => isOpaqueWord(text3.slice(start, end2))
   );
@@ -49824,25 +49956,18 @@ function findCertainShapes(text3) {
   const blocks = findPem(text3, strictPem).filter(({ start, end: end2 }) => isWholePem(text3.slice(start, end2)));
   return [...blocks, ...tokens.filter(isWholeWordOf(text3))];
 }
-function isWholePem(block2) {
-  const lines = block2.replace(/-----[A-Z0-9 ]+-----|(?<=\s|\\n)=[A-Za-z0-9+/]{4}(?=\s|\\n)/g, "").split(/\s+|\\n/).filter(Boolean);
-  const full = lines.length === 1 ? lines : lines.slice(0, -1);
-  return block2.includes("-----END") && full.every(({ length }) => length >= 56) && lines.join("").length % 4 === 0;
-}
-function decodesToPem(base64) {
-  return Buffer.from(base64, "base64").toString().replace(strictPem, "").trim() === "";
-}
 function isWholeWordOf(text3) {
   return ({ start, end: end2 }) => /^[\s"'=:,([{]?$/.test(text3.charAt(start - 1)) && /^[\s"'&,)\]}]?$/.test(text3.charAt(end2));
 }
-var assignment2 = /(?<![\w.-])([\w.-]+)["']?[ \t]*[:=][ \t]*["']?(?=((?<=["']|: )\w[\w ]{0,200}(?=["']|$)|[^\s"'&,]{1,200}))/gm;
+var assignedName = String.raw`(?<![\w.-])([\w.-]+)["']?[ \t]*[:=][ \t]*["']?`;
+var severalWords = String.raw`(?<=["']|: )\w[\w ]{0,200}(?=["']|$)`;
+var oneWord = String.raw`[^\s"'&,]{1,200}`;
+var assignment2 = new RegExp(`${assignedName}(?=(${severalWords}|${oneWord}))`, "gm");
 function findPasswords(text3) {
   return [...text3.matchAll(assignment2)].flatMap(
-    ({ 0: before, 1: name3 = "", 2: value = "", index }) => isPassword(name3, value) ? shapeAt(index + before.length, value) : []
+    ({ 0: before, 1: name2 = "", 2: value = "", index }) => isPassword(name2, value) ? shapeAt(index + before.length, value) : []
   );
 }
-var pem = /-----BEGIN ([A-Z0-9 ]+)-----[\s\S]*?(?:-----END [A-Z0-9 ]+-----|$)/g;
-var strictPem = /-----BEGIN ([A-Z0-9 ]+)-----(?:(?:\s|\\n)+[A-Za-z0-9+/=]{16,})*(?:(?:\s|\\n)+(?:[A-Za-z0-9+/=]{1,15}(?:\s|\\n)+)?(?:=[A-Za-z0-9+/]{4}(?:\s|\\n)+)?-----END [A-Z0-9 ]+-----)?/g;
 function findPem(text3, pattern) {
   if (!text3.includes("-----BEGIN")) return [];
   return [...text3.matchAll(pattern)].map((match) => ({
@@ -49859,22 +49984,38 @@ var certainFormats = [
   /\b(AGE-SECRET-KEY-(?:PQ-)?1[0-9A-Z]{20,})/dgi,
   // Talos machine and trustd tokens, Kubernetes bootstrap tokens
   /(?<![\w.-])(?=\w{6}\.[a-z]{0,15}[0-9])([a-z0-9]{6}\.[a-z0-9]{16})(?![\w.-])/dg,
+  // GitHub, npm, Docker Hub and AWS
   /\b((?:gh[pousr]|npm)_[^\W_]{36,}|github_pat_[^\W_]{22}_[^\W_]{59}|dckr_pat_[\w-]{27}|(?:AKIA|ASIA)[0-9A-Z]{16})/dg,
+  // Tailscale
   /\b(tskey-(?:auth|api|client)-\w{8,}-\w{20,})/dg
 ];
-var formats2 = [
+var likelyFormats = [
   ...certainFormats,
+  // Looser forms of the patterns above
   /(?<![\w.-])(?=[a-z.]{0,22}[0-9])([a-z0-9]{6}\.[a-z0-9]{16})(?![\w.-])/dg,
   /\b(gh[pousr]_\w{20,}|github_pat_\w{20,}|dckr_pat_[\w-]{20,}|npm_\w{30,})/dg,
   /\b(eyJ[\w-]{8,1024}(?:\.[\w-]*){2,4})/dg,
+  // GitLab, Tailscale, Slack, Google, Vault and OpenAI
   /\b(glpat-[\w-]{20,}|tskey-[\w-]{10,}|xox[abeoprs]-[\w-]{10,}|AIza[\w-]{30,}|hv[sbr]\.[\w-]{20,}|sk-[\w-]{20,})/dg
 ];
 var urlUser = /\b[a-z][a-z0-9+.-]{0,20}:\/\/([^\s/?#@]+)@/dgi;
-var unescapedLogin = /\b[a-z][a-z0-9+.-]{0,20}:\/\/([\w.~%-]{1,100}:(?!\d+[/?#,])[^\s@"',]{1,200})@/dgi;
+var dottedHost = String.raw`(?:[\w.-]+\.[a-z]{2,}|\d+(?:\.\d+){3})(?!\.?[\w-])`;
+var passwordText = String.raw`[^\s@"',]{1,200}`;
+var notAPort = String.raw`(?:(?!\d+[/?#,])|(?=${passwordText}@${dottedHost}))`;
+var unescapedLogin = new RegExp(
+  String.raw`\b[a-z][a-z0-9+.-]{0,20}://([\w.~%-]{1,100}:${notAPort}${passwordText})@`,
+  "dgi"
+);
+var secretNames = [
+  ...["token", "secret", "passw(?:or)?d", "passphrase", "pwd", "(?<![a-z])(?:pass|pw|md5)", "credentials?"],
+  "(?:private|api|access|auth|encryption)[-_]?key"
+].join("|");
+var notUrlOrKeyword = String.raw`(?![a-z][a-z0-9+-]*:\/\/)(?!true\b|false\b|null\b)`;
 var namedFormats = [
+  // Authorization: Bearer value
   /\b(?:authorization["']?\s*[:=]\s*["']?)?(?:bearer|basic)\s+([\w.~+/=-]{12,})/dgi,
   // name=value, "name": "value", ?name=value
-  /(?:token|secret|passw(?:or)?d|passphrase|pwd|(?<![a-z])(?:pass|pw|md5)|credentials?|(?:private|api|access|auth|encryption)[-_]?key)["']?(?:\s*=\s*|"\s*:\s*)["']?((?![a-z][a-z0-9+-]*:\/\/)(?!true\b|false\b|null\b)[^\s"'&,;<>]{4,})/dgi
+  new RegExp(String.raw`(?:${secretNames})["']?(?:\s*=\s*|"\s*:\s*)["']?(${notUrlOrKeyword}[^\s"'&,;<>]{4,})`, "dgi")
 ];
 function findFormats(text3, patterns) {
   return patterns.filter((format2) => text3.search(format2) >= 0).flatMap(
@@ -49909,59 +50050,60 @@ function shapeAt(start, found) {
 }
 
 // src/diff/redaction/match-values.ts
-var dropped = /[ \t\n\r\\'"\u00a0\u2028\u2029\ufeff\u200b-\u200d\u2060]+/g;
+var formattingCharacters = /[ \t\n\r\\'"\u00a0\u2028\u2029\ufeff\u200b-\u200d\u2060]+/g;
 function squeeze(text3) {
-  return text3.replace(dropped, "");
+  return text3.replace(formattingCharacters, "");
 }
-var prefix = 4;
+var prefixLength = 4;
 var ValueIndex = class {
   byPrefix = /* @__PURE__ */ new Map();
   /** A flag for the hash of each known prefix, so that most text positions need no map lookup. */
-  hashes = new Uint8Array(1 << 16);
+  hasPrefixHash = new Uint8Array(1 << 16);
   forms = /* @__PURE__ */ new Set();
-  /** Adds a form of the secret `value`. Pass `form` through `squeeze` first. A duplicate form is ignored. */
+  /** Adds a form of the secret `value`, unless it is known or shorter than `prefixLength`. `squeeze` the form first. */
   add(form, value) {
-    if (form.length < prefix || this.forms.has(form)) return;
+    if (form.length < prefixLength || this.forms.has(form)) return;
     this.forms.add(form);
-    const start = form.slice(0, prefix);
+    const start = form.slice(0, prefixLength);
     const entries2 = this.byPrefix.get(start)?.entries ?? [];
     entries2.push({ form, value });
     this.byPrefix.set(start, { entries: entries2, byLength: void 0 });
-    this.hashes[hashAt(form, 0)] = 1;
+    this.hasPrefixHash[prefixHashAt(form, 0)] = 1;
   }
   /**
    * Finds the forms in a text. Matches may overlap, so a match that ends inside a secret doesn't expose the rest.
    *
-   * @param counts selects the forms to search for
+   * @param isSearched selects the forms to search for
    */
-  find(text3, counts = () => true) {
-    if (this.forms.size === 0 || text3.length < prefix) return [];
-    const source = squeeze(text3);
-    const slices = new SliceHashes(source);
+  find(text3, isSearched = () => true) {
+    if (this.forms.size === 0 || text3.length < prefixLength) return [];
+    const squeezed = squeeze(text3);
+    const slices = new SliceHashes(squeezed);
     const found = [];
     let coveredUntil = 0;
-    for (let index = 0; index <= source.length - prefix; index += 1) {
-      const isMatch = (form) => counts(form) && (index < coveredUntil || source.startsWith(form, index));
-      const entry = this.entryAt(source, index, slices, isMatch);
+    for (let index = 0; index <= squeezed.length - prefixLength; index += 1) {
+      const isMatch = (form) => isSearched(form) && (index < coveredUntil || squeezed.startsWith(form, index));
+      const entry = this.longestEntryAt(squeezed, index, slices, isMatch);
       if (entry === void 0 || index + entry.form.length <= coveredUntil) continue;
-      found.push({ from: index, length: entry.form.length, value: entry.value });
       coveredUntil = index + entry.form.length;
+      found.push({ start: index, end: coveredUntil, value: entry.value });
     }
     if (found.length === 0) return [];
-    const position = originalPositions(text3);
-    return found.map(({ from, length, value }) => ({
-      start: position(from),
-      end: position(from + length - 1) + 1,
-      value
-    }));
+    const toOriginal = originalPositions(text3);
+    return found.map(({ start, end: end2, value }) => ({ start: toOriginal(start), end: toOriginal(end2 - 1) + 1, value }));
   }
   /** Finds every form that occurs in one of the texts, even inside another form. */
   findForms(texts3) {
     const found = /* @__PURE__ */ new Set();
     for (const text3 of [...texts3].map(squeeze)) {
       const slices = new SliceHashes(text3);
-      for (let index = 0; index <= text3.length - prefix; ) {
-        const entry = this.entryAt(text3, index, slices, (form) => !found.has(form) && text3.startsWith(form, index));
+      for (let index = 0; index <= text3.length - prefixLength; ) {
+        const entry = this.longestEntryAt(
+          text3,
+          index,
+          slices,
+          (form) => !found.has(form) && text3.startsWith(form, index)
+        );
         if (entry === void 0) index += 1;
         else found.add(entry.form);
       }
@@ -49969,9 +50111,9 @@ var ValueIndex = class {
     return found;
   }
   /** Finds the longest entry that has the hash of the text at `index`, and that `isMatch` accepts. */
-  entryAt(text3, index, slices, isMatch) {
-    if (this.hashes[hashAt(text3, index)] === 0) return void 0;
-    const bucket2 = this.byPrefix.get(text3.slice(index, index + prefix));
+  longestEntryAt(text3, index, slices, isMatch) {
+    if (this.hasPrefixHash[prefixHashAt(text3, index)] === 0) return void 0;
+    const bucket2 = this.byPrefix.get(text3.slice(index, index + prefixLength));
     if (bucket2 === void 0) return void 0;
     bucket2.byLength ??= groupEntries(bucket2.entries);
     for (const [length, byHash] of bucket2.byLength) {
@@ -49986,40 +50128,42 @@ var ValueIndex = class {
 function groupEntries(entries2) {
   return [...Map.groupBy(entries2, ({ form }) => form.length)].sort(([a], [b]) => b - a).map(([length, group]) => [length, Map.groupBy(group, ({ form }) => hashOf(form))]);
 }
-var base = 16777619;
+var hashBase = 16777619;
 function hashOf(text3) {
   let hash = 0;
-  for (let index = 0; index < text3.length; index += 1) hash = Math.imul(hash, base) + text3.charCodeAt(index) | 0;
+  for (let index = 0; index < text3.length; index += 1) hash = Math.imul(hash, hashBase) + text3.charCodeAt(index) | 0;
   return hash;
 }
 var SliceHashes = class {
   text;
+  /** `sums[n]` is the hash of the first `n` characters, and `powers[n]` is `hashBase ** n`. */
   sums;
   powers = new Int32Array(0);
   constructor(text3) {
     this.text = text3;
   }
+  /** Equals `hashOf(text.slice(index, index + length))`, because hash(ab) = hash(a) * hashBase ** |b| + hash(b). */
   at(index, length) {
-    const sums = this.sums ?? this.read();
+    const sums = this.sums ?? this.buildTables();
     return (sums[index + length] ?? 0) - Math.imul(sums[index] ?? 0, this.powers[length] ?? 0) | 0;
   }
-  read() {
+  buildTables() {
     const { length } = this.text;
     const sums = new Int32Array(length + 1);
     this.powers = new Int32Array(length + 1);
     this.powers[0] = 1;
     for (let index = 0; index < length; index += 1) {
-      sums[index + 1] = Math.imul(sums[index] ?? 0, base) + this.text.charCodeAt(index);
-      this.powers[index + 1] = Math.imul(this.powers[index] ?? 0, base);
+      sums[index + 1] = Math.imul(sums[index] ?? 0, hashBase) + this.text.charCodeAt(index);
+      this.powers[index + 1] = Math.imul(this.powers[index] ?? 0, hashBase);
     }
     this.sums = sums;
     return sums;
   }
 };
-function hashAt(text3, index) {
+function prefixHashAt(text3, index) {
   const first = text3.charCodeAt(index) * 31 + text3.charCodeAt(index + 1);
   const second = text3.charCodeAt(index + 2) * 31 + text3.charCodeAt(index + 3);
-  return first * 961 + second & 65535;
+  return first * 31 ** 2 + second & 65535;
 }
 function originalPositions(text3) {
   const positions = new Uint32Array(text3.length);
@@ -50028,7 +50172,7 @@ function originalPositions(text3) {
   const keep = (end2) => {
     for (let index = from; index < end2; index += 1) positions[kept2++] = index;
   };
-  for (const match of text3.matchAll(dropped)) {
+  for (const match of text3.matchAll(formattingCharacters)) {
     keep(match.index);
     from = match.index + match[0].length;
   }
@@ -50036,11 +50180,41 @@ function originalPositions(text3) {
   return (index) => positions[index] ?? text3.length;
 }
 
+// src/diff/redaction/secret-forms.ts
+function secretForms(part) {
+  return /* @__PURE__ */ new Set([part.trim(), ...encodedForms(part), ...decodedForms(part)]);
+}
+function decodedForms(part) {
+  const bytes = decodedBytes(part);
+  if (bytes === void 0) return [];
+  const text3 = bytes.toString("utf8");
+  return [...byteForms(bytes), ...isReadable(text3) ? [text3, ...secretParts(text3)].flatMap(encodedForms) : []];
+}
+var userAndPassword = /^[^\s:]+:(\S{6,})$/;
+var assignment3 = /^[ \t{,]*(?:export )?["']?[\w.-]{1,100}["']?[ \t]{0,9}[:=][ \t]{0,9}["']?([^\s"',}]{8,})["']?[ \t,}]*$/gm;
+function secretParts(value) {
+  const password = userAndPassword.exec(value.trim())?.[1];
+  const settings = [...value.replace(/[{,]/g, "\n").matchAll(assignment3)].map(([, assigned = ""]) => assigned);
+  const assignedSecrets = settings.filter((part) => !isOrdinary(part));
+  const credentials = password === void 0 ? assignedSecrets : [password, ...assignedSecrets];
+  if (!value.includes("\n")) return credentials;
+  const body = value.replace(/-----(BEGIN|END) [A-Z0-9 ]+-----/g, "");
+  const lines = value.split("\n").map((line) => line.trim());
+  const longParts = [body, ...lines].filter(
+    (part) => part.length >= 16 && !part.startsWith("-----") && !isOrdinary(part)
+  );
+  return [...longParts, ...credentials];
+}
+function isReadable(text3) {
+  return /^[\P{C}\s]+$/u.test(text3);
+}
+
 // src/diff/redaction/known-secrets.ts
+var minSearchLength = 6;
 var maxCachedTexts = 1e3;
 var maxCachedLength = 1e3;
 var KnownSecrets = class {
-  sources;
+  sourceIndex;
   /** The `valueKey` of each live value in the place of a reference. */
   liveValues = /* @__PURE__ */ new Set();
   /** The subtrees that were already scanned for secrets (`learnedTrees`) and for image digests (`searchedTrees`). */
@@ -50050,57 +50224,64 @@ var KnownSecrets = class {
   hidesUnknown;
   /** A program may have rendered secrets into the files, so anything that looks secret is hidden in every place. */
   mayBeRendered = false;
+  /** The *forms* (plain, base64, URL-encoded and so on) of the secrets that are redacted everywhere. */
   index = new ValueIndex();
-  proposed = new ValueIndex();
+  /** The forms of the secrets that a pull request controls. */
+  proposedIndex = new ValueIndex();
   /** Caches the forms that occur in a set of texts from Git. */
   formsInGit = /* @__PURE__ */ new Map();
   /** Caches `text`, because the progress of an operation repeats the same words with each update. */
   redactedTexts = /* @__PURE__ */ new Map();
-  kinds = /* @__PURE__ */ new Map();
-  short = /* @__PURE__ */ new Set();
+  kindByValue = /* @__PURE__ */ new Map();
+  /** `key=value` for each secret that is too short or too common to redact everywhere. */
+  shortSecrets = /* @__PURE__ */ new Set();
   publicTokens = /* @__PURE__ */ new Set();
-  learned = /* @__PURE__ */ new Map();
+  seenByScope = /* @__PURE__ */ new Map();
   constructor(hidesUnknown, onVisible) {
-    this.sources = new ConfigSourceIndex(onVisible);
+    this.sourceIndex = new ConfigSourceIndex(onVisible);
     this.hidesUnknown = hidesUnknown;
   }
-  /** Records a value under a rule, and returns true only the first time. */
-  isNew(value, rule) {
-    const values = this.learned.get(rule) ?? /* @__PURE__ */ new Set();
+  /** What Git contains. Only `addSource` and `addVisible` can extend it, because they also clear the caches. */
+  get sources() {
+    return this.sourceIndex;
+  }
+  /** Records a value in a scope, such as a field's path, and returns true only the first time. */
+  markSeen(value, scope) {
+    const values = this.seenByScope.get(scope) ?? /* @__PURE__ */ new Set();
     if (values.has(value)) return false;
-    this.learned.set(rule, values.add(value));
+    this.seenByScope.set(scope, values.add(value));
     return true;
   }
   addSource(config5, source) {
-    this.sources.add(config5, source);
+    this.sourceIndex.add(config5, source);
     this.clearCaches();
   }
   addVisible(texts3) {
-    for (const text3 of texts3) this.sources.addVisible(text3, "proposed");
+    for (const text3 of texts3) this.sourceIndex.addVisible(text3, "proposed");
     this.clearCaches();
   }
   /** Redacts a value everywhere. A word or a short value is redacted only as the whole value of the same key. */
   addSecret(value, kind, { key = "", isWord = false } = {}) {
-    if (value === "" || this.kinds.has(value)) return;
+    if (value === "" || this.kindByValue.has(value)) return;
     if (isWord || !isDistinctive(value)) {
-      this.short.add(`${key}=${value}`);
+      this.shortSecrets.add(`${key}=${value}`);
       return;
     }
-    this.addEverywhere(value, kind);
+    this.addEvenIfCommon(value, kind);
   }
   /** Redacts a value of six or more characters everywhere, even if it is a plain word or number. */
-  addEverywhere(value, kind = "secret") {
-    if (squeeze(value).length < 6) return;
-    this.kinds.set(value, kind);
+  addEvenIfCommon(value, kind = "secret") {
+    if (squeeze(value).length < minSearchLength) return;
+    this.kindByValue.set(value, kind);
     for (const part of [value, ...secretParts(value)]) this.addForms(this.index, part, value);
   }
   /** Records a secret that a pull request controls. It is only used to hide whole live values that aren't in Git. */
   addProposed(value) {
-    if (!isDistinctive(value) || !this.isNew(value, "proposed")) return;
-    for (const part of [value, ...secretParts(value)]) this.addForms(this.proposed, part, value);
+    if (!isDistinctive(value) || !this.markSeen(value, "proposed")) return;
+    for (const part of [value, ...secretParts(value)]) this.addForms(this.proposedIndex, part, value);
   }
   hasProposed(text3) {
-    return this.proposed.find(text3).length > 0;
+    return this.proposedIndex.find(text3).length > 0;
   }
   /**
    * Records text that may contain a secret. Its secret-looking parts are redacted, and so is all of it unless ordinary.
@@ -50113,6 +50294,7 @@ var KnownSecrets = class {
     this.publicTokens.add(token2);
     this.redactedTexts.clear();
   }
+  /** Redacts one of our own messages. Use `forLive` for text from a node. */
   text = (text3) => {
     const cached2 = this.redactedTexts.get(text3);
     if (cached2 !== void 0) return cached2;
@@ -50124,28 +50306,25 @@ var KnownSecrets = class {
   isPublic = (token2) => this.publicTokens.has(token2);
   /** Checks whether the whole value is a known secret. */
   isWhole(value, key) {
-    return this.kinds.has(value) || this.short.has(`${key}=${value}`);
+    return this.kindByValue.has(value) || this.shortSecrets.has(`${key}=${value}`);
   }
-  /** Redacts only by appearance, without using the learned values. */
-  byShape = {
-    replace: (text3, context, more = []) => replaceRanges(text3, [...this.findShapes(text3, context), ...more])
-  };
   /** Redacts text that comes from a node. Secrets stay hidden even if a pull request has guessed them. */
   forLive = {
-    replace: (text3, context, more = []) => this.byShape.replace(text3, context, [...this.find(text3, this.sources.trustedTexts), ...more])
+    replace: (text3, context, more = []) => this.replaceShapesAndRanges(text3, context, [...this.find(text3, this.sources.trustedTexts), ...more])
   };
+  /** Redacts text from Git or from us. Use `forLive` for text from a node. */
   replace(text3, context, more = []) {
-    return this.byShape.replace(text3, context, [...this.find(text3), ...more]);
+    return this.replaceShapesAndRanges(text3, context, [...this.find(text3), ...more]);
   }
   /** Finds the known secrets in a text, except those that occur in the `visible` texts. */
   find(text3, visible = this.sources.visibleTexts) {
     const matches2 = this.index.find(text3, (form) => !this.formsIn(visible).has(form));
-    return matches2.map((match) => ({ ...match, kind: this.kinds.get(match.value) }));
+    return matches2.map((match) => ({ ...match, kind: this.kindByValue.get(match.value) }));
   }
-  findShapes(text3, context) {
+  replaceShapesAndRanges(text3, context, ranges) {
     const isPublic = context === "public" ? () => true : this.isPublic;
     const shapes = findShapes(text3, { context: context === "text" ? context : "setting", isPublic });
-    return shapes.map((shape) => ({ ...shape, value: text3.slice(shape.start, shape.end) }));
+    return replaceRanges(text3, [...shapes, ...ranges]);
   }
   formsIn(texts3) {
     const forms = this.formsInGit.get(texts3) ?? this.index.findForms(texts3);
@@ -50160,47 +50339,25 @@ var KnownSecrets = class {
   /** Indexes all encodings of `part`, which is a piece (or all) of the secret `value`. */
   addForms(index, part, value) {
     this.clearCaches();
-    for (const form of /* @__PURE__ */ new Set([part.trim(), ...encodedForms(part), ...decodedForms(part)])) {
-      const short = squeeze(form);
-      if (short.length >= 6) index.add(short, value);
+    for (const form of secretForms(part)) {
+      const compactForm = squeeze(form);
+      if (compactForm.length >= minSearchLength) index.add(compactForm, value);
     }
   }
 };
-function decodedForms(part) {
-  const bytes = decodedBytes(part);
-  if (bytes === void 0) return [];
-  const text3 = bytes.toString("utf8");
-  return [...byteForms(bytes), ...isReadable(text3) ? [text3, ...secretParts(text3)].flatMap(encodedForms) : []];
-}
 function isDistinctive(value) {
   const { length } = squeeze(value);
-  return length >= 8 || length >= 6 && !/^([0-9]+|[a-z]+)$/i.test(value);
-}
-var userAndPassword = /^[^\s:]+:(\S{6,})$/;
-var assignment3 = /^[ \t{,]*(?:export )?["']?[\w.-]{1,100}["']?[ \t]{0,9}[:=][ \t]{0,9}["']?([^\s"',}]{8,})["']?[ \t,}]*$/gm;
-function secretParts(value) {
-  const password = userAndPassword.exec(value.trim())?.[1];
-  const settings = [...value.replace(/[{,]/g, "\n").matchAll(assignment3)].map(([, set3 = ""]) => set3);
-  const named = settings.filter((part) => !isOrdinary(part));
-  const credentials = password === void 0 ? named : [password, ...named];
-  if (!value.includes("\n")) return credentials;
-  const body = value.replace(/-----(BEGIN|END) [A-Z0-9 ]+-----/g, "");
-  const lines = value.split("\n").map((line) => line.trim());
-  const long = [body, ...lines].filter((part) => part.length >= 16 && !part.startsWith("-----") && !isOrdinary(part));
-  return [...long, ...credentials];
+  return length >= 8 || length >= minSearchLength && !/^([0-9]+|[a-z]+)$/i.test(value);
 }
 function shapesIn(value) {
   return findShapes(value, { context: "text", isPublic: () => false }).filter((shape) => shape.kind === "secret").map((shape) => value.slice(shape.start, shape.end));
 }
-function isReadable(text3) {
-  return /^[\P{C}\s]+$/u.test(text3);
-}
 
 // src/talos/references/find-references.ts
 init_memoize();
-var wellKnownSchemes = ["ak", "op", "env"];
+var builtInSchemes = ["ak", "op", "env"];
 var knownSchemes = [
-  ...wellKnownSchemes,
+  ...builtInSchemes,
   ...["1password", "akeyless", "bitwarden", "bw", "bws", "conjur", "doppler", "gopass", "infisical", "keeper"],
   ...["bao", "onepassword", "onepasswordconnect", "openbao", "pass", "sops", "vault"],
   ...["akv", "awssecrets", "awssm", "awsssm", "azkv", "azurekeyvault", "gcpsecrets", "gcpsm", "gsm", "ssm"]
@@ -50221,8 +50378,10 @@ function findReferences({ text: text3, quoted }, schemes) {
 var anyScheme = [...knownSchemes, "file"];
 function isReference(text3) {
   const [first] = findReferences({ text: text3, quoted: false }, anyScheme);
-  const hasParameters = /\?(?!version=[\da-f]{8}#)|@/.test(text3);
-  return first?.index === 0 && first.scheme !== "ref+echo" && !hasParameters && first.end === text3.length;
+  const isWholeText = first?.index === 0 && first.end === text3.length;
+  const mayHoldCredentials = /\?(?!version=[\da-f]{8}#)|@/.test(text3);
+  const holdsItsValue = first?.scheme === "ref+echo";
+  return isWholeText && !holdsItsValue && !mayHoldCredentials;
 }
 var quotedOnePassword = /^op:\/\/[\w. -]*[\w.-](?:\/[\w. -]*[\w.-]){2,3}(?:\?[\w=&-]+)?$/;
 var plainOnePassword = /^op:\/\/(?:[\w. -]+\/){2}[\w.-]+$/;
@@ -50253,6 +50412,9 @@ function withoutVals(written, schemes) {
   if (isOnePassword) return written.slice("ref+".length).replaceAll("%20", " ");
   return written.startsWith("ref+env://") ? written.slice("ref+".length) : written;
 }
+function resolvesFromGit(reference3) {
+  return /^(ref\+)?(sops|echo|file):/.test(reference3);
+}
 
 // src/diff/redaction/redact-url.ts
 function urlSecrets(text3) {
@@ -50276,13 +50438,12 @@ var optionalQuery = "(?:[?](?<query>[^#]*))?";
 var optionalFragment = "(?:#(?<fragment>.*))?";
 var url2 = new RegExp(`^${scheme}${optionalLogin}${hostAndPath}${optionalQuery}${optionalFragment}$`, "dis");
 var user = "[^/?#:[,]*";
-var dottedHost = String.raw`(?:[\w.-]+\.[a-z]{2,}|\d+(?:\.\d+){3})(?![\w.-])`;
-var notAPort = String.raw`(?:(?!\d+[/?#,])|(?=[^@,]*@${dottedHost}))`;
+var notAPort2 = String.raw`(?:(?!\d+[/?#,])|(?=[^@,]*@${dottedHost}))`;
 var unescapedPassword = "[^@/?#]*[/?#][^@]*";
-var unescapedLogin2 = new RegExp(`^${scheme}(?<login>${user}:${notAPort}${unescapedPassword})@`, "di");
+var unescapedLogin2 = new RegExp(`^${scheme}(?<login>${user}:${notAPort2}${unescapedPassword})@`, "di");
 var bareLogin = /^(?<login>[^\s:/@]+:(?!\/\/)\S+)@(?!sha\d+:)[\w.:[\]-]+\/?$/d;
 var wholePart = /(?<value>.+)/dgs;
-var pathSegment = /(?<value>[^/]+)/dg;
+var pathSegment2 = /(?<value>[^/]+)/dg;
 var queryParameter = /(?:[^&=]*=)?(?<value>[^&]*)/dg;
 var paddedParameter = /(?:^|&)(?<value>[^&=]+={1,2})(?=&|$)/dg;
 function findCredentials(text3) {
@@ -50290,7 +50451,7 @@ function findCredentials(text3) {
   if (match === null) return findLogins(text3);
   return [
     ...findLogins(text3),
-    ...findValues(match, "hostAndPath", pathSegment).filter(isToken),
+    ...findValues(match, "hostAndPath", pathSegment2).filter(isToken),
     ...findValues(match, "query", queryParameter),
     ...findValues(match, "query", paddedParameter).filter(({ value }) => looksGenerated(value)),
     ...findValues(match, "fragment", wholePart)
@@ -50323,11 +50484,11 @@ var technicalWords = [/^v\d+(?:alpha|beta|rc)\d*$/, /^(?:alpha|beta|sha|aarch|ri
 var alternatingCase = /(?:[a-z]{1,2}[A-Z]{1,3}){3}/;
 var minTokenLength = 6;
 var minDigestLength = 40;
-function looksGenerated(word3) {
-  if (word3.length < minTokenLength || word3.length >= minDigestLength) return false;
-  if (technicalWords.some((pattern) => pattern.test(word3))) return false;
-  const hasLettersAndDigits = /[a-z]/i.test(word3) && /\d/.test(word3);
-  return hasLettersAndDigits || alternatingCase.test(word3);
+function looksGenerated(word) {
+  if (word.length < minTokenLength || word.length >= minDigestLength) return false;
+  if (technicalWords.some((pattern) => pattern.test(word))) return false;
+  const hasLettersAndDigits = /[a-z]/i.test(word) && /\d/.test(word);
+  return hasLettersAndDigits || alternatingCase.test(word);
 }
 function decode3(part) {
   try {
@@ -50339,10 +50500,10 @@ function decode3(part) {
 
 // src/diff/redaction/redact-written.ts
 function redactWritten(node3, place, secrets2) {
-  if (isSwitch(node3)) return scalarText2(node3);
+  if (isBooleanOrEmpty(node3)) return scalarText2(node3);
   return showPieces(piecesOf(node3), (text3) => redactWrittenText(text3, place, secrets2));
 }
-function isSwitch({ value }) {
+function isBooleanOrEmpty({ value }) {
   return !(value instanceof Secret) && (value === "" || value === null || typeof value === "boolean");
 }
 function redactWrittenText(text3, place, secrets2) {
@@ -50356,40 +50517,40 @@ function redactWrittenText(text3, place, secrets2) {
 // src/diff/redaction/redact-unknown.ts
 function redactUnknown(node3, place, secrets2) {
   const text3 = scalarText2(node3);
-  const hidden2 = placeholder2("", placeholderKind(place));
-  if (secrets2.isWhole(text3, place.key)) return hidden2;
-  if (isSwitch(node3) || isReference(text3)) return secrets2.forLive.replace(text3, "setting");
-  if (isHidden(node3, place)) return hidden2;
+  const hidden = placeholder2("", placeholderKind(place));
+  if (secrets2.isWhole(text3, place.key)) return hidden;
+  if (isBooleanOrEmpty(node3) || isReference(text3)) return secrets2.forLive.replace(text3, "setting");
+  if (isHiddenByPlace(node3, place)) return hidden;
   if (place.class === "arguments") return redactArgument(text3, place.key, secrets2.forLive);
   if (place.class === "public") return secrets2.forLive.replace(text3, "public", findNamedSecrets(text3));
-  return isNamedSecret(place.key, text3) ? hidden2 : redactUrl(text3, secrets2.forLive);
+  return isNamedSecret(place.key, text3) ? hidden : redactUrl(text3, secrets2.forLive);
 }
-function isHidden(node3, place) {
-  if (isSwitch(node3)) return false;
+function isHiddenByPlace(node3, place) {
+  if (isBooleanOrEmpty(node3)) return false;
   if (place.class === "opaque") return typeof node3.value === "string" && !namingKeys.has(place.key);
   return isForSecrets(place) || place.class === "text";
 }
 function argumentSecrets(text3, key) {
-  const { name: name3, value } = splitArgument(text3, key);
-  return isNamedSecret(name3, value) ? [value] : urlSecrets(value);
+  const { name: name2, value } = splitArgument(text3, key);
+  return isNamedSecret(name2, value) ? [value] : urlSecrets(value);
 }
 function redactArgument(text3, key, secrets2) {
-  const { before, name: name3, value } = splitArgument(text3, key);
-  const shown3 = isNamedSecret(name3, value) ? placeholder2(value) : void 0;
-  return secrets2.replace(before, "setting") + (shown3 ?? redactUrl(value, secrets2));
+  const { before, name: name2, value } = splitArgument(text3, key);
+  const hiddenValue = isNamedSecret(name2, value) ? placeholder2(value) : void 0;
+  return secrets2.replace(before, "setting") + (hiddenValue ?? redactUrl(value, secrets2));
 }
 function splitArgument(text3, key) {
   const match = namesSecret(key) ? null : /^(-{0,2}([A-Za-z][\w.-]*)=)(.+)$/s.exec(text3);
   if (match === null) return { before: "", name: key, value: text3 };
-  const [, before = "", name3 = "", value = ""] = match;
-  return { before, name: name3, value };
+  const [, before = "", name2 = "", value = ""] = match;
+  return { before, name: name2, value };
 }
 var namedValue = /(?<![\w.-])([\w.-]+)["'}]?(?:[ \t]*[:=]{1,2}[ \t]*|[ \t]+)["']{0,3}(?=([^\s"',=:][^\s"',]{0,199}))/g;
 function findNamedSecrets(text3) {
-  return [...text3.matchAll(namedValue)].flatMap(({ 0: before, 1: name3 = "", 2: value = "", index }) => {
-    const isLogin = /^(-u|--user)$/.test(name3) && value.includes(":");
+  return [...text3.matchAll(namedValue)].flatMap(({ 0: before, 1: name2 = "", 2: value = "", index }) => {
+    const isLogin = /^(-u|--user)$/.test(name2) && value.includes(":");
     const start = index + before.length;
-    return isLogin || isNamedSecret(name3, value) ? { start, end: start + value.length, value } : [];
+    return isLogin || isNamedSecret(name2, value) ? { start, end: start + value.length, value } : [];
   });
 }
 
@@ -50397,7 +50558,7 @@ function findNamedSecrets(text3) {
 function learnConfig(config5, secrets2) {
   allowImageDigests(config5, secrets2);
   visitNewScalars(config5, secrets2.learnedTrees, (node3, place) => {
-    if (!(node3.value instanceof Secret)) return learnScalar(node3, place, secrets2);
+    if (!(node3.value instanceof Secret)) return learnPlainValue(node3, place, secrets2);
     learnSecret(scalarText2(node3), place, secrets2);
     for (const { text: text3, reference: reference3 } of piecesOf(node3)) if (reference3 !== void 0) learnSecret(text3, place, secrets2);
   });
@@ -50406,16 +50567,15 @@ function learnProposed(config5, secrets2) {
   visitScalars(config5, (node3, place) => {
     for (const { text: text3, reference: reference3 } of piecesOf(node3)) {
       if (reference3 === void 0) continue;
-      const isFromRepository = /^(ref\+)?(sops|echo|file):/.test(reference3);
       const isLive = secrets2.liveValues.has(valueKey(scalarText2(node3), place));
-      if (isFromRepository && !isLive) secrets2.addProposed(text3);
+      if (resolvesFromGit(reference3) && !isLive) secrets2.addProposed(text3);
       else learnSecret(text3, place, secrets2);
     }
   });
 }
 function allowImageDigests(config5, secrets2) {
   visitNewScalars(config5, secrets2.searchedTrees, (node3, { key }) => {
-    if (key === "image") for (const [digest] of writtenText(node3).matchAll(imageDigest)) secrets2.addPublic(digest);
+    if (key === "image") for (const [digest2] of writtenText(node3).matchAll(imageDigest)) secrets2.addPublic(digest2);
   });
 }
 function visitScalars({ documents }, visit3) {
@@ -50436,10 +50596,12 @@ function learnSecret(value, place, secrets2) {
   const isWord = place.class === void 0 && /^[A-Za-z]{0,11}$/.test(value);
   secrets2.addSecret(value, placeholderKind(place), { key: place.key, isWord });
 }
-function learnScalar(node3, place, secrets2) {
+function learnPlainValue(node3, place, secrets2) {
   const text3 = scalarText2(node3);
-  if (typeof node3.value === "boolean" || text3 === "" || !secrets2.isNew(text3, place.path) || isReference(text3)) return;
-  const wasResolved = secrets2.sources.hasReferenceAt(place) && !secrets2.sources.hasValue(text3, place);
+  if (typeof node3.value === "boolean" || text3 === "") return;
+  const isFirstTime = secrets2.markSeen(text3, place.path);
+  if (!isFirstTime || isReference(text3)) return;
+  const wasResolved = secrets2.sources.hasReferenceAt(place) && !secrets2.sources.hasTrustedValue(text3, place);
   if (wasResolved) secrets2.liveValues.add(valueKey(text3, place));
   if (wasResolved || place.class === "secret") learnSecret(text3, place, secrets2);
   for (const suspect of suspects(text3, place)) secrets2.addSuspect(suspect);
@@ -50478,38 +50640,59 @@ function redact(value, text3) {
 }
 
 // src/diff/redaction/redact-log.ts
-var word2 = /[\p{L}\p{M}\w](?:[\p{L}\p{M}\w.-]*[\p{L}\p{M}\w])?/gu;
+var wordPattern = /[\p{L}\p{M}\w](?:[\p{L}\p{M}\w.-]*[\p{L}\p{M}\w])?/gu;
 var wordWithSecret = /(?<![\w.-])(?:[\w.-]*<secret>)+[\w.-]*/g;
+var truncatedYamlValue = /(?<=`)[^`\n]{1,10}(?=\.\.\.`)/g;
 var minValueLength = 4;
-var shortenedValue = /(?<=`)[^`\n]{1,10}(?=\.\.\.`)/g;
+var minDistinctiveLength = 6;
+var minPlainPrefixLength = 7;
 function withoutConfigValues(log, configs) {
-  const names3 = new Set(configs.nodeNames?.map((name3) => name3.toLowerCase()));
-  const lowered = privateValues(configs).map((value) => value.toLowerCase());
-  const values = new Set(lowered.filter((value) => value.length >= minValueLength && !names3.has(value)));
-  const distinctiveIn = (texts3) => [...new Set(texts3.flatMap(wordsOf))].filter((part) => isDistinctive2(part) && !names3.has(part));
-  const phrases = [...values].flatMap(phrasesOf);
-  const [distinctive, inPhrases] = [distinctiveIn([...values]), distinctiveIn(phrases)];
-  const text3 = log.replace(wordWithSecret, "<value>").replace(shortenedValue, "<value>");
-  const words = wordsOf(text3).map((found) => found.toLowerCase());
-  const lowerText = text3.toLowerCase();
-  const quoted = distinctive.filter((part) => lowerText.includes(part));
-  const pairs2 = new Set(phrases.map(wordsOf).flatMap(pairsOf));
-  const isPrivate = (found, position2) => values.has(found) || quoted.some((part) => found.includes(part)) || !names3.has(found) && (isDistinctive2(found) ? distinctive : inPhrases).some((part) => isCutFrom(part, found)) || pairsOf(words.slice(Math.max(0, position2 - 1), position2 + 2)).some((pair) => pairs2.has(pair));
+  const text3 = log.replace(wordWithSecret, "<value>").replace(truncatedYamlValue, "<value>");
+  const isPrivate = createWordTest(text3, configs);
   let position = 0;
-  return text3.replace(word2, (found) => isPrivate(found.toLowerCase(), position++) ? "<value>" : found);
+  return text3.replace(wordPattern, (word) => isPrivate(word.toLowerCase(), position++) ? "<value>" : word);
 }
-var wordsOf = (text3) => text3.match(word2) ?? [];
+function createWordTest(text3, configs) {
+  const { nodeNames, values, valueWords, phraseWords, phrasePairs } = indexPrivateValues(configs);
+  const logWords = wordsOf(text3).map((word) => word.toLowerCase());
+  const lowerText = text3.toLowerCase();
+  const valueWordsInLog = valueWords.filter((valueWord) => lowerText.includes(valueWord));
+  return (word, position) => {
+    if (values.has(word)) return true;
+    if (valueWordsInLog.some((valueWord) => word.includes(valueWord))) return true;
+    if (!nodeNames.has(word) && isFragment(word, { valueWords, phraseWords })) return true;
+    const wordWithNeighbors = logWords.slice(Math.max(0, position - 1), position + 2);
+    return pairsOf(wordWithNeighbors).some((pair) => phrasePairs.has(pair));
+  };
+}
+function indexPrivateValues(configs) {
+  const nodeNames = new Set(configs.nodeNames?.map((name2) => name2.toLowerCase()));
+  const lowerValues = privateValues(configs).map((value) => value.toLowerCase());
+  const values = new Set(lowerValues.filter((value) => value.length >= minValueLength && !nodeNames.has(value)));
+  const phrases = [...values].flatMap(phrasesOf);
+  const distinctiveWordsOf = (texts3) => [...new Set(texts3.flatMap(wordsOf))].filter((word) => isDistinctive2(word) && !nodeNames.has(word));
+  return {
+    nodeNames,
+    values,
+    valueWords: distinctiveWordsOf([...values]),
+    phraseWords: distinctiveWordsOf(phrases),
+    phrasePairs: new Set(phrases.map(wordsOf).flatMap(pairsOf))
+  };
+}
+var wordsOf = (text3) => text3.match(wordPattern) ?? [];
+var assignmentLine = /^([^:=\n\r\u2028\u2029]*)[:=](.*)/gm;
 function phrasesOf(value) {
   if (!value.trim().includes("\n")) return [value];
-  const assignments = [...value.matchAll(/^([^:=\n\r\u2028\u2029]*)[:=](.*)/gm)];
-  return assignments.flatMap(([, name3 = "", phrase = ""]) => namesSecret(name3.trim()) ? phrase : []);
+  const assignments = [...value.matchAll(assignmentLine)];
+  return assignments.flatMap(([, name2 = "", phrase = ""]) => namesSecret(name2.trim()) ? phrase : []);
 }
 function pairsOf(words) {
   return words.slice(1).map((second, index) => `${words[index]} ${second}`);
 }
-function isCutFrom(whole, found) {
-  if (isDistinctive2(found)) return whole.includes(found);
-  return found.length >= 7 && whole.startsWith(found) && /\w/.test(whole.charAt(found.length));
+function isFragment(word, index) {
+  if (isDistinctive2(word)) return index.valueWords.some((whole) => whole.includes(word));
+  if (word.length < minPlainPrefixLength) return false;
+  return index.phraseWords.some((whole) => whole.startsWith(word) && /\w/.test(whole.charAt(word.length)));
 }
 function privateValues({ live, desired }) {
   const trusted = scalarsIn(desired).filter(({ value, isProposed }) => !(value instanceof Secret) && !isProposed);
@@ -50520,8 +50703,9 @@ var commonValue = /^(true|false|(ghcr\.io\/siderolabs|registry\.k8s\.io)\/[a-z-]
 function scalarsIn(config5) {
   return config5?.documents.flatMap(({ root }) => scalarsOf(root)) ?? [];
 }
-function isDistinctive2(part) {
-  return part.length >= 6 && !/^[A-Za-z]{0,11}$/.test(part);
+var shortPlainWord = /^[A-Za-z]{0,11}$/;
+function isDistinctive2(word) {
+  return word.length >= minDistinctiveLength && !shortPlainWord.test(word);
 }
 
 // src/diff/redaction/redact-plan.ts
@@ -50534,8 +50718,8 @@ var mayStartConfig = (place) => place.field === void 0 && place.class !== "opaqu
 function placeOfMap(map3, place) {
   const [apiVersion, kind] = ["apiVersion", "kind"].map((key) => scalarAt(map3, key)?.text);
   if (!mayStartConfig(place)) return place;
-  if (scalarAt(map3, "version")?.text === "v1alpha1" && map3.entries.has("machine") && kind === void 0)
-    return documentPlace({});
+  const isRootDocument = kind === void 0 && scalarAt(map3, "version")?.text === "v1alpha1" && map3.entries.has("machine");
+  if (isRootDocument) return documentPlace({});
   if (apiVersion === void 0 || kind === void 0) return place;
   const start = documentPlace({ apiVersion, kind });
   if (start.field !== void 0 || kind === "Job") return start;
@@ -50553,14 +50737,15 @@ var aliases = /* @__PURE__ */ new Map([
   ["inlineManifests", "/cluster/inlineManifests"],
   ["networkInterfaces", "/machine/network/interfaces"]
 ]);
+var patchOperation = /^[a-z]+ (\/.*)/s;
 function placeInFile(place, step) {
   if (typeof step === "number") return placeBelow(place, step);
   const key = step.replace(/ \(\d+\)$/, "");
-  const pointer2 = mayStartConfig(place) ? aliases.get(key) ?? /^[a-z]+ (\/.*)/s.exec(key)?.[1] : void 0;
-  if (pointer2 === void 0) return placeOfKey(place, key);
+  const pointer2 = aliases.get(key) ?? patchOperation.exec(key)?.[1];
+  if (pointer2 === void 0 || !mayStartConfig(place)) return placeOfKey(place, key);
   const steps = pointer2.split("/").slice(1);
   return steps.reduce(
-    (above, name3) => above.field?.kind === "list" ? placeBelow(above, 0) : placeOfKey(above, name3),
+    (above, name2) => above.field?.kind === "list" ? placeBelow(above, 0) : placeOfKey(above, name2),
     documentPlace({})
   );
 }
@@ -50570,44 +50755,66 @@ function placeOfKey(place, key) {
 
 // src/diff/redaction/redact-live.ts
 function redactLive(live, desired, place, secrets2) {
-  const { sources: sources2 } = secrets2;
+  const hidden = asOld(placeholder2("", placeholderKind(place)));
+  const kind = classifyLive(live, desired, place, secrets2);
+  switch (kind) {
+    case "file-content":
+      return redactLines(scalarText2(live), desired, place, secrets2);
+    case "public-in-git":
+      return asOld(redactWritten(live, place, secrets2));
+    case "resolved-secret":
+      return hidden;
+    case "maybe-private":
+      return "<not in Git>";
+    case "only-on-node": {
+      const redacted = redactUnknown(live, place, secrets2);
+      const showsPullRequestSecret = secrets2.hasProposed(redacted);
+      return showsPullRequestSecret ? hidden : asOld(redacted);
+    }
+    default:
+      return kind;
+  }
+}
+function classifyLive(live, desired, place, secrets2) {
   const text3 = scalarText2(live);
-  if (text3 !== "" && place.class === "text") return redactLines(text3, desired, place, secrets2);
-  if (text3 === "" || sources2.hasValue(text3, place)) return asOld(redactWritten(live, place, secrets2));
-  const hidden2 = asOld(placeholder2("", placeholderKind(place)));
-  if (sources2.hasReferenceAt(place) || desired?.value instanceof Secret) return hidden2;
-  const mayBePrivate = secrets2.hidesUnknown && !isHidden(live, place) && !isPlainSetting(live, desired);
-  if (mayBePrivate) return "<not in Git>";
-  const shown3 = redactUnknown(live, place, secrets2);
-  return secrets2.hasProposed(shown3) ? hidden2 : asOld(shown3);
+  if (text3 !== "" && place.class === "text") return "file-content";
+  if (text3 === "" || secrets2.sources.hasTrustedValue(text3, place)) return "public-in-git";
+  if (secrets2.sources.hasReferenceAt(place) || desired?.value instanceof Secret) return "resolved-secret";
+  const mayBePrivate = secrets2.hidesUnknown && !isHiddenByPlace(live, place) && !isPlainSetting(live, desired);
+  return mayBePrivate ? "maybe-private" : "only-on-node";
 }
 var imageRelease = /(\/[\da-f]{64})?:v?\d+\.\d+\.\d+$/;
 var officialImage = /^(ghcr\.io\/siderolabs|registry\.k8s\.io|factory\.talos\.dev)\/[a-z-]+$/;
 function isPlainSetting({ value, text: text3 }, desired) {
   if (value === null || /^(true|false|v1alpha1)$/.test(text3)) return true;
   if (!imageRelease.test(text3)) return false;
-  const image3 = text3.replace(imageRelease, "");
-  return officialImage.test(image3) || image3 === desired?.text.replace(imageRelease, "");
+  const image2 = text3.replace(imageRelease, "");
+  return officialImage.test(image2) || image2 === desired?.text.replace(imageRelease, "");
 }
 function redactLines(text3, desired, place, secrets2) {
-  const { sources: sources2 } = secrets2;
+  const lines = classifyLines(text3, desired, place, secrets2);
+  if (lines.every(({ status }) => status === "hidden")) return asOld(placeholder2());
+  const pieces = lines.flatMap((line) => [...line.pieces, { text: "\n" }]).slice(0, -1);
+  const redactedLines = showPieces(pieces, (marked) => redactWrittenText(marked, place, secrets2)).split("\n");
+  const keepsLineNumbers = redactedLines.length === lines.length;
+  const isUnchanged = (index) => keepsLineNumbers && lines[index]?.status === "unchanged";
+  const labelled = redactedLines.map((line, index) => isUnchanged(index) ? line : asOld(line));
+  return labelled.join("\n") + (text3.endsWith("\n") ? "\n" : "");
+}
+function classifyLines(text3, desired, place, { sources: sources2 }) {
   const desiredLines = splitLines2(desired ? piecesOf(desired) : []);
-  const trusted = desiredLines.filter((line) => sources2.hasLine(joinWritten(line), place));
-  const unchanged = new Map(trusted.map((line) => [joinPieces(line), line]));
-  const hidden2 = [{ text: placeholder2() }];
-  const showIfInGit = (line) => sources2.hasLine(line, place) ? [{ text: line }] : hidden2;
+  const trusted = desiredLines.filter((line) => sources2.hasTrustedLine(joinUnresolved(line), place));
+  const trustedByResolvedText = new Map(trusted.map((line) => [joinPieces(line), line]));
   const lines = [];
   for (const line of text3.replace(/\n$/, "").split("\n")) {
-    const pieces2 = unchanged.get(line) ?? showIfInGit(line);
-    const continuesHidden = lines.at(-1) === hidden2 && (pieces2 === hidden2 || line === "");
-    if (!continuesHidden) lines.push(pieces2);
+    const followsHidden = lines.at(-1)?.status === "hidden";
+    if (followsHidden && line === "") continue;
+    const desiredLine = trustedByResolvedText.get(line);
+    if (desiredLine !== void 0) lines.push({ status: "unchanged", pieces: desiredLine });
+    else if (sources2.hasTrustedLine(line, place)) lines.push({ status: "old", pieces: [{ text: line }] });
+    else if (!followsHidden) lines.push({ status: "hidden", pieces: [{ text: placeholder2() }] });
   }
-  if (lines.every((line) => line === hidden2)) return asOld(placeholder2());
-  const pieces = lines.flatMap((line) => [...line, { text: "\n" }]).slice(0, -1);
-  const shown3 = showPieces(pieces, (marked) => redactWrittenText(marked, place, secrets2)).split("\n");
-  const kept2 = new Set(shown3.length === lines.length ? trusted : []);
-  const labelled = shown3.map((line, index) => kept2.has(lines[index]) ? line : asOld(line));
-  return labelled.join("\n") + (text3.endsWith("\n") ? "\n" : "");
+  return lines;
 }
 function splitLines2(pieces) {
   const lines = [[]];
@@ -50621,59 +50828,60 @@ function splitLines2(pieces) {
 
 // src/diff/redaction/redact-tree.ts
 function redactTree(document, id2, secrets2) {
-  return redactNode(document, documentPlace(id2), secrets2);
+  return redactDesired(document, documentPlace(id2), secrets2);
 }
-function redactNode(node3, place, secrets2) {
+function redactDesired(node3, place, secrets2) {
   if (node3.kind === "list") {
-    return { kind: "list", items: node3.items.map((item) => redactNode(item, placeBelow(place, 0), secrets2)) };
+    return { kind: "list", items: node3.items.map((item) => redactDesired(item, placeBelow(place, 0), secrets2)) };
   }
   if (node3.kind === "map") {
     return toMap(node3, (key, value) => [
       redactKey(key, place, secrets2),
-      redactNode(value, placeBelow(place, key), secrets2)
+      redactDesired(value, placeBelow(place, key), secrets2)
     ]);
   }
-  const isFromGit = secrets2.sources.kinds.size > 0 || node3.value instanceof Secret;
+  const isFromGit = secrets2.sources.hasConfigs || node3.value instanceof Secret;
   return toScalar2(node3, isFromGit ? redactWritten(node3, place, secrets2) : redactUnknown(node3, place, secrets2));
 }
 function redactLiveTree(root, document, secrets2) {
-  const changes = new Set(document.changes.map(({ kind, path: path5 }) => JSON.stringify([kind, ...path5])));
+  const changeKey = (kind, path5) => JSON.stringify([kind, ...path5]);
+  const changes = new Set(document.changes.map(({ kind, path: path5 }) => changeKey(kind, path5)));
   return redact2(root, document.desired, documentPlace(document.id), []);
   function redact2(live, desired, place, path5) {
     if (live.kind === "list") return redactList(live, desired?.kind === "list" ? desired.items : [], place, path5);
     if (live.kind === "scalar")
       return redactPair(live, desired?.kind === "scalar" ? desired : void 0, place, secrets2);
     return toMap(live, (key, value) => {
-      const other = desired?.kind === "map" ? desired.entries.get(key) : void 0;
-      const shown3 = other ? redactKey(key, place, secrets2) : redactLiveKey(key, secrets2);
-      const isKind = path5.length === 0 && key === "kind";
-      if (isKind) return [key, redactNode(value, placeBelow(place, key), secrets2)];
-      return [other ? shown3 : asOld(shown3), redact2(value, other, placeBelow(place, key), [...path5, key])];
+      const desiredValue = desired?.kind === "map" ? desired.entries.get(key) : void 0;
+      const redactedKey = desiredValue ? redactKey(key, place, secrets2) : asOld(redactLiveKey(key, secrets2));
+      if (path5.length === 0 && key === "kind") return [key, redactDesired(value, placeBelow(place, key), secrets2)];
+      return [redactedKey, redact2(value, desiredValue, placeBelow(place, key), [...path5, key])];
     });
   }
   function redactList(live, desired, place, path5) {
-    const was = (kind, index) => changes.has(JSON.stringify([kind, ...path5, index]));
-    const kept2 = [...desired.keys()].filter((index) => !was("added", index)).values();
+    const hasChange = (kind, index) => changes.has(changeKey(kind, [...path5, index]));
+    const noDesiredItem = -1;
+    const keptIndexes = [...desired.keys()].filter((index) => !hasChange("added", index)).values();
     const items = live.items.map((item, liveIndex) => {
-      const index = was("removed", liveIndex) ? -1 : kept2.next().value ?? -1;
+      const index = hasChange("removed", liveIndex) ? noDesiredItem : keptIndexes.next().value ?? noDesiredItem;
       return redact2(item, desired[index], placeBelow(place, 0), [...path5, index]);
     });
     return { kind: "list", items };
   }
 }
 function redactPair(live, desired, place, secrets2) {
-  const other = desired && redactNode(desired, place, secrets2);
-  if (desired && other && canonicalText(live) === canonicalText(desired)) return other;
-  const shown3 = toScalar2(live, redactLive(live, desired, place, secrets2));
-  const looksUnchanged = other !== void 0 && canonicalText(shown3) === canonicalText(other);
-  return looksUnchanged ? toScalar2(live, `<old> ${shown3.text}`) : shown3;
+  const redactedDesired = desired && redactDesired(desired, place, secrets2);
+  if (desired && redactedDesired && canonicalText(live) === canonicalText(desired)) return redactedDesired;
+  const redactedLive = toScalar2(live, redactLive(live, desired, place, secrets2));
+  const looksUnchanged = redactedDesired !== void 0 && canonicalText(redactedLive) === canonicalText(redactedDesired);
+  return looksUnchanged ? toScalar2(live, `<old> ${redactedLive.text}`) : redactedLive;
 }
 function toScalar2(node3, redacted) {
   const { value, text: text3, quoted } = node3;
-  const shown3 = showUnknown(redacted);
-  const isUnredacted = !(value instanceof Secret) && shown3 === scalarText2(node3);
+  const displayText = showUnknown(redacted);
+  const isUnredacted = !(value instanceof Secret) && displayText === scalarText2(node3);
   if (isUnredacted) return { kind: "scalar", value, text: text3, quoted };
-  return { kind: "scalar", value: shown3, text: shown3, quoted: false };
+  return { kind: "scalar", value: displayText, text: displayText, quoted: false };
 }
 function toMap(map3, redact2) {
   const entries2 = /* @__PURE__ */ new Map();
@@ -50699,23 +50907,21 @@ function redactFileDocuments(file, secrets2) {
   return [...file.documents, ...file.logic ? [file.logic] : []].map((one) => redactDocument(one, root, secrets2));
 }
 function redactDocument(document, root, secrets2) {
-  const show = (node3, place) => ciphertext.test(node3.text) ? placeholder2() : redactWritten(node3, place, secrets2);
+  const redactScalar = (node3, place) => ciphertext.test(node3.text) ? placeholder2() : redactWritten(node3, place, secrets2);
   const replaced = new Set(document.changes.flatMap(({ live: live2 }) => live2 ? scalarsOf(live2) : []));
-  const label = (node3, shown3) => {
-    if (!replaced.has(node3) || shown3 === scalarText2(node3)) return shown3;
-    return asOld(shown3) === shown3 ? `<old> ${shown3}` : asOld(shown3);
+  const labelIfOld = (node3, redacted) => {
+    if (!replaced.has(node3) || redacted === scalarText2(node3)) return redacted;
+    const labelled = asOld(redacted);
+    const hasPlaceholderToLabel = labelled !== redacted;
+    return hasPlaceholderToLabel ? labelled : `<old> ${redacted}`;
   };
-  const entries2 = [document.desired, document.live].flatMap((tree) => tree ? listEntries(tree, root) : []);
-  const strayKeys = new Set(entries2.filter(isStrayText).map(({ key }) => key));
-  const places2 = entries2.map(({ key, parent }) => [key, placeInFile(parent, key)]);
-  const programPlaces = new Map(places2.filter(([, place]) => isInProgram(place)));
-  const showKey = (key) => redactKey(strayKeys.has(key) ? "(key without a value)" : key, programPlaces.get(key) ?? unknownPlace, secrets2);
+  const showKey = createKeyRedactor(document, root, secrets2);
   const redact2 = (node3, place) => {
-    if (node3.kind === "scalar") return toScalar2(node3, label(node3, show(node3, place)));
+    if (node3.kind === "scalar") return toScalar2(node3, labelIfOld(node3, redactScalar(node3, place)));
     if (node3.kind === "list")
       return { kind: "list", items: node3.items.map((item) => redact2(item, placeInFile(place, 0))) };
-    const own2 = placeOfMap(node3, place);
-    return toMap(node3, (key, value) => [showKey(key), redact2(value, placeInFile(own2, key))]);
+    const mapPlace = placeOfMap(node3, place);
+    return toMap(node3, (key, value) => [showKey(key), redact2(value, placeInFile(mapPlace, key))]);
   };
   const redactRoot = (tree) => tree && redact2(tree, root);
   const [desired, live] = [redactRoot(document.desired), redactRoot(document.live)];
@@ -50730,6 +50936,13 @@ function redactDocument(document, root, secrets2) {
   }));
   return { id: { kind: idPart("kind"), name: idPart("name") }, kind: document.kind, desired, live, changes };
 }
+function createKeyRedactor(document, root, secrets2) {
+  const entries2 = [document.desired, document.live].flatMap((tree) => tree ? listEntries(tree, root) : []);
+  const strayKeys = new Set(entries2.filter(isStrayText).map(({ key }) => key));
+  const places = entries2.map(({ key, parent }) => [key, placeInFile(parent, key)]);
+  const programPlaces = new Map(places.filter(([, place]) => isInProgram(place)));
+  return (key) => redactKey(strayKeys.has(key) ? "(key without a value)" : key, programPlaces.get(key) ?? unknownPlace, secrets2);
+}
 function listEntries(node3, place) {
   if (node3.kind === "scalar") return [];
   if (node3.kind === "list") return node3.items.flatMap((item) => listEntries(item, placeInFile(place, 0)));
@@ -50740,8 +50953,8 @@ function listEntries(node3, place) {
   ]);
 }
 function isStrayText({ key, value, parent }) {
-  const isOperation = /^remove \//.test(key);
-  if (value.kind !== "scalar" || value.value !== null || isOperation) return false;
+  const isJsonPatchRemoval = key.startsWith("remove /");
+  if (value.kind !== "scalar" || value.value !== null || isJsonPatchRemoval) return false;
   const isInKnownPlace = parent.field !== void 0 || isForSecrets(parent);
   return isInKnownPlace && placeInFile(parent, key).field === void 0;
 }
@@ -50751,9 +50964,9 @@ function redactPlan(plan2, secrets2) {
   const { text: text3 } = secrets2;
   const redact2 = (node3) => {
     try {
-      return redactNode2(node3, secrets2);
+      return redactNode(node3, secrets2);
     } catch {
-      return countChanges(node3, text3);
+      return withholdNode(node3, text3);
     }
   };
   allowDigests(plan2, secrets2);
@@ -50784,41 +50997,41 @@ function redactFile(file, secrets2) {
   }
 }
 var documentsOf = (node3) => node3.kind === "changed" ? node3.documents : [];
-function countChanges(node3, text3) {
+function withholdNode(node3, text3) {
   const changes = documentsOf(node3).flatMap((document) => document.changes).length;
   return { kind: "withheld", name: text3(node3.node.name), changes, notes: [] };
 }
 function allowDigests(plan2, secrets2) {
   const images = plan2.nodes.map((node3) => "image" in node3 ? node3.image : void 0);
-  const schematics = images.flatMap((image3) => [image3?.liveSchematic, image3?.desiredSchematic]);
+  const schematics = images.flatMap((image2) => [image2?.liveSchematic, image2?.desiredSchematic]);
   const digests = [plan2.revision, plan2.digest.value, ...Object.values(plan2.digest.parts), ...schematics];
-  for (const digest of digests) if (digest !== void 0 && /^[0-9a-f]{40,64}$/.test(digest)) secrets2.addPublic(digest);
+  for (const digest2 of digests) if (digest2 !== void 0 && /^[0-9a-f]{40,64}$/.test(digest2)) secrets2.addPublic(digest2);
 }
-function redactNode2(node3, secrets2) {
+function redactNode(node3, secrets2) {
   const { text: text3 } = secrets2;
-  const name3 = text3(node3.node.name);
+  const name2 = text3(node3.node.name);
   if (node3.kind === "invalid") {
-    return { kind: "invalid", name: name3, code: node3.error.code, ...redactMessage(node3.error, text3), notes: [] };
+    return { kind: "invalid", name: name2, code: node3.error.code, ...redactMessage(node3.error, text3), notes: [] };
   }
-  const base2 = {
-    name: name3,
+  const base = {
+    name: name2,
     role: node3.node.role,
     address: text3(node3.node.address),
     notes: node3.notes.map((note) => redactNote(note, secrets2))
   };
   if (node3.kind === "unreachable") {
-    return { kind: "unreachable", ...base2, reason: node3.problem.kind, ...redactMessage(node3.problem, text3) };
+    return { kind: "unreachable", ...base, reason: node3.problem.kind, ...redactMessage(node3.problem, text3) };
   }
-  const image3 = {
+  const image2 = {
     image: redactData(node3.image, text3),
     isUpgradePending: node3.isUpgradePending || void 0
   };
-  if (node3.kind === "unchanged") return { kind: "unchanged", ...base2, ...image3 };
+  if (node3.kind === "unchanged") return { kind: "unchanged", ...base, ...image2 };
   const paths2 = node3.reboot.kind === "none" ? [] : redactRebootPaths(node3.reboot.paths, node3.documents, secrets2);
   return {
     kind: "changed",
-    ...base2,
-    ...image3,
+    ...base,
+    ...image2,
     documents: node3.documents.map((document) => redactDocument2(document, secrets2)),
     presence: node3.presence,
     reboot: { kind: node3.reboot.kind, paths: paths2 }
@@ -50828,8 +51041,8 @@ function redactDocument2(document, secrets2) {
   const { kind, changes } = document;
   const desired = document.desired && redactTree(document.desired, document.id, secrets2);
   const live = document.live && redactLiveTree(document.live, document, secrets2);
-  const name3 = desired ? void 0 : scalarAt(live, "name")?.text;
-  const id2 = name3 === void 0 ? document.id : { ...document.id, name: name3 };
+  const liveName = desired ? void 0 : scalarAt(live, "name")?.text;
+  const id2 = { ...document.id, name: liveName ?? document.id.name };
   const redact2 = (value) => redactData(value, secrets2.text);
   return {
     id: { apiVersion: redact2(id2.apiVersion), kind: redact2(id2.kind), name: redact2(id2.name && showUnknown(id2.name)) },
@@ -50854,11 +51067,12 @@ function redactPath({ kind, path: path5 }, id2, secrets2) {
   });
 }
 function redactRebootPaths(paths2, documents, secrets2) {
-  const shown3 = documents.flatMap(({ id: id2, changes }) => {
-    const format2 = (path5) => formatPath(id2.kind === void 0 ? path5 : [id2.kind, ...path5]);
-    return changes.map((change) => [format2(change.path), format2(redactPath(change, id2, secrets2))]);
-  });
-  const byPath = new Map(shown3);
+  const byPath = /* @__PURE__ */ new Map();
+  for (const { id: id2, changes } of documents) {
+    for (const change of changes) {
+      byPath.set(formatRebootPath(id2, change.path), formatRebootPath(id2, redactPath(change, id2, secrets2)));
+    }
+  }
   return paths2.map((path5) => secrets2.text(byPath.get(path5) ?? path5));
 }
 function redactNote(note, secrets2) {
@@ -50867,10 +51081,11 @@ function redactNote(note, secrets2) {
   if (subject?.kind === "live-setting") return { code: code2, severity, message: redactLiveSetting(note, subject, secrets2) };
   return { code: code2, severity, subject: subject && redactSubject(subject, text3), ...redactMessage(note, text3) };
 }
-function redactLiveSetting({ message }, { name: name3 = "" }, secrets2) {
-  const isHidden2 = name3 !== "" && secrets2.hidesUnknown && !secrets2.sources.isTrusted(name3);
-  const shown3 = isHidden2 ? message.replace(/(?<=`\S+ ).*(?=`)/s, "<not in Git>") : message;
-  return showUnknown(secrets2.forLive.replace(shown3, "text"));
+function redactLiveSetting({ message }, { name: name2 = "" }, secrets2) {
+  const isHidden = name2 !== "" && secrets2.hidesUnknown && !secrets2.sources.occursInTrustedText(name2);
+  const nameAndField = /(?<=`\S+ ).*(?=`)/s;
+  const publicMessage = isHidden ? message.replace(nameAndField, "<not in Git>") : message;
+  return showUnknown(secrets2.forLive.replace(publicMessage, "text"));
 }
 function redactSubject(subject, text3) {
   return subject.kind === "version" ? { ...subject, to: redactData(subject.to, text3) } : { kind: subject.kind };
@@ -50890,8 +51105,8 @@ function redactLocation({ file, line, column }, text3) {
 }
 
 // src/diff/redaction/create-redactor.ts
-function createRedactor({ isPosted = false, onVisible } = {}) {
-  const secrets2 = new KnownSecrets(isPosted, onVisible);
+function createRedactor({ hidesLiveOnlyText = false, onVisible } = {}) {
+  const secrets2 = new KnownSecrets(hidesLiveOnlyText, onVisible);
   const { text: text3 } = secrets2;
   return {
     addSource(config5, source) {
@@ -50918,12 +51133,12 @@ function createRedactor({ isPosted = false, onVisible } = {}) {
     error: (error) => redactError(error, text3),
     isClean: (published, { except = [] } = {}) => {
       const checked = except.reduce(
-        (rest, known2) => known2 === "" ? rest : rest.replaceAll(known2, "\0"),
+        (rest, publicText) => publicText === "" ? rest : rest.replaceAll(publicText, "\0"),
         published
       );
       return withoutMarkup(checked).every((variant) => secrets2.find(variant).length === 0);
     },
-    hasKey: (published) => withoutMarkup(published).some(
+    containsRandomSecret: (published) => withoutMarkup(published).some(
       (variant) => secrets2.find(variant).some(({ start, end: end2 }) => looksRandom(variant.slice(start, end2)))
     )
   };
@@ -50953,9 +51168,9 @@ init_plain_text();
 // src/desired/cluster/choose-cluster.ts
 init_errors();
 init_nearest_name();
-function hasNodes({ name: name3, nodes: nodes3 }, selectors) {
+function hasNodes({ name: name2, nodes: nodes2 }, selectors) {
   try {
-    return selectNodes(name3, nodes3, selectors).length > 0;
+    return selectNodes(name2, nodes2, selectors).length > 0;
   } catch (error) {
     if (error instanceof UserError) return false;
     throw error;
@@ -50974,7 +51189,7 @@ function checkSelector(placed, command2, clusters) {
   const { selector: selector2, offset, length } = placed;
   const slash = selector2.indexOf("/");
   const clusterName = slash === -1 ? command2.cluster : selector2.slice(0, slash);
-  const candidates = clusterName === void 0 ? clusters : clusters.filter(({ name: name3 }) => name3 === clusterName);
+  const candidates = clusterName === void 0 ? clusters : clusters.filter(({ name: name2 }) => name2 === clusterName);
   if (candidates.length === 0) {
     const at3 = slash === -1 ? { offset, length } : { offset, length: slash };
     return {
@@ -50985,18 +51200,18 @@ function checkSelector(placed, command2, clusters) {
     };
   }
   if (candidates.some((cluster3) => hasNodes(cluster3, [selector2]))) return void 0;
-  const names3 = candidates.flatMap(({ nodes: nodes3 }) => nodes3);
+  const names2 = candidates.flatMap(({ nodes: nodes2 }) => nodes2);
   const start = slash + 1;
-  const suggestion = command2.name === "join" ? { hint: newNodeHint } : suggest(selector2.slice(start), names3, ["all", "controlplane", "workers"]);
+  const suggestion = command2.name === "join" ? { hint: newNodeHint } : suggest(selector2.slice(start), names2, ["all", "controlplane", "workers"]);
   const at2 = { offset: offset + start, length: length - start };
   return { code: "node_unknown", message: "Unknown node", ...at2, ...suggestion };
 }
 var newNodeHint = "Commit the node's file first. If your settings list their nodes, also run `talos-chatops init` to add this one.";
-function suggest(text3, known2, groups4 = []) {
-  const nearest = nearestName(text3, [...known2.map(({ name: name3 }) => name3), ...groups4]);
+function suggest(text3, known, groups4 = []) {
+  const nearest = nearestName(text3, [...known.map(({ name: name2 }) => name2), ...groups4]);
   if (nearest !== void 0) return { nearest };
-  const names3 = known2.map(({ name: name3 }) => name3);
-  return { hint: `There are ${shortList(names3, 10)}.` };
+  const names2 = known.map(({ name: name2 }) => name2);
+  return { hint: `There are ${shortList(names2, 10)}.` };
 }
 
 // src/report/answers/render-answers.ts
@@ -51004,48 +51219,49 @@ init_plain_text();
 
 // src/chatops/change-flags.ts
 init_command_table();
-function changeFlags(command2, { add = "", remove: remove2 = "" }) {
+function changeFlags(command2, { add = "", remove = "" }) {
   const line = formatCommand({ ...command2, commit: void 0, planId: void 0 });
   const spec = findCommandOfLine(line);
-  const specOf = ([name3]) => (spec ? flagsOf(spec) : []).find((flag) => `--${flag.name}` === name3.text);
-  const { start, flags: given } = splitFlags(line);
+  const specOf = ([name2]) => (spec ? flagsOf(spec) : []).find((flag) => `--${flag.name}` === name2.text);
+  const { start, flags: existing } = splitFlags(line);
   const added = splitFlags(add).flags;
-  const removed = splitFlags(remove2).flags;
-  const isRemoved = (flag) => removed.some((other) => other.every(({ text: text3 }, at2) => text3 === flag[at2]?.text));
+  const removed = splitFlags(remove).flags;
+  const isRemoved = (flag) => removed.some((prefix2) => startsWithWords(flag, prefix2));
   const isReplaced = (flag) => !isRepeatable(specOf(flag)) && added.some((other) => isSameName(flag, other));
-  const kept2 = given.filter((flag) => !isRemoved(flag) && !isReplaced(flag));
-  const flags = [...kept2, ...added.map((flag) => withEarlierWorkers(flag, specOf(flag), given))];
-  const texts3 = flags.map(textOf3);
-  const isNeeded = (flag) => {
+  const kept2 = existing.filter((flag) => !isRemoved(flag) && !isReplaced(flag));
+  const flags = [...kept2, ...added.map((flag) => mergeExcludedWorkers(flag, specOf(flag), existing))];
+  const texts3 = flags.map(textOf2);
+  const hasPrerequisite = (flag) => {
     const condition = specOf(flag)?.onlyWith;
     return condition === void 0 || texts3.includes(`--${condition.flag} ${condition.value}`);
   };
-  const unique2 = flags.filter((flag, index) => texts3.indexOf(textOf3(flag)) === index);
-  const parsed = parseWords([...start, ...unique2.filter(isNeeded).flat()]);
+  const unique2 = flags.filter((flag, index) => texts3.indexOf(textOf2(flag)) === index);
+  const parsed = parseWords([...start, ...unique2.filter(hasPrerequisite).flat()]);
   return parsed.kind === "problem" ? void 0 : { ...parsed.command, commit: command2.commit, planId: command2.planId };
 }
 function splitFlags(line) {
   const start = [];
   const flags = [];
-  for (const word3 of splitWords(line)) {
-    if (!word3.quoted && word3.text.startsWith("--")) flags.push([word3]);
-    else (flags.at(-1) ?? start).push(word3);
+  for (const word of splitWords(line)) {
+    if (!word.quoted && word.text.startsWith("--")) flags.push([word]);
+    else (flags.at(-1) ?? start).push(word);
   }
   return { start, flags };
 }
-function isRepeatable(spec) {
-  return spec?.value.kind === "risks" || spec?.value.kind === "selector";
+function startsWithWords(flag, prefix2) {
+  return prefix2.every(({ text: text3 }, index) => text3 === flag[index]?.text);
 }
-function withEarlierWorkers(flag, spec, given) {
-  const [name3, value] = flag;
-  const earlier = given.find((other) => isSameName(flag, other))?.[1];
-  if (spec?.value.kind !== "workers" || earlier === void 0 || value === void 0) return flag;
-  return [name3, { ...value, text: `${earlier.text},${value.text}` }];
+function mergeExcludedWorkers(flag, spec, existing) {
+  const [name2, value] = flag;
+  const [, earlier] = existing.find((other) => isSameName(flag, other)) ?? [];
+  const isExclude = spec?.value.kind === "workers";
+  if (!isExclude || earlier === void 0 || value === void 0) return flag;
+  return [name2, { ...value, text: `${earlier.text},${value.text}` }];
 }
-function isSameName([name3], [other]) {
-  return name3.text === other.text;
+function isSameName([name2], [other]) {
+  return name2.text === other.text;
 }
-function textOf3(flag) {
+function textOf2(flag) {
   return flag.map(({ text: text3 }) => text3).join(" ");
 }
 
@@ -51088,19 +51304,23 @@ function findHelp(code2) {
 // src/report/text/escape-markdown.ts
 init_plain_text();
 var address3 = /[a-z][a-z0-9+.-]{1,20}:\/\/[^\s<>"'`|]+|\bwww\.[^\s<>"'`|]+/gi;
+var trailingPunctuation = /(?<![.,;:!?)\]])[.,;:!?)\]]+$/;
+var inlineMarkup = /[\\`*_{}[\]|~$]/g;
+var blockMarker = /^(\s*)([-+#=]|[0-9]+[.)](?![0-9]))/;
+var issuePrefix = /GH-(?=[0-9])/gi;
 function escapeMarkdown(text3) {
   const line = visibleLine(text3, 2e3);
   let result = "";
   let from = 0;
   for (const match of line.matchAll(address3)) {
-    const found = match[0].replace(/(?<![.,;:!?)\]])[.,;:!?)\]]+$/, "");
+    const found = match[0].replace(trailingPunctuation, "");
     result += escapeProse(line.slice(from, match.index)) + codeSpan(found);
     from = match.index + found.length;
   }
   return result + escapeProse(line.slice(from));
 }
 function escapeProse(text3) {
-  return escapeHtml2(text3).replace(/[\\`*_{}[\]|~$]/g, "\\$&").replace(/^(\s*)([-+#=]|[0-9]+[.)](?![0-9]))/, (_, space, sign2) => `${space}${escapeLast(sign2)}`).replace(/GH-(?=[0-9])/gi, "$&\u2060");
+  return escapeHtml2(text3).replace(inlineMarkup, "\\$&").replace(blockMarker, (_, space, sign2) => `${space}${escapeLast(sign2)}`).replace(issuePrefix, "$&\u2060");
 }
 function escapeLast(sign2) {
   return `${sign2.slice(0, -1)}\\${sign2.slice(-1)}`;
@@ -51139,10 +51359,10 @@ function escapeBetween(text3) {
 }
 
 // src/report/text/markdown.ts
-function paragraph2(text3, name3) {
+function paragraph2(text3, name2) {
   return { wrappers: [], text: `${text3}
 
-`, name: name3 };
+`, name: name2 };
 }
 function alertBlock(type, ...paragraphs) {
   const lines = `[!${type}]
@@ -51165,10 +51385,8 @@ function codeFence(text3, language) {
 ` };
 }
 function tableText(header, rows) {
-  return [`${rowText(header).replaceAll("  ", " ")}
-|${"---|".repeat(header.length)}`, ...rows.map(rowText)].join(
-    "\n"
-  );
+  const titleRow = rowText(header).replaceAll("  ", " ");
+  return [titleRow, `|${"---|".repeat(header.length)}`, ...rows.map(rowText)].join("\n");
 }
 function rowText(cells) {
   return `| ${cells.map((cell) => cell.replace(/\\?\|/g, "\\|")).join(" | ")} |`;
@@ -51192,8 +51410,9 @@ function linkRevision(revision, { repositoryUrl }) {
 function isCommit(revision) {
   return /^[0-9a-f]{40}([0-9a-f]{24})?$/.test(revision);
 }
+var plainUrl = /^https?:\/\/[\w.:-]+(\/[\w.~%+@-]+)*\/?(#[\w-]+)?$/;
 function safeLink(label, url3) {
-  return url3 !== void 0 && /^https?:\/\/[\w.:-]+(\/[\w.~%+@-]+)*\/?(#[\w-]+)?$/.test(url3) ? `[${label}](${url3})` : label;
+  return url3 !== void 0 && plainUrl.test(url3) ? link3(label, url3) : label;
 }
 
 // src/report/text/shell-quote.ts
@@ -51206,7 +51425,7 @@ var inComment = { kind: "comment" };
 var inTerminal = { kind: "terminal", options: [] };
 function completeHint(hint, subject, reader) {
   const completed = hint.replace(/`([^`]+)`/g, (span, code2) => {
-    if (hasOpenQuote(code2)) return span;
+    if (isMalformed(code2)) return span;
     if (code2.startsWith("<command>")) return repeatCommand(code2, subject, reader);
     if (code2 === "continue" && subject.resumesByRerun) return repeatCommand("<command>", subject, reader);
     const needsTerminal = reader.kind === "comment" && maySendKeysUnseen(code2);
@@ -51222,22 +51441,24 @@ function completeCommand(text3, subject, reader) {
   const command2 = readLine(line);
   const hasPlaceholder = /<[a-z]+>/.test(line);
   if (command2 === void 0 && !hasPlaceholder) return void 0;
-  const lacksCluster = takesCluster(spec) && !line.includes(" --cluster ") && !(command2 && clusterNamedBy(command2));
-  const cluster3 = lacksCluster ? clusterToName(subject) : void 0;
-  const scoped = cluster3 === void 0 ? line : `${line} --cluster ${cluster3}`;
-  const isComment = text3 !== line || reader.kind === "comment" || !spec.sources.includes("cli");
-  if (isComment && spec.sources.includes("comment")) return `/talos ${scoped}`;
+  const namesCluster = line.includes(" --cluster ") || Boolean(command2 && clusterNamedBy(command2));
+  const cluster3 = takesCluster(spec) && !namesCluster ? clusterFlagFor(subject) : void 0;
+  const withCluster = cluster3 === void 0 ? line : `${line} --cluster ${cluster3}`;
+  const hasCommentPrefix = text3 !== line;
+  const prefersComment = hasCommentPrefix || reader.kind === "comment" || !spec.sources.includes("cli");
+  if (prefersComment && spec.sources.includes("comment")) return `/talos ${withCluster}`;
   const options2 = reader.kind === "terminal" ? reader.options : [];
-  const words = splitWords(scoped).filter(({ text: text4, quoted }) => quoted || !/^@(?!plan-)/.test(text4));
-  return shellLine([...words.map(({ text: text4 }) => text4), ...options2]);
+  const isCommitPin = (word) => word.startsWith("@") && !word.startsWith("@plan-");
+  const words = splitWords(withCluster).filter((word) => word.quoted || !isCommitPin(word.text));
+  return shellLine([...words.map((word) => word.text), ...options2]);
 }
 function repeatCommand(code2, subject, reader) {
-  const [add = "", remove2 = ""] = code2.slice("<command>".length).split(" without ").map((flags) => flags.trim());
+  const [add = "", remove = ""] = code2.slice("<command>".length).split(" without ").map((flags) => flags.trim());
   const current = subject.command === void 0 ? void 0 : readLine(subject.command);
-  const changed = current && changeFlags(current, { add, remove: remove2 });
+  const changed = current && changeFlags(current, { add, remove });
   const line = changed && completeCommand(formatCommand(changed), subject, withOwnOptions(reader));
   if (line !== void 0) return `\`${line}\``;
-  const changes = [add && `with \`${add}\``, remove2 && `without \`${remove2}\``].filter(Boolean);
+  const changes = [add && `with \`${add}\``, remove && `without \`${remove}\``].filter(Boolean);
   return `the command ${changes.join(" and ") || "again"}`;
 }
 function withOwnOptions(reader) {
@@ -51248,7 +51469,7 @@ function maySendKeysUnseen(line) {
   const command2 = readLine(line);
   return command2 !== void 0 && installsMachines(command2) && riskOf(command2) !== "destroy";
 }
-function hasOpenQuote(code2) {
+function isMalformed(code2) {
   const parsed = parseCommand(code2);
   return parsed.kind === "problem" && ["quote_open", "line_too_long"].includes(parsed.problem.code);
 }
@@ -51259,7 +51480,7 @@ function readLine(line) {
 function takesCluster({ risk }) {
   return risk !== "none" && risk !== "approval";
 }
-function clusterToName({ command: command2, cluster: cluster3, ...subject }) {
+function clusterFlagFor({ command: command2, cluster: cluster3, ...subject }) {
   if (cluster3 !== void 0) return subject.hasNeighbors ? cluster3 : void 0;
   const current = command2 === void 0 ? void 0 : readLine(command2);
   return current && clusterNamedBy(current);
@@ -51268,8 +51489,9 @@ function clusterNamedBy(command2) {
   const qualified = selectorsOf(command2).find((selector2) => selector2.includes("/"));
   return command2.cluster ?? qualified?.split("/")[0];
 }
+var bareWord = /^([\w@%+:,./-][\w@%+=:,./-]*|<[a-z]+>)$/;
 function shellLine(words) {
-  const quoted = words.map((word3) => /^([\w@%+:,./-][\w@%+=:,./-]*|<[a-z]+>)$/.test(word3) ? word3 : shellQuote(word3));
+  const quoted = words.map((word) => bareWord.test(word) ? word : shellQuote(word));
   return ["talos-chatops", ...quoted].join(" ");
 }
 
@@ -51279,9 +51501,9 @@ init_plain_text();
 
 // src/report/operation/command-status.ts
 var planMarker = "<!-- plan -->";
-var collapsed = { open: `<details><summary>Plan</summary>
+var planStart = `<details><summary>Plan</summary>
 
-${planMarker}`, close: "\n\n</details>" };
+${planMarker}`;
 
 // src/report/text/terminal.ts
 var import_node_util3 = __toESM(require_node_util(), 1);
@@ -51307,39 +51529,39 @@ var commentLimits = { maxUnits: 6e4, maxBytes: 24e4, maxParts: 4 };
 var omissionStart = "> [!IMPORTANT]\n> Too long to show here.";
 function omissionNotice(omitted, fullText) {
   if (omitted.length === 0) return "";
-  const names3 = [...new Set(omitted.map((piece) => piece.name))].map(escapeMarkdown);
-  return `${omissionStart} See ${fullText} for ${shortList(names3, 10, "; ")}.
+  const names2 = [...new Set(omitted.map((piece) => piece.name))].map(escapeMarkdown);
+  return `${omissionStart} See ${fullText} for ${shortList(names2, 10, "; ")}.
 
 `;
 }
 function packPieces(pieces, limits2) {
   const parts = [];
-  const opened = /* @__PURE__ */ new Set();
+  const seenWrappers = /* @__PURE__ */ new Set();
   let part = emptyPart;
   for (const [index, piece] of pieces.entries()) {
-    let next = append(part, piece, opened);
+    let next = append(part, piece, seenWrappers);
     if (part.text !== "" && !fits(next, limits2)) {
       parts.push(closed(part));
       if (parts.length === limits2.maxParts) return { parts, omitted: pieces.slice(index) };
-      next = append(emptyPart, piece, opened);
+      next = append(emptyPart, piece, seenWrappers);
     }
     part = next;
-    for (const wrapper of piece.wrappers) opened.add(wrapper);
+    for (const wrapper of piece.wrappers) seenWrappers.add(wrapper);
   }
   return { parts: part.text === "" ? parts : [...parts, closed(part)], omitted: [] };
 }
 var emptyPart = { text: "", bytes: 0, open: [] };
-function append(part, piece, opened) {
-  const shared = part.open.findIndex((wrapper, depth2) => piece.wrappers[depth2] !== wrapper);
-  const depth = shared < 0 ? part.open.length : shared;
-  const closing2 = closingText(part.open.slice(depth));
-  const opening = piece.wrappers.slice(depth).map((wrapper) => opened.has(wrapper) && wrapper.reopen || wrapper.open);
-  const added = closing2 + opening.join("") + piece.text;
+function append(part, piece, seenWrappers) {
+  const firstMismatch = part.open.findIndex((wrapper, depth) => piece.wrappers[depth] !== wrapper);
+  const sharedDepth = firstMismatch < 0 ? part.open.length : firstMismatch;
+  const closing = closingText(part.open.slice(sharedDepth));
+  const opening = piece.wrappers.slice(sharedDepth).map((wrapper) => seenWrappers.has(wrapper) && wrapper.reopen || wrapper.open);
+  const added = closing + opening.join("") + piece.text;
   return { text: part.text + added, bytes: part.bytes + Buffer.byteLength(added), open: piece.wrappers };
 }
 function fits(part, limits2) {
-  const closing2 = closingText(part.open);
-  return part.text.length + closing2.length <= limits2.maxUnits && part.bytes + Buffer.byteLength(closing2) <= limits2.maxBytes;
+  const closing = closingText(part.open);
+  return part.text.length + closing.length <= limits2.maxUnits && part.bytes + Buffer.byteLength(closing) <= limits2.maxBytes;
 }
 function closed(part) {
   return part.text + closingText(part.open);
@@ -51364,7 +51586,7 @@ function helpText2(topic) {
 var everydayCommands = ["status", "diff", "sync", "upgrade", "apply", "continue", "abort"];
 function listText() {
   const commands = commandTable.filter(({ sources: sources2 }) => sources2.includes("comment"));
-  const everyday = everydayCommands.flatMap((name3) => findCommand(name3) ?? []);
+  const everyday = everydayCommands.flatMap((name2) => findCommand(name2) ?? []);
   const list4 = (entries2) => bulletList(entries2.map((entry) => `${codeSpan(`/talos ${usageOf({ ...entry, flags: [] })}`)}: ${entry.summary}`));
   const others = Object.entries(titles).flatMap(([risk, title]) => [
     `**${title}**`,
@@ -51415,7 +51637,7 @@ function commandsText({ rights, ...person2 }) {
     "workers only": rights.workers
   };
   const rows = Object.entries(scopes).flatMap(
-    ([scope, names3]) => names3.length === 0 ? [] : [[scope, names3.map(codeSpan).join(", ")]]
+    ([scope, names2]) => names2.length === 0 ? [] : [[scope, names2.map(codeSpan).join(", ")]]
   );
   if (rows.length === 0) return `${personText(person2)} can't run any commands in cluster ${codeSpan(person2.cluster)}.`;
   const approvals2 = rights.approvals.map(({ risk, approval }) => `${risks2[risk]}: ${approvalText(approval)}`);
@@ -51500,13 +51722,13 @@ function foldFor(node3) {
 `;
   return { open: summary(""), close: "</details>\n\n", reopen: summary(", continued") };
 }
-function schematicText({ schematic, image: image3 }) {
+function schematicText({ schematic, image: image2 }) {
   if (schematic === void 0) return "This node has no schematic in the settings.";
   const rows = [
     ["schematic", codeSpan(schematic.id)],
     ["file", codeSpan(schematic.file)]
   ];
-  if (image3) rows.push(["image", codeSpan(image3)]);
+  if (image2) rows.push(["image", codeSpan(image2)]);
   return tableText(["", ""], rows);
 }
 function problemText(command2, { code: code2, message, place, nearest, hint }) {
@@ -51519,13 +51741,13 @@ ${sentences.filter(Boolean).join(" ")}
 }
 function explainProblem(line, problem, redactor) {
   const { code: code2, message, offset, length, nearest, hint } = problem;
-  const isMoved = redactor.text(line) !== line;
+  const isRedacted = redactor.text(line) !== line;
   return {
     kind: "problem",
     problem: {
       code: code2,
       message,
-      place: isMoved ? void 0 : { offset, length },
+      place: isRedacted ? void 0 : { offset, length },
       nearest: nearest === void 0 ? void 0 : redactor.text(nearest),
       hint: hint === void 0 ? void 0 : redactor.text(hint)
     }
@@ -51749,8 +51971,8 @@ function createPuller(iterator2) {
 // src/report/operation/describe-consequences.ts
 init_plain_text();
 function describeDestruction(command2) {
-  const name3 = nameToConfirm(command2, "the cluster");
-  const overwrites = `Installing Talos overwrites a disk of the new ${name3}.`;
+  const name2 = nameToConfirm(command2, "the cluster");
+  const overwrites = `Installing Talos overwrites a disk of the new ${name2}.`;
   switch (command2.name) {
     case "bootstrap":
       return ["Installing Talos overwrites a disk of each machine in maintenance mode."];
@@ -51761,24 +51983,24 @@ function describeDestruction(command2) {
     case "join":
       return [overwrites];
     case "replace":
-      return [`Removes the old ${name3} from etcd and Kubernetes.`, overwrites];
+      return [`Removes the old ${name2} from etcd and Kubernetes.`, overwrites];
     case "reset":
-      return wiped(command2, name3);
+      return describeReset(command2, name2);
     case "shutdown":
-      return [`${name3} stays off until you power it on again.`];
+      return [`${name2} stays off until you power it on again.`];
     default:
       return command2;
   }
 }
-function wiped({ partitions, reboot }, name3) {
+function describeReset({ partitions, reboot }, name2) {
   return [
-    `Wipes ${partitions.length === 1 ? "partition" : "partitions"} ${partitions.join(", ")} on ${name3}.`,
+    `Wipes ${partitions.length === 1 ? "partition" : "partitions"} ${partitions.join(", ")} on ${name2}.`,
     ...partitions.includes("EPHEMERAL") ? ["Wiping EPHEMERAL deletes the pods' local data: host paths, local volumes and container images."] : [],
-    ...partitions.includes("STATE") ? [`Wiping STATE deletes the machine config: ${name3} comes back in maintenance mode, without a role.`] : [],
+    ...partitions.includes("STATE") ? [`Wiping STATE deletes the machine config: ${name2} comes back in maintenance mode, without a role.`] : [],
     ...partitions.includes("STATE") && reboot ? [
-      `${name3} will then request an address from DHCP. If the address changes, add it to maintenanceAddresses in the settings.`
+      `${name2} will then request an address from DHCP. If the address changes, add it to maintenanceAddresses in the settings.`
     ] : [],
-    ...reboot ? [] : [`${name3} halts afterwards.`]
+    ...reboot ? [] : [`${name2} halts afterwards.`]
   ];
 }
 
@@ -51818,7 +52040,8 @@ function decideRequest(request3, sender, redactor) {
   const answers = parseRequest(request3).map(
     (line) => answerLine(line, sender, redactor).map((answer2) => ({ line: line.text, answer: answer2 }))
   );
-  if (answers.every(({ length }) => length > 0)) return { kind: "reply", answers: answers.flat() };
+  const hasAnsweredEveryLine = answers.every(({ length }) => length > 0);
+  if (hasAnsweredEveryLine) return { kind: "reply", answers: answers.flat() };
   if (settings instanceof UserError) return refuse2(settings);
   if (settings.bot === void 0) return refuse2(botNotConfigured(settings.path));
   return { kind: "relay", workflow: settings.bot.workflow };
@@ -51854,16 +52077,17 @@ function botNotConfigured(path5) {
 }
 
 // src/adapters/github/commits.ts
+init_memoize();
 init_github_error();
 async function readDefaultBranch(github, options2) {
   const { rest, repo } = await openApi(github, options2);
   const { data } = await awaitApi(rest.repos.get(repo), "find the default branch", "contents: read");
-  const name3 = data.default_branch;
-  return { name: name3, sha: await readBranchHead(github, name3, options2), isPublic: !data.private };
+  const name2 = data.default_branch;
+  return { name: name2, sha: await readBranchHead(github, name2, options2), isPublic: !data.private };
 }
-async function readBranchHead(github, name3, options2) {
+async function readBranchHead(github, name2, options2) {
   const { rest, repo } = await openApi(github, options2);
-  const call = rest.git.getRef({ ...repo, ref: `heads/${name3}` });
+  const call = rest.git.getRef({ ...repo, ref: `heads/${name2}` });
   return (await awaitApi(call, "find the default branch", "contents: read")).data.object.sha;
 }
 
@@ -51913,16 +52137,16 @@ function fromPullRequest({ merged: merged2, ...pull }) {
 }
 async function readIssue(github, number2, options2) {
   const { rest, repo } = await openApi(github, options2);
-  const call = rest.issues.get({ ...repo, issue_number: number2 }).then(
+  const isIssue = rest.issues.get({ ...repo, issue_number: number2 }).then(
     ({ data }) => !data.pull_request,
     (error) => {
       if (failureStatus(error) === 410) return true;
       return ignoreStatus(404)(error);
     }
   );
-  if (!await awaitApi(call, `read issue ${number2}`, "issues: read")) return void 0;
-  const { name: name3, sha } = await readDefaultBranch(github, options2);
-  const head = { headRef: name3, headSha: sha, baseSha: sha };
+  if (!await awaitApi(isIssue, `read issue ${number2}`, "issues: read")) return void 0;
+  const { name: name2, sha } = await readDefaultBranch(github, options2);
+  const head = { headRef: name2, headSha: sha, baseSha: sha };
   return { number: number2, ...head, open: false, fork: false, isIssue: true, defaultSince: (/* @__PURE__ */ new Date(0)).toISOString() };
 }
 
@@ -51966,22 +52190,27 @@ function unique(texts3) {
 // src/bot/relay/read-access.ts
 init_errors();
 async function readAccess(repo, { number: number2, sender }, cachedSettings) {
-  const [{ name: defaultBranch, sha, isPublic }, pull] = await Promise.all([
+  const [{ name: defaultBranch, sha: defaultSha, isPublic }, pull] = await Promise.all([
     readDefaultBranch(repo.github, repo),
     readThread(repo.github, number2, repo)
   ]);
   const people = connectPeople(repo.github);
-  const nodesSha = pull.fork || pull.defaultSince ? sha : pull.headSha;
+  const isMergedOrIssue = Boolean(pull.defaultSince);
+  const nodesSha = pull.fork || isMergedOrIssue ? defaultSha : pull.headSha;
   const [role2, settings] = await Promise.all([
     people.role(sender, repo),
-    cachedSettings(repo, sha, nodesSha).catch(keepSettingsError)
+    cachedSettings(repo, defaultSha, nodesSha).catch(keepSettingsError)
   ]);
   if (settings instanceof UserError) {
     const access2 = decideAccess(void 0, { role: role2, isPublic });
     return { access: access2, defaultBranch, settings, bot: void 0, rights: /* @__PURE__ */ new Map() };
   }
-  const cached2 = { role: async () => role2, userId: once3(people.userId), isTeamMember: once3(people.isTeamMember) };
-  const rightsIn = async ({ name: name3, permissions }) => [name3, await resolvePermissions(permissions, sender, cached2, repo)];
+  const cached2 = {
+    role: async () => role2,
+    userId: memoizeByName(people.userId),
+    isTeamMember: memoizeByName(people.isTeamMember)
+  };
+  const rightsIn = async ({ name: name2, permissions }) => [name2, await resolvePermissions(permissions, sender, cached2, repo)];
   const rights = new Map(await Promise.all(settings.clusters.map(rightsIn)));
   const access = decideAccess([...rights.values()], { role: role2, isPublic });
   return { access, defaultBranch, settings, bot: settings.bot, rights };
@@ -51990,47 +52219,18 @@ function keepSettingsError(error) {
   if (isAboutFiles(error)) return error;
   throw error;
 }
-function once3(read) {
+function memoizeByName(read) {
   const results = /* @__PURE__ */ new Map();
-  return (name3, ...rest) => {
-    const result = results.get(name3) ?? read(name3, ...rest);
-    results.set(name3, result);
+  return (name2, ...rest) => {
+    const result = results.get(name2) ?? read(name2, ...rest);
+    results.set(name2, result);
     return result;
   };
 }
 
-// src/adapters/github/sticky-comment.ts
+// src/adapters/github/comment-writes.ts
 init_memoize();
 init_github_error();
-async function publishStickyComment(github, comment, options2) {
-  const bodies = comment.parts.map((text3, index) => `${commentMarker(comment.key, index + 1)}
-${text3}`);
-  const before = await listOwnComments(github, comment, options2);
-  const missing2 = bodies.filter((_, index) => !before.some(({ part }) => part === index + 1));
-  const created = [];
-  for (const body of missing2) created.push(await createOnce(github, comment, body, options2));
-  const current = missing2.length === 0 ? before : await listWith(github, comment, created, options2);
-  const kept2 = bodies.map((_, index) => current.find(({ part }) => part === index + 1));
-  const surplus2 = current.filter((posted) => !kept2.includes(posted));
-  const stale = kept2.flatMap((posted, index) => {
-    const body = bodies[index];
-    return posted && body !== void 0 && !sameText(posted.body, body) ? [{ id: posted.id, body }] : [];
-  });
-  for (const { id: id2, body } of stale) {
-    await awaitApi(update(github, { ...comment, id: id2 }, body, options2), "post the comment", "pull-requests: write");
-  }
-  for (const posted of surplus2) await remove(github, posted, options2);
-  return {
-    url: kept2[0]?.url ?? "",
-    id: kept2[0]?.id,
-    created: missing2.length,
-    updated: stale.length,
-    deleted: surplus2.length
-  };
-}
-async function removeStickyComment(github, target, options2) {
-  for (const posted of await listOwnComments(github, target, options2)) await remove(github, posted, options2);
-}
 async function createOnce(github, target, body, options2) {
   const { rest, repo, repoWithoutRetry, onceFound } = await openApi(github, options2);
   const create = async (common) => {
@@ -52046,14 +52246,14 @@ async function createOnce(github, target, body, options2) {
   });
   return awaitApi(call, "post the comment", "pull-requests: write");
 }
-async function listWith(github, target, created, options2) {
+async function listIncluding(github, target, created, options2) {
   const unlisted = (list4) => created.filter(({ id: id2 }) => !list4.some((own2) => own2.id === id2));
   const read = () => listOwnComments(github, target, options2);
   const listed = await awaitVisible(github, read, (list4) => unlisted(list4).length === 0, options2);
   return [...listed, ...unlisted(listed)];
 }
 var unconfirmedEdits = /* @__PURE__ */ new WeakMap();
-async function update(github, { number: number2, id: id2 }, body, options2) {
+async function updateComment(github, { number: number2, id: id2 }, body, options2) {
   const { rest, repo, repoWithoutRetry, onceFound } = await openApi(github, options2);
   const comment = { comment_id: id2, body };
   const edit = () => rest.issues.updateComment({ ...repoWithoutRetry, ...comment }).catch((error) => {
@@ -52063,7 +52263,7 @@ async function update(github, { number: number2, id: id2 }, body, options2) {
   });
   return despiteLock(github, number2, () => onceFound(edit), options2);
 }
-async function remove(github, { id: id2 }, options2) {
+async function deleteComment(github, { id: id2 }, options2) {
   const { rest, repo, onceFound } = await openApi(github, options2);
   const call = onceFound(() => rest.issues.deleteComment({ ...repo, comment_id: id2 })).catch(ignoreStatus(404));
   await awaitApi(call, "remove a comment part", "pull-requests: write");
@@ -52071,6 +52271,34 @@ async function remove(github, { id: id2 }, options2) {
 function sameText(first, second) {
   const plain = (text3) => text3.replaceAll("\r\n", "\n").trim();
   return plain(first) === plain(second);
+}
+
+// src/adapters/github/sticky-comment.ts
+init_github_error();
+async function publishStickyComment(github, comment, options2) {
+  const parts = comment.parts.map((text3, index) => {
+    const number2 = index + 1;
+    return { number: number2, body: `${commentMarker(comment.key, number2)}
+${text3}` };
+  });
+  const before = await listOwnComments(github, comment, options2);
+  const missing = parts.filter(({ number: number2 }) => !before.some(({ part }) => part === number2));
+  const created = [];
+  for (const { body } of missing) created.push(await createOnce(github, comment, body, options2));
+  const current = missing.length === 0 ? before : await listIncluding(github, comment, created, options2);
+  const kept2 = parts.map(({ number: number2, body }) => ({ body, posted: current.find(({ part }) => part === number2) }));
+  const surplus = current.filter((one) => !kept2.some(({ posted }) => posted === one));
+  const stale = kept2.flatMap(({ posted, body }) => posted && !sameText(posted.body, body) ? { ...posted, body } : []);
+  for (const { id: id3, body } of stale) {
+    const call = updateComment(github, { ...comment, id: id3 }, body, options2);
+    await awaitApi(call, "post the comment", "pull-requests: write");
+  }
+  for (const posted of surplus) await deleteComment(github, posted, options2);
+  const { url: url3 = "", id: id2 } = kept2[0]?.posted ?? {};
+  return { url: url3, id: id2, created: missing.length, updated: stale.length, deleted: surplus.length };
+}
+async function removeStickyComment(github, target, options2) {
+  for (const posted of await listOwnComments(github, target, options2)) await deleteComment(github, posted, options2);
 }
 
 // src/bot/relay/reply.ts
@@ -52082,8 +52310,8 @@ async function postReply(repo, request3, { answers }, redactor) {
   const { number: number2, source } = request3;
   const isRefused2 = answers.some(({ answer: answer2 }) => answer2.kind === "error" || answer2.kind === "problem");
   if (isRefused2 && source.kind === "comment") await react(repo, source.commentId, "-1");
-  const shown3 = answers.map(({ line, answer: answer2 }) => ({ command: redactor.text(line), answer: answer2 }));
-  const parts = renderAnswers(shown3, { repositoryUrl: repo.url, revision: void 0 });
+  const shown2 = answers.map(({ line, answer: answer2 }) => ({ command: redactor.text(line), answer: answer2 }));
+  const parts = renderAnswers(shown2, { repositoryUrl: repo.url, revision: void 0 });
   const isClean = parts.every((part) => redactor.isClean(part, { except: [repo.url] }));
   if (isClean) await publishStickyComment(repo.github, { number: number2, key: replyKey(request3), parts }, repo);
   else repo.log.warn("sent no reply: redaction failed");
@@ -52106,14 +52334,14 @@ async function dispatchWorkflow(github, dispatch, options2) {
   const call = sendCompatibly(send2, create.endpoint.DEFAULTS.baseUrl);
   return runOf((await awaitApi(call, `start the workflow ${workflow} on ${ref}`, "actions: write")).data);
 }
-var withoutDetails = /* @__PURE__ */ new Set();
+var hostsWithoutDetails = /* @__PURE__ */ new Set();
 async function sendCompatibly(send2, host) {
-  if (!withoutDetails.has(host)) {
+  if (!hostsWithoutDetails.has(host)) {
     const detailed = await send2(true).catch(ignoreStatus(400, 422));
     if (detailed !== void 0) return detailed;
   }
   const response = await send2(false);
-  withoutDetails.add(host);
+  hostsWithoutDetails.add(host);
   return response;
 }
 function runOf(data) {
@@ -52168,8 +52396,8 @@ async function listJobs(github, runId, options2) {
     hasRunner: job2.runner_id !== null && job2.runner_id > 0
   }));
 }
-function isPlanJob({ name: name3 }) {
-  return name3 === "plan";
+function isPlanJob({ name: name2 }) {
+  return name2 === "plan";
 }
 function isWaitingForRunner({ status, hasRunner }) {
   return status === "queued" && !hasRunner;
@@ -52178,13 +52406,13 @@ function isWaitingForRunner({ status, hasRunner }) {
 // src/adapters/github/request-runs.ts
 async function listRunsSince(github, { workflow, since: since2 }, options2) {
   const { rest, repo } = await openApi(github, options2);
-  const query = { ...repo, workflow_id: workflow, per_page: 30 };
+  const query2 = { ...repo, workflow_id: workflow, per_page: 30 };
   const runs = [];
   for (let page = 1; ; page++) {
-    const { data } = await awaitApi(rest.actions.listWorkflowRuns({ ...query, page }), `list the runs of ${workflow}`);
+    const { data } = await awaitApi(rest.actions.listWorkflowRuns({ ...query2, page }), `list the runs of ${workflow}`);
     runs.push(...data.workflow_runs.map(describeRun));
     const hasOlderRun = runs.some(({ createdAt }) => Date.parse(createdAt) < Date.parse(since2));
-    if (hasOlderRun || data.workflow_runs.length < query.per_page) return runs;
+    if (hasOlderRun || data.workflow_runs.length < query2.per_page) return runs;
   }
 }
 function isStartedByApp({ event, actor }) {
@@ -52242,8 +52470,8 @@ var minPauseMs = 2e4;
 var maxPauseMs = 10 * 6e4;
 var watchForMs = 24 * 36e5;
 function watchRunners(run3, clock2) {
-  const isNew = clock2.now() - Date.parse(run3.request.createdAt) < runnerWaitMs;
-  void watchUntilComplete({ ...run3, hasNotice: isNew ? false : void 0 }, clock2);
+  const isTooNewForNotice = clock2.now() - Date.parse(run3.request.createdAt) < runnerWaitMs;
+  void watchUntilComplete({ ...run3, notice: isTooNewForNotice ? "absent" : "unknown" }, clock2);
 }
 async function watchUntilComplete(watch, clock2) {
   const { log, signal } = watch.repo;
@@ -52262,11 +52490,7 @@ async function checkRun(watch, clock2) {
   watch.runId ??= (await findRun(repo, request3, workflow))?.id;
   if (watch.runId === void 0) return "open";
   const jobs = await listJobs(repo.github, watch.runId, repo);
-  const job2 = jobs.find(isWaitingForRunner);
-  if (job2?.id !== watch.queued?.jobId) watch.queued = job2 && { jobId: job2.id, since: clock2.now() };
-  const isOverdue = watch.queued !== void 0 && clock2.now() - watch.queued.since >= runnerWaitMs;
-  const mayBeOverdue = job2 !== void 0 && watch.hasNotice === void 0;
-  if (isOverdue || !mayBeOverdue) await updateNotice(watch, isOverdue ? job2 : void 0);
+  await updateNotice(watch, jobs.find(isWaitingForRunner), clock2);
   if (jobs.some(({ status }) => status !== "completed")) return "open";
   const run3 = await readRun(repo.github, watch.runId, repo);
   if (run3 !== void 0 && run3.status !== "completed") return "open";
@@ -52286,16 +52510,21 @@ async function reportPlanFailure({ repo, request: request3 }, runId) {
   const parts = [renderPlanFailure(repo.url + path5)];
   await publishStickyComment(repo.github, { number: number2, key: `failure ${id2}`, parts }, repo);
 }
-async function updateNotice(watch, overdue) {
-  const { repo, request: request3, hasNotice } = watch;
+async function updateNotice(watch, queuedJob, clock2) {
+  const { repo, request: request3, notice } = watch;
   const place = { number: request3.number, key: `runner ${request3.id}` };
-  if (overdue && !hasNotice) {
-    const parts = [renderRunnerNotice(overdue.labels, overdue.url)];
+  if (queuedJob?.id !== watch.queued?.jobId) watch.queued = queuedJob && { jobId: queuedJob.id, since: clock2.now() };
+  const isOverdue = watch.queued !== void 0 && clock2.now() - watch.queued.since >= runnerWaitMs;
+  if (queuedJob && isOverdue) {
+    if (notice === "posted") return;
+    const parts = [renderRunnerNotice(queuedJob.labels, queuedJob.url)];
     await publishStickyComment(repo.github, { ...place, parts }, repo);
-  } else if (!overdue && hasNotice !== false) {
-    await removeStickyComment(repo.github, place, repo);
+    watch.notice = "posted";
+    return;
   }
-  watch.hasNotice = overdue !== void 0;
+  if (queuedJob && notice === "unknown") return;
+  if (notice !== "absent") await removeStickyComment(repo.github, place, repo);
+  watch.notice = "absent";
 }
 
 // src/bot/relay/create-relay.ts
@@ -52329,7 +52558,7 @@ function createRelay(services) {
     }
     if (sender.bot !== void 0 && sender.bot.appId !== repo.appId) return "other_app";
     const request3 = await readRequest(repo.github, id2, repo);
-    if (request3 === void 0 || !isAsAnnounced(request3, announcement)) return "ignored";
+    if (request3 === void 0 || !matchesAnnouncement(request3, announcement)) return "ignored";
     if (ageMs(request3, clock2) > maxRequestAgeMs) return "expired";
     const outcome = await respond(repo, request3, { ...sender, rate: limitRate(repo.url, request3) }, services);
     handled.set(id2, true);
@@ -52347,7 +52576,7 @@ async function findRequestId(repo, announcement) {
   const event = (await listLabelEvents(repo.github, announcement, repo)).findLast(({ isAdded }) => isAdded);
   return event && formatRequestId({ kind: "label", id: event.id });
 }
-function isAsAnnounced(request3, { sender, number: number2 }) {
+function matchesAnnouncement(request3, { sender, number: number2 }) {
   return request3.author.id === sender.id && request3.number === number2 && parseRequest(request3).length > 0;
 }
 function ageMs({ createdAt }, clock2) {
@@ -52400,6 +52629,7 @@ var labelPayload = object({
   label: object({ name: string2() }),
   pull_request: object({ number: id }),
   sender: person,
+  // This isn't one of GitHub's fields. poll-repositories.ts adds it.
   issue_event_id: optional(id)
 });
 function readCommentPayload(payload) {
@@ -52433,8 +52663,8 @@ function createHandlers(settingsPath, metrics, clock2) {
   });
 }
 function filterFor(handlers) {
-  return (name3, action, payload) => handlers.some(([event, , concerns]) => {
-    const isSubscribed = event === name3 || event === `${name3}.${action}`;
+  return (name2, action, payload) => handlers.some(([event, , concerns]) => {
+    const isSubscribed = event === name2 || event === `${name2}.${action}`;
     if (!isSubscribed) return false;
     return concerns === void 0 || concerns(payload);
   });
@@ -52443,20 +52673,20 @@ function filterFor(handlers) {
 // src/bot/deliveries/delivery-queue.ts
 init_errors();
 function createDeliveryQueue(work, options2) {
-  const lanes = /* @__PURE__ */ new Map();
-  const ready = [];
+  const waitingByLane = /* @__PURE__ */ new Map();
+  const readyLanes = [];
   let idleListeners = [];
   let length = 0;
-  let bytes = 0;
+  let waitingBytes = 0;
   let working = 0;
-  const isFull = () => length >= options2.capacity || bytes >= options2.capacityBytes;
+  const isFull = () => length >= options2.capacity || waitingBytes >= options2.capacityBytes;
   const startReadyLanes = () => {
     while (working < options2.lanes) {
-      const lane = ready.shift();
-      const delivery = lane === void 0 ? void 0 : lanes.get(lane)?.shift();
+      const lane = readyLanes.shift();
+      const delivery = lane === void 0 ? void 0 : waitingByLane.get(lane)?.shift();
       if (delivery === void 0) break;
       length--;
-      bytes -= delivery.bytes;
+      waitingBytes -= delivery.bytes;
       working++;
       void work(delivery).finally(() => release(delivery.lane));
     }
@@ -52467,22 +52697,22 @@ function createDeliveryQueue(work, options2) {
   };
   const release = (lane) => {
     working--;
-    if (lanes.get(lane)?.length === 0) lanes.delete(lane);
-    else ready.push(lane);
+    if (waitingByLane.get(lane)?.length === 0) waitingByLane.delete(lane);
+    else readyLanes.push(lane);
     startReadyLanes();
   };
   return {
     offer(delivery) {
       if (isFull()) return false;
-      const waiting = lanes.get(delivery.lane);
+      const waiting = waitingByLane.get(delivery.lane);
       if (waiting === void 0) {
-        lanes.set(delivery.lane, [delivery]);
-        ready.push(delivery.lane);
+        waitingByLane.set(delivery.lane, [delivery]);
+        readyLanes.push(delivery.lane);
       } else {
         waiting.push(delivery);
       }
       length++;
-      bytes += delivery.bytes;
+      waitingBytes += delivery.bytes;
       startReadyLanes();
       return true;
     },
@@ -52537,26 +52767,27 @@ function causesOf(error) {
 // src/adapters/github/issue-feeds.ts
 init_github_error();
 var pageSize = 30;
-async function pollComments(github, query, options2) {
+async function pollComments(github, query2, options2) {
   const { rest, repo } = await openApi(github, options2);
   const newestFirst = { ...repo, sort: "created", direction: "desc" };
-  const call = pollFeed((page) => rest.issues.listCommentsForRepo({ ...newestFirst, ...page }), query);
+  const call = pollFeed((page) => rest.issues.listCommentsForRepo({ ...newestFirst, ...page }), query2);
   return awaitApi(call, "list the repository's comments");
 }
-async function pollIssueEvents(github, query, options2) {
+async function pollIssueEvents(github, query2, options2) {
   const { rest, repo } = await openApi(github, options2);
-  const call = pollFeed((page) => rest.issues.listEventsForRepo({ ...repo, ...page }), query);
+  const call = pollFeed((page) => rest.issues.listEventsForRepo({ ...repo, ...page }), query2);
   return awaitApi(call, "list the repository's issue events");
 }
-async function pollFeed(readPage, query) {
-  const { etag, lastId, since: since2 } = query;
+async function pollFeed(readPage, query2) {
+  const { etag, lastId, since: since2 } = query2;
   const isRecent = (item) => Date.parse(item.created_at) >= since2;
   const isNew = (item) => item !== void 0 && item.id > lastId && isRecent(item);
   const headers = etag === void 0 ? {} : { "if-none-match": etag };
   const first = await readPage({ page: 1, per_page: pageSize, headers }).catch(ignoreStatus(304));
   if (first === void 0) return { items: [], cursor: { etag, lastId } };
   const items = [...first.data];
-  for (let page = 1; isNew(items[page * pageSize - 1]); page++) {
+  const lastItemOf = (page) => items[page * pageSize - 1];
+  for (let page = 1; isNew(lastItemOf(page)); page++) {
     items.push(...(await readPage({ page: page + 1, per_page: pageSize, headers: {} })).data);
   }
   const cursor = { etag: first.headers.etag, lastId: Math.max(lastId, ...first.data.map(({ id: id2 }) => id2)) };
@@ -52586,11 +52817,11 @@ async function pollRepositories(options2) {
     await clock2.sleep(pauseMs, signal).catch(() => void 0);
   }
 }
-async function refreshRepositories(known2, { listRepositories: listRepositories2, log }) {
+async function refreshRepositories(previous, { listRepositories: listRepositories2, log }) {
   const installed = await listRepositories2();
   if (installed.length === 0) log.warn("the App isn't installed on any repository");
   return installed.map((repository) => {
-    const watched = known2.find(({ name: name3 }) => name3 === repository.name);
+    const watched = previous.find(({ name: name2 }) => name2 === repository.name);
     if (watched !== void 0) return { ...watched, ...repository };
     log.info("polling a repository", { repository: repository.name });
     return { ...repository, cursors: { comments: { lastId: 0 }, labels: { lastId: 0 } }, events: /* @__PURE__ */ new Map() };
@@ -52634,14 +52865,14 @@ async function readLabels({ github, cursors }, since2, signal) {
 }
 function enqueue(event, { github, installationId }, options2) {
   const { clock: clock2, journal, queue } = options2;
-  const { id: id2, name: name3 } = event;
+  const { id: id2, name: name2 } = event;
   const failedAt = journal.failedAt(id2);
   if (failedAt !== void 0 && clock2.now() < nextAttemptAt(event, failedAt)) return;
   if (!journal.admit(id2)) return;
   const repository = { name: github.at.repo, owner: { login: github.at.owner } };
   const payload = { ...event.payload, repository, installation: { id: installationId } };
   const bytes = Buffer.byteLength(JSON.stringify(payload));
-  if (!queue.offer({ id: id2, name: name3, payload, bytes, lane: laneOf(id2, payload), receivedAt: clock2.now() }))
+  if (!queue.offer({ id: id2, name: name2, payload, bytes, lane: laneOf(id2, payload), receivedAt: clock2.now() }))
     journal.forget(id2);
 }
 function nextAttemptAt({ createdAt }, failedAt) {
@@ -53805,22 +54036,22 @@ async function processPackageParameter(pkg) {
   const packageNames = [];
   const packages = [];
   for (const p of Array.isArray(pkg) ? pkg : [pkg]) {
-    const { raw, scope, name: name3, packageName, nameWithPath, version: version3, cli, path: path5 } = parsePackage(p);
-    if (packageNames.includes(name3)) {
+    const { raw, scope, name: name2, packageName, nameWithPath, version: version2, cli, path: path5 } = parsePackage(p);
+    if (packageNames.includes(name2)) {
       throw new Error(
-        `cannot import the same package twice! Got: '${p}' but already saw '${name3}' earlier!`
+        `cannot import the same package twice! Got: '${p}' but already saw '${name2}' earlier!`
       );
     }
-    packageNames.push(name3);
+    packageNames.push(name2);
     packages.push({
       cli,
-      name: name3,
+      name: name2,
       nameWithPath,
       packageName,
       path: path5,
       raw,
       scope,
-      version: version3,
+      version: version2,
       imported: null
     });
   }
@@ -53836,33 +54067,33 @@ function parsePackage(pkg) {
   }
   const [
     match = null,
-    name3,
+    name2,
     scope = "",
     packageName,
-    version3 = "latest",
+    version2 = "latest",
     // Default to 'latest' if no version is specified
     path5 = ""
   ] = packageWithVersionRE.exec(pkg) || [];
   if (match === null) {
     throw new TypeError(`can't import invalid package name: parsed name '${pkg}' from '${pkg}'`);
   }
-  const nameWithPath = `${name3}${path5}`;
-  const cli = cliEscapeCharsRE.test(version3) ? `'${name3}@${version3}'` : `${name3}@${version3}`;
-  if (name3.length === 0 || name3.length > 214 || name3 === "favicon.ico" || name3 === "node_modules") {
-    throw new TypeError(`can't import invalid package name: parsed name '${name3}' from '${pkg}'`);
+  const nameWithPath = `${name2}${path5}`;
+  const cli = cliEscapeCharsRE.test(version2) ? `'${name2}@${version2}'` : `${name2}@${version2}`;
+  if (name2.length === 0 || name2.length > 214 || name2 === "favicon.ico" || name2 === "node_modules") {
+    throw new TypeError(`can't import invalid package name: parsed name '${name2}' from '${pkg}'`);
   }
-  if (import_node_module.builtinModules.includes(name3)) {
-    throw new TypeError(`can only import NPM packages, got core module '${name3}' from '${pkg}'`);
+  if (import_node_module.builtinModules.includes(name2)) {
+    throw new TypeError(`can only import NPM packages, got core module '${name2}' from '${pkg}'`);
   }
   return {
     cli,
-    name: name3,
+    name: name2,
     nameWithPath,
     packageName,
     path: path5,
     raw: pkg,
     scope,
-    version: version3
+    version: version2
   };
 }
 async function checkNpxVersion(opts) {
@@ -54669,8 +54900,8 @@ function getCachedAuthentication(state, auth22) {
   const currentScope = authentication.scopes.join(" ");
   return newScope === currentScope ? authentication : false;
 }
-async function wait(seconds2) {
-  await new Promise((resolve2) => setTimeout(resolve2, seconds2 * 1e3));
+async function wait(seconds) {
+  await new Promise((resolve2) => setTimeout(resolve2, seconds * 1e3));
 }
 async function waitForAccessToken(request3, clientId, clientType, verification) {
   try {
@@ -55218,7 +55449,7 @@ async function get(cache, options2) {
 async function set2(cache, options2, data) {
   const key = optionsToCacheKey(options2);
   const permissionsString = options2.permissions ? "" : Object.keys(data.permissions).map(
-    (name3) => `${name3}${data.permissions[name3] === "write" ? "!" : ""}`
+    (name2) => `${name2}${data.permissions[name2] === "write" ? "!" : ""}`
   ).join(",");
   const value = [
     data.token,
@@ -55236,7 +55467,7 @@ function optionsToCacheKey({
   repositoryIds = [],
   repositoryNames = []
 }) {
-  const permissionsString = Object.keys(permissions).sort().map((name3) => permissions[name3] === "read" ? name3 : `${name3}!`).join(",");
+  const permissionsString = Object.keys(permissions).sort().map((name2) => permissions[name2] === "read" ? name2 : `${name2}!`).join(",");
   const repositoryIdsString = repositoryIds.sort().join(",");
   const repositoryNamesString = repositoryNames.join(",");
   return [
@@ -55958,10 +56189,10 @@ var Probot = class {
         webhookSecret: this.#state.webhookSecret
       });
       this.#state.initializationState = INITIALIZED;
-      for (const [type, listener, name3] of this.#state.initEventListeners) {
+      for (const [type, listener, name2] of this.#state.initEventListeners) {
         switch (type) {
           case "on":
-            this.#state.webhooks.on(name3, listener);
+            this.#state.webhooks.on(name2, listener);
             break;
           case "onAny":
             this.#state.webhooks.onAny(listener);
@@ -56022,8 +56253,8 @@ var Probot = class {
   }
   on = (eventName, callback) => {
     if (Array.isArray(eventName)) {
-      for (const name3 of eventName) {
-        validateEventName(name3, {
+      for (const name2 of eventName) {
+        validateEventName(name2, {
           onUnknownEventName: "ignore"
         });
       }
@@ -56122,16 +56353,16 @@ init_limit_writes();
 var maxPauseSeconds = 120;
 var maxRetries = 2;
 function createThrottle({ log, secondMs }) {
-  const pause = (kind) => (seconds2, options2, _octokit, retryCount) => {
-    const wait2 = seconds2 <= maxPauseSeconds && retryCount < maxRetries;
-    log.warn("GitHub rate limit reached", { kind, seconds: seconds2, waited: wait2, ...routeOf(options2) });
-    return wait2;
+  const onLimit = (kind) => (seconds, options2, _octokit, retryCount) => {
+    const shouldRetry = seconds <= maxPauseSeconds && retryCount < maxRetries;
+    log.warn("GitHub rate limit reached", { kind, seconds, waited: shouldRetry, ...routeOf(options2) });
+    return shouldRetry;
   };
   return {
     enabled: true,
     ...limitWrites(secondMs),
-    onRateLimit: pause("primary"),
-    onSecondaryRateLimit: pause("secondary"),
+    onRateLimit: onLimit("primary"),
+    onSecondaryRateLimit: onLimit("secondary"),
     retryAfterBaseValue: secondMs
   };
 }
@@ -56145,11 +56376,11 @@ function routeOf(options2) {
 async function createProbot2(options2, clientOptions) {
   const { log, metrics, secondMs } = clientOptions;
   const throttle = createThrottle({ log, secondMs });
-  const Octokit3 = ProbotOctokit.defaults((given) => ({
-    ...given,
+  const Octokit3 = ProbotOctokit.defaults((probotDefaults) => ({
+    ...probotDefaults,
     userAgent: `talos-chatops-bot/${package_default.version}`,
-    throttle: { ...throttle, id: throttleId(given) },
-    retry: { ...given.retry, retryAfterBaseValue: secondMs }
+    throttle: { ...throttle, id: throttleId(probotDefaults) },
+    retry: { ...probotDefaults.retry, retryAfterBaseValue: secondMs }
   }));
   const [secret3 = ""] = options2.webhookSecrets;
   const probot = new Probot({
@@ -56210,19 +56441,17 @@ function keyRejected(reason) {
 // src/bot/github/list-repositories.ts
 init_github_error();
 async function listRepositories(probot, signal) {
-  const query = { per_page: 100, request: { signal } };
+  const query2 = { per_page: 100, request: { signal } };
   const app = await probot.auth();
-  const installations = await awaitApi(app.paginate("GET /app/installations", query), "list the App's installations");
+  const installations = await awaitApi(app.paginate("GET /app/installations", query2), "list the App's installations");
   const repositories = [];
   for (const { id: installationId } of installations.filter((installation) => !installation.suspended_at)) {
     const octokit = await probot.auth(installationId);
-    const call = octokit.paginate("GET /installation/repositories", query);
-    for (const { full_name: name3, name: repo, owner, archived } of await awaitApi(
-      call,
-      "list the App's repositories"
-    )) {
+    const call = octokit.paginate("GET /installation/repositories", query2);
+    const installed = await awaitApi(call, "list the App's repositories");
+    for (const { full_name: name2, name: repo, owner, archived } of installed) {
       const github = { octokit: async () => octokit, at: { owner: owner.login, repo } };
-      if (!archived) repositories.push({ name: name3, installationId, github });
+      if (!archived) repositories.push({ name: name2, installationId, github });
     }
   }
   return repositories;
@@ -56251,41 +56480,41 @@ function send(response, { status, body, contentType, headers }) {
 var maxConnections = 1e3;
 var maxTotalBytes = 16 * 2 ** 20;
 function limitClients(server) {
-  const open = /* @__PURE__ */ new Map();
+  const pendingBytes = /* @__PURE__ */ new Map();
   let totalBytes = 0;
   const forget = (socket) => {
-    totalBytes -= open.get(socket) ?? 0;
-    open.delete(socket);
+    totalBytes -= pendingBytes.get(socket) ?? 0;
+    pendingBytes.delete(socket);
   };
-  const renew = (socket) => {
+  const resetAsNewest = (socket) => {
     forget(socket);
-    if (!socket.destroyed) open.set(socket, 0);
+    if (!socket.destroyed) pendingBytes.set(socket, 0);
   };
-  const makeRoom = () => {
-    for (const [socket, bytes] of open) {
-      const hasTooMany = open.size > maxConnections;
+  const evictOldest = () => {
+    for (const [socket, bytes] of pendingBytes) {
+      const hasTooMany = pendingBytes.size > maxConnections;
       if (!hasTooMany && totalBytes <= maxTotalBytes) return;
       if (!hasTooMany && bytes === 0) continue;
       forget(socket);
       socket.destroy();
     }
   };
-  const count = (socket, { length }) => {
-    const bytes = open.get(socket);
+  const countChunk = (socket, { length }) => {
+    const bytes = pendingBytes.get(socket);
     if (bytes === void 0) return;
-    open.set(socket, bytes + length);
+    pendingBytes.set(socket, bytes + length);
     totalBytes += length;
-    makeRoom();
+    evictOldest();
   };
   server.on("connection", (socket) => {
     socket.once("close", () => forget(socket));
-    renew(socket);
-    makeRoom();
+    resetAsNewest(socket);
+    evictOldest();
   });
   server.on("request", (request3) => {
     const { socket } = request3;
-    renew(socket);
-    request3.on("data", (chunk) => count(socket, chunk)).once("end", () => renew(socket));
+    resetAsNewest(socket);
+    request3.on("data", (chunk) => countChunk(socket, chunk)).once("end", () => resetAsNewest(socket));
   });
 }
 
@@ -56294,13 +56523,13 @@ var import_node_crypto9 = __toESM(require_node_crypto(), 1);
 async function receiveWebhook(request3, options2) {
   const { secrets: secrets2, isStopping } = options2;
   if (isStopping()) return refuse("stopping", 503, "stopping");
-  const wrong = findWrongRequest(request3);
-  if (wrong !== void 0) return wrong;
-  const named = readHeaders(request3.headers);
-  if ("answer" in named) return named;
+  const refusal = checkMethodAndType(request3);
+  if (refusal !== void 0) return refusal;
+  const headers = readHeaders(request3.headers);
+  if ("answer" in headers) return headers;
   return withBody(request3, (body) => {
-    const isSigned = hasSignature(body, named.signature, secrets2);
-    return isSigned ? admit(named, body, options2) : refuse("unsigned", 401, "signature_wrong");
+    const isSigned = hasSignature(body, headers.signature, secrets2);
+    return isSigned ? admit(headers, body, options2) : refuse("unsigned", 401, "signature_wrong");
   });
 }
 function admit({ id: id2, event }, body, { queue, journal, isWanted, now }) {
@@ -56315,7 +56544,7 @@ function admit({ id: id2, event }, body, { queue, journal, isWanted, now }) {
   journal.forget(id2);
   return { ...refuse("full", 503, "queue_full"), event };
 }
-function findWrongRequest({ method, headers }) {
+function checkMethodAndType({ method, headers }) {
   if (method !== "POST") return refuse("invalid", 405, "method_wrong", { allow: "POST" });
   const [type = ""] = (headers["content-type"] ?? "").split(";");
   if (type.trim().toLowerCase() === "application/json") return void 0;
@@ -56346,8 +56575,10 @@ function refuse(outcome, status, error, headers = {}) {
   return { event: "unknown", outcome, answer: json(status, { error }, { connection: "close", ...headers }) };
 }
 function hasSignature(body, signature, secrets2) {
-  const given = Buffer.from(signature.slice("sha256=".length), "hex");
-  const matches2 = secrets2.map((secret3) => (0, import_node_crypto9.timingSafeEqual)((0, import_node_crypto9.createHmac)("sha256", secret3).update(body).digest(), given));
+  const receivedDigest = Buffer.from(signature.slice("sha256=".length), "hex");
+  const matches2 = secrets2.map(
+    (secret3) => (0, import_node_crypto9.timingSafeEqual)((0, import_node_crypto9.createHmac)("sha256", secret3).update(body).digest(), receivedDigest)
+  );
   return matches2.includes(true);
 }
 var maxBodyBytes = 2 ** 20;
@@ -56355,7 +56586,7 @@ async function withBody(request3, use) {
   const tooLarge = refuse("too_large", 413, "too_large");
   if (Number(request3.headers["content-length"] ?? 0) > maxBodyBytes) return tooLarge;
   const body = new ArrayBuffer(0, { maxByteLength: maxBodyBytes });
-  const { promise, resolve: resolve2 } = Promise.withResolvers();
+  const { promise: refusal, resolve: resolve2 } = Promise.withResolvers();
   const add = (chunk) => {
     const start = body.byteLength;
     if (start + chunk.length > maxBodyBytes) return resolve2(tooLarge);
@@ -56366,7 +56597,7 @@ async function withBody(request3, use) {
   request3.on("end", () => resolve2(void 0));
   request3.on("close", () => resolve2(refuse("invalid", 400, "incomplete")));
   try {
-    return await promise ?? use(Buffer.from(body));
+    return await refusal ?? use(Buffer.from(body));
   } finally {
     request3.off("data", add);
     body.resize(0);
@@ -56429,15 +56660,15 @@ var pages = {
 var import_prom_client = __toESM(require_prom_client(), 1);
 var quickBuckets = [1e-3, 25e-4, 5e-3, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 10];
 var slowBuckets = [0.1, 0.25, 0.5, 1, 2, 3, 5, 10, 30, 60, 300, 900];
-var prefix2 = "talos_chatops_";
+var prefix = "talos_chatops_";
 function createMetrics(gauges) {
-  const registry2 = new import_prom_client.Registry();
-  (0, import_prom_client.collectDefaultMetrics)({ register: registry2 });
-  const registers = [registry2];
-  const counter = (name3, help, ...labelNames2) => new import_prom_client.Counter({ name: `${prefix2}${name3}_total`, help, labelNames: labelNames2, registers });
-  const histogram = (name3, help, buckets, ...labelNames2) => new import_prom_client.Histogram({ name: `${prefix2}${name3}_seconds`, help, buckets, labelNames: labelNames2, registers });
-  const gauge = (name3, help, read) => new import_prom_client.Gauge({
-    name: `${prefix2}${name3}`,
+  const registry3 = new import_prom_client.Registry();
+  (0, import_prom_client.collectDefaultMetrics)({ register: registry3 });
+  const registers = [registry3];
+  const counter = (name2, help, ...labelNames2) => new import_prom_client.Counter({ name: `${prefix}${name2}_total`, help, labelNames: labelNames2, registers });
+  const histogram = (name2, help, buckets, ...labelNames2) => new import_prom_client.Histogram({ name: `${prefix}${name2}_seconds`, help, buckets, labelNames: labelNames2, registers });
+  const gauge = (name2, help, read) => new import_prom_client.Gauge({
+    name: `${prefix}${name2}`,
     help,
     registers,
     collect() {
@@ -56454,14 +56685,14 @@ function createMetrics(gauges) {
   const requests = counter("requests", "Requests by outcome", "outcome");
   const api = counter("github_requests", "Requests to GitHub by method and status", "method", "status");
   const budget = new import_prom_client.Gauge({
-    name: `${prefix2}github_budget_remaining`,
+    name: `${prefix}github_budget_remaining`,
     help: "Remaining API calls in GitHub's rate limit",
     labelNames: ["resource"],
     registers
   });
   const polls = counter("polls", "Polls of GitHub for comments and labels", "outcome");
   const lastPoll = new import_prom_client.Gauge({
-    name: `${prefix2}last_poll_timestamp_seconds`,
+    name: `${prefix}last_poll_timestamp_seconds`,
     help: "Time of the last successful poll",
     registers
   });
@@ -56469,15 +56700,15 @@ function createMetrics(gauges) {
   gauge("queue_working", "Deliveries being handled", gauges.working);
   gauge("ready", "Whether the bot is ready (1) or not (0)", () => Number(gauges.ready()));
   return {
-    acknowledged: (seconds2) => acknowledged.observe(seconds2),
-    dispatched: (seconds2) => dispatched.observe(seconds2),
+    acknowledged: (seconds) => acknowledged.observe(seconds),
+    dispatched: (seconds) => dispatched.observe(seconds),
     request: (outcome) => requests.inc({ outcome: asLabel(outcome) }),
-    delivery(event, outcome, seconds2) {
+    delivery(event, outcome, seconds) {
       deliveries.inc({ event: asLabel(event), outcome });
-      answers.observe(seconds2);
+      answers.observe(seconds);
     },
-    waited: (seconds2) => waits.observe(seconds2),
-    handled: (event, outcome, seconds2) => work.observe({ event: asLabel(event), outcome }, seconds2),
+    waited: (seconds) => waits.observe(seconds),
+    handled: (event, outcome, seconds) => work.observe({ event: asLabel(event), outcome }, seconds),
     handlerFailed: (code2) => failures.inc({ code: code2 }),
     apiRequest: (method, status) => api.inc({ method: asLabel(method), status: status ?? "none" }),
     apiBudget: (resource, remaining) => budget.set({ resource: asLabel(resource) }, remaining),
@@ -56485,12 +56716,12 @@ function createMetrics(gauges) {
       polls.inc({ outcome });
       if (outcome === "ok") lastPoll.setToCurrentTime();
     },
-    text: () => registry2.metrics(),
-    contentType: registry2.contentType
+    text: () => registry3.metrics(),
+    contentType: registry3.contentType
   };
 }
-function asLabel(word3) {
-  return /^[\w-]{1,40}$/.test(word3) ? word3 : "other";
+function asLabel(word) {
+  return /^[\w-]{1,40}$/.test(word) ? word : "other";
 }
 
 // src/bot/start-bot.ts
@@ -56512,7 +56743,7 @@ async function startBot(options2, runtime) {
     working: () => queue.working,
     ready: () => notReadyReasons().length === 0
   });
-  const { probot, queue, journal, isWanted, close } = await startWorkers(options2, runtime, metrics);
+  const { probot, queue, journal, isWanted, abortHandlers } = await startWorkers(options2, runtime, metrics);
   const server = createHttpServer({
     webhookPath: options2.webhookPath,
     secrets: options2.webhookSecrets,
@@ -56540,9 +56771,9 @@ async function startBot(options2, runtime) {
     log.info("stopping", { queued: queue.length, working: queue.working });
     stopping.abort(new Error("the bot is stopping"));
     server.close();
-    const inTime = await within(stopWithinMs, Promise.all([queue.idle(), polling]), clock2);
+    const inTime = await finishesWithin(stopWithinMs, Promise.all([queue.idle(), polling]), clock2);
     server.closeAllConnections();
-    close();
+    abortHandlers();
     if (inTime) log.info("stopped");
     else log.warn("stopped before all work was done", { queued: queue.length, working: queue.working });
   }
@@ -56555,12 +56786,12 @@ async function startWorkers(options2, runtime, metrics) {
   const probot = await createProbot2(options2, { log, metrics, secondMs });
   const { appId, serverUrl } = options2;
   await probot.load(createApp(handlers, { appId, serverUrl, log, secondMs, signal: stopped.signal }));
-  const receive = ({ id: id2, name: name3, payload }) => probot.receive({ id: id2, name: name3, payload });
+  const receive = ({ id: id2, name: name2, payload }) => probot.receive({ id: id2, name: name2, payload });
   const journal = createDeliveryJournal(2e4);
   const work = (delivery) => workOnDelivery(delivery, { receive, journal, metrics, log, now: clock2.now });
   const queue = createDeliveryQueue(work, runtime.queue ?? defaultQueue);
-  const close = () => stopped.abort(new Error("the bot has stopped"));
-  return { probot, queue, journal, isWanted: filterFor(handlers), close };
+  const abortHandlers = () => stopped.abort(new Error("the bot has stopped"));
+  return { probot, queue, journal, isWanted: filterFor(handlers), abortHandlers };
 }
 async function listen(server, { host, port }) {
   server.listen(port, host);
@@ -56576,13 +56807,13 @@ async function listen(server, { host, port }) {
   const address4 = server.address();
   return typeof address4 === "object" && address4 !== null ? address4.port : port;
 }
-async function within(ms, work, { sleep: sleep2 }) {
+async function finishesWithin(ms, work, { sleep: sleep2 }) {
   const done = new AbortController();
-  const late = sleep2(ms, done.signal).then(
+  const timeout = sleep2(ms, done.signal).then(
     () => false,
     () => false
   );
-  const inTime = await Promise.race([work.then(() => true), late]);
+  const inTime = await Promise.race([work.then(() => true), timeout]);
   done.abort();
   return inTime;
 }
@@ -56646,16 +56877,14 @@ function wrap(logger, redactor) {
   };
 }
 function createLineRedactor(secrets2) {
-  const known2 = [...new Set(secrets2.flatMap(formsOf))].toSorted((a, b) => b.length - a.length);
-  const pattern = new RegExp(
-    [...known2.map((form) => form.replace(/[^\w\s]/g, "\\$&")), tokenPattern.source].join("|"),
-    "g"
-  );
+  const longestFirst = [...new Set(secrets2.flatMap(formsOf))].toSorted((a, b) => b.length - a.length);
+  const escapeRegExp2 = (text3) => text3.replace(/[^\w\s]/g, "\\$&");
+  const pattern = new RegExp([...longestFirst.map(escapeRegExp2), tokenPattern.source].join("|"), "g");
   return (line) => line.replace(pattern, "***");
 }
-var shortestPart = 16;
+var minKeyLineLength = 16;
 function formsOf(secret3) {
-  const lines = secret3.split("\n").filter((line) => line.length >= shortestPart && !line.startsWith("-----"));
+  const lines = secret3.split("\n").filter((line) => line.length >= minKeyLineLength && !line.startsWith("-----"));
   return [secret3, ...lines].flatMap((text3) => {
     const bytes = Buffer.from(text3);
     const plain = [text3, bytes.toString("base64"), bytes.toString("base64url"), bytes.toString("hex")];
