@@ -4,6 +4,7 @@
  */
 
 import { setTimeout } from "node:timers/promises";
+import { fieldsOf } from "../../shared/untrusted-json.ts";
 import { failureStatus } from "./github-error.ts";
 
 /**
@@ -43,9 +44,16 @@ export async function awaitVisible<T>(
 export async function awaitFound<T>(github: Connection, call: () => Promise<T>, options: CallOptions): Promise<T> {
   const attempt = () => Promise.allSettled([call()]);
   const isFound = ([result]: Awaited<ReturnType<typeof attempt>>) =>
-    result.status === "fulfilled" || failureStatus(result.reason) !== 404;
+    result.status === "fulfilled" || !isNotFound(result.reason);
 
   const [result] = await awaitVisible(github, attempt, isFound, options);
   if (result.status === "rejected") throw result.reason;
   return result.value;
+}
+
+/** Recognizes a 404, which the GraphQL API reports as status 200 with an error of the type `NOT_FOUND`. */
+function isNotFound(error: unknown): boolean {
+  const { errors } = fieldsOf(error);
+  const lacksNode = Array.isArray(errors) && errors.some((one) => fieldsOf(one)["type"] === "NOT_FOUND");
+  return lacksNode || failureStatus(error) === 404;
 }

@@ -1,6 +1,7 @@
 import type { UserRequest } from "../../chatops/request.ts";
 import { takesCommands } from "../../shared/own-issue.ts";
 import { parseRequestId } from "../../shared/request-id.ts";
+import { awaitFound } from "./await-visible.ts";
 import { awaitComment } from "./comments.ts";
 import { type GitHub, type GitHubCallOptions, openApi } from "./connect-github.ts";
 import { awaitApi, ignoreStatus } from "./github-error.ts";
@@ -79,7 +80,8 @@ const editQuery = "query ($id: ID!) { node(id: $id) { ... on IssueComment { last
  */
 export async function isOriginalComment(github: GitHub, nodeId: string, { signal }: GitHubCallOptions) {
   const { graphql } = await github.octokit();
-  const call = graphql<{ node?: { lastEditedAt?: string | null } }>(editQuery, { id: nodeId, request: { signal } });
-  const { node } = await awaitApi(call, "check whether the comment was edited");
+  const query = () =>
+    graphql<{ node?: { lastEditedAt?: string | null } }>(editQuery, { id: nodeId, request: { signal } });
+  const { node } = await awaitApi(awaitFound(github, query, { signal }), "check whether the comment was edited");
   return node?.lastEditedAt === null;
 }

@@ -1,5 +1,6 @@
 /** A relayed comment or label runs at most once, whoever dispatches its ID and however often. */
 import { describe, expect, it } from "vitest";
+import { copyState } from "../../../simulators/github/copy-state.ts";
 import { type RunStart, startRun } from "../../../simulators/github/runs/run-lifecycle.ts";
 import type { WorkflowRun } from "../../../simulators/github/state.ts";
 import { admitRequest } from "../../../src/action/plan-phase/admit-request.ts";
@@ -133,6 +134,18 @@ describe("admitRequest()", () => {
 
     expect(await admit(dispatch(handled))).toBeDefined();
     await expect(admit(dispatch(withdrawn))).rejects.toMatchObject({ code: "comment_changed" });
+  });
+
+  it.each([
+    { staleReads: 2, result: { author: { login: "alice" } } },
+    { staleReads: 100, result: { code: "github_failed" } },
+  ])("waits briefly for a comment that GraphQL misses $staleReads times", async ({ staleReads, result }) => {
+    const { admit, dispatch, world, server, issue } = await startRelay();
+    const state = copyState(world.state);
+    const run = dispatch(world.comment(issue, { author: "alice", body: "/talos status" }).id);
+    server.faults.add({ path: /graphql/, fault: { kind: "stale", state }, times: staleReads });
+
+    expect(await admit(run).catch((error: unknown) => error)).toMatchObject(result);
   });
 
   it("refuses a re-run", async () => {
