@@ -2757,6 +2757,20 @@ var init_mini = __esm({
   }
 });
 
+// src/shared/untrusted-json.ts
+function field(body, name2) {
+  if (typeof body !== "object" || body === null) return void 0;
+  return Object.hasOwn(body, name2) ? Reflect.get(body, name2) : void 0;
+}
+function fieldsOf(value) {
+  return typeof value === "object" && !Array.isArray(value) ? Object(value) : {};
+}
+var init_untrusted_json = __esm({
+  "src/shared/untrusted-json.ts"() {
+    "use strict";
+  }
+});
+
 // src/shared/network.ts
 async function untilAborted(start, signal) {
   signal.throwIfAborted();
@@ -2856,20 +2870,6 @@ var init_plain_text = __esm({
     "use strict";
     invisibleCharacters = new RegExp("[\\p{Cf}\\u2028\\u2029\\u115f\\u1160\\u3164\\uffa0]|(?![\\n\\t])\\p{Cc}", "gu");
     excerptLength = { before: 40, total: 100 };
-  }
-});
-
-// src/shared/untrusted-json.ts
-function field(body, name2) {
-  if (typeof body !== "object" || body === null) return void 0;
-  return Object.hasOwn(body, name2) ? Reflect.get(body, name2) : void 0;
-}
-function fieldsOf(value) {
-  return typeof value === "object" && !Array.isArray(value) ? Object(value) : {};
-}
-var init_untrusted_json = __esm({
-  "src/shared/untrusted-json.ts"() {
-    "use strict";
   }
 });
 
@@ -40015,6 +40015,7 @@ function takesCommands({ body, user: user2, author_association }) {
 
 // src/adapters/github/await-visible.ts
 var import_promises5 = __toESM(require_promises(), 1);
+init_untrusted_json();
 init_github_error();
 var pausesSeconds = [0.25, 0.75, 1, 2];
 var maxLagMs = 1e3 * pausesSeconds.reduce((sum, pause) => sum + pause);
@@ -40028,10 +40029,15 @@ async function awaitVisible({ secondMs = 1e3 }, read, isVisible, { signal }) {
 }
 async function awaitFound(github, call, options2) {
   const attempt = () => Promise.allSettled([call()]);
-  const isFound = ([result2]) => result2.status === "fulfilled" || failureStatus(result2.reason) !== 404;
+  const isFound = ([result2]) => result2.status === "fulfilled" || !isNotFound(result2.reason);
   const [result] = await awaitVisible(github, attempt, isFound, options2);
   if (result.status === "rejected") throw result.reason;
   return result.value;
+}
+function isNotFound(error) {
+  const { errors } = fieldsOf(error);
+  const lacksNode = Array.isArray(errors) && errors.some((one) => fieldsOf(one)["type"] === "NOT_FOUND");
+  return lacksNode || failureStatus(error) === 404;
 }
 
 // src/adapters/github/connect-github.ts
