@@ -97,7 +97,7 @@ function writeText(text: string, indent: number): string {
 }
 
 function isMistakable(text: string): boolean {
-  if (text === "") return true;
+  if (text === "" || parseNumber(text) !== undefined) return true;
   if (/^(y|n|yes|no|on|off)$/i.test(text) || /^[-+]?[0-9][0-9_]*(:[0-5]?[0-9])+$/.test(text)) return true;
   try {
     return typeof parse(text, { version: "1.1", logLevel: "silent" }) !== "string" && /^[-+.\w:]+$/.test(text);

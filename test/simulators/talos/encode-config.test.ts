@@ -124,7 +124,7 @@ overrides:
         expect([root, document]).toMatchObject([{ machine: { env: { A: text } } }, { list: [text] }]);
         expect(encode(once)).toBe(once);
       }),
-      { numRuns: 500 },
+      { numRuns: 500, examples: [["0O0"], ["0X1"], ["0B1"], ["1_e1"]] },
     );
   });
 });
