@@ -5,8 +5,8 @@ import { readDashboard } from "../../adapters/github/dashboard-issue.ts";
 import { readThread } from "../../adapters/github/thread.ts";
 import type { Cluster } from "../../desired/cluster/cluster.ts";
 import type { SafeNodeDiff } from "../../diff/redaction/redacted.ts";
-import type { Availability } from "../../health/assess-availability.ts";
 import { planSync } from "../../operations/on-merge/plan-sync.ts";
+import type { Notice } from "../../operations/ports/notifier.ts";
 import { aboutCluster } from "../../report/complete-hint.ts";
 import { wasNotifiedAbout } from "../../report/dashboard/render-dashboard.ts";
 import { describeUnreachableNodes, renderDrift } from "../../report/notice/describe-drift.ts";
@@ -56,25 +56,28 @@ export async function reportDrift(diff: ClusterDiff, comparison: Comparison, job
   const found = needsReasons ? await readExplanations(diff, comparison, job).catch(ignoreUserError) : undefined;
   const explanations = found ?? noExplanations;
   const differences = explainDifferences(differing, explanations);
+  const unselected = listUnselected(safe.nodes, cluster);
   // A check of only some nodes can show that the cluster has drifted, but not that it is in sync.
-  const isConclusive = differing.length > 0 || listUnselected(safe.nodes, cluster).length === 0;
+  const isConclusive = differing.length > 0 || unselected.length === 0;
   if (isDefaultBranch && isConclusive && diff.showsDetails)
     noteDiff(cluster, { plan: safe, drift: diff.drift, differences }, job);
 
   // Ignore errors, because some jobs aren't allowed to write issues and checks.
-  if (isDefaultBranch) await resolveProblems(safe.nodes, comparison, job).catch(ignoreUserError);
+  if (isDefaultBranch) await resolveProblems(safe.nodes, unselected, comparison, job).catch(ignoreUserError);
 
-  const possiblyUnreachable = [...namesOf(safe.nodes.filter(mayBeUnreachable)), ...listUnselected(safe.nodes, cluster)];
-  const alreadyNotified = await listNotifiedNodes(possiblyUnreachable, cluster, job);
-  const newlyUnreachable = unreachable.filter((name) => !alreadyNotified.includes(name));
+  const possiblyUnreachable = [...namesOf(safe.nodes.filter(mayBeUnreachable)), ...unselected];
+  const alreadyNotified = await listNotifiedNodes(possiblyUnreachable, cluster, job).catch(ignoreUserError);
+  const newlyUnreachable = unreachable.filter((name) => !alreadyNotified?.includes(name));
   if (comparison.notifiesUsers) {
-    await reportUnreachable(findUnexplainedOutages(newlyUnreachable, explanations), comparison, job);
+    // If the dashboard is unreadable, any of these nodes may have been reported before.
+    const earlierOutages = alreadyNotified ?? possiblyUnreachable;
+    await reportUnreachable(findUnexplainedOutages(newlyUnreachable, explanations), earlierOutages, comparison, job);
     await reportNewDrift(differences, { ...diff, push: explanations.push }, cluster, job);
   }
 
   // This must follow the reports above, because posting them changes what `hasNotifiedUsers` returns.
   const newlyNotified = hasNotifiedUsers(cluster, job) ? newlyUnreachable : [];
-  if (isDefaultBranch) noteNotifiedNodes(cluster, [...alreadyNotified, ...newlyNotified], job);
+  if (isDefaultBranch && alreadyNotified) noteNotifiedNodes(cluster, [...alreadyNotified, ...newlyNotified], job);
 }
 
 /** Checks whether this job has delivered a notice. That of a failed or blocked sync lists unreachable nodes too. */
@@ -89,17 +92,22 @@ const namesOf = (nodes: readonly SafeNodeDiff[]) => nodes.map(({ name }) => name
 
 /** Lists the nodes that the diff left out. They may still have any problem that was reported earlier. */
 function listUnselected(selected: readonly SafeNodeDiff[], { nodes }: Cluster): readonly string[] {
-  return nodes.map(({ name }) => name).filter((name) => !selected.some((node) => node.name === name));
+  const selectedNames = new Set<string>(namesOf(selected));
+  return nodes.map(({ name }) => name).filter((name) => !selectedNames.has(name));
 }
 
 /** Checks whether a node may be unreachable. A node whose config doesn't render may not have been contacted. */
 const mayBeUnreachable = (node: SafeNodeDiff) => isMissing(node) || node.kind === "invalid";
 
 /** Resolves the notice about unreachable nodes, the drift report and the push's check, as far as the nodes allow. */
-async function resolveProblems(nodes: readonly SafeNodeDiff[], comparison: Comparison, job: Job): Promise<void> {
+async function resolveProblems(
+  nodes: readonly SafeNodeDiff[],
+  unselected: readonly string[],
+  comparison: Comparison,
+  job: Job,
+): Promise<void> {
   const { cluster } = comparison;
   const { publisher, repository } = job;
-  const unselected = listUnselected(nodes, cluster);
   if (!nodes.some(mayBeUnreachable)) await resolveUnreachableNotice(unselected, cluster, job);
 
   // Without a body, the problem is resolved, unless it is about one of the `nodes` that still don't match.
@@ -132,8 +140,8 @@ async function listNotifiedNodes(
 ): Promise<readonly string[]> {
   if (unreachable.length === 0 || !cluster.dashboard) return [];
 
-  const body = await readDashboard(repository.github, cluster.name, repository).catch(ignoreUserError);
-  return unreachable.filter((name) => wasNotifiedAbout(name, body ?? ""));
+  const body = await readDashboard(repository.github, cluster.name, repository);
+  return unreachable.filter((name) => wasNotifiedAbout(name, body));
 }
 
 function driftProblem(cluster: Cluster) {
@@ -214,8 +222,17 @@ async function readExplanations(
   return { ...explanations, pulls, upgraded: namesOf(result.safe.nodes.filter(lacksOnlyInstaller)) };
 }
 
-/** Reports unreachable nodes. Plans a sync first, because only that plan shows whether the cluster is available. */
-async function reportUnreachable(nodes: readonly string[], { cluster, sha }: Comparison, job: Job): Promise<void> {
+/**
+ * Reports unreachable nodes. Plans a sync first, because only that plan shows whether the cluster is available.
+ *
+ * The notice replaces the previous one, so it also stays open for the nodes in `earlierOutages`.
+ */
+async function reportUnreachable(
+  nodes: readonly string[],
+  earlierOutages: readonly string[],
+  { cluster, sha }: Comparison,
+  job: Job,
+): Promise<void> {
   const { connector, publisher, repository } = job;
   if (nodes.length === 0) return;
 
@@ -228,36 +245,27 @@ async function reportUnreachable(nodes: readonly string[], { cluster, sha }: Com
   if (stillUnreachable.length === 0) return;
 
   const availability = plan && beforeChanges(plan, cluster).service;
-  await updateUnreachableNotice(stillUnreachable, cluster, availability, job);
+  const notice = describeUnreachableNodes(stillUnreachable, cluster, availability ?? { kind: "unknown" });
+  const incident = shortList(stillUnreachable, 10);
+  const affected = [...new Set([...stillUnreachable, ...earlierOutages])];
+  await tell({ ...clusterMessage(notice, cluster, job), incident, nodes: affected }, publisher);
 }
 
 /** Resolves the notice about unreachable nodes and its alert, unless the notice on GitHub lists an unselected node. */
 async function resolveUnreachableNotice(unselected: readonly string[], cluster: Cluster, job: Job): Promise<void> {
+  const { publisher, repository } = job;
+  const notice = describeUnreachableNodes([], cluster, { kind: "unknown" });
   if (unselected.length > 0) {
-    // The notice only lists the latest outage. The dashboard also remembers the earlier ones.
-    if ((await listNotifiedNodes(unselected, cluster, job)).length > 0) return;
-
-    const problem = problemOf(describeUnreachableNodes([], cluster, { kind: "unknown" }), [cluster]);
-    const resolution = { ...problem, nodes: unselected, body: undefined, closingMessage: problem.title };
-    const { action } = await postProblem(resolution, job.publisher)(job.repository.github, job.repository);
+    const problem = problemOf(notice, [cluster]);
+    const resolution = { ...problem, nodes: unselected, body: undefined, closingMessage: notice.title };
+    const { action } = await postProblem(resolution, publisher)(repository.github, repository);
     if (action !== "closed") return;
   }
-  await updateUnreachableNotice([], cluster, undefined, job);
+  await tell({ ...clusterMessage(notice, cluster, job), incident: "" }, publisher);
 }
 
-/** Posts the notice about unreachable nodes, or resolves it if `nodes` is empty. */
-async function updateUnreachableNotice(
-  nodes: readonly string[],
-  cluster: Cluster,
-  availability: Availability | undefined,
-  { publisher }: Job,
-) {
-  const notice = {
-    ...describeUnreachableNodes(nodes, cluster, availability ?? { kind: "unknown" }),
-    url: publisher.links.runUrl,
-  };
-  const incident = shortList(nodes, 10);
-  await tell({ notice, audience: { people: [] }, incident, nodes, clusters: [cluster] }, publisher);
+function clusterMessage(notice: Notice, cluster: Cluster, { publisher }: Job) {
+  return { notice: { ...notice, url: publisher.links.runUrl }, audience: { people: [] }, clusters: [cluster] };
 }
 
 /** Compares the clusters that a job has changed with the default branch, for their dashboards. */

@@ -1,7 +1,6 @@
 import { expect, it, vi } from "vitest";
 import type { Job } from "../../../src/action/job/open-job.ts";
 import { dashboardOf } from "../../../src/action/job/post-problem.ts";
-import type { ClusterDiff } from "../../../src/action/plan-phase/present-diff.ts";
 import { reportDrift } from "../../../src/action/plan-phase/report-drift.ts";
 import { updateDashboard } from "../../../src/adapters/github/dashboard-issue.ts";
 import { publishStickyIssue } from "../../../src/adapters/github/sticky-issue.ts";
@@ -10,18 +9,11 @@ import { startRequestScene } from "../../support/request-scene.ts";
 import { operateScene, portsOf } from "../../support/world/operate-scene.ts";
 import { syncing } from "../../support/world/sync-configs.ts";
 
-it.each([
-  { recovers: false, texts: [expect.stringContaining("3 of 4 nodes")] },
-  { recovers: true, texts: [] },
-])("reportDrift() reports an unreachable node unless it has recovered ($recovers)", async ({ recovers, texts }) => {
+async function startDriftChecks() {
   const { world, prepare, request } = await operateScene(syncing({}, {}));
   const { cluster, files } = request("sync");
-  world.at("m2").phase = "down";
-  const result = await prepare("sync");
-  if (recovers) world.at("m2").phase = "running";
-
-  const { run, sha } = await startRequestScene();
-  const opened = run({});
+  const { repository, run, server, sha, world: hub } = await startRequestScene();
+  const opened = run({ "INPUT_GITHUB-TOKEN": hub.addWorkflowToken(repository, { issues: "write" }).value });
   const ports = portsOf(world, world.process("runner"), {});
   const job: Job = {
     ...opened,
@@ -29,12 +21,40 @@ it.each([
     repository: { ...opened.repository, filesAt: () => files },
     connector: { ...opened.connector, withCluster: (_cluster, _files, work) => work(Object(ports), Object({})) },
   };
-  const notify = vi.spyOn(job.publisher, "notify");
-  const comparison = { cluster, sha, settingsSha: sha, notifiesUsers: true };
-  // Only the plan is read from the diff.
-  await reportDrift({ kind: "planned", result } as unknown as ClusterDiff, comparison, job);
+  const { publisher } = job;
+  const { github } = job.repository;
+  const notify = vi.spyOn(publisher, "notify");
 
-  expect(notify.mock.calls.map(([{ text }]) => text)).toEqual(texts);
+  /** Checks the selected nodes as a new job would, and returns its notices and its changes to the dashboard. */
+  const check = async (selector: string, { branch = "main", afterDiff = () => {} } = {}) => {
+    publisher.dashboardSections.clear();
+    publisher.notifiedClusters.clear();
+    notify.mockClear();
+    const diff = { kind: "planned", showsDetails: true, drift: "clean", result: await prepare(`sync ${selector}`) };
+    afterDiff();
+    const settingsSha = branch === "main" ? sha : "0".repeat(40);
+    await reportDrift(Object(diff), { cluster, sha, settingsSha, notifiesUsers: true }, job);
+
+    const sections = publisher.dashboardSections.get(cluster.name);
+    await updateDashboard(github, dashboardOf(cluster, { ...sections }, publisher), calm);
+    return { sections, notices: notify.mock.calls.map(([notice]) => notice) };
+  };
+  return { world, cluster, repository, server, github, check };
+}
+
+it.each([
+  { recovers: false, texts: [expect.stringContaining("3 of 4 nodes")] },
+  { recovers: true, texts: [] },
+])("reportDrift() reports an unreachable node unless it has recovered ($recovers)", async ({ recovers, texts }) => {
+  const { world, check } = await startDriftChecks();
+  world.at("m2").phase = "down";
+  const afterDiff = () => {
+    if (recovers) world.at("m2").phase = "running";
+  };
+
+  const { notices } = await check("all", { afterDiff });
+
+  expect(notices.map(({ text }) => text)).toEqual(texts);
 });
 
 it.each([
@@ -46,37 +66,37 @@ it.each([
 ])(
   "reportDrift() of $nodes on $branch resolves m2's notices: $resolves",
   async ({ nodes, branch, resolves, sections }) => {
-    const { world, prepare, request } = await operateScene(syncing({}, {}));
-    const { cluster, files } = request("sync");
-    const { repository, run, sha, world: hub } = await startRequestScene();
-    const opened = run({ "INPUT_GITHUB-TOKEN": hub.addWorkflowToken(repository, { issues: "write" }).value });
-    const ports = portsOf(world, world.process("runner"), {});
-    const job: Job = {
-      ...opened,
-      publisher: { ...opened.publisher, usersToMention: async () => ["alice"] },
-      repository: { ...opened.repository, filesAt: () => files },
-      connector: { ...opened.connector, withCluster: (_cluster, _files, work) => work(Object(ports), Object({})) },
-    };
-    const {
-      publisher,
-      repository: { github },
-    } = job;
-    const check = async (selector: string, settingsSha: string) => {
-      const diff = { kind: "planned", showsDetails: true, drift: "clean", result: await prepare(`sync ${selector}`) };
-      await reportDrift(Object(diff), { cluster, sha, settingsSha, notifiesUsers: true }, job);
-      return publisher.dashboardSections.get(cluster.name);
-    };
-
+    const { world, cluster, repository, github, check } = await startDriftChecks();
     world.at("m2").phase = "down";
-    await updateDashboard(github, dashboardOf(cluster, { ...(await check("controlplane", sha)) }, publisher), calm);
+    await check("controlplane");
     const drift = { key: cluster.name, title: "Drift", body: "m2 differs", nodes: ["m2"] };
     const { number = 0 } = await publishStickyIssue(github, drift, calm);
-    publisher.dashboardSections.clear();
     world.at("m2").phase = "running";
-    const notify = vi.spyOn(publisher, "notify");
 
-    expect(await check(nodes, branch === "main" ? sha : "0".repeat(40))).toEqual(sections);
+    const checked = await check(nodes, { branch });
+
+    expect(checked.sections).toEqual(sections);
     expect(repository.issues.get(number)?.state).toBe(resolves ? "closed" : "open");
-    expect(notify.mock.calls.map(([{ event }]) => event)).toEqual(resolves ? ["resolved"] : []);
+    expect(checked.notices.map(({ event }) => event)).toEqual(resolves ? ["resolved"] : []);
+  },
+);
+
+it.each(["readable", "unreadable"])(
+  "a later outage keeps an earlier one open if the dashboard is %s",
+  async (state) => {
+    const { world, server, check } = await startDriftChecks();
+    world.at("m2").phase = "down";
+    await check("controlplane");
+    world.at("w1").phase = "down";
+    // The first two lookups resolve the drift report. The third reads the dashboard.
+    if (state === "unreadable")
+      server.faults.add({ method: "GET", path: /\/issues(\?|$)/, fault: { kind: "status", status: 403 }, after: 2 });
+    expect((await check("w1")).notices).toMatchObject([{ event: "failed" }]);
+
+    world.at("w1").phase = "running";
+    expect((await check("w1")).notices).toEqual([]);
+
+    world.at("m2").phase = "running";
+    expect((await check("all")).notices).toMatchObject([{ event: "resolved" }]);
   },
 );
