@@ -124,6 +124,21 @@ describe("trustdCheckExtKeyUsage", () => {
     },
   );
 
+  test("blocks a bootstrap that would install an older control plane", async () => {
+    const imageOf = (version: string) => nextImage.replace("v1.13.9", version);
+    const desired = `${installConfig}{% if ENV.ROLE == "worker" %}
+    image: ${imageOf("v1.15.0")}
+  features: {trustdCheckExtKeyUsage: true}
+{% else %}
+    image: ${imageOf("v1.14.1")}
+{% endif %}`;
+    const scene = await clusterToRecover({ lost: ["m1", "m2", "m3", "w1"], version: "v1.15.0", desired });
+
+    const { findings } = await scene.prepare("bootstrap --confirm main");
+
+    expect(errorsOf(findings)).toMatchObject([{ code: "config_invalid", node: "w1" }]);
+  });
+
   test("waits for the control plane also on a worker that is ahead", async () => {
     const scene = await start();
     await scene.operate("upgrade w1");

@@ -25,6 +25,9 @@ import type { OperationPlan, PreparePorts } from "../planning/operation-spec.ts"
 
 const field = "machine.features.trustdCheckExtKeyUsage";
 
+/** The Talos version of each node that an operation installs, by node name. Undefined if it isn't known yet. */
+type InstalledVersions = ReadonlyMap<string, string | undefined>;
+
 /**
  * Lists the control plane nodes that need their upgrade before this node can get its config.
  * @param live undefined for a new machine
@@ -33,17 +36,18 @@ export function listOlderTrustds(
   { node, config }: DesiredState,
   live: LiveNode | undefined,
   observation: ClusterObservation,
+  installing: InstalledVersions = new Map(),
 ): readonly string[] {
   if (node.role !== "worker" || config === undefined || !hasValue(config, "true", field)) return [];
   if (live !== undefined && hasValue(parseLiveConfig(node, live).config, "true", field)) return [];
 
   const mayHaveOldTrustd = (observed: ObservedNode) => {
+    const { name } = observed.node;
+    if (installing.has(name)) return hasOldTrustd(installing.get(name));
+
     const version = versionOf(observed, observation);
-    if (version !== undefined) return hasOldTrustd(version);
-    // An unreachable node could come back with any version. But `bootstrap` and `restore` install new workers together
-    // with a control plane that has no version yet.
-    const isRebuild = live === undefined && observation.kubernetes.kind !== "read";
-    return !isRebuild && observed.reading.kind === "problem";
+    // An unreachable node could come back with any version.
+    return version === undefined ? observed.reading.kind === "problem" : hasOldTrustd(version);
   };
   return observation.nodes
     .filter((one) => one.node.role === "controlplane" && mayHaveOldTrustd(one))
@@ -136,8 +140,12 @@ function bringsOlderTrustd({ node, target }: NodeIntent, { command, observation 
 }
 
 /** Checks the first config of a new worker. */
-export function gateTrustdOfNew(desired: DesiredState, observation: ClusterObservation): readonly GateFinding[] {
-  const older = listOlderTrustds(desired, undefined, observation);
+export function gateTrustdOfNew(
+  desired: DesiredState,
+  observation: ClusterObservation,
+  installing: InstalledVersions,
+): readonly GateFinding[] {
+  const older = listOlderTrustds(desired, undefined, observation, installing);
   return older.length === 0 ? [] : [refusal(desired.node, older)];
 }
 

@@ -73,6 +73,7 @@ export async function planInstalls(observed: readonly ObservedNode[], source: In
 
   const configs = desiredResults.flatMap((result) => (result.kind === "built" ? [result.desired] : []));
   const installs = plans.flatMap((plan) => plan.installs);
+  const versions = new Map(inspected.map(({ node, found }) => [node.name, versionAfterInstall(node, found, configs)]));
   return {
     installs,
     desired: desiredResults,
@@ -81,11 +82,19 @@ export async function planInstalls(observed: readonly ObservedNode[], source: In
       ...gateHostnames(configs, source.observation),
       ...gateFingerprints(installs),
       ...configs.flatMap(gateFirstConfig),
-      ...configs.flatMap((one) => gateTrustdOfNew(one, source.observation)),
+      ...configs.flatMap((one) => gateTrustdOfNew(one, source.observation, versions)),
     ],
     missing: inspected.flatMap((candidate) => gateMissing(candidate, candidate.found)),
     pending: Object.assign({}, ...plans.map(({ pending }) => pending)),
   };
+}
+
+/** Returns the Talos version that a machine will run. An installed version is kept: see `gateKeptVersion`. */
+function versionAfterInstall({ name }: Node, found: MachineReading, configs: readonly DesiredNode[]) {
+  if (found.kind === "maintenance" && found.machine.systemDisk !== undefined) return found.machine.version;
+
+  const desired = configs.find(({ node }) => node.name === name);
+  return desired && desiredTarget(desired).version;
 }
 
 function refuseInstall({ name }: Node, error: unknown): MachinePlan {
