@@ -133,13 +133,17 @@ const likelyFormats: readonly RegExp[] = [
 const urlUser = /\b[a-z][a-z0-9+.-]{0,20}:\/\/([^\s/?#@]+)@/dgi;
 
 /** A domain or an IPv4 address, unlike the `main` or `v1.2` in `app@main` and `app@v1.2`. */
-export const dottedHost = String.raw`(?:[\w.-]+\.[a-z]{2,}|\d+(?:\.\d+){3})(?!\.?[\w-])`;
+const dottedHost = String.raw`(?:[\w.-]+\.[a-z]{2,}|\d+(?:\.\d+){3})(?!\.?[\w-])`;
 const passwordText = String.raw`[^\s@"',]{1,200}`;
-/** Digits before a `/` are a port, as in `https://host:8443/app@main`, unless a host follows the `@`. */
-const notAPort = String.raw`(?:(?!\d+[/?#,])|(?=${passwordText}@${dottedHost}))`;
+/**
+ * Builds a lookahead that tells the start of a password from a port.
+ *
+ * Digits before a `/` are a port, as in `https://host:8443/app@main`, unless a host follows the `@`.
+ */
+export const notAPort = (password: string) => String.raw`(?:(?!\d+[/?#,])|(?=${password}@${dottedHost}))`;
 /** Matches URL credentials with an unescaped `/`, `?` or `#`, but not `host:port`. See also redact-url.ts. */
 const unescapedLogin = new RegExp(
-  String.raw`\b[a-z][a-z0-9+.-]{0,20}://([\w.~%-]{1,100}:${notAPort}${passwordText})@`,
+  String.raw`\b[a-z][a-z0-9+.-]{0,20}://([\w.~%-]{1,100}:${notAPort(passwordText)}${passwordText})@`,
   "dgi",
 );
 

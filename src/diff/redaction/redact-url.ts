@@ -10,7 +10,7 @@
  *
  * The text must start with the URL's scheme, or with a login. `find-shapes.ts` searches all other text.
  */
-import { dottedHost } from "./find-shapes.ts";
+import { notAPort } from "./find-shapes.ts";
 import type { Scrubber } from "./known-secrets.ts";
 import type { ValueMatch } from "./match-values.ts";
 
@@ -51,14 +51,9 @@ const url = new RegExp(`^${scheme}${optionalLogin}${hostAndPath}${optionalQuery}
 
 /** A bracket starts an IPv6 address, and a comma starts the next URL of a list. */
 const user = "[^/?#:[,]*";
-const notAPort = String.raw`(?:(?!\d+[/?#,])|(?=[^@,]*@${dottedHost}))`;
 const unescapedPassword = "[^@/?#]*[/?#][^@]*";
-/**
- * A login whose password has a plain `/`, `?` or `#`. In `https://me:p#w@host`, `url` takes `me:p` for the host.
- *
- * `https://host:8443/app@main` has no login. So digits before that character are a port, unless a host follows the `@`.
- */
-const unescapedLogin = new RegExp(`^${scheme}(?<login>${user}:${notAPort}${unescapedPassword})@`, "di");
+/** A login whose password has a plain `/`, `?` or `#`. In `https://me:p#w@host`, `url` takes `me:p` for the host. */
+const unescapedLogin = new RegExp(`^${scheme}(?<login>${user}:${notAPort("[^@,]*")}${unescapedPassword})@`, "di");
 
 /** A proxy needs no scheme: `me:pw@host:3128`. An image such as `app:v1@sha256:…` isn't one. */
 const bareLogin = /^(?<login>[^\s:/@]+:(?!\/\/)\S+)@(?!sha\d+:)[\w.:[\]-]+\/?$/d;

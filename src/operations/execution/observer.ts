@@ -106,7 +106,8 @@ export class Observer {
    */
   watchedNodes(changed: readonly string[]): readonly string[] {
     const older = changed.filter((name) => !this.#changed.has(name));
-    const ordered = [...older, ...[...this.#changed].filter((name) => changed.includes(name))];
+    const candidates = new Set(changed);
+    const ordered = [...older, ...[...this.#changed].filter((name) => candidates.has(name))];
     return [...ordered.slice(0, 1), ...ordered.slice(-recentCount)];
   }
 
