@@ -7,8 +7,7 @@
 
 import { type ConfigNode, type MapNode, revealTextAt } from "../talos/tree/config-node.ts";
 import { type MachineConfig, resolvedKey, rootDocument } from "../talos/tree/machine-config.ts";
-import { unset } from "./compare-fields.ts";
-import { canonicalText } from "./compare-trees.ts";
+import { leafText, unset } from "./compare-fields.ts";
 import { sha256 } from "./digest-plan.ts";
 import { type Leaf, leavesOf } from "./leaves-of.ts";
 
@@ -83,12 +82,11 @@ export function configChanges(live: MachineConfig, desired: MachineConfig): read
   const keys = ["machine.ca.key", "machine.token"].map((path) => revealTextAt(rootDocument(live)?.root, path));
   const salt = sha256(keys.join());
   const [before, after] = [leavesOf(live.documents, resolvedKey), leavesOf(desired.documents, resolvedKey)];
-  const textOf = (leaf: Leaf | undefined) => (leaf ? canonicalText(leaf.value) : unset);
 
   return [...new Map([...before, ...after])].map(([id, { document, path }]) => ({
     id: `${salt} ${id}`,
-    from: textOf(before.get(id)),
-    to: textOf(after.get(id)),
+    from: leafText(before.get(id)),
+    to: leafText(after.get(id)),
     document,
     path,
   }));

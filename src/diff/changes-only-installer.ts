@@ -1,5 +1,6 @@
 import { withBothForms } from "../talos/forms/spellings.ts";
-import { type ConfigPath, formatPath } from "../talos/tree/config-node.ts";
+import type { ConfigPath } from "../talos/tree/config-node.ts";
+import { formatChangePath } from "./compare-configs.ts";
 
 /** The fields that redacted and unredacted document diffs have in common. */
 interface ChangedPaths {
@@ -11,8 +12,6 @@ const { fields } = withBothForms({ fields: ["machine.install.image"] });
 
 /** Checks whether a diff changes the installer image and nothing else. Nothing that runs depends on that image. */
 export function changesOnlyInstaller(documents: readonly ChangedPaths[]): boolean {
-  const paths = documents.flatMap(({ id: { kind }, changes }) =>
-    changes.map(({ path }) => formatPath(kind === undefined ? path : [kind, ...path])),
-  );
+  const paths = documents.flatMap(({ id, changes }) => changes.map(({ path }) => formatChangePath(id, path)));
   return paths.length > 0 && paths.every((path) => fields.includes(path));
 }

@@ -13,10 +13,11 @@ import {
   type ListNode,
   type MapNode,
   mapChildren,
+  revealScalar,
   type ScalarNode,
 } from "../talos/tree/config-node.ts";
 import { isPlainSecret } from "../talos/tree/encode-yaml.ts";
-import { type ConfigDocument, type MachineConfig, resolvedKey } from "../talos/tree/machine-config.ts";
+import { type ConfigDocument, type DocumentId, type MachineConfig, resolvedKey } from "../talos/tree/machine-config.ts";
 import { Secret } from "../talos/tree/secret.ts";
 import { SubtreeCache } from "../talos/tree/subtree-cache.ts";
 import { compareTrees, needsQuotes } from "./compare-trees.ts";
@@ -26,11 +27,14 @@ import type { DocumentDiff } from "./node-diff.ts";
 /** Returns the changed documents in the desired order, then the removed ones. Reordering isn't a change. */
 export function compareConfigs(desired: MachineConfig, live: MachineConfig): readonly DocumentDiff[] {
   const pairs = pairDocuments(desired, live);
-  const addedOrChanged = desired.documents.flatMap((document) => compareDocument(document, pairs.get(document)));
+  const addedOrChanged = desired.documents.flatMap((document) => {
+    const liveDocument = pairs.get(document);
+    return compareDocument(document.id, normalizeDocument(document), liveDocument && normalizeDocument(liveDocument));
+  });
 
   const paired = new Set(pairs.values());
   const removed = live.documents.filter((document) => !paired.has(document));
-  return [...addedOrChanged, ...removed.map(removedDocument)];
+  return [...addedOrChanged, ...removed.map((document) => removedDocument(document.id, normalizeDocument(document)))];
 }
 
 /** Maps desired documents to the live ones of the same kind and name. `matchItems` limits guesses at secret names. */
@@ -46,26 +50,23 @@ export function pairDocuments(
   });
 }
 
-function compareDocument(desired: ConfigDocument, live: ConfigDocument | undefined): readonly DocumentDiff[] {
-  const tree = normalizeDocument(desired);
+/** Returns the diff of a document that is added or changed, or nothing if the trees are equal as they are given. */
+export function compareDocument(id: DocumentId, desired: MapNode, live: MapNode | undefined): readonly DocumentDiff[] {
   if (live === undefined) {
-    const change = { kind: "added", path: [], desired: tree, origin: tree.origin } as const;
-    return [{ id: desired.id, kind: "added", desired: tree, changes: [change] }];
+    return [{ id, kind: "added", desired, changes: [{ kind: "added", path: [], desired, origin: desired.origin }] }];
   }
 
-  const liveTree = normalizeDocument(live);
-  const changes = compareTrees(tree, liveTree);
-  if (changes.length === 0) return [];
-  return [{ id: desired.id, kind: "changed", desired: tree, live: orderLike(liveTree, tree), changes }];
+  const changes = compareTrees(desired, live);
+  return changes.length === 0 ? [] : [{ id, kind: "changed", desired, live: orderLike(live, desired), changes }];
 }
 
-function removedDocument(document: ConfigDocument): DocumentDiff {
-  const live = normalizeDocument(document);
-  return { id: document.id, kind: "removed", live, changes: [{ kind: "removed", path: [], live }] };
+/** Returns the diff of a document that only the live side has. */
+export function removedDocument(id: DocumentId, live: MapNode): DocumentDiff {
+  return { id, kind: "removed", live, changes: [{ kind: "removed", path: [], live }] };
 }
 
 /** Orders the keys as in `model`, so that a text diff shows no moves. */
-export function orderLike(map: MapNode, model: MapNode): MapNode {
+function orderLike(map: MapNode, model: MapNode): MapNode {
   const entries = new Map<string, ConfigNode>();
   for (const key of new Set([...model.entries.keys(), ...map.entries.keys()])) {
     const value = map.entries.get(key);
@@ -170,11 +171,7 @@ function equalsAbsent(node: ConfigNode, field: Field): boolean {
   return isEmpty(node);
 }
 
-function revealScalar({ value, text }: ScalarNode): string {
-  return value instanceof Secret ? value.reveal() : text;
-}
-
-/** Formats a change's path for `RebootForecast.paths`. */
-export function formatRebootPath({ kind }: DocumentDiff["id"], path: ConfigPath): string {
+/** Formats a change's path with its document's kind, as in `VolumeConfig.encryption` or `machine.files[0]`. */
+export function formatChangePath({ kind }: DocumentDiff["id"], path: ConfigPath): string {
   return formatPath(kind === undefined ? path : [kind, ...path]);
 }

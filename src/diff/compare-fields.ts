@@ -26,6 +26,9 @@ import type { LiveNode } from "./live-nodes.ts";
 /** The value of a field that isn't set. */
 export const unset = "";
 
+/** Returns the text by which a field is compared. It can contain secrets. */
+export const leafText = (leaf: Leaf | undefined): string => (leaf ? canonicalText(leaf.value) : unset);
+
 export interface ComparedField {
   /** Identifies the field across all nodes. */
   readonly id: string;
@@ -172,13 +175,12 @@ function configFields(
     guesses.includes(one) ? `guess ${documentKey(one.id)}` : resolvedKey(one),
   );
   const liveLeaves = liveConfigs.map((config) => leavesOf(config.documents, resolvedKey));
-  const textOf = (leaf: Leaf | undefined) => (leaf ? canonicalText(leaf.value) : unset);
 
   // The desired leaves come last, so `value` is the desired value whenever there is one.
   const allLeaves = new Map([...liveLeaves, desiredLeaves].flatMap((side) => [...side]));
   const fields = [...allLeaves].map(([id, { name, value }]) => {
-    const wanted = textOf(desiredLeaves.get(id));
-    const live = liveLeaves.map((side) => textOf(side.get(id)));
+    const wanted = leafText(desiredLeaves.get(id));
+    const live = liveLeaves.map((side) => leafText(side.get(id)));
     const field = {
       plainId: id,
       name,

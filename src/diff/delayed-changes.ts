@@ -2,7 +2,7 @@
 
 import { type DelayRule, delayRules, type Trigger } from "../talos/changes/delay-rules.ts";
 import { hasFeature } from "../talos/releases.ts";
-import { type ConfigNode, type ConfigPath, childrenOf } from "../talos/tree/config-node.ts";
+import { type ConfigPath, scalarsWithPaths } from "../talos/tree/config-node.ts";
 import type { MachineConfig } from "../talos/tree/machine-config.ts";
 import type { Change, DocumentDiff } from "./node-diff.ts";
 
@@ -64,14 +64,9 @@ export function sideOf(documents: readonly DocumentDiff[], side: "desired" | "li
 export function touchedBy({ id: { kind } }: DocumentDiff, change: Change, key?: RegExp): (field: string) => boolean {
   const path = kind === undefined ? change.path : [kind, ...change.path];
   const leaves = [change.desired, change.live]
-    .flatMap((node) => (node ? leafPaths(node, path) : []))
-    .filter((leaf) => key === undefined || key.test(String(leaf.at(-1))));
-  return (field) => leaves.some((leaf) => covers(field, leaf));
-}
-
-function leafPaths(node: ConfigNode, path: ConfigPath): readonly ConfigPath[] {
-  if (node.kind === "scalar") return [path];
-  return [...childrenOf(node)].flatMap(([step, child]) => leafPaths(child, [...path, step]));
+    .flatMap((node) => scalarsWithPaths(node, path))
+    .filter((leaf) => key === undefined || key.test(String(leaf.path.at(-1))));
+  return (field) => leaves.some((leaf) => covers(field, leaf.path));
 }
 
 function covers(field: string, path: ConfigPath): boolean {

@@ -2,7 +2,7 @@ import type { Note } from "../shared/errors.ts";
 import { findField } from "../talos/fields/find-field.ts";
 import { hasFeature } from "../talos/releases.ts";
 import type { ConfigPath } from "../talos/tree/config-node.ts";
-import { formatRebootPath } from "./compare-configs.ts";
+import { formatChangePath } from "./compare-configs.ts";
 import { withoutPureMoves } from "./compare-forms.ts";
 import { findDelays } from "./delayed-changes.ts";
 import type { Change, DocumentDiff, RebootForecast } from "./node-diff.ts";
@@ -38,7 +38,7 @@ export function explainReboot(documents: readonly DocumentDiff[], talosVersion: 
 function pathsOf(documents: readonly DocumentDiff[], matches: (document: DocumentDiff, change: Change) => boolean) {
   return documents.flatMap((document) => {
     const changes = document.changes.filter((change) => matches(document, change));
-    return changes.map(({ path }) => formatRebootPath(document.id, path));
+    return changes.map(({ path }) => formatChangePath(document.id, path));
   });
 }
 

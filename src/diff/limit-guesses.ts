@@ -14,10 +14,7 @@ export function createProposalMarker(trusted: readonly MachineConfig[]): (config
   const mark = (node: ScalarNode) => (trustedTexts.has(withoutFilter(node)) ? node : { ...node, isProposed: true });
 
   return ({ documents }) => ({
-    documents: documents.map((document) => {
-      const root = mapScalars(document.root, mark);
-      return root.kind === "map" ? { ...document, root } : document;
-    }),
+    documents: documents.map((document) => ({ ...document, root: mapScalars(document.root, mark) })),
   });
 }
 

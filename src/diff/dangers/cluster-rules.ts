@@ -2,6 +2,7 @@
 import { keepsEtcdAddresses } from "../../talos/changes/transitions.ts";
 import { effectiveSettings } from "../../talos/forms/effective-config.ts";
 import { atLeast } from "../../talos/images/talos-version.ts";
+import { roleOfType } from "../../talos/role.ts";
 import { nodeAt, scalarsOf } from "../../talos/tree/config-node.ts";
 import type { MachineConfig } from "../../talos/tree/machine-config.ts";
 import { Secret } from "../../talos/tree/secret.ts";
@@ -281,9 +282,7 @@ function isKnownEqual(a: FoundValue, b: FoundValue): boolean {
 
 /** Reads the node's role, normalized to `controlplane` or `worker`. */
 export function role(config: MachineConfig): readonly WatchedValue[] {
-  return valuesAt(config, "machine.type").map((type) => {
-    return { ...type, text: ["controlplane", "init"].includes(type.text) ? "controlplane" : "worker" };
-  });
+  return valuesAt(config, "machine.type").map((type) => ({ ...type, text: roleOfType(type.text) ?? "worker" }));
 }
 
 /** A name that Talos generates, such as `talos-a1b-2c3` or `talos-192-0-2-11`. */

@@ -2,6 +2,7 @@
 import { anyScheme, findReferences } from "../../talos/references/find-references.ts";
 import type { ConfigNode } from "../../talos/tree/config-node.ts";
 import { Secret, type SecretPiece } from "../../talos/tree/secret.ts";
+import { piecesOf } from "../redaction/placeholders.ts";
 
 export type HostOf = (text: string) => string;
 
@@ -49,11 +50,7 @@ function withoutTag(image: string): string {
 /** Splits a value as Git has it into plain text and references. A piece with a reference may hold a secret. */
 export function writtenPieces(node: ConfigNode | undefined): readonly SecretPiece[] {
   if (node?.kind !== "scalar") return [];
-  if (node.value instanceof Secret) {
-    const pieces = node.value.revealPieces();
-    const isSplit = pieces.some(({ reference }) => reference !== undefined);
-    return isSplit ? pieces : [{ text: node.value.reveal(), reference: node.value.references.join(", ") }];
-  }
+  if (node.value instanceof Secret) return piecesOf(node);
 
   let start = 0;
   const pieces = findReferences(node, anyScheme).flatMap(({ text, index, end }) => {

@@ -13,7 +13,7 @@ import { unescape as percentDecode } from "node:querystring";
 import type { ClusterKeys } from "../../desired/config/desired-node.ts";
 import { findField } from "../../talos/fields/find-field.ts";
 import { resolvesFromGit } from "../../talos/references/find-references.ts";
-import { type ConfigNode, type ConfigPath, childrenOf, type ScalarNode } from "../../talos/tree/config-node.ts";
+import { type ConfigNode, type ConfigPath, type ScalarNode, scalarsWithPaths } from "../../talos/tree/config-node.ts";
 import type { DocumentId, MachineConfig } from "../../talos/tree/machine-config.ts";
 import { hasPlaceholder } from "../../talos/tree/placeholder.ts";
 import { Secret } from "../../talos/tree/secret.ts";
@@ -105,13 +105,11 @@ function listChangedUses({ live, desired, role }: ConfigPair): readonly SecretUs
   return uses.filter((use) => !expectedPlaces.includes(placeOf(use)));
 }
 
-function listUses(id: DocumentId, node: ConfigNode | undefined, path: ConfigPath): readonly SecretUse[] {
-  if (node === undefined) return [];
-  if (node.kind !== "scalar")
-    return [...childrenOf(node)].flatMap(([step, child]) => listUses(id, child, [...path, step]));
-
-  return writtenPieces(node).flatMap(({ text, reference }) =>
-    reference === undefined || hasPlaceholder(reference) ? [] : { id, path, node, reference, text },
+function listUses(id: DocumentId, tree: ConfigNode | undefined, treePath: ConfigPath): readonly SecretUse[] {
+  return scalarsWithPaths(tree, treePath).flatMap(({ node, path }) =>
+    writtenPieces(node).flatMap(({ text, reference }) =>
+      reference === undefined || hasPlaceholder(reference) ? [] : { id, path, node, reference, text },
+    ),
   );
 }
 

@@ -12,9 +12,9 @@ import {
   isNull,
   nodeAt,
   type Origin,
+  revealScalar,
 } from "../../talos/tree/config-node.ts";
 import { type DocumentId, formatDocumentId, type MachineConfig } from "../../talos/tree/machine-config.ts";
-import { Secret } from "../../talos/tree/secret.ts";
 
 /** A value that a rule compares between the live and the desired config. */
 export interface WatchedValue {
@@ -120,7 +120,7 @@ function comparable(node: ConfigNode, field: Field | undefined): string {
     return JSON.stringify(entries.filter(([, text]) => text !== "").sort());
   }
 
-  const text = node.value instanceof Secret ? node.value.reveal() : node.text;
+  const text = revealScalar(node);
   if (field === undefined) return text;
   if (field.kind === "cel") return text.replace(/\s/g, "").replaceAll("'", '"');
   const isKey = field.shown === "certificate" || /^(base64|pem)-(certificate|key)$/.test(field.kind);

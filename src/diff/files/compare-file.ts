@@ -10,8 +10,7 @@ import { diffArrays } from "diff";
 import type { TalosFileKind } from "../../desired/config/talos-files.ts";
 import { alignCiphertext } from "../../desired/sops/align-ciphertext.ts";
 import { type ConfigDocument, documentKey } from "../../talos/tree/machine-config.ts";
-import { orderLike } from "../compare-configs.ts";
-import { compareTrees } from "../compare-trees.ts";
+import { compareDocument, removedDocument } from "../compare-configs.ts";
 import type { FileDiff } from "../file-diff.ts";
 import type { DocumentDiff } from "../node-diff.ts";
 import { noteVersionChange } from "../note-version-change.ts";
@@ -151,18 +150,8 @@ export function compareDocuments(
   base: readonly ConfigDocument[],
 ): readonly DocumentDiff[] {
   const unpaired = Map.groupBy(base, ({ id }) => documentKey(id));
-  const kept = head.flatMap(({ id, root: desired }): readonly DocumentDiff[] => {
-    const live = unpaired.get(documentKey(id))?.shift()?.root;
-    if (live === undefined) {
-      return [{ id, kind: "added", desired, changes: [{ kind: "added", path: [], desired, origin: desired.origin }] }];
-    }
-    const changes = compareTrees(desired, live);
-    return changes.length === 0 ? [] : [{ id, kind: "changed", desired, live: orderLike(live, desired), changes }];
-  });
-
-  const removed = [...unpaired.values()].flat().map(({ id, root: live }): DocumentDiff => {
-    return { id, kind: "removed", live, changes: [{ kind: "removed", path: [], live }] };
-  });
+  const kept = head.flatMap(({ id, root }) => compareDocument(id, root, unpaired.get(documentKey(id))?.shift()?.root));
+  const removed = [...unpaired.values()].flat().map(({ id, root }) => removedDocument(id, root));
   return [...kept, ...removed];
 }
 

@@ -9,7 +9,7 @@ import {
   type ScalarNode,
   withText,
 } from "../../talos/tree/config-node.ts";
-import { documentId, type MachineConfig } from "../../talos/tree/machine-config.ts";
+import { type MachineConfig, toDocument } from "../../talos/tree/machine-config.ts";
 import type { WrittenFile } from "./read-talos-file.ts";
 
 /** The placeholder for every encrypted value. */
@@ -18,7 +18,7 @@ export const encrypted = "<encrypted>";
 /** Lists a file's patches as the documents of one config. Several of them can have the same kind. */
 export function listPatches({ documents = [] }: WrittenFile): MachineConfig {
   const roots = documents.flatMap(({ root }) => findPatches(mapScalars(root, withoutCiphertext)));
-  return { documents: roots.map((root) => ({ id: documentId(root), root })) };
+  return { documents: roots.map(toDocument) };
 }
 
 /** Replaces ciphertext with `encrypted`, because the ciphertext changes whenever a file is re-encrypted. */

@@ -1,6 +1,6 @@
 import { alignCiphertext } from "../../desired/sops/align-ciphertext.ts";
 import { parseSopsFile } from "../../desired/sops/sops-file.ts";
-import { type Note, UserError } from "../../shared/errors.ts";
+import { ignoreUserError, type Note } from "../../shared/errors.ts";
 import { once } from "../../shared/memoize.ts";
 import { type ConfigNode, scalarAt } from "../../talos/tree/config-node.ts";
 import { clusterKeyPlaces } from "../dangers/secret-rules.ts";
@@ -100,8 +100,7 @@ function readRecipients(version: FileVersion | undefined): readonly string[] | u
     const { metadata } = parseSopsFile(version.text, version.path);
     return metadata && listRecipients(metadata);
   } catch (error) {
-    if (error instanceof UserError) return undefined;
-    throw error;
+    return ignoreUserError(error);
   }
 }
 

@@ -10,13 +10,13 @@ import { newestTalos } from "../../talos/releases.ts";
 import {
   type ConfigNode,
   type ConfigPath,
-  childrenOf,
   comparisonKey,
   type MapNode,
   mapChildren,
   mapScalars,
   type ScalarNode,
   scalarsOf,
+  scalarsWithPaths,
 } from "../../talos/tree/config-node.ts";
 import { type ConfigDocument, documentKey } from "../../talos/tree/machine-config.ts";
 import { withoutPureMoves } from "../compare-forms.ts";
@@ -203,20 +203,16 @@ function compareWithoutMoves(edit: Edit, partners: readonly Edit[]): readonly Do
 }
 
 function withoutFields(documents: Patches, fields: ReadonlySet<string>): Patches {
-  return documents.map((document) => {
-    const root = mapScalars(document.root, (node, path) =>
-      fields.has(fieldOf(document, node, path)) ? undefined : node,
-    );
-    return root.kind === "map" ? { ...document, root } : document;
-  });
+  return documents.map((document) => ({
+    ...document,
+    root: mapScalars(document.root, (node, path) => (fields.has(fieldOf(document, node, path)) ? undefined : node)),
+  }));
 }
 
 function listFields(documents: Patches): readonly string[] {
-  const below = (document: ConfigDocument, node: ConfigNode, path: ConfigPath): readonly string[] => {
-    if (node.kind === "scalar") return [fieldOf(document, node, path)];
-    return [...childrenOf(node)].flatMap(([step, child]) => below(document, child, [...path, step]));
-  };
-  return documents.flatMap((document) => below(document, document.root, []));
+  return documents.flatMap((document) =>
+    scalarsWithPaths(document.root).map(({ node, path }) => fieldOf(document, node, path)),
+  );
 }
 
 /** Identifies a value together with its field, at any position of a list. */

@@ -29,10 +29,6 @@ export interface OtherInputs {
   readonly mayMissScript?: (text: string, other: string) => boolean;
 }
 
-type FileRead =
-  | { readonly kind: "read"; readonly change: FileChange }
-  | { readonly kind: "unreadable" | "ignored"; readonly path: string };
-
 const suggestsTalos = /talos|patch|machine|control-?plane|worker/i;
 
 /** Checks by path alone whether a changed file can matter to Talos, and therefore has to be read. */
@@ -51,27 +47,27 @@ export async function readFileChanges(
   const readText = async (files: RepositoryFiles, path: string) =>
     (await files.read(path, { signal }))?.replaceAll("\r\n", "\n");
 
-  const read = async (path: string): Promise<FileRead> => {
+  const unreadable: string[] = [];
+  const read = async (path: string): Promise<FileChange | undefined> => {
     try {
       const [now, old] = await Promise.all([readText(head, path), readText(base, path)]);
       const isBump = maySetVersion(path) && findVersionChanges(path, old ?? "", now ?? "").length > 0;
       const fallbackKind = isBump ? "program" : undefined;
       const toVersion = (text: string | undefined, other = ""): FileVersion | undefined =>
         text === undefined ? undefined : { path, text, kind: kindOf(path, [text, other], inputs) ?? fallbackKind };
-      const change = { head: toVersion(now, old), base: toVersion(old, now), program: inputs.programOf?.(path) };
-      return { kind: "read", change };
+      return { head: toVersion(now, old), base: toVersion(old, now), program: inputs.programOf?.(path) };
     } catch (error) {
       if (!isAboutFiles(error)) throw error;
       const isKnownInput = inputs.isInput?.(path) || inputs.jobs?.includes(path);
       const isReported = isKnownInput || suggestsTalos.test(path) || talosFileKind(path, "");
-      return { kind: isReported ? "unreadable" : "ignored", path };
+      if (isReported) unreadable.push(path);
+      return undefined;
     }
   };
 
   const candidates = paths.filter((path) => mayMatter(path, inputs));
   const results = await pMap(candidates, read, { concurrency: 64, signal });
-  const readable = results.flatMap((result) => (result.kind === "read" ? result.change : []));
-  const unreadable = results.flatMap((result) => (result.kind === "unreadable" ? result.path : []));
+  const readable = results.filter((change) => change !== undefined);
   const mattersToTalos = (change: FileChange) => (change.head?.kind ?? change.base?.kind) !== undefined;
   const changes = readable.filter((change) => mattersToTalos(change) && change.head?.text !== change.base?.text);
   return { changes: pairRenames(changes), unreadable: unreadable.sort() };

@@ -2,7 +2,7 @@
 
 import { templateEnding } from "../../desired/config/talos-files.ts";
 import { parseSopsFile } from "../../desired/sops/sops-file.ts";
-import { UserError } from "../../shared/errors.ts";
+import { ignoreUserError } from "../../shared/errors.ts";
 import {
   type ConfigNode,
   type ListNode,
@@ -12,7 +12,7 @@ import {
   scalarAt,
   withText,
 } from "../../talos/tree/config-node.ts";
-import { type ConfigDocument, documentId } from "../../talos/tree/machine-config.ts";
+import { type ConfigDocument, toDocument } from "../../talos/tree/machine-config.ts";
 import { parseYaml } from "../../talos/tree/parse-yaml.ts";
 import { needsQuotes } from "../compare-trees.ts";
 import { type MaskedTemplate, maskTemplate } from "./mask-template.ts";
@@ -57,18 +57,13 @@ function tryParse<Result>(parse: () => Result): Result | undefined {
   try {
     return parse();
   } catch (error) {
-    if (error instanceof UserError) return undefined;
-    throw error;
+    return ignoreUserError(error);
   }
 }
 
 function parseMasked(yaml: string, file: string, isEncrypted: boolean): readonly ConfigNode[] {
   // Allow duplicate keys, because the branches of a template's condition often set the same key.
   return isEncrypted ? parseSopsFile(yaml, file).documents : parseYaml(yaml, { file, numbersDuplicates: true });
-}
-
-function toDocument(root: MapNode): ConfigDocument {
-  return { id: documentId(root), root, origin: root.origin };
 }
 
 /** Unmasks the template expressions in a tree, and parses patches that are embedded as text, as in talconfig.yaml. */

@@ -19,7 +19,7 @@ export function alignUnknown(base: MachineConfig, head: MachineConfig): MachineC
       isChanged = true;
       return now;
     });
-    return root.kind === "map" ? { ...document, root } : document;
+    return { ...document, root };
   });
   return isChanged ? { documents } : base;
 }

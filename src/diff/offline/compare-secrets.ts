@@ -1,10 +1,10 @@
 /** Handles secrets that are written differently in two revisions, although their values may be the same. */
 
 import type { Note } from "../../shared/errors.ts";
-import { formatPath, type MapNode, mapScalars, type ScalarNode } from "../../talos/tree/config-node.ts";
+import { mapScalars, type ScalarNode } from "../../talos/tree/config-node.ts";
 import { type ConfigDocument, documentId, documentKey, type MachineConfig } from "../../talos/tree/machine-config.ts";
 import { isStandIn } from "../../talos/tree/placeholder.ts";
-import { compareConfigs } from "../compare-configs.ts";
+import { compareConfigs, formatChangePath } from "../compare-configs.ts";
 
 export interface ComparedSecrets {
   /** The base config, with the head's text for each secret that shouldn't appear as changed in the diff. */
@@ -56,7 +56,7 @@ function listRewrites(head: MachineConfig, base: MachineConfig): readonly Rewrit
   return compareConfigs(head, base).flatMap(({ id, changes }) =>
     changes.flatMap(({ path, live, desired }) => {
       if (live?.kind !== "scalar" || desired?.kind !== "scalar") return [];
-      return [{ field: formatPath(id.kind === undefined ? path : [id.kind, ...path]), before: live, after: desired }];
+      return [{ field: formatChangePath(id, path), before: live, after: desired }];
     }),
   );
 }
@@ -68,8 +68,7 @@ function differsOnlyIn(part: RegExp, { before, after }: Rewrite): boolean {
 function applyRewrites({ documents }: MachineConfig, rewrites: readonly Rewrite[]): MachineConfig {
   const byText = new Map(rewrites.map(({ before, after }) => [before.text, after]));
   const rewrite = (document: ConfigDocument) => {
-    // The cast is safe, because mapping scalars doesn't change the kind of the root.
-    const root = mapScalars(document.root, (node) => byText.get(node.text) ?? node) as MapNode;
+    const root = mapScalars(document.root, (node) => byText.get(node.text) ?? node);
     // A document's name can be one of the rewritten secrets, and is part of its id.
     return { ...document, root, id: byText.has(document.id.name ?? "") ? documentId(root) : document.id };
   };

@@ -2,8 +2,8 @@ import { isReference, resolvesFromGit } from "../../talos/references/find-refere
 import { type ConfigNode, childrenOf, type ScalarNode } from "../../talos/tree/config-node.ts";
 import type { MachineConfig } from "../../talos/tree/machine-config.ts";
 import { Secret } from "../../talos/tree/secret.ts";
-import type { SubtreeCache } from "../../talos/tree/subtree-cache.ts";
-import { documentPlace, namingKeys, type Place, placeBelow, placeholderKind, visitPlaces } from "./classify-path.ts";
+import { SubtreeCache } from "../../talos/tree/subtree-cache.ts";
+import { documentPlace, namingKeys, type Place, placeBelow, placeholderKind } from "./classify-path.ts";
 import { valueKey } from "./config-sources.ts";
 import type { KnownSecrets } from "./known-secrets.ts";
 import { isNamedSecret } from "./looks-secret.ts";
@@ -31,7 +31,7 @@ export function learnConfig(config: MachineConfig, secrets: KnownSecrets): void 
  * Call `learnConfig` for the live configs first, because it fills `secrets.liveValues`.
  */
 export function learnProposed(config: MachineConfig, secrets: KnownSecrets): void {
-  visitScalars(config, (node, place) => {
+  visitNewScalars(config, new SubtreeCache(), (node, place) => {
     for (const { text, reference } of piecesOf(node)) {
       if (reference === undefined) continue;
 
@@ -49,13 +49,7 @@ export function allowImageDigests(config: MachineConfig, secrets: KnownSecrets):
   });
 }
 
-function visitScalars({ documents }: MachineConfig, visit: (node: ScalarNode, place: Place) => void): void {
-  for (const { root, id } of documents) {
-    visitPlaces(root, documentPlace(id), (node, place) => node.kind === "scalar" && visit(node, place));
-  }
-}
-
-/** Like `visitScalars`, but skips subtrees that were already visited at the same place. */
+/** Visits each scalar with its place, but skips subtrees that were already visited at the same place. */
 function visitNewScalars(
   { documents }: MachineConfig,
   visited: SubtreeCache<void>,

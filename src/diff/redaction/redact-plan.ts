@@ -2,7 +2,7 @@ import type { FileProblem, NoteSubject } from "../../shared/errors.ts";
 import { type Note, type SourceLocation, UserError } from "../../shared/errors.ts";
 import { scalarAt } from "../../talos/tree/config-node.ts";
 import type { DocumentId } from "../../talos/tree/machine-config.ts";
-import { formatRebootPath } from "../compare-configs.ts";
+import { formatChangePath } from "../compare-configs.ts";
 import type { FileDiff } from "../file-diff.ts";
 import type { Change, DocumentDiff, NodeDiff } from "../node-diff.ts";
 import type { Plan } from "../plan.ts";
@@ -160,7 +160,7 @@ function redactRebootPaths(paths: readonly string[], documents: readonly Documen
   const byPath = new Map<string, string>();
   for (const { id, changes } of documents) {
     for (const change of changes) {
-      byPath.set(formatRebootPath(id, change.path), formatRebootPath(id, redactPath(change, id, secrets)));
+      byPath.set(formatChangePath(id, change.path), formatChangePath(id, redactPath(change, id, secrets)));
     }
   }
   return paths.map((path) => secrets.text(byPath.get(path) ?? path));

@@ -1,7 +1,8 @@
 /** Computes the effective config: the settings that Talos ends up using, as typed documents. See form.ts. */
 
+import { roleOfType } from "../role.ts";
 import { type MapNode, nodeAt, revealTextAt } from "../tree/config-node.ts";
-import { type ConfigDocument, documentId, type MachineConfig, rootDocument } from "../tree/machine-config.ts";
+import { type MachineConfig, rootDocument, toDocument } from "../tree/machine-config.ts";
 import type { FormPair, Source } from "./form.ts";
 import { kubernetesForms } from "./kubernetes-forms.ts";
 import { linkForms } from "./link-forms.ts";
@@ -57,10 +58,8 @@ function sourceOf(config: MachineConfig): Source {
   const root = rootDocument(config)?.root;
   return {
     root,
-    isControlPlane: !["worker", "join"].includes(revealTextAt(root, "machine.type") ?? ""),
+    isControlPlane: roleOfType(revealTextAt(root, "machine.type")) !== "worker",
     documents: (kind) =>
       config.documents.flatMap(({ id, root }) => (id.kind === kind ? without(root, "apiVersion") : [])),
   };
 }
-
-const toDocument = (root: MapNode): ConfigDocument => ({ id: documentId(root), root });

@@ -40,5 +40,5 @@ function translate(field: string, from: string, to: string): string {
  */
 export function placeInDocument(field: string): string | undefined {
   const move = moves.find(({ kind, from }) => kind === "same" && isWithin(field, from));
-  return move && move.to + field.slice(move.from.length);
+  return move && translate(field, move.from, move.to);
 }

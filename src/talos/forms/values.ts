@@ -12,6 +12,7 @@ import {
   mapChildren,
   nodeAt,
   type Origin,
+  revealScalar,
   type ScalarNode,
   scalarAt,
 } from "../tree/config-node.ts";
@@ -26,8 +27,7 @@ export const build = (data: MapData): MapNode => buildMap(data, byDefault);
 
 /** Returns a scalar's text, revealing it if it is a secret. Returns "" for null and for anything but a scalar. */
 export function revealText(node: ConfigNode | undefined): string {
-  if (node?.kind !== "scalar" || isNull(node)) return "";
-  return node.value instanceof Secret ? node.value.reveal() : node.text;
+  return node?.kind === "scalar" && !isNull(node) ? revealScalar(node) : "";
 }
 
 /**

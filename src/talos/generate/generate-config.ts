@@ -1,12 +1,13 @@
 /** Generates a machine config from a secrets bundle, like `talosctl gen config --with-secrets`. */
 
 import { UserError } from "../../shared/errors.ts";
+import { type Component, imageOf } from "../images/kubernetes-images.ts";
 import { parseTalosVersion } from "../images/talos-version.ts";
 import { type Feature, hasFeature, isNewerMinor, newestContract } from "../releases.ts";
 import type { Role } from "../role.ts";
 import { buildMap, type MapData } from "../tree/build-map.ts";
 import { type Origin, type ScalarNode, withText } from "../tree/config-node.ts";
-import { documentId, type MachineConfig } from "../tree/machine-config.ts";
+import { type MachineConfig, toDocument } from "../tree/machine-config.ts";
 import type { SecretsBundle } from "./secrets-bundle.ts";
 
 /** The generator's inputs. Values are YAML nodes, so that the config can point back to their source lines. */
@@ -38,7 +39,7 @@ export function generateConfig(options: GeneratorInput): MachineConfig {
     { version: "v1alpha1", debug: false, persist: true, ...root },
     ...others.map((document) => ({ apiVersion: "v1alpha1", ...document })),
   ].map((data) => buildMap(data, input.origin));
-  return { documents: documents.map((map) => ({ id: documentId(map), root: map, origin: input.origin })) };
+  return { documents: documents.map(toDocument) };
 }
 
 /** Checks whether the version contract has a feature. */
@@ -274,7 +275,6 @@ function pem(node: ScalarNode): ScalarNode {
   return withText(node, isBase64 ? Buffer.from(node.text, "base64").toString() : `${node.text}|b64dec`);
 }
 
-function image(name: string, { kubernetesVersion }: GeneratorInput): ScalarNode {
-  const registry = name === "kubelet" ? "ghcr.io/siderolabs" : "registry.k8s.io";
-  return withText(kubernetesVersion, `${registry}/${name}:v${kubernetesVersion.text.replace(/^v/, "")}`);
+function image(component: Component, { kubernetesVersion }: GeneratorInput): ScalarNode {
+  return withText(kubernetesVersion, imageOf(component, `v${kubernetesVersion.text.replace(/^v/, "")}`));
 }

@@ -1,6 +1,6 @@
 /** Finds the images of Kubernetes components in a config. */
 
-import { type ScalarNode, scalarAt } from "../tree/config-node.ts";
+import { nodeAt, type ScalarNode, scalarAt } from "../tree/config-node.ts";
 import { type MachineConfig, rootDocument } from "../tree/machine-config.ts";
 
 /** The static pods of a control plane node, in upgrade order. */
@@ -33,33 +33,44 @@ export interface ImagePlace {
   readonly node?: ScalarNode;
 }
 
-/** Finds where a component's image is set: in its typed document if there is one, else in the root document. */
-export function imagePlace(config: MachineConfig, component: Component): ImagePlace {
+/** Finds a component's settings: its typed document if there is one, else its section of the root document. */
+export function findSection(config: MachineConfig, component: Component) {
   const { kind, section } = componentPlaces[component];
   const document = config.documents.find(({ id }) => id.kind === kind);
-  if (document !== undefined) {
-    const node = scalarAt(document.root, "image");
-    return { kind, path: ["image"], title: `${kind} image`, node };
-  }
+  if (document !== undefined) return { kind, path: [], node: document.root };
+  return { kind: undefined, path: section.split("."), node: nodeAt(rootDocument(config)?.root, section) };
+}
 
-  const title = `${section}.image`;
-  const node = scalarAt(rootDocument(config)?.root, title);
-  return { path: title.split("."), title, node };
+/** Finds where a component's image is set. */
+export function imagePlace(config: MachineConfig, component: Component): ImagePlace {
+  const { kind, path, node } = findSection(config, component);
+  const title = kind === undefined ? `${path.join(".")}.image` : `${kind} image`;
+  return { kind, path: [...path, "image"], title, node: scalarAt(node, "image") };
+}
+
+const disabledFields: Partial<Record<Component, string>> = {
+  "kube-controller-manager": "machine.controlPlane.controllerManager.disabled",
+  "kube-proxy": "cluster.proxy.disabled",
+  "kube-scheduler": "machine.controlPlane.scheduler.disabled",
+};
+
+/** Checks whether the config disables a component. */
+export function isDisabled(config: MachineConfig, component: Component): boolean {
+  const { kind, node } = findSection(config, component);
+  if (kind !== undefined) return scalarAt(node, "enabled")?.value === false;
+  const path = disabledFields[component];
+  return path !== undefined && scalarAt(rootDocument(config)?.root, path)?.value === true;
 }
 
 /** Checks whether the config disables kube-proxy. */
-export function isProxyDisabled(config: MachineConfig): boolean {
-  const document = config.documents.find(({ id }) => id.kind === componentPlaces["kube-proxy"].kind);
-  if (document !== undefined) return scalarAt(document.root, "enabled")?.value === false;
-  return scalarAt(rootDocument(config)?.root, "cluster.proxy.disabled")?.value === true;
-}
+export const isProxyDisabled = (config: MachineConfig): boolean => isDisabled(config, "kube-proxy");
 
 /**
  * Builds the reference of a component's image for another version.
  *
  * Keeps the registry mirror and the kubelet's `-fat` or `-slim` suffix. Drops the old version's digest.
  */
-export function imageOf(component: Component, version: string, current: string | undefined): string {
+export function imageOf(component: Component, version: string, current?: string): string {
   const parsed = current ? splitTag(current) : undefined;
   const registry = component === "kubelet" ? "ghcr.io/siderolabs" : "registry.k8s.io";
   const repository = parsed?.repository ?? `${registry}/${component}`;

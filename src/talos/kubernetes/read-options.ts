@@ -1,9 +1,9 @@
 /** Reads the flags and feature gates of the Kubernetes components, from the root document or typed documents. */
 
-import { type Component, componentPlaces, components, isProxyDisabled } from "../images/kubernetes-images.ts";
+import { type Component, componentPlaces, components, findSection, isDisabled } from "../images/kubernetes-images.ts";
 import type { Role } from "../role.ts";
-import { type ConfigNode, nodeAt, type Origin, type ScalarNode, scalarAt, scalarsOf } from "../tree/config-node.ts";
-import { type MachineConfig, rootDocument } from "../tree/machine-config.ts";
+import { type ConfigNode, nodeAt, type Origin, type ScalarNode, scalarsOf } from "../tree/config-node.ts";
+import type { MachineConfig } from "../tree/machine-config.ts";
 
 /** A configured flag, feature gate, plugin or API. The component won't start unless it recognizes the name. */
 export interface ComponentOption {
@@ -27,9 +27,10 @@ interface Place extends Pick<ComponentOption, "component" | "document" | "path">
 
 /** Lists the options of the components that run on a node with this role. Secret values are skipped. */
 export function readOptions(config: MachineConfig, role: Role): readonly ComponentOption[] {
-  const running = components.filter((one) => (role === "worker" ? one === "kubelet" : isEnabled(config, one)));
+  const running = components.filter((one) => (role === "worker" ? one === "kubelet" : !isDisabled(config, one)));
   return running.flatMap((component) => {
-    const section = sectionOf(config, component);
+    const { kind, path, node } = findSection(config, component);
+    const section: Place = { component, document: kind, path, node };
     const configFile = below(section, section.document === undefined ? "extraConfig" : "config");
     const options = [...readFlags(below(section, "extraArgs")), ...readGates(below(configFile, "featureGates"))];
 
@@ -41,32 +42,6 @@ export function readOptions(config: MachineConfig, role: Role): readonly Compone
 
 /** Formats an option like `feature gate AppArmor` or `flag --cloud-config`. */
 export const describeOption = ({ kind, name }: ComponentOption) => `${kind} ${kind === "flag" ? "--" : ""}${name}`;
-
-const disabledFields: Partial<Record<Component, string>> = {
-  "kube-controller-manager": "machine.controlPlane.controllerManager.disabled",
-  "kube-scheduler": "machine.controlPlane.scheduler.disabled",
-};
-
-function isEnabled(config: MachineConfig, component: Component): boolean {
-  if (component === "kube-proxy") return !isProxyDisabled(config);
-
-  const { document, node } = sectionOf(config, component);
-  if (document !== undefined) return scalarAt(node, "enabled")?.value !== false;
-  const path = disabledFields[component];
-  return path === undefined || scalarAt(rootDocument(config)?.root, path)?.value !== true;
-}
-
-function sectionOf(config: MachineConfig, component: Component): Place {
-  const { kind, section } = componentPlaces[component];
-  const typedDocument = config.documents.find(({ id }) => id.kind === kind);
-  if (typedDocument !== undefined) return { component, document: kind, path: [], node: typedDocument.root };
-  return {
-    component,
-    document: undefined,
-    path: section.split("."),
-    node: nodeAt(rootDocument(config)?.root, section),
-  };
-}
 
 function below(place: Place, key: string): Place {
   return { ...place, path: [...place.path, key], node: nodeAt(place.node, key) };

@@ -96,7 +96,7 @@ class TreeEdit {
 
   add(root: ConfigNode, steps: readonly string[], value: ConfigNode): ConfigNode {
     return this.edit(root, steps, (parent, step) => {
-      if (parent.kind === "map") return { ...parent, entries: new Map(parent.entries).set(step, value) };
+      if (parent.kind === "map") return this.withChild(parent, step, value);
       const index = step === "-" ? parent.items.length : this.position(step, parent.items.length + 1);
       return { ...parent, items: parent.items.toSpliced(index, 0, value) };
     });

@@ -122,13 +122,8 @@ function compareLists(
 
 /** Subtracts `other` from `list`, counting duplicates. */
 function without(list: readonly string[], other: readonly string[]): readonly string[] {
-  const remaining = new Map<string, number>();
-  for (const item of other) remaining.set(item, (remaining.get(item) ?? 0) + 1);
-  return list.filter((item) => {
-    const count = remaining.get(item) ?? 0;
-    remaining.set(item, count - 1);
-    return count <= 0;
-  });
+  const unmatched = Map.groupBy(other, (item) => item);
+  return list.filter((item) => unmatched.get(item)?.pop() === undefined);
 }
 
 /** Hides long values and embedded configs. Shows only the host of a URL, because the rest may hold a token. */

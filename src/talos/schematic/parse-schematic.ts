@@ -1,8 +1,15 @@
-import { UserError } from "../../shared/errors.ts";
+import { ignoreUserError, UserError } from "../../shared/errors.ts";
 import { nearestName } from "../../shared/nearest-name.ts";
 import { findReferences, knownSchemes } from "../references/find-references.ts";
-import type { ConfigNode, MapNode, Origin, ScalarNode } from "../tree/config-node.ts";
-import { isNull, nodeAt } from "../tree/config-node.ts";
+import {
+  type ConfigNode,
+  isNull,
+  type MapNode,
+  nodeAt,
+  type Origin,
+  type ScalarNode,
+  scalarsOf,
+} from "../tree/config-node.ts";
 import { type ParseOptions, parseYaml } from "../tree/parse-yaml.ts";
 
 export type Schematic = Readonly<ReturnType<typeof readSchematic>>;
@@ -54,8 +61,7 @@ export function tryParseSchematic(text: string | undefined): Schematic | undefin
   try {
     return text === undefined ? undefined : parseSchematic(text, { file: "schematic" }).schematic;
   } catch (error) {
-    if (error instanceof UserError) return undefined;
-    throw error;
+    return ignoreUserError(error);
   }
 }
 
@@ -105,16 +111,13 @@ function readSchematic(reader: Reader, root: MapNode) {
   };
 }
 
-function refuseReferences(reader: Reader, node: ConfigNode): void {
-  if (node.kind !== "scalar") {
-    for (const child of node.kind === "map" ? node.entries.values() : node.items) refuseReferences(reader, child);
-    return;
+function refuseReferences(reader: Reader, root: MapNode): void {
+  for (const node of scalarsOf(root)) {
+    const [reference] = findReferences(node, knownSchemes);
+    if (reference === undefined) continue;
+    const hint = "Move the secret to the machine config. Anyone who knows a schematic's ID can download its image.";
+    throw reader.invalid(`${reference.scheme}:// references aren't resolved in schematics`, node, hint);
   }
-
-  const [reference] = findReferences(node, knownSchemes);
-  if (reference === undefined) return;
-  const hint = "Move the secret to the machine config. Anyone who knows a schematic's ID can download its image.";
-  throw reader.invalid(`${reference.scheme}:// references aren't resolved in schematics`, node, hint);
 }
 
 function readOverlay(reader: Reader, overlay: MapNode) {
@@ -173,11 +176,9 @@ class Reader {
 
       const nearest = nearestName(key, allowedKeys);
       const path = place === "" ? JSON.stringify(key) : `${JSON.stringify(key)} in ${place}`;
-      throw new UserError(`Cannot use the schematic ${this.options.file}: ${path} is an unknown field`, {
-        code: "schematic_invalid",
-        hint: nearest === undefined ? `Use one of: ${allowedKeys.join(", ")}.` : `Did you mean ${nearest}?`,
-        location: this.locate((("keyOrigin" in value && value.keyOrigin) || value.origin)?.line),
-      });
+      const hint = nearest === undefined ? `Use one of: ${allowedKeys.join(", ")}.` : `Did you mean ${nearest}?`;
+      const origin = ("keyOrigin" in value && value.keyOrigin) || value.origin;
+      throw this.invalid(`${path} is an unknown field`, { origin }, hint);
     }
   }
 
@@ -235,7 +236,7 @@ class Reader {
     return value;
   }
 
-  invalid(reason: string, node: ConfigNode | undefined, hint?: string): UserError {
+  invalid(reason: string, node: Pick<ConfigNode, "origin"> | undefined, hint?: string): UserError {
     return new UserError(`Cannot use the schematic ${this.options.file}: ${reason}`, {
       code: "schematic_invalid",
       hint,

@@ -83,7 +83,12 @@ export function scalarAt(root: ConfigNode | undefined, path: string): ScalarNode
 /** Reads the text at a path. It reveals a secret, so never show the result. */
 export function revealTextAt(root: ConfigNode | undefined, path: string): string | undefined {
   const scalar = scalarAt(root, path);
-  return scalar?.value instanceof Secret ? scalar.value.reveal() : scalar?.text;
+  return scalar && revealScalar(scalar);
+}
+
+/** Returns a scalar's text. It reveals a secret, so never show the result. */
+export function revealScalar({ value, text }: ScalarNode): string {
+  return value instanceof Secret ? value.reveal() : text;
 }
 
 /** Lists a node's children, each with its map key or list position. */
@@ -115,20 +120,32 @@ export function mapChildren<Parent extends MapNode | ListNode>(
 }
 
 /** Replaces each scalar below `root`, or drops it for `undefined`. */
-export function mapScalars(
-  root: ConfigNode,
+export function mapScalars<Root extends ConfigNode>(
+  root: Root,
   change: (node: ScalarNode, path: ConfigPath) => ScalarNode | undefined,
   path: ConfigPath = [],
-): ConfigNode {
-  if (root.kind === "scalar") return root;
+): Root {
+  if (!isParent(root)) return root;
   return mapChildren(root, (node, step) =>
     node.kind === "scalar" ? change(node, [...path, step]) : mapScalars(node, change, [...path, step]),
   );
 }
 
+const isParent = (node: ConfigNode): node is MapNode | ListNode => node.kind !== "scalar";
+
 /** Lists all scalars of a tree, in document order. */
 export function scalarsOf(node: ConfigNode): readonly ScalarNode[] {
   return node.kind === "scalar" ? [node] : [...childrenOf(node)].flatMap(([, child]) => scalarsOf(child));
+}
+
+/** Like `scalarsOf`, with the path of each scalar. `path` is the path of `node`. */
+export function scalarsWithPaths(
+  node: ConfigNode | undefined,
+  path: ConfigPath = [],
+): readonly { readonly node: ScalarNode; readonly path: ConfigPath }[] {
+  if (node === undefined) return [];
+  if (node.kind === "scalar") return [{ node, path }];
+  return [...childrenOf(node)].flatMap(([step, child]) => scalarsWithPaths(child, [...path, step]));
 }
 
 /** Copies a scalar with another string as its value. It keeps the origin and the quoting. */

@@ -62,7 +62,7 @@ export function parseSimilarConfig(text: string, file: string): MachineConfig {
 
 function toMachineConfig(trees: readonly ConfigNode[], file: string): MachineConfig {
   const documents = trees.map((node) => {
-    if (node.kind === "map") return { id: documentId(node), root: node, origin: node.origin };
+    if (node.kind === "map") return toDocument(node);
     throw new UserError(`Cannot read ${file}: a document must be a map, found a ${node.kind}`, {
       code: "config_invalid",
       location: node.origin ?? { file },
@@ -71,6 +71,11 @@ function toMachineConfig(trees: readonly ConfigNode[], file: string): MachineCon
 
   refuseDuplicates(documents, file);
   return { documents };
+}
+
+/** Wraps a map as a document, with the id and origin of that map. */
+export function toDocument(root: MapNode): ConfigDocument {
+  return { id: documentId(root), root, origin: root.origin };
 }
 
 /** Reads a document's apiVersion, kind and name. The id is empty if there is no kind. */

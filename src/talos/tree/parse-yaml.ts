@@ -20,8 +20,6 @@ export interface ParseOptions {
   readonly file: string;
   /** For rendered text: the template line of each line. */
   readonly origins?: readonly (Origin | undefined)[];
-  /** Default: 4 MiB. */
-  readonly maxBytes?: number;
   /** Default: 1,000. */
   readonly maxAliases?: number;
   /** Reads a repeated key as `key (2)`, instead of refusing it. */
@@ -31,6 +29,7 @@ export interface ParseOptions {
 /** Reports a duplicate key or an alias without an anchor, in YAML whose syntax is otherwise valid. */
 export class YamlContentError extends UserError {}
 
+const maxBytes = 4 * 1024 * 1024;
 const maxDocuments = 1000;
 /** The maximum number of values across all documents. An aliased value counts each time it is used. */
 const maxNodes = 200_000;
@@ -49,7 +48,6 @@ export function parseYaml(text: string, options: ParseOptions): readonly ConfigN
 }
 
 function refuseLarge(text: string, options: ParseOptions): void {
-  const maxBytes = options.maxBytes ?? 4 * 1024 * 1024;
   if (Buffer.byteLength(text) > maxBytes) throw limitError(options.file, `it is larger than ${maxBytes} bytes`);
 
   const separators = text.match(/^(---|\.\.\.)/gm)?.length ?? 0;

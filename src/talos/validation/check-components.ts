@@ -9,13 +9,14 @@ import { auditPolicyType, kubeletKeysSince, kubeletType, schedulerType } from ".
 import { checkNodeRestriction } from "./check-node-restriction.ts";
 import type { ConfigValue } from "./config-value.ts";
 import { convertsTo, refuse } from "./converts-to.ts";
-import { each, type Rule, type Rules, when, withFeature } from "./rule.ts";
+import { writtenRole } from "./root-rules.ts";
+import { each, isEnabled, type Rule, type Rules, when, withFeature } from "./rule.ts";
 
 /** Checks the flags and configs of the kubelet, the control plane, kube-proxy and etcd, and what a worker may set. */
 export function checkComponents(documents: readonly ConfigValue[]): void {
   const root = documents.find(({ kind }) => kind === "v1alpha1");
   // A patch on its own has no machine.type, and may be for either role.
-  const isWorker = root?.at("machine.type").is("worker", "join");
+  const isWorker = root !== undefined && writtenRole(root) === "worker";
 
   for (const document of documents.filter(({ field }) => field !== undefined)) {
     for (const rule of kubeletRules[document.kind] ?? []) rule(document);
@@ -78,7 +79,6 @@ const kubeletRules: Rules = {
 };
 
 const unlessDisabled = (section: string, rule: Rule) => when((root) => !root.at(`${section}.disabled`).flag, rule);
-const isEnabled = (document: ConfigValue) => document.at("enabled").flag !== false;
 
 const controlPlaneRules: Rules = {
   v1alpha1: [

@@ -3,10 +3,9 @@ import { imagePlace, versionOf } from "../images/kubernetes-images.ts";
 import { findRefusal, type OptionChange } from "../kubernetes/judge-option.ts";
 import { type ComponentOption, describeOption, readOptions } from "../kubernetes/read-options.ts";
 import { defaultKubernetes } from "../releases.ts";
-import type { Role } from "../role.ts";
+import { type Role, roleOfType } from "../role.ts";
 import { scalarAt } from "../tree/config-node.ts";
 import { type MachineConfig, rootDocument } from "../tree/machine-config.ts";
-import { finding } from "./finding.ts";
 
 /** The note code for a flag or feature gate that prevents a Kubernetes component from starting. */
 export const optionCode = "component_refuses";
@@ -19,16 +18,15 @@ export const optionCode = "component_refuses";
  */
 export function checkOptions(config: MachineConfig, talosVersion: string | undefined, role?: Role): readonly Note[] {
   const type = scalarAt(rootDocument(config)?.root, "machine.type")?.text;
-  const isWorker = type === "worker" || type === "join";
 
-  return readOptions(config, role ?? (isWorker ? "worker" : "controlplane")).flatMap((option) => {
+  return readOptions(config, role ?? roleOfType(type) ?? "controlplane").flatMap((option) => {
     const image = imagePlace(config, option.component).node;
     const refusal = findRefusal(option, image ? versionOf(image.text) : defaultKubernetes(talosVersion ?? ""));
     if (refusal === undefined) return [];
 
     const { reason, hint } = explain(option, refusal);
     const message = `${option.component} won't start with the ${describeOption(option)}, which ${reason}`;
-    return [finding("error", optionCode, message, { written: option, hint })];
+    return [{ code: optionCode, severity: "error", message, hint, location: option.origin }];
   });
 }
 

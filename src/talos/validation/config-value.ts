@@ -8,7 +8,7 @@ import { type Feature, firstWith, isKnownFromDraft } from "../releases.ts";
 import { type ConfigNode, type ConfigPath, formatPath, type Origin } from "../tree/config-node.ts";
 import { type ConfigDocument, formatDocumentId } from "../tree/machine-config.ts";
 import { Secret } from "../tree/secret.ts";
-import { type controllerCode, finding, type RefusalCode } from "./finding.ts";
+import type { controllerCode, RefusalCode } from "./finding.ts";
 
 /** The state of one validation run, shared by all values of the config. */
 export interface Validation {
@@ -180,18 +180,18 @@ export class ConfigValue {
   error(code: RefusalCode | typeof controllerCode, problem: string, hint?: string): void {
     const isAboutValue = this.path.length > 0 && valueCodes.includes(code);
     const kindIntroducedIn = findField(this.kind)?.since ?? "";
-    if (isAboutValue && isKnownFromDraft(kindIntroducedIn)) {
+    if (isAboutValue && isKnownFromDraft(kindIntroducedIn))
       this.warn(code, `${problem}, according to a pre-release of Talos`, hint);
-      return;
-    }
-
-    if (this.validation.ignores?.(this)) return;
-    this.validation.notes.push(finding("error", code, `${this.name} ${problem}`, { written: this, hint }));
+    else this.report("error", code, problem, hint);
   }
 
   warn(code: string, problem: string, hint?: string): void {
+    this.report("warning", code, problem, hint);
+  }
+
+  private report(severity: Note["severity"], code: string, problem: string, hint?: string): void {
     if (this.validation.ignores?.(this)) return;
-    this.validation.notes.push(finding("warning", code, `${this.name} ${problem}`, { written: this, hint }));
+    this.validation.notes.push({ code, severity, message: `${this.name} ${problem}`, hint, location: this.origin });
   }
 
   invalid(expected: string, hint?: string): void {

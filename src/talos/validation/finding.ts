@@ -1,5 +1,4 @@
 import type { Note } from "../../shared/errors.ts";
-import type { Origin } from "../tree/config-node.ts";
 
 const refusalCodes = [
   "document_duplicate",
@@ -25,15 +24,4 @@ export const controllerCode = "controller_refuses";
 /** Checks whether a note is an error that `talosctl validate` would report too. */
 export function isRefusedByTalos(note: Pick<Note, "code" | "severity">): boolean {
   return note.severity === "error" && refusalCodes.some((code) => code === note.code);
-}
-
-/** Builds a validation note, located at the source line of the value `at.written`. */
-export function finding(
-  severity: "error" | "warning",
-  code: string,
-  message: string,
-  at: { readonly written?: { readonly origin?: Origin } | undefined; readonly hint?: string },
-): Note {
-  const location = at.written?.origin;
-  return { code, severity, message, hint: at.hint, location };
 }

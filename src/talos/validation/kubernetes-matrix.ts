@@ -4,7 +4,6 @@ import { componentPlaces } from "../images/kubernetes-images.ts";
 import { kubernetesRange } from "../releases.ts";
 import { type ScalarNode, scalarAt } from "../tree/config-node.ts";
 import { formatDocumentId, type MachineConfig } from "../tree/machine-config.ts";
-import { finding } from "./finding.ts";
 
 const imagePaths = new Map<string, readonly string[]>([
   ["v1alpha1", Object.values(componentPlaces).map(({ section }) => `${section}.image`)],
@@ -38,14 +37,16 @@ function checkImage(place: string, node: ScalarNode, talosVersion: string | unde
   const tag = parseImageReference(node.text)?.tag;
   if (tag === undefined) {
     const hint = "Add the Kubernetes version as the tag, even if there is a digest.";
-    return [finding("error", "image_tag_missing", `${place} has no tag`, { written: node, hint })];
+    return [
+      { code: "image_tag_missing", severity: "error", message: `${place} has no tag`, hint, location: node.origin },
+    ];
   }
 
   const version = /^v?(\d{1,4})\.(\d{1,4})\./.exec(tag);
   if (version === null) {
     const hint = "Talos reads the Kubernetes version from the tag: write it as v1.36.0.";
     const message = `${place} has a tag that isn't a version`;
-    return [finding("error", "kubernetes_version_unknown", message, { written: node, hint })];
+    return [{ code: "kubernetes_version_unknown", severity: "error", message, hint, location: node.origin }];
   }
 
   const range = kubernetesRange(talosVersion ?? "");
@@ -57,5 +58,5 @@ function checkImage(place: string, node: ScalarNode, talosVersion: string | unde
 
   const message = `The config has Kubernetes ${major}.${minor}, but Talos ${talosVersion} supports 1.${range.oldest} to 1.${range.newest}`;
   const hint = "Upgrade Kubernetes and Talos in steps that both support.";
-  return [finding("error", "kubernetes_unsupported", message, { written: node, hint })];
+  return [{ code: "kubernetes_unsupported", severity: "error", message, hint, location: node.origin }];
 }

@@ -2,7 +2,7 @@ import { parseCidr } from "../fields/parse-scalar.ts";
 import type { ConfigValue, Format } from "./config-value.ts";
 import { endpointUrl, matching, urlScheme, urlWithHost } from "./formats.ts";
 import { networkAddress } from "./network-rules.ts";
-import { each, keyFormat, type Rules, when, withFeature } from "./rule.ts";
+import { each, isEnabled, keyFormat, type Rules, when, withFeature } from "./rule.ts";
 
 const subdomain = matching(
   /^(?=.{1,253}$)[a-z\d]([a-z\d-]*[a-z\d])?(\.[a-z\d]([a-z\d-]*[a-z\d])?)*$/,
@@ -33,7 +33,6 @@ const taint: Format = {
 /** Checks that a component's resources name only cpu and memory. */
 export const checkResources = each("resources.*", keyFormat(matching(/^(cpu|memory)$/, "cpu or memory")));
 
-const isEnabled = (component: ConfigValue) => component.at("enabled").flag !== false;
 const checkComponent = when(isEnabled, (component) => component.at("image").require(), checkResources);
 
 /** The validation rules for Kubernetes documents. rule.ts explains the builders. */

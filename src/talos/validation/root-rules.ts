@@ -4,6 +4,7 @@
  */
 
 import { parseByteSize } from "../fields/parse-scalar.ts";
+import { roleOfType } from "../role.ts";
 import { requireFeature } from "./check-fields.ts";
 import { checkInterfaces } from "./check-interfaces.ts";
 import type { ConfigValue } from "./config-value.ts";
@@ -26,10 +27,12 @@ import {
 import { checkEncryption } from "./storage-rules.ts";
 import { checkRuntimeSpec } from "./system-rules.ts";
 
+/** Returns the role that machine.type sets, if any. */
+export const writtenRole = (root: ConfigValue) => roleOfType(root.at("machine.type").text.toLowerCase());
 /** Checks whether machine.type is `controlplane`, or its old name `init`. */
-export const isControlPlane = (root: ConfigValue) => root.at("machine.type").is("controlplane", "init");
+export const isControlPlane = (root: ConfigValue) => writtenRole(root) === "controlplane";
 /** Checks whether machine.type is `worker`, its old name `join`, or absent. */
-export const isWorker = (root: ConfigValue) => root.at("machine.type").is("worker", "join", "");
+export const isWorker = (root: ConfigValue) => writtenRole(root) === "worker" || root.at("machine.type").is("");
 
 /** Checks whether the root document enables discovery with the service registry. */
 export const usesDiscoveryService = (root: ConfigValue) =>

@@ -38,6 +38,9 @@ export const forbidden = (patterns: string, condition: string, hint?: string) =>
 /** Checks that a value is set, and isn't a flag that is false. */
 export const isUsed = (value: ConfigValue) => value.isSet && !(value.field?.kind === "bool" && value.flag === false);
 
+/** Checks that a component's document doesn't have `enabled: false`. */
+export const isEnabled = (document: ConfigValue) => document.at("enabled").flag !== false;
+
 /** Requires that at least one of the keys is used. */
 export function atLeastOne(...keys: string[]): Rule {
   return (parent) => {

@@ -16,12 +16,11 @@ import { checkFields, reportUnknown, requireVersion } from "./check-fields.ts";
 import { checkOptions } from "./check-options.ts";
 import { checkStartup } from "./check-startup.ts";
 import { ConfigValue, type Format, type Validation } from "./config-value.ts";
-import { finding } from "./finding.ts";
 import { formats, matching } from "./formats.ts";
 import { checkKubernetes } from "./kubernetes-matrix.ts";
 import { kubernetesRules } from "./kubernetes-rules.ts";
 import { networkRules } from "./network-rules.ts";
-import { rootRules } from "./root-rules.ts";
+import { rootRules, writtenRole } from "./root-rules.ts";
 import { storageRules } from "./storage-rules.ts";
 import { systemRules } from "./system-rules.ts";
 
@@ -142,12 +141,12 @@ function checkValues(document: ConfigValue): void {
 
 function checkRole(document: ConfigValue, role: Role): void {
   const type = document.at("machine.type");
-  const hasOtherRole = role === "worker" ? type.is("controlplane", "init") : type.is("worker", "join");
-  if (!hasOtherRole) return;
+  const written = writtenRole(document);
+  if (written === undefined || written === role) return;
 
   const message = `machine.type is ${type.text}, but the node's role in the settings is ${role}`;
   const hint = "Fix one of them.";
-  document.validation.notes.push(finding("error", "role_mismatch", message, { written: type, hint }));
+  document.validation.notes.push({ code: "role_mismatch", severity: "error", message, hint, location: type.origin });
 }
 
 /** The paths that `op: create` accepts: anything in /var, a static pod's manifest, and the CRI customization. */
@@ -163,7 +162,13 @@ function checkFile(file: ConfigValue): void {
 
   const refuse = (written: ConfigValue, problem: string, hint: string) => {
     const message = `${written.name} ${problem}, so the node's next boot would fail`;
-    file.validation.notes.push(finding("error", "file_breaks_boot", message, { written, hint }));
+    file.validation.notes.push({
+      code: "file_breaks_boot",
+      severity: "error",
+      message,
+      hint,
+      location: written.origin,
+    });
   };
 
   if (!["create", "append", "overwrite"].includes(op.text)) {
@@ -181,7 +186,8 @@ function checkInstallImage(config: MachineConfig): readonly Note[] {
     if (hasPlaceholder(image.reference)) return [];
 
     const hint = "Add the Talos version as the tag, even if there is a digest.";
-    return [finding("error", "image_tag_missing", "The install image has no tag", { written: image, hint })];
+    const message = "The install image has no tag";
+    return [{ code: "image_tag_missing", severity: "error", message, hint, location: image.origin }];
   } catch (error) {
     if (!(error instanceof UserError)) throw error;
     const { message, hint, location } = error;
@@ -195,5 +201,5 @@ function checkPublished({ repository, tag = "", origin }: InstallImage): readonl
 
   const message = `${repository} isn't published for Talos 1.14 and later`;
   const hint = `Use factory.talos.dev/metal-installer/SCHEMATIC:${tag}. The Image Factory gives you the schematic ID.`;
-  return [finding("error", "install_image_invalid", message, { written: { origin }, hint })];
+  return [{ code: "install_image_invalid", severity: "error", message, hint, location: origin }];
 }

@@ -24,18 +24,20 @@ export function checkVersionPath(
   const [running, target] = [from, to].map((version) => parseTalosVersion(releaseOf(version)));
   if (running === undefined || target === undefined) {
     const which = running === undefined ? "The running Talos version" : "The target Talos version";
-    return [note("error", "version_unknown", `${which} isn't valid`, "Write it as v1.13.8.")];
+    return [
+      { code: "version_unknown", severity: "error", message: `${which} isn't valid`, hint: "Write it as v1.13.8." },
+    ];
   }
 
   if (!isAccepted(running, target)) {
     const message = `The installer of ${formatTalosVersion(target)} refuses a node that runs ${formatTalosVersion(running)}`;
-    return [note("error", "version_path_refused", message, stepHint(running, target))];
+    return [{ code: "version_path_refused", severity: "error", message, hint: stepHint(running, target) }];
   }
 
   const distance = minorDistance(running, target) ?? 0;
   if (distance > 1) {
     const message = `Upgrading from ${formatTalosVersion(running)} to ${formatTalosVersion(target)} skips ${distance - 1} minor version`;
-    return [note("error", "version_skips_minor", message, stepHint(running, target))];
+    return [{ code: "version_skips_minor", severity: "error", message, hint: stepHint(running, target) }];
   }
 
   if (compareTalosVersions(target, running) >= 0) return [];
@@ -44,7 +46,7 @@ export function checkVersionPath(
   const hint = isRevert
     ? revertHint
     : "If the repository is behind the node, commit the running version. A downgrade requires `--allow downgrade`, so automatic sync won't install it.";
-  return [note("warning", "version_downgrade", message, hint)];
+  return [{ code: "version_downgrade", severity: "warning", message, hint }];
 }
 
 export const revertHint =
@@ -62,8 +64,4 @@ function isAccepted(running: TalosVersion, target: TalosVersion): boolean {
 function stepHint(running: TalosVersion, target: TalosVersion): string {
   const step = target.minor > running.minor ? running.minor + 1 : running.minor - 1;
   return `Install the latest ${running.major}.${step} first.`;
-}
-
-function note(severity: "error" | "warning", code: string, message: string, hint: string): Note {
-  return { code, severity, message, hint };
 }

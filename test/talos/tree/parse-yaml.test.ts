@@ -116,7 +116,7 @@ describe("parseYaml()", () => {
   });
 
   test.each([
-    { name: "a large text", run: () => parseYaml("a: 1234567890", { file: "a.yaml", maxBytes: 8 }) },
+    { name: "a large text", run: () => parseYaml(`a: ${"x".repeat(4 * 1024 * 1024)}`, { file: "a.yaml" }) },
     { name: "many documents", run: () => parse("---\n".repeat(1001)) },
     { name: "many values behind aliases", run: () => parse(`a: &a [${"1,".repeat(999)}]\nb: [${"*a,".repeat(300)}]`) },
   ])("refuses $name", ({ run }) => {
