@@ -106,7 +106,7 @@ export interface Activity {
   /** `refs/heads/main` */
   readonly ref: string;
   readonly timestamp: string;
-  readonly type: "push" | "force_push" | "branch_creation" | "pr_merge";
+  readonly type: "push" | "force_push" | "branch_creation" | "branch_deletion" | "pr_merge";
   readonly actor: User;
 }
 

@@ -42,7 +42,7 @@ export async function* listPushes(
     return undefined;
   }
 
-  const pushes = latest.slice(latest.findIndex(isHead));
+  const pushes = latest.slice(latest.findIndex(isHead)).filter(({ kind }) => kind !== "branch_deletion");
   const commits = pushes.flatMap(({ sha, before }) => (before === undefined ? [sha] : [sha, before]));
   const fingerprints = await readFingerprints(github, [...new Set(commits)], search.paths, options);
   for (const { kind, ...push } of pushes) {
@@ -74,16 +74,14 @@ async function readActivity(github: GitHub, branch: string, options: GitHubCallO
   const call = rest.repos.listActivities({ ...repo, ref: `refs/heads/${branch}`, per_page: pageSize });
   const { data } = await awaitApi(call, "list the default branch's pushes", "contents: read");
 
-  return data
-    .filter(({ activity_type: type }) => type !== "branch_deletion")
-    .map(({ id, before, after: sha, actor, timestamp, activity_type: type }) => ({
-      id,
-      sha,
-      before: /^0+$/.test(before) ? undefined : before, // all zeros if this push created the branch
-      by: { login: actor?.login ?? "ghost", id: actor?.id ?? 0 },
-      at: Date.parse(timestamp),
-      kind: type,
-    }));
+  return data.map(({ id, before, after: sha, actor, timestamp, activity_type: type }) => ({
+    id,
+    sha,
+    before: /^0+$/.test(before) ? undefined : before, // all zeros if this push created the branch
+    by: { login: actor?.login ?? "ghost", id: actor?.id ?? 0 },
+    at: Date.parse(timestamp),
+    kind: type,
+  }));
 }
 
 /**

@@ -52,6 +52,17 @@ it("listPushes() names the person who has force-pushed, also an older commit of 
   expect([latest?.pull, earlier.length]).toEqual([undefined, 2]);
 });
 
+it("listPushes() doesn't mistake a full page with a branch deletion for the whole history", async () => {
+  const { repository, connect, head, push } = await start();
+  push("talos/a");
+  for (let count = 0; count < 49; count++) push("apps/plex");
+  const oldest = repository.activity[48] ?? expect.unreachable();
+  repository.activity.splice(49, 0, { ...oldest, type: "branch_deletion", after: "0".repeat(40) });
+
+  const pushes = listPushes(connect(), { ...head(), paths: ["talos"], warn: expect.fail }, calm);
+  expect(await pushes.next()).toEqual({ done: true, value: Date.parse(oldest.timestamp) });
+});
+
 it("awaitPush() waits for the pull request of a merge, but not of a direct push", async () => {
   const { repository, connect, head, merge, push } = await start();
   const issue = merge("squash", "talos/a");
