@@ -1,7 +1,7 @@
 // UPDATE_GOLDENS=1 vitest run test/report rewrites the golden files.
 import { describe, expect, it } from "vitest";
 import { createRedactor } from "../../src/diff/redaction/create-redactor.ts";
-import { renderTerminal } from "../../src/report/plan/render-terminal.ts";
+import { renderTerminal, terminalChanges } from "../../src/report/plan/render-terminal.ts";
 import { invalidNode, plan, unchangedNode } from "../support/plans.ts";
 import { cases, safePlan } from "./cases.ts";
 import { expectGolden } from "./expect-golden.ts";
@@ -22,6 +22,12 @@ describe("renderTerminal()", () => {
     expect(renderTerminal(safePlan("schematic-order"), { color: false, width: 100 })).toMatch(
       /talos-m01 .*drain and reboot/,
     );
+  });
+
+  it("calls the change to an older Talos a downgrade", () => {
+    const image = { liveVersion: "v1.13.9", desiredVersion: "v1.13.8", upgrade: "version", reasons: [] } as const;
+    const safe = createRedactor().plan(plan([unchangedNode("a", { image })]));
+    expect(terminalChanges(safe, { color: false, width: 100 }).join()).toContain("needs a downgrade");
   });
 
   it("says once what is wrong with several nodes", () => {

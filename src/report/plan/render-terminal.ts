@@ -8,6 +8,7 @@ import type {
 } from "../../diff/redaction/redacted.ts";
 import { formatLocation } from "../../shared/errors.ts";
 import { logText, plural, shortList } from "../../shared/plain-text.ts";
+import { atLeast } from "../../talos/images/talos-version.ts";
 import { formatDocumentId } from "../../talos/tree/machine-config.ts";
 import {
   type ChangeGroup,
@@ -152,13 +153,14 @@ function rebootText({ reboot }: Extract<SafeNodeDiff, { kind: "changed" }>): str
 }
 
 function upgradeText(node: { readonly image: SafeImage }): string {
-  const { reasons, desiredImage, liveSchematic, desiredSchematic, upgrade } = node.image;
+  const { reasons, desiredImage, liveVersion, desiredVersion, liveSchematic, desiredSchematic, upgrade } = node.image;
   if (upgrade === "discard") return "needs a reboot to discard a staged upgrade";
 
   const short = (id: SafeText | undefined) => logText(id?.slice(0, 8) ?? "none");
   const schematic = upgrade === "version" ? "" : `, schematic ${short(liveSchematic)} → ${short(desiredSchematic)}`;
   const why = reasons.length === 0 ? "" : ` (${logLine(reasons.join("; "))})`;
-  return `needs an upgrade${schematic}${why}${desiredImage === undefined ? "" : `\n  to ${logLine(desiredImage)}`}`;
+  const change = atLeast(desiredVersion ?? liveVersion, liveVersion) ? "an upgrade" : "a downgrade";
+  return `needs ${change}${schematic}${why}${desiredImage === undefined ? "" : `\n  to ${logLine(desiredImage)}`}`;
 }
 
 function listNodes(names: readonly SafeText[], plan: SafePlan): string {
