@@ -3,6 +3,7 @@
 import type { V1Status, V1StatusCause } from "@kubernetes/client-node";
 import type { KubernetesProblem } from "../../../health/observation.ts";
 import { type ErrorCode, failedCall } from "../../../shared/errors.ts";
+import { fieldsOf, parseJson } from "../../../shared/untrusted-json.ts";
 import type { ApiResponse } from "./send-request.ts";
 
 /** Reports a failed call. Internal to this adapter. Callers get a KubernetesProblem or a UserError. */
@@ -86,6 +87,25 @@ export function onRefusal<Value>(statuses: readonly number[], fallback: (refusal
 /** Turns a 404 into undefined, as a `catch` handler. */
 export const ignoreNotFound = onRefusal([404], () => undefined);
 
+/** Nodes and Leases are updated every few seconds, so conflicts are normal. */
+const maxTries = 10;
+
+/**
+ * Runs `update`, which reads and then writes an object. Starts over if another client changed the object in between.
+ *
+ * @param what the object, for the error message
+ */
+export async function retryOnConflict<Value>(what: string, update: () => Promise<Value>): Promise<Value> {
+  for (let tries = 0; tries < maxTries; tries++) {
+    try {
+      return await update();
+    } catch (error) {
+      if (!(error instanceof ApiRefusal) || error.status !== 409) throw error;
+    }
+  }
+  throw refused(`another client changed ${what} during all ${maxTries} attempts`, "Find out what keeps updating it.");
+}
+
 /** Returns a field that every server sends, although its type is optional. Throws ApiFailure if it is missing. */
 export function expectPresent<Value>(value: Value | undefined): Value {
   if (value === undefined) throw unexpectedResponse();
@@ -105,11 +125,7 @@ export const unexpectedResponse = (cause?: unknown): ApiFailure =>
 
 /** Parses an error's body. A proxy in front of the server may respond in its own format. */
 function readStatus(text: string): V1Status {
-  try {
-    return JSON.parse(text) ?? {};
-  } catch {
-    return {};
-  }
+  return fieldsOf(parseJson(text));
 }
 
 /**

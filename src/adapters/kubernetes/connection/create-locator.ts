@@ -1,4 +1,6 @@
 /** Finds the API server of a node whose address is a host name, which the runner may be unable to resolve. */
+
+import { once } from "../../../shared/memoize.ts";
 import { isRefusedCredential } from "./classify-failure.ts";
 import { type RequestLimits, sendRequest } from "./send-request.ts";
 import type { Locator, Server } from "./server.ts";
@@ -27,8 +29,7 @@ export function createLocator(serverByName: Server, { readAddresses, open, limit
     // Fall back to the last known addresses, because the API server can work while the Talos API is unreachable.
     addresses = await readAddresses(withinLimit).catch(() => addresses);
     const probes = addresses.map((address) => {
-      const server = serversByAddress.get(address) ?? open(address);
-      serversByAddress.set(address, server);
+      const server = once(serversByAddress, address, () => open(address));
       return probeServer(server, limits, signal);
     });
     return Promise.any(probes);

@@ -5,7 +5,7 @@ import type { Abortable } from "../../../health/probes.ts";
 import type { KubernetesControl } from "../../../operations/ports/kubernetes-control.ts";
 import type { TestPodControl } from "../../../operations/ports/test-pod-control.ts";
 import { toVersionedJson } from "../../../shared/stored-format.ts";
-import { attempt, expectPresent, ignoreNotFound, onRefusal, refused } from "../connection/api-failure.ts";
+import { attempt, expectPresent, ignoreNotFound, refused, retryOnConflict } from "../connection/api-failure.ts";
 import type { CallApi } from "../connection/call-api.ts";
 import { listAll, mergePatch, requestJson } from "../connection/rest.ts";
 import { cordonAnnotation, readTalosCordon, talosCordonAnnotations } from "../reading/read-node.ts";
@@ -32,8 +32,7 @@ export function createControl(
       }),
     volumesOn: (node, abortable) =>
       attempt(`read the volumes of ${node}`, async () => {
-        const path = `/api/v1/nodes/${encodeURIComponent(node)}`;
-        const { status } = await requestJson<V1Node>(call, { path }, abortable);
+        const { status } = await requestJson<V1Node>(call, { path: nodePath(node) }, abortable);
         return { attached: status?.volumesAttached?.map(({ name }) => name) ?? [], inUse: status?.volumesInUse ?? [] };
       }),
     ...createManifestControl(call),
@@ -44,8 +43,7 @@ export function createControl(
   };
 }
 
-/** Nodes are updated every few seconds, so conflicts are normal. */
-const maxTries = 10;
+const nodePath = (name: string) => `/api/v1/nodes/${encodeURIComponent(name)}`;
 
 /** Cordons the node, and marks the cordon as ours. Leaves an existing cordon without our mark as it is. */
 export async function cordon(
@@ -54,20 +52,24 @@ export async function cordon(
   mark: CordonMark,
   abortable: Abortable,
 ): Promise<"cordoned" | "cordoned-by-other"> {
-  return changeNode(call, nodeName, abortable, (node) => {
+  const path = nodePath(nodeName);
+  return retryOnConflict("the node", async () => {
+    const node = await requestJson<V1Node>(call, { path }, abortable).catch(ignoreNotFound);
     if (node === undefined)
       throw refused("Kubernetes has no node of that name", "Compare the names: kubectl get nodes.");
+    if (node.spec?.unschedulable && !hasOurMark(node)) return "cordoned-by-other";
 
-    if (node.spec?.unschedulable && !hasOurMark(node)) return { result: "cordoned-by-other" };
-    return { result: "cordoned", change: { mark: toVersionedJson("cordon mark", mark), unschedulable: true } };
+    await requestJson(call, mergePatch(path, cordonPatch(node, mark)), abortable);
+    return "cordoned";
   });
 }
 
 /** Makes the node schedulable again. Only removes a cordon that has our annotation. */
 export async function uncordon(call: CallApi, nodeName: string, abortable: Abortable): Promise<void> {
-  return changeNode(call, nodeName, abortable, (node) => {
-    if (node === undefined || !hasOurMark(node)) return { result: undefined };
-    return { result: undefined, change: { mark: null, unschedulable: null } };
+  const path = nodePath(nodeName);
+  return retryOnConflict("the node", async () => {
+    const node = await requestJson<V1Node>(call, { path }, abortable).catch(ignoreNotFound);
+    if (node && hasOurMark(node)) await requestJson(call, mergePatch(path, cordonPatch(node, null)), abortable);
   });
 }
 
@@ -82,31 +84,9 @@ function hasOurMark(node: V1Node): boolean {
  */
 const withoutTalosMarks = { [talosCordonAnnotations.node]: null, [talosCordonAnnotations.client]: null };
 
-interface Decision<Result> {
-  readonly result: Result;
-  /** The cordon annotation and flag to write, if any. Null removes a field. */
-  readonly change?: { readonly mark: string | null; readonly unschedulable: true | null };
-}
-
-/** Reads a Node and applies the change from `decide`. Starts over if another client changed the Node in between. */
-async function changeNode<Result>(
-  call: CallApi,
-  nodeName: string,
-  abortable: Abortable,
-  decide: (node: V1Node | undefined) => Decision<Result>,
-): Promise<Result> {
-  const path = `/api/v1/nodes/${encodeURIComponent(nodeName)}`;
-  for (let tries = 0; tries < maxTries; tries++) {
-    const node = await requestJson<V1Node>(call, { path }, abortable).catch(ignoreNotFound);
-    const { result, change } = decide(node);
-    if (change === undefined || node === undefined) return result;
-
-    const resourceVersion = expectPresent(node.metadata?.resourceVersion);
-    const metadata = { resourceVersion, annotations: { ...withoutTalosMarks, [cordonAnnotation]: change.mark } };
-    const patch = mergePatch(path, { metadata, spec: { unschedulable: change.unschedulable } });
-    const patched = await requestJson<V1Node>(call, patch, abortable).catch(onRefusal([409], () => undefined));
-    if (patched !== undefined) return result;
-  }
-
-  throw refused(`another client changed the node during all ${maxTries} attempts`, "Find out what keeps updating it.");
+/** Builds the patch that cordons this version of the Node, or uncordons it if `mark` is null. Null removes a field. */
+function cordonPatch(node: V1Node, mark: CordonMark | null): object {
+  const resourceVersion = expectPresent(node.metadata?.resourceVersion);
+  const annotations = { ...withoutTalosMarks, [cordonAnnotation]: mark && toVersionedJson("cordon mark", mark) };
+  return { metadata: { resourceVersion, annotations }, spec: { unschedulable: mark ? true : null } };
 }

@@ -2,15 +2,13 @@
 import type { KubernetesObject, V1APIGroupList, V1ObjectMeta } from "@kubernetes/client-node";
 import type { Abortable, ManifestObject, ObjectName } from "../../../health/probes.ts";
 import type { ManifestControl } from "../../../operations/ports/kubernetes-control.ts";
-import { attempt, expectPresent, ignoreNotFound, onRefusal, refused } from "../connection/api-failure.ts";
+import { attempt, expectPresent, ignoreNotFound, onRefusal, retryOnConflict } from "../connection/api-failure.ts";
 import type { CallApi } from "../connection/call-api.ts";
 import { fieldManager, findCollection, requestJson } from "../connection/rest.ts";
 import type { ApiRequest } from "../connection/send-request.ts";
 
 /** The field manager that Talos itself uses. See Talos v1.13.9, pkg/machinery/constants/constants.go. */
 const talosFieldManager = "talos";
-/** The attempts to replace an object. Another client may change the object between our read and our write. */
-const maxTries = 10;
 
 /** Creates the calls that read, preview, write and remove objects of any kind. */
 export function createManifestControl(call: CallApi): ManifestControl {
@@ -124,12 +122,10 @@ async function applyObject(api: ObjectApi, body: ManifestObject, manager: string
 }
 
 async function putObject(api: ObjectApi, object: ManifestObject): Promise<Change> {
-  for (let tries = 0; tries < maxTries; tries++) {
+  return retryOnConflict("it", async () => {
     const before = await readObject(api);
-    const after = await createOrReplace(api, object, before).catch(onRefusal([409], () => undefined));
-    if (after !== undefined) return { before, after };
-  }
-  throw refused(`another client changed it during all ${maxTries} attempts`, "Find out what keeps updating it.");
+    return { before, after: await createOrReplace(api, object, before) };
+  });
 }
 
 function createOrReplace(api: ObjectApi, object: ManifestObject, before: ManifestObject | undefined) {

@@ -1,12 +1,9 @@
 import type { V1Lease } from "@kubernetes/client-node";
 import type { Abortable, ElectedComponent } from "../../../health/probes.ts";
-import { expectPresent, ignoreNotFound, onRefusal, refused } from "../connection/api-failure.ts";
+import { expectPresent, ignoreNotFound, retryOnConflict } from "../connection/api-failure.ts";
 import type { CallApi } from "../connection/call-api.ts";
 import { mergePatch, requestJson } from "../connection/rest.ts";
 import { leaderLeasePath } from "../reading/leader-lease.ts";
-
-/** The leader renews its Lease every two seconds, so conflicts are normal. */
-const maxTries = 10;
 
 /** Forces a leader election by making us the holder of the component's Lease. Does nothing if there is no Lease. */
 export async function startElection(
@@ -15,7 +12,7 @@ export async function startElection(
   { now, signal }: Abortable & { readonly now: () => Date },
 ): Promise<void> {
   const path = leaderLeasePath(component);
-  for (let tries = 0; tries < maxTries; tries++) {
+  return retryOnConflict("the Lease", async () => {
     const lease = await requestJson<V1Lease>(call, { path }, { signal }).catch(ignoreNotFound);
     if (lease === undefined) return;
 
@@ -25,9 +22,6 @@ export async function startElection(
       metadata: { resourceVersion: expectPresent(lease.metadata?.resourceVersion) },
       spec: { holderIdentity: "talos-chatops", acquireTime: time, renewTime: time },
     });
-    const patched = await requestJson<V1Lease>(call, patch, { signal }).catch(onRefusal([409], () => undefined));
-    if (patched !== undefined) return;
-  }
-
-  throw refused(`another client changed the Lease during all ${maxTries} attempts`, "Find out what keeps updating it.");
+    await requestJson(call, patch, { signal });
+  });
 }

@@ -72,7 +72,7 @@ export function readLease({ metadata = {}, spec }: V1Lease): Lease {
     renewedAt: renewedAt?.getTime(),
     durationSeconds: Math.min(spec?.leaseDurationSeconds ?? leaseSeconds, maxLeaseSeconds),
     transitions: spec?.leaseTransitions ?? 0,
-    person: person && withoutUndefined(person),
+    person,
     journal: record === undefined ? undefined : { record, signature: annotations[leaseAnnotationKeys.signature] ?? "" },
     abortedBy: abort && describeHolder({ name: abort.by }),
   };
@@ -88,10 +88,6 @@ export function readTime(time: Date | string | undefined): Date | undefined {
 function holderOf(identity: string, annotated: LockHolder | undefined): LockHolder {
   if (annotated?.identity !== identity) return { name: describeHolder({ name: identity }), identity };
   return { ...annotated, name: describeHolder(annotated) };
-}
-
-function withoutUndefined({ reason }: z.infer<typeof personSchema>): { readonly reason?: string } {
-  return reason === undefined ? {} : { reason };
 }
 
 /** Parses an annotation's JSON. Returns undefined for a missing or invalid annotation. */

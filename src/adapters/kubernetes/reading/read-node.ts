@@ -1,6 +1,7 @@
 import type { V1Node, V1NodeSpec } from "@kubernetes/client-node";
 import { cordonMarkSchema } from "../../../health/cordon-mark-schema.ts";
 import type { CordonMark, KubernetesNode } from "../../../health/observation.ts";
+import { parseJson } from "../../../shared/untrusted-json.ts";
 import { expectPresent } from "../connection/api-failure.ts";
 
 /** Marks a cordon as ours, and names the operation. */
@@ -70,9 +71,5 @@ function readTaints({ taints = [] }: V1NodeSpec = {}): KubernetesNode["taints"] 
 /** Parses our cordon annotation. An unreadable annotation still marks the cordon as ours. */
 export function readCordonMark(text: string | undefined): CordonMark | undefined {
   if (text === undefined) return undefined;
-  try {
-    return cordonMarkSchema.parse(JSON.parse(text));
-  } catch {
-    return { operation: "unknown", at: "" };
-  }
+  return cordonMarkSchema.safeParse(parseJson(text)).data ?? { operation: "unknown", at: "" };
 }
