@@ -1,7 +1,6 @@
 import { readFileSync } from "node:fs";
-import { setTimeout } from "node:timers/promises";
 import packageJson from "../../package.json" with { type: "json" };
-import type { Clock } from "../operations/ports/clock.ts";
+import { realClock } from "../adapters/clock/real-clock.ts";
 import { UserError } from "../shared/errors.ts";
 import { useProxy } from "../shared/proxy/use-proxy.ts";
 import type { BotOptions } from "./options/bot-options.ts";
@@ -55,7 +54,7 @@ async function run(options: BotOptions): Promise<void> {
   process.on("unhandledRejection", fail("the bot crashed"));
 
   try {
-    const bot = await startBot(options, { log, clock });
+    const bot = await startBot(options, { log, clock: realClock });
     const stopping = stopOnSignal(bot, log);
     bot.ready.catch((error: unknown) => {
       if (!stopping.aborted) fail("the bot cannot sign in")(error);
@@ -85,8 +84,3 @@ function stopOnSignal(bot: RunningBot, log: BotLog): AbortSignal {
   }
   return stopping.signal;
 }
-
-const clock: Clock = {
-  now: () => Date.now(),
-  sleep: (ms, signal) => setTimeout(ms, undefined, { signal }),
-};

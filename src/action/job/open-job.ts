@@ -1,10 +1,9 @@
 /** Builds a `Job` from the runner's environment, without making any API calls. */
 
 import type { context } from "@actions/github";
-import { readDefaultBranch } from "../../adapters/github/commits.ts";
+import { findLastPusher, readDefaultBranch } from "../../adapters/github/commits.ts";
 import type { GitHub } from "../../adapters/github/connect-github.ts";
 import { connectToolkit } from "../../adapters/github/connect-toolkit.ts";
-import { findLastPusher } from "../../adapters/github/last-pusher.ts";
 import { isPerson } from "../../report/text/markdown.ts";
 import { versionVariable } from "../../shared/workflow-version.ts";
 import type { Connector } from "./connector.ts";

@@ -2,7 +2,7 @@
 
 import { createPrivateKey, type KeyObject } from "node:crypto";
 import { readFile } from "node:fs/promises";
-import { UserError } from "../../shared/errors.ts";
+import { systemErrorCode, UserError } from "../../shared/errors.ts";
 
 export interface AppCredentials {
   readonly appId: number;
@@ -45,7 +45,7 @@ async function readKeyFile(path: string): Promise<string> {
   try {
     return await readFile(path, "utf8");
   } catch (cause) {
-    const code = cause instanceof Error && "code" in cause ? String(cause.code) : "unknown error";
+    const code = systemErrorCode(cause) || "unknown error";
     throw invalid(`cannot read PRIVATE_KEY_PATH (${code})`, "Set it to the App's .pem file.", cause);
   }
 }

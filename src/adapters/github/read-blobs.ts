@@ -54,16 +54,14 @@ export function readBlob(github: GitHub, file: TreeEntry, tree: Tree, options: G
 const isAboutContent = (error: unknown) => error instanceof UserError && error.code === "config_invalid";
 
 function blobsOf(github: GitHub): BlobCache {
-  const blobs = caches.get(github) ?? {
+  return once(caches, github, () => ({
     texts: new Map(),
     fetched: new Map(),
     waiting: new Set(),
     turn: Promise.resolve(),
     fetchedBytes: 0,
     failures: 0,
-  };
-  caches.set(github, blobs);
-  return blobs;
+  }));
 }
 
 /** Reads a file as part of a GraphQL batch. Returns undefined if the file must be read through REST instead. */

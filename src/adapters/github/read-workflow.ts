@@ -3,6 +3,7 @@
 import { parseDocument } from "yaml";
 import type { RepositoryFiles } from "../../desired/cluster/repository-files.ts";
 import type { ScheduleEntry } from "../../desired/cluster/sync-schedule.ts";
+import { type Fields, fieldsOf } from "../../shared/untrusted-json.ts";
 import { type Permissions, type WorkflowCall, widest } from "../../shared/workflow-call.ts";
 import { versionVariable } from "../../shared/workflow-version.ts";
 
@@ -59,15 +60,15 @@ export function readWorkflow(path: string, text: string): Workflow | undefined {
   const document = parseDocument(text, { prettyErrors: false, logLevel: "silent" });
   if (document.errors.length > 0) return undefined;
 
-  const root = toMap(undefinedOnError(() => document.toJS({ maxAliasCount: 50 })));
-  const namedJobs = Object.entries(toMap(root["jobs"])).map(([name, job]) => ({ name, job: toMap(job) }));
+  const root = fieldsOf(undefinedOnError(() => document.toJS({ maxAliasCount: 50 })));
+  const namedJobs = Object.entries(fieldsOf(root["jobs"])).map(([name, job]) => ({ name, job: fieldsOf(job) }));
   const jobs = namedJobs.map(({ job }) => job);
   if (jobs.length === 0) return undefined;
 
   const on = root["on"];
   const ourJobs = jobs.filter((job) => usesOf(job).some(isOurs));
   const nodeJobs = ourJobs.filter((job) => "talosconfig" in inputsOf(job));
-  const version = toMap(root["env"])[versionVariable];
+  const version = fieldsOf(root["env"])[versionVariable];
   return {
     path,
     text,
@@ -76,8 +77,8 @@ export function readWorkflow(path: string, text: string): Workflow | undefined {
     isOffline: jobs.every(isOffline),
     triggers: triggersOf(on),
     pathFilters: ourJobs.length === 0 ? [] : pathFiltersOf(on),
-    schedules: [toMap(on)["schedule"] ?? []].flat().map(scheduleEntryOf),
-    dispatchInputs: Object.keys(toMap(toMap(toMap(on)["workflow_dispatch"])["inputs"])),
+    schedules: [fieldsOf(on)["schedule"] ?? []].flat().map(scheduleEntryOf),
+    dispatchInputs: Object.keys(fieldsOf(fieldsOf(fieldsOf(on)["workflow_dispatch"])["inputs"])),
     runName: textOf(root["run-name"]),
     uses: jobs.flatMap(usesOf),
     tasks: new Map(namedJobs.flatMap(({ name, job }) => (ourJobs.includes(job) ? [[name, taskOf(job)] as const] : []))),
@@ -87,7 +88,7 @@ export function readWorkflow(path: string, text: string): Workflow | undefined {
     secrets: JSON.stringify(jobs).match(/(?<=\bsecrets\.)\w+/g) ?? [],
     setsPermissions: "permissions" in root,
     permissions: widest([root, ...jobs].map(permissionsOf)),
-    call: ourJobs.length === 0 ? undefined : callOf(toMap(toMap(root["jobs"])[callingJob])),
+    call: ourJobs.length === 0 ? undefined : callOf(fieldsOf(fieldsOf(root["jobs"])[callingJob])),
     usesTailscale: nodeJobs.flatMap(stepsOf).some(({ id }) => id === tunnelStep),
     shortJobs: namedJobs.filter(({ job }) => hasShortTimeout(job)).map(({ name }) => name),
   };
@@ -105,23 +106,23 @@ function callOf(job: Fields): WorkflowCall | undefined {
 }
 
 function permissionsOf({ permissions }: Fields): Permissions {
-  return Object.fromEntries(Object.entries(toMap(permissions)).map(([name, access]) => [name, textOf(access)]));
+  return Object.fromEntries(Object.entries(fieldsOf(permissions)).map(([name, access]) => [name, textOf(access)]));
 }
 
 function pathFiltersOf(on: unknown): Workflow["pathFilters"] {
-  const filters = Object.values(toMap(on)).map((trigger) => readNames(toMap(trigger)["paths"]));
+  const filters = Object.values(fieldsOf(on)).map((trigger) => readNames(fieldsOf(trigger)["paths"]));
   return filters.filter(({ length }) => length > 0);
 }
 
 function scheduleEntryOf(entry: unknown): ScheduleEntry {
-  const { cron, timezone } = toMap(entry);
+  const { cron, timezone } = fieldsOf(entry);
   return { cron: textOf(cron), timezone: textOf(timezone) || undefined };
 }
 
 function triggersOf(on: unknown): readonly string[] {
   if (typeof on === "string") return [on];
   if (Array.isArray(on)) return on.map(String);
-  return Object.keys(toMap(on));
+  return Object.keys(fieldsOf(on));
 }
 
 /** Checks whether a `uses:` names this project's action. */
@@ -130,7 +131,7 @@ export function isOurs(uses: string): boolean {
 }
 
 function stepsOf(job: Fields): readonly Fields[] {
-  return Array.isArray(job["steps"]) ? job["steps"].map(toMap) : [];
+  return Array.isArray(job["steps"]) ? job["steps"].map(fieldsOf) : [];
 }
 
 function usesOf(job: Fields): readonly string[] {
@@ -138,7 +139,7 @@ function usesOf(job: Fields): readonly string[] {
 }
 
 function inputsOf(job: Fields): Fields {
-  return toMap(stepsOf(job).find(({ uses }) => isOurs(textOf(uses)))?.["with"]);
+  return fieldsOf(stepsOf(job).find(({ uses }) => isOurs(textOf(uses)))?.["with"]);
 }
 
 function taskOf(job: Fields): string {
@@ -152,11 +153,11 @@ export const defaultRunner = "talos";
 export const secretsEnvironment = "talos-chatops";
 
 function environmentOf({ environment }: Fields): readonly string[] {
-  return readNames(toMap(environment)["name"] ?? environment);
+  return readNames(fieldsOf(environment)["name"] ?? environment);
 }
 
 function labelsOf({ "runs-on": runner }: Fields): readonly string[] {
-  return readNames(toMap(runner)["labels"] ?? runner);
+  return readNames(fieldsOf(runner)["labels"] ?? runner);
 }
 
 /** Reads a name or a list of names. For an expression, uses the default in `… || 'name'`, or else returns no names. */
@@ -182,12 +183,6 @@ export function isSelfHosted(labels: readonly string[]): boolean {
 function isOffline(job: Fields): boolean {
   const hasOneStep = stepsOf(job).length === 1;
   return hasOneStep && !isSelfHosted(labelsOf(job)) && !/secrets\.|talosconfig/i.test(JSON.stringify(job));
-}
-
-type Fields = Readonly<Record<string, unknown>>;
-
-function toMap(value: unknown): Fields {
-  return typeof value === "object" && value !== null && !Array.isArray(value) ? { ...value } : {};
 }
 
 function textOf(value: unknown): string {

@@ -66,7 +66,8 @@ export function createImageFactory(options: ImageFactoryOptions): ImageFactory {
 }
 
 async function submit(base: URL, schematic: string, request: RetryOptions): Promise<string> {
-  const { status, text } = await postSchematic(base, schematic, request).catch((error: unknown) => {
+  const init = { method: "POST", body: schematic, headers: { "content-type": "application/yaml" } };
+  const { status, text } = await callFactory(schematicsUrl(base), init, request).catch((error: unknown) => {
     if (request.signal.aborted) throw error;
     throw submitFailed(base, describeFailure(error, request.timeoutMs), { cause: error });
   });
@@ -84,10 +85,8 @@ async function submit(base: URL, schematic: string, request: RetryOptions): Prom
   return id;
 }
 
-async function postSchematic(base: URL, schematic: string, request: RetryOptions) {
-  const url = schematicsUrl(base);
-  const headers = { "content-type": "application/yaml" };
-  const response = await fetchRetrying(url, { method: "POST", body: schematic, headers, redirect: "error" }, request);
+async function callFactory(url: string, init: RequestInit, request: RetryOptions) {
+  const response = await fetchRetrying(url, { ...init, redirect: "error" }, request);
   return { status: response.status, text: await readText(response, maxBytes) };
 }
 
@@ -111,7 +110,8 @@ async function readSchematic(base: URL, id: string, request: RetryOptions): Prom
       cause,
     });
 
-  const { status, text } = await getSchematic(base, id, request).catch((error: unknown) => {
+  const url = `${schematicsUrl(base)}/${encodeURIComponent(id)}`;
+  const { status, text } = await callFactory(url, { method: "GET" }, request).catch((error: unknown) => {
     if (request.signal.aborted) throw error;
     throw failed(describeFailure(error, request.timeoutMs), { cause: error });
   });
@@ -120,12 +120,6 @@ async function readSchematic(base: URL, id: string, request: RetryOptions): Prom
   const isGenuine = text !== undefined && createHash("sha256").update(text).digest("hex") === id;
   if (!isGenuine) throw failed("its response doesn't match the ID");
   return text;
-}
-
-async function getSchematic(base: URL, id: string, request: RetryOptions) {
-  const url = `${schematicsUrl(base)}/${encodeURIComponent(id)}`;
-  const response = await fetchRetrying(url, { method: "GET", redirect: "error" }, request);
-  return { status: response.status, text: await readText(response, maxBytes) };
 }
 
 /** Splits an image reference of the form `host/name:tag@digest`. The tag and the digest are optional. */

@@ -1,5 +1,6 @@
 import type { SecretLookup, SecretStore } from "../../desired/secrets/secret-store.ts";
 import { UserError } from "../../shared/errors.ts";
+import { once } from "../../shared/memoize.ts";
 import { field, textField } from "../../shared/untrusted-json.ts";
 import type { SecretReference } from "../../talos/references/find-references.ts";
 import { missing } from "./find-values.ts";
@@ -77,9 +78,7 @@ class Session {
 
   item(vault: string, name: string): Promise<Item> {
     const key = `${vault}/${name.toLowerCase()}`;
-    const item = this.items.get(key) ?? this.readItem(vault, name);
-    this.items.set(key, item);
-    return item;
+    return once(this.items, key, () => this.readItem(vault, name));
   }
 
   private async readItem(vault: string, name: string): Promise<Item> {

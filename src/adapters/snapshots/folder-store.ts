@@ -46,7 +46,7 @@ export function createFolderStore({ maxBytes = defaultMaxBytes, ...options }: Fo
       const path = join(directory, request.name + extension);
 
       signal.throwIfAborted();
-      const { bytes, sha256, written } = await writeAtomically(path, directory, (file) =>
+      const { bytes, sha256, written } = await writeAtomically(path, (file) =>
         withSteadyHeap(() => writeChecked(file, request, { encrypt, maxBytes, signal })),
       );
 
@@ -58,18 +58,15 @@ export function createFolderStore({ maxBytes = defaultMaxBytes, ...options }: Fo
 
 /** Saves a signature beside the snapshot at `path`. */
 export function writeSignature(path: string, text: string): Promise<void> {
-  return writeAtomically(path + signatureSuffix, dirname(path), async (file) => {
+  return writeAtomically(path + signatureSuffix, async (file) => {
     await file.writeFile(text);
     await file.sync();
   });
 }
 
 /** Writes to a `.part` file, and renames the file when it is complete. A failed write leaves no partial file. */
-async function writeAtomically<Value>(
-  path: string,
-  directory: string,
-  write: (file: FileHandle) => Promise<Value>,
-): Promise<Value> {
+async function writeAtomically<Value>(path: string, write: (file: FileHandle) => Promise<Value>): Promise<Value> {
+  const directory = dirname(path);
   const part = `${path}.part`;
   try {
     await mkdir(directory, { recursive: true, mode: 0o700 });

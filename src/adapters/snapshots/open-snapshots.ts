@@ -1,7 +1,7 @@
 /** Connects the `snapshots` settings to a destination: write, upload, then delete old snapshots. */
 
 import { rm } from "node:fs/promises";
-import { resolve, sep } from "node:path";
+import { resolve } from "node:path";
 import type { Cluster } from "../../desired/cluster/cluster.ts";
 import type { Abortable } from "../../health/probes.ts";
 import type { Retry } from "../../operations/ports/clock.ts";
@@ -14,6 +14,7 @@ import type {
   SnapshotStore,
 } from "../../operations/ports/snapshot-store.ts";
 import { ignoreUserError, StoreFullError, UserError } from "../../shared/errors.ts";
+import { isInside } from "../../shared/search-path.ts";
 import { createSnapshotChecks, refuseUnencrypted, type SnapshotCheckOptions } from "./check-snapshots.ts";
 import { deleteOld } from "./delete-old.ts";
 import { openFolder } from "./folder.ts";
@@ -42,8 +43,7 @@ export async function openSnapshots(
   const { directory: configured, recipients } = cluster.snapshots;
   const directory = resolve(options.root, configured ?? options.temporaryFolder);
   const isDirectoryTemporary =
-    configured === undefined ||
-    options.jobFolders?.some((folder) => (directory + sep).startsWith(resolve(folder) + sep));
+    configured === undefined || options.jobFolders?.some((folder) => isInside(folder, directory));
 
   const destination = (await openRemote(cluster, options)) ?? openFolder(directory);
   const place = { cluster: cluster.name, destination, signer: options.signer };

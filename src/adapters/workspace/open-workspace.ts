@@ -3,23 +3,19 @@ import { readdir, readFile, realpath, stat } from "node:fs/promises";
 import { isAbsolute, join, relative, resolve, sep } from "node:path";
 import type { ListOptions, RepositoryFiles } from "../../desired/cluster/repository-files.ts";
 import { systemErrorCode, UserError } from "../../shared/errors.ts";
+import { isInside } from "../../shared/search-path.ts";
 
-export interface WorkspaceOptions {
-  /** The size limit for one file (default: 4 MiB). */
-  readonly maxBytes?: number;
-}
-
-const defaultMaxBytes = 4 * 1024 * 1024;
+/** The size limit for one file. */
+const maxBytes = 4 * 1024 * 1024;
 const maxListed = 100_000;
 const skippedFolders = new Set([".git", "node_modules"]);
 
 /** Reads the text files in a folder. Paths can't escape it, through either `..` or a link. */
-export async function openWorkspace(folder: string, options: WorkspaceOptions = {}): Promise<RepositoryFiles> {
+export async function openWorkspace(folder: string): Promise<RepositoryFiles> {
   const root = await realFolder(folder);
-  const maxBytes = options.maxBytes ?? defaultMaxBytes;
   return {
     revision: "working-tree",
-    read: (path, { signal } = {}) => readText(root, path, maxBytes, signal),
+    read: (path, { signal } = {}) => readText(root, path, signal),
     list: (directory, listing = {}) => listFiles(root, directory, listing),
   };
 }
@@ -33,12 +29,7 @@ async function realFolder(folder: string): Promise<string> {
   });
 }
 
-async function readText(
-  root: string,
-  path: string,
-  maxBytes: number,
-  signal: AbortSignal | undefined,
-): Promise<string | undefined> {
+async function readText(root: string, path: string, signal: AbortSignal | undefined): Promise<string | undefined> {
   signal?.throwIfAborted();
   const file = await realpath(resolveInside(root, path)).catch(ignoreMissing);
   if (file === undefined) return undefined;
@@ -98,10 +89,6 @@ function resolveInside(root: string, path: string): string {
   const file = resolve(root, path);
   if (isAbsolute(path) || !isInside(root, file)) throw refused(path, "it is outside the folder");
   return file;
-}
-
-function isInside(root: string, file: string): boolean {
-  return file === root || file.startsWith(root.endsWith(sep) ? root : root + sep);
 }
 
 function refused(path: string, reason: string): UserError {

@@ -1,4 +1,5 @@
 import { limitWrites } from "../../adapters/github/limit-writes.ts";
+import { fieldsOf } from "../../shared/untrusted-json.ts";
 import type { BotLog } from "../telemetry/create-log.ts";
 
 export interface ThrottleOptions {
@@ -30,7 +31,6 @@ export function createThrottle({ log, secondMs }: ThrottleOptions) {
 
 /** Returns a request's method and route template for the log. A full URL could contain untrusted text. */
 function routeOf(options: unknown): { readonly method?: string; readonly route?: string } {
-  if (typeof options !== "object" || options === null) return {};
-  const { method, url } = options as { readonly method?: unknown; readonly url?: unknown };
+  const { method, url } = fieldsOf(options);
   return typeof method === "string" && typeof url === "string" && url.includes("{") ? { method, route: url } : {};
 }

@@ -1,6 +1,7 @@
 /** Verifies and queues one delivery. GitHub gets its response before any handler runs. */
 import { createHmac, timingSafeEqual } from "node:crypto";
 import type { IncomingHttpHeaders, IncomingMessage } from "node:http";
+import { parseJson, textField } from "../../shared/untrusted-json.ts";
 import { type Delivery, type DeliveryFilter, laneOf } from "../deliveries/delivery.ts";
 import type { DeliveryJournal, DeliveryQueue } from "../deliveries/delivery-queue.ts";
 import type { DeliveryOutcome } from "../telemetry/create-metrics.ts";
@@ -45,10 +46,11 @@ function admit(
   body: Buffer,
   { queue, journal, isWanted, now }: WebhookOptions,
 ): ReceivedWebhook {
-  const payload = parseObject(body.toString());
-  if (payload === undefined) return { ...refuse("invalid", 400, "payload_invalid"), event };
+  const payload = parseJson(body.toString());
+  const isObject = typeof payload === "object" && payload !== null && !Array.isArray(payload);
+  if (!isObject) return { ...refuse("invalid", 400, "payload_invalid"), event };
 
-  const action = typeof payload["action"] === "string" ? payload["action"] : undefined;
+  const action = textField(payload, "action");
   if (!isWanted(event, action, payload)) return accept(event, "ignored");
   if (!journal.admit(id)) return accept(event, "duplicate");
 
@@ -85,15 +87,6 @@ function readHeaders(headers: IncomingHttpHeaders): DeliveryHeaders | ReceivedWe
   // The length matters, because `timingSafeEqual` throws for a digest of another length.
   if (!/^sha256=[\da-f]{64}$/.test(signature)) return refuse("unsigned", 401, "signature_missing");
   return { id, event, signature };
-}
-
-function parseObject(text: string): Readonly<Record<string, unknown>> | undefined {
-  try {
-    const value: unknown = JSON.parse(text);
-    return typeof value === "object" && value !== null && !Array.isArray(value) ? { ...value } : undefined;
-  } catch {
-    return undefined;
-  }
 }
 
 function accept(event: string, outcome: DeliveryOutcome): ReceivedWebhook {

@@ -15,9 +15,9 @@ export function readOptions(environment: NodeJS.ProcessEnv, readFile: (path: str
   const variables = Object.fromEntries(optionTable.map(({ name }) => [name, environment[name]?.trim() || undefined]));
   const result = schema.safeParse(variables);
   const key = readPrivateKey(variables["PRIVATE_KEY"], variables["PRIVATE_KEY_PATH"], readFile);
-  if (!result.success || key.kind === "problem") {
+  if (!result.success || typeof key !== "string") {
     const problems = (result.error?.issues ?? []).map((issue) => toProblem(String(issue.path[0]), issue.message));
-    if (key.kind === "problem") problems.push(toProblem(...key.problem));
+    if (typeof key !== "string") problems.push(key);
     return { kind: "problems", problems };
   }
 
@@ -26,7 +26,7 @@ export function readOptions(environment: NodeJS.ProcessEnv, readFile: (path: str
     kind: "options",
     options: {
       appId: data.APP_ID,
-      privateKey: key.pem,
+      privateKey: key,
       webhookSecrets: [data.WEBHOOK_SECRET, data.WEBHOOK_SECRET_PREVIOUS].filter((secret) => secret !== undefined),
       webhookPath: data.WEBHOOK_PATH,
       host: data.HOST,
@@ -81,33 +81,28 @@ function toProblem(name: string, problem: string): OptionProblem {
   return { name, problem, hint };
 }
 
-export type ReadKey =
-  | { readonly kind: "key"; readonly pem: string }
-  | { readonly kind: "problem"; readonly problem: readonly [name: OptionName, problem: string] };
-
+/** Returns the key as PKCS#8 PEM, or the problem with its variable. */
 function readPrivateKey(
   text: string | undefined,
   path: string | undefined,
   readFile: (path: string) => string,
-): ReadKey {
+): string | OptionProblem {
   if (text !== undefined) return parseKey(text, "PRIVATE_KEY");
-  if (path === undefined) return { kind: "problem", problem: ["PRIVATE_KEY", "is missing"] };
+  if (path === undefined) return toProblem("PRIVATE_KEY", "is missing");
 
   try {
     return parseKey(readFile(path), "PRIVATE_KEY_PATH");
   } catch {
-    return { kind: "problem", problem: ["PRIVATE_KEY_PATH", "points to a file that cannot be read"] };
+    return toProblem("PRIVATE_KEY_PATH", "points to a file that cannot be read");
   }
 }
 
-function parseKey(text: string, name: OptionName): ReadKey {
+function parseKey(text: string, name: OptionName): string | OptionProblem {
   const parsed = parsePrivateKey(text);
-  if (parsed.kind === "key") {
-    return { kind: "key", pem: parsed.key.export({ type: "pkcs8", format: "pem" }).toString() };
-  }
+  if (parsed.kind === "key") return parsed.key.export({ type: "pkcs8", format: "pem" }).toString();
 
   const problem = parsed.kind === "not-rsa" ? "is not an RSA key" : "is not a private key in PEM format";
-  return { kind: "problem", problem: [name, problem] };
+  return toProblem(name, problem);
 }
 
 const minBytes = 32;
@@ -125,12 +120,6 @@ function findSecretProblem(secret: string): string | undefined {
   if (bytes < minBytes) return `is shorter than ${minBytes} bytes`;
   if (new Set(secret).size < minDistinctCharacters) return "is too easy to guess";
   return undefined;
-}
-
-/** URLs of github.com, a GitHub Enterprise Server, or GitHub Enterprise Cloud on ghe.com. */
-interface ServerAddresses {
-  readonly apiUrl: string;
-  readonly serverUrl: string;
 }
 
 /**
@@ -153,7 +142,7 @@ function isSecureApiUrl(url: string): boolean {
  *
  * @param apiUrl wins over `host`
  */
-function findAddresses(apiUrl: string | undefined, host: string | undefined): ServerAddresses {
+function findAddresses(apiUrl: string | undefined, host: string | undefined): Pick<BotOptions, "apiUrl" | "serverUrl"> {
   if (apiUrl !== undefined) return { apiUrl: withoutSlash(apiUrl), serverUrl: webAddress(new URL(apiUrl)) };
   if (host === undefined || host === "github.com") {
     return { apiUrl: "https://api.github.com", serverUrl: "https://github.com" };

@@ -9,6 +9,7 @@ import {
 } from "../../chatops/authorize-command.ts";
 import type { BotSettings, Cluster, Settings } from "../../desired/cluster/cluster.ts";
 import { isAboutFiles, UserError } from "../../shared/errors.ts";
+import { once } from "../../shared/memoize.ts";
 import type { BotRepository, SettingsCache } from "../github/repository.ts";
 import type { Announcement } from "./read-payload.ts";
 
@@ -67,9 +68,5 @@ function keepSettingsError(error: unknown): UserError {
 /** Caches by the first argument alone, so all calls must pass the same remaining arguments. */
 function memoizeByName<Rest extends unknown[], T>(read: (name: string, ...rest: Rest) => Promise<T>): typeof read {
   const results = new Map<string, Promise<T>>();
-  return (name, ...rest) => {
-    const result = results.get(name) ?? read(name, ...rest);
-    results.set(name, result);
-    return result;
-  };
+  return (name, ...rest) => once(results, name, () => read(name, ...rest));
 }

@@ -61,8 +61,9 @@ describe("openWorkspace()", () => {
   });
 
   test("refuses a file larger than the limit", async () => {
-    const files = await openWorkspace(root, { maxBytes: 4 });
-    await expect(files.read("talos/base.yaml")).rejects.toMatchObject({ code: "input_invalid" });
+    await writeFile(join(folder, "large.yaml"), "a".repeat(4 * 1024 * 1024 + 1));
+    const files = await openWorkspace(folder);
+    await expect(files.read("large.yaml")).rejects.toMatchObject({ code: "input_invalid" });
   });
 
   test("lists files in order, without links to the outside", async () => {

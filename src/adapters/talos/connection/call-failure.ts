@@ -32,9 +32,7 @@ export interface CallFailure {
   readonly lead?: string;
 }
 
-type FailureFlags = Partial<
-  Pick<CallFailure, "isConnectionLost" | "canFailOver" | "isMissing" | "unanswered" | "messageIncludesAction" | "lead">
->;
+type FailureFlags = Partial<Omit<CallFailure, "problem" | "about">>;
 
 /** Creates a failure of the endpoint. By default, the next endpoint is tried. */
 export const aboutEndpoint = (problem: NodeProblem, flags: FailureFlags = {}): CallFailure => ({

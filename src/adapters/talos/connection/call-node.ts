@@ -49,6 +49,11 @@ export class NodeCallError extends Error {
   }
 }
 
+/** A `catch` handler that ignores a failed call and rethrows any other error. */
+export function ignoreFailedCall(error: unknown): undefined {
+  if (!(error instanceof NodeCallError)) throw error;
+}
+
 /** Calls a node, with failover between endpoints. @throws NodeCallError, or the signal's reason after an abort */
 export type CallNode = <Value>(
   node: Node,

@@ -36,38 +36,22 @@ export function classifyStatus(error: ConnectError, attempt: Attempt): CallFailu
 }
 
 function classifyNodeError({ code }: ConnectError, { node, action }: Attempt): CallFailure {
-  const messagePrefix = `Cannot ${action}: ${node.name}`;
+  const failure = (kind: NodeProblem["kind"], reason: string, hint: string, { isMissing = false } = {}) => {
+    const message = `Cannot ${action}: ${node.name} ${reason}`;
+    return aboutNode({ kind, message, hint }, { isMissing, messageIncludesAction: true });
+  };
+
   switch (code) {
     case Code.Unimplemented:
-      return aboutNode(
-        {
-          kind: "unsupported",
-          message: `${messagePrefix} doesn't support this call`,
-          hint: "Check its Talos version.",
-        },
-        { isMissing: true, messageIncludesAction: true },
-      );
+      return failure("unsupported", "doesn't support this call", "Check its Talos version.", { isMissing: true });
     case Code.NotFound:
-      return aboutNode(
-        { kind: "maintenance", message: `${messagePrefix} has none`, hint: "Check whether it is in maintenance mode." },
-        { isMissing: true, messageIncludesAction: true },
-      );
+      return failure("maintenance", "has none", "Check whether it is in maintenance mode.", { isMissing: true });
     case Code.FailedPrecondition:
     case Code.ResourceExhausted:
     case Code.Aborted:
-      return aboutNode(
-        {
-          kind: "refused",
-          message: `${messagePrefix} isn't ready (${Code[code]})`,
-          hint: "Try again in a moment.",
-        },
-        { messageIncludesAction: true },
-      );
+      return failure("refused", `isn't ready (${Code[code]})`, "Try again in a moment.");
     default:
-      return aboutNode(
-        { kind: "refused", message: `${messagePrefix} returned an error (${Code[code]})`, hint: readNodeLog },
-        { messageIncludesAction: true },
-      );
+      return failure("refused", `returned an error (${Code[code]})`, readNodeLog);
   }
 }
 

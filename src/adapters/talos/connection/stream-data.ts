@@ -1,4 +1,5 @@
 import { type ClientHttp2Stream, constants, type IncomingHttpHeaders } from "node:http2";
+import { unescape as percentDecode } from "node:querystring";
 import { type CallOptions, Code, ConnectError } from "@connectrpc/connect";
 import { createDataReader, frameHeaderBytes } from "./create-data-reader.ts";
 import type { SessionManager } from "./session-manager.ts";
@@ -85,16 +86,7 @@ function watchStatus(stream: ClientHttp2Stream): () => void {
 function statusError(status: string, message: string): ConnectError {
   const code = Number(status) in Code ? Number(status) : Code.Unknown;
   // The metadata tells `classifyFailure` that the server sent this status.
-  return new ConnectError(decode(message), code, { "grpc-status": status });
-}
-
-/** Decodes a status message, which gRPC percent-encodes. */
-function decode(message: string): string {
-  try {
-    return decodeURIComponent(message);
-  } catch {
-    return message;
-  }
+  return new ConnectError(percentDecode(message), code, { "grpc-status": status });
 }
 
 function asConnectError(error: unknown): unknown {

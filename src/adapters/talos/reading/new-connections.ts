@@ -3,7 +3,7 @@
  * See Talos v1.13.9, internal/app/machined/pkg/controllers/network/nftables_chain_config.go.
  */
 import type { Node } from "../../../desired/cluster/cluster.ts";
-import { type CallNode, NodeCallError } from "../connection/call-node.ts";
+import { type CallNode, ignoreFailedCall } from "../connection/call-node.ts";
 import type { Endpoint } from "../talosconfig/parse-endpoint.ts";
 import { hostnameCall } from "./node-calls.ts";
 
@@ -44,10 +44,6 @@ function askEndpoint(node: Node, endpoint: Endpoint, dialler: Dialler, signal: A
 
 /** Reads the node's hostname over new connections. Returns undefined if the call fails. */
 async function askHostname(node: Node, endpoints: readonly Endpoint[], { withNew }: Dialler, signal: AbortSignal) {
-  try {
-    return await withNew(endpoints, (call) => call(node, { ...hostnameCall, neededRole: "os:reader" }, { signal }));
-  } catch (error) {
-    if (error instanceof NodeCallError) return undefined;
-    throw error;
-  }
+  const ask = (call: CallNode) => call(node, { ...hostnameCall, neededRole: "os:reader" }, { signal });
+  return withNew(endpoints, ask).catch(ignoreFailedCall);
 }

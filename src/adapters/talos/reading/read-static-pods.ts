@@ -2,7 +2,7 @@ import { createClient } from "@connectrpc/connect";
 import * as z from "zod/mini";
 import type { StaticPodFacts } from "../../../health/observation.ts";
 import type { StaticPod } from "../../../talos/images/kubernetes-images.ts";
-import { NodeCallError } from "../connection/call-node.ts";
+import { ignoreFailedCall } from "../connection/call-node.ts";
 import { ContainerDriver } from "../proto/common/common_pb.ts";
 import { MachineService } from "../proto/machine/machine_pb.ts";
 import { type ApiCall, type CallTalosApi, ifPresent, listResources, parseSpec } from "./query-node.ts";
@@ -18,7 +18,7 @@ export async function readStaticPods(callApi: CallTalosApi): Promise<readonly St
   // Talos has the status of either all static pods or none, because it queries the kubelet in one request.
   // See Talos v1.13.9, internal/app/machined/pkg/controllers/k8s/kubelet_static_pod.go.
   const lacksKubeletStatus = statuses.length === 0;
-  const containers = lacksKubeletStatus ? await readRunningContainers(callApi) : undefined;
+  const containers = lacksKubeletStatus ? await callApi(containersCall).catch(ignoreFailedCall) : undefined;
 
   const isEnabled = async (name: StaticPod, type: string) => {
     // The API server's config has no `enabled`. See Talos v1.13.9, pkg/machinery/resources/k8s/apiserver_config.go.
@@ -49,16 +49,7 @@ function stateWithoutKubelet(
   return containers?.includes(name) === false ? "not ready" : "unknown";
 }
 
-/** Lists the names of the static pods' running containers. Returns undefined if the call fails. */
-async function readRunningContainers(callApi: CallTalosApi): Promise<readonly string[] | undefined> {
-  try {
-    return await callApi(containersCall);
-  } catch (error) {
-    if (error instanceof NodeCallError) return undefined;
-    throw error;
-  }
-}
-
+/** Lists the names of the static pods' running containers. */
 const containersCall: ApiCall<readonly string[]> = {
   action: "list the containers",
   once: true,
