@@ -79,14 +79,14 @@ function describeNode(
 
   const conditions = nodeConditions(observed, kubernetes, [...findings, ...errorIfBreaksBoot(mismatch)]);
   const faults = faultsIn(conditions);
-  const { primary, all } = nodeState(observed, faults, { kubernetesNode, target });
+  const states = nodeState(observed, faults, { kubernetesNode, target });
   // If the node's schematic counts as the desired one, report the same ID twice, so that no drift is shown.
   const runsDesiredSchematic = target?.schematicId && facts && runsSchematic(facts, target);
 
   return {
     name: node.name,
-    state: primary,
-    states: all,
+    state: states[0],
+    states,
     healthy: faults.length === 0,
     conditions: conditions.map(({ type, isUnknown, text }) => ({
       type,

@@ -3,8 +3,7 @@ import type { OperationSettings } from "../desired/cluster/cluster.ts";
 import type { DrainPolicy } from "./intent.ts";
 import { matchesLabels } from "./kubernetes-objects.ts";
 import type { DisruptionBudget, KubernetesPod } from "./observation.ts";
-
-type PodName = Pick<KubernetesPod, "namespace" | "name">;
+import type { PodName } from "./probes.ts";
 
 export interface DrainExceptions {
   /** The runner's pod is never evicted. */

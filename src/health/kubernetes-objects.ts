@@ -1,3 +1,4 @@
+import { once } from "../shared/memoize.ts";
 import { type Component, staticPods, versionOf } from "../talos/images/kubernetes-images.ts";
 import type {
   KubernetesFacts,
@@ -31,15 +32,13 @@ type NodeIndex = Readonly<Record<"byName" | "byAddress", ReadonlyMap<string, Kub
 const indexes = new WeakMap<readonly KubernetesNode[], NodeIndex>();
 
 function indexOf(nodes: readonly KubernetesNode[]): NodeIndex {
-  const index = indexes.get(nodes) ?? {
+  return once(indexes, nodes, () => ({
     byName: new Map(nodes.map((node) => [node.name, node])),
     // If two Nodes have the same address, the first one counts.
     byAddress: new Map(
       nodes.toReversed().flatMap((node) => node.addresses.map((address) => [normalizeAddress(address), node])),
     ),
-  };
-  indexes.set(nodes, index);
-  return index;
+  }));
 }
 
 const podIndexes = new WeakMap<readonly KubernetesPod[], ReadonlyMap<string, readonly KubernetesPod[]>>();
@@ -52,8 +51,7 @@ export function podsOn(nodeName: string, kubernetes: KubernetesReading): readonl
   if (kubernetes.kind === "problem") return [];
 
   const { pods } = kubernetes.facts;
-  const index = podIndexes.get(pods) ?? Map.groupBy(pods, ({ node = noNode }) => node);
-  podIndexes.set(pods, index);
+  const index = once(podIndexes, pods, () => Map.groupBy(pods, ({ node = noNode }) => node));
   return index.get(nodeName) ?? [];
 }
 

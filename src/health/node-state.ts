@@ -25,13 +25,6 @@ export type LiveState =
   | "unverified"
   | "version-skew";
 
-interface ObservedState {
-  /** The most important state. */
-  readonly primary: LiveState;
-  /** All states that apply, starting with the primary one. */
-  readonly all: readonly LiveState[];
-}
-
 /** The tolerance in seconds. The boot time shifts when the clock is set during a boot (proc_stat(5), btime). */
 const bootTimeTolerance = 2;
 
@@ -68,7 +61,7 @@ export function nodeState(
   { reading }: ObservedNode,
   faults: readonly Condition[],
   { kubernetesNode, target }: { readonly kubernetesNode?: KubernetesNode; readonly target?: NodeTarget },
-): ObservedState {
+): readonly [LiveState, ...LiveState[]] {
   const notRunningState = notRunningStateOf(reading);
   const states = faults.map(({ type }) => {
     if (type !== "Schedulable") return notRunningState ?? statesByType[type];
@@ -82,7 +75,7 @@ export function nodeState(
   if (versionState !== undefined) states.push(versionState);
 
   const [primary = "ready", ...others] = new Set(states);
-  return { primary, all: [primary, ...others] };
+  return [primary, ...others];
 }
 
 /** Returns the single state that replaces the many faults of a node that isn't running. Undefined if it is running. */

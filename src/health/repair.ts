@@ -5,14 +5,13 @@
 import type { Node } from "../desired/cluster/cluster.ts";
 import { presentIn } from "./absent-workers.ts";
 import { isApiDown } from "./api-outage.ts";
-import { etcdSources } from "./etcd-members.ts";
+import { etcdService, etcdSources } from "./etcd-members.ts";
 import { asWarning, errorsOf, type GateCode, type GateFinding } from "./gate.ts";
 import { gateEtcdLoss } from "./gates/gate-etcd-loss.ts";
 import { gateNodeHealth } from "./gates/gate-node-health.ts";
 import type { OperationIntent } from "./intent.ts";
 import { findKubernetesNode } from "./kubernetes-objects.ts";
 import type { ClusterObservation } from "./observation.ts";
-import { factsIn } from "./observe-cluster.ts";
 import { requireConsent } from "./require-consent.ts";
 
 /** Lists the unhealthy nodes that are booting or running. An unreachable node can't be repaired. */
@@ -111,8 +110,7 @@ export function isSoleMemberDown(observation: ClusterObservation): boolean {
   const [only, ...others] = observation.nodes.filter(({ node }) => node.role === "controlplane");
   if (only === undefined || others.length > 0 || etcdSources([only]).length > 0) return false;
 
-  const etcd = factsIn(observation, only.node.name)?.services.find(({ id }) => id === "etcd");
-  return etcd?.healthy === false && observation.kubernetes.kind === "problem";
+  return etcdService(only)?.healthy === false && observation.kubernetes.kind === "problem";
 }
 
 /**

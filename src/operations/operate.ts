@@ -4,9 +4,8 @@
  * 2. `operate` acquires the lock and plans again. It executes the new plan only if the digest still matches.
  */
 
-import { createHash } from "node:crypto";
 import type { Command } from "../chatops/command.ts";
-import { planIdOf } from "../diff/digest-plan.ts";
+import { planIdOf, sha256 } from "../diff/digest-plan.ts";
 import { withoutUselessOffers } from "../health/require-consent.ts";
 import { acquireLock, awaitLock } from "./engine/acquire-lock.ts";
 import { executePlan, refuse } from "./engine/execute-plan.ts";
@@ -161,6 +160,6 @@ async function reportEarlierAbort({ onEarlierAbort, write }: OperatePorts, { sig
 /** Builds an id that sorts by time and differs between processes: `20261123-084026-upgrade-1f3c`. */
 function operationId(commandName: string, startedAt: number, identity: string): string {
   const time = compactTime(startedAt).replace("T", "-").slice(0, -1);
-  const hash = createHash("sha256").update(`${identity} ${startedAt} ${commandName}`).digest("hex");
+  const hash = sha256(`${identity} ${startedAt} ${commandName}`);
   return `${time}-${commandName.replaceAll(" ", "-")}-${hash.slice(0, 4)}`;
 }

@@ -3,6 +3,7 @@
 import pMap from "p-map";
 import { parseLiveConfig } from "../../diff/compare-node.ts";
 import { UserError } from "../../shared/errors.ts";
+import { singleLine } from "../../shared/plain-text.ts";
 import type { EffectName } from "../../talos/changes/effect-table.ts";
 import type { MachineConfig } from "../../talos/tree/machine-config.ts";
 import type { GateFinding } from "../gate.ts";
@@ -78,6 +79,6 @@ async function quote(
   redactor.learn(config);
   return mismatches.map(({ text, detail }) => {
     const safe = redactor.log(detail, { live: config, desired: undefined });
-    return `${text}: ${safe.replace(/\s+/g, " ").trim().slice(0, maxDetailLength)}`;
+    return `${text}: ${singleLine(safe).slice(0, maxDetailLength)}`;
   });
 }

@@ -1,6 +1,7 @@
 /** Checks static pods. The control plane's mirror pods are compared with their manifests in node-conditions.ts. */
 
 import * as z from "zod/mini";
+import { field, parseJson } from "../../shared/untrusted-json.ts";
 import { staticPods } from "../../talos/images/kubernetes-images.ts";
 import type { TalosResource } from "../probes.ts";
 import { type Mismatch, type MismatchSource, openMismatch, readResources } from "./mismatch.ts";
@@ -118,11 +119,8 @@ function byName(objects: readonly unknown[]): ReadonlyMap<string, Status> {
 }
 
 function parseItems(list: string): readonly unknown[] {
-  try {
-    return z.object({ items: z.array(z.unknown()) }).parse(JSON.parse(list)).items;
-  } catch {
-    return [];
-  }
+  const items = field(parseJson(list), "items");
+  return Array.isArray(items) ? items : [];
 }
 
 /** Returns the pod's problem. A healthy pod gets a `past` mismatch, which counts only if its restart count changes. */

@@ -4,7 +4,7 @@ import { covers, matchesAny, podTitle, whyRemaining } from "../drained-pods.ts";
 import type { GateFinding } from "../gate.ts";
 import { hasGuardedData } from "../has-guarded-data.ts";
 import type { DrainPolicy } from "../intent.ts";
-import { findKubernetesNode } from "../kubernetes-objects.ts";
+import { findKubernetesNode, podsOn } from "../kubernetes-objects.ts";
 import type {
   ClusterObservation,
   DisruptionBudget,
@@ -37,7 +37,7 @@ export function gateBudgets(
 
   const { facts: cluster } = kubernetes;
   const { budgets } = cluster;
-  const pods = cluster.pods.filter((pod) => pod.node === name);
+  const pods = podsOn(name, kubernetes);
   const drain = { node: observed.node.name, cluster, pods, budgets, exclude };
 
   const evicted = pods.filter((pod) => isSubjectToBudgets(pod, exclude) && !matchesAny(deletable, pod));

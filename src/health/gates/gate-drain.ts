@@ -4,7 +4,7 @@ import { hasFeature } from "../../talos/releases.ts";
 import { listPods, matchesAny, whyRemaining } from "../drained-pods.ts";
 import type { GateFinding } from "../gate.ts";
 import type { DrainPolicy, NodeIntent } from "../intent.ts";
-import { findKubernetesNode } from "../kubernetes-objects.ts";
+import { findKubernetesNode, podsOn } from "../kubernetes-objects.ts";
 import type { ClusterObservation, KubernetesPod, ObservedNode } from "../observation.ts";
 import { gateBudgets } from "./gate-budgets.ts";
 
@@ -18,10 +18,10 @@ export function gateDrain(
   const { skip, exclude = [] } = policy;
   const { kubernetes } = observation;
   const kubernetesName = findKubernetesNode(observed, kubernetes)?.name;
-  if (kubernetes.kind === "problem" || kubernetesName === undefined) return [];
+  if (kubernetesName === undefined) return [];
 
   const node = observed.node.name;
-  const pods = kubernetes.facts.pods.filter((pod) => pod.node === kubernetesName && !pod.deleting);
+  const pods = podsOn(kubernetesName, kubernetes).filter((pod) => !pod.deleting);
   const evictable = pods.filter((pod) => whyRemaining(pod) === undefined);
   const skippedPods = evictable.filter((pod) => skip || matchesAny(exclude, pod));
   const evictedByUs = evictable.filter((pod) => !skippedPods.includes(pod));

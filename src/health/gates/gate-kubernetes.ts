@@ -16,8 +16,7 @@ export function gateKubernetesApi(
 
   const { message: cause, hint } = kubernetes.problem;
   const message = "Kubernetes cannot be read";
-  const finding: GateFinding = { code: "kubernetes_unreadable", severity, message, evidence: [cause] };
-  return hint ? [{ ...finding, hint }] : [finding];
+  return [{ code: "kubernetes_unreadable", severity, message, evidence: [cause], hint }];
 }
 
 /** Notes that the Kubernetes API will be unavailable if the change restarts the only API server. */

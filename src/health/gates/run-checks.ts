@@ -4,6 +4,7 @@ import type { CheckSelector, HealthCheck, JobSetting } from "../../desired/clust
 import { durationSeconds } from "../../desired/cluster/operation-settings.ts";
 import { UserError } from "../../shared/errors.ts";
 import { shortLines } from "../../shared/plain-text.ts";
+import { field } from "../../shared/untrusted-json.ts";
 import type { GateCode, GateFinding } from "../gate.ts";
 import { matchesLabels } from "../kubernetes-objects.ts";
 import type { Abortable, KubernetesProbe } from "../probes.ts";
@@ -129,11 +130,6 @@ function nameOf(object: unknown): string {
   return namespace === undefined ? name : `${namespace}/${name}`;
 }
 
-function field(value: unknown, key: string): unknown {
-  if (typeof value !== "object" || value === null) return undefined;
-  return Object.entries(value).find(([name]) => name === key)?.[1];
-}
-
 function stringFieldsOf(value: unknown): Readonly<Record<string, string>> {
   if (typeof value !== "object" || value === null) return {};
   return Object.fromEntries(Object.entries(value).filter((entry) => typeof entry[1] === "string"));
@@ -162,8 +158,7 @@ function noMatchError(check: HealthCheck): GateFinding {
 }
 
 function errorFinding(code: GateCode, message: string, evidence: readonly string[], hint?: string): GateFinding {
-  const finding: GateFinding = { code, severity: "error", message, evidence: shortLines(evidence, maxEvidence) };
-  return hint === undefined ? finding : { ...finding, hint };
+  return { code, severity: "error", message, evidence: shortLines(evidence, maxEvidence), hint };
 }
 
 /** Names a check without its article: `check "Ceph is healthy"`, `CephCluster check`. */

@@ -1,6 +1,7 @@
 import type { Node, RebootMode } from "../../desired/cluster/cluster.ts";
 import { sha256 } from "../../diff/digest-plan.ts";
 import { UserError } from "../../shared/errors.ts";
+import { plural } from "../../shared/plain-text.ts";
 import { hasFeature } from "../../talos/releases.ts";
 import { factsOf, type NodeContext, type NodeTask } from "../execution/node-task.ts";
 import { retryNode } from "../execution/poll.ts";
@@ -86,7 +87,7 @@ function summarize(
   if (unsaved) return "saves the active config, replacing a different one on disk";
   if (unchanged) return "already has the desired config";
 
-  const what = changes.length === 1 ? "1 change" : `${changes.length} changes`;
+  const what = plural(changes.length, "change");
   if (reboots) return `${what}, ${skipsDrain ? "no drain" : "drains"}, ${describeReboot(rebootMode)}`;
   if (mode === "staged") return `${what}, active after the next reboot`;
   if (mode === "try")

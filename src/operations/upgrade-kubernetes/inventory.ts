@@ -7,6 +7,7 @@
 
 import type { ClusterObservation } from "../../health/observation.ts";
 import type { ManifestObject, ObjectName } from "../../health/probes.ts";
+import { fieldsOf } from "../../shared/untrusted-json.ts";
 import { hasFeature } from "../../talos/releases.ts";
 
 export const inventoryName = {
@@ -35,8 +36,7 @@ export function withOwner(object: ManifestObject): ManifestObject {
 
 /** Lists the keys in the inventory's ConfigMap, or nothing if the ConfigMap is missing. */
 export function readInventory(object: ManifestObject | undefined): readonly string[] {
-  const data = object?.["data"];
-  return typeof data === "object" && data !== null ? Object.keys(data) : [];
+  return Object.keys(fieldsOf(object?.["data"]));
 }
 
 /** Returns the group, version, kind, name and namespace that identify an object. */

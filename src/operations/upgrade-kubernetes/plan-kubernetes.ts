@@ -111,7 +111,7 @@ export function hasMinorOf(image: string | undefined, version: string): boolean 
 }
 
 /** Parses the node's live config. @throws UserError `config_invalid` */
-export function parseConfigOf({ node, config }: LiveKubernetesNode): MachineConfig {
+export function parseConfigOf({ node, config }: Pick<LiveKubernetesNode, "node" | "config">): MachineConfig {
   return parseMachineConfig(Buffer.from(config).toString(), { file: `the config of ${node.name}` });
 }
 

@@ -8,7 +8,6 @@ import type { Symptom } from "../../health/node-symptoms.ts";
 import { observeInKubernetes } from "../../health/observe-cluster.ts";
 import { ignoreCodes, type UserError } from "../../shared/errors.ts";
 import { type Component, imagePlace, versionOf } from "../../talos/images/kubernetes-images.ts";
-import { parseMachineConfig } from "../../talos/tree/machine-config.ts";
 import type { Execution } from "../execution/execution.ts";
 import type { NodeContext, NodeTask, WaitContext } from "../execution/node-task.ts";
 import { retryNode, waitInStages } from "../execution/poll.ts";
@@ -19,7 +18,7 @@ import { patchImage } from "../steps/patch-image.ts";
 import { changedSincePlan, readOwnConfig } from "../steps/read-own-config.ts";
 import { readSymptoms } from "../steps/read-symptoms.ts";
 import { watchForFinal } from "../steps/watch-for-final.ts";
-import type { ComponentTarget, KubernetesNodePlan } from "./plan-kubernetes.ts";
+import { type ComponentTarget, type KubernetesNodePlan, parseConfigOf } from "./plan-kubernetes.ts";
 
 export interface ComponentUpdate {
   readonly execution: Execution;
@@ -132,8 +131,7 @@ async function configuredImage(plan: KubernetesNodePlan, target: ComponentTarget
     return images[component];
   }
 
-  const file = `the config of ${node.name}`;
-  return imagePlace(parseMachineConfig(Buffer.from(config).toString(), { file }), component).node?.text;
+  return imagePlace(parseConfigOf({ node, config }), component).node?.text;
 }
 
 async function notRunningError(

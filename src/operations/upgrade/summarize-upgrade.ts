@@ -7,20 +7,20 @@ import { describeReboot } from "../steps/reboot-node.ts";
 
 /** Describes a node's upgrade in one line of the plan. */
 export function summarizeUpgrade(
-  facts: NodeFacts | undefined,
+  facts: NodeFacts,
   target: UpgradeTarget,
   { staysUp, mode }: { readonly staysUp: boolean; readonly mode: RebootMode },
 ): string {
   const schematic = target.schematicId === undefined ? "" : ` with schematic ${target.schematicId.slice(0, 8)}`;
-  const keepsVersion = facts?.version === target.version;
-  const step = keepsVersion ? `${target.version}${schematic}` : `${facts?.version ?? "?"} → ${target.version}`;
-  const staysWithFactory = target.schematicId !== undefined && facts?.schematicId !== undefined;
+  const keepsVersion = facts.version === target.version;
+  const step = keepsVersion ? `${target.version}${schematic}` : `${facts.version} → ${target.version}`;
+  const staysWithFactory = target.schematicId !== undefined && facts.schematicId !== undefined;
   const change = staysWithFactory ? step : `${step} (${target.image})`;
   const howItBoots = staysUp ? "boots into it at the next reboot" : describeReboot(mode);
-  if (facts !== undefined && isStaged(facts, target)) return `${change} is already installed, ${howItBoots}`;
+  if (isStaged(facts, target)) return `${change} is already installed, ${howItBoots}`;
 
-  const isRunning = facts !== undefined && runsTarget(facts, target);
-  const pending = facts && pendingInstall(facts);
+  const isRunning = runsTarget(facts, target);
+  const pending = pendingInstall(facts);
   if (pending === undefined) {
     if (isRunning) return `already runs ${target.version}`;
     return staysUp ? `installs ${change}, ${howItBoots}` : `${change}, ${howItBoots}`;

@@ -36,8 +36,7 @@ export interface UpgradeOptions {
   /** Install now, boot into it at the next reboot. */
   readonly stage: boolean;
   readonly mode: RebootMode;
-  /** Undefined if the node couldn't be read for the plan. */
-  readonly facts: NodeFacts | undefined;
+  readonly facts: NodeFacts;
   /** Runs on the drained node. */
   readonly beforeReboot?: (context: NodeContext) => Promise<void>;
 }
@@ -55,14 +54,14 @@ export function upgradeNode(node: Node, target: UpgradeTarget, options: UpgradeO
   const { stage, mode, facts } = options;
   // Before Talos 1.13, even a staged upgrade reboots.
   // See Talos v1.11.5, internal/app/machined/pkg/runtime/v1alpha1/v1alpha1_sequencer.go.
-  const staysUp = stage && facts !== undefined && hasInstallApi(facts);
+  const staysUp = stage && hasInstallApi(facts);
   const isDone = (current: NodeFacts) => {
     if (pendingInstall(current) === undefined) return runsTarget(current, target);
     return staysUp && isStaged(current, target);
   };
-  const unchanged = facts !== undefined && isDone(facts);
+  const unchanged = isDone(facts);
   const disrupts = !staysUp && !unchanged;
-  const hasImage = facts !== undefined && (runsTarget(facts, target) || isStaged(facts, target));
+  const hasImage = runsTarget(facts, target) || isStaged(facts, target);
 
   return {
     intent: { node, disrupts, drains: disrupts, leavesEtcd: false, target },
@@ -88,7 +87,7 @@ export function upgradeNode(node: Node, target: UpgradeTarget, options: UpgradeO
 }
 
 /** Plans a task that keeps the node's running Talos. Nothing is installed, so the intent has no image to check. */
-export function keepRunning(node: Node, options: UpgradeOptions & { readonly facts: NodeFacts }): NodeTask {
+export function keepRunning(node: Node, options: UpgradeOptions): NodeTask {
   const { version, schematicId } = options.facts;
   const task = upgradeNode(node, { version, schematicId, image: "" }, options);
   return { ...task, intent: { ...task.intent, target: { version, schematicId } } };

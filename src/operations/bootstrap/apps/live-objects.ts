@@ -111,6 +111,3 @@ export async function applyObject(object: ManifestObject, context: StageContext)
 /** Calls Kubernetes with retries, and checks the lock before each attempt. */
 export const underLock = <Result>(send: () => Promise<Result>, context: StageContext) =>
   retryKubernetes(() => context.journal.hold(context).then(send), context);
-
-/** Formats the length of a list with a noun: `1 release`, `2 releases`. */
-export const countOf = ({ length }: readonly unknown[], noun: string) => `${length} ${noun}${length === 1 ? "" : "s"}`;

@@ -1,9 +1,10 @@
 /** The stage `apps`: installs the missing releases with `helmfile sync`, one at a time. It upgrades nothing. */
 import type { Cluster } from "../../../desired/cluster/cluster.ts";
 import { UserError } from "../../../shared/errors.ts";
+import { plural } from "../../../shared/plain-text.ts";
 import { retryOutage } from "../../execution/poll.ts";
 import type { Stage, StageContext, StageSource } from "../stage.ts";
-import { countOf, listLive, type ObjectReader, underLock } from "./live-objects.ts";
+import { listLive, type ObjectReader, underLock } from "./live-objects.ts";
 import { type HelmfilePlan, planHelmfiles, timeoutOf } from "./plan-helmfiles.ts";
 import { type Release, releaseId } from "./read-releases.ts";
 import { readNotes, writeNotes } from "./stage-notes.ts";
@@ -12,7 +13,7 @@ import { readNotes, writeNotes } from "./stage-notes.ts";
 export async function planApps(source: StageSource): Promise<Stage> {
   const plan = await planHelmfiles("apps", source);
   const { directory, helmfiles, releases, digestText, findings } = plan;
-  const releaseCount = countOf(releases, "release");
+  const releaseCount = plural(releases.length, "release");
   const ids = releases.map(({ id }) => id);
 
   return {

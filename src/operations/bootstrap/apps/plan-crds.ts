@@ -2,9 +2,10 @@
 import { parse } from "yaml";
 import type { ManifestObject } from "../../../health/probes.ts";
 import { UserError } from "../../../shared/errors.ts";
+import { plural } from "../../../shared/plain-text.ts";
 import { retryOutage, waitWhile } from "../../execution/poll.ts";
 import type { Stage, StageSource } from "../stage.ts";
-import { applyObjects, conditionOf, countOf, listLive, type ObjectReader } from "./live-objects.ts";
+import { applyObjects, conditionOf, listLive, type ObjectReader } from "./live-objects.ts";
 import { planHelmfiles, timeoutOf } from "./plan-helmfiles.ts";
 import { readNotes, writeNotes } from "./stage-notes.ts";
 import { objectSchema } from "./to-object.ts";
@@ -15,7 +16,7 @@ const kind = "CustomResourceDefinition";
 export async function planCrds(source: StageSource): Promise<Stage> {
   const { directory, helmfiles, releases, digestText, findings, callFor } = await planHelmfiles("crds", source);
   return {
-    summary: `apply the CRDs of ${countOf(releases, "chart")} from ${helmfiles.join(", ")}`,
+    summary: `apply the CRDs of ${plural(releases.length, "chart")} from ${helmfiles.join(", ")}`,
     digestText,
     findings,
     timeoutSeconds: timeoutOf(source.cluster) ?? 600,
@@ -27,7 +28,7 @@ export async function planCrds(source: StageSource): Promise<Stage> {
 
       const names = crds.split("\n");
       if (await findProblem(names, view)) return undefined;
-      return `${countOf(names, "CRD")} already applied`;
+      return `${plural(names.length, "CRD")} already applied`;
     },
     async run(context) {
       const helmfile = await context.ports.openHelmfile();
@@ -42,7 +43,7 @@ export async function planCrds(source: StageSource): Promise<Stage> {
       // The stage's own timeout ends this wait. The notes come last, so that an interrupted stage runs again.
       await waitWhile(() => findProblem(names, context), context, Infinity, context.detail);
       await writeNotes({ crdsDigest: digestText, crds: names.join("\n") }, context);
-      return `${applied} of ${countOf(crds, "CRD")} applied`;
+      return `${applied} of ${plural(crds.length, "CRD")} applied`;
     },
   };
 }

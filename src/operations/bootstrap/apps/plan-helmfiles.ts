@@ -1,7 +1,7 @@
 /** What the stages `crds` and `apps` share. All input is read here, so helmfile runs exactly what was approved. */
-import { createHash } from "node:crypto";
 import type { Cluster } from "../../../desired/cluster/cluster.ts";
 import { durationSeconds } from "../../../desired/cluster/operation-settings.ts";
+import { sha256 } from "../../../diff/digest-plan.ts";
 import type { GateFinding } from "../../../health/gate.ts";
 import type { ConfigNode } from "../../../talos/tree/config-node.ts";
 import { toPlain } from "../../../talos/tree/to-plain.ts";
@@ -44,9 +44,7 @@ export async function planHelmfiles(stage: "crds" | "apps", source: StageSource)
     directory,
     helmfiles,
     releases,
-    digestText: createHash("sha256")
-      .update(JSON.stringify([helmfiles, [...inputs], unresolved]))
-      .digest("hex"),
+    digestText: sha256(JSON.stringify([helmfiles, [...inputs], unresolved])),
     findings: releases.length === 0 ? [] : [...(await gatePrograms(source)), ...unset.map(unsetVariable)],
     async callFor(file, context) {
       const { text } = await underLock(() => context.ports.kubernetesControl.kubeconfig(context), context);

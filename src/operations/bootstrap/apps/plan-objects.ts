@@ -5,13 +5,14 @@ import { parseSopsFile, withReferences } from "../../../desired/sops/sops-file.t
 import type { GateFinding } from "../../../health/gate.ts";
 import type { ManifestObject } from "../../../health/probes.ts";
 import { UserError } from "../../../shared/errors.ts";
+import { plural } from "../../../shared/plain-text.ts";
 import { type ConfigNode, childrenOf, nodeAt } from "../../../talos/tree/config-node.ts";
 import { parseYaml } from "../../../talos/tree/parse-yaml.ts";
 import { toPlain } from "../../../talos/tree/to-plain.ts";
 import type { Stage, StageSource } from "../stage.ts";
 import { buildKustomization } from "./build-kustomization.ts";
 import { findAppsLayout } from "./find-layout.ts";
-import { applyObjects, countOf, needsApply } from "./live-objects.ts";
+import { applyObjects, needsApply } from "./live-objects.ts";
 import { readKustomization } from "./read-kustomization.ts";
 import { readNamespaces } from "./read-namespaces.ts";
 import { resolveDocuments } from "./resolve-documents.ts";
@@ -112,7 +113,7 @@ function requireBase64(document: ConfigNode): void {
 }
 
 function applyStage(objects: readonly ManifestObject[], noun: string, place: string): Omit<Stage, "digestText"> {
-  const objectCount = countOf(objects, noun);
+  const objectCount = plural(objects.length, noun);
   return {
     summary: `apply ${objectCount} from ${place}`,
     timeoutSeconds: 300,
