@@ -18,6 +18,11 @@ export function describeTime({ estimate, runCount }: { readonly estimate?: TimeE
   return [time, split].filter(Boolean).join(" ") || undefined;
 }
 
+/** Writes Unix milliseconds as `2026-01-03 02:05 UTC`. */
+export function utcText(at: number): string {
+  return `${new Date(at).toISOString().slice(0, 16).replace("T", " ")} UTC`;
+}
+
 /** Writes Unix milliseconds as `Sat 3 Jan, 02:05 (Europe/Berlin)`, in the first window's time zone or else UTC. */
 export function timeText(at: number, { windows }: Pick<Cluster, "windows">): string {
   if (Number.isNaN(at)) return "an unknown day";

@@ -5,7 +5,6 @@ import { completeHint, type HintSubject, inComment } from "./complete-hint.ts";
 import { commandTitle } from "./operation/command-status.ts";
 import { bold, codeSpan, hintText } from "./text/escape-markdown.ts";
 import { alertBlock, footerLine, helpText, link, type ReportContext } from "./text/markdown.ts";
-import { paint } from "./text/terminal.ts";
 
 /** Renders an error as Markdown. For a bug, only links to the log: an unknown message may contain a secret. */
 export function renderErrorComment(error: SafeError, context: ReportContext, subject: HintSubject = {}): string {
@@ -19,15 +18,13 @@ export function renderErrorComment(error: SafeError, context: ReportContext, sub
 }
 
 /** Renders an error for a workflow's log. Has no trailing line feed. */
-export function renderErrorText(error: SafeError, options: { readonly color: boolean }): string {
-  const label = paint("error:", "red", options);
-  if (error.kind === "bug") return `${label} Internal error in talos-chatops. See the log.`;
+export function renderErrorText(error: SafeError): string {
+  if (error.kind === "bug") return "error: Internal error in talos-chatops. See the log.";
 
-  const lines = [`${label} ${logText(error.message)}`];
-  if (error.location !== undefined)
-    lines.push(`  ${paint("at", "dim", options)} ${logText(formatLocation(error.location))}`);
+  const lines = [`error: ${logText(error.message)}`];
+  if (error.location !== undefined) lines.push(`  at ${logText(formatLocation(error.location))}`);
   const hint = error.hint && completeHint(error.hint, {}, inComment);
-  if (hint !== undefined) lines.push(`  ${paint("hint:", "cyan", options)} ${logText(hint)}`);
+  if (hint !== undefined) lines.push(`  hint: ${logText(hint)}`);
   return lines.join("\n");
 }
 

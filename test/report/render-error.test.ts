@@ -39,11 +39,11 @@ describe("renderErrorComment()", () => {
 
 describe("renderErrorText()", () => {
   it("fits a log", () => {
-    expect(renderErrorText(error, { color: false })).toBe(
+    expect(renderErrorText(error)).toBe(
       ["error: Cannot read `talos`: @octocat </details>", "  at talos/a.yaml:3", "  hint: \\u{3a}:error::Fix it."].join(
         "\n",
       ),
     );
-    expect(renderErrorText({ kind: "bug" }, { color: false })).toMatch(/^error: Internal error/);
+    expect(renderErrorText({ kind: "bug" })).toMatch(/^error: Internal error/);
   });
 });

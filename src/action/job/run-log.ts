@@ -47,7 +47,7 @@ export function createRunLog(write: (text: string) => void): RunLog {
     warn: (message) => warning(visibleText(redactor.text(message))),
     failure(error) {
       const safe = redactor.error(error);
-      info(safe.kind === "user" ? renderErrorText(safe, { color: false }) : describeBug(error));
+      info(safe.kind === "user" ? renderErrorText(safe) : describeBug(error));
     },
     addSecret(value) {
       redactor.learnValue(value);

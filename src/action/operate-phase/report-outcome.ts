@@ -14,9 +14,8 @@ import { describeSnapshot } from "../../report/operation/describe-snapshot.ts";
 import { requiresAction } from "../../report/operation/ending-status.ts";
 import { operationJson } from "../../report/operation/operation-json.ts";
 import { buildPlanView } from "../../report/operation/operation-plan.ts";
-import { operationStates } from "../../report/operation/render-progress.ts";
 import { completeProgress } from "../../report/operation/resume-command.ts";
-import { shownState } from "../../report/operation/shown-state.ts";
+import { shownState, stateText } from "../../report/operation/shown-state.ts";
 import { renderRefusal } from "../../report/render-error.ts";
 import { link } from "../../report/text/markdown.ts";
 import type { UserError } from "../../shared/errors.ts";
@@ -98,7 +97,7 @@ const conclusions: Partial<Record<OperationState, CheckResult["conclusion"]>> = 
 async function showOnCommit(progress: SafeProgress, summary: string, publisher: Publisher): Promise<void> {
   const { cluster, command, revision: sha, state } = progress;
   const name = operationCheckOf(recordedCommand(progress), cluster);
-  const title = shorten(`${command}: ${operationStates[shownState(progress)]}`, 200);
+  const title = shorten(`${command}: ${stateText(shownState(progress))}`, 200);
   const check = { name, sha, title, summary, conclusion: conclusions[state] ?? "neutral" };
   await publisher.post((github, abortable) => recordCheckRun(github, check, abortable), publisher.finalSignal());
 }
@@ -116,7 +115,7 @@ export async function reportLockCommand(
   const isUnlock = verified.command.name === "unlock";
   const result = commentUrl ? link("the operation's comment", commentUrl) : link("the run", publisher.links.runUrl);
   const text = isUnlock ? "The lock is released." : `See ${result}.`;
-  const title = operationStates[shownState({ state, reason: progress?.reason })];
+  const title = stateText(shownState({ state, reason: progress?.reason }));
   const status = composeStatusReply(verified, title, text, publisher);
   await writeStatus(commandPlace(verified.context, verified.operation.number), status, publisher);
 }

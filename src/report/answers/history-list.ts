@@ -3,7 +3,9 @@
 import type { Safe } from "../../diff/redaction/redact-data.ts";
 import type { HistoryReport, PastOperation } from "../../operations/state/history.ts";
 import { durationText, plural, shorten, shortList } from "../../shared/plain-text.ts";
+import { utcText } from "../describe-time.ts";
 import { nodeStates } from "../operation/operation-rows.ts";
+import { stateBadges } from "../operation/shown-state.ts";
 import { codeSpan, escapeMarkdown } from "../text/escape-markdown.ts";
 import { bulletList, linkRevision, paragraph, type ReportContext, safeLink } from "../text/markdown.ts";
 import type { Piece } from "../text/pack-pieces.ts";
@@ -13,19 +15,13 @@ type Report = Safe<HistoryReport>;
 type Entry = Safe<PastOperation>;
 
 const outcomes: Readonly<Record<PastOperation["state"], Badge>> = {
-  running: { icon: "🔄", text: "running", color: "cyan" },
-  succeeded: { icon: "✅", text: "done", color: "green" },
-  failed: { icon: "❌", text: "failed", color: "red" },
-  refused: { icon: "⛔", text: "refused", color: "red" },
-  paused: { icon: "⏸️", text: "paused", color: "yellow" },
-  cancelled: { icon: "🛑", text: "stopped", color: "yellow" },
-  "handed-over": { icon: "🤝", text: "left for another runner", color: "yellow" },
+  ...stateBadges,
   interrupted: { icon: "🛑", text: "interrupted", color: "red" },
   unknown: { icon: "❓", text: "no outcome recorded", color: "yellow" },
 };
 
 /** The badge of a scheduled sync. It uses the past tense, because the entry remains after the sync has run. */
-const scheduled: Badge = { icon: "🗓️", text: "was scheduled", color: "cyan" };
+const scheduled: Badge = { ...stateBadges.scheduled, text: "was scheduled" };
 
 const none = "No operations have been recorded yet.";
 const maxRows = 30;
@@ -76,10 +72,6 @@ function entryText(entry: Entry, options: TerminalOptions): string {
 function listNotes({ operations }: Report): readonly string[] {
   const older = operations.length - maxRows;
   return older > 0 ? [`To see ${plural(older, "older operation")}, run \`talos-chatops history --json\`.`] : [];
-}
-
-function utcText(at: number): string {
-  return `${new Date(at).toISOString().slice(0, 16).replace("T", " ")} UTC`;
 }
 
 function commandOf({ command, isResumed }: Entry): string {

@@ -6,16 +6,13 @@ import { shortList } from "../../shared/plain-text.ts";
 import { bold, codeSpan, escapeMarkdown } from "../text/escape-markdown.ts";
 import { bulletList, tableText } from "../text/markdown.ts";
 
-interface PersonInCluster {
+export interface RightsAnswer {
+  readonly kind: "rights";
   readonly login: SafeText;
   readonly role: string;
   /** Only teams that the permission rules name. */
   readonly teams: readonly SafeText[];
   readonly cluster: SafeText;
-}
-
-export interface RightsAnswer extends PersonInCluster {
-  readonly kind: "rights";
   readonly rights: Safe<AllowedCommands>;
   /** A push or merge changes the nodes, whatever the permission rules say. */
   readonly isBranchApproval?: boolean;
@@ -50,7 +47,7 @@ function commandsText({ rights, ...person }: RightsAnswer): string {
   ].join("\n\n");
 }
 
-function personText({ login, role, teams }: PersonInCluster): string {
+function personText({ login, role, teams }: Omit<RightsAnswer, "rights">): string {
   const access = role === "none" ? "no role" : `role: ${role}`;
   const inTeams = teams.length === 0 ? "" : `; teams: ${shortList(teams.map(escapeMarkdown), 12)}`;
   return `${bold(login)} (${access}${inTeams})`;

@@ -39,26 +39,23 @@ function encode(root: MapNode | undefined): readonly OutlineLine[] {
 /** Removes the branches that are equal on both sides, down to a depth of `levels`. */
 function differingBranches(live: MapNode, desired: MapNode, levels: number): [MapNode, MapNode] {
   if (levels === 0) return [live, desired];
-  const liveEntries = new Map<string, ConfigNode>();
-  const desiredEntries = new Map<string, ConfigNode>();
-  for (const key of new Set([...live.entries.keys(), ...desired.entries.keys()])) {
-    const [a, b] = [live.entries.get(key), desired.entries.get(key)];
-    if (a !== undefined && b !== undefined && isEqual(a, b)) continue;
-    const isDeeper = a?.kind === "map" && b?.kind === "map" && a.entries.size > 0 && b.entries.size > 0;
-    const [liveBranch, desiredBranch] = isDeeper ? differingBranches(a, b, levels - 1) : [a, b];
-    if (liveBranch !== undefined) liveEntries.set(key, liveBranch);
-    if (desiredBranch !== undefined) desiredEntries.set(key, desiredBranch);
+  const liveEntries = new Map(live.entries);
+  const desiredEntries = new Map(desired.entries);
+  for (const [key, a] of live.entries) {
+    const b = desired.entries.get(key);
+    if (isEqual(a, b)) {
+      liveEntries.delete(key);
+      desiredEntries.delete(key);
+    } else if (a.kind === "map" && b?.kind === "map" && a.entries.size > 0 && b.entries.size > 0) {
+      const [liveBranch, desiredBranch] = differingBranches(a, b, levels - 1);
+      liveEntries.set(key, liveBranch);
+      desiredEntries.set(key, desiredBranch);
+    }
   }
-  return [inOrder(live, liveEntries), inOrder(desired, desiredEntries)];
-}
-
-/** Builds a map node from `branches`, with the keys in the same order as in `map`. */
-function inOrder(map: MapNode, branches: ReadonlyMap<string, ConfigNode>): MapNode {
-  const entries = [...map.entries.keys()].flatMap((key) => {
-    const branch = branches.get(key);
-    return branch === undefined ? [] : [[key, branch] as const];
-  });
-  return { kind: "map", entries: new Map(entries) };
+  return [
+    { kind: "map", entries: liveEntries },
+    { kind: "map", entries: desiredEntries },
+  ];
 }
 
 function isEqual(a: ConfigNode, b: ConfigNode | undefined): boolean {

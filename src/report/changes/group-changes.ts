@@ -12,8 +12,10 @@ import type {
   SafePlan,
   SafeText,
 } from "../../diff/redaction/redacted.ts";
+import { once } from "../../shared/memoize.ts";
 import { type ConfigPath, formatPath, nodeBelow } from "../../talos/tree/config-node.ts";
 import { documentKey } from "../../talos/tree/machine-config.ts";
+import { groupConsecutive } from "../text/group-consecutive.ts";
 import { contextLines, type DiffBlock, diffDocument, isShownElsewhere, sectionOf } from "./diff-document.ts";
 import type { OutlineLine } from "./outline-yaml.ts";
 
@@ -49,9 +51,7 @@ const groupCache = new WeakMap<SafePlan, readonly ChangeGroup[]>();
 
 /** Groups changes so that a shared change is shown once. The group with the most nodes comes first. */
 export function groupChanges(plan: SafePlan): readonly ChangeGroup[] {
-  const groups = groupCache.get(plan) ?? findGroups(plan);
-  groupCache.set(plan, groups);
-  return groups;
+  return once(groupCache, plan, () => findGroups(plan));
 }
 
 function findGroups(plan: SafePlan): readonly ChangeGroup[] {
@@ -131,19 +131,11 @@ function describeGroup(blocks: readonly SharedBlock[]): ChangeGroup {
 
 /** Groups blocks into hunks. Blocks of the same section share a hunk if their context lines touch. */
 function joinNeighbors(blocks: readonly SharedBlock[]): readonly SharedBlock[][] {
-  const hunks: SharedBlock[][] = [];
-  let previous: SharedBlock | undefined;
-  for (const next of blocks) {
-    const touches =
-      previous !== undefined &&
-      next.index === previous.index + 1 &&
-      section(next) === section(previous) &&
-      next.block.gap <= Math.min(previous.after.length + next.before.length, 2 * contextLines);
-    if (touches) hunks.at(-1)?.push(next);
-    else hunks.push([next]);
-    previous = next;
-  }
-  return hunks;
+  const touches = (previous: SharedBlock, next: SharedBlock) =>
+    next.index === previous.index + 1 &&
+    section(next) === section(previous) &&
+    next.block.gap <= Math.min(previous.after.length + next.before.length, 2 * contextLines);
+  return groupConsecutive(blocks, touches);
 }
 
 function section({ document, block }: SharedBlock): string {

@@ -9,6 +9,7 @@
 import type { SafeText } from "../../diff/redaction/redacted.ts";
 import { bold, codeSpan } from "../text/escape-markdown.ts";
 import { footerLine, link, type ReportContext } from "../text/markdown.ts";
+import { stateBadges, stateText } from "./shown-state.ts";
 
 /** Separates a comment's status from its plan. The text after this marker is kept when the status is replaced. */
 export const planMarker = "<!-- plan -->";
@@ -21,11 +22,11 @@ export const openStates = {
   approval: "✋ needs approval",
   starts: "🚀 starting",
   queued: "⏳ queued",
-  running: "🔄 running",
+  running: stateText("running"),
 } as const;
 
-/** The icons of `failed` and `cancelled` in render-progress.ts. `keepFailure` recognizes those states by them. */
-const failureIcons = ["❌", "🛑"];
+/** `keepFailure` recognizes these states by their icons. */
+const failureIcons = [stateBadges.failed.icon, stateBadges.cancelled.icon];
 
 /** GitHub allows 65,536 characters, including the comment's marker. */
 const maxLength = 65_000;

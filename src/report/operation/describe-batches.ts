@@ -1,6 +1,7 @@
 /** Describes a plan's batches in a few sentences, however many nodes there are. */
 
 import type { PlannedBatch, PlannedBatches } from "../../operations/state/planned-batches.ts";
+import { groupConsecutive } from "../text/group-consecutive.ts";
 
 const maxListed = 8;
 
@@ -39,13 +40,8 @@ function describeSizes(batches: readonly PlannedBatch[]): string {
 
 /** Groups consecutive items that have the same key. */
 function runsOf<Item>(items: readonly Item[], keyOf: (item: Item) => string) {
-  const runs: { readonly key: string; readonly items: Item[] }[] = [];
-  for (const item of items) {
-    const last = runs.at(-1);
-    if (last?.key === keyOf(item)) last.items.push(item);
-    else runs.push({ key: keyOf(item), items: [item] });
-  }
-  return runs;
+  const runs = groupConsecutive(items, (previous, next) => keyOf(previous) === keyOf(next));
+  return runs.map((run) => ({ key: keyOf(run[0]), items: run }));
 }
 
 /** Keeps the start and the end of a long list. */

@@ -2,8 +2,8 @@
 
 import type { DestroyCommand, OperationCommand } from "../../chatops/command.ts";
 import { nameToConfirm } from "../../chatops/command-table.ts";
-import { whyRemaining } from "../../health/drained-pods.ts";
-import { etcdOf } from "../../health/etcd-members.ts";
+import { podTitle, whyRemaining } from "../../health/drained-pods.ts";
+import { etcdOf, quorumOf } from "../../health/etcd-members.ts";
 import type { ClusterObservation, ObservedNode } from "../../health/observation.ts";
 import { factsIn } from "../../health/observe-cluster.ts";
 import { plural, shortList } from "../../shared/plain-text.ts";
@@ -92,7 +92,7 @@ function etcdConsequences(
   if (voters === undefined) return ["It is a control plane node, and the etcd members could not be read."];
 
   const remaining = voters - 1;
-  const quorum = Math.floor((leavesEtcd ? remaining : voters) / 2) + 1;
+  const quorum = quorumOf(leavesEtcd ? remaining : voters);
   const spare = remaining - quorum;
 
   const tolerance = spare === 0 ? "it can't tolerate another failure" : `it tolerates ${plural(spare, "more failure")}`;
@@ -110,7 +110,7 @@ function podConsequences(observed: ObservedNode, observation: ClusterObservation
   const pods = kubernetes.facts.pods.filter((pod) => pod.node === name && whyRemaining(pod) === undefined);
   if (pods.length === 0) return [];
 
-  const orphans = pods.filter(({ owner }) => owner === undefined).map((pod) => `${pod.namespace}/${pod.name}`);
+  const orphans = pods.filter(({ owner }) => owner === undefined).map(podTitle);
   return [
     `${plural(pods.length, "pod")} will be removed from ${observed.node.name}.`,
     ...(orphans.length === 0

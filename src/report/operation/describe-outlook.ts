@@ -1,4 +1,5 @@
 import { completeHint, type HintSubject, inComment } from "../complete-hint.ts";
+import { utcText } from "../describe-time.ts";
 
 /** How an operation resumes after a pause. `approvedUntil` is in Unix milliseconds, or infinite. */
 export type PauseOutlook =
@@ -19,6 +20,5 @@ function outlookText(outlook: PauseOutlook): string {
   const next = outlook.kind === "scheduled" ? scheduled : byCommand;
   if (!Number.isFinite(outlook.approvedUntil)) return `${next} ${cancel}`;
 
-  const until = new Date(outlook.approvedUntil).toISOString().slice(0, 16).replace("T", " ");
-  return `${next} The approval is valid until ${until} UTC. ${cancel}`;
+  return `${next} The approval is valid until ${utcText(outlook.approvedUntil)}. ${cancel}`;
 }

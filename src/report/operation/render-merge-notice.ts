@@ -13,7 +13,7 @@ import { shortenHint } from "../shorten-hint.ts";
 import { type Status, statuses, isActionRequired as statusRequiresAction } from "../status.ts";
 import { codeSpan, escapeMarkdown, hintText } from "../text/escape-markdown.ts";
 import { codeBlock, footerLine, isPerson, type ReportContext, tableText } from "../text/markdown.ts";
-import { openStates, reviewText } from "./command-status.ts";
+import { commandTitle, openStates, reviewText } from "./command-status.ts";
 
 export interface MergeNoticeContext extends ReportContext {
   readonly cluster: string;
@@ -32,20 +32,21 @@ export interface MergeNoticeContext extends ReportContext {
 
 export const supersededState = "⏭️ part of a later sync";
 
-const headingStates: Readonly<Record<MergeNotice["kind"], string>> = {
-  asked: openStates.approval,
-  blocked: "⛔ blocked",
-  cancelled: "🛑 stopped",
-  failed: "❌ failed",
-  held: "⏳ waiting",
-  "not-active": "⚠️ not yet active",
-  outdated: "🔀 out of date",
-  partial: "⚠️ workers skipped",
-  succeeded: "✅ done",
-  superseded: supersededState,
-  suspended: "⏸️ waiting for your command",
-  unchanged: "✅ nothing to do",
-  waiting: "⏳ waiting",
+/** The status decides whether a notice notifies users. `failed` doesn't, because the job of the sync already did. */
+const noticeKinds: Readonly<Record<MergeNotice["kind"], { readonly heading: string; readonly status: Status }>> = {
+  asked: { heading: openStates.approval, status: "asks" },
+  blocked: { heading: "⛔ blocked", status: "blocked" },
+  cancelled: { heading: "🛑 stopped", status: "aborted" },
+  failed: { heading: "❌ failed", status: "ended" },
+  held: { heading: "⏳ waiting", status: "waits" },
+  "not-active": { heading: "⚠️ not yet active", status: "not-active" },
+  outdated: { heading: "🔀 out of date", status: "outdated" },
+  partial: { heading: "⚠️ workers skipped", status: "waits" },
+  succeeded: { heading: "✅ done", status: "done" },
+  superseded: { heading: supersededState, status: "waits" },
+  suspended: { heading: "⏸️ waiting for your command", status: "suspended" },
+  unchanged: { heading: "✅ nothing to do", status: "done" },
+  waiting: { heading: "⏳ waiting", status: "waits" },
 };
 
 /** Renders the comment with the status of a merge's sync. */
@@ -55,7 +56,7 @@ export function renderMergeNotice(notice: MergeNotice, context: MergeNoticeConte
 
 /** Renders the heading of a merge notice, as Markdown. */
 export function mergeHeading(notice: MergeNotice, { cluster, pushed }: MergeNoticeContext): string {
-  return `${codeSpan("/talos sync")} on ${codeSpan(cluster)}: ${headingState(notice, pushed)}`;
+  return `${commandTitle({ command: "sync", cluster })}: ${headingState(notice, pushed)}`;
 }
 
 /** Returns the kind to display. A sync that waits because of an error is shown as `blocked`, like a failed gate. */
@@ -65,30 +66,13 @@ function shownKind(notice: MergeNotice): MergeNotice["kind"] {
 
 /** Returns the heading's state. Direct pushes share one issue, so their state includes the commit. */
 function headingState(notice: MergeNotice, pushed: string | undefined): string {
-  const state = headingStates[shownKind(notice)];
+  const state = noticeKinds[shownKind(notice)].heading;
   return pushed === undefined ? state : `${state} (${pushed.slice(0, 7)})`;
 }
 
-/** The status decides whether a notice notifies users. `failed` doesn't, because the job of the sync already did. */
-const noticeStatuses: Readonly<Record<MergeNotice["kind"], Status>> = {
-  asked: "asks",
-  blocked: "blocked",
-  cancelled: "aborted",
-  failed: "ended",
-  held: "waits",
-  "not-active": "not-active",
-  outdated: "outdated",
-  partial: "waits",
-  succeeded: "done",
-  superseded: "waits",
-  suspended: "suspended",
-  unchanged: "done",
-  waiting: "waits",
-};
-
 function statusOf(notice: MergeNotice): Status {
   // Only the first push after an abort notifies users. The status `aborted` is only displayed.
-  return notice.kind === "suspended" && !notice.isFirst ? "aborted" : noticeStatuses[shownKind(notice)];
+  return notice.kind === "suspended" && !notice.isFirst ? "aborted" : noticeKinds[shownKind(notice)].status;
 }
 
 /** Checks whether the notice requires a user's action. */

@@ -24,7 +24,7 @@ import {
 import { composeNodeTable, isLarge } from "../text/node-tables.ts";
 import { commentLimits, isCutOff, type Piece, paginate } from "../text/pack-pieces.ts";
 import { logLine } from "../text/terminal.ts";
-import { approvalText, commandTitle, openStates } from "./command-status.ts";
+import { approvalText, commandTitle } from "./command-status.ts";
 import { describeOutlook, type PauseOutlook } from "./describe-outlook.ts";
 import { describeRemaining } from "./describe-remaining.ts";
 import { requiresAction } from "./ending-status.ts";
@@ -32,7 +32,7 @@ import { nodeStates } from "./operation-rows.ts";
 import { totalMs } from "./progress-events.ts";
 import { composeStageProgress } from "./render-stages.ts";
 import { canResume, completeProgress, resumeCommand } from "./resume-command.ts";
-import { type ShownState, shownState } from "./shown-state.ts";
+import { shownState, stateText } from "./shown-state.ts";
 import { byUrgency, countStates, isActive, timeLeftText, withIdleNodes } from "./summarize-progress.ts";
 import { withoutRepeats } from "./without-repeats.ts";
 
@@ -87,17 +87,6 @@ function foldedLast(pieces: readonly Piece[]): readonly Piece[] {
   return pieces.toSorted((a, b) => Number(isFolded(a)) - Number(isFolded(b)));
 }
 
-export const operationStates: Readonly<Record<ShownState, string>> = {
-  running: openStates.running,
-  succeeded: "✅ done",
-  failed: "❌ failed",
-  refused: "⛔ refused",
-  paused: "⏸️ paused",
-  scheduled: "🗓️ scheduled",
-  cancelled: "🛑 stopped",
-  "handed-over": "🤝 left for another runner",
-};
-
 function titleOf(progress: Progress): string {
   const { state, nodes } = progress;
   const working = nodes.filter((node) => node.state !== "unchanged");
@@ -105,7 +94,7 @@ function titleOf(progress: Progress): string {
   const isYetToStart = shownState(progress) === "scheduled" && done === 0;
   const count = working.length === 0 || isYetToStart ? "" : `, ${done} of ${plural(working.length, "node")}`;
   const hasWarning = state === "succeeded" && progress.findings.some(isLateWarning);
-  const outcome = hasWarning ? "⚠️ done with a warning" : operationStates[shownState(progress)];
+  const outcome = hasWarning ? "⚠️ done with a warning" : stateText(shownState(progress));
   return `${commandTitle(progress)}: ${outcome}${count}`;
 }
 

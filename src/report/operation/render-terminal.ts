@@ -35,7 +35,7 @@ import { nodeStates, orderRows } from "./operation-rows.ts";
 import { totalMs } from "./progress-events.ts";
 import { stageCells, terminalStagePlan } from "./render-stages.ts";
 import { canResume, completeProgress, hintSuggests, resumesByRerun } from "./resume-command.ts";
-import { type ShownState, shownState } from "./shown-state.ts";
+import { type ShownState, shownState, stateBadges } from "./shown-state.ts";
 import { byUrgency } from "./summarize-progress.ts";
 import { withoutRepeats } from "./without-repeats.ts";
 
@@ -132,14 +132,9 @@ function resumeText(progress: Safe<OperationProgress>, shownReason: Safe<Reason>
 }
 
 const states: Readonly<Record<ShownState, Cell>> = {
+  ...stateBadges,
   running: { text: "is running", color: "cyan" },
-  succeeded: { text: "done", color: "green" },
-  failed: { text: "failed", color: "red" },
   refused: { text: "refused, nothing was changed", color: "red" },
-  cancelled: { text: "stopped", color: "yellow" },
-  scheduled: { text: "scheduled", color: "cyan" },
-  paused: { text: "paused", color: "yellow" },
-  "handed-over": { text: "left for another runner", color: "yellow" },
 };
 
 function titleText(progress: Safe<OperationProgress>, options: TerminalOptions): string {

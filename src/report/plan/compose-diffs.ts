@@ -118,7 +118,7 @@ const chunkLength = 8_000;
 
 /** Splits a long hunk, so that it can continue in the next comment. */
 function hunkChunks(hunk: Hunk, kind: DocumentHunks["kind"]): readonly string[] {
-  const header = hunkHeader(hunk, kind);
+  const header = cutText(visibleText(hunkHeader(hunk, kind)).replaceAll("\n", " "), 300);
   const chunks: string[] = [];
   let chunk: string[] = [`@@ ${header}`];
   let length = 0;
@@ -151,14 +151,9 @@ function wrapLine({ sign, text }: HunkLine): readonly string[] {
   return rows.map((row, index) => (index === 0 ? `${sign}${row}` : `${sign}↪${row}`));
 }
 
-/** Names the place of a hunk in its document. */
-export function placeOf({ breadcrumb }: Hunk, kind: DocumentHunks["kind"]): string {
-  return breadcrumb || (kind === "changed" ? "top level" : "whole document");
-}
-
-function hunkHeader(hunk: Hunk, kind: DocumentHunks["kind"]): string {
-  const place = placeOf(hunk, kind);
-  const sources = describeSources(hunk.changes);
-  const source = sources === "" ? "" : ` ${sources}`;
-  return cutText(visibleText(`${place} @@${source}`).replaceAll("\n", " "), 300);
+/** Writes the text after a hunk's opening `@@`: its place in the document, and its source lines. Not escaped. */
+export function hunkHeader({ breadcrumb, changes }: Hunk, kind: DocumentHunks["kind"]): string {
+  const place = breadcrumb || (kind === "changed" ? "top level" : "whole document");
+  const sources = describeSources(changes);
+  return `${place} @@${sources === "" ? "" : ` ${sources}`}`;
 }

@@ -31,12 +31,11 @@ import {
   wrapText,
 } from "../text/terminal.ts";
 import { collectNotes, type SharedNote } from "./collect-notes.ts";
-import { placeOf } from "./compose-diffs.ts";
+import { hunkHeader } from "./compose-diffs.ts";
 import { describeFile, perFileNotice } from "./describe-file.ts";
 import { type Highlight, isInHeadline, listHighlights } from "./list-highlights.ts";
 import { type ImageChange, type NodeRow, nodeRows } from "./node-rows.ts";
 import { groupNodes, isHighlight, nameNodes, needsReboot, needsUpgrade } from "./plan-facts.ts";
-import { describeSources } from "./source-lines.ts";
 import { summarizePlan } from "./summarize-plan.ts";
 
 /** Renders the plan for a terminal or a log, with diffs in Git's format. */
@@ -195,12 +194,7 @@ function documentTitle({ id, kind }: DocumentHunks, options: TerminalOptions): s
 
 function hunkLines({ hunks, kind }: DocumentHunks, options: TerminalOptions): readonly string[] {
   return hunks.flatMap((hunk) => {
-    const sources = describeSources(hunk.changes);
-    const header = paint(
-      logText(`@@ ${placeOf(hunk, kind)} @@${sources === "" ? "" : ` ${sources}`}`),
-      "cyan",
-      options,
-    );
+    const header = paint(logText(`@@ ${hunkHeader(hunk, kind)}`), "cyan", options);
     return [header, ...hunk.lines.map((line) => hunkLine(line, options))];
   });
 }

@@ -1,6 +1,7 @@
 import type { SafeChange, SafeLocation, SafePlan, SafeText } from "../../diff/redaction/redacted.ts";
 import { firstFew } from "../../shared/plain-text.ts";
 import { codeSpan } from "../text/escape-markdown.ts";
+import { groupConsecutive } from "../text/group-consecutive.ts";
 import { isCommit, link, type ReportContext } from "../text/markdown.ts";
 
 /** Consecutive lines of one file. */
@@ -17,18 +18,10 @@ export function sourceLines(changes: readonly SafeChange[]): readonly SourceLine
   const byFile = Map.groupBy(origins, (origin) => origin.file);
   return [...byFile].flatMap(([file, places]) => {
     const lines = [...new Set(places.map((place) => place.line))].filter((line) => line !== undefined);
-    return lines.length === 0 ? [{ file }] : joinLines(lines).map(([from, to]) => ({ file, from, to }));
+    lines.sort((a, b) => a - b);
+    const runs = groupConsecutive(lines, (previous, next) => next === previous + 1);
+    return runs.length === 0 ? [{ file }] : runs.map((run) => ({ file, from: run[0], to: run.at(-1) }));
   });
-}
-
-function joinLines(lines: readonly number[]): readonly [number, number][] {
-  const ranges: [number, number][] = [];
-  for (const line of [...lines].sort((a, b) => a - b)) {
-    const last = ranges.at(-1);
-    if (last !== undefined && line === last[1] + 1) last[1] = line;
-    else ranges.push([line, line]);
-  }
-  return ranges;
 }
 
 /** Formats a line range as `16` or `16-18`. */
@@ -59,10 +52,8 @@ function formatSources(sources: readonly SourceLines[]): string {
 }
 
 /** Writes `file:line`, linked to that line at the plan's commit. */
-export function linkSource(location: SafeLocation, plan: SafePlan, context: ReportContext): string {
-  const { file, line } = location;
-  const label = codeSpan(line === undefined ? file : `${file}:${line}`);
-  return link(label, blobUrl(file, line === undefined ? "" : `#L${line}`, plan, context));
+export function linkSource({ file, line }: SafeLocation, plan: SafePlan, context: ReportContext): string {
+  return linkSources([{ file, from: line, to: line }], plan, context);
 }
 
 const maxLinks = 12;

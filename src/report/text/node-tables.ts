@@ -2,6 +2,7 @@
 
 import { logText, plural, shortList } from "../../shared/plain-text.ts";
 import { codeSpan } from "./escape-markdown.ts";
+import { groupConsecutive } from "./group-consecutive.ts";
 import { tablePieces } from "./markdown.ts";
 import type { Piece, Wrapper } from "./pack-pieces.ts";
 import { alignColumns, type Cell, paint, type TerminalOptions, wrapText } from "./terminal.ts";
@@ -130,12 +131,7 @@ const minRangeLength = 4;
 
 /** Sorts the names, and writes those that count up without a gap as a range: `w-01 to w-40`. */
 function nameRanges<Name extends string>(names: readonly Name[], write: (name: Name) => string): readonly string[] {
-  const runs: Name[][] = [];
-  for (const name of sortNames(names)) {
-    const run = runs.at(-1);
-    if (run !== undefined && name === nextName(run.at(-1) ?? "")) run.push(name);
-    else runs.push([name]);
-  }
+  const runs = groupConsecutive(sortNames(names), (previous, next) => next === nextName(previous));
 
   return runs.flatMap((run) => {
     const written = run.map((name) => write(name));

@@ -25,7 +25,7 @@ function renderAll(safe: SafePlan, redactor: Redactor, texts: readonly string[])
     check: JSON.stringify(checkRunOutput(safe, context)),
     result: JSON.stringify(resultJson(safe)),
     errorComment: errors.map((error) => renderErrorComment(error, {})).join("\n"),
-    errorText: errors.map((error) => renderErrorText(error, { color: false })).join("\n"),
+    errorText: errors.map((error) => renderErrorText(error)).join("\n"),
   };
 }
 
