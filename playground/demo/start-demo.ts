@@ -2,9 +2,9 @@
 
 import type { Issue, Repository } from "../../simulators/github/state.ts";
 import { parseCommand } from "../../src/chatops/parse-command.ts";
-import { formatLabel } from "../../src/chatops/parse-label.ts";
 import { type Page, type PageActions, startPage } from "../page/start-page.ts";
 import { describeScene } from "./describe-scene.ts";
+import { formatLabel } from "./format-label.ts";
 import type { Scene } from "./scene.ts";
 import { type SceneOptions, startScene } from "./start-scene.ts";
 import { suggestNext } from "./suggest-next.ts";

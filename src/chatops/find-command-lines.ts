@@ -8,23 +8,21 @@ import MarkdownIt, { type StateCore } from "markdown-it";
 import footnote from "markdown-it-footnote";
 import { type DefaultTreeAdapterTypes, parseFragment } from "parse5";
 
-export interface CommandLine {
-  /** The line, starting with `/talos`. Spaces and dashes are normalized to ASCII. */
-  readonly text: string;
-}
-
 /** The most commands that are read from one comment. Further lines are ignored. */
 export const maxCommands = 10;
 
-/** Finds the lines of visible prose that start with `/talos`. Case is ignored, because phones capitalize words. */
-export function findCommandLines(comment: string): readonly CommandLine[] {
+/**
+ * Finds the lines of visible prose that start with `/talos`, and normalizes their spaces and dashes to ASCII.
+ * Case is ignored, because phones capitalize words.
+ */
+export function findCommandLines(comment: string): readonly string[] {
   if (!comment.toLowerCase().includes("/talos")) return [];
   return plainSpaces(visibleCommentText(comment))
     .split("\n")
     .map((line) => line.trim().replace(/^\/talos/i, "/talos"))
     .filter((line) => /^\/talos(\s|$)/.test(line))
     .slice(0, maxCommands)
-    .map((line) => ({ text: plainDashes(line) }));
+    .map(plainDashes);
 }
 
 /**

@@ -1,9 +1,8 @@
-/** Converts between pull request labels and commands. */
+/** Parses pull request labels as commands. */
 
-import type { Command } from "./command.ts";
 import type { CommandSpec } from "./command-spec.ts";
 import { commandTable, namesOf } from "./command-table.ts";
-import { formatCommand, labelForm, labelName, usageOf } from "./format-command.ts";
+import { labelForm, labelName, usageOf } from "./format-command.ts";
 import { guessCommand } from "./guess-command.ts";
 import { adviseOnRecipe, confirmedLine, parseWords } from "./parse-command.ts";
 import { type ParsedCommand, spanOf } from "./parsed-command.ts";
@@ -89,32 +88,4 @@ function toCommentWords(spec: CommandSpec, name: Word, rest: readonly Word[]): r
   const clusterFlag = { ...target, text: "--cluster", quoted: false };
   const takesNodes = spec.args.some(({ kind }) => kind === "node" || kind === "nodes");
   return takesNodes ? [...command, target] : [...command, clusterFlag, target];
-}
-
-/** GitHub's limit for the name of a label. */
-const maxLabelLength = 50;
-
-/**
- * Writes the label that runs a command.
- *
- * @returns undefined if the command is destructive, has flags, or is too long for a label
- */
-export function formatLabel(command: Command): string | undefined {
-  const segments = ["talos", labelName(command.name)];
-  const target = targetOf(command);
-  if (target) segments.push(target);
-
-  const label = segments.join("/");
-  if (label.length > maxLabelLength) return undefined;
-
-  // A label can't express everything, so use it only if it parses back to the same command.
-  const parsed = parseLabel(label);
-  const isSame = parsed?.kind === "command" && formatCommand(parsed.command) === formatCommand(command);
-  return isSame ? label : undefined;
-}
-
-function targetOf(command: Command): string | undefined {
-  if ("nodes" in command) return command.nodes.join(",");
-  if ("node" in command) return command.node;
-  return command.cluster;
 }

@@ -38,7 +38,7 @@ export const maxRequestAgeMs = 15 * 60_000;
 /** Parses the commands in a request. A label has at most one. */
 export function parseRequest({ source }: UserRequest): readonly RequestLine[] {
   if (source.kind === "comment") {
-    return findCommandLines(source.body).map(({ text }) => ({ text, parsed: parseCommand(text) }));
+    return findCommandLines(source.body).map((text) => ({ text, parsed: parseCommand(text) }));
   }
 
   const parsed = parseLabel(source.label);

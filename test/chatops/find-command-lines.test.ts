@@ -2,8 +2,6 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { findCommandLines, maxCommands } from "../../src/chatops/find-command-lines.ts";
 
-const texts = (comment: string) => findCommandLines(comment).map(({ text }) => text);
-
 describe("findCommandLines()", () => {
   it.each([
     { name: "a plain line", comment: "/talos diff" },
@@ -25,7 +23,7 @@ describe("findCommandLines()", () => {
     { name: "hidden arguments", comment: "/talos diff <!-- all -->" },
     { name: "a raw block that ended", comment: "<pre>\n/talos plan\n</pre>\n/talos diff" },
   ])("finds a command with $name", ({ comment }) => {
-    expect(texts(comment)).toEqual(["/talos diff"]);
+    expect(findCommandLines(comment)).toEqual(["/talos diff"]);
   });
 
   it.each([
@@ -73,20 +71,20 @@ describe("findCommandLines()", () => {
     { name: "a longer word", comment: "/talosctl diff\n/talos-x diff" },
     { name: "a path", comment: "/talos/nodes/a.yaml" },
   ])("finds none in $name", ({ comment }) => {
-    expect(texts(comment)).toEqual([]);
+    expect(findCommandLines(comment)).toEqual([]);
   });
 
   it("returns several commands in order", () => {
-    expect(texts("/talos diff a\n\n/talos diff b")).toEqual(["/talos diff a", "/talos diff b"]);
+    expect(findCommandLines("/talos diff a\n\n/talos diff b")).toEqual(["/talos diff a", "/talos diff b"]);
   });
 
   it.each(["/talos diff *-m* *w*", '/talos lock --reason "a \\"b\\" & _c_ < d"', "/talos reboot a `--dry-run`"])(
     "keeps the arguments of %s",
-    (command) => expect(texts(command)).toEqual([command]),
+    (command) => expect(findCommandLines(command)).toEqual([command]),
   );
 
   it("reads a long dash as two short ones", () => {
-    expect(texts("/talos diff \u2014json a\u2011b")).toEqual(["/talos diff --json a-b"]);
+    expect(findCommandLines("/talos diff \u2014json a\u2011b")).toEqual(["/talos diff --json a-b"]);
   });
 
   it("limits the number of commands", () => {
@@ -97,13 +95,13 @@ describe("findCommandLines()", () => {
     fc.assert(
       fc.property(fc.string({ unit: "grapheme" }), (body) => {
         const quoted = `${body}\n/talos diff`.split(/\r\n|[\n\r\u2028\u2029]/).map((line) => `> ${line}`);
-        expect(texts(quoted.join("\n"))).toEqual([]);
+        expect(findCommandLines(quoted.join("\n"))).toEqual([]);
       }),
     );
   });
 
   it("terminates for any text", () => {
     const hostile = ["<!--".repeat(20_000), "`".repeat(60_000), "<pre ".repeat(12_000), "> ".repeat(30_000)];
-    for (const text of hostile) expect(texts(`${text}\n/talos diff`)).toBeDefined();
+    for (const text of hostile) expect(findCommandLines(`${text}\n/talos diff`)).toBeDefined();
   });
 });

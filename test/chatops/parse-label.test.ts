@@ -1,8 +1,9 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
+import { formatLabel } from "../../playground/demo/format-label.ts";
 import { commandTable, riskOf } from "../../src/chatops/command-table.ts";
 import { formatCommand, labelName } from "../../src/chatops/format-command.ts";
-import { formatLabel, parseLabel } from "../../src/chatops/parse-label.ts";
+import { parseLabel } from "../../src/chatops/parse-label.ts";
 import { arbitraryCommand } from "../support/arbitrary-command.ts";
 
 describe("parseLabel()", () => {

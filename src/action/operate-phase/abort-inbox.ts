@@ -55,7 +55,7 @@ export async function readAborts(
 }
 
 function findAbort(body: string, cluster: Cluster): Command | undefined {
-  const commands = findCommandLines(body).flatMap(({ text }) => commandIn(text) ?? []);
+  const commands = findCommandLines(body).flatMap((text) => commandIn(text) ?? []);
   return commands.find((command) => command.name === "abort" && (command.cluster ?? cluster.name) === cluster.name);
 }
 

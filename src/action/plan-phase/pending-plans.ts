@@ -87,7 +87,7 @@ function decisionsIn(
 ): readonly Decision[] {
   if (id <= plan.id || !isByPerson) return [];
 
-  return findCommandLines(body).flatMap(({ text }) => {
+  return findCommandLines(body).flatMap((text) => {
     const command = commandIn(text);
     // A plan has only one valid ID, so two approvals with different IDs can't both succeed.
     if (command?.name === "approve" && current.name === "approve" && command.plan !== current.plan) return [];
