@@ -3,7 +3,17 @@ import type { Meter } from "./limits.ts";
 import type { CapturedOrigins } from "./output.ts";
 import { type AutoEscape, display } from "./print.ts";
 import { TemplateError } from "./template-error.ts";
-import { asBoolean, isAbsent, isUndefined, itemsOf, type List, textOf, type Value, type ValueMap } from "./values.ts";
+import {
+  asBoolean,
+  asText,
+  isAbsent,
+  isUndefined,
+  itemsOf,
+  type List,
+  textOf,
+  type Value,
+  type ValueMap,
+} from "./values.ts";
 
 /** A filter or test. It must consume all of its arguments from `args`, because leftover arguments are an error. */
 export type Filter = (value: Value, args: Arguments) => Value;
@@ -80,7 +90,13 @@ export class Arguments {
     return value;
   }
 
+  /** Converts a value to text to compute with. Throws for a secret. */
   text(value: Value): string {
+    return asText(this.printed(value));
+  }
+
+  /** Converts a value to text that is only copied to the result, and so may contain a secret. */
+  printed(value: Value): string {
     return display(this.defined(value), this.meter);
   }
 

@@ -18,7 +18,6 @@ import {
   kinds,
   type List,
   mapEntries,
-  requireNoSecret,
   textOf,
   type Value,
   wrongType,
@@ -44,8 +43,7 @@ function equals(left: Value, right: Value, meter: Meter): boolean {
     if (left.size !== right.size) return false;
     return [...left].every(([key, item]) => right.has(key) && equals(item, right.get(key), meter));
   }
-  // Neither a secret nor its reference ever equals "" or a value that isn't a string.
-  if (textOf(left) && textOf(right)) [left, right].forEach(requireNoSecret);
+
   return compare(integerOf(left) ?? left, integerOf(right) ?? right, meter) === 0;
 }
 
@@ -61,6 +59,8 @@ export function compare(left: Value, right: Value, meter: Meter): number {
   if (isNumber(left) && isNumber(right)) return left < right ? -1 : Number(left > right);
   if (isList(left) && isList(right)) return compareLists(left, right, meter);
   if (isMap(left) && isMap(right)) return compareLists(mapEntries(left), mapEntries(right), meter);
+  // A secret is never empty, so comparing it with "" doesn't have to read it.
+  if (textOf(left) === "" || textOf(right) === "") return compareText(display(left, meter), display(right, meter));
   return typeof left === "boolean" ? Number(left) - Number(right) : compareText(asText(left), asText(right));
 }
 
@@ -79,5 +79,5 @@ function isIn(item: Value, container: Value, meter: Meter): boolean {
 
   const text = textOf(container) ?? wrongType("a list, map or string", container);
   meter.scan(text);
-  return text.includes(searchable(text, display(item, meter)));
+  return asText(text).includes(searchable(text, asText(display(item, meter))));
 }

@@ -9,7 +9,6 @@ import {
   asIndex,
   asList,
   asNumber,
-  asText,
   integerOf,
   isAbsent,
   isList,
@@ -56,8 +55,9 @@ function repeat(value: Value, count: number, meter: Meter): Value {
     return iterator(Array.from({ length: value.length * count }, (_, index) => value[index % value.length]));
   }
 
-  meter.allocate(asText(value).length * count);
-  return asText(value).repeat(count);
+  const text = display(value, meter);
+  meter.allocate(text.length * count);
+  return text.repeat(count);
 }
 
 function calculateFloats(operator: Operator, a: number, b: number): number {

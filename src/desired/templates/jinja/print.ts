@@ -3,7 +3,6 @@
 import type { Meter } from "./limits.ts";
 import { unsupported } from "./template-error.ts";
 import {
-  asText,
   isAbsent,
   isList,
   isMap,
@@ -13,6 +12,7 @@ import {
   mapEntries,
   textOf,
   type Value,
+  wrongType,
 } from "./values.ts";
 
 export type AutoEscape = "none" | "html" | "json";
@@ -39,8 +39,11 @@ function inspect(value: Value, meter: Meter): string {
   }
   if (isAbsent(value)) return value === null ? "None" : "undefined";
   if (typeof value === "boolean") return value ? "True" : "False";
-  return isNumber(value) ? printNumber(value) : quote(asText(value), meter);
+  return isNumber(value) ? printNumber(value) : quote(printString(value), meter);
 }
+
+/** Unlike `asText`, accepts a secret. */
+const printString = (value: Value) => textOf(value) ?? wrongType("a string", value);
 
 /** Prints a number. Refuses floats outside the range in which Rust and JavaScript print the same digits. */
 function printNumber(value: number | bigint): string {
@@ -84,7 +87,7 @@ export function toJson(value: Value, meter: Meter, indent?: number, level = 0): 
 function scalarJson(value: Value, meter: Meter): string {
   if (isAbsent(value)) return "null";
   if (isNumber(value)) return Number.isFinite(Number(value)) ? printNumber(value) : "null";
-  const json = JSON.stringify(typeof value === "boolean" ? value : asText(value));
+  const json = JSON.stringify(typeof value === "boolean" ? value : printString(value));
   meter.allocate(json.length);
   return json;
 }

@@ -43,7 +43,7 @@ export const scalarFilters: Readonly<Record<string, Filter>> = {
   lower: textFilter((text) => text.toLowerCase()),
   replace,
   round,
-  safe: (value, args) => new MarkupText(args.text(value)),
+  safe: (value, args) => new MarkupText(args.printed(value)),
   split: splitFilter(split),
   string: stringify,
   title,
@@ -55,7 +55,7 @@ export const scalarFilters: Readonly<Record<string, Filter>> = {
 
 function textFilter(change: (text: string, args: Arguments) => string): Filter {
   return (value, args) => {
-    const text = args.text(value);
+    const text = args.printed(value);
     const changed = change(text, args);
     // Only the text around a secret reference may change.
     if (secretReferencesIn(text).some((reference) => !changed.includes(reference))) requireNoSecret(text);
@@ -68,7 +68,7 @@ function splitFilter(divide: (text: string, args: Arguments) => string[]): Filte
 }
 
 function stringify(value: Value, args: Arguments): Value {
-  return keepSafety(value, args.text(value));
+  return keepSafety(value, args.printed(value));
 }
 
 function abs(value: Value): Value {
@@ -220,7 +220,6 @@ function title(value: Value, args: Arguments): Value {
   const asciiPunctuation = /[!-/:-@[-`{-~]/;
   const startsWord = (before = " ") => whitespace.test(before) || asciiPunctuation.test(before);
   const text = args.text(value);
-  requireNoSecret(text);
   return [...text]
     .map((letter, index, letters) => (startsWord(letters[index - 1]) ? letter.toUpperCase() : letter.toLowerCase()))
     .join("");
@@ -249,7 +248,7 @@ function trim(text: string, args: Arguments): string {
 function urlencode(value: Value, args: Arguments): Value {
   const encode = (part: Value) => {
     args.meter.allocate(textOf(part)?.length ?? 0);
-    return encodeURIComponent(args.text(requireNoSecret(part)))
+    return encodeURIComponent(args.text(part))
       .replaceAll("%2F", "/")
       .replace(/[!'()*~]/g, (character) => `%${character.charCodeAt(0).toString(16).toUpperCase()}`);
   };

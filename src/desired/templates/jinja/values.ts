@@ -107,7 +107,7 @@ export function integerOf(value: Value): bigint | undefined {
 /** Normalizes a map key, so that values such as `1` and `1.0` find the same entry. */
 export function keyIdentity(key: Value): Value {
   if (key instanceof Omitted) return undefined;
-  return (typeof key === "number" ? integerOf(key) : textOf(key)) ?? key;
+  return (typeof key === "number" ? integerOf(key) : textOf(requireNoSecret(key))) ?? key;
 }
 
 /** Lists a map's entries in insertion order. Those of a namespace are sorted by key. */
@@ -128,6 +128,8 @@ export function itemsOf(value: Value): List {
 /**
  * Returns the value, or throws if it is a single line with a secret reference from an env file.
  *
+ * A template may print a secret, but not read it. So each way to read a string calls this function: `asText`,
+ * `itemsOf` and `keyIdentity`. Otherwise, `sort` would order the references instead of the secrets.
  * A filter such as `urlencode` would corrupt the reference, and the corrupted text would be applied to the node.
  */
 export function requireNoSecret(value: Value): Value {
@@ -147,8 +149,8 @@ export function wrongType(expected: string, value: Value): never {
   throw new TemplateError(`expected ${expected}, got ${kindOf(value)}`);
 }
 
-/** Returns the text of a plain or safe string, or throws. */
-export const asText = (value: Value) => textOf(value) ?? wrongType("a string", value);
+/** Returns the text of a plain or safe string to compute with. Throws for a secret, and for any other type. */
+export const asText = (value: Value) => textOf(requireNoSecret(value)) ?? wrongType("a string", value);
 /** Returns the value if it is a list, or throws. */
 export const asList = (value: Value) => (isList(value) ? value : wrongType("a list", value));
 /** Returns the value if it is a map, or throws. */
