@@ -1,6 +1,6 @@
 /** Updates each cluster's dashboard issue. A failed update never fails the job. */
 
-import { readDefaultBranch } from "../../adapters/github/commits.ts";
+import { type DefaultBranch, readDefaultBranch } from "../../adapters/github/commits.ts";
 import { updateDashboard } from "../../adapters/github/dashboard-issue.ts";
 import type { Cluster } from "../../desired/cluster/cluster.ts";
 import { composeEnding } from "../../report/dashboard/compose-nodes.ts";
@@ -13,8 +13,6 @@ import { redactionFailed } from "../job/publisher.ts";
 import { sectionContext } from "./note-news.ts";
 import { readReviews } from "./read-reviews.ts";
 import { readSections } from "./read-sections.ts";
-
-type Branch = { readonly name: string; readonly sha: string };
 
 /** Refreshes the dashboard of each cluster that the job has opened, using the default branch's settings. */
 export function updateDashboards(job: Job): Promise<void> {
@@ -51,17 +49,17 @@ export async function showEndingOnDashboard(ending: Ending, cluster: Cluster, jo
 async function update(
   names: readonly string[],
   job: Job,
-  read: (cluster: Cluster, branch: Branch) => Promise<Sections>,
+  read: (cluster: Cluster, branch: DefaultBranch) => Promise<Sections>,
 ) {
   const { publisher, repository } = job;
   const { github, signal } = repository;
   try {
-    const { name, sha } = await readDefaultBranch(github, { signal });
-    if (!runsOn({ name, sha }, job)) return;
+    const branch = await readDefaultBranch(github, { signal });
+    if (!runsOn(branch, job)) return;
 
-    const { clusters } = await repository.settingsAt(sha);
+    const { clusters } = await repository.settingsAt(branch.sha);
     for (const cluster of clusters.filter((one) => one.dashboard && names.includes(one.name))) {
-      const sections = withoutLeakedSecrets(await read(cluster, { name, sha }), job);
+      const sections = withoutLeakedSecrets(await read(cluster, branch), job);
       await updateDashboard(github, dashboardOf(cluster, sections, publisher), { signal });
     }
   } catch (error) {
@@ -74,7 +72,7 @@ async function update(
 }
 
 /** Checks whether the run is on this branch. Another branch's workflow may have another cluster's credentials. */
-const runsOn = ({ name }: Branch, { repository }: Job) => repository.run.ref === `refs/heads/${name}`;
+const runsOn = ({ name }: DefaultBranch, { repository }: Job) => repository.run.ref === `refs/heads/${name}`;
 
 function withoutLeakedSecrets(sections: Sections, { publisher }: Job): Sections {
   const entries = Object.entries(sections).filter(([, text]) => text !== undefined);

@@ -11,6 +11,7 @@ import type { Cluster, Settings } from "../../desired/cluster/cluster.ts";
 import { defaultSettingsPath } from "../../desired/cluster/cluster.ts";
 import type { RepositoryFiles } from "../../desired/cluster/repository-files.ts";
 import { readSettings } from "../../desired/settings/read-settings.ts";
+import { once } from "../../shared/memoize.ts";
 import type { Inputs } from "./inputs.ts";
 import { reportOverrun } from "./open-diff.ts";
 
@@ -91,11 +92,7 @@ export function openJobRepository(
   const { github, signal } = access;
   const opened = new Map<string, RepositoryFiles>();
 
-  const filesAt = (sha: string) => {
-    const files = opened.get(sha) ?? openRepositoryFiles(github, sha);
-    opened.set(sha, files);
-    return files;
-  };
+  const filesAt = (sha: string) => once(opened, sha, () => openRepositoryFiles(github, sha));
 
   return {
     ...access,

@@ -17,7 +17,7 @@ import { describeError } from "../job/outputs.ts";
 import { type Publisher, redactionFailed } from "../job/publisher.ts";
 import type { CleanupState, SafeProgress } from "./saved-state.ts";
 import { createProgressSaver, removeProgress, saveCleanupState } from "./saved-state.ts";
-import { commentPacing, type PacedUpdates, throttleUpdates } from "./throttle-updates.ts";
+import { type PacedUpdates, throttleUpdates } from "./throttle-updates.ts";
 import type { VerifiedOperation } from "./verify-operation.ts";
 
 export interface ProgressDisplay {
@@ -134,7 +134,7 @@ export function openProgressComment(
     update(id: string, render: () => string) {
       const writeLatest = (latest: () => string) =>
         postProgress(async (github, abortable) => write(id, latest(), github, abortable));
-      updates ??= throttleUpdates(writeLatest, { ...commentPacing, clock: realClock });
+      updates ??= throttleUpdates(writeLatest, realClock);
       updates.update(render);
     },
     /** @returns the comment's URL */

@@ -8,35 +8,24 @@ export interface PacedUpdates {
   stop(): Promise<void>;
 }
 
-export interface PacingOptions {
-  readonly clock: Clock;
-  /** The minimum time between writes. */
-  readonly intervalMs: number;
-  /** The long-term average time between writes. */
-  readonly sustainedMs: number;
-  /** How many writes may be ahead of the sustained rate. */
-  readonly burst: number;
-  /** Without updates, the text is still written this often, because it shows durations. */
-  readonly refreshMs: number;
-}
+// At most 12 writes a minute, and about 240 an hour. GitHub allows 80 and 500, and clusters may run side by side.
+// https://docs.github.com/rest/using-the-rest-api/rate-limits-for-the-rest-api#about-secondary-rate-limits
 
-/**
- * At most 12 writes a minute, and about 240 an hour. GitHub allows 80 and 500, and clusters may run side by side.
- *
- * @see https://docs.github.com/rest/using-the-rest-api/rate-limits-for-the-rest-api#about-secondary-rate-limits
- */
-export const commentPacing = { intervalMs: 5_000, sustainedMs: 20_000, burst: 60, refreshMs: 30_000 };
+/** The minimum time between writes. */
+const intervalMs = 5_000;
+/** The long-term average time between writes. */
+const sustainedMs = 20_000;
+/** How many writes may be ahead of the sustained rate. */
+const burst = 60;
+/** Without updates, the text is still written this often, because it shows durations. */
+const refreshMs = 30_000;
 
 /**
  * Throttles the writes of a changing text.
  *
  * @param write Must not reject.
  */
-export function throttleUpdates(
-  write: (render: () => string) => Promise<unknown>,
-  options: PacingOptions,
-): PacedUpdates {
-  const { clock, intervalMs, sustainedMs, burst, refreshMs } = options;
+export function throttleUpdates(write: (render: () => string) => Promise<unknown>, clock: Clock): PacedUpdates {
   const finished = new AbortController();
   let current: (() => string) | undefined;
   let hasUnwrittenText = false;

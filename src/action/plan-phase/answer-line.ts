@@ -50,8 +50,7 @@ export async function answerLine(
 }
 
 async function route(command: Command, number: number, context: CommandContext, job: Job): Promise<CommandResult> {
-  const { connector, publisher } = job;
-  const { redactor } = publisher;
+  const { redactor } = job.publisher;
   const loadReadCommands = () => import("./read-commands.ts");
   if (isCredentialCommand(command)) throw onlyInTerminal(formatCommand(command));
 
@@ -71,7 +70,7 @@ async function route(command: Command, number: number, context: CommandContext, 
     case "health":
     case "etcd status": {
       const { inspect } = await loadReadCommands();
-      return { answers: [await inspect(command, context, connector, redactor)] };
+      return { answers: [await inspect(command, context, job)] };
     }
     case "history": {
       const { reportHistory } = await loadReadCommands();
@@ -79,7 +78,7 @@ async function route(command: Command, number: number, context: CommandContext, 
     }
     case "etcd snapshots": {
       const { reportSnapshots } = await import("./list-snapshots.ts");
-      return { answers: [await reportSnapshots(command, context, connector, redactor)] };
+      return { answers: [await reportSnapshots(command, context, job)] };
     }
     case "download-image": {
       const { linkImages } = await import("./link-images.ts");

@@ -32,7 +32,6 @@ import { findUncompared } from "./add-receipt.ts";
 
 export interface ForecastRequest extends Selection {
   readonly cluster: Cluster;
-  readonly changedPaths: readonly string[];
 }
 
 /** The time limit for a forecast. The diff is worth posting without one, especially if the cluster is unhealthy. */

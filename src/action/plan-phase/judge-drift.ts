@@ -48,8 +48,9 @@ export function compareWithRecord(
 
 /** Lists the reasons for which these nodes differ. A node can have several. */
 export function explainDifferences(nodes: readonly string[], explanations: Explanations): readonly Difference[] {
+  const conflictsByNode = Map.groupBy(explanations.conflicts, ({ node }) => node);
   return nodes.flatMap((node) => {
-    const conflicts = explanations.conflicts.filter((conflict) => conflict.node === node);
+    const conflicts = conflictsByNode.get(node) ?? [];
     const trials = conflicts.flatMap(({ trial }): readonly Difference[] => {
       const status = trial && explanations.pulls.get(trial.pullRequest);
       return status ? [{ node, status, trial }] : [];

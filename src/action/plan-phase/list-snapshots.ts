@@ -1,17 +1,15 @@
 import type { Command } from "../../chatops/command.ts";
-import type { Redactor } from "../../diff/redaction/create-redactor.ts";
 import { openSnapshotSource } from "../../open-cluster.ts";
 import type { SafeAnswer } from "../../report/answers/render-answers.ts";
 import { composeSnapshots } from "../../report/answers/snapshot-list.ts";
 import { type CommandContext, requirePermission } from "../command/command-context.ts";
-import type { Connector } from "../job/connector.ts";
+import type { Job } from "../job/open-job.ts";
 
 /** Answers `etcd snapshots`. Uses only the default branch's settings, and works while the cluster is down. */
 export async function reportSnapshots(
   command: Command,
   context: CommandContext,
-  connector: Connector,
-  redactor: Redactor,
+  { connector, publisher: { redactor } }: Job,
 ): Promise<SafeAnswer> {
   const cluster = await context.clusterOf(command);
   await requirePermission(command, cluster, context);

@@ -19,7 +19,6 @@ import { inspectCluster } from "../../report/inspect/inspect-cluster.ts";
 import { readHistory } from "../../report/inspect/read-history.ts";
 import { UserError } from "../../shared/errors.ts";
 import { type CommandContext, requirePermission } from "../command/command-context.ts";
-import type { Connector } from "../job/connector.ts";
 import type { Job } from "../job/open-job.ts";
 import type { Selection } from "../job/repository.ts";
 
@@ -86,8 +85,7 @@ const compose = { status: composeStatus, health: composeHealth, "etcd status": c
 export async function inspect(
   command: Named<keyof typeof compose>,
   context: CommandContext,
-  connector: Connector,
-  redactor: Redactor,
+  { connector, publisher: { redactor } }: Job,
 ): Promise<SafeAnswer> {
   const { filesAt, signal } = context.repository;
   const cluster = await context.clusterOf(command);

@@ -12,17 +12,15 @@ const orderedCommands: readonly OperationCommand["name"][] = ["sync", "apply", "
 /** The time limit for checking earlier clusters. An unreachable cluster must not delay the repair of another. */
 const timeoutMs = 30_000;
 
-type Access = Pick<Job, "connector" | "publisher">;
-
 /** Warns if the command applies a commit that the clusters under `after` haven't passed. */
 export async function warnOfOrder(
   { command, cluster }: { readonly command: OperationCommand; readonly cluster: Cluster },
   context: CommandContext,
-  access: Access,
+  job: Job,
 ): Promise<readonly GateFinding[]> {
   if (cluster.after === undefined || !orderedCommands.includes(command.name)) return [];
 
-  const message = await describeHold(cluster, context, access);
+  const message = await describeHold(cluster, context, job);
   if (message === undefined) return [];
 
   const hint =
@@ -30,7 +28,7 @@ export async function warnOfOrder(
   return [{ code: "order_skipped", severity: "warning", message, evidence: [], hint }];
 }
 
-async function describeHold(cluster: Cluster, context: CommandContext, access: Access): Promise<string | undefined> {
+async function describeHold(cluster: Cluster, context: CommandContext, job: Job): Promise<string | undefined> {
   const { sha, settingsSha: defaultBranchSha } = await context.target();
   const order = `${cluster.name} comes after ${cluster.after?.join(" and ")}`;
   if (sha !== defaultBranchSha) return `${order}, where only the head of the default branch is tested`;
@@ -39,7 +37,7 @@ async function describeHold(cluster: Cluster, context: CommandContext, access: A
   const { findHold } = await import("../../operations/on-merge/find-hold.ts");
   const timeout = AbortSignal.timeout(timeoutMs);
   const repository = { ...context.repository, signal: AbortSignal.any([context.repository.signal, timeout]) };
-  const readReport = openReports((await context.settings()).clusters, sha, { ...access, repository });
+  const readReport = openReports((await context.settings()).clusters, sha, { ...job, repository });
 
   try {
     return await findHold({ cluster, sha, readReport, ports: { clock: realClock } });

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { commentPacing, throttleUpdates } from "../../../src/action/operate-phase/throttle-updates.ts";
+import { throttleUpdates } from "../../../src/action/operate-phase/throttle-updates.ts";
 import type { Clock } from "../../../src/operations/ports/clock.ts";
 
 /** A clock that the test advances. */
@@ -31,7 +31,7 @@ function start() {
   const written: string[] = [];
   const { clock, pass } = manualClock();
   const write = async (render: () => string) => void written.push(render());
-  return { written, pass, updates: throttleUpdates(write, { ...commentPacing, clock }) };
+  return { written, pass, updates: throttleUpdates(write, clock) };
 }
 
 describe("throttleUpdates()", () => {
@@ -87,7 +87,7 @@ describe("throttleUpdates()", () => {
           resolve();
         };
       });
-    const updates = throttleUpdates(write, { clock: manualClock().clock, ...commentPacing });
+    const updates = throttleUpdates(write, manualClock().clock);
     updates.update(() => "one");
     await settle();
     const ended = updates.stop().then(() => written.push("end"));
