@@ -4,7 +4,7 @@ import * as z from "zod/mini";
 /** The type of a stored record. It is read-only at every depth. */
 export type Stored<Schema extends z.ZodMiniType> = DeepReadonly<z.output<Schema>>;
 
-type DeepReadonly<Value> = { readonly [Key in keyof Value]: DeepReadonly<Value[Key]> };
+export type DeepReadonly<Value> = { readonly [Key in keyof Value]: DeepReadonly<Value[Key]> };
 
 /**
  * Describes an object that keeps unknown fields when it is read, because a newer version may have added them.

@@ -2,7 +2,9 @@
 
 import type { RebootMode, StageName } from "../../chatops/command.ts";
 import type { PermissionRule } from "../../chatops/permission.ts";
+import type { DeepReadonly } from "../../shared/stored-schema.ts";
 import type { Role } from "../../talos/role.ts";
+import type { RawCluster } from "./settings-schema.ts";
 import type { MaintenanceWindow } from "./windows.ts";
 
 export type { PermissionRule, RepositoryRole } from "../../chatops/permission.ts";
@@ -57,17 +59,11 @@ export type Definition =
   | readonly Definition[]
   | { readonly [key: string]: Definition };
 
+/** A section of a cluster's settings, as the schema defines it. */
+type Section<Key extends keyof RawCluster> = DeepReadonly<NonNullable<RawCluster[Key]>>;
+
 /** The options of `talosctl gen config`. */
-export interface GenerateSettings {
-  readonly secretsBundle: string;
-  readonly clusterName: string;
-  readonly endpoint: string;
-  readonly talosVersion: string;
-  readonly kubernetesVersion: string;
-  readonly installImage: string;
-  readonly installDisk?: string;
-  readonly additionalSans?: readonly string[];
-}
+export type GenerateSettings = NonNullable<Section<"config">["generate"]>;
 
 export interface VersionSource {
   readonly file: string;
@@ -174,33 +170,16 @@ export interface Detection {
   readonly isGuess?: boolean;
 }
 
-export interface BucketSettings {
-  readonly url: string;
-  readonly region?: string;
-  readonly prefix?: string;
-}
+export type BucketSettings = NonNullable<SnapshotSettings["s3"]>;
 
 /** At most one of `directory`, `s3` and `artifact` is set. */
-export interface SnapshotSettings {
-  readonly directory?: string;
-  readonly s3?: BucketSettings;
-  readonly artifact?: boolean;
-  readonly keep?: { readonly last?: number; readonly days?: number };
+export interface SnapshotSettings extends Section<"snapshots"> {
   readonly recipients: readonly string[];
   readonly beforeControlPlanes: boolean;
 }
 
 /** The settings for `bootstrap`. That command applies the defaults, because they depend on the repository's files. */
-export interface BootstrapSettings {
-  readonly directory?: string;
-  readonly appsDirectory?: string;
-  readonly resources?: readonly string[];
-  readonly crds?: readonly string[];
-  readonly apps?: readonly string[];
-  readonly include?: readonly string[];
-  readonly variables?: Readonly<Record<string, string>>;
-  readonly timeout?: string;
-}
+export type BootstrapSettings = Section<"bootstrap">;
 
 export interface WorkerLimit {
   /** A number of workers, or a share of them such as `25%`. Default: 1. */
@@ -231,37 +210,15 @@ export interface OperationSettings extends WorkerLimit {
 }
 
 /** The configured secret stores. Their credentials come from the environment, never from the settings. */
-export interface SecretSettings {
-  readonly akeyless?: {
-    readonly gateway: string;
-    readonly accessId?: string;
-    readonly accessType?: "api_key" | "github";
-    readonly audience?: string;
-  };
-  readonly onepassword?: { readonly host: string };
-  readonly file?: { readonly directory: string };
+export interface SecretSettings extends Section<"secrets"> {
+  readonly akeyless?: Section<"secrets">["akeyless"] & { readonly gateway: string };
   /** The only variables that `env://` may read, because a pull request can add references. */
   readonly environment?: readonly string[];
   readonly commands: Readonly<Record<string, readonly string[]>>;
-  readonly commandEnvironment?: readonly string[];
 }
 
 /** A custom CEL health check. The fields match tuppr's, except for `allowEmpty`, `onFailure` and `guards`. */
-export interface HealthCheck {
-  readonly apiVersion: string;
-  readonly kind: string;
-  readonly name?: string;
-  readonly namespace?: string;
-  readonly labelSelector?: CheckSelector;
-  readonly expr: string;
-  readonly allowEmpty?: boolean;
-  readonly timeout?: string;
-  /** Default: `wait`. */
-  readonly onFailure?: "wait" | "revert";
-  /** Default: `all`. */
-  readonly guards?: "all" | "reboots";
-  readonly description?: string;
-}
+export type HealthCheck = Section<"checks">[number];
 
 /** A Kubernetes Job that operations run. */
 export interface JobSetting extends Pick<HealthCheck, "guards"> {
@@ -272,14 +229,7 @@ export interface JobSetting extends Pick<HealthCheck, "guards"> {
   readonly text: string | undefined;
 }
 
-export interface CheckSelector {
-  readonly matchLabels?: Readonly<Record<string, string>>;
-  readonly matchExpressions?: readonly {
-    readonly key: string;
-    readonly operator: "In" | "NotIn" | "Exists" | "DoesNotExist";
-    readonly values?: readonly string[];
-  }[];
-}
+export type CheckSelector = NonNullable<HealthCheck["labelSelector"]>;
 
 export interface NotificationTarget {
   readonly type: "ntfy" | "discord" | "slack" | "webhook" | "alertmanager";
@@ -290,10 +240,7 @@ export interface NotificationTarget {
   readonly silence: readonly Readonly<Record<string, string>>[];
 }
 
-export interface Approvals {
-  readonly change: "environment" | "comment" | "none";
-  readonly destroy: "environment" | "comment" | "cli";
-}
+export type Approvals = Required<Section<"approvals">>;
 
 /** Checks whether the cluster needs the workflow that follows merges and resumes a sync in the next window. */
 export function usesSyncWorkflow({ onMerge, windows }: Pick<Cluster, "onMerge" | "windows">): boolean {

@@ -1,14 +1,11 @@
 import type { HealthCheck } from "../cluster/cluster.ts";
-import type { RawCluster } from "../cluster/settings-schema.ts";
 import { type SettingsDocument, settingsError } from "./settings-problem.ts";
-
-type RawCheck = NonNullable<RawCluster["checks"]>[number];
 
 /** Validates a cluster's `checks`, including their CEL expressions. */
 export async function toChecks(
   source: SettingsDocument,
   cluster: string,
-  raw: readonly RawCheck[] = [],
+  raw: readonly HealthCheck[] = [],
 ): Promise<readonly HealthCheck[]> {
   if (raw.length === 0) return [];
   // The CEL library is slow to load, and most settings have no checks.
