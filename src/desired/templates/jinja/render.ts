@@ -19,8 +19,6 @@ export interface RenderOptions {
   /** Refuse undefined values (default: from `settings`). */
   readonly strict?: boolean;
   readonly limits?: Partial<Limits>;
-  /** Folders that includes may come from (default: the template's folder). */
-  readonly roots?: readonly string[];
   readonly signal?: AbortSignal;
 }
 
@@ -74,7 +72,7 @@ class UnreadFile {
 }
 
 function renderLoaded(path: string, templates: Templates, limits: Limits, options: RenderOptions): RenderedText {
-  const { settings, environment, definitions, strict = settings.strict, roots = [posix.dirname(path)] } = options;
+  const { settings, environment, definitions, strict = settings.strict } = options;
   const template = templates.get(path);
   if (template === undefined) {
     throw new TemplateError(
@@ -86,7 +84,7 @@ function renderLoaded(path: string, templates: Templates, limits: Limits, option
 
   const load = (name: string, from: string) => {
     if (!settings.include) return undefined;
-    const included = resolveInclude(name, from, roots);
+    const included = resolveInclude(name, from, posix.dirname(path));
     if (templates.has(included)) return templates.get(included);
     if (templates.size > limits.includes) throw limitExceeded(`more than ${limits.includes} files are included`);
     throw new UnreadFile(included);
@@ -96,13 +94,13 @@ function renderLoaded(path: string, templates: Templates, limits: Limits, option
   return executeTemplate(template, variables, { ...settings, strict, limits, load });
 }
 
-function resolveInclude(name: string, from: string, roots: readonly string[]): string {
+function resolveInclude(name: string, from: string, root: string): string {
   const hint = "Move the file into the template's folder, and use a relative path.";
   if (name.startsWith("/") || name.includes("\\")) throw unsupported("including an absolute path", hint);
 
   const path = posix.join(posix.dirname(from), name, ".");
-  const isInRoots = roots.some((root) => `/${path}`.startsWith(posix.normalize(`/${root}/`)));
-  if (path.startsWith("../") || !isInRoots) {
+  const isInRoot = `/${path}`.startsWith(posix.normalize(`/${root}/`));
+  if (path.startsWith("../") || !isInRoot) {
     throw unsupported("including a file from outside the template folders", hint);
   }
   if (`/${path}`.includes("/.")) throw unsupported("including a hidden file", "Remove the leading dot from its name.");

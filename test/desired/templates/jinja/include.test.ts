@@ -36,31 +36,22 @@ describe("renderTemplate() includes", () => {
   });
 
   test.each([
-    { include: "../shared/x.j2", roots: ["t", "shared"], text: "X" },
-    { include: "../shared/x.j2", roots: [""], text: "X" },
-    { include: "./../t/../shared//x.j2", roots: ["shared/"], text: "X" },
-  ])("renderTemplate() includes $include below the roots $roots", async ({ include, roots, text }) => {
-    const { files } = library({ "t/main.j2": `{% include '${include}' %}`, "shared/x.j2": "X" });
-    expect((await renderTemplate("t/main.j2", { ...options, files, roots })).text).toBe(text);
-  });
-
-  test.each([
-    { include: "../shared/x.j2", roots: undefined },
-    { include: "../shared/x.j2", roots: ["t", "shar"] },
-    { include: "../../x.j2", roots: [""] },
-    { include: "/shared/x.j2", roots: [""] },
-    { include: "../.env", roots: [""] },
-    { include: ".git/config", roots: [""] },
-    { include: "..\\\\shared\\\\x.j2", roots: [""] },
-  ])("renderTemplate() refuses $include with the roots $roots", async ({ include, roots }) => {
+    { include: "../shared/x.j2", main: "t/main.j2" },
+    { include: "../shared/x.j2", main: "shar/main.j2" },
+    { include: "../x.j2", main: "main.j2" },
+    { include: "/shared/x.j2", main: "main.j2" },
+    { include: ".env", main: "main.j2" },
+    { include: ".git/config", main: "t/main.j2" },
+    { include: "..\\\\shared\\\\x.j2", main: "t/main.j2" },
+  ])("renderTemplate() refuses $include in $main", async ({ include, main }) => {
     const { files, reads } = library({
-      "t/main.j2": `{% include '${include}' ignore missing %}`,
+      [main]: `{% include '${include}' ignore missing %}`,
       "shared/x.j2": "X",
       ".env": "TOKEN=x",
     });
-    const rendering = renderTemplate("t/main.j2", { ...options, files, ...(roots === undefined ? {} : { roots }) });
+    const rendering = renderTemplate(main, { ...options, files });
     await expect(rendering).rejects.toMatchObject({ code: "template_unsupported" });
-    expect(reads).toEqual(["t/main.j2"]);
+    expect(reads).toEqual([main]);
   });
 
   test("renderTemplate() finds no template when includes are switched off", async () => {
