@@ -80,6 +80,7 @@ function roleNamed(text: string | undefined, config: ConfigSources): Role | unde
   return text === config.roleNames.controlplane ? "controlplane" : "worker";
 }
 
-function escapeRegExp(text: string): string {
+/** Escapes a text, so that a regular expression matches it literally. */
+export function escapeRegExp(text: string): string {
   return text.replace(/[.*+?^${}()|[\]\\]/g, "\\$&");
 }

@@ -113,7 +113,7 @@ function ownPatterns(cluster: Cluster, name: string): readonly string[] {
 
 /** Finds the files that belong to this node alone. Throws `file_missing` if there are none. */
 async function findOwnFiles(cluster: Cluster, entry: NodeEntry, context: RenderContext): Promise<readonly NodeLayer[]> {
-  const { roleNames } = nodeSources(cluster, entry.name);
+  const { roleNames } = cluster.config;
   const name = fileNameOf(entry);
   const candidates = ownPatterns(cluster, entry.name).flatMap((pattern): readonly NodeLayer[] => {
     if (!pattern.includes("{role}")) return [{ path: pattern.replaceAll("{node}", name) }];

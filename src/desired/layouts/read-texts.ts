@@ -1,5 +1,6 @@
 import pMap from "p-map";
 import { isAboutFiles } from "../../shared/errors.ts";
+import type { RepositoryFiles } from "../cluster/repository-files.ts";
 import type { RenderContext } from "../config/open-render-context.ts";
 import type { Texts } from "../recipes/trace.ts";
 
@@ -21,12 +22,15 @@ export async function readTexts(
   paths: readonly string[],
 ): Promise<Texts> {
   // If a layer is too large or not text, rendering reports it.
-  const read = (path: string) =>
-    files.read(path, { signal }).catch((error) => (isAboutFiles(error) ? "" : Promise.reject(error)));
   const readEntry = async (path: string) => {
-    const text = (await read(path)) ?? "";
+    const text = (await readOrEmpty(files, path, signal)) ?? "";
     return [path, text.replaceAll("\r\n", "\n")] as const;
   };
 
   return new Map(await pMap(paths, readEntry, { concurrency: 16 }));
+}
+
+/** Reads a file. Returns "" if it is too large or not text, and undefined if it is missing. */
+export function readOrEmpty(files: RepositoryFiles, path: string, signal: AbortSignal | undefined) {
+  return files.read(path, { signal }).catch((error) => (isAboutFiles(error) ? "" : Promise.reject(error)));
 }

@@ -50,11 +50,10 @@ async function createRenderer(cluster: Cluster, node: Node, context: RenderConte
   const scope = { node: { ...node, schematic }, cluster: { name: cluster.name } };
   const values = await nodeVariables({ ...sources, definitionFiles }, scope, context);
 
-  const options = strict === undefined ? values : { ...values, strict };
   // A detected cluster has no settings, and the repository's own tools may fill in `$NAME` after rendering.
   const mayHaveShellVariables = cluster.detected !== undefined && context.allowsPlaceholders;
   return async (path) => {
-    const rendered = await context.render(path, options);
+    const rendered = await context.render(path, { ...values, strict });
     return mayHaveShellVariables ? withUnknownImages(rendered) : rendered;
   };
 }

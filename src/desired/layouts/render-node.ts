@@ -1,6 +1,7 @@
 /** Renders, merges and validates one node's config. Secret references stay unresolved. */
 
 import { type Note, UserError } from "../../shared/errors.ts";
+import { shortId } from "../../shared/plain-text.ts";
 import { type InstallImage, readInstallImage } from "../../talos/images/read-install-image.ts";
 import { applyPatches } from "../../talos/merge/apply-patches.ts";
 import { checkReferences } from "../../talos/references/check-references.ts";
@@ -107,7 +108,7 @@ export function checkInstallSchematic(
       code: "image_schematic_mismatch",
       severity: "warning",
       // A full id would be redacted, because it looks like a secret.
-      message: `The install image uses schematic ${image.schematic.slice(0, 8)}…, but the schematic file has the ID ${schematic.id.slice(0, 8)}…`,
+      message: `The install image uses schematic ${shortId(image.schematic)}, but the schematic file has the ID ${shortId(schematic.id)}`,
       hint: `Use the ID of ${schematic.file} in the image, or a variable that holds it.`,
       location: image.origin ?? { file: schematic.file },
     },

@@ -148,7 +148,8 @@ function follow(node: SyntaxNode | undefined, shell: Shell, input = ""): ShellRe
 type Visit = (node: SyntaxNode | undefined) => ShellResult;
 type Branch = readonly [condition: () => ShellResult["ok"], body: SyntaxNode | undefined];
 
-function joinResults(first: ShellResult, second: ShellResult): ShellResult {
+/** Combines the results of two consecutive commands. */
+export function joinResults(first: ShellResult, second: ShellResult): ShellResult {
   return { output: first.output + second.output, ok: second.ok };
 }
 

@@ -1,4 +1,4 @@
-import { UserError } from "../../shared/errors.ts";
+import { ignoreUserError } from "../../shared/errors.ts";
 import { isInlineMap, parseDataFile } from "../config/parse-data-file.ts";
 import type { InlineValue } from "../templates/jinja/index.ts";
 import type { Texts } from "./trace.ts";
@@ -10,8 +10,7 @@ export function readData(texts: Texts, file: string): InlineValue {
   try {
     return parseDataFile(texts.get(file) ?? "", file, { asText: true }) ?? undefined;
   } catch (error) {
-    if (error instanceof UserError) return undefined;
-    throw error;
+    return ignoreUserError(error);
   }
 }
 

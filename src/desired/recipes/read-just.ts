@@ -1,7 +1,7 @@
 /** Reads justfiles (https://just.systems), so that their recipes can be simulated ("followed") without running them. */
 import { posix } from "node:path";
 import { loadDotenv } from "./follow-program.ts";
-import { exportVariable, followShell, type Shell, subshell, success } from "./follow-shell.ts";
+import { exportVariable, followShell, joinResults, type Shell, subshell, success } from "./follow-shell.ts";
 import { guessArguments, type Recipe } from "./recipe.ts";
 import { root, type Texts } from "./trace.ts";
 
@@ -73,8 +73,7 @@ function workingDirectory(attributes: string, settings: string): string {
 export function followLines(body: string, shell: Shell, input: string) {
   let result = success();
   for (const line of body.trim().split(/(?<!\\)\n/)) {
-    const { output, ok } = followShell(line.replace(/^\s*[@-]*/, ""), subshell(shell), input);
-    result = { output: result.output + output, ok };
+    result = joinResults(result, followShell(line.replace(/^\s*[@-]*/, ""), subshell(shell), input));
   }
   return result;
 }

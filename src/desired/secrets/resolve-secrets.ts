@@ -1,5 +1,5 @@
 import { formatLocation, type Note, type SourceLocation, UserError } from "../../shared/errors.ts";
-import { firstFew } from "../../shared/plain-text.ts";
+import { shortList } from "../../shared/plain-text.ts";
 import { checkReferences, formatField } from "../../talos/references/check-references.ts";
 import {
   builtInSchemes,
@@ -217,9 +217,8 @@ const maxListed = 5;
 /** Builds the error for unresolved references. They are grouped by reason, which is usually the same for all. */
 function missingError(missing: readonly MissingReference[]): UserError {
   const described = [...Map.groupBy(missing, ({ reason }) => reason)].map(([reason, references]) => {
-    const named = firstFew(references, maxListed).map((reference) => nameReference(reference, missing.length === 1));
-    const more = references.length - named.length;
-    return `${named.join(", ")}${more === 0 ? "" : ` and ${more} more`}: ${reason}`;
+    const named = references.map((reference) => nameReference(reference, missing.length === 1));
+    return `${shortList(named, maxListed)}: ${reason}`;
   });
 
   const what = missing.length === 1 ? "the secret reference" : `${missing.length} secret references:`;

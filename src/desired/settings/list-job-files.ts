@@ -1,5 +1,5 @@
 import { ignoreUserError } from "../../shared/errors.ts";
-import { nodeAt, scalarAt } from "../../talos/tree/config-node.ts";
+import { itemsAt, nodeBelow, scalarAt } from "../../talos/tree/config-node.ts";
 import { parseYaml } from "../../talos/tree/parse-yaml.ts";
 import type { RepositoryFiles } from "../cluster/repository-files.ts";
 
@@ -13,7 +13,6 @@ export async function listJobFiles(
   const parsing = files.read(file, abortable).then((text = "") => parseYaml(text, { file }));
   const [root] = (await parsing.catch(ignoreUserError)) ?? [];
 
-  const clusters = nodeAt(root, "clusters");
-  const jobs = clusters?.kind === "map" ? nodeAt(clusters.entries.get(cluster), "jobs") : undefined;
-  return jobs?.kind === "list" ? jobs.items.flatMap((job) => scalarAt(job, "file")?.text ?? []) : [];
+  const jobs = itemsAt(nodeBelow(root, ["clusters", cluster]), "jobs");
+  return jobs.flatMap((job) => scalarAt(job, "file")?.text ?? []);
 }

@@ -1,4 +1,4 @@
-import { type Document, isMap, isPair, isScalar, type LineCounter, type Node, type Pair } from "yaml";
+import { type Document, isMap, isScalar, type LineCounter, type Node } from "yaml";
 import type * as z from "zod/mini";
 import type { Problem } from "../../shared/errors.ts";
 import { type SourceLocation, UserError } from "../../shared/errors.ts";
@@ -135,9 +135,7 @@ function keyAt(document: Document.Parsed, path: readonly (string | number)[]): N
   const last = path.at(-1);
   if (!isMap(parent)) return document.getIn(path, true) as Node | undefined;
 
-  const pair: Pair | undefined = parent.items.find(
-    (item) => isPair(item) && isScalar(item.key) && item.key.value === last,
-  );
+  const pair = parent.items.find(({ key }) => isScalar(key) && key.value === last);
   return pair?.key as Node | undefined;
 }
 

@@ -2,19 +2,14 @@
 
 import { selectNodes } from "../../chatops/select-nodes.ts";
 import type { RepositoryFiles } from "../../desired/cluster/repository-files.ts";
-import {
-  builtOf,
-  configsOf,
-  type Desired,
-  type DesiredResult,
-  desireNodes,
-} from "../../desired/layouts/desire-nodes.ts";
+import { configsOf, type Desired, type DesiredResult, desireNodes } from "../../desired/layouts/desire-nodes.ts";
 import { clusterAt, discoverNodes, fileNameOf, keepNewNodes } from "../../desired/layouts/discover-nodes.ts";
+import { readOrEmpty } from "../../desired/layouts/read-texts.ts";
 import { alignCiphertext } from "../../desired/sops/align-ciphertext.ts";
 import { collectKeys } from "../../diff/dangers/secret-rules.ts";
 import { isBrokenAt } from "../../diff/files/find-file-errors.ts";
 import type { Redactor } from "../../diff/redaction/create-redactor.ts";
-import { isAboutFiles, type Note, type UserError } from "../../shared/errors.ts";
+import type { Note, UserError } from "../../shared/errors.ts";
 import { type ConfigNode, scalarsOf } from "../../talos/tree/config-node.ts";
 import { placeholderNames } from "../../talos/tree/placeholder.ts";
 import { type Compared, chooseNodes, desireOptions, openOffline, type Revision } from "../open-revision.ts";
@@ -63,7 +58,7 @@ export async function compareWithBase(
   }
 
   redactor.addVisible(allNodes.map(({ name }) => name));
-  const configs = [...headNodes, ...baseNodes].flatMap(builtOf).map(({ config }) => config);
+  const configs = configsOf([...headNodes, ...baseNodes]);
   // Even the head counts as trusted here, because an offline diff has no live secret that its author could guess.
   for (const config of configs) redactor.addSource(config, "trusted");
 
@@ -104,9 +99,7 @@ function withCiphertextOf(head: RepositoryFiles, base: RepositoryFiles): Reposit
     const baseText = await base.read(path, options);
     if (!baseText?.includes("ENC[")) return baseText;
 
-    const headText = await head
-      .read(path, options)
-      .catch((error: unknown) => (isAboutFiles(error) ? "" : Promise.reject(error)));
+    const headText = await readOrEmpty(head, path, options?.signal);
     return alignCiphertext(path, baseText, headText ?? "") ?? baseText;
   };
   return { ...base, read };

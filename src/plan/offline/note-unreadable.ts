@@ -2,12 +2,13 @@
 
 import type { RepositoryFiles, Revisions } from "../../desired/cluster/repository-files.ts";
 import type { DesiredNode } from "../../desired/config/desired-node.ts";
+import { readOrEmpty } from "../../desired/layouts/read-texts.ts";
 import { parseSopsFile, scalarBelow } from "../../desired/sops/sops-file.ts";
 import { parseSopsPlace } from "../../desired/sops/sops-place.ts";
 import { describeAccess, explainGrant } from "../../diff/dangers/find-grants.ts";
 import { unreadableRule } from "../../diff/dangers/secret-rules.ts";
 import { documentPlace, isInProgram, visitPlaces } from "../../diff/redaction/classify-path.ts";
-import { ignoreUserError, isAboutFiles, type Note } from "../../shared/errors.ts";
+import { ignoreUserError, type Note } from "../../shared/errors.ts";
 import { findReferences } from "../../talos/references/find-references.ts";
 import type { Origin } from "../../talos/tree/config-node.ts";
 
@@ -48,9 +49,7 @@ function listEncrypted(nodes: readonly DesiredNode[]) {
  * Returns the whole file if the value can't be found, `""` if the file is unreadable, and undefined if it is missing.
  */
 export async function readCiphertext({ file, steps }: SopsPlace, files: RepositoryFiles, signal: AbortSignal) {
-  const text = await files
-    .read(file, { signal })
-    .catch((error: unknown) => (isAboutFiles(error) ? "" : Promise.reject(error)));
+  const text = await readOrEmpty(files, file, signal);
   if (text === undefined) return undefined;
   try {
     const values = parseSopsFile(text, file).documents.flatMap((root) => scalarBelow(root, steps)?.text ?? []);

@@ -2,6 +2,7 @@
 
 import { placeholder } from "../../../talos/tree/placeholder.ts";
 import type { Definition } from "../../cluster/cluster.ts";
+import { escapeRegExp } from "../find-node-files.ts";
 
 /** Matches a `{{ … }}` or `{% … %}` on one line. */
 const jinjaTag = /\{\{(?:(?!\{\{).)*?\}\}|\{%(?:(?!\{%).)*?%\}/g;
@@ -39,10 +40,6 @@ function findFieldPaths(name: string, tags: readonly string[]): readonly (readon
   const lookup = new RegExp(`(?<![\\w.-])${escapeRegExp(name)}((?:\\.\\w+|\\[["'][\\w.-]+["']\\])+)`, "g");
   const key = /(?<=["'])[\w.-]+|\w+/g;
   return [...tags.join().matchAll(lookup)].map(([, accessors = ""]) => accessors.match(key) ?? []);
-}
-
-function escapeRegExp(name: string): string {
-  return name.replace(/\W/g, "\\$&");
 }
 
 /** Builds a map that has a placeholder at each of the paths. */

@@ -198,9 +198,8 @@ export function folderOf(node: NodeBuild): string {
   return "";
 }
 
-/** Keeps one build of each node, preferably one that knows the node's role. */
-function oneBuildPerNode(builds: readonly NodeBuild[]): readonly NodeBuild[] {
-  const sorted = builds.toSorted(byNameThenKnownRole);
+/** Keeps the first build of each node. `groupByCluster` has put those that know the node's role first. */
+function oneBuildPerNode(sorted: readonly NodeBuild[]): readonly NodeBuild[] {
   return sorted.filter((build, index) => build.name !== sorted[index - 1]?.name);
 }
 

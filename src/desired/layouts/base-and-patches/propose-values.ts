@@ -238,10 +238,8 @@ const hasOneValuePerRole = (uses: readonly Use[]) => dependsOnlyOn("role", uses)
 
 /** Checks that all values are known, and equal for nodes with the same name or role. */
 function dependsOnlyOn(key: "name" | "role", uses: readonly Use[]): boolean {
-  return uses.every(
-    (use) =>
-      use.value !== undefined && uses.every(({ node, value }) => node[key] !== use.node[key] || value === use.value),
-  );
+  const lastValues = new Map(uses.map(({ node, value }) => [node[key], value]));
+  return uses.every(({ node, value }) => value !== undefined && value === lastValues.get(node[key]));
 }
 
 /** Creates an empty YAML value, with a comment that says where it is needed. */

@@ -1,6 +1,6 @@
 /** Reads topf.yaml: https://postfinance.github.io/topf/main/configuration/ */
 import { posix } from "node:path";
-import { type Note, UserError } from "../../../shared/errors.ts";
+import type { Note, UserError } from "../../../shared/errors.ts";
 import { nearestName } from "../../../shared/nearest-name.ts";
 import { parseBoolean } from "../../../talos/fields/parse-scalar.ts";
 import {
@@ -12,6 +12,7 @@ import {
   withText,
 } from "../../../talos/tree/config-node.ts";
 import type { RepositoryFiles } from "../../cluster/repository-files.ts";
+import { refusal } from "../../config/remarks.ts";
 import type { ReferenceBase } from "../../sops/adapt-references.ts";
 import { readWithReferences } from "../../sops/read-with-references.ts";
 
@@ -134,9 +135,5 @@ export function pathOf({ folder }: TopfFile, node: Pick<ScalarNode, "text" | "or
 
 /** Builds a `config_invalid` error at the file and line of a value. */
 export function topfError({ origin }: Pick<ConfigNode, "origin">, reason: string, hint: string): UserError {
-  return new UserError(`Cannot use ${origin?.file ?? "topf.yaml"}: ${reason}`, {
-    code: "config_invalid",
-    hint,
-    location: origin,
-  });
+  return refusal({ origin }, `Cannot use ${origin?.file ?? "topf.yaml"}: ${reason}`, hint);
 }
