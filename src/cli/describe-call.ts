@@ -1,6 +1,6 @@
 import type { HintSubject, Reader } from "../report/complete-hint.ts";
 import type { Invocation } from "./program.ts";
-import type { CommandOptions } from "./terminal/command.ts";
+import { wordsOf } from "./terminal/command.ts";
 import { commandLine } from "./terminal/read-command.ts";
 
 /** The options that select the cluster. Hints never repeat `--yes` or `--trust-branch`, which give consent. */
@@ -17,11 +17,4 @@ export function describeCall(call: Extract<Invocation, { kind: "run" }>): { read
     reader: { kind: "terminal", options: wordsOf(clusterOptions, options), ownOptions: wordsOf(fileOptions, options) },
     subject: { command: commandLine(command.name, call), cluster: options.text("cluster"), hasNeighbors: true },
   };
-}
-
-function wordsOf(names: readonly string[], options: CommandOptions): readonly string[] {
-  return names.flatMap((name) => {
-    const value = options.text(name);
-    return value === undefined ? [] : [`--${name}`, value];
-  });
 }

@@ -1,7 +1,6 @@
 import { parseArgs } from "node:util";
-import { readSettings } from "../../desired/settings/read-settings.ts";
 import { type CommandCall, commandOptions } from "../terminal/command.ts";
-import { openRepository, settingsPath } from "../terminal/open-repository.ts";
+import { openRepository, readLocalSettings } from "../terminal/open-repository.ts";
 
 const text = { type: "string" } as const;
 
@@ -14,8 +13,7 @@ export async function completeNodes(line: string, call: CommandCall): Promise<re
   const { values } = parseArgs({ args, strict: false, options: { root: text, config: text, cluster: text } });
   const typed = { ...call, options: commandOptions(values) };
 
-  const { root, files } = await openRepository(typed);
-  const settings = await readSettings(files, { path: settingsPath(typed, root), signal: call.signal });
+  const settings = await readLocalSettings(typed, await openRepository(typed));
   const chosen = typed.options.text("cluster");
   const clusters = settings.clusters.filter(({ name }) => chosen === undefined || name === chosen);
 

@@ -1,5 +1,4 @@
 import { readWorkflows } from "../../adapters/github/read-workflow.ts";
-import { chooseCluster } from "../../desired/cluster/choose-cluster.ts";
 import type { Cluster, Settings } from "../../desired/cluster/cluster.ts";
 import { readSettings } from "../../desired/settings/read-settings.ts";
 import { checkRunnerAccess } from "../doctor/check-runner-access.ts";
@@ -15,7 +14,7 @@ import { type GitHubClients, openGitHub } from "../doctor/open-github.ts";
 import { findUpgraders } from "../init/find-upgraders.ts";
 import { checkRules } from "../setup/renovate/check-rules.ts";
 import type { CommandCall, ExitCode } from "../terminal/command.ts";
-import { openRepository, type Repository, settingsPath } from "../terminal/open-repository.ts";
+import { openRepository, type Repository, selectClusters, settingsPath } from "../terminal/open-repository.ts";
 
 /** Checks the setup and prints the findings. Returns 1 for an error, and with `--strict` for a warning. */
 export async function run(call: CommandCall): Promise<ExitCode> {
@@ -69,7 +68,7 @@ export async function examine(
   const mayUseBot = settings === undefined || settings.bot !== undefined || Boolean(call.environment["APP_ID"]);
 
   // Only settings that are on the default branch can have produced a backup.
-  const backupClusters = needsNodes && remote?.settings && !proposed ? chooseClusters(call, remote.settings) : [];
+  const backupClusters = needsNodes && remote?.settings && !proposed ? selectClusters(call, remote.settings) : [];
   // Check Renovate's rules on GitHub, where Renovate reads them. The working tree doesn't have the rules that `setup`
   // just proposed.
   const renovateFiles = remote?.files ?? repository.files;
@@ -91,12 +90,12 @@ export async function examine(
 
 function examineNodes(call: CommandCall, repository: Repository, settings: Settings) {
   const check = (cluster: Cluster) => tryCheck("talosconfig", () => examineTalos(call, cluster, repository));
-  return chooseClusters(call, settings).map(check);
+  return selectClusters(call, settings).map(check);
 }
 
 function examineNotificationTargets(call: CommandCall, repository: Repository, settings: Settings) {
   const check = (cluster: Cluster) => tryCheck("settings", () => examineNotifications(call, cluster, repository));
-  return chooseClusters(call, settings).map(check);
+  return selectClusters(call, settings).map(check);
 }
 
 function examineUpgraders({ signal }: CommandCall, { files }: Repository, renovateFiles: Repository["files"]) {
@@ -124,11 +123,6 @@ async function examineLocalSettings(files: Repository["files"], path: string, { 
     return checkSettings(settings);
   });
   return { text, settings, findings };
-}
-
-function chooseClusters({ options }: CommandCall, settings: Settings) {
-  const name = options.text("cluster");
-  return name === undefined ? settings.clusters : [chooseCluster(settings, { selectors: [], name })];
 }
 
 function githubSkipped({ repository }: GitHubClients): Finding {

@@ -3,7 +3,7 @@
 import { defaultRunner } from "../../adapters/github/read-workflow.ts";
 import type { Cluster } from "../../desired/cluster/cluster.ts";
 import { UserError } from "../../shared/errors.ts";
-import type { CommandCall } from "../terminal/command.ts";
+import { type CommandCall, camelCase } from "../terminal/command.ts";
 import { ask, canAsk } from "../terminal/confirm.ts";
 import { describeQuota } from "./artifact-quota.ts";
 import { parseWindow } from "./parse-window.ts";
@@ -248,7 +248,7 @@ async function choose<Value>({ call, state: { answers } }: Dialog, choice: Choic
   const { flag, cluster = "", question, hint, parse } = choice;
   const key = `${flag} ${cluster}`.trim();
   const defaultAnswer = answers.get(key) ?? choice.defaultAnswer;
-  const flagValue = readFlag(flag, call);
+  const flagValue = call.options.text(camelCase(flag));
   // This second entry lets `hasFlag` see the flag in later runs, until the pull request is merged.
   if (flagValue !== undefined) answers.set(`--${flag}`, flagValue);
 
@@ -274,11 +274,7 @@ async function promptUntilValid(call: CommandCall, choice: Choice<unknown>, defa
 
 /** Checks whether a flag was passed in this run or for the open pull request. A flag applies to every cluster. */
 export function hasFlag(flag: string, { call, state }: Dialog): boolean {
-  return readFlag(flag, call) !== undefined || state.answers.has(`--${flag}`);
-}
-
-function readFlag(flag: string, { options }: CommandCall): string | undefined {
-  return options.text(flag.replace(/-(.)/g, (_, letter: string) => letter.toUpperCase()));
+  return call.options.text(camelCase(flag)) !== undefined || state.answers.has(`--${flag}`);
 }
 
 function formatMenu({ question, menu = [] }: Choice<unknown>): string {

@@ -208,7 +208,7 @@ async function planAccess(
   const runnerSteps = planRunnerNeeds(layout.clusters, state);
   // The environments must be restricted to the default branch before they get secrets.
   const steps = [...repository.steps, ...secrets, ...runnerSteps, ...keySteps, ...apps.steps];
-  const warnings = [...upgraders, ...(await noteHostNames(runner, settings.clusters, call, state))];
+  const warnings = [...upgraders, ...(await noteHostNames(runner, settings.clusters, call))];
   const terminalOnlyWarnings = [
     ...(await checkRunnerAccess(state.local.files, call.signal)),
     ...checkOidc(settings, state.defaultBranch, hasEnvironments(state) ? [secretsEnvironment] : []),

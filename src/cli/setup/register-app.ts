@@ -12,6 +12,7 @@ import { finished } from "node:stream";
 import type { AppCredentials } from "../../adapters/github/app-credentials.ts";
 import { type AppHome, connectApp, convertManifest, updateWebhook } from "../../adapters/github/connect-app.ts";
 import { type AppKind, permissionsFor } from "../../shared/app-needs.ts";
+import { untilAborted } from "../../shared/network.ts";
 import { appManifest, refusedPage, startPage } from "./app-pages.ts";
 
 export interface NewApp {
@@ -51,10 +52,10 @@ export async function registerApp(app: NewApp, options: RegisterOptions): Promis
     const origin = `http://localhost:${port}`;
     const manifest = appManifest({ kind, name, webhookUrl, redirectUrl: `${origin}/created` });
 
-    const form = { kind, action: createUrl(home, state), manifest, target: home.owner };
+    const form = { kind, action: `${appsUrl(home)}/new?state=${state}`, manifest, target: home.owner };
     options.say(`Open ${origin}/ in a browser.`);
     options.say(`If the browser is on another machine, first run: ssh -L ${port}:127.0.0.1:${port} <host>`);
-    return await serve(server, { ...app, ...options, port, state, form });
+    return await untilAborted(() => serve(server, { ...app, ...options, port, state, form }), options.signal);
   } finally {
     server.closeAllConnections();
     server.close();
@@ -77,12 +78,7 @@ interface Serving extends NewApp, RegisterOptions {
 }
 
 function serve(server: Server, serving: Serving): Promise<RegisteredApp> {
-  const { signal } = serving;
   return new Promise((resolve, reject) => {
-    const onAbort = () => reject(signal.reason);
-    if (signal.aborted) onAbort();
-    signal.addEventListener("abort", onAbort, { once: true });
-
     let hasReceivedCode = false;
     server.on("request", (request, response) => {
       const answer = answerRequest(request, serving, hasReceivedCode);
@@ -148,9 +144,10 @@ async function exchangeCode({ apiUrl, webhookUrl, save, say, signal }: Serving, 
   return app;
 }
 
-function createUrl({ webUrl, owner, isOrganization }: AppHome, state: string): string {
+/** Returns the settings page that lists the Apps of the repository's owner. */
+export function appsUrl({ webUrl, owner, isOrganization }: AppHome): string {
   const account = isOrganization ? `/organizations/${encodeURIComponent(owner)}` : "";
-  return `${webUrl}${account}/settings/apps/new?state=${state}`;
+  return `${webUrl}${account}/settings/apps`;
 }
 
 /** Checks the `Host` header, to protect against DNS rebinding. */

@@ -6,7 +6,7 @@ import type { Cluster } from "../../desired/cluster/cluster.ts";
 import { type Note, UserError } from "../../shared/errors.ts";
 import { isIpAddress } from "../../talos/fields/ip-address.ts";
 import type { CommandCall } from "../terminal/command.ts";
-import { clusterOptions } from "../terminal/open-repository.ts";
+import { talosconfigSearch } from "../terminal/open-repository.ts";
 import { chooseRunner, currentRunnerLabel } from "./choose.ts";
 import { findScaleSets } from "./find-scale-sets.ts";
 import type { SetupLayout } from "./plan-settings.ts";
@@ -60,7 +60,7 @@ export async function findRunner(
 }
 
 async function throughTailscale(call: CommandCall, state: SetupState, layout: SetupLayout): Promise<Runner> {
-  const endpoints = await Promise.all(layout.clusters.map((cluster) => readEndpointHosts(cluster, call, state)));
+  const endpoints = await Promise.all(layout.clusters.map((cluster) => readEndpointHosts(cluster, call)));
   // Renovate may have moved the jobs to a newer Ubuntu.
   const current = currentRunnerLabel(state);
   return {
@@ -75,11 +75,10 @@ export async function noteHostNames(
   { kind }: Runner,
   clusters: readonly Cluster[],
   call: CommandCall,
-  state: SetupState,
 ): Promise<readonly Note[]> {
   if (kind === "own" || kind === "scale-set") return [];
 
-  const hosts = await Promise.all(clusters.map((cluster) => readEndpointHosts(cluster, call, state)));
+  const hosts = await Promise.all(clusters.map((cluster) => readEndpointHosts(cluster, call)));
   const [name] = hosts.filter((ofCluster) => !ofCluster.some(isIpAddress)).flat();
   if (name === undefined) return [];
 
@@ -89,14 +88,9 @@ export async function noteHostNames(
 }
 
 /** Reads the hosts of a cluster's Talos endpoints. Empty without a talosconfig, which the secret's step reports. */
-async function readEndpointHosts(
-  cluster: Cluster,
-  call: CommandCall,
-  { local }: SetupState,
-): Promise<readonly string[]> {
+async function readEndpointHosts(cluster: Cluster, call: CommandCall): Promise<readonly string[]> {
   try {
-    const { talosconfig } = clusterOptions(call, local);
-    const { endpoints } = await readContext(talosconfig, call.options.text("context") ?? cluster.context);
+    const { endpoints } = await readContext(talosconfigSearch(call), call.options.text("context") ?? cluster.context);
     return endpoints.map((endpoint) => parseEndpoint(endpoint).host);
   } catch (error) {
     if (error instanceof UserError) return [];

@@ -30,8 +30,8 @@ export interface SetupState {
   readonly files: RepositoryFiles;
   /** The workflows that use talos-chatops. */
   readonly workflows: readonly Workflow[];
-  /** The paths of the other workflows. */
-  readonly otherWorkflows: readonly string[];
+  /** All workflows, including those that don't use talos-chatops. */
+  readonly allWorkflows: readonly Workflow[];
   /** The answers that produced the open pull request. Each question updates its own entry. */
   readonly answers: Answers;
   /** There is an open pull request whose answers are unknown, or out of date. */
@@ -59,9 +59,8 @@ export async function readSetupState(call: CommandCall, name: SetupState["comman
   const remote = clients.github && (await readRemote(clients.github, command, call));
 
   const files = remote ? openRepositoryFiles(remote.github, remote.branch.sha) : local.files;
-  const all = await readWorkflows(files, call);
-  const workflows = all.filter(({ uses }) => uses.some(isOurs));
-  const otherWorkflows = all.filter((workflow) => !workflows.includes(workflow)).map(({ path }) => path);
+  const allWorkflows = await readWorkflows(files, call);
+  const workflows = allWorkflows.filter(({ uses }) => uses.some(isOurs));
   const defaultBranch = remote?.branch.name ?? (await guessDefaultBranch(local.root));
   // Empty if there is nothing to restore. Undefined if an open pull request's answers can't be restored.
   const savedAnswers =
@@ -74,7 +73,7 @@ export async function readSetupState(call: CommandCall, name: SetupState["comman
     defaultBranch,
     files,
     workflows,
-    otherWorkflows,
+    allWorkflows,
     answers: savedAnswers ?? new Map(),
     losesAnswers: !savedAnswers,
   };

@@ -46,6 +46,19 @@ export function commandOptions(values: Readonly<Record<string, unknown>>): Comma
   };
 }
 
+/** Converts an option's name to its key in `CommandOptions`: `token-file` becomes `tokenFile`. */
+export function camelCase(name: string): string {
+  return name.replace(/-([a-z0-9])/g, (_, letter: string) => letter.toUpperCase());
+}
+
+/** Repeats those of the named options that were given, as words for a command line: `["--root", "lab"]`. */
+export function wordsOf(names: readonly string[], options: CommandOptions): readonly string[] {
+  return names.flatMap((name) => {
+    const value = options.text(camelCase(name));
+    return value === undefined ? [] : [`--${name}`, value];
+  });
+}
+
 export interface OptionSpec {
   /** The flags in commander's syntax, such as `-p, --patch <patch>`. */
   readonly flags: string;

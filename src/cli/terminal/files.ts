@@ -2,7 +2,7 @@ import { createReadStream } from "node:fs";
 import { resolve } from "node:path";
 import { addAbortSignal, type Readable } from "node:stream";
 import { writeFileAtomically } from "../../adapters/workspace/write-file.ts";
-import { UserError } from "../../shared/errors.ts";
+import { systemErrorCode, UserError } from "../../shared/errors.ts";
 import type { CommandCall } from "./command.ts";
 
 /** The input size limit, which exceeds any config or template but stops endless files such as /dev/zero. */
@@ -33,8 +33,8 @@ async function readText(name: string, stream: Readable): Promise<string> {
 
 /** Turns common file system errors into a `UserError`. */
 export function inputError(path: string, error: unknown): unknown {
-  const code = error instanceof Error && "code" in error ? error.code : undefined;
-  const reason = reasons[String(code)];
+  const code = systemErrorCode(error);
+  const reason = reasons[code];
   if (reason === undefined) return error;
 
   return new UserError(`Cannot read ${path}: ${reason}`, {

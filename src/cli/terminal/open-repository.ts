@@ -3,8 +3,7 @@ import { tmpdir } from "node:os";
 import { dirname, isAbsolute, join, relative, resolve, sep } from "node:path";
 import { openWorkspace } from "../../adapters/workspace/open-workspace.ts";
 import { chooseCluster } from "../../desired/cluster/choose-cluster.ts";
-import type { Cluster } from "../../desired/cluster/cluster.ts";
-import { defaultSettingsPath } from "../../desired/cluster/cluster.ts";
+import { type Cluster, defaultSettingsPath, type Settings } from "../../desired/cluster/cluster.ts";
 import type { RepositoryFiles } from "../../desired/cluster/repository-files.ts";
 import { openRenderContext } from "../../desired/config/open-render-context.ts";
 import { readSettings } from "../../desired/settings/read-settings.ts";
@@ -26,13 +25,25 @@ export async function openRepository(call: CommandCall): Promise<Repository> {
   return { root, files: await openWorkspace(root) };
 }
 
+/** Reads the settings file that `--config` selects. */
+export function readLocalSettings(call: CommandCall, { root, files }: Repository): Promise<Settings> {
+  return readSettings(files, { path: settingsPath(call, root), signal: call.signal });
+}
+
+/** Selects the cluster that `--cluster` or the arguments name. Default: all clusters. */
+export function selectClusters({ args, options }: CommandCall, settings: Settings): readonly Cluster[] {
+  const name = options.text("cluster");
+  if (name === undefined && args.length === 0) return settings.clusters;
+  return [chooseCluster(settings, { selectors: args, name })];
+}
+
 /** Reads the settings of the cluster that `--cluster` or the selectors name, and applies `--context`. */
 export async function readCluster(
   call: CommandCall,
-  { root, files }: Repository,
+  repository: Repository,
   selectors: readonly string[],
 ): Promise<Cluster> {
-  const settings = await readSettings(files, { path: settingsPath(call, root), signal: call.signal });
+  const settings = await readLocalSettings(call, repository);
   const name = call.options.text("cluster");
   const cluster = chooseCluster(settings, { selectors, name });
 

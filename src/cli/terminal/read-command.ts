@@ -6,7 +6,7 @@ import { parseCommand } from "../../chatops/parse-command.ts";
 import type { CommandProblem, ParsedCommand } from "../../chatops/parsed-command.ts";
 import { UserError } from "../../shared/errors.ts";
 import { underlineWord } from "../../shared/plain-text.ts";
-import type { CommandCall, CommandOptions } from "./command.ts";
+import { type CommandCall, type CommandOptions, camelCase } from "./command.ts";
 
 export type ParsedCliCommand = Exclude<ParsedCommand, { readonly kind: "problem" }> & { readonly line: string };
 
@@ -56,10 +56,6 @@ function flagWords({ name, value }: FlagSpec, options: CommandOptions): readonly
 /** Checks whether a switch was given. commander stores `--no-reboot` as `reboot: false`. */
 function isGiven(name: string, options: CommandOptions): boolean {
   return name.startsWith("no-") ? options.isOff(camelCase(name.slice(3))) : options.flag(camelCase(name));
-}
-
-function camelCase(name: string): string {
-  return name.replace(/-([a-z0-9])/g, (_, letter: string) => letter.toUpperCase());
 }
 
 /** Quotes text that the parser would split, or read as a flag or a commit. */

@@ -1,6 +1,7 @@
 /** Discovers a cluster's nodes and versions through the user's talosconfig, without changing anything. */
 
 import { readContext } from "../../adapters/talos/connect-talos.ts";
+import { parseEndpoint } from "../../adapters/talos/talosconfig/parse-endpoint.ts";
 import type { Node } from "../../desired/cluster/cluster.ts";
 import type { RepositoryFiles } from "../../desired/cluster/repository-files.ts";
 import { formatSettings } from "../../desired/layouts/proposal.ts";
@@ -50,9 +51,6 @@ async function askKubernetes(call: CommandCall, repository: Repository): Promise
   return { context, versions, nodes: controlPlaneFirst.filter(({ talosVersion }) => talosVersion).map(toNode) };
 }
 
-/** Captures the host of `[fd00::1]` or `[fd00::1]:50000` in group 1, and of `10.0.0.1:50000` in group 3. */
-const hostAndPort = /^\[(.*)\](:\d+)?$|^([^:]*):\d+$/;
-
 /**
  * Builds temporary settings that treat each endpoint as a control plane node, because workers don't forward requests.
  *
@@ -60,7 +58,7 @@ const hostAndPort = /^\[(.*)\](:\d+)?$|^([^:]*):\d+$/;
  */
 async function withEndpoints(endpoints: readonly string[], files: RepositoryFiles) {
   const nodes = endpoints.map((endpoint, index) => {
-    const address = endpoint.replace(/^\w+:\/\//, "").replace(hostAndPort, "$1$3");
+    const address = parseEndpoint(endpoint).host;
     return { name: `endpoint-${index + 1}`, role: "controlplane", address } as const;
   });
   return (await readProposed(formatSettings([{ name: "main", folder: "", remarks: [], config: {}, nodes }]), files))[0];

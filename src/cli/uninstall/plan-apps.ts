@@ -11,10 +11,9 @@ import { isSelfHosted } from "../../adapters/github/read-workflow.ts";
 import { appFileOf, readAppFile, removeAppFile } from "../../adapters/workspace/app-file.ts";
 import { isKeyRejected } from "../setup/plan-app.ts";
 import { composeCommand } from "../setup/plan-start.ts";
-import type { RemoteState } from "../setup/setup-state.ts";
+import { appsUrl } from "../setup/register-app.ts";
 import type { SetupStep } from "../setup/setup-step.ts";
 import type { CommandCall } from "../terminal/command.ts";
-import { usesAction } from "./plan-workflows.ts";
 import type { Removal } from "./removal.ts";
 import { type UninstallState, validSettings } from "./uninstall-state.ts";
 
@@ -34,7 +33,7 @@ export async function planApps(call: CommandCall, state: UninstallState): Promis
 
   const found = await Promise.all((["bot", "runner"] as const).map((role) => readSavedApp(call, state, role)));
   const saved = found.filter((app) => app !== undefined);
-  const page = await findAppsPage(call, remote);
+  const page = appsUrl(await readAppHome(remote.github, call));
   return {
     steps: [
       ...planStops(state, saved),
@@ -62,11 +61,6 @@ async function readSavedApp(
   return { role, path, appId: credentials.appId, slug: app?.slug };
 }
 
-async function findAppsPage(call: CommandCall, { github }: RemoteState): Promise<string> {
-  const { webUrl, owner, isOrganization } = await readAppHome(github, call);
-  return isOrganization ? `${webUrl}/organizations/${owner}/settings/apps` : `${webUrl}/settings/apps`;
-}
-
 function planStops(state: UninstallState, saved: readonly SavedApp[]): readonly SetupStep[] {
   const activeApps = saved.filter(({ slug }) => slug);
   // A runner only has an App if it was set up with `--compose`. Compose then runs the bot too.
@@ -83,10 +77,7 @@ function planStops(state: UninstallState, saved: readonly SavedApp[]): readonly 
     ];
   }
 
-  const label = state.allWorkflows
-    .filter(usesAction)
-    .map(({ nodeRunner }) => nodeRunner)
-    .find(Boolean);
+  const label = state.workflows.map(({ nodeRunner }) => nodeRunner).find(Boolean);
   const stopBot = { title: "Stop the bot", manual: "Stop its process, or remove its Helm release and its Secret." };
   const stopRunner = {
     title: `Stop the runner with the label ${label}, unless other workflows use it`,
@@ -113,7 +104,7 @@ function planSavedApp({ role, path, slug }: SavedApp, page: string): SetupStep {
 /** Plans a manual step for a bot that is in the settings, but whose key isn't on this machine. */
 function planOtherBot(state: UninstallState, saved: readonly SavedApp[], page: string): readonly SetupStep[] {
   const appId = validSettings(state)?.bot?.appId;
-  const isInUse = state.allWorkflows.some(usesAction);
+  const isInUse = state.workflows.length > 0;
   if (appId === undefined || !isInUse || saved.some((app) => app.appId === appId)) return [];
 
   const manual = `Open ${page}. If other repositories use the bot, only remove this repository from the App's installation.`;

@@ -16,7 +16,7 @@ import { environmentOfCreation, secretCreation } from "../setup/creation.ts";
 import type { RemoteState } from "../setup/setup-state.ts";
 import { readPlace, type SecretPlace, whyUnguarded } from "../setup/why-unguarded.ts";
 import type { CommandCall } from "../terminal/command.ts";
-import { isMaintained, isOnlyOurs, usesAction } from "./plan-workflows.ts";
+import { isMaintained, isOnlyOurs } from "./plan-workflows.ts";
 import { joinRemovals, notCreated, type Removal } from "./removal.ts";
 import { type RemovalState, validSettings } from "./uninstall-state.ts";
 
@@ -55,12 +55,12 @@ export async function planCredentials(
   remote: RemoteState,
   deletable = state.receipt,
 ): Promise<CredentialsRemoval> {
-  const { allWorkflows } = state;
+  const { workflows, allWorkflows } = state;
   const remainingWorkflows = allWorkflows.filter((workflow) => !isOnlyOurs(workflow));
   const planning = { call, remote, deletable, remainingWorkflows };
   const environments = await readEnvironments(call, state, remote);
 
-  const ourNames = [talosconfig, snapshotKey, ...allWorkflows.filter(usesAction).flatMap(({ secrets }) => secrets)];
+  const ourNames = [talosconfig, snapshotKey, ...workflows.flatMap(({ secrets }) => secrets)];
   const repositorySecrets = (await listRepositorySecrets(remote.github, call)).filter(
     (name) => ourNames.includes(name) || deletable.includes(secretCreation(name, undefined)),
   );

@@ -2,12 +2,13 @@
 
 import type { Cluster } from "../../desired/cluster/cluster.ts";
 import { hasBackups } from "../../desired/cluster/runner-needs.ts";
+import { hasRunner } from "../setup/choose.ts";
 import type { CommandCall } from "../terminal/command.ts";
 import type { OpenedClusters } from "./open-clusters.ts";
 import { planApps } from "./plan-apps.ts";
 import { type ClusterRemoval, planCluster } from "./plan-cluster.ts";
 import { planGitHub } from "./plan-github.ts";
-import { planWorkflows, refuseActiveRuns, usesAction } from "./plan-workflows.ts";
+import { planWorkflows, refuseActiveRuns } from "./plan-workflows.ts";
 import { refuseBusy } from "./refuse-busy.ts";
 import { joinRemovals, type Removal } from "./removal.ts";
 import { type UninstallState, validSettings } from "./uninstall-state.ts";
@@ -42,8 +43,8 @@ export async function planUninstall(
 }
 
 /** Reminds the user to re-enable other upgrade controllers. We can't detect which ones were disabled or removed. */
-function planUpgraders({ allWorkflows }: UninstallState): Removal {
-  if (!allWorkflows.some((workflow) => usesAction(workflow) && !workflow.isOffline)) return {};
+function planUpgraders(state: UninstallState): Removal {
+  if (!hasRunner(state)) return {};
 
   const title = "Re-enable tuppr or any other upgrade controller that you disabled for talos-chatops";
   return { steps: [{ title, manual: "First set its versions to those that your nodes run now." }] };

@@ -4,7 +4,6 @@
  */
 
 import { rulesetName } from "../../adapters/github/branch-rules.ts";
-import { readWorkflows } from "../../adapters/github/read-workflow.ts";
 import { readCodeOwners } from "../doctor/code-owners.ts";
 import { needsSecondPerson } from "../doctor/examine-owners.ts";
 import { environmentOfCreation, secretCreation } from "../setup/creation.ts";
@@ -43,7 +42,7 @@ export async function planUnneededRemoval(
   if (remote === undefined || obsoleteAfterMerge.length + restoredOwners.length === 0)
     return { steps: [], files: [], removed: [], waiting: [] };
 
-  const removalState = { receipt, allWorkflows: await readWorkflows(state.files, call), settings };
+  const removalState = { ...state, receipt, settings };
   const isNeededNow = (line: string) =>
     movedSecrets.includes(line) ? readsFromRepository(state, line) : isNeededBy(line, current);
   // The ruleset is decided separately, because it also depends on which secrets remain.

@@ -9,18 +9,15 @@ import type { Removal } from "./removal.ts";
 import { removeJobs } from "./remove-jobs.ts";
 import type { UninstallState } from "./uninstall-state.ts";
 
-/** Tells whether the workflow uses the action. */
-export const usesAction = ({ uses }: Workflow): boolean => uses.some(isOurs);
-
 /** Tells whether `setup` maintains the workflow. */
-export const isMaintained = (workflow: Workflow): boolean => usesAction(workflow) && workflow.version !== undefined;
+export const isMaintained = ({ uses, version }: Workflow): boolean => uses.some(isOurs) && version !== undefined;
 
 /** Checks whether `setup` maintains the workflow and the user has added no job, so that the file can be deleted. */
 export const isOnlyOurs = (workflow: Workflow): boolean => isMaintained(workflow) && removeJobs(workflow) === undefined;
 
 /** Plans to disable the workflows that reach the nodes, unless they also contain the user's own jobs. */
-export async function planWorkflows(call: CommandCall, { remote, allWorkflows }: UninstallState): Promise<Removal> {
-  const handWritten = allWorkflows.filter((workflow) => usesAction(workflow) && !isMaintained(workflow));
+export async function planWorkflows(call: CommandCall, { remote, workflows }: UninstallState): Promise<Removal> {
+  const handWritten = workflows.filter((workflow) => !isMaintained(workflow));
   const manualSteps = handWritten.map(({ path }) => ({
     title: `Remove talos-chatops from ${path}, then run uninstall again`,
     manual: `You maintain this workflow yourself, because it has no ${versionVariable}.`,
@@ -29,7 +26,7 @@ export async function planWorkflows(call: CommandCall, { remote, allWorkflows }:
 
   const disabled = await listDisabledWorkflows(remote.github, call);
   const isDisabled = (path: string) => disabled.kind === "found" && disabled.value.includes(path);
-  const steps = allWorkflows
+  const steps = workflows
     .filter((workflow) => isOnlyOurs(workflow) && !workflow.isOffline && !isDisabled(workflow.path))
     .map(({ path }) => ({
       title: `Disable the workflow ${path}`,
@@ -44,10 +41,10 @@ export async function planWorkflows(call: CommandCall, { remote, allWorkflows }:
  *
  * That job has its secrets already. If it is waiting for the lock, it would start its operation after `uninstall`.
  */
-export async function refuseActiveRuns(call: CommandCall, { remote, clients, allWorkflows }: UninstallState) {
+export async function refuseActiveRuns(call: CommandCall, { remote, clients, workflows }: UninstallState) {
   if (remote === undefined) return;
 
-  for (const { path } of allWorkflows.filter((workflow) => usesAction(workflow) && !workflow.isOffline)) {
+  for (const { path } of workflows.filter((workflow) => !workflow.isOffline)) {
     const run = await findActiveRun(remote.github, path, call);
     if (run === undefined) continue;
 

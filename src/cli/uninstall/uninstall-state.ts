@@ -1,7 +1,6 @@
 /** What `uninstall` reads before it plans: the workflows, the settings and the receipt. */
 
 import { findCommitBeforeDeletion } from "../../adapters/github/commits.ts";
-import { readWorkflows, type Workflow } from "../../adapters/github/read-workflow.ts";
 import { openRepositoryFiles } from "../../adapters/github/repository-files.ts";
 import { readVariable } from "../../adapters/github/variables.ts";
 import type { Settings } from "../../desired/cluster/cluster.ts";
@@ -14,8 +13,6 @@ import { readSetupState, type SetupState } from "../setup/setup-state.ts";
 import type { CommandCall } from "../terminal/command.ts";
 
 export interface UninstallState extends SetupState {
-  /** All workflows of the default branch, including those that don't use talos-chatops. */
-  readonly allWorkflows: readonly Workflow[];
   /** The files of the latest revision that has settings. */
   readonly clusterFiles: RepositoryFiles;
   /** The settings, the error if they are invalid, or undefined if the repository never had settings. */
@@ -27,7 +24,7 @@ export interface UninstallState extends SetupState {
 /** Reads the repository. @throws UserError `github_failed` if the token can't read the receipt */
 export async function readUninstallState(call: CommandCall): Promise<UninstallState> {
   const state = await readSetupState(call, "uninstall");
-  const { remote, files } = state;
+  const { remote } = state;
 
   const variable = remote && (await readVariable(remote.github, receiptVariable, call));
   if (variable?.kind === "forbidden") {
@@ -36,12 +33,11 @@ export async function readUninstallState(call: CommandCall): Promise<UninstallSt
 
   const receipt = receiptLines(variable);
   const clusterFiles = await findClusterFiles(call, state);
-  const allWorkflows = await readWorkflows(files, call);
-  return { ...state, allWorkflows, clusterFiles, settings: await tryToRead(call, clusterFiles), receipt };
+  return { ...state, clusterFiles, settings: await tryToRead(call, clusterFiles), receipt };
 }
 
 /** The state that is needed to remove resources on GitHub. Only resources in `receipt` are removed. */
-export type RemovalState = Pick<UninstallState, "receipt" | "allWorkflows" | "settings">;
+export type RemovalState = Pick<UninstallState, "receipt" | "workflows" | "allWorkflows" | "settings">;
 
 /** Returns the settings if they are valid. */
 export function validSettings({ settings }: RemovalState): Settings | undefined {

@@ -116,7 +116,8 @@ function purposeOf({ tasks, triggers }: Workflow): Purpose {
 export function choosePath(state: SetupState, purpose: Purpose, { bot }: Settings): string {
   if (bot && purpose === "commands") return workflowPath(bot);
 
-  const isTaken = state.otherWorkflows.includes(defaultPaths[purpose]);
+  const atDefaultPath = state.allWorkflows.find(({ path }) => path === defaultPaths[purpose]);
+  const isTaken = atDefaultPath !== undefined && !state.workflows.includes(atDefaultPath);
   const newPath = isTaken ? `.github/workflows/talos-chatops-${purpose}.yaml` : defaultPaths[purpose];
   return findWorkflow(state, purpose)?.path ?? newPath;
 }
