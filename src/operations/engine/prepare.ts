@@ -7,11 +7,10 @@ import { UserError } from "../../shared/errors.ts";
 import { retryOutage } from "../execution/poll.ts";
 import { tolerateTransientErrors } from "../rules/obstacles.ts";
 import { withCommonGates } from "./gates/common-gates.ts";
-import type { LockReading } from "./gates/gate-lock.ts";
 import { withManualChanges } from "./gates/gate-manual-changes.ts";
 import { withRevertHints } from "./gates/gate-takeover.ts";
 import { withAbsenceHints } from "./planning/absence-hints.ts";
-import type { ExecutablePlan } from "./planning/executable-plan.ts";
+import type { ExecutablePlan, LockReading } from "./planning/executable-plan.ts";
 import type { OperationDefinition } from "./planning/operation-definition.ts";
 import type { OperatePorts, OperationSpec, PreparePorts } from "./planning/operation-spec.ts";
 import { withBatches } from "./planning/plan-batches.ts";
@@ -33,7 +32,6 @@ export async function prepare(
   rawPorts: PreparePorts,
   options: Abortable & { readonly lock?: LockReading },
 ): Promise<ExecutablePlan> {
-  const abortable = { signal: options.signal };
   requireClusterName(spec);
 
   const inputs = await readPlanInputs(definition, spec, rawPorts, options);
@@ -41,18 +39,16 @@ export async function prepare(
   const kubernetes = withRedactedErrors(rawPorts.access.kubernetes, redactor, [...configs.values()]);
   const ports = { ...rawPorts, access: { ...rawPorts.access, kubernetes } };
 
-  const { found, failedValues } = inputs;
-  const takeover = { found, failedValues, cluster: spec.cluster, isUnattended: ports.isUnattended };
-  let plan = await definition.plan(spec, inputs, ports, abortable);
+  let plan = await definition.plan(spec, inputs, ports, { signal: options.signal });
   // The order matters: the batches depend on the inherited reverts, and the time estimate depends on the batches.
-  plan = withTakeover(plan, spec, takeover);
+  plan = withTakeover(plan, spec, inputs, ports);
   plan = withBatches(plan, spec);
   const isTimed = definition.isTimed?.(spec.command);
   plan = withTime(plan, spec, { timeLimitSeconds: ports.timeLimitSeconds, isTimed });
 
   let gated = await withNewSchematics(plan, inputs, ports);
   gated = await withCommonGates(gated, spec, inputs, ports);
-  gated = await withManualChanges(gated, spec, { ...inputs, ...abortable }, ports);
+  gated = await withManualChanges(gated, spec, inputs, ports);
 
   const hinted = withAbsenceHints(gated.prepared.findings, spec, inputs.absenceInputs);
   // Only a rollout or a resumed operation waits for temporary problems. Other operations are refused.

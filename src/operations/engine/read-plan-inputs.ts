@@ -8,14 +8,14 @@ import { withRedactedReasons } from "../../health/redact-reasons.ts";
 import { openRevision } from "../../plan/open-revision.ts";
 import { withoutProposedUploads } from "../../plan/without-proposed-uploads.ts";
 import { isNewerFormat, requireKnownFormat } from "../../shared/stored-format.ts";
-import { type LockReading, readLock } from "./gates/gate-lock.ts";
+import { readLock } from "./gates/gate-lock.ts";
 import { type BoundPlan, bindWithoutDiff, planFromRepository } from "./planning/bind-plan.ts";
-import { isNode, type PlanInputs } from "./planning/executable-plan.ts";
+import { isNode, type LockReading, type PlanInputs } from "./planning/executable-plan.ts";
 import { mayGuessReplaced } from "./planning/may-guess-replaced.ts";
 import type { OperationDefinition } from "./planning/operation-definition.ts";
 import type { OperationSpec, PreparePorts } from "./planning/operation-spec.ts";
 import { findRunnerNode, orderNodes } from "./planning/order-nodes.ts";
-import { type AbsenceInputs, bindAbsent, findAbsent } from "./planning/plan-absent.ts";
+import { bindAbsent, findAbsent } from "./planning/plan-absent.ts";
 import { findRepairable } from "./planning/plan-repair.ts";
 import { findFailedValues } from "./planning/plan-revert.ts";
 
@@ -25,7 +25,7 @@ export async function readPlanInputs(
   spec: OperationSpec,
   ports: PreparePorts,
   { signal, lock: knownLock }: Abortable & { readonly lock?: LockReading },
-): Promise<PlanInputs & { readonly lock: LockReading; readonly absenceInputs: AbsenceInputs }> {
+): Promise<PlanInputs> {
   const { command, cluster } = spec;
   const traits = hasConfigs(cluster) ? definition.traits : { ...definition.traits, appliesConfig: false };
   const { access, runner, ...planPorts } = ports;
@@ -43,8 +43,9 @@ export async function readPlanInputs(
   const observation = await withRedactedReasons(observed, { ...access, redactor: bound.redactor }, { signal });
 
   const lock = knownLock ?? (await readLock(observation, access, { signal }));
-  const unfinished = spec.previous ?? unfinishedIn(lock);
-  const absenceInputs = { nodes: revision.nodes, chosen, selectors, observation, unfinished };
+  const found = "record" in lock ? lock.record : undefined;
+  const unfinished = spec.previous ?? (lock.kind === "unreadable" ? "unknown" : found);
+  const absenceInputs = { nodes: revision.nodes, chosen, selectors, observation, unfinished } as const;
   const absences = findAbsent(spec, absenceInputs);
   const absent = absences.map(({ name }) => name);
   const present = chosen.filter(isNode).filter(({ name }) => !absent.includes(name));
@@ -55,7 +56,6 @@ export async function readPlanInputs(
   const ordered = orderNodes(present, observation, place, repairable);
   const presentBound = bindAbsent(limitDiffs(definition, bound), absences);
 
-  const found = "record" in lock ? lock.record : undefined;
   const failed = findFailedValues(spec, found);
   const configs = traits.appliesConfig ? [...bound.configs.values()] : [];
   const mayGuessSecret = failed && (await mayGuessReplaced(spec, { configs, failed }, ports, signal));
@@ -80,11 +80,6 @@ export async function readPlanInputs(
 function selectorsOf(command: OperationCommand): readonly string[] {
   if ("nodes" in command) return command.nodes.length === 0 ? ["all"] : command.nodes;
   return "node" in command ? [command.node] : [];
-}
-
-function unfinishedIn(lock: LockReading): AbsenceInputs["unfinished"] {
-  if (lock.kind === "unreadable") return "unknown";
-  return lock.kind === "person" ? undefined : lock.record;
 }
 
 /** Throws if a newer version of talos-chatops has written the lock, or the install record of one of these nodes. */

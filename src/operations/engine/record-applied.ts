@@ -16,6 +16,7 @@ import {
   versionChange,
 } from "../../diff/compare-fields.ts";
 import { type KeyedHash, openKeyedHash } from "../../diff/keyed-hash.ts";
+import type { OperationIntent } from "../../health/intent.ts";
 import { bugOf, type Execution, type ExecutionResult } from "../execution/execution.ts";
 import { retryKubernetes } from "../execution/poll.ts";
 import type { ClusterLock } from "../ports/cluster-lock.ts";
@@ -116,7 +117,7 @@ async function describeAttempt(operation: RecordedOperation, execution: Executio
   const before = compareAllFields(configs, hash);
   const fieldsToSet = isFromRepository(plan)
     ? filterByPart(plan.intent.traits.setsParts, before)
-    : versionsFromCommand(plan, hash);
+    : versionsFromCommand(plan.intent, hash);
   return { ...operation, lock: ports.write.lock, hash, before, fieldsToSet };
 }
 
@@ -132,8 +133,8 @@ function filterByPart(
   return nodes.map(({ node, fields }) => ({ node, fields: fields.filter(({ part }) => parts?.includes(part)) }));
 }
 
-function versionsFromCommand({ intent, kubernetesVersion }: ExecutablePlan, hash: KeyedHash): readonly NodeFields[] {
-  return intent.nodes.flatMap(({ node, target }) => {
+function versionsFromCommand({ nodes, kubernetesVersion }: OperationIntent, hash: KeyedHash): readonly NodeFields[] {
+  return nodes.flatMap(({ node, target }) => {
     const version = kubernetesVersion ?? target?.version;
     return version ? { node, fields: [versionChange(kubernetesVersion ? "kubelet" : "Talos", version, hash)] } : [];
   });

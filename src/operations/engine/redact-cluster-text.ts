@@ -17,6 +17,7 @@ import { upgradersIn } from "../../health/gates/gate-upgraders.ts";
 import type { ClusterObservation } from "../../health/observation.ts";
 import { catchMethods } from "../../shared/catch-methods.ts";
 import { UserError } from "../../shared/errors.ts";
+import { once } from "../../shared/memoize.ts";
 import { isLateWarning, type NodeProgress, type OperationProgress, type StepProgress } from "../state/operation.ts";
 import type { OperationPlan } from "./planning/operation-spec.ts";
 
@@ -104,11 +105,7 @@ export function createProgressRedactor({ observation, redactor }: OperationPlan)
 
 function memoizeByIdentity<Key extends object, Result>(compute: (key: Key) => Result): (key: Key) => Result {
   const results = new WeakMap<Key, Result>();
-  return (key) => {
-    const result = results.get(key) ?? compute(key);
-    results.set(key, result);
-    return result;
-  };
+  return (key) => once(results, key, () => compute(key));
 }
 
 /**

@@ -62,11 +62,11 @@ async function stopOperation(lock: ClusterLock, requester: string, options: Abor
   const isRequested = await lock.requestAbort(requester, { signal });
   if (before === undefined)
     return "The abort was requested. Upgrade talos-chatops to see the result, because a newer release wrote the cluster's records";
-  if (before.kind !== "operation" || before.expired) return abortIdle(before, { lock, requester }, options);
+  if (before.kind !== "operation" || before.expired) return abortIdle(before, lock, requester, options);
 
   const after = await watchLock(lock, options);
   if (after.kind !== "operation") return `The operation of ${before.holder.name} has ended`;
-  if (after.expired) return abortIdle(after, { lock, requester }, options);
+  if (after.expired) return abortIdle(after, lock, requester, options);
 
   const { name, identity } = after.holder;
   if (isRequested && identity === before.holder.identity) {
@@ -76,11 +76,7 @@ async function stopOperation(lock: ClusterLock, requester: string, options: Abor
 }
 
 /** Discards the journal in a lock that no running operation holds. */
-async function abortIdle(
-  state: LockState,
-  { lock, requester }: { readonly lock: ClusterLock; readonly requester: string },
-  options: AbortOptions,
-): Promise<string> {
+async function abortIdle(state: LockState, lock: ClusterLock, requester: string, options: AbortOptions) {
   const record = state.kind === "person" ? undefined : state.record;
   if (record === undefined) throw nothingToAbort(state, options);
 

@@ -1,30 +1,41 @@
 import type { ClusterObservation } from "../../health/observation.ts";
 import { UserError } from "../../shared/errors.ts";
-import type { GateResult } from "../rules/evaluate-gates.ts";
+import { evaluateGates, type GateResult } from "../rules/evaluate-gates.ts";
+import { isRevertOf } from "../rules/rollout-scope.ts";
 import { describeWait } from "../rules/wait-or-pause.ts";
 import { waitingCode } from "../state/operation-record.ts";
 import type { Execution } from "./execution.ts";
-import { type ClusterPoll, pollCluster } from "./poll-cluster.ts";
+import type { NodeView } from "./node-task.ts";
+import { pollCluster } from "./poll-cluster.ts";
 import type { Detail } from "./record-progress.ts";
 
 /**
- * Evaluates gates repeatedly until they pass or refuse the change.
+ * Evaluates a node's gates repeatedly until they pass or refuse the change.
  *
  * Use this inside a step. Between steps, the rollout loop evaluates the gates itself.
  * @throws UserError `gate_refused`, or `waiting` after the timeout
  */
-export async function awaitGates(
-  evaluate: (observation: ClusterObservation) => GateResult,
-  execution: Execution,
-  { detail, ...options }: Required<ClusterPoll> & { readonly detail: Detail },
-) {
+export async function awaitGates({ node, entry }: NodeView, execution: Execution, seconds: number, detail: Detail) {
+  const { observer, intent, cluster, underWay, journal } = execution;
+  const evaluate = (observation: ClusterObservation) =>
+    evaluateGates(node, {
+      cluster: observation,
+      intent,
+      settings: cluster.operations,
+      underWay: [...underWay],
+      formerPodHosts: journal.current().carryover.formerPodHosts,
+      entries: [entry, journal.entry(node.name)],
+      isGitRevert: isRevertOf(node.name, journal.current()),
+    });
+  const observe = () => observer.around([node]);
+
   const attempt = async (observation: ClusterObservation) => {
     const result = evaluate(observation);
     if (result.kind !== "wait") return result;
     detail(`waiting: ${result.waits[0]?.message}`);
     return undefined;
   };
-  requirePassed((await pollCluster(attempt, execution, options)) ?? evaluate(await options.observe()));
+  requirePassed((await pollCluster(attempt, execution, { seconds, observe })) ?? evaluate(await observe()));
 }
 
 /** Throws unless the gates have passed. @throws UserError `gate_refused`, `waiting` */

@@ -1,7 +1,8 @@
 /** Describes the state of the pods in a drain. */
-import { listPods, type ReasonToStay } from "../../health/drained-pods.ts";
+import { listPods, podTitle, type ReasonToStay } from "../../health/drained-pods.ts";
 import type { KubernetesPod } from "../../health/observation.ts";
-import { firstFew } from "../../shared/plain-text.ts";
+import type { PodName } from "../../health/probes.ts";
+import { firstFew, plural } from "../../shared/plain-text.ts";
 
 /** A pod that the drain still has to remove from its node. */
 export interface LeavingPod {
@@ -25,7 +26,7 @@ const maxNamed = 3;
 
 /** Summarizes a drain: `3 pods left; media/jellyfin is blocked by its disruption budget`. */
 export function describeDrain(leaving: readonly LeavingPod[]): string {
-  const count = leaving.length === 1 ? "1 pod left" : `${leaving.length} pods left`;
+  const count = `${plural(leaving.length, "pod")} left`;
   const blocked = leaving.filter(isBlocked);
   const named = firstFew(blocked, maxNamed).map(describeLeaving);
   const others = blocked.length > named.length ? [`${blocked.length - named.length} more are blocked`] : [];
@@ -35,7 +36,7 @@ export function describeDrain(leaving: readonly LeavingPod[]): string {
 /** Says why a pod is still on the node. */
 export function describeLeaving(leaving: LeavingPod): string {
   const { pod, budget } = leaving;
-  const name = `${pod.namespace}/${pod.name}`;
+  const name = podTitle(pod);
   if (!isBlocked(leaving)) return `${name} is still ${pod.deleting ? "terminating" : "running"}`;
   if (leaving.hasSeveralBudgets) return `${name} has several disruption budgets`;
   if (budget === undefined || budget === pod.name) return `${name} is blocked by its disruption budget`;
@@ -44,11 +45,6 @@ export function describeLeaving(leaving: LeavingPod): string {
 
 /** Checks whether the last eviction was refused, and the pod is still running. */
 export const isBlocked = ({ pod, state }: LeavingPod): boolean => state === "blocked" && !pod.deleting;
-
-export interface PodName {
-  readonly namespace: string;
-  readonly name: string;
-}
 
 export interface RemainingPod extends PodName {
   /**
@@ -69,6 +65,6 @@ export interface Drained {
 /** Summarizes a finished drain: `3 pods evicted; deleted after the timeout: media/db`. */
 export function describeDrained({ evicted, deleted, remaining }: Drained): string {
   const stuck = remaining.filter(({ why }) => why === "stuck");
-  const count = evicted.length === 1 ? "1 pod evicted" : `${evicted.length} pods evicted`;
+  const count = `${plural(evicted.length, "pod")} evicted`;
   return [count, ...listPods("deleted after the timeout", deleted), ...listPods("stuck terminating", stuck)].join("; ");
 }

@@ -5,6 +5,7 @@
 import type { Cluster, Node } from "../../desired/cluster/cluster.ts";
 import type { KubernetesJob } from "../../desired/config/parse-job.ts";
 import type { OperationIntent } from "../../health/intent.ts";
+import type { PodName } from "../../health/probes.ts";
 import { isOutage, UserError } from "../../shared/errors.ts";
 import type { KeptSnapshot } from "../ports/snapshot-store.ts";
 import { isOnlyTimeout } from "../rules/classify-failure.ts";
@@ -13,7 +14,6 @@ import { mayBeCordoned } from "../state/node-attempt.ts";
 import type { Reason } from "../state/operation.ts";
 import { type Baseline, waitingCode } from "../state/operation-record.ts";
 import type { FinalState } from "../state/operation-status.ts";
-import type { PodName } from "./drain-pods.ts";
 import type { Journal } from "./journal.ts";
 import type { ExecutionPorts, NodeTask } from "./node-task.ts";
 import type { Observer } from "./observer.ts";

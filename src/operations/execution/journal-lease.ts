@@ -209,7 +209,7 @@ function asJson(record: OperationRecord | undefined): unknown {
 
 /** Releases the lock, and keeps the journal that came with it. */
 export async function releaseUnused(held: HeldLock | undefined): Promise<void> {
-  await held?.release(held.previous === undefined ? {} : { keep: held.previous });
+  await held?.release({ keep: held.previous });
 }
 
 /** Runs a step that precedes the execution. If the step throws, releases the lock like `releaseUnused` and rethrows. */

@@ -9,14 +9,13 @@ import pMap from "p-map";
 import { adviseOnBlocked } from "../../health/advise-on-blocked.ts";
 import { type DrainExceptions, whyRemaining } from "../../health/drained-pods.ts";
 import type { DisruptionBudget, KubernetesPod } from "../../health/observation.ts";
-import type { Abortable } from "../../health/probes.ts";
+import type { Abortable, PodName } from "../../health/probes.ts";
 import { UserError } from "../../shared/errors.ts";
 import {
   type Drained,
   describeDrain,
   describeLeaving,
   type LeavingPod,
-  type PodName,
   type RemainingPod,
 } from "../execution/drain-pods.ts";
 import type { Clock } from "../ports/clock.ts";

@@ -27,8 +27,6 @@ export interface ConfigChange {
   readonly effects: ExpectedEffects;
 }
 
-type ActiveConfig = "same" | "different" | "unknown";
-
 /** Lists the changed fields of a diff, in the format of `ConfigChange.changes`. */
 export function listChanges(documents: readonly DocumentDiff[]): readonly string[] {
   const fields = documents.flatMap(({ id, changes }) =>
@@ -50,27 +48,19 @@ export function verifyNode(context: WaitContext, { config, ...options }: Verific
 }
 
 async function requireActive(context: StepContext, config: Uint8Array, endsAt?: number): Promise<void> {
-  const active = await waitForConfig(context, config, endsAt);
-  if (active === "same") return;
-  if (active === "unknown") throw configUnknown(context);
+  let isReachable = false;
+  const attempt = async () => {
+    const active = await compareActive(context, config);
+    isReachable = active !== undefined;
+    return active === "same" ? true : undefined;
+  };
+  if (await poll(attempt, context, context.limits.restartSeconds, endsAt)) return;
+
+  if (!isReachable) throw configUnknown(context);
   throw new UserError(`${context.node.name} accepted the config, but runs a different one`, {
     code: "node_failed",
     hint: "Run `diff` to compare them.",
   });
-}
-
-/**
- * Waits until the node runs the config.
- *
- * @returns the last comparison if the time runs out
- */
-async function waitForConfig(context: StepContext, config: Uint8Array, endsAt?: number): Promise<ActiveConfig> {
-  let last: ActiveConfig = "unknown";
-  const attempt = async () => {
-    last = (await compareActive(context, config)) ?? "unknown";
-    return last === "same" ? last : undefined;
-  };
-  return (await poll(attempt, context, context.limits.restartSeconds, endsAt)) ?? last;
 }
 
 /**

@@ -127,12 +127,10 @@ async function testOn(
   probeTargets: readonly ProbeTarget[],
   execution: Execution,
 ) {
-  const { clock, cluster, journal } = execution;
-  const steadySince = clock.now() - cluster.operations.stabilizationSeconds * 1000;
-  const unverified = journal.nodes().flatMap((entry) => openChangeOf(entry)?.before?.kubernetesName ?? []);
+  const unverified = execution.journal.nodes().flatMap((entry) => openChangeOf(entry)?.before?.kubernetesName ?? []);
   const suspects = [...unverified, ...(subject.suspects ?? [])];
   const source = await openSource(
-    { ...subject, steadySince, suspects, runTestPod: openTestPods(execution) },
+    { ...subject, steadySince: steadySince(execution), suspects, runTestPod: openTestPods(execution) },
     execution,
   );
   return runProbes(source, probeTargets);
@@ -171,4 +169,9 @@ async function findOtherServer(changed: Node, { nodes, journal, ports, signal }:
   const candidates = chooseReferenceNodes(changed, controlPlane, journal.nodes());
   const areServing = await Promise.all(candidates.map((node) => ports.probes.kubernetes.isServing(node, { signal })));
   return candidates.find((_, index) => areServing[index]);
+}
+
+/** Returns the time since which a pod must have run to count as stable, in Unix milliseconds. */
+export function steadySince({ clock, cluster }: Execution): number {
+  return clock.now() - cluster.operations.stabilizationSeconds * 1000;
 }

@@ -7,6 +7,7 @@ import { valuesAt } from "../../diff/dangers/watched-value.ts";
 import { sha256 } from "../../diff/digest-plan.ts";
 import { pendingInstall } from "../../diff/install-record.ts";
 import { runsTarget } from "../../health/node-state.ts";
+import { plural } from "../../shared/plain-text.ts";
 import { parseImageReference } from "../../talos/images/image-reference.ts";
 import type { MachineConfig } from "../../talos/tree/machine-config.ts";
 import { applyConfig, applyWith } from "../apply/apply-config.ts";
@@ -79,8 +80,7 @@ function upgradeWithConfig(
   const beforeReboot = stagesConfig ? (context: NodeContext) => applyWith(context, change, "staged") : undefined;
   const upgrade = upgradeNode(node, target, { stage: false, mode: rebootMode, facts, beforeReboot });
 
-  const changes = change.changes.length === 1 ? "1 change" : `${change.changes.length} changes`;
-  const prefix = change.unchanged ? "replaces the config on disk, " : `${changes} and `;
+  const prefix = change.unchanged ? "replaces the config on disk, " : `${plural(change.changes.length, "change")} and `;
   return {
     ...upgrade,
     changes: change.changes,

@@ -151,10 +151,7 @@ const unknownVersionOptions = {
 
 function runningVersion({ node }: DesiredNode, component: Component, observation: ClusterObservation) {
   const { kubernetes } = observation;
-  const kubernetesNode = findKubernetesNode(
-    { node, reading: viewOf(node.name, observation, undefined).reading },
-    kubernetes,
-  );
+  const kubernetesNode = findKubernetesNode(viewOf(node.name, observation, undefined), kubernetes);
   const running = kubernetes.kind === "read" ? runningComponents(kubernetes.facts) : [];
   return running.find((candidate) => candidate.node === kubernetesNode?.name && candidate.name === component)?.version;
 }

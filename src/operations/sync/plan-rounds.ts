@@ -11,7 +11,6 @@
 import { isRevert, kubernetesChanges } from "../../diff/changed-values.ts";
 import type { GateFinding } from "../../health/gate.ts";
 import { supports } from "../../health/gates/gate-versions.ts";
-import { parseTalosVersion } from "../../talos/images/talos-version.ts";
 import { kubernetesReleases } from "../../talos/kubernetes/kubernetes-releases.ts";
 import { kubernetesRange, lastKnownPatch } from "../../talos/releases.ts";
 import type { Round } from "../state/operation-record.ts";
@@ -19,6 +18,7 @@ import { findRefused } from "../upgrade-kubernetes/gate-upgrade.ts";
 import { chooseConfigTiming } from "./choose-config-timing.ts";
 import { nameOf, predictDrift, withVersionAfter } from "./forecast-tasks.ts";
 import type { NodeDrift } from "./node-goal.ts";
+import { minorOf } from "./postpone-options.ts";
 import { listRevertDrifts } from "./split-revert.ts";
 
 export interface KubernetesDrift {
@@ -35,9 +35,6 @@ export interface Route {
   /** Why the target can't be reached. */
   readonly findings: readonly GateFinding[];
 }
-
-/** Returns NaN for an invalid version, so that every comparison with it is false. */
-const minorOf = (version: string) => parseTalosVersion(version)?.minor ?? Number.NaN;
 
 /** Orders the work into rounds, starting with the rounds that revert a failed change. */
 export async function planRounds(drifts: readonly NodeDrift[], kubernetes: KubernetesDrift): Promise<Route> {

@@ -13,7 +13,8 @@ export interface PostponedOption extends ComponentOption {
   readonly needsMinor: number;
 }
 
-const minorOf = (version = "") => parseTalosVersion(version)?.minor ?? Number.NaN;
+/** Returns NaN for an invalid version, so that every comparison with it is false. */
+export const minorOf = (version = "") => parseTalosVersion(version)?.minor ?? Number.NaN;
 
 /**
  * Lists the options that a component only supports after the Kubernetes upgrade.

@@ -31,7 +31,6 @@ import {
   toPrepared,
 } from "../engine/planning/executable-plan.ts";
 import type { OperationSpec, PreparePorts } from "../engine/planning/operation-spec.ts";
-import { orderNodes } from "../engine/planning/order-nodes.ts";
 import { batchParts, longestWork } from "../engine/planning/plan-batches.ts";
 import { withRepairs } from "../engine/planning/plan-repair.ts";
 import type { TaskKind } from "../state/estimate-time.ts";
@@ -39,15 +38,14 @@ import type { Round } from "../state/operation-record.ts";
 import type { PlannedTask } from "../state/planned-task.ts";
 import { desiredUpgrade } from "../upgrade/upgrade-target.ts";
 import { editedNames, listObjects } from "../upgrade-kubernetes/list-objects.ts";
-import { type DesiredImage, hasMinorOf } from "../upgrade-kubernetes/plan-kubernetes.ts";
-import { planKubernetesRound } from "../upgrade-kubernetes/prepare-kubernetes.ts";
+import { hasMinorOf } from "../upgrade-kubernetes/plan-kubernetes.ts";
 import { findKubernetesDrift } from "./find-kubernetes-drift.ts";
-import { type Forecast, forecastTasks } from "./forecast-tasks.ts";
+import { type Forecast, forecastTasks, nameOf } from "./forecast-tasks.ts";
 import { gateInactiveSync } from "./gate-inactive.ts";
 import { gateCanary, gateKubernetesRounds, gateStagedByOthers, gateTalosRounds, gateWindow } from "./gate-sync.ts";
 import { findDrift, imageIn, type NodeDrift, type NodeGoal, replacesStaged } from "./node-goal.ts";
 import { nodesFirst, planRounds } from "./plan-rounds.ts";
-import { runRounds, type SyncPlan } from "./run-rounds.ts";
+import { runRounds } from "./run-rounds.ts";
 import { sourceOfSync } from "./source-of-sync.ts";
 
 type SyncSpec = OperationSpec<OperationCommandOf<"sync">>;
@@ -95,7 +93,7 @@ export async function prepareSync(
   const canaryFirst = nodesFirst(work.rounds, canary ? [canary] : []);
   const rounds = nodesFirst(canaryFirst, intent.repairs);
   const hasInactiveChanges = findings.some(({ code }) => code === "change_not_active");
-  const sync = { ...toSyncPlan(work, inputs, ports), hasInactiveChanges };
+  const sync = { ...work, place, access: ports.access, hasInactiveChanges };
   return {
     prepared: {
       ...toPrepared(command, bindParts(bound, digestParts), { observation, tasks, findings }),
@@ -131,8 +129,9 @@ async function findWork(spec: SyncSpec, inputs: PlanInputs, lookUp: SchematicLoo
   const route = await planRounds(drifts, kubernetes);
   const forecasts = (await Promise.all(drifts.map((drift) => forecastTasks(route.rounds, drift)))).flat();
 
+  const forecastsByNode = Map.groupBy(forecasts, ({ drift }) => nameOf(drift));
   const planned = drifts.map(({ desired: { node } }) =>
-    combineRounds(node, forecastsOf(node.name, forecasts), kubernetes.running[0], canary),
+    combineRounds(node, forecastsByNode.get(node.name) ?? [], kubernetes.running[0], canary),
   );
   const tasks = [...planned, ...blocked];
   const steps = forecasts.flatMap(({ task }) => (task?.unchanged === false ? [task.intent] : []));
@@ -141,11 +140,11 @@ async function findWork(spec: SyncSpec, inputs: PlanInputs, lookUp: SchematicLoo
 
   return {
     canary,
-    ordered,
     goals,
     kubernetes,
     rounds: route.rounds,
     forecasts,
+    forecastsByNode,
     tasks,
     /** One intent for each node and round in which the node changes. */
     steps,
@@ -164,27 +163,23 @@ async function findWork(spec: SyncSpec, inputs: PlanInputs, lookUp: SchematicLoo
   };
 }
 
-function forecastsOf(name: string, forecasts: readonly Forecast[]): readonly Forecast[] {
-  return forecasts.filter(({ drift }) => drift.desired.node.name === name);
-}
-
 /** Runs the gates on every round, as it is predicted. */
 async function gateWork(
-  { canary, ordered, forecasts, steps, intent }: SyncWork,
+  { canary, forecasts, forecastsByNode, steps, intent }: SyncWork,
   spec: SyncSpec,
   { bound, observation, place }: PlanInputs,
   { access }: PreparePorts,
   { signal }: Abortable,
 ): Promise<readonly GateFinding[]> {
   return [
-    ...gateInactiveSync(ordered.map(({ name }) => [name, forecastsOf(name, forecasts)])),
+    ...gateInactiveSync([...forecastsByNode]),
     ...gateStagedByOthers(forecasts),
     ...gateTalosRounds(forecasts, intent, observation),
     ...(await gateConfigs(bound, { upgrades: true })),
     ...gateTalosLimits(spec, steps, observation),
     ...gateOperation(observation, intent),
     ...(await gateKubernetesRounds(forecasts, observation, { access, intent, signal })),
-    ...(canary ? gateCanary(canary, forecastsOf(canary, forecasts), place.name) : []),
+    ...(canary ? gateCanary(canary, forecastsByNode.get(canary) ?? [], place.name) : []),
     ...gateRunnerNode(intent, place),
     ...(await gateImages({ ...intent, nodes: steps }, access.registry, { signal })),
   ];
@@ -196,24 +191,6 @@ function noteClosedWindow(work: SyncWork, { command, cluster }: SyncSpec, { cloc
 
   const closed = gateWindow(cluster, clock.now());
   return closed ? [{ ...closed, severity: "info", evidence: [], isAwaited: true }] : [];
-}
-
-/** Collects what `runRounds` needs to plan each round again, just before it starts. */
-function toSyncPlan(
-  { goals, forecasts, intent, stayUp }: SyncWork,
-  { place }: PlanInputs,
-  { access }: PreparePorts,
-): Omit<SyncPlan, "hasInactiveChanges"> {
-  return {
-    traits: intent.traits,
-    goals,
-    forecasts,
-    repairs: intent.repairs,
-    order: (roundNodes, observed) => orderNodes(roundNodes, observed, place, intent.repairs),
-    stayUp,
-    planKubernetes: (version, execution) =>
-      planKubernetesRound({ version, desiredImage: imagesOf(goals) }, { access, place }, execution),
-  };
 }
 
 /**
@@ -312,9 +289,4 @@ function toRollouts(rounds: readonly Round[], forecasts: readonly Forecast[]): r
 function kindOf({ round, task }: Forecast): readonly TaskKind[] {
   if (round.kind === "kubernetes") return ["kubernetes"];
   return task?.unchanged === false ? [longestWork([task])] : [];
-}
-
-function imagesOf(goals: readonly NodeGoal[]): DesiredImage {
-  const configs = new Map(goals.map(({ desired }) => [desired.node.name, desired.config]));
-  return ({ name }, component) => imageIn(configs.get(name) ?? { documents: [] }, component);
 }

@@ -9,18 +9,13 @@ import { pollCluster } from "../execution/poll-cluster.ts";
 import { readOwnConfig } from "../steps/read-own-config.ts";
 import { findDrift, type NodeDrift, type NodeGoal } from "./node-goal.ts";
 
-export interface RoundStart {
-  readonly observation: ClusterObservation;
-  readonly drifts: readonly NodeDrift[];
-}
-
 const concurrency = 16;
 
 /**
  * Observes the cluster and finds each node's current drift, retrying while a node is unreachable.
  * @throws UserError `plan_changed`, or `unreachable` after the reboot timeout
  */
-export async function readDrifts(goals: readonly NodeGoal[], execution: Execution): Promise<RoundStart> {
+export async function readDrifts(goals: readonly NodeGoal[], execution: Execution) {
   const { observer, cluster } = execution;
   const read = async (observation: ClusterObservation) => ({
     observation,

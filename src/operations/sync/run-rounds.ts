@@ -1,8 +1,8 @@
 /** Executes the rounds of a sync. Each round reads the nodes again and has its own gates. */
 
-import type { Node } from "../../desired/cluster/cluster.ts";
-import type { OperationIntent, OperationTraits } from "../../health/intent.ts";
-import type { ClusterObservation } from "../../health/observation.ts";
+import type { OperationIntent } from "../../health/intent.ts";
+import type { ReadAccess } from "../engine/planning/operation-spec.ts";
+import { orderNodes, type RunnerNode } from "../engine/planning/order-nodes.ts";
 import { rollOut } from "../engine/rollout/roll-out.ts";
 import { type Execution, type ExecutionResult, pauseOrFail } from "../execution/execution.ts";
 import { type NodeTask, unplanned } from "../execution/node-task.ts";
@@ -10,26 +10,25 @@ import { isOwnConfig } from "../rules/own-config.ts";
 import { baselineOf, type Round, workOf } from "../state/operation-record.ts";
 import { pullFirst } from "../steps/pull-first.ts";
 import { changedSincePlan } from "../steps/read-own-config.ts";
-import type { KubernetesRound } from "../upgrade-kubernetes/plan-kubernetes.ts";
+import type { DesiredImage } from "../upgrade-kubernetes/plan-kubernetes.ts";
+import { planKubernetesRound } from "../upgrade-kubernetes/prepare-kubernetes.ts";
 import { currentPart, upgradeKubernetes } from "../upgrade-kubernetes/upgrade-kubernetes.ts";
 import { chooseSyncTask } from "./choose-task.ts";
 import { compareAgain, type SyncGoals } from "./compare-again.ts";
 import type { Forecast } from "./forecast-tasks.ts";
+import { imageIn, type NodeGoal } from "./node-goal.ts";
 import { planPulls } from "./plan-pulls.ts";
 import { approvedConfig, readDrifts } from "./read-drifts.ts";
 import { driftIn } from "./split-revert.ts";
 
 export interface SyncPlan extends SyncGoals {
-  /** The traits for Talos and config rounds. Kubernetes rounds use `kubernetesTraits`. */
-  readonly traits: OperationTraits;
+  /** The intent of the whole sync. Talos and config rounds take their traits and repairs from it. */
+  readonly intent: OperationIntent;
   readonly forecasts: readonly Forecast[];
-  /** The unhealthy nodes that the sync changes first. */
-  readonly repairs: OperationIntent["repairs"];
-  order(nodes: readonly Node[], observation: ClusterObservation): readonly Node[];
   /** The nodes that the plan doesn't reboot. */
   readonly stayUp: readonly string[];
-  /** Plans a Kubernetes round from the current cluster state. @throws UserError `gate_refused` */
-  planKubernetes(version: string, execution: Execution): Promise<KubernetesRound>;
+  readonly place: RunnerNode;
+  readonly access: ReadAccess;
 }
 
 /**
@@ -44,7 +43,7 @@ export async function runRounds(plan: SyncPlan, execution: Execution): Promise<E
     const [round, ...later] = rounds;
     if (round === undefined) return compareAgain(plan, execution);
 
-    const pullFailure = isRepairRound(round, plan)
+    const pullFailure = isRepairRound(round, plan.intent)
       ? undefined
       : await pullFirst(planPulls(rounds, plan.forecasts), execution);
     if (pullFailure !== undefined) return pullFailure;
@@ -57,7 +56,7 @@ export async function runRounds(plan: SyncPlan, execution: Execution): Promise<E
 }
 
 /** Checks whether a round is a revert or has only unhealthy nodes. Such a round doesn't wait for pre-pulls. */
-function isRepairRound({ nodes, isRevert }: Round, { repairs = [] }: SyncPlan): boolean {
+function isRepairRound({ nodes, isRevert }: Round, { repairs = [] }: OperationIntent): boolean {
   return isRevert || nodes.every((name) => repairs.includes(name));
 }
 
@@ -66,11 +65,11 @@ async function runRound(round: Round, sync: SyncPlan, execution: Execution): Pro
 
   const tasks = await planTasks(round, sync, execution);
   execution.intent = {
-    traits: sync.traits,
+    traits: sync.intent.traits,
     consents: execution.intent.consents,
     absent: execution.intent.absent,
     unfinishedRevert: execution.intent.unfinishedRevert,
-    repairs: sync.repairs,
+    repairs: sync.intent.repairs,
     nodes: tasks.map(({ intent }) => intent),
   };
   return rollOut(tasks, execution);
@@ -86,7 +85,8 @@ async function runKubernetesRound(version: string, sync: SyncPlan, execution: Ex
   const verification = hasInherited ? await rollOut([], execution, { endsRound: false }) : undefined;
   if (verification !== undefined && verification.state !== "succeeded") return verification;
 
-  const { plan, intent, observation } = await sync.planKubernetes(version, execution);
+  const target = { version, desiredImage: imagesOf(sync.goals) };
+  const { plan, intent, observation } = await planKubernetesRound(target, sync, execution);
   for (const planned of plan.nodes) {
     const { node } = planned.intent;
     if (!isOwnConfig(planned.config, journal.entry(node.name)?.sentConfigs, approvedConfig(node, execution)))
@@ -105,7 +105,7 @@ async function planTasks(round: Round, sync: SyncPlan, execution: Execution): Pr
   const { observation, drifts } = await readDrifts(goals, execution);
   const tasks = await Promise.all(drifts.map((drift) => chooseSyncTask(round, driftIn(round, drift))));
   const nodes = tasks.map(({ intent }) => intent.node);
-  const order = sync.order(nodes, observation);
+  const order = orderNodes(nodes, observation, sync.place, sync.intent.repairs);
 
   const unplannedReboot = tasks.find(({ intent }) => intent.disrupts && sync.stayUp.includes(intent.node.name));
   if (unplannedReboot) throw unplanned(unplannedReboot.intent.node, "reboot");
@@ -113,4 +113,9 @@ async function planTasks(round: Round, sync: SyncPlan, execution: Execution): Pr
   const places = new Map(order.map((node, index) => [node, index]));
   const placeOf = ({ intent }: NodeTask) => places.get(intent.node) ?? -1;
   return tasks.sort((a, b) => placeOf(a) - placeOf(b));
+}
+
+function imagesOf(goals: readonly NodeGoal[]): DesiredImage {
+  const configs = new Map(goals.map(({ desired }) => [desired.node.name, desired.config]));
+  return ({ name }, component) => imageIn(configs.get(name) ?? { documents: [] }, component);
 }

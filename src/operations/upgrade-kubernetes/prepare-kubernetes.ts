@@ -98,7 +98,6 @@ export async function prepareKubernetes(
     rollouts: [{ tasks, isKubernetes: true }],
     takesSnapshot: spec.cluster.snapshots.beforeControlPlanes && changesImages,
     suggestedChange: suggestion,
-    kubernetesVersion: version,
     changeNodes: (execution) => upgradeKubernetes({ ...plan, nodes: tasks }, observation, execution, repositoryNote),
   };
 }

@@ -11,9 +11,8 @@ import type { Product } from "../../../shared/errors.ts";
 import { hasUnverifiedChange } from "../../state/operation-record.ts";
 import { takesEffect } from "../../state/planned-task.ts";
 import { chooseTestPod } from "../../steps/run-test-pod.ts";
-import { type ExecutablePlan, type PlanInputs, replaceFindings } from "../planning/executable-plan.ts";
+import { changingTasks, type ExecutablePlan, type PlanInputs, replaceFindings } from "../planning/executable-plan.ts";
 import type { OperationSpec, PreparePorts } from "../planning/operation-spec.ts";
-import type { AbsenceInputs } from "../planning/plan-absent.ts";
 import { withJobs } from "../planning/plan-jobs.ts";
 import { gateBadChanges } from "./gate-bad-changes.ts";
 import { findFailingChecks, gateCheck } from "./gate-checks.ts";
@@ -22,7 +21,7 @@ import { gateElections, gateRefusedConfigs, gateUnverified } from "./gate-effect
 import { gateFirewall } from "./gate-firewall.ts";
 import { gateJournalSize } from "./gate-journal-size.ts";
 import { gateKnownFaults } from "./gate-known-faults.ts";
-import { gateLock, type LockReading } from "./gate-lock.ts";
+import { gateLock } from "./gate-lock.ts";
 import { gateNewerTalos } from "./gate-newer-talos.ts";
 import { gateOtherTools } from "./gate-other-tools.ts";
 import { gateUnidentified } from "./gate-plan.ts";
@@ -36,7 +35,7 @@ import { gateUnhealthyNodes } from "./gate-unhealthy-nodes.ts";
 export async function withCommonGates(
   draft: ExecutablePlan,
   spec: OperationSpec,
-  inputs: PlanInputs & { readonly lock: LockReading; readonly absenceInputs: AbsenceInputs },
+  inputs: PlanInputs,
   ports: PreparePorts,
 ): Promise<ExecutablePlan> {
   const { revision, observation, found } = inputs;
@@ -111,12 +110,9 @@ async function gateConfigOwner({ rollouts = [] }: ExecutablePlan, { cluster, con
 }
 
 /** Returns the test pod's settings if the plan has a change to verify, including an inherited change. */
-function describeTestPod(
-  { rollouts = [], intent }: ExecutablePlan,
-  { cluster }: OperationSpec,
-  unfinished: PlanInputs["found"],
-) {
-  const changesNode = rollouts.some(({ tasks }) => tasks.some((task) => !task.unchanged && takesEffect(task)));
+function describeTestPod(plan: ExecutablePlan, { cluster }: OperationSpec, unfinished: PlanInputs["found"]) {
+  const { rollouts = [], intent } = plan;
+  const changesNode = changingTasks(plan).some(takesEffect);
   const inheritsChange = rollouts.length > 0 && unfinished?.nodes.some(hasUnverifiedChange);
   return changesNode || inheritsChange ? chooseTestPod(cluster.operations, intent.consents) : undefined;
 }
@@ -128,8 +124,8 @@ function listSilences({ prepared }: ExecutablePlan, { cluster }: OperationSpec) 
 }
 
 /** Returns the verification settings to display. There is no stabilization time if all tasks are inert. */
-function describeVerification({ rollouts = [] }: ExecutablePlan, { cluster: { operations } }: OperationSpec) {
-  const tasks = rollouts.flatMap((rollout) => rollout.tasks).filter(({ unchanged }) => !unchanged);
+function describeVerification(plan: ExecutablePlan, { cluster: { operations } }: OperationSpec) {
+  const tasks = changingTasks(plan);
   const isInert = tasks.length > 0 && tasks.every((task) => task.isInert);
   return isInert ? { ...operations, stabilizationSeconds: 0 } : operations;
 }

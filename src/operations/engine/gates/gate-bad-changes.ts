@@ -2,8 +2,7 @@
 
 import { asWarning, type GateFinding } from "../../../health/gate.ts";
 import { describeBadChanges } from "../../state/bad-changes.ts";
-import type { ExecutablePlan } from "../planning/executable-plan.ts";
-import type { LockReading } from "./gate-lock.ts";
+import type { ExecutablePlan, LockReading } from "../planning/executable-plan.ts";
 
 const hint =
   "The repository also contains that change. After this sync, `status` and `health` no longer report the node.";

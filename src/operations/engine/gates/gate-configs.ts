@@ -1,6 +1,5 @@
 /** Refuses configs that a node would reject, before the first node changes. */
 
-import type { Node } from "../../../desired/cluster/cluster.ts";
 import { type DesiredNode, hasConfig } from "../../../desired/config/desired-node.ts";
 import { compareConfigs } from "../../../diff/compare-configs.ts";
 import { parseLiveConfig } from "../../../diff/compare-node.ts";
@@ -10,7 +9,6 @@ import type { GateFinding } from "../../../health/gate.ts";
 import { desiredTarget } from "../../../health/intent.ts";
 import { formatLocation, type Note } from "../../../shared/errors.ts";
 import { minorsBetween } from "../../../talos/images/talos-version.ts";
-import type { MachineConfig } from "../../../talos/tree/machine-config.ts";
 import { replacedBy } from "../../../talos/validation/find-new-errors.ts";
 import { validateConfig } from "../../../talos/validation/validate-config.ts";
 import type { BoundPlan } from "../planning/bind-plan.ts";
@@ -50,7 +48,8 @@ async function errorsOnRunningVersion(desired: DesiredNode, { version }: LiveNod
   if (minorsBetween(version, desiredTarget(desired).version ?? "") === 0) return [];
 
   const hint = `The node runs Talos ${version}. If the config is for another version, run \`sync\`.`;
-  return (await errorsOn(version, desired.config, desired.node)).map((error) => ({ ...error, hint }));
+  const notes = await validateConfig(desired.config, { talosVersion: version, role: desired.node.role });
+  return notes.filter(({ severity }) => severity === "error").map((error) => ({ ...error, hint }));
 }
 
 /**
@@ -64,10 +63,6 @@ async function withoutAccepted(errors: readonly Note[], { node, config }: Desire
   const notes = await validateConfig(running, { talosVersion: live.version, role: node.role, ignores });
   const accepted = notes.filter(({ severity }) => severity === "error");
   return errors.filter((error) => !accepted.some(({ message }) => message === error.message));
-}
-
-async function errorsOn(talosVersion: string, config: MachineConfig, { role }: Node): Promise<readonly Note[]> {
-  return (await validateConfig(config, { talosVersion, role })).filter(({ severity }) => severity === "error");
 }
 
 function toFinding(node: string, { message, location, hint = "Run `talos-chatops validate`." }: Note): GateFinding {

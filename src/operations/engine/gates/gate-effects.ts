@@ -9,7 +9,7 @@ import { effectTable } from "../../../talos/changes/effect-table.ts";
 import { findLeaders, listUnproven } from "../../rules/leader-election.ts";
 import { baselineOf, type OperationRecord } from "../../state/operation-record.ts";
 import type { PlannedTask } from "../../state/planned-task.ts";
-import type { ExecutablePlan, PlanInputs } from "../planning/executable-plan.ts";
+import { changingTasks, type ExecutablePlan, type PlanInputs } from "../planning/executable-plan.ts";
 import type { PreparePorts } from "../planning/operation-spec.ts";
 
 /** Reports the changed fields whose effect can't be verified. */
@@ -25,13 +25,13 @@ export function gateUnverified({ rollouts = [] }: ExecutablePlan): readonly Gate
 
 /** Announces the leader elections that the operation forces to test a changed controller manager or scheduler. */
 export function gateElections(
-  { rollouts = [], nodes, intent }: ExecutablePlan,
+  plan: ExecutablePlan,
   settings: OperationSettings,
   unfinished: OperationRecord | undefined,
 ): readonly GateFinding[] {
-  const planned = rollouts.flatMap(({ tasks }) => tasks.flatMap((task) => (task.unchanged ? [] : listUnproven(task))));
+  const planned = changingTasks(plan).flatMap(listUnproven);
   const inherited = unfinished?.nodes.flatMap((entry) => baselineOf(entry)?.mustLead ?? []) ?? [];
-  const leaders = findLeaders([...planned, ...inherited], nodes, settings, intent.consents);
+  const leaders = findLeaders([...planned, ...inherited], plan.nodes, settings, plan.intent.consents);
   if (leaders.length === 0) return [];
 
   const message = `The changed ${leaders.join(" and ")} must become the leader on the first node, so the operation starts elections`;
@@ -44,20 +44,18 @@ export function gateElections(
 
 /** Warns about failing Talos controllers that would keep a node from booting, or its change from taking effect. */
 export async function gateRefusedConfigs(
-  { rollouts = [], prepared: { redactor } }: ExecutablePlan,
+  plan: ExecutablePlan,
   { observation, revision }: PlanInputs,
   { access: { nodes, liveNodes } }: PreparePorts,
 ): Promise<readonly GateFinding[]> {
-  const tasks = rollouts
-    .flatMap((rollout) => rollout.tasks)
-    .filter(({ unchanged, intent }) => !unchanged && !intent.wipes);
+  const tasks = changingTasks(plan).filter(({ intent }) => !intent.wipes);
   const tasksOf = Map.groupBy(tasks.filter(isAtRisk), ({ intent }) => intent.node.name);
   const observed = observation.nodes.filter(({ node }) => tasksOf.has(node.name));
 
   const reports = await describeMismatches(observed, [], {
     nodes,
     liveNodes,
-    redactor,
+    redactor: plan.prepared.redactor,
     signal: revision.context.signal,
   });
   return reports

@@ -2,7 +2,7 @@ import { presentIn } from "../../../health/absent-workers.ts";
 import { asWarning, errorsOf, type GateFinding } from "../../../health/gate.ts";
 import { gateDegraded, gateNodeHealth } from "../../../health/gates/gate-node-health.ts";
 import { describeFailedProbes } from "../../../health/node-probes/describe-failed-probes.ts";
-import type { ExecutablePlan, PlanInputs } from "../planning/executable-plan.ts";
+import { changingTasks, type ExecutablePlan, type PlanInputs } from "../planning/executable-plan.ts";
 import type { PreparePorts } from "../planning/operation-spec.ts";
 
 /**
@@ -11,18 +11,18 @@ import type { PreparePorts } from "../planning/operation-spec.ts";
  * @param existing the plan's findings, which aren't repeated
  */
 export async function gateKnownFaults(
-  { rollouts = [], nodes, intent }: ExecutablePlan,
+  plan: ExecutablePlan,
   existing: readonly GateFinding[],
   { observation, revision }: PlanInputs,
   { access }: PreparePorts,
 ): Promise<readonly GateFinding[]> {
-  if (rollouts.every(({ tasks }) => tasks.every(({ unchanged }) => unchanged))) return [];
+  if (changingTasks(plan).length === 0) return [];
 
-  const present = presentIn(observation.nodes, intent.absent);
+  const present = presentIn(observation.nodes, plan.intent.absent);
   const ports = { probes: access, components: access.nodes, liveNodes: access.liveNodes };
   const failedProbes = await describeFailedProbes(present, observation.kubernetes, {
     ports,
-    nodes,
+    nodes: plan.nodes,
     signal: revision.context.signal,
   });
 

@@ -7,13 +7,10 @@ import type { ClusterObservation } from "../../../health/observation.ts";
 import type { Abortable } from "../../../health/probes.ts";
 import { revertHint } from "../../../health/repair.ts";
 import { UserError } from "../../../shared/errors.ts";
-import type { LockState } from "../../ports/cluster-lock.ts";
-import type { ExecutablePlan } from "../planning/executable-plan.ts";
+import type { ExecutablePlan, LockReading } from "../planning/executable-plan.ts";
 import type { ReadAccess } from "../planning/operation-spec.ts";
 import { repairsApi } from "../planning/plan-repair.ts";
 import { gateUnfinished } from "./gate-unfinished.ts";
-
-export type LockReading = LockState | { readonly kind: "unreadable"; readonly cause: string; readonly error?: Error };
 
 /** Reads the lock. Skips the call if the observation shows that the Kubernetes API is unreachable. */
 export async function readLock(

@@ -3,16 +3,12 @@
 import { compareFields, isChange } from "../../../diff/compare-fields.ts";
 import { openKeyedHash } from "../../../diff/keyed-hash.ts";
 import type { GateFinding } from "../../../health/gate.ts";
-import type { Abortable } from "../../../health/probes.ts";
 import { findDeliveries } from "../../rules/interrupted-change.ts";
 import { type Conflict, findConflicts, recordFor, withDeliveries, withUnrecorded } from "../../rules/last-applied.ts";
 import { nameChanges } from "../../state/name-changes.ts";
 import { type ExecutablePlan, type PlanInputs, replaceFindings } from "../planning/executable-plan.ts";
 import type { OperationSpec, PreparePorts } from "../planning/operation-spec.ts";
 import { readKey } from "../read-key.ts";
-import type { LockReading } from "./gate-lock.ts";
-
-type Inputs = Pick<PlanInputs, "found"> & Abortable & { readonly lock: LockReading };
 
 /**
  * Adds the manual changes that the plan overwrites, and a finding for those that no user has accepted yet.
@@ -22,7 +18,7 @@ type Inputs = Pick<PlanInputs, "found"> & Abortable & { readonly lock: LockReadi
 export async function withManualChanges(
   draft: ExecutablePlan,
   spec: OperationSpec,
-  inputs: Inputs,
+  inputs: PlanInputs,
   ports: PreparePorts,
 ): Promise<ExecutablePlan> {
   const { configs, observation, findings } = draft.prepared;
@@ -39,7 +35,7 @@ export async function withManualChanges(
 async function findManualChanges(
   { intent, prepared, nodes }: ExecutablePlan,
   { cluster, previous }: OperationSpec,
-  { lock, signal }: Inputs,
+  { lock, revision }: PlanInputs,
   { access }: PreparePorts,
 ): Promise<readonly Conflict[]> {
   const { setsParts } = intent.traits;
@@ -47,11 +43,11 @@ async function findManualChanges(
   if (!setsParts || configs.length === 0) return [];
 
   const hasRecord = cluster.onMerge === "sync" && lock.kind !== "unreadable";
-  const stored = hasRecord ? (await access.lock.readMerges({ signal })).applied : undefined;
+  const stored = hasRecord ? (await access.lock.readMerges(revision.context)).applied : undefined;
   // A resumed operation can detect a manual revert without a record, from its journal and `withUnrecorded`.
   if (!stored && !previous) return [];
 
-  const hash = openKeyedHash(configs) ?? (await readKey(nodes, access.liveNodes, { signal }));
+  const hash = openKeyedHash(configs) ?? (await readKey(nodes, access.liveNodes, revision.context));
   if (hash === undefined) return [];
 
   const changing = configs.filter(({ name }) => prepared.nodes.some((one) => one.node.name === name && !one.unchanged));

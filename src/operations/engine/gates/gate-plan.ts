@@ -20,8 +20,7 @@ export function gateUnidentified(nodes: readonly IdentifiedNode[]): readonly Gat
 /** Turns the reason why a node can't be planned into a finding that blocks the operation. */
 export function unplannable(node: string, { code: cause, message, hint }: UserError): GateFinding {
   const code = cause === "unreachable" ? "node_unreachable" : "config_invalid";
-  const finding = { code, severity: "error", message, evidence: [] } as const;
-  return hint ? { ...finding, hint, node } : { ...finding, node };
+  return { code, severity: "error", message, evidence: [], hint, node };
 }
 
 /**

@@ -10,8 +10,7 @@ import { findOptionalWorkers } from "../../../desired/cluster/optional-workers.t
 import { errorsOf, type GateFinding } from "../../../health/gate.ts";
 import type { ExecutablePlan, PlanInputs } from "../planning/executable-plan.ts";
 import type { OperationSpec } from "../planning/operation-spec.ts";
-import { type AbsenceInputs, supportsExcludeFlag, suspectsOf } from "../planning/plan-absent.ts";
-import type { LockReading } from "./gate-lock.ts";
+import { supportsExcludeFlag, suspectsOf } from "../planning/plan-absent.ts";
 
 /**
  * Refuses to replace a journal while a changed `mayBeOff` worker is unreachable, unless the worker is excluded.
@@ -23,7 +22,7 @@ export function gateSuspects(
   { intent }: ExecutablePlan,
   reported: readonly GateFinding[],
   { cluster, command }: OperationSpec,
-  { lock, absenceInputs, absences }: PlanInputs & { readonly lock: LockReading; readonly absenceInputs: AbsenceInputs },
+  { lock, absenceInputs, absences }: PlanInputs,
 ): readonly GateFinding[] {
   const isAbandoned = lock.kind === "free" || (lock.kind === "operation" && lock.expired);
   if (!isAbandoned || lock.record === undefined || intent.traits.lock === "none") return [];

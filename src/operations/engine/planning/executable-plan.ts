@@ -11,6 +11,7 @@ import type { DrainPolicy, OperationIntent, OperationTraits } from "../../../hea
 import type { ClusterObservation } from "../../../health/observation.ts";
 import type { Revision } from "../../../plan/open-revision.ts";
 import type { Execution, ExecutionResult } from "../../execution/execution.ts";
+import type { LockState } from "../../ports/cluster-lock.ts";
 import type { ExpectedBatch } from "../../state/estimate-time.ts";
 import type { Reason, SuggestedChange } from "../../state/operation.ts";
 import type { NodeRecord, OperationRecord, Round } from "../../state/operation-record.ts";
@@ -18,6 +19,7 @@ import type { PlannedTask } from "../../state/planned-task.ts";
 import type { BoundPlan } from "./bind-plan.ts";
 import type { OperationPlan } from "./operation-spec.ts";
 import type { RunnerNode } from "./order-nodes.ts";
+import type { AbsenceInputs } from "./plan-absent.ts";
 
 /** What a new operation takes over from an unfinished one. `inheritFrom` decides it. */
 export interface Inheritance extends Pick<OperationRecord, "nodesToRevert" | "replacedNodes" | "carryover"> {
@@ -44,8 +46,6 @@ export interface ExecutablePlan extends Partial<Inheritance> {
   readonly suggestedChange?: SuggestedChange;
   /** The work of its rollouts. Undefined for an operation with a loop of its own, such as `restore`. */
   readonly rollouts?: readonly PlannedRollout[];
-  /** The target version of `upgrade-k8s`. */
-  readonly kubernetesVersion?: string;
   /** The rounds of a `sync`. */
   readonly rounds?: readonly Round[];
   /** Returns a reason to pause if the maintenance window is closed at `now`, in Unix milliseconds. */
@@ -59,6 +59,8 @@ export interface PlannedRollout {
   readonly tasks: readonly PlannedTask[];
   readonly isKubernetes?: boolean;
 }
+
+export type LockReading = LockState | { readonly kind: "unreadable"; readonly cause: string; readonly error?: Error };
 
 /** What was read from the repository and the cluster. */
 export interface PlanInputs {
@@ -78,6 +80,8 @@ export interface PlanInputs {
   readonly bound: BoundPlan;
   readonly observation: ClusterObservation;
   readonly place: RunnerNode;
+  readonly lock: LockReading;
+  readonly absenceInputs: AbsenceInputs;
 }
 
 /** Checks that a node was identified without an error. */
@@ -168,4 +172,9 @@ export function hasDisruptiveWork({ rollouts = [] }: ExecutablePlan, exceptNodes
   return rollouts
     .flatMap(({ tasks, isKubernetes }) => tasks.filter(({ intent }) => isKubernetes || intent.disrupts))
     .some(({ intent, unchanged }) => !unchanged && !exceptNodes.includes(intent.node.name));
+}
+
+/** Lists the tasks of all rollouts that have something to do. */
+export function changingTasks({ rollouts = [] }: ExecutablePlan): readonly PlannedTask[] {
+  return rollouts.flatMap(({ tasks }) => tasks).filter(({ unchanged }) => !unchanged);
 }

@@ -12,7 +12,7 @@ import {
   unverifiedBaseline,
   workOf,
 } from "../../state/operation-record.ts";
-import { type ExecutablePlan, kubernetesVersionsOf } from "./executable-plan.ts";
+import { changingTasks, type ExecutablePlan, kubernetesVersionsOf } from "./executable-plan.ts";
 import { findAcceptedUnhealthyNodes } from "./plan-repair.ts";
 
 /**
@@ -89,7 +89,8 @@ function inheritBaseline(entry: NodeRecord, before: Baseline, plan: ExecutablePl
     const required = parseProbeTargets(probeTargets.keys).filter(({ probe }) => probe !== apps && probe !== resources);
     return { ...before, probeTargets: { ...probeTargets, keys: required.map(({ key }) => key) } };
   }
-  if (!isReverted && hasWork(entry.name, plan) && getsOtherKubernetes(entry, plan, found)) {
+  const hasWork = changingTasks(plan).some(({ intent }) => intent.node.name === entry.name);
+  if (!isReverted && hasWork && getsOtherKubernetes(entry, plan, found)) {
     return { ...before, probeTargets: undefined, mustLead: undefined };
   }
   return { ...before, probeTargets };
@@ -104,10 +105,6 @@ function isWholePlanRevert({ rollouts = [], rounds, nodesToRevert = [] }: Execut
         unchanged || isRevertOf(intent.node.name, { nodesToRevert, rounds: rounds?.slice(index) }),
     ),
   );
-}
-
-function hasWork(name: string, { rollouts = [] }: ExecutablePlan): boolean {
-  return rollouts.some(({ tasks }) => tasks.some(({ intent, unchanged }) => intent.node.name === name && !unchanged));
 }
 
 /** Checks whether the node's unverified change is a Kubernetes version that the plan no longer wants. */

@@ -15,9 +15,10 @@ import {
   changeOf,
   groupUnfinished,
   isOneByOne,
+  type QueuedNode,
   selectNextNodes,
 } from "../../rules/order-work.ts";
-import { ownedBy, type RolloutNode, toScope } from "../../rules/rollout-scope.ts";
+import { ownedBy, toScope } from "../../rules/rollout-scope.ts";
 import type { TaskKind } from "../../state/estimate-time.ts";
 import { newEntry } from "../../state/node-lifecycle.ts";
 import { emptyCarryover, type OperationRecord, workOf } from "../../state/operation-record.ts";
@@ -65,7 +66,7 @@ function predictBatches(
   const list: PlannedBatch[] = [];
   const canaries = new Set<Node>();
 
-  const simulateSuccess = (rolloutNode: RolloutNode<PlannedTask>) => {
+  const simulateSuccess = (rolloutNode: QueuedNode) => {
     const { node } = rolloutNode.task.intent;
     if (node.role !== "worker") return;
 
@@ -114,17 +115,14 @@ function scopeOf(
   );
 }
 
-function chooseBatch(
-  next: readonly RolloutNode<PlannedTask>[],
-  capacity: Capacity,
-): readonly RolloutNode<PlannedTask>[] {
-  const batch: RolloutNode<PlannedTask>[] = [];
+function chooseBatch(next: readonly QueuedNode[], capacity: Capacity): readonly QueuedNode[] {
+  const batch: QueuedNode[] = [];
   for (const node of next) if (canRunConcurrently(node, batch, capacity)) batch.push(node);
   return batch;
 }
 
 function describeBatch(
-  batch: readonly RolloutNode<PlannedTask>[],
+  batch: readonly QueuedNode[],
   { isKubernetes }: PlannedRollout,
   { zones }: WorkerSurvey,
 ): Omit<PlannedBatch, "round"> {

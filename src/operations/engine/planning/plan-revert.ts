@@ -23,7 +23,7 @@ import {
 } from "../../state/operation-record.ts";
 import { stateOf } from "../../state/operation-status.ts";
 import { pendingReboot } from "../../state/pending-reboot.ts";
-import { type ExecutablePlan, kubernetesVersionsOf } from "./executable-plan.ts";
+import { changingTasks, type ExecutablePlan, kubernetesVersionsOf } from "./executable-plan.ts";
 import type { OperationSpec } from "./operation-spec.ts";
 
 /**
@@ -85,9 +85,7 @@ export function recordChange(plan: ExecutablePlan, startedAt: number) {
   return { hashes: withChanges(hashes, changes), since };
 }
 
-function listWork({ rollouts = [] }: ExecutablePlan): readonly NodeIntent[] {
-  return rollouts.flatMap(({ tasks }) => tasks.flatMap(({ intent, unchanged }) => (unchanged ? [] : intent)));
-}
+const listWork = (plan: ExecutablePlan) => changingTasks(plan).map(({ intent }) => intent);
 
 /** Lists the values that change on a node. `work` has one entry for each round that includes the node. */
 function listNodeChanges(
@@ -104,9 +102,9 @@ function listNodeChanges(
   return [...talos, ...fields].filter(({ from, to }) => from !== to);
 }
 
-function listKubernetesChanges({ rounds = [], kubernetesVersion, prepared }: ExecutablePlan): readonly ValueChange[] {
+function listKubernetesChanges({ rounds, intent, prepared }: ExecutablePlan): readonly ValueChange[] {
   const { kubernetes } = prepared.observation;
   const running = kubernetes.kind === "read" ? runningComponents(kubernetes.facts).map(({ version }) => version) : [];
-  const targets = kubernetesVersion ? [kubernetesVersion] : kubernetesVersionsOf(rounds);
+  const targets = intent.kubernetesVersion ? [intent.kubernetesVersion] : kubernetesVersionsOf(rounds);
   return targets.flatMap((to) => kubernetesChanges(running, to));
 }

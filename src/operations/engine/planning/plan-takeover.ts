@@ -19,9 +19,9 @@ import {
 import { stateOf } from "../../state/operation-status.ts";
 import { bindParts } from "./bind-plan.ts";
 import { revertsPart } from "./compare-digests.ts";
-import type { ExecutablePlan, Inheritance } from "./executable-plan.ts";
+import type { ExecutablePlan, Inheritance, PlanInputs } from "./executable-plan.ts";
 import { hasSameDesiredConfig, inheritNodes } from "./inherit-nodes.ts";
-import type { OperationSpec } from "./operation-spec.ts";
+import type { OperationSpec, PreparePorts } from "./operation-spec.ts";
 import { failedChangeOf, findReverts } from "./plan-revert.ts";
 
 interface TakeoverContext {
@@ -37,8 +37,9 @@ interface TakeoverContext {
 /** Adds the inheritance to a plan, so that the gates can describe it. A resumed operation has it in its own journal. */
 export function withTakeover(
   plan: ExecutablePlan,
-  { previous: resumed }: OperationSpec,
-  { found, ...context }: TakeoverContext & { readonly found: OperationRecord | undefined },
+  { previous: resumed, cluster }: OperationSpec,
+  { found, failedValues }: PlanInputs,
+  { isUnattended }: PreparePorts,
 ): ExecutablePlan {
   if (resumed !== undefined) {
     const { nodesToRevert, replacedNodes, carryover } = resumed;
@@ -46,7 +47,7 @@ export function withTakeover(
   }
   if (found === undefined) return plan;
 
-  const inheritance = inheritFrom(found, plan, context);
+  const inheritance = inheritFrom(found, plan, { cluster, failedValues, isUnattended });
   // A revert skips some waits, so the approval must cover which nodes count as reverted.
   const reverted = inheritance.nodesToRevert.toSorted().join();
   const prepared = reverted === "" ? plan.prepared : bindParts(plan.prepared, [[revertsPart, reverted]]);

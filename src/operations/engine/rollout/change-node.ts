@@ -21,7 +21,6 @@ import { hasWindowClosed, isStale } from "../../rules/stale-decision.ts";
 import type { Complete } from "../../state/node-lifecycle.ts";
 import { baselineOf } from "../../state/operation-record.ts";
 import { takesEffect } from "../../state/planned-task.ts";
-import type { DrainOptions } from "../../steps/cordon-and-drain.ts";
 import { readBaseline, readBoot } from "./baseline.ts";
 import { createNodeContext, startOf } from "./create-node-context.ts";
 import { readRevertible } from "./late-revert.ts";
@@ -35,7 +34,7 @@ export type JournalUpdate = () => void;
 export interface NodeChange extends ChangeAction {
   readonly task: NodeTask;
   readonly view: NodeView;
-  readonly awaitCordons: DrainOptions["awaitCordons"];
+  readonly awaitCordons: () => Promise<void>;
   /** The nodes that were already sent back to `decide` after a slow preparation. `watchPreparation` adds to it. */
   readonly sentBack: Set<string>;
 }

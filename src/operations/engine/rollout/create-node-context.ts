@@ -1,7 +1,6 @@
 /** Creates the context through which a task accesses its steps, writes, gates and verification. */
 
 import { findKubernetesNode } from "../../../health/kubernetes-objects.ts";
-import type { ClusterObservation } from "../../../health/observation.ts";
 import { canDrain, isRepair, isSoleMemberDown } from "../../../health/repair.ts";
 import { awaitGates } from "../../execution/await-gates.ts";
 import { createStepContext } from "../../execution/create-step-context.ts";
@@ -13,14 +12,12 @@ import {
   rebootedSince,
   type Verification,
 } from "../../execution/node-task.ts";
-import type { Detail } from "../../execution/record-progress.ts";
-import { evaluateGates } from "../../rules/evaluate-gates.ts";
-import { hasOurCordon, isRevertOf } from "../../rules/rollout-scope.ts";
+import { hasOurCordon } from "../../rules/rollout-scope.ts";
 import { bootedSystem } from "../../state/booted-system.ts";
 import type { Write } from "../../state/node-lifecycle.ts";
 import { baselineOf } from "../../state/operation-record.ts";
 import type { TaskStatus } from "../../state/planned-task.ts";
-import { cordonAndDrain, type DrainOptions } from "../../steps/cordon-and-drain.ts";
+import { cordonAndDrain } from "../../steps/cordon-and-drain.ts";
 import { pullOne } from "../../steps/pull-first.ts";
 import { snapshotOnce } from "../../steps/take-snapshot.ts";
 import { verifyNode } from "../../steps/verify-config.ts";
@@ -49,7 +46,8 @@ export function startOf({ image }: NodeTask, view: NodeView, status: TaskStatus)
   };
 }
 
-interface ContextOptions extends Pick<DrainOptions, "awaitCordons"> {
+interface ContextOptions {
+  readonly awaitCordons?: () => Promise<void>;
   /** The node's starting state, from `startOf`. */
   readonly first?: Write["first"];
   /** Whether the node must stay healthy for the stabilization time. See `needsWatch`. */
@@ -65,7 +63,7 @@ export function createNodeContext(
   { first, isWatched = true, awaitCordons, requireFreshDecision }: ContextOptions,
   execution: Execution,
 ): NodeContext {
-  const { id, cluster, intent, progress, journal, runnerPod } = execution;
+  const { cluster, intent, progress, journal } = execution;
   const { node } = task.intent;
   const { name } = node;
   const { observation } = view;
@@ -81,13 +79,13 @@ export function createNodeContext(
     whyCordoned: watchNewPods(view, execution),
     verify: (options) => verifyChange(context, options, isWatched, execution),
     gate: (seconds = cluster.operations.rebootSeconds) =>
-      context.step("check", (detail) => awaitNodeGates(view, execution, seconds, detail)),
+      context.step("check", (detail) => awaitGates(view, execution, seconds, detail)),
     endPreparation: async () => {
       requireFreshDecision?.();
       if (task.intent.disrupts) await noteReadyApps(context, execution);
     },
     cordonAndDrain: async () => {
-      await cordonAndDrain(context, { operation: id, drains, policy: intent.consents.drain, runnerPod, awaitCordons });
+      await cordonAndDrain(context, execution, awaitCordons);
       await completeProbeBaseline(view, execution);
     },
     pullAhead: async (image) => {
@@ -117,19 +115,4 @@ function verifyChange(
     { ...context, limits: { ...limits, stabilizationSeconds } },
     { ...options, findNonLeaders, findRegressions: watchInService(context, before, execution) },
   );
-}
-
-function awaitNodeGates({ node, entry }: NodeView, execution: Execution, seconds: number, detail: Detail) {
-  const { observer, intent, cluster, underWay, journal } = execution;
-  const evaluate = (observation: ClusterObservation) =>
-    evaluateGates(node, {
-      cluster: observation,
-      intent,
-      settings: cluster.operations,
-      underWay: [...underWay],
-      formerPodHosts: journal.current().carryover.formerPodHosts,
-      entries: [entry, journal.entry(node.name)],
-      isGitRevert: isRevertOf(node.name, journal.current()),
-    });
-  return awaitGates(evaluate, execution, { seconds, detail, observe: () => observer.around([node]) });
 }

@@ -4,20 +4,17 @@ import { findKubernetesNode } from "../../../health/kubernetes-objects.ts";
 import type { ClusterObservation } from "../../../health/observation.ts";
 import { canRunnerMove } from "../../../health/pod-hosts.ts";
 import { UserError } from "../../../shared/errors.ts";
+import { createStepContext } from "../../execution/create-step-context.ts";
 import { type Execution, type ExecutionResult, fail } from "../../execution/execution.ts";
 import { guardedWrite } from "../../execution/guarded-write.ts";
 import { type NodeView, viewOf } from "../../execution/node-task.ts";
-import { retryKubernetes } from "../../execution/poll.ts";
+import { uncordonCurrentNode } from "../../steps/disrupt-node.ts";
 
 /** Removes our cordon. */
 export async function uncordonNode(view: NodeView, execution: Execution): Promise<void> {
-  const { journal, ports, signal } = execution;
-  const kubernetesNode = findKubernetesNode(view, view.observation.kubernetes);
-  if (kubernetesNode === undefined) return;
-
-  const uncordon = () =>
-    journal.hold(execution).then(() => ports.kubernetesControl.uncordon(kubernetesNode.name, { signal }));
-  await guardedWrite(execution, { name: view.node.name, step: "uncordon" }, () => retryKubernetes(uncordon, execution));
+  const { node, observation } = view;
+  const kubernetesName = findKubernetesNode(view, observation.kubernetes)?.name;
+  await uncordonCurrentNode({ ...createStepContext(node, execution), observation, kubernetesName });
 }
 
 /**

@@ -9,6 +9,7 @@ import type { WaitContext } from "../../execution/node-task.ts";
 import { retryKubernetes } from "../../execution/poll.ts";
 import { listDueApps } from "../../rules/await-apps.ts";
 import type { ClusterAndActions, RolloutScope } from "../../rules/rollout-scope.ts";
+import { steadySince } from "../../steps/watch-regressions.ts";
 
 /**
  * Notes the apps that are ready on a node. The journal stores them with the node's cordon.
@@ -63,8 +64,4 @@ function endsKubernetes({ nodes, intent }: Execution): boolean {
   const leaving = intent.nodes.flatMap(({ node, staysAway }) => (staysAway ? node.name : []));
   const controlPlane = nodes.filter(({ role }) => role === "controlplane");
   return controlPlane.length > 0 && controlPlane.every(({ name }) => leaving.includes(name));
-}
-
-function steadySince({ clock, cluster }: Execution): number {
-  return clock.now() - cluster.operations.stabilizationSeconds * 1000;
 }
