@@ -53,7 +53,7 @@ export async function prepareResume(
   const { prepared } = replaceFindings(plan, shownFindings);
 
   for (const hash of [resumeDigest.value, ...Object.values(resumeDigest.parts)]) prepared.redactor.allow(hash);
-  const safe = { ...prepared.safe, digest: resumeDigest.value, digestParts: resumeDigest.parts };
+  const safe = { ...prepared.safe, digest: resumeDigest.value };
   const nodes = prepared.nodes.map((planned) => withProgress(planned, record));
   return { ...prepared, digest: resumeDigest, safe, nodes, resumes: record };
 }

@@ -8,7 +8,13 @@ import pMap from "p-map";
 import type { Cluster, Node } from "../desired/cluster/cluster.ts";
 import { isBranchApproval } from "../desired/cluster/is-branch-approval.ts";
 import type { OptionalWorkers } from "../desired/cluster/optional-workers.ts";
-import { configsOf, type DesiredResult, desireStates, resolveDesired } from "../desired/layouts/desire-nodes.ts";
+import {
+  configsOf,
+  type DesiredResult,
+  desireStates,
+  nodeConcurrency,
+  resolveDesired,
+} from "../desired/layouts/desire-nodes.ts";
 import type { IdentifiedNode } from "../desired/layouts/identify-nodes.ts";
 import { markReferences } from "../desired/secrets/resolve-secrets.ts";
 import { type SecretStore, storesAt } from "../desired/secrets/secret-store.ts";
@@ -29,7 +35,7 @@ import {
 import { desireForRunning, followsRunningVersion } from "./desire-for-running.ts";
 import { dropStandingNotes } from "./drop-standing-notes.ts";
 import { noteNotInEffect } from "./note-not-in-effect.ts";
-import { type Compared, concurrencyOf, desireOptions, invalid, openBase, type Revision } from "./open-revision.ts";
+import { type Compared, desireOptions, invalid, openBase, type Revision } from "./open-revision.ts";
 import type { PlanPorts, PlanRequest } from "./plan-request.ts";
 import { readKeyHolder, renderControlPlane, withKeys } from "./with-keys.ts";
 
@@ -177,7 +183,7 @@ async function learnDefaultBranch(
 
   try {
     const { cluster, nodes, context } = await openBase(request.cluster, defaultBranch, ports, signal);
-    const built = await desireStates(cluster, nodes, context, { concurrency: concurrencyOf(ports) });
+    const built = await desireStates(cluster, nodes, context);
     for (const config of configsOf(built)) redactor.addSource(markReferences(config, stores), "trusted");
     if (!built.every(isBuilt)) redactor.hideUnknown();
     return { cluster, nodes, context, built };
@@ -247,7 +253,7 @@ async function readLiveNodes(
     ports.onProgress?.({ step: "read", node: node.name, total: nodes.length });
     return [node.name, reading];
   };
-  return new Map(await pMap(nodes, read, { concurrency: concurrencyOf(ports), signal }));
+  return new Map(await pMap(nodes, read, { concurrency: nodeConcurrency, signal }));
 }
 
 /** Reads a node's new schematic from the factory, if the repository has only its id. */

@@ -100,16 +100,11 @@ export function invalid(name: string, error: UserError): Compared {
   return { diff: { kind: "invalid", node: { name }, error }, configs: { name } };
 }
 
-/** Returns how many nodes are processed in parallel. More than eight isn't faster, and needs 50 % more memory. */
-export function concurrencyOf({ concurrency = 8 }: PlanPorts): number {
-  return concurrency;
-}
-
 /** Creates the options for rendering, which report each rendered node as progress. */
 export function desireOptions(ports: PlanPorts, total: number, onEachNode?: () => void): DesireOptions {
   const onRendered = (node: string) => {
     onEachNode?.();
     ports.onProgress?.({ step: "rendered", node, total });
   };
-  return { concurrency: concurrencyOf(ports), onRendered };
+  return { onRendered };
 }

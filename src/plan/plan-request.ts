@@ -56,8 +56,6 @@ export interface PlanPorts {
   readonly onProgress?: (progress: PlanProgress) => void;
   /** Scales the diff's time and memory limit. `count` excludes nodes that an untrusted author could have added. */
   readonly allowNodes?: (count: number) => void;
-  /** Nodes processed in parallel (default: 8). */
-  readonly concurrency?: number;
 }
 
 export interface PlanProgress {

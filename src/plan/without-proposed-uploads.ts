@@ -1,7 +1,7 @@
 import { builtOf, type DesiredResult, desireStates } from "../desired/layouts/desire-nodes.ts";
 import { UserError } from "../shared/errors.ts";
 import type { ImageFactory } from "../talos/schematic/image-factory.ts";
-import { concurrencyOf, openBase } from "./open-revision.ts";
+import { openBase } from "./open-revision.ts";
 import type { PlanPorts, PlanRequest } from "./plan-request.ts";
 
 /**
@@ -19,7 +19,7 @@ export function withoutProposedUploads(
   let rendering: Promise<readonly DesiredResult[]> | undefined;
   const submit: ImageFactory["submit"] = async (text, { signal }) => {
     rendering ??= openBase(cluster, defaultBranch, ports, signal).then((base) =>
-      desireStates(base.cluster, base.nodes, base.context, { concurrency: concurrencyOf(ports) }),
+      desireStates(base.cluster, base.nodes, base.context),
     );
     const schematics = (await rendering).flatMap(builtOf).map(({ schematic }) => schematic);
     const onDefaultBranch = schematics.find((schematic) => schematic?.text === text);

@@ -9,6 +9,7 @@ import { hasBackups } from "../../desired/cluster/runner-needs.ts";
 import { openSnapshotSource } from "../../open-cluster.ts";
 import { maxBackupGapMs } from "../../operations/engine/gates/gate-snapshots.ts";
 import type { StoredSnapshot } from "../../operations/ports/snapshot-store.ts";
+import { utcText } from "../../report/describe-time.ts";
 import { UserError } from "../../shared/errors.ts";
 import type { CommandCall } from "../terminal/command.ts";
 import { clusterOptions, type Repository } from "../terminal/open-repository.ts";
@@ -74,7 +75,7 @@ export function checkStored(
   if (newest === undefined)
     return warning("backup_empty", `The cluster ${name} has no signed snapshot to restore`, hint);
   if (now - newest > maxBackupGapMs) {
-    return warning("backup_old", `The newest snapshot of the cluster ${name} is from ${timeText(newest)}`, hint);
+    return warning("backup_old", `The newest snapshot of the cluster ${name} is from ${utcText(newest)}`, hint);
   }
 
   let later = newest;
@@ -87,13 +88,11 @@ export function checkStored(
     if (isLong && skipsDay && endedRecently) {
       return warning(
         "backup_gap",
-        `The cluster ${name} has no snapshot between ${timeText(earlier)} and ${timeText(later)}`,
+        `The cluster ${name} has no snapshot between ${utcText(earlier)} and ${utcText(later)}`,
         hint,
       );
     }
     later = earlier;
   }
-  return ok("backup_recent", `The newest snapshot of the cluster ${name} is from ${timeText(newest)}`);
+  return ok("backup_recent", `The newest snapshot of the cluster ${name} is from ${utcText(newest)}`);
 }
-
-const timeText = (time: number): string => `${new Date(time).toISOString().slice(0, 16).replace("T", " ")} UTC`;

@@ -168,7 +168,7 @@ async function tryDraft({ name, folder, ...draft }: Proposal, context: RenderCon
 
   const identified = await identifyNodes(cluster, context);
   const lenient = { ...context, allowsPlaceholders: true };
-  const built = await desireNodes(cluster, await identifyNodes(cluster, lenient), lenient, { concurrency: 8 });
+  const built = await desireNodes(cluster, await identifyNodes(cluster, lenient), lenient);
   const nodes = identified.filter((node): node is Node => "address" in node && isIpAddress(node.address));
   const isBuilt = built.some(({ kind }) => kind === "built");
   return { name, folder, isBuilt, nodes: nodes.length === identified.length ? nodes : [] };

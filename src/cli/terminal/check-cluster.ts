@@ -34,7 +34,6 @@ export async function checkCluster(
   const nodes = selectNodes(cluster.name, await identifyNodes(cluster, context), selectors);
 
   const built = await desireStates(cluster, nodes, context, {
-    concurrency: 8,
     onRendered: (node) => output.progress(`rendered ${node}`),
   });
 

@@ -16,21 +16,16 @@ export interface TemplateFile {
   readonly path: string;
 }
 
-/** Renders a template with the values of `--env` and `--define`. `--define` wins over `data`. */
-export async function renderFile(
-  call: CommandCall,
-  { files, path }: TemplateFile,
-  { data, strict }: { readonly data?: InlineNames; readonly strict?: boolean } = {},
-): Promise<string> {
+/** Renders a template with the values of `--env` and `--define`. */
+export async function renderFile(call: CommandCall, { files, path }: TemplateFile): Promise<string> {
   const settings = await readTemplateSettings(files, { signal: call.signal });
   showNotes(settings.notes, call.output);
 
   const { text } = await renderTemplate(path, {
     files,
     environment: readEnvironment(call),
-    definitions: { ...data, ...readDefinitions(call) },
+    definitions: readDefinitions(call),
     settings,
-    strict,
     signal: call.signal,
   });
   return text;

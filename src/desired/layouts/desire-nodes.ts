@@ -31,8 +31,12 @@ export function configsOf(results: readonly DesiredResult[]): readonly MachineCo
   return results.flatMap(builtOf).flatMap(({ config }) => config ?? []);
 }
 
+/** How many nodes a plan processes in parallel. More than eight isn't faster, and needs 50 % more memory. */
+export const nodeConcurrency = 8;
+
 export interface DesireOptions {
-  readonly concurrency: number;
+  /** Default: `nodeConcurrency`. */
+  readonly concurrency?: number;
   readonly onRendered?: (node: string) => void;
 }
 
@@ -45,7 +49,7 @@ export function desireNodes(
   cluster: Cluster,
   nodes: readonly IdentifiedNode[],
   context: RenderContext,
-  options: DesireOptions,
+  options: DesireOptions = {},
 ): Promise<readonly Desired[]> {
   return desireEach(nodes, (node) => renderNode(cluster, node, context), context, options);
 }
@@ -55,7 +59,7 @@ export async function desireStates(
   cluster: Cluster,
   nodes: readonly IdentifiedNode[],
   context: RenderContext,
-  options: DesireOptions,
+  options: DesireOptions = {},
 ): Promise<readonly DesiredResult[]> {
   if (hasConfigs(cluster)) return desireNodes(cluster, nodes, context, options);
 
@@ -82,7 +86,7 @@ async function desireEach<State extends DesiredState>(
     }
   };
 
-  return pMap(nodes, desire, { concurrency: options.concurrency, signal: context.signal });
+  return pMap(nodes, desire, { concurrency: options.concurrency ?? nodeConcurrency, signal: context.signal });
 }
 
 /**

@@ -5,6 +5,7 @@ import { ignoreUserError, UserError } from "../../shared/errors.ts";
 import { movedFileHint } from "../../shared/init-hints.ts";
 import { isIpAddress } from "../../talos/fields/ip-address.ts";
 import type { Role } from "../../talos/role.ts";
+import { roleOfType } from "../../talos/role.ts";
 import { type ConfigNode, scalarAt } from "../../talos/tree/config-node.ts";
 import { parseYaml } from "../../talos/tree/parse-yaml.ts";
 import { placeholder } from "../../talos/tree/placeholder.ts";
@@ -200,8 +201,7 @@ async function sharedRole(cluster: Cluster, entry: NodeEntry, context: RenderCon
  */
 function machineType(documents: readonly ConfigNode[]): Role | undefined {
   const type = documents.flatMap((document) => scalarAt(document, "machine.type")?.text ?? []).at(-1);
-  if (type === "controlplane" || type === "init") return "controlplane";
-  return type === "worker" || type === "join" ? "worker" : undefined;
+  return roleOfType(type);
 }
 
 function throwMissingRole(name: string, layers: readonly NodeLayer[]): never {

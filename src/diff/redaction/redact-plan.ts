@@ -52,7 +52,6 @@ export function redactPlan(plan: Plan, secrets: KnownSecrets): SafePlan {
     nodes: plan.nodes.map(redact),
     files: plan.files?.map((file) => redactFile(file, secrets)),
     digest: plan.digest.value,
-    digestParts: plan.digest.parts,
     notes: plan.notes.map((note) => redactNote(note, secrets)),
   };
 }

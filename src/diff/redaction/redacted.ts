@@ -99,7 +99,6 @@ export interface SafePlan extends Pick<Plan, "detected" | "isVersionsOnly" | "un
   readonly nodes: readonly SafeNodeDiff[];
   readonly files?: readonly SafeFileDiff[];
   readonly digest: string;
-  readonly digestParts: Readonly<Record<string, string>>;
   readonly notes: readonly SafeNote[];
 }
 

@@ -37,7 +37,7 @@ export async function readPlanInputs(
 
   const [bound, observed] = await Promise.all([
     definition.usesDiff?.(command) ? planFromRepository(spec, selectors, ports, signal) : bindWithoutDiff(spec, chosen),
-    observeCluster(nodes, access, { signal, concurrency: ports.concurrency }),
+    observeCluster(nodes, access, { signal }),
   ]);
   for (const token of publicTokens(observed)) bound.redactor.allow(token);
   const observation = await withRedactedReasons(observed, { ...access, redactor: bound.redactor }, { signal });

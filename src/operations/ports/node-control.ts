@@ -86,7 +86,7 @@ export interface NodeControl {
    * Of the older entries, only the previous default is kept.
    * See Talos v1.13.9, internal/app/machined/pkg/runtime/v1alpha1/bootloader/sdboot/sdboot.go.
    */
-  installImage(node: Node, image: string, options: Abortable & { onMessage?(line: string): void }): Promise<void>;
+  installImage(node: Node, image: string, options: Abortable): Promise<void>;
   /** Installs an image and reboots in one call, for Talos before 1.13. */
   upgradeAtOnce(
     node: Node,

@@ -20,8 +20,8 @@ import { UserError } from "../../shared/errors.ts";
 import { type Component, imageOf, imagePlace } from "../../talos/images/kubernetes-images.ts";
 import { minorsBetween } from "../../talos/images/talos-version.ts";
 import { withoutOptions } from "../../talos/kubernetes/without-options.ts";
+import { revealScalar } from "../../talos/tree/config-node.ts";
 import { encodeMachineConfig, type MachineConfig } from "../../talos/tree/machine-config.ts";
-import { Secret } from "../../talos/tree/secret.ts";
 import { listOlderTrustds } from "../engine/gates/gate-trustd.ts";
 import { factsOf, viewOf } from "../execution/node-task.ts";
 import { withImage } from "../steps/patch-image.ts";
@@ -166,7 +166,7 @@ function unpinnedImageError({ node, config }: DesiredNode, component: Component)
 /** Returns the image that the config sets for a component. It reveals an image that comes from a secret. */
 export function imageIn(config: MachineConfig, component: Component): string | undefined {
   const image = imagePlace(config, component).node;
-  return image?.value instanceof Secret ? image.value.reveal() : image?.text;
+  return image && revealScalar(image);
 }
 
 /**

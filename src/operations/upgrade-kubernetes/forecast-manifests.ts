@@ -1,4 +1,5 @@
 /** Predicts the bootstrap manifests that a node will have once its Talos version, config or kube-proxy has changed. */
+
 import { isDeepStrictEqual } from "node:util";
 import { parseAllDocuments } from "yaml";
 import * as z from "zod/mini";
@@ -6,7 +7,7 @@ import type { Node } from "../../desired/cluster/cluster.ts";
 import { canonicalText } from "../../diff/compare-trees.ts";
 import type { Manifest, ManifestObject, ObjectName } from "../../health/probes.ts";
 import { isProxyDisabled } from "../../talos/images/kubernetes-images.ts";
-import { itemsAt, nodeAt, type ScalarNode, scalarAt } from "../../talos/tree/config-node.ts";
+import { itemsAt, nodeAt, revealScalar, type ScalarNode, scalarAt } from "../../talos/tree/config-node.ts";
 import { type MachineConfig, rootDocument } from "../../talos/tree/machine-config.ts";
 import { Secret } from "../../talos/tree/secret.ts";
 import { objectKey, objectName } from "./inventory.ts";
@@ -122,7 +123,7 @@ function inlineManifests(config: MachineConfig): ReadonlyMap<string, ScalarNode 
 }
 
 function revealed(node: ScalarNode | undefined): string | undefined {
-  return (node?.value instanceof Secret ? node.value.reveal() : node?.text)?.trim();
+  return node && revealScalar(node).trim();
 }
 
 const placeholder = "TALOS-CHATOPS-SECRET";

@@ -259,13 +259,11 @@ describe("images", () => {
     const cluster = await startFreeCluster();
     const talos = await connectNodes(cluster);
     const node = nodeOf(cluster, "talos-m02");
-    const lines: string[] = [];
     const pulled = await talos.control.pullImage(node, `${image}:v1.13.9`, { signal });
-    await talos.control.installImage(node, pulled, { signal, onMessage: (line) => lines.push(line) });
+    await talos.control.installImage(node, pulled, { signal });
     const { machine } = cluster.node("talos-m02");
     expect(machine).toMatchObject({ version: "v1.13.8", stage: "running" });
     expect(machine.disk.nextEntry).toMatchObject({ version: "v1.13.9" });
-    expect(lines).toContainEqual(expect.stringMatching(/^[\d/]+ [\d:]+ host Talos version: v1.13.8$/));
   });
 
   test.each([
@@ -304,12 +302,8 @@ describe("images", () => {
     const talos = await connectNodes(cluster);
     const node = nodeOf(cluster, "talos-m02");
     const pulled = await talos.control.pullImage(node, `${image}:v1.13.9`, { signal });
-    const second = Promise.withResolvers<unknown>();
-    await talos.control.installImage(node, pulled, {
-      signal,
-      onMessage: () => second.resolve(outcome(() => talos.control.installImage(node, pulled, { signal }))),
-    });
-    expect(await second.promise).toBe("node_busy");
+    cluster.node("talos-m02").machine.installing = true;
+    expect(await outcome(() => talos.control.installImage(node, pulled, { signal }))).toBe("node_busy");
   });
 
   test("installImage() requires Talos 1.13", async () => {

@@ -1,4 +1,4 @@
-/** Turns the streams of a pull or an install into progress for display. */
+/** Turns the stream of a pull into progress for display. */
 import {
   type ImageServicePullProgress,
   ImageServicePullLayerProgress_Status as Status,
@@ -38,33 +38,3 @@ function percentOf(layers: readonly { readonly done: bigint; readonly total: big
 }
 
 const min = (left: bigint, right: bigint): bigint => (left < right ? left : right);
-
-export interface LineSplitter {
-  add(text: string): void;
-  /** Flushes the last line. */
-  end(): void;
-}
-
-/** Longer lines are truncated, so that an endless line can't exhaust memory. */
-const maxLength = 2_000;
-
-/** Splits streamed text into lines, and skips empty ones. */
-export function createLineSplitter(onLine: ((line: string) => void) | undefined): LineSplitter {
-  let pending = "";
-  const report = (line: string) => {
-    const trimmed = line.trimEnd();
-    if (trimmed !== "") onLine?.(trimmed);
-  };
-
-  return {
-    add(text) {
-      const lines = `${pending}${text}`.split("\n");
-      pending = (lines.pop() ?? "").slice(0, maxLength);
-      for (const line of lines) report(line.slice(0, maxLength));
-    },
-    end() {
-      report(pending);
-      pending = "";
-    },
-  };
-}

@@ -13,7 +13,7 @@ import { MachineService } from "../proto/machine/machine_pb.ts";
 import { versionCall } from "../reading/node-calls.ts";
 import type { ControlCall, Execute } from "./execute.ts";
 import { notInstalled, type TalosRefusal } from "./execute.ts";
-import { createLineSplitter, createPullMeter } from "./image-progress.ts";
+import { createPullMeter } from "./image-progress.ts";
 
 type Images = Pick<NodeControl, "pullImage" | "installImage">;
 
@@ -52,8 +52,8 @@ export function createImages({ execute, workMs }: { readonly execute: Execute; r
         throw error;
       }
     },
-    installImage: async (node, image, { signal, onMessage }) => {
-      const call = { ...install(node, image, onMessage), limitMs: workMs };
+    installImage: async (node, image, { signal }) => {
+      const call = { ...install(node, image), limitMs: workMs };
       execute.requireRole(node, call);
       if (!(await hasInstallApi(node, signal))) throw needsLaterTalos(node);
       await execute(node, call, { signal });
@@ -184,20 +184,17 @@ const installRefusals: readonly TalosRefusal[] = [
 ];
 
 /** Creates the install call. Never retried, because the installer may keep running after a disconnect. */
-const install = (node: Node, image: string, onMessage?: (line: string) => void): ControlCall<void> => ({
+const install = (node: Node, image: string): ControlCall<void> => ({
   action: "install the image",
   roles: ["os:admin"],
   once: true,
   refusals: installRefusals,
   run: async (transport, options) => {
-    const lines = createLineSplitter(onMessage);
     const request = { containerd: stores.system, source: { imageName: image } };
     let exitCode: number | undefined;
     for await (const { progress } of createClient(LifecycleService, transport).upgrade(request, options)) {
-      if (progress?.response.case === "message") lines.add(progress.response.value);
       if (progress?.response.case === "exitCode") exitCode = progress.response.value;
     }
-    lines.end();
 
     if (exitCode === undefined) throw missingResult("install the image");
     if (exitCode !== 0) throw installerFailed(node, exitCode);

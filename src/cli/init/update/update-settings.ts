@@ -179,7 +179,7 @@ async function findUndefinedNames(cluster: Cluster, source: RenderContext): Prom
   };
 
   const context = { ...source, allowsPlaceholders: true };
-  await desireNodes(cluster, await identifyNodes(cluster, context), { ...context, render }, { concurrency: 8 });
+  await desireNodes(cluster, await identifyNodes(cluster, context), { ...context, render });
   return names;
 }
 

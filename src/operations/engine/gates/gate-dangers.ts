@@ -2,6 +2,7 @@
 
 import pMap from "p-map";
 import type { Node } from "../../../desired/cluster/cluster.ts";
+import { nodeConcurrency } from "../../../desired/layouts/desire-nodes.ts";
 import { parseLiveConfig } from "../../../diff/compare-node.ts";
 import type { Danger, DangerRule } from "../../../diff/dangers/danger.ts";
 import { findDangers } from "../../../diff/dangers/find-dangers.ts";
@@ -14,7 +15,6 @@ import type { GateFinding } from "../../../health/gate.ts";
 import type { Consents, NodeIntent } from "../../../health/intent.ts";
 import { runningComponents } from "../../../health/kubernetes-objects.ts";
 import { requireConsent } from "../../../health/require-consent.ts";
-import { concurrencyOf } from "../../../plan/open-revision.ts";
 import { ignoreUserError, type Note } from "../../../shared/errors.ts";
 import { memoize } from "../../../shared/memoize.ts";
 import { isCustomInstaller } from "../../../talos/images/image-reference.ts";
@@ -46,7 +46,7 @@ export async function gateDangers(
     node: planned.node,
     risks: await readRisks(planned, plan, inputs, ports, architecturesOf),
   });
-  const examined = await pMap(nodes, examine, { concurrency: concurrencyOf(ports) });
+  const examined = await pMap(nodes, examine, { concurrency: nodeConcurrency });
 
   const unreachable = examined.filter(({ risks }) => risks === "unreachable");
   const reachable = examined.flatMap(({ node, risks }) => (risks === "unreachable" ? [] : [{ node, risks }]));

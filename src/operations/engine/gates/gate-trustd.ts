@@ -8,6 +8,7 @@
 import pMap from "p-map";
 import type { Node } from "../../../desired/cluster/cluster.ts";
 import type { DesiredState } from "../../../desired/config/desired-node.ts";
+import { nodeConcurrency } from "../../../desired/layouts/desire-nodes.ts";
 import { parseLiveConfig } from "../../../diff/compare-node.ts";
 import { hasValue } from "../../../diff/dangers/watched-value.ts";
 import type { LiveNode } from "../../../diff/live-nodes.ts";
@@ -17,7 +18,6 @@ import { findKubernetesNode } from "../../../health/kubernetes-objects.ts";
 import type { ClusterObservation, ObservedNode } from "../../../health/observation.ts";
 import { factsIn } from "../../../health/observe-cluster.ts";
 import { requireConsent } from "../../../health/require-consent.ts";
-import { concurrencyOf } from "../../../plan/open-revision.ts";
 import { firstWith, hasFeature } from "../../../talos/releases.ts";
 import { versionAfterRollback } from "../../steps/gate-rollback.ts";
 import type { ExecutablePlan, PlanInputs } from "../planning/executable-plan.ts";
@@ -125,7 +125,7 @@ async function gateDowngrade(
   const workers = observation.nodes.filter(
     (one) => one.node.role === "worker" && !hasOldTrustd(versionOf(one, observation)),
   );
-  const evidence = (await pMap(workers, nameIfMayHaveField, { concurrency: concurrencyOf(ports) })).flat();
+  const evidence = (await pMap(workers, nameIfMayHaveField, { concurrency: nodeConcurrency })).flat();
   if (evidence.length === 0) return [];
 
   const message = `A worker with ${field} can't obtain a certificate from the older Talos version`;

@@ -61,7 +61,7 @@ export async function planInstalls(observed: readonly ObservedNode[], source: In
   );
 
   const nodesToInstall = inMaintenance.map(({ node }) => node);
-  const built = await desireNodes(cluster, nodesToInstall, context, { concurrency: 8 });
+  const built = await desireNodes(cluster, nodesToInstall, context);
   const desiredResults = await resolveDesired(built, access.stores, context.signal);
   const plans = await Promise.all(
     inMaintenance.map(async ({ node, machine }, index): Promise<MachinePlan> => {

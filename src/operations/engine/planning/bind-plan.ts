@@ -49,7 +49,7 @@ export function bindParts<Bound extends Pick<BoundPlan, "safe" | "digest" | "red
 ): Bound {
   const digest = extendDigest(bound.digest.parts, Object.fromEntries(parts));
   for (const hash of [digest.value, ...Object.values(digest.parts)]) bound.redactor.allow(hash);
-  return { ...bound, digest, safe: { ...bound.safe, digest: digest.value, digestParts: digest.parts } };
+  return { ...bound, digest, safe: { ...bound.safe, digest: digest.value } };
 }
 
 /** Binds an approval without a diff: to the commit, the command, and each node's name, role and address. */

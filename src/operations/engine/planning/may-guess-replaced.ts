@@ -17,7 +17,7 @@ import type { NodeConfigs } from "../../../diff/digest-plan.ts";
 import { piecesOf, writtenText } from "../../../diff/redaction/placeholders.ts";
 import { isPlainSetting } from "../../../diff/redaction/redact-live.ts";
 import { readCiphertext } from "../../../plan/offline/note-unreadable.ts";
-import { concurrencyOf, openBase } from "../../../plan/open-revision.ts";
+import { openBase } from "../../../plan/open-revision.ts";
 import { isAboutFiles } from "../../../shared/errors.ts";
 import { findReferences } from "../../../talos/references/find-references.ts";
 import { type ConfigNode, type ScalarNode, scalarsOf } from "../../../talos/tree/config-node.ts";
@@ -109,14 +109,10 @@ async function* listTrustedRevisions({ defaultBranch, listEarlier }: OperationSp
 }
 
 /** Renders a commit's configs without reading secrets. Empty if the commit doesn't render with today's settings. */
-async function renderDocuments(
-  spec: OperationSpec,
-  { access, factory, concurrency }: PreparePorts,
-  signal: AbortSignal,
-) {
+async function renderDocuments(spec: OperationSpec, { access, factory }: PreparePorts, signal: AbortSignal) {
   try {
     const { cluster, nodes, context } = await openBase(spec.cluster, spec.files, { factory }, signal);
-    const built = await desireStates(cluster, nodes, context, { concurrency: concurrencyOf({ concurrency }) });
+    const built = await desireStates(cluster, nodes, context);
     return configsOf(built).flatMap((config) => markReferences(config, access.stores).documents);
   } catch (error) {
     if (isAboutFiles(error)) return [];

@@ -5,7 +5,6 @@ import { desireStates } from "../../../desired/layouts/desire-nodes.ts";
 import type { GateFinding } from "../../../health/gate.ts";
 import { factsIn } from "../../../health/observe-cluster.ts";
 import type { Abortable } from "../../../health/probes.ts";
-import { concurrencyOf } from "../../../plan/open-revision.ts";
 import { UserError } from "../../../shared/errors.ts";
 import { parseImageReference } from "../../../talos/images/image-reference.ts";
 import type { ImageFactory } from "../../../talos/schematic/image-factory.ts";
@@ -61,7 +60,7 @@ export async function withNewSchematics(
  */
 async function findUnusedSchematics({ revision, ordered, nodes, observation }: PlanInputs, ports: PreparePorts) {
   const booted = new Set(nodes.map(({ name }) => factsIn(observation, name)?.schematicId));
-  const built = await desireStates(revision.cluster, ordered, revision.context, { concurrency: concurrencyOf(ports) });
+  const built = await desireStates(revision.cluster, ordered, revision.context);
   const schematics = built.flatMap((result) => (result.kind === "built" ? (result.desired.schematic ?? []) : []));
   return schematics.filter(({ id }) => !booted.has(id));
 }
