@@ -17,7 +17,13 @@ import { type Conversion, type NodeProof, prove, withWrites } from "../migrate/p
 import { convertTalhelper } from "../migrate/talhelper/convert-talhelper.ts";
 import type { CommandCall, ExitCode } from "../terminal/command.ts";
 import { confirmBranch } from "../terminal/confirm-branch.ts";
-import { clusterOptions, type Repository, readCluster, settingsPath } from "../terminal/open-repository.ts";
+import {
+  clusterOptions,
+  type Repository,
+  readCluster,
+  settingsPath,
+  withContextOption,
+} from "../terminal/open-repository.ts";
 import { formatNote, showNotes } from "../terminal/show-error.ts";
 import { openDestination } from "./open-destination.ts";
 
@@ -134,8 +140,7 @@ async function findTalconfigs(call: CommandCall, files: Repository["files"]): Pr
 }
 
 async function compareLive(call: CommandCall, repository: Repository, conversion: Conversion, remarks: Remarks) {
-  const context = call.options.text("context");
-  const cluster = context === undefined ? conversion.cluster : { ...conversion.cluster, context };
+  const cluster = withContextOption(conversion.cluster, call);
   const files = withWrites(repository.files, conversion.writes);
   const factory = await openFactory(cluster);
 

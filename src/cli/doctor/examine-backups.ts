@@ -12,7 +12,7 @@ import type { StoredSnapshot } from "../../operations/ports/snapshot-store.ts";
 import { utcText } from "../../report/describe-time.ts";
 import { UserError } from "../../shared/errors.ts";
 import type { CommandCall } from "../terminal/command.ts";
-import { clusterOptions, type Repository } from "../terminal/open-repository.ts";
+import { clusterOptions, type Repository, withContextOption } from "../terminal/open-repository.ts";
 import { type Finding, findingsOf } from "./finding.ts";
 
 const { ok, unknown, warning } = findingsOf("settings");
@@ -49,8 +49,7 @@ export async function examineBackups(
     // The URLs are only for links to the artifacts, which this check doesn't show.
     const artifacts = openArtifacts(github, { repositoryUrl: "", runUrl: "" });
     const options = { ...clusterOptions(call, repository), openArtifacts: async () => artifacts };
-    const context = call.options.text("context");
-    const source = await openSnapshotSource(context ? { ...cluster, context } : cluster, options);
+    const source = await openSnapshotSource(withContextOption(cluster, call), options);
     return [checkStored(cluster, await source.list(call), Date.now())];
   } catch (failure) {
     if (!(failure instanceof UserError)) throw failure;

@@ -1,4 +1,5 @@
 /** Checks the talosconfig, and whether the nodes are reachable from this machine. */
+
 import type { TalosConnection } from "../../adapters/talos/connect-talos.ts";
 import type { Cluster, Node } from "../../desired/cluster/cluster.ts";
 import { identifyNodes } from "../../desired/layouts/identify-nodes.ts";
@@ -7,7 +8,7 @@ import type { ObservedNode, TalosAccess } from "../../health/observation.ts";
 import { openTalos } from "../../open-cluster.ts";
 import { isDueForRenewal, renewCommand } from "../../shared/renewal.ts";
 import type { CommandCall } from "../terminal/command.ts";
-import { clusterOptions, openContext, type Repository } from "../terminal/open-repository.ts";
+import { clusterOptions, openContext, type Repository, withContextOption } from "../terminal/open-repository.ts";
 import { type Finding, type Findings, findingsOf, tryCheck } from "./finding.ts";
 
 /** The timeout for reaching a node, including the attempts on all endpoints. */
@@ -15,8 +16,7 @@ const nodeMs = 15_000;
 
 /** Checks a cluster's talosconfig and, unless `--offline` is given, whether the nodes are reachable. */
 export async function examineTalos(call: CommandCall, cluster: Cluster, repository: Repository): Promise<Findings> {
-  const context = call.options.text("context");
-  const target = context ? { ...cluster, context } : cluster;
+  const target = withContextOption(cluster, call);
   const talos = await openTalos(target, clusterOptions(call, repository));
 
   try {

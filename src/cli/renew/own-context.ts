@@ -1,4 +1,5 @@
 /** Finds and renews a cluster's context in the user's own talosconfig, whose certificate may have expired too. */
+
 import { readFile, realpath } from "node:fs/promises";
 import { parseDocument } from "yaml";
 import { findTalosconfig } from "../../adapters/talos/talosconfig/find-talosconfig.ts";
@@ -10,7 +11,7 @@ import { writeFileAtomically } from "../../adapters/workspace/write-file.ts";
 import type { Cluster } from "../../desired/cluster/cluster.ts";
 import { systemErrorCode, UserError } from "../../shared/errors.ts";
 import type { CommandCall } from "../terminal/command.ts";
-import { talosconfigSearch } from "../terminal/open-repository.ts";
+import { talosconfigSearch, withContextOption } from "../terminal/open-repository.ts";
 
 export interface OwnContext {
   readonly path: string;
@@ -30,7 +31,7 @@ export async function findOwnContext(
 ): Promise<OwnContext | undefined> {
   try {
     const { path, text } = await findTalosconfig(talosconfigSearch(call));
-    const context = parseTalosconfig(text, { file: path, context: call.options.text("context") ?? cluster.context });
+    const context = parseTalosconfig(text, { file: path, context: withContextOption(cluster, call).context });
     if (trusts(context, authority)) return { path, context, certificate: readCertificate(context, new Date()) };
 
     call.output.say(

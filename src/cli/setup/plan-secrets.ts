@@ -13,7 +13,7 @@ import { testUrl } from "../doctor/examine-notifications.ts";
 import { probeNodes } from "../doctor/examine-talos.ts";
 import { findingsOf } from "../doctor/finding.ts";
 import type { CommandCall } from "../terminal/command.ts";
-import { clusterOptions, openContext, type Repository } from "../terminal/open-repository.ts";
+import { clusterOptions, openContext, type Repository, withContextOption } from "../terminal/open-repository.ts";
 import { type Creation, secretCreation } from "./creation.ts";
 import { askCredential, type Credential } from "./credentials/ask-credential.ts";
 import type { CredentialContext } from "./credentials/try-credential.ts";
@@ -239,8 +239,7 @@ export function formatContexts(entries: readonly (readonly [Cluster, object])[])
  * @returns a function that issues the cluster's context
  */
 async function findIssuer(call: CommandCall, local: Repository, cluster: Cluster) {
-  const context = call.options.text("context");
-  const target = context ? { ...cluster, context } : cluster;
+  const target = withContextOption(cluster, call);
   const withTalos = async <Result>(work: (talos: TalosConnection) => Promise<Result>) => {
     const talos = await openTalos(target, clusterOptions(call, local));
     return work(talos).finally(() => talos.close());

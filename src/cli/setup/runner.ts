@@ -1,4 +1,5 @@
 /** Chooses the GitHub Actions runner that connects to the nodes. */
+
 import { isSelfHosted } from "../../adapters/github/read-workflow.ts";
 import { readContext } from "../../adapters/talos/connect-talos.ts";
 import { parseEndpoint } from "../../adapters/talos/talosconfig/parse-endpoint.ts";
@@ -6,7 +7,7 @@ import type { Cluster } from "../../desired/cluster/cluster.ts";
 import { type Note, UserError } from "../../shared/errors.ts";
 import { isIpAddress } from "../../talos/fields/ip-address.ts";
 import type { CommandCall } from "../terminal/command.ts";
-import { talosconfigSearch } from "../terminal/open-repository.ts";
+import { talosconfigSearch, withContextOption } from "../terminal/open-repository.ts";
 import { chooseRunner, currentRunnerLabel } from "./choose.ts";
 import { findScaleSets } from "./find-scale-sets.ts";
 import type { SetupLayout } from "./plan-settings.ts";
@@ -90,7 +91,7 @@ export async function noteHostNames(
 /** Reads the hosts of a cluster's Talos endpoints. Empty without a talosconfig, which the secret's step reports. */
 async function readEndpointHosts(cluster: Cluster, call: CommandCall): Promise<readonly string[]> {
   try {
-    const { endpoints } = await readContext(talosconfigSearch(call), call.options.text("context") ?? cluster.context);
+    const { endpoints } = await readContext(talosconfigSearch(call), withContextOption(cluster, call).context);
     return endpoints.map((endpoint) => parseEndpoint(endpoint).host);
   } catch (error) {
     if (error instanceof UserError) return [];

@@ -47,8 +47,13 @@ export async function readCluster(
   const name = call.options.text("cluster");
   const cluster = chooseCluster(settings, { selectors, name });
 
-  const context = call.options.text("context");
-  return context === undefined ? cluster : { ...cluster, context };
+  return withContextOption(cluster, call);
+}
+
+/** Replaces the cluster's talosconfig context with `--context`, unless that option is missing or empty. */
+export function withContextOption(cluster: Cluster, { options }: CommandCall): Cluster {
+  const context = options.text("context");
+  return context ? { ...cluster, context } : cluster;
 }
 
 /** Returns the path of the settings file, relative to the root. */

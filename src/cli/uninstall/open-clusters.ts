@@ -1,4 +1,5 @@
 /** Reads what talos-chatops has left in each cluster. */
+
 import { realClock } from "../../adapters/clock/real-clock.ts";
 import type { Cluster, Node } from "../../desired/cluster/cluster.ts";
 import { identifyNodes } from "../../desired/layouts/identify-nodes.ts";
@@ -10,7 +11,7 @@ import type { FoundLeftovers } from "../../operations/ports/leftovers.ts";
 import { UserError } from "../../shared/errors.ts";
 import type { SetupStep } from "../setup/setup-step.ts";
 import type { CommandCall } from "../terminal/command.ts";
-import { clusterOptions, openContext } from "../terminal/open-repository.ts";
+import { clusterOptions, openContext, withContextOption } from "../terminal/open-repository.ts";
 import { formatCommandLine } from "./format-command-line.ts";
 import type { UninstallState } from "./uninstall-state.ts";
 
@@ -54,6 +55,12 @@ export async function openClusters(call: CommandCall, state: UninstallState): Pr
     return { clusters, unread: [{ title: "The clusters: no settings file was found", manual }], close };
   }
   if (settings instanceof UserError) return { clusters, unread: [skipOrThrow(call, "The clusters", settings)], close };
+  if (settings.clusters.length > 1 && call.options.text("context")) {
+    throw new UserError("Cannot use --context, because the settings have several clusters", {
+      code: "input_invalid",
+      hint: "Run uninstall again without --context, so that each cluster uses its own.",
+    });
+  }
 
   try {
     for (const cluster of settings.clusters) {
@@ -79,7 +86,7 @@ export async function readKubernetesNodes({ kubernetes }: UninstallAccess, { sig
 
 async function openOne(call: CommandCall, state: UninstallState, configured: Cluster): Promise<OpenedCluster> {
   const { signal, output } = call;
-  const cluster = { ...configured, context: call.options.text("context") ?? configured.context };
+  const cluster = withContextOption(configured, call);
   const repository = { root: state.local.root, files: state.clusterFiles };
   const identified = await identifyNodes(cluster, await openContext(call, cluster, repository));
   const nodes = identified.filter((node): node is Node => !("error" in node));

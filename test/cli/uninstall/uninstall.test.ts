@@ -44,6 +44,15 @@ test("the error for an unreadable cluster keeps the case of its name", async () 
   await expect(uninstall()).rejects.toThrow("the cluster Lab can't be read");
 });
 
+test("one --context for several clusters is refused, because it could hide a running operation", async () => {
+  const { uninstall, world, repository } = await cloneExample();
+  const path = ".github/talos-chatops.yaml";
+  const { main } = parse(textsOf(repository)[path] ?? "").clusters;
+  const clusters = { main: { ...main, context: "main" }, lab: { ...main, context: "lab" } };
+  world.push(repository, "main", { [path]: JSON.stringify({ clusters }) });
+  await expect(uninstall(`--context main ${withoutCluster}`)).rejects.toThrow("Cannot use --context");
+});
+
 test("a cluster that can't be read stops it, and the hint removes the rest without calling the cluster clean", async () => {
   const { uninstall, writes, merge, left } = await install();
   const { length } = writes();
