@@ -16,16 +16,21 @@ export interface TemplateFile {
   readonly path: string;
 }
 
-/** Renders a template with the values of `--env` and `--define`. */
-export async function renderFile(call: CommandCall, { files, path }: TemplateFile): Promise<string> {
+/** Renders a template with the values of `--env` and `--define`. `--define` wins over `data`. */
+export async function renderFile(
+  call: CommandCall,
+  { files, path }: TemplateFile,
+  { data, strict }: { readonly data?: InlineNames; readonly strict?: boolean } = {},
+): Promise<string> {
   const settings = await readTemplateSettings(files, { signal: call.signal });
   showNotes(settings.notes, call.output);
 
   const { text } = await renderTemplate(path, {
     files,
     environment: readEnvironment(call),
-    definitions: readDefinitions(call),
+    definitions: { ...data, ...readDefinitions(call) },
     settings,
+    strict,
     signal: call.signal,
   });
   return text;

@@ -44,7 +44,7 @@ async function publish({ head, main, live, values = {}, hidesLiveOnlyText, revis
   const read = async () => ({ kind: "read" as const, live: { ...node, config: Buffer.from(config(live ?? {})) } });
   const revisions = main && { [live ? "defaultBranch" : "base"]: repository(main) };
 
-  const { safe, digest, redactor } = await planChanges(
+  const { safe, plan, redactor } = await planChanges(
     { cluster, files, ...revisions, selectors: ["all"], command: "diff all" },
     { openAccess: async () => ({ liveNodes: { read }, stores: [store], close: () => undefined }), hidesLiveOnlyText },
     { signal: new AbortController().signal },
@@ -53,7 +53,7 @@ async function publish({ head, main, live, values = {}, hidesLiveOnlyText, revis
 
   const shown = { ...safe, digest: "" };
   const text = [...renderComment(shown, {}), JSON.stringify([resultJson(shown), checkRunOutput(shown, {})])].join("\n");
-  return { text, isWithheld: redactor.containsRandomSecret(text), parts: digest.parts, redactor };
+  return { text, isWithheld: redactor.containsRandomSecret(text), parts: plan.digest.parts, redactor };
 }
 
 function secretsOf(seed: number) {

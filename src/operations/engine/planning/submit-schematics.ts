@@ -34,7 +34,7 @@ export async function withNewSchematics(
   if (missing.length === 0 || factory === undefined) return plan;
 
   const { host } = new URL(inputs.revision.cluster.factory);
-  const schematics = await findUnusedSchematics(inputs, ports);
+  const schematics = await findUnusedSchematics(inputs);
   const submissions = missing.flatMap((finding) => {
     // `gateImages` puts the image in the first line of the evidence.
     const [image = ""] = finding.evidence;
@@ -58,7 +58,7 @@ export async function withNewSchematics(
  *
  * The factory knows a schematic that a node runs. If its image is missing, the version is the cause.
  */
-async function findUnusedSchematics({ revision, ordered, nodes, observation }: PlanInputs, ports: PreparePorts) {
+async function findUnusedSchematics({ revision, ordered, nodes, observation }: PlanInputs) {
   const booted = new Set(nodes.map(({ name }) => factsIn(observation, name)?.schematicId));
   const built = await desireStates(revision.cluster, ordered, revision.context);
   const schematics = built.flatMap((result) => (result.kind === "built" ? (result.desired.schematic ?? []) : []));
