@@ -34,7 +34,7 @@ export function reconcileFailures(scope: RolloutScope, now: number): Decision | 
   // A tolerated failure, such as a timeout, is no evidence against the change, and only pauses the operation.
   const serious = new Map([...failures].filter(([name, failure]) => !isTolerated(name, failure, scope)));
   const areAllTolerated = first !== undefined && serious.size === 0;
-  if (!areAllTolerated) return handleEarlierNodes(serious, scope) ?? stop(serious, scope, now);
+  if (!areAllTolerated) return handleEarlierNodes(serious, scope) ?? waitOrStop(serious, scope, now);
   // Check the earlier nodes before pausing. The timeout may be due to an earlier node that the change broke.
   return watchBroken(scope) ?? pause(timeoutReason(first.message, first.hint), scope);
 }
@@ -118,7 +118,7 @@ function wasRevertedForCheck(failure: Failure): boolean {
 }
 
 /** Ends the rollout as failed. If a check caused the revert, first waits to see whether the check recovers. */
-function stop(failures: ReadonlyMap<string, Failure>, scope: RolloutScope, now: number): Decision {
+function waitOrStop(failures: ReadonlyMap<string, Failure>, scope: RolloutScope, now: number): Decision {
   const isCausedByCheck = [...failures.values()].some(wasRevertedForCheck);
   const waits = isCausedByCheck ? findBrokenChecks(scope).map(toWait) : [];
   if (waits.length > 0 && findOverdue(waits, scope, now) === undefined) return { kind: "wait", waits };

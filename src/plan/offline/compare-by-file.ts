@@ -54,14 +54,36 @@ export async function compareByFile(
   coverage: Coverage,
   { signal }: { readonly signal: AbortSignal },
 ): Promise<FileComparison> {
-  const { cluster, baseCluster = cluster, base, selectors } = request;
+  const { cluster, base, selectors } = request;
   // `request.files` can be a folder with uncommitted keys, which a file diff must never show.
   const head = request.committed ?? request.files;
   if (base === undefined || base === head || !selectsAll(cluster, selectors)) return { notes: [] };
 
-  const { nodes, built, read, placeholders = [], isPartial } = coverage;
+  const { nodes, built, read, isPartial } = coverage;
+  const changed = await readChangedFiles(request, { head, base }, coverage, signal);
+  const builtCluster = { cluster, nodes: built, diffs: nodes, files: head, read, signal };
+  const { diffs, encryptionNotes, lostSettingsNotes } = await diffFiles(changed, builtCluster);
+  const files = [...diffs.map((diff) => withoutRepeatedNotes(diff, nodes)), ...changed.unreadable.map(unreadableFile)];
+
+  const changesNoNode = !isPartial && nodes.every(({ kind }) => kind === "unchanged");
+  const isUnchanged = changesNoNode && files.length === 0 && encryptionNotes.length === 0;
+  const notes = isUnchanged ? changed.own.map((change) => noteSame(change, changed.covered)) : encryptionNotes;
+  return { files, notes: [...lostSettingsNotes, ...notes, ...(await noteUpgrades(changed.own, builtCluster))] };
+}
+
+type ChangedFiles = Awaited<ReturnType<typeof readChangedFiles>>;
+
+/** Reads the changed Talos files, and finds out which belong to this cluster and which the node diffs cover. */
+async function readChangedFiles(
+  request: PlanRequest,
+  revisions: Readonly<Record<"head" | "base", PlanRequest["files"]>>,
+  coverage: Coverage,
+  signal: AbortSignal,
+) {
+  const { cluster, baseCluster = cluster } = request;
+  const { nodes, read, placeholders = [], isPartial } = coverage;
   const isComplete = nodes.length > 0 && !isPartial && nodes.every(({ kind }) => kind !== "invalid");
-  const unevaluated = await findUnevaluated({ head, base }, { clusters: [cluster], isComplete }, signal);
+  const unevaluated = await findUnevaluated(revisions, { clusters: [cluster], isComplete }, signal);
 
   const jobs = [...jobFilesOf(request), ...jobFilesOf({ cluster: baseCluster })];
   const inputs: OtherInputs = {
@@ -71,40 +93,50 @@ export async function compareByFile(
     variables: [...placeholders, ...unevaluated.variables],
     mayMissScript: (...texts) => mayMissScript(texts, [cluster, baseCluster], coverage),
   };
-  const paths = await findChangedFiles(base, head, { includes: (path) => mayMatter(path, inputs), signal });
-  const { changes, unreadable } = await readFileChanges(paths, { head, base }, inputs, { signal });
+  const includes = (path: string) => mayMatter(path, inputs);
+  const paths = await findChangedFiles(revisions.base, revisions.head, { includes, signal });
+  const { changes, unreadable } = await readFileChanges(paths, revisions, inputs, { signal });
 
   // If a node failed to build, reading a file doesn't prove that any diff covers it.
   const covered = isComplete ? read : tracedFiles(nodes);
   const isOwn = (path: string) => read.has(path) || jobs.includes(path) || !belongsToNeighbor(cluster, path);
-  const ownChanges = changes.filter((change) => pathsOf(change).some(isOwn));
+  const isUncovered = (path: string) => isOwn(path) && !covered.has(path);
+  return {
+    /** Includes the files of other clusters. They are never shown, and only give context to the notes. */
+    all: changes,
+    own: changes.filter((change) => pathsOf(change).some(isOwn)),
+    unreadable: unreadable.filter(isUncovered),
+    covered,
+    isUncovered,
+  };
+}
 
-  const builtCluster = { cluster, nodes: built, diffs: nodes, files: head, read, signal };
-  const encryptionNotesByChange = new Map(ownChanges.map((change) => [change, noteEncryption(change, changes)]));
+/** Diffs this cluster's files, and collects their notes. Only `diffIfNeeded` decides to leave a file out. */
+async function diffFiles({ all, own, isUncovered }: ChangedFiles, built: BuiltCluster) {
   const diffs: FileDiff[] = [];
+  const encryptionNotes: Note[] = [];
   const changesWithFieldNotes: FileChange[] = [];
-  for (const [change, notesOnEncryption] of encryptionNotesByChange) {
-    const isCovered = pathsOf(change).every((path) => covered.has(path) || !isOwn(path));
-    const diff = await diffIfNeeded(change, builtCluster, { isCovered, isReencrypted: notesOnEncryption.length > 0 });
+  for (const change of own) {
+    const notesOnEncryption = noteEncryption(change, all);
+    encryptionNotes.push(...notesOnEncryption);
+    const isCovered = !pathsOf(change).some(isUncovered);
+    const diff = await diffIfNeeded(change, built, { isCovered, isReencrypted: notesOnEncryption.length > 0 });
     if (diff === undefined) continue;
 
     // The node diffs already have the field notes for the files that they cover.
     const needsFieldNotes = !diff.isSecret && !isCovered;
     if (needsFieldNotes) changesWithFieldNotes.push(change);
-    const onFields = needsFieldNotes ? noteFields(change, changes) : [];
-    diffs.push(withoutRepeatedNotes({ ...diff, notes: [...diff.notes, ...onFields] }, nodes));
+    diffs.push(needsFieldNotes ? { ...diff, notes: [...diff.notes, ...noteFields(change, all)] } : diff);
   }
-
-  const fileDiffs = [...diffs, ...unreadable.filter((path) => isOwn(path) && !covered.has(path)).map(unreadableFile)];
-  const encryptionNotes = [...encryptionNotesByChange.values()].flat();
-  const isUnchanged =
-    fileDiffs.length + encryptionNotes.length === 0 && !isPartial && nodes.every(({ kind }) => kind === "unchanged");
-  const notes = isUnchanged ? ownChanges.map((change) => noteSame(change, covered)) : encryptionNotes;
-  const upgrades = await noteUpgrades(ownChanges, builtCluster);
-  return { files: fileDiffs, notes: [...noteLostSettings(changesWithFieldNotes), ...notes, ...upgrades] };
+  return { diffs, encryptionNotes, lostSettingsNotes: noteLostSettings(changesWithFieldNotes) };
 }
 
-/** Returns a file's diff if the node diffs may miss its edits, or if only its encryption has changed. */
+/**
+ * Returns a file's diff, unless it would tell the reviewer nothing new.
+ *
+ * - A file with edits is shown if the node diffs may miss one of them.
+ * - A file without edits is shown if it was re-encrypted, because no node diff shows that.
+ */
 async function diffIfNeeded(
   change: FileChange,
   built: BuiltCluster,

@@ -51,7 +51,8 @@ export async function revertHarm(
 
   // A `watch` action examines a node again after its task. Other nodes may have the change by then.
   const failedAfterVerification = failure?.action === "watch" && entry?.phase.kind !== "reverting";
-  if (failedAfterVerification && !(await beginLateRevert(node, revert, execution))) {
+  const isRevertPossible = !failedAfterVerification || (await beginLateRevert(node, revert, execution));
+  if (!isRevertPossible) {
     const hint = `${gitRevertHint([node.name], execution.journal.current())} If the change isn't the cause, fix the node and run \`continue\`.`;
     return new UserError(message, { code: "node_failed", hint, log });
   }
@@ -81,7 +82,8 @@ export async function undoChange(
     cause: "other-node",
     failure: `The change applied to ${node.name} failed on another node`,
   } as const;
-  if (!isUndoing(entry) && !(await beginLateRevert(node, revert, execution))) return () => undefined;
+  const isRevertPossible = isUndoing(entry) || (await beginLateRevert(node, revert, execution));
+  if (!isRevertPossible) return () => undefined;
 
   try {
     await restorePreviousState(revert, execution);
@@ -94,6 +96,7 @@ export async function undoChange(
   return () => journal.note(node.name, { kind: "restored" });
 }
 
+/** Restores and verifies the node. Even a successful revert returns an error, because the operation has failed. */
 async function revertNode(revert: Revert, execution: Execution): Promise<UserError> {
   const { task, failure, log } = revert;
   // The change may have broken the Kubernetes API, so the revert's writes must not depend on the lock.
