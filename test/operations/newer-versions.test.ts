@@ -139,6 +139,17 @@ describe("trustdCheckExtKeyUsage", () => {
     expect(errorsOf(findings)).toMatchObject([{ code: "config_invalid", node: "w1" }]);
   });
 
+  test("blocks a repeated bootstrap while an older control plane node is unreachable", async () => {
+    const image = nextImage.replace("v1.13.9", "v1.15.0");
+    const desired = `${installConfig}    image: ${image}\n  features: {trustdCheckExtKeyUsage: true}\n`;
+    const scene = await clusterToRecover({ lost: ["w1"], version: "v1.14.1", desired });
+    scene.world.goDown(scene.world.at("m3"), "off");
+
+    const { findings } = await scene.prepare("bootstrap --confirm main");
+
+    expect(errorsOf(findings).filter(({ hint }) => hint?.includes("`sync "))).toMatchObject(refusal);
+  });
+
   test("waits for the control plane also on a worker that is ahead", async () => {
     const scene = await start();
     await scene.operate("upgrade w1");

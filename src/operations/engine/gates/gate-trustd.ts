@@ -43,11 +43,10 @@ export function listOlderTrustds(
 
   const mayHaveOldTrustd = (observed: ObservedNode) => {
     const { name } = observed.node;
-    if (installing.has(name)) return hasOldTrustd(installing.get(name));
-
-    const version = versionOf(observed, observation);
-    // An unreachable node could come back with any version.
-    return version === undefined ? observed.reading.kind === "problem" : hasOldTrustd(version);
+    const version = installing.get(name) ?? versionOf(observed, observation);
+    if (version !== undefined) return hasOldTrustd(version);
+    // An unreachable node could come back with any version, unless this operation has yet to install it.
+    return observed.reading.kind === "problem" && !installing.has(name);
   };
   return observation.nodes
     .filter((one) => one.node.role === "controlplane" && mayHaveOldTrustd(one))
