@@ -1,6 +1,5 @@
 /** The operate phase: verifies one planned operation again, executes it, and reports the outcome. */
 
-import { readThread } from "../../adapters/github/thread.ts";
 import { syncsAll } from "../../chatops/command-table.ts";
 import type { OperateOptions } from "../../operations/engine/planning/operation-spec.ts";
 import { watchLock } from "../../operations/engine/watch-lock.ts";
@@ -11,7 +10,6 @@ import type { CommandEvent, CommandTask, RequestTask } from "../command/command-
 import { lockDigest } from "../command/lock-state.ts";
 import { type PlannedOperation, parseOperation } from "../command/planned-operation.ts";
 import { removeMergeNotice } from "../command/post-merge-notice.ts";
-import { findChangedFiles } from "../command/refuse-outdated.ts";
 import { showApproval } from "../command/show-status.ts";
 import { commandIn, planChangedError } from "../command/verify-command.ts";
 import type { Cancel } from "../job/listen-for-cancel.ts";
@@ -107,10 +105,10 @@ export async function executeCommand(
 ): Promise<OperateOutcome> {
   const { cluster, command, context, operation } = verified;
   const { connector, publisher } = job;
-  const { settingsSha, pullRequest } = await context.target();
-  await publisher.post(async () => {
-    if (await resolvesMergeNotice(verified)) await removeMergeNotice(pullRequest, cluster, publisher);
-  });
+  const { settingsSha, isMerged, pullRequest } = await context.target();
+  const isOnDefaultBranch = isMerged || pullRequest === undefined;
+  const resolvesMergeNotice = isOnDefaultBranch && (syncsAll(command) || command.name === "continue");
+  if (resolvesMergeNotice) await removeMergeNotice(pullRequest, cluster, publisher);
 
   const sha = appliesHead(command) ? operation.sha : settingsSha;
   const files = context.repository.filesAt(sha);
@@ -127,21 +125,6 @@ export async function executeCommand(
     if (command.name === "unlock") return unlock(lock, lockState, operation, options.signal);
     return executeOperation(verified, { clusterPorts, scope, lockState }, job, options);
   });
-}
-
-/**
- * Checks whether the operation replaces the sync notice on its pull request or issue. All direct pushes share one
- * notice on an issue, so that notice stays if a newer push has changed the cluster's files.
- */
-async function resolvesMergeNotice({ cluster, command, context, operation }: VerifiedOperation): Promise<boolean> {
-  const { repository } = context;
-  const { settingsSha, isMerged, pullRequest } = await context.target();
-  const isOnDefaultBranch = isMerged || pullRequest === undefined;
-  if (!isOnDefaultBranch || !(syncsAll(command) || command.name === "continue")) return false;
-  if (operation.sha === settingsSha) return true;
-
-  const isShared = pullRequest === undefined || (await readThread(repository.github, pullRequest, repository)).isIssue;
-  return !isShared || (await findChangedFiles({ sha: operation.sha, settingsSha }, cluster, repository)).length === 0;
 }
 
 async function unlock(lock: ClusterLock, state: LockState, { digest, number }: PlannedOperation, signal: AbortSignal) {

@@ -5,13 +5,9 @@ import { addJob } from "../../../simulators/github/runs/job-lifecycle.ts";
 import { startRun } from "../../../simulators/github/runs/run-lifecycle.ts";
 import { openCommand } from "../../../src/action/command/command-context.ts";
 import type { PlannedOperation } from "../../../src/action/command/planned-operation.ts";
-import { mergeNoticePlace } from "../../../src/action/command/post-merge-notice.ts";
-import { dashboardOf } from "../../../src/action/job/post-problem.ts";
 import { executeCommand, runOperatePhase } from "../../../src/action/operate-phase/run-operate-phase.ts";
 import { syncMerges } from "../../../src/action/operate-phase/sync-merges.ts";
 import { verifyOperation } from "../../../src/action/operate-phase/verify-operation.ts";
-import { openDashboard } from "../../../src/adapters/github/dashboard-issue.ts";
-import { listOwnComments } from "../../../src/adapters/github/own-comments.ts";
 import type { ClusterLock } from "../../../src/operations/ports/cluster-lock.ts";
 import { UserError } from "../../../src/shared/errors.ts";
 import { calm } from "../../support/github.ts";
@@ -114,30 +110,6 @@ it.each([
 
   await expect(executeCommand(verified, job, cancel)).rejects.toMatchObject({ code: row.code });
 });
-
-it.each([
-  { command: "sync", path: "talos/a.yaml", notices: 1 },
-  { command: "continue", path: "talos/a.yaml", notices: 1 },
-  { command: "sync", path: "apps/plex.yaml", notices: 0 },
-])(
-  "$command leaves $notices notices on the dashboard after a newer push to $path",
-  async ({ command, path, notices }) => {
-    const scene = await openOperateJob({ command, environment: "" }, { settings: "approvals: { change: none }" });
-    const { job, operation, event, world, repository } = scene;
-    const { github } = job.repository;
-    world.push(repository, "main", { [path]: "2" }, { author: "alice" });
-    const pinned = { ...event, plannedSha: operation.sha };
-    const verified = await verifyOperation(operation, () => openCommand(pinned, job.repository));
-    const dashboard = await openDashboard(github, dashboardOf(verified.cluster, {}, job.publisher), calm);
-    const place = mergeNoticePlace(dashboard.number, verified.cluster);
-    await job.publisher.comment(place, ["The latest push requires confirmation"]);
-
-    // The notice is handled before the job connects to the cluster.
-    vi.spyOn(job.connector, "withCluster").mockResolvedValue({ state: "succeeded" });
-    await executeCommand(verified, job, cancel);
-    expect(await listOwnComments(github, place, calm)).toHaveLength(notices);
-  },
-);
 
 it.each(["comment", "cluster"])("syncMerges() obeys an abort during the review that the %s shows", async (source) => {
   const { job, lock, world, repository, workflowRun: run } = await openOperateJob({});
