@@ -41,15 +41,18 @@ type PlannedDiff = Extract<ClusterDiff, { readonly kind: "planned" }>;
 
 /** Shows the diff on the dashboard, resolves problems that no longer exist, and reports unexplained differences. */
 export async function reportDrift(diff: ClusterDiff, comparison: Comparison, job: Job): Promise<void> {
-  const { cluster } = comparison;
-  const isDefaultBranch = comparison.sha === comparison.settingsSha;
   if (comparison.notifiesUsers && diff.failure)
     await markNotifiedIfPushIsBlocked(comparison, job).catch(ignoreUserError);
-  if (diff.kind === "failed") return isDefaultBranch ? noteFailedDiff(cluster, diff.error, job) : undefined;
 
+  if (diff.kind === "failed") {
+    if (comparison.sha === comparison.settingsSha) noteFailedDiff(comparison.cluster, diff.error, job);
+  } else if (diff.result.safe.mode === "live") await reportLiveDiff(diff, comparison, job);
+}
+
+async function reportLiveDiff(diff: PlannedDiff, comparison: Comparison, job: Job): Promise<void> {
+  const { cluster } = comparison;
   const { safe } = diff.result;
-  if (safe.mode === "offline") return;
-
+  const isDefaultBranch = comparison.sha === comparison.settingsSha;
   const differing = namesOf(safe.nodes.filter(hasDrifted));
   const unreachable = namesOf(safe.nodes.filter(isMissing));
   const needsReasons = differing.length > 0 || (comparison.notifiesUsers && unreachable.length > 0);
@@ -62,16 +65,19 @@ export async function reportDrift(diff: ClusterDiff, comparison: Comparison, job
   if (isDefaultBranch && isConclusive && diff.showsDetails)
     noteDiff(cluster, { plan: safe, drift: diff.drift, differences }, job);
 
-  // Ignore errors, because some jobs aren't allowed to write issues and checks.
-  if (isDefaultBranch) await resolveProblems(safe.nodes, unselected, comparison, job).catch(ignoreUserError);
-
   const possiblyUnreachable = [...namesOf(safe.nodes.filter(mayBeUnreachable)), ...unselected];
   const alreadyNotified = await listNotifiedNodes(possiblyUnreachable, cluster, job).catch(ignoreUserError);
+  // An unreadable dashboard may list an unselected node.
+  const isOutageOver = !safe.nodes.some(mayBeUnreachable) && alreadyNotified?.length === 0;
+  if (isDefaultBranch) {
+    // Ignore errors, because some jobs aren't allowed to write issues and checks.
+    if (isOutageOver) await resolveUnreachableNotice(unselected, cluster, job).catch(ignoreUserError);
+    await resolveDrift(safe.nodes, unselected, comparison, job).catch(ignoreUserError);
+  }
+
   const newlyUnreachable = unreachable.filter((name) => !alreadyNotified?.includes(name));
   if (comparison.notifiesUsers) {
-    // If the dashboard is unreadable, any of these nodes may have been reported before.
-    const earlierOutages = alreadyNotified ?? possiblyUnreachable;
-    await reportUnreachable(findUnexplainedOutages(newlyUnreachable, explanations), earlierOutages, comparison, job);
+    await reportUnreachable(findUnexplainedOutages(newlyUnreachable, explanations), comparison, job);
     await reportNewDrift(differences, { ...diff, push: explanations.push }, cluster, job);
   }
 
@@ -99,8 +105,8 @@ function listUnselected(selected: readonly SafeNodeDiff[], { nodes }: Cluster): 
 /** Checks whether a node may be unreachable. A node whose config doesn't render may not have been contacted. */
 const mayBeUnreachable = (node: SafeNodeDiff) => isMissing(node) || node.kind === "invalid";
 
-/** Resolves the notice about unreachable nodes, the drift report and the push's check, as far as the nodes allow. */
-async function resolveProblems(
+/** Resolves the drift report and the push's check, as far as the nodes allow. */
+async function resolveDrift(
   nodes: readonly SafeNodeDiff[],
   unselected: readonly string[],
   comparison: Comparison,
@@ -108,7 +114,6 @@ async function resolveProblems(
 ): Promise<void> {
   const { cluster } = comparison;
   const { publisher, repository } = job;
-  if (!nodes.some(mayBeUnreachable)) await resolveUnreachableNotice(unselected, cluster, job);
 
   // Without a body, the problem is resolved, unless it is about one of the `nodes` that still don't match.
   const resolution = {
@@ -222,17 +227,8 @@ async function readExplanations(
   return { ...explanations, pulls, upgraded: namesOf(result.safe.nodes.filter(lacksOnlyInstaller)) };
 }
 
-/**
- * Reports unreachable nodes. Plans a sync first, because only that plan shows whether the cluster is available.
- *
- * The notice replaces the previous one, so it also stays open for the nodes in `earlierOutages`.
- */
-async function reportUnreachable(
-  nodes: readonly string[],
-  earlierOutages: readonly string[],
-  { cluster, sha }: Comparison,
-  job: Job,
-): Promise<void> {
+/** Reports unreachable nodes. Plans a sync first, because only that plan shows whether the cluster is available. */
+async function reportUnreachable(nodes: readonly string[], { cluster, sha }: Comparison, job: Job): Promise<void> {
   const { connector, publisher, repository } = job;
   if (nodes.length === 0) return;
 
@@ -247,8 +243,7 @@ async function reportUnreachable(
   const availability = plan && beforeChanges(plan, cluster).service;
   const notice = describeUnreachableNodes(stillUnreachable, cluster, availability ?? { kind: "unknown" });
   const incident = shortList(stillUnreachable, 10);
-  const affected = [...new Set([...stillUnreachable, ...earlierOutages])];
-  await tell({ ...clusterMessage(notice, cluster, job), incident, nodes: affected }, publisher);
+  await tell({ ...clusterMessage(notice, cluster, job), incident, nodes: stillUnreachable }, publisher);
 }
 
 /** Resolves the notice about unreachable nodes and its alert, unless the notice on GitHub lists an unselected node. */

@@ -81,22 +81,25 @@ it.each([
   },
 );
 
-it.each(["readable", "unreadable"])(
-  "a later outage keeps an earlier one open if the dashboard is %s",
-  async (state) => {
+it.each(["never", "when w1 fails", "when w1 recovers"])(
+  "partial checks resolve two outages only after both, if the dashboard is unreadable %s",
+  async (unreadable) => {
     const { world, server, check } = await startDriftChecks();
+    const refuseNextLookup = () =>
+      server.faults.add({ method: "GET", path: /\/issues(\?|$)/, fault: { kind: "status", status: 403 } });
     world.at("m2").phase = "down";
     await check("controlplane");
+
     world.at("w1").phase = "down";
-    // The first two lookups resolve the drift report. The third reads the dashboard.
-    if (state === "unreadable")
-      server.faults.add({ method: "GET", path: /\/issues(\?|$)/, fault: { kind: "status", status: 403 }, after: 2 });
+    if (unreadable === "when w1 fails") refuseNextLookup();
     expect((await check("w1")).notices).toMatchObject([{ event: "failed" }]);
 
     world.at("w1").phase = "running";
+    if (unreadable === "when w1 recovers") refuseNextLookup();
     expect((await check("w1")).notices).toEqual([]);
 
     world.at("m2").phase = "running";
-    expect((await check("all")).notices).toMatchObject([{ event: "resolved" }]);
+    await check("controlplane");
+    expect((await check("w1")).notices).toMatchObject([{ event: "resolved" }]);
   },
 );
