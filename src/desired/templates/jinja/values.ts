@@ -126,16 +126,14 @@ export function itemsOf(value: Value): List {
 }
 
 /**
- * Returns the value, or throws if it is a single line with a secret reference from an env file.
+ * Returns the value, or throws if it contains a secret reference from an env file.
  *
  * A template may print a secret, but not read it. So each way to read a string calls this function: `asText`,
  * `itemsOf` and `keyIdentity`. Otherwise, `sort` would order the references instead of the secrets.
  * A filter such as `urlencode` would corrupt the reference, and the corrupted text would be applied to the node.
  */
 export function requireNoSecret(value: Value): Value {
-  const text = textOf(value) ?? "";
-  const hasReference = !text.includes("\n") && secretReferencesIn(text).length > 0;
-  if (!hasReference) return value;
+  if (secretReferencesIn(textOf(value) ?? "").length === 0) return value;
 
   const hint = "Print the variable as it is, and store it in 1Password in the form that the config needs.";
   throw new TemplateError("it uses a secret in an expression, but secrets are resolved only after rendering", hint);

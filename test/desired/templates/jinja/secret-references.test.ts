@@ -39,3 +39,17 @@ test.each([
 ])("renders %s, which only copies the secret", async (expression) => {
   expect((await render(expression)).text).toContain(reference);
 });
+
+const renderBlock = (filter: string) =>
+  renderText(`{% filter ${filter} %}\na: 1\nb: {{ ENV.HOST }}\n{% endfilter %}`, { environment: { HOST: reference } });
+
+test.each(["upper", "urlencode", "replace('nas', 'other')", "split(':')"])(
+  "refuses %s on a block, because it would corrupt the reference",
+  async (filter) => {
+    await expect(renderBlock(filter)).rejects.toThrow("it uses a secret in an expression");
+  },
+);
+
+test.each(["indent(2)", "trim", "tojson", "safe"])("keeps the reference in a block with %s", async (filter) => {
+  expect((await renderBlock(filter)).text).toContain(reference);
+});
