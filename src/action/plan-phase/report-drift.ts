@@ -66,7 +66,8 @@ async function reportLiveDiff(diff: PlannedDiff, comparison: Comparison, job: Jo
     noteDiff(cluster, { plan: safe, drift: diff.drift, differences }, job);
 
   const possiblyUnreachable = [...namesOf(safe.nodes.filter(mayBeUnreachable)), ...unselected];
-  const alreadyNotified = await listNotifiedNodes(possiblyUnreachable, cluster, job).catch(ignoreUserError);
+  const readNotified = () => listNotifiedNodes(possiblyUnreachable, cluster, job).catch(ignoreUserError);
+  const alreadyNotified = await readNotified();
   // An unreadable dashboard may list an unselected node.
   const isOutageOver = !safe.nodes.some(mayBeUnreachable) && alreadyNotified?.length === 0;
   if (isDefaultBranch) {
@@ -83,7 +84,9 @@ async function reportLiveDiff(diff: PlannedDiff, comparison: Comparison, job: Jo
 
   // This must follow the reports above, because posting them changes what `hasNotifiedUsers` returns.
   const newlyNotified = hasNotifiedUsers(cluster, job) ? newlyUnreachable : [];
-  if (isDefaultBranch && alreadyNotified) noteNotifiedNodes(cluster, [...alreadyNotified, ...newlyNotified], job);
+  // The new list replaces the stored one, so it can't be written unless the stored one is known.
+  const stored = alreadyNotified ?? (await readNotified());
+  if (isDefaultBranch && stored) noteNotifiedNodes(cluster, [...new Set([...stored, ...newlyNotified])], job);
 }
 
 /** Checks whether this job has delivered a notice. That of a failed or blocked sync lists unreachable nodes too. */

@@ -81,13 +81,14 @@ it.each([
   },
 );
 
-it.each(["never", "when w1 fails", "when w1 recovers"])(
+it.each(["never", "when m2 fails", "when w1 fails", "when w1 recovers"])(
   "partial checks resolve two outages only after both, if the dashboard is unreadable %s",
   async (unreadable) => {
     const { world, server, check } = await startDriftChecks();
     const refuseNextLookup = () =>
       server.faults.add({ method: "GET", path: /\/issues(\?|$)/, fault: { kind: "status", status: 403 } });
     world.at("m2").phase = "down";
+    if (unreadable === "when m2 fails") refuseNextLookup();
     await check("controlplane");
 
     world.at("w1").phase = "down";
