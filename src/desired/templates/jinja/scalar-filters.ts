@@ -58,7 +58,7 @@ function textFilter(change: (text: string, args: Arguments) => string): Filter {
     const text = args.printed(value);
     const changed = change(text, args);
     // Only the text around a secret reference may change.
-    if (secretReferencesIn(text).some((reference) => !changed.includes(reference))) requireNoSecret(text);
+    if (secretReferencesIn(text).join() !== secretReferencesIn(changed).join()) requireNoSecret(text);
     return keepSafety(value, changed);
   };
 }

@@ -20,6 +20,7 @@ test.each([
   "'nas' | replace(ENV.HOST, 'a')",
   "'nas' | split(ENV.HOST)",
   "'nas' | trim(ENV.HOST)",
+  "(ENV.HOST ~ ENV.HOST) | trim('+')",
   "{'nas': 1}[ENV.HOST]",
   "[ENV.HOST] in 'nas'",
 ])("refuses %s, whose result depends on the secret's value", async (expression) => {
