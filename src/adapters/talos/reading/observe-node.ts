@@ -5,7 +5,6 @@ import * as z from "zod/mini";
 import type { Node } from "../../../desired/cluster/cluster.ts";
 import type { MachineStage, NodeFacts, NodeReading, ServiceFacts } from "../../../health/observation.ts";
 import type { Role } from "../../../talos/role.ts";
-import { roleOfType } from "../../../talos/role.ts";
 import { MachineService } from "../proto/machine/machine_pb.ts";
 import { countFailedStarts } from "./count-failed-starts.ts";
 import { bootTimeCall, describeImage, extensionsCall, hostnameCall, securityCall, versionCall } from "./node-calls.ts";
@@ -117,7 +116,8 @@ const roleCall: ApiCall<Role | undefined> = {
   run: async (transport, options) => {
     const kind = { namespace: "config", type: "MachineTypes.config.talos.dev", id: "machine-type" };
     const type = parseSpec(await getResource(transport, kind, options), z.string());
-    return roleOfType(type);
+    if (type === "controlplane" || type === "init") return "controlplane";
+    return type === "worker" ? type : undefined;
   },
 };
 
