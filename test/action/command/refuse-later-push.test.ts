@@ -5,15 +5,14 @@ import { startRequestScene } from "../../support/request-scene.ts";
 
 const refuse = async (context: CommandContext) => refuseLaterPush(context, await context.clusterOf({ name: "abort" }));
 
+function eventOf({ comment, issue }: Pick<Awaited<ReturnType<typeof startRequestScene>>, "comment" | "issue">) {
+  return { author: comment.user, lines: [], pullRequest: issue.number, commentId: comment.id };
+}
+
 describe("refuseLaterPush()", () => {
   it("refuses a head whose push GitHub doesn't list yet", async () => {
     const { comment, issue, repository, run, world } = await startRequestScene();
-    const event = {
-      author: comment.user,
-      lines: [],
-      pullRequest: issue.number,
-      commentId: comment.id,
-    };
+    const event = eventOf({ comment, issue });
     const verify = () => refuse(openCommand(event, run().repository));
     for (const push of repository.activity) Object.assign(push, { timestamp: "2020-01-01T00:00:00Z" });
     await verify();
@@ -27,12 +26,7 @@ describe("refuseLaterPush()", () => {
     { when: "after the comment", delayMs: 1_000 },
   ])("refuses a head that was pushed $when", async ({ delayMs }) => {
     const { comment, issue, repository, run } = await startRequestScene();
-    const event = {
-      author: comment.user,
-      lines: [],
-      pullRequest: issue.number,
-      commentId: comment.id,
-    };
+    const event = eventOf({ comment, issue });
     const timestamp = new Date(Date.parse(comment.createdAt) + delayMs).toISOString();
     for (const push of repository.activity) Object.assign(push, { timestamp });
 
@@ -46,12 +40,7 @@ describe("refuseLaterPush()", () => {
     "ends with $code if the default branch changes $path after a comment on a merged pull request",
     async ({ path, code }) => {
       const { comment, issue, repository, run, world } = await startRequestScene();
-      const event = {
-        author: comment.user,
-        lines: [],
-        pullRequest: issue.number,
-        commentId: comment.id,
-      };
+      const event = eventOf({ comment, issue });
       world.mergePullRequest(issue, "alice", "squash");
       world.push(repository, "main", { "talos/earlier.yaml": "1" });
       for (const push of repository.activity) Object.assign(push, { timestamp: "2020-01-01T00:00:00Z" });
@@ -78,7 +67,7 @@ describe("refuseLaterPush()", () => {
 
   it("refuses a later merge whose pull request GitHub doesn't list yet", async () => {
     const { comment, issue, repository, run, world } = await startRequestScene();
-    const event = { author: comment.user, lines: [], pullRequest: issue.number, commentId: comment.id };
+    const event = eventOf({ comment, issue });
     world.mergePullRequest(issue, "alice", "squash");
     for (const push of repository.activity) Object.assign(push, { timestamp: "2020-01-01T00:00:00Z" });
 

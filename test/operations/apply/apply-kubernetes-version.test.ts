@@ -1,19 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { operateScene } from "../../support/world/operate-scene.ts";
+import { configOf } from "../upgrade-kubernetes/cluster-to-upgrade.ts";
 
-const configOf = (version: string) => `machine:
-  kubelet:
-    image: ghcr.io/siderolabs/kubelet:${version}
-cluster:
-  apiServer:
-    image: registry.k8s.io/kube-apiserver:${version}
-  controllerManager:
-    image: registry.k8s.io/kube-controller-manager:${version}
-  scheduler:
-    image: registry.k8s.io/kube-scheduler:${version}
-  proxy:
-    image: registry.k8s.io/kube-proxy:${version}
-`;
 const live = configOf("v1.34.1");
 const unpinned = "machine: {}\ncluster: {}\n";
 const newer = (component: string) => live.replace(`${component}:v1.34.1`, `${component}:v1.35.0`);
@@ -69,7 +57,7 @@ describe("operate() apply and Kubernetes versions", () => {
       expect.objectContaining({
         message: "Kubernetes 1.34.1 → 1.35.0",
         hint: expect.stringContaining("upgrade-k8s v1.35.0"),
-        location: expect.objectContaining({ file: "talos/base.yaml", line: 6 }),
+        location: expect.objectContaining({ file: "talos/base.yaml", line: 7 }),
       }),
     );
   });
