@@ -8,7 +8,9 @@ const regressions = [104, 102, 171, 324, 1899];
 const aroundPods = [859, 1270, 1561];
 /** A webhook refuses the test pod of a full node for a moment. */
 const withFullNodes = [135];
-const seeds = [...seedsUpTo(12), ...regressions, ...aroundPods, ...withFullNodes];
+/** A verified worker is switched off just before it is tested again. */
+const offAtRetest = [979204075];
+const seeds = [...seedsUpTo(12), ...regressions, ...aroundPods, ...withFullNodes, ...offAtRetest];
 
 it.each(seeds)("the good change with seed %i gets through an untidy cluster", async (seed) => {
   expect((await runUntidySchedule(seed)).failure).toBeUndefined();

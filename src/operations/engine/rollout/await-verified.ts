@@ -33,6 +33,8 @@ export async function awaitVerified(failingProbes: readonly ProbeTarget[], execu
   return false;
 }
 
+const unreachable = "it is unreachable";
+
 async function testAgain(node: Node, keys: readonly string[], execution: Execution) {
   const { ports, cluster, clock } = execution;
   let hasRoom = true;
@@ -42,11 +44,13 @@ async function testAgain(node: Node, keys: readonly string[], execution: Executi
   const findRegressions = watchRegressions(node, { probeTargets: { keys, at: clock.now() } }, execution, { onNoRoom });
   const findProblem = async () => {
     const reading = await ports.probes.nodes.observe(node, execution);
-    return reading.kind === "read" ? (await findRegressions(reading.facts))[0]?.text : "it is unreachable";
+    return reading.kind === "read" ? (await findRegressions(reading.facts))[0]?.text : unreachable;
   };
-  if ((await findProblem()) === undefined) return hasRoom ? "passed" : "no-room";
+  const firstProblem = await findProblem();
+  if (firstProblem === undefined) return hasRoom ? "passed" : "no-room";
 
-  const problem = await waitWhile(findProblem, execution, limitOf("broken_elsewhere", cluster.operations));
+  const obstacle = firstProblem === unreachable ? "no_answer" : "broken_elsewhere";
+  const problem = await waitWhile(findProblem, execution, limitOf(obstacle, cluster.operations));
   if (problem === undefined) return "recovered";
   throw new UserError(`${node.name} now fails the test pod probe: ${problem}`, {
     code: waitingCode,
