@@ -40,8 +40,10 @@ const overtakenTwice = 355208819;
 const killedBeforeApiServer = 611946394;
 // Killed twice at the install of a bad release. The next release must not boot that install unasked.
 const killedTwice = 7126;
+// Killed before sending a noted change, and resumed after the window has closed. No action is required.
+const unsentAtWindowEnd = 469130487;
 
-it.each([...seeds, overtakenTwice, killedBeforeApiServer, killedTwice])(
+it.each([...seeds, overtakenTwice, killedBeforeApiServer, killedTwice, unsentAtWindowEnd])(
   "the pushes of one owner with seed %i break no invariant",
   async (seed) => {
     expect((await runSoloSchedule(seed)).failure).toBeUndefined();

@@ -99,7 +99,7 @@ export const nodeCodes = {
   },
   node_unverified: {
     areas: ["nodes"],
-    severity: "error in `health`",
+    severity: "error in `health`; a warning while the sync waits for its window",
     when: "an operation failed or paused on the node, and the node hasn't passed verification since",
     fix: "Run `continue`, or revert the commit and run `sync`.",
   },

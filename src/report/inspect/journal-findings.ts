@@ -4,6 +4,7 @@ import type { GateFinding } from "../../health/gate.ts";
 import type { LockState } from "../../operations/ports/cluster-lock.ts";
 import { hasActivated } from "../../operations/state/node-attempt.ts";
 import { emptyCarryover, openChangeOf } from "../../operations/state/operation-record.ts";
+import { pauseReasonOf } from "../../operations/state/operation-status.ts";
 import { missingAppsHint } from "../../operations/state/revert-hint.ts";
 import { journalOf } from "../sync-state.ts";
 
@@ -19,9 +20,14 @@ export function findUnverified(lock: LockState | undefined): readonly GateFindin
     const hasBaseline = openChangeOf(entry)?.before !== undefined;
     return awaitsCheckAfterRevert || (hasBaseline && hasActivated(entry));
   });
-  return unverified.map(({ name }) => {
+  // A run can be killed between noting a change and sending it. The sync then makes that change in the next window, so
+  // no action is required. That doesn't apply to a change from an earlier operation, which has no `changeKind`.
+  const waitsForWindow = pauseReasonOf(lock.record) === "outside_window";
+  return unverified.map(({ name, phase }) => {
+    const isScheduled = waitsForWindow && phase.kind === "changing" && phase.changeKind !== undefined;
+    const severity = isScheduled ? "warning" : "error";
     const message = `${name} hasn't passed its verification since "${command}" changed it`;
-    return { code: "node_unverified", severity: "error", message, evidence: [], hint, node: name };
+    return { code: "node_unverified", severity, message, evidence: [], hint, node: name };
   });
 }
 
