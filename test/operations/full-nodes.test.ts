@@ -2,6 +2,7 @@
 
 import { describe, expect, it } from "vitest";
 import { changedIn, hasChange, lacking, outcomeOf, sysctl, upgrade } from "../support/world/lacking.ts";
+import type { RunOptions } from "../support/world/operate-scene.ts";
 import { pod, type WorldNode } from "../support/world/world.ts";
 
 const untilDrained = (one: WorldNode) => one.cordon === undefined && !hasChange(one);
@@ -61,6 +62,28 @@ describe("a node that stays full", () => {
     world.testPods.isFull = ({ node }) => isLate() && node.name !== "m3";
 
     const result = await operate("sync");
+    expect(result?.progress.reason).toMatchObject({ code: "waiting", message: expect.stringMatching(/^m3 /) });
+  });
+
+  it("doesn't hide it by coming back full after a short outage", async () => {
+    const { world, operate } = await lacking(sysctl);
+    const isLate = () => world.testPods.requested.some(({ nodeName }) => nodeName === "m1");
+    world.work.lacks = (_, skill) => skill === "cluster-dns" && isLate();
+    world.testPods.isFull = ({ node }) => isLate() && node.name !== "m3";
+    let lateReads = 0;
+    const probes: RunOptions["probes"] = ({ nodes }) => ({
+      nodes: {
+        ...nodes,
+        async observe(node, options) {
+          const isAway = node.name === "m2" && isLate() && lateReads++ < 2;
+          return isAway
+            ? { kind: "problem", problem: { kind: "unreachable", message: "timeout" } }
+            : nodes.observe(node, options);
+        },
+      },
+    });
+
+    const result = await operate("sync", { probes });
     expect(result?.progress.reason).toMatchObject({ code: "waiting", message: expect.stringMatching(/^m3 /) });
   });
 });

@@ -22,15 +22,17 @@ import { watchRegressions } from "../../steps/watch-regressions.ts";
  */
 export async function awaitVerified(failingProbes: readonly ProbeTarget[], execution: Execution): Promise<boolean> {
   const { journal, nodes } = execution;
+  let hasWaited = false;
   for (const entry of journal.nodes().filter((one) => openChangeOf(one) === undefined)) {
     const node = nodes.find(({ name }) => name === entry.name);
     const keys = entry.verified?.passedPodProbes.filter((key) => failingProbes.some((one) => one.key === key)) ?? [];
     if (node === undefined || keys.length === 0) continue;
 
     const result = await testAgain(node, keys, execution);
-    if (result !== "no-room") return result === "recovered";
+    hasWaited ||= result.hasWaited;
+    if (result.hasRoom) break;
   }
-  return false;
+  return hasWaited;
 }
 
 const unreachable = "it is unreachable";
@@ -47,11 +49,11 @@ async function testAgain(node: Node, keys: readonly string[], execution: Executi
     return reading.kind === "read" ? (await findRegressions(reading.facts))[0]?.text : unreachable;
   };
   const firstProblem = await findProblem();
-  if (firstProblem === undefined) return hasRoom ? "passed" : "no-room";
+  if (firstProblem === undefined) return { hasWaited: false, hasRoom };
 
   const obstacle = firstProblem === unreachable ? "no_answer" : "broken_elsewhere";
   const problem = await waitWhile(findProblem, execution, limitOf(obstacle, cluster.operations));
-  if (problem === undefined) return "recovered";
+  if (problem === undefined) return { hasWaited: true, hasRoom };
   throw new UserError(`${node.name} now fails the test pod probe: ${problem}`, {
     code: waitingCode,
     hint: elsewhereHint,
