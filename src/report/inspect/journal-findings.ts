@@ -3,7 +3,7 @@ import { type AppSource, listMissing, readAppStatuses } from "../../health/apps/
 import type { GateFinding } from "../../health/gate.ts";
 import type { LockState } from "../../operations/ports/cluster-lock.ts";
 import { hasActivated } from "../../operations/state/node-attempt.ts";
-import { emptyCarryover, openChangeOf } from "../../operations/state/operation-record.ts";
+import { emptyCarryover, type NodeRecord, openChangeOf } from "../../operations/state/operation-record.ts";
 import { pauseReasonOf } from "../../operations/state/operation-status.ts";
 import { missingAppsHint } from "../../operations/state/revert-hint.ts";
 import { journalOf } from "../sync-state.ts";
@@ -21,14 +21,20 @@ export function findUnverified(lock: LockState | undefined): readonly GateFindin
     return awaitsCheckAfterRevert || (hasBaseline && hasActivated(entry));
   });
   // A run can be killed between noting a change and sending it. The sync then makes that change in the next window, so
-  // no action is required. That doesn't apply to a change from an earlier operation, which has no `changeKind`.
+  // no action is required.
   const waitsForWindow = pauseReasonOf(lock.record) === "outside_window";
-  return unverified.map(({ name, phase }) => {
-    const isScheduled = waitsForWindow && phase.kind === "changing" && phase.changeKind !== undefined;
-    const severity = isScheduled ? "warning" : "error";
+  return unverified.map((entry) => {
+    const { name } = entry;
+    const severity = waitsForWindow && hasOnlyOwnChange(entry) ? "warning" : "error";
     const message = `${name} hasn't passed its verification since "${command}" changed it`;
     return { code: "node_unverified", severity, message, evidence: [], hint, node: name };
   });
+}
+
+/** Checks that this operation began the node's change, and that the node has no failure from this or an earlier one. */
+function hasOnlyOwnChange({ phase, deferredBaseline }: NodeRecord): boolean {
+  if (phase.kind !== "changing" || phase.changeKind === undefined) return false;
+  return deferredBaseline === undefined && !phase.before?.probeTargets?.hasOlderRegression;
 }
 
 /** Reports evicted apps that haven't recovered. While the operation is running, only overdue apps count. */
