@@ -11,8 +11,10 @@ const pastFailures = [197193883, 197195059, 197195209, 197197560, 197199805];
 const lateCanaries = [4590, 7614];
 // A revert is killed after its rollback, and an earlier kill has lost the old config.
 const lostConfigs = [306];
+// The operation succeeds, but the release of its lock gets no response.
+const lostReleases = [905613881];
 
-it.each([...seeds, ...pastFailures, ...lateCanaries, ...lostConfigs])(
+it.each([...seeds, ...pastFailures, ...lateCanaries, ...lostConfigs, ...lostReleases])(
   "the fault schedule with seed %i breaks no invariant",
   async (seed) => {
     expect((await runSchedule(seed)).failure).toBeUndefined();

@@ -6,7 +6,7 @@ import { workedMs } from "../../operations/state/worked-time.ts";
 import { durationText, plural, shorten, shortList } from "../../shared/plain-text.ts";
 import { completeHint, type Reader } from "../complete-hint.ts";
 import { describeAvailability } from "../describe-availability.ts";
-import { type Ending, statusOf, unsettledNodesOf, warningsOf } from "../operation/ending-status.ts";
+import { type Ending, problemsOf, statusOf, unsettledNodesOf } from "../operation/ending-status.ts";
 import { canResume, hintSuggests, resumesByRerun } from "../operation/resume-command.ts";
 import { shortenHint } from "../shorten-hint.ts";
 import { isActionRequired, type Status, statuses } from "../status.ts";
@@ -39,7 +39,7 @@ export function describeEnding(ending: Ending, origin: NoticeOrigin, aftermath: 
   if (event === undefined) return undefined;
 
   const { command, cluster, reason } = ending;
-  const problems = [...(reason ? [reason] : []), ...warningsOf(ending).slice(0, maxWarnings)];
+  const problems = problemsOf(ending).slice(0, reason ? maxWarnings + 1 : maxWarnings);
   const { recovered = [] } = aftermath;
   const summary = joinSentences([
     ...problems.map(({ message }) => `${shorten(message, 300)}.`),
@@ -76,7 +76,7 @@ function titleOf(ending: Ending, status: Status, { waitsFor }: Aftermath): strin
   if (waitsFor !== undefined) return `${command} in cluster ${cluster}: ${waitsFor}`;
 
   const { phrase } = statuses[status];
-  const verb = status === "warned" ? `${phrase} with ${plural(warningsOf(ending).length, "warning")}` : phrase;
+  const verb = status === "warned" ? `${phrase} with ${plural(problemsOf(ending).length, "warning")}` : phrase;
   const node = findStoppedNode(ending);
   const addsNode = node !== undefined && !command.split(" ").includes(node);
   return `${command} ${verb}${addsNode ? ` on ${node}` : ""} in cluster ${cluster}`;

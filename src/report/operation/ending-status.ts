@@ -37,7 +37,7 @@ export function statusOf(ending: Ending, reader: Reader): Status {
     case "running":
       return state;
     case "succeeded":
-      return warningsOf(ending).length > 0 ? "warned" : "done";
+      return problemsOf(ending).length > 0 ? "warned" : "done";
     case "failed":
       return state;
     case "refused":
@@ -63,7 +63,8 @@ export function unsettledNodesOf(ending: Ending): readonly string[] {
   return ("nodes" in ending && ending.unsettledNodes) || [];
 }
 
-/** Lists the warnings about what the operation has left behind. */
-export function warningsOf(ending: Ending) {
-  return "findings" in ending ? ending.findings.filter(isLateWarning) : [];
+/** Lists the reason and the late warnings. A success only has a reason if its lock couldn't be released. */
+export function problemsOf(ending: Ending) {
+  const warnings = "findings" in ending ? ending.findings.filter(isLateWarning) : [];
+  return ending.reason ? [ending.reason, ...warnings] : warnings;
 }

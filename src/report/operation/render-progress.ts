@@ -3,7 +3,6 @@
 import type { Safe } from "../../diff/redaction/redact-data.ts";
 import type { SafeNodeDiff, SafeText } from "../../diff/redaction/redacted.ts";
 import type { OperationProgress, StepProgress, SuggestedChange } from "../../operations/state/operation.ts";
-import { isLateWarning } from "../../operations/state/operation.ts";
 import { workedMs } from "../../operations/state/worked-time.ts";
 import { durationText, firstFew, plural, visibleText } from "../../shared/plain-text.ts";
 import { commandBlock, inComment } from "../complete-hint.ts";
@@ -93,7 +92,7 @@ function titleOf(progress: Progress): string {
   const done = working.filter((node) => node.state === "done").length;
   const isYetToStart = shownState(progress) === "scheduled" && done === 0;
   const count = working.length === 0 || isYetToStart ? "" : `, ${done} of ${plural(working.length, "node")}`;
-  const hasWarning = state === "succeeded" && progress.findings.some(isLateWarning);
+  const hasWarning = state === "succeeded" && requiresAction(progress);
   const outcome = hasWarning ? "⚠️ done with a warning" : stateText(shownState(progress));
   return `${commandTitle(progress)}: ${outcome}${count}`;
 }
@@ -127,7 +126,7 @@ const hasFailedOrWasRefused = ({ state }: Progress) => state === "failed" || sta
 
 function alertTypeOf(progress: Progress) {
   if (hasFailedOrWasRefused(progress)) return "CAUTION";
-  return progress.state === "succeeded" || requiresAction(progress) ? "IMPORTANT" : "NOTE";
+  return requiresAction(progress) ? "IMPORTANT" : "NOTE";
 }
 
 const maxLogLineLength = 500;
