@@ -42,8 +42,10 @@ const killedBeforeApiServer = 611946394;
 const killedTwice = 7126;
 // Killed before sending a noted change, and resumed after the window has closed. No action is required.
 const unsentAtWindowEnd = 469130487;
+// A trial follows an abort before any run has resumed automatic sync.
+const trialAfterAbort = 476037142;
 
-it.each([...seeds, overtakenTwice, killedBeforeApiServer, killedTwice, unsentAtWindowEnd])(
+it.each([...seeds, overtakenTwice, killedBeforeApiServer, killedTwice, unsentAtWindowEnd, trialAfterAbort])(
   "the pushes of one owner with seed %i break no invariant",
   async (seed) => {
     expect((await runSoloSchedule(seed)).failure).toBeUndefined();

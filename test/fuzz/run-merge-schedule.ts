@@ -1,6 +1,7 @@
 /** Random merges, pushes, kills and window edges. The invariants are the rules in docs/guides/sync.md, and a true dashboard. */
 
 import fc from "fast-check";
+import { readBranchState } from "../../src/action/command/read-sync-state.ts";
 import { hasConfigs } from "../../src/desired/cluster/require-configs.ts";
 import { cancelOpenPush } from "../../src/operations/on-merge/on-merge.ts";
 import { transitionStatus } from "../../src/operations/state/operation-status.ts";
@@ -192,6 +193,8 @@ async function interfere(kind: string, model: Model): Promise<void> {
 
   if (kind === "good trial") {
     if (isInOrder(model)) model.hasTrial = (await scene.comment("apply w1", { sysctl: 4 })) === "succeeded";
+    // Only a run can see that the nodes match Git. If the trial came first, an earlier abort stays in effect.
+    if (model.hasTrial) model.isSuspended ||= await isAbortRecorded(scene);
     return;
   }
 
@@ -204,6 +207,11 @@ async function interfere(kind: string, model: Model): Promise<void> {
   }
   if (kind === "abort on GitHub") await cancelOpenPush("bob", scene.contextOf(scene.process()));
   await scene.world.time.elapse(kind === "weeks pass" ? 15 * 24 * hourMs : 1000);
+}
+
+async function isAbortRecorded(scene: MergeScene): Promise<boolean> {
+  const { isAborted = false } = await readBranchState(scene.contextOf(scene.process()), scene.world.time.now());
+  return isAborted;
 }
 
 function pushNext({ kind, change, flaw }: Schedule["events"][number], model: Model): void {
