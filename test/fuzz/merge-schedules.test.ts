@@ -44,8 +44,10 @@ const killedTwice = 7126;
 const unsentAtWindowEnd = 469130487;
 // A trial follows an abort before any run has resumed automatic sync.
 const trialAfterAbort = 476037142;
+// A push supersedes another one from the same second.
+const sameSecond = 245278658;
 
-it.each([...seeds, overtakenTwice, killedBeforeApiServer, killedTwice, unsentAtWindowEnd, trialAfterAbort])(
+it.each([...seeds, overtakenTwice, killedBeforeApiServer, killedTwice, unsentAtWindowEnd, trialAfterAbort, sameSecond])(
   "the pushes of one owner with seed %i break no invariant",
   async (seed) => {
     expect((await runSoloSchedule(seed)).failure).toBeUndefined();

@@ -80,7 +80,8 @@ function isAbortInEffect({ cluster, sha }: StoredBranch, lock: LockState, { stor
 
 /** Checks whether a push's sync required approval, failed or was stopped. `refusedAt` is that push's own timestamp. */
 function endedUnsynced(push: Push, stored: Pushes["stored"]): boolean {
-  return stored?.handled?.refusedAt === push.at;
+  // An open push has the timestamp of an earlier push here, which may be from the same second.
+  return stored?.handled?.refusedAt === push.at && stored.handled.status.kind !== "open";
 }
 
 /** Checks whether the command applies configs or versions from Git, as `sync` does and `reboot` doesn't. */
