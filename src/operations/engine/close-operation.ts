@@ -64,7 +64,11 @@ function reasonAfterFailedClose({ state, reason }: ExecutionResult, error: UserE
   if (reason !== undefined) return reason;
 
   const what = state === "handed-over" ? "Cannot pass the operation to another runner" : "Cannot release the lock";
-  return { code: error.code, message: `${what}: ${error.message}`, hint: "Run `continue`." };
+  const hint =
+    state === "succeeded"
+      ? "The lock expires automatically. If `status` then shows an unfinished operation, run `continue`."
+      : "Run `continue`.";
+  return { code: error.code, message: `${what}: ${error.message}`, hint };
 }
 
 function noNextRun(pause: Reason, { message, hint }: UserError): Reason {
