@@ -13,8 +13,10 @@ const lateCanaries = [4590, 7614];
 const lostConfigs = [306];
 // The operation succeeds, but the release of its lock gets no response.
 const lostReleases = [905613881];
+// A reset is killed after removing the etcd member. Another one ends while a member is cut off from the runner.
+const removedMembers = [454157009, 454157073];
 
-it.each([...seeds, ...pastFailures, ...lateCanaries, ...lostConfigs, ...lostReleases])(
+it.each([...seeds, ...pastFailures, ...lateCanaries, ...lostConfigs, ...lostReleases, ...removedMembers])(
   "the fault schedule with seed %i breaks no invariant",
   async (seed) => {
     expect((await runSchedule(seed)).failure).toBeUndefined();

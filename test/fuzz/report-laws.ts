@@ -22,21 +22,25 @@ export function checkReports(progress: Progress, world: World, cluster: Cluster)
 }
 
 const isDown = ({ phase, kubeletReady, broken }: WorldNode) => phase !== "running" || !kubeletReady || broken.size > 0;
+const hasLeftEtcd = ({ node }: WorldNode, { members }: World) =>
+  node.role === "controlplane" && ![...members.values()].includes(node.name);
 
 /** Says whether the simulated node still has the problem that a code reports. */
-const stillHolds: Readonly<Record<string, (node: WorldNode) => boolean>> = {
+const stillHolds: Readonly<Record<string, (node: WorldNode, world: World) => boolean>> = {
   node_unreachable: isDown,
   node_not_ready: isDown,
-  services_unhealthy: isDown,
+  services_unhealthy: (one, world) => isDown(one) || hasLeftEtcd(one, world),
   cordoned_by_other: ({ cordon }) => cordon !== undefined,
 };
 
 function checkWarnings({ state, findings }: Progress, world: World): void {
   for (const { code, node, message, hint = "" } of findings) {
-    assert(!node || (stillHolds[code]?.(world.at(node)) ?? true), `resolved warning: ${message}`);
+    assert(!node || (stillHolds[code]?.(world.at(node), world) ?? true), `resolved warning: ${message}`);
     assert(!/operation waits/.test(hint), `resolved warning: nothing waits for "${message}" any more`);
     const describesObstacle = /^etcd_(degraded|lag|quorum)$/.test(code) && state === "succeeded";
-    assert(!describesObstacle || world.nodes.some(isDown), `resolved warning: ${message}`);
+    // The runner can't tell a node that is cut off from one that is down.
+    const seemsDown = (one: WorldNode) => isDown(one) || world.unreachable.has(one.node.name);
+    assert(!describesObstacle || world.nodes.some(seemsDown), `resolved warning: ${message}`);
   }
 }
 

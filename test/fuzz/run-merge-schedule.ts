@@ -94,6 +94,8 @@ interface Model {
   isSuspended?: boolean;
   /** A node runs an open pull request. */
   hasTrial?: boolean;
+  /** No run has handled a push since the last abort. */
+  hasAbortSincePush?: boolean;
   hasDrifted?: boolean;
   hasLostChecks?: boolean;
   /** By an abort or an expiry. What a killed run has left then waits for a person. */
@@ -192,15 +194,19 @@ async function interfere(kind: string, model: Model): Promise<void> {
   }
 
   if (kind === "good trial") {
-    if (isInOrder(model)) model.hasTrial = (await scene.comment("apply w1", { sysctl: 4 })) === "succeeded";
-    // Only a run can see that the nodes match Git. If the trial came first, an earlier abort stays in effect.
-    if (model.hasTrial) model.isSuspended ||= await isAbortRecorded(scene);
+    if (!isInOrder(model)) return;
+
+    // Only a run can see that the nodes match Git. If the trial comes first, an earlier abort stays in effect.
+    const isStillAborted = model.hasAbortSincePush && (await isAbortRecorded(scene));
+    model.hasTrial = (await scene.comment("apply w1", { sysctl: 4 })) === "succeeded";
+    model.isSuspended ||= model.hasTrial && isStillAborted;
     return;
   }
 
   model.approved.clear();
   if (kind !== "weeks pass") {
     model.isSuspended = findBehind(scene.configAt(scene.head), scene).length > 0;
+    model.hasAbortSincePush = true;
     await scene.abort();
     // The command also gives up a journal that no process is running.
     scene.world.record &&= transitionStatus(scene.world.record, { kind: "discard", by: "bob" });
@@ -305,11 +311,14 @@ function startRun(model: Model, kill: Schedule["events"][number]["kill"]): void 
     images = imagesOf(scene);
     if (node) failures.push(...checkWrite(verb, node, before !== images, model).map((text) => `${what} ${text}`));
   };
+  const findLatest = () => [...scene.pulls, ...scene.pushes].find(({ merge }) => merge?.sha === scene.head);
+  const wasHandled = findLatest()?.outcome !== undefined;
   running.add(process);
   scene.start(process).then(
     () => {
       running.delete(process);
-      const latest = [...scene.pulls, ...scene.pushes].find(({ merge }) => merge?.sha === scene.head);
+      const latest = findLatest();
+      if (!wasHandled && latest?.outcome === "succeeded") model.hasAbortSincePush = false;
       if (latest?.outcome === "failed") model.stopped.add(badRelease);
     },
     (error) => failures.push(String(error)),
