@@ -17,7 +17,7 @@ import { isBranchApproval } from "../../desired/cluster/is-branch-approval.ts";
 import { openRenderContext } from "../../desired/config/open-render-context.ts";
 import { identifyNodes } from "../../desired/layouts/identify-nodes.ts";
 import { openInspectAccess } from "../../open-cluster.ts";
-import { formatPush, isApprovalFor, readPushes } from "../../operations/on-merge/find-push.ts";
+import { formatPush, isApprovalFor, isOpen, readPushes } from "../../operations/on-merge/find-push.ts";
 import { checkedSha, type Pushes, type StoredBranch } from "../../operations/on-merge/merge-ports.ts";
 import type { LockState } from "../../operations/ports/cluster-lock.ts";
 import { recordedCommand } from "../../operations/recorded-command.ts";
@@ -81,7 +81,7 @@ function isAbortInEffect({ cluster, sha }: StoredBranch, lock: LockState, { stor
 /** Checks whether a push's sync required approval, failed or was stopped. `refusedAt` is that push's own timestamp. */
 function endedUnsynced(push: Push, stored: Pushes["stored"]): boolean {
   // An open push has the timestamp of an earlier push here, which may be from the same second.
-  return stored?.handled?.refusedAt === push.at && stored.handled.status.kind !== "open";
+  return stored?.handled?.refusedAt === push.at && !isOpen(push, stored);
 }
 
 /** Checks whether the command applies configs or versions from Git, as `sync` does and `reboot` doesn't. */
