@@ -2758,9 +2758,20 @@ var init_mini = __esm({
 });
 
 // src/shared/untrusted-json.ts
+function parseJson(text3) {
+  try {
+    return JSON.parse(text3 ?? "");
+  } catch {
+    return void 0;
+  }
+}
 function field(body, name2) {
   if (typeof body !== "object" || body === null) return void 0;
   return Object.hasOwn(body, name2) ? Reflect.get(body, name2) : void 0;
+}
+function textField(body, name2) {
+  const value = field(body, name2);
+  return typeof value === "string" ? value : void 0;
 }
 function fieldsOf(value) {
   return typeof value === "object" && !Array.isArray(value) ? Object(value) : {};
@@ -2810,11 +2821,11 @@ function describeFailure(error, timeoutMs) {
   const code2 = causeCode(error);
   return /^[A-Z][A-Z0-9_]+$/.test(code2) ? code2 : "the connection failed";
 }
-var import_promises4, manifestTypes;
+var import_promises5, manifestTypes;
 var init_network = __esm({
   "src/shared/network.ts"() {
     "use strict";
-    import_promises4 = __toESM(require_promises(), 1);
+    import_promises5 = __toESM(require_promises(), 1);
     init_errors();
     init_proxy_error();
     manifestTypes = [
@@ -19499,10 +19510,10 @@ var require_thread_stream = __commonJS({
         });
       }
     }
-    function write(stream, maxBytes, cb) {
+    function write(stream, maxBytes2, cb) {
       const current = Atomics.load(stream[kImpl].state, WRITE_INDEX);
       let offset = current;
-      let remaining = maxBytes;
+      let remaining = maxBytes2;
       while (remaining > 0 && stream[kImpl].bufLen !== 0) {
         const head = stream[kImpl].bufHead;
         const buf = stream[kImpl].buf[head];
@@ -21795,13 +21806,13 @@ var require_colorette = __commonJS({
       argv = [],
       platform = ""
     } = typeof process === "undefined" ? {} : process;
-    var isDisabled = "NO_COLOR" in env || argv.includes("--no-color");
+    var isDisabled2 = "NO_COLOR" in env || argv.includes("--no-color");
     var isForced = "FORCE_COLOR" in env || argv.includes("--color");
     var isWindows = platform === "win32";
     var isDumbTerminal = env.TERM === "dumb";
     var isCompatibleTerminal = tty__namespace && tty__namespace.isatty && tty__namespace.isatty(1) && env.TERM && !isDumbTerminal;
     var isCI = "CI" in env && ("GITHUB_ACTIONS" in env || "GITLAB_CI" in env || "CIRCLECI" in env);
-    var isColorSupported = !isDisabled && (isForced || isWindows && !isDumbTerminal || isCompatibleTerminal || isCI);
+    var isColorSupported = !isDisabled2 && (isForced || isWindows && !isDumbTerminal || isCompatibleTerminal || isCI);
     var replaceClose = (index, string4, close, replace2, head = string4.substring(0, index) + replace2, tail = string4.substring(index + close.length), next = tail.indexOf(close)) => head + (next < 0 ? tail : replaceClose(next, tail, close, replace2));
     var clearBleed = (index, string4, open, close, replace2) => index < 0 ? open + string4 + close : open + replaceClose(index, string4, close, replace2) + close;
     var filterEmpty = (open, close, replace2 = open, at2 = open.length + 1) => (string4) => string4 || !(string4 === "" || string4 === void 0) ? clearBleed(
@@ -39229,7 +39240,6 @@ var require_prom_client = __commonJS({
 
 // src/bot/main.ts
 var import_node_fs5 = __toESM(require_node_fs(), 1);
-var import_promises6 = __toESM(require_promises(), 1);
 
 // package.json
 var package_default = {
@@ -39368,6 +39378,19 @@ var package_default = {
   }
 };
 
+// src/adapters/clock/real-clock.ts
+var import_promises = __toESM(require_promises(), 1);
+var realClock = {
+  now: () => Date.now(),
+  sleep: async (ms, signal) => {
+    try {
+      await (0, import_promises.setTimeout)(ms, void 0, { signal });
+    } catch {
+      signal.throwIfAborted();
+    }
+  }
+};
+
 // src/bot/main.ts
 init_errors();
 
@@ -39427,7 +39450,7 @@ function throughProxy(connect2, environment2) {
 }
 
 // src/adapters/workspace/app-file.ts
-var import_promises2 = __toESM(require_promises2(), 1);
+var import_promises3 = __toESM(require_promises2(), 1);
 var import_node_os = __toESM(require_node_os(), 1);
 var import_node_path2 = __toESM(require_node_path(), 1);
 var import_node_util = __toESM(require_node_util(), 1);
@@ -39435,19 +39458,19 @@ init_errors();
 
 // src/adapters/workspace/write-file.ts
 var import_node_crypto = __toESM(require_node_crypto(), 1);
-var import_promises = __toESM(require_promises2(), 1);
+var import_promises2 = __toESM(require_promises2(), 1);
 var import_node_path = __toESM(require_node_path(), 1);
 init_errors();
 
 // src/adapters/workspace/app-file.ts
 async function listBotFiles(environment2) {
   const folder = configFolder(environment2);
-  const paths2 = await (0, import_promises2.readdir)(folder, { recursive: true }).catch(ignoreMissing) ?? [];
+  const paths2 = await (0, import_promises3.readdir)(folder, { recursive: true }).catch(ignoreMissing) ?? [];
   const isBotFile = (path5) => path5.split(/[\\/]/)[2] === "bot.env";
   return paths2.filter(isBotFile).map((path5) => (0, import_node_path2.join)(folder, path5));
 }
 async function readAppFile(path5) {
-  const text3 = await (0, import_promises2.readFile)(path5, "utf8").catch(ignoreMissing);
+  const text3 = await (0, import_promises3.readFile)(path5, "utf8").catch(ignoreMissing);
   return text3 === void 0 ? void 0 : { ...(0, import_node_util.parseEnv)(text3) };
 }
 function configFolder({ XDG_CONFIG_HOME, HOME }) {
@@ -39551,7 +39574,7 @@ init_mini();
 
 // src/adapters/github/app-credentials.ts
 var import_node_crypto2 = __toESM(require_node_crypto(), 1);
-var import_promises3 = __toESM(require_promises2(), 1);
+var import_promises4 = __toESM(require_promises2(), 1);
 init_errors();
 function parsePrivateKey(text3) {
   try {
@@ -39579,9 +39602,9 @@ function readOptions(environment2, readFile3) {
   const variables2 = Object.fromEntries(optionTable.map(({ name: name2 }) => [name2, environment2[name2]?.trim() || void 0]));
   const result = schema.safeParse(variables2);
   const key = readPrivateKey(variables2["PRIVATE_KEY"], variables2["PRIVATE_KEY_PATH"], readFile3);
-  if (!result.success || key.kind === "problem") {
+  if (!result.success || typeof key !== "string") {
     const problems = (result.error?.issues ?? []).map((issue2) => toProblem(String(issue2.path[0]), issue2.message));
-    if (key.kind === "problem") problems.push(toProblem(...key.problem));
+    if (typeof key !== "string") problems.push(key);
     return { kind: "problems", problems };
   }
   const { data } = result;
@@ -39589,7 +39612,7 @@ function readOptions(environment2, readFile3) {
     kind: "options",
     options: {
       appId: data.APP_ID,
-      privateKey: key.pem,
+      privateKey: key,
       webhookSecrets: [data.WEBHOOK_SECRET, data.WEBHOOK_SECRET_PREVIOUS].filter((secret3) => secret3 !== void 0),
       webhookPath: data.WEBHOOK_PATH,
       host: data.HOST,
@@ -39636,20 +39659,18 @@ function toProblem(name2, problem) {
 }
 function readPrivateKey(text3, path5, readFile3) {
   if (text3 !== void 0) return parseKey(text3, "PRIVATE_KEY");
-  if (path5 === void 0) return { kind: "problem", problem: ["PRIVATE_KEY", "is missing"] };
+  if (path5 === void 0) return toProblem("PRIVATE_KEY", "is missing");
   try {
     return parseKey(readFile3(path5), "PRIVATE_KEY_PATH");
   } catch {
-    return { kind: "problem", problem: ["PRIVATE_KEY_PATH", "points to a file that cannot be read"] };
+    return toProblem("PRIVATE_KEY_PATH", "points to a file that cannot be read");
   }
 }
 function parseKey(text3, name2) {
   const parsed = parsePrivateKey(text3);
-  if (parsed.kind === "key") {
-    return { kind: "key", pem: parsed.key.export({ type: "pkcs8", format: "pem" }).toString() };
-  }
+  if (parsed.kind === "key") return parsed.key.export({ type: "pkcs8", format: "pem" }).toString();
   const problem = parsed.kind === "not-rsa" ? "is not an RSA key" : "is not a private key in PEM format";
-  return { kind: "problem", problem: [name2, problem] };
+  return toProblem(name2, problem);
 }
 var minBytes = 32;
 var minDistinctCharacters = 6;
@@ -40014,7 +40035,7 @@ function takesCommands({ body, user: user2, author_association }) {
 }
 
 // src/adapters/github/await-visible.ts
-var import_promises5 = __toESM(require_promises(), 1);
+var import_promises6 = __toESM(require_promises(), 1);
 init_untrusted_json();
 init_github_error();
 var pausesSeconds = [0.25, 0.75, 1, 2];
@@ -40023,7 +40044,7 @@ async function awaitVisible({ secondMs = 1e3 }, read, isVisible, { signal }) {
   for (const seconds of pausesSeconds) {
     const answer2 = await read();
     if (isVisible(answer2)) return answer2;
-    await (0, import_promises5.setTimeout)(seconds * secondMs, void 0, { signal });
+    await (0, import_promises6.setTimeout)(seconds * secondMs, void 0, { signal });
   }
   return read();
 }
@@ -40371,16 +40392,14 @@ function readBlob(github, file, tree, options2) {
 }
 var isAboutContent = (error) => error instanceof UserError && error.code === "config_invalid";
 function blobsOf(github) {
-  const blobs = caches.get(github) ?? {
+  return once2(caches, github, () => ({
     texts: /* @__PURE__ */ new Map(),
     fetched: /* @__PURE__ */ new Map(),
     waiting: /* @__PURE__ */ new Set(),
     turn: Promise.resolve(),
     fetchedBytes: 0,
     failures: 0
-  };
-  caches.set(github, blobs);
-  return blobs;
+  }));
 }
 async function readInBulk(github, file, tree, options2) {
   const blobs = blobsOf(github);
@@ -40454,7 +40473,7 @@ function openRepositoryFiles(github, revision, limits2 = defaultLimits) {
     }
   };
 }
-function requireSmallRegularFile(path5, entry, { maxBytes }) {
+function requireSmallRegularFile(path5, entry, { maxBytes: maxBytes2 }) {
   if (entry.kind === "symlink" || entry.kind === "submodule") {
     throw new UserError(`Cannot read ${path5}: it is a ${entry.kind === "symlink" ? "symbolic link" : "submodule"}`, {
       code: "file_missing",
@@ -40462,16 +40481,16 @@ function requireSmallRegularFile(path5, entry, { maxBytes }) {
       hint: "Replace it with a regular file."
     });
   }
-  if (entry.bytes > maxBytes) {
-    throw new UserError(`Cannot read ${path5}: it has ${entry.bytes} bytes, more than ${maxBytes}`, {
+  if (entry.bytes > maxBytes2) {
+    throw new UserError(`Cannot read ${path5}: it has ${entry.bytes} bytes, more than ${maxBytes2}`, {
       code: "file_too_large",
       location: { file: path5 },
       hint: "Split it into smaller files."
     });
   }
 }
-function requireWithinTotals(files, bytes, { maxFiles, maxBytes }) {
-  const maxTotal = maxBytes * maxLargeFiles;
+function requireWithinTotals(files, bytes, { maxFiles, maxBytes: maxBytes2 }) {
+  const maxTotal = maxBytes2 * maxLargeFiles;
   if (files <= maxFiles && bytes <= maxTotal) return;
   const limit2 = files > maxFiles ? `${maxFiles} files` : `${maxTotal} bytes`;
   throw new UserError(`Cannot read the repository: the settings use more than ${limit2}`, {
@@ -40889,9 +40908,7 @@ function keyAt(document, path5) {
   const parent = path5.length === 1 ? document.contents : document.getIn(path5.slice(0, -1), true);
   const last = path5.at(-1);
   if (!isMap(parent)) return document.getIn(path5, true);
-  const pair = parent.items.find(
-    (item) => isPair(item) && isScalar(item.key) && item.key.value === last
-  );
+  const pair = parent.items.find(({ key }) => isScalar(key) && key.value === last);
   return pair?.key;
 }
 function formatSettingsPath(path5) {
@@ -46804,7 +46821,7 @@ var import_parse5 = __toESM(require_parse5(), 1);
 var maxCommands = 10;
 function findCommandLines(comment) {
   if (!comment.toLowerCase().includes("/talos")) return [];
-  return plainSpaces(visibleCommentText(comment)).split("\n").map((line) => line.trim().replace(/^\/talos/i, "/talos")).filter((line) => /^\/talos(\s|$)/.test(line)).slice(0, maxCommands).map((line) => ({ text: plainDashes(line) }));
+  return plainSpaces(visibleCommentText(comment)).split("\n").map((line) => line.trim().replace(/^\/talos/i, "/talos")).filter((line) => /^\/talos(\s|$)/.test(line)).slice(0, maxCommands).map(plainDashes);
 }
 function plainSpaces(line) {
   return line.replace(/[\u00a0\u2000-\u200a\u202f\u205f\u3000]/g, " ").replace(/\u200b|\u200c|\u200d|\u2060|\ufeff/g, "");
@@ -47375,7 +47392,7 @@ function toCommentWords(spec, name2, rest) {
 var maxRequestAgeMs = 15 * 6e4;
 function parseRequest({ source }) {
   if (source.kind === "comment") {
-    return findCommandLines(source.body).map(({ text: text3 }) => ({ text: text3, parsed: parseCommand(text3) }));
+    return findCommandLines(source.body).map((text3) => ({ text: text3, parsed: parseCommand(text3) }));
   }
   const parsed = parseLabel(source.label);
   return parsed === void 0 ? [] : [{ text: source.label, parsed }];
@@ -47527,6 +47544,9 @@ function nodeAt(root, path5) {
 function scalarAt(root, path5) {
   const found = nodeAt(root, path5);
   return found?.kind === "scalar" && found.text !== "" ? found : void 0;
+}
+function revealScalar({ value, text: text3 }) {
+  return value instanceof Secret ? value.reveal() : text3;
 }
 function childrenOf(node3) {
   if (node3.kind === "scalar") return [];
@@ -49310,6 +49330,7 @@ function describeYamlProblem(code2) {
 // src/talos/tree/parse-yaml.ts
 var YamlContentError = class extends UserError {
 };
+var maxBytes = 4 * 1024 * 1024;
 var maxDocuments = 1e3;
 var maxNodes2 = 2e5;
 var maxDepth = 100;
@@ -49320,7 +49341,6 @@ function parseYaml(text3, options2) {
   return documents.flatMap((document) => reader.read(document));
 }
 function refuseLarge(text3, options2) {
-  const maxBytes = options2.maxBytes ?? 4 * 1024 * 1024;
   if (Buffer.byteLength(text3) > maxBytes) throw limitError(options2.file, `it is larger than ${maxBytes} bytes`);
   const separators = text3.match(/^(---|\.\.\.)/gm)?.length ?? 0;
   if (separators > maxDocuments) throw limitError(options2.file, `it has more than ${maxDocuments} documents`);
@@ -49503,22 +49523,29 @@ var componentPlaces = {
   "kube-proxy": { kind: "KubeProxyConfig", section: "cluster.proxy" },
   "kube-scheduler": { kind: "KubeSchedulerConfig", section: "cluster.scheduler" }
 };
-function imagePlace(config5, component) {
+function findSection(config5, component) {
   const { kind, section } = componentPlaces[component];
   const document = config5.documents.find(({ id: id2 }) => id2.kind === kind);
-  if (document !== void 0) {
-    const node4 = scalarAt(document.root, "image");
-    return { kind, path: ["image"], title: `${kind} image`, node: node4 };
-  }
-  const title = `${section}.image`;
-  const node3 = scalarAt(rootDocument(config5)?.root, title);
-  return { path: title.split("."), title, node: node3 };
+  if (document !== void 0) return { kind, path: [], node: document.root };
+  return { kind: void 0, path: section.split("."), node: nodeAt(rootDocument(config5)?.root, section) };
 }
-function isProxyDisabled(config5) {
-  const document = config5.documents.find(({ id: id2 }) => id2.kind === componentPlaces["kube-proxy"].kind);
-  if (document !== void 0) return scalarAt(document.root, "enabled")?.value === false;
-  return scalarAt(rootDocument(config5)?.root, "cluster.proxy.disabled")?.value === true;
+function imagePlace(config5, component) {
+  const { kind, path: path5, node: node3 } = findSection(config5, component);
+  const title = kind === void 0 ? `${path5.join(".")}.image` : `${kind} image`;
+  return { kind, path: [...path5, "image"], title, node: scalarAt(node3, "image") };
 }
+var disabledFields = {
+  "kube-controller-manager": "machine.controlPlane.controllerManager.disabled",
+  "kube-proxy": "cluster.proxy.disabled",
+  "kube-scheduler": "machine.controlPlane.scheduler.disabled"
+};
+function isDisabled(config5, component) {
+  const { kind, node: node3 } = findSection(config5, component);
+  if (kind !== void 0) return scalarAt(node3, "enabled")?.value === false;
+  const path5 = disabledFields[component];
+  return path5 !== void 0 && scalarAt(rootDocument(config5)?.root, path5)?.value === true;
+}
+var isProxyDisabled = (config5) => isDisabled(config5, "kube-proxy");
 
 // src/diff/compare-trees.ts
 var comparisons = new SubtreeCache();
@@ -49609,10 +49636,7 @@ function equalsAbsent(node3, field2) {
   if (node3.kind === "scalar") return revealScalar(node3) === zeroSpelling(field2) || revealScalar(node3) === "";
   return isEmpty2(node3);
 }
-function revealScalar({ value, text: text3 }) {
-  return value instanceof Secret ? value.reveal() : text3;
-}
-function formatRebootPath({ kind }, path5) {
+function formatChangePath({ kind }, path5) {
   return formatPath(kind === void 0 ? path5 : [kind, ...path5]);
 }
 
@@ -49639,11 +49663,6 @@ function classifyChild(parent, key, field2) {
   if (isInTalosObject && field2 === void 0 && !["apiVersion", "kind"].includes(key)) return "opaque";
   if (parent.class !== void 0) return parent.class;
   return publicKeys.has(key) ? "public" : void 0;
-}
-function visitPlaces(node3, place, visit3) {
-  visit3(node3, place);
-  if (node3.kind === "list") for (const item of node3.items) visitPlaces(item, placeBelow(place, 0), visit3);
-  if (node3.kind === "map") for (const [key, value] of node3.entries) visitPlaces(value, placeBelow(place, key), visit3);
 }
 function isForSecrets(place) {
   return place.class === "secret" || place.class === "certificate";
@@ -50007,9 +50026,9 @@ var likelyFormats = [
 var urlUser = /\b[a-z][a-z0-9+.-]{0,20}:\/\/([^\s/?#@]+)@/dgi;
 var dottedHost = String.raw`(?:[\w.-]+\.[a-z]{2,}|\d+(?:\.\d+){3})(?!\.?[\w-])`;
 var passwordText = String.raw`[^\s@"',]{1,200}`;
-var notAPort = String.raw`(?:(?!\d+[/?#,])|(?=${passwordText}@${dottedHost}))`;
+var notAPort = (password) => String.raw`(?:(?!\d+[/?#,])|(?=${password}@${dottedHost}))`;
 var unescapedLogin = new RegExp(
-  String.raw`\b[a-z][a-z0-9+.-]{0,20}://([\w.~%-]{1,100}:${notAPort}${passwordText})@`,
+  String.raw`\b[a-z][a-z0-9+.-]{0,20}://([\w.~%-]{1,100}:${notAPort(passwordText)}${passwordText})@`,
   "dgi"
 );
 var secretNames = [
@@ -50444,9 +50463,8 @@ var optionalQuery = "(?:[?](?<query>[^#]*))?";
 var optionalFragment = "(?:#(?<fragment>.*))?";
 var url2 = new RegExp(`^${scheme}${optionalLogin}${hostAndPath}${optionalQuery}${optionalFragment}$`, "dis");
 var user = "[^/?#:[,]*";
-var notAPort2 = String.raw`(?:(?!\d+[/?#,])|(?=[^@,]*@${dottedHost}))`;
 var unescapedPassword = "[^@/?#]*[/?#][^@]*";
-var unescapedLogin2 = new RegExp(`^${scheme}(?<login>${user}:${notAPort2}${unescapedPassword})@`, "di");
+var unescapedLogin2 = new RegExp(`^${scheme}(?<login>${user}:${notAPort("[^@,]*")}${unescapedPassword})@`, "di");
 var bareLogin = /^(?<login>[^\s:/@]+:(?!\/\/)\S+)@(?!sha\d+:)[\w.:[\]-]+\/?$/d;
 var wholePart = /(?<value>.+)/dgs;
 var pathSegment2 = /(?<value>[^/]+)/dg;
@@ -50570,7 +50588,7 @@ function learnConfig(config5, secrets2) {
   });
 }
 function learnProposed(config5, secrets2) {
-  visitScalars(config5, (node3, place) => {
+  visitNewScalars(config5, new SubtreeCache(), (node3, place) => {
     for (const { text: text3, reference: reference3 } of piecesOf(node3)) {
       if (reference3 === void 0) continue;
       const isLive = secrets2.liveValues.has(valueKey(scalarText2(node3), place));
@@ -50583,11 +50601,6 @@ function allowImageDigests(config5, secrets2) {
   visitNewScalars(config5, secrets2.searchedTrees, (node3, { key }) => {
     if (key === "image") for (const [digest2] of writtenText(node3).matchAll(imageDigest)) secrets2.addPublic(digest2);
   });
-}
-function visitScalars({ documents }, visit3) {
-  for (const { root, id: id2 } of documents) {
-    visitPlaces(root, documentPlace(id2), (node3, place) => node3.kind === "scalar" && visit3(node3, place));
-  }
 }
 function visitNewScalars({ documents }, visited, visit3) {
   const walk = (node3, place) => {
@@ -50987,7 +51000,6 @@ function redactPlan(plan2, secrets2) {
     nodes: plan2.nodes.map(redact2),
     files: plan2.files?.map((file) => redactFile(file, secrets2)),
     digest: plan2.digest.value,
-    digestParts: plan2.digest.parts,
     notes: plan2.notes.map((note) => redactNote(note, secrets2))
   };
 }
@@ -51076,7 +51088,7 @@ function redactRebootPaths(paths2, documents, secrets2) {
   const byPath = /* @__PURE__ */ new Map();
   for (const { id: id2, changes } of documents) {
     for (const change of changes) {
-      byPath.set(formatRebootPath(id2, change.path), formatRebootPath(id2, redactPath(change, id2, secrets2)));
+      byPath.set(formatChangePath(id2, change.path), formatChangePath(id2, redactPath(change, id2, secrets2)));
     }
   }
   return paths2.map((path5) => secrets2.text(byPath.get(path5) ?? path5));
@@ -51505,15 +51517,33 @@ function shellLine(words) {
 init_errors();
 init_plain_text();
 
+// src/report/operation/shown-state.ts
+var stateBadges = {
+  running: { icon: "\u{1F504}", text: "running", color: "cyan" },
+  succeeded: { icon: "\u2705", text: "done", color: "green" },
+  failed: { icon: "\u274C", text: "failed", color: "red" },
+  refused: { icon: "\u26D4", text: "refused", color: "red" },
+  paused: { icon: "\u23F8\uFE0F", text: "paused", color: "yellow" },
+  cancelled: { icon: "\u{1F6D1}", text: "stopped", color: "yellow" },
+  "handed-over": { icon: "\u{1F91D}", text: "left for another runner", color: "yellow" },
+  scheduled: { icon: "\u{1F5D3}\uFE0F", text: "scheduled", color: "cyan" }
+};
+function stateText(state) {
+  return `${stateBadges[state].icon} ${stateBadges[state].text}`;
+}
+
 // src/report/operation/command-status.ts
 var planMarker = "<!-- plan -->";
 var planStart = `<details><summary>Plan</summary>
 
 ${planMarker}`;
-
-// src/report/text/terminal.ts
-var import_node_util3 = __toESM(require_node_util(), 1);
-init_plain_text();
+var openStates = {
+  approval: "\u270B needs approval",
+  starts: "\u{1F680} starting",
+  queued: "\u23F3 queued",
+  running: stateText("running")
+};
+var failureIcons = [stateBadges.failed.icon, stateBadges.cancelled.icon];
 
 // src/report/render-error.ts
 function renderErrorComment(error, context, subject = {}) {
@@ -51762,6 +51792,9 @@ function explainProblem(line, problem, redactor) {
 
 // src/report/operation/describe-consequences.ts
 init_command_table();
+
+// src/health/kubernetes-objects.ts
+init_memoize();
 
 // node_modules/p-map/index.js
 function pMap(iterable, mapper, options2) {
@@ -52195,6 +52228,7 @@ function unique(texts3) {
 
 // src/bot/relay/read-access.ts
 init_errors();
+init_memoize();
 async function readAccess(repo, { number: number2, sender }, cachedSettings) {
   const [{ name: defaultBranch, sha: defaultSha, isPublic }, pull] = await Promise.all([
     readDefaultBranch(repo.github, repo),
@@ -52227,11 +52261,7 @@ function keepSettingsError(error) {
 }
 function memoizeByName(read) {
   const results = /* @__PURE__ */ new Map();
-  return (name2, ...rest) => {
-    const result = results.get(name2) ?? read(name2, ...rest);
-    results.set(name2, result);
-    return result;
-  };
+  return (name2, ...rest) => once2(results, name2, () => read(name2, ...rest));
 }
 
 // src/adapters/github/comment-writes.ts
@@ -52327,6 +52357,7 @@ function replyKey({ id: id2 }) {
 }
 
 // src/adapters/github/dispatch-workflow.ts
+init_untrusted_json();
 init_github_error();
 async function dispatchWorkflow(github, dispatch, options2) {
   const { rest, repoForCreate } = await openApi(github, options2);
@@ -52351,9 +52382,7 @@ async function sendCompatibly(send2, host) {
   return response;
 }
 function runOf(data) {
-  if (typeof data !== "object" || data === null) return void 0;
-  if (!("workflow_run_id" in data) || !("html_url" in data)) return void 0;
-  const { workflow_run_id: runId, html_url: url3 } = data;
+  const { workflow_run_id: runId, html_url: url3 } = fieldsOf(data);
   return typeof runId === "number" && typeof url3 === "string" ? { runId, url: url3 } : void 0;
 }
 
@@ -52475,28 +52504,28 @@ function renderPlanFailure(runUrl) {
 var minPauseMs = 2e4;
 var maxPauseMs = 10 * 6e4;
 var watchForMs = 24 * 36e5;
-function watchRunners(run3, clock2) {
-  const isTooNewForNotice = clock2.now() - Date.parse(run3.request.createdAt) < runnerWaitMs;
-  void watchUntilComplete({ ...run3, notice: isTooNewForNotice ? "absent" : "unknown" }, clock2);
+function watchRunners(run3, clock) {
+  const isTooNewForNotice = clock.now() - Date.parse(run3.request.createdAt) < runnerWaitMs;
+  void watchUntilComplete({ ...run3, notice: isTooNewForNotice ? "absent" : "unknown" }, clock);
 }
-async function watchUntilComplete(watch, clock2) {
+async function watchUntilComplete(watch, clock) {
   const { log, signal } = watch.repo;
-  const startedAt = clock2.now();
-  for (let ageMs2 = 0; ageMs2 < watchForMs && !signal.aborted; ageMs2 = clock2.now() - startedAt) {
+  const startedAt = clock.now();
+  for (let ageMs2 = 0; ageMs2 < watchForMs && !signal.aborted; ageMs2 = clock.now() - startedAt) {
     try {
-      await clock2.sleep(Math.min(Math.max(ageMs2 / 10, minPauseMs), maxPauseMs), signal);
-      if (await checkRun(watch, clock2) === "completed") return;
+      await clock.sleep(Math.min(Math.max(ageMs2 / 10, minPauseMs), maxPauseMs), signal);
+      if (await checkRun(watch, clock) === "completed") return;
     } catch (error) {
       if (!signal.aborted) log.failure("cannot check whether a runner has picked up the job", error);
     }
   }
 }
-async function checkRun(watch, clock2) {
+async function checkRun(watch, clock) {
   const { repo, request: request3, workflow } = watch;
   watch.runId ??= (await findRun(repo, request3, workflow))?.id;
   if (watch.runId === void 0) return "open";
   const jobs = await listJobs(repo.github, watch.runId, repo);
-  await updateNotice(watch, jobs.find(isWaitingForRunner), clock2);
+  await updateNotice(watch, jobs.find(isWaitingForRunner), clock);
   if (jobs.some(({ status }) => status !== "completed")) return "open";
   const run3 = await readRun(repo.github, watch.runId, repo);
   if (run3 !== void 0 && run3.status !== "completed") return "open";
@@ -52516,11 +52545,11 @@ async function reportPlanFailure({ repo, request: request3 }, runId) {
   const parts = [renderPlanFailure(repo.url + path5)];
   await publishStickyComment(repo.github, { number: number2, key: `failure ${id2}`, parts }, repo);
 }
-async function updateNotice(watch, queuedJob, clock2) {
+async function updateNotice(watch, queuedJob, clock) {
   const { repo, request: request3, notice } = watch;
   const place = { number: request3.number, key: `runner ${request3.id}` };
-  if (queuedJob?.id !== watch.queued?.jobId) watch.queued = queuedJob && { jobId: queuedJob.id, since: clock2.now() };
-  const isOverdue = watch.queued !== void 0 && clock2.now() - watch.queued.since >= runnerWaitMs;
+  if (queuedJob?.id !== watch.queued?.jobId) watch.queued = queuedJob && { jobId: queuedJob.id, since: clock.now() };
+  const isOverdue = watch.queued !== void 0 && clock.now() - watch.queued.since >= runnerWaitMs;
   if (queuedJob && isOverdue) {
     if (notice === "posted") return;
     const parts = [renderRunnerNotice(queuedJob.labels, queuedJob.url)];
@@ -52536,7 +52565,7 @@ async function updateNotice(watch, queuedJob, clock2) {
 // src/bot/relay/create-relay.ts
 var ignoreForMs = 6e4;
 function createRelay(services) {
-  const { clock: clock2, metrics, settings } = services;
+  const { clock, metrics, settings } = services;
   const ignoredUntil = new LruMap(5e3);
   const handled = new LruMap(5e3);
   const limitRate = createRateLimit();
@@ -52553,19 +52582,19 @@ function createRelay(services) {
   }
   async function relay(repo, announcement) {
     const senderKey = `${repo.url} ${announcement.sender.id} ${announcement.sender.login}`;
-    if (clock2.now() < (ignoredUntil.get(senderKey) ?? 0)) return "ignored";
+    if (clock.now() < (ignoredUntil.get(senderKey) ?? 0)) return "ignored";
     const id2 = await findRequestId(repo, announcement);
     if (id2 === void 0) return "ignored";
     if (handled.get(id2)) return "duplicate";
     const sender = await lookUpSender(senderKey, () => readAccess(repo, announcement, settings));
     if (sender.access === "ignored") {
-      ignoredUntil.set(senderKey, clock2.now() + ignoreForMs);
+      ignoredUntil.set(senderKey, clock.now() + ignoreForMs);
       return "ignored";
     }
     if (sender.bot !== void 0 && sender.bot.appId !== repo.appId) return "other_app";
     const request3 = await readRequest(repo.github, id2, repo);
     if (request3 === void 0 || !matchesAnnouncement(request3, announcement)) return "ignored";
-    if (ageMs(request3, clock2) > maxRequestAgeMs) return "expired";
+    if (ageMs(request3, clock) > maxRequestAgeMs) return "expired";
     const outcome = await respond(repo, request3, { ...sender, rate: limitRate(repo.url, request3) }, services);
     handled.set(id2, true);
     return outcome;
@@ -52585,20 +52614,20 @@ async function findRequestId(repo, announcement) {
 function matchesAnnouncement(request3, { sender, number: number2 }) {
   return request3.author.id === sender.id && request3.number === number2 && parseRequest(request3).length > 0;
 }
-function ageMs({ createdAt }, clock2) {
-  return clock2.now() - Date.parse(createdAt);
+function ageMs({ createdAt }, clock) {
+  return clock.now() - Date.parse(createdAt);
 }
-async function respond(repo, request3, sender, { clock: clock2, metrics }) {
+async function respond(repo, request3, sender, { clock, metrics }) {
   if (sender.rate === "beyond") return "too_many_requests";
   const isFirst = await acknowledge(repo, request3);
-  if (isFirst) metrics.acknowledged(ageMs(request3, clock2) / 1e3);
-  else await clock2.sleep(maxLagMs, repo.signal);
+  if (isFirst) metrics.acknowledged(ageMs(request3, clock) / 1e3);
+  else await clock.sleep(maxLagMs, repo.signal);
   if (await hasReply(repo, request3)) return "duplicate";
   const redactor = createRedactor();
   const decision = decideRequest(request3, sender, redactor);
   const run3 = sender.bot && await findRun(repo, request3, sender.bot.workflow);
   if (sender.bot !== void 0 && run3 !== void 0) {
-    watchRunners({ repo, request: request3, workflow: sender.bot.workflow, runId: run3.id }, clock2);
+    watchRunners({ repo, request: request3, workflow: sender.bot.workflow, runId: run3.id }, clock);
     return "duplicate";
   }
   if (decision.kind === "reply") {
@@ -52608,14 +52637,14 @@ async function respond(repo, request3, sender, { clock: clock2, metrics }) {
   try {
     const { workflow } = decision;
     const runId = await startRun(repo, request3, { workflow, ref: sender.defaultBranch });
-    watchRunners({ repo, request: request3, workflow, runId }, clock2);
+    watchRunners({ repo, request: request3, workflow, runId }, clock);
   } catch (error) {
     if (!isRefused(error) || !(error instanceof UserError)) throw error;
     repo.log.failure("cannot start the workflow", error);
     await postReply(repo, request3, refusalOf(request3, error, redactor), redactor);
     return "answered";
   }
-  metrics.dispatched(ageMs(request3, clock2) / 1e3);
+  metrics.dispatched(ageMs(request3, clock) / 1e3);
   return "dispatched";
 }
 function acknowledge(repo, { number: number2, source }) {
@@ -52654,8 +52683,8 @@ function readLabelPayload(payload) {
 }
 
 // src/bot/create-handlers.ts
-function createHandlers(settingsPath, metrics, clock2) {
-  const relay = createRelay({ settings: createSettingsCache(settingsPath), metrics, clock: clock2 });
+function createHandlers(settingsPath, metrics, clock) {
+  const relay = createRelay({ settings: createSettingsCache(settingsPath), metrics, clock });
   const readers = [
     ["issue_comment.created", readCommentPayload],
     ["pull_request.labeled", readLabelPayload]
@@ -52806,21 +52835,21 @@ var pausePerRepositoryMs = 250;
 var listEveryMs = 6e4;
 var retryAfterMs = 2e4;
 async function pollRepositories(options2) {
-  const { clock: clock2, signal } = options2;
+  const { clock, signal } = options2;
   let repositories = [];
   let listedAt = Number.NEGATIVE_INFINITY;
   while (!signal.aborted) {
-    if (clock2.now() - listedAt >= listEveryMs) {
+    if (clock.now() - listedAt >= listEveryMs) {
       try {
         repositories = await refreshRepositories(repositories, options2);
-        listedAt = clock2.now();
+        listedAt = clock.now();
       } catch (error) {
         reportFailure(error, options2);
       }
     }
     await pMap(repositories, (repository) => pollRepository(repository, options2), { concurrency: 4 });
     const pauseMs = Math.max(pollEveryMs, repositories.length * pausePerRepositoryMs);
-    await clock2.sleep(pauseMs, signal).catch(() => void 0);
+    await clock.sleep(pauseMs, signal).catch(() => void 0);
   }
 }
 async function refreshRepositories(previous, { listRepositories: listRepositories2, log }) {
@@ -52834,8 +52863,8 @@ async function refreshRepositories(previous, { listRepositories: listRepositorie
   });
 }
 async function pollRepository(repository, options2) {
-  const { clock: clock2, isWanted, metrics, signal } = options2;
-  const since2 = clock2.now() - maxRequestAgeMs;
+  const { clock, isWanted, metrics, signal } = options2;
+  const since2 = clock.now() - maxRequestAgeMs;
   const results = await Promise.allSettled([
     readComments(repository, since2, signal),
     readLabels(repository, since2, signal)
@@ -52870,15 +52899,15 @@ async function readLabels({ github, cursors }, since2, signal) {
   });
 }
 function enqueue(event, { github, installationId }, options2) {
-  const { clock: clock2, journal, queue } = options2;
+  const { clock, journal, queue } = options2;
   const { id: id2, name: name2 } = event;
   const failedAt = journal.failedAt(id2);
-  if (failedAt !== void 0 && clock2.now() < nextAttemptAt(event, failedAt)) return;
+  if (failedAt !== void 0 && clock.now() < nextAttemptAt(event, failedAt)) return;
   if (!journal.admit(id2)) return;
   const repository = { name: github.at.repo, owner: { login: github.at.owner } };
   const payload = { ...event.payload, repository, installation: { id: installationId } };
   const bytes = Buffer.byteLength(JSON.stringify(payload));
-  if (!queue.offer({ id: id2, name: name2, payload, bytes, lane: laneOf(id2, payload), receivedAt: clock2.now() }))
+  if (!queue.offer({ id: id2, name: name2, payload, bytes, lane: laneOf(id2, payload), receivedAt: clock.now() }))
     journal.forget(id2);
 }
 function nextAttemptAt({ createdAt }, failedAt) {
@@ -56333,14 +56362,14 @@ var import_node_path9 = __toESM(require_node_path(), 1);
 // node_modules/probot/lib/helpers/load-env.js
 var import_node_fs2 = __toESM(require_node_fs(), 1);
 var import_node_path8 = __toESM(require_node_path(), 1);
-var import_node_util4 = __toESM(require_node_util(), 1);
+var import_node_util3 = __toESM(require_node_util(), 1);
 
 // node_modules/probot/lib/helpers/get-payload.js
 var textDecoder2 = new TextDecoder("utf-8", { fatal: false });
 var decode5 = textDecoder2.decode.bind(textDecoder2);
 
 // node_modules/probot/lib/bin/read-cli-options.js
-var import_node_util5 = __toESM(require_node_util(), 1);
+var import_node_util4 = __toESM(require_node_util(), 1);
 
 // node_modules/probot/lib/apps/default.js
 var import_node_path11 = __toESM(require_node_path(), 1);
@@ -56356,6 +56385,7 @@ init_errors();
 
 // src/bot/github/create-throttle.ts
 init_limit_writes();
+init_untrusted_json();
 var maxPauseSeconds = 120;
 var maxRetries = 2;
 function createThrottle({ log, secondMs }) {
@@ -56373,8 +56403,7 @@ function createThrottle({ log, secondMs }) {
   };
 }
 function routeOf(options2) {
-  if (typeof options2 !== "object" || options2 === null) return {};
-  const { method, url: url3 } = options2;
+  const { method, url: url3 } = fieldsOf(options2);
   return typeof method === "string" && typeof url3 === "string" && url3.includes("{") ? { method, route: url3 } : {};
 }
 
@@ -56424,7 +56453,7 @@ function noteBudget(headers, metrics) {
   if (/^\d{1,9}$/.test(remaining)) metrics.apiBudget(headers.get("x-ratelimit-resource") ?? "core", Number(remaining));
 }
 var maxPauseMs2 = 6e4;
-async function authenticateApp(probot, { appId, log, clock: clock2 }, signal) {
+async function authenticateApp(probot, { appId, log, clock }, signal) {
   for (let pauseMs = 1e3; ; pauseMs = Math.min(pauseMs * 2, maxPauseMs2)) {
     try {
       const octokit = await probot.auth();
@@ -56436,7 +56465,7 @@ async function authenticateApp(probot, { appId, log, clock: clock2 }, signal) {
       if (failureStatus(error) === 401 || failureStatus(error) === 404) throw keyRejected(failureReason(error));
       log.failure("cannot sign in as the App; retrying", error, { pauseMs });
     }
-    await clock2.sleep(pauseMs, signal);
+    await clock.sleep(pauseMs, signal);
   }
   throw keyRejected("GitHub returned an App whose ID differs from APP_ID");
 }
@@ -56526,6 +56555,7 @@ function limitClients(server) {
 
 // src/bot/http/receive-webhook.ts
 var import_node_crypto9 = __toESM(require_node_crypto(), 1);
+init_untrusted_json();
 async function receiveWebhook(request3, options2) {
   const { secrets: secrets2, isStopping } = options2;
   if (isStopping()) return refuse("stopping", 503, "stopping");
@@ -56539,9 +56569,10 @@ async function receiveWebhook(request3, options2) {
   });
 }
 function admit({ id: id2, event }, body, { queue, journal, isWanted, now }) {
-  const payload = parseObject(body.toString());
-  if (payload === void 0) return { ...refuse("invalid", 400, "payload_invalid"), event };
-  const action = typeof payload["action"] === "string" ? payload["action"] : void 0;
+  const payload = parseJson(body.toString());
+  const isObject2 = typeof payload === "object" && payload !== null && !Array.isArray(payload);
+  if (!isObject2) return { ...refuse("invalid", 400, "payload_invalid"), event };
+  const action = textField(payload, "action");
   if (!isWanted(event, action, payload)) return accept(event, "ignored");
   if (!journal.admit(id2)) return accept(event, "duplicate");
   const bytes = body.length;
@@ -56565,14 +56596,6 @@ function readHeaders(headers) {
   const signature = String(headers["x-hub-signature-256"] ?? "");
   if (!/^sha256=[\da-f]{64}$/.test(signature)) return refuse("unsigned", 401, "signature_missing");
   return { id: id2, event, signature };
-}
-function parseObject(text3) {
-  try {
-    const value = JSON.parse(text3);
-    return typeof value === "object" && value !== null && !Array.isArray(value) ? { ...value } : void 0;
-  } catch {
-    return void 0;
-  }
 }
 function accept(event, outcome) {
   return { event, outcome, answer: json(202, { status: outcome }) };
@@ -56734,7 +56757,7 @@ function asLabel(word) {
 var defaultQueue = { lanes: 16, capacity: 1e3, capacityBytes: 16 * 2 ** 20 };
 var stopWithinMs = 25e3;
 async function startBot(options2, runtime) {
-  const { log, clock: clock2 } = runtime;
+  const { log, clock } = runtime;
   const stopping = new AbortController();
   let isSignedIn = false;
   const notReadyReasons = () => {
@@ -56757,18 +56780,18 @@ async function startBot(options2, runtime) {
     journal,
     isWanted,
     isStopping: () => stopping.signal.aborted,
-    now: clock2.now,
+    now: clock.now,
     notReadyReasons,
     metrics,
     log
   });
   const port = await listen(server, options2);
   log.info("listening", { host: options2.host, port });
-  const ready = authenticateApp(probot, { appId: options2.appId, log, clock: clock2 }, stopping.signal).then((app) => {
+  const ready = authenticateApp(probot, { appId: options2.appId, log, clock }, stopping.signal).then((app) => {
     isSignedIn = true;
     log.info("ready", { app });
   });
-  const poll = { queue, journal, isWanted, metrics, log, clock: clock2, signal: stopping.signal };
+  const poll = { queue, journal, isWanted, metrics, log, clock, signal: stopping.signal };
   const polling = ready.then(
     () => pollRepositories({ ...poll, listRepositories: () => listRepositories(probot, stopping.signal) }),
     () => void 0
@@ -56777,7 +56800,7 @@ async function startBot(options2, runtime) {
     log.info("stopping", { queued: queue.length, working: queue.working });
     stopping.abort(new Error("the bot is stopping"));
     server.close();
-    const inTime = await finishesWithin(stopWithinMs, Promise.all([queue.idle(), polling]), clock2);
+    const inTime = await finishesWithin(stopWithinMs, Promise.all([queue.idle(), polling]), clock);
     server.closeAllConnections();
     abortHandlers();
     if (inTime) log.info("stopped");
@@ -56787,14 +56810,14 @@ async function startBot(options2, runtime) {
 }
 async function startWorkers(options2, runtime, metrics) {
   const defaultHandlers = createHandlers(options2.settingsPath, metrics, runtime.clock);
-  const { log, clock: clock2, secondMs = 1e3, handlers = defaultHandlers } = runtime;
+  const { log, clock, secondMs = 1e3, handlers = defaultHandlers } = runtime;
   const stopped = new AbortController();
   const probot = await createProbot2(options2, { log, metrics, secondMs });
   const { appId, serverUrl } = options2;
   await probot.load(createApp(handlers, { appId, serverUrl, log, secondMs, signal: stopped.signal }));
   const receive = ({ id: id2, name: name2, payload }) => probot.receive({ id: id2, name: name2, payload });
   const journal = createDeliveryJournal(2e4);
-  const work = (delivery) => workOnDelivery(delivery, { receive, journal, metrics, log, now: clock2.now });
+  const work = (delivery) => workOnDelivery(delivery, { receive, journal, metrics, log, now: clock.now });
   const queue = createDeliveryQueue(work, runtime.queue ?? defaultQueue);
   const abortHandlers = () => stopped.abort(new Error("the bot has stopped"));
   return { probot, queue, journal, isWanted: filterFor(handlers), abortHandlers };
@@ -56936,7 +56959,7 @@ async function run2(options2) {
   process.on("uncaughtException", fail("the bot crashed"));
   process.on("unhandledRejection", fail("the bot crashed"));
   try {
-    const bot2 = await startBot(options2, { log, clock });
+    const bot2 = await startBot(options2, { log, clock: realClock });
     const stopping = stopOnSignal(bot2, log);
     bot2.ready.catch((error) => {
       if (!stopping.aborted) fail("the bot cannot sign in")(error);
@@ -56963,10 +56986,6 @@ function stopOnSignal(bot2, log) {
   }
   return stopping.signal;
 }
-var clock = {
-  now: () => Date.now(),
-  sleep: (ms, signal) => (0, import_promises6.setTimeout)(ms, void 0, { signal })
-};
 export {
   main
 };
