@@ -90,25 +90,27 @@ describe("trustdCheckExtKeyUsage", () => {
     expect(errorsOf((await scene.prepare("sync")).findings)).toContainEqual(expect.objectContaining(refusal[0]));
   });
 
+  /** Hides the Node object of m3, which has its Talos version. */
+  const withoutNodeObject: RunOptions["probes"] = ({ kubernetes }) => ({
+    kubernetes: {
+      ...kubernetes,
+      async observe(scope) {
+        const reading = await kubernetes.observe(scope);
+        assert(reading.kind === "read");
+        return {
+          ...reading,
+          facts: { ...reading.facts, nodes: reading.facts.nodes.filter(({ name }) => name !== "m3") },
+        };
+      },
+    },
+  });
+
   test("waits for a control plane node whose version is unknown", async () => {
     const scene = await start();
     await scene.operate("upgrade all");
     scene.world.goDown(scene.world.at("m3"), "off");
-    const probes: RunOptions["probes"] = ({ kubernetes }) => ({
-      kubernetes: {
-        ...kubernetes,
-        async observe(scope) {
-          const reading = await kubernetes.observe(scope);
-          assert(reading.kind === "read");
-          return {
-            ...reading,
-            facts: { ...reading.facts, nodes: reading.facts.nodes.filter(({ name }) => name !== "m3") },
-          };
-        },
-      },
-    });
 
-    const { findings } = await scene.prepare("apply w1 --allow unhealthy-nodes", { probes });
+    const { findings } = await scene.prepare("apply w1 --allow unhealthy-nodes", { probes: withoutNodeObject });
 
     expect(errorsOf(findings)).toContainEqual(expect.objectContaining({ code: "config_invalid", node: "w1" }));
   });
@@ -139,13 +141,16 @@ describe("trustdCheckExtKeyUsage", () => {
     expect(errorsOf(findings)).toMatchObject([{ code: "config_invalid", node: "w1" }]);
   });
 
-  test("blocks a repeated bootstrap while an older control plane node is unreachable", async () => {
+  test.each([
+    { version: "older", probes: undefined },
+    { version: "unknown", probes: withoutNodeObject },
+  ])("blocks a repeated bootstrap while a control plane node of an $version version is down", async ({ probes }) => {
     const image = nextImage.replace("v1.13.9", "v1.15.0");
     const desired = `${installConfig}    image: ${image}\n  features: {trustdCheckExtKeyUsage: true}\n`;
     const scene = await clusterToRecover({ lost: ["w1"], version: "v1.14.1", desired });
     scene.world.goDown(scene.world.at("m3"), "off");
 
-    const { findings } = await scene.prepare("bootstrap --confirm main");
+    const { findings } = await scene.prepare("bootstrap --confirm main", { probes });
 
     expect(errorsOf(findings).filter(({ hint }) => hint?.includes("`sync "))).toMatchObject(refusal);
   });

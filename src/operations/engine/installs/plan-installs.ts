@@ -73,7 +73,10 @@ export async function planInstalls(observed: readonly ObservedNode[], source: In
 
   const configs = desiredResults.flatMap((result) => (result.kind === "built" ? [result.desired] : []));
   const installs = plans.flatMap((plan) => plan.installs);
-  const versions = new Map(inspected.map(({ node, found }) => [node.name, versionAfterInstall(node, found, configs)]));
+  // In a running cluster, a machine that isn't in maintenance mode may have been installed long ago, with any version.
+  const isRunning = source.observation.kubernetes.kind === "read";
+  const installing = inspected.filter(({ found }) => !isRunning || found.kind === "maintenance");
+  const versions = new Map(installing.map(({ node, found }) => [node.name, versionAfterInstall(node, found, configs)]));
   return {
     installs,
     desired: desiredResults,
