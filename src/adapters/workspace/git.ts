@@ -2,7 +2,8 @@
 
 import { execFile } from "node:child_process";
 import { existsSync } from "node:fs";
-import { dirname, join, posix, resolve } from "node:path";
+import { realpath } from "node:fs/promises";
+import { dirname, join, posix, relative, resolve, sep } from "node:path";
 import { promisify } from "node:util";
 import type { RepositoryFiles } from "../../desired/cluster/repository-files.ts";
 import { systemErrorCode, UserError } from "../../shared/errors.ts";
@@ -20,6 +21,13 @@ const gitOptions = [
   // A branch can commit a folder that looks like a repository, with its own HEAD and programs.
   ...["-c", "safe.bareRepository=explicit"],
 ];
+
+export interface GitEntry {
+  readonly path: string;
+  /** The ID of the Git object. */
+  readonly id: string;
+  readonly kind: "file" | "symlink" | "submodule";
+}
 
 /** Reads the files of a Git revision, with paths relative to `folder`. Returns undefined for an unknown revision. */
 export async function openGitRevision(folder: string, revision: string): Promise<RepositoryFiles | undefined> {
@@ -42,13 +50,48 @@ export async function openGitRevision(folder: string, revision: string): Promise
     return parseTree(listed, prefix);
   };
 
+  let tree: Promise<ReadonlyMap<string, GitEntry>> | undefined;
   return {
     revision: sha,
-    read: (path, { signal } = {}) => git(["cat-file", "blob", `${sha}:${prefix}${path}`], maxFileBytes, signal),
+    async read(path, { signal } = {}) {
+      // All reads share the listing, so one read's signal must not cancel it.
+      tree ??= listTree("", undefined).then((entries) => new Map(entries.map((entry) => [entry.path, entry])));
+      return readEntry(path, await tree, (entry) => readBlob(folder, entry, signal));
+    },
     list: async (directory, { signal, links } = {}) =>
-      (await listTree(directory, signal)).map(({ path, isLink }) => (links && isLink ? `${path}/` : path)).sort(),
+      (await listTree(directory, signal))
+        .map(({ path, kind }) => (links && kind !== "file" ? `${path}/` : path))
+        .sort(),
     ids: async ({ signal } = {}) => new Map((await listTree("", signal)).map(({ path, id }) => [path, id])),
   };
+}
+
+/** Reads a file of a Git tree or index, and follows links to files. Returns undefined if there is no such file. */
+export async function readEntry(
+  path: string,
+  entries: ReadonlyMap<string, GitEntry>,
+  readContent: (entry: GitEntry) => Promise<string>,
+): Promise<string | undefined> {
+  const entry = entries.get(posix.normalize(path));
+  if (entry === undefined || entry.kind === "submodule") return undefined;
+  if (entry.kind === "file") return readContent(entry);
+
+  const target = await readContent(entry);
+  if (posix.isAbsolute(target)) return undefined;
+  // Each link is followed only once, because links can form a loop.
+  const unvisited = new Map(entries);
+  unvisited.delete(entry.path);
+  return readEntry(posix.join(entry.path, "..", target), unvisited, readContent);
+}
+
+/** Reads an entry's content from Git's objects. Throws if Git can't, as in a partial clone that is offline. */
+export async function readBlob(folder: string, { path, id }: GitEntry, signal?: AbortSignal): Promise<string> {
+  const text = await runGit(folder, ["cat-file", "blob", id], maxFileBytes, signal);
+  if (text !== undefined) return text;
+  throw new UserError(`Cannot read ${path}: git failed`, {
+    code: "input_invalid",
+    hint: `Run \`git cat-file -t ${id.slice(0, 12)}\` to see why.`,
+  });
 }
 
 /**
@@ -76,8 +119,14 @@ export async function withoutIgnored(folder: string, files: RepositoryFiles): Pr
     paths.has(path) || (path.lastIndexOf("/") > 0 && isListedOrBelowListed(posix.dirname(path)));
   return {
     revision: files.revision,
-    read: async (path, options) =>
-      isListedOrBelowListed(posix.normalize(path)) ? files.read(path, options) : undefined,
+    async read(path, options) {
+      const text = isListedOrBelowListed(posix.normalize(path)) ? await files.read(path, options) : undefined;
+      if (text === undefined) return undefined;
+
+      // A branch can commit a link to an ignored file, or to its folder.
+      const target = relative(await realpath(folder), await realpath(join(folder, path)));
+      return isListedOrBelowListed(target.split(sep).join("/")) ? text : undefined;
+    },
     list: async (directory, options) =>
       (await files.list(directory, options)).filter((path) => isListedOrBelowListed(path.replace(/\/$/, ""))),
   };
@@ -85,15 +134,18 @@ export async function withoutIgnored(folder: string, files: RepositoryFiles): Pr
 
 /** Captures the mode, ID and path in `100644 blob <id>\t<path>\0`. */
 const treeEntryPattern = /(\d+) \w+ (\w+)\t([^\0]+)/g;
-const symlinkMode = "120000";
-const submoduleMode = "160000";
 
-/** Parses the `git ls-tree` entries below `prefix`, with relative paths. A submodule counts as a link. */
-function parseTree(listed: string, prefix: string) {
-  return [...listed.matchAll(treeEntryPattern)].flatMap(([, mode = "", id = "", path = ""]) => {
-    const isLink = mode === symlinkMode || mode === submoduleMode;
-    return path.startsWith(prefix) ? [{ path: path.slice(prefix.length), id, isLink }] : [];
-  });
+/** Parses the `git ls-tree` entries below `prefix`, with relative paths. */
+function parseTree(listed: string, prefix: string): readonly GitEntry[] {
+  return [...listed.matchAll(treeEntryPattern)].flatMap(([, mode = "", id = "", path = ""]) =>
+    path.startsWith(prefix) ? [{ path: path.slice(prefix.length), id, kind: kindOfMode(mode) }] : [],
+  );
+}
+
+/** Converts one of Git's octal file modes to the kind of entry. */
+export function kindOfMode(mode: string): GitEntry["kind"] {
+  if (mode === "120000") return "symlink";
+  return mode === "160000" ? "submodule" : "file";
 }
 
 /** Runs git in the folder, and returns its output. Returns undefined if git exits with an error. */

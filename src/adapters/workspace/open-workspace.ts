@@ -97,6 +97,6 @@ function refused(path: string, reason: string): UserError {
 
 function ignoreMissing(error: unknown): undefined {
   const code = systemErrorCode(error);
-  if (code === "ENOENT" || code === "ENOTDIR") return undefined;
+  if (code === "ENOENT" || code === "ENOTDIR" || code === "ELOOP") return undefined;
   throw error;
 }

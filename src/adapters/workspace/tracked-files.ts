@@ -1,13 +1,7 @@
-import { posix } from "node:path";
 import type { RepositoryFiles } from "../../desired/cluster/repository-files.ts";
 import { blobId } from "../../shared/blob-id.ts";
 import { UserError } from "../../shared/errors.ts";
-import { isInRepository, runGit } from "./git.ts";
-
-interface IndexEntry {
-  readonly isLink: boolean;
-  readonly blob: string;
-}
+import { type GitEntry, isInRepository, kindOfMode, readBlob, readEntry, runGit } from "./git.ts";
 
 /**
  * Limits a working tree to what Git's index has. Ignored files, local edits and decrypted copies can hold secrets.
@@ -19,31 +13,21 @@ export async function onlyTracked(root: string, files: RepositoryFiles): Promise
   if (!isInRepository(root)) return files;
   const index = await readIndex(root);
 
-  const readEntry = async (path: string) => {
-    const entry = index.get(path);
-    if (entry === undefined) return undefined;
-
+  const readContent = async (entry: GitEntry) => {
     // Most files are unchanged, and starting git for each would be slow.
-    const text = entry.isLink ? undefined : await files.read(path);
-    const isUnchanged = text !== undefined && blobId(text) === entry.blob;
-    if (isUnchanged) return text;
-    return runGit(root, ["cat-file", "blob", entry.blob]);
+    const text = entry.kind === "file" ? await files.read(entry.path) : undefined;
+    const isUnchanged = text !== undefined && blobId(text) === entry.id;
+    return isUnchanged ? text : readBlob(root, entry);
   };
 
   return {
     revision: files.revision,
     list: async (directory, options) => (await files.list(directory, options)).filter((path) => index.has(path)),
-    async read(requestedPath) {
-      const path = posix.normalize(requestedPath);
-      const text = await readEntry(path);
-      // A link's content is the path of its target.
-      if (text && index.get(path)?.isLink) return readEntry(posix.join(path, "..", text));
-      return text;
-    },
+    read: (path) => readEntry(path, index, readContent),
   };
 }
 
-async function readIndex(root: string): Promise<ReadonlyMap<string, IndexEntry>> {
+async function readIndex(root: string): Promise<ReadonlyMap<string, GitEntry>> {
   const listed = await runGit(root, ["ls-files", "--stage", "-z"]);
   if (!listed) {
     throw new UserError("Cannot find the nodes: Git tracks no file in this folder", {
@@ -54,5 +38,5 @@ async function readIndex(root: string): Promise<ReadonlyMap<string, IndexEntry>>
 
   // Each entry is `<mode> <blob ID> <stage>\t<path>\0`.
   const entries = [...listed.matchAll(/(\d+) (\w+) \d\t([^\0]+)/g)];
-  return new Map(entries.map(([, mode, blob = "", path = ""]) => [path, { isLink: mode === "120000", blob }]));
+  return new Map(entries.map(([, mode = "", id = "", path = ""]) => [path, { path, id, kind: kindOfMode(mode) }]));
 }

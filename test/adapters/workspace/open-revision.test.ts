@@ -1,18 +1,22 @@
 import { execFileSync } from "node:child_process";
-import { mkdirSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { openGitRevision } from "../../../src/adapters/workspace/git.ts";
+import { openGitRevision, withoutIgnored } from "../../../src/adapters/workspace/git.ts";
+import { openWorkspace } from "../../../src/adapters/workspace/open-workspace.ts";
 import { findChangedFiles } from "../../../src/desired/cluster/find-changed-files.ts";
+import { blobId } from "../../../src/shared/blob-id.ts";
 import { memoryFiles } from "../../support/memory-files.ts";
 import { temporaryFolder } from "../../support/temporary-folder.ts";
 
-async function repository() {
+/** Commits three files and the given links, which map paths to targets, and then changes the working tree. */
+async function repository(links: Readonly<Record<string, string>> = {}) {
   const folder = await temporaryFolder({ "a.yaml": "old\n", "talos/nodes/m 1.yaml": "node\n", "talos/ä.yaml": "" });
   const git = (...args: string[]) =>
     execFileSync("git", ["-C", folder, "-c", "user.name=t", "-c", "user.email=t@example.com", ...args], {
       encoding: "utf8",
     });
+  for (const [path, target] of Object.entries(links)) symlinkSync(target, join(folder, path));
   git("init", "-q", "-b", "main");
   git("add", ".");
   git("commit", "-qm", "first");
@@ -29,6 +33,27 @@ describe("openRevision()", () => {
     expect(await files?.read("a.yaml")).toBe("old\n");
     expect(await files?.read("nowhere.yaml")).toBeUndefined();
     expect(await files?.read("talos")).toBeUndefined();
+  });
+
+  test.each([
+    { target: "../a.yaml", text: "old\n" },
+    { target: "../other-link", text: "old\n" },
+    { target: "nowhere", text: undefined },
+    { target: "link", text: undefined },
+    { target: "/ä.yaml", text: undefined },
+  ])("reads a link to $target as $text", async ({ target, text }) => {
+    const { folder } = await repository({ "talos/link": target, "other-link": "a.yaml" });
+    const files = await openGitRevision(folder, "main");
+    expect(await files?.read("talos/link")).toBe(text);
+  });
+
+  test("doesn't take a file that Git can't read for a missing file", async () => {
+    const { folder } = await repository();
+    const id = blobId("old\n");
+    rmSync(join(folder, ".git/objects", id.slice(0, 2), id.slice(2)));
+
+    const files = await openGitRevision(folder, "main");
+    await expect(files?.read("a.yaml")).rejects.toMatchObject({ code: "input_invalid" });
   });
 
   test("lists one folder or all files", async () => {
@@ -64,5 +89,22 @@ describe("openRevision()", () => {
 
   test("says when there is no Git repository", async () => {
     await expect(openGitRevision(await temporaryFolder(), "HEAD")).rejects.toMatchObject({ code: "input_invalid" });
+  });
+});
+
+describe("withoutIgnored()", () => {
+  test.each([
+    { path: "secrets.yaml", text: undefined },
+    { path: "to-secrets", text: undefined },
+    { path: "to-folder/secrets.yaml", text: undefined },
+    { path: "to-tracked", text: "new\n" },
+    { path: "to-folder/a.yaml", text: "new\n" },
+  ])("reads $path as $text", async ({ path, text }) => {
+    const { folder } = await repository({ "to-secrets": "secrets.yaml", "to-folder": ".", "to-tracked": "a.yaml" });
+    writeFileSync(join(folder, ".gitignore"), "secrets.yaml\n");
+    writeFileSync(join(folder, "secrets.yaml"), "decrypted\n");
+
+    const files = await withoutIgnored(folder, await openWorkspace(folder));
+    expect(await files.read(path)).toBe(text);
   });
 });

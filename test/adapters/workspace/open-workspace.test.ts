@@ -27,6 +27,7 @@ beforeAll(async () => {
   await symlink(".", join(root, "talos/circle"));
   await symlink("../.git/config", join(root, "talos/git.yaml"));
   await symlink("nowhere", join(root, "talos/dangling.yaml"));
+  await symlink("loop.yaml", join(root, "talos/loop.yaml"));
 });
 
 afterAll(() => rm(folder, { recursive: true }));
@@ -38,9 +39,12 @@ describe("openWorkspace()", () => {
     expect(files.revision).toBe("working-tree");
   });
 
-  test.each(["missing.yaml", "talos", "talos/base.yaml/x", "talos/dangling.yaml"])("has no file %s", async (path) => {
-    expect(await (await openWorkspace(root)).read(path)).toBeUndefined();
-  });
+  test.each(["missing.yaml", "talos", "talos/base.yaml/x", "talos/dangling.yaml", "talos/loop.yaml"])(
+    "has no file %s",
+    async (path) => {
+      expect(await (await openWorkspace(root)).read(path)).toBeUndefined();
+    },
+  );
 
   test("follows a link that stays inside", async () => {
     expect(await (await openWorkspace(root)).read("talos/nodes/link.yaml")).toBe("a: 1\n");
