@@ -1,6 +1,7 @@
 import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { networkInterfaces, tmpdir } from "node:os";
 import { join } from "node:path";
+import { setTimeout as delay } from "node:timers/promises";
 import { Code, ConnectError } from "@connectrpc/connect";
 import { afterEach, describe, expect, test } from "vitest";
 import { createAuthority, createSelfSigned } from "../../../simulators/certificates/authority.ts";
@@ -219,6 +220,16 @@ describe("connections that fail", () => {
   test("read() waits for an endpoint that is slow but answers pings", async () => {
     await using server = await startTalosServer({ authority, before: () => server.pinged });
     expect(await readWithin({ silenceMs: 100 }, server.endpoint)).toMatchObject({ kind: "read" });
+  });
+
+  test("read() keeps within gRPC's ping limit when several calls wait on one connection", async () => {
+    await using server = await startTalosServer({ authority, before: () => new Promise(() => {}) });
+    const talos = await connect(talosconfigFor([server.endpoint], { authority }), { silenceMs: 500, callMs: 2_000 });
+    const readAfter = (ms: number) => delay(ms).then(() => talos.liveNodes.read(node, { signal }));
+
+    await Promise.all([0, 100, 200, 300, 400].map(readAfter));
+
+    expect(Math.max(...server.pings.values())).toBeLessThanOrEqual(2);
   });
 
   test("read() returns timeout when a node never answers", async () => {

@@ -32,6 +32,8 @@ export interface TalosServer extends AsyncDisposable {
   cut(): void;
   /** Resolves when a client sends a ping. */
   readonly pinged: Promise<void>;
+  /** The number of pings that each connection has received. */
+  readonly pings: ReadonlyMap<ServerHttp2Session, number>;
 }
 
 const activeConfig = "config/MachineConfigs.config.talos.dev/v1alpha1";
@@ -57,14 +59,21 @@ export async function startTalosServer(options: ServerOptions): Promise<TalosSer
   );
   const sessions = new Set<ServerHttp2Session>();
   const pinged = Promise.withResolvers<void>();
-  server.on("session", (session) => sessions.add(session.on("ping", () => pinged.resolve())));
+  const pings = new Map<ServerHttp2Session, number>();
+  server.on("session", (session) => {
+    sessions.add(session);
+    session.on("ping", () => {
+      pings.set(session, (pings.get(session) ?? 0) + 1);
+      pinged.resolve();
+    });
+  });
   const closer = closing(server);
   const port = await listen(server, host);
   const cut = () => {
     for (const session of sessions) session.destroy();
   };
   const endpoint = host.includes(":") ? `[${host}]:${port}` : `${host}:${port}`;
-  return { endpoint, calls, cut, pinged: pinged.promise, ...closer };
+  return { endpoint, calls, cut, pinged: pinged.promise, pings, ...closer };
 }
 
 function serve(router: ConnectRouter, resources: Resources, before: (context: HandlerContext) => Promise<void>): void {

@@ -103,11 +103,14 @@ export class SessionManager extends Http2SessionManager {
   #schedulePing(stream: ClientHttp2Stream, session: Http2Session): void {
     clearTimeout(this.#pingTimers.get(stream));
 
-    const waitMs =
-      (this.#pingsSinceData.get(session) ?? 0) < maxQuickPings ? this.#limits.silenceMs : slowPingIntervalMs;
+    const countPings = () => this.#pingsSinceData.get(session) ?? 0;
+    const pingsBefore = countPings();
+    const waitMs = pingsBefore < maxQuickPings ? this.#limits.silenceMs : slowPingIntervalMs;
     const timer = setTimeout(() => {
       if (stream.closed) return;
-      this.#ping(session);
+      // The limit applies to the whole session, so one ping serves all streams that are waiting.
+      const hasOtherStreamPinged = countPings() > pingsBefore;
+      if (!hasOtherStreamPinged) this.#ping(session);
       this.#schedulePing(stream, session);
     }, waitMs);
     this.#pingTimers.set(stream, timer.unref());
