@@ -66,9 +66,9 @@ async function reportLiveDiff(diff: PlannedDiff, comparison: Comparison, job: Jo
     noteDiff(cluster, { plan: safe, drift: diff.drift, differences }, job);
 
   const possiblyUnreachable = [...namesOf(safe.nodes.filter(mayBeUnreachable)), ...unselected];
+  // Returns undefined if the dashboard is unreadable. Every outage then counts as new, and none as over.
   const readNotified = () => listNotifiedNodes(possiblyUnreachable, cluster, job).catch(ignoreUserError);
   const alreadyNotified = await readNotified();
-  // An unreadable dashboard may list an unselected node.
   const isOutageOver = !safe.nodes.some(mayBeUnreachable) && alreadyNotified?.length === 0;
   if (isDefaultBranch) {
     // Ignore errors, because some jobs aren't allowed to write issues and checks.

@@ -51,12 +51,18 @@ export function ownersOf(path: string, rules: readonly OwnerRule[]): readonly (r
 
 /** Checks whether a pattern matches a file, or everything in a folder. */
 export function covers(pattern: string, path: string): boolean {
-  const segments = segmentsOf(pattern).map((segment) => (segment === "**" ? "(/[^/]+)*" : `/${toRegExp(segment)}`));
+  const segments = segmentsOf(pattern).map((segment) =>
+    segment === "**" ? "(/[^/]+)*" : `/${globToRegExpSource(segment)}`,
+  );
   const expression = new RegExp(`^${segments.join("")}${descendantsRegExp(pattern)}$`);
 
-  // Test a folder with imaginary files named \0, a name that only `*` can match.
-  const samples = path.endsWith("/") ? [`${path}\0`, `${path}\0/\0`] : [path];
-  return samples.every((sample) => expression.test(`/${sample}`.replace("//", "/")));
+  const fromRoot = `/${path}`.replace("//", "/");
+  if (!path.endsWith("/")) return expression.test(fromRoot);
+
+  // Test a folder with imaginary files named \0, a name that only `*` can match. `docs/*` misses the nested file.
+  const directChild = `${fromRoot}\0`;
+  const nestedChild = `${fromRoot}\0/\0`;
+  return expression.test(directChild) && expression.test(nestedChild);
 }
 
 /** Returns the regex source for the rest of a path after the pattern. `docs` is a file or folder, `docs/` a folder. */
@@ -71,7 +77,7 @@ function reachesInto(pattern: string, folder: string): boolean {
   const names = folder.split("/").filter(Boolean);
   for (const [index, segment] of segmentsOf(pattern).slice(0, names.length).entries()) {
     if (segment === "**") return true;
-    if (!new RegExp(`^${toRegExp(segment)}$`).test(names[index] ?? "")) return false;
+    if (!new RegExp(`^${globToRegExpSource(segment)}$`).test(names[index] ?? "")) return false;
   }
   return true;
 }
@@ -83,7 +89,7 @@ function segmentsOf(pattern: string): readonly string[] {
 }
 
 /** Converts one glob segment to regex source. `?` must not match the imaginary file name \0 that `covers` uses. */
-function toRegExp(segment: string): string {
+function globToRegExpSource(segment: string): string {
   const escaped = segment.replaceAll("\\", "").replace(/[.+^${}()|[\]]/g, "\\$&");
   return escaped.replaceAll("?", "[^/\0]").replace(/\*+/g, "[^/]*");
 }

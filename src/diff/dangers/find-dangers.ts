@@ -146,16 +146,17 @@ function pairImages(node: Node, current: CurrentNode, change: NodeConfigChange):
   if (image === undefined) return undefined;
 
   const isSameSchematic = image.installer !== undefined && image.installer.schematic === current.schematicId;
-  const bootedSchematic = current.schematic ?? (isSameSchematic ? change.schematic : undefined);
+  const bootedYaml = current.schematic ?? (isSameSchematic ? change.schematic : undefined);
   const places = componentsOf({ node, config: change.bootConfig }).map((component) =>
     imagePlace(change.bootConfig, component),
   );
-  const schematic = tryParseSchematic(isSameSchematic ? bootedSchematic : change.schematic);
+  const targetYaml = isSameSchematic ? bootedYaml : change.schematic;
+  const schematic = tryParseSchematic(targetYaml);
   // A schematic with the placeholder of an unknown variable is only incomplete, so it doesn't count as unreadable.
   const yamlOrFetchError = change.schematic ?? change.schematicProblem;
   const shouldBeReadable = yamlOrFetchError !== undefined && !hasPlaceholder(yamlOrFetchError);
   return {
-    live: { ...current, schematic: tryParseSchematic(bootedSchematic) },
+    live: { ...current, schematic: tryParseSchematic(bootedYaml) },
     image,
     architectures: change.architectures,
     factory: change.factory,

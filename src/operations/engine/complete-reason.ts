@@ -29,12 +29,16 @@ function withCordons(reason: Reason, journal: Journal): Reason {
   return { ...reason, message: [reason.message, ...cordoned.flatMap(describe)].join(". ") };
 }
 
+/**
+ * Adds the advice to revert in Git. The advice is firm if nodes keep a change that is known to be faulty, and only a
+ * suggestion if the operation is stuck and the change may be the cause.
+ */
 function withRevertAdvice(reason: Reason, state: ExecutionResult["state"], journal: Journal): Reason {
   const affected = namesWithFault("keeps-bad-change", journal.current());
   if (affected.length > 0)
     return { ...reason, hint: `${reason.hint ?? ""} ${gitRevertHint(affected, journal.current())}`.trim() };
 
-  const hasTriedRevert = isFinal(reason) || reason.code === "canary_not_reverted";
-  const isStuck = (state === "failed" && !hasTriedRevert) || reason.code === waitingCode;
+  const isCauseKnown = isFinal(reason) || reason.code === "canary_not_reverted";
+  const isStuck = (state === "failed" && !isCauseKnown) || reason.code === waitingCode;
   return isStuck ? { ...reason, hint: withRevertHint(reason.hint, journal.current()) } : reason;
 }

@@ -88,12 +88,13 @@ function handleEarlierNodes(failures: ReadonlyMap<string, Failure>, scope: Rollo
   const all = [...failures.values()];
   const haveRevertsHelped = all.every(hasRecoveredAfterRevert);
   const isCheckStillBroken = () => all.some(wasRevertedForCheck) && findBrokenChecks(scope).length > 0;
-  const isProven = haveRevertsHelped && !isCheckStillBroken();
+  const isConfigProvenFaulty = haveRevertsHelped && !isCheckStillBroken();
 
-  const affectedNode = nextToUndo(failures, scope, isProven);
+  const affectedNode = nextToUndo(failures, scope, isConfigProvenFaulty);
   if (affectedNode !== undefined) return { kind: "start", actions: [{ kind: "undo", node: affectedNode }] };
 
   // `nextToUndo` skips the nodes whose revert needs a reboot. Such a node is only reverted if it fails this `watch`.
+  // The watch tests the node itself, so it needs no proof that the config is faulty.
   return haveRevertsHelped ? (watchBroken(scope) ?? watchLeftDrained(scope)) : undefined;
 }
 

@@ -65,7 +65,7 @@ export async function gateKubernetesRounds(
   if (first === undefined) return [];
   if (kubernetes.kind !== "read") return gateKubernetesApi(withoutSkipped, "error");
 
-  let from = lowestVersion(kubernetes.facts) ?? kubernetes.facts.version;
+  const currentVersion = lowestVersion(kubernetes.facts) ?? kubernetes.facts.version;
   const controlPlaneIntents = withoutSkipped.nodes
     .filter(({ node }) => node.role === "controlplane")
     .map(({ node }) => ({ node, disrupts: true, drains: false, leavesEtcd: false }));
@@ -73,12 +73,14 @@ export async function gateKubernetesRounds(
   const findings = [
     // Omit the nodes to check only the version path, because earlier rounds may change their Talos versions.
     ...gateKubernetesVersion({ ...withoutSkipped, nodes: [] }, first.to),
-    ...gateUpgrade(withoutSkipped, { from, to: first.to, nodes: [] }),
+    ...gateUpgrade(withoutSkipped, { from: currentVersion, to: first.to, nodes: [] }),
+    // These gates have their own rules for the skipped workers, so they need the whole cluster.
     ...gateOperation(wholeCluster, { traits: kubernetesTraits, nodes: controlPlaneIntents, consents, absent }),
     ...gateAbsentSkew(wholeCluster, absent, (steps.at(-1) ?? first).to),
     ...gateHeldProxy(wholeCluster, absent, talosTargets),
   ];
 
+  let from = currentVersion;
   for (const [to, group] of Map.groupBy(steps, (step) => step.to)) {
     const configured = group.map(({ drift }) => ({ node: drift.desired.node, config: drift.current }));
     findings.push(...(await checkRemoved(from, to, configured, access.kubernetes, { signal })));
@@ -101,15 +103,13 @@ export function gateCanary(name: string, forecasts: readonly Forecast[], runnerN
       hint,
     },
   ];
-  // The `nodes` round installs the target Talos. A Kubernetes upgrade after it runs when the canary has passed.
-  const nodesRoundIndex = forecasts.findIndex(({ round }) => round.kind === "nodes" && !round.isRevert);
-  const end = forecasts.findIndex(({ round }, index) => index > nodesRoundIndex && round.kind === "kubernetes");
-  const canaryRounds = end === -1 ? forecasts : forecasts.slice(0, end);
 
   if (forecasts.length === 0) return refuse("it isn't one of the planned nodes", "Add it to the nodes of the command.");
   if (name === runnerNode) return refuse("the runner is on it", "Choose another node.");
   if (forecasts[0]?.drift.facts.stagedConfig)
     return refuse("it has a staged config, or a config in try mode", "Choose another node.");
+
+  const canaryRounds = roundsUntilCanaryPasses(forecasts);
   if (canaryRounds.every(({ task }) => task?.unchanged ?? true)) {
     return refuse(
       "its Talos version and config don't change",
@@ -126,6 +126,13 @@ export function gateCanary(name: string, forecasts: readonly Forecast[], runnerN
   }
   if (!canaryRounds.some(({ round }) => round.kind === "kubernetes")) return [];
   return refuse("Kubernetes has to be upgraded first, which can't be undone", "Run `upgrade-k8s` first.");
+}
+
+/** Returns the rounds before any Kubernetes upgrade that follows the `nodes` round, which installs the target Talos. */
+function roundsUntilCanaryPasses(forecasts: readonly Forecast[]): readonly Forecast[] {
+  const nodesRoundIndex = forecasts.findIndex(({ round }) => round.kind === "nodes" && !round.isRevert);
+  const end = forecasts.findIndex(({ round }, index) => index > nodesRoundIndex && round.kind === "kubernetes");
+  return end === -1 ? forecasts : forecasts.slice(0, end);
 }
 
 /**

@@ -20,12 +20,17 @@ export function gateUnhealthyNodes(plan: ExecutablePlan, findings: readonly Gate
 
   const withQuorum = protectQuorum(plan, findings);
   if (repairs.length === 0) return [...withQuorum, ...gateSpread(observation, intent)];
+  return gateRepair(plan, repairs, withQuorum);
+}
 
-  const planned = intent.nodes.map(({ node }) => node.name);
+/** Announces the repair, and turns the errors that it tolerates or will clear into warnings. */
+function gateRepair(plan: ExecutablePlan, repairs: readonly string[], findings: readonly GateFinding[]) {
+  const { observation } = plan.prepared;
+  const planned = plan.intent.nodes.map(({ node }) => node.name);
   // A healthy worker goes down only after the repairs, and its own gate counts the workers again then.
   const isClearedByRepairs = (finding: GateFinding) =>
     finding.code === "workers_unavailable" || isQuorumAfterRepair(finding, observation, repairs);
-  const tolerated = tolerateForRepair(withQuorum, observation, planned).map((finding) =>
+  const tolerated = tolerateForRepair(findings, observation, planned).map((finding) =>
     isClearedByRepairs(finding) ? asWarning(finding) : finding,
   );
   return [describeRepair(plan, repairs), ...tolerated];
@@ -52,8 +57,9 @@ function protectQuorum({ intent, prepared }: ExecutablePlan, findings: readonly 
 function isQuorumAfterRepair({ code, node }: GateFinding, { nodes }: ClusterObservation, repairs: readonly string[]) {
   if (code !== "etcd_quorum" || node === undefined) return false;
 
-  const failed = etcdMembers(nodes).flatMap((member) => (member.problem ? [member.node?.name ?? ""] : []));
-  return !failed.includes(node) && failed.every((name) => repairs.includes(name));
+  const failed = etcdMembers(nodes).flatMap((member) => (member.problem ? [member.node?.name] : []));
+  // A failed member that belongs to no known node can't be repaired.
+  return !failed.includes(node) && failed.every((name) => name !== undefined && repairs.includes(name));
 }
 
 function describeRepair({ intent, prepared }: ExecutablePlan, repairs: readonly string[]): GateFinding {

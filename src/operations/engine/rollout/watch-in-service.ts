@@ -16,15 +16,16 @@ export function watchInService(view: NodeView, before: Baseline | undefined, exe
   const { node, observation, entry } = view;
   const findRegressions = watchRegressions(node, before, execution);
   const mayBeCordoned = observation.kubernetes.kind !== "read" || hasOurCordon(view, observation);
-  if (!mayBeCordoned || !execution.owned.has(node.name)) return findRegressions;
+  const mayUncordon = execution.owned.has(node.name);
+  if (!mayBeCordoned || !mayUncordon) return findRegressions;
 
-  let whyCordoned: FindRegressions | undefined;
+  let findNewPodProblems: FindRegressions | undefined;
   return async (facts) => {
     const current = viewOf(node.name, await execution.observer.around([node]), entry);
     if (!hasOurCordon(current, current.observation)) return findRegressions(facts);
 
-    whyCordoned ??= watchNewPods(current, execution);
-    const reasons = await whyCordoned(facts);
+    findNewPodProblems ??= watchNewPods(current, execution);
+    const reasons = await findNewPodProblems(facts);
     if (reasons.length > 0) return reasons;
 
     await uncordonNode(current, execution);
