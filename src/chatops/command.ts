@@ -7,7 +7,10 @@ import type { ConsentName } from "../shared/consents.ts";
  */
 export type Risk = "none" | "approval" | "read" | "change" | "destroy";
 
-/** `default` uses kexec where Talos can. `powercycle` goes through the firmware. */
+/**
+ * `default` uses kexec where Talos can. `powercycle` goes through the firmware.
+ * See Talos v1.13.9, internal/app/machined/pkg/runtime/v1alpha1/v1alpha1_sequencer_tasks.go (`KexecPrepare`).
+ */
 export const rebootModes = ["default", "powercycle"] as const;
 export type RebootMode = (typeof rebootModes)[number];
 

@@ -3,7 +3,10 @@ import type { Node } from "../desired/cluster/cluster.ts";
 import type { Abortable } from "./probes.ts";
 
 export interface MachineProbe {
-  /** Reads a machine directly and without credentials, because no endpoint forwards to one in maintenance mode. */
+  /**
+   * Reads a machine directly and without credentials, because no endpoint forwards to one in maintenance mode.
+   * See Talos v1.13.9, internal/app/apid/pkg/provider/provider.go.
+   */
   inspect(node: Node, abortable: Abortable): Promise<MachineReading>;
   /**
    * Checks whether the node has etcd data or has accepted a bootstrap request.
@@ -19,7 +22,10 @@ export interface NodeVolume {
   readonly label: string;
   /** The volume is a directory inside another volume. */
   readonly isDirectory: boolean;
-  /** Talos has found its partition or disk, and can wipe it. */
+  /**
+   * Talos has found its partition or disk, and can wipe it.
+   * See Talos v1.13.9, internal/app/machined/internal/server/v1alpha1/v1alpha1_server.go (`Reset`).
+   */
   readonly hasDevice: boolean;
 }
 
@@ -32,13 +38,20 @@ export type MachineReading =
 export interface BareMachine {
   /** `host:port` */
   readonly endpoint: string;
-  /** The public key's fingerprint, as shown on the console. It changes with each boot, and after 12 hours. */
+  /**
+   * The public key's fingerprint, as shown on the console. It changes with each boot, and every 12 hours.
+   * It also changes when the machine gets a new address or hostname, or when its clock is synchronized or jumps.
+   * See Talos v1.13.9, internal/app/machined/pkg/controllers/secrets/{api,maintenance_cert_sans}.go.
+   */
   readonly fingerprint: string;
   /** The booted Talos version. Unknown before Talos 1.10. */
   readonly version?: string;
   /** Talos runs in a container, where it doesn't install to a disk. */
   readonly isContainer: boolean;
-  /** The disks, in the order in which Talos tests them against a selector. */
+  /**
+   * The disks, in the order in which Talos tests them against a selector.
+   * See Talos v1.13.9, pkg/machinery/config/types/block/blockhelpers/blockhelpers.go.
+   */
   readonly disks: readonly MachineDisk[];
   /**
    * The device that Talos is already installed on. Talos then ignores the config's install section.

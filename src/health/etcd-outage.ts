@@ -56,6 +56,7 @@ function classifyOutage(controlPlanes: readonly ObservedNode[], sources: readonl
  * Checks that etcd is still preparing on every node that isn't in maintenance mode.
  *
  * An unreachable node may run etcd. A bootstrap next to it would make a second cluster.
+ * See Talos v1.13.9, internal/app/machined/pkg/system/services/etcd.go.
  */
 function awaitsBootstrap(controlPlanes: readonly ObservedNode[]): boolean {
   const configured = controlPlanes.filter(({ reading }) => reading.kind !== "maintenance");

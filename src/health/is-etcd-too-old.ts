@@ -1,4 +1,7 @@
-/** A Talos upgrade can bring a new minor version of etcd. Once all members run it, an older etcd refuses their data. */
+/**
+ * A Talos upgrade can bring a new minor version of etcd. Once all members run it, an older etcd refuses their data.
+ * See `DefaultEtcdVersion` in Talos v1.13.9 and v1.14.0-rc.1, pkg/machinery/constants/constants.go.
+ */
 
 import { defaultEtcd } from "../talos/releases.ts";
 import type { NodeFacts } from "./observation.ts";

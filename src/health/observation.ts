@@ -20,7 +20,10 @@ export interface TalosAccess {
   readonly roles: readonly string[];
   /** Whole days until the client certificate expires. */
   readonly daysLeft: number;
-  /** The certificate is valid for a day at most. Talos issues and renews these inside a cluster. */
+  /**
+   * The certificate is valid for a day at most. Talos issues and renews these inside a cluster.
+   * See Talos v1.13.9, internal/app/machined/pkg/controllers/kubeaccess/serviceaccount/crd_controller.go.
+   */
   readonly shortLived?: boolean;
 }
 
@@ -46,7 +49,10 @@ export type MachineStage =
   | "unknown"
   | "upgrading";
 
-/** A node's state as Talos reports it. The role os:reader can read everything except `stagedConfig` and `lastSave`. */
+/**
+ * A node's state as Talos reports it. The role os:reader can read everything except `stagedConfig` and `lastSave`.
+ * See Talos v1.13.9, pkg/machinery/resources/config/machine_config.go.
+ */
 export interface NodeFacts extends BootFacts {
   readonly hostname: string;
   /** Undefined until the node has loaded its config. */
@@ -83,11 +89,15 @@ export interface NodeFacts extends BootFacts {
   /**
    * Whether the node's KubePrism reaches any API server. Undefined on workers, or if it is turned off.
    * Without the API, the kubelet can't authorize Talos, and the status of the static pods freezes.
+   * See Talos v1.13.9, internal/app/machined/pkg/controllers/k8s/{kubelet_spec,kubelet_static_pod}.go.
    */
   readonly reachesApi?: boolean;
   /** The config on disk differs from the active config, because a config is staged or in try mode. */
   readonly stagedConfig: boolean;
-  /** Changes whenever the node saves a config, which try mode doesn't do. Undefined if none was saved since boot. */
+  /**
+   * Changes whenever the node saves a config, which try mode doesn't do. Undefined if none was saved since boot.
+   * See Talos v1.13.9, internal/app/machined/internal/server/v1alpha1/v1alpha1_server.go.
+   */
   readonly lastSave?: string;
   /** The cluster's virtual IPs that this node holds. */
   readonly virtualAddresses: readonly string[];

@@ -77,7 +77,10 @@ export interface ControllerFailure {
   readonly errors: readonly string[];
   /** Unix milliseconds, by the node's clock. */
   readonly failedAt: number;
-  /** The controller is waiting for Talos to restart it, which takes up to 90 seconds. */
+  /**
+   * The controller is waiting for Talos to restart it, which takes up to 90 seconds.
+   * See cosi-project/runtime v1.14.1, pkg/controller/runtime/internal/rruntime/rruntime.go.
+   */
   readonly isStopped: boolean;
   readonly hasTriedConfig: boolean;
 }

@@ -61,7 +61,10 @@ const statusSchema = z.object({
 /** `seenAt` is when the kubelet first read the pod's manifest. Talos' resource doesn't have it. */
 type Status = z.infer<typeof statusSchema> & { readonly seenAt?: string };
 
-/** Checks that the user-defined static pods run. The kubelet ignores all new manifests if one of them is invalid. */
+/**
+ * Checks that the user-defined static pods run. The kubelet ignores all new manifests if one of them is invalid.
+ * Talos serves them as one list. See Talos v1.13.9, internal/app/machined/pkg/controllers/k8s/static_pod_server.go.
+ */
 export async function findStaticPodMismatches(source: MismatchSource): Promise<readonly Mismatch[]> {
   const userManifests = (await readManifests(source)).filter(({ id }) => !Object.hasOwn(configTypes, id));
   if (userManifests.length === 0) return [];
@@ -92,6 +95,7 @@ const podSchema = z.object({
  * Reads pod statuses by `namespace/name`: from the kubelet, or else from Talos, or else from the mirror pods.
  *
  * Talos only has the statuses on control plane nodes, and Pod Security can reject a mirror pod.
+ * See Talos v1.13.9, internal/app/machined/pkg/controllers/k8s/kubelet_static_pod.go.
  * @returns undefined if none of these sources is available
  */
 async function readStatuses(source: MismatchSource): Promise<ReadonlyMap<string, Status> | undefined> {

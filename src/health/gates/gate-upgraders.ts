@@ -65,7 +65,10 @@ export function upgradersIn({ kubernetes }: ClusterObservation): readonly Upgrad
   return reading?.kind === "read" ? reading.found : [];
 }
 
-/** Lists the Nodes that an upgrader changes. `talosctl upgrade-k8s` changes all Nodes, whichever Node is selected. */
+/**
+ * Lists the Nodes that an upgrader changes. `talosctl upgrade-k8s` changes all Nodes, whichever Node is selected.
+ * See Talos v1.13.9, pkg/cluster/kubernetes/talos_managed.go.
+ */
 function listSelected({ selector, product }: Upgrader, { kubernetes }: ClusterObservation): readonly string[] {
   if (selector === undefined || kubernetes.kind === "problem") return [];
 

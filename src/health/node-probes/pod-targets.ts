@@ -28,7 +28,10 @@ interface TargetSearch extends Abortable {
 
 const maxTargets = 4;
 
-/** The names that Talos and the CoreDNS chart give to the DNS pods. */
+/**
+ * The names that Talos and the CoreDNS chart give to the DNS pods.
+ * See Talos v1.13.9, internal/app/machined/pkg/controllers/k8s/internal/k8stemplates/coredns.go.
+ */
 const dnsApps = ["kube-dns", "coredns"];
 
 /**

@@ -4,6 +4,8 @@
  * - Graceful: the node leaves etcd itself. If the node stays down, we check that afterward.
  * - Not graceful, and the node comes back: we remove the member before the wipe.
  * - Not graceful, and the node stays down: we remove the member once the node is gone.
+ *
+ * See Talos v1.13.9, internal/app/machined/pkg/runtime/v1alpha1/v1alpha1_sequencer.go.
  */
 
 import type { Node } from "../../desired/cluster/cluster.ts";

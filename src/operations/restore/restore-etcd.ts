@@ -182,7 +182,10 @@ function recover(context: WaitContext, snapshot: VerifiedSnapshot, execution: Ex
   });
 }
 
-/** Waits until etcd and Kubernetes are available. The restore can still fail after the bootstrap call returns. */
+/**
+ * Waits until etcd and Kubernetes are available. The restore can still fail after the bootstrap call returns.
+ * See Talos v1.13.9, internal/app/machined/pkg/system/services/etcd.go.
+ */
 function waitForApi(context: WaitContext): Promise<void> {
   return waitFor(context, "verify", "etcd and Kubernetes are available", async (observed) => {
     if (etcdService(observed)?.state === "Failed") {

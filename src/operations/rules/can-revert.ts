@@ -24,6 +24,7 @@ export function canRevert(node: RolloutNode, failure: Failure, scope: RolloutSco
   if (!plansRevert(node) || baselineOf(entry)?.config === undefined) return false;
 
   // Talos would restore the old config anyway, so `mayRevert` doesn't matter.
+  // See Talos v1.13.9, internal/app/machined/pkg/runtime/v1alpha1/v1alpha1_runtime.go.
   const isInTryMode = openChangeOf(entry)?.revertsAt !== undefined;
   if (isInTryMode) return true;
 

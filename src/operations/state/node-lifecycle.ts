@@ -190,6 +190,7 @@ export function transition(entry: NodeRecord, event: NodeEvent): NodeRecord {
       return write(entry, event);
     case "written":
       // Only a successful `confirm` proves that the try mode timer was canceled.
+      // See Talos v1.13.9, internal/app/machined/internal/server/v1alpha1/v1alpha1_server.go.
       if (event.step !== "confirm") return entry;
       return { ...entry, phase: { ...openChange, work, kind: "changing", revertsAt: undefined } };
     case "outage":

@@ -43,6 +43,7 @@ export async function gateRollback(
  * Checks that the other boot entry can read the config and etcd's data.
  *
  * A Talos that can't read its config never opens its API.
+ * See Talos v1.13.9, internal/app/machined/pkg/controllers/{config/acquire,runtime/api_service_config}.go.
  */
 async function gateConfig(
   node: Node,

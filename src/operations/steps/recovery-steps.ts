@@ -77,6 +77,7 @@ export interface Wipe {
  * Tells the node to wipe the partitions and reboot, without waiting for the result.
  *
  * The node isn't drained and doesn't leave etcd, because both need a quorum.
+ * See Talos v1.13.9, internal/app/machined/pkg/runtime/v1alpha1/v1alpha1_sequencer.go.
  */
 export function wipe({ node, ports, signal }: StepContext, partitions: readonly string[]): Promise<void> {
   return ports.nodeControl.reset(node, { partitions, graceful: false, reboot: true }, { signal });

@@ -1,4 +1,8 @@
-/** Applies the first config to a machine in maintenance mode. The machine then installs Talos and reboots. */
+/**
+ * Applies the first config to a machine in maintenance mode. The machine then installs Talos and usually reboots.
+ * With an `UnattendedInstallConfig`, it skips the reboot if `reboot` is false, or if neither that nor an image is set.
+ * See Talos v1.14.0-rc.1, internal/app/machined/pkg/controllers/runtime/unattended_install.go.
+ */
 import type { Node } from "../../desired/cluster/cluster.ts";
 import type { BareMachine, MachineDisk } from "../../health/bare-machine.ts";
 import { UserError } from "../../shared/errors.ts";

@@ -42,7 +42,9 @@ export async function isAlsoValid(
   versions: { readonly on: string; readonly writtenFor: string },
 ) {
   if (versions.on === versions.writtenFor) return true;
-  // The rounds of a sync keep Kubernetes within the support matrix. Talos itself doesn't check a component's options.
+  // The rounds of a sync keep Kubernetes within the support matrix.
+  // Talos rejects a few reserved options, but doesn't check whether a component's version supports an option.
+  // See Talos v1.14.0-rc.1, pkg/machinery/config/types/k8s/{apiserver,kubelet}.go.
   const ignoredCodes = ["kubernetes_unsupported", optionCode];
   return (await findNewErrors(config, versions)).every(({ code }) => ignoredCodes.includes(code));
 }

@@ -76,7 +76,10 @@ const generatorSettings = [
   ...["KubeClusterConfig", "KubeCoreDNSConfig", "KubeFlannelCNIConfig", "KubeNetworkConfig"],
 ];
 
-/** The config paths and kinds that list manifests for Talos to download. */
+/**
+ * The config paths and kinds that list manifests for Talos to download.
+ * See Talos v1.13.9, internal/app/machined/pkg/controllers/k8s/control_plane.go.
+ */
 const downloadSettings = [
   ...["cluster.externalCloudProvider", "cluster.extraManifests", "cluster.network.cni"],
   "KubeExternalManifestConfig",

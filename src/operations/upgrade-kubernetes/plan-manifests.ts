@@ -10,7 +10,10 @@ import { type ExpectedManifest, isGenerated } from "./forecast-manifests.ts";
 import { inventoryName, objectName, parseObjectKey, readInventory, sameObject, withOwner } from "./inventory.ts";
 
 export interface ManifestOptions extends Abortable {
-  /** Use server-side apply and prune by the inventory (Talos 1.13 and later). Otherwise only create or replace. */
+  /**
+   * Use server-side apply and prune by the inventory (Talos 1.13 and later). Otherwise only create or replace.
+   * See Talos v1.13.9, pkg/cluster/kubernetes/talos_managed.go.
+   */
   readonly applies: boolean;
   readonly allow: Consents["allow"];
   /** The approved digest parts of a running operation. Objects that aren't listed there are left unchanged. */

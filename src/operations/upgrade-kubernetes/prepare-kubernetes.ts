@@ -250,6 +250,7 @@ async function readNode(
  * Refuses a node with a staged config.
  *
  * The upgrade saves the active config with new images, so the one on disk would be lost.
+ * See Talos v1.13.9, internal/app/machined/internal/server/v1alpha1/v1alpha1_server.go.
  */
 function stagedConfigError({ name }: Node): GateFinding {
   const message = `${name} has a different config on disk, which the Kubernetes upgrade would overwrite`;

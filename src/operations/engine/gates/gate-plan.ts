@@ -42,7 +42,10 @@ export function gateRunnerNode({ nodes }: OperationIntent, place: RunnerNode): r
 export interface TalosLimits {
   /** Checks a node that changes. */
   readonly gateNode?: (intent: NodeIntent, facts: NodeFacts) => readonly GateFinding[];
-  /** Talos triggers the reboot as part of the call, so a power cycle can't be requested. */
+  /**
+   * Talos triggers the reboot as part of the call, so a power cycle can't be requested.
+   * See Talos v1.13.9, api/machine/machine.proto (`ResetRequest`, `RollbackRequest`).
+   */
   readonly ignoresRebootMode?: boolean;
 }
 

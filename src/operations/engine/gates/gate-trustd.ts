@@ -2,7 +2,8 @@
  * A worker may have `trustdCheckExtKeyUsage` only while all control plane nodes run Talos 1.15 or later.
  *
  * Such a worker rejects an older trustd, and so can't renew the certificate of its Talos API. That may show only at its
- * next boot, and then no config can reach it. Source: the release notes of Talos 1.15.
+ * next boot, and then no config can reach it.
+ * See Talos at commit 987903dcc713 (1.15 beta), hack/release.toml.
  */
 
 import pMap from "p-map";

@@ -52,6 +52,7 @@ function hasPartition(volumes: readonly NodeVolume[], label: string): boolean {
  * ETCD is always added, because old etcd data keeps a node from joining. If the config in STATE is wiped too, the node
  * must also lose its kubelet's keys and its pods. Those that are only directories are left out, even if they were
  * requested, because they are wiped with EPHEMERAL.
+ * A node with etcd data doesn't ask to join. See Talos v1.13.9, internal/app/machined/pkg/system/services/etcd.go.
  */
 function withImpliedPartitions(labels: readonly string[], volumes: readonly NodeVolume[]): readonly string[] {
   if (!labels.includes("EPHEMERAL")) return labels;

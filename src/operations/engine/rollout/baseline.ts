@@ -85,7 +85,10 @@ export async function readBaseline(
   return { before, config: live?.config };
 }
 
-/** How long to wait for a failed controller to restart. Talos backs off for up to 90 seconds. */
+/**
+ * How long to wait for a failed controller to restart. Talos backs off for up to 90 seconds.
+ * See cosi-project/runtime v1.14.1, pkg/controller/runtime/internal/rruntime/rruntime.go.
+ */
 const backOffSeconds = 100;
 
 /** Reads what isn't in effect now: the failing controllers, and the mismatches in the fields that the task changes. */
