@@ -21,6 +21,7 @@ export interface BootFacts extends Pick<TalosSystem, "entry"> {
 /**
  * Returns the install that ran during the current boot and awaits a reboot. A second install would delete the running
  * system. An `at-once` install (before Talos 1.13) is never pending, because it includes the reboot.
+ * See Talos v1.13.9, internal/app/machined/pkg/runtime/v1alpha1/bootloader/sdboot/sdboot.go.
  */
 export function pendingInstall({ install, bootId }: BootFacts): InstallRecord | undefined {
   return install?.bootId === bootId && install?.state !== "at-once" ? install : undefined;

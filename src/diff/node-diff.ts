@@ -28,7 +28,10 @@ export interface DocumentDiff {
 /** Whether applying the changes reboots the node, by the rules of its Talos version. */
 export type RebootForecast =
   | { readonly kind: "none" }
-  /** Talos (up to 1.13) reboots the node automatically in mode `auto`, without a drain. */
+  /**
+   * Talos (up to 1.13) reboots the node automatically in mode `auto`, without a drain.
+   * See Talos v1.13.9, internal/app/machined/internal/server/v1alpha1/v1alpha1_server.go.
+   */
   | { readonly kind: "automatic"; readonly paths: readonly string[] }
   /** Talos applies the changes without rebooting, but they only take effect after a reboot. */
   | { readonly kind: "manual"; readonly paths: readonly string[] };

@@ -133,7 +133,10 @@ const table = [
       0: [
         /** The hostname, links and routes have documents of their own. A generated config has a `HostnameConfig`. */
         "network-documents",
-        /** The roles of the Talos API are always checked, so `features.rbac` isn't needed. */
+        /**
+         * The roles of the Talos API are always checked, so `features.rbac` isn't needed.
+         * See Talos v1.12.0, internal/app/apid/main.go.
+         */
         "always-checks-roles",
         /** A generated config lets GRUB use the kernel arguments of the image. */
         "generates-uki-cmdline",
@@ -167,7 +170,10 @@ const table = [
       0: [
         /** LifecycleService and ImageService install an image without a drain or a reboot. */
         "install-api",
-        /** Talos keeps an inventory of the Kubernetes objects from its manifests. */
+        /**
+         * Talos keeps an inventory of the Kubernetes objects from its manifests.
+         * See Talos v1.13.9, internal/app/machined/pkg/controllers/k8s/manifest_apply.go.
+         */
         "manifest-inventory",
         /** A value of `extraArgs` can be a list, and a patch replaces each value as a whole. */
         "argument-lists",
@@ -177,7 +183,10 @@ const table = [
         "link-alias-patterns",
         /** The roles `os:image:verifier` and `os:meta:writer` exist. */
         "verifier-and-meta-roles",
-        /** Talos rejects `forwardKubeDNSToHost` unless the host's DNS cache is enabled. */
+        /**
+         * Talos rejects `forwardKubeDNSToHost` unless the host's DNS cache is enabled.
+         * See Talos v1.13.9, pkg/machinery/config/types/v1alpha1/v1alpha1_validation.go.
+         */
         "checks-host-dns",
         /** A generated config has no empty `machine.network`. */
         "generates-no-network-section",
@@ -201,13 +210,25 @@ const table = [
         "file-documents",
         /** Applying a config never reboots the node, and a dry run doesn't say whether a reboot is needed. */
         "applies-without-reboot",
-        /** Talos restarts containerd when the credentials of a registry change. */
+        /**
+         * Talos restarts containerd when the credentials of a registry change.
+         * See Talos v1.14.0-rc.1, internal/app/machined/pkg/controllers/cri/service.go.
+         */
         "reloads-registry-auth",
-        /** Talos adds a node's taints to the kubelet's `registerWithTaints`. */
+        /**
+         * Talos adds a node's taints to the kubelet's `registerWithTaints`.
+         * See Talos v1.14.0-rc.1, internal/app/machined/pkg/controllers/k8s/kubelet_spec.go.
+         */
         "registers-with-taints",
-        /** Talos refuses `tls-min-version` among the flags of the API server. */
+        /**
+         * Talos refuses `tls-min-version` among the flags of the API server.
+         * See Talos v1.14.0-rc.1, internal/app/machined/pkg/controllers/k8s/control_plane_final.go.
+         */
         "manages-tls-version",
-        /** Talos sets etcd's feature gates, TLS version and HTTP listener, in place of its experimental flags. */
+        /**
+         * Talos sets etcd's feature gates, TLS version and HTTP listener, in place of its experimental flags.
+         * See Talos v1.14.0-rc.1, internal/app/machined/pkg/system/services/etcd.go.
+         */
         "manages-etcd-gates",
         /** Only the Image Factory has installers: `ghcr.io/siderolabs/installer` isn't published. */
         "factory-installers-only",
@@ -221,7 +242,10 @@ const table = [
         "secures-var-by-document",
         /** A CEL expression can read `disk.firmware_version`. */
         "selects-by-firmware",
-        /** Talos refuses a nameserver without an address. */
+        /**
+         * Talos refuses a nameserver without an address.
+         * See Talos v1.14.0-rc.1, pkg/machinery/config/types/network/resolver.go.
+         */
         "checks-nameservers",
         /** A patch can change a `RoutingRuleConfig` that exists. */
         "patch-merges-routing-rules",

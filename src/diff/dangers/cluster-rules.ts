@@ -285,7 +285,10 @@ export function role(config: MachineConfig): readonly WatchedValue[] {
   return valuesAt(config, "machine.type").map((type) => ({ ...type, text: roleOfType(type.text) ?? "worker" }));
 }
 
-/** A name that Talos generates, such as `talos-a1b-2c3` or `talos-192-0-2-11`. */
+/**
+ * A name that Talos generates, such as `talos-a1b-2c3` or `talos-192-0-2-11`.
+ * See Talos v1.13.9, internal/app/machined/pkg/controllers/network/hostname_config.go.
+ */
 const generatedHostname = /^talos-(\w{3}-\w{3}|\d+(-\d+){3})$/;
 
 /**

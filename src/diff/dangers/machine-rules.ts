@@ -214,7 +214,10 @@ function installWipe(config: MachineConfig): readonly WatchedValue[] {
   });
 }
 
-/** Files that exist in the root file system of Talos 1.13 and 1.14. */
+/**
+ * Files that exist in the root file system of Talos 1.13 and 1.14.
+ * See Talos v1.13.9, Dockerfile. In 1.14, controllers write some of them.
+ */
 const shippedFiles = [
   "/etc/containerd/config.toml",
   "/etc/cri/conf.d/00-base.part",

@@ -12,7 +12,11 @@ const sharedHosts = [
   ...["gist.githubusercontent.com", "github.com", "gitlab.com", "raw.githubusercontent.com"],
 ];
 
-/** The registries of Talos' default images. */
+/**
+ * The registries of Talos' default images.
+ * See Talos v1.14.0-rc.1, pkg/machinery/constants/constants.go and pkg/machinery/gendata/data/factory. Talos v1.11.5
+ * still pulls etcd from gcr.io.
+ */
 export const officialHosts = ["factory.talos.dev", "gcr.io/etcd-development", "ghcr.io/siderolabs", "registry.k8s.io"];
 
 /** Returns the host of a URL or of `host:port`, such as `example.net:8443` or `github.com/cilium`. */

@@ -22,7 +22,10 @@ export interface ClusterRoute {
   readonly environment?: Environment;
 }
 
-/** Returns the proxy for the Talos or Kubernetes API. Uppercase variables come first, as in talosctl and kubectl. */
+/**
+ * Returns the proxy for the Talos or Kubernetes API. Uppercase variables come first, as in talosctl and kubectl.
+ * See Talos v1.13.9, pkg/machinery/client/dialer/proxy.go.
+ */
 export function chooseClusterProxy(
   target: ProxyTarget,
   { proxyUrl, environment = {} }: ClusterRoute,

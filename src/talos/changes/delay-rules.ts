@@ -90,7 +90,10 @@ function keptUntilBoot(what: string, fields: readonly string[], rootFields: read
 }
 
 const listedRules: readonly DelayRule[] = [
-  // These fields are read only at boot, or by a service that Talos never restarts.
+  // These fields are read at boot, or when a service starts.
+  // See Talos v1.13.9, internal/app/machined/pkg/runtime/v1alpha1/v1alpha1_sequencer_tasks.go.
+  // `machine.disks` is the exception: a controller provisions a new disk as soon as the config is active, which needs
+  // no reboot from 1.14 on. See Talos v1.14.0-rc.1, internal/app/machined/pkg/controllers/block/user_disk_config.go.
   { waitsFor: "reboot", fields: ["machine.type", "machine.files", "machine.disks", "machine.env"] },
   { waitsFor: "reboot", fields: ["cluster.etcd", "EtcdCAConfig", "EtcdMemberConfig"], when: changesEtcd },
   {

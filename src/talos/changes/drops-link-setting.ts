@@ -15,7 +15,10 @@ interface Setting {
   readonly value: ConfigNode;
 }
 
-/** The kinds for physical links, which still exist when their document is removed. Talos deletes other links. */
+/**
+ * The kinds for physical links, which still exist when their document is removed. Talos deletes other links.
+ * See Talos v1.13.9, internal/app/machined/pkg/controllers/network/link_spec.go.
+ */
 const physicalKinds = ["LinkConfig", "EthernetConfig"];
 
 /** The Linux defaults at boot. VLANs and bridges aren't listed, because they inherit the MTU of other links. */

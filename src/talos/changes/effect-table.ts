@@ -23,7 +23,11 @@ export interface Effect {
    * isn't verified, and the listed controllers may fail.
    */
   readonly needsImage?: readonly string[];
-  /** Talos ignores these fields when it runs in a container. */
+  /**
+   * The effect isn't verified in a container, where Talos skips disks, kernel modules and extension config files.
+   * See Talos v1.14.0-rc.1, internal/app/machined/pkg/controllers/block/devices.go, and kernel_module_spec.go and
+   * extension_service_config_files.go in controllers/runtime.
+   */
   readonly needsMachine?: true;
 }
 

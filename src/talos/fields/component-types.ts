@@ -69,7 +69,7 @@ export const kubeletType = struct({
     `cpuManagerPolicyOptions defaultPodSysctls evictionHard evictionMinimumReclaim evictionSoft
     evictionSoftGracePeriod kubeReserved qosReserved systemReserved topologyManagerPolicyOptions`,
   ),
-  // Talos manages these two, and `talosctl validate` refuses them.
+  // Talos manages these two, and `talosctl validate` refuses them. See Talos v1.13.9, pkg/machinery/kubelet/kubelet.go.
   ...keys("any", "authentication authorization"),
   crashLoopBackOff: struct({ maxContainerRestartPeriod: "duration" }),
   featureGates: map("bool"),
@@ -97,7 +97,7 @@ export const kubeletKeysSince: ReadonlyMap<string, string> = new Map([
   ["mergeDefaultEvictionSettings", "1.10"],
   ["preloadedImagesVerificationAllowlist", "1.10"],
   ["userNamespaces", "1.10"],
-  // Talos 1.13.0 was still built with Kubernetes 1.35.
+  // Talos 1.13.0 was still built with Kubernetes 1.35. See Talos v1.13.0, go.mod.
   ["memoryReservationPolicy", "1.13.1"],
   ["tlsCurvePreferences", "1.13.1"],
   ["defaultPodSysctls", "1.14"],

@@ -11,7 +11,10 @@ import { without } from "./values.ts";
 
 export const formPairs: readonly FormPair[] = [...systemForms, ...linkForms, ...kubernetesForms];
 
-/** Root document fields that are ignored by every Talos release that supports both forms. */
+/**
+ * Root document fields that are ignored by every Talos release that supports both forms.
+ * Only `persist: false` is rejected. See Talos v1.12.0, pkg/machinery/config/types/v1alpha1/v1alpha1_validation.go.
+ */
 const ignoredFields = [
   "version",
   "persist",

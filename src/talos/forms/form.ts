@@ -24,7 +24,10 @@ export interface FormPair {
   readonly isControlPlaneOnly?: true;
   /** `read` hides some differences between typed documents, so the pair is used only if a config sets `fields`. */
   readonly isLossy?: true;
-  /** Moving back to the root fields needs a reboot: Talos undoes the document at once, but reads the fields at boot. */
+  /**
+   * Moving back to the root fields needs a reboot: Talos undoes the document at once, but reads the fields at boot.
+   * See Talos v1.14.0-rc.1, internal/app/machined/pkg/controllers/files/etc_file_config.go.
+   */
   readonly needsBootToMoveBack?: true;
   /** Where each root field goes in the document. Set only by `singleDocumentPair`. */
   readonly moves?: readonly FieldMove[];
@@ -111,7 +114,10 @@ function convert(value: ConfigNode, { kind }: FieldMove): ConfigNode {
 interface NamedOptions extends Pick<FormPair, "isControlPlaneOnly"> {
   /** Converts the root document's entries to documents, without the `kind` key. */
   readonly fromRoot: (root: MapNode | undefined) => readonly MapData[];
-  /** A document overrides the root entry with the same name. Otherwise, Talos uses both. */
+  /**
+   * A document overrides the root entry with the same name. Otherwise, Talos uses both.
+   * See Talos v1.14.0-rc.1, pkg/machinery/config/container/container.go.
+   */
   readonly replaces?: true;
   readonly defaults?: MapData;
   /** Normalizes values that can be written in several equivalent ways. */

@@ -49,7 +49,10 @@ const encryptionSecrets = ["cluster.secretboxEncryptionSecret", "cluster.aescbcE
 
 const has = (path: string) => (root: MapNode | undefined) => nodeAt(root, path) !== undefined;
 const isEnabled = (path: string) => (root: MapNode | undefined) => flagOf(root, `${path}.enabled`) === true;
-/** Drops `apiVersion` and `kind` below a path. Either Talos sets them, or Kubernetes accepts only one value. */
+/**
+ * Drops `apiVersion` and `kind` below a path. Either Talos sets them, or Kubernetes accepts only one value.
+ * See Talos v1.14.0-rc.1, internal/app/machined/pkg/controllers/k8s/control_plane.go and control_plane_final.go.
+ */
 const withoutType = (path: string) => (settings: MapNode) => without(settings, `${path}.apiVersion`, `${path}.kind`);
 
 const nodeForms: readonly FormPair[] = [
@@ -131,7 +134,12 @@ function implicitLabelAndTaint({ root, documents, isControlPlane }: Source): Map
 /** `:NoSchedule` equals `NoSchedule`. */
 const normalizeTaint = (taint: ConfigNode) => derive([taint], (text) => text.replace(/^:/, ""));
 
-/** Makes a document compare by `key`, because Talos ignores its name. `fallback` is shown if it has no name. */
+/**
+ * Makes a document compare by `key` instead of its name. `fallback` is shown if it has no name.
+ *
+ * Talos uses the name as an ID. It also applies manifests in the order of their IDs, which isn't compared here.
+ * See Talos v1.14.0-rc.1, internal/app/machined/pkg/controllers/k8s/extra_manifest.go and manifest_apply.go.
+ */
 function comparedBy(settings: MapNode, fallback: string, key: ConfigNode | undefined): MapNode {
   return withValue(settings, "name", nameComparedBy(scalarAt(settings, "name")?.text ?? fallback, key));
 }
@@ -339,6 +347,7 @@ const keyForms: readonly FormPair[] = [
     "reading of Secrets that were stored without encryption",
     { affectedByKinds: ["KubeEtcdEncryptionConfig"], isControlPlaneOnly },
     // Also true without a document, because Talos adds `identity` to the root document's providers.
+    // See Talos v1.14.0-rc.1, internal/app/machined/pkg/controllers/k8s/internal/k8stemplates/apiserver.go.
     ({ documents }) =>
       documents("KubeEtcdEncryptionConfig")
         .flatMap((document) => itemsAt(document, "config.resources"))

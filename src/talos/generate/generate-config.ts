@@ -204,6 +204,7 @@ function typedDocumentsForm(input: GeneratorInput, has: Contract): readonly MapD
     ...(isControlPlane ? controlPlaneDocuments(input) : []),
     ...(isControlPlane && has("etcd-documents") ? etcdDocuments(bundle) : []),
     // Without a disk, talosctl leaves this document out, and topf appends it.
+    // See Talos v1.14.0-rc.1, pkg/machinery/config/generate/init.go.
     ...(installDisk ? [] : [install]),
   ];
 }

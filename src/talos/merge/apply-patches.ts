@@ -40,12 +40,16 @@ export function applyPatches(
   }, config);
 
   // talosctl applies a JSON patch to the text. Only a strategic patch makes it decode the config and write it again.
+  // See Talos v1.13.9, pkg/machinery/config/configpatcher/apply.go.
   const hasStrategicPatch = patches.some(({ kind }) => kind === "strategic");
   const documents = hasStrategicPatch ? patched.documents.map(trimDocument) : patched.documents;
   return { config: withoutEmptyRoot({ documents }), notes };
 }
 
-/** Drops the root document if deletions have emptied it, because Talos can't load an empty root document. */
+/**
+ * Drops the root document if deletions have emptied it, because Talos can't load an empty root document.
+ * See Talos v1.13.9, pkg/machinery/config/configloader/internal/decoder/decoder.go.
+ */
 function withoutEmptyRoot(config: MachineConfig): MachineConfig {
   const root = rootDocument(config);
   if (root === undefined || !isEmptyRoot(root.root)) return config;
@@ -141,6 +145,7 @@ function refuseRepeated(patch: StrategicPatch, talosVersion: string): void {
 /**
  * Drops what talosctl drops when it writes a patched config: empty lists and maps, and newlines before an inline
  * manifest. Up to Talos 1.13, a node without `machine.files` would reboot to apply `files: []`.
+ * See Talos v1.13.9, internal/app/machined/pkg/runtime/v1alpha1/v1alpha1_runtime.go.
  */
 function trimDocument(document: ConfigDocument): ConfigDocument {
   const field = findField(document.id.kind);

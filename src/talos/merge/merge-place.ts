@@ -69,7 +69,10 @@ export type MergeRule =
   | FieldMerge
   /** Each map value is replaced as a whole, even by null. */
   | "values"
-  /** Talos decodes certificate and key as one value. A half that the patch omits is blanked. */
+  /**
+   * Talos decodes certificate and key as one value. A half that the patch omits is blanked.
+   * See siderolabs/crypto v0.6.5, x509/certificate_key.go.
+   */
   | "pair"
   /** Merged by URL parts. */
   | "url"

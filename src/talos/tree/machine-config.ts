@@ -31,7 +31,10 @@ export function formatDocumentId(id: DocumentId): string {
   return id.name === undefined ? id.kind : `${id.kind} ${id.name}`;
 }
 
-/** Builds a map key from a document's id. Talos treats documents with the same key as one. */
+/**
+ * Builds a map key from a document's id. Talos treats documents with the same key as one.
+ * See Talos v1.13.9, pkg/machinery/config/container/container.go.
+ */
 export function documentKey(id: DocumentId): string {
   return JSON.stringify([id.apiVersion ?? "", id.kind ?? "", id.name ?? ""]);
 }

@@ -55,14 +55,20 @@ function checkNames(documents: readonly ConfigValue[]): void {
   }
 }
 
-/** Requires a root section before Talos 1.14, unless a document replaces it. Only warns if the version is unknown. */
+/**
+ * Requires a root section before Talos 1.14, unless a document replaces it. Only warns if the version is unknown.
+ * See Talos v1.13.9, pkg/machinery/config/types/v1alpha1/v1alpha1_validation.go.
+ */
 function requireUntilReplaced(section: ConfigValue, replacements: readonly ConfigValue[]): void {
   if (section.isSet || section.has("kubernetes-documents") || replacements.length > 0) return;
   if (section.lacks("kubernetes-documents")) section.require();
   else section.warn("value_missing", "is required before Talos 1.14");
 }
 
-/** Checks settings that need another one. Each unmet need is reported once, and only for Talos 1.14 or later. */
+/**
+ * Checks settings that need another one. Each unmet need is reported once, and only for Talos 1.14 or later.
+ * See Talos v1.14.0-rc.1, pkg/machinery/config/container/validate.go.
+ */
 function checkDependencies(find: Find): void {
   const has = (kind: string, ...patterns: string[]) => find(kind, ...patterns).length > 0;
   const reportNeed = (need: string, ...values: ConfigValue[]) =>

@@ -181,6 +181,7 @@ function checkScalar(value: ConfigValue, { text, quoted }: ScalarNode, field: Fi
     case "routing-table":
     case "size-condition":
       // Talos parses these while it decodes the YAML, so they must be valid even if empty or in a disabled section.
+      // See Talos v1.13.9, pkg/machinery/config/types/v1alpha1/v1alpha1_types.go (such as `InstallDiskSizeMatcher`).
       value.expect(formats[field.kind]);
       break;
     default: {

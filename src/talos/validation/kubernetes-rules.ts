@@ -68,7 +68,10 @@ export function checkTaints(taints: ConfigValue): void {
   }
 }
 
-/** Checks the names and the total size of node annotations, and refuses those that Talos manages. */
+/**
+ * Checks the names and the total size of node annotations, and refuses those that Talos manages.
+ * See Talos v1.13.9, pkg/machinery/labels/validate.go.
+ */
 export function checkAnnotations(annotations: ConfigValue): void {
   keyFormat(labelNameFormat)(annotations);
   forbidKeys(annotations, (key) => /^talos\.dev\/owned-(labels|annotations|taints)$/.test(key));

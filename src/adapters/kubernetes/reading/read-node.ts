@@ -26,7 +26,7 @@ export function readTalosCordon({ metadata, spec }: V1Node): KubernetesNode["tal
 }
 
 const controlPlaneLabel = "node-role.kubernetes.io/control-plane";
-/** Captures the version in `Talos (v1.11.5)`. */
+/** Captures the version in `Talos (v1.11.5)`. See Talos v1.13.9, pkg/machinery/constants/constants.go. */
 const talosOsImage = /^Talos \((v[\w.-]+)\)$/;
 
 /** Reduces a Node to what gates and drains need. */

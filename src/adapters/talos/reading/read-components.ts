@@ -70,7 +70,10 @@ export async function queryOrThrow<Value>(
   throw new UserError(message, { code, hint });
 }
 
-/** The resource type from which Talos builds each static pod. */
+/**
+ * The resource type from which Talos builds each static pod.
+ * See Talos v1.13.9, internal/app/machined/pkg/controllers/k8s/control_plane_static_pod.go.
+ */
 export const podSources: readonly (readonly [StaticPod, string])[] = [
   ["kube-apiserver", "APIServerConfigs.kubernetes.talos.dev"],
   ["kube-controller-manager", "ControllerManagerConfigs.kubernetes.talos.dev"],

@@ -86,6 +86,7 @@ const listCall = <Value>(type: string, schema: z.ZodMiniType<Value>): ApiCall<re
 /**
  * Lists the partitions that Talos hasn't discovered.
  * Talos reads only GPT, so a disk with an MBR looks empty. The kernel has a device for each of its partitions.
+ * See siderolabs/go-blockdevice v2.0.30, blkid/internal/chain/chain.go.
  */
 function listUndiscoveredPartitions(
   devices: readonly z.infer<typeof deviceSchema>[],

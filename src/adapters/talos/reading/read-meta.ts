@@ -1,4 +1,7 @@
-/** Reads machined's copy of META, a small key-value partition. The role os:reader is enough. */
+/**
+ * Reads machined's copy of META, a small key-value partition. The role os:reader is enough.
+ * See Talos v1.13.9, pkg/machinery/resources/runtime/meta_key.go.
+ */
 import * as z from "zod/mini";
 import type { BootFacts, InstallRecord, TalosSystem } from "../../../diff/install-record.ts";
 import { installSchema, unknownVersion } from "../../../diff/install-schema.ts";
@@ -16,7 +19,10 @@ export interface Meta {
   readonly recordKey: number | undefined;
 }
 
-/** The META key that makes Talos roll back to the other boot entry if a boot fails. */
+/**
+ * The META key that makes Talos roll back to the other boot entry if a boot fails.
+ * See Talos v1.13.9, internal/app/machined/revert.go.
+ */
 export const fallbackKey = 0x06;
 /**
  * The META keys that Talos reserves for users, highest first, because other tools tend to start with the lowest.

@@ -6,7 +6,10 @@ import { readFile } from "node:fs/promises";
 import { isAbsolute, join } from "node:path";
 import { systemErrorCode, UserError } from "../../../shared/errors.ts";
 
-/** Where the talosconfig is mounted in a pod that has a Talos service account. */
+/**
+ * Where the talosconfig is mounted in a pod that has a Talos service account.
+ * See Talos v1.13.9, pkg/machinery/constants/constants.go.
+ */
 const inClusterPath = "/var/run/secrets/talos.dev/config";
 
 export interface TalosconfigSearch {

@@ -73,6 +73,7 @@ function secureContextOf({ authorities, ...context }: TalosContext): SecureConte
 /**
  * Lists the certificate's Talos roles.
  * Talos puts several roles into one part of the subject: `O=os:reader + O=os:etcd:backup`.
+ * See Talos v1.13.9, pkg/machinery/config/generate/secrets/ca.go.
  */
 export function rolesOf(certificate: X509Certificate): readonly string[] {
   const attributes = certificate.subject?.split(/\n| \+ /) ?? [];

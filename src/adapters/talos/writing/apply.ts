@@ -44,7 +44,10 @@ export function apply(
   return execute(node, call, { signal });
 }
 
-/** The API value for each mode. Always send a mode, because the default is REBOOT, which Talos 1.14 rejects. */
+/**
+ * The API value for each mode. Always send a mode, because the default is REBOOT, which Talos 1.14 rejects.
+ * See Talos v1.14.0-rc.1, internal/app/machined/internal/server/v1alpha1/v1alpha1_server.go.
+ */
 const modes: Readonly<Record<ApplyRequest["mode"], Mode>> = {
   auto: Mode.AUTO,
   "no-reboot": Mode.NO_REBOOT,

@@ -125,7 +125,8 @@ const rollbackRequest: SequenceRequest = {
 
 /**
  * Creates the request that installs and reboots in one step.
- * `preserve` and `force` stay false, because either one makes Talos skip its etcd check.
+ * `force` and `preserve` stay false. `force` makes Talos skip its etcd check, and so does `preserve` since 1.12.9 and
+ * 1.13.4.
  */
 const upgradeRequest = (image: string, stage: boolean, mode: RebootMode): SequenceRequest => ({
   action: "start the upgrade",
