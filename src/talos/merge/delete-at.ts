@@ -49,14 +49,17 @@ function deleteFrom(node: ConfigNode | undefined, deletion: Deletion, place: Mer
 /**
  * Checks whether a list item has this text at a key.
  *
- * Talos compares fields as strings, and a missing field counts as empty. A plain number or boolean never matches here.
- * In Talos it can, if the field's Go type has a `String` method, as a route's `table` does.
+ * Talos compares fields as strings, and a missing field counts as empty. A plain number or boolean only matches if the
+ * field's Go type has a `String` method, as a route's `table` does.
  * See Talos v1.13.9, pkg/machinery/config/configloader/internal/decoder/selector.go.
  */
 function hasText(item: MapNode, key: string, text: string): boolean {
   const value = item.entries.get(key);
   if (value === undefined) return text === "";
-  return value.kind === "scalar" && (value.quoted || typeof value.value === "string") && value.text === text;
+  if (value.kind !== "scalar") return false;
+
+  const hasStringForm = value.quoted || typeof value.value === "string" || key === "table";
+  return hasStringForm && value.text === text;
 }
 
 /** Checks whether Talos can delete this value only as a whole. */

@@ -1,0 +1,5 @@
+apiVersion: v1alpha1
+kind: LinkConfig
+name: eth0
+routes:
+    - gateway: 192.0.2.1
