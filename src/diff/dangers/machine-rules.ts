@@ -45,7 +45,7 @@ export const machineRules: readonly ConfigRule[] = [
   {
     consent: "disks",
     change: "The extra disks change",
-    reason: "Talos partitions and mounts them at boot. A missing disk stops the boot.",
+    reason: "Talos partitions and mounts them as soon as the config is active. A missing disk stops the boot.",
     find: changed(at("machine.disks.*")),
   },
   {
