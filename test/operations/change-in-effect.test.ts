@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import { createRedactor } from "../../src/diff/redaction/create-redactor.ts";
 import { describeNotice } from "../../src/report/operation/render-merge-notice.ts";
+import { clusterToRecover } from "../support/world/cluster-to-recover.ts";
 import { mergeScene } from "../support/world/merge-scene.ts";
 import { operateScene } from "../support/world/operate-scene.ts";
 import { needsNoReboot, syncing, versionedConfig } from "../support/world/sync-configs.ts";
@@ -73,6 +74,25 @@ test("join names the installed version if the repository has another", async () 
   const { findings } = await scene.prepare("join w1 --confirm w1");
 
   expect(findings.find(({ code }) => code === "version_kept")?.message).toMatch(/v1\.13\.8.*v1\.13\.9/);
+});
+
+test.each([
+  { reboot: true, warns: false },
+  { reboot: false, warns: true },
+])("join with `reboot: $reboot` warns about the ISO's version: $warns", async ({ reboot, warns }) => {
+  const desired = `machine: { type: {{ ENV.ROLE }} }
+---
+apiVersion: v1alpha1
+kind: UnattendedInstallConfig
+installer: { image: "ghcr.io/siderolabs/installer:v1.14.2" }
+provisioning: { diskSelector: { match: 'disk.dev_path == "/dev/sda"' } }
+reboot: ${reboot}
+`;
+  const scene = await clusterToRecover({ lost: ["w1"], version: "v1.14.1", desired });
+
+  const { findings } = await scene.prepare("join w1 --confirm w1");
+
+  expect(findings.some(({ code }) => code === "version_kept")).toBe(warns);
 });
 
 test("a merge whose change isn't active yet doesn't say that the nodes match", async () => {

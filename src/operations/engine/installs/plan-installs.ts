@@ -12,8 +12,9 @@ import { desiredTarget } from "../../../health/intent.ts";
 import type { ClusterObservation, ObservedNode } from "../../../health/observation.ts";
 import type { Revision } from "../../../plan/open-revision.ts";
 import { UserError } from "../../../shared/errors.ts";
-import { scalarAt } from "../../../talos/tree/config-node.ts";
-import { encodeMachineConfig, rootDocument } from "../../../talos/tree/machine-config.ts";
+import { parseBoolean } from "../../../talos/fields/parse-scalar.ts";
+import { revealTextAt, scalarAt } from "../../../talos/tree/config-node.ts";
+import { encodeMachineConfig, type MachineConfig, rootDocument } from "../../../talos/tree/machine-config.ts";
 import { type Install, identityOf } from "../../steps/send-first-config.ts";
 import { gateFirstConfig } from "../gates/gate-configs.ts";
 import { unplannable } from "../gates/gate-plan.ts";
@@ -92,12 +93,24 @@ export async function planInstalls(observed: readonly ObservedNode[], source: In
   };
 }
 
-/** Returns the Talos version that a machine will run. An installed version is kept: see `gateKeptVersion`. */
+/** Returns the Talos version that a machine will run when it joins. */
 function versionAfterInstall({ name }: Node, found: MachineReading, configs: readonly DesiredNode[]) {
-  if (found.kind === "maintenance" && found.machine.systemDisk !== undefined) return found.machine.version;
-
   const desired = configs.find(({ node }) => node.name === name);
+  if (found.kind === "maintenance" && keepsBootedVersion(found.machine, desired?.config)) return found.machine.version;
   return desired && desiredTarget(desired).version;
+}
+
+/**
+ * Checks whether a machine still runs its current Talos after it gets its first config.
+ *
+ * Talos skips the install if it is already installed, and the config can disable the reboot after an install.
+ * See Talos v1.13.9, internal/app/machined/pkg/runtime/v1alpha1/v1alpha1_sequencer.go, and Talos v1.14.0-rc.1,
+ * internal/app/machined/pkg/controllers/runtime/unattended_install.go.
+ */
+function keepsBootedVersion({ systemDisk }: BareMachine, config: MachineConfig | undefined): boolean {
+  const unattended = config?.documents.find(({ id }) => id.kind === "UnattendedInstallConfig");
+  const reboot = parseBoolean(revealTextAt(unattended?.root, "reboot") ?? "");
+  return systemDisk !== undefined || reboot === false;
 }
 
 function refuseInstall({ name }: Node, error: unknown): MachinePlan {
@@ -131,7 +144,7 @@ async function planInstall(
   const findings: GateFinding[] = [];
   if (!machine.isContainer) findings.push(...gateDisks(node, machine, matches));
   const tooOld = await gateBootedVersion(desired, machine);
-  findings.push(...(tooOld.length > 0 ? tooOld : gateKeptVersion(node, machine, target.version)));
+  findings.push(...(tooOld.length > 0 ? tooOld : gateKeptVersion(desired, machine, target.version)));
   if (needsInstall) {
     const imageFindings = await gateImages({ nodes: [{ node, target }] }, access.registry, revision.context);
     findings.push(...imageFindings);
@@ -164,18 +177,14 @@ function requireRole({ node, config }: DesiredNode): void {
   });
 }
 
-/**
- * Warns if the machine's installed Talos version may differ from the desired version.
- *
- * Talos skips the install if it is already installed.
- * See Talos v1.13.9, internal/app/machined/pkg/runtime/v1alpha1/v1alpha1_sequencer.go.
- */
+/** Warns if the machine keeps a Talos version that may differ from the desired version. */
 function gateKeptVersion(
-  { name }: Node,
-  { systemDisk, version }: BareMachine,
+  { node: { name }, config }: DesiredNode,
+  machine: BareMachine,
   desired: string | undefined,
 ): readonly GateFinding[] {
-  if (systemDisk === undefined || desired === undefined || version === desired) return [];
+  const { version } = machine;
+  if (!keepsBootedVersion(machine, config) || desired === undefined || version === desired) return [];
 
   const message =
     version === undefined
