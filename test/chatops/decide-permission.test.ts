@@ -278,6 +278,7 @@ describe("decidePermission() for a rule without a role", () => {
   it.each<[string, ResolvedRule, Partial<Person>, string]>([
     ["an App that it doesn't list", anyone, { login: "stranger[bot]" }, "denied"],
     ["a listed login outside its teams", listing, {}, "denied"],
+    ["a listed user whose login resembles an App's", listing, { login: "deploy-bot" }, "denied"],
     ["a listed login in its teams", listing, team, "allowed"],
     ["a member of its teams", listing, { id: 2, ...team }, "allowed"],
   ])("judges %s without write access", (_, rule, who, kind) => {

@@ -113,10 +113,10 @@ describe("requireApproval() for a request that waits for an environment", () => 
 
   it.each([
     { name: "a rejection", review: { state: "rejected" } },
-    { name: "an approval for another environment", review: { environment: "staging" } },
+    { name: "an approval for another environment", review: { environment: "talos-main-staging" } },
   ])("doesn't count $name", async ({ review }) => {
     const scene = await startRequestScene();
-    scene.world.addEnvironment(scene.repository, "staging", {});
+    scene.world.addEnvironment(scene.repository, "talos-main-staging", {});
     const runId = reviewed(scene, ["bob"]);
     for (const stored of scene.repository.runs.get(Number(runId))?.reviews ?? []) Object.assign(stored, review);
 
@@ -129,10 +129,10 @@ describe("requireApproval() for a request that waits for an environment", () => 
     expect(await verify(scene, environment, { line: shutdown, runId })).toContain("bob");
   });
 
-  it("refuses the requester's own review if the environment's rules can't be read", async () => {
+  it.each([403, 404])("refuses the requester's own review if reading the environment returns %i", async (status) => {
     const scene = await startRequestScene();
     const runId = reviewed(scene, ["alice"], true);
-    scene.repository.environments.clear();
+    scene.server.faults.add({ path: /\/environments\//, fault: { kind: "status", status } });
     expect(await verify(scene, environment, { runId })).toBe("approval_missing");
   });
 

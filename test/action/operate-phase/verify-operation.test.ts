@@ -33,6 +33,16 @@ describe("verifyOperation()", () => {
       "ref_refused",
       ({ variables }) => Object.assign(variables, { GITHUB_REF: "refs/heads/change" }),
     ],
+    [
+      "a run on a tag with the default branch's name",
+      "ref_refused",
+      ({ variables }) => Object.assign(variables, { GITHUB_REF: "refs/tags/main" }),
+    ],
+    [
+      "a command with an additional node",
+      "comment_changed",
+      ({ event }) => Object.assign(event, { lines: [`${reboot} talos-m01`] }),
+    ],
     ["another command", "comment_changed", ({ operation }) => Object.assign(operation, { command: "reboot all" })],
     ["a second operation in the comment", "several_operations", ({ event }) => event.lines.push("reboot talos-m01")],
     ["a mistyped operation in the comment", "several_operations", ({ event }) => event.lines.push("rebot talos-m01")],
@@ -162,6 +172,17 @@ describe("verifyOperation()", () => {
     world.push(repository, "main", { "talos/a.yaml": "1", "talos/README.md": "Only on main" });
     operation.sha = world.push(repository, "change", { "talos/a.yaml": "1" });
     await expect(verify()).resolves.toMatchObject({ command: { name: "reboot" } });
+  });
+
+  it("applies the current approval settings to an older commit of the default branch", async () => {
+    const { repository, event, operation, settle, run } = await planned();
+    operation.sha = repository.branches.get("main") ?? "";
+    const dispatch = { ...event, pullRequest: undefined, sha: operation.sha };
+    const { verifyAgain } = await verifyOperation(operation, () => openCommand(dispatch, run().repository));
+
+    settle(`${clusterSettings}    approvals: { change: environment }\n`);
+
+    await expect(verifyAgain()).rejects.toMatchObject({ code: "plan_changed" });
   });
 
   it("refuses a plan for another cluster", async () => {

@@ -2,7 +2,7 @@
 
 import { describe, expect, it, vi } from "vitest";
 import type { Comment } from "../../../simulators/github/state.ts";
-import { approvalIdPrefix } from "../../../src/action/command/approval-id.ts";
+import { approvalIdPrefix, createApprovalId } from "../../../src/action/command/approval-id.ts";
 import { openCommand } from "../../../src/action/command/command-context.ts";
 import type { PlannedOperation } from "../../../src/action/command/planned-operation.ts";
 import { readOperationEvent } from "../../../src/action/operate-phase/read-operation-event.ts";
@@ -78,6 +78,16 @@ async function startPlan({ isMerged = false } = {}) {
 type Plan = Awaited<ReturnType<typeof startPlan>>;
 
 const refusal = (code: string) => ({ answers: [{ kind: "error", error: expect.objectContaining({ code }) }] });
+
+it("createApprovalId() differs between two clusters that share a talosconfig", async () => {
+  const { run, sha } = await startRequestScene();
+  const { connector, repository } = run({ INPUT_TALOSCONFIG: talosconfigWith("shared key") });
+  const cluster = (await repository.settingsAt(sha)).clusters[0] ?? expect.fail("the scene has no cluster");
+  const plan = { requestId: "1", planCommentId: 2, digest: "0".repeat(64) };
+  const idFor = (name: string) => createApprovalId({ ...plan, cluster: { ...cluster, name } }, connector);
+
+  expect(await idFor("staging")).not.toBe(await idFor("main"));
+});
 
 describe("/talos approve", () => {
   it("schedules the requester's operation with the ID that only the job summary shows", async () => {

@@ -277,6 +277,14 @@ describe("the people behind a merge", () => {
     { change: "comment", pusher: "carol", merger: "carol", reason: "carol may have pushed" },
     { change: "comment", pusher: "carol", reviewer: "carol", merger: "carol", reason: "carol may have pushed" },
     { change: "comment", pusher: "carol", reviewer: "mallory", merger: "carol", reason: "carol may have pushed" },
+    {
+      change: "comment",
+      pusher: "bob",
+      reviewer: "bob",
+      merger: "alice",
+      isAutoMerge: true,
+      reason: "bob may have pushed",
+    },
   ])("don't approve it: %j", async ({ reason, ...people }) => {
     const { scene, pull } = await mergeWith(people);
     await scene.run();
@@ -313,6 +321,21 @@ describe("the people behind a merge", () => {
     scene.merge(Object.assign(pull, { plans: [...plans, ...pull.plans], reviews }));
     await scene.run();
     expect(pull).toMatchObject(asked("No reviewer"));
+  });
+
+  it("don't include a reviewer whose approval only follows a backdated copy of the receipt", async () => {
+    const { scene, pull } = await mergeWith({
+      change: "environment",
+      pusher: "carol",
+      reviewer: "bob",
+      merger: "carol",
+    });
+    const backdate = (plan: string) => plan.replace(/(?<=receipt )\d+/, (at) => String(Number(at) - 10_000));
+    pull.reviews = pull.reviews?.map(({ by, at }) => ({ by, at: at - 5_000 }));
+    pull.plans = [...pull.plans.map(backdate), ...pull.plans];
+
+    await scene.run();
+    expect(pull).toMatchObject(asked("No reviewer of main"));
   });
 
   it.each([
