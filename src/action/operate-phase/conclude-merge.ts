@@ -19,17 +19,17 @@ export async function concludeMerge(
   if (progress === undefined) return;
 
   // Either `continue` has resumed the push's own sync, or a separate `sync` command may have applied the same changes.
-  const pushApproval = origin?.kind === "command" ? undefined : origin;
+  const pushOrigin = origin?.kind === "command" ? undefined : origin;
   const isSuccessfulSync = progress.state === "succeeded" && /^sync\b/.test(progress.command);
   const mayHaveSynced = isSuccessfulSync && cluster.onMerge !== "plan";
-  if (!pushApproval && !mayHaveSynced) return;
+  if (!pushOrigin && !mayHaveSynced) return;
 
   await publisher.post(async () => {
     const history = openMergeHistory(cluster, repository, publisher);
     const { settingsSha: sha, isMerged } = await context.target();
     const branch = { cluster, history, sha, readReport: lookUpReports(), signal: repository.signal };
     await withMergeContext(branch, connector, async (opened) => {
-      if (pushApproval) await concludeSync({ origin: pushApproval, resumes: progress.id }, progress, opened);
+      if (pushOrigin) await concludeSync({ origin: pushOrigin, resumes: progress.id }, progress, opened);
       else await concludeCommand(opened).catch(ignoreUserError);
     });
 

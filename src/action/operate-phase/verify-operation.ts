@@ -32,7 +32,7 @@ export interface VerifiedOperation {
   readonly command: Command;
   readonly cluster: Cluster;
   readonly approvedBy: readonly string[];
-  /** The id of an operation whose signed approval was verified. `continue` then needs no new one. */
+  /** The id of an operation whose signed approval the sync workflow has verified. Setting it skips `verifyResume`. */
   readonly resumes?: string;
   /** The sync workflow's ports, which are used instead of `commandPorts`. */
   readonly ports?: Partial<OperatePorts>;
@@ -44,6 +44,9 @@ export interface VerifiedOperation {
 
 /**
  * Checks a planned operation against GitHub: the run, comment, permission, commit and approval.
+ *
+ * For `continue`, the result is provisional, because the risk depends on the operation that is resumed. The caller must
+ * also call `verifyResume` before any write.
  *
  * @param openContext must return a new context each time, so that `verifyAgain` reads fresh data
  * @throws UserError with a code that says what changed since the plan

@@ -56,7 +56,9 @@ async function forgetSynced(lock: ClusterLock, plan: OperationPlan, execution: E
 function stillNeedsReboot(node: AffectedNode, { observation }: OperationPlan, { journal }: Execution): boolean {
   const pending = pendingReboot(node, factsIn(observation, node.name));
   const applied = journal.entry(node.name)?.revertible?.before.keptUntilReboot;
-  return pending !== undefined && pending.reason !== applied?.reason;
+  // The stored reason, which `findKeptChange` writes, is the only record of which kind of setting was kept.
+  const hasReappliedSetting = pending?.reason === applied?.reason;
+  return pending !== undefined && !hasReappliedSetting;
 }
 
 async function addAffectedNodes(lock: ClusterLock, execution: Execution): Promise<void> {
@@ -83,7 +85,7 @@ function readAffectedNodes(
       const reading = await ports.liveNodes.read(node, { signal });
       const live = reading.kind === "read" ? reading.live : undefined;
       const kept = baselineOf(journal.entry(node.name))?.keptUntilReboot;
-      // `kept.config` is the hash of the config from before the change.
+      // A reboot only helps if the previous config, whose hash is `kept.config`, is back on the node.
       const mayBeReverted = live === undefined || sha256(live.config) === kept?.config;
       const keptUntilReboot = mayBeReverted ? kept : undefined;
       return { name: node.name, nodeStateHash: live && hashState(live), keptUntilReboot };

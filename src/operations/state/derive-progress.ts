@@ -98,6 +98,7 @@ function hasWorkLeft(entry: NodeRecord, { rounds }: DisplayedJournal): boolean {
   if (rounds === undefined) return !isOver;
 
   const includesNode = (round: Round) => once(namesInRound, round, () => new Set(round.nodes)).has(entry.name);
+  // The list starts with the current round.
   const remainingRounds = isOver ? rounds.slice(1) : rounds;
   return remainingRounds.some(includesNode);
 }

@@ -61,6 +61,7 @@ function findDifference(drift: NodeDrift, withKubernetes: boolean): string | und
   return withKubernetes && hasOtherKubernetes(drift) ? `${name} has a different Kubernetes version` : undefined;
 }
 
+/** Checks whether the desired config differs from its copy that keeps the node's current Kubernetes versions. */
 function hasOtherKubernetes({ desired, config: withLiveKubernetes }: NodeDrift): boolean {
   if (desired.config !== undefined) return compareConfigs(desired.config, withLiveKubernetes).length > 0;
   // Git has only versions. Ignore the components for which the node's config sets no version.

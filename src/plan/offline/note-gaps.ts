@@ -82,7 +82,8 @@ const stepName = /^[\w$(./-]*/;
 function withoutArguments(question: string): string {
   return question.replace(/(?<=part of the recipe: ).*/s, (step) => {
     const [name = ""] = stepName.exec(step) ?? [];
-    return name.length < step.replace(/\.$/, "").length ? `${name} …` : step;
+    const hasArguments = name.length < step.replace(/\.$/, "").length;
+    return hasArguments ? `${name} …` : step;
   });
 }
 

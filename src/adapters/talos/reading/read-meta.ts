@@ -1,5 +1,5 @@
 /**
- * Reads machined's copy of META, a small key-value partition. The role os:reader is enough.
+ * Reads machined's copy of META, a small key-value partition. Before Talos 1.15, the role os:reader is enough.
  * See Talos v1.13.9, pkg/machinery/resources/runtime/meta_key.go.
  */
 import * as z from "zod/mini";

@@ -47,7 +47,10 @@ const wiring = [
   /^jobs\.[^.]+\.steps\.with\.(mode|phase|operation|plan-digest)$/,
 ];
 
-/** The keys that are always overwritten, because they depend only on the settings and the version. */
+/**
+ * The keys that are always overwritten, because they depend only on the settings and the version.
+ * This list takes precedence over `wiring`, and its keys aren't reported as replaced.
+ */
 const alwaysOverwritten = [
   `env.${versionVariable}`,
   "on.workflow_dispatch.inputs.mode",

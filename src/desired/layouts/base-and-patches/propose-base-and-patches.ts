@@ -236,6 +236,7 @@ function checkSteps({ name, unsimulatedSteps, layers, trace }: NodeBuild): reado
   const step = unsimulatedSteps?.replaceAll(name, "<node>").replace(/\/tmp\/\d+\b/g, "<temporary file>");
 
   return [
+    // note-gaps.ts relies on "part of the recipe: " to hide the arguments, which can contain secrets.
     ...(step
       ? [`Cannot interpret this part of the recipe: ${step}. Check that the settings produce the same config.`]
       : []),

@@ -53,7 +53,13 @@ const flows: readonly Flow[] = [
     isUsed: (_, to) => isControlPlane(to),
     sourcesOf: kubernetesAddresses,
   },
-  { title: "the kubelet", protocol: "tcp", port: 10250, isUsed: isControlPlane, sourcesOf: kubernetesAddresses },
+  {
+    title: "the kubelet",
+    protocol: "tcp",
+    port: 10250,
+    isUsed: (from) => isControlPlane(from),
+    sourcesOf: kubernetesAddresses,
+  },
   {
     title: "Flannel",
     protocol: "udp",

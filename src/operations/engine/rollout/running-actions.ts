@@ -7,7 +7,8 @@
  *
  * So `running` and `failures` are the loop's view, and change between observations. Two sets in `Execution` change at
  * once, because safety can't wait: `underWay` for the gates of the other running nodes, and `failing` to hold back new
- * nodes. `createStepContext` adds a node to `failing` as soon as one of its steps fails.
+ * nodes. `createStepContext` adds a node to `failing` as soon as one of its steps fails, and so does
+ * create-action-performer.ts when an action fails. `collect` removes the node again.
  */
 
 import type { ClusterObservation } from "../../../health/observation.ts";
@@ -48,7 +49,7 @@ export class RunningActions {
       action.kind === "change" && action.status === "pending" && this.task(action.node).intent.drains;
     // Every node of a batch is cordoned before any is drained, so that no pod moves to a node that is about to go down.
     const cordons = new Map(actions.filter(drains).map(({ node }) => [node, Promise.withResolvers<void>()]));
-    const awaitCordons = async (name: string) => {
+    const reportCordonAndWait = async (name: string) => {
       cordons.get(name)?.resolve();
       await Promise.all([...cordons.values()].map(({ promise }) => promise));
     };
@@ -57,7 +58,9 @@ export class RunningActions {
       const { node } = action;
       const view = viewOf(node, cluster, this.#execution.journal.entry(node));
       // If the action ends before its cordon, the rest of the batch must not wait for it.
-      const performing = this.#perform(action, view, () => awaitCordons(node)).finally(cordons.get(node)?.resolve);
+      const performing = this.#perform(action, view, () => reportCordonAndWait(node)).finally(
+        cordons.get(node)?.resolve,
+      );
       this.running.set(node, this.#keepForCollect(action, performing));
     }
     return this.whenOneEnds();
