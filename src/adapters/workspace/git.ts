@@ -12,6 +12,8 @@ import { pathOutside } from "../../shared/search-path.ts";
 const run = promisify(execFile);
 const maxFileBytes = 4 * 1024 * 1024;
 const maxListBytes = 64 * 1024 * 1024;
+/** How many links one path may pass through. Links can form a loop. */
+const maxLinks = 8;
 
 export const remoteRefs = "refs/remotes/origin";
 
@@ -66,22 +68,31 @@ export async function openGitRevision(folder: string, revision: string): Promise
   };
 }
 
-/** Reads a file of a Git tree or index, and follows links to files. Returns undefined if there is no such file. */
+/** Reads a file of a Git tree or index, and follows links. Returns undefined if there is no such file. */
 export async function readEntry(
   path: string,
   entries: ReadonlyMap<string, GitEntry>,
   readContent: (entry: GitEntry) => Promise<string>,
 ): Promise<string | undefined> {
-  const entry = entries.get(posix.normalize(path));
-  if (entry === undefined || entry.kind === "submodule") return undefined;
-  if (entry.kind === "file") return readContent(entry);
+  if (posix.isAbsolute(path)) return undefined;
 
-  const target = await readContent(entry);
-  if (posix.isAbsolute(target)) return undefined;
-  // Each link is followed only once, because links can form a loop.
-  const unvisited = new Map(entries);
-  unvisited.delete(entry.path);
-  return readEntry(posix.join(entry.path, "..", target), unvisited, readContent);
+  // Any segment can be a link, and `..` after a link to a folder means the parent of that folder.
+  const segments = posix.normalize(path).split("/");
+  let resolved = ".";
+  let followedLinks = 0;
+  for (let segment = segments.shift(); segment !== undefined; segment = segments.shift()) {
+    resolved = posix.join(resolved, segment);
+    const entry = entries.get(resolved);
+    if (entry?.kind !== "symlink") continue;
+
+    const target = await readContent(entry);
+    followedLinks += 1;
+    if (posix.isAbsolute(target) || followedLinks > maxLinks) return undefined;
+    segments.unshift("..", ...target.split("/"));
+  }
+
+  const file = entries.get(resolved);
+  return file?.kind === "file" ? readContent(file) : undefined;
 }
 
 /** Reads an entry's content from Git's objects. Throws if Git can't, as in a partial clone that is offline. */
@@ -123,7 +134,7 @@ export async function withoutIgnored(folder: string, files: RepositoryFiles): Pr
       const text = isListedOrBelowListed(posix.normalize(path)) ? await files.read(path, options) : undefined;
       if (text === undefined) return undefined;
 
-      // A branch can commit a link to an ignored file, or to its folder.
+      // A tracked link can point to an ignored file, or to its folder.
       const target = relative(await realpath(folder), await realpath(join(folder, path)));
       return isListedOrBelowListed(target.split(sep).join("/")) ? text : undefined;
     },

@@ -38,11 +38,13 @@ describe("openRevision()", () => {
   test.each([
     { target: "../a.yaml", text: "old\n" },
     { target: "../other-link", text: "old\n" },
+    { target: "../to-nodes/m 1.yaml", text: "node\n" },
+    { target: "../to-nodes/../a.yaml", text: undefined },
     { target: "nowhere", text: undefined },
     { target: "link", text: undefined },
     { target: "/ä.yaml", text: undefined },
   ])("reads a link to $target as $text", async ({ target, text }) => {
-    const { folder } = await repository({ "talos/link": target, "other-link": "a.yaml" });
+    const { folder } = await repository({ "talos/link": target, "other-link": "a.yaml", "to-nodes": "talos/nodes" });
     const files = await openGitRevision(folder, "main");
     expect(await files?.read("talos/link")).toBe(text);
   });
