@@ -108,9 +108,9 @@ export class SessionManager extends Http2SessionManager {
     const waitMs = pingsBefore < maxQuickPings ? this.#limits.silenceMs : slowPingIntervalMs;
     const timer = setTimeout(() => {
       if (stream.closed) return;
-      // The limit applies to the whole session, so one ping serves all streams that are waiting.
-      const hasOtherStreamPinged = countPings() > pingsBefore;
-      if (!hasOtherStreamPinged) this.#ping(session);
+      // The limit applies to the whole session, so other streams may have used it up during the wait.
+      const isLimitUsedUp = countPings() > pingsBefore && countPings() >= maxQuickPings;
+      if (!isLimitUsedUp) this.#ping(session);
       this.#schedulePing(stream, session);
     }, waitMs);
     this.#pingTimers.set(stream, timer.unref());
