@@ -142,17 +142,20 @@ describe("trustdCheckExtKeyUsage", () => {
   });
 
   test.each([
-    { version: "older", probes: undefined },
-    { version: "unknown", probes: withoutNodeObject },
-  ])("blocks a repeated bootstrap while a control plane node of an $version version is down", async ({ probes }) => {
+    { what: "an older control plane node", down: ["m3"], probes: undefined },
+    { what: "a control plane node of unknown version", down: ["m3"], probes: withoutNodeObject },
+    { what: "the whole control plane", down: ["m1", "m2", "m3"], probes: undefined },
+  ])("blocks a repeated bootstrap while $what is down", async ({ down, probes }) => {
     const image = nextImage.replace("v1.13.9", "v1.15.0");
     const desired = `${installConfig}    image: ${image}\n  features: {trustdCheckExtKeyUsage: true}\n`;
     const scene = await clusterToRecover({ lost: ["w1"], version: "v1.14.1", desired });
-    scene.world.goDown(scene.world.at("m3"), "off");
+    for (const name of down) scene.world.goDown(scene.world.at(name), "off");
 
     const { findings } = await scene.prepare("bootstrap --confirm main", { probes });
 
-    expect(errorsOf(findings).filter(({ hint }) => hint?.includes("`sync "))).toMatchObject(refusal);
+    expect(errorsOf(findings).filter(({ hint }) => hint?.includes("m3 online"))).toMatchObject([
+      { code: "config_invalid", node: "w1" },
+    ]);
   });
 
   test("waits for the control plane also on a worker that is ahead", async () => {

@@ -67,7 +67,7 @@ export const imageCodes = {
   version_kept: {
     areas: [],
     severity: "warning",
-    when: "a machine joins with an installed Talos that isn't the desired version",
+    when: "a machine joins with a Talos version that isn't the desired one",
     fix: "Run `sync` after the node joins.",
   },
   rollback_unsafe: {

@@ -146,7 +146,12 @@ export function gateTrustdOfNew(
   installing: InstalledVersions,
 ): readonly GateFinding[] {
   const older = listOlderTrustds(desired, undefined, observation, installing);
-  return older.length === 0 ? [] : [refusal(desired.node, older)];
+  if (older.length === 0) return [];
+
+  const finding = refusal(desired.node, older);
+  const unreachable = older.filter((name) => !installing.has(name) && factsIn(observation, name) === undefined);
+  if (unreachable.length === 0) return [finding];
+  return [{ ...finding, hint: `Bring ${unreachable.join(", ")} online first, or set the field to false for now.` }];
 }
 
 /** Builds the error. For a repair, the hint omits upgrading the control plane, which the unhealthy worker blocks. */

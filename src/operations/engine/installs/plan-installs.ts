@@ -74,9 +74,9 @@ export async function planInstalls(observed: readonly ObservedNode[], source: In
 
   const configs = desiredResults.flatMap((result) => (result.kind === "built" ? [result.desired] : []));
   const installs = plans.flatMap((plan) => plan.installs);
-  // In a running cluster, a machine that isn't in maintenance mode may have been installed long ago, with any version.
-  const isRunning = source.observation.kubernetes.kind === "read";
-  const installing = inspected.filter(({ found }) => !isRunning || found.kind === "maintenance");
+  // In an existing cluster, an unreachable machine may have been installed long ago, with any version.
+  const isNew = looksNew(source.observation, nodesToInstall);
+  const installing = inspected.filter(({ found }) => isNew || found.kind === "maintenance");
   const versions = new Map(installing.map(({ node, found }) => [node.name, versionAfterInstall(node, found, configs)]));
   return {
     installs,
@@ -93,6 +93,12 @@ export async function planInstalls(observed: readonly ObservedNode[], source: In
   };
 }
 
+/** Checks that Kubernetes isn't running yet. If no control plane node responds, the cluster may only be powered off. */
+function looksNew({ kubernetes, nodes }: ClusterObservation, nodesToInstall: readonly Node[]): boolean {
+  const readable = nodes.filter(({ reading }) => reading.kind === "read").map(({ node }) => node);
+  return kubernetes.kind !== "read" && [...readable, ...nodesToInstall].some(({ role }) => role === "controlplane");
+}
+
 /** Returns the Talos version that a machine will run when it joins. */
 function versionAfterInstall({ name }: Node, found: MachineReading, configs: readonly DesiredNode[]) {
   const desired = configs.find(({ node }) => node.name === name);
@@ -103,14 +109,19 @@ function versionAfterInstall({ name }: Node, found: MachineReading, configs: rea
 /**
  * Checks whether a machine still runs its current Talos after it gets its first config.
  *
- * Talos skips the install if it is already installed, and the config can disable the reboot after an install.
+ * Talos skips the install if it is already installed. An `UnattendedInstallConfig` can disable the reboot after the
+ * install, and installs the booted version if it has no image.
  * See Talos v1.13.9, internal/app/machined/pkg/runtime/v1alpha1/v1alpha1_sequencer.go, and Talos v1.14.0-rc.1,
  * internal/app/machined/pkg/controllers/runtime/unattended_install.go.
  */
 function keepsBootedVersion({ systemDisk }: BareMachine, config: MachineConfig | undefined): boolean {
-  const unattended = config?.documents.find(({ id }) => id.kind === "UnattendedInstallConfig");
-  const reboot = parseBoolean(revealTextAt(unattended?.root, "reboot") ?? "");
-  return systemDisk !== undefined || reboot === false;
+  if (systemDisk !== undefined) return true;
+
+  const unattended = config?.documents.find(({ id }) => id.kind === "UnattendedInstallConfig")?.root;
+  if (unattended === undefined) return false;
+
+  const skipsReboot = parseBoolean(revealTextAt(unattended, "reboot") ?? "") === false;
+  return skipsReboot || !revealTextAt(unattended, "installer.image");
 }
 
 function refuseInstall({ name }: Node, error: unknown): MachinePlan {
