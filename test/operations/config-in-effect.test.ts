@@ -252,6 +252,16 @@ test.each([
   expect(await evidenceOf("sync --allow network")).toEqual([]);
 });
 
+test("removing the section that enables KubeSpan needs consent for the ports that the firewall then closes", async () => {
+  const documents = block + rule("50000");
+  const config = versionedConfig({ machine: "  network: { kubespan: { enabled: true } }\n", documents });
+  const { prepare } = await operateScene({ config, desired: versionedConfig({ documents }) });
+
+  const { findings } = await prepare("apply all");
+
+  expect(findings.flatMap(({ evidence }) => evidence)).toContain("m1: etcd (2380/tcp) is closed to m2, m3");
+});
+
 test("a config that keeps the API server from the kubelet is reverted, unless that was so before", async () => {
   const options = {
     config: versionedConfig(),

@@ -90,7 +90,15 @@ export function gateFirewall(
   return [requireConsent("network", { code: "dangerous_change", message, evidence, hint }, intent.consents)];
 }
 
-const isFirewallChange = (change: string) => /Network(Rule|DefaultAction)Config|kubespan/i.test(change);
+/**
+ * Checks an entry of `listChanges`, which is JSON with the document's kind and the field's path.
+ *
+ * KubeSpan's traffic bypasses the firewall. A removed section is a single entry, so KubeSpan's parents count too.
+ */
+function isFirewallChange(change: string): boolean {
+  const isAboveKubeSpan = ['["machine"]', '["machine","network"]'].some((path) => change.includes(path));
+  return isAboveKubeSpan || /Network(Rule|DefaultAction)Config|kubespan/i.test(change);
+}
 
 type Admits = (connection: IncomingConnection) => boolean;
 
