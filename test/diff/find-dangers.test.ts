@@ -263,12 +263,13 @@ describe("findDangers()", () => {
   });
 
   test.each([
-    { desired: "true", places: [] },
-    { desired: "false", places: ["the generated hostname"] },
-  ])("compares how a hostname is generated: stable is $desired", ({ desired, places }) => {
-    const [live, config] = [parse(root(stable, "true")), parse(root(stable, desired))];
+    { hostname: "talos-a1b-c2d", was: "true", desired: "true", places: [] },
+    { hostname: "talos-a1b-c2d", was: "true", desired: "false", places: ["the generated hostname"] },
+    { hostname: "talos-2001db81", was: "false", desired: "true", places: ["the generated hostname"] },
+  ])("compares how $hostname is generated: stable is $desired", ({ hostname, was, desired, places }) => {
+    const [live, config] = [parse(root(stable, was)), parse(root(stable, desired))];
     const change = { config, bootConfig: config, image: undefined, schematic: undefined };
-    const found = findDangers(node, { ...running, hostname: "talos-a1b-c2d", config: live }, change);
+    const found = findDangers(node, { ...running, hostname, config: live }, change);
     expect(found.dangers.map(({ place }) => place)).toEqual(places);
   });
 

@@ -286,10 +286,10 @@ export function role(config: MachineConfig): readonly WatchedValue[] {
 }
 
 /**
- * A name that Talos generates, such as `talos-a1b-2c3` or `talos-192-0-2-11`.
+ * A name that Talos generates, such as `talos-a1b-2c3`, `talos-192-0-2-11`, or `talos-2001db81` for 2001:db8::1.
  * See Talos v1.13.9, internal/app/machined/pkg/controllers/network/hostname_config.go.
  */
-const generatedHostname = /^talos-(\w{3}-\w{3}|\d+(-\d+){3})$/;
+const generatedHostname = /^talos-(\w{3}-\w{3}|\d+(-\d+){3}|[\da-f]{5,32})$/;
 
 /**
  * Returns a value if the node may lose a hostname from DHCP. Skips single files, as another file may set the name.
