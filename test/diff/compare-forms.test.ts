@@ -317,6 +317,11 @@ describe("a move that changes something", () => {
     expect(settingsOf(move(before, after))).toEqual(settings);
   });
 
+  test("tells apart a disk selector that skips CD-ROMs from one that matches any model", () => {
+    const before = root("machine.install.diskSelector", '{model: "*"}');
+    expect(settingsOf(move(before, install('glob("*", disk.model)')))).not.toEqual([]);
+  });
+
   test("doesn't treat the title of a default as a name that only the node has", () => {
     const [service] = move(withSysctl("{discovery: {enabled: true}}"), sysctl).notes;
     expect(service?.subject).toEqual({ kind: "live-setting" });

@@ -78,6 +78,8 @@ const diskGuards = ['disk.transport!=""', "!disk.readonly", "!disk.cdrom"];
 
 /** Matches a term that is specific enough to make `diskGuards` redundant. */
 const specificDiskTerm = /disk\.(uuid|wwid|model|serial|modalias|bus_path|dev_path|symlinks|transport==)/;
+/** Matches a negation or a bare wildcard, which can still select any kind of disk. */
+const broadTerm = /^!|!=|"\*"/;
 
 /** Replacing each match with `$1` removes the whitespace outside of strings. */
 const stringOrWhitespace = /("[^"]*")|\s+/g;
@@ -89,8 +91,9 @@ function normalizeExpression(expression: string): string {
   const compact = expression.replaceAll("'", '"').replace(stringOrWhitespace, "$1");
   if (otherLogic.test(compact)) return compact;
 
-  const redundantTerms = ["", "true", ...(specificDiskTerm.test(compact) ? diskGuards : [])];
   const terms = compact.split("&&").map(normalizeTerm);
+  const isSpecific = terms.some((term) => specificDiskTerm.test(term) && !broadTerm.test(term));
+  const redundantTerms = ["", "true", ...(isSpecific ? diskGuards : [])];
   return terms
     .filter((term) => !redundantTerms.includes(term))
     .sort()
