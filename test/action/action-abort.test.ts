@@ -74,6 +74,8 @@ test.each([
   { name: "ignores a stranger", author: "mallory", asked: [] },
   { name: "ignores a quote", body: "> /talos abort", asked: [] },
   { name: "ignores another cluster", body: "/talos abort --cluster lab", asked: [] },
+  { name: "ignores a cluster with a similar name", body: "/talos abort --cluster main-lab", asked: [] },
+  { name: "passes on an abort after another command", body: "/talos status\n/talos abort", asked: ["acme"] },
   { name: "ignores an edited comment", edit: { updatedAt: "2099-01-01T00:00:00Z" }, asked: [] },
   { name: "passes on an abort from during the plan", afterMs: -1000, asked: ["acme"] },
   { name: "ignores an abort from before the run", afterMs: -5000, asked: [] },

@@ -71,6 +71,15 @@ describe("chooseTask() for workflow_dispatch", () => {
     });
   });
 
+  it.each([
+    { name: "a user's continue", command: "continue", type: "User" },
+    { name: "a bot's command that only mentions continue", command: "lock continue", type: "Bot" },
+  ])("doesn't treat $name as a handover", async ({ command, type }) => {
+    const task = await chooseTask(dispatched({ command, operation: "x" }, { ...person, type }));
+    expect(task.kind).toBe("command");
+    expect(task).not.toHaveProperty("event.handOver.operation");
+  });
+
   it("posts a diff without a command", async () => {
     expect(await chooseTask(dispatched({ command: "" }))).toMatchObject({
       kind: "commit",

@@ -17,7 +17,7 @@ describe("authorizeCommand()", () => {
     const cluster = { name: "main", nodes, defaultBranchNodes: nodes };
     const person = { id: 1, login: "ann", role: "write", teams: [] } as const;
     const decide = (name: string) => authorizeCommand({ name: "diff", nodes: [name] }, cluster, { person, rules }).kind;
-    expect([decide("a"), decide("b")]).toEqual(["allowed", "denied"]);
+    expect([decide("a"), decide("b"), decide("all")]).toEqual(["allowed", "denied", "denied"]);
   });
 
   it.each([

@@ -107,6 +107,7 @@ describe("decidePermission()", () => {
       kind: "denied",
       rule: undefined,
     },
+    { name: "reset-cluster", who: person("write"), rules: [only("write", "reset"), ...usual], kind: "denied", rule: 2 },
     { name: "diff", who: person("admin"), rules: [], kind: "denied", rule: undefined },
     { name: "diff", who: person("triage"), rules: [{}], kind: "denied", rule: 1 },
     { name: "lock", who: person("write"), rules: [{ nodes: "worker", role: "read" }], kind: "denied", rule: undefined },
@@ -261,12 +262,13 @@ describe("resolvePermissions()", () => {
     const rules = [
       { users: ["octocat", "gone"], teams: ["a/b", "a/c"] },
       { users: ["octocat"], teams: ["a/b"] },
+      { users: ["gone"] },
       { role: "admin" as const },
     ];
     const { signal } = new AbortController();
     const resolved = await resolvePermissions(rules, { id: 7, login: "renamed" }, people, { signal });
     expect(resolved.person).toEqual({ id: 7, login: "renamed", role: "write", teams: ["a/b"] });
-    expect(resolved.rules.map(({ userIds }) => userIds)).toEqual([[7], [7], undefined]);
+    expect(resolved.rules.map(({ userIds }) => userIds)).toEqual([[7], [7], [], undefined]);
     expect([...asked].sort()).toEqual(["a/b", "a/c", "gone", "octocat"]);
   });
 });
@@ -279,6 +281,7 @@ describe("decidePermission() for a rule without a role", () => {
     ["an App that it doesn't list", anyone, { login: "stranger[bot]" }, "denied"],
     ["a listed login outside its teams", listing, {}, "denied"],
     ["a listed user whose login resembles an App's", listing, { login: "deploy-bot" }, "denied"],
+    ["a member of a team with a similar name", listing, { id: 2, teams: ["example/platform-interns"] }, "denied"],
     ["a listed login in its teams", listing, team, "allowed"],
     ["a member of its teams", listing, { id: 2, ...team }, "allowed"],
   ])("judges %s without write access", (_, rule, who, kind) => {

@@ -33,6 +33,7 @@ describe("requireResumable() for a run that has no approval of its own", () => {
 
   it.each([
     ["another operation", "permission_denied", free({ id: "2" })],
+    ["an operation with a longer ID", "permission_denied", free({ id: "12" })],
     ["a failed operation", "permission_denied", free({ status: { kind: "failed" } })],
     ["an operation that waits for a person", "permission_denied", free({ status: pausedFor("waiting") })],
     ["a stopped operation", "cancelled", free({ status: { kind: "cancelled" } })],

@@ -43,6 +43,49 @@ describe("verifyOperation()", () => {
       "comment_changed",
       ({ event }) => Object.assign(event, { lines: [`${reboot} talos-m01`] }),
     ],
+    ["a tenth attempt", "rerun_refused", ({ variables }) => Object.assign(variables, { GITHUB_RUN_ATTEMPT: "10" })],
+    [
+      "a run on a branch whose name starts with the default branch's",
+      "ref_refused",
+      ({ variables }) => Object.assign(variables, { GITHUB_REF: "refs/heads/main-copy" }),
+    ],
+    [
+      "a comment by another owner of the requester's login",
+      "comment_changed",
+      ({ event, comment }) =>
+        Object.assign(event, { commentId: comment.id, author: { login: "alice", id: comment.user.id + 1 } }),
+    ],
+    [
+      "a bot's dispatch that isn't a handover",
+      "permission_denied",
+      ({ event, world }) =>
+        Object.assign(event, { author: world.addUser("github-actions[bot]", { type: "Bot" }), admitted: true }),
+    ],
+    [
+      "a commit ID that only matches the end of the head's",
+      "head_moved",
+      ({ event, operation, sha }) => {
+        operation.command = `${reboot} @${sha.slice(-9)}`;
+        event.lines = [operation.command];
+      },
+    ],
+    [
+      "a commit whose history is unreadable",
+      "github_failed",
+      ({ world, server, issue, event, sha }) => {
+        Object.assign(event, { plannedSha: sha });
+        world.mergePullRequest(issue, "alice", "squash");
+        server.faults.add({ path: /\/compare\//, fault: { kind: "status", status: 403 } });
+      },
+    ],
+    [
+      "a command whose later comments can't be checked for an abort",
+      "github_failed",
+      ({ server, event, comment }) => {
+        Object.assign(event, { commentId: comment.id });
+        server.faults.add({ path: /\/issues\/comments\?/, fault: { kind: "status", status: 403 } });
+      },
+    ],
     ["another command", "comment_changed", ({ operation }) => Object.assign(operation, { command: "reboot all" })],
     ["a second operation in the comment", "several_operations", ({ event }) => event.lines.push("reboot talos-m01")],
     ["a mistyped operation in the comment", "several_operations", ({ event }) => event.lines.push("rebot talos-m01")],

@@ -94,6 +94,12 @@ describe("admitRequest()", () => {
     expect(await admit(dispatch())).toBeUndefined();
   });
 
+  it("doesn't repeat a comment that triggered the workflow under its author's former login", async () => {
+    const { admit, dispatch, comment } = await startRelay();
+    dispatch(1, { event: "issue_comment", actor: { ...comment.user, login: "former-alice" } });
+    expect(await admit(dispatch())).toBeUndefined();
+  });
+
   it("doesn't let a writer's dispatch use up the request", async () => {
     const { admit, dispatch, comment, world } = await startRelay();
     dispatch(comment.id, { actor: world.addUser("bob") });
@@ -176,7 +182,12 @@ describe("admitRequest()", () => {
     [
       "another workflow",
       "request_unknown",
-      ({ dispatch, comment }) => dispatch(comment.id, { path: ".github/workflows/copy.yaml" }),
+      ({ dispatch, comment }) => dispatch(comment.id, { path: ".github/workflows/copy-of-bot.yaml" }),
+    ],
+    [
+      "a title with the ID of a label event",
+      "request_unknown",
+      ({ dispatch, comment }) => dispatch(comment.id, { title: `request label-${comment.id}: /talos` }),
     ],
     ["another branch", "ref_refused", ({ dispatch, comment }) => dispatch(comment.id, { ref: "refs/heads/change" })],
     ["an old comment", "request_expired", ({ dispatch }) => shifted(dispatch(), 21)],
@@ -190,6 +201,44 @@ describe("admitRequest()", () => {
         label("talos/sync");
         world.removeLabel(issue, "talos/sync", "alice");
         return dispatch(`label-${issue.events.at(-1)?.id}`);
+      },
+    ],
+    [
+      "a label that was withdrawn after 100 other events",
+      "comment_changed",
+      ({ dispatch, label, world, issue }) => {
+        const id = label("talos/sync");
+        for (let count = 0; count < 100; count++) label(`area/${count}`);
+        world.removeLabel(issue, "talos/sync", "bob");
+        return dispatch(id);
+      },
+    ],
+    [
+      "a label that was withdrawn after the bot removed a similar label",
+      "comment_changed",
+      ({ dispatch, label, world, issue, app }) => {
+        const id = label("talos/sync");
+        label("talos/sync/talos-m01");
+        world.removeLabel(issue, "talos/sync/talos-m01", app.bot.login);
+        world.removeLabel(issue, "talos/sync", "bob");
+        return dispatch(id);
+      },
+    ],
+    [
+      "a label whose history is unreadable",
+      "github_failed",
+      ({ dispatch, label, server }) => {
+        server.faults.add({ path: /\/issues\/\d+\/events/, fault: { kind: "status", status: 403 } });
+        return dispatch(label("talos/sync"));
+      },
+    ],
+    [
+      "a comment on an issue that only quotes the dashboard's marker",
+      "comment_changed",
+      ({ dispatch, world, repository, app }) => {
+        const body = `> ${issueMarker("main")}`;
+        const issue = world.openIssue(repository, { author: app.bot.login, title: "Digest", body });
+        return dispatch(world.comment(issue, { author: "alice", body: "/talos sync" }).id);
       },
     ],
     [

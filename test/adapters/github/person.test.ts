@@ -1,4 +1,4 @@
-import { describe, expect, it } from "vitest";
+import { describe, expect, it, vi } from "vitest";
 import { findUserId, isTeamMember, readRole } from "../../../src/adapters/github/people.ts";
 import { calm, startTestGitHub } from "../../support/github.ts";
 
@@ -14,6 +14,15 @@ describe("readRole()", () => {
     const { world, repository, connect } = await startTestGitHub();
     world.setRole(repository, "alice", "admin");
     expect(await readRole(connect(), { login: "alice", id: 5 }, calm)).toBe("none");
+  });
+
+  it("gives the base permission of a custom role, whatever its name", async () => {
+    const { connect } = await startTestGitHub();
+    const user = { login: "alice", id: 5 };
+    vi.spyOn(globalThis, "fetch").mockResolvedValue(
+      Response.json({ user, role_name: "wiki-admin", permission: "read" }),
+    );
+    expect(await readRole(connect(), user, calm)).toBe("read");
   });
 
   it("is none for an unknown user", async () => {
@@ -40,6 +49,12 @@ describe("isTeamMember()", () => {
     expect(await isTeamMember(github, "acme/infra", "alice", calm)).toBe(true);
     expect(await isTeamMember(github, "acme/infra", "bob", calm)).toBe(false);
     expect(await isTeamMember(github, "acme/nobody", "alice", calm)).toBe(false);
+  });
+
+  it("doesn't count a pending invitation", async () => {
+    const { connect } = await startTestGitHub();
+    vi.spyOn(globalThis, "fetch").mockResolvedValue(Response.json({ role: "member", state: "pending" }));
+    expect(await isTeamMember(connect(), "acme/infra", "alice", calm)).toBe(false);
   });
 
   it("says that a workflow's own token is not enough", async () => {

@@ -38,6 +38,18 @@ describe("readPullRequest()", () => {
     expect(await readPullRequest(github, theirs.number, calm)).toMatchObject({ fork: true });
   });
 
+  it("still detects a fork after a merge into a branch whose name starts with the default branch's", async () => {
+    const { world, repository, connect } = await startTestGitHub();
+    const fork = world.fork(repository, "mallory");
+    world.push(repository, "main-next", { "b.yaml": "1" });
+    world.push(fork, "theirs", { "a.yaml": "2" });
+    const issue = world.openPullRequest({ base: repository, head: fork, branch: "theirs", author: "mallory" });
+    Object.assign(issue.pull ?? {}, { baseRef: "main-next" });
+    world.mergePullRequest(issue, "alice");
+
+    expect(await readPullRequest(connect(), issue.number, calm)).toMatchObject({ fork: true, otherBase: "main-next" });
+  });
+
   it("fails for an issue", async () => {
     const { world, repository, connect } = await startTestGitHub();
     const issue = world.openIssue(repository, { author: "alice", title: "x" });
