@@ -95,6 +95,27 @@ reboot: ${reboot}
   expect(findings.some(({ code }) => code === "version_kept")).toBe(warns);
 });
 
+test.each([
+  { version: "v1.14.1", refused: ["w1"] },
+  { version: "v1.15.0", refused: [] },
+])("bootstrap without an installer image expects the trustd of the ISO's $version", async ({ version, refused }) => {
+  const desired = `cluster: { controlPlane: { endpoint: "https://10.0.0.10:6443" } }
+machine:
+  type: {{ ENV.ROLE }}
+  features: { {% if ENV.ROLE == "worker" %}trustdCheckExtKeyUsage: true{% endif %} }
+---
+apiVersion: v1alpha1
+kind: UnattendedInstallConfig
+provisioning: { diskSelector: { match: 'disk.dev_path == "/dev/sda"' } }
+`;
+  const scene = await clusterToRecover({ lost: ["m1", "m2", "m3", "w1"], version, desired });
+
+  const { findings } = await scene.prepare("bootstrap --confirm main");
+
+  const refusals = findings.filter(({ message }) => message.includes("only after the control plane runs"));
+  expect(refusals.map(({ node }) => node)).toEqual(refused);
+});
+
 test("a merge whose change isn't active yet doesn't say that the nodes match", async () => {
   const scene = await mergeScene();
   const pull = await scene.open({ documents: "    mode: ipvs\n" });
