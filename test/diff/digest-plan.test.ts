@@ -1,22 +1,28 @@
 import { describe, expect, it } from "vitest";
 import type { DesiredNode } from "../../src/desired/config/desired-node.ts";
-import { digestPlan, type NodeConfigs } from "../../src/diff/digest-plan.ts";
+import { digestPlan, type NodeConfigs, planIdOf } from "../../src/diff/digest-plan.ts";
 import type { LiveNode } from "../../src/diff/live-nodes.ts";
 import type { MapNode } from "../../src/talos/tree/config-node.ts";
 import { Secret } from "../../src/talos/tree/secret.ts";
 
+/** The values are in the second document, and the secret is the second item of a list. */
 function desired(pin: string, label = "a"): DesiredNode {
   const scalar = (value: string | Secret) => ({ kind: "scalar", value, text: String(value), quoted: false }) as const;
   const root: MapNode = {
     kind: "map",
     entries: new Map([
       ["label", scalar(label)],
-      ["pin", scalar(new Secret(pin, ["ak://t/PIN"]))],
+      ["pins", { kind: "list", items: [scalar("none"), scalar(new Secret(pin, ["ak://t/PIN"]))] }],
     ]),
   };
   return {
     node: { name: "m01", role: "worker", address: "192.0.2.1" },
-    config: { documents: [{ id: {}, root }] },
+    config: {
+      documents: [
+        { id: {}, root: { kind: "map", entries: new Map() } },
+        { id: {}, root },
+      ],
+    },
     notes: [],
   };
 }
@@ -56,6 +62,17 @@ describe("digestPlan()", () => {
     expect(differing(one, other)).toEqual(["live/m01", "secrets/m01"]);
   });
 
+  it("names a changed schematic in Git", () => {
+    const schematic = { id: "a", text: "", file: "schematic.yaml" };
+    const other = digest({ desired: { ...desired("1234"), schematic }, live: live("token: x") });
+    expect(differing(one, other)).toEqual(["image/m01"]);
+  });
+
+  it("names a changed schematic on the node", () => {
+    const other = digest({ desired: desired("1234"), live: { ...live("token: x"), schematicId: "a" } });
+    expect(differing(one, other)).toEqual(["image/m01"]);
+  });
+
   it("ignores the secrets of a node that wasn't read", () => {
     expect(differing(digest({ desired: desired("1234") }), digest({ desired: desired("4321") }))).toEqual([]);
   });
@@ -64,4 +81,11 @@ describe("digestPlan()", () => {
     const part = (pin: string) => digest({ desired: desired(pin), live: live("token: x") }).parts["desired/m01"];
     expect(part("1234")).toBe(part("9999"));
   });
+});
+
+it("planIdOf() changes with a node's address", () => {
+  const state = desired("1234");
+  const idAt = (address: string) =>
+    planIdOf([{ name: "m01", desired: { ...state, node: { ...state.node, address } } }], []);
+  expect(idAt("192.0.2.1")).not.toBe(idAt("192.0.2.2"));
 });

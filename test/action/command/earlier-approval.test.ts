@@ -84,6 +84,7 @@ describe("whyNeedsNewApproval() for a command", () => {
     ["expired after", ({ approval }) => Object.assign(approval, { at: Date.now() - 15 * dayMs })],
     ["was aborted after its approval", ({ facts }) => Object.assign(facts, { abortedAt: Date.now() })],
     ["settings for approvals", ({ settle }) => settle(clusterSettings.replace("talos-main", "stricter"))],
+    ["approvals have changed", ({ settle }) => settle(clusterSettings.replace("talos-main", "talos-main-strict"))],
     ["alice no longer has permission", ({ world, repository }) => world.setRole(repository, "alice", "read")],
     ["was closed", ({ issue }) => Object.assign(issue, { state: "closed" })],
     ["has new commits", ({ world, repository }) => world.push(repository, "change", { [patch]: "other: 1\n" })],
@@ -92,6 +93,15 @@ describe("whyNeedsNewApproval() for a command", () => {
     const scene = await paused();
     change(scene);
     expect(await scene.verify()).toContain(reason);
+  });
+
+  it.each([
+    { name: "the pull request", path: /\/(issues|pulls)\/\d+$/ },
+    { name: "the merge base", path: /\/compare\// },
+  ])("fails if $name can't be read", async ({ path }) => {
+    const { server, verify } = await paused();
+    server.faults.add({ path, fault: { kind: "status", status: 403 } });
+    await expect(verify()).rejects.toMatchObject({ code: "github_failed" });
   });
 
   it("ends the approval of a join if its commit has files that the default branch lacks", async () => {

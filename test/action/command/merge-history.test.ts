@@ -1,9 +1,10 @@
 import { describe, expect, it } from "vitest";
-import { openMergeHistory } from "../../../src/action/command/merge-history.ts";
+import { openMergeHistory, readBranch } from "../../../src/action/command/merge-history.ts";
 import { findApprover } from "../../../src/operations/on-merge/find-approver.ts";
 import { findPush } from "../../../src/operations/on-merge/find-push.ts";
 import { allPermissions, startTestGitHub } from "../../support/github.ts";
 import { quietJob } from "../../support/quiet-job.ts";
+import { clusterSettings, startRequestScene } from "../../support/request-scene.ts";
 import { mergeScene } from "../../support/world/merge-scene.ts";
 
 /** carol's pull request. bob reviews the environment in person, and dave as a member of a team. */
@@ -33,7 +34,7 @@ async function openPull({ pusher = "carol", hasTeamToken = true } = {}) {
       sha,
     });
   }
-  return { world, repository, issue, mergeBy };
+  return { world, repository, server, issue, mergeBy };
 }
 
 const noReviewer = expect.stringContaining("No reviewer of talos-main");
@@ -55,6 +56,15 @@ describe("findApprover() on GitHub", () => {
       expect(await mergeBy("bob")).toContain("bob may have pushed");
     },
   );
+
+  it.each([
+    { name: "the branch's pushes", path: /\/activity\?.*change/ },
+    { name: "the team's members", path: /\/memberships\// },
+  ])("fails if $name can't be read", async ({ path }) => {
+    const { server, mergeBy } = await openPull();
+    server.faults.add({ path, fault: { kind: "status", status: 400 } });
+    await expect(mergeBy("dave")).rejects.toMatchObject({ code: "github_failed" });
+  });
 
   it("doesn't accept a reviewer who has only turned on auto-merge", async () => {
     const { world, issue, mergeBy } = await openPull();
@@ -80,4 +90,13 @@ describe("findApprover() on GitHub", () => {
     world.dismissReview(world.reviewPullRequest(issue, { author: "bob", state: "APPROVED" }));
     expect(await mergeBy("carol")).toEqual(noReviewer);
   });
+});
+
+it("readBranch() reads the latest settings, even if the run started at an older commit", async () => {
+  const { repository, run, settle } = await startRequestScene();
+  const job = run({ GITHUB_SHA: repository.branches.get("main") ?? expect.unreachable() });
+  settle(clusterSettings.replace("talos-main", "stricter"));
+
+  const { settings } = await readBranch(job.repository);
+  expect(settings.clusters).toMatchObject([{ environment: "stricter" }]);
 });

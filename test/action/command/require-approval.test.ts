@@ -57,6 +57,11 @@ describe("requireApproval() for an approval by comment", () => {
   it.each([
     { name: "accepts the approver's comment", body: `/talos status\n/talos approve ${id}`, result: ["bob"] },
     { name: "refuses a rejection with the plan's ID", body: `/talos reject ${id}`, result: "plan_changed" },
+    {
+      name: "refuses an ID with a wrong last digit",
+      body: `/talos approve ${id.slice(0, -1)}1`,
+      result: "plan_changed",
+    },
     { name: "refuses a comment that the requester wrote", writer: "alice", result: "comment_changed" },
     { name: "refuses a comment on another pull request", pullRequest: 99, result: "comment_changed" },
   ])("$name", async ({ body = `/talos approve ${id}`, writer = "bob", pullRequest, result }) => {
@@ -71,6 +76,19 @@ describe("requireApproval() for an approval by comment", () => {
     const byComment = { comment, planCommentId: 1, expectedId: async () => id };
 
     expect(await verify(scene, { kind: "comment" }, { byComment })).toEqual(result);
+  });
+
+  it("refuses a requester who has changed their login", async () => {
+    const scene = await startRequestScene();
+    const comment = {
+      author: { login: "renamed", id: scene.comment.user.id },
+      lines: [],
+      commentId: scene.comment.id,
+      pullRequest: scene.issue.number,
+    };
+    const byComment = { comment, planCommentId: 1, expectedId: async () => id };
+
+    expect(await verify(scene, { kind: "comment" }, { byComment })).toBe("self_approval");
   });
 });
 
@@ -127,6 +145,13 @@ describe("requireApproval() for a request that waits for an environment", () => 
     const scene = await startRequestScene();
     const runId = reviewed(scene, ["alice", "bob"]);
     expect(await verify(scene, environment, { line: shutdown, runId })).toContain("bob");
+  });
+
+  it("refuses the review of a requester who has changed their login", async () => {
+    const scene = await startRequestScene();
+    const runId = reviewed(scene, ["alice"], true);
+    Object.assign(scene.comment.user, { login: "renamed" });
+    expect(await verify(scene, environment, { runId })).toBe("approval_missing");
   });
 
   it.each([403, 404])("refuses the requester's own review if reading the environment returns %i", async (status) => {

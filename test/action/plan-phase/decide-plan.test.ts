@@ -79,13 +79,15 @@ type Plan = Awaited<ReturnType<typeof startPlan>>;
 
 const refusal = (code: string) => ({ answers: [{ kind: "error", error: expect.objectContaining({ code }) }] });
 
-it("createApprovalId() differs between two clusters that share a talosconfig", async () => {
+it("createApprovalId() differs between two clusters or requests that share a talosconfig", async () => {
   const { run, sha } = await startRequestScene();
   const { connector, repository } = run({ INPUT_TALOSCONFIG: talosconfigWith("shared key") });
   const cluster = (await repository.settingsAt(sha)).clusters[0] ?? expect.fail("the scene has no cluster");
-  const plan = { requestId: "1", planCommentId: 2, digest: "0".repeat(64) };
-  const idFor = (name: string) => createApprovalId({ ...plan, cluster: { ...cluster, name } }, connector);
+  const plan = { planCommentId: 2, digest: "0".repeat(64) };
+  const idFor = (name: string, requestId = "1") =>
+    createApprovalId({ ...plan, requestId, cluster: { ...cluster, name } }, connector);
 
+  expect(await idFor("main", "3")).not.toBe(await idFor("main"));
   expect(await idFor("staging")).not.toBe(await idFor("main"));
 });
 

@@ -52,6 +52,18 @@ it("listPushes() names the person who has force-pushed, also an older commit of 
   expect([latest?.pull, earlier.length]).toEqual([undefined, 2]);
 });
 
+it("listPushes() attributes a merge queue's push to the user who merged", async () => {
+  const { world, repository, merge, list } = await start();
+  merge("squash", "talos/a");
+  const activity = repository.activity.find(({ type }) => type === "pr_merge") ?? expect.unreachable();
+  Object.assign(activity, {
+    type: "merge_queue_merge",
+    actor: world.addUser("github-merge-queue[bot]", { type: "Bot" }),
+  });
+
+  expect(await list()).toMatchObject([{ by: { login: "bob" } }]);
+});
+
 it("listPushes() doesn't mistake a full page with a branch deletion for the whole history", async () => {
   const { repository, connect, head, push } = await start();
   push("talos/a");

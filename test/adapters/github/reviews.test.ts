@@ -7,7 +7,7 @@ async function openPull() {
   const sha = world.push(repository, "change", { "talos/a": "1" });
   const issue = world.openPullRequest({ base: repository, branch: "change", author: "alice" });
   const list = (commit = sha) => listApprovingReviews(connect(), { number: issue.number, sha: commit }, calm);
-  return { world, repository, issue, list };
+  return { world, repository, issue, sha, list };
 }
 
 it.each([
@@ -24,11 +24,12 @@ it.each([
 });
 
 it("listApprovingReviews() binds an approval to the commit that was reviewed", async () => {
-  const { world, repository, issue, list } = await openPull();
+  const { world, repository, issue, sha, list } = await openPull();
   const { user, submittedAt } = world.reviewPullRequest(issue, { author: "bob", state: "APPROVED" });
   const later = world.push(repository, "change", { "talos/a": "2" });
 
   expect(await list()).toEqual([{ by: { login: "bob", id: user.id }, at: submittedAt }]);
+  expect(await list(sha.slice(0, 12) + later.slice(12)), "a commit with the same short SHA").toEqual([]);
   expect(await list(later)).toEqual([]);
 });
 
@@ -38,6 +39,15 @@ it("listApprovingReviews() ignores bots, and doesn't revive an approval when a l
   world.dismissReview(world.reviewPullRequest(issue, { author: "dave", state: "APPROVED" }));
   world.reviewPullRequest(issue, { author: "bob", state: "APPROVED" });
   world.dismissReview(world.reviewPullRequest(issue, { author: "bob", state: "CHANGES_REQUESTED" }));
+
+  expect(await list()).toEqual([]);
+});
+
+it("listApprovingReviews() ignores an approval that is withdrawn on a later page", async () => {
+  const { world, issue, list } = await openPull();
+  world.reviewPullRequest(issue, { author: "bob", state: "APPROVED" });
+  for (let count = 0; count < 100; count++) world.reviewPullRequest(issue, { author: "alice", state: "COMMENTED" });
+  world.reviewPullRequest(issue, { author: "bob", state: "CHANGES_REQUESTED" });
 
   expect(await list()).toEqual([]);
 });

@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import { readMergedJobs } from "../../../src/action/plan-phase/add-receipt.ts";
 import { jobManifest } from "../../support/job-manifest.ts";
 import { memoryFiles } from "../../support/memory-files.ts";
-import { mergeScene } from "../../support/world/merge-scene.ts";
+import { mergeScene, oneNode } from "../../support/world/merge-scene.ts";
 
 const job = (name: string, file = "job.yaml") =>
   ({ file, when: "before", timeoutSeconds: 60, text: jobManifest(name) }) as const;
@@ -21,6 +21,21 @@ it.each([
   scene.merge(pull);
   await scene.run();
   expect(pull.outcome).toBe(outcome);
+});
+
+it("a review doesn't approve a Job that only a later plan showed", async () => {
+  const scene = await mergeScene(oneNode);
+  scene.reviewers.logins = ["bob"];
+  scene.review(await scene.open({ sysctl: 2 }), "bob");
+  scene.cluster = { ...scene.cluster, jobs: [job("unseen")] };
+  await scene.world.time.elapse(5_000);
+
+  // The same pull request gets a second plan, which shows the Job.
+  const { plans = [], reviews } = scene.pulls.pop() ?? {};
+  const pull = await scene.open({ sysctl: 2 });
+  scene.merge(Object.assign(pull, { plans: [...plans, ...pull.plans], reviews }));
+  await scene.run();
+  expect(pull).toMatchObject({ outcome: "asked", notice: { reason: expect.stringContaining("No reviewer") } });
 });
 
 it("readMergedJobs() takes only the manifests that a pull request changes from its branch", async () => {

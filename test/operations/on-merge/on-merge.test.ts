@@ -154,6 +154,17 @@ describe("a merge", () => {
     expect(pull).toMatchObject(asked(`also change ${field}`));
   });
 
+  it("doesn't approve a change to a node that its plan showed as unchanged", async () => {
+    const scene = await mergeScene();
+    await scene.command("apply w1", { sysctl: 2 });
+    const pull = await scene.open({ sysctl: 2 });
+    await scene.command("sync");
+
+    scene.merge(pull);
+    await scene.run();
+    expect(pull).toMatchObject(asked("on w1, which this merge"));
+  });
+
   it("approves the rest of its plan after a trial on one node", async () => {
     const scene = await mergeScene();
     const pull = await scene.open(upgrade);
@@ -305,6 +316,16 @@ describe("the people behind a merge", () => {
     const history = { ...context.history, ...answers };
     await followMerges({ ...context, history });
     expect(pull).toMatchObject(asked(reason));
+  });
+
+  it("don't include a reviewer who has pushed under another login", async () => {
+    const { scene, pull } = await mergeWith({ change: "comment", pusher: "bob", merger: "bob" });
+    const { id } = pull.merge?.by ?? expect.unreachable();
+    const context = scene.contextOf(scene.process());
+    const listPushers = async () => [{ login: "renamed", id }];
+
+    await followMerges({ ...context, history: { ...context.history, listPushers } });
+    expect(pull).toMatchObject(asked("bob may have pushed"));
   });
 
   it("don't include a reviewer who has approved before a plan showed every change", async () => {
@@ -688,6 +709,18 @@ describe("followMerges() with bootstrap manifests", () => {
     scene.merge(Object.assign(pull, { plans: [...plans, ...pull.plans], reviews }));
     await scene.run();
     expect(pull).toMatchObject(asked("No reviewer"));
+  });
+
+  it("asks if the plan listed only the first object", async () => {
+    const scene = await mergeScene();
+    const proxy = scene.world.objects.get("DaemonSet kube-proxy") ?? expect.unreachable();
+    const spec = { image: scene.world.proxy.image?.replace(/:v.*/, ":v1.34.2") };
+    scene.world.objects.set("DaemonSet kube-proxy", { ...proxy, spec });
+    scene.world.objects.delete("ConfigMap coredns");
+    const pull = scene.merge(await scene.open({ kubernetes: "v1.34.2" }));
+    scene.world.objects.set("DaemonSet kube-proxy", proxy);
+    await scene.run();
+    expect(pull).toMatchObject(asked("Kubernetes objects"));
   });
 
   it("asks if the sync would write another object", async () => {

@@ -11,15 +11,23 @@ function configsFor({
   name = "m1",
   isWorker = false,
   image = "installer:v1.13.8",
+  schematicId = "a",
 } = {}) {
   const value = new Secret(secret, ["ak://key"]);
   const root: MapNode = {
     kind: "map",
     entries: new Map([["key", { kind: "scalar", value, text: "", quoted: false }]]),
   };
+  const emptyRoot: MapNode = { kind: "map", entries: new Map() };
   const desired = {
     node: { name, role: isWorker ? "worker" : "controlplane", address },
-    config: { documents: [{ id: {}, root }] },
+    config: {
+      documents: [
+        { id: {}, root: emptyRoot },
+        { id: {}, root },
+      ],
+    },
+    schematic: { id: schematicId, text: "", file: "schematic.yaml" },
     image,
     notes: [],
   } as const;
@@ -45,12 +53,21 @@ describe("the receipt of a plan", () => {
     expect(readReceipt(`${text}\r\n`, subject, signerFor())).toEqual({ ...shown, matches: true });
   });
 
-  it.each([{ secret: "two" }, { address: "10.0.0.2" }, { name: "m2" }, { image: "installer:v1.13.9" }])(
-    "doesn't cover %o",
-    (change) => {
-      expect(readReceipt(text, subject, signerFor(change))?.matches).toBe(false);
-    },
-  );
+  it.each([
+    { secret: "two" },
+    { address: "10.0.0.2" },
+    { name: "m2" },
+    { image: "installer:v1.13.9" },
+    { schematicId: "b" },
+  ])("doesn't cover %o", (change) => {
+    expect(readReceipt(text, subject, signerFor(change))?.matches).toBe(false);
+  });
+
+  it("doesn't cover another role of a node", () => {
+    const hashFor = (isWorker: boolean) =>
+      openSigner([...configsFor(), ...configsFor({ name: "m2", isWorker })])?.desiredStateHash;
+    expect(hashFor(true)).not.toBe(hashFor(false));
+  });
 
   it.each([{ headSha: "c" }, { pullRequest: 2 }, { cluster: "other" }])("isn't for %o", (change) => {
     expect(readReceipt(text, { ...subject, ...change }, signerFor())?.matches).toBe(false);
