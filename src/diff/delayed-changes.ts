@@ -66,7 +66,9 @@ export function touchedBy({ id: { kind } }: DocumentDiff, change: Change, key?: 
   const leaves = [change.desired, change.live]
     .flatMap((node) => scalarsWithPaths(node, path))
     .filter((leaf) => key === undefined || key.test(String(leaf.path.at(-1))));
-  return (field) => leaves.some((leaf) => covers(field, leaf.path));
+  // Inside a field, even an empty map is a setting, such as the `tpm: {}` of an encryption key.
+  const isInside = (field: string) => key === undefined && covers(field, path.slice(0, -1));
+  return (field) => isInside(field) || leaves.some((leaf) => covers(field, leaf.path));
 }
 
 function covers(field: string, path: ConfigPath): boolean {

@@ -46,6 +46,20 @@ describe("forecastReboot()", () => {
       expected: { kind: "manual", paths: ["EnvironmentConfig.variables.a"] },
     },
     {
+      name: "another kind of encryption key needs a reboot, although it has no values",
+      version: "v1.14.0",
+      desired: "kind: VolumeConfig\nname: STATE\nencryption: { keys: [{ slot: 0, tpm: {} }] }",
+      live: "kind: VolumeConfig\nname: STATE\nencryption: { keys: [{ slot: 0, nodeID: {} }] }",
+      expected: { kind: "manual", paths: expect.arrayContaining([expect.stringContaining("tpm")]) },
+    },
+    {
+      name: "an empty section without a meaning needs no reboot",
+      version: "v1.14.0",
+      desired: "machine: { type: worker, env: {}, files: [], systemDiskEncryption: {} }",
+      live: "machine: { type: worker }",
+      expected: { kind: "none" },
+    },
+    {
       name: "1.14 writes files only at boot",
       version: "v1.14.0",
       desired: "machine: { files: [{ path: /a }] }",
