@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import type { DesiredNode } from "../../src/desired/config/desired-node.ts";
 import { digestPlan, type NodeConfigs, planIdOf } from "../../src/diff/digest-plan.ts";
 import type { LiveNode } from "../../src/diff/live-nodes.ts";
-import type { MapNode } from "../../src/talos/tree/config-node.ts";
+import type { ConfigNode, MapNode } from "../../src/talos/tree/config-node.ts";
 import { Secret } from "../../src/talos/tree/secret.ts";
 
 /** The values are in the second document, and the secret is the second item of a list. */
@@ -10,7 +10,7 @@ function desired(pin: string, label = "a"): DesiredNode {
   const scalar = (value: string | Secret) => ({ kind: "scalar", value, text: String(value), quoted: false }) as const;
   const root: MapNode = {
     kind: "map",
-    entries: new Map([
+    entries: new Map<string, ConfigNode>([
       ["label", scalar(label)],
       ["pins", { kind: "list", items: [scalar("none"), scalar(new Secret(pin, ["ak://t/PIN"]))] }],
     ]),
