@@ -145,15 +145,16 @@ describe("trustdCheckExtKeyUsage", () => {
     { what: "an older control plane node", down: ["m3"], probes: undefined },
     { what: "a control plane node of unknown version", down: ["m3"], probes: withoutNodeObject },
     { what: "the whole control plane", down: ["m1", "m2", "m3"], probes: undefined },
-  ])("blocks a repeated bootstrap while $what is down", async ({ down, probes }) => {
+    { what: "the rest of the control plane", lost: ["m1", "w1"], down: ["m2", "m3"], probes: undefined },
+  ])("blocks a repeated bootstrap while $what is down", async ({ lost = ["w1"], down, probes }) => {
     const image = nextImage.replace("v1.13.9", "v1.15.0");
     const desired = `${installConfig}    image: ${image}\n  features: {trustdCheckExtKeyUsage: true}\n`;
-    const scene = await clusterToRecover({ lost: ["w1"], version: "v1.14.1", desired });
+    const scene = await clusterToRecover({ lost, version: "v1.14.1", desired });
     for (const name of down) scene.world.goDown(scene.world.at(name), "off");
 
     const { findings } = await scene.prepare("bootstrap --confirm main", { probes });
 
-    expect(errorsOf(findings).filter(({ hint }) => hint?.includes("m3 online"))).toMatchObject([
+    expect(errorsOf(findings).filter(({ hint }) => hint?.includes("m3 to come online"))).toMatchObject([
       { code: "config_invalid", node: "w1" },
     ]);
   });

@@ -151,7 +151,9 @@ export function gateTrustdOfNew(
   const finding = refusal(desired.node, older);
   const unreachable = older.filter((name) => !installing.has(name) && factsIn(observation, name) === undefined);
   if (unreachable.length === 0) return [finding];
-  return [{ ...finding, hint: `Bring ${unreachable.join(", ")} online first, or set the field to false for now.` }];
+
+  const hint = `Wait for ${unreachable.join(", ")} to come online and try again, or set the field to false for now.`;
+  return [{ ...finding, hint }];
 }
 
 /** Builds the error. For a repair, the hint omits upgrading the control plane, which the unhealthy worker blocks. */

@@ -74,10 +74,10 @@ export async function planInstalls(observed: readonly ObservedNode[], source: In
 
   const configs = desiredResults.flatMap((result) => (result.kind === "built" ? [result.desired] : []));
   const installs = plans.flatMap((plan) => plan.installs);
-  // In an existing cluster, an unreachable machine may have been installed long ago, with any version.
-  const isNew = looksNew(source.observation, nodesToInstall);
-  const installing = inspected.filter(({ found }) => isNew || found.kind === "maintenance");
-  const versions = new Map(installing.map(({ node, found }) => [node.name, versionAfterInstall(node, found, configs)]));
+  // Any other machine may have been installed long ago, with any version.
+  const versions = new Map(
+    inMaintenance.map(({ node, machine }) => [node.name, versionAfterInstall(node, machine, configs)]),
+  );
   return {
     installs,
     desired: desiredResults,
@@ -93,16 +93,10 @@ export async function planInstalls(observed: readonly ObservedNode[], source: In
   };
 }
 
-/** Checks that Kubernetes isn't running yet. If no control plane node responds, the cluster may only be powered off. */
-function looksNew({ kubernetes, nodes }: ClusterObservation, nodesToInstall: readonly Node[]): boolean {
-  const readable = nodes.filter(({ reading }) => reading.kind === "read").map(({ node }) => node);
-  return kubernetes.kind !== "read" && [...readable, ...nodesToInstall].some(({ role }) => role === "controlplane");
-}
-
 /** Returns the Talos version that a machine will run when it joins. */
-function versionAfterInstall({ name }: Node, found: MachineReading, configs: readonly DesiredNode[]) {
+function versionAfterInstall({ name }: Node, machine: BareMachine, configs: readonly DesiredNode[]) {
   const desired = configs.find(({ node }) => node.name === name);
-  if (found.kind === "maintenance" && keepsBootedVersion(found.machine, desired?.config)) return found.machine.version;
+  if (keepsBootedVersion(machine, desired?.config)) return machine.version;
   return desired && desiredTarget(desired).version;
 }
 
