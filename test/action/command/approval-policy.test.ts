@@ -40,6 +40,13 @@ describe("choosePolicy()", () => {
     );
   });
 
+  it.each(["none", "comment"] as const)("ignores `change: %s` for a destructive command", async (change) => {
+    const cluster = { ...(await readCluster(new World({}), {})), environment: "talos-main" };
+    const approvals = { ...cluster.approvals, change, destroy: "environment" } as const;
+    const event = { id: "1", author: { login: "alice", id: 1 }, lines: [] };
+    expect(choosePolicy({ ...cluster, approvals }, "destroy", event).kind).toBe("environment");
+  });
+
   it("doesn't let a comment replace an environment", async () => {
     expect(await choose("environment", { isComment: true })).toEqual({
       kind: "environment",
@@ -52,11 +59,13 @@ describe("requireReviewers()", () => {
   it("accepts only an environment that exists and has a reviewer", async () => {
     const { world, repository, run } = await startRequestScene();
     world.addEnvironment(repository, "open", { reviewers: [] });
+    world.addEnvironment(repository, "limited", { reviewers: [], branches: "protected" });
     world.addEnvironment(repository, "reviewed", { reviewers: [world.addUser("bob")] });
     const verify = (name: string) => requireReviewers(name, "change", run().repository);
 
     await expect(verify("missing")).rejects.toMatchObject(unavailable("doesn't exist"));
     await expect(verify("open")).rejects.toMatchObject(unavailable("has no required reviewers"));
+    await expect(verify("limited")).rejects.toMatchObject(unavailable("has no required reviewers"));
     await expect(verify("reviewed")).resolves.toEqual([expect.stringContaining("any branch")]);
   });
 

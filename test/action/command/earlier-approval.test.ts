@@ -140,6 +140,13 @@ describe("whyNeedsNewApproval() for a merge", () => {
     expect(await verify()).toContain("`onMerge` has changed");
   });
 
+  it.each(["merge", "review"] as const)("ends the approval of a %s after weeks", async (kind) => {
+    const { approval, merge, verify } = await paused();
+    Object.assign(approval, { at: Date.now() - 30 * dayMs });
+    merge(kind);
+    expect(await verify()).toContain("expired");
+  });
+
   it("keeps a review, also if the person who merged has no permission", async () => {
     const { world, repository, merge, verify } = await paused();
     merge("review");

@@ -264,6 +264,18 @@ describe("a lost runner", () => {
   });
 });
 
+it("an unreviewed revert requires confirmation if the interrupted sync has cordoned a node", async () => {
+  const scene = await mergeScene();
+  const { version } = scene.world.at("w1").runs;
+  scene.merge(await scene.open(upgrade));
+  await loseRunner(scene, "cordon ");
+  // The approval expires, so the interrupted sync can't finish its node.
+  await scene.world.time.elapse(30 * 24 * hourMs);
+
+  const { notice } = await follow(scene, { talos: version });
+  expect(notice).toMatchObject({ kind: "asked", reason: expect.stringContaining("without a pull request") });
+});
+
 it("a push calls the owner of a trial only if the nodes lack something of that push", async () => {
   const scene = await solo();
   await scene.comment("upgrade w1", upgrade);

@@ -41,6 +41,21 @@ describe("without a reviewer", () => {
     expect(scene.world.at("w1").config).toEqual(config);
   });
 
+  it.each(["m2", "w1"])("asks if only %s gets a document that we don't know", async (name) => {
+    const scene = await solo({
+      ...twoNodes,
+      settings: '      patches: ["talos/{node}.yaml?"]\n    acceptDowntime: true\n',
+    });
+    scene.push({ talos: "v1.13.99" });
+    await scene.run();
+
+    const push = scene.push({
+      files: { [`talos/${name}.yaml`]: "{apiVersion: v1alpha1, kind: FutureConfig, key: a}" },
+    });
+    await scene.run();
+    expect(push).toMatchObject(asked("doesn't know"));
+  });
+
   it("asks once for each change to a document that we don't know, and not while it stays", async () => {
     const withKey = (key: string) => ({ documents: `---\n{apiVersion: v1alpha1, kind: FutureConfig, key: ${key}}\n` });
     const scene = await solo({ ...oneNode, settings: "    acceptDowntime: true\n" });

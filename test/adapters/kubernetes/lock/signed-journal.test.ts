@@ -157,7 +157,7 @@ describe("the journal", () => {
       return read();
     };
 
-    expect(await forge(1)).toHaveProperty("record");
+    expect(await forge(1)).toHaveProperty("record.approval.at", 1);
     expect(await forge(Date.parse("2091-01-01"))).toEqual(ignored);
   });
 
@@ -175,6 +175,16 @@ describe("the journal", () => {
     const copy = await leave(paused);
     await leave(later);
     annotate(copy);
+    expect(await read()).toEqual(ignored);
+  });
+
+  test.each(["writeId", "previousWriteId"])("can't be replayed with the current ID as its %s", async (field) => {
+    const { leave, annotate, read } = scene();
+    const key = "talos-chatops/signature";
+    const copy = await leave(paused);
+    const { writeId } = JSON.parse((await leave({ ...paused, revision: "later" }))[key] ?? "");
+
+    annotate({ ...copy, [key]: JSON.stringify({ ...JSON.parse(copy[key] ?? ""), [field]: writeId }) });
     expect(await read()).toEqual(ignored);
   });
 
