@@ -74,7 +74,7 @@ export async function planInstalls(observed: readonly ObservedNode[], source: In
 
   const configs = desiredResults.flatMap((result) => (result.kind === "built" ? [result.desired] : []));
   const installs = plans.flatMap((plan) => plan.installs);
-  // Any other machine may have been installed long ago, with any version.
+  // A machine outside maintenance mode may have been installed long ago, with any version.
   const versions = new Map(
     inMaintenance.map(({ node, machine }) => [node.name, versionAfterInstall(node, machine, configs)]),
   );
