@@ -40222,6 +40222,15 @@ init_errors();
 
 // src/adapters/github/list-tree.ts
 init_errors();
+
+// src/shared/git-entry-kind.ts
+function gitEntryKind(mode) {
+  if (mode === "040000") return "directory";
+  if (mode === "120000") return "symlink";
+  return mode === "160000" ? "submodule" : "file";
+}
+
+// src/adapters/github/list-tree.ts
 init_memoize();
 init_github_error();
 var listings = /* @__PURE__ */ new WeakMap();
@@ -40274,13 +40283,8 @@ async function list(github, sha, options2) {
   };
   const deep = await read("1");
   const { tree } = deep.truncated ? await read(void 0) : deep;
-  const entries2 = tree.map(({ path: path5, mode, sha: sha2, size = 0 }) => ({ path: path5, kind: entryKind(mode), sha: sha2, bytes: size }));
+  const entries2 = tree.map(({ path: path5, mode, sha: sha2, size = 0 }) => ({ path: path5, kind: gitEntryKind(mode), sha: sha2, bytes: size }));
   return { entries: entries2, isDeep: !deep.truncated };
-}
-function entryKind(mode) {
-  if (mode === "040000") return "directory";
-  if (mode === "120000") return "symlink";
-  return mode === "160000" ? "submodule" : "file";
 }
 function tooManyFolders() {
   return new UserError("Cannot list the files: the repository has too many folders", {

@@ -1,12 +1,13 @@
 /** Lists the files of a commit. That takes one call, unless the commit has more than 100,000 files and folders. */
 import { UserError } from "../../shared/errors.ts";
+import { type GitEntryKind, gitEntryKind } from "../../shared/git-entry-kind.ts";
 import { once } from "../../shared/memoize.ts";
 import { type GitHub, type GitHubCallOptions, openApi } from "./connect-github.ts";
 import { awaitApi } from "./github-error.ts";
 
 export interface TreeEntry {
   readonly path: string;
-  readonly kind: "file" | "directory" | "symlink" | "submodule";
+  readonly kind: GitEntryKind;
   readonly sha: string;
   readonly bytes: number;
 }
@@ -94,14 +95,8 @@ async function list(github: GitHub, sha: string, options: GitHubCallOptions): Pr
 
   const deep = await read("1");
   const { tree } = deep.truncated ? await read(undefined) : deep;
-  const entries = tree.map(({ path, mode, sha, size = 0 }) => ({ path, kind: entryKind(mode), sha, bytes: size }));
+  const entries = tree.map(({ path, mode, sha, size = 0 }) => ({ path, kind: gitEntryKind(mode), sha, bytes: size }));
   return { entries, isDeep: !deep.truncated };
-}
-
-function entryKind(mode: string): TreeEntry["kind"] {
-  if (mode === "040000") return "directory";
-  if (mode === "120000") return "symlink";
-  return mode === "160000" ? "submodule" : "file";
 }
 
 function tooManyFolders(): UserError {

@@ -7,6 +7,7 @@ import { dirname, join, posix, relative, resolve, sep } from "node:path";
 import { promisify } from "node:util";
 import type { RepositoryFiles } from "../../desired/cluster/repository-files.ts";
 import { systemErrorCode, UserError } from "../../shared/errors.ts";
+import { type GitEntryKind, gitEntryKind } from "../../shared/git-entry-kind.ts";
 import { pathOutside } from "../../shared/search-path.ts";
 
 const run = promisify(execFile);
@@ -28,7 +29,7 @@ export interface GitEntry {
   readonly path: string;
   /** The ID of the Git object. */
   readonly id: string;
-  readonly kind: "file" | "symlink" | "submodule";
+  readonly kind: GitEntryKind;
 }
 
 /** Reads the files of a Git revision, with paths relative to `folder`. Returns undefined for an unknown revision. */
@@ -149,14 +150,8 @@ const treeEntryPattern = /(\d+) \w+ (\w+)\t([^\0]+)/g;
 /** Parses the `git ls-tree` entries below `prefix`, with relative paths. */
 function parseTree(listed: string, prefix: string): readonly GitEntry[] {
   return [...listed.matchAll(treeEntryPattern)].flatMap(([, mode = "", id = "", path = ""]) =>
-    path.startsWith(prefix) ? [{ path: path.slice(prefix.length), id, kind: kindOfMode(mode) }] : [],
+    path.startsWith(prefix) ? [{ path: path.slice(prefix.length), id, kind: gitEntryKind(mode) }] : [],
   );
-}
-
-/** Converts one of Git's octal file modes to the kind of entry. */
-export function kindOfMode(mode: string): GitEntry["kind"] {
-  if (mode === "120000") return "symlink";
-  return mode === "160000" ? "submodule" : "file";
 }
 
 /** Runs git in the folder, and returns its output. Returns undefined if git exits with an error. */

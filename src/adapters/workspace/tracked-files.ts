@@ -1,7 +1,8 @@
 import type { RepositoryFiles } from "../../desired/cluster/repository-files.ts";
 import { blobId } from "../../shared/blob-id.ts";
 import { UserError } from "../../shared/errors.ts";
-import { type GitEntry, isInRepository, kindOfMode, readBlob, readEntry, runGit } from "./git.ts";
+import { gitEntryKind } from "../../shared/git-entry-kind.ts";
+import { type GitEntry, isInRepository, readBlob, readEntry, runGit } from "./git.ts";
 
 /**
  * Limits a working tree to what Git's index has. Ignored files, local edits and decrypted copies can hold secrets.
@@ -38,5 +39,5 @@ async function readIndex(root: string): Promise<ReadonlyMap<string, GitEntry>> {
 
   // Each entry is `<mode> <blob ID> <stage>\t<path>\0`.
   const entries = [...listed.matchAll(/(\d+) (\w+) \d\t([^\0]+)/g)];
-  return new Map(entries.map(([, mode = "", id = "", path = ""]) => [path, { path, id, kind: kindOfMode(mode) }]));
+  return new Map(entries.map(([, mode = "", id = "", path = ""]) => [path, { path, id, kind: gitEntryKind(mode) }]));
 }

@@ -1,6 +1,6 @@
 import { UserError } from "../../shared/errors.ts";
 import { type Origin, type ScalarNode, scalarAt } from "../tree/config-node.ts";
-import { type MachineConfig, rootDocument } from "../tree/machine-config.ts";
+import { findUnattendedInstall, type MachineConfig, rootDocument } from "../tree/machine-config.ts";
 import { hasPlaceholder } from "../tree/placeholder.ts";
 import { type ImageReference, isSchematicId, parseImageReference } from "./image-reference.ts";
 
@@ -36,7 +36,7 @@ function withUnknownParts({ text: reference, origin }: ScalarNode): InstallImage
 
 function imageNode(config: MachineConfig): ScalarNode | undefined {
   const root = rootDocument(config)?.root;
-  const unattended = config.documents.find((document) => document.id.kind === "UnattendedInstallConfig")?.root;
+  const unattended = findUnattendedInstall(config);
   return scalarAt(root, "machine.install.image") ?? scalarAt(unattended, "installer.image");
 }
 

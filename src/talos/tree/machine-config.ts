@@ -50,6 +50,11 @@ export function rootDocument(config: MachineConfig): ConfigDocument | undefined 
   return config.documents.find((document) => document.id.kind === undefined);
 }
 
+/** Returns the content of the `UnattendedInstallConfig` document, if the config has one. */
+export function findUnattendedInstall(config: MachineConfig): MapNode | undefined {
+  return config.documents.find(({ id }) => id.kind === "UnattendedInstallConfig")?.root;
+}
+
 /**
  * Parses a machine config into its documents. It doesn't validate their fields.
  * @throws UserError `config_invalid` for invalid YAML, or a document that is a duplicate or isn't a map.

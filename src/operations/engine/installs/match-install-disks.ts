@@ -6,7 +6,7 @@ import type { DiskSpec, MachineDisk } from "../../../health/bare-machine.ts";
 import { UserError } from "../../../shared/errors.ts";
 import { parseByteSize } from "../../../talos/fields/parse-scalar.ts";
 import { type ConfigNode, nodeAt, revealTextAt } from "../../../talos/tree/config-node.ts";
-import { type MachineConfig, rootDocument } from "../../../talos/tree/machine-config.ts";
+import { findUnattendedInstall, type MachineConfig, rootDocument } from "../../../talos/tree/machine-config.ts";
 
 /**
  * Lists the disks that a config selects for the install. Talos installs on the first match.
@@ -16,7 +16,7 @@ import { type MachineConfig, rootDocument } from "../../../talos/tree/machine-co
  * @throws UserError `config_invalid`
  */
 export function matchInstallDisks(config: MachineConfig, disks: readonly MachineDisk[]): readonly MachineDisk[] {
-  const unattended = config.documents.find(({ id }) => id.kind === "UnattendedInstallConfig")?.root;
+  const unattended = findUnattendedInstall(config);
   const expression = revealTextAt(unattended, "provisioning.diskSelector.match");
   const install = nodeAt(rootDocument(config)?.root, "machine.install");
   const selector = nodeAt(install, "diskSelector");

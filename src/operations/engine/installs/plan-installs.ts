@@ -14,7 +14,12 @@ import type { Revision } from "../../../plan/open-revision.ts";
 import { UserError } from "../../../shared/errors.ts";
 import { parseBoolean } from "../../../talos/fields/parse-scalar.ts";
 import { revealTextAt, scalarAt } from "../../../talos/tree/config-node.ts";
-import { encodeMachineConfig, type MachineConfig, rootDocument } from "../../../talos/tree/machine-config.ts";
+import {
+  encodeMachineConfig,
+  findUnattendedInstall,
+  type MachineConfig,
+  rootDocument,
+} from "../../../talos/tree/machine-config.ts";
 import { type Install, identityOf } from "../../steps/send-first-config.ts";
 import { gateFirstConfig } from "../gates/gate-configs.ts";
 import { unplannable } from "../gates/gate-plan.ts";
@@ -111,7 +116,7 @@ function versionAfterInstall({ name }: Node, machine: BareMachine, configs: read
 function keepsBootedVersion({ systemDisk }: BareMachine, config: MachineConfig | undefined): boolean {
   if (systemDisk !== undefined) return true;
 
-  const unattended = config?.documents.find(({ id }) => id.kind === "UnattendedInstallConfig")?.root;
+  const unattended = config && findUnattendedInstall(config);
   if (unattended === undefined) return false;
 
   const skipsReboot = parseBoolean(revealTextAt(unattended, "reboot") ?? "") === false;
