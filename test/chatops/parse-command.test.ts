@@ -284,18 +284,33 @@ describe("the command language", () => {
       { numRuns: 300 },
     );
   });
+});
 
-  it("never accepts a destructive command without confirmation", () => {
-    const destroying = fc
-      .tuple(fc.constantFrom("reset", "shutdown"), nearCommand)
-      .map(([name, rest]) => parseCommand(`${name} ${rest}`));
+describe("a destructive command", () => {
+  const nodeCommands = ["replace m1", "reset m1", "reset main/m1", "shutdown m1"];
+  const clusterCommands = ["bootstrap", "reset-cluster", "restore latest"];
+
+  it("is never accepted without --confirm, whatever its other flags are", () => {
+    const destructive = arbitraryCommand.filter(({ name }) => riskOf({ name }) === "destroy");
     fc.assert(
-      fc.property(fc.oneof(destroying, anyLine.map(parseCommand)), (parsed) => {
-        const isReady = parsed.kind === "command" && riskOf(parsed.command) === "destroy";
-        const { node = "", confirm = "-" } = isReady ? (parsed.command as { node?: string; confirm?: string }) : {};
-        expect(!isReady || confirm === node || node.endsWith(`/${confirm}`)).toBe(true);
+      fc.property(destructive, (command) => {
+        const line = formatCommand(Object.assign({}, command, { confirm: undefined, dryRun: false }));
+        expect(refusalOf(line).problem.code).toBe("confirmation_missing");
       }),
-      { numRuns: 2_000 },
+      { numRuns: 300 },
     );
+  });
+
+  it.each([...nodeCommands, ...clusterCommands])("requires a name after --confirm: %s", (line) => {
+    const endings = ["", "--confirm", "--confirm=", '--confirm ""', "--confirm m1"];
+    const accepted = endings.filter((ending) => parseCommand(`${line} ${ending}`).kind === "command");
+    expect(accepted).toEqual(["--confirm m1"]);
+  });
+
+  // The parser doesn't know the cluster's name, so the confirmation of a cluster command is checked during planning.
+  it.each([...nodeCommands, "join m1"])("is confirmed only by its node's name: %s", (line) => {
+    const names = ["m1", "m2", "m", "1", "m11", "main", "other/m1", "all", "*"];
+    const accepted = names.filter((name) => parseCommand(`${line} --confirm ${name}`).kind === "command");
+    expect(accepted).toEqual(["m1"]);
   });
 });
