@@ -48,6 +48,23 @@ jobs:
       - run: npm run fuzz -- --bad-changes 100 1
       - run: npm run fuzz -- --fleets 6 1
 
+  # CI always runs the property tests with the same seed.
+  properties:
+    if: github.event_name == 'workflow_dispatch' || !github.event.repository.fork
+    runs-on: ubuntu-24.04
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@9c091bb21b7c1c1d1991bb908d89e4e9dddfe3e0 # v7.0.0
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
+        with:
+          node-version: 24
+      - run: npm ci
+      - run: git grep --files-with-matches --fixed-strings fc.assert -- '*.test.ts' | xargs npx vitest run
+        env:
+          PROPERTY_SEED: ${{ github.run_id }}
+
   interruptions:
     if: github.event_name == 'workflow_dispatch' || !github.event.repository.fork
     runs-on: ubuntu-24.04

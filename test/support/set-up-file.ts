@@ -3,6 +3,7 @@ import { flushCompileCache } from "node:module";
 import { afterAll, aroundAll, aroundEach } from "vitest";
 import { withCleanups } from "./at-end.ts";
 import "../../simulators/process/fair-timeouts.js";
+import "./property-seed.ts";
 import "./quick-limiter.ts";
 import "./remember-imports.ts";
 
