@@ -19,8 +19,15 @@ export interface TestReport {
   readonly passed: number;
   /** From the start of its first test to the end of its last. Other files run beside it. */
   readonly files: readonly { readonly file: string; readonly tests: number; readonly tookMs: number }[];
-  /** `title` is undefined if the file has failed outside a test, for example in an import. */
-  readonly failures: readonly { readonly file: string; readonly title?: string }[];
+  readonly failures: readonly TestFailure[];
+}
+
+interface TestFailure {
+  readonly file: string;
+  /** Undefined if the file has failed outside a test, for example in an import. */
+  readonly title?: string;
+  /** The error's message, which may be followed by a stack trace. */
+  readonly error: string;
 }
 
 /** Runs a check. Its output is printed in one piece when it ends, because other checks run beside it. */
@@ -58,10 +65,11 @@ function readReport(path: string): TestReport {
   const { numPassedTests, testResults }: JsonTestResults = JSON.parse(readFileSync(path, "utf8"));
   const failures = testResults
     .filter(({ status }) => status === "failed")
-    .flatMap(({ name, assertionResults }) => {
+    .flatMap(({ name, message, assertionResults }) => {
       const file = relative(".", name);
       const failed = assertionResults.filter(({ status }) => status === "failed");
-      return failed.length === 0 ? [{ file }] : failed.map(({ fullName }) => ({ file, title: fullName }));
+      if (failed.length === 0) return [{ file, error: message }];
+      return failed.map((test) => ({ file, title: test.fullName, error: test.failureMessages?.[0] ?? "" }));
     });
   const files = testResults.map(({ name, assertionResults, startTime, endTime }) => ({
     file: relative(".", name),

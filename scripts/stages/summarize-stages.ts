@@ -39,7 +39,15 @@ function countTests(results: readonly StageResult[]): readonly string[] {
 function listFailures({ stage, tests }: StageResult): readonly string[] {
   const failures = tests?.failures ?? [];
   if (failures.length === 0) return [`${stage.name}: see its output above`];
-  return failures.map(({ file, title }) => `${stage.name}: ${file}${title === undefined ? "" : ` > ${title}`}`);
+  return failures.flatMap(({ file, title, error }) => [
+    `${stage.name}: ${file}${title === undefined ? "" : ` > ${title}`}`,
+    ...quoteError(error),
+  ]);
+}
+
+/** Returns the first three lines of an error, indented. For a property test, they include the seed and the failing case. */
+function quoteError(error: string): readonly string[] {
+  return error.split("\n", 3).map((line) => `  ${line.slice(0, 300)}`);
 }
 
 /** A stage that names no failed file, such as one with an unhandled error, is repeated as it was. */

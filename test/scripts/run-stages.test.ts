@@ -90,7 +90,9 @@ describe("scripts/run-stages.ts", () => {
         "Tests: 2 passed, 2 failed",
         "  check:bad: see its output above",
         "  test: bad.test.js > breaks",
+        expect.stringContaining("expected 1 to be 2"),
         "  test: broken.test.js",
+        expect.stringContaining("missing.js"),
         "  .ci/run check:bad test bad.test.js broken.test.js",
       ]),
     );
