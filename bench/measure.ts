@@ -23,16 +23,37 @@ export interface Usage {
   readonly memoryMiB: number;
 }
 
+const bareNodeArgs = ["-e", "0"];
+
 /** Runs Node several times and returns the medians. */
 export async function measureProcess(args: readonly string[], runs: number): Promise<Usage> {
   const results: Usage[] = [];
   for (let run = 0; run < runs; run++) results.push(await runOnce(args));
+  return medianUsage(results);
+}
+
+/**
+ * Alternates between Node with `args` and a bare Node, and returns the medians of both.
+ *
+ * Use it for a short process, where a few seconds of load could otherwise slow down only one of the two.
+ */
+export async function measureWithBaseline(args: readonly string[], runs: number) {
+  const work: Usage[] = [];
+  const baseline: Usage[] = [];
+  for (let run = 0; run < runs; run++) {
+    work.push(await runOnce(args));
+    baseline.push(await runOnce(bareNodeArgs));
+  }
+  return { work: medianUsage(work), baseline: medianUsage(baseline) };
+}
+
+function medianUsage(results: readonly Usage[]): Usage {
   const median = (key: keyof Usage) => summarise(results.map((result) => result[key])).p50;
   return { tookMs: median("tookMs"), cpuMs: median("cpuMs"), memoryMiB: median("memoryMiB") };
 }
 
 /** The usual baseline. Measure it next to the work, so that both see the same load. */
-export const measureBareNode = () => measureProcess(["-e", "0"], 9);
+export const measureBareNode = () => measureProcess(bareNodeArgs, 9);
 
 async function runOnce(args: readonly string[]): Promise<Usage> {
   const started = performance.now();

@@ -2,7 +2,7 @@
 import { rmSync } from "node:fs";
 import { join } from "node:path";
 import { writeFleet } from "./fleet.ts";
-import { measureBareNode, measureProcess, report } from "./measure.ts";
+import { measureBareNode, measureProcess, measureWithBaseline, report } from "./measure.ts";
 import { startFleet } from "./start-fleet.ts";
 
 const cli = join(import.meta.dirname, "..", "dist", "cli", "index.mjs");
@@ -11,9 +11,9 @@ export async function benchRender(): Promise<boolean> {
   console.log("\nrender (baseline: node -e 0)");
   const root = writeFleet(3);
   try {
-    const { cpuMs } = await measureProcess([cli, "render", "node-0001", "--root", root], 9);
-    const budget = { times: 11, of: (await measureBareNode()).cpuMs };
-    return report({ name: "1 node: CPU", value: cpuMs, unit: "ms", budget, detail: "goal: 3.5" });
+    const { work, baseline } = await measureWithBaseline([cli, "render", "node-0001", "--root", root], 31);
+    const budget = { times: 11, of: baseline.cpuMs };
+    return report({ name: "1 node: CPU", value: work.cpuMs, unit: "ms", budget, detail: "goal: 3.5" });
   } finally {
     rmSync(root, { recursive: true });
   }
