@@ -134,13 +134,17 @@ const urlUser = /\b[a-z][a-z0-9+.-]{0,20}:\/\/([^\s/?#@]+)@/dgi;
 
 /** A domain or an IPv4 address, unlike the `main` or `v1.2` in `app@main` and `app@v1.2`. */
 const dottedHost = String.raw`(?:[\w.-]+\.[a-z]{2,}|\d+(?:\.\d+){3})(?!\.?[\w-])`;
+/** Such as `proxy:3128`, unlike the digest in `app@sha256:0a1b…`. */
+const hostWithPort = String.raw`[\w.-]+:\d{1,5}\b`;
+const ipv6Host = String.raw`\[[\da-f:.]+\]`;
+const recognizableHost = `(?:${dottedHost}|${hostWithPort}|${ipv6Host})`;
 const passwordText = String.raw`[^\s@"',]{1,200}`;
 /**
  * Builds a lookahead that tells the start of a password from a port.
  *
  * Digits before a `/` are a port, as in `https://host:8443/app@main`, unless a host follows the `@`.
  */
-export const notAPort = (password: string) => String.raw`(?:(?!\d+[/?#,])|(?=${password}@${dottedHost}))`;
+export const notAPort = (password: string) => String.raw`(?:(?!\d+[/?#,])|(?=${password}@${recognizableHost}))`;
 /** Matches URL credentials with an unescaped `/`, `?` or `#`, but not `host:port`. See also redact-url.ts. */
 const unescapedLogin = new RegExp(
   String.raw`\b[a-z][a-z0-9+.-]{0,20}://([\w.~%-]{1,100}:${notAPort(passwordText)}${passwordText})@`,
