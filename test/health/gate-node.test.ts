@@ -414,7 +414,7 @@ describe("gateNode() for every cluster", () => {
         const name = names[index] ?? "";
         const planned = nodeIntent(name, { leavesEtcd });
         const findings = gateNode(observation, planned.node, intent(kind, [planned], consents));
-        const passes = findings.every(({ severity }) => severity === "warning");
+        const passes = findings.every(({ severity }) => severity !== "error");
         const left = members.filter((member) => member !== name && isUp(member)).length;
         const survives = left >= Math.floor(members.length / 2) + 1;
         const isAccepted = members.length === 1 && consents.acceptDowntime && !leavesEtcd;
