@@ -137,7 +137,12 @@ const arbitraryRule: fc.Arbitrary<ResolvedRule> = fc
     { requiredKeys: [] },
   )
   .map(({ userIds, ...rule }) => (userIds === undefined ? rule : { ...rule, users: userIds.map(String), userIds }));
-const arbitraryRules = fc.array(arbitraryRule, { maxLength: 5 });
+const roleRule = (nodes: "controlplane" | "worker") => arbitraryRole.map((role) => ({ nodes, role }));
+/** A random rule has so many conditions that it seldom allows anything, so most lists end with two simple rules. */
+const arbitraryRules = fc.oneof(fc.array(arbitraryRule, { maxLength: 5 }), {
+  weight: 4,
+  arbitrary: fc.tuple(arbitraryRule, roleRule("controlplane"), roleRule("worker")),
+});
 const arbitraryPerson = fc.record({
   id: fc.nat(3),
   login: fc.constant("octocat"),
@@ -179,9 +184,9 @@ describe("permission rules", () => {
   });
 
   it("more nodes never allow more", () => {
+    const mixedNodes = fc.shuffledSubarray(["controlplane" as const, "worker" as const, undefined], { minLength: 2 });
     fc.assert(
-      fc.property(arbitraryName, arbitraryPerson, arbitraryRules, arbitraryNodes, (name, who, rules, on) => {
-        fc.pre(on.length > 0);
+      fc.property(arbitraryName, arbitraryPerson, arbitraryRules, mixedNodes, (name, who, rules, on) => {
         const all = decidePermission({ name }, who, rules, on).kind;
         const each = on.map((role) => decidePermission({ name }, who, rules, [role]).kind);
         expect(all === "allowed").toBe(each.every((kind) => kind === "allowed"));

@@ -92,8 +92,10 @@ describe("findCommandLines()", () => {
   });
 
   it("finds nothing in a fully quoted comment", () => {
+    const markup = fc.constantFrom("\n", "\r", "\n\n", "\n/talos diff", "```", "- ", "    ", "<p>", "</p>");
+    const unit = fc.oneof(markup, fc.string({ unit: "grapheme", maxLength: 2 }));
     fc.assert(
-      fc.property(fc.string({ unit: "grapheme" }), (body) => {
+      fc.property(fc.string({ unit }), (body) => {
         const quoted = `${body}\n/talos diff`.split(/\r\n|[\n\r\u2028\u2029]/).map((line) => `> ${line}`);
         expect(findCommandLines(quoted.join("\n"))).toEqual([]);
       }),

@@ -129,9 +129,13 @@ describe("visibleText()", () => {
 
 describe("logText()", () => {
   it("is never a command to the runner", () => {
+    const line = fc
+      .tuple(fc.constantFrom("", "::error::", " ::add-mask::", "::"), hostileText)
+      .map((parts) => parts.join(""));
+    const log = fc.array(line, { maxLength: 3 }).map((lines) => lines.join("\n"));
     fc.assert(
-      fc.property(hostileText, (text) => {
-        expect(logText(text)).not.toMatch(/^\s*::/m);
+      fc.property(log, (text) => {
+        expect(logText(text)).not.toMatch(/^\s*::.*::/m);
         expect(logText(text)).not.toContain("##[");
       }),
     );

@@ -12,7 +12,7 @@ const pieces: fc.Arbitrary<readonly Piece[]> = fc
       inner: fc.boolean(),
       text: fc.string({ unit: "grapheme", minLength: 1, maxLength: 30 }),
     }),
-    { maxLength: 40 },
+    { maxLength: 20, size: "max" },
   )
   .map((specs) => {
     const outer = [0, 1, 2, 3].map((index) => ({ outer: wrapper(`o${index}`), inner: wrapper(`i${index}`) }));
@@ -33,10 +33,11 @@ describe("packPieces()", () => {
     fc.assert(
       fc.property(
         pieces,
-        fc.integer({ min: 80, max: 400 }),
+        fc.integer({ min: 80, max: 200 }),
+        fc.integer({ min: 80, max: 300 }),
         fc.integer({ min: 1, max: 5 }),
-        (given, maxUnits, maxParts) => {
-          const limits = { maxUnits, maxBytes: maxUnits * 3, maxParts };
+        (given, maxUnits, maxBytes, maxParts) => {
+          const limits = { maxUnits, maxBytes, maxParts };
           const { parts, omitted } = packPieces(given, limits);
           const order = [...parts.join("").matchAll(/\[(\d+):/g)].map((match) => Number(match[1]));
           expect(order).toEqual(given.slice(0, given.length - omitted.length).map((_, index) => index));

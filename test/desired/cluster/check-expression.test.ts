@@ -127,8 +127,11 @@ describe("parseExpression()", () => {
       "?",
       "-",
     );
+    // Random words are almost never a valid expression.
+    const operand = fc.constantFrom("object", "object[0]", "status.a", "has(status.a)", "size(object)", "1", "'x'");
+    const comparison = fc.tuple(operand, fc.constantFrom("==", "!=", "<", "in", "&&"), operand);
     fc.assert(
-      fc.property(fc.array(word, { maxLength: 12 }), fc.jsonValue(), (words, object) => {
+      fc.property(fc.oneof(fc.array(word, { maxLength: 12 }), comparison), fc.jsonValue(), (words, object) => {
         expect(["true", "false", "error", "invalid"]).toContain(evaluate(words.join(" "), object).kind);
       }),
       { numRuns: 1_000 },

@@ -71,11 +71,13 @@ describe("readVersions()", () => {
       ...'{ } [ ] ( ) " ${ = : , \n # /* <<A A v variable default "v1.13.9"'.split(" "),
       " ",
     );
+    // Random pieces never spell an assignment, so the text has one between them.
+    const noise = fc.oneof(fc.constant(""), fc.string({ unit: pieces, maxLength: 50, size: "max" }));
     const property = fc.asyncProperty(
       fc.constantFrom("a.tf", "a.yaml", "a.toml", "a.sh"),
-      fc.array(pieces, { size: "medium" }),
+      fc.tuple(noise, fc.constantFrom('v="v1.13.9"', 'v: "v1.13.9"'), noise),
       (file, text) =>
-        read(file, "v", text.join("")).then(
+        read(file, "v", text.join("\n")).then(
           (found) => found?.version === "v1.13.9",
           (error: unknown) => error instanceof UserError,
         ),

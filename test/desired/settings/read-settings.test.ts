@@ -286,6 +286,10 @@ describe("readSettings()", () => {
     const text = fc.oneof(
       fc.string({ unit: "binary", maxLength: 200 }),
       tree.map((value) => JSON.stringify(value)),
+      // A random tree never passes the schema, so also add one random field to a valid cluster.
+      fc
+        .tuple(fc.constantFrom("variables", "secrets", "permissions", "checks"), tree)
+        .map(([key, value]) => `${minimal}    ${key}: ${JSON.stringify(value)}\n`),
     );
     await fc.assert(
       fc.asyncProperty(text, async (settings) => {

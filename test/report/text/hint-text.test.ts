@@ -19,7 +19,7 @@ describe("hintText()", () => {
 
   it("only escapes text without code", () => {
     fc.assert(
-      fc.property(fc.string({ unit: "grapheme" }), (text) => {
+      fc.property(fc.oneof(fc.string(), fc.string({ unit: "grapheme" })), (text) => {
         fc.pre(!text.includes("`"));
         expect(hintText(text)).toBe(escapeMarkdown(text));
       }),

@@ -6,7 +6,8 @@ import { type MachineConfig, parseMachineConfig } from "../../../src/talos/tree/
 import { plainConfig } from "../../support/plain-config.ts";
 
 const version = fc.constantFrom("1.11.5", "1.12.0", "1.13.8", "1.14.0");
-const name = fc.stringMatching(/^[a-z][a-z.]{0,6}$/);
+/** The fixed names make a patch often set a key that the base has too. */
+const name = fc.oneof(fc.constantFrom("a", "a.b"), fc.stringMatching(/^[a-z][a-z.]{0,6}$/));
 const sysctls = fc.dictionary(name, fc.stringMatching(/^[1-9][0-9]{0,3}$/), { minKeys: 1 });
 const nameservers = fc.array(fc.ipV4(), { minLength: 1, maxLength: 4 });
 const podSubnets = fc.array(
@@ -72,7 +73,7 @@ describe("applyPatches() laws", () => {
   test("deleting what a patch added gives the original", () => {
     fc.assert(
       fc.property(settings, name, version, (base, key, talosVersion) => {
-        const fresh = `new.${key}`;
+        const fresh = `new_${key}`;
         const add = JSON.stringify({ machine: { sysctls: { [fresh]: "1" } } });
         const remove = JSON.stringify({ machine: { sysctls: { [fresh]: { $patch: "delete" } } } });
         expect(meaning(text(base), [add, remove], talosVersion)).toEqual(meaning(text(base), [], talosVersion));

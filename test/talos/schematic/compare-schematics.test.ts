@@ -120,8 +120,11 @@ describe("compareSchematics()", () => {
 
   test("finds a reason for exactly the lists that differ", () => {
     const names = fc.array(fc.constantFrom("a", "b", "c", "i915", "i915-ucode"), { maxLength: 5 });
+    const reordered = names.chain((all) =>
+      fc.tuple(fc.constant(all), fc.shuffledSubarray(all, { minLength: all.length })),
+    );
     fc.assert(
-      fc.property(names, names, (live, desired) => {
+      fc.property(fc.oneof(fc.tuple(names, names), reordered), ([live, desired]) => {
         const same = JSON.stringify(live) === JSON.stringify(desired);
         expect(compareSchematics(extensions(...live), extensions(...desired)).length === 0).toBe(same);
       }),
