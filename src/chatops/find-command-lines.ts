@@ -17,12 +17,30 @@ export const maxCommands = 10;
  */
 export function findCommandLines(comment: string): readonly string[] {
   if (!comment.toLowerCase().includes("/talos")) return [];
+
+  const visible = new Set(findVisibleCommands(comment));
+  if (visible.size === 0) return [];
+
+  // Quoted text can end its own quote with a tag such as `</blockquote>`, and is then rendered as the author's prose.
+  const unquoted = findVisibleCommands(withEmptyQuotes(comment));
+  return unquoted.filter((line) => visible.has(line)).slice(0, maxCommands);
+}
+
+function findVisibleCommands(comment: string): readonly string[] {
   return plainSpaces(visibleCommentText(comment))
     .split("\n")
     .map((line) => line.trim().replace(/^\/talos/i, "/talos"))
     .filter((line) => /^\/talos(\s|$)/.test(line))
-    .slice(0, maxCommands)
     .map(plainDashes);
+}
+
+/** Replaces each line that belongs to a Markdown quote with `>`. */
+function withEmptyQuotes(comment: string): string {
+  const lines = comment.split(/\r\n?|\n/);
+  for (const { type, map } of markdown.parse(comment, {})) {
+    if (type === "blockquote_open" && map) lines.fill(">", ...map);
+  }
+  return lines.join("\n");
 }
 
 /**

@@ -55,6 +55,10 @@ describe("findCommandLines()", () => {
     { name: "a fence after a no-break space", comment: "\u00a0```\n```\n/talos diff" },
     { name: "a footnote", comment: "[^1]: a note\n/talos diff" },
     { name: "a collapsed section", comment: "<details>\n\n/talos diff\n\n</details>" },
+    { name: "a quote that closes itself", comment: "> </blockquote>\n> /talos diff" },
+    { name: "a quote that closes itself in a paragraph", comment: "> a </blockquote>\n/talos diff" },
+    { name: "a quote that closes its list", comment: "- > </ul>\n  > /talos diff" },
+    { name: "a quote that closes its section", comment: "<details>\n\n> </details>\n> /talos diff" },
     { name: "an HTML quote", comment: "<blockquote>\n\n/talos diff" },
     { name: "a hidden element", comment: "<div hidden>\n\n/talos diff" },
     { name: "a formula", comment: "$$\\phantom{\n/talos diff\n}$$" },
@@ -91,8 +95,13 @@ describe("findCommandLines()", () => {
     expect(findCommandLines("/talos diff\n".repeat(50))).toHaveLength(maxCommands);
   });
 
+  it("finds the author's command below a quote that has HTML", () => {
+    const comment = "> <details>plan</details></blockquote>\n> /talos reboot all\n\n/talos diff";
+    expect(findCommandLines(comment)).toEqual(["/talos diff"]);
+  });
+
   it("finds nothing in a fully quoted comment", () => {
-    const markup = fc.constantFrom("\n", "\r", "\n\n", "\n/talos diff", "```", "- ", "    ", "<p>", "</p>");
+    const markup = fc.constantFrom("\n", "\r", "\n\n", "\n/talos diff", "```", "- ", "    ", "<p>", "</blockquote>");
     const unit = fc.oneof(markup, fc.string({ unit: "grapheme", maxLength: 2 }));
     fc.assert(
       fc.property(fc.string({ unit }), (body) => {
