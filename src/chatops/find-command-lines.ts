@@ -11,6 +11,10 @@ import { type DefaultTreeAdapterTypes, parseFragment } from "parse5";
 /** The most commands that are read from one comment. Further lines are ignored. */
 export const maxCommands = 10;
 
+const listMarker = String.raw`(?:[-*+]|\d+[.)])[ \t]+`;
+/** Matches a line such as `> text` or `- > text`, and captures its start up to the `>`. */
+const quotedLine = new RegExp(String.raw`^([ \t]*(?:${listMarker})*>)[^\r\n]*`, "gm");
+
 /**
  * Finds the lines of visible prose that start with `/talos`, and normalizes their spaces and dashes to ASCII.
  * Case is ignored, because phones capitalize words.
@@ -18,12 +22,12 @@ export const maxCommands = 10;
 export function findCommandLines(comment: string): readonly string[] {
   if (!comment.toLowerCase().includes("/talos")) return [];
 
-  const visible = new Set(findVisibleCommands(comment));
-  if (visible.size === 0) return [];
-
   // Quoted text can end its own quote with a tag such as `</blockquote>`, and is then rendered as the author's prose.
-  const unquoted = findVisibleCommands(withEmptyQuotes(comment));
-  return unquoted.filter((line) => visible.has(line)).slice(0, maxCommands);
+  // A command must therefore be visible both with and without the quoted text.
+  const ownText = comment.replace(quotedLine, "$1 quote");
+  const own = findVisibleCommands(ownText);
+  const visible = new Set(ownText === comment ? own : findVisibleCommands(comment));
+  return own.filter((line) => visible.has(line)).slice(0, maxCommands);
 }
 
 function findVisibleCommands(comment: string): readonly string[] {
@@ -32,15 +36,6 @@ function findVisibleCommands(comment: string): readonly string[] {
     .map((line) => line.trim().replace(/^\/talos/i, "/talos"))
     .filter((line) => /^\/talos(\s|$)/.test(line))
     .map(plainDashes);
-}
-
-/** Replaces each line that belongs to a Markdown quote with `>`. */
-function withEmptyQuotes(comment: string): string {
-  const lines = comment.split(/\r\n?|\n/);
-  for (const { type, map } of markdown.parse(comment, {})) {
-    if (type === "blockquote_open" && map) lines.fill(">", ...map);
-  }
-  return lines.join("\n");
 }
 
 /**

@@ -59,6 +59,7 @@ describe("findCommandLines()", () => {
     { name: "a quote that closes itself in a paragraph", comment: "> a </blockquote>\n/talos diff" },
     { name: "a quote that closes its list", comment: "- > </ul>\n  > /talos diff" },
     { name: "a quote that closes its section", comment: "<details>\n\n> </details>\n> /talos diff" },
+    { name: "a quote directly below a picture", comment: '<img src="a.png">\n> a<br>/talos diff' },
     { name: "an HTML quote", comment: "<blockquote>\n\n/talos diff" },
     { name: "a hidden element", comment: "<div hidden>\n\n/talos diff" },
     { name: "a formula", comment: "$$\\phantom{\n/talos diff\n}$$" },
@@ -95,10 +96,12 @@ describe("findCommandLines()", () => {
     expect(findCommandLines("/talos diff\n".repeat(50))).toHaveLength(maxCommands);
   });
 
-  it("finds the author's command below a quote that has HTML", () => {
-    const comment = "> <details>plan</details></blockquote>\n> /talos reboot all\n\n/talos diff";
-    expect(findCommandLines(comment)).toEqual(["/talos diff"]);
-  });
+  it.each(["> <details>plan</details></blockquote>\n> /talos reboot all", "> a\n>\n>", ">"])(
+    "finds the author's command below the quote %j",
+    (quote) => {
+      expect(findCommandLines(`${quote}\n\n/talos diff`)).toEqual(["/talos diff"]);
+    },
+  );
 
   it("finds nothing in a fully quoted comment", () => {
     const markup = fc.constantFrom("\n", "\r", "\n\n", "\n/talos diff", "```", "- ", "    ", "<p>", "</blockquote>");
