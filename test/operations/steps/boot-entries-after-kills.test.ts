@@ -35,5 +35,5 @@ test("no series of killed commands costs a node its working Talos, and a sync en
     expect(world.violations).toEqual([]);
   });
 
-  await fc.assert(property, { numRuns: sampleRuns(60), seed: 1 });
+  await fc.assert(property, { numRuns: sampleRuns(60) });
 });
