@@ -13,7 +13,7 @@ export const maxCommands = 10;
 
 const listMarker = String.raw`(?:[-*+]|\d+[.)])[ \t]+`;
 /** Matches a line such as `> text` or `- > text`, and captures its start up to the `>`. */
-const quotedLine = new RegExp(String.raw`^([ \t]*(?:${listMarker})*>)[^\r\n]*`, "gm");
+const quotedLine = new RegExp(String.raw`^([\ufeff \t]*(?:${listMarker})*>)[^\r\n]*`, "gm");
 
 /**
  * Finds the lines of visible prose that start with `/talos`, and normalizes their spaces and dashes to ASCII.

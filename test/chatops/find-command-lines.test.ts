@@ -60,6 +60,7 @@ describe("findCommandLines()", () => {
     { name: "a quote that closes its list", comment: "- > </ul>\n  > /talos diff" },
     { name: "a quote that closes its section", comment: "<details>\n\n> </details>\n> /talos diff" },
     { name: "a quote directly below a picture", comment: '<img src="a.png">\n> a<br>/talos diff' },
+    { name: "a quote after a byte order mark", comment: "\ufeff> a<br>/talos diff" },
     { name: "an HTML quote", comment: "<blockquote>\n\n/talos diff" },
     { name: "a hidden element", comment: "<div hidden>\n\n/talos diff" },
     { name: "a formula", comment: "$$\\phantom{\n/talos diff\n}$$" },

@@ -135,8 +135,8 @@ const urlUser = /\b[a-z][a-z0-9+.-]{0,20}:\/\/([^\s/?#@]+)@/dgi;
 /** A domain or an IPv4 address, unlike the `main` or `v1.2` in `app@main` and `app@v1.2`. */
 const dottedHost = String.raw`(?:[\w.-]+\.[a-z]{2,}|\d+(?:\.\d+){3})(?!\.?[\w-])`;
 /** Such as `proxy:3128`, unlike the digest in `app@sha256:0a1b…`. */
-const hostWithPort = String.raw`(?!sha\d+:)[\w.-]+:\d+`;
-const ipv6Host = String.raw`\[[\w:.%]+\]`;
+const hostWithPort = String.raw`(?!sha(?:256|512):)[\w.-]+:\d+`;
+const ipv6Host = String.raw`\[[\w:.%-]+\]`;
 const recognizableHost = `(?:${dottedHost}|${hostWithPort}|${ipv6Host})`;
 const passwordText = String.raw`[^\s@"',]{1,200}`;
 /**
