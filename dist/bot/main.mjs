@@ -46823,9 +46823,17 @@ function footnote_plugin(md) {
 // src/chatops/find-command-lines.ts
 var import_parse5 = __toESM(require_parse5(), 1);
 var maxCommands = 10;
+var listMarker = String.raw`(?:[-*+]|\d+[.)])[ \t]+`;
+var quotedLine = new RegExp(String.raw`^([\ufeff \t]*(?:${listMarker})*>)[^\r\n]*`, "gm");
 function findCommandLines(comment) {
   if (!comment.toLowerCase().includes("/talos")) return [];
-  return plainSpaces(visibleCommentText(comment)).split("\n").map((line) => line.trim().replace(/^\/talos/i, "/talos")).filter((line) => /^\/talos(\s|$)/.test(line)).slice(0, maxCommands).map(plainDashes);
+  const ownText = comment.replace(quotedLine, "$1 quote");
+  const own2 = findVisibleCommands(ownText);
+  const visible = new Set(ownText === comment ? own2 : findVisibleCommands(comment));
+  return own2.filter((line) => visible.has(line)).slice(0, maxCommands);
+}
+function findVisibleCommands(comment) {
+  return plainSpaces(visibleCommentText(comment)).split("\n").map((line) => line.trim().replace(/^\/talos/i, "/talos")).filter((line) => /^\/talos(\s|$)/.test(line)).map(plainDashes);
 }
 function plainSpaces(line) {
   return line.replace(/[\u00a0\u2000-\u200a\u202f\u205f\u3000]/g, " ").replace(/\u200b|\u200c|\u200d|\u2060|\ufeff/g, "");
@@ -50029,8 +50037,11 @@ var likelyFormats = [
 ];
 var urlUser = /\b[a-z][a-z0-9+.-]{0,20}:\/\/([^\s/?#@]+)@/dgi;
 var dottedHost = String.raw`(?:[\w.-]+\.[a-z]{2,}|\d+(?:\.\d+){3})(?!\.?[\w-])`;
+var hostWithPort = String.raw`(?!sha(?:256|512):)[\w.-]+:\d+`;
+var ipv6Host = String.raw`\[[\w:.%-]+\]`;
+var recognizableHost = `(?:${dottedHost}|${hostWithPort}|${ipv6Host})`;
 var passwordText = String.raw`[^\s@"',]{1,200}`;
-var notAPort = (password) => String.raw`(?:(?!\d+[/?#,])|(?=${password}@${dottedHost}))`;
+var notAPort = (password) => String.raw`(?:(?!\d+[/?#,])|(?=${password}@${recognizableHost}))`;
 var unescapedLogin = new RegExp(
   String.raw`\b[a-z][a-z0-9+.-]{0,20}://([\w.~%-]{1,100}:${notAPort(passwordText)}${passwordText})@`,
   "dgi"
