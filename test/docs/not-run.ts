@@ -15,6 +15,7 @@ export const notRun: readonly (readonly [lines: RegExp, reason: string])[] = [
   [/^npm run release:prepare\b/, "it rewrites the checkout; test/contract/publisher.test.ts tests its rules"],
   [/^npm run (fuzz|explore|interrupt|outages|bench)\b/, "they take minutes; test/fuzz/ runs fewer cases"],
   [/^LAG_SEEDS=/, "it takes an hour; test/journeys/lagging-github.test.ts runs one seed"],
+  [/^PROPERTY_SEED=/, "it runs a test file again; .ci/run runs that file with the default seed"],
   [/^npm run test:talos\b/, "it needs a throw-away cluster; test/journeys/talos-suite.test.ts runs it"],
   [/^npm run test:(coverage|mutations)$/, "they run the tests again, for minutes or hours"],
   [/^node dist\/bot\/index\.mjs$/, "it runs until you stop it; test/release/package.test.ts starts it"],
