@@ -1,5 +1,5 @@
 /** Writes the end of a run: the costliest files, the time of each stage, every failure, and the command that repeats only those. */
-import { durationText, plural } from "../../src/shared/plain-text.ts";
+import { cutText, durationText, plural } from "../../src/shared/plain-text.ts";
 import type { StageResult } from "./run-stage.ts";
 
 /** Summarizes the stages that took `tookMs` together. */
@@ -47,7 +47,7 @@ function listFailures({ stage, tests }: StageResult): readonly string[] {
 
 /** Returns the first three lines of an error, indented. For a property test, they include the seed and the failing case. */
 function quoteError(error: string): readonly string[] {
-  return error.split("\n", 3).map((line) => `  ${line.slice(0, 300)}`);
+  return error.split("\n", 3).map((line) => `  ${cutText(line, 300)}`);
 }
 
 /** A stage that names no failed file, such as one with an unhandled error, is repeated as it was. */
