@@ -60,12 +60,12 @@ function isShown({ job }: CheckRun): boolean {
   return job === undefined;
 }
 
-function describeComment({ body, createdAt, id, reactions, updatedAt, user }: Comment): PageComment {
+function describeComment({ body, createdAt, editedAt, id, reactions, user }: Comment): PageComment {
   return {
     id,
     author: user.login.replace("[bot]", ""),
     isBot: user.type === "Bot",
-    isEdited: updatedAt !== createdAt,
+    isEdited: editedAt !== undefined,
     // The simulated image factory stands for the real one.
     body: body.replace(/127\.0\.0\.1:\d+(?=\/metal-installer)/g, "factory.talos.dev"),
     at: createdAt.slice(11, 19),

@@ -8,6 +8,9 @@ export interface Thread {
   readonly issue: Issue;
 }
 
+/** GitHub's error says 65,536 characters, but the limit is in bytes: https://github.com/dead-claudia/github-limits/issues/13 */
+export const maxBodyBytes = 262_144;
+
 export function addComment(
   state: State,
   thread: Thread,
@@ -25,9 +28,7 @@ export function addComment(
 export function editComment(state: State, thread: Thread, comment: Comment, body: string, sender: User): void {
   const from = comment.body;
   comment.body = body;
-  // Add at least a second: clients detect an edit by comparing timestamps in whole seconds.
-  const updated = Math.max(state.now().getTime(), Date.parse(comment.createdAt) + 1000);
-  comment.updatedAt = new Date(updated).toISOString();
+  comment.updatedAt = state.now().toISOString();
   comment.editedAt = comment.updatedAt;
   tell(state, thread, comment, { action: "edited", sender, changes: { body: { from } } });
 }

@@ -1,4 +1,4 @@
-import { addComment, deleteComment, editComment, type Thread } from "../comments.ts";
+import { addComment, deleteComment, editComment, maxBodyBytes, type Thread } from "../comments.ts";
 import { addLabel, editIssue, openIssue, removeLabel, setIssueState } from "../issues.ts";
 import { presentComment, presentIssue, presentIssueEvent, presentLabel } from "../present-issue.ts";
 import {
@@ -38,9 +38,6 @@ export const issueRoutes: readonly Route[] = [
   { method: "POST", path: "/repos/:owner/:repo/issues/:number/labels", needs: write, handle: postLabels },
   { method: "DELETE", path: "/repos/:owner/:repo/issues/:number/labels/:label", needs: write, handle: dropLabel },
 ];
-
-// GitHub refuses longer bodies.
-const maxBodyLength = 65_536;
 
 function placeOf(call: Call) {
   return { apiUrl: call.apiUrl, repository: repositoryOf(call) };
@@ -104,18 +101,22 @@ function threadOf(call: Call, issue: Issue): Thread {
 function listComments(call: Call): Answer {
   const place = placeOf(call);
   const issue = issueOf(call);
-  return { list: issue.comments.map((comment) => presentComment(place, issue, comment)) };
+  return { list: changedComments(call, issue).map((comment) => presentComment(place, issue, comment)) };
+}
+
+function changedComments({ query }: Call, { comments }: Issue): readonly Comment[] {
+  const since = Date.parse(query.get("since") ?? "1970");
+  return comments.filter(({ updatedAt }) => Date.parse(updatedAt) >= since);
 }
 
 /** https://docs.github.com/rest/issues/comments#list-issue-comments-for-a-repository */
 function listAllComments(call: Call): Answer {
   const place = placeOf(call);
-  const since = Date.parse(call.query.get("since") ?? "1970");
   const all = [...place.repository.issues.values()].flatMap((issue) =>
-    issue.comments.map((comment) => presentComment(place, issue, comment)),
+    changedComments(call, issue).map((comment) => presentComment(place, issue, comment)),
   );
 
-  const byId = all.filter(({ updated_at }) => Date.parse(updated_at) >= since).toSorted((a, b) => a.id - b.id);
+  const byId = all.toSorted((a, b) => a.id - b.id);
   const sort = call.query.get("sort");
   if (sort === null) return { list: byId };
 
@@ -216,7 +217,7 @@ function addLabels(call: Call, issue: Issue): void {
 }
 
 function limited(body: string, resource: string): string {
-  if (body.length <= maxBodyLength && Buffer.byteLength(body) <= 4 * maxBodyLength) return body;
+  if (Buffer.byteLength(body) <= maxBodyBytes) return body;
   throw new Refusal(422, "Validation Failed", {
     details: {
       errors: [

@@ -35,6 +35,8 @@ export interface IssueActions {
   comment(issue: Issue, comment: { readonly author: string; readonly body: string; readonly app?: App }): Comment;
   /** Maintainers can edit any comment. Default editor: the author. */
   editComment(comment: Comment, body: string, options?: { readonly person?: string }): void;
+  /** Changes `updated_at`, although it isn't an edit: https://github.com/kurone-kito/idd-skill/issues/3173 */
+  hideComment(comment: Comment): void;
   deleteComment(comment: Comment, options?: { readonly person?: string }): void;
   addLabel(issue: Issue, label: string, person: string): void;
   removeLabel(issue: Issue, label: string, person: string): void;
@@ -80,6 +82,9 @@ export function issueActions(state: State): IssueActions {
       addComment(state, threadOfIssue(state, issue), { ...comment, user: user(author) }),
     editComment: (comment, body, { person } = {}) =>
       editComment(state, threadOf(state, comment), comment, body, actor(comment, person)),
+    hideComment(comment) {
+      comment.updatedAt = state.now().toISOString();
+    },
     deleteComment: (comment, { person } = {}) =>
       deleteComment(state, threadOf(state, comment), comment, actor(comment, person)),
     addLabel: (issue, label, person) => addLabel(state, threadOfIssue(state, issue), label, user(person)),

@@ -59,7 +59,7 @@ describe("startGitHub()", () => {
   });
 
   it.each([
-    { name: "a comment that is too long", path: "/issues/1/comments", body: { body: "x".repeat(65_537) } },
+    { name: "a comment that is too long", path: "/issues/1/comments", body: { body: "x".repeat(262_145) } },
     { name: "a check run on an unknown commit", path: "/check-runs", body: { name: "x", head_sha: "0".repeat(40) } },
     { name: "an issue without a title", path: "/issues", body: {} },
   ])("answers 422 to $name", async ({ path, body }) => {
