@@ -14,7 +14,7 @@ export const globalOptions: readonly OptionSpec[] = [
   { flags: "--context <name>", description: "talosconfig context (default: from the settings, else the active one)" },
   {
     flags: "--trust-branch",
-    description: "allow this branch to run its own programs and send credentials to its own hosts",
+    description: "allow this branch to run its own programs, delete backups and send credentials to its own hosts",
   },
   { flags: "--json", description: "print results and errors as JSON" },
   { flags: "--no-color", description: "disable colors, like NO_COLOR" },

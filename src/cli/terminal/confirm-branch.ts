@@ -1,6 +1,6 @@
 /**
- * Protects the user from an untrusted checked-out branch, whose settings can run programs or send credentials to other
- * hosts, and whose files can influence a program.
+ * Protects the user from an untrusted checked-out branch, whose settings can run programs, delete backups or send
+ * credentials to other hosts, and whose files can influence a program.
  */
 import { posix } from "node:path";
 import { openDefaultBranches } from "../../adapters/workspace/default-branch.ts";
@@ -63,7 +63,7 @@ export async function confirmBranch(
 
 async function askToTrust(call: CommandCall, risks: readonly string[]): Promise<void> {
   call.output.say(
-    "This branch differs from the default branch. It can run programs, or send your credentials elsewhere:",
+    "This branch differs from the default branch. It can run programs, delete backups, or send your credentials elsewhere:",
   );
   for (const line of risks) call.output.say(`  ${logText(line)}`);
   await confirm(call, { hint: "If you trust all files of this branch, add --trust-branch." });
@@ -84,7 +84,7 @@ async function listTrusted(files: RepositoryFiles, path: string, { name }: Clust
   return cluster === undefined ? [] : listSensitive(cluster, files);
 }
 
-/** Lists the settings that can run a program or send credentials elsewhere, as lines to compare. */
+/** Lists the settings that can run a program, delete backups or send credentials elsewhere, as lines to compare. */
 async function listSensitive(cluster: Cluster, files: RepositoryFiles): Promise<readonly string[]> {
   const { commands, ...stores } = cluster.secrets;
   const { s3, recipients } = cluster.snapshots;
@@ -93,6 +93,7 @@ async function listSensitive(cluster: Cluster, files: RepositoryFiles): Promise<
     ...describe("secrets.commands", commands),
     ...describe("secrets", stores),
     ...describe("snapshots", { s3, recipients }),
+    ...describeRetention(cluster),
     ...describe("maintenanceAddresses", cluster.maintenanceAddresses ?? {}),
     ...[...scripts].map(([path, content]) => `${path}, which secrets.commands uses (${content})`),
     ...(cluster.jobs ?? []).map(
@@ -106,6 +107,17 @@ function describe(section: string, values: object): readonly string[] {
   return Object.entries(values)
     .filter(([, value]) => isSet(value))
     .map(([key, value]) => `${section}.${key}: ${JSON.stringify(value)}`);
+}
+
+/**
+ * Describes `snapshots.keep` together with its destination, because the same retention could delete the backups in
+ * another folder, such as an archive. Without `keep`, nothing is deleted.
+ */
+function describeRetention({ snapshots: { keep, directory, s3 } }: Cluster): readonly string[] {
+  const destination = directory ?? s3;
+  // The CLI deletes no backups in the other destinations: workflow artifacts and the temporary folder.
+  if (keep === undefined || destination === undefined) return [];
+  return [`snapshots.keep: ${JSON.stringify(keep)}, which deletes older snapshots in ${JSON.stringify(destination)}`];
 }
 
 /**
