@@ -147,6 +147,15 @@ describe("requireApproval() for a request that waits for an environment", () => 
     expect(await verify(scene, environment, { line: shutdown, runId })).toContain("bob");
   });
 
+  it("refuses a destructive command that the requester has approved and another person has rejected", async () => {
+    const scene = await startRequestScene();
+    const runId = reviewed(scene, ["alice"]);
+    const reviews = scene.repository.runs.get(Number(runId))?.reviews;
+    reviews?.push({ state: "rejected", user: scene.world.addUser("bob"), environment: "talos-main", comment: "" });
+
+    expect(await verify(scene, environment, { line: shutdown, runId })).toBe("approval_missing");
+  });
+
   it("refuses the review of a requester who has changed their login", async () => {
     const scene = await startRequestScene();
     const runId = reviewed(scene, ["alice"], true);

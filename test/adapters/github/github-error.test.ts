@@ -53,6 +53,12 @@ describe("awaitApi()", () => {
       body: `ghs_${"a".repeat(36)} https://me:pw@host/file?sig=abc`,
       reason: "*** https://***@host/file?***",
     },
+    {
+      name: "no query of any URL",
+      status: 400,
+      body: "https://host/a?sig=abc redirects to https://host/b?sig=def",
+      reason: "https://host/a?*** redirects to https://host/b?***",
+    },
     { name: "no control sequences", status: 400, body: "a\n\u001b ##[error]", reason: "a \\u{1b} #\\u{23}[error]" },
     { name: "only whole words of a long message", status: 400, body: `Bad ${"x".repeat(400)}`, reason: "Bad …" },
   ])("reports $name", async ({ status, body, reason }) => {

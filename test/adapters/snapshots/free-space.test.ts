@@ -1,12 +1,12 @@
-import { readdir, writeFile } from "node:fs/promises";
+import { open, readdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 import { openFolder } from "../../../src/adapters/snapshots/folder.ts";
 import { freeSpace } from "../../../src/adapters/snapshots/free-space.ts";
 import { StoreFullError } from "../../../src/shared/errors.ts";
 import { signer } from "../../support/signer.ts";
 import { makeSnapshot, withSignatures } from "../../support/snapshot.ts";
-import { nameOf } from "../../support/snapshots-by-day.ts";
+import { nameOf, openByDay } from "../../support/snapshots-by-day.ts";
 import { temporaryFolder } from "../../support/temporary-folder.ts";
 
 const fileOf = (day: number) => `${nameOf(day)}.db`;
@@ -40,4 +40,24 @@ test.each([
 
   const left = await readdir(folder);
   expect(Object.keys(files).filter((name) => !left.includes(name))).toEqual(deleted.map(fileOf));
+});
+
+/** Makes flushing any file fail until the test ends, as it does on a full disk. */
+async function fillDisk(): Promise<void> {
+  const file = await open(import.meta.filename);
+  await file.close();
+  const noSpace = Object.assign(new Error("no space left on device"), { code: "ENOSPC" });
+  const sync = vi.spyOn(Object.getPrototypeOf(file), "sync").mockRejectedValue(noSpace);
+  onTestFinished(() => sync.mockRestore());
+}
+
+test("keep() deletes no uploaded snapshots if the runner's temporary disk is full", async () => {
+  const folder = await temporaryFolder();
+  for (const [name, content] of Object.entries(ofDays(11, 12, 13))) await writeFile(join(folder, name), content);
+  const openArtifacts = async () => ({ ...openFolder(folder), upload: async (path: string) => path });
+  const { save, days } = await openByDay({ artifact: true, keep: { last: 7 } }, { openArtifacts });
+  await fillDisk();
+
+  await expect(save(20)).rejects.toMatchObject({ code: "snapshot_store_failed" });
+  expect(await days()).toEqual([13, 12, 11]);
 });
