@@ -2,12 +2,12 @@
 
 import { globSync } from "node:fs";
 import { recordCheckRuns } from "../src/adapters/github/check-run.ts";
+import { isOriginalComment } from "../src/adapters/github/comments.ts";
 import { readIdentity } from "../src/adapters/github/own-comments.ts";
 import { queryFile } from "../src/adapters/github/query-repository.ts";
 import { readBlob } from "../src/adapters/github/read-blobs.ts";
 import { readFingerprints } from "../src/adapters/github/read-fingerprints.ts";
 import { readOverview } from "../src/adapters/github/read-overview.ts";
-import { isOriginalComment } from "../src/adapters/github/read-request.ts";
 import { judgeQueries, type Sender } from "./judge-queries.ts";
 
 const options = { signal: undefined };
@@ -25,7 +25,7 @@ const tree = { find: async () => file, below: async () => [file], known: () => [
 
 const senders: readonly Sender[] = [
   (github) => recordCheckRuns(github, checks, options),
-  (github) => isOriginalComment(github, "IC_1", options),
+  (github) => isOriginalComment(github, { nodeId: "IC_1" }, options),
   (github) => readIdentity(github, options),
   (github) => queryFile(github, "HEAD:settings.yaml", options),
   (github) => readFingerprints(github, [sha], [".", file.path], options),

@@ -4,7 +4,7 @@ import type { Plugin, PluginBuild } from "esbuild";
  * Large libraries that many runs never use. Node.js scans the whole of a file before it runs any of it, so each gets
  * a file of its own. Only their named exports work, and they must not share state with another package.
  */
-const libraries = ["age-encryption", "parse5", "s3mini", "socks", "unbash", "undici"];
+const libraries = ["age-encryption", "s3mini", "socks", "unbash", "undici"];
 
 /**
  * Replaces each of these libraries by a stand-in, which loads `<library>.cjs` when one of its exports is first used.

@@ -42,7 +42,7 @@ jobs:
   # Prevents unauthorized users from starting jobs on your runner. `author_association` isn't enough, because it hides private members of an organization.
   admit:
     if: |-
-      (contains(github.event.comment.body, '/talos') &&
+      (contains(github.event.comment.body, '/talos') && !startsWith(github.event.comment.body, '<!-- talos-chatops ') &&
       (github.event.issue.pull_request || startsWith(github.event.issue.body, '<!-- talos-chatops issue '))) ||
       (github.event.workflow_run.event == 'pull_request' &&
       github.event.workflow_run.head_repository.id == github.event.repository.id)

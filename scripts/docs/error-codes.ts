@@ -38,6 +38,7 @@ export const errorCodes: Explanations<ErrorCode | CommandProblemCode> & Explanat
     "Select a cluster with `--cluster`.",
   ],
   command_invalid: ["The command can't be used as written.", "Compare it with [Commands](commands.md)."],
+  command_misplaced: ["The command isn't at the start of its comment.", "Post it as the first line of a new comment."],
   command_unknown: ["The command doesn't exist.", "Comment `/talos help`."],
   comment_changed: ["The command's comment was edited or deleted.", "Post a new comment."],
   config_invalid: ["A rendered config isn't valid.", "Run `validate`, and fix the reported line."],

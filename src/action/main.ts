@@ -9,7 +9,7 @@ import type { Runner } from "./job/open-job.ts";
 export async function runMainStep(): Promise<void> {
   const runner = readRunner();
   const { eventName: name, payload, sha, ref } = runner.context;
-  const task = await chooseTask({ name, payload, sha, ref });
+  const task = chooseTask({ name, payload, sha, ref });
   if (task.kind === "ignored") return info(`Nothing to do: ${task.reason}`);
 
   await useProxy(process.env);

@@ -1,6 +1,7 @@
 /** Recognizes comments that can't be commands. It imports no library, so that their runs end quickly. */
 
 import { readFileSync } from "node:fs";
+import { scanComment } from "../chatops/find-command-lines.ts";
 import { takesCommands } from "../shared/own-issue.ts";
 import { type Fields, fieldsOf } from "../shared/untrusted-json.ts";
 import { isBot } from "./payload.ts";
@@ -17,7 +18,7 @@ export function screenComment(payload: Fields): string | undefined {
   const issue = fieldsOf(payload["issue"]);
   const { body, user, performed_via_github_app: app } = fieldsOf(payload["comment"]);
 
-  if (typeof body !== "string" || !body.toLowerCase().includes("/talos")) return "the comment has no command";
+  if (typeof body !== "string" || scanComment(body) === undefined) return "the comment has no command";
   // An edit could change a command that was already answered.
   if (payload["action"] !== "created") return "only new comments are read";
   if (!issue["pull_request"] && !takesCommands(issue))

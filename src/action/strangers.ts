@@ -1,7 +1,6 @@
 /** Protects the API rate limit. In a public repository, anyone can start runs, which all share 1,000 calls an hour. */
 
-import { hasCallsToSpare } from "../adapters/github/rate-limit.ts";
-import { UserError } from "../shared/errors.ts";
+import { callsReserved, hasCallsToSpare } from "../adapters/github/rate-limit.ts";
 import { isAssociated } from "../shared/own-issue.ts";
 import { type Fields, fieldsOf } from "../shared/untrusted-json.ts";
 import type { JobRepository } from "./job/repository.ts";
@@ -22,12 +21,5 @@ export function mayBeStranger({ repository, sender, comment, pull_request: pull 
 /** Throws UserError `github_failed` if the rest of the API rate limit is reserved for collaborators. */
 export async function requireCallsToSpare({ github, signal }: JobRepository): Promise<void> {
   if (await hasCallsToSpare(github, { signal })) return;
-
-  throw new UserError(
-    "Not run: half of the hourly API rate limit is used up, and the rest is reserved for known collaborators",
-    {
-      code: "github_failed",
-      hint: "Re-run the job in an hour. If you belong to the organization, make your membership public.",
-    },
-  );
+  throw callsReserved("Re-run the job in an hour. If you belong to the organization, make your membership public.");
 }

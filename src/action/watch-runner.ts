@@ -3,10 +3,11 @@
 import { readRole } from "../adapters/github/people.ts";
 import { listBranchPulls } from "../adapters/github/pull-request.ts";
 import { removeStickyComment } from "../adapters/github/sticky-comment.ts";
-import { isPlanJob, isWaitingForRunner, listJobs, type RunJob } from "../adapters/github/workflow-run.ts";
+import { isPlanJob, isWaitingForRunner, listJobs } from "../adapters/github/workflow-run.ts";
 import type { Clock } from "../operations/ports/clock.ts";
 import { renderRunnerNotice, runnerWaitMs } from "../report/runner-notice.ts";
 import type { Task } from "./choose-task.ts";
+import { replyToMisplaced } from "./command/reply-to-misplaced.ts";
 import { findUnverifiedSetup } from "./find-setup.ts";
 import type { Job } from "./job/open-job.ts";
 import { branchOf, type JobRepository } from "./job/repository.ts";
@@ -20,6 +21,13 @@ export async function watchRunner(task: Task, job: Job, clock: Clock): Promise<v
   const { repository, publisher } = job;
   const number = await findPullRequest(task, repository);
   if (number === undefined) return;
+
+  // An operation may occupy the only runner, and the author of a misplaced `abort` can't wait until it has ended.
+  if (task.kind === "command" && task.event.misplaced !== undefined) {
+    const isRunnerBusy = (await findStuckJob(repository, clock, pollEveryMs)) !== undefined;
+    if (isRunnerBusy) await replyToMisplaced({ event: task.event, repository }, publisher);
+    if (task.event.lines.length === 0) return;
+  }
 
   const place = { number, key: "runner" };
   const stuck = await findStuckJob(repository, clock);
@@ -47,8 +55,8 @@ async function findPullRequest(task: Task, { github, signal }: JobRepository): P
   return role === "none" || role === "read" ? undefined : task.event.pullRequest;
 }
 
-async function findStuckJob({ github, run, signal }: JobRepository, clock: Clock): Promise<RunJob | undefined> {
-  const deadline = clock.now() + runnerWaitMs;
+async function findStuckJob({ github, run, signal }: JobRepository, clock: Clock, waitMs = runnerWaitMs) {
+  const deadline = clock.now() + waitMs;
   for (;;) {
     const jobs = await listJobs(github, Number(run.id), { signal });
     const queued = jobs.find(isWaitingForRunner);

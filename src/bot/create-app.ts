@@ -1,4 +1,5 @@
 import type { ApplicationFunction, Context } from "probot";
+import { botPageSize } from "../adapters/github/issue-feeds.ts";
 import type { HandlerTable } from "./create-handlers.ts";
 import { logFor, readScope } from "./deliveries/delivery.ts";
 import type { BotRepository } from "./github/repository.ts";
@@ -36,6 +37,6 @@ function repositoryOf(
 
   const { owner, repo } = scope;
   const { octokit } = context;
-  const github = { octokit: async () => octokit, at: { owner, repo }, secondMs };
+  const github = { octokit: async () => octokit, at: { owner, repo }, secondMs, commentsPerPage: botPageSize };
   return { github, url: `${serverUrl}/${owner}/${repo}`, appId, log: logFor(context, log), signal };
 }

@@ -1,41 +1,116 @@
 /**
- * Finds the commands in a comment's Markdown.
- *
- * Only text that a reader sees as the author's own prose may run. The comment is therefore rendered to HTML, as close
- * to GitHub's rendering as possible, and searched afterwards: `> /talos reboot all` is a quote, not a command.
+ * Finds the commands at the start of a comment. Later text may be quoted, hidden or copied from an email, so it never
+ * runs. Anyone can comment, so every step here must take linear time.
  */
-import MarkdownIt, { type StateCore } from "markdown-it";
-import footnote from "markdown-it-footnote";
-import { type DefaultTreeAdapterTypes, parseFragment } from "parse5";
 
-/** The most commands that are read from one comment. Further lines are ignored. */
-export const maxCommands = 10;
-
-const listMarker = String.raw`(?:[-*+]|\d+[.)])[ \t]+`;
-/** Matches a line such as `> text` or `- > text`, and captures its start up to the `>`. */
-const quotedLine = new RegExp(String.raw`^([\ufeff \t]*(?:${listMarker})*>)[^\r\n]*`, "gm");
-
-/**
- * Finds the lines of visible prose that start with `/talos`, and normalizes their spaces and dashes to ASCII.
- * Case is ignored, because phones capitalize words.
- */
-export function findCommandLines(comment: string): readonly string[] {
-  if (!comment.toLowerCase().includes("/talos")) return [];
-
-  // Quoted text can end its own quote with a tag such as `</blockquote>`, and is then rendered as the author's prose.
-  // A command must therefore be visible both with and without the quoted text.
-  const ownText = comment.replace(quotedLine, "$1 quote");
-  const own = findVisibleCommands(ownText);
-  const visible = new Set(ownText === comment ? own : findVisibleCommands(comment));
-  return own.filter((line) => visible.has(line)).slice(0, maxCommands);
+export interface CommentCommands {
+  /** The commands that come before any other text, with ASCII spaces and dashes. */
+  readonly lines: readonly string[];
+  /** The first command further down that isn't quoted or fenced. It doesn't run, and its author is told why. */
+  readonly misplaced?: string;
 }
 
-function findVisibleCommands(comment: string): readonly string[] {
-  return plainSpaces(visibleCommentText(comment))
-    .split("\n")
-    .map((line) => line.trim().replace(/^\/talos/i, "/talos"))
-    .filter((line) => /^\/talos(\s|$)/.test(line))
-    .map(plainDashes);
+/** The most commands that are read from one comment. */
+export const maxCommands = 10;
+
+/** Case is ignored, because phones capitalize words. With a deeper indent, the line is a Markdown code block. */
+const commandStart = /^ {0,3}\/talos(\s|$)/i;
+
+/** Returns the commands that a comment asks to run. */
+export function findCommandLines(comment: string): readonly string[] {
+  return takeCommands(splitLines(comment)).commands;
+}
+
+/** Returns the commands that need a run or a reply, or undefined if the comment has none. */
+export function scanComment(comment: string): CommentCommands | undefined {
+  const { commands: lines, rest } = takeCommands(splitLines(comment));
+  const misplaced = findMisplaced(rest);
+  return lines.length > 0 || misplaced !== undefined ? { lines, misplaced } : undefined;
+}
+
+/** Checks whether a command line is `abort` or its alias, without the cost of parsing the line. */
+export function isAbortLine(line: string): boolean {
+  return /^\/talos\s+(abort|cancel)\b/.test(line);
+}
+
+/** Splits a comment into normalized lines. The `admit` job in the command workflow skips the same comments. */
+function splitLines(comment: string): readonly string[] {
+  // If the action uses a personal token, its own comments appear to come from a person.
+  const isOwnComment = comment.startsWith("<!-- talos-chatops ");
+  if (isOwnComment || !/\/talos/i.test(comment)) return [];
+
+  const text = plainSpaces(comment).replace(/^ {0,3}\/talos.*/gim, withoutHtml);
+  return plainDashes(text).split(/\r\n?|\n/);
+}
+
+/** Removes the HTML that editors add to a line. Other tags stay, so that `sync <node>` doesn't sync every node. */
+function withoutHtml(line: string): string {
+  return line.replace(/<!--[^<>]*-->|<\/?(b|em|i|span|strong)>/gi, "").replace(/<\/?(br|div|p) ?\/?>/gi, "\n");
+}
+
+/** Reads commands up to the first other text, and returns them with the remaining lines. */
+function takeCommands(lines: readonly string[]) {
+  const commands: string[] = [];
+  for (const [index, line] of lines.entries()) {
+    if (line.trim() === "") continue;
+
+    const isCommand = commandStart.test(line);
+    const isContinuation = !isCommand && commands.length > 0 && continuesCommand(line, lines[index - 1] ?? "");
+    if (isContinuation) commands.push(`${commands.pop()} ${line.trim()}`);
+    else if (isCommand && commands.length < maxCommands) commands.push(toCommand(line));
+    else return { commands, rest: lines.slice(index) };
+  }
+  return { commands, rest: [] };
+}
+
+function toCommand(line: string): string {
+  return line.trim().replace(/^\/talos/i, "/talos");
+}
+
+/** Matches a line that starts with a flag, `@<commit>` or `@plan-<id>`, even in backticks or as a list item. */
+const leadingFlag = /^\s*([-+*] )?[`*_"'(\\]*(--?[a-z]|@(plan-)?[\da-f]{7,}\b)/i;
+/** Matches a line that has a flag further on, and isn't a quote or an HTML comment. */
+const laterFlag = /^(?!\s*(>|<!--)).*[^\w-]--[a-z]/i;
+
+/**
+ * Checks whether a line has flags that slipped off the command above it, such as `--dry-run` or `talos-m02 --dry-run`.
+ * If the line turns out to be prose, the command is refused, which is safer than running it without a flag.
+ */
+function continuesCommand(line: string, lineAbove: string): boolean {
+  if (leadingFlag.test(line)) return true;
+  // `abort` takes no arguments, and "I forgot --dry-run" is a likely reason for it.
+  return lineAbove.trim() !== "" && !isAbortLine(toCommand(lineAbove)) && laterFlag.test(line);
+}
+
+/** Matches the start of a code fence, an HTML comment, or HTML that shows code or a quote. */
+const blockStart = /^[\s\d.)*+-]*(?:(?<fence>`{3,}(?=[^`]*$)|~{3,})|<!--|<(?<tag>blockquote|code|pre)\b)/;
+/** Matches the line below which a mail program such as Outlook appends the original message, without any `>`. */
+const originalMessageStart = /^(_{20}|-{5,} ?\p{L}|From: )/u;
+
+/** Finds a command that its author probably meant to run. This only decides on a reply, so it needn't be exact. */
+function findMisplaced(lines: readonly string[]): string | undefined {
+  let blockEnd: string | undefined;
+  for (const line of lines) {
+    if (blockEnd !== undefined) {
+      if (line.includes(blockEnd)) blockEnd = undefined;
+      continue;
+    }
+
+    if (commandStart.test(line)) return toCommand(line);
+    if (originalMessageStart.test(line)) return undefined;
+    blockEnd = endOfOpenBlock(line);
+  }
+  return undefined;
+}
+
+/** Returns the text that will close the block that a line leaves open, if there is such a block. */
+function endOfOpenBlock(line: string): string | undefined {
+  const groups = blockStart.exec(line)?.groups;
+  if (groups === undefined) return undefined;
+
+  const { fence, tag } = groups;
+  const end = tag === undefined ? "-->" : `</${tag}>`;
+  return fence ?? (line.includes(end) ? undefined : end);
 }
 
 /**
@@ -45,92 +120,11 @@ function findVisibleCommands(comment: string): readonly string[] {
  */
 function plainSpaces(line: string): string {
   return line
-    .replace(/[\u00a0\u2000-\u200a\u202f\u205f\u3000]/g, " ")
+    .replace(/[\u00a0\u2000-\u200a\u202f\u205f\u3000]|&nbsp;/g, " ")
     .replace(/\u200b|\u200c|\u200d|\u2060|\ufeff/g, "");
 }
 
 /** Replaces typographic dashes by hyphens. `—force` was typed as `--force`. */
 function plainDashes(line: string): string {
   return line.replace(/(^|\s)[\u2014\u2013](?=\w)/g, "$1--").replace(/[\u2010\u2011\u2012\u2212]/g, "-");
-}
-
-/** The most HTML tags to parse. Anyone can comment, and parsing nested HTML takes quadratic time. */
-const maxTags = 1_000;
-const proseTags = new Set(["b", "div", "em", "i", "ol", "p", "span", "strong", "ul"]);
-const mathBlock = /\$\$[^$]*\$\$/g;
-
-// Emphasis would take the asterisks out of globs. Tables would win over fences and HTML blocks, unlike on GitHub.
-const markdown = new MarkdownIt({ html: true }).use(footnote).disable(["emphasis", "footnote_inline", "table"]);
-markdown.core.ruler.after("block", "quote_continuations", quoteContinuations);
-markdown.core.ruler.before("text_join", "keep_escapes", keepEscapes);
-// GitHub removes unsafe links after parsing, so their titles stay hidden too.
-markdown.validateLink = () => true;
-
-/**
- * Returns the text that a reader of the comment sees, or "" if the comment has too many HTML tags.
- *
- * Code, quotes, links and collapsed sections are flattened and wrapped in backticks, so they can't start a command.
- * They aren't dropped, because that could silently remove a flag like `--dry-run`.
- */
-export function visibleCommentText(comment: string): string {
-  const html = markdown.render(comment);
-  if (html.split("<").length > maxTags) return "";
-
-  const text = parseFragment(html).childNodes.map(textOf).join("").replace(mathBlock, toInlineCode);
-  const lines = text.split("\n");
-  const lastVisibleLine = lines.findIndex(hasUnparsedTag);
-  return lastVisibleLine === -1 ? text : lines.slice(0, lastVisibleLine + 1).join("\n");
-}
-
-/**
- * Marks a paragraph as quoted if no blank line separates it from a quote, footnote or list.
- *
- * On GitHub, a paragraph right below a quote or a footnote can still belong to it.
- */
-function quoteContinuations({ src, tokens }: StateCore): void {
-  const lines = src.split("\n");
-  for (const [index, { type, map }] of tokens.entries()) {
-    const followsContainer = /(blockquote|footnote_reference|list)_close/.test(tokens[index - 1]?.type ?? "");
-    if (type !== "paragraph_open" || !followsContainer || !map) continue;
-
-    const [firstLineIndex] = map;
-    const followsBlankLine = !/[^ \t]/.test(lines[firstLineIndex - 1] ?? "");
-    if (followsBlankLine) continue;
-
-    const inline = tokens[index + 1];
-    if (inline) inline.content = `<q>${inline.content}</q>`;
-  }
-}
-
-/** Keeps the backslashes that Markdown would remove. Commands use backslashes in quoted values. */
-function keepEscapes({ tokens }: StateCore): void {
-  for (const token of tokens.flatMap(({ children }) => children ?? [])) {
-    if (token.info === "escape") token.content = token.markup;
-  }
-}
-
-function textOf(node: DefaultTreeAdapterTypes.ChildNode): string {
-  if ("value" in node) return node.value;
-  if (!("tagName" in node)) return "";
-  if (node.tagName === "br") return "\n";
-
-  const text = node.childNodes.map(textOf).join("");
-  // Apart from a list's first number, any attribute might hide the element.
-  if (node.attrs.some(({ name }) => name !== "start")) return toInlineCode(text);
-  // A list item keeps a marker, so `- /talos reboot all` isn't a command.
-  if (node.tagName === "li") return `- ${text.trimStart()}`;
-  return proseTags.has(node.tagName) ? text : toInlineCode(text);
-}
-
-/**
- * Checks whether a line still has the start of a tag outside backticks.
- *
- * Parsers disagree about malformed HTML. GitHub may hide what follows it.
- */
-function hasUnparsedTag(line: string): boolean {
-  return /<[!?a-z]/i.test(line.replace(/`[^`]*`/g, ""));
-}
-
-function toInlineCode(text: string): string {
-  return `\`${text.replaceAll("\n", " ")}\``;
 }

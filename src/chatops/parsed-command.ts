@@ -7,6 +7,7 @@ import type { Command, DestroyCommand } from "./command.ts";
 export type CommandProblemCode =
   | "argument_missing"
   | "argument_surplus"
+  | "command_misplaced"
   | "command_unknown"
   | "confirmation_missing"
   | "confirmation_wrong"

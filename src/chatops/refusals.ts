@@ -1,7 +1,18 @@
 /** Refusals that the bot and the action share. */
 import { UserError } from "../shared/errors.ts";
+import { maxCommands } from "./find-command-lines.ts";
+import type { CommandProblem } from "./parsed-command.ts";
 
 export const retryHint = "Post the command again in a new comment.";
+
+/** The problem with a command below other text. */
+export const misplacedCommand: CommandProblem = {
+  code: "command_misplaced",
+  message: `Command not run: commands must come before any other text in a comment (at most ${maxCommands}, one per line)`,
+  hint: "To run this command, post it as the first line of a new comment.",
+  offset: 0,
+  length: "/talos".length,
+};
 
 const accessHint = "Ask a repository admin. Access is set under `permissions` in the settings.";
 
@@ -67,4 +78,10 @@ export function commentEdited(): UserError {
 /** Builds the error for a command whose comment was deleted. */
 export function commentDeleted(): UserError {
   return new UserError("Command not run: its comment was deleted", { code: "comment_changed" });
+}
+
+/** Builds the error for a command that one of the unchecked comments in a flood may have stopped. */
+export function commentsUnchecked(sought: string): UserError {
+  const message = `Command not run: the remaining API rate limit is too low to check later comments for ${sought}`;
+  return new UserError(message, { code: "github_failed", hint: retryHint });
 }

@@ -1,10 +1,11 @@
 /** A request is a comment or a label event that contains commands. The bot passes its ID to the action. */
 
-import { findCommandLines } from "./find-command-lines.ts";
+import { scanComment } from "./find-command-lines.ts";
 import { parseCommand } from "./parse-command.ts";
 import { parseLabel } from "./parse-label.ts";
 import type { ParsedCommand } from "./parsed-command.ts";
 import type { Identity } from "./permission.ts";
+import { misplacedCommand } from "./refusals.ts";
 
 export interface UserRequest {
   /** The ID of a comment (`4711`), or of a label event with a prefix (`label-815`). */
@@ -20,8 +21,6 @@ export interface UserRequest {
 interface CommentSource {
   readonly kind: "comment";
   readonly commentId: number;
-  /** The comment's ID in the GraphQL API. */
-  readonly nodeId: string;
   readonly body: string;
   readonly isEdited: boolean;
 }
@@ -38,7 +37,10 @@ export const maxRequestAgeMs = 15 * 60_000;
 /** Parses the commands in a request. A label has at most one. */
 export function parseRequest({ source }: UserRequest): readonly RequestLine[] {
   if (source.kind === "comment") {
-    return findCommandLines(source.body).map((text) => ({ text, parsed: parseCommand(text) }));
+    const { lines = [], misplaced } = scanComment(source.body) ?? {};
+    const commands = lines.map((text) => ({ text, parsed: parseCommand(text) }));
+    if (misplaced === undefined) return commands;
+    return [...commands, { text: misplaced, parsed: { kind: "problem", problem: misplacedCommand } }];
   }
 
   const parsed = parseLabel(source.label);

@@ -10,6 +10,7 @@ import { chooseCluster } from "../../src/desired/cluster/choose-cluster.ts";
 import { readSettings } from "../../src/desired/settings/read-settings.ts";
 import { issueMarker } from "../../src/shared/own-issue.ts";
 import { startTestGitHub } from "../support/github.ts";
+import { hostileComments } from "../support/hostile-comments.ts";
 import { pausedFor } from "../support/journals.ts";
 import { quietJob } from "../support/quiet-job.ts";
 
@@ -17,9 +18,10 @@ const cluster = chooseCluster(await readSettings(await openWorkspace("examples/t
 const runner = { id: 1, name: "nas", labels: [], version: "2.331.0", isOnline: true, isBusy: false };
 
 /** A running job, and a pull request to comment on. */
-async function startJob() {
+async function startJob(ownerType = "Organization") {
   const time = { now: Date.now() };
   const { world, repository, server } = await startTestGitHub({ now: () => new Date(time.now) });
+  Object.assign(repository, { owner: { ...repository.owner, type: ownerType } });
   world.push(repository, "change", { "a.yaml": "1" });
   const issue = world.openPullRequest({ base: repository, branch: "change", author: "acme" });
   const run = startRun(world.state, repository, { path: "talos.yaml", event: "push", actor: issue.user, ref: "main" });
@@ -50,7 +52,7 @@ async function startJob() {
     const ports = {
       cluster,
       paused: pausedAt === 0 ? undefined : { status: pausedFor("time_limit", pausedAt) },
-      context: { repository: { ...job.repository, github } },
+      context,
       lock: { requestAbort: async (by: string) => requests.push(by) >= lockedAtTry },
       publisher: { log, react: async () => undefined },
     };
@@ -61,7 +63,7 @@ async function startJob() {
   const say = (author: string, body: string) => world.comment(issue, { author, body });
   const event = { author: issue.user, lines: [], requestedAt: new Date(time.now).toISOString() };
   const context = openCommand(event, { ...job.repository, github });
-  return { context, time, world, repository, quota: token.quota, say, relay };
+  return { context, time, world, repository, server, quota: token.quota, say, relay };
 }
 
 const wait = () => undefined;
@@ -76,7 +78,10 @@ test.each([
   { name: "ignores another cluster", body: "/talos abort --cluster lab", asked: [] },
   { name: "ignores a cluster with a similar name", body: "/talos abort --cluster main-lab", asked: [] },
   { name: "passes on an abort after another command", body: "/talos status\n/talos abort", asked: ["acme"] },
-  { name: "ignores an edited comment", edit: { updatedAt: "2099-01-01T00:00:00Z" }, asked: [] },
+  { name: "ignores an edited comment", edit: { editedAt: "2099-01-01T00:00:00Z" }, asked: [] },
+  { name: "passes on a hidden comment", edit: { updatedAt: "2099-01-01T00:00:00Z" }, asked: ["acme"] },
+  { name: "passes on the alias", body: "/talos cancel", asked: ["acme"] },
+  { name: "ignores an abort below other text", body: "No\n/talos abort", asked: [] },
   { name: "passes on an abort from during the plan", afterMs: -1000, asked: ["acme"] },
   { name: "ignores an abort from before the run", afterMs: -5000, asked: [] },
   { name: "passes on an abort from between two jobs", afterMs: -5000, pausedMs: -9000, asked: ["acme"] },
@@ -101,8 +106,8 @@ test("relayAbort() reads a flood once, and pays nothing while no comment is new"
 
   await relay([...times(10, () => wait), editAll, wait]);
 
-  // The job's start, three pages, and one page after the edits.
-  expect(quota.used).toBe(5);
+  // The job's start, and four overlapping pages each for the comments and for their edits.
+  expect(quota.used).toBe(9);
 });
 
 test("relayAbort() finds an abort under a flood of strangers' aborts, and looks each stranger up once", async () => {
@@ -111,7 +116,7 @@ test("relayAbort() finds an abort under a flood of strangers' aborts, and looks 
   const flood = () => times(120, (index) => say(`stranger${index % 2}`, "/talos abort"));
 
   expect(await relay([flood, () => [say("acme", "/talos abort"), flood()]])).toEqual(["acme"]);
-  expect(quota.used).toBeLessThan(10);
+  expect(quota.used).toBeLessThan(15);
 });
 
 test("relayAbort() leaves half of the calls to those who have access, however many strangers ask", async () => {
@@ -121,17 +126,56 @@ test("relayAbort() leaves half of the calls to those who have access, however ma
   const flood = () => times(90, (index) => say(`stranger${index}`, "/talos abort"));
 
   expect(await relay([flood, wait, () => say("acme", "/talos abort")])).toEqual(["acme"]);
-  expect(quota.used).toBeLessThan(25);
+  expect(quota.used).toBeLessThan(28);
 });
 
-test("relayAbort() reads the rest of a flood as soon as it has calls to spare again", async () => {
-  const { time, world, say, relay } = await startJob();
-  time.now += 5000;
-  say("acme", "/talos abort");
-  times(150, () => say("mallory", "Thanks"));
-  const limitTo = (rateLimit: number) => () => Object.assign(world.state, { rateLimit });
+test.each([
+  { used: 600, polls: 1 },
+  { used: 950, polls: 7 },
+])("relayAbort() finds an abort amid a flood within $polls polls if $used calls are used", async ({ used, polls }) => {
+  const { time, quota, say, relay } = await startJob();
+  Object.assign(quota, { used, resetsAt: Number.MAX_SAFE_INTEGER });
+  for (let count = 0; count < 1000; count++) {
+    time.now += 1000;
+    say(count === 500 ? "acme" : "mallory", "/talos abort");
+  }
 
-  expect(await relay([limitTo(4), limitTo(1000)])).toEqual(["acme"]);
+  expect(await relay(times(polls, () => wait))).toEqual(["acme"]);
+  expect(quota.used - used).toBeLessThan(20);
+});
+
+test("relayAbort() finds an abort among hostile comments of the largest size", async () => {
+  const { say, relay } = await startJob();
+  const flood = () => hostileComments.map((body) => say("mallory", body));
+
+  expect(await relay([() => [flood(), say("acme", "/talos abort"), flood()]])).toEqual(["acme"]);
+});
+
+test("relayAbort() finds an abort that GitHub lists after a stranger's newer comment", async () => {
+  const { repository, say, relay } = await startJob();
+  const comments = repository.issues.get(1)?.comments ?? [];
+  const abort = say("acme", "/talos abort");
+  say("mallory", "Thanks");
+
+  expect(await relay([() => comments.shift(), () => comments.unshift(abort)])).toEqual(["acme"]);
+});
+
+test("relayAbort() checks the other aborts if one author's lookup fails", async () => {
+  const { world, repository, server, say, relay } = await startJob();
+  world.setRole(repository, "bob", "write");
+  server.faults.add({ path: /bob\/permission/, fault: { kind: "status", status: 422 }, times: Infinity });
+  say("bob", "/talos abort");
+  say("acme", "/talos abort");
+
+  expect(await relay([wait])).toEqual(["acme"]);
+});
+
+test("refuseCommentedAbort() looks no stranger up in a personal repository", async () => {
+  const { context, quota, say } = await startJob("User");
+  times(90, (index) => say(`stranger${index}`, "/talos abort"));
+
+  await refuseCommentedAbort(cluster, context);
+  expect(quota.used).toBe(2);
 });
 
 test.each([

@@ -49,24 +49,24 @@ function dispatched(inputs: Readonly<Record<string, string>>, sender: object = p
 }
 
 describe("chooseTask() for workflow_dispatch", () => {
-  it("reads a command with its pull request and cluster", async () => {
+  it("reads a command with its pull request and cluster", () => {
     const inputs = { command: " upgrade a ", "pull-request": "7", sha: "", cluster: "home", operation: "" };
-    expect(await chooseTask(dispatched(inputs))).toEqual({
+    expect(chooseTask(dispatched(inputs))).toEqual({
       kind: "command",
       event: { author: { login: "alice", id: 11 }, lines: ["upgrade a"], pullRequest: 7, cluster: "home" },
     });
   });
 
-  it("pins the pull request's head to the given commit", async () => {
+  it("pins the pull request's head to the given commit", () => {
     const sha = "c".repeat(40);
-    expect(await chooseTask(dispatched({ command: "apply a", "pull-request": "7", sha }))).toMatchObject({
+    expect(chooseTask(dispatched({ command: "apply a", "pull-request": "7", sha }))).toMatchObject({
       event: { pullRequest: 7, sha },
     });
   });
 
-  it("detects a handover", async () => {
+  it("detects a handover", () => {
     const bot = { login: "github-actions[bot]", id: 41_898_282, type: "Bot" };
-    expect(await chooseTask(dispatched({ command: "continue", operation: "x" }, bot))).toMatchObject({
+    expect(chooseTask(dispatched({ command: "continue", operation: "x" }, bot))).toMatchObject({
       event: { handOver: { operation: "x" } },
     });
   });
@@ -74,14 +74,14 @@ describe("chooseTask() for workflow_dispatch", () => {
   it.each([
     { name: "a user's continue", command: "continue", type: "User" },
     { name: "a bot's command that only mentions continue", command: "lock continue", type: "Bot" },
-  ])("doesn't treat $name as a handover", async ({ command, type }) => {
-    const task = await chooseTask(dispatched({ command, operation: "x" }, { ...person, type }));
+  ])("doesn't treat $name as a handover", ({ command, type }) => {
+    const task = chooseTask(dispatched({ command, operation: "x" }, { ...person, type }));
     expect(task.kind).toBe("command");
     expect(task).not.toHaveProperty("event.handOver.operation");
   });
 
-  it("posts a diff without a command", async () => {
-    expect(await chooseTask(dispatched({ command: "" }))).toMatchObject({
+  it("posts a diff without a command", () => {
+    expect(chooseTask(dispatched({ command: "" }))).toMatchObject({
       kind: "commit",
       trigger: "workflow_dispatch",
     });
@@ -91,17 +91,17 @@ describe("chooseTask() for workflow_dispatch", () => {
     { name: "a short commit", inputs: { command: "reboot a", sha: "1234567" } },
     { name: "a branch", inputs: { command: "reboot a", sha: "main" } },
     { name: "no number", inputs: { command: "reboot a", "pull-request": "7; x" } },
-  ])("ignores $name", async ({ inputs }) => {
-    expect(await chooseTask(dispatched(inputs))).toMatchObject({ kind: "ignored" });
+  ])("ignores $name", ({ inputs }) => {
+    expect(chooseTask(dispatched(inputs))).toMatchObject({ kind: "ignored" });
   });
 });
 
 describe("chooseTask() for the bot's requests", () => {
   const bot = { login: "talos-chatops[bot]", id: 77, type: "Bot" };
 
-  it("reads the request id and ignores other inputs", async () => {
+  it("reads the request id and ignores other inputs", () => {
     const inputs = { "request-id": "4711", command: "reset a", "pull-request": "9", cluster: "other", operation: "x" };
-    expect(await chooseTask(dispatched(inputs, bot))).toEqual({ kind: "request", requestId: "4711" });
+    expect(chooseTask(dispatched(inputs, bot))).toEqual({ kind: "request", requestId: "4711" });
   });
 
   it.each<{ name: string; inputs: Record<string, string> }>([
@@ -110,14 +110,14 @@ describe("chooseTask() for the bot's requests", () => {
     { name: "zero", inputs: { "request-id": "0" } },
     { name: "a number that is too large", inputs: { "request-id": "9".repeat(17) } },
     { name: "two numbers", inputs: { "request-id": "1 2", command: "reboot a" } },
-  ])("ignores $name", async ({ inputs }) => {
-    expect(await chooseTask(dispatched(inputs, bot))).toMatchObject({ kind: "ignored" });
+  ])("ignores $name", ({ inputs }) => {
+    expect(chooseTask(dispatched(inputs, bot))).toMatchObject({ kind: "ignored" });
   });
 });
 
 describe("chooseTask()", () => {
-  it("plans a push to the default branch with its own settings", async () => {
-    expect(await chooseTask(pushed({}))).toEqual({
+  it("plans a push to the default branch with its own settings", () => {
+    expect(chooseTask(pushed({}))).toEqual({
       kind: "commit",
       trigger: "push",
       sha: sha("a"),
@@ -127,8 +127,8 @@ describe("chooseTask()", () => {
     });
   });
 
-  it("plans a new branch without a commit before it", async () => {
-    expect(await chooseTask(pushed({ before: sha("0") }, "refs/heads/x"))).toEqual({
+  it("plans a new branch without a commit before it", () => {
+    expect(chooseTask(pushed({ before: sha("0") }, "refs/heads/x"))).toEqual({
       kind: "commit",
       trigger: "push",
       sha: sha("a"),
@@ -137,8 +137,8 @@ describe("chooseTask()", () => {
     });
   });
 
-  it("takes the pull request's commits from the event, not from the trial merge", async () => {
-    expect(await chooseTask(pulled({}))).toEqual({
+  it("takes the pull request's commits from the event, not from the trial merge", () => {
+    expect(chooseTask(pulled({}))).toEqual({
       kind: "pull-request",
       number: 7,
       headSha: sha("a"),
@@ -151,18 +151,18 @@ describe("chooseTask()", () => {
     { name: "another repository", head: { id: 2 } },
     { name: "a deleted one", head: null },
     { name: "one with the same id as a string", head: { id: "1" } },
-  ])("treats a pull request from $name as a fork", async ({ head }) => {
-    expect(await chooseTask(pulled({}, head))).toMatchObject({ kind: "pull-request", fork: true });
+  ])("treats a pull request from $name as a fork", ({ head }) => {
+    expect(chooseTask(pulled({}, head))).toMatchObject({ kind: "pull-request", fork: true });
   });
 
-  it("plans again when the pull request moves to another base branch", async () => {
+  it("plans again when the pull request moves to another base branch", () => {
     const moved = pulled({ action: "edited", changes: { base: { ref: { from: "old" } } } });
-    expect(await chooseTask(moved)).toMatchObject({ kind: "pull-request" });
+    expect(chooseTask(moved)).toMatchObject({ kind: "pull-request" });
   });
 
-  it("reads a schedule as the default branch's, whatever the payload holds", async () => {
+  it("reads a schedule as the default branch's, whatever the payload holds", () => {
     const event = { name: "schedule", payload: {}, sha: sha("c"), ref: "refs/heads/main" };
-    expect(await chooseTask(event)).toEqual({
+    expect(chooseTask(event)).toEqual({
       kind: "commit",
       trigger: "schedule",
       sha: sha("c"),
@@ -170,13 +170,13 @@ describe("chooseTask()", () => {
     });
   });
 
-  it("reads a dispatch on another branch as not the default one's", async () => {
+  it("reads a dispatch on another branch as not the default one's", () => {
     const event = { name: "workflow_dispatch", payload: { repository }, sha: sha("c"), ref: "refs/heads/x" };
-    expect(await chooseTask(event)).toMatchObject({ trigger: "workflow_dispatch", onDefaultBranch: false });
+    expect(chooseTask(event)).toMatchObject({ trigger: "workflow_dispatch", onDefaultBranch: false });
   });
 
-  it("reads a command from a comment", async () => {
-    expect(await chooseTask(commented({ body: "Hello\r\n/talos diff a\r\n" }))).toEqual({
+  it("reads a command from a comment", () => {
+    expect(chooseTask(commented({ body: "/talos diff a\r\nThanks\r\n" }))).toEqual({
       kind: "command",
       event: {
         id: "99",
@@ -220,7 +220,7 @@ describe("chooseTask()", () => {
     { name: "another event", event: { name: "watch", payload: {}, sha: "", ref: "" } },
     { name: "no event at all", event: { name: "", payload: {}, sha: "", ref: "" } },
     { name: "an empty payload", event: { name: "issue_comment", payload: {}, sha: "", ref: "" } },
-  ])("ignores $name", async ({ event }) => {
-    expect(await chooseTask(event)).toMatchObject({ kind: "ignored" });
+  ])("ignores $name", ({ event }) => {
+    expect(chooseTask(event)).toMatchObject({ kind: "ignored" });
   });
 });

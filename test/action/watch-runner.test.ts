@@ -3,6 +3,7 @@ import { addJob, beginJob, queueJob } from "../../simulators/github/runs/job-lif
 import { startRun } from "../../simulators/github/runs/run-lifecycle.ts";
 import { createPublisher } from "../../src/action/job/publisher.ts";
 import { watchRunner } from "../../src/action/watch-runner.ts";
+import type { CommentCommands } from "../../src/chatops/find-command-lines.ts";
 import { calm, startTestGitHub } from "../support/github.ts";
 import { quietJob } from "../support/quiet-job.ts";
 
@@ -18,7 +19,7 @@ async function start(merged?: string) {
   const sha = repository.branches.get("main") ?? "";
   const github = connect({ actions: "read", contents: "read", pull_requests: "write" });
   /** GitHub lists the plan job after ten seconds. */
-  return async (login: string, takenAtMs?: number) => {
+  return async (login: string, takenAtMs?: number, commands: CommentCommands = { lines: ["status"] }) => {
     const author = world.addUser(login);
     const run = startRun(world.state, repository, {
       path: "talos.yaml",
@@ -44,7 +45,7 @@ async function start(merged?: string) {
     await watchRunner(
       merged
         ? { kind: "commit", trigger: "push", sha, onDefaultBranch: true }
-        : { kind: "command", event: { author, lines: ["status"], pullRequest: issue.number } },
+        : { kind: "command", event: { author, ...commands, pullRequest: issue.number } },
       { ...job, publisher, repository: { ...job.repository, github } },
       { now: () => now, sleep },
     );
@@ -57,6 +58,16 @@ test("watchRunner() names the label after two minutes, and removes the notice wh
   const notice = expect.stringContaining("No runner with the label `talos` picked up [this job]");
   expect(await watch("acme")).toEqual({ waitedMs: 120_000, comments: [notice] });
   expect(await watch("acme", 30_000)).toEqual({ waitedMs: 30_000, comments: [] });
+});
+
+test("watchRunner() replies to a misplaced command only if the plan job has to wait", async () => {
+  const watch = await start();
+  const commands = { lines: [], misplaced: "/talos abort" };
+  expect((await watch("acme", 10_000, commands)).comments).toEqual([]);
+  expect(await watch("acme", undefined, commands)).toEqual({
+    waitedMs: 10_000,
+    comments: [expect.stringContaining("command_misplaced")],
+  });
 });
 
 test("watchRunner() doesn't reply to a person without access", async () => {

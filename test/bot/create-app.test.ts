@@ -49,12 +49,10 @@ const commentOf = (body: string) => ({
 
 /** Expects the calls that find out whether alice may use the bot. Any call that isn't expected fails. */
 function expectAccessCheck(permission: string) {
-  const branch = { sha, ref: "change", repo: repository };
   interceptHttp("https://api.github.com").get("/repos/acme/home-ops").reply(200, repository);
 
   const github = interceptHttp("https://api.github.com/repos/acme/home-ops");
   github.get("/git/ref/heads%2Fmain").reply(200, { object: { sha } });
-  github.get("/pulls/7").reply(200, { number: 7, state: "open", head: branch, base: branch, merged_at: null });
   github.get(`/git/trees/${sha}`).query(true).reply(200, { tree: [] });
   github.get("/collaborators/alice/permission").reply(200, { permission, user: alice });
   return github;
@@ -63,6 +61,11 @@ function expectAccessCheck(permission: string) {
 describe("createApp()", () => {
   test("reacts to a writer's command and answers it", async () => {
     const github = expectAccessCheck("write");
+    const branch = { sha, ref: "change", repo: repository };
+    github.get("/pulls/7").reply(200, { number: 7, state: "open", head: branch, base: branch, merged_at: null });
+    interceptHttp("https://api.github.com")
+      .post("/graphql", /lastEditedAt/)
+      .reply(200, { data: { node: { lastEditedAt: null } } });
     github.get("/issues/comments/9").reply(200, commentOf("/talos help"));
     github.post("/issues/comments/9/reactions", { content: "eyes" }).reply(201, {});
     // The bot waits for seconds until GitHub lists its reply.

@@ -1,32 +1,33 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { findCommandLines, maxCommands } from "../../src/chatops/find-command-lines.ts";
+import { findCommandLines, maxCommands, scanComment } from "../../src/chatops/find-command-lines.ts";
+import { parseCommand } from "../../src/chatops/parse-command.ts";
+import { hostileUnits, longestComment, outlookReply } from "../support/hostile-comments.ts";
 
 describe("findCommandLines()", () => {
   it.each([
     { name: "a plain line", comment: "/talos diff" },
-    { name: "text around it", comment: "Please:\n/talos diff\nThanks" },
-    { name: "CRLF", comment: "Please:\r\n/talos diff\r\n" },
+    { name: "text below it", comment: "/talos diff\nThanks" },
+    { name: "blank lines and CRLF", comment: "\r\n \r\n/talos diff\r\n" },
     { name: "outer spaces", comment: "  /talos diff  " },
-    { name: "a no-break space", comment: "/talos\u00a0diff" },
+    { name: "a no-break space", comment: "/talos\u00a0diff&nbsp;" },
     { name: "a byte order mark", comment: "\ufeff/talos diff" },
-    { name: "a fence that is closed", comment: "```\n/talos plan\n```\n/talos diff" },
     { name: "a capital letter", comment: "/Talos diff" },
-    { name: "a longer fence", comment: "````\n```\n/talos plan\n````\n/talos diff" },
-    { name: "a quote that ended", comment: "> /talos plan\n\n/talos diff" },
-    { name: "a hidden text that ended", comment: "<!-- /talos plan -->\n/talos diff" },
-    { name: "several lines of hidden text", comment: "<!--\n/talos plan\n-->\n/talos diff" },
-    { name: "a list above it", comment: "3. a\n/talos diff" },
-    { name: "a hard line break", comment: "a  \n/talos diff  \nb" },
-    { name: "a tag in a code span", comment: "`<pre>`\n/talos diff" },
-    { name: "a footnote elsewhere", comment: "a[^1]\n/talos diff\n\n[^1]: a note" },
     { name: "hidden arguments", comment: "/talos diff <!-- all -->" },
-    { name: "a raw block that ended", comment: "<pre>\n/talos plan\n</pre>\n/talos diff" },
+    { name: "trailing HTML", comment: "/talos diff<br />Sent from my phone</div>" },
+    { name: "HTML below it", comment: '/talos diff\n<img src="a.png">' },
+    { name: "a signature", comment: "/talos diff\n-- \nAlice" },
+    { name: "a mention below it", comment: "/talos diff\n@bob, please check" },
+    { name: "a flag in a later paragraph", comment: "/talos diff\n\nI will try --dry-run next" },
+    { name: "a flag in a quote", comment: "/talos diff\n> /talos sync --dry-run" },
+    { name: "an email's original below it", comment: outlookReply("/talos diff", "/talos reboot all") },
   ])("finds a command with $name", ({ comment }) => {
     expect(findCommandLines(comment)).toEqual(["/talos diff"]);
   });
 
   it.each([
+    { name: "an email's original", comment: outlookReply("Please don't", "/talos diff") },
+    { name: "the original of an empty email", comment: outlookReply("", "/talos diff") },
     { name: "a fence", comment: "```\n/talos diff\n```" },
     { name: "a fence of tildes", comment: "~~~ yaml\n/talos diff\n~~~" },
     { name: "a fence that is never closed", comment: "```\n/talos diff" },
@@ -84,10 +85,12 @@ describe("findCommandLines()", () => {
     expect(findCommandLines("/talos diff a\n\n/talos diff b")).toEqual(["/talos diff a", "/talos diff b"]);
   });
 
-  it.each(["/talos diff *-m* *w*", '/talos lock --reason "a \\"b\\" & _c_ < d"', "/talos reboot a `--dry-run`"])(
-    "keeps the arguments of %s",
-    (command) => expect(findCommandLines(command)).toEqual([command]),
-  );
+  it.each([
+    "/talos diff *-m* *w*",
+    "/talos sync <node>",
+    '/talos lock --reason "a \\"b\\" & _c_ < d"',
+    "/talos reboot a `--dry-run`",
+  ])("keeps the arguments of %s", (command) => expect(findCommandLines(command)).toEqual([command]));
 
   it("reads a long dash as two short ones", () => {
     expect(findCommandLines("/talos diff \u2014json a\u2011b")).toEqual(["/talos diff --json a-b"]);
@@ -97,12 +100,20 @@ describe("findCommandLines()", () => {
     expect(findCommandLines("/talos diff\n".repeat(50))).toHaveLength(maxCommands);
   });
 
-  it.each(["> <details>plan</details></blockquote>\n> /talos reboot all", "> a\n>\n>", ">"])(
-    "finds the author's command below the quote %j",
-    (quote) => {
-      expect(findCommandLines(`${quote}\n\n/talos diff`)).toEqual(["/talos diff"]);
-    },
-  );
+  it.each([
+    ...["\n--dry-run", "\r\n\r\n      --dry-run", "\n\u2014dry-run", "<br>--dry-run", "\nm02 --dry-run"],
+    ...[" \\\n--dry-run", "\n\n`--dry-run`", "\n\n- --dry-run", "\n-dry-run", "\n--now\n--dry-run"],
+  ])("keeps the flag in %j", (rest) => {
+    expect(findCommandLines(`/talos reboot m01${rest}`)).toEqual([expect.stringContaining("-dry-run")]);
+  });
+
+  it("keeps a commit on the next line", () => {
+    expect(findCommandLines("/talos sync\n@3f9a1c2")).toEqual(["/talos sync @3f9a1c2"]);
+  });
+
+  it("doesn't take the reason for an abort as its flags", () => {
+    expect(findCommandLines("/talos abort\nI forgot --dry-run")).toEqual(["/talos abort"]);
+  });
 
   it("finds nothing in a fully quoted comment", () => {
     const markup = fc.constantFrom("\n", "\r", "\n\n", "\n/talos diff", "```", "- ", "    ", "<p>", "</blockquote>");
@@ -114,9 +125,41 @@ describe("findCommandLines()", () => {
       }),
     );
   });
+});
 
-  it("terminates for any text", () => {
-    const hostile = ["<!--".repeat(20_000), "`".repeat(60_000), "<pre ".repeat(12_000), "> ".repeat(30_000)];
-    for (const text of hostile) expect(findCommandLines(`${text}\n/talos diff`)).toBeDefined();
+describe("scanComment()", () => {
+  it.each(["Stop!", "> a\n", "> <!--", "if a <b", "```\n/talos sync\n```", "```a```", "<!-- a -->", "<pre>\n</pre>"])(
+    "reports a command below %j as misplaced",
+    (text) => expect(scanComment(`${text}\n/Talos abort`)).toEqual({ lines: [], misplaced: "/talos abort" }),
+  );
+
+  it.each(["/talos status\nand then\n", "/talos status\n".repeat(maxCommands)])(
+    "reports a command after %j",
+    (text) => {
+      expect(scanComment(`${text}/talos abort`)?.misplaced).toBe("/talos abort");
+    },
+  );
+
+  it.each([
+    "No\n> /talos abort",
+    "Try\n````\n```\n/talos abort\n````",
+    "1. ~~~\n   /talos abort",
+    "Try\n\n    /talos abort",
+    "<blockquote>\n/talos abort",
+    "<!-- talos-chatops answer 1 -->\n/talos abort",
+    outlookReply("Please don't", "/talos abort"),
+  ])("ignores %j", (comment) => expect(scanComment(comment)).toBeUndefined());
+
+  // At this size, a quadratic step takes far longer than a test may.
+  it("reads any comment of the largest size, and takes no command from below other text", () => {
+    const unit = fc.string({ unit: fc.constantFrom(...hostileUnits), minLength: 1, maxLength: 3 });
+    const starts = ["/talos abort ", "/talos sync\n", "a\n"];
+    const examples = starts.flatMap((start) => hostileUnits.map((text): [string, string] => [start, text]));
+
+    const property = fc.property(fc.constantFrom(...starts), unit, (start, text) => {
+      const { lines = [] } = scanComment(longestComment(start, text, "a`\n\nNo\n/talos unlock")) ?? {};
+      expect(lines.map(parseCommand)).not.toContainEqual(parseCommand("unlock"));
+    });
+    fc.assert(property, { examples, numRuns: examples.length + 100 });
   });
 });

@@ -24,7 +24,7 @@ const run = { sha: "c".repeat(40), ref: "refs/heads/main" };
 describe("chooseTask() on GitHub's own payloads", () => {
   it("plans every pull request whose content changed, and no other", async () => {
     const kinds = payloads("pull_request").map(async (payload) => {
-      const task = await chooseTask({ name: "pull_request", payload, ...run });
+      const task = chooseTask({ name: "pull_request", payload, ...run });
       return [payload["action"], task.kind];
     });
     expect(kinds.length).toBeGreaterThan(10);
@@ -36,7 +36,7 @@ describe("chooseTask() on GitHub's own payloads", () => {
     const kinds = payloads("push").map(async (payload) => {
       const ref = typeof payload["ref"] === "string" ? payload["ref"] : "";
       const isPlanned = ref.startsWith("refs/heads/") && payload["deleted"] !== true;
-      return [isPlanned, (await chooseTask({ name: "push", payload, sha: run.sha, ref })).kind === "commit"];
+      return [isPlanned, chooseTask({ name: "push", payload, sha: run.sha, ref }).kind === "commit"];
     });
     expect(kinds.length).toBeGreaterThan(2);
     for (const [isPlanned, kind] of await Promise.all(kinds)) expect(kind).toBe(isPlanned);
@@ -44,7 +44,7 @@ describe("chooseTask() on GitHub's own payloads", () => {
 
   it("ignores comments that aren't commands", async () => {
     for (const payload of payloads("issue_comment")) {
-      expect(await chooseTask({ name: "issue_comment", payload, ...run })).toMatchObject({ kind: "ignored" });
+      expect(chooseTask({ name: "issue_comment", payload, ...run })).toMatchObject({ kind: "ignored" });
     }
   });
 });

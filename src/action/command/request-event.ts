@@ -1,6 +1,7 @@
 /** Reads a comment or label from GitHub as the same event that a comment produces without the bot. */
 
-import { isOriginalComment, readRequest } from "../../adapters/github/read-request.ts";
+import { readRequest } from "../../adapters/github/read-request.ts";
+import { scanComment } from "../../chatops/find-command-lines.ts";
 import { formatCommand } from "../../chatops/format-command.ts";
 import { commentEdited } from "../../chatops/refusals.ts";
 import { parseRequest, type UserRequest } from "../../chatops/request.ts";
@@ -24,15 +25,15 @@ export async function requireRequest(id: string, repository: JobRepository): Pro
  *
  * @throws UserError `comment_changed` if the comment was edited, because any writer can edit another user's comment
  */
-export async function eventOfRequest(request: UserRequest, repository: JobRepository): Promise<CommandEvent> {
+export function eventOfRequest(request: UserRequest): CommandEvent {
   const { id, author, number: pullRequest, createdAt: requestedAt, source } = request;
-  const commands = parseRequest(request);
   if (source.kind === "label") {
+    const commands = parseRequest(request);
     const lines = commands.flatMap(({ parsed }) => (parsed.kind === "command" ? formatCommand(parsed.command) : []));
     return { id, author, pullRequest, lines, requestedAt };
   }
 
-  const { commentId, isEdited, nodeId } = source;
-  if (isEdited || !(await isOriginalComment(repository.github, nodeId, repository))) throw commentEdited();
-  return { id, author, pullRequest, lines: commands.map(({ text }) => text), commentId, requestedAt };
+  const { body, commentId, isEdited } = source;
+  if (isEdited) throw commentEdited();
+  return { id, author, pullRequest, lines: [], ...scanComment(body), commentId, requestedAt };
 }

@@ -16,8 +16,7 @@ import type { Job } from "../job/open-job.ts";
 export async function readOperationEvent(task: CommandTask | RequestTask, job: Job): Promise<CommandEvent> {
   const { connector, inputs, repository } = job;
   const { request } = parseOperation(inputs.operation);
-  const fetchEvent = async (requestId: string) =>
-    eventOfRequest(await requireRequest(requestId, repository), repository);
+  const fetchEvent = async (requestId: string) => eventOfRequest(await requireRequest(requestId, repository));
 
   // A run that the bot started has only the ID of the comment or label.
   const triggerEvent = task.kind === "command" ? task.event : await fetchEvent(task.requestId);

@@ -1,10 +1,10 @@
-import { retryHint } from "../../chatops/refusals.ts";
+import { commentsUnchecked, retryHint } from "../../chatops/refusals.ts";
 import type { Cluster } from "../../desired/cluster/cluster.ts";
 import { isAborted } from "../../operations/state/approval.ts";
 import { UserError } from "../../shared/errors.ts";
 import type { CommandContext } from "../command/command-context.ts";
 import { readRequestTime } from "../command/refuse-later-push.ts";
-import { openInbox, readAborts, triageAborts } from "./abort-inbox.ts";
+import { openInbox, triageAborts } from "./abort-inbox.ts";
 import { readPlanJob } from "./job-times.ts";
 
 /**
@@ -26,19 +26,15 @@ export async function refuseCommentedAbort(cluster: Cluster, context: CommandCon
   if (triggeredAt === undefined) return;
 
   // GitHub's times are whole seconds, so the IDs order the comments within the same second.
-  const inbox = openInbox(new Date(triggeredAt - 1_000).toISOString(), trigger.commentId);
-  const hasReadAll = await readAborts(inbox, { cluster, context }, repository.signal);
+  const inbox = openInbox({ cluster, context }, triggeredAt - 1_000, trigger.commentId);
+  const hasReadAll = await inbox.read(repository);
 
-  const abort = await triageAborts(inbox, { cluster, context }, repository.signal);
+  const abort = await triageAborts(inbox, repository.signal);
   if (abort !== undefined) throw abortedError(`${abort.author.login} aborted it`);
 
   // A flood of comments must not hide an abort, so refuse if any comment or author is left unchecked.
-  const hasCheckedAll = [...inbox.waiting.values()].every(({ author }) => inbox.denied.has(author.id));
-  if (hasReadAll && hasCheckedAll) return;
-  throw new UserError("Command not run: the remaining API rate limit is too low to check later comments for an abort", {
-    code: "github_failed",
-    hint: retryHint,
-  });
+  if (hasReadAll && inbox.waiting.size === 0) return;
+  throw commentsUnchecked("an abort");
 }
 
 /**

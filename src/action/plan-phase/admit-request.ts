@@ -19,7 +19,7 @@ export async function admitRequest(id: string, { publisher, repository }: Job): 
 
   try {
     const earlier = await findEarlierRun(request, run, repository);
-    if (earlier === undefined) return await eventOfRequest(request, repository);
+    if (earlier === undefined) return eventOfRequest(request);
 
     publisher.log.info(`Nothing to do: run ${earlier.id} handles this request`);
     await writeSummary(`Nothing to do: ${link("an earlier run", earlier.url)} handles this request.`);

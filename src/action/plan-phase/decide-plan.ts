@@ -1,12 +1,14 @@
 /** The plan phase's part in an approval by comment: it offers a plan, and later handles `approve` or `reject`. */
 
-import { readComment } from "../../adapters/github/comments.ts";
+import { isOriginalComment, readComment } from "../../adapters/github/comments.ts";
 import { editComment } from "../../adapters/github/sticky-comment.ts";
 import { isApprovable } from "../../chatops/command-table.ts";
 import { formatCommand } from "../../chatops/format-command.ts";
+import { commentsUnchecked } from "../../chatops/refusals.ts";
 import { approvalInstructions, openStates, replaceStatus } from "../../report/operation/command-status.ts";
 import { bold, escapeMarkdown } from "../../report/text/escape-markdown.ts";
 import { UserError } from "../../shared/errors.ts";
+import { once } from "../../shared/memoize.ts";
 import { createApprovalId, type OfferedPlan } from "../command/approval-id.ts";
 import type { ApprovalPolicy } from "../command/approval-policy.ts";
 import { audienceOfCommand } from "../command/audience.ts";
@@ -21,6 +23,7 @@ import {
 } from "../command/comment-approval.ts";
 import { type PlannedOperation, requestOf } from "../command/planned-operation.ts";
 import { eventOfRequest, requireRequest } from "../command/request-event.ts";
+import { screenAuthors } from "../command/screen-authors.ts";
 import { composeStatusReply } from "../command/show-status.ts";
 import { commandIn, commentChanged, planChangedError, verifyRun } from "../command/verify-command.ts";
 import type { Connector } from "../job/connector.ts";
@@ -122,7 +125,7 @@ async function requirePendingPlans(command: DecisionCommand, context: CommandCon
 
 /** Reads the request behind a plan, and checks that this decision is permitted and is the first one. */
 async function openRequest(plan: PendingPlan, decision: Decision, { inputs, repository }: Job) {
-  const event = await eventOfRequest(await requireRequest(plan.requestId, repository), repository);
+  const event = eventOfRequest(await requireRequest(plan.requestId, repository));
   const command = commandIn(event.lines[plan.position - 1]);
   if (event.pullRequest !== plan.number || command === undefined || !isApprovable(command)) {
     throw commentChanged("the plan's comment doesn't match its request");
@@ -133,15 +136,31 @@ async function openRequest(plan: PendingPlan, decision: Decision, { inputs, repo
   const refusal = await findDecisionRefusal(decision, subject, context);
   if (refusal !== undefined) throw refusal;
 
-  // Runs can overlap or start out of order, so the order of the comments decides.
-  for (const earlier of plan.earlierDecisions) {
-    if ((await findDecisionRefusal(earlier, subject, context)) === undefined) throw alreadyDecided(earlier);
-  }
+  await requireFirstDecision(plan, subject, context);
   return {
     event,
     command,
     operation: { number: plan.position, command: formatCommand(command), cluster: subject.cluster.name },
   };
+}
+
+/** Refuses a decision if a valid one was posted earlier. Runs can overlap or start out of order, but comments can't. */
+async function requireFirstDecision(
+  plan: PendingPlan,
+  subject: Omit<ApprovalSubject, "digest">,
+  context: CommandContext,
+) {
+  const { repository } = context;
+  const authors = screenAuthors(subject.cluster, context);
+  const verdicts = new Map<number, ReturnType<typeof authors.screen>>();
+
+  for (const earlier of plan.earlierDecisions) {
+    const verdict = await once(verdicts, earlier.author.id, () => authors.screen(earlier, repository));
+    if (verdict === "deferred") throw commentsUnchecked("another decision");
+
+    const isPermitted = verdict === "look-up" && (await findDecisionRefusal(earlier, subject, context)) === undefined;
+    if (isPermitted && (await isOriginalComment(repository.github, earlier, repository))) throw alreadyDecided(earlier);
+  }
 }
 
 function alreadyDecided({ name, author }: Decision): UserError {
@@ -161,7 +180,7 @@ function alreadyDecided({ name, author }: Decision): UserError {
  */
 async function closePlan(plan: Pick<PendingPlan, "planCommentId">, status: string, { repository }: CommandContext) {
   const comment = await readComment(repository.github, plan.planCommentId, repository);
-  if (comment === undefined || comment.edited) {
+  if (comment === undefined || !(await isOriginalComment(repository.github, comment, repository))) {
     throw new UserError("The plan was approved, rejected, edited or deleted in the meantime", {
       code: "already_decided",
       hint: "To get a new plan, repeat the original command.",

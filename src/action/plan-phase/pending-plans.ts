@@ -6,7 +6,7 @@
  */
 
 import { awaitVisible } from "../../adapters/github/await-visible.ts";
-import { listRecentComments, type ReadComment } from "../../adapters/github/comments.ts";
+import { isOriginalComment, listRecentComments, type ReadComment } from "../../adapters/github/comments.ts";
 import { isAuthor, markedKey, readIdentity } from "../../adapters/github/own-comments.ts";
 import type { ApprovalCommand, CommandScope } from "../../chatops/command.ts";
 import { findCommandLines } from "../../chatops/find-command-lines.ts";
@@ -27,20 +27,29 @@ export interface PendingPlan {
   readonly position: number;
   /** The commit that the plan was made for. `unlock` has none. */
   readonly sha: string | undefined;
-  /** The decisions posted before this one. Their authors may lack permission, and their runs may not have started. */
-  readonly earlierDecisions: readonly Decision[];
+  /** The decisions posted before this one. They may be edited or unauthorized, and their runs may not have started. */
+  readonly earlierDecisions: readonly PostedDecision[];
 }
+
+type PostedDecision = Decision & Pick<ReadComment, "isAssociated" | "nodeId">;
 
 export const planLifetimeHours = 24;
 
 /** Lists the pending plans that a decision refers to. A plan whose comment was ever edited is no longer pending. */
 export async function findPendingPlans(command: DecisionCommand, context: CommandContext): Promise<PendingPlan[]> {
-  const identity = await readIdentity(context.repository.github, context.repository);
-  const comments = (await listEarlierComments(context)).filter(({ edited }) => !edited);
+  const { repository } = context;
+  const identity = await readIdentity(repository.github, repository);
+  const isPlan = (comment: ReadComment) =>
+    isAuthor(identity, comment.author) && awaitsApprovalComment(comment.body) && refersTo(command, comment);
+  const comments = await listEarlierComments(
+    context,
+    (comment) => isPlan(comment) || findCommandLines(comment.body).length > 0,
+  );
 
-  return comments
-    .filter((comment) => isAuthor(identity, comment.author) && awaitsApprovalComment(comment.body))
-    .filter((plan) => refersTo(command, plan))
+  const plans = comments.filter(isPlan);
+  const isOriginal = await Promise.all(plans.map((plan) => isOriginalComment(repository.github, plan, repository)));
+  return plans
+    .filter((_, index) => isOriginal[index])
     .flatMap((plan) => {
       // `commandPlace` builds this key: `request <request ID> <position>`.
       const [topic, requestId, position] = markedKey(plan.body)?.split(" ") ?? [];
@@ -59,12 +68,12 @@ export async function findPendingPlans(command: DecisionCommand, context: Comman
 }
 
 /** Lists the comments from before the event's own comment that are recent enough to hold a pending plan. */
-async function listEarlierComments({ event, repository }: CommandContext): Promise<readonly ReadComment[]> {
+async function listEarlierComments({ event, repository }: CommandContext, isWanted: (comment: ReadComment) => boolean) {
   const { commentId, pullRequest: number } = event;
   if (commentId === undefined || number === undefined) return [];
 
   const since = new Date(Date.now() - planLifetimeHours * 3_600_000).toISOString().replace(/\.\d+Z$/, "Z");
-  const list = () => listRecentComments(repository.github, { number, since }, repository);
+  const list = () => listRecentComments(repository.github, { number, since, isWanted }, repository);
   // GitHub's lists can lag. Without the event's own comment, the list could lack a `reject`, so no plan counts.
   const hasOwnComment = (comments: readonly ReadComment[]) => comments.some(({ id }) => id === commentId);
 
@@ -81,10 +90,10 @@ function refersTo({ plan: approvalId, cluster }: DecisionCommand, plan: ReadComm
 
 /** Lists the decisions in a comment that compete with the current one. */
 function decisionsIn(
-  { id, author, body, isByPerson }: ReadComment,
+  { id, author, body, isAssociated, isByPerson, nodeId }: ReadComment,
   plan: ReadComment,
   current: DecisionCommand,
-): readonly Decision[] {
+): readonly PostedDecision[] {
   if (id <= plan.id || !isByPerson) return [];
 
   return findCommandLines(body).flatMap((text) => {
@@ -93,6 +102,6 @@ function decisionsIn(
     if (command?.name === "approve" && current.name === "approve" && command.plan !== current.plan) return [];
 
     const isDecision = command?.name === "approve" || command?.name === "reject";
-    return isDecision && refersTo(command, plan) ? { name: command.name, author } : [];
+    return isDecision && refersTo(command, plan) ? { name: command.name, author, isAssociated, nodeId } : [];
   });
 }

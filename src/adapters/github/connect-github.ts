@@ -16,6 +16,8 @@ export interface GitHub extends Pick<GitHubConnection, "outlastsOutages"> {
   readonly at: { readonly owner: string; readonly repo: string };
   /** Scales the waits for replication lag: the length of one second in milliseconds (default: 1,000). */
   readonly secondMs?: number;
+  /** The page size for lists of comments (default: 100). Smaller pages need less memory, but more calls. */
+  readonly commentsPerPage?: number;
 }
 
 export interface GitHubCallOptions {

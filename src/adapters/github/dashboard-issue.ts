@@ -35,7 +35,7 @@ const problemKeyPrefix = "problem ";
 export async function updateDashboard(github: GitHub, dashboard: Dashboard, options: GitHubCallOptions): Promise<void> {
   const { rest, repo, onceFound } = await openApi(github, options);
   const { number, body: previousBody } = await openDashboard(github, dashboard, options);
-  const comments = await listComments(github, number, options);
+  const comments = await listComments(github, { number }, options);
   // Skip the drift comment (see report-drift.ts). The dashboard's Git section knows better whether action is required.
   const driftKey = problemKeyPrefix + dashboard.cluster;
   const isProblem = (key = "") => key.startsWith(problemKeyPrefix) && key !== driftKey;

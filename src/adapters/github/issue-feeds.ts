@@ -3,6 +3,8 @@
  * the rate limit: https://docs.github.com/en/rest/using-the-rest-api/best-practices-for-using-the-rest-api
  */
 
+import type { RestEndpointMethodTypes } from "@octokit/rest";
+import type { ApiComment, PageQuery, ReadPage } from "./comment-pages.ts";
 import { type GitHub, type GitHubCallOptions, openApi } from "./connect-github.ts";
 import { awaitApi, ignoreStatus } from "./github-error.ts";
 
@@ -13,9 +15,11 @@ export interface FeedCursor {
   readonly lastId: number;
 }
 
-export interface FeedQuery extends FeedCursor {
+export interface FeedQuery<Item, Kept> extends FeedCursor {
   /** Older items are left out. Unix milliseconds. */
   readonly since: number;
+  /** Returns what to keep of an item, so that only one page is in memory at a time. */
+  select(item: Item): readonly Kept[];
 }
 
 export interface FeedUpdate<Item> {
@@ -29,48 +33,57 @@ interface FeedItem {
   readonly created_at: string;
 }
 
-interface PageQuery {
-  readonly page: number;
-  readonly per_page: number;
-  readonly headers: Readonly<Record<string, string>>;
-}
+/**
+ * The size of the bot's pages. An item can have 1.5 MB of JSON, and the bot may only have 256 MB of memory. Also, each
+ * edit of a progress comment makes GitHub send the first page again.
+ */
+export const botPageSize = 10;
 
-type ReadPage<Item> = (query: PageQuery) => Promise<{ data: Item[]; headers: { etag?: string } }>;
+export type IssueEvent = RestEndpointMethodTypes["issues"]["getEvent"]["response"]["data"];
 
-/** Pages are small, because each edit of a progress comment makes GitHub send the first page again. */
-const pageSize = 30;
-
-/** Lists the recent comments on all issues and pull requests, in the shape of GitHub's REST API. */
-export async function pollComments(github: GitHub, query: FeedQuery, options: GitHubCallOptions) {
+/** Lists the recent comments on all issues and pull requests. */
+export async function pollComments<Kept>(
+  github: GitHub,
+  query: FeedQuery<ApiComment, Kept>,
+  options: GitHubCallOptions,
+) {
   const { rest, repo } = await openApi(github, options);
   const newestFirst = { ...repo, sort: "created", direction: "desc" } as const;
   const call = pollFeed((page) => rest.issues.listCommentsForRepo({ ...newestFirst, ...page }), query);
   return awaitApi(call, "list the repository's comments");
 }
 
-/** Lists the recent events of all issues and pull requests, such as added labels, in the shape of GitHub's REST API. */
-export async function pollIssueEvents(github: GitHub, query: FeedQuery, options: GitHubCallOptions) {
+/** Lists the recent events of all issues and pull requests, such as added labels. */
+export async function pollIssueEvents<Kept>(
+  github: GitHub,
+  query: FeedQuery<IssueEvent, Kept>,
+  options: GitHubCallOptions,
+) {
   const { rest, repo } = await openApi(github, options);
   const call = pollFeed((page) => rest.issues.listEventsForRepo({ ...repo, ...page }), query);
   return awaitApi(call, "list the repository's issue events");
 }
 
 /** Reads a list that is sorted newest first, until a page ends with an item that is known or too old. */
-async function pollFeed<Item extends FeedItem>(readPage: ReadPage<Item>, query: FeedQuery): Promise<FeedUpdate<Item>> {
-  const { etag, lastId, since } = query;
+async function pollFeed<Item extends FeedItem, Kept>(
+  readPage: ReadPage<Item>,
+  { etag, lastId, since, select }: FeedQuery<Item, Kept>,
+): Promise<FeedUpdate<Kept>> {
   const isRecent = (item: Item) => Date.parse(item.created_at) >= since;
-  const isNew = (item: Item | undefined) => item !== undefined && item.id > lastId && isRecent(item);
+  const items: Kept[] = [];
+  let cursor: FeedCursor = { etag, lastId };
 
-  const headers: PageQuery["headers"] = etag === undefined ? {} : { "if-none-match": etag };
-  const first = await readPage({ page: 1, per_page: pageSize, headers }).catch(ignoreStatus(304));
-  if (first === undefined) return { items: [], cursor: { etag, lastId } };
+  for (let page = 1; ; page++) {
+    const headers: PageQuery["headers"] = page === 1 && etag !== undefined ? { "if-none-match": etag } : {};
+    const response = await readPage({ page, per_page: botPageSize, headers }).catch(ignoreStatus(304));
+    if (response === undefined) break;
 
-  const items = [...first.data];
-  const lastItemOf = (page: number) => items[page * pageSize - 1]; // undefined if the page isn't full
-  for (let page = 1; isNew(lastItemOf(page)); page++) {
-    items.push(...(await readPage({ page: page + 1, per_page: pageSize, headers: {} })).data);
+    const { data } = response;
+    if (page === 1) cursor = { etag: response.headers.etag, lastId: Math.max(lastId, ...data.map(({ id }) => id)) };
+    items.push(...data.filter(isRecent).flatMap(select));
+
+    const last = data[botPageSize - 1]; // undefined if the page isn't full
+    if (last === undefined || last.id <= lastId || !isRecent(last)) break;
   }
-
-  const cursor = { etag: first.headers.etag, lastId: Math.max(lastId, ...first.data.map(({ id }) => id)) };
-  return { items: items.filter(isRecent).toReversed(), cursor };
+  return { items: items.toReversed(), cursor };
 }

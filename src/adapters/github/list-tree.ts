@@ -1,9 +1,11 @@
 /** Lists the files of a commit. That takes one call, unless the commit has more than 100,000 files and folders. */
+
 import { UserError } from "../../shared/errors.ts";
 import { type GitEntryKind, gitEntryKind } from "../../shared/git-entry-kind.ts";
 import { once } from "../../shared/memoize.ts";
 import { type GitHub, type GitHubCallOptions, openApi } from "./connect-github.ts";
 import { awaitApi } from "./github-error.ts";
+import { limitSingleRead } from "./rate-limit.ts";
 
 export interface TreeEntry {
   readonly path: string;
@@ -41,7 +43,8 @@ export function openTree(github: GitHub, revision: string): Tree {
   let listedFolders = 0;
 
   const listFolder = async (folder: string, sha: string, options: GitHubCallOptions) => {
-    const { entries, isDeep } = await listOnce(github, sha, options);
+    const read = () => listOnce(github, sha, options);
+    const { entries, isDeep } = await (folder === "" ? read() : limitSingleRead(github, read, options));
     // A concurrent call may have added this folder's entries in the meantime.
     if (!pendingFolders.delete(folder)) return;
 

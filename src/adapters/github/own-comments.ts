@@ -1,7 +1,8 @@
 import { once } from "../../shared/memoize.ts";
 import { untilAborted } from "../../shared/network.ts";
 import { fieldsOf } from "../../shared/untrusted-json.ts";
-import { type GitHub, type GitHubCallOptions, openApi } from "./connect-github.ts";
+import { type ApiComment, type CommentPage, listThreadComments, type ThreadQuery } from "./comment-pages.ts";
+import type { GitHub, GitHubCallOptions } from "./connect-github.ts";
 import { awaitApi, isUnavailable } from "./github-error.ts";
 
 export interface OwnComment {
@@ -21,8 +22,8 @@ export function commentMarker(key: string, part: number): string {
 }
 
 /** Lists our comments with this key, oldest first. */
-export async function listOwnComments(github: GitHub, { number, key }: CommentTarget, options: GitHubCallOptions) {
-  return (await listComments(github, number, options)).flatMap((comment): OwnComment[] => {
+export async function listOwnComments(github: GitHub, { key, ...thread }: CommentTarget, options: GitHubCallOptions) {
+  return (await listComments(github, thread, options)).flatMap((comment): OwnComment[] => {
     const part = markedPart(comment.body, key);
     return part === undefined ? [] : [{ ...comment, part }];
   });
@@ -34,21 +35,25 @@ export async function findOwnKeys(
   { number, matches }: { readonly number: number; readonly matches: (body: string) => boolean },
   options: GitHubCallOptions,
 ): Promise<readonly string[]> {
-  const comments = await listComments(github, number, options);
+  const comments = await listComments(github, { number }, options);
   return comments.flatMap(({ body }) => (matches(body) ? (markedKey(body) ?? []) : []));
 }
 
-/** Lists all our comments on an issue or pull request, oldest first. */
-export async function listComments(github: GitHub, number: number, options: GitHubCallOptions) {
-  const { rest, repo, paginate, onceFound } = await openApi(github, options);
-  const identity = await readIdentity(github, options);
+type PostedComment = Omit<OwnComment, "part">;
 
-  const call = onceFound(() =>
-    paginate(rest.issues.listComments, { ...repo, issue_number: number, per_page: 100 }, ({ data }) =>
-      data.flatMap(({ id, body = "", html_url: url, user }) => (isAuthor(identity, user) ? [{ id, body, url }] : [])),
-    ),
-  );
-  return (await awaitApi(call, "read the comments", "pull-requests: write")).toSorted((a, b) => a.id - b.id);
+/** The pages that each connection has read, by thread. A job lists the same thread many times. */
+const pageCache = new WeakMap<GitHub, Map<string, CommentPage<PostedComment>[]>>();
+
+/** Lists all our comments on an issue or pull request, oldest first. */
+export async function listComments(github: GitHub, thread: ThreadQuery, options: GitHubCallOptions) {
+  const identity = await readIdentity(github, options);
+  const select = (comments: readonly ApiComment[]): readonly PostedComment[] =>
+    comments.flatMap(({ id, body = "", html_url: url, user }) => (isAuthor(identity, user) ? [{ id, body, url }] : []));
+
+  const threads = once(pageCache, github, () => new Map<string, CommentPage<PostedComment>[]>());
+  const pages = once(threads, `${thread.number} ${thread.since} ${identity.login}`, () => []);
+  const call = listThreadComments(github, thread, { select, pages }, options);
+  return awaitApi(call, "read the comments", "pull-requests: write");
 }
 
 /** Returns the key in a comment's marker. Anyone can write a marker, so the key doesn't prove authorship. */
@@ -115,9 +120,7 @@ function parseViewer(answer: unknown): CommentIdentity | undefined {
   return { login, id: typeof databaseId === "number" ? databaseId : undefined };
 }
 
-export interface CommentTarget {
-  /** The number of the issue or pull request. */
-  readonly number: number;
+export interface CommentTarget extends ThreadQuery {
   /** Identifies one of our comments in that conversation, such as `plan main`. */
   readonly key: string;
 }

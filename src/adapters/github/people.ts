@@ -64,3 +64,10 @@ export async function findTeam(
   const [org = "", slug = ""] = team.split("/");
   return lookUp(rest.teams.getByName({ org, team_slug: slug, request }), `find the team ${team}`, ({ id }) => ({ id }));
 }
+
+/** Checks whether a user owns the repository. Only an organization can have members that GitHub doesn't show. */
+export async function isPersonalRepository(github: GitHub, options: GitHubCallOptions): Promise<boolean> {
+  const { rest, repo } = await openApi(github, options);
+  const { data } = await awaitApi(rest.repos.get(repo), "find the repository's owner", "contents: read");
+  return data.owner.type === "User";
+}

@@ -1,16 +1,55 @@
+import { UserError } from "../../shared/errors.ts";
+import { once } from "../../shared/memoize.ts";
 import { type GitHub, type GitHubCallOptions, openApi } from "./connect-github.ts";
 import { awaitApi, ignoreStatus } from "./github-error.ts";
 
 /**
- * Checks that more than half of the hourly rate limits remain. Untrusted users must never use up the other half.
+ * Checks that more than a reserved share of the hourly rate limits remains. Untrusted users must never use that share.
  *
  * This call doesn't count against the limits. An Enterprise Server without rate limits returns 404.
  * @see https://docs.github.com/rest/rate-limit/rate-limit
  */
-export async function hasCallsToSpare(github: GitHub, options: GitHubCallOptions): Promise<boolean> {
+export async function hasCallsToSpare(
+  github: GitHub,
+  options: GitHubCallOptions,
+  reservedShare = 0.5,
+): Promise<boolean> {
   const { rest, request } = await openApi(github, options);
   const response = await awaitApi(rest.rateLimit.get({ request }).catch(ignoreStatus(404)), "read the rate limit");
 
   const { core, graphql } = response?.data.resources ?? {};
-  return [core, graphql].every((quota) => quota === undefined || quota.remaining > quota.limit / 2);
+  return [core, graphql].every((quota) => quota === undefined || quota.remaining > quota.limit * reservedShare);
+}
+
+/** Builds the error for an unknown user's request while there are no calls to spare. */
+export function callsReserved(hint?: string): UserError {
+  const reason = "half of the hourly API rate limit is used up, and the rest is reserved for known collaborators";
+  return new UserError(`Not run: ${reason}`, { code: "github_failed", hint });
+}
+
+/** How many single files and folders a connection reads between two checks of the rate limit. */
+const readsPerCheck = 50;
+const singleReads = new WeakMap<GitHub, { group: Promise<unknown>[]; mayStart: Promise<void> }>();
+
+/**
+ * Makes a call that reads a single file or folder. A fork's files can require any number of such calls, so each group
+ * after the first waits for the previous group, and only starts if there are calls to spare.
+ *
+ * @throws UserError `github_failed`
+ */
+export function limitSingleRead<T>(github: GitHub, read: () => Promise<T>, options: GitHubCallOptions): Promise<T> {
+  const reads = once(singleReads, github, () => ({ group: [], mayStart: Promise.resolve() }));
+  if (reads.group.length === readsPerCheck) {
+    reads.mayStart = Promise.allSettled(reads.group.splice(0)).then(async () => {
+      if (await hasCallsToSpare(github, options)) return;
+      throw new UserError("Cannot read more files: half of the hourly API rate limit is used up", {
+        code: "github_failed",
+        hint: "Try again in an hour. Binary files and very large folders each take a call of their own.",
+      });
+    });
+  }
+
+  const result = reads.mayStart.then(read);
+  reads.group.push(result);
+  return result;
 }

@@ -4,6 +4,7 @@
  * It asks GraphQL for blobs by their ids. An archive of the commit could be huge, and would obey the commit's own
  * `export-ignore` and `export-subst`.
  */
+
 import { UserError } from "../../shared/errors.ts";
 import { once } from "../../shared/memoize.ts";
 import { chooseBatch } from "./choose-batch.ts";
@@ -11,6 +12,7 @@ import { type GitHub, type GitHubCallOptions, openApi } from "./connect-github.t
 import { awaitApi } from "./github-error.ts";
 import type { Tree, TreeEntry } from "./list-tree.ts";
 import { exactText, type QueriedBlob, queryRepository } from "./query-repository.ts";
+import { limitSingleRead } from "./rate-limit.ts";
 
 /** One connection's cache of files, by blob ID. Two commits of a repository share most blobs. */
 interface BlobCache {
@@ -105,7 +107,8 @@ async function fetchBatchWith(github: GitHub, file: TreeEntry, tree: Tree, optio
 
 async function readThroughRest(github: GitHub, { path, sha }: TreeEntry, options: GitHubCallOptions): Promise<string> {
   const { rest, repo } = await openApi(github, options);
-  const { data } = await awaitApi(rest.git.getBlob({ ...repo, file_sha: sha }), `read ${path}`, "contents: read");
+  const call = limitSingleRead(github, () => rest.git.getBlob({ ...repo, file_sha: sha }), options);
+  const { data } = await awaitApi(call, `read ${path}`, "contents: read");
   try {
     return new TextDecoder("utf-8", { fatal: true }).decode(Buffer.from(data.content, "base64"));
   } catch (cause) {

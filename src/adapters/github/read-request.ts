@@ -1,8 +1,7 @@
 import type { UserRequest } from "../../chatops/request.ts";
 import { takesCommands } from "../../shared/own-issue.ts";
 import { parseRequestId } from "../../shared/request-id.ts";
-import { awaitFound } from "./await-visible.ts";
-import { awaitComment } from "./comments.ts";
+import { awaitComment, isOriginalComment } from "./comments.ts";
 import { type GitHub, type GitHubCallOptions, openApi } from "./connect-github.ts";
 import { awaitApi, ignoreStatus } from "./github-error.ts";
 import { listLabelEvents } from "./pull-request.ts";
@@ -36,9 +35,11 @@ async function readCommentRequest(
   const comment = await awaitComment(github, commentId, options);
   if (!comment?.isByPerson) return undefined;
 
-  const { number, author, createdAt, nodeId, body, edited: isEdited } = comment;
+  const { number, author, createdAt, body } = comment;
   if (!comment.isOnPullRequest && !(await isOwnIssue(github, number, options))) return undefined;
-  return { number, author, createdAt, source: { kind: "comment", commentId, nodeId, body, isEdited } };
+
+  const isEdited = !(await isOriginalComment(github, comment, options));
+  return { number, author, createdAt, source: { kind: "comment", commentId, body, isEdited } };
 }
 
 async function isOwnIssue(github: GitHub, number: number, options: GitHubCallOptions): Promise<boolean> {
@@ -68,20 +69,4 @@ async function readLabelRequest(
 
   const author = { id: actor.id, login: actor.login };
   return { number: issue.number, author, createdAt, source: { kind: "label", label: label.name } };
-}
-
-const editQuery = "query ($id: ID!) { node(id: $id) { ... on IssueComment { lastEditedAt } } }";
-
-/**
- * Checks that a comment has never been edited.
- *
- * The REST API only has `created_at` and `updated_at` in whole seconds, so it hides an edit in the first second.
- * https://docs.github.com/en/graphql/reference/objects#issuecomment
- */
-export async function isOriginalComment(github: GitHub, nodeId: string, { signal }: GitHubCallOptions) {
-  const { graphql } = await github.octokit();
-  const query = () =>
-    graphql<{ node?: { lastEditedAt?: string | null } }>(editQuery, { id: nodeId, request: { signal } });
-  const { node } = await awaitApi(awaitFound(github, query, { signal }), "check whether the comment was edited");
-  return node?.lastEditedAt === null;
 }

@@ -1,4 +1,5 @@
 import type { Identity } from "../../chatops/permission.ts";
+import { isAssociated } from "../../shared/own-issue.ts";
 import { type GitHub, type GitHubCallOptions, openApi } from "./connect-github.ts";
 import { awaitApi } from "./github-error.ts";
 
@@ -9,6 +10,8 @@ export interface ApprovingReview {
 
 /** The review states that replace a reviewer's earlier decision. A review that only comments doesn't. */
 const decisiveStates = ["APPROVED", "CHANGES_REQUESTED", "DISMISSED"];
+/** Each reviewer costs a permission lookup, and a stranger looks like a private organization member. */
+const maxUnknownReviewers = 20;
 
 /**
  * Lists the people whose latest decision on a pull request approves exactly this commit. Bots are left out.
@@ -21,15 +24,19 @@ export async function listApprovingReviews(
   options: GitHubCallOptions,
 ): Promise<readonly ApprovingReview[]> {
   const { rest, repo, paginate } = await openApi(github, options);
-  const call = paginate(rest.pulls.listReviews, { ...repo, pull_number: number, per_page: 100 });
+  const query = { ...repo, pull_number: number, per_page: 100 };
+  const call = paginate(rest.pulls.listReviews, query, ({ data }) => data.map(({ body: _, ...review }) => review));
   const reviews = await awaitApi(call, `read the reviews of pull request ${number}`, "pull-requests: read");
 
   // GitHub lists the oldest review first, so each person's latest decision stays in the map.
   const decisions = reviews.filter(({ state }) => decisiveStates.includes(state));
   const latest = new Map(decisions.map((review) => [review.user?.id, review]));
 
-  return [...latest.values()].flatMap(({ user, state, commit_id, submitted_at: at }) => {
-    if (user?.type !== "User" || state !== "APPROVED" || commit_id !== sha || at === undefined) return [];
-    return [{ by: { login: user.login, id: user.id }, at }];
-  });
+  const approvals = [...latest.values()].filter(({ state, commit_id }) => state === "APPROVED" && commit_id === sha);
+  const known = approvals.filter((review) => isAssociated(review.author_association));
+  const unknown = approvals.filter((review) => !isAssociated(review.author_association));
+
+  return [...known, ...unknown.slice(0, maxUnknownReviewers)].flatMap(({ user, submitted_at: at }) =>
+    user?.type === "User" && at !== undefined ? [{ by: { login: user.login, id: user.id }, at }] : [],
+  );
 }

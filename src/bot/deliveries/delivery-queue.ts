@@ -3,10 +3,10 @@ import { LruMap } from "toad-cache";
 import { UserError } from "../../shared/errors.ts";
 import type { BotLog } from "../telemetry/create-log.ts";
 import type { Metrics } from "../telemetry/create-metrics.ts";
-import { type Delivery, logFor } from "./delivery.ts";
+import { type Delivery, logFor, strangersLane } from "./delivery.ts";
 
 export interface DeliveryQueue {
-  /** Adds a delivery. Returns false if the queue is full. */
+  /** Adds a delivery. Returns false if the queue is full. Possible strangers can only fill half of it. */
   offer(delivery: Delivery): boolean;
   /** The number of waiting deliveries. */
   readonly length: number;
@@ -37,7 +37,7 @@ export function createDeliveryQueue(work: (delivery: Delivery) => Promise<void>,
   let length = 0;
   let waitingBytes = 0;
   let working = 0;
-  const isFull = () => length >= options.capacity || waitingBytes >= options.capacityBytes;
+  const isFull = (share = 1) => length >= options.capacity * share || waitingBytes >= options.capacityBytes * share;
 
   const startReadyLanes = () => {
     while (working < options.lanes) {
@@ -64,7 +64,7 @@ export function createDeliveryQueue(work: (delivery: Delivery) => Promise<void>,
 
   return {
     offer(delivery) {
-      if (isFull()) return false;
+      if (isFull(delivery.lane === strangersLane ? 0.5 : 1)) return false;
 
       const waiting = waitingByLane.get(delivery.lane);
       if (waiting === undefined) {

@@ -1,4 +1,6 @@
 import * as z from "zod/mini";
+import { isAssociated } from "../../shared/own-issue.ts";
+import { fieldsOf } from "../../shared/untrusted-json.ts";
 import type { BotLog } from "../telemetry/create-log.ts";
 
 /** A webhook delivery with a valid signature, or a polled event in the same shape. */
@@ -45,10 +47,21 @@ export function readScope(payload: unknown): DeliveryScope | undefined {
   };
 }
 
+/** The lane for all comments by possible strangers, so that a flood can't hold up the other lanes. */
+export const strangersLane = "possible strangers";
+
 /** Returns a delivery's lane in the queue. Deliveries for one pull request share a lane, so they run in order. */
 export function laneOf(id: string, payload: unknown): string {
+  if (mayBeFromStranger(payload)) return strangersLane;
+
   const scope = readScope(payload);
   return scope?.pullRequest === undefined ? id : `${scope.owner}/${scope.repo} #${scope.pullRequest}`;
+}
+
+/** Checks whether a payload has a comment by a stranger, or by a private organization member, who looks the same. */
+export function mayBeFromStranger(payload: unknown): boolean {
+  const association = fieldsOf(fieldsOf(payload)["comment"])["author_association"];
+  return association !== undefined && !isAssociated(association);
 }
 
 /** Whether any handler wants the event. */

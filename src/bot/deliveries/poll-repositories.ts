@@ -5,8 +5,10 @@
  */
 
 import pMap from "p-map";
+import type { ApiComment } from "../../adapters/github/comment-pages.ts";
 import { issueNumberOf } from "../../adapters/github/comments.ts";
-import { type FeedCursor, pollComments, pollIssueEvents } from "../../adapters/github/issue-feeds.ts";
+import { type FeedCursor, type IssueEvent, pollComments, pollIssueEvents } from "../../adapters/github/issue-feeds.ts";
+import { scanComment } from "../../chatops/find-command-lines.ts";
 import { maxRequestAgeMs } from "../../chatops/request.ts";
 import type { Clock } from "../../operations/ports/clock.ts";
 import type { InstalledRepository } from "../github/list-repositories.ts";
@@ -106,26 +108,35 @@ async function pollRepository(repository: WatchedRepository, options: PollOption
 }
 
 async function readComments({ github, cursors }: WatchedRepository, since: number, signal: AbortSignal) {
-  const { items, cursor } = await pollComments(github, { ...cursors.comments, since }, { signal });
+  const { items, cursor } = await pollComments(
+    github,
+    { ...cursors.comments, since, select: commentEvent },
+    { signal },
+  );
   cursors.comments = cursor;
+  return items;
+}
 
-  return items.map((comment): PolledEvent => {
-    const payload = { action: "created", comment, issue: { number: issueNumberOf(comment) }, sender: comment.user };
-    return { id: `comment:${comment.id}`, name: "issue_comment", createdAt: comment.created_at, payload };
-  });
+function commentEvent(listed: ApiComment): readonly PolledEvent[] {
+  if (scanComment(listed.body ?? "") === undefined) return [];
+
+  // Keeping the text would let a flood fill the memory and the queue. The relay reads it again for users with access.
+  const comment = { ...listed, body: "/talos" };
+  const payload = { action: "created", comment, issue: { number: issueNumberOf(comment) }, sender: comment.user };
+  return [{ id: `comment:${comment.id}`, name: "issue_comment", createdAt: comment.created_at, payload }];
 }
 
 async function readLabels({ github, cursors }: WatchedRepository, since: number, signal: AbortSignal) {
-  const { items, cursor } = await pollIssueEvents(github, { ...cursors.labels, since }, { signal });
+  const { items, cursor } = await pollIssueEvents(github, { ...cursors.labels, since, select: labelEvent }, { signal });
   cursors.labels = cursor;
+  return items;
+}
 
-  return items.flatMap(({ id, event, label, issue, actor, created_at: createdAt }): PolledEvent[] => {
-    if (event !== "labeled" || !issue?.pull_request) return [];
+function labelEvent({ id, event, label, issue, actor, created_at: createdAt }: IssueEvent): readonly PolledEvent[] {
+  if (event !== "labeled" || !issue?.pull_request) return [];
 
-    const pull = { number: issue.number };
-    const payload = { action: event, label, pull_request: pull, sender: actor, issue_event_id: id };
-    return [{ id: `label:${id}`, name: "pull_request", createdAt, payload }];
-  });
+  const payload = { action: event, label, pull_request: { number: issue.number }, sender: actor, issue_event_id: id };
+  return [{ id: `label:${id}`, name: "pull_request", createdAt, payload }];
 }
 
 /** Queues an event, unless it was handled successfully, is being handled, or failed a moment ago. */

@@ -118,7 +118,7 @@ function hasSignature(body: Buffer, signature: string, secrets: readonly string[
 
 /**
  * The size limit for a body. The largest relevant event has two texts, a comment and a pull request description. Each
- * has at most 65,536 characters, and JSON needs up to six bytes per character.
+ * has at most 262,144 bytes. If escapes in the JSON make an event larger than this, polling finds its command.
  */
 const maxBodyBytes = 2 ** 20;
 

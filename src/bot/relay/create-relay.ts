@@ -9,6 +9,7 @@ import { LruMap } from "toad-cache";
 import { maxLagMs } from "../../adapters/github/await-visible.ts";
 import { isRefused } from "../../adapters/github/github-error.ts";
 import { listLabelEvents, removeLabel } from "../../adapters/github/pull-request.ts";
+import { callsReserved, hasCallsToSpare } from "../../adapters/github/rate-limit.ts";
 import { readRequest } from "../../adapters/github/read-request.ts";
 import { maxRequestAgeMs, parseRequest, type UserRequest } from "../../chatops/request.ts";
 import { createRedactor } from "../../diff/redaction/create-redactor.ts";
@@ -44,22 +45,16 @@ export function createRelay(services: RelayServices): Relay {
   const ignoredUntil = new LruMap<number>(5_000);
   const handled = new LruMap<true>(5_000);
   const limitRate = createRateLimit();
-  const lookups = new Map<string, Promise<SenderAccess>>();
+  const knownSenders = new LruMap<true>(5_000);
+  const reservedUntil = new LruMap<number>(5_000);
 
-  /**
-   * Reads a sender's access. Concurrent requests from a user without access share one lookup. Other results aren't
-   * shared, because their settings have the nodes of one particular pull request.
-   */
-  async function lookUpSender(senderKey: string, read: () => Promise<SenderAccess>): Promise<SenderAccess> {
-    const running = lookups.get(senderKey);
-    if (running !== undefined) {
-      const shared = await running.catch(() => undefined);
-      return shared?.access === "ignored" ? shared : read();
+  /** Throws if the rest of the rate limit is reserved for known users. Polling then retries the request later. */
+  async function requireCallsToSpare(repo: BotRepository): Promise<void> {
+    if (clock.now() >= (reservedUntil.get(repo.url) ?? 0)) {
+      if (await hasCallsToSpare(repo.github, repo)) return;
+      reservedUntil.set(repo.url, clock.now() + ignoreForMs);
     }
-
-    const lookup = read().finally(() => lookups.delete(senderKey));
-    lookups.set(senderKey, lookup);
-    return lookup;
+    throw callsReserved();
   }
 
   async function relay(repo: BotRepository, announcement: Announcement): Promise<Outcome> {
@@ -70,11 +65,15 @@ export function createRelay(services: RelayServices): Relay {
     if (id === undefined) return "ignored";
     if (handled.get(id)) return "duplicate";
 
-    const sender = await lookUpSender(senderKey, () => readAccess(repo, announcement, settings));
+    const isUnknown = announcement.kind === "comment" && announcement.mayBeStranger && !knownSenders.get(senderKey);
+    if (isUnknown) await requireCallsToSpare(repo);
+
+    const sender = await readAccess(repo, announcement, settings);
     if (sender.access === "ignored") {
       ignoredUntil.set(senderKey, clock.now() + ignoreForMs);
       return "ignored";
     }
+    knownSenders.set(senderKey, true);
     if (sender.bot !== undefined && sender.bot.appId !== repo.appId) return "other_app";
 
     // The announcement is only what a payload claims. It could be forged, so read the request from GitHub.

@@ -29,23 +29,9 @@ export async function readAccess(
   { number, sender }: Announcement,
   cachedSettings: SettingsCache,
 ): Promise<SenderAccess> {
-  const [{ name: defaultBranch, sha: defaultSha, isPublic }, pull] = await Promise.all([
-    readDefaultBranch(repo.github, repo),
-    readThread(repo.github, number, repo),
-  ]);
-
   const people = connectPeople(repo.github);
-  // The nodes come from the pull request's head, but a fork must not define nodes.
-  const isMergedOrIssue = Boolean(pull.defaultSince);
-  const nodesSha = pull.fork || isMergedOrIssue ? defaultSha : pull.headSha;
-  const [role, settings] = await Promise.all([
-    people.role(sender, repo),
-    cachedSettings(repo, defaultSha, nodesSha).catch(keepSettingsError),
-  ]);
-  if (settings instanceof UserError) {
-    const access = decideAccess(undefined, { role, isPublic });
-    return { access, defaultBranch, settings, bot: undefined, rights: new Map() };
-  }
+  const [branch, role] = await Promise.all([readDefaultBranch(repo.github, repo), people.role(sender, repo)]);
+  const { name: defaultBranch, sha: defaultSha, isPublic } = branch;
 
   // Several clusters may name the same users and teams.
   const cached = {
@@ -55,9 +41,27 @@ export async function readAccess(
   };
   const rightsIn = async ({ name, permissions }: Cluster) =>
     [name, await resolvePermissions(permissions, sender, cached, repo)] as const;
-  const rights = new Map(await Promise.all(settings.clusters.map(rightsIn)));
-  const access = decideAccess([...rights.values()], { role, isPublic });
-  return { access, defaultBranch, settings, bot: settings.bot, rights };
+
+  const accessWithNodesOf = async (nodesSha: string): Promise<SenderAccess> => {
+    const settings = await cachedSettings(repo, defaultSha, nodesSha).catch(keepSettingsError);
+    if (settings instanceof UserError) {
+      const access = decideAccess(undefined, { role, isPublic });
+      return { access, defaultBranch, settings, bot: undefined, rights: new Map() };
+    }
+
+    const rights = new Map(await Promise.all(settings.clusters.map(rightsIn)));
+    const access = decideAccess([...rights.values()], { role, isPublic });
+    return { access, defaultBranch, settings, bot: settings.bot, rights };
+  };
+
+  // A stranger chooses the pull request, so nothing of it is read before the sender is known to have access.
+  const onDefaultBranch = await accessWithNodesOf(defaultSha);
+  if (onDefaultBranch.access === "ignored") return onDefaultBranch;
+
+  // The nodes come from the pull request's head, but a fork must not define nodes.
+  const pull = await readThread(repo.github, number, repo);
+  const isMergedOrIssue = Boolean(pull.defaultSince);
+  return pull.fork || isMergedOrIssue ? onDefaultBranch : accessWithNodesOf(pull.headSha);
 }
 
 function keepSettingsError(error: unknown): UserError {

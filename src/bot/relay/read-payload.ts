@@ -5,13 +5,14 @@
  */
 
 import * as z from "zod/mini";
-import { findCommandLines } from "../../chatops/find-command-lines.ts";
+import { scanComment } from "../../chatops/find-command-lines.ts";
 import { parseLabel } from "../../chatops/parse-label.ts";
 import type { Identity } from "../../chatops/permission.ts";
+import { mayBeFromStranger } from "../deliveries/delivery.ts";
 
 /** What a payload claims to have happened on the pull request or issue with this number. */
 export type Announcement = { readonly number: number; readonly sender: Identity } & (
-  | { readonly kind: "comment"; readonly id: number }
+  | { readonly kind: "comment"; readonly id: number; readonly mayBeStranger: boolean }
   /** A webhook doesn't include the ID of the label event, but a poll does. */
   | { readonly kind: "label"; readonly id: number | undefined; readonly label: string }
 );
@@ -38,10 +39,10 @@ export function readCommentPayload(payload: unknown): Announcement | undefined {
   if (data === undefined) return undefined;
 
   const { issue, comment } = data;
-  // If the action uses a personal token, its own comments appear to come from a person.
-  const isOwnComment = comment.body.startsWith("<!-- talos-chatops ");
-  if (isOwnComment || findCommandLines(comment.body).length === 0) return undefined;
-  return { kind: "comment", id: comment.id, number: issue.number, sender: comment.user };
+  if (scanComment(comment.body) === undefined) return undefined;
+
+  const mayBeStranger = mayBeFromStranger(payload);
+  return { kind: "comment", id: comment.id, number: issue.number, sender: comment.user, mayBeStranger };
 }
 
 /** Reads a `pull_request.labeled` payload. Returns undefined unless a user added a label that resembles a command. */

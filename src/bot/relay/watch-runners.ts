@@ -1,6 +1,6 @@
 /** Reports what a run can't report itself: a job that no runner picks up, or a plan job that fails without a reply. */
 
-import { listRecentComments } from "../../adapters/github/comments.ts";
+import { listRecentComments, type ReadComment } from "../../adapters/github/comments.ts";
 import { readRequest } from "../../adapters/github/read-request.ts";
 import { publishStickyComment, removeStickyComment } from "../../adapters/github/sticky-comment.ts";
 import { isPlanJob, isWaitingForRunner, listJobs, type RunJob, readRun } from "../../adapters/github/workflow-run.ts";
@@ -8,6 +8,7 @@ import type { UserRequest } from "../../chatops/request.ts";
 import type { Clock } from "../../operations/ports/clock.ts";
 import { renderPlanFailure, renderRunnerNotice, runnerWaitMs } from "../../report/runner-notice.ts";
 import type { BotRepository } from "../github/repository.ts";
+import { threadAfter } from "./reply.ts";
 import { findRun } from "./start-run.ts";
 
 interface WatchedRun {
@@ -75,21 +76,24 @@ function isFailedPlanJob(job: RunJob): boolean {
 
 /** Links to the failed run, unless a comment already does. GitHub notifies nobody about a run that an App started. */
 async function reportPlanFailure({ repo, request }: Watch, runId: number): Promise<void> {
-  const { id, number, createdAt: since } = request;
+  const { id } = request;
+  const thread = threadAfter(request);
   const path = `/actions/runs/${runId}`;
-  const comments = await listRecentComments(repo.github, { number, since }, repo);
-  if (comments.some(({ body }) => body.includes(`${path})`))) return;
+  // A stranger's link must not suppress the report.
+  const isWanted = ({ author, body, isAssociated }: ReadComment) =>
+    (author.login.endsWith("[bot]") || isAssociated) && body.includes(`${path})`);
+  if ((await listRecentComments(repo.github, { ...thread, isWanted }, repo)).length > 0) return;
   // A withdrawn request is expected to fail.
   if ((await readRequest(repo.github, id, repo)) === undefined) return;
 
   const parts = [renderPlanFailure(repo.url + path)];
-  await publishStickyComment(repo.github, { number, key: `failure ${id}`, parts }, repo);
+  await publishStickyComment(repo.github, { ...thread, key: `failure ${id}`, parts }, repo);
 }
 
 /** Posts the notice once a job has waited too long for a runner, and removes it once there is no such job. */
 async function updateNotice(watch: Watch, queuedJob: RunJob | undefined, clock: Clock): Promise<void> {
   const { repo, request, notice } = watch;
-  const place = { number: request.number, key: `runner ${request.id}` };
+  const place = { ...threadAfter(request), key: `runner ${request.id}` };
   if (queuedJob?.id !== watch.queued?.jobId) watch.queued = queuedJob && { jobId: queuedJob.id, since: clock.now() };
 
   const isOverdue = watch.queued !== undefined && clock.now() - watch.queued.since >= runnerWaitMs;

@@ -173,14 +173,14 @@ describe("verifyOperation()", () => {
     await expect(verifyAgain()).rejects.toMatchObject({ code: "cancelled" });
   });
 
-  it("refuses if too few API calls are left to look for an abort among many comments", async () => {
+  it("finds an abort among many comments, even if few API calls are left", async () => {
     const { world, issue, comment, event, verify } = await planned();
     Object.assign(event, { commentId: comment.id });
     world.comment(issue, { author: "alice", body: "/talos abort" });
     for (let count = 0; count < 100; count++) world.comment(issue, { author: "mallory", body: "Hello" });
-    world.state.rateLimit = 16;
+    world.state.rateLimit = 20;
 
-    await expect(verify()).rejects.toThrow("rate limit is too low");
+    await expect(verify()).rejects.toThrow("alice aborted it");
   });
 
   it("accepts a command that names the head", async () => {

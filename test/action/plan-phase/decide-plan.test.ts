@@ -11,6 +11,7 @@ import { verifyOperation } from "../../../src/action/operate-phase/verify-operat
 import { answerLine } from "../../../src/action/plan-phase/answer-line.ts";
 import { statesIn } from "../../support/comment-facts.ts";
 import { allPermissions, calm } from "../../support/github.ts";
+import { hostileComments } from "../../support/hostile-comments.ts";
 import { inMemory, startRequestScene } from "../../support/request-scene.ts";
 import { World } from "../../support/world/world.ts";
 
@@ -111,6 +112,31 @@ describe("/talos approve", () => {
     expect(await answer(approve("alice"))).toEqual(refusal("self_approval"));
     expect(await answer(approve("mallory"))).toEqual(refusal("permission_denied"));
     expect(await answer(say("mallory", "reject"))).toEqual(refusal("permission_denied"));
+    expect((await answer(approve())).operation).toBeDefined();
+  });
+
+  it("refuses a plan that was edited in its first second", async () => {
+    const { answer, approve, world, plan } = await startPlan();
+    world.editComment(plan, plan.body.replaceAll(command, "etcd snapshot"));
+    plan.updatedAt = plan.createdAt;
+
+    expect(await answer(approve())).toEqual(refusal("nothing_to_decide"));
+  });
+
+  it("accepts a request, plan and approval whose comments were hidden", async () => {
+    const { answer, approve, operate, world, request, plan } = await startPlan();
+    const approval = approve();
+    for (const comment of [request, plan, approval]) world.hideComment(comment);
+
+    expect(await operate(approval, (await answer(approval)).operation)).toMatchObject({ approvedBy: ["bob"] });
+  });
+
+  it("isn't stopped by a flood of rejections and hostile comments", async () => {
+    const { answer, approve, say, world, issue } = await startPlan();
+    world.state.rateLimit = 150;
+    for (let count = 0; count < 200; count++) say(`stranger${count}`, "reject");
+    for (const body of hostileComments) world.comment(issue, { author: "mallory", body });
+
     expect((await answer(approve())).operation).toBeDefined();
   });
 

@@ -26,7 +26,7 @@ async function start() {
 }
 
 describe("readComment()", () => {
-  it("detects edited and deleted comments", async () => {
+  it("reads the current text, and detects a deleted comment", async () => {
     const { world, issue, github } = await start();
     const comment = world.comment(issue, { author: "alice", body: "/talos reboot a" });
     const { id, login } = world.addUser("alice");
@@ -35,11 +35,10 @@ describe("readComment()", () => {
       body: "/talos reboot a",
       author: { id, login },
       createdAt: comment.createdAt,
-      edited: false,
       number: issue.number,
     });
     world.editComment(comment, "/talos reset a");
-    expect(await readComment(github, comment.id, calm)).toMatchObject({ edited: true });
+    expect(await readComment(github, comment.id, calm)).toMatchObject({ body: "/talos reset a" });
     issue.comments.splice(0, 1);
     expect(await readComment(github, comment.id, calm)).toBeUndefined();
   });

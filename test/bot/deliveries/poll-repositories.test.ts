@@ -41,11 +41,11 @@ describe("pollRepositories()", () => {
     world.addLabel(pull, "talos/health", "alice");
     for (let count = 0; count < 60; count++) flood();
     await wait();
-    expect([runs().length, laterPages()]).toEqual([2, 6]);
+    expect([runs().length, laterPages()]).toEqual([2, 18]);
 
     flood();
     await wait();
-    expect(laterPages()).toBe(6);
+    expect(laterPages()).toBe(18);
   });
 
   it("finds a comment and a label that GitHub lists later than newer ones", async () => {

@@ -194,7 +194,7 @@ describe("receiveWebhook()", () => {
 
   it("accepts the longest comment on the longest description", async () => {
     const { send } = await startTestBot({ handlers: createHandler().handlers });
-    const longest = "\u0001".repeat(65_536);
+    const longest = "a".repeat(262_144);
     const payload = commentPayload(1, longest);
 
     const response = await send({ ...payload, issue: { ...Object(payload).issue, body: longest } });

@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { issueMarker } from "../../../src/shared/own-issue.ts";
+import { hostileComments, outlookReply } from "../../support/hostile-comments.ts";
 import { clusterSettings, minuteMs, reactionsOf, settingsPath, startRelay } from "../start-relay.ts";
 
 describe("a comment", () => {
@@ -14,10 +15,20 @@ describe("a comment", () => {
 
   it("starts one run for all its commands, and keeps other text out of the run's title", async () => {
     const { say, runs, replies } = await startRelay();
-    await say("request 1\n/talos status\n/talos rebot request 2\n/talos health");
+    await say("/talos status\n/talos rebot request 2\n/talos health\nrequest 1");
 
     expect(runs()).toMatchObject([{ inputs: { command: "status; health" } }]);
     expect(replies()).toEqual([]);
+  });
+
+  it("gets one reply and no run if its command is below other text", async () => {
+    const { say, restart, runs, replies } = await startRelay("both");
+    await say("Stop!\n/talos abort");
+    await say("Stop!\n/talos abort", "mallory");
+    await say(outlookReply("Please don't do that", "/talos reboot all"));
+    await restart();
+
+    expect([runs(), replies()]).toEqual([[], [expect.stringContaining("command_misplaced")]]);
   });
 
   it("gets help without a run", async () => {
@@ -139,6 +150,33 @@ describe("a stranger", () => {
     const comment = await say(body, "mallory");
 
     expect([runs(), replies(), reactionsOf(comment)]).toEqual([[], [], []]);
+  });
+
+  it("can't hold up a command with hostile comments of the largest size", async () => {
+    const { comment, say, dispatched, errors } = await startRelay();
+    for (const body of hostileComments) comment(body, "mallory");
+    const { id } = await say("/talos abort");
+
+    expect([dispatched(), errors()]).toEqual([[String(id)], []]);
+  });
+
+  it("can't hold up a command with a full queue and a lookup that hangs", async () => {
+    const { time, comment, say, dispatched } = await startRelay();
+    time.hangOnce(/mallory\/permission/);
+    for (let count = 0; count < 1010; count++) comment("/talos status", "mallory");
+    const { id } = await say("/talos abort");
+
+    expect(dispatched()).toEqual([String(id)]);
+  });
+
+  it("can't use up the rate limit with many accounts", async () => {
+    const { world, comment, wait, say, dispatched } = await startRelay();
+    world.state.installationRateLimit = 100;
+    for (let count = 0; count < 50; count++) comment("/talos status", `stranger${count}`);
+    await wait();
+    const { id } = await say("/talos abort");
+
+    expect(dispatched()).toEqual([String(id)]);
   });
 
   it("is looked up only once a minute", async () => {

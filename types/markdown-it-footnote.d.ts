@@ -1,4 +1,0 @@
-declare module "markdown-it-footnote" {
-  function footnote(markdown: unknown): void;
-  export = footnote;
-}
