@@ -85,7 +85,7 @@ spec:
               cpu: 50m
               memory: 160Mi
             limits:
-              memory: 256Mi
+              memory: 512Mi
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true

@@ -12,6 +12,8 @@ export interface CommentCommands {
 
 /** The most commands that are read from one comment. */
 export const maxCommands = 10;
+/** The most lines that are searched. Consecutive blank lines count as one. */
+const maxLines = 2_000;
 
 /** Case is ignored, because phones capitalize words. With a deeper indent, the line is a Markdown code block. */
 const commandStart = /^ {0,3}\/talos(\s|$)/i;
@@ -30,7 +32,7 @@ export function scanComment(comment: string): CommentCommands | undefined {
 
 /** Checks whether a command line is `abort` or its alias, without the cost of parsing the line. */
 export function isAbortLine(line: string): boolean {
-  return /^\/talos\s+(abort|cancel)\b/.test(line);
+  return /^\/talos\s+["']?(abort|cancel)\b/.test(line);
 }
 
 /** Splits a comment into normalized lines. The `admit` job in the command workflow skips the same comments. */
@@ -39,47 +41,72 @@ function splitLines(comment: string): readonly string[] {
   const isOwnComment = comment.startsWith("<!-- talos-chatops ");
   if (isOwnComment || !/\/talos/i.test(comment)) return [];
 
-  const text = plainSpaces(comment).replace(/^ {0,3}\/talos.*/gim, withoutHtml);
-  return plainDashes(text).split(/\r\n?|\n/);
+  const text = plainSpaces(comment).replace(/\r\n?/g, "\n");
+  const lines = text.replace(/\n\s*\n/g, "\n\n").split("\n", maxLines);
+  const commandInHtml = /^ {0,3}(<div>|<p>)?\/talos/i;
+  return lines.flatMap((line) => (commandInHtml.test(line) ? splitAtHtml(line) : line)).slice(0, maxLines);
 }
 
 /** Removes the HTML that editors add to a line. Other tags stay, so that `sync <node>` doesn't sync every node. */
-function withoutHtml(line: string): string {
-  return line.replace(/<!--[^<>]*-->|<\/?(b|em|i|span|strong)>/gi, "").replace(/<\/?(br|div|p) ?\/?>/gi, "\n");
+function splitAtHtml(line: string): readonly string[] {
+  const text = line.replace(/<!--[^<>]*-->|<\/?(b|em|i|span|strong)>/gi, "");
+  return text.split(/<\/?(?:br|div|p) ?\/?>/i).filter((part) => part.trim() !== "");
 }
 
 /** Reads commands up to the first other text, and returns them with the remaining lines. */
 function takeCommands(lines: readonly string[]) {
   const commands: string[] = [];
-  for (const [index, line] of lines.entries()) {
-    if (line.trim() === "") continue;
+  let next = 0;
 
-    const isCommand = commandStart.test(line);
-    const isContinuation = !isCommand && commands.length > 0 && continuesCommand(line, lines[index - 1] ?? "");
-    if (isContinuation) commands.push(`${commands.pop()} ${line.trim()}`);
-    else if (isCommand && commands.length < maxCommands) commands.push(toCommand(line));
-    else return { commands, rest: lines.slice(index) };
+  while (commands.length < maxCommands) {
+    const start = lines.findIndex((line, index) => index >= next && line.trim() !== "");
+    const line = lines[start] ?? "";
+    if (!commandStart.test(line)) break;
+
+    next = start + 1;
+    const command = toCommand(line);
+    const flagLine = findSlippedFlag(command, lines.slice(next));
+    // `parseCommand` refuses a command with a line break.
+    commands.push(flagLine === undefined ? command : `${command}\n${flagLine}`);
+
+    const mayHideNextLine = /<[!a-z]/i.test(command);
+    if (mayHideNextLine) break;
   }
-  return { commands, rest: [] };
+  return { commands, rest: lines.slice(next) };
 }
 
 function toCommand(line: string): string {
-  return line.trim().replace(/^\/talos/i, "/talos");
+  return plainDashes(line.trim().replace(/^\/talos/i, "/talos"));
 }
 
-/** Matches a line that starts with a flag, `@<commit>` or `@plan-<id>`, even in backticks or as a list item. */
-const leadingFlag = /^\s*([-+*] )?[`*_"'(\\]*(--?[a-z]|@(plan-)?[\da-f]{7,}\b)/i;
-/** Matches a line that has a flag further on, and isn't a quote or an HTML comment. */
-const laterFlag = /^(?!\s*(>|<!--)).*[^\w-]--[a-z]/i;
+/** What looks like a part of a command. A capital letter after one dash is more likely a signature. */
+const flagPatterns = [
+  /(?<![\w!-])(--[A-Za-z]|[\u2010-\u2014\u2212][a-z])/,
+  /^-[a-z]/,
+  /[-\u2010-\u2014\u2212] ?dry.?run/i,
+  /(?<!\w)@(plan-)?[\da-f]{7,}\b/,
+];
+/** The only flag of `abort`. An explanation such as "I forgot --dry-run" must not keep an abort from running. */
+const abortFlagPatterns = [/^\W*[-\u2010-\u2014\u2212]cluster\b/i];
 
 /**
- * Checks whether a line has flags that slipped off the command above it, such as `--dry-run` or `talos-m02 --dry-run`.
- * If the line turns out to be prose, the command is refused, which is safer than running it without a flag.
+ * Finds a line below a command with a flag or `@<commit>` that may have slipped off the command.
+ * It counts anywhere in the command's paragraph, and at the start of the next text.
  */
-function continuesCommand(line: string, lineAbove: string): boolean {
-  if (leadingFlag.test(line)) return true;
-  // `abort` takes no arguments, and "I forgot --dry-run" is a likely reason for it.
-  return lineAbove.trim() !== "" && !isAbortLine(toCommand(lineAbove)) && laterFlag.test(line);
+function findSlippedFlag(command: string, below: readonly string[]): string | undefined {
+  const patterns = isAbortLine(command) ? abortFlagPatterns : flagPatterns;
+  let isSameParagraph = true;
+
+  for (const line of below.map((text) => text.trim())) {
+    if (line === "") isSameParagraph = false;
+    if (commandStart.test(line) || line.startsWith(">") || originalMessageStart.test(line)) break;
+
+    const text = line.replace(/<[!/a-z][^<>]*>|\[x\]|^```\w*$/gi, "");
+    const [firstWord = ""] = /^\P{L}*\S*/u.exec(text) ?? [];
+    if (patterns.some((pattern) => pattern.test(isSameParagraph ? text : firstWord))) return line;
+    if (!isSameParagraph && /\p{L}/u.test(text)) break;
+  }
+  return undefined;
 }
 
 /** Matches the start of a code fence, an HTML comment, or HTML that shows code or a quote. */
@@ -121,7 +148,7 @@ function endOfOpenBlock(line: string): string | undefined {
 function plainSpaces(line: string): string {
   return line
     .replace(/[\u00a0\u2000-\u200a\u202f\u205f\u3000]|&nbsp;/g, " ")
-    .replace(/\u200b|\u200c|\u200d|\u2060|\ufeff/g, "");
+    .replace(/\u200b|\u200c|\u200d|\u200e|\u200f|\u2060|\ufeff/g, "");
 }
 
 /** Replaces typographic dashes by hyphens. `—force` was typed as `--force`. */

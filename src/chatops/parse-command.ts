@@ -28,10 +28,18 @@ const maxLineLength = 4_000;
  */
 export function parseCommand(line: string): ParsedCommand {
   return catchProblem(() => {
+    if (line.includes("\n")) throw splitCommandError(line);
     if (line.length <= maxLineLength) return readCommand(splitWords(line));
     const message = `The line is longer than ${maxLineLength} characters`;
     throw new ParseError("line_too_long", message, { offset: 0, length: line.length });
   });
+}
+
+function splitCommandError(line: string): ParseError {
+  const offset = line.indexOf("\n") + 1;
+  const hint = "Post the whole command on one line, and leave a blank line before any other text.";
+  const message = "Command not run: a line below the command seems to have one of its flags";
+  return new ParseError("flag_misplaced", message, { offset, length: line.length - offset }, { hint });
 }
 
 /** Parses words that are already split. Bad input is returned as a problem. */

@@ -12,6 +12,7 @@ export type CommandProblemCode =
   | "confirmation_missing"
   | "confirmation_wrong"
   | "flag_conflict"
+  | "flag_misplaced"
   | "flag_repeated"
   | "flag_unknown"
   | "label_refused"

@@ -16,6 +16,8 @@ describe("findCommandLines()", () => {
     { name: "hidden arguments", comment: "/talos diff <!-- all -->" },
     { name: "trailing HTML", comment: "/talos diff<br />Sent from my phone</div>" },
     { name: "HTML below it", comment: '/talos diff\n<img src="a.png">' },
+    { name: "HTML around it", comment: "<p>/talos diff</p>" },
+    { name: "a name below it", comment: "/talos diff\n\n\u2014Alice" },
     { name: "a signature", comment: "/talos diff\n-- \nAlice" },
     { name: "a mention below it", comment: "/talos diff\n@bob, please check" },
     { name: "a flag in a later paragraph", comment: "/talos diff\n\nI will try --dry-run next" },
@@ -103,17 +105,29 @@ describe("findCommandLines()", () => {
   it.each([
     ...["\n--dry-run", "\r\n\r\n      --dry-run", "\n\u2014dry-run", "<br>--dry-run", "\nm02 --dry-run"],
     ...[" \\\n--dry-run", "\n\n`--dry-run`", "\n\n- --dry-run", "\n-dry-run", "\n--now\n--dry-run"],
-  ])("keeps the flag in %j", (rest) => {
-    expect(findCommandLines(`/talos reboot m01${rest}`)).toEqual([expect.stringContaining("-dry-run")]);
+    ...["\n-- dry-run", "\n\u2014 dry-run", "\n`\u2014dry-run`", "<br>\n<b>--dry-run</b>", "\nm02\n--dry-run"],
+    ...["\n<!-- a -->\n--dry-run", "\n\n1. --dry-run", "\n\n```\n--dry-run\n```", "\n\n--now\n\n--dry-run"],
+    ...["\n\n<p>--dry-run</p>", "\n-cluster lab", "\n\n    --no-drain", "\n@3f9a1c2"],
+  ])("lets the parser refuse a command that is followed by %j", (rest) => {
+    expect(findCommandLines(`/talos reboot m01${rest}`).map(parseCommand)).toMatchObject([
+      { problem: { code: "flag_misplaced" } },
+    ]);
   });
 
-  it("keeps a commit on the next line", () => {
-    expect(findCommandLines("/talos sync\n@3f9a1c2")).toEqual(["/talos sync @3f9a1c2"]);
+  it("doesn't drop the cluster of an abort", () => {
+    expect(findCommandLines("/talos abort\n`--cluster lab`").map(parseCommand)).toMatchObject([{ kind: "problem" }]);
   });
 
-  it("doesn't take the reason for an abort as its flags", () => {
-    expect(findCommandLines("/talos abort\nI forgot --dry-run")).toEqual(["/talos abort"]);
+  it.each(["\nNot on --cluster main", " <!--", "\n```\ntalosctl --nodes a"])("reads no further after %j", (text) => {
+    expect(findCommandLines(`/talos status${text}\n/talos abort`)).toHaveLength(1);
   });
+
+  it.each(["I forgot --dry-run", "\n`--dry-run` was missing", "\u2014Bob"])(
+    "doesn't take %j as an abort's flags",
+    (text) => {
+      expect(findCommandLines(`/talos abort\n${text}`)).toEqual(["/talos abort"]);
+    },
+  );
 
   it("finds nothing in a fully quoted comment", () => {
     const markup = fc.constantFrom("\n", "\r", "\n\n", "\n/talos diff", "```", "- ", "    ", "<p>", "</blockquote>");

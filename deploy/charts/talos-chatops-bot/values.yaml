@@ -28,7 +28,7 @@ resources:
     cpu: 50m
     memory: 160Mi
   limits:
-    memory: 256Mi
+    memory: 512Mi
 
 networkPolicy:
   enabled: true

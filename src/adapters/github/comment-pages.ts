@@ -57,7 +57,7 @@ export async function* readCommentPages<Item>(
   { commentsPerPage = 100 }: GitHub,
   read: ReadPage<ApiComment>,
   { select, pages }: PageCache<Item>,
-): AsyncIterable<CommentPage<Item> & { readonly isCached: boolean }> {
+): AsyncIterable<CommentPage<Item> & { readonly index: number; readonly isCached: boolean }> {
   for (let index = 0; ; index++) {
     const cached = pages[index];
     const headers: PageQuery["headers"] = cached?.etag ? { "if-none-match": cached.etag } : {};
@@ -70,7 +70,7 @@ export async function* readCommentPages<Item>(
     );
 
     pages[index] = page;
-    yield { ...page, isCached: page === cached };
+    yield { ...page, index, isCached: page === cached };
     if (!page.isFull) return;
   }
 }

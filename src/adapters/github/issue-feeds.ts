@@ -7,6 +7,7 @@ import type { RestEndpointMethodTypes } from "@octokit/rest";
 import type { ApiComment, PageQuery, ReadPage } from "./comment-pages.ts";
 import { type GitHub, type GitHubCallOptions, openApi } from "./connect-github.ts";
 import { awaitApi, ignoreStatus } from "./github-error.ts";
+import { hasCallsToSpare, reservedFromComments } from "./rate-limit.ts";
 
 export interface FeedCursor {
   /** The ETag of the first page. */
@@ -34,10 +35,12 @@ interface FeedItem {
 }
 
 /**
- * The size of the bot's pages. An item can have 1.5 MB of JSON, and the bot may only have 256 MB of memory. Also, each
+ * The size of the bot's pages. An item can have 1.5 MB of JSON, and the bot has only 512 MB of memory. Also, each
  * edit of a progress comment makes GitHub send the first page again.
  */
 export const botPageSize = 10;
+/** How many pages are read between two checks of the rate limit. */
+const pagesPerCheck = 3;
 
 export type IssueEvent = RestEndpointMethodTypes["issues"]["getEvent"]["response"]["data"];
 
@@ -49,7 +52,8 @@ export async function pollComments<Kept>(
 ) {
   const { rest, repo } = await openApi(github, options);
   const newestFirst = { ...repo, sort: "created", direction: "desc" } as const;
-  const call = pollFeed((page) => rest.issues.listCommentsForRepo({ ...newestFirst, ...page }), query);
+  const mayReadMore = () => hasCallsToSpare(github, options, reservedFromComments);
+  const call = pollFeed((page) => rest.issues.listCommentsForRepo({ ...newestFirst, ...page }), query, mayReadMore);
   return awaitApi(call, "list the repository's comments");
 }
 
@@ -60,7 +64,8 @@ export async function pollIssueEvents<Kept>(
   options: GitHubCallOptions,
 ) {
   const { rest, repo } = await openApi(github, options);
-  const call = pollFeed((page) => rest.issues.listEventsForRepo({ ...repo, ...page }), query);
+  const mayReadMore = () => hasCallsToSpare(github, options);
+  const call = pollFeed((page) => rest.issues.listEventsForRepo({ ...repo, ...page }), query, mayReadMore);
   return awaitApi(call, "list the repository's issue events");
 }
 
@@ -68,6 +73,7 @@ export async function pollIssueEvents<Kept>(
 async function pollFeed<Item extends FeedItem, Kept>(
   readPage: ReadPage<Item>,
   { etag, lastId, since, select }: FeedQuery<Item, Kept>,
+  mayReadMore: () => Promise<boolean>,
 ): Promise<FeedUpdate<Kept>> {
   const isRecent = (item: Item) => Date.parse(item.created_at) >= since;
   const items: Kept[] = [];
@@ -84,6 +90,11 @@ async function pollFeed<Item extends FeedItem, Kept>(
 
     const last = data[botPageSize - 1]; // undefined if the page isn't full
     if (last === undefined || last.id <= lastId || !isRecent(last)) break;
+    if (page % pagesPerCheck === 0 && !(await mayReadMore())) {
+      // Keep the old ID, so that the poll after the next change can read the rest.
+      cursor = { ...cursor, lastId };
+      break;
+    }
   }
   return { items: items.toReversed(), cursor };
 }

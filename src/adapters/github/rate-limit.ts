@@ -3,6 +3,9 @@ import { once } from "../../shared/memoize.ts";
 import { type GitHub, type GitHubCallOptions, openApi } from "./connect-github.ts";
 import { awaitApi, ignoreStatus } from "./github-error.ts";
 
+/** The share of the rate limit at which a poll of comments stops early. It is low, because of `abort`. */
+export const reservedFromComments = 0.1;
+
 /**
  * Checks that more than a reserved share of the hourly rate limits remains. Untrusted users must never use that share.
  *

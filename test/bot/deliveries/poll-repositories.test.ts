@@ -35,7 +35,7 @@ describe("pollRepositories()", () => {
       world.closePullRequest(spam, "mallory");
       world.reopenPullRequest(spam, "mallory");
     };
-    const laterPages = () => server.requests.filter(({ path }) => /[?&]page=[2-9]/.test(path)).length;
+    const laterPages = () => server.requests.filter(({ path }) => /[?&]page=(?!1\b)/.test(path)).length;
 
     comment("/talos status");
     world.addLabel(pull, "talos/health", "alice");
@@ -46,6 +46,19 @@ describe("pollRepositories()", () => {
     flood();
     await wait();
     expect(laterPages()).toBe(18);
+  });
+
+  it("doesn't spend the rate limit on a flood of issue events", async () => {
+    const { world, repository, say, runs } = await startRelay();
+    world.state.installationRateLimit = 70;
+    const spam = world.openIssue(repository, { author: "mallory", title: "Spam" });
+    for (let count = 0; count < 350; count++) {
+      world.closePullRequest(spam, "mallory");
+      world.reopenPullRequest(spam, "mallory");
+    }
+    await say("/talos abort");
+
+    expect(runs()).toHaveLength(1);
   });
 
   it("finds a comment and a label that GitHub lists later than newer ones", async () => {
