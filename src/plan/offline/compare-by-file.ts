@@ -22,7 +22,7 @@ import { type BuiltCluster, findStrayVersions, listVersions } from "../followed-
 import { noteUpgrades } from "../note-upgrades.ts";
 import { selectsAll } from "../open-revision.ts";
 import type { PlanRequest } from "../plan-request.ts";
-import { editsGuessedBranch } from "./edits-guessed-branch.ts";
+import { findGuessedEdits } from "./find-guessed-edits.ts";
 import { findUnevaluated } from "./find-unevaluated.ts";
 import { listUnknownNames } from "./note-gaps.ts";
 
@@ -84,10 +84,13 @@ async function readChangedFiles(
   const { nodes, read, placeholders = [], isPartial } = coverage;
   const isComplete = nodes.length > 0 && !isPartial && nodes.every(({ kind }) => kind !== "invalid");
   const unevaluated = await findUnevaluated(revisions, { clusters: [cluster], isComplete }, signal);
+  const hasGuessedEdit = await findGuessedEdits(revisions, { clusters: [cluster, baseCluster], read, signal });
 
   const jobs = [...jobFilesOf(request), ...jobFilesOf({ cluster: baseCluster })];
   const inputs: OtherInputs = {
     ...unevaluated,
+    // A file that is only included in an untaken branch was never read.
+    isInput: (path) => unevaluated.isInput(path) || hasGuessedEdit(path, path),
     used: read,
     jobs,
     variables: [...placeholders, ...unevaluated.variables],
@@ -105,6 +108,7 @@ async function readChangedFiles(
     /** Includes the files of other clusters. They are never shown, and only give context to the notes. */
     all: changes,
     own: changes.filter((change) => pathsOf(change).some(isOwn)),
+    hasGuessedEdit,
     unreadable: unreadable.filter(isUncovered),
     covered,
     isUncovered,
@@ -112,7 +116,7 @@ async function readChangedFiles(
 }
 
 /** Diffs this cluster's files, and collects their notes. Only `diffIfNeeded` decides to leave a file out. */
-async function diffFiles({ all, own, isUncovered }: ChangedFiles, built: BuiltCluster) {
+async function diffFiles({ all, own, hasGuessedEdit, isUncovered }: ChangedFiles, built: BuiltCluster) {
   const diffs: FileDiff[] = [];
   const encryptionNotes: Note[] = [];
   const changesWithFieldNotes: FileChange[] = [];
@@ -120,7 +124,9 @@ async function diffFiles({ all, own, isUncovered }: ChangedFiles, built: BuiltCl
     const notesOnEncryption = noteEncryption(change, all);
     encryptionNotes.push(...notesOnEncryption);
     const isCovered = !pathsOf(change).some(isUncovered);
-    const diff = await diffIfNeeded(change, built, { isCovered, isReencrypted: notesOnEncryption.length > 0 });
+    const isGuessed = hasGuessedEdit(change.head?.path, change.base?.path);
+    const isFullyInNodeDiffs = isCovered && !isGuessed && !hasOtherVersion(change, built.nodes);
+    const diff = await diffIfNeeded(change, built, { isFullyInNodeDiffs, isReencrypted: notesOnEncryption.length > 0 });
     if (diff === undefined) continue;
 
     // The node diffs already have the field notes for the files that they cover.
@@ -140,9 +146,8 @@ async function diffFiles({ all, own, isUncovered }: ChangedFiles, built: BuiltCl
 async function diffIfNeeded(
   change: FileChange,
   built: BuiltCluster,
-  { isCovered, isReencrypted }: { readonly isCovered: boolean; readonly isReencrypted: boolean },
+  { isFullyInNodeDiffs, isReencrypted }: { readonly isFullyInNodeDiffs: boolean; readonly isReencrypted: boolean },
 ): Promise<FileDiff | undefined> {
-  const isFullyInNodeDiffs = isCovered && !mayBeHidden(change, built.cluster, built.nodes);
   if (isFullyInNodeDiffs && !isReencrypted) return undefined;
 
   const diff = await withoutStrayUpgrades(await compareFile(change), change, built);
@@ -192,11 +197,10 @@ function jobFilesOf({ cluster: { jobs = [] }, proposedJobs = [] }: Pick<PlanRequ
 
 const pathsOf = ({ head, base }: FileChange) => [head, base].flatMap((version) => version?.path ?? []);
 
-/** Checks whether the edit of a file that was rendered can matter although no node's config shows it. */
-function mayBeHidden(change: FileChange, cluster: Cluster, built: readonly DesiredNode[]): boolean {
+/** Checks whether an edit sets a version that no node's config shows. */
+function hasOtherVersion(change: FileChange, built: readonly DesiredNode[]): boolean {
   // A recipe may read a version for `talosctl upgrade` from the file that has the templates' values.
-  const hasOtherVersion = versionsOf(change).some(({ product, to }) => !listVersions(product, built).includes(to));
-  return hasOtherVersion || editsGuessedBranch(change, cluster);
+  return versionsOf(change).some(({ product, to }) => !listVersions(product, built).includes(to));
 }
 
 /** Creates the note that an edit has no effect, which a Git diff can't show. */
