@@ -4,6 +4,8 @@ import type { State } from "./state.ts";
 export type Fault =
   /** A server error. */
   | { readonly kind: "status"; readonly status: number }
+  /** A proxy responds with its own page, and the request isn't executed. */
+  | { readonly kind: "html"; readonly status: number }
   /** The secondary rate limit: 403 with `retry-after`. */
   | { readonly kind: "secondary-limit"; readonly retryAfterSeconds: number }
   /** The hourly limit: 403 with `x-ratelimit-remaining: 0`. */

@@ -121,6 +121,12 @@ async function answerWithFaults(
       return answer(request);
     case "status":
       return { status: fault.status, headers: {}, body: { message: "Server Error" } };
+    case "html":
+      return {
+        status: fault.status,
+        headers: { "content-type": "text/html" },
+        body: Buffer.from("<!DOCTYPE html>\n<html><head><title>Web filter</title></head><body>Sign in</body></html>"),
+      };
     case "secondary-limit":
       return {
         status: 403,
@@ -144,5 +150,5 @@ async function answerWithFaults(
 function send(outgoing: ServerResponse, { status, headers, body }: RawAnswer, now: Date): void {
   const type = { "content-type": "application/json; charset=utf-8", date: now.toUTCString() };
   outgoing.writeHead(status, { ...type, ...headers });
-  outgoing.end(body === undefined ? undefined : JSON.stringify(body));
+  outgoing.end(body === undefined || Buffer.isBuffer(body) ? body : JSON.stringify(body));
 }

@@ -9,6 +9,7 @@ import { describeGraphqlErrors, describeRequestError, requestTimeoutMs } from ".
 import type { GitHubConnection } from "./github-connection.ts";
 import { failureStatus, isUnavailable } from "./github-error.ts";
 import { limitWrites } from "./limit-writes.ts";
+import { requireApiResponse } from "./require-api-response.ts";
 
 const Client = Octokit.plugin(retry, throttling);
 
@@ -120,7 +121,7 @@ const abortError = () => new DOMException("The request was aborted", "AbortError
 
 function ignore(): void {}
 
-/** Adds a timeout. The caller's abort becomes an AbortError, which Octokit doesn't retry. */
+/** Adds a timeout and checks the body. The caller's abort becomes an AbortError, which Octokit doesn't retry. */
 export function fetchWithin(timeoutMs: number): typeof fetch {
   return async (input, init) => {
     const deadline = AbortSignal.timeout(timeoutMs);
@@ -128,7 +129,7 @@ export function fetchWithin(timeoutMs: number): typeof fetch {
     try {
       const response = await fetch(input, { ...init, signal });
       // Read the whole body here. Octokit would treat an interrupted body as empty, and so report an empty list.
-      await response.clone().arrayBuffer();
+      requireApiResponse(response, new Uint8Array(await response.clone().arrayBuffer()));
       return response;
     } catch (error) {
       if (init?.signal?.aborted) throw abortError();

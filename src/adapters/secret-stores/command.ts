@@ -26,6 +26,8 @@ export interface CommandStoreOptions {
 }
 
 const defaultMaxBytes = 4 * 1024 * 1024;
+/** After a rate limit, reads fail for this long without running the program. Callers retry every few seconds. */
+const rateLimitPauseMs = 45_000;
 const defaultVariables = [
   "HOME",
   "USER",
@@ -51,7 +53,11 @@ export function createCommandStore(options: CommandStoreOptions): SecretStore {
   const { root, trustedFiles, maxBytes = defaultMaxBytes } = options;
   const filesToCopy = trustedFiles?.filter((file) => programArguments.some((argument) => argument.includes(file)));
 
+  let pausedUntil = 0;
+
   const run: Run = async (input, signal) => {
+    if (Date.now() < pausedUntil) throw rateLimited(options.scheme, program);
+
     const runIn = (directory: string) =>
       runProgram(program, programArguments, {
         input,
@@ -62,6 +68,10 @@ export function createCommandStore(options: CommandStoreOptions): SecretStore {
       });
     const result = await (filesToCopy === undefined ? runIn(root) : withOnlyFiles(root, filesToCopy, runIn));
     if (result.kind === "missing") throw programMissing(options.scheme, program);
+    if (result.kind === "outage" && result.isRateLimit) {
+      pausedUntil = Date.now() + rateLimitPauseMs;
+      throw rateLimited(options.scheme, program);
+    }
     if (result.kind === "outage") throw serviceUnavailable(options.scheme, program);
     return result;
   };
@@ -94,6 +104,15 @@ function serviceUnavailable(scheme: string, program: string): UserError {
   return new UserError(`Cannot read ${scheme}:// secrets with ${program}: it reported a network or server error`, {
     code: "secret_store_unreachable",
     hint: "Check that the secret store is available. To see the error, run the program yourself.",
+    isOutage: true,
+  });
+}
+
+function rateLimited(scheme: string, program: string): UserError {
+  const howToCheck = program === "op" ? " To see when that is, run: op service-account ratelimit" : "";
+  return new UserError(`Cannot read ${scheme}:// secrets with ${program}: it reported that a rate limit is exceeded`, {
+    code: "secret_store_unreachable",
+    hint: `Try again after the secret store has reset the limit.${howToCheck}`,
     isOutage: true,
   });
 }

@@ -1,6 +1,6 @@
 import { spawn } from "node:child_process";
 import { systemErrorCode } from "../../shared/errors.ts";
-import { reportsOutage } from "../../shared/reports-outage.ts";
+import { reportsOutage, reportsRateLimit } from "../../shared/reports-outage.ts";
 
 export interface ProgramOptions {
   readonly input: string;
@@ -14,7 +14,7 @@ export interface ProgramOptions {
 export type ProgramResult =
   | { readonly kind: "done"; readonly output: string }
   | { readonly kind: "missing" }
-  | { readonly kind: "outage" }
+  | { readonly kind: "outage"; readonly isRateLimit: boolean }
   /** `reason` never quotes the program's output, which may contain secrets. */
   | { readonly kind: "failed"; readonly reason: string };
 
@@ -66,7 +66,8 @@ export async function runProgram(
   child.on("exit", () => setTimeout(() => child.stderr.destroy(), 500).unref());
   child.on("close", (code, killedBy) => {
     const isOutage = code !== 0 && reportsOutage(errorText);
-    resolve(isOutage ? { kind: "outage" } : finish(code, killedBy, Buffer.concat(chunks)));
+    if (isOutage) resolve({ kind: "outage", isRateLimit: reportsRateLimit(errorText) });
+    else resolve(finish(code, killedBy, Buffer.concat(chunks)));
   });
 
   // A program that ignores its input closes stdin early.

@@ -97,6 +97,27 @@ describe("awaitApi()", () => {
   });
 });
 
+describe("an unexpected response", () => {
+  const page = "\n<html><title>Blocked https://proxy/?user=me</title></html>";
+
+  test.each([
+    ...[200, 401, 403, 404].map((status) => ({
+      status,
+      body: page,
+      received: "an HTML page: Blocked https://proxy/?***",
+    })),
+    { status: 200, body: "<p>Sign in", received: "an HTML page" },
+    { status: 200, body: '{"name":"ta', received: "incomplete JSON" },
+    { status: 200, body: '[{"id":1}', received: "incomplete JSON" },
+  ])("is an outage for REST and GraphQL: $status with $received", async ({ received, ...response }) => {
+    const { github } = await connectTo(response);
+    const outage = { isOutage: true, message: expect.stringContaining(`returned ${response.status} with ${received}`) };
+
+    await expect(readEnvironmentRules(github, "talos", calm)).rejects.toMatchObject(outage);
+    await expect(readFingerprints(github, ["a"], ["."], calm)).rejects.toMatchObject(outage);
+  });
+});
+
 test("lookUp() keeps the reason for a 403", async () => {
   const { github } = await connectTo({ status: 403, body: { message: "SAML is enforced" } });
   expect(await readEnvironmentRules(github, "talos", calm)).toEqual({

@@ -1,7 +1,7 @@
 import { chmod, mkdtemp, readFile, realpath, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { describe, expect, onTestFinished, test } from "vitest";
+import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { createCommandStore } from "../../../src/adapters/secret-stores/command.ts";
 import type { SecretLookup } from "../../../src/desired/secrets/secret-store.ts";
 
@@ -51,6 +51,19 @@ describe("createCommandStore()", () => {
       isOutage,
       message: expect.not.stringContaining("hunter2"),
     });
+  });
+
+  test("reports a rate limit, and pauses before it runs the program again", async () => {
+    const now = vi.spyOn(Date, "now").mockReturnValue(0);
+    onTestFinished(() => now.mockRestore());
+    const read = await start(
+      `if (input.includes("a/b/c")) { console.error("Too many requests"); process.exitCode = 1 } else write(input.replace("op://d/e/f", "x"))`,
+    );
+    await expect(read("a/b/c")).rejects.toThrow("a rate limit is exceeded");
+    await expect(read("d/e/f")).rejects.toMatchObject({ isOutage: true });
+
+    now.mockReturnValue(60_000);
+    expect(await read("d/e/f")).toEqual([found("x")]);
   });
 
   test("puts braces around a reference with spaces", async () => {
