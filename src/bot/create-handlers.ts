@@ -1,9 +1,10 @@
 import type { Probot } from "probot";
 import type { Clock } from "../operations/ports/clock.ts";
-import type { Delivery, DeliveryFilter } from "./deliveries/delivery.ts";
+import { type Delivery, type DeliveryFilter, mayBeFromStranger } from "./deliveries/delivery.ts";
 import { type BotRepository, createSettingsCache } from "./github/repository.ts";
 import { createRelay } from "./relay/create-relay.ts";
-import { readCommentPayload, readLabelPayload } from "./relay/read-payload.ts";
+import { explainRejectedPayload, readCommentPayload, readLabelPayload } from "./relay/read-payload.ts";
+import type { BotLog } from "./telemetry/create-log.ts";
 import type { RequestMetrics } from "./telemetry/create-metrics.ts";
 
 /** Handles one delivery, which can arrive twice or out of order. If the handler throws, polling retries the event. */
@@ -33,12 +34,18 @@ export function createHandlers(settingsPath: string, metrics: RequestMetrics, cl
   });
 }
 
-/** Builds a filter that passes the deliveries that some handler wants. */
-export function filterFor(handlers: HandlerTable): DeliveryFilter {
+/** Builds a filter that passes the deliveries that some handler wants, and logs the commands that it drops. */
+export function filterFor(handlers: HandlerTable, log: BotLog): DeliveryFilter {
   return (name, action, payload) =>
     handlers.some(([event, , concerns]) => {
       const isSubscribed = event === name || event === `${name}.${action}`;
       if (!isSubscribed) return false;
-      return concerns === undefined || concerns(payload);
+      if (concerns === undefined || concerns(payload)) return true;
+
+      // Anyone can comment, so a stranger must not be able to fill the log at its default level.
+      const level = mayBeFromStranger(payload) ? "debug" : "info";
+      const reason = explainRejectedPayload(payload);
+      if (reason !== undefined) log[level]("ignored an event", { event: name, reason });
+      return false;
     });
 }

@@ -113,6 +113,7 @@ export async function startRelay(source: EventSource = "polling") {
     dispatched: () => runs().map(({ inputs }) => inputs["request-id"]),
     replies: (issue = pull) => issue.comments.filter(({ user }) => user === app.bot).map(({ body }) => body),
     outcomes: () => logged.flatMap(({ outcome }) => outcome ?? []),
+    reasons: () => logged.flatMap(({ reason }) => reason ?? []),
     errors: () => logged.filter(({ level }) => level === "error"),
   };
 }

@@ -8,6 +8,7 @@ import { startActionScene, storeEnvironment } from "../support/action-scene.ts";
 import { cloneExample, cloneForSetup } from "../support/clone-for-setup.ts";
 import { startTestGitHub } from "../support/github.ts";
 import { replacing, smallTalhelper, type Texts, talenv } from "../support/talhelper-repository.ts";
+import { variablesFile, variablesWith } from "../support/terraform-versions.ts";
 
 /** Returns what stays on the screen: the answers are echoed, and progress lines are overwritten. */
 function asOnScreen(output: string, answers: readonly string[]): string {
@@ -114,4 +115,17 @@ test("refers to the settings if they need a value for a template", async () => {
   });
   expect(error).toMatchObject({ message: "Nothing was changed: the detected settings are incomplete" });
   expect(output).toContain("variables.SITE");
+});
+
+test("the next steps say where to change the Talos version if Terraform has one too", async () => {
+  const scene = await startActionScene();
+  const files = { [variablesFile]: variablesWith({ talos: "v1.11.4", kubernetes: "v1.34.3" }) };
+  const { setup, write } = await cloneForSetup({
+    ...scene,
+    repository: scene.world.addRepository("acme/lab", { files }),
+  });
+  await write(".talos/config", scene.cluster.talosconfig);
+
+  const output = await setup("--runner none --dry-run", {});
+  expect(output).toMatch(/Next steps:.*version in talos\/versions\.yaml.*also set in infra\/variables\.tf/s);
 });

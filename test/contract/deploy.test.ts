@@ -96,3 +96,8 @@ describe(".env.example", () => {
     expect(readFileSync(".gitignore", "utf8").split("\n")).toContain(".env");
   });
 });
+
+test("the bot's Dockerfile uses no syntax that requires Buildx", () => {
+  const buildKitOnly = /^(COPY|ADD|RUN) .*--(chmod|link|parents|exclude|mount|network)\b|\$\{?\w+PLATFORM(?!:-)/m;
+  expect(readFileSync("deploy/Dockerfile", "utf8")).not.toMatch(buildKitOnly);
+});

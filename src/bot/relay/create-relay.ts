@@ -34,7 +34,20 @@ interface RelayServices {
 
 export type Relay = (repo: BotRepository, announcement: Announcement) => Promise<void>;
 
-type Outcome = "answered" | "dispatched" | "duplicate" | "expired" | "ignored" | "other_app" | "too_many_requests";
+type Outcome = "answered" | "dispatched" | "duplicate" | "expired" | "other_app" | "too_many_requests";
+
+/** Why a request is ignored. The log gives the reason, while the metrics count all of these as `ignored`. */
+interface Ignored {
+  readonly reason: string;
+  /** The reason was already logged for this sender, who could otherwise flood the log. */
+  readonly isRepeated?: boolean;
+}
+
+const noAccess = "the sender has no permission to run commands, and is ignored for a minute";
+const notARequest = {
+  comment: "the comment doesn't exist, isn't from a user, or isn't on a pull request or a talos-chatops issue",
+  label: "the label wasn't added to a pull request by a user, or a user has removed it",
+};
 
 /** Users without access are looked up only this often, so that they can't exhaust the App's rate limit. */
 const ignoreForMs = 60_000;
@@ -57,12 +70,12 @@ export function createRelay(services: RelayServices): Relay {
     throw callsReserved();
   }
 
-  async function relay(repo: BotRepository, announcement: Announcement): Promise<Outcome> {
+  async function relay(repo: BotRepository, announcement: Announcement): Promise<Outcome | Ignored> {
     const senderKey = `${repo.url} ${announcement.sender.id} ${announcement.sender.login}`;
-    if (clock.now() < (ignoredUntil.get(senderKey) ?? 0)) return "ignored";
+    if (clock.now() < (ignoredUntil.get(senderKey) ?? 0)) return { reason: noAccess, isRepeated: true };
 
     const id = await findRequestId(repo, announcement);
-    if (id === undefined) return "ignored";
+    if (id === undefined) return { reason: "GitHub lists no event for the label yet" };
     if (handled.get(id)) return "duplicate";
 
     const isUnknown = announcement.kind === "comment" && announcement.mayBeStranger && !knownSenders.get(senderKey);
@@ -71,14 +84,13 @@ export function createRelay(services: RelayServices): Relay {
     const sender = await readAccess(repo, announcement, settings);
     if (sender.access === "ignored") {
       ignoredUntil.set(senderKey, clock.now() + ignoreForMs);
-      return "ignored";
+      return { reason: noAccess };
     }
     knownSenders.set(senderKey, true);
     if (sender.bot !== undefined && sender.bot.appId !== repo.appId) return "other_app";
 
-    // The announcement is only what a payload claims. It could be forged, so read the request from GitHub.
-    const request = await readRequest(repo.github, id, repo);
-    if (request === undefined || !matchesAnnouncement(request, announcement)) return "ignored";
+    const request = await readAnnounced(repo, id, announcement);
+    if ("reason" in request) return request;
     if (ageMs(request, clock) > maxRequestAgeMs) return "expired";
 
     const outcome = await respond(repo, request, { ...sender, rate: limitRate(repo.url, request) }, services);
@@ -89,8 +101,15 @@ export function createRelay(services: RelayServices): Relay {
 
   return async (repo, announcement) => {
     const outcome = await relay(repo, announcement);
-    repo.log.info("handled a request", { outcome });
-    metrics.request(outcome);
+    if (typeof outcome === "string") {
+      repo.log.info("handled a request", { outcome });
+      metrics.request(outcome);
+      return;
+    }
+
+    const level = outcome.isRepeated ? "debug" : "info";
+    repo.log[level]("ignored a request", { outcome: "ignored", reason: outcome.reason });
+    metrics.request("ignored");
   };
 }
 
@@ -103,8 +122,22 @@ async function findRequestId(repo: BotRepository, announcement: Announcement): P
   return event && formatRequestId({ kind: "label", id: event.id });
 }
 
+/** Reads the request from GitHub, because an announcement is only what a payload claims, and could be forged. */
+async function readAnnounced(
+  repo: BotRepository,
+  id: string,
+  announcement: Announcement,
+): Promise<UserRequest | Ignored> {
+  const request = await readRequest(repo.github, id, repo);
+  if (request === undefined) return { reason: notARequest[announcement.kind] };
+  if (!matchesAnnouncement(request, announcement))
+    return { reason: "the event's sender or pull request differs from what GitHub reports" };
+  if (parseRequest(request).length === 0) return { reason: `the ${announcement.kind} contains no command` };
+  return request;
+}
+
 function matchesAnnouncement(request: UserRequest, { sender, number }: Announcement): boolean {
-  return request.author.id === sender.id && request.number === number && parseRequest(request).length > 0;
+  return request.author.id === sender.id && request.number === number;
 }
 
 function ageMs({ createdAt }: UserRequest, clock: Clock): number {

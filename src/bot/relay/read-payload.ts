@@ -8,6 +8,7 @@ import * as z from "zod/mini";
 import { scanComment } from "../../chatops/find-command-lines.ts";
 import { parseLabel } from "../../chatops/parse-label.ts";
 import type { Identity } from "../../chatops/permission.ts";
+import { fieldsOf, textField } from "../../shared/untrusted-json.ts";
 import { mayBeFromStranger } from "../deliveries/delivery.ts";
 
 /** What a payload claims to have happened on the pull request or issue with this number. */
@@ -52,4 +53,15 @@ export function readLabelPayload(payload: unknown): Announcement | undefined {
 
   const { label, pull_request: pull, sender, issue_event_id: id } = data;
   return { kind: "label", id, label: label.name, number: pull.number, sender };
+}
+
+/** Explains why a payload with a command announces no request. Returns undefined for other comments and labels. */
+export function explainRejectedPayload(payload: unknown): string | undefined {
+  const { comment, label, sender } = fieldsOf(payload);
+  const isInComment = scanComment(textField(comment, "body") ?? "") !== undefined;
+  if (!isInComment && parseLabel(textField(label, "name") ?? "") === undefined) return undefined;
+
+  const { user = sender, performed_via_github_app: app } = fieldsOf(comment);
+  if (textField(user, "type") === "Bot") return "the sender is a bot";
+  return app ? "the comment was posted through a GitHub App" : "the event has missing or invalid fields";
 }

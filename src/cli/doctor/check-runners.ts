@@ -41,7 +41,7 @@ function checkLabels(labels: string, runners: readonly RegisteredRunner[], compl
     return ok("runner_online", `Online with the labels ${labels}: ${online.map(({ name }) => name).join(", ")}`);
   }
 
-  const fix = `Register a runner with the labels ${labels}, or change the labels in the workflow.`;
+  const fix = "Unless your runners start on demand, start one with these labels, or change the labels in the workflow.";
   if (matching.length > 0 && !matching.some(({ ephemeral }) => ephemeral)) {
     const names = matching.map(({ name }) => name).join(", ");
     return error(
@@ -50,14 +50,15 @@ function checkLabels(labels: string, runners: readonly RegisteredRunner[], compl
       "Start the runner's service.",
     );
   }
+  // An idle scale set has no runners either, but it never has the label self-hosted.
   if (matching.length === 0 && /\bself-hosted\b/i.test(labels)) {
-    const message = `Found no runner with the labels ${labels}, and scale sets don't have the label self-hosted`;
-    const hint = "Use a single label in the workflow: your runner's, or the name of your scale set.";
+    const message = `Found no runner with the labels ${labels}`;
+    const hint = "Start your runner, or use only its own label in the workflow, without self-hosted.";
     return error("runner_label", message, hint);
   }
 
   const caveat = complete ? "" : " The organization's runners couldn't be listed.";
-  const message = `No runner has the labels ${labels} now. Scale sets register runners only when a job is waiting`;
+  const message = `No runner with the labels ${labels} is online now`;
   return warning("runner_missing", message, fix + caveat);
 }
 

@@ -58,8 +58,12 @@ export function findVersions(texts: Texts): readonly VersionMention[] {
 
 /** Lists the files that have a version of Talos or Kubernetes. */
 export async function listVersionFiles(files: RepositoryFiles, { signal }: { readonly signal: AbortSignal }) {
-  const texts = await readTexts({ files, signal }, (await files.list("", { signal })).filter(maySetVersion));
-  return [...new Set(findVersions(texts).map(({ file }) => file))];
+  return [...new Set((await readVersionMentions(files, { signal })).map(({ file }) => file))];
+}
+
+/** Reads the files that may set a version, and lists their versions. */
+export async function readVersionMentions(files: RepositoryFiles, { signal }: { readonly signal: AbortSignal }) {
+  return findVersions(await readTexts({ files, signal }, (await files.list("", { signal })).filter(maySetVersion)));
 }
 
 function ownerOf(file: string, text: string): VersionMention["owner"] {

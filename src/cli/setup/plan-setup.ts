@@ -14,6 +14,7 @@ import { hasRunner } from "./choose.ts";
 import { describeMerge } from "./describe-merge.ts";
 import { type EditedSettings, editSettings } from "./edit-settings.ts";
 import { type ActionSource, findAction } from "./find-action.ts";
+import { noteSecondVersion } from "./note-second-version.ts";
 import { planEnabling } from "./plan-enabling.ts";
 import { type FilesPlan, planFiles } from "./plan-files.ts";
 import type { ProtectionPlan } from "./plan-protection.ts";
@@ -135,7 +136,7 @@ export async function planSetup(
     access,
     checksRunner,
     steps: withReceipt(call, state, steps, { receipt, removed: unneeded.removed }),
-    afterMerge: planSecondRun(proposed, unneeded),
+    afterMerge: [...planSecondRun(proposed, unneeded), ...(await noteSecondVersion(call, state, layout))],
   };
 }
 

@@ -251,3 +251,34 @@ describe("the limit of 20 commands in 10 minutes", () => {
     expect(runs()).toHaveLength(1);
   });
 });
+
+describe("the log", () => {
+  it("explains once why a stranger is ignored, while the metric counts each command", async () => {
+    const { say, reasons, metric } = await startRelay();
+    for (const _ of [1, 2]) await say("/talos status", "mallory");
+
+    expect(reasons()).toEqual([expect.stringContaining("no permission")]);
+    expect(await metric('talos_chatops_requests_total{outcome="ignored"}')).toBe(2);
+  });
+
+  it.each([
+    { association: "OWNER", body: "/talos status", logged: ["the comment was posted through a GitHub App"] },
+    { association: "OWNER", body: "Thanks", logged: [] },
+    { association: "NONE", body: "/talos status", logged: [] },
+  ])("has $logged for $body from $association through an App", async ({ association, body, logged }) => {
+    const { forge, reasons } = await startRelay("webhook");
+    const user = { id: 1, login: "alice", type: "User" };
+    const comment = { id: 1, body, user, author_association: association, performed_via_github_app: { id: 2 } };
+    await forge("issue_comment", { action: "created", issue: { number: 1 }, comment });
+
+    expect(reasons()).toEqual(logged);
+  });
+});
+
+it.each([200, 403, 404])("a command survives a proxy's HTML page with status %i", async (status) => {
+  const { server, say, dispatched } = await startRelay();
+  server.faults.add({ path: /alice\/permission/, fault: { kind: "html", status } });
+  const { id } = await say("/talos status");
+
+  expect(dispatched()).toEqual([String(id)]);
+});

@@ -172,6 +172,12 @@ describe("checkRunners()", () => {
     expect(codesOf(checkRunners({ kind: "found", value }, wanted))).toEqual(gives);
   });
 
+  test("doesn't guess that a missing runner belongs to a scale set", () => {
+    const value = { runners: [], complete: true };
+    const findings = [...checkRunners({ kind: "found", value }, [["talos"], ["self-hosted", "talos"]])];
+    expect(JSON.stringify(findings)).not.toMatch(/scale set/i);
+  });
+
   test("doesn't count on a scale set if the workflow asks for self-hosted", () => {
     const value = { runners: [], complete: false };
     expect(codesOf(checkRunners({ kind: "found", value }, [["self-hosted", "talos-plan"]]))).toEqual([
