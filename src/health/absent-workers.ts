@@ -83,7 +83,7 @@ export function withoutNodes(kubernetes: KubernetesReading, dropped: readonly Ku
 export function describeAbsence({ name, reason }: Absence): GateFinding {
   const texts = {
     excluded: { why: "it is excluded", hint: "The next sync that includes this worker updates it." },
-    off: { why: "it is off", hint: "When the worker is back online, the next sync updates it." },
+    off: { why: "it is off or unreachable", hint: "When the worker is back online, the next sync updates it." },
     new: {
       why: "it is in maintenance mode, and hasn't joined Kubernetes yet",
       hint: `Run \`join ${name}\` to add it.`,

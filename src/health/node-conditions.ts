@@ -5,6 +5,8 @@
  */
 
 import { pendingInstall } from "../diff/install-record.ts";
+import type { NodeProblem } from "../diff/live-nodes.ts";
+import { shortList } from "../shared/plain-text.ts";
 import { describeDaemon, findFailedDaemons, isNetworkAgent } from "./daemon-pods.ts";
 import { whyUnhealthy } from "./etcd-members.ts";
 import { errorsOf, type GateCode, type GateFinding } from "./gate.ts";
@@ -98,13 +100,14 @@ function machineConditions(observed: ObservedNode, kubernetes: KubernetesReading
     return [unmet("Reachable", "it is in maintenance mode", { kind: "silent", evidence: ["has no config"] })];
   }
   if (reading.kind === "problem") {
-    const text = reading.problem.kind === "rebooting" ? "it is rebooting" : "it is unreachable";
-    return [unmet("Reachable", text, { kind: "silent", evidence: [reading.problem.message] })];
+    return [
+      unmet("Reachable", describeNoReading(reading.problem), { kind: "silent", evidence: [reading.problem.message] }),
+    ];
   }
 
   const { facts } = reading;
   return [
-    ...(facts.stage === "running" ? [] : [unmet("MachineReady", `stage ${facts.stage}`)]),
+    ...(facts.stage === "running" ? [] : [stageCondition(facts)]),
     ...serviceConditions(facts),
     ...(node.role === "controlplane" ? etcdConditions(observed, facts) : []),
     ...failedPods(facts).map(({ name, state, restarts }) => failingPod(name, `is ${state}`, restarts)),
@@ -112,6 +115,11 @@ function machineConditions(observed: ObservedNode, kubernetes: KubernetesReading
     ...readinessConditions(facts),
     ...(pendingInstall(facts) ? [unmet("InstallBooted", "a staged upgrade is waiting for a reboot")] : []),
   ];
+}
+
+function describeNoReading({ kind, message }: NodeProblem): string {
+  if (kind === "rebooting") return "its Talos API isn't responding";
+  return kind === "credential" || kind === "maintenance" ? message : "it is unreachable";
 }
 
 /** If one of these fails, the node is down even while Kubernetes reports it as Ready. */
@@ -127,7 +135,7 @@ const maxFailedStarts = 3;
  * Returns a condition for each unhealthy service. A nonessential service only counts as `down` if Talos isn't ready.
  */
 function serviceConditions({ services, ready }: NodeFacts): readonly Condition[] {
-  const unhealthy = services.filter(({ healthy, state }) => !healthy && state !== "Finished" && state !== "Skipped");
+  const unhealthy = services.filter(isUnhealthy);
   return unhealthy.map(({ id, state, failedStarts = 0 }) => {
     const isEssential = essentialServices.includes(id);
     // Only an essential service's crash loop is final. An extension may fail until its device or the network is there.
@@ -136,6 +144,10 @@ function serviceConditions({ services, ready }: NodeFacts): readonly Condition[]
     const text = `${id} ${isFinal ? "is crash-looping" : "is not healthy"}`;
     return unmet(type, text, { kind: "service", name: id, isFinal, evidence: [`${id} is ${state}`] });
   });
+}
+
+function isUnhealthy({ healthy, state }: NodeFacts["services"][number]): boolean {
+  return !healthy && state !== "Finished" && state !== "Skipped";
 }
 
 function etcdConditions(observed: ObservedNode, { etcd }: NodeFacts): readonly Condition[] {
@@ -186,12 +198,40 @@ function whyNotCurrent({ manifestVersion }: StaticPodFacts, mirror: KubernetesPo
   return mirror.ready ? undefined : "is not ready";
 }
 
+function stageCondition({ stage, unmetConditions: [first], services }: NodeFacts): Condition {
+  if (stage !== "booting") return unmet("MachineReady", stageTexts.get(stage) ?? `it is ${stage}`);
+  if (first === undefined) return unmet("MachineReady", "it is still booting");
+
+  // Talos lists the conditions in boot order, so the first one holds up the others.
+  const starting = first.name === "services" ? services.filter(isUnhealthy).map(({ id }) => id) : [];
+  const awaited = shortList(starting, 3) || describeAwaited(first.name);
+  return unmet("MachineReady", `it is still booting and waiting for ${awaited}`, { waitsFor: [first.name] });
+}
+
+const stageTexts = new Map([
+  ["maintenance", "it is in maintenance mode"],
+  ["unknown", "Talos hasn't reported its status yet"],
+]);
+
+/** Talos' readiness conditions. See Talos v1.13.9, internal/app/machined/pkg/controllers/runtime/machine_status.go. */
+const awaitedTexts = new Map([
+  ["time", "time sync"],
+  ["network", "its network"],
+  ["services", "its services"],
+  ["staticPods", "its static pods"],
+  ["nodeReady", "its Kubernetes node to become Ready"],
+]);
+
+const describeAwaited = (condition: string) => awaitedTexts.get(condition) ?? `the condition ${condition}`;
+
 function readinessConditions({ ready, unmetConditions }: NodeFacts): readonly Condition[] {
   if (ready) return [];
 
-  const names = unmetConditions.map(({ name }) => name).join(", ");
+  const waitsFor = unmetConditions.map(({ name }) => name);
+  const text =
+    waitsFor.length === 0 ? "Talos is not ready" : `it is waiting for ${waitsFor.map(describeAwaited).join(" and ")}`;
   const evidence = ["Talos is not ready", ...unmetConditions.map(({ name, reason }) => `${name}: ${reason}`)];
-  return [unmet("MachineReady", `waiting for ${names || "its services"}`, { evidence })];
+  return [unmet("MachineReady", text, { evidence, waitsFor })];
 }
 
 /** Lists the faults that affect a node's pods even though its Node can still be Ready. */

@@ -81,10 +81,7 @@ export function nodeState(
 /** Returns the single state that replaces the many faults of a node that isn't running. Undefined if it is running. */
 function notRunningStateOf(reading: NodeReading): LiveState | undefined {
   if (reading.kind === "maintenance") return "maintenance";
-  if (reading.kind === "problem") {
-    if (reading.problem.kind === "maintenance") return "maintenance";
-    return reading.problem.kind === "rebooting" ? "booting" : "unreachable";
-  }
+  if (reading.kind === "problem") return reading.problem.kind === "maintenance" ? "maintenance" : "unreachable";
   if (reading.facts.stage === "maintenance") return "maintenance";
   return reading.facts.stage === "running" ? undefined : "booting";
 }

@@ -1,6 +1,7 @@
 /** A symptom is an unmet node condition, or a problem found by comparing a node with its state before a change. */
 
 import type { KubernetesPod } from "./observation.ts";
+import type { PodName } from "./probes.ts";
 
 /** One thing that is wrong with a node. */
 export interface Symptom {
@@ -33,6 +34,10 @@ export interface Symptom {
   readonly restarts?: number;
   /** The pod that fails, unless it is a static one. */
   readonly pod?: KubernetesPod;
+  /** A test pod that didn't start on the node. */
+  readonly testPod?: PodName;
+  /** The unmet conditions in Talos' machine status, such as `time` or `nodeReady`. */
+  readonly waitsFor?: readonly string[];
   /** How to diagnose the usual cause. */
   readonly advice?: string;
   /** Other failures that this problem causes, phrased like `text`. */
@@ -60,6 +65,9 @@ export const isMismatch = (symptom: Symptom | undefined) =>
 /** Checks for something that a probe has found on a node that is up. */
 export const isRegression = (symptom: Symptom | undefined) =>
   symptom?.kind === "ability" || symptom?.kind === "elsewhere";
+
+/** Checks for a node that can't start etcd or the kubelet, whatever its version, until a time server responds. */
+export const waitsForTime = (symptom: Symptom | undefined) => symptom?.waitsFor?.includes("time") === true;
 
 /** Joins the symptoms into one string, which changes whenever a symptom's text changes. */
 export const stateOf = (symptoms: readonly Symptom[]): string => symptoms.map(({ text }) => text).join("; ");

@@ -126,5 +126,5 @@ function heldBy(name: string): UserError {
 
 /** Creates the error for a journal that is missing, finished or from another operation. */
 export function nothingToContinue(): UserError {
-  return new UserError("There is nothing to continue: no operation was interrupted", { code: "nothing_to_continue" });
+  return new UserError("There is nothing to continue: no operation is unfinished", { code: "nothing_to_continue" });
 }

@@ -111,7 +111,9 @@ function repeatCommand(code: string, subject: HintSubject, reader: Reader): stri
     .map((flags) => flags.trim());
 
   const current = subject.command === undefined ? undefined : readLine(subject.command);
-  const changed = current && changeFlags(current, { add, remove });
+  // A dry run accepts no risk, so a hint with a consent suggests the real command.
+  const dryRun = add.startsWith("--allow ") ? "--dry-run" : "";
+  const changed = current && changeFlags(current, { add, remove: `${remove} ${dryRun}` });
   const line = changed && completeCommand(formatCommand(changed), subject, withOwnOptions(reader));
   if (line !== undefined) return `\`${line}\``;
 
@@ -137,7 +139,7 @@ function maySendKeysUnseen(line: string): boolean {
 
 function isMalformed(code: string): boolean {
   const parsed = parseCommand(code);
-  return parsed.kind === "problem" && ["quote_open", "line_too_long"].includes(parsed.problem.code);
+  return parsed.kind === "problem" && ["quote_open", "line_too_long", "flag_misplaced"].includes(parsed.problem.code);
 }
 
 function readLine(line: string): Command | undefined {

@@ -6,6 +6,9 @@ import { plural } from "../shared/plain-text.ts";
 /** The text for a failure outside an operation, when the cluster's health is unknown. */
 export const notObserved = "The cluster's health wasn't checked. If your apps are working, this isn't urgent.";
 
+/** The text for an operation that may have changed a node, and whose run couldn't read the cluster afterward. */
+export const stateUnknown = "The cluster's state is unknown, because this run ended before it could check.";
+
 /** Describes the cluster's availability. With `requiresAction`, also says whether the required action is urgent. */
 export function describeAvailability(
   availability: Availability,

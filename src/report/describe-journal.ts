@@ -11,6 +11,7 @@ import {
   type NodePhase,
   nextRunMs,
   type OperationRecord,
+  waitingCode,
 } from "../operations/state/operation-record.ts";
 import { pauseReasonOf } from "../operations/state/operation-status.ts";
 import { shortList } from "../shared/plain-text.ts";
@@ -94,6 +95,7 @@ function describePause(record: OperationRecord, { cluster, now }: JournalContext
   if (window) return { kind: "waiting", text: `scheduled, ${verb} ${openingText(window)}` };
   if (needsWindow) return { kind: "waiting", text: `scheduled, ${verb} with the next run` };
   if (pausedFor in waitsFor) return { kind: "waiting", text: `approved, waiting for ${waitsFor[pausedFor]}` };
+  if (pausedFor === waitingCode) return { kind: "waiting", text: "paused, tries again with the next scheduled run" };
   return { kind: "waiting", text: `approved, ${verb} with the next scheduled run` };
 }
 

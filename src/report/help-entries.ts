@@ -9,7 +9,7 @@ export interface HelpEntry {
 
 /** The headings of docs/troubleshooting.md, and the codes that each explains. */
 export const symptoms: Readonly<Record<string, readonly string[]>> = {
-  "A node didn't come back": ["node_timeout", "node_rolled_back", "node_failed", "rollback_failed"],
+  "A node didn't come back": ["node_timeout", "node_rolled_back", "rollback_failed"],
   "The drain is stuck": ["drain_blocked"],
   "A check never passes": ["job_failed"],
   "The operation is paused": ["waiting"],

@@ -22,6 +22,8 @@ export interface PendingPush {
   readonly name: string;
   /** The commit that has the push's sync check. */
   readonly sha: string;
+  /** The push arrived after the unfinished operation had started. */
+  readonly isAfterOperation?: boolean;
   /**
    * `waits` means that the sync starts automatically. `was-suspended` means that the push's check still reports a
    * suspension that has ended. In the other states, a user has been notified.

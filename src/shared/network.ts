@@ -173,5 +173,6 @@ export function describeFailure(error: unknown, timeoutMs: number): string {
   if (proxy !== undefined) return proxy.message;
 
   const code = causeCode(error);
+  if (code === "EAI_AGAIN" || code === "ENOTFOUND") return `the DNS lookup failed (${code})`;
   return /^[A-Z][A-Z0-9_]+$/.test(code) ? code : "the connection failed";
 }

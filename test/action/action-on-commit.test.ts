@@ -42,14 +42,14 @@ describe.concurrent("action on push and workflow_dispatch", () => {
       Object.assign(scene.repository, { isPrivate: true });
 
       const run = await scene.run(dispatchEvent(scene.from), { inputs });
-      expect(run.summary).toContain("<not in Git>");
+      expect(run.summary).toContain("<hidden live value>");
       expect(everything(scene, run)).not.toContain("zebra");
     },
   );
 
   it.each([
     { name: "offline", hasTalosconfig: false, shown: "force push" },
-    { name: "live", hasTalosconfig: true, shown: "<not in Git>" },
+    { name: "live", hasTalosconfig: true, shown: "<hidden live value>" },
   ])("shows no value that a force push has removed, $name", async ({ hasTalosconfig, shown }) => {
     const scene = await startActionScene({ drift: { "talos-m02": { edits: [['"8192"', "zebra"]] } } });
     const clean = scene.repository.branches.get("main") ?? "";

@@ -2,6 +2,7 @@ import { describe, expect, it, vi } from "vitest";
 import { addJob, completeJob } from "../../simulators/github/runs/job-lifecycle.ts";
 import { startRun } from "../../simulators/github/runs/run-lifecycle.ts";
 import { closeRun } from "../../src/action/close-run.ts";
+import { commandTitle, openStates } from "../../src/report/operation/command-status.ts";
 import { statesIn } from "../support/comment-facts.ts";
 import { allPermissions } from "../support/github.ts";
 import { startRequestScene } from "../support/request-scene.ts";
@@ -63,4 +64,35 @@ describe("closeRun() for a job that no runner has taken", () => {
       expect.stringMatching(/✋ @alice @bob.*No runner picked up the job/s),
     ]);
   });
+});
+
+it("closeRun() finishes both comments of an interrupted `continue`, and names the resumed command", async () => {
+  const { world, repository, issue, sha, run: openJob, connect } = await startRequestScene();
+  const dashboard = world.openIssue(repository, { author: "acme", title: "Dashboard" });
+  const run = startRun(world.state, repository, { path: "talos.yaml", event: "push", actor: issue.user, ref: "main" });
+  const operation = {
+    ...{ number: 1, command: "continue", cluster: "main", environment: "", sha, digest: "0".repeat(64) },
+    request: { id: "1", pullRequest: dashboard.number },
+    audience: { pullRequest: issue.number, people: ["alice"] },
+  };
+  const permissions = { ...allPermissions, actions: "read" } as const;
+  const job = openJob({
+    GITHUB_RUN_ID: String(run.id),
+    INPUT_OPERATION: JSON.stringify(operation),
+    "INPUT_GITHUB-TOKEN": world.addWorkflowToken(repository, permissions).value,
+  });
+  const post = (number: number, command: string, state: string) =>
+    job.publisher.comment({ number, key: command }, [
+      `## ${commandTitle({ command, cluster: "main" })}: ${state}\n\n[run](${job.publisher.links.runUrl})`,
+    ]);
+  await post(dashboard.number, "continue", openStates.starts);
+  await post(issue.number, "sync", openStates.running);
+
+  await closeRun(
+    { kind: "request", requestId: "1" },
+    { ...job, repository: { ...job.repository, github: connect(permissions) } },
+  );
+
+  for (const comment of [dashboard.comments[0], issue.comments[1]]) expect(comment?.body).toContain("🛑 interrupted");
+  expect(issue.comments.at(-1)?.body).toMatch(/sync was interrupted.*state is unknown/s);
 });

@@ -87,7 +87,7 @@ describe.concurrent("the plan comment", () => {
     scene.world.push(scene.repository, "main", { "README.md": "Newer" });
     const { forecast, own, pending } = await plan(scene, issue);
     expect(forecast).toMatch(/`\/talos sync`.*no reboot.*\d+ min\b.*⛔.*alice/);
-    expect(own).toMatch(/^-mtu: <not in Git>\n\+mtu: 1300$/m);
+    expect(own).toMatch(/^-mtu: <hidden live value>\n\+mtu: 1300$/m);
     expect(own).toContain("`/talos sync --dry-run`");
     expect(pending).toBeUndefined();
   });
@@ -105,7 +105,7 @@ describe.concurrent("the forecast", () => {
     const { forecast, own } = await plan(scene, openPull(scene, upgrade));
     expect(forecast).toMatch(/⏳.*ceph is failing/);
     expect(own).not.toContain("HEALTH");
-    expect((await plan(scene)).forecast).toMatch(/no reboot.*Nothing is blocking/);
+    expect((await plan(scene)).forecast).toMatch(/no reboot[^⛔⏳]*$/u);
   });
 
   it("says that a merge waits for an unhealthy node, and asks for no consent", async () => {

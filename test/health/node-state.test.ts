@@ -27,7 +27,7 @@ const cases: readonly Case[] = [
   { name: "healthy, no target", states: ["ready"] },
   { name: "silent", reading: silent, states: ["unreachable"] },
   { name: "credential refused", reading: problem("credential"), states: ["unreachable"] },
-  { name: "connection closed", reading: problem("rebooting"), states: ["booting"] },
+  { name: "connection closed", reading: problem("rebooting"), states: ["unreachable"] },
   { name: "problem maintenance", reading: problem("maintenance"), states: ["maintenance"] },
   { name: "maintenance", reading: { kind: "maintenance" }, states: ["maintenance"] },
   { name: "stage maintenance", facts: { stage: "maintenance" }, states: ["maintenance"] },

@@ -60,6 +60,7 @@ describe.concurrent("an interrupted operation", () => {
     expect(Object(lease?.["spec"]).holderIdentity).toBeFalsy();
     expect(statesIn(answer.comments.at(-1))).toEqual(["stopped 0/1"]);
     expect(answer.comments.at(-1)).toContain("`interrupted`");
+    expect(answer.notices).toEqual([expect.stringMatching(/talos-m02 is still cordoned.*of 3 nodes/s)]);
     expect(dashboardRequiresAction(scene.repository)).toBe(true);
     expect(answer.comments.at(-1)).toContain("/talos continue");
     const after = await scene.answer(scene.say(copyCommand(answer.comments.join(), "continue")));

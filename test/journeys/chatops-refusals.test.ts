@@ -56,7 +56,7 @@ describe.concurrent("a command in a comment is refused", () => {
     expect(refused).toContain("plan_changed");
     expect(refused).toMatch(/^> \*\*.*talos-m02/m);
     expect(statesIn(plan)).toEqual(["plan-changed"]);
-    expect(plan).toMatch(/^-\s*mtu: <not in Git>/m);
+    expect(plan).toMatch(/^-\s*mtu: <hidden live value>/m);
     expect(comment.reactions.map(({ content }) => content)).toEqual(["eyes", "rocket", "-1"]);
     expect(scene.cluster.writes()).toHaveLength(1);
   });

@@ -25,6 +25,8 @@ test("one comment names each thing that is missing, until all works and a backup
   expect(await day.trigger(pushEvent(from, { branch: "main", before }))).toContain("watch done");
   expect(signs(), comment()).toBe("❌❌❌✅✅✅");
   expect(comment()).toContain("AKEYLESS");
+  const listsProblem = () => [...repository.issues.values()].some(({ body }) => body.includes("checks after setup"));
+  expect(listsProblem()).toBe(true);
 
   await day.setup("--yes", storeEnvironment);
   const patch = "talos/nodes/talos-m01.yaml.j2";
@@ -42,6 +44,7 @@ test("one comment names each thing that is missing, until all works and a backup
   day.world.push(repository, "main", { [patch]: good });
   for (const _ of ["first", "second"]) await runAgain();
   expect(signs(), comment()).toBe("✅✅✅✅✅");
+  expect(listsProblem()).toBe(false);
   expect(pull.comments).toHaveLength(1);
   expect(cluster.writes().map(({ method }) => method)).toEqual(["EtcdSnapshot", "EtcdSnapshot"]);
 });

@@ -109,7 +109,7 @@ describe.concurrent("Renovate's pull request", () => {
     const writes = scene.cluster.writes().length;
     const jobs = await pull.merge("squash", {}, "renovate[bot]");
     expect(states(jobs.filter(({ state }) => state !== "skipped"))).toEqual(["plan done"]);
-    expect(lastComment()).toContain("failed before");
+    expect(lastComment()).toContain("An earlier rollout");
     expect(scene.cluster.writes()).toHaveLength(writes);
   });
 

@@ -45,7 +45,7 @@ describe("continueOperation() after an interruption", () => {
 describe("continueOperation()", () => {
   const code = (error: unknown) => (error instanceof UserError ? error.code : error);
 
-  it("has nothing to do if no operation was interrupted", async () => {
+  it("has nothing to do if no operation is unfinished", async () => {
     const scene = await operateScene();
     await expect(scene.continue().catch(code)).resolves.toBe("nothing_to_continue");
     await scene.operate(upgrade);

@@ -53,10 +53,10 @@ describe("the final report", () => {
   });
 
   it.each([
-    { killed: "upgrade all", command: "sync", codes: [] },
-    { killed: "upgrade all", command: "sync w1", codes: ["operation_unfinished"] },
-    { killed: "reboot all", command: "sync", codes: ["operation_unfinished"] },
-  ])("shows $codes after $command has taken over from $killed", async ({ killed, command, codes }) => {
+    { killed: "upgrade all", command: "sync" },
+    { killed: "upgrade w1", command: "upgrade w1" },
+    { killed: "reboot all", command: "sync w1" },
+  ])("shows no warning after $command has taken over from $killed", async ({ killed, command }) => {
     const { world, operate } = await operateScene(syncing({}, { talos: "v1.13.9" }));
     const process = world.process("killed");
     process.afterWrite = (what) => Object.assign(process, { dead: what === "cordon w1" });
@@ -64,7 +64,7 @@ describe("the final report", () => {
 
     expect((await operate(command))?.progress).toMatchObject({
       state: "succeeded",
-      findings: codes.map((code) => ({ code })),
+      findings: [],
     });
   });
 

@@ -155,13 +155,14 @@ describe("operate() while another operation is unfinished", () => {
     });
   });
 
-  it.each([upgrade, "apply w1"])("takes over the cordon and says what was left: %s", async (command) => {
+  it.each([upgrade, "apply w1"])("takes over the cordon, and its plan says what was left: %s", async (command) => {
     const scene = await killedAfter("install w1", upgrade, changedConfig);
     const id = scene.world.record?.id;
     const result = await scene.operate(command);
     expect(result?.progress.state).toBe("succeeded");
     expect(scene.world.at("w1").cordon).toBeUndefined();
-    const text = result && renderTerminalResult(result.progress, { lines: [] }, { color: false, width: 1000 });
+    const { message: text, hint } = result?.prepared.findings.find(({ code }) => code === "operation_unfinished") ?? {};
+    expect(hint === undefined).toBe(command === upgrade);
     expect(text).toContain(`takes over from the unfinished operation ${id}`);
     expect(text).toContain("w1 was left cordoned. w1 was left with a staged upgrade");
   });

@@ -3,6 +3,7 @@ import { describe, expect, it, vi } from "vitest";
 import { explainNodeError } from "../../src/adapters/talos/writing/execute.ts";
 import { pullRefusals } from "../../src/adapters/talos/writing/images.ts";
 import { continueOperation, type OperatePorts, operate } from "../../src/operations/operate.ts";
+import { renderProgress } from "../../src/report/operation/render-progress.ts";
 import { NameTakenError, UserError } from "../../src/shared/errors.ts";
 import { clusterToRecover } from "../support/world/cluster-to-recover.ts";
 import { operateScene, portsOf } from "../support/world/operate-scene.ts";
@@ -41,6 +42,19 @@ describe("an image pull", () => {
 
     expect(await run("upgrade-k8s")).toMatchObject({ state: "succeeded" });
     expect(world.log.find((write) => /^(pull|apply)/.test(write))).toMatch(/^pull/);
+  });
+
+  it("shows why and how long it is retried, and quotes the registry's error when it pauses", async () => {
+    const { world, run, failPulls } = await start();
+    failPulls("503 Service Unavailable", Code.Unknown);
+    const comments: string[] = [];
+
+    const onOperation: OperatePorts["onOperation"] = (progress) =>
+      comments.push(renderProgress(progress, { now: world.time.now() }));
+    const progress = await run("upgrade w1", { onOperation });
+
+    expect(comments).toContainEqual(expect.stringMatching(/pull: retrying.*failed to download.*times out in 4 min/));
+    expect(progress).toMatchObject({ state: "paused", reason: { log: expect.stringContaining("503 Service") } });
   });
 
   it.each([

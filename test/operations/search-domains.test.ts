@@ -13,7 +13,7 @@ describe("a new search domain", () => {
       skill: "search-list",
       cause: "wildcard record",
     },
-    { from: "a config", options: sysctl, skill: "search-answers", cause: "NXDOMAIN" },
+    { from: "a config", options: sysctl, skill: "search-answers", cause: "DNS lookups fail" },
   ] as const)("from $from is taken back, and the reason has $cause", async ({ options, skill, cause }) => {
     const { world, operate } = await lacking(options, [skill]);
     world.testPods.allowsOnlyDns = true;

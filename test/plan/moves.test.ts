@@ -34,8 +34,8 @@ describe.each(modes)("a plan (%s)", (mode) => {
 
 test.each([
   { mode: "pull request", name: "zfs", shown: "zfs" },
-  { mode: "pull request", name: "ak://talos/PASSWORD", shown: "<not in Git>" },
-  { mode: "merged", name: "zfs", shown: "<not in Git>" },
+  { mode: "pull request", name: "ak://talos/PASSWORD", shown: "<hidden live value>" },
+  { mode: "merged", name: "zfs", shown: "<hidden live value>" },
 ] as const)("a published plan ($mode) shows the lost $name as $shown", async ({ mode, name, shown }) => {
   const safe = await diff(mode, moved, modules("nbd", name), { hidesLiveOnlyText: true });
 

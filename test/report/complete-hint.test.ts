@@ -80,3 +80,8 @@ test("completeHints() completes the hints of an operation, its nodes and its fin
     findings: [completed],
   });
 });
+
+test("completeHint() doesn't suggest accepting a risk in a dry run", () => {
+  const hint = completeHint("`<command> --allow network`", { command: "sync --dry-run" }, inComment);
+  expect(hint).toBe("`/talos sync --allow network`");
+});

@@ -11,3 +11,11 @@ test("describeEnding() has a text also if no node needed a change", () => {
 
   expect(describeEnding(ending, { reader: inComment })?.text).toBe("Requested by alice. It took 2 s.");
 });
+
+test("describeEnding() covers the changes of all nodes", () => {
+  const ending = { command: "sync", cluster: "main", state: "succeeded" } as Ending;
+  const changes = new Map(Object.entries({ m2: "without a reboot", m3: "reboots", m1: "reboots" }));
+
+  const { text } = describeEnding(ending, { reader: inComment }, { changes }) ?? {};
+  expect(text).toBe("Plan for m2: without a reboot. Plan for m3, m1: reboots.");
+});

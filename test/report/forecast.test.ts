@@ -49,8 +49,8 @@ it("renderComment() names a reviewer only if there is one, and below the diff", 
 });
 
 it("renderComment() names the reboots of a sync only if the heading has another number", () => {
-  expect(commentOf({ work: { nodes: ["w1"], reboots: 1 } })).toContain("The sync will update only `w1`. ");
-  expect(commentOf({ work: { nodes: ["w1"], reboots: 2 } })).toContain("The sync will update only `w1` (2 reboots). ");
+  expect(commentOf({ work: { nodes: ["w1"], reboots: 1 } })).toContain("The sync will update only `w1`.\n");
+  expect(commentOf({ work: { nodes: ["w1"], reboots: 2 } })).toContain("The sync will update only `w1` (2 reboots).");
 });
 
 it("renderComment() names another upgrader first, and promises no sync", () => {
@@ -60,16 +60,19 @@ it("renderComment() names another upgrader first, and promises no sync", () => {
 
   expect(comment.split("\n\n")[1]).toContain(message);
   expect(comment).toContain("disable the other upgrader first**, then comment `/talos sync`");
-  expect(comment).not.toContain("Nothing is blocking");
 });
 
 it.each<{ name: string; forecast: Partial<SyncForecast>; isBehind?: boolean; line: string }>([
   {
-    name: "that nothing blocks the plan",
+    name: "nothing about obstacles if there are none",
     forecast: { work: { nodes: ["w1", "w2"], reboots: 0 } },
-    line: "Merging won't change any nodes. **To apply this plan, comment `/talos sync`**. The sync will update `w1`, then `w2` (no reboot). Nothing is blocking the sync right now.",
+    line: "Merging won't change any nodes. **To apply this plan, comment `/talos sync`**. The sync will update `w1`, then `w2` (no reboot).\n",
   },
-  { name: "what blocks it", forecast: { blockers: ["A lock"] }, line: "⛔ **Currently blocked:** A lock." },
+  {
+    name: "what blocks it",
+    forecast: { blockers: ["A lock"] },
+    line: "⛔ **Blocked when this plan was made:** A lock.",
+  },
   { name: "that the branch is behind", forecast: {}, isBehind: true, line: "This branch is behind the default branch" },
 ])("renderComment() says $name", ({ forecast, isBehind, line }) => {
   expect(commentOf(forecast, { isBehind })).toContain(line);

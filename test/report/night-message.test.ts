@@ -39,7 +39,6 @@ interface Trouble {
   readonly options?: SceneOptions;
   readonly before?: (scene: Scene) => void;
   readonly after?: (scene: Scene) => void;
-  readonly signal?: AbortSignal;
   readonly says: string;
 }
 
@@ -51,7 +50,6 @@ const troubles: readonly Trouble[] = [
     after: ({ world }) => world.unreachable.add("m1").add("m3"),
     says: unknown,
   },
-  { name: "the run has no time to look", signal: AbortSignal.abort(), says: unknown },
   {
     name: "a second etcd member is silent",
     after: ({ world }) => world.unreachable.add("m1"),
@@ -73,19 +71,24 @@ const troubles: readonly Trouble[] = [
   },
 ];
 
-it.each(troubles)(
-  "a notice doesn't say that it can wait if $name",
-  async ({ options, before, after, signal, says }) => {
-    const scene = await operateScene(options ?? { ...upgrade, faults: { m2: "never-returns" } });
-    before?.(scene);
-    const result = await scene.operate("sync");
-    after?.(scene);
+it.each(troubles)("a notice doesn't say that it can wait if $name", async ({ options, before, after, says }) => {
+  const scene = await operateScene(options ?? { ...upgrade, faults: { m2: "never-returns" } });
+  before?.(scene);
+  const result = await scene.operate("sync");
+  after?.(scene);
 
-    const notice = await noticeOf(scene, result, signal);
+  const notice = await noticeOf(scene, result);
 
-    expect(notice?.text).toMatch(new RegExp(`\n\n${says}[^.]*\\. This is urgent\\.`));
-  },
-);
+  expect(notice?.text).toMatch(new RegExp(`\n\n${says}[^.]*\\. This is urgent\\.`));
+});
+
+it("a notice says that the cluster's state is unknown if the run has no time to look", async () => {
+  const scene = await operateScene({ ...upgrade, faults: { m2: "never-returns" } });
+  const notice = await noticeOf(scene, await scene.operate("sync"), AbortSignal.abort());
+
+  expect(notice?.text).toContain("state is unknown");
+  expect(notice?.text).not.toMatch(/urgent|may be down/);
+});
 
 it("a worker that may be off is no reason to get up", async () => {
   const settings = "    operations: { mayBeOff: [w1] }\n";

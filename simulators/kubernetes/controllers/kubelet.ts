@@ -15,6 +15,7 @@ import { type MachineView, runsPods } from "./machine-view.ts";
 import { installsCni, isNewCluster } from "./pod-network.ts";
 import type { Programs } from "./programs.ts";
 import { readComponents, versionOfImage } from "./read-components.ts";
+import { recordWarning } from "./record-warning.ts";
 import { describeResolvConf, type ResolvConf } from "./resolv-conf.ts";
 import { StaticPods } from "./static-pods.ts";
 import { isTestPod } from "./test-pods.ts";
@@ -313,6 +314,8 @@ export class Kubelet {
     } else if (local.state === "starting" && !viewAs(podSchema, object).spec.hostNetwork) {
       local.cancel();
       local.state = "without-network";
+      const message = "Failed to create pod sandbox: failed to setup network for sandbox: plugin failed (add)";
+      recordWarning(this.#options.api, object, { manager: "kubelet", reason: "FailedCreatePodSandBox", message });
     }
   }
 

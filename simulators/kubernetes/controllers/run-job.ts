@@ -1,10 +1,10 @@
 import type { ApiState } from "../api/api-state.ts";
-import { createObject } from "../api/create-object.ts";
-import { eventKind, jobKind } from "../objects/built-in-kinds.ts";
+import { jobKind } from "../objects/built-in-kinds.ts";
 import { asObject } from "../objects/json.ts";
 import type { KubeObject } from "../objects/kube-object.ts";
 import { createPod, isActive, podsOwnedBy } from "./owned-pods.ts";
-import { type ConditionState, isTerminating, setStatus, withCondition } from "./write-objects.ts";
+import { recordWarning } from "./record-warning.ts";
+import { type ConditionState, setStatus, withCondition } from "./write-objects.ts";
 
 const complete: ConditionState = { type: "Complete", status: "True", reason: "CompletionsReached", message: "" };
 const failure: ConditionState = {
@@ -31,23 +31,11 @@ export function runJob(api: ApiState, object: KubeObject): void {
 
 /** If the pod is refused, only an Event says so. */
 function startPod(api: ApiState, object: KubeObject): void {
-  const { name, namespace = "" } = object.metadata;
+  const { name } = object.metadata;
   createPod(api, object, { labels: { "job-name": name } });
 
-  const place = { namespace, name: `${name}.refused` };
-  const isStarted = podsOwnedBy(api, object).some(isActive);
-  if (isStarted || isTerminating(api, namespace) || api.store.get(eventKind, place)) return;
+  if (podsOwnedBy(api, object).some(isActive)) return;
 
-  const event = {
-    metadata: place,
-    involvedObject: { kind: "Job", namespace, name },
-    type: "Warning",
-    reason: "FailedCreate",
-    message: `Error creating: pods "${name}" is forbidden: exceeded quota`,
-  };
-  createObject(api, eventKind, namespace, event, {
-    manager: "kube-controller-manager",
-    dryRun: false,
-    subresource: "",
-  });
+  const message = `Error creating: pods "${name}" is forbidden: exceeded quota`;
+  recordWarning(api, object, { manager: "kube-controller-manager", reason: "FailedCreate", message });
 }

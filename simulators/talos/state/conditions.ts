@@ -26,6 +26,7 @@ export function unmetConditions(machine: ConditionHost): readonly UnmetCondition
   if (machine.stage !== "booting" && machine.stage !== "running") return [];
   const fault = machine.faults.get("not-ready");
   return [
+    ...(machine.faults.has("time-not-synced") ? [{ name: "time", reason: "time is not synced" }] : []),
     ...serviceProblems(machine),
     ...podProblems(machine),
     ...nodeProblems(machine),

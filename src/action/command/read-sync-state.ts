@@ -99,8 +99,9 @@ async function readPendingPush(
   const [push] = recent;
   if (push === undefined || isAborted(push.at, lock.abortedAt)) return undefined;
 
-  const subject = { name: formatPush(push), sha: checkedSha(push) };
   const journal = journalOf(lock);
+  const isAfterOperation = journal && push.at > journal.startedAt && !isApprovalFor(journal.approval, push);
+  const subject = { name: formatPush(push), sha: checkedSha(push), isAfterOperation };
   let check = await history.readShown(push);
   if (check === undefined && journal !== undefined && endedUnsynced(push, stored)) {
     // GitHub deletes old checks. Assume that this one required approval, or else the journal of the operation that

@@ -15,6 +15,7 @@ import { retryOutage } from "../../operations/execution/poll.ts";
 import type { Retry } from "../../operations/ports/clock.ts";
 import type { Notice, Notifier } from "../../operations/ports/notifier.ts";
 import { describeDeliveries } from "../../report/notice/describe-deliveries.ts";
+import { logRetries } from "../../report/operation/describe-wait.ts";
 import { UserError } from "../../shared/errors.ts";
 import type { Inputs } from "./inputs.ts";
 import type { RunLog } from "./run-log.ts";
@@ -94,7 +95,8 @@ export function createConnector(
       const { factory, read, write, audit, notifier, close } = await openCluster(cluster, files, options);
       openNotifiers.set(cluster.name, notifier);
       try {
-        const job = { runner: findRunnerPlace(environment), clock: realClock, timeLimitSeconds };
+        const onRetry = logRetries((line) => log.info(scope.redactText(line)));
+        const job = { runner: findRunnerPlace(environment), clock: realClock, timeLimitSeconds, onRetry };
         const redaction = { hidesLiveOnlyText: true, isPublished: isPublicRepository, onVisible };
         return await work({ factory, access: read, write, audit, notifier, ...job, ...redaction }, scope);
       } finally {

@@ -20,6 +20,7 @@ import type { Announcer } from "../../report/announce/announcer.ts";
 import { inComment } from "../../report/complete-hint.ts";
 import { readAftermath } from "../../report/notice/read-aftermath.ts";
 import { openStates } from "../../report/operation/command-status.ts";
+import { withDeadline } from "../../report/operation/describe-wait.ts";
 import { supersededState } from "../../report/operation/render-merge-notice.ts";
 import { codeSpan } from "../../report/text/escape-markdown.ts";
 import { UserError } from "../../shared/errors.ts";
@@ -208,10 +209,11 @@ function holderOf({ context, operation }: VerifiedOperation, url: string): LockH
 }
 
 function queuePorts(verified: VerifiedOperation, publisher: Publisher) {
-  const onQueued = async ({ name }: LockHolder) => {
+  const onQueued = async ({ name }: LockHolder, deadline: number) => {
     const text = `The command was queued behind the operation of ${codeSpan(publisher.redactor.text(name))}.`;
     publisher.log.info(text);
-    await showInterimStatus(verified, openStates.queued, `${text} It starts when the cluster lock is free.`, publisher);
+    const outlook = withDeadline("It starts when the cluster lock is free", deadline);
+    await showInterimStatus(verified, openStates.queued, `${text} ${outlook}.`, publisher);
   };
   return { onQueued, onDequeued: verified.verifyAgain };
 }

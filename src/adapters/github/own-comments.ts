@@ -29,16 +29,6 @@ export async function listOwnComments(github: GitHub, { key, ...thread }: Commen
   });
 }
 
-/** Lists the keys of our comments whose body satisfies `matches`. */
-export async function findOwnKeys(
-  github: GitHub,
-  { number, matches }: { readonly number: number; readonly matches: (body: string) => boolean },
-  options: GitHubCallOptions,
-): Promise<readonly string[]> {
-  const comments = await listComments(github, { number }, options);
-  return comments.flatMap(({ body }) => (matches(body) ? (markedKey(body) ?? []) : []));
-}
-
 type PostedComment = Omit<OwnComment, "part">;
 
 /** The pages that each connection has read, by thread. A job lists the same thread many times. */

@@ -13,6 +13,7 @@ import { openCluster } from "../../open-cluster.ts";
 import type { OperatePorts } from "../../operations/operate.ts";
 import type { LockHolder } from "../../operations/ports/cluster-lock.ts";
 import type { Announcer } from "../../report/announce/announcer.ts";
+import { logRetries, withDeadline } from "../../report/operation/describe-wait.ts";
 import { UserError } from "../../shared/errors.ts";
 import { logText } from "../../shared/plain-text.ts";
 import type { CommandCall, ExitCode } from "./command.ts";
@@ -59,7 +60,11 @@ export async function withCluster(
     holder: holderOf(call),
     runner: findRunnerPlace(call.environment),
     clock: realClock,
-    onQueued: ({ name }) => call.output.say(`Waiting for the cluster lock, held by ${name}. Press Ctrl-C to cancel.`),
+    onQueued: ({ name }, deadline) =>
+      call.output.say(
+        `${withDeadline(`Waiting for the cluster lock, held by ${name}`, deadline)}. Press Ctrl-C to cancel.`,
+      ),
+    onRetry: logRetries(call.output.say),
   };
 
   const announcer: Announcer = {

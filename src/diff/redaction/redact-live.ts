@@ -29,7 +29,7 @@ export function redactLive(
     case "resolved-secret":
       return hidden;
     case "maybe-private":
-      return "<not in Git>";
+      return "<hidden live value>";
     case "only-on-node": {
       const redacted = redactUnknown(live, place, secrets);
       const showsPullRequestSecret = secrets.hasProposed(redacted);

@@ -177,7 +177,7 @@ function redactLiveSetting({ message }: Note, { name = "" }: { name?: string }, 
   const isHidden = name !== "" && secrets.hidesUnknown && !secrets.sources.occursInTrustedText(name);
   // In "Lost: `RegistryAuthConfig example.net username`", this matches `example.net username`.
   const nameAndField = /(?<=`\S+ ).*(?=`)/s;
-  const publicMessage = isHidden ? message.replace(nameAndField, "<not in Git>") : message;
+  const publicMessage = isHidden ? message.replace(nameAndField, "<hidden live value>") : message;
   return showUnknown(secrets.forLive.replace(publicMessage, "text")) as SafeText;
 }
 

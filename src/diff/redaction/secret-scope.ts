@@ -13,6 +13,8 @@ export interface SecretScope {
   onResolved(value: string): void;
   /** Records text that wasn't derived from a secret. The text stays visible even if it is a correct guess. */
   onVisible(text: string): void;
+  /** Removes the resolved secrets from a text. */
+  redactText(text: string): string;
   /** Removes the resolved secrets from a `UserError`. The text of any other error is never shown. */
   redactError(error: unknown): unknown;
 }
@@ -22,12 +24,14 @@ export async function withSecretScope<T>(work: (scope: SecretScope) => Promise<T
   const hidesUnknown = false;
   const secrets = new KnownSecrets(hidesUnknown);
   // Random-looking tokens are left to the redactor that shows the error. It knows which are public.
-  const redactError = (error: unknown) => rewriteError(error, (text) => secrets.replace(text, "public"));
+  const redactText = (text: string) => secrets.replace(text, "public");
+  const redactError = (error: unknown) => rewriteError(error, redactText);
 
   try {
     return await work({
       onResolved: (value) => secrets.addEvenIfCommon(value),
       onVisible: (text) => secrets.addVisible([text]),
+      redactText,
       redactError,
     });
   } catch (error) {

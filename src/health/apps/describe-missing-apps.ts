@@ -20,7 +20,7 @@ export function describeMissingApps(missing: readonly AppStatus[]): GateFinding 
 
 function describeCause({ state, pod }: AppStatus): string {
   if (state === "unknown") return "Kubernetes is unreachable";
-  if (pod === undefined) return "no new pod was created";
+  if (pod === undefined) return "there is no new pod";
   if (pod.node === undefined) return "the pod can't be scheduled";
   if (pod.trouble === "lacks-image") return `${pod.node} can't pull the image`;
   // A crashing pod can be ready between two crashes.

@@ -29,7 +29,7 @@ async function gateImageExists(
   const found = await registry.hasImage(image, { signal }).catch(ignoreUserError);
   if (found === true) return [];
   if (found !== false) {
-    const reason = found === "later" ? "its registry is only queried after approval" : "its registry is unreachable";
+    const reason = found === "later" ? "its registry is only queried after approval" : "the registry lookup failed";
     const message = `Cannot verify the image ${image}: ${reason}`;
     return [{ code: "image_unverified", severity: "warning", message, evidence: [image] }];
   }

@@ -33,7 +33,10 @@ export const podStart: Probe = {
   isSlow: true,
   podChecks: () => [],
   describeProbeFailure: () => "new pods don't start",
-  test: async (_source, _subject, runPod) => startOutcomes[(await runPod()).result.kind],
+  test: async (_source, _subject, runPod) => {
+    const { result } = await runPod();
+    return { ...startOutcomes[result.kind], testPod: result.kind === "not-started" ? result.pod : undefined };
+  },
 };
 
 const podEgress = inTestPod(
@@ -120,8 +123,7 @@ export const searchList: Probe = {
   use: "change",
   isSlow: true,
   needsOtherHost: true,
-  describeProbeFailure: () =>
-    "new pods can't resolve names through its search domains, which all have to answer unknown names with NXDOMAIN",
+  describeProbeFailure: () => "DNS lookups fail in new pods",
   ...inTestPod(
     () => ["search", "wildcard"],
     (passed) => {

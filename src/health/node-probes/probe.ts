@@ -5,7 +5,7 @@ import type { ConsentName } from "../../shared/consents.ts";
 import type { MachineConfig } from "../../talos/tree/machine-config.ts";
 import type { MismatchSource } from "../effects/mismatch.ts";
 import type { KubernetesNode, KubernetesPod, KubernetesReading, NodeFacts } from "../observation.ts";
-import type { EffectProbe, KubernetesProbe, OutboundProbe } from "../probes.ts";
+import type { EffectProbe, KubernetesProbe, OutboundProbe, PodName } from "../probes.ts";
 import type { PodTargets } from "./pod-targets.ts";
 import type { PodCheck, TestPodRequest, TestPodResult } from "./test-pod.ts";
 
@@ -62,6 +62,8 @@ export interface Outcome {
   readonly text?: string;
   /** The pod that fails. */
   readonly pod?: KubernetesPod;
+  /** The test pod, if it didn't start. */
+  readonly testPod?: PodName;
   /** Why the node may not be the cause, as the end of a sentence, such as "and was just updated". */
   readonly otherCause?: string;
   /** An API server has reported the failure, and may be its cause. */

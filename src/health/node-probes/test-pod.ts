@@ -1,6 +1,7 @@
 /** A *test pod* reveals problems that running pods hide: only a new pod needs admission, a network and a nameserver. */
 
 import type { Node } from "../../desired/cluster/cluster.ts";
+import type { PodName } from "../probes.ts";
 
 /**
  * One thing that a test pod tries. Those with an address go straight to that pod, so that no Service chooses the target.
@@ -25,4 +26,5 @@ export interface TestPodRequest {
 /** The result of a test pod. It has no text from the cluster, because webhooks and registries can return anything. */
 export type TestPodResult =
   | { readonly kind: "ran"; readonly passed: readonly PodCheck[] }
-  | { readonly kind: "refused" | "lacks-image" | "no-room" | "not-started" };
+  | { readonly kind: "refused" | "lacks-image" | "no-room" }
+  | { readonly kind: "not-started"; readonly pod: PodName };

@@ -79,9 +79,10 @@ async function lockIfApiIsUp(name: StageName, { kubernetes }: ClusterObservation
 async function runWithTimeout({ name, stage }: SelectedStage, execution: Execution, show: Detail): Promise<string> {
   let lastDetail = "no response yet";
   let started: { readonly signal: AbortSignal; readonly result: Promise<string> } | undefined;
-  const detail = (text: string) => {
+  const stageDeadline = execution.clock.now() + stage.timeoutSeconds * 1000;
+  const detail: Detail = (text, deadline = stageDeadline) => {
     lastDetail = text;
-    show(text);
+    show(text, Math.min(deadline, stageDeadline));
   };
 
   try {

@@ -3,6 +3,7 @@ import type { ClusterObservation } from "../../health/observation.ts";
 import { UserError } from "../../shared/errors.ts";
 import { isNewerFormat } from "../../shared/stored-format.ts";
 import { releaseUnused } from "../execution/journal-lease.ts";
+import type { Deadline, NoteState } from "../execution/poll.ts";
 import { poll } from "../execution/poll.ts";
 import type { HeldLock } from "../ports/cluster-lock.ts";
 import { awaitsNextRun } from "../state/operation-record.ts";
@@ -117,7 +118,7 @@ async function queueForLock(
   let graceEndsAt = 0;
 
   // Returns undefined to keep waiting.
-  const attempt = async () => {
+  const attempt = async (_: NoteState, deadline: Deadline) => {
     const state = await write.lock.read({ signal }).catch(toRefusal);
     if (state.kind === "refused") {
       // A holder that reboots the only control plane node can't renew the lock, and reacquires it afterward.
@@ -126,14 +127,14 @@ async function queueForLock(
     }
 
     if (state.kind === "operation" && (!state.expired || clock.now() < graceEndsAt)) {
-      if (state.holder.name !== reportedHolder) await ports.onQueued?.(state.holder);
+      if (state.holder.name !== reportedHolder) await ports.onQueued?.(state.holder, deadline());
       reportedHolder = state.holder.name;
       hasReportedWait = true;
       return undefined;
     }
 
     if (state.kind === "free" && awaitsNextRun(state.record, clock.now())) {
-      if (!hasReportedWait) await ports.onQueued?.({ name: "an earlier run", identity: "" });
+      if (!hasReportedWait) await ports.onQueued?.({ name: "an earlier run", identity: "" }, deadline());
       hasReportedWait = true;
       return undefined;
     }

@@ -10,7 +10,7 @@ import type { OperationContext } from "./open-operation.ts";
 import { repairsApi } from "./planning/plan-repair.ts";
 import { withRedactedErrors } from "./redact-cluster-text.ts";
 import { createJobRedactor } from "./redact-job-text.ts";
-import { createLogRedactor, withRedactedWarnings } from "./redact-logs.ts";
+import { createLogRedactor, withNodeOutput, withRedactedWarnings } from "./redact-logs.ts";
 import { reasonToPauseForTimeLimit } from "./time-limit.ts";
 
 /** Opens the journal, and collects what the steps of the operation share. */
@@ -35,6 +35,8 @@ export function createExecution(context: OperationContext, held: HeldLock | unde
   const { redactor, configs } = plan.prepared;
   const redacting = <Port extends object>(port: Port) => withRedactedErrors(port, redactor, configs);
   const probes = { ...access, kubernetes: redacting(access.kubernetes) };
+  const redactLog = createLogRedactor(access, plan.prepared);
+  const nodeControl = redacting(withRedactedWarnings(write.nodes, plan.prepared));
   const readPauseReason = createPauseReader(context);
   const execution: Execution = {
     id,
@@ -45,11 +47,11 @@ export function createExecution(context: OperationContext, held: HeldLock | unde
     ports: {
       probes,
       components: access.nodes,
-      redactLog: createLogRedactor(access, plan.prepared),
+      redactLog,
       redactJobText: createJobRedactor(plan.nodes, access, plan.prepared),
       machines: access.machines,
       liveNodes: access.liveNodes,
-      nodeControl: redacting(withRedactedWarnings(write.nodes, plan.prepared)),
+      nodeControl: withNodeOutput(nodeControl, redactLog, context.options),
       kubernetesControl: redacting(write.kubernetes),
       openHelmfile: write.openHelmfile,
       snapshots: write.snapshots,

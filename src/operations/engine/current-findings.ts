@@ -1,12 +1,12 @@
 /** Decides which findings of a plan are still true while its operation runs, and when it has ended. */
 
-import { findCommandOfLine, syncsAll } from "../../chatops/command-table.ts";
 import { pendingInstall } from "../../diff/install-record.ts";
 import type { GateFinding } from "../../health/gate.ts";
 import { type GateCode, gateTable } from "../../health/gate-codes/gate-table.ts";
 import { gateCluster } from "../../health/gates/gate-cluster.ts";
 import { checkTitle, findFailures } from "../../health/gates/run-checks.ts";
 import { findKubernetesNode } from "../../health/kubernetes-objects.ts";
+import { nodeConditions } from "../../health/node-conditions.ts";
 import type { ClusterObservation } from "../../health/observation.ts";
 import { findUnhealthyNodes } from "../../health/repair.ts";
 import type { Execution, ExecutionResult } from "../execution/execution.ts";
@@ -52,7 +52,7 @@ export async function listShownAtEnd(
   const current =
     remaining === "unknown" ? findings : await refreshChecks(withoutResolved(findings, plan, remaining), execution);
 
-  const isComplete = hasSucceeded && completesReplaced(plan, replaced, latest);
+  const isComplete = hasSucceeded && !hasLeftovers(plan, replaced, latest);
   return current.filter(({ code }) => !(isComplete && code === "operation_unfinished")).map(withoutObstacleHint);
 }
 
@@ -60,15 +60,14 @@ function withoutObstacleHint(finding: GateFinding): GateFinding {
   return obstacleOf(finding) && !finding.consent ? { ...finding, hint: undefined } : finding;
 }
 
-/**
- * Checks whether a successful plan has done all the work of an unfinished operation.
- * A sync doesn't finish a `reboot`.
- */
-function completesReplaced(plan: OperationPlan, replaced?: OperationRecord, latest?: ClusterObservation): boolean {
-  if (!replaced || !latest || !syncsAll(plan.command)) return false;
-
-  const isCoveredBySync = ["sync", "apply", "upgrade"].includes(findCommandOfLine(replaced.command)?.name ?? "");
-  return isCoveredBySync && areAllHealthy(latest);
+/** Checks whether a node that the unfinished operation included, and this plan doesn't cover, still has a problem. */
+function hasLeftovers(plan: OperationPlan, replaced?: OperationRecord, latest = plan.observation): boolean {
+  const isLeft = (name: string) =>
+    replaced?.nodes.some((entry) => entry.name === name) !== false &&
+    !plan.nodes.some(({ node }) => node.name === name);
+  return latest.nodes.some(
+    (observed) => isLeft(observed.node.name) && nodeConditions(observed, latest.kubernetes).length > 0,
+  );
 }
 
 /** Checks that every node is healthy. `findUnhealthyNodes` alone ignores the unreachable nodes. */

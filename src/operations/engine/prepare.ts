@@ -67,11 +67,11 @@ export async function prepare(
 export function prepareWithRetries(
   definition: OperationDefinition,
   spec: OperationSpec,
-  ports: PreparePorts & Pick<OperatePorts, "clock">,
+  ports: PreparePorts & Pick<OperatePorts, "clock" | "onRetry">,
   options: Abortable & { readonly lock?: LockReading },
 ): Promise<ExecutablePlan> {
   const attempt = () => requireLookups(ports, (watched) => prepare(definition, spec, watched, options));
-  return retryOutage(attempt, { clock: ports.clock, signal: options.signal });
+  return retryOutage(attempt, { clock: ports.clock, signal: options.signal, detail: ports.onRetry });
 }
 
 /** Throws if a command for the whole cluster was confirmed with another name. */

@@ -95,7 +95,7 @@ export function reconnect(execution: Execution, node?: Node): Promise<void> {
 
   return progress.step(node?.name, "wait", async (detail) => {
     detail("for the connection to the cluster");
-    await retry(store, execution, limitOf("no_answer", limits), isUnanswered);
+    await retry(store, { ...execution, detail }, limitOf("no_answer", limits), isUnanswered);
     if (node === undefined) return;
 
     await awaitSettled(node, journal.entry(node.name), { ...execution, limits, probe: ports.probes.nodes });

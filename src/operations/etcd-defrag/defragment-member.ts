@@ -4,6 +4,7 @@ import { sizeText, withoutSpaceAlarm } from "../../health/etcd-space.ts";
 import type { EtcdFacts } from "../../health/observation.ts";
 import { UserError } from "../../shared/errors.ts";
 import type { NodeContext, NodeTask, StepContext } from "../execution/node-task.ts";
+import type { Deadline, NoteState } from "../execution/poll.ts";
 import { poll } from "../execution/poll.ts";
 import type { Detail } from "../execution/record-progress.ts";
 
@@ -50,7 +51,7 @@ async function awaitMember(context: StepContext, detail: Detail): Promise<EtcdFa
   let catchUpIndex: bigint | undefined;
   let problem: string | undefined;
 
-  const attempt = async () => {
+  const attempt = async (_: NoteState, deadline: Deadline) => {
     const [observed] = withoutSpaceAlarm([{ node, reading: await ports.probes.nodes.observe(node, { signal }) }]);
     const facts = observed && etcdOf(observed);
     // Only the first index counts, because a busy member may always have new entries to apply.
@@ -60,7 +61,7 @@ async function awaitMember(context: StepContext, detail: Detail): Promise<EtcdFa
     if (facts && catchUpIndex !== undefined && facts.raftAppliedIndex < catchUpIndex) problem ??= "catching up";
     if (problem === undefined) return facts;
 
-    detail(problem);
+    detail(problem, deadline());
     return undefined;
   };
 

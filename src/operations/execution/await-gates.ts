@@ -27,12 +27,13 @@ export async function awaitGates({ node, entry }: NodeView, execution: Execution
       entries: [entry, journal.entry(node.name)],
       isGitRevert: isRevertOf(node.name, journal.current()),
     });
+  const deadline = execution.clock.now() + seconds * 1000;
   const observe = () => observer.around([node]);
 
   const attempt = async (observation: ClusterObservation) => {
     const result = evaluate(observation);
     if (result.kind !== "wait") return result;
-    detail(`waiting: ${result.waits[0]?.message}`);
+    detail(`waiting: ${result.waits[0]?.message}`, deadline);
     return undefined;
   };
   requirePassed((await pollCluster(attempt, execution, { seconds, observe })) ?? evaluate(await observe()));

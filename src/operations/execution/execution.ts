@@ -105,13 +105,13 @@ export function reasonOf(error: unknown, signal: AbortSignal): Reason {
   }
 
   if (!signal.aborted) return { code: "bug", message: "Internal error. See the log for details" };
-  return { code: "cancelled", message: "Canceled in the middle of a step", hint: "Run `continue` to resume." };
+  return { code: "cancelled", message: "Canceled in the middle of a step" };
 }
 
 /** Returns the reason for an error as `reasonOf` does, but turns an outage into a reason to pause. */
 export function reasonToEnd(error: unknown, signal: AbortSignal): Reason {
   const reason = reasonOf(error, signal);
-  return isOutage(error) ? timeoutReason(reason.message, reason.hint) : reason;
+  return isOutage(error) ? timeoutReason(reason) : reason;
 }
 
 /**
@@ -138,9 +138,7 @@ export function fail(error: unknown, execution: Execution, node?: Node): Executi
 export function pauseOrFail(error: unknown, execution: Execution, node?: Node): ExecutionResult {
   const reason = reasonToEnd(error, execution.signal);
   const mayPause = isOnlyTimeout(reason) && !execution.signal.aborted && !execution.journal.nodes().some(mayBeCordoned);
-  return mayPause
-    ? { state: "paused", reason: timeoutReason(reason.message, reason.hint) }
-    : fail(error, execution, node);
+  return mayPause ? { state: "paused", reason: timeoutReason(reason) } : fail(error, execution, node);
 }
 
 /** Returns the error if it is internal: neither a `UserError` nor the result of a cancellation. */

@@ -1,6 +1,7 @@
 import type { Abortable } from "../../health/probes.ts";
 import { isOutage, outageSeconds, UserError, type UserErrorOptions } from "../../shared/errors.ts";
 import type { Clock } from "../ports/clock.ts";
+import type { Detail } from "./record-progress.ts";
 
 export interface Timing extends Abortable {
   readonly clock: Clock;
@@ -17,9 +18,14 @@ export function backOffMs(waitedMs: number): number {
 /** Reports the state that an attempt found. A new state restarts the timeout, so don't include counters or times. */
 export type NoteState = (state: string) => void;
 
-interface PollTiming extends Timing {
+/** Returns when the poll times out unless it finds a new state, in Unix milliseconds. */
+export type Deadline = () => number;
+
+export interface PollTiming extends Timing {
   /** A fixed pause between attempts, instead of a growing one. */
   readonly intervalMs?: number;
+  /** Shows why a call is being retried. */
+  readonly detail?: Detail;
 }
 
 /**
@@ -30,7 +36,7 @@ interface PollTiming extends Timing {
  * @param endsAt a deadline that applies regardless of progress, in Unix milliseconds
  */
 export async function poll<T>(
-  attempt: (noteState: NoteState) => Promise<T | undefined>,
+  attempt: (noteState: NoteState, deadline: Deadline) => Promise<T | undefined>,
   { clock, signal, intervalMs }: PollTiming,
   seconds: number,
   endsAt = Number.POSITIVE_INFINITY,
@@ -42,13 +48,14 @@ export async function poll<T>(
     if (!states.has(state)) advancedAt = clock.now();
     states.add(state);
   };
+  const deadline = () => Math.min(advancedAt + seconds * 1000, endsAt);
 
   for (;;) {
-    const answer = await attempt(noteState);
+    const answer = await attempt(noteState, deadline);
     if (answer !== undefined) return answer;
 
     const now = clock.now();
-    const remainingMs = Math.min(advancedAt + seconds * 1000, endsAt) - now;
+    const remainingMs = deadline() - now;
     if (remainingMs <= 0) return undefined;
     await clock.sleep(Math.min(remainingMs, intervalMs ?? backOffMs(now - start)), signal);
   }
@@ -59,14 +66,14 @@ export async function waitWhile(
   findProblem: (noteState: NoteState) => Promise<string | undefined>,
   timing: Timing,
   seconds: number,
-  report?: (problem: string) => void,
+  report?: Detail,
 ): Promise<string | undefined> {
   let problem: string | undefined;
-  const attempt = async (noteState: NoteState) => {
+  const attempt = async (noteState: NoteState, deadline: Deadline) => {
     problem = await findProblem(noteState);
     if (problem === undefined) return true;
 
-    report?.(problem);
+    report?.(problem, deadline());
     return undefined;
   };
 
@@ -79,7 +86,7 @@ export function waitInStages(
   findProblem: () => Promise<string | undefined>,
   timing: Timing,
   seconds: number,
-  report?: (problem: string) => void,
+  report?: Detail,
 ): Promise<string | undefined> {
   const findStage = async (noteState: NoteState) => {
     const problem = await findProblem();
@@ -136,7 +143,7 @@ export function retryKubernetes<T>(call: () => Promise<T>, timing: Timing): Prom
 }
 
 /** Retries an idempotent call while its node is unreachable. */
-export function retryNode<T>(call: () => Promise<T>, timing: Timing): Promise<T> {
+export function retryNode<T>(call: () => Promise<T>, timing: PollTiming): Promise<T> {
   return retry(call, timing, apiSeconds, ({ code }) => code === "unreachable");
 }
 
@@ -148,14 +155,14 @@ export function retryNode<T>(call: () => Promise<T>, timing: Timing): Promise<T>
  */
 export async function retryOutage<T>(
   call: () => Promise<T>,
-  { clock, signal, intervalMs = longestMs }: PollTiming,
+  { clock, signal, intervalMs = longestMs, detail }: PollTiming,
   isTemporary: (error: unknown) => boolean = isOutage,
 ): Promise<T> {
   try {
     return await call();
   } catch (error) {
     if (!isTemporary(error)) throw error;
-    return retry(call, { clock, signal, intervalMs }, outageSeconds, isTemporary);
+    return retry(call, { clock, signal, intervalMs, detail }, outageSeconds, isTemporary);
   }
 }
 
@@ -166,20 +173,23 @@ export async function retry<T>(
   seconds: number,
   isTemporary: (error: UserError) => boolean = () => true,
 ): Promise<T> {
-  let last: unknown;
-  const attempt = async () => {
+  let last: UserError | undefined;
+  const attempt = async (_: NoteState, deadline: Deadline) => {
     try {
       return { value: await call() };
     } catch (error) {
       if (!(error instanceof UserError) || !isTemporary(error)) throw error;
+      timing.detail?.(`retrying after an error: ${error.message}`, deadline());
       last = error;
       return undefined;
     }
   };
 
   const answer = await poll(attempt, timing, seconds);
-  if (answer === undefined) throw last;
-  return answer.value;
+  if (answer !== undefined) return answer.value;
+
+  if (last !== undefined) timing.detail?.(last.message);
+  throw last;
 }
 
 /**

@@ -8,8 +8,8 @@ import type { NodeProgress, OperationProgress, Reason, StepName, StepProgress } 
 import { isLateWarning } from "../state/operation.ts";
 import { trackTimeLeft } from "./track-time-left.ts";
 
-/** Sets the progress text of the current step. */
-export type Detail = (text: string) => void;
+/** Sets the progress text of the current step. A wait also gives its `deadline`, in Unix milliseconds. */
+export type Detail = (text: string, deadline?: number) => void;
 
 /** Adds steps and messages to the display. It is write-only, so that no decision can depend on the display. */
 export interface ProgressLog {
@@ -81,10 +81,15 @@ export function recordProgress(
     };
 
     return {
-      detail: (detail) => {
-        if (detail !== currentStep.detail && currentStep.state === "running") replaceStep({ ...currentStep, detail });
+      detail: (detail, deadline) => {
+        const isNew = detail !== currentStep.detail || deadline !== currentStep.deadline;
+        if (isNew && currentStep.state === "running") replaceStep({ ...currentStep, detail, deadline });
       },
-      end: (state = "done") => replaceStep({ ...currentStep, state, endedAt: clock.now() }),
+      end: (state = "done") => {
+        const { deadline, ...step } = currentStep;
+        const isWaitOver = state === "done" && deadline !== undefined;
+        replaceStep({ ...step, state, endedAt: clock.now(), detail: isWaitOver ? undefined : step.detail });
+      },
     };
   };
 

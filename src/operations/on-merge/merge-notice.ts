@@ -39,7 +39,7 @@ function describeCause(cause: Conflict["cause"], conflicts: readonly Conflict[],
       return `The sync would overwrite a manual change to ${changes}. To keep that change, commit it`;
     case "failed":
       // Don't list the nodes, because the failed change was never applied to most of them.
-      return `This change to ${nameFields(conflicts, plan)} has failed before`;
+      return `An earlier rollout of this change to ${nameFields(conflicts, plan)} didn't finish`;
     case "no_record":
       return `There is no record yet of ${changes}, so the sync could overwrite a manual change`;
     case "not_from_git":

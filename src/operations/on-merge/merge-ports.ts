@@ -4,8 +4,7 @@ import type { Command } from "../../chatops/command.ts";
 import type { Identity } from "../../chatops/permission.ts";
 import type { Cluster } from "../../desired/cluster/cluster.ts";
 import type { RepositoryFiles } from "../../desired/cluster/repository-files.ts";
-import type { OperationPlan, PreparePorts } from "../engine/planning/operation-spec.ts";
-import type { Clock } from "../ports/clock.ts";
+import type { OperatePorts, OperationPlan, PreparePorts } from "../engine/planning/operation-spec.ts";
 import type { ClusterLock } from "../ports/cluster-lock.ts";
 import type { MergedPull, MergeState, Push } from "../state/merge-schema.ts";
 import type { OperationRecord } from "../state/operation-record.ts";
@@ -105,7 +104,7 @@ export interface StoredBranch extends Branch {
 }
 
 export interface OnMergeContext extends StoredBranch {
-  readonly ports: PreparePorts & { readonly clock: Clock };
+  readonly ports: PreparePorts & Pick<OperatePorts, "clock" | "onRetry">;
   readonly readReport: ReadReport;
   /** Removes the resolved secrets from an error. */
   readonly redactError?: (error: unknown) => unknown;

@@ -45,7 +45,12 @@ const retryDelaysMs = [5_000, 10_000, 15_000, 30_000, 30_000];
 
 /** Decides with retries for transient problems, such as an API server restart. The next run may be a day away. */
 async function decideWithRetries(context: OnMergeContext): Promise<SyncDecision> {
-  const decide = () => retryOutage(() => decideNow(context), { clock: context.ports.clock, signal: context.signal });
+  const decide = () =>
+    retryOutage(() => decideNow(context), {
+      clock: context.ports.clock,
+      signal: context.signal,
+      detail: context.ports.onRetry,
+    });
   for (const pauseMs of retryDelaysMs) {
     try {
       const decision = await decide();

@@ -1,6 +1,6 @@
 /** The port that runs test pods: short-lived pods that check whether new pods work on a node. */
 import type { TestPodRequest, TestPodResult } from "../../health/node-probes/test-pod.ts";
-import type { Abortable } from "../../health/probes.ts";
+import type { Abortable, PodName } from "../../health/probes.ts";
 
 export interface TestPod extends TestPodRequest {
   readonly namespace: string;
@@ -22,6 +22,8 @@ export interface TestPodControl {
   createTestPod(pod: TestPod, abortable: Abortable): Promise<"created" | "refused">;
   /** Returns the pod's result, or undefined while the pod may still start or finish. */
   readTestPod(pod: TestPod, abortable: Abortable): Promise<TestPodResult | undefined>;
+  /** Returns the last warning Event of any pod, even a deleted one, as `Reason: message`. It can contain secrets. */
+  readPodWarning(pod: PodName, abortable: Abortable): Promise<string | undefined>;
   /** Deletes the pod. Succeeds if the pod is already gone. */
   deleteTestPod(pod: TestPod, abortable: Abortable): Promise<void>;
 }

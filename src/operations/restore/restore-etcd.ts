@@ -41,7 +41,9 @@ export interface RestorePlan {
 export async function restoreEtcd(plan: RestorePlan, execution: Execution): Promise<void> {
   const { observation } = plan;
   // Verify the snapshot and set up the new machines before any wipe, so that a failure there loses no etcd data.
-  const snapshot = await execution.progress.step(undefined, "verify", () => retryOutage(plan.fetchSnapshot, execution));
+  const snapshot = await execution.progress.step(undefined, "verify", (detail) =>
+    retryOutage(plan.fetchSnapshot, { ...execution, detail }),
+  );
   // If automatic snapshots are enabled, save the survivors' data first. It is only available until their etcd restarts.
   if (etcdSources(observation.nodes).length > 0) await snapshotOnce(observation, execution);
 
@@ -144,7 +146,7 @@ async function waitUntilBootedWithoutEtcdData(context: WaitContext, step: "insta
     const { reading } = observed;
     if (reading.kind === "maintenance") return "it is in maintenance mode";
     if (reading.kind !== "read") return "it is unreachable";
-    if (isSameBootAsPlanned(context, reading.facts.bootTime)) return "it is shutting down";
+    if (isSameBootAsPlanned(context, reading.facts.bootTime)) return "it hasn't rebooted yet";
 
     const start = await findEtcdStart([observed], ports.machines, context);
     if (start.kind === "unknown") return start.why;
@@ -166,7 +168,10 @@ function recover(context: WaitContext, snapshot: VerifiedSnapshot, execution: Ex
   return context.write("restore", async (detail) => {
     detail(`uploading ${snapshot.name}`);
     const upload = () =>
-      retryOutage(() => nodeControl.uploadSnapshot(node, () => snapshot.chunks(context), context), context);
+      retryOutage(() => nodeControl.uploadSnapshot(node, () => snapshot.chunks(context), context), {
+        ...context,
+        detail,
+      });
     await retry(upload, context, uploadRetrySeconds, ({ code }) => code === "unreachable" || code === "node_busy");
 
     const isSent = await bootstrapEtcd(execution, detail, () =>

@@ -115,6 +115,7 @@ export function attributeRegressions(
 
   const regressions = causes.map((cause) => ({
     ...toRegression(cause, comparison),
+    testPod: notPassing.find(({ probe }) => probe === podStart)?.testPod,
     consequences: possibleConsequences.filter((effect) => explains(cause, effect)).map(describeProbeFailure),
   }));
   return regressions.sort((one, other) => Number(one.kind !== "ability") - Number(other.kind !== "ability"));

@@ -36,7 +36,7 @@ export function reconcileFailures(scope: RolloutScope, now: number): Decision | 
   const areAllTolerated = first !== undefined && serious.size === 0;
   if (!areAllTolerated) return handleEarlierNodes(serious, scope) ?? waitOrStop(serious, scope, now);
   // Check the earlier nodes before pausing. The timeout may be due to an earlier node that the change broke.
-  return watchBroken(scope) ?? pause(timeoutReason(first.message, first.hint), scope);
+  return watchBroken(scope) ?? pause(timeoutReason(first), scope);
 }
 
 /**

@@ -1,5 +1,6 @@
 /** Turns a wait that times out into a pause. A paused operation never leaves a node cordoned. */
 
+import type { OperationSettings } from "../../desired/cluster/cluster.ts";
 import { revertHint } from "../../health/repair.ts";
 import type { ErrorCode } from "../../shared/errors.ts";
 import { isUnfinishedAfterCordon, mayBeCordoned } from "../state/node-attempt.ts";
@@ -22,11 +23,11 @@ export function waitOrPause(waits: readonly Wait[], scope: RolloutScope, now: nu
   if (overdue === undefined) return { kind: "wait", waits };
   if (obstacles[overdue.obstacle].meaning === "harm") return blameLatest(overdue, scope);
 
-  const seconds = secondsOf(overdue, scope);
+  const seconds = secondsOf(overdue, scope.plan.settings);
   const limit = hasLasted(overdue.message, seconds, scope, now)
     ? `Timed out after ${formatLimit(seconds)}`
     : `The status kept changing, and the wait timed out after ${formatLimit(maxTimeoutFactor * seconds)}`;
-  return pause({ ...timeoutReason(`${describeWait(overdue)}. ${limit}`, overdue.hint), log: overdue.log }, scope);
+  return pause(timeoutReason({ ...overdue, message: `${describeWait(overdue)}. ${limit}` }), scope);
 }
 
 /** Blames the changes that were made since the checks last passed. */
@@ -40,18 +41,21 @@ function blameLatest(wait: Wait, scope: RolloutScope): Decision {
   return { kind: "blame", nodes, failure: { ...reason, message, hint, symptoms: [{ kind: "check", text: message }] } };
 }
 
-function secondsOf({ seconds, obstacle }: Wait, { plan }: RolloutScope): number {
-  return seconds ?? limitOf(obstacle, plan.settings);
+function secondsOf({ seconds, obstacle }: Wait, settings: OperationSettings): number {
+  return seconds ?? limitOf(obstacle, settings);
 }
 
 /** Finds a wait that has timed out. No wait times out while an action is running, because the action is progress. */
 export function findOverdue(waits: readonly Wait[], scope: RolloutScope, now: number): Wait | undefined {
   if (scope.state.running.size > 0) return undefined;
-  return waits.find(
-    (wait) =>
-      hasLasted(wait.message, secondsOf(wait, scope), scope, now) ||
-      hasLasted(subjectOf(wait), maxTimeoutFactor * secondsOf(wait, scope), scope, now),
-  );
+  return waits.find((wait) => now >= deadlineOf(wait, scope.state.waitingSince, scope.plan.settings, now));
+}
+
+/** Returns when a wait times out unless its message changes, in Unix milliseconds. */
+export function deadlineOf(wait: Wait, since: ReadonlyMap<string, number>, settings: OperationSettings, now: number) {
+  const limitMs = secondsOf(wait, settings) * 1000;
+  const startOf = (key: string) => since.get(key) ?? now;
+  return Math.min(startOf(wait.message) + limitMs, startOf(subjectOf(wait)) + maxTimeoutFactor * limitMs);
 }
 
 /** Returns the key under which a wait is timed across its changing messages. */
@@ -102,9 +106,6 @@ export function describeWait({ message, evidence }: Wait): string {
 }
 
 /** Creates the reason for a pause after a timeout. */
-export function timeoutReason(
-  message: string,
-  hint = "Fix the cause, or wait until the cluster has recovered.",
-): Reason {
-  return { code: waitingCode, message, hint };
+export function timeoutReason({ message, hint, log }: Pick<Reason, "message" | "hint" | "log">): Reason {
+  return { code: waitingCode, message, hint: hint ?? "Fix the cause, or wait until the cluster has recovered.", log };
 }

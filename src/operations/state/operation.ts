@@ -59,6 +59,8 @@ export interface StepProgress {
   readonly endedAt?: number;
   /** Progress or result: `4 pods left`, `v1.13.9`. */
   readonly detail?: string;
+  /** When the wait that `detail` describes times out unless there is progress, in Unix milliseconds. */
+  readonly deadline?: number;
 }
 
 /** The node states in reports. `reverted` and `keeps-bad-change` mean that the change later failed on another node. */

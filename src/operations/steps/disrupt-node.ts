@@ -71,7 +71,7 @@ export async function afterFailure(context: NodeContext, error: unknown): Promis
   if (!(error instanceof UserError)) return error;
 
   const message = [error.message, ...(await describeInstall(context))].join(". ");
-  return new UserError(message, { code: error.code, hint: error.hint, isOutage: error.isOutage, cause: error });
+  return new UserError(message, { ...error, cause: error });
 }
 
 /** Describes the node's pending install, if any. The user must know that the next reboot will start it. */

@@ -18,6 +18,7 @@ import {
   type LeavingPod,
   type RemainingPod,
 } from "../execution/drain-pods.ts";
+import type { Detail } from "../execution/record-progress.ts";
 import type { Clock } from "../ports/clock.ts";
 import type { Eviction, KubernetesControl } from "../ports/kubernetes-control.ts";
 import { deadlineOf, decideAfterTimeout, isStuck, nextToLeave, updateLeavingPod } from "./drain-rules.ts";
@@ -34,7 +35,7 @@ export interface DrainPorts extends DrainExceptions {
   /** The disruption budgets, as observed before the drain. */
   readonly budgets?: readonly DisruptionBudget[];
   /** Called when the progress text changes. */
-  readonly onDetail?: (detail: string) => void;
+  readonly onDetail?: Detail;
 }
 
 const concurrency = 8;
@@ -222,7 +223,7 @@ function sleep(ms: number, drain: Drain): Promise<void> {
 }
 
 function report(detail: string, drain: Drain): void {
-  if (detail !== drain.detail) drain.onDetail?.(detail);
+  if (detail !== drain.detail) drain.onDetail?.(detail, deadline(drain));
   drain.detail = detail;
 }
 

@@ -70,7 +70,7 @@ async function pullAll(pulls: readonly ImagePull[], execution: Execution, detail
     if (isImageStartedElsewhere && (await execution.reasonToPause?.({ disrupts: true, isMidStep: true }))) return;
 
     try {
-      await pullOne(pull, execution);
+      await pullOne(pull, execution, detail);
       detail(`${++count} of ${pulls.length} done`);
     } catch (error) {
       failures.push({ node: pull.node, error, position });
@@ -82,12 +82,13 @@ async function pullAll(pulls: readonly ImagePull[], execution: Execution, detail
 }
 
 /** Pulls an image, unless this process has already pulled it on that node. */
-export async function pullOne(pull: ImagePull, execution: Execution): Promise<void> {
+export async function pullOne(pull: ImagePull, execution: Execution, detail?: Detail): Promise<void> {
   const { node, image, store } = pull;
   const { cluster, journal, ports, pulled } = execution;
   if (pulled.has(keyOf(pull))) return;
 
-  await pullWithRetries({ node, image, seconds: cluster.operations.installSeconds }, execution, async (signal) => {
+  const timing = { ...execution, detail };
+  await pullWithRetries({ node, image, seconds: cluster.operations.installSeconds }, timing, async (signal) => {
     await journal.hold(execution);
     await ports.nodeControl.pullImage(node, image, { signal, store }).catch(ignoreUnsupportedOrUnreachable);
   });

@@ -1,6 +1,6 @@
 import type { Node } from "../../desired/cluster/cluster.ts";
 import { UserError } from "../../shared/errors.ts";
-import { retryOutage, type Timing, withTransferTimeout } from "../execution/poll.ts";
+import { type PollTiming, retryOutage, withTransferTimeout } from "../execution/poll.ts";
 
 interface Pull {
   readonly node: Node;
@@ -17,7 +17,7 @@ interface Pull {
  */
 export function pullWithRetries<T>(
   { node, image, seconds }: Pull,
-  timing: Timing,
+  timing: PollTiming,
   pullOnce: (signal: AbortSignal) => Promise<T>,
 ): Promise<T> {
   const nameImage = (error: unknown) => {

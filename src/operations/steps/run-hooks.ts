@@ -96,8 +96,11 @@ function withFailures(
 /** Runs one hook, and shows it as a step in the progress display. */
 async function runHook(job: KubernetesJob, execution: Execution): Promise<JobResult> {
   const step = execution.progress.open(undefined, job.when === "before" ? "job-before" : "job-after");
-  const show = (text: string | undefined) => step.detail(text ? `${jobTitle(job)}: ${text}` : jobTitle(job));
+  let deadline: number | undefined;
+  const show = (text: string | undefined) => step.detail(text ? `${jobTitle(job)}: ${text}` : jobTitle(job), deadline);
   const onCreate = (copy: JobName) => {
+    deadline = execution.clock.now() + job.timeoutSeconds * 1000;
+    show(undefined);
     execution.journal.update({ carryover: { runningHook: copy } });
     return execution.journal.open(execution);
   };
@@ -111,7 +114,7 @@ async function runHook(job: KubernetesJob, execution: Execution): Promise<JobRes
     // Unless the Job has certainly ended, `stopEarlierHook` has to check it. Only a finished Job is `kept` for its log.
     const hasEnded = result.kind === "passed" || result.kept !== undefined;
     if (hasEnded) execution.journal.update({ carryover: { runningHook: undefined } });
-    show(undefined);
+    step.detail(jobTitle(job));
     return result;
   } finally {
     step.end(result?.kind === "passed" ? "done" : "failed");

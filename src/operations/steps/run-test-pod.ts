@@ -38,7 +38,7 @@ async function runTestPod(pod: TestPod, execution: Execution): Promise<TestPodRe
     if ((await control.createTestPod(pod, { signal })) === "refused") return { kind: "refused" };
 
     const seconds = Math.min(startSeconds, cluster.operations.restartSeconds);
-    return (await poll(() => control.readTestPod(pod, { signal }), execution, seconds)) ?? { kind: "not-started" };
+    return (await poll(() => control.readTestPod(pod, { signal }), execution, seconds)) ?? { kind: "not-started", pod };
   } finally {
     // If this fails, Kubernetes deletes the pod a minute later.
     if (!signal.aborted) await deleteTestPod(pod, execution).catch(ignoreUserError);

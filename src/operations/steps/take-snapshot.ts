@@ -28,7 +28,7 @@ export async function takeSnapshot(observation: ClusterObservation, execution: E
   execution.snapshot = await execution.progress.step(undefined, "snapshot", (detail) =>
     withTransferTimeout("The snapshot", execution, execution.cluster.operations.installSeconds, (signal) => {
       const save = () => saveFromFirst(rankMembers(observation), { ...execution, signal }, detail);
-      return retryOutage(save, { clock: execution.clock, signal, intervalMs: retakeMs }, needsNewName);
+      return retryOutage(save, { clock: execution.clock, signal, intervalMs: retakeMs, detail }, needsNewName);
     }),
   );
 }
@@ -40,7 +40,7 @@ async function saveFromFirst(
   detail: Detail,
 ) {
   const retry: Retry = (call) =>
-    retryOutage(call, { clock, signal }, (error) => isOutage(error) && !needsNewName(error));
+    retryOutage(call, { clock, signal, detail }, (error) => isOutage(error) && !needsNewName(error));
   let failure = new UserError("Cannot take a snapshot: no etcd member is reachable", {
     code: "operation_refused",
     hint: "Run `etcd status`.",

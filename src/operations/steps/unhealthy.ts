@@ -1,6 +1,6 @@
 import type { Node } from "../../desired/cluster/cluster.ts";
 import { adviseOnPod } from "../../health/daemon-pods.ts";
-import { isMismatch, isRegression, type Symptom } from "../../health/node-symptoms.ts";
+import { isMismatch, isRegression, type Symptom, waitsForTime } from "../../health/node-symptoms.ts";
 import { revertHint } from "../../health/repair.ts";
 import { shortList } from "../../shared/plain-text.ts";
 import { UnhealthyNodeError } from "../execution/unhealthy-node.ts";
@@ -11,7 +11,13 @@ export const intendedRegressionHint = "If the loss of functionality is intended,
 
 export const elsewhereHint = `Run \`continue\` when the problem is resolved. To proceed anyway, run \`<command> --allow no-effect\`. ${revertHint}`;
 
-export const unhealthyHint = `${revertHint} Otherwise fix the node and run \`continue\`.`;
+export const timeSyncHint = "Check that the node can reach its time servers, which are on the internet by default.";
+
+/** Returns the next step for a node that is up, but has this symptom. */
+export function unhealthyHint(symptom: Symptom | undefined): string {
+  if (waitsForTime(symptom)) return `${timeSyncHint} Then run \`continue\`.`;
+  return `${revertHint} Otherwise fix the node and run \`continue\`.`;
+}
 
 /** Creates the error for a node whose first symptom hasn't gone away. */
 export function unhealthy(node: Node, symptoms: readonly Symptom[], limit?: UnhealthyNodeError["limit"]) {
@@ -52,5 +58,5 @@ function leadAndHintFor(name: string, symptom: Symptom | undefined) {
       hint: `${revertHint} ${intendedRegressionHint}`,
     };
   if (symptom?.kind === "elsewhere") return { lead: `Cannot verify ${name}`, hint: elsewhereHint };
-  return { lead: `${name} is unhealthy`, hint: unhealthyHint };
+  return { lead: `${name} is unhealthy`, hint: unhealthyHint(symptom) };
 }

@@ -10,10 +10,9 @@
 
 import type { Node, OperationSettings } from "../../desired/cluster/cluster.ts";
 import { hasRebooted } from "../../health/node-state.ts";
-import { isRegression, type Symptom, stateOf } from "../../health/node-symptoms.ts";
+import { type Symptom, stateOf } from "../../health/node-symptoms.ts";
 import type { NodeFacts } from "../../health/observation.ts";
-import { durationText } from "../../shared/plain-text.ts";
-import { type NoteState, poll, sampleMs } from "../execution/poll.ts";
+import { type Deadline, type NoteState, poll, sampleMs } from "../execution/poll.ts";
 import type { Detail } from "../execution/record-progress.ts";
 import type { Regression } from "../rules/attribute-regressions.ts";
 import { type NodeWatch, sampleHealth } from "./read-symptoms.ts";
@@ -54,10 +53,11 @@ export async function waitUntilStable(context: NodeWatch, detail: Detail, option
   const { node, limits } = context;
   const throwIfFinal = watchForFinal(context);
   let symptoms: readonly Symptom[] = [];
-  const attempt = async (noteState: NoteState) => {
+  const attempt = async (noteState: NoteState, deadline: Deadline) => {
     symptoms = await watchOnce(context, detail, options);
     noteState(stateOf(symptoms));
-    detail(symptoms[0]?.text ?? describeHealthy(watchSeconds(node, limits)));
+    if (symptoms[0]) detail(symptoms[0].text, deadline());
+    else detail(describeHealthy(watchSeconds(node, limits)));
     throwIfFinal(symptoms);
     return symptoms.length === 0 ? true : undefined;
   };
@@ -118,7 +118,7 @@ function startStabilization({ node, limits, clock }: NodeWatch, detail: Detail, 
   const seconds = watchSeconds(node, limits);
   const stableAt = clock.now() + seconds * 1000;
   const extendedEndsAt = (options.endsAt ?? Number.POSITIVE_INFINITY) + seconds * 1000;
-  const findOverdue = watchForOverdue(Math.max(extendedEndsAt, stableAt));
+  const findDeadlines = watchDeadlines(Math.max(extendedEndsAt, stableAt));
   if (seconds > 0) detail(`must stay healthy for ${seconds} s`);
 
   return async (facts: NodeFacts): Promise<Stability> => {
@@ -128,7 +128,8 @@ function startStabilization({ node, limits, clock }: NodeWatch, detail: Detail, 
     const regressions = (await Promise.all(finders.map((find) => find?.(facts) ?? []))).flat();
 
     const now = clock.now();
-    const overdue = findOverdue(regressions, now);
+    const deadlineOf = findDeadlines(regressions, now);
+    const overdue = regressions.filter((regression) => now >= deadlineOf(regression));
     if (overdue[0] !== undefined) {
       detail(overdue[0].text);
       throw unhealthy(node, overdue, overdue[0].limit);
@@ -137,25 +138,20 @@ function startStabilization({ node, limits, clock }: NodeWatch, detail: Detail, 
 
     const [awaited] = regressions;
     if (awaited === undefined) return { kind: "stable" };
-    detail(describeWaitFor(awaited, awaited.seconds));
+    detail(awaited.text, deadlineOf(awaited));
     return { kind: "waiting", nextSampleInMs: sampleMs };
   };
 }
 
-function watchForOverdue(deadline: number) {
+function watchDeadlines(deadline: number) {
   const firstSeenByState = new Map<string, number>();
-  return (regressions: readonly Regression[], now: number): readonly Regression[] => {
+  return (regressions: readonly Regression[], now: number) => {
     // Only a new set of regressions is progress, so a node that alternates between two sets still times out.
     const state = stateOf(regressions);
     if (!firstSeenByState.has(state)) firstSeenByState.set(state, now);
-    const msSinceProgress = now - Math.max(...firstSeenByState.values());
-    return regressions.filter(({ seconds }) => msSinceProgress >= seconds * 1000 || now >= deadline);
+    const progressAt = Math.max(...firstSeenByState.values());
+    return ({ seconds }: Regression) => Math.min(progressAt + seconds * 1000, deadline);
   };
-}
-
-/** Describes what a step waits for. A regression includes its time limit, because the node looks idle meanwhile. */
-export function describeWaitFor(symptom: Symptom, seconds: number): string {
-  return isRegression(symptom) ? `${symptom.text} (limit: ${durationText(seconds * 1000)})` : symptom.text;
 }
 
 /**

@@ -31,10 +31,11 @@ export async function verifyWiped(context: StepContext, next: string): Promise<v
     };
 
     const startedAt = context.clock.now();
-    const report = (problem: string) => {
+    const report = (problem: string, deadline?: number) => {
       const mayHaveMoved = problem === unreachableText && context.clock.now() - startedAt >= usualDowntimeMs;
       detail(
         mayHaveMoved ? `${problem}. If its console shows another address, add that to maintenanceAddresses` : problem,
+        deadline,
       );
     };
 

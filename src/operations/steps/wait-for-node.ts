@@ -3,7 +3,7 @@ import type { Node } from "../../desired/cluster/cluster.ts";
 import type { NodeTarget } from "../../health/intent.ts";
 import { findKubernetesNode, hasAddress } from "../../health/kubernetes-objects.ts";
 import { hasRebooted, isSettled, runsTarget } from "../../health/node-state.ts";
-import { isRegression, isUnreachableSymptom, type Symptom, stateOf } from "../../health/node-symptoms.ts";
+import { isRegression, type Symptom, stateOf } from "../../health/node-symptoms.ts";
 import type { KubernetesReading, NodeFacts, NodeReading, ObservedNode } from "../../health/observation.ts";
 import { hasSameStatus } from "../../health/observe-cluster.ts";
 import { describeOtherAddress } from "../../health/other-address.ts";
@@ -11,12 +11,11 @@ import { type Problem, UserError } from "../../shared/errors.ts";
 import { durationText } from "../../shared/plain-text.ts";
 import { watchForDeadEnd } from "../execution/dead-end.ts";
 import type { StepContext, WaitContext } from "../execution/node-task.ts";
-import { type NoteState, poll } from "../execution/poll.ts";
+import { type Deadline, type NoteState, poll } from "../execution/poll.ts";
 import type { Detail } from "../execution/record-progress.ts";
 import { UnhealthyNodeError } from "../execution/unhealthy-node.ts";
 import { readSymptoms } from "./read-symptoms.ts";
 import { unhealthy, unhealthyHint } from "./unhealthy.ts";
-import { describeWaitFor } from "./verify-node.ts";
 import { watchForFinal } from "./watch-for-final.ts";
 
 export interface BackOptions {
@@ -41,7 +40,7 @@ export async function waitUntilBack(context: WaitContext, options: BackOptions):
   const throwIfFinal = watchForFinal(context);
   const readIfChanged = watchBoot(context, seconds);
   let symptoms: readonly Symptom[] = [];
-  const attempt = async (noteState: NoteState) => {
+  const attempt = async (noteState: NoteState, deadline: Deadline) => {
     const reading = await readIfChanged();
     if (reading === undefined) return undefined;
 
@@ -52,7 +51,7 @@ export async function waitUntilBack(context: WaitContext, options: BackOptions):
     if (deadEnd)
       throw new UnhealthyNodeError(deadEnd.message, { code: "node_timeout", hint: deadEnd.hint, node, symptoms });
 
-    if (symptoms[0] !== undefined) options.detail(describeWaitFor(symptoms[0], seconds));
+    if (symptoms[0] !== undefined) options.detail(symptoms[0].text, deadline());
     return symptoms.length === 0 && reading.kind === "read" ? reading.facts : undefined;
   };
 
@@ -60,10 +59,23 @@ export async function waitUntilBack(context: WaitContext, options: BackOptions):
   if (facts !== undefined) return facts;
   if (isRegression(symptoms[0])) throw unhealthy(node, symptoms, "rebootTimeout");
 
-  const message = `${node.name} didn't come back within ${durationText(seconds * 1000)}: ${symptoms[0]?.text}`;
-  const consoleHint = "Check the node's console. Run `continue` when the node is back.";
-  const hint = symptoms.some(isUnreachableSymptom) ? consoleHint : unhealthyHint;
+  const { message, hint } = describeTimeout(node.name, durationText(seconds * 1000), symptoms[0]);
   throw new UnhealthyNodeError(message, { code: "node_timeout", hint, limit: "rebootTimeout", node, symptoms });
+}
+
+function describeTimeout(name: string, limit: string, symptom: Symptom | undefined): Problem {
+  if (symptom?.kind === "silent") {
+    const hint = "Check the node's console. Run `continue` when the node is back.";
+    return { message: `${name} didn't come back within ${limit}: ${symptom.text}`, hint };
+  }
+  if (symptom?.kind === "kubernetes-silent") {
+    const hint = "Check access to the Kubernetes API, then run `continue`.";
+    return { message: `${name} is up, but couldn't be verified within ${limit}: ${symptom.text}`, hint };
+  }
+  return {
+    message: `${name} is up, but didn't become ready within ${limit}: ${symptom?.text}`,
+    hint: unhealthyHint(symptom),
+  };
 }
 
 /** The interval between full readings within one boot stage. Only they show progress or a failing service. */
@@ -133,7 +145,7 @@ async function whyNotBack(
   const { facts } = reading;
   // Check this before the target. Otherwise a node that hasn't gone down yet would look as if it had rolled back.
   const isOldBoot = options.bootTimeBefore !== undefined && !hasRebooted(options.bootTimeBefore, facts.bootTime);
-  if (isOldBoot) return [{ kind: "silent", text: "it is shutting down" }];
+  if (isOldBoot) return [{ kind: "silent", text: "it hasn't rebooted yet" }];
 
   if (isSettled(reading)) requireTarget(context.node, facts, options);
   return whyOutOfService(context, reading);
@@ -145,6 +157,9 @@ export async function whyOutOfService(context: WaitContext, reading: NodeReading
   if (symptoms.length > 0 || reading.kind !== "read") return symptoms;
   return context.whyCordoned?.(reading.facts) ?? [];
 }
+
+const fallbackAdvice =
+  "Talos keeps its previous image if the new one can't be installed or doesn't boot. Check the node's console to see why.";
 
 /**
  * Throws if the node doesn't run the target version and schematic.
@@ -158,11 +173,11 @@ function requireTarget(node: Node, facts: NodeFacts, { target, detail }: BackOpt
   const hasTargetVersion = target.version === undefined || target.version === facts.version;
   const found = hasTargetVersion ? "with the wrong schematic" : `with ${facts.version} instead of ${target.version}`;
   detail(`it came back ${found}`);
-  throw new UnhealthyNodeError(`${node.name} came back ${found}: Talos rolled back the upgrade`, {
+  throw new UnhealthyNodeError(`${node.name} came back ${found}`, {
     node,
-    symptoms: [{ kind: "system", text: `it came back ${found}` }],
+    symptoms: [{ kind: "system", text: `it came back ${found}`, advice: fallbackAdvice }],
     code: "node_rolled_back",
-    hint: "Check the node's console to see why the new image didn't boot. To try again, run `<command>`.",
+    hint: `${fallbackAdvice} To try again, run \`<command>\`.`,
   });
 }
 
@@ -178,9 +193,10 @@ export async function waitUntilGone(context: WaitContext): Promise<void> {
   const { node, ports, limits, signal } = context;
   let failedReads = 0;
   await context.step("wait", async (detail) => {
-    const isGone = async () => {
+    const isGone = async (_: NoteState, deadline: Deadline) => {
       const reading = await ports.probes.nodes.observe(node, { signal });
       failedReads = reading.kind === "read" ? 0 : failedReads + 1;
+      if (reading.kind === "read") detail("it is still reachable", deadline());
       if (reading.kind !== "maintenance" && failedReads < minFailedReads) return undefined;
 
       detail(reading.kind === "maintenance" ? "in maintenance mode" : "no longer reachable");

@@ -58,13 +58,14 @@ export async function waitForVolumes(
 
     const volumeCount = current.inUse.length + current.attached.length;
     if (volumeCount < progress.volumeCount) progress = { at: clock.now(), volumeCount };
-    const waitedSeconds = (clock.now() - progress.at) / 1000;
+    const seconds = mounted.length > 0 ? limits.drainSeconds : Math.min(detachSeconds, limits.drainSeconds);
+    const deadline = progress.at + seconds * 1000;
 
     const note = describeAwaited(mounted, unmounted);
-    if (mounted.length > 0 && waitedSeconds >= limits.drainSeconds) throw stillMounted(nodeName, note, context);
-    if (mounted.length === 0 && waitedSeconds >= Math.min(detachSeconds, limits.drainSeconds)) return note;
+    if (mounted.length > 0 && clock.now() >= deadline) throw stillMounted(nodeName, note, context);
+    if (clock.now() >= deadline) return note;
 
-    detail(note);
+    detail(note, deadline);
     await clock.sleep(Math.min(pauseMs, firstPauseMs * 2 ** round), signal);
   }
 }

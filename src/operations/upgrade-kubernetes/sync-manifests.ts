@@ -5,6 +5,7 @@ import type { KubernetesPod } from "../../health/observation.ts";
 import type { Manifest, ManifestObject, ObjectName } from "../../health/probes.ts";
 import { UserError } from "../../shared/errors.ts";
 import type { ExecutionResult } from "../execution/execution.ts";
+import type { Deadline, NoteState } from "../execution/poll.ts";
 import { poll, retryKubernetes, type Timing, waitWhile, watchFor } from "../execution/poll.ts";
 import type { Detail } from "../execution/record-progress.ts";
 import type { ManifestControl } from "../ports/kubernetes-control.ts";
@@ -112,7 +113,7 @@ async function waitForRollout(object: ManifestObject, sync: Sync): Promise<Execu
   let highestPodCount = -1;
   let updatedAtFirst: number | undefined;
 
-  const findProgress = async () => {
+  const findProgress = async (_: NoteState, deadline: Deadline) => {
     const workload = await read(objectName(object), sync);
     const status = rolloutStatus(workload, await sync.readStranded?.());
     if (status.kind === "done") return "done";
@@ -120,7 +121,7 @@ async function waitForRollout(object: ManifestObject, sync: Sync): Promise<Execu
     problem = `${titleOf(object)}: ${status.reason}`;
     if (status.kind === "failed")
       throw new UserError(`Cannot roll out ${problem}`, { code: "kubernetes_failed", hint });
-    sync.detail(problem);
+    sync.detail(problem, deadline());
 
     const pods = countPods(workload);
     return pods && pods.updated + pods.available > highestPodCount ? pods : undefined;

@@ -56,7 +56,9 @@ export function updateComponent(plan: KubernetesNodePlan, target: ComponentTarge
         detail(title);
         if (config)
           await context.ports.nodeControl.apply(node, { config, mode: "no-reboot" }, { signal: context.signal });
-        await waitUntilRunning(context, plan, target, execution, (problem) => detail(`${title}: ${problem}`));
+        await waitUntilRunning(context, plan, target, execution, (problem, deadline) =>
+          detail(`${title}: ${problem}`, deadline),
+        );
         detail(title);
       });
     },
@@ -148,7 +150,7 @@ async function notRunningError(
   };
 
   return new UnhealthyNodeError(
-    `${component} on ${node.name} does not run ${image} after ${context.limits.restartSeconds} seconds without progress: ${problem}`,
+    `${component} on ${node.name} isn't ready with ${image} after ${context.limits.restartSeconds} seconds without progress: ${problem}`,
     {
       code: "node_timeout",
       hint: "Run `continue` when it is healthy.",
@@ -184,7 +186,7 @@ async function whyKubeletNotRunning(node: Node, image: string, { ports, signal }
   const reading = await ports.probes.nodes.observe(node, { signal });
   if (reading.kind !== "read") return "the node is unreachable";
   const service = reading.facts.services.find(({ id }) => id === "kubelet");
-  if (service?.state !== "Running" || !service.healthy) return "its service is starting";
+  if (service?.state !== "Running" || !service.healthy) return "its service isn't healthy";
 
   const kubernetes = await observeInKubernetes({ node, reading }, ports.probes, { signal });
   if (kubernetes.kind === "problem") return "the Kubernetes API is unreachable";

@@ -205,10 +205,10 @@ async function snapshotAndPull(context: NodeContext, image: string): Promise<str
   await context.snapshot();
   return context.write("pull", (detail) => {
     const onProgress = (percent: number) => detail(`${Math.floor(percent)} %`);
-    return pullWithRetries({ node, image, seconds: limits.installSeconds }, context, (signal) => {
+    return pullWithRetries({ node, image, seconds: limits.installSeconds }, { ...context, detail }, (signal) => {
       const pullOnce = () =>
         context.holdLock().then(() => ports.nodeControl.pullImage(node, image, { signal, onProgress }));
-      return retryNode(pullOnce, { ...context, signal });
+      return retryNode(pullOnce, { ...context, signal, detail });
     });
   });
 }

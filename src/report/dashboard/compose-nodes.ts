@@ -32,10 +32,12 @@ export function composeNodes(report: Report, sync: SyncState, context: NodesCont
   const operation = pendingOperation(sync, context);
   // A running operation takes nodes down on purpose, and may be syncing the push that required approval.
   const isRunning = operation?.state === "running";
+  // A stuck operation already explains its own push.
+  const push = operation?.state !== "stuck" || sync.push?.isAfterOperation ? sync.push : undefined;
   const lines = [
-    operation && describeOperation(operation, context),
+    operation && describeOperation(operation, push, context),
     !isRunning && describeHealth(report, context),
-    !isRunning && operation?.state !== "stuck" && sync.push && describePush(sync.push, context),
+    !isRunning && push && describePush(push, context),
     !isRunning && sync.isAborted && describeAbort(context),
     describeLock(sync, context),
   ];
@@ -71,14 +73,19 @@ function describeVersions({ version, desiredVersion, kubernetesVersion }: Safe<N
   return `${plain(version)}${next}, ${plain(kubernetesVersion)}`;
 }
 
-function describeOperation({ record, state, text }: PendingOperation, context: NodesContext): string {
+function describeOperation(
+  { record, state, text }: PendingOperation,
+  push: PendingPush | undefined,
+  context: NodesContext,
+): string {
   const { redactor } = context;
   const line = `${codeSpan(redactor.text(record.command))}: ${escapeMarkdown(redactor.text(text))}.`;
-  const advice =
-    state === "stuck"
-      ? ` ${advise("When the problem is resolved, comment `continue`. To discard the operation, comment `abort`.", context)}`
-      : "";
-  return statusLine(state, `${line}${advice}`);
+  if (state !== "stuck") return statusLine(state, line);
+
+  // `continue` would resume the older commit.
+  const next = push?.state === "asks" ? `\`sync\` to apply ${push.name}` : "`continue`";
+  const advice = `When the problem is resolved, comment ${next}. To discard the operation, comment \`abort\`.`;
+  return statusLine(state, `${line} ${advise(advice, context)}`);
 }
 
 function describeAbort(context: NodesContext): string {

@@ -62,12 +62,12 @@ function describeComparison({ plan: { nodes }, drift, differences }: GitComparis
   if (differences.length > 0) return describeDifferences(differences, branch);
   if (drift === "drifted") return [statusLine("behind", `The cluster differs from ${branch}.`)];
   if (drift === "clean") return [statusLine("done", `Every node matches ${branch}.`)];
-  if (nodes.every(isSettled)) return [statusLine("done", `Every node that is powered on matches ${branch}.`)];
+  if (nodes.every(isSettled)) return [statusLine("done", `Every node that was compared matches ${branch}.`)];
   return [statusLine("unknown", `The last drift check against ${branch} was incomplete.`)];
 }
 
 const differenceEndings = {
-  behind: ". The changes haven't been synced yet.",
+  behind: ".",
   drifted: ", probably because of a manual change or a changed secret.",
   upgraded:
     " only in the config's installer image. This doesn't affect the running system, and the next sync will update it.",
@@ -109,7 +109,7 @@ export function composeSnapshot(snapshot: Safe<KeptSnapshot>, context: SectionCo
   if (temporary || discarded) return undefined;
 
   const text = `${codeSpan(name)}, ${bytesText(bytes)}, ${encrypted ? "encrypted" : "not encrypted"}.`;
-  return packSection([paragraph(text, "the snapshot")], "Saved", context);
+  return packSection([paragraph(text, "the snapshot")], "Reported", context);
 }
 
 interface Certificate {

@@ -25,7 +25,7 @@ const sections = {
     ),
   },
   operations: { title: "Recent operations", unread: "Not checked yet." },
-  snapshot: { title: "Last etcd snapshot", unread: "No workflow has saved a snapshot since this issue was opened." },
+  snapshot: { title: "Last etcd snapshot", unread: "No snapshot has been recorded here yet." },
   talosconfig: { title: "Access", unread: "Not checked yet." },
 };
 

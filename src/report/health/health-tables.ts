@@ -67,7 +67,7 @@ const stateWords: Readonly<Record<NodeReport["state"], { readonly words: string;
   booting: { words: "booting", tone: "bad" },
   "cordoned-by-other": { words: "cordoned by someone else", tone: "bad" },
   "cordoned-by-us": { words: "cordoned by an operation", tone: "bad" },
-  "installed-not-rebooted": { words: "installed, not rebooted", tone: "bad" },
+  "installed-not-rebooted": { words: "unfinished upgrade", tone: "bad" },
   invalid: { words: "invalid", tone: "bad" },
   maintenance: { words: "maintenance mode", tone: "bad" },
   "not-ready": { words: "not ready", tone: "bad" },

@@ -36,7 +36,7 @@ export function renderDrift(
 
   const next = stuckPush
     ? `The sync of ${stuckPush} still requires action. See its comment for the next steps.`
-    : `The drift check didn't change any nodes. To keep the live configuration, commit it to Git. To overwrite it with the configuration from Git, comment:\n\n${commandBlock(["sync"], context)}`;
+    : `The drift check didn't change any nodes. To apply the configuration from Git, comment:\n\n${commandBlock(["sync"], context)}\n\nA sync overwrites manual changes, so first commit any that you want to keep.`;
   const details = diff
     ? `Lines with \`-\` are live, and lines with \`+\` are in Git.\n\n${diff}`
     : `See ${link("the workflow run's summary", context.runUrl)} for the diff.`;
@@ -57,7 +57,7 @@ export function describeUnreachableNodes(
   const subject = { topic: "nodes", cluster: cluster.name } as const;
   if (nodes.length === 0) return { ...subject, event: "resolved", title: "The nodes are reachable again", text: "" };
 
-  const hint = "Check the power and the network, then run `status`. This notification won't be repeated.";
+  const hint = "Run `status` to see why. This notification won't be repeated.";
   return {
     ...subject,
     event: "failed",

@@ -5,7 +5,7 @@ import type { Notice } from "../../operations/ports/notifier.ts";
 import { workedMs } from "../../operations/state/worked-time.ts";
 import { durationText, plural, shorten, shortList } from "../../shared/plain-text.ts";
 import { completeHint, type Reader } from "../complete-hint.ts";
-import { describeAvailability } from "../describe-availability.ts";
+import { describeAvailability, stateUnknown } from "../describe-availability.ts";
 import { type Ending, problemsOf, statusOf, unsettledNodesOf } from "../operation/ending-status.ts";
 import { canResume, hintSuggests, resumesByRerun } from "../operation/resume-command.ts";
 import { shortenHint } from "../shorten-hint.ts";
@@ -94,16 +94,18 @@ function describeCluster({ state }: Ending, event: Notice["event"], { service }:
   const urgency = { requiresAction: isActionRequired({ event }) };
   if (service !== undefined) return describeAvailability(service, urgency);
   const mayHaveHarmedCluster = urgency.requiresAction && state !== "refused";
-  return mayHaveHarmedCluster ? describeAvailability({ kind: "unknown" }, urgency) : undefined;
+  return mayHaveHarmedCluster ? stateUnknown : undefined;
 }
 
-/** Describes the planned change of the first node. */
-function describeChange({ changes = new Map() }: Aftermath): string | undefined {
-  const [node, change] = [...changes][0] ?? [];
-  if (change === undefined) return undefined;
+const maxChanges = 4;
 
-  const isForAll = new Set(changes.values()).size === 1;
-  return `Plan${isForAll ? "" : ` for ${node}`}: ${shorten(change, 100)}.`;
+/** Describes the planned changes of all nodes. If there are too many kinds, a sample of them could mislead. */
+function describeChange({ changes = new Map() }: Aftermath): string {
+  const groups = [...Map.groupBy(changes.keys(), (node) => changes.get(node) ?? "")];
+  if (groups.length > maxChanges) return `Plan: different changes to ${changes.size} nodes.`;
+
+  const subjectOf = (nodes: readonly string[]) => (groups.length === 1 ? "Plan" : `Plan for ${shortList(nodes, 3)}`);
+  return joinSentences(groups.map(([change, nodes]) => `${subjectOf(nodes)}: ${shorten(change, 100)}.`));
 }
 
 function nodesOf(ending: Ending) {
@@ -112,7 +114,7 @@ function nodesOf(ending: Ending) {
 
 function adviseResuming(ending: Ending): string | undefined {
   if (!hasProgress(ending) || !canResume(ending) || hintSuggests(ending.reason, "`continue`")) return undefined;
-  return "When the problem is resolved, run `continue`.";
+  return ending.state === "cancelled" ? "To resume, run `continue`." : "When the problem is resolved, run `continue`.";
 }
 
 /** Lists nodes by state: `Done: m01, m03. Not started: w01.` Omits a single node that the title or reason names. */

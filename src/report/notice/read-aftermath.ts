@@ -22,7 +22,7 @@ interface AftermathContext extends Pick<OperatePorts, "access" | "clock"> {
 }
 
 /** The time limit for the check, which is long enough for the connection to a dead node to time out. */
-const observeMs = 30_000;
+export const observeMs = 30_000;
 
 /** Reads the cluster state for a result's notice. Reads nothing if no notice is sent, and omits what is unreachable. */
 export async function readAftermath(result: OperationResult, options: AftermathContext): Promise<Aftermath> {
@@ -41,6 +41,8 @@ export async function readAftermath(result: OperationResult, options: AftermathC
     observeCluster(nodes, context.access, { signal: context.signal }).catch(ignoreUnreachable),
     readJournalIfPaused(result, context).catch(ignoreUnreachable),
   ]);
+
+  if (observation === undefined && options.signal.aborted) return { changes: listChanges(result.prepared) };
 
   const missingApps = record?.carryover.evictedApps.filter(({ isOverdue }) => isOverdue).length;
   const service: Availability = observation
@@ -82,10 +84,11 @@ async function readJournalIfPaused({ progress }: OperationResult, { access, sign
   return state.kind === "free" ? state.record : undefined;
 }
 
-function availabilityOf(
+/** Assesses the availability without the optional workers that are off. */
+export function availabilityOf(
   observation: ClusterObservation,
   cluster: Cluster,
-  knownNodes: AvailabilityContext,
+  knownNodes: AvailabilityContext = {},
 ): Availability {
   const nodes = observation.nodes.map(({ node }) => node);
   return assessAvailability(observation, { ...knownNodes, optional: listOptional(cluster, nodes) });

@@ -70,6 +70,11 @@ function splitStatus(comment: string) {
 /** Captures the title and the state of "## `/talos sync` on `prod`: 🔄 running". */
 const heading = /^## (`.*`): (.*)$/m;
 
+/** Returns the command in a comment's heading, without `/talos`. */
+export function commandInHeading(comment: string): string | undefined {
+  return /^`\/talos ([^`]+)`/.exec(splitStatus(comment).title)?.[1];
+}
+
 /** Checks whether a comment says that a command for this cluster waits for its job or is running. */
 export function isUnderWay(comment: string, { cluster }: { readonly cluster: string }): boolean {
   const [, title = "", state = ""] = heading.exec(comment) ?? [];

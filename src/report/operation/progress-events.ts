@@ -2,6 +2,7 @@ import type { Safe } from "../../diff/redaction/redact-data.ts";
 import type { NodeProgress, OperationProgress, StepProgress } from "../../operations/state/operation.ts";
 import { durationText, logText } from "../../shared/plain-text.ts";
 import { logLine } from "../text/terminal.ts";
+import { withDeadline } from "./describe-wait.ts";
 
 type Progress = Safe<OperationProgress>;
 type Step = Safe<StepProgress>;
@@ -51,11 +52,11 @@ const slowSteps: ReadonlySet<string> = new Set(["check", "drain", "job-after", "
 function stepEvents(owner: string, before: readonly Step[], after: readonly Step[]): readonly string[] {
   return after.flatMap((step, index) => {
     const previous = before[index];
-    const hasChanged =
-      previous?.state !== step.state || (slowSteps.has(step.name) && withoutNumbers(previous) !== withoutNumbers(step));
+    const isSlow = slowSteps.has(step.name) || step.deadline !== undefined;
+    const hasChanged = previous?.state !== step.state || (isSlow && withoutNumbers(previous) !== withoutNumbers(step));
     if (!hasChanged || step.state === "skipped") return [];
     const detail = step.detail === undefined ? "" : `: ${logLine(step.detail)}`;
-    if (step.state === "running") return [`${owner}: ${step.name}${detail}`];
+    if (step.state === "running") return [withDeadline(`${owner}: ${step.name}${detail}`, step.deadline)];
     const tookMs = totalMs([step]);
     const took = tookMs < 1000 ? "" : ` after ${durationText(tookMs)}`;
     return [`${owner}: ${step.name} ${step.state}${took}${detail}`];

@@ -26,6 +26,7 @@ import { logLine } from "../text/terminal.ts";
 import { approvalText, commandTitle } from "./command-status.ts";
 import { describeOutlook, type PauseOutlook } from "./describe-outlook.ts";
 import { describeRemaining } from "./describe-remaining.ts";
+import { timeoutSuffix } from "./describe-wait.ts";
 import { requiresAction } from "./ending-status.ts";
 import { nodeStates } from "./operation-rows.ts";
 import { totalMs } from "./progress-events.ts";
@@ -158,7 +159,9 @@ function composeRunningSteps(progress: Progress, { now }: ProgressContext): read
     running.length > maxCurrentSteps ? running.toSorted((a, b) => a.step.startedAt - b.step.startedAt) : running;
   const lines = firstFew(longest, maxCurrentSteps).map(({ who, step }) => {
     const detail = step.detail === undefined ? "" : `: ${escapeMarkdown(step.detail)}`;
-    return `**${escapeMarkdown(who)}** · ${step.name}${detail} (${durationText(now - step.startedAt)})`;
+    const elapsed = durationText(now - step.startedAt);
+    const timeout = timeoutSuffix(step.deadline, now);
+    return `**${escapeMarkdown(who)}** · ${step.name}${detail} (${elapsed}${timeout})`;
   });
   if (running.length > lines.length) lines.push(`and ${running.length - lines.length} more`);
 

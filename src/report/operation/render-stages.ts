@@ -8,6 +8,7 @@ import { codeSpan, escapeMarkdown } from "../text/escape-markdown.ts";
 import { codeBlock, paragraph, tablePieces } from "../text/markdown.ts";
 import type { Piece } from "../text/pack-pieces.ts";
 import { alignColumns, type Cell, logLine, type TerminalOptions } from "../text/terminal.ts";
+import { withDeadline } from "./describe-wait.ts";
 import { actionStyle, nodeStates, positionAmong } from "./operation-rows.ts";
 import { totalMs } from "./progress-events.ts";
 
@@ -98,7 +99,7 @@ function describeStages({ stages = [], steps, state }: Safe<OperationProgress>, 
       name,
       state: states[last?.state ?? (state === "running" ? "waiting" : "not-started")],
       time: last === undefined || last.state === "skipped" ? "" : durationText(totalMs(attempts, now)),
-      detail: last?.detail ?? "",
+      detail: withDeadline(last?.detail ?? "", last?.deadline),
     };
   });
 }

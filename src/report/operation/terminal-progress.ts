@@ -6,6 +6,7 @@ import { workedMs } from "../../operations/state/worked-time.ts";
 import { durationText, logText } from "../../shared/plain-text.ts";
 import { isLarge } from "../text/node-tables.ts";
 import { alignColumns, logLine, paint, type TerminalOptions } from "../text/terminal.ts";
+import { timeoutSuffix } from "./describe-wait.ts";
 import { nodeStates } from "./operation-rows.ts";
 import { totalMs } from "./progress-events.ts";
 import { stageCells } from "./render-stages.ts";
@@ -102,7 +103,8 @@ function stepLine(name: string, steps: readonly Step[], options: LiveViewOptions
   const texts = steps.filter(({ state }) => state !== "skipped").map((step) => stepText(step, options.now));
   const last = steps.at(-1);
   const showsDetail = last?.state === "running" || last?.state === "failed";
-  const detail = showsDetail && last.detail !== undefined ? ` (${logLine(last.detail)})` : "";
+  const timeout = timeoutSuffix(last?.deadline, options.now);
+  const detail = showsDetail && last.detail !== undefined ? ` (${logLine(last.detail)}${timeout})` : "";
 
   const room = options.width - name.length - 4;
   const roomForDetail = Math.min(detail.length, 40);

@@ -65,14 +65,14 @@ export function composeForecast(forecast: Safe<SyncForecast>, state: BranchState
   const { work, blockers, delays, unknown, asksBecause } = forecast;
   const obstacles = [
     ...reasonsText("⚠️", asksBecause ? [asksBecause] : []),
-    ...reasonsText("⛔ **Currently blocked:**", blockers),
+    ...reasonsText("⛔ **Blocked when this plan was made:**", blockers),
     ...reasonsText("⏳ **The sync would have to wait:**", delays),
     ...reasonsText("⚠️ The built-in checks couldn't run:", unknown ? [unknown] : []),
   ];
   const sentences = [
     `${subjectText(forecast, state)}.`,
     ...workText(work, state),
-    ...(obstacles.length === 0 && !hasConflict(forecast) ? ["Nothing is blocking the sync right now."] : obstacles),
+    ...obstacles,
     ...orderText(forecast),
     ...nextText(forecast),
   ];

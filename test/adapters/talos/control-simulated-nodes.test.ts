@@ -266,6 +266,17 @@ describe("images", () => {
     expect(machine.disk.nextEntry).toMatchObject({ version: "v1.13.9" });
   });
 
+  test("installImage() keeps the output of a failed installer", async () => {
+    const cluster = await startFreeCluster();
+    const { control } = await connectNodes(cluster);
+    const node = nodeOf(cluster, "talos-m02");
+    const pulled = await control.pullImage(node, `${image}:v1.13.9`, { signal });
+    await cluster.node("talos-m02").setFault({ kind: "installer-exit", code: 1 });
+
+    const { cause } = await control.installImage(node, pulled, { signal }).catch((error) => error);
+    expect(cause.lines()).toContainEqual(expect.stringContaining("failed to install bootloader"));
+  });
+
   test.each([
     { fault: { kind: "installer-exit", code: 7 }, code: "node_failed" },
     { fault: { kind: "installer-exit", code: 1 }, code: "node_failed" },

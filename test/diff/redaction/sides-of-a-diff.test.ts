@@ -131,7 +131,7 @@ describe("the live side", () => {
 
   it("hides a value in public that the default branch has only at another key", async () => {
     const scene = { main: { env: { A: "plum" } }, live: setting("plum"), hidesLiveOnlyText: true };
-    expect((await redactConfigs(scene)).before).toContain("a: <not in Git>");
+    expect((await redactConfigs(scene)).before).toContain("a: <hidden live value>");
   });
 
   it("shows a value that Git lacks in private", async () => {
@@ -146,7 +146,7 @@ describe("the live side", () => {
     ["an image of a private registry", image("family.example/kubelet:v1.34.3"), image("a.example/kubelet:v1.35.0")],
     ["a guessed image without a release", image("family.example/kubelet"), image("family.example/kubelet:v1.35.0")],
   ])("hides %s that Git lacks in public", async (_, live, head) => {
-    expect((await redactConfigs({ head, live, hidesLiveOnlyText: true })).before).toContain(": <not in Git>");
+    expect((await redactConfigs({ head, live, hidesLiveOnlyText: true })).before).toContain(": <hidden live value>");
   });
 
   it.each([

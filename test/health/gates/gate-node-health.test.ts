@@ -16,7 +16,7 @@ const noNodes = { kubernetes: { nodes: [] } };
 
 describe("gateNodeHealth()", () => {
   test.each<[string, ClusterObservation]>([
-    ["stage booting", withFacts({ stage: "booting" })],
+    ["it is still booting", withFacts({ stage: "booting" })],
     ["Talos is not ready", withFacts({ ready: false })],
     ["kube-scheduler is absent", withFacts({ staticPods: [{ name: "kube-scheduler", state: "absent", restarts: 0 }] })],
     [

@@ -322,3 +322,16 @@ describe.each(["plan", "sync"] as const)("with onMerge: %s, a node that runs a p
     });
   });
 });
+
+it("the dashboard suggests `sync` instead of `continue` if a newer push waits behind a failed operation", async () => {
+  const faults = { m1: "install-fails", m2: "install-fails", m3: "install-fails", w1: "install-fails" } as const;
+  const scene = await mergeScene({ faults, settings: "    approvals: { change: none }\n" });
+  scene.push({ talos: "v1.13.9" });
+  await scene.run();
+  expect((await readDashboard(scene)).reason?.text).toContain("/talos continue");
+
+  await scene.world.time.elapse(600_000);
+  scene.push({ sysctl: 2 });
+  await scene.run();
+  expect((await readDashboard(scene)).reason?.text).toContain("`/talos sync` to apply");
+});

@@ -565,14 +565,14 @@ describe("an approved merge", () => {
   it("never queues for the lock, because its decision would be out of date", async () => {
     const { scene, context, sync } = await approved();
     const { onQueued, onDequeued } = syncPorts(sync, context);
-    await expect(onQueued?.(scene.process().holder)).rejects.toMatchObject({ code: "lock_held" });
+    await expect(onQueued?.(scene.process().holder, 0)).rejects.toMatchObject({ code: "lock_held" });
     await expect(onDequeued?.()).rejects.toMatchObject({ code: "lock_held" });
   });
 
   it("never queues to resume a reviewed sync", async () => {
     const { scene, context, sync } = await approved();
     const { onQueued } = syncPorts({ ...sync, origin: { ...sync.origin, kind: "review" }, resumes: "id" }, context);
-    await expect(onQueued?.(scene.process().holder)).rejects.toMatchObject({ code: "lock_held" });
+    await expect(onQueued?.(scene.process().holder, 0)).rejects.toMatchObject({ code: "lock_held" });
   });
 
   it("pauses if it is held, or if the default branch can't be read", async () => {

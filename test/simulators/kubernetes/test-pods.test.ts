@@ -84,6 +84,17 @@ describe("a test pod", () => {
     expect(leftovers()).toBe(0);
   });
 
+  it("leaves its last warning behind if it gets no network", async () => {
+    const { cluster, clock, control, run } = await start();
+    cluster.node("m3").machine.faults.set({ kind: "defect", part: "cni", version: "v1.14.0" });
+    clock.advance(30_000);
+    const pod = podOn("m3");
+
+    expect(await run(pod)).toBeUndefined();
+    await control.deleteTestPod(pod, abortable);
+    expect(await control.readPodWarning(pod, abortable)).toMatch(/^FailedCreatePodSandBox: /);
+  });
+
   it("expires with its Job, by the clock of the client", async () => {
     const { clock, run, leftovers } = await start(200);
     await run(podOn("m1"));

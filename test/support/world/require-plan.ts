@@ -109,6 +109,7 @@ function kubernetesWrites(world: World): Writes<KubernetesControl> {
     createTestPod: (pod) => ({ method: "PutObject", object: { ...pod, kind: "Pod" } }),
     deleteTestPod: (pod) => ({ method: "DeleteObject", object: { ...pod, kind: "Pod" } }),
     readTestPod: nothing,
+    readPodWarning: nothing,
     deleteJob: (job) => ({ method: "DeleteObject", object: { ...job, kind: "Job" } }),
     hasJob: nothing,
     readJob: nothing,

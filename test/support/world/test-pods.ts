@@ -16,6 +16,8 @@ export class TestPods {
   isDenied = false;
   /** A network policy lets the test pods reach the DNS pods, and no others. */
   allowsOnlyDns = false;
+  /** The last warning Event of every pod. */
+  warning: string | undefined;
   /** The nodes with a DNS pod. Default: the first two that are in service. */
   dnsHosts = (): readonly WorldNode[] => this.#world.nodes.filter(isInService).slice(0, 2);
   /** The limit of a node's kubelet. */
@@ -52,6 +54,7 @@ export class TestPods {
     return {
       createTestPod: (wanted) => ask(() => this.#create(wanted, process), wanted.server),
       readTestPod: (wanted) => ask(() => this.#read(wanted)),
+      readPodWarning: () => ask(() => this.warning),
       deleteTestPod: ({ name }) => ask(() => void this.#createdAt.delete(name)),
     };
   }

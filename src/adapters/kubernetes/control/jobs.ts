@@ -1,10 +1,12 @@
 /** Creates, follows and deletes Jobs. */
-import type { CoreV1Event, V1ContainerStatus, V1Job, V1Pod } from "@kubernetes/client-node";
+
+import type { V1ContainerStatus, V1Job, V1Pod } from "@kubernetes/client-node";
 import type { Abortable } from "../../../health/probes.ts";
 import type { JobControl, JobName, JobState } from "../../../operations/ports/job-control.ts";
 import { ApiRefusal, attempt, expectPresent, ignoreNotFound, onRefusal } from "../connection/api-failure.ts";
 import type { CallApi } from "../connection/call-api.ts";
 import { fieldManager, listAll, requestJson } from "../connection/rest.ts";
+import { readWarning } from "./read-warning.ts";
 
 /** The label that the Job controller sets on each pod. */
 const jobLabel = "job-name";
@@ -64,7 +66,9 @@ async function readJob(call: CallApi, job: JobName, abortable: Abortable): Promi
 
   const isInitRunning = pod?.status?.initContainerStatuses?.some(({ state }) => state?.running);
   if (isInitRunning || (pod?.status?.phase ?? "Pending") !== "Pending") return { kind: "running" };
-  return { kind: "pending", reason: whyPending(pod) ?? (await findWarning(call, job, pod, abortable)) };
+  // Only Events report Pod Security rejections and failed mounts.
+  const subject = { ...job, name: pod?.metadata?.name ?? job.name };
+  return { kind: "pending", reason: whyPending(pod) ?? (await readWarning(call, subject, abortable)) };
 }
 
 /**
@@ -99,13 +103,6 @@ function whyPending(pod: V1Pod | undefined): string | undefined {
   const causes = [unscheduled, ...containersOf(pod).map(({ state }) => state?.waiting)];
   const cause = causes.find((candidate) => candidate?.message);
   return cause && `${cause.reason}: ${cause.message}`;
-}
-
-/** Returns the last warning Event of the pod or Job. Only Events report Pod Security rejections and failed mounts. */
-async function findWarning(call: CallApi, job: JobName, pod: V1Pod | undefined, abortable: Abortable) {
-  const query = { fieldSelector: `involvedObject.name=${pod?.metadata?.name ?? job.name},type=Warning` };
-  const describe = ({ reason, message }: CoreV1Event) => `${reason}: ${message}`;
-  return (await listAll(call, { path: `${namespacePath(job)}/events`, query }, describe, abortable)).at(-1);
 }
 
 async function readLog(call: CallApi, job: JobName, { lines, signal }: Abortable & { readonly lines: number }) {

@@ -1,4 +1,5 @@
 /** Creates, follows and deletes test pods. */
+
 import type { V1Job, V1Pod } from "@kubernetes/client-node";
 import type { TestPodResult } from "../../../health/node-probes/test-pod.ts";
 import type { Abortable } from "../../../health/probes.ts";
@@ -9,6 +10,7 @@ import { fieldManager, requestJson } from "../connection/rest.ts";
 import type { CallVia } from "../reading/ask-one-server.ts";
 import { readTrouble } from "../reading/read-pod.ts";
 import { deleteJob, jobsIn } from "./jobs.ts";
+import { readWarning } from "./read-warning.ts";
 import { describeOwner, describeTestPod, testContainer } from "./test-pod-manifests.ts";
 
 /** Creates the calls for test pods. */
@@ -17,6 +19,7 @@ export function createTestPodControl(via: CallVia): TestPodControl {
   return {
     createTestPod: (pod, abortable) => attempt("create a test pod", () => create(via(pod.server), pod, abortable)),
     readTestPod: (pod, abortable) => attempt("read a test pod", () => read(anyServer, pod, abortable)),
+    readPodWarning: (pod, abortable) => attempt("read a pod's events", () => readWarning(anyServer, pod, abortable)),
     deleteTestPod: (pod, abortable) => attempt("delete a test pod", () => remove(anyServer, pod, abortable)),
   };
 }
@@ -56,7 +59,7 @@ async function read(call: CallApi, pod: TestPod, abortable: Abortable): Promise<
     return { kind: "ran", passed: pod.checks.filter((check) => lines.includes(check)) };
   }
   if (status?.reason === "OutOfpods") return { kind: "no-room" };
-  if (terminated !== undefined || status?.phase === "Failed") return { kind: "not-started" };
+  if (terminated !== undefined || status?.phase === "Failed") return { kind: "not-started", pod };
   return readTrouble(status) === "lacks-image" ? { kind: "lacks-image" } : undefined;
 }
 

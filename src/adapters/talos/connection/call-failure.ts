@@ -75,9 +75,9 @@ export function nodeGone({ name, address }: Node, silentMs: number): CallFailure
 
 export const checkEndpoint = "Check that the node is on and that the talosconfig's endpoints are correct.";
 export const renewTalosconfig = "Get the current talosconfig of this cluster, or select its context.";
-export const retryAfterReboot = "Try again when the node is back. It is probably rebooting.";
+export const retryAfterReboot = "If the node is rebooting, try again when it is back. Otherwise check its console.";
 export const compareClocks = "Compare the clocks of the node and of this machine.";
-export const readNodeLog = "Read the node's log: talosctl dmesg.";
+export const readNodeLog = "For details, read the node's log with `talosctl logs machined`.";
 
 /** Returns the message and hint for a client certificate that lacks the needed role. */
 export function missingRole({

@@ -113,7 +113,7 @@ const unavailableRules: readonly UnavailableRule[] = [
   {
     pattern: /connection refused|connection reset|broken pipe|EOF|closing|shutting down|error reading|goaway/i,
     kind: "rebooting",
-    message: "is up, but its API isn't running",
+    message: "refused or closed the connection",
     hint: retryAfterReboot,
   },
 ];

@@ -11,6 +11,7 @@ import type { NodeProblem } from "../../../diff/live-nodes.ts";
 import type { Abortable } from "../../../health/probes.ts";
 import type { Problem } from "../../../shared/errors.ts";
 import { type ErrorCode, failedCall, UserError } from "../../../shared/errors.ts";
+import { NodeOutput } from "../../../shared/node-output.ts";
 import { missingRole, readNodeLog } from "../connection/call-failure.ts";
 import { type CallNode, type NodeCall, NodeCallError } from "../connection/call-node.ts";
 
@@ -117,7 +118,7 @@ function toUserError(
   return new UserError(message, { code, hint: problem.hint, lead, isOutage: isDownload && code === "timeout" });
 }
 
-/** A rule that explains one gRPC error from a node. The status text may contain secrets, so it is never shown. */
+/** A rule that explains one gRPC error from a node. The status text may contain secrets, so messages omit it. */
 export interface TalosRefusal extends Problem {
   /** The gRPC status code to match. */
   readonly code: Code;
@@ -143,17 +144,23 @@ interface FailedCall {
   readonly node: Node;
   readonly action: string;
   readonly refusals: readonly TalosRefusal[];
+  /** What the node sent before the error. */
+  readonly output?: string;
 }
 
 /** Explains an error status from the node. Returns undefined for connection and permission failures. */
-export function explainNodeError(error: unknown, { node, action, refusals }: FailedCall): UserError | undefined {
+export function explainNodeError(
+  error: unknown,
+  { node, action, refusals, output = "" }: FailedCall,
+): UserError | undefined {
   if (!(error instanceof ConnectError)) return undefined;
   const isFromNode = error.metadata.has("grpc-status") && !connectionOrAuthCodes.has(error.code);
   if (!isFromNode) return undefined;
 
   const { errorCode, message, hint, isOutage } =
     refusals.find((refusal) => matches(refusal, error)) ?? fallbackRefusal(error.code);
-  return failedCall(`Cannot ${action}`, `${node.name} ${message}`, { code: errorCode, hint, isOutage });
+  const cause = new NodeOutput(`${output}\n${error.rawMessage}`);
+  return failedCall(`Cannot ${action}`, `${node.name} ${message}`, { code: errorCode, hint, isOutage, cause });
 }
 
 const connectionOrAuthCodes: ReadonlySet<Code> = new Set([

@@ -4,6 +4,7 @@ import { Code, createClient } from "@connectrpc/connect";
 import type { Node } from "../../../desired/cluster/cluster.ts";
 import type { NodeControl, PullOptions } from "../../../operations/ports/node-control.ts";
 import { type ErrorCode, failedCall, UserError } from "../../../shared/errors.ts";
+import { NodeOutput } from "../../../shared/node-output.ts";
 import { hasFeature } from "../../../talos/releases.ts";
 import { readNodeLog } from "../connection/call-failure.ts";
 import { ContainerDriver, ContainerdNamespace } from "../proto/common/common_pb.ts";
@@ -12,7 +13,7 @@ import { LifecycleService } from "../proto/machine/lifecycle_pb.ts";
 import { MachineService } from "../proto/machine/machine_pb.ts";
 import { versionCall } from "../reading/node-calls.ts";
 import type { ControlCall, Execute } from "./execute.ts";
-import { notInstalled, type TalosRefusal } from "./execute.ts";
+import { explainNodeError, notInstalled, type TalosRefusal } from "./execute.ts";
 import { createPullMeter } from "./image-progress.ts";
 
 type Images = Pick<NodeControl, "pullImage" | "installImage">;
@@ -188,16 +189,21 @@ const install = (node: Node, image: string): ControlCall<void> => ({
   action: "install the image",
   roles: ["os:admin"],
   once: true,
-  refusals: installRefusals,
   run: async (transport, options) => {
     const request = { containerd: stores.system, source: { imageName: image } };
     let exitCode: number | undefined;
-    for await (const { progress } of createClient(LifecycleService, transport).upgrade(request, options)) {
-      if (progress?.response.case === "exitCode") exitCode = progress.response.value;
+    let output = "";
+    try {
+      for await (const { progress } of createClient(LifecycleService, transport).upgrade(request, options)) {
+        if (progress?.response.case === "message") output += progress.response.value;
+        if (progress?.response.case === "exitCode") exitCode = progress.response.value;
+      }
+    } catch (error) {
+      throw explainNodeError(error, { node, action: "install the image", refusals: installRefusals, output }) ?? error;
     }
 
     if (exitCode === undefined) throw missingResult("install the image");
-    if (exitCode !== 0) throw installerFailed(node, exitCode);
+    if (exitCode !== 0) throw installerFailed(node, exitCode, new NodeOutput(output));
   },
 });
 
@@ -222,10 +228,11 @@ const exitCodes: Readonly<Record<number, readonly [code: ErrorCode, meaning: str
   7: ["node_failed", "writing the system or its boot entry failed"],
 };
 
-function installerFailed({ name }: Node, exitCode: number): UserError {
+function installerFailed({ name }: Node, exitCode: number, cause: NodeOutput): UserError {
   const [code, meaning] = exitCodes[exitCode] ?? ["node_failed", "unknown error"];
   return failedCall(`Cannot install the image on ${name}`, `the installer exited with ${exitCode} (${meaning})`, {
     code,
+    cause,
     hint: `The running system is unchanged. The next attempt reboots the node first. ${readNodeLog}`,
   });
 }

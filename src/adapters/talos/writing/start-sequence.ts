@@ -159,13 +159,13 @@ function hasStarted(event: MachineEvent, { node, request, actor }: PendingSequen
   // Talos reports a locked sequence without an actor ID.
   // See Talos v1.13.9, internal/app/machined/pkg/runtime/v1alpha1/v1alpha1_controller.go.
   if (event.state === "locked" && (isOurs || event.actor === noActor)) {
-    throw failedCall(`Cannot ${request.action}`, `${node.name} is busy with another sequence`, {
+    throw failedCall(`Cannot ${request.action}`, `${node.name} is busy with a boot, reboot, upgrade or reset`, {
       code: "node_busy",
       hint: "Wait until it is done. To see its progress, run talosctl dmesg.",
     });
   }
   if (event.state === "failed" && isOurs) {
-    throw failedCall(`Cannot ${request.action}`, `the sequence failed on ${node.name}`, {
+    throw failedCall(`Cannot ${request.action}`, `Talos reported a failure on ${node.name}`, {
       code: "operation_refused",
       hint: readNodeLog,
     });

@@ -1,5 +1,6 @@
 /** The Lease keeps one journal. Decides whether a new operation may replace the journal of an unfinished one. */
 
+import { formatCommand } from "../../../chatops/format-command.ts";
 import { pendingInstall } from "../../../diff/install-record.ts";
 import type { GateFinding } from "../../../health/gate.ts";
 import type { OperationIntent } from "../../../health/intent.ts";
@@ -24,9 +25,14 @@ export function gateUnfinished(
   if (found === undefined || found.nodes.length === 0) return [];
 
   const finding = gateLeftovers(found, prepared.observation, intent);
-  // If the plan reverts the failed operation, don't suggest finishing that operation.
-  return [nodesToRevert?.length && finding.severity !== "error" ? { ...finding, hint: undefined } : finding];
+  // If the plan reverts or repeats the failed operation, don't suggest finishing that operation.
+  const isRepeat =
+    found.status.kind !== "discarded" && withoutPin(formatCommand(prepared.command)) === withoutPin(found.command);
+  const needsNoHint = isRepeat || Boolean(nodesToRevert?.length);
+  return [needsNoHint && finding.severity !== "error" ? { ...finding, hint: undefined } : finding];
 }
+
+const withoutPin = (command: string) => command.replace(/ @\S+$/, "");
 
 /**
  * Refuses an operation that would abandon a cordoned or handed over node before `abort`, and otherwise warns.

@@ -15,6 +15,7 @@ import type { GateFinding } from "../../../health/gate.ts";
 import type { ClusterObservation } from "../../../health/observation.ts";
 import type { ComponentProbe, ImageRegistry, KubernetesProbe, NodeProbe, ObjectProbe } from "../../../health/probes.ts";
 import type { PlanPorts, PlanResult } from "../../../plan/plan-request.ts";
+import type { Detail } from "../../execution/record-progress.ts";
 import type { Clock } from "../../ports/clock.ts";
 import type { ClusterLock, LockHolder } from "../../ports/cluster-lock.ts";
 import type { Helmfile, HelmVersions } from "../../ports/helmfile.ts";
@@ -176,7 +177,9 @@ export interface OperatePorts extends PreparePorts {
   /** Called after the last reason to refuse, and before the first change. It must not throw. */
   readonly onStart?: (start: OperationStart) => Promise<void>;
   /** Called once for each operation that this one has to wait for. */
-  readonly onQueued?: (holder: LockHolder) => void | Promise<void>;
+  readonly onQueued?: (holder: LockHolder, deadline: number) => void | Promise<void>;
+  /** Shows why planning is being retried, before the operation has any progress. */
+  readonly onRetry?: Detail;
   /** Called after waiting for the lock, which can take hours. Throw to stop an operation that is no longer wanted. */
   readonly onDequeued?: () => Promise<void>;
   /** Called with the time of the last `abort`, once a new operation has the lock. Throw to stop the operation. */

@@ -9,6 +9,7 @@ import { UserError } from "../../../shared/errors.ts";
 import { parseImageReference } from "../../../talos/images/image-reference.ts";
 import type { ImageFactory } from "../../../talos/schematic/image-factory.ts";
 import { retryOutage } from "../../execution/poll.ts";
+import { showAnyWait } from "../../execution/show-any-wait.ts";
 import { type ExecutablePlan, type PlanInputs, replaceFindings } from "./executable-plan.ts";
 import type { PreparePorts } from "./operation-spec.ts";
 
@@ -47,7 +48,10 @@ export async function withNewSchematics(
   return {
     ...replaceFindings(plan, [...others, ...submissions.map((submission) => describeSubmission(submission, host))]),
     changeNodes: async (execution) => {
-      for (const submission of submissions) await retryOutage(() => submit(submission, factory, execution), execution);
+      for (const submission of submissions) {
+        const send = () => submit(submission, factory, execution);
+        await showAnyWait(execution.progress, (detail) => retryOutage(send, { ...execution, detail }));
+      }
       return plan.changeNodes(execution);
     },
   };

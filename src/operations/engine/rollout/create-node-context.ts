@@ -12,6 +12,7 @@ import {
   rebootedSince,
   type Verification,
 } from "../../execution/node-task.ts";
+import { showAnyWait } from "../../execution/show-any-wait.ts";
 import { hasOurCordon } from "../../rules/rollout-scope.ts";
 import { bootedSystem } from "../../state/booted-system.ts";
 import type { Write } from "../../state/node-lifecycle.ts";
@@ -90,7 +91,7 @@ export function createNodeContext(
     },
     pullAhead: async (image) => {
       // An unhealthy node may be unable to pull, and the upgrade may be what repairs it.
-      if (!isRepairing) await pullOne({ node, image }, execution);
+      if (!isRepairing) await showAnyWait(progress, (detail) => pullOne({ node, image }, execution, detail));
     },
     snapshot: async () => {
       if (isRepairing && isSoleMemberDown(observation)) return progress.skip(undefined, "snapshot", "etcd is down");

@@ -5,7 +5,7 @@
  * as proof against the change. `canary_not_reverted` means that the revert failed, is incomplete, or didn't help.
  */
 
-import { isMismatch, isRegression, type Symptom } from "../../../health/node-symptoms.ts";
+import { isMismatch, isRegression, type Symptom, waitsForTime } from "../../../health/node-symptoms.ts";
 import { ignoreUserError, UserError } from "../../../shared/errors.ts";
 import type { Execution } from "../../execution/execution.ts";
 import type { NodeTask, NodeView } from "../../execution/node-task.ts";
@@ -15,7 +15,7 @@ import { mayHaveRebooted } from "../../state/node-attempt.ts";
 import { baselineOf, isUndoing, type NodeRecord, type OperationRecord } from "../../state/operation-record.ts";
 import { describePendingReboot, pendingReboot } from "../../state/pending-reboot.ts";
 import { gitRevertHint } from "../../state/revert-hint.ts";
-import { intendedRegressionHint, keepIneffectiveHint, withPodAdvice } from "../../steps/unhealthy.ts";
+import { intendedRegressionHint, keepIneffectiveHint, timeSyncHint, withPodAdvice } from "../../steps/unhealthy.ts";
 import type { JournalUpdate } from "./change-node.ts";
 import { beginLateRevert } from "./late-revert.ts";
 import { LostConfigError } from "./previous-config.ts";
@@ -28,7 +28,10 @@ interface Revert extends Restoration {
   readonly limit?: Failure["limit"];
 }
 
+const retryAfterTimeSync = `${timeSyncHint} Then run \`<command>\`.`;
+
 function fixHint({ symptom, limit }: Revert): string {
+  if (waitsForTime(symptom)) return retryAfterTimeSync;
   if (isMismatch(symptom)) return `Fix or revert the change, then run \`<command>\`. ${keepIneffectiveHint}`;
   const slow = limit ? ` If the node was just slow, raise \`operations.${limit}\`.` : "";
   const intended = symptom?.kind === "ability" ? ` ${intendedRegressionHint}` : "";
@@ -142,7 +145,8 @@ export function failedRevertError(revert: Revert, error: unknown, execution: Exe
   if (!(error instanceof UserError)) throw error;
   const { state, hint } = describeFailedRevert(revert.task.intent.node.name, error, execution);
   const message = `${revert.failure}. ${state}. ${describeStop(revert, execution)}`;
-  return new UserError(message, { code: "canary_not_reverted", hint, log: revert.log, cause: error });
+  const log = [revert.log, error.log].filter(Boolean).join("\n\n") || undefined;
+  return new UserError(message, { code: "canary_not_reverted", hint, log, cause: error });
 }
 
 function describeStop({ task }: Revert, { journal }: Execution): string {
@@ -168,7 +172,9 @@ function describeFailedRevert(name: string, error: UserError, { journal }: Execu
   const next = "Revert the commit, then run `sync`.";
   if (symptom !== undefined) {
     const otherwise = mayHaveRebooted(entry) ? "the change isn't its only cause" : `run \`reboot ${name}\``;
-    const hint = withPodAdvice(symptom, `${next} If the problem persists, ${otherwise}.`);
+    const hint = waitsForTime(symptom)
+      ? retryAfterTimeSync
+      : withPodAdvice(symptom, `${next} If the problem persists, ${otherwise}.`);
     return { state: `${name} didn't recover after the rollback: ${symptom.text}`, hint };
   }
 

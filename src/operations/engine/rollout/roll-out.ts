@@ -2,6 +2,7 @@
 
 import { checkJobsOf, guardsAll } from "../../../desired/cluster/cluster.ts";
 import { findOptionalWorkers } from "../../../desired/cluster/optional-workers.ts";
+import { listMissing } from "../../../health/apps/read-app-statuses.ts";
 import { type Execution, type ExecutionResult, pauseOrFail, recordFault } from "../../execution/execution.ts";
 import type { NodeTask } from "../../execution/node-task.ts";
 import { hasDownNode } from "../../execution/poll-cluster.ts";
@@ -9,6 +10,8 @@ import { stopsWaitingForApps, withOverdue, withoutSettled } from "../../rules/aw
 import { decide } from "../../rules/decide.ts";
 import { isForCheck, outdatesChecks } from "../../rules/failing-checks.ts";
 import type { Decision, ObservedState, Rollout, RolloutEnd, SettleDecision, Wait } from "../../rules/rollout.ts";
+import { waitingCode } from "../../state/operation-record.ts";
+import { readPodWarnings } from "../../steps/read-failure-log.ts";
 import { runBeforeJobs } from "../../steps/run-hooks.ts";
 import { CheckJobs } from "./check-jobs.ts";
 import { type Activity, createStateReader, type StateReader } from "./create-state-reader.ts";
@@ -59,7 +62,7 @@ async function runUntilEnd(plan: Rollout, activity: Activity, execution: Executi
     if (stopsWaitingForApps(next, journal.current())) updateApps(journal, (apps) => withOverdue(apps, state.apps));
     // A warning means that the rollout ends although the awaited check still fails.
     if (next.kind === "finish" && next.warning) waiting.end({ hasFailed: true });
-    if (isEnding(next)) return end(next, state, execution);
+    if (isEnding(next)) return end(await withAppWarnings(next, state, execution), state, execution);
 
     if (next.kind === "settle" || next.kind === "settle-apps") {
       state = recordSettled(next, state, execution);
@@ -72,6 +75,14 @@ async function runUntilEnd(plan: Rollout, activity: Activity, execution: Executi
     actions.collect();
     state = await reader.readAll();
   }
+}
+
+/** Adds the warning Events of the apps that haven't come back to the reason for a pause. */
+async function withAppWarnings(next: RolloutEnd, { apps }: ObservedState, execution: Execution): Promise<RolloutEnd> {
+  if (next.kind !== "pause" || next.reason.code !== waitingCode || next.reason.log !== undefined) return next;
+
+  const pods = listMissing(apps).flatMap(({ pod }) => pod ?? []);
+  return { ...next, reason: { ...next.reason, log: await readPodWarnings(pods, execution) } };
 }
 
 /** Records in the journal which nodes or apps have settled. That needs no new observation. */

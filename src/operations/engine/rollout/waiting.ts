@@ -4,7 +4,7 @@ import type { Execution } from "../../execution/execution.ts";
 import { backOffMs } from "../../execution/poll.ts";
 import type { OpenStep } from "../../execution/record-progress.ts";
 import type { Action, Wait } from "../../rules/rollout.ts";
-import { describeWait, subjectOf } from "../../rules/wait-or-pause.ts";
+import { deadlineOf, describeWait, subjectOf } from "../../rules/wait-or-pause.ts";
 
 export class Waiting {
   /** When each current wait began. See `ObservedState.waitingSince`. */
@@ -41,7 +41,7 @@ export class Waiting {
     const { clock, signal } = this.#execution;
     const [first] = waits;
     if (first === undefined) this.end();
-    else this.#show(describeWait(first));
+    else this.#show(first, { isTimed: anyActionEnds === undefined });
     if (first === undefined && anyActionEnds !== undefined) return anyActionEnds;
 
     const now = clock.now();
@@ -60,13 +60,15 @@ export class Waiting {
 
   /** Ends the progress step for the wait. `hasFailed` means that the problem persists. */
   end({ hasFailed = false } = {}): void {
-    if (!hasFailed) this.#progressStep?.detail("the cluster is ready");
+    if (!hasFailed) this.#progressStep?.detail("done waiting");
     this.#progressStep?.end(hasFailed ? "failed" : "done");
     this.#progressStep = undefined;
   }
 
-  #show(text: string): void {
+  #show(wait: Wait, { isTimed }: { readonly isTimed: boolean }): void {
+    const { clock, cluster } = this.#execution;
+    const deadline = isTimed ? deadlineOf(wait, this.since, cluster.operations, clock.now()) : undefined;
     this.#progressStep ??= this.#execution.progress.open(undefined, "wait");
-    this.#progressStep.detail(text);
+    this.#progressStep.detail(describeWait(wait), deadline);
   }
 }

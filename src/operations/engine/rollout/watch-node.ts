@@ -32,7 +32,7 @@ export async function watchNode(view: NodeView, hasTask: boolean, execution: Exe
 
   try {
     await progress.step(undefined, "check", (detail) =>
-      waitUntilStable(watch, (text) => detail(`${node.name}: ${text}`), probes),
+      waitUntilStable(watch, (text, deadline) => detail(`${node.name}: ${text}`, deadline), probes),
     );
   } catch (error) {
     if (!(error instanceof UnhealthyNodeError)) throw error;
