@@ -101,7 +101,7 @@ function findSlippedFlag(command: string, below: readonly string[]): string | un
     if (line === "") isSameParagraph = false;
     if (commandStart.test(line) || line.startsWith(">") || originalMessageStart.test(line)) break;
 
-    const text = line.replace(/<[!/a-z][^<>]*>|\[x\]|^```\w*$/gi, "");
+    const text = line.replace(/<[!/a-z][^<>]*>|\[x\]|^(```|~~~)\w*$/gi, "");
     const [firstWord = ""] = /^\P{L}*\S*/u.exec(text) ?? [];
     if (patterns.some((pattern) => pattern.test(isSameParagraph ? text : firstWord))) return line;
     if (!isSameParagraph && /\p{L}/u.test(text)) break;

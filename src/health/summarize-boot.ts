@@ -36,7 +36,7 @@ export function summarizeBoot(
   const healthyMemberLines = etcdMembers(observation.nodes)
     .filter(({ problem }) => problem === undefined)
     .map(describeMember);
-  // A line of evidence starts with the name of its node: `m02: stage booting`.
+  // A line of evidence starts with the name of its node: `m02: it is still booting`.
   const isAboutBootingNode = (line: string) => booting.includes(line.split(/[: ]/)[0] ?? "");
   const isAboutBoot = ({ code, severity, evidence, isAwaited }: GateFinding) => {
     if (severity !== "warning" || !bootCodes.has(code)) return false;

@@ -107,7 +107,7 @@ describe("findCommandLines()", () => {
     ...[" \\\n--dry-run", "\n\n`--dry-run`", "\n\n- --dry-run", "\n-dry-run", "\n--now\n--dry-run"],
     ...["\n-- dry-run", "\n\u2014 dry-run", "\n`\u2014dry-run`", "<br>\n<b>--dry-run</b>", "\nm02\n--dry-run"],
     ...["\n<!-- a -->\n--dry-run", "\n\n1. --dry-run", "\n\n```\n--dry-run\n```", "\n\n--now\n\n--dry-run"],
-    ...["\n\n<p>--dry-run</p>", "\n-cluster lab", "\n\n    --no-drain", "\n@3f9a1c2"],
+    ...["\n\n<p>--dry-run</p>", "\n-cluster lab", "\n\n    --no-drain", "\n@3f9a1c2", "\n\n~~~sh\n--dry-run"],
   ])("lets the parser refuse a command that is followed by %j", (rest) => {
     expect(findCommandLines(`/talos reboot m01${rest}`).map(parseCommand)).toMatchObject([
       { problem: { code: "flag_misplaced" } },

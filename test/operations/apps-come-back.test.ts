@@ -50,7 +50,7 @@ describe("an app that doesn't come back", () => {
       const { world, operate } = await losing([]);
       world.apps.replace = () => [];
       world.resources = ({ name }) => (name === "web-m2" ? [{ spec }] : []);
-      expect((await operate("sync"))?.progress.reason?.message).toContain("(default/web-m2: no new pod");
+      expect((await operate("sync"))?.progress.reason?.message).toContain("(default/web-m2: there is no new pod");
     },
   );
 

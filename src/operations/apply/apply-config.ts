@@ -119,7 +119,7 @@ async function dryRun(context: NodeContext, { config }: ConfigChange) {
   await context.holdLock();
   return context.step("check", async (detail) => {
     const ask = () => ports.nodeControl.apply(node, { config, mode: "auto", dryRun: true }, { signal });
-    const { resolved } = await retryNode(ask, context);
+    const { resolved } = await retryNode(ask, { ...context, detail });
     detail(
       resolved === "reboot" ? "the node reports that it needs a reboot" : "the node reports that no reboot is needed",
     );

@@ -138,7 +138,7 @@ export async function readUntilSure<T>(
 export const apiSeconds = 60;
 
 /** Retries an idempotent call while the Kubernetes API is unreachable. */
-export function retryKubernetes<T>(call: () => Promise<T>, timing: Timing): Promise<T> {
+export function retryKubernetes<T>(call: () => Promise<T>, timing: PollTiming): Promise<T> {
   return retry(call, timing, apiSeconds, ({ code }) => code === "kubernetes_unreachable");
 }
 

@@ -43,7 +43,7 @@ export async function joinNode(
   const oldNode = oldNodeObject(observation, node);
   if (oldNode?.cordon) {
     const uncordon = () => context.ports.kubernetesControl.uncordon(oldNode.name, context);
-    await context.write("uncordon", () => retryKubernetes(uncordon, context));
+    await context.write("uncordon", (detail) => retryKubernetes(uncordon, { ...context, detail }));
   }
   execution.journal.note(node.name, { kind: "complete", hasWorked: true });
 }
@@ -55,5 +55,5 @@ async function removeOldNode(context: WaitContext): Promise<void> {
   const name = oldNodeObject(observation, node)?.name;
   if (name === undefined) return;
   const remove = () => ports.kubernetesControl.removeObject({ group: "", version: "v1", kind: "Node", name }, context);
-  await context.write("delete-node", () => retryKubernetes(remove, context));
+  await context.write("delete-node", (detail) => retryKubernetes(remove, { ...context, detail }));
 }

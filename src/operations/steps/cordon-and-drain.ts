@@ -19,7 +19,7 @@ export async function cordonAndDrain(context: NodeContext, execution: Execution,
   const mark = { operation: execution.id, at: new Date(context.clock.now()).toISOString() };
   await context.write("cordon", async (detail) => {
     const cordon = () => ports.kubernetesControl.cordon(kubernetesName, mark, { signal });
-    const done = await retryKubernetes(() => context.holdLock().then(cordon), context);
+    const done = await retryKubernetes(() => context.holdLock().then(cordon), { ...context, detail });
     if (done === "cordoned-by-other") detail("already cordoned, and stays cordoned");
   });
   await awaitCordons?.();

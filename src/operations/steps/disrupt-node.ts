@@ -56,7 +56,9 @@ export async function uncordonCurrentNode(context: WaitContext): Promise<void> {
   if (kubernetesName === undefined) return;
 
   const removeCordon = () => ports.kubernetesControl.uncordon(kubernetesName, { signal });
-  await context.write("uncordon", () => retryKubernetes(() => context.holdLock().then(removeCordon), context));
+  await context.write("uncordon", (detail) =>
+    retryKubernetes(() => context.holdLock().then(removeCordon), { ...context, detail }),
+  );
 }
 
 /**

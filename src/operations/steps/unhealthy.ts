@@ -11,7 +11,8 @@ export const intendedRegressionHint = "If the loss of functionality is intended,
 
 export const elsewhereHint = `Run \`continue\` when the problem is resolved. To proceed anyway, run \`<command> --allow no-effect\`. ${revertHint}`;
 
-export const timeSyncHint = "Check that the node can reach its time servers, which are on the internet by default.";
+export const timeSyncHint =
+  "Check the node's time servers, and that it can reach them. The default server is on the internet.";
 
 /** Returns the next step for a node that is up, but has this symptom. */
 export function unhealthyHint(symptom: Symptom | undefined): string {

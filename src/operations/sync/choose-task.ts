@@ -126,5 +126,5 @@ async function checkAccepted(context: NodeContext, { config }: ConfigChange): Pr
 
   await context.holdLock();
   const dryRun = () => ports.nodeControl.apply(node, { config, mode: "staged", dryRun: true }, { signal });
-  await context.step("check", () => retryNode(dryRun, context));
+  await context.step("check", (detail) => retryNode(dryRun, { ...context, detail }));
 }

@@ -29,7 +29,7 @@ export async function readOutlines(
     const outline = outlineFile((await readOrEmpty(files, path, signal)) ?? "", path, options);
     outlines.set(path, outline);
     for (const { includes } of outline) {
-      // Like rendering, never read a hidden file or leave the repository.
+      // Never read a hidden file or leave the repository.
       if (includes === undefined || `/${includes}`.includes("/.")) continue;
       if (paths.size < read.size + maxUnrenderedIncludes) paths.add(includes);
     }

@@ -181,7 +181,7 @@ describe.concurrent("Notifier.send() explains a failure without any part of the 
     // A label with more than 63 characters fails without a query.
     const problems = await problemsAt(secretAt(`https://${"a".repeat(64)}.invalid`));
 
-    expect(problems).toEqual([expect.stringMatching(/^E[A-Z_]+$/)]);
+    expect(problems).toEqual([expect.stringMatching(/^the DNS lookup failed \(E[A-Z_]+\)$/)]);
   });
 
   test("for a certificate of an unknown CA", async () => {

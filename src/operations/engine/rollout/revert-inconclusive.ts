@@ -75,7 +75,7 @@ export async function revertInconclusive(
   if (evidence !== undefined) {
     journal.note(name, { kind: "revert", cause: "harm", failure: message, before });
     const hint = "Fix or revert the change, then run `<command>`.";
-    return report(`${evidence}`, "canary_failed", hint);
+    return report(evidence, "canary_failed", hint);
   }
 
   journal.note(name, { kind: "restored" });
