@@ -109,6 +109,7 @@ async function runProcess(trial: Trial, name: string, faults: ProcessFaults, sce
   const { scene, world, operations, disruptions } = trial;
   let found: string | undefined;
   let replaced: string | undefined;
+  let whileRunning: OperationProgress | undefined;
   const options = injectFaults(world, name, faults, (what) => {
     const id = world.record?.id;
     const node = /^(?:reboot|rollback|reset|shutdown|upgrade) (.+)/.exec(what)?.[1];
@@ -119,10 +120,14 @@ async function runProcess(trial: Trial, name: string, faults: ProcessFaults, sce
   // Checked at once: a second operator may be queueing for the lock.
   const onOperation = (progress: OperationResult["progress"]) => {
     if (scenario) operations.set(progress.id, scenario);
-    if (progress.state === "running") return;
+    if (progress.state === "running") {
+      whileRunning = progress;
+      return;
+    }
     world.log.push(`# ${name} ${progress.state}: ${progress.reason?.message ?? ""}`);
     if (progress.state === "succeeded") checkSuccess(trial, progress);
-    checkMessages(world, progress, replaced);
+    // A success drops the takeover warning, which it must have shown until then.
+    checkMessages(world, progress.state === "succeeded" ? (whileRunning ?? progress) : progress, replaced);
     checkReports(progress, world, scene.request("sync").cluster);
   };
   world.log.push(`# ${name} starts ${scenario?.command ?? "continue"}`);

@@ -9,7 +9,7 @@ import { textsOf } from "../support/clone-for-setup.ts";
 import { approvalBy, forecastOf, livePlanFooter, statesIn } from "../support/comment-facts.ts";
 import { problemsOf } from "../support/dashboard.ts";
 import { severitiesIn } from "../support/shown-steps.ts";
-import { type FirstDay, startFirstDay } from "../support/start-first-day.ts";
+import { type FirstDay, routeToApiServers, startFirstDay } from "../support/start-first-day.ts";
 import { variablesFile, variablesWith } from "../support/terraform-versions.ts";
 
 const running = { talos: "v1.11.4", kubernetes: "v1.34.3" };
@@ -20,6 +20,7 @@ const textOf = ({ comments }: Issue) => comments.map(({ body }) => body).join("\
 // The steps share one repository, because each needs what `setup` has put there.
 test("a Terraform repository gets its updates with nothing but a talosconfig", async () => {
   const day = await startFirstDay({ terraform: running });
+  await routeToApiServers(day);
   const before = describeNodes(day);
   expect(new Set(before.map(({ schematic }) => schematic)).size).toBe(2);
 
