@@ -45,6 +45,99 @@ var require_node_fs = __commonJS({
 // src/action/screen-comment.ts
 var import_node_fs = __toESM(require_node_fs(), 1);
 
+// src/chatops/find-command-lines.ts
+var maxCommands = 10;
+var maxLines = 2e3;
+var commandStart = /^ {0,3}\/talos(\s|$)/i;
+function scanComment(comment) {
+  const { commands: lines, rest } = takeCommands(splitLines(comment));
+  const misplaced = findMisplaced(rest);
+  return lines.length > 0 || misplaced !== void 0 ? { lines, misplaced } : void 0;
+}
+function isAbortLine(line) {
+  return /^\/talos\s+["']?(abort|cancel)\b/.test(line);
+}
+function splitLines(comment) {
+  const isOwnComment = comment.startsWith("<!-- talos-chatops ");
+  if (isOwnComment || !/\/talos/i.test(comment)) return [];
+  const text = plainSpaces(comment).replace(/\r\n?/g, "\n");
+  const lines = text.replace(/\n\s*\n/g, "\n\n").split("\n", maxLines);
+  const commandInHtml = /^ {0,3}(<div>|<p>)?\/talos/i;
+  return lines.flatMap((line) => commandInHtml.test(line) ? splitAtHtml(line) : line).slice(0, maxLines);
+}
+function splitAtHtml(line) {
+  const text = line.replace(/<!--[^<>]*-->|<\/?(b|em|i|span|strong)>/gi, "");
+  return text.split(/<\/?(?:br|div|p) ?\/?>/i).filter((part) => part.trim() !== "");
+}
+function takeCommands(lines) {
+  const commands = [];
+  let next = 0;
+  while (commands.length < maxCommands) {
+    const start = lines.findIndex((line2, index) => index >= next && line2.trim() !== "");
+    const line = lines[start] ?? "";
+    if (!commandStart.test(line)) break;
+    next = start + 1;
+    const command = toCommand(line);
+    const flagLine = findSlippedFlag(command, lines.slice(next));
+    commands.push(flagLine === void 0 ? command : `${command}
+${flagLine}`);
+    const mayHideNextLine = /<[!a-z]/i.test(command);
+    if (mayHideNextLine) break;
+  }
+  return { commands, rest: lines.slice(next) };
+}
+function toCommand(line) {
+  return plainDashes(line.trim().replace(/^\/talos/i, "/talos"));
+}
+var flagPatterns = [
+  /(?<![\w!-])(--[A-Za-z]|[\u2010-\u2014\u2212][a-z])/,
+  /^-[a-z]/,
+  /[-\u2010-\u2014\u2212] ?dry.?run/i,
+  /(?<!\w)@(plan-)?[\da-f]{7,}\b/
+];
+var abortFlagPatterns = [/^\W*[-\u2010-\u2014\u2212]cluster\b/i];
+function findSlippedFlag(command, below) {
+  const patterns = isAbortLine(command) ? abortFlagPatterns : flagPatterns;
+  let isSameParagraph = true;
+  for (const line of below.map((text) => text.trim())) {
+    if (line === "") isSameParagraph = false;
+    if (commandStart.test(line) || line.startsWith(">") || originalMessageStart.test(line)) break;
+    const text = line.replace(/<[!/a-z][^<>]*>|\[x\]|^(```|~~~)\w*$/gi, "");
+    const [firstWord = ""] = new RegExp("^\\P{L}*\\S*", "u").exec(text) ?? [];
+    if (patterns.some((pattern) => pattern.test(isSameParagraph ? text : firstWord))) return line;
+    if (!isSameParagraph && new RegExp("\\p{L}", "u").test(text)) break;
+  }
+  return void 0;
+}
+var blockStart = /^[\s\d.)*+-]*(?:(?<fence>`{3,}(?=[^`]*$)|~{3,})|<!--|<(?<tag>blockquote|code|pre)\b)/;
+var originalMessageStart = new RegExp("^(_{20}|-{5,} ?\\p{L}|From: )", "u");
+function findMisplaced(lines) {
+  let blockEnd;
+  for (const line of lines) {
+    if (blockEnd !== void 0) {
+      if (line.includes(blockEnd)) blockEnd = void 0;
+      continue;
+    }
+    if (commandStart.test(line)) return toCommand(line);
+    if (originalMessageStart.test(line)) return void 0;
+    blockEnd = endOfOpenBlock(line);
+  }
+  return void 0;
+}
+function endOfOpenBlock(line) {
+  const groups = blockStart.exec(line)?.groups;
+  if (groups === void 0) return void 0;
+  const { fence, tag } = groups;
+  const end = tag === void 0 ? "-->" : `</${tag}>`;
+  return fence ?? (line.includes(end) ? void 0 : end);
+}
+function plainSpaces(line) {
+  return line.replace(/[\u00a0\u2000-\u200a\u202f\u205f\u3000]|&nbsp;/g, " ").replace(/\u200b|\u200c|\u200d|\u200e|\u200f|\u2060|\ufeff/g, "");
+}
+function plainDashes(line) {
+  return line.replace(/(^|\s)[\u2014\u2013](?=\w)/g, "$1--").replace(/[\u2010\u2011\u2012\u2212]/g, "-");
+}
+
 // src/shared/own-issue.ts
 var markerStart = "<!-- talos-chatops issue ";
 function isAssociated(association) {
@@ -73,7 +166,7 @@ function screenRun(environment) {
 function screenComment(payload) {
   const issue = fieldsOf(payload["issue"]);
   const { body, user, performed_via_github_app: app } = fieldsOf(payload["comment"]);
-  if (typeof body !== "string" || !body.toLowerCase().includes("/talos")) return "the comment has no command";
+  if (typeof body !== "string" || scanComment(body) === void 0) return "the comment has no command";
   if (payload["action"] !== "created") return "only new comments are read";
   if (!issue["pull_request"] && !takesCommands(issue))
     return "the comment is not on a pull request or a talos-chatops issue";

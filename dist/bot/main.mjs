@@ -107,9 +107,9 @@ var require_node_net = __commonJS({
 });
 
 // src/shared/proxy/parse-proxy.ts
-function parseProxy(text3) {
+function parseProxy(text2) {
   try {
-    const url3 = new URL(text3.includes("://") ? text3 : `http://${text3}`);
+    const url3 = new URL(text2.includes("://") ? text2 : `http://${text2}`);
     const { protocol, hostname } = url3;
     const defaultPort = defaultPorts[protocol];
     const hasSplitLogin = `${url3.pathname}${url3.search}${url3.hash}`.includes("@");
@@ -308,9 +308,9 @@ var require_node_tls = __commonJS({
 // src/shared/proxy/proxy-error.ts
 function findProxyError(error) {
   const seen = /* @__PURE__ */ new Set();
-  for (let link4 = error; link4 instanceof Error && !seen.has(link4); link4 = link4.cause) {
-    if (link4 instanceof ProxyError) return link4;
-    seen.add(link4);
+  for (let link3 = error; link3 instanceof Error && !seen.has(link3); link3 = link3.cause) {
+    if (link3 instanceof ProxyError) return link3;
+    seen.add(link3);
   }
   return void 0;
 }
@@ -597,7 +597,7 @@ function attachSchema(issues, start, inst) {
     (_a3 = issues[i]).schema ?? (_a3.schema = inst);
   }
 }
-function finalizeIssue(iss, ctx, config5) {
+function finalizeIssue(iss, ctx, config4) {
   var _a3;
   const traits = iss.inst?._zod?.traits;
   if (traits?.has("$ZodType")) {
@@ -607,7 +607,7 @@ function finalizeIssue(iss, ctx, config5) {
       iss.schema = iss.inst;
   }
   const schemaError = iss.schema !== iss.inst ? iss.schema?._zod.def?.error : void 0;
-  const message = iss.message ? iss.message : unwrapMessage(iss.inst?._zod.def?.error?.(iss)) ?? unwrapMessage(schemaError?.(iss)) ?? unwrapMessage(ctx?.error?.(iss)) ?? unwrapMessage(config5.customError?.(iss)) ?? unwrapMessage(config5.localeError?.(iss)) ?? "Invalid input";
+  const message = iss.message ? iss.message : unwrapMessage(iss.inst?._zod.def?.error?.(iss)) ?? unwrapMessage(schemaError?.(iss)) ?? unwrapMessage(ctx?.error?.(iss)) ?? unwrapMessage(config4.customError?.(iss)) ?? unwrapMessage(config4.localeError?.(iss)) ?? "Invalid input";
   const full = {};
   for (const k of Object.keys(iss)) {
     if (k === "inst" || k === "schema" || k === "continue" || k === "input" || k === "__proto__")
@@ -653,9 +653,9 @@ function issue(...args) {
   }
   return { ...iss };
 }
-function members(proto, table2) {
-  for (const key in table2) {
-    const desc = Object.getOwnPropertyDescriptor(table2, key);
+function members(proto, table) {
+  for (const key in table) {
+    const desc = Object.getOwnPropertyDescriptor(table, key);
     if (desc.get)
       Object.defineProperty(proto, key, { ...desc, enumerable: false });
     else
@@ -2758,9 +2758,9 @@ var init_mini = __esm({
 });
 
 // src/shared/untrusted-json.ts
-function parseJson(text3) {
+function parseJson(text2) {
   try {
-    return JSON.parse(text3 ?? "");
+    return JSON.parse(text2 ?? "");
   } catch {
     return void 0;
   }
@@ -2818,8 +2818,9 @@ function describeFailure(error, timeoutMs) {
   if (isTimeout(error)) return `no response within ${timeoutMs / 1e3} s`;
   const proxy2 = findProxyError(error);
   if (proxy2 !== void 0) return proxy2.message;
-  const code2 = causeCode(error);
-  return /^[A-Z][A-Z0-9_]+$/.test(code2) ? code2 : "the connection failed";
+  const code = causeCode(error);
+  if (code === "EAI_AGAIN" || code === "ENOTFOUND") return `the DNS lookup failed (${code})`;
+  return /^[A-Z][A-Z0-9_]+$/.test(code) ? code : "the connection failed";
 }
 var import_promises5, manifestTypes;
 var init_network = __esm({
@@ -2838,18 +2839,18 @@ var init_network = __esm({
 });
 
 // src/shared/plain-text.ts
-function visibleText(text3) {
-  return text3.replaceAll("\r\n", "\n").toWellFormed().replace(invisibleCharacters, (character) => `\\u{${character.codePointAt(0)?.toString(16)}}`);
+function visibleText(text2) {
+  return text2.replaceAll("\r\n", "\n").toWellFormed().replace(invisibleCharacters, (character) => `\\u{${character.codePointAt(0)?.toString(16)}}`);
 }
-function logText(text3) {
-  return visibleText(text3).replace(/(^|\s):(?=:[^\n]*?::)/g, "$1\\u{3a}").replace(/##(?=\[)/g, "#\\u{23}");
+function logText(text2) {
+  return visibleText(text2).replace(/(^|\s):(?=:[^\n]*?::)/g, "$1\\u{3a}").replace(/##(?=\[)/g, "#\\u{23}");
 }
-function singleLine(text3) {
-  return text3.replace(/\s+/g, " ").trim();
+function singleLine(text2) {
+  return text2.replace(/\s+/g, " ").trim();
 }
-function cutText(text3, maxLength2) {
-  if (text3.length <= maxLength2) return text3;
-  return `${text3.slice(0, maxLength2).toWellFormed()} \u2026 (${text3.length - maxLength2} more characters)`;
+function cutText(text2, maxLength2) {
+  if (text2.length <= maxLength2) return text2;
+  return `${text2.slice(0, maxLength2).toWellFormed()} \u2026 (${text2.length - maxLength2} more characters)`;
 }
 function firstFew(items, max) {
   return items.length > max + 1 ? items.slice(0, max) : items;
@@ -2868,11 +2869,11 @@ function underlineWord(line, { offset, length }) {
   const mark2 = " ".repeat([...before].length) + "^".repeat(Math.max(1, [...word].length));
   return [`${before}${word}${after}${ellipsis}`.trimEnd(), mark2].join("\n");
 }
-function visibleOnOneLine(text3) {
-  return visibleText(text3).replace(/[\n\t]/g, " ");
+function visibleOnOneLine(text2) {
+  return visibleText(text2).replace(/[\n\t]/g, " ");
 }
-function shorten(text3, maxLength2) {
-  const line = singleLine(visibleText(text3));
+function shorten(text2, maxLength2) {
+  const line = singleLine(visibleText(text2));
   return line.length <= maxLength2 ? line : `${line.slice(0, maxLength2 - 1).toWellFormed()}\u2026`;
 }
 var invisibleCharacters, excerptLength;
@@ -2884,6 +2885,40 @@ var init_plain_text = __esm({
   }
 });
 
+// src/adapters/github/require-api-response.ts
+function requireApiResponse({ ok, status }, body) {
+  const isRedirect = status >= 300 && status < 400;
+  if (isRedirect || isOutageStatus(status)) return;
+  const decoder = new TextDecoder();
+  const start = decoder.decode(body.subarray(0, sampleBytes)).trimStart();
+  if (start.startsWith("<"))
+    throw new UnexpectedResponseError("an HTML page", status, start.slice(0, start.lastIndexOf("<")));
+  const end2 = decoder.decode(body.subarray(-sampleBytes)).trimEnd();
+  const bracket = closingBrackets[start.charAt(0)];
+  if (ok && bracket !== void 0 && !end2.endsWith(bracket))
+    throw new UnexpectedResponseError("incomplete JSON", status);
+}
+var UnexpectedResponseError, sampleBytes, closingBrackets;
+var init_require_api_response = __esm({
+  "src/adapters/github/require-api-response.ts"() {
+    "use strict";
+    init_network();
+    UnexpectedResponseError = class extends Error {
+      name = "UnexpectedResponseError";
+      status;
+      /** The start of an HTML page, which is untrusted. Empty for other bodies. */
+      pageStart;
+      constructor(received, status, pageStart = "") {
+        super(received);
+        this.status = status;
+        this.pageStart = pageStart;
+      }
+    };
+    sampleBytes = 4096;
+    closingBrackets = { "{": "}", "[": "]" };
+  }
+});
+
 // src/adapters/github/describe-request.ts
 function describeRequestError(error) {
   const { name: name2, request: request3, response, cause } = fieldsOf(error);
@@ -2892,6 +2927,10 @@ function describeRequestError(error) {
   if (typeof method !== "string" || typeof url3 !== "string") return void 0;
   const { status, data } = fieldsOf(response);
   const call = `${method} ${pathOf(url3)}`;
+  if (cause instanceof UnexpectedResponseError) {
+    const title = quoteMessage(messageOf(cause.pageStart));
+    return joinStrings([`${call} returned ${cause.status} with ${cause.message}`, title], ": ");
+  }
   if (typeof status !== "number") return `${call} failed: ${describeFailure(cause, requestTimeoutMs)}`;
   return describeResponse(call, status, data);
 }
@@ -2921,8 +2960,8 @@ function messageOf(body) {
 }
 function detailOf(entry) {
   if (typeof entry === "string") return entry;
-  const { message, resource, field: field2, code: code2 } = fieldsOf(entry);
-  return typeof message === "string" ? message : joinStrings([resource, field2, code2], " ");
+  const { message, resource, field: field2, code } = fieldsOf(entry);
+  return typeof message === "string" ? message : joinStrings([resource, field2, code], " ");
 }
 function joinStrings(parts, separator) {
   return parts.filter((part) => typeof part === "string" && part !== "").join(separator);
@@ -2934,6 +2973,7 @@ var init_describe_request = __esm({
     init_network();
     init_plain_text();
     init_untrusted_json();
+    init_require_api_response();
     requestTimeoutMs = 3e4;
     tokenPattern = /\bgh[a-z]_[\w.-]{16,}|\bgithub_pat_\w{16,}|\beyJ[\w-]{8,}\.[\w-]{8,}\.[\w-]{8,}/g;
     urlLoginPattern = /\/\/[^\s/]+@/g;
@@ -2970,6 +3010,7 @@ function isRefused(error) {
   return responseOf(cause) !== void 0 && !isUnavailable(cause);
 }
 function isUnavailable(error) {
+  if (error instanceof Error && error.cause instanceof UnexpectedResponseError) return true;
   const response = responseOf(error);
   if (response === void 0) return error instanceof Error && isNetworkFailure(error.cause);
   return isOutageStatus(response.status) || response.status === 403 && isRateLimit(response);
@@ -3012,6 +3053,7 @@ var init_github_error = __esm({
     init_network();
     init_proxy_error();
     init_describe_request();
+    init_require_api_response();
   }
 });
 
@@ -3019,11 +3061,11 @@ var init_github_error = __esm({
 function memoize(compute) {
   const results = /* @__PURE__ */ new Map();
   let totalLength = 0;
-  return (text3) => {
-    const result = results.get(text3) ?? compute(text3);
-    const wasCached = results.delete(text3);
-    if (!wasCached) totalLength += text3.length;
-    results.set(text3, result);
+  return (text2) => {
+    const result = results.get(text2) ?? compute(text2);
+    const wasCached = results.delete(text2);
+    if (!wasCached) totalLength += text2.length;
+    results.set(text2, result);
     for (const oldest of results.keys()) {
       if (results.size <= maxEntries && totalLength <= maxTotalLength) break;
       results.delete(oldest);
@@ -3933,8 +3975,8 @@ var init_permission = __esm({
 });
 
 // src/shared/consents.ts
-function isConsentName(text3) {
-  return Object.hasOwn(consentReasons, text3);
+function isConsentName(text2) {
+  return Object.hasOwn(consentReasons, text2);
 }
 var consentReasons;
 var init_consents = __esm({
@@ -4024,9 +4066,9 @@ var init_parsed_command = __esm({
     "use strict";
     ParseError = class extends Error {
       problem;
-      constructor(code2, message, { offset, length }, { nearest, hint } = {}) {
+      constructor(code, message, { offset, length }, { nearest, hint } = {}) {
         super(message);
-        this.problem = { code: code2, message, offset, length, nearest, hint };
+        this.problem = { code, message, offset, length, nearest, hint };
       }
     };
   }
@@ -4049,13 +4091,13 @@ function readSelector(word) {
   return throwInvalid(word, "This isn't a node selector", selectorHint);
 }
 function readSelectors(word) {
-  return [...new Set(word.text.split(","))].map((text3) => readSelector({ ...word, text: text3 }));
+  return [...new Set(word.text.split(","))].map((text2) => readSelector({ ...word, text: text2 }));
 }
 function readNode(word) {
-  const { text: text3 } = word;
-  const isGroup2 = groups.has(text3.slice(text3.indexOf("/") + 1)) || /[*?,]/.test(text3);
+  const { text: text2 } = word;
+  const isGroup2 = groups.has(text2.slice(text2.indexOf("/") + 1)) || /[*?,]/.test(text2);
   if (isGroup2) throwInvalid(word, "This command takes one node", "Use one command per node, with the node's name.");
-  return nodeNamePattern.test(text3) ? text3 : throwInvalid(word, "This isn't a node name");
+  return nodeNamePattern.test(text2) ? text2 : throwInvalid(word, "This isn't a node name");
 }
 function readLabelSelector(word) {
   if (labelSelector.test(word.text)) return [word.text];
@@ -4086,11 +4128,11 @@ function readVersion(word) {
   return plain ? `v${plain}` : throwInvalid(word, "This isn't a version", "Write the full version, such as v1.13.9.");
 }
 function readImage(word) {
-  const { text: text3 } = word;
+  const { text: text2 } = word;
   const hint = "Write it as registry/path:tag or registry/path@sha256:\u2026.";
-  if (text3.length > 512 || !imagePattern.test(text3)) throwInvalid(word, "This isn't an image reference", hint);
-  const isPinned = /[:@]/.test(text3.slice(text3.lastIndexOf("/") + 1));
-  return isPinned ? text3 : throwInvalid(word, "The image has neither a tag nor a digest", hint);
+  if (text2.length > 512 || !imagePattern.test(text2)) throwInvalid(word, "This isn't an image reference", hint);
+  const isPinned = /[:@]/.test(text2.slice(text2.lastIndexOf("/") + 1));
+  return isPinned ? text2 : throwInvalid(word, "The image has neither a tag nor a digest", hint);
 }
 function readSeconds(word) {
   if (!/^(?:\d{1,6}[smh])+$/.test(word.text))
@@ -4133,11 +4175,11 @@ function readRisks(word) {
   });
 }
 function readText(word) {
-  const { text: text3 } = word;
-  if (text3.trim() === "") throwInvalid(word, "The text is empty");
-  if (text3.length > maxTextLength) throwInvalid(word, `The text is longer than ${maxTextLength} characters`);
-  if (/[\p{Cc}\p{Cf}\p{Cs}\u2028\u2029]/u.test(text3)) throwInvalid(word, "The text contains control characters");
-  return text3;
+  const { text: text2 } = word;
+  if (text2.trim() === "") throwInvalid(word, "The text is empty");
+  if (text2.length > maxTextLength) throwInvalid(word, `The text is longer than ${maxTextLength} characters`);
+  if (/[\p{Cc}\p{Cf}\p{Cs}\u2028\u2029]/u.test(text2)) throwInvalid(word, "The text contains control characters");
+  return text2;
 }
 function throwInvalid(word, message, hint) {
   throw new ParseError("value_invalid", message, word, { hint });
@@ -4225,9 +4267,9 @@ function isTimezone(name2) {
 }
 function formatFor(timeZone) {
   const key = timeZone.toLowerCase();
-  const format2 = formats.get(key) ?? new Intl.DateTimeFormat("en-US", { timeZone, ...dateParts, ...timeParts });
-  formats.set(key, format2);
-  return format2;
+  const format = formats.get(key) ?? new Intl.DateTimeFormat("en-US", { timeZone, ...dateParts, ...timeParts });
+  formats.set(key, format);
+  return format;
 }
 var weekdays, dayMinutes, formats, dateParts, timeParts;
 var init_windows = __esm({
@@ -4265,9 +4307,9 @@ var init_settings_schema = __esm({
     namePattern = /^[A-Za-z0-9]([A-Za-z0-9._-]{0,251}[A-Za-z0-9])?$/;
     name = matching2(namePattern, nameRule);
     reserved = /* @__PURE__ */ new Set(["all", "controlplane", "workers"]);
-    usableName = (text3) => reserved.has(text3) ? `${text3}-node` : text3;
+    usableName = (text2) => reserved.has(text2) ? `${text2}-node` : text2;
     nodeName = name.check(
-      refine((text3) => !reserved.has(text3), "must not be all, controlplane or workers: these words are selectors")
+      refine((text2) => !reserved.has(text2), "must not be all, controlplane or workers: these words are selectors")
     );
     addressPattern = /^([A-Za-z0-9]([A-Za-z0-9.-]*[A-Za-z0-9])?|[0-9A-Fa-f]*:[0-9A-Fa-f.]*:[0-9A-Fa-f:.]*)$/;
     addressRule = "must be a host name or an IP address, without a port or prefix length";
@@ -4798,26 +4840,26 @@ var init_propose_talhelper = __esm({
 // src/desired/config/parse-env-file.ts
 function parseEnvFile(source) {
   const earlierValues = /* @__PURE__ */ new Map();
-  const expand2 = (text3) => text3.replace(expansion, (_, name2) => name2 ? earlierValues.get(name2) ?? "" : "$");
+  const expand2 = (text2) => text2.replace(expansion, (_, name2) => name2 ? earlierValues.get(name2) ?? "" : "$");
   const isForOp = source.includes("op://");
-  const usesShell = (text3) => text3.match(variableName)?.some((name2) => !earlierValues.has(name2));
+  const usesShell = (text2) => text2.match(variableName)?.some((name2) => !earlierValues.has(name2));
   let totalLength = 0;
   return source.split(/\r?\n/).flatMap((lineText, index) => {
     if (ignoredLine.test(lineText)) return [];
     const [, name2, singleQuoted, doubleQuoted2, bare] = assignment.exec(lineText) ?? [];
     const expandable = doubleQuoted2 ?? bare ?? "";
     if (isForOp && usesShell(expandable)) return [];
-    const text3 = singleQuoted ?? expand2(expandable);
-    totalLength += text3.length;
+    const text2 = singleQuoted ?? expand2(expandable);
+    totalLength += text2.length;
     if (name2 === void 0 || totalLength > maxLength) return { name: void 0, text: "", line: index + 1 };
-    earlierValues.set(name2, text3);
-    const reference3 = toReference(text3);
-    return { name: name2, text: reference3 ?? text3, isReference: reference3 !== void 0, line: index + 1 };
+    earlierValues.set(name2, text2);
+    const reference2 = toReference(text2);
+    return { name: name2, text: reference2 ?? text2, isReference: reference2 !== void 0, line: index + 1 };
   });
 }
-function toReference(text3) {
-  const reference3 = /^(?:\{\{ ?)?(op:\/\/[\w./ -]+)(?:\}\})?$/.exec(text3)?.[1];
-  return reference3 && `ref+${reference3.trim().replaceAll(" ", "%20")}+`;
+function toReference(text2) {
+  const reference2 = /^(?:\{\{ ?)?(op:\/\/[\w./ -]+)(?:\}\})?$/.exec(text2)?.[1];
+  return reference2 && `ref+${reference2.trim().replaceAll(" ", "%20")}+`;
 }
 var maxLength, assignment, expansion, variableName, ignoredLine;
 var init_parse_env_file = __esm({
@@ -5753,14 +5795,14 @@ var init_stringifyComment = __esm({
 });
 
 // node_modules/yaml/browser/dist/stringify/foldFlowLines.js
-function foldFlowLines(text3, indent, mode = "flow", { indentAtStart, lineWidth = 80, minContentWidth = 20, onFold, onOverflow } = {}) {
+function foldFlowLines(text2, indent, mode = "flow", { indentAtStart, lineWidth = 80, minContentWidth = 20, onFold, onOverflow } = {}) {
   if (!lineWidth || lineWidth < 0)
-    return text3;
+    return text2;
   if (lineWidth < minContentWidth)
     minContentWidth = 0;
   const endStep = Math.max(1 + minContentWidth, 1 + lineWidth - indent.length);
-  if (text3.length <= endStep)
-    return text3;
+  if (text2.length <= endStep)
+    return text2;
   const folds = [];
   const escapedFolds = {};
   let end2 = lineWidth - indent.length;
@@ -5777,14 +5819,14 @@ function foldFlowLines(text3, indent, mode = "flow", { indentAtStart, lineWidth 
   let escStart = -1;
   let escEnd = -1;
   if (mode === FOLD_BLOCK) {
-    i = consumeMoreIndentedLines(text3, i, indent.length);
+    i = consumeMoreIndentedLines(text2, i, indent.length);
     if (i !== -1)
       end2 = i + endStep;
   }
-  for (let ch; ch = text3[i += 1]; ) {
+  for (let ch; ch = text2[i += 1]; ) {
     if (mode === FOLD_QUOTED && ch === "\\") {
       escStart = i;
-      switch (text3[i + 1]) {
+      switch (text2[i + 1]) {
         case "x":
           i += 3;
           break;
@@ -5801,12 +5843,12 @@ function foldFlowLines(text3, indent, mode = "flow", { indentAtStart, lineWidth 
     }
     if (ch === "\n") {
       if (mode === FOLD_BLOCK)
-        i = consumeMoreIndentedLines(text3, i, indent.length);
+        i = consumeMoreIndentedLines(text2, i, indent.length);
       end2 = i + indent.length + endStep;
       split = void 0;
     } else {
       if (ch === " " && prev && prev !== " " && prev !== "\n" && prev !== "	") {
-        const next = text3[i + 1];
+        const next = text2[i + 1];
         if (next && next !== " " && next !== "\n" && next !== "	")
           split = i;
       }
@@ -5818,12 +5860,12 @@ function foldFlowLines(text3, indent, mode = "flow", { indentAtStart, lineWidth 
         } else if (mode === FOLD_QUOTED) {
           while (prev === " " || prev === "	") {
             prev = ch;
-            ch = text3[i += 1];
+            ch = text2[i += 1];
             overflow = true;
           }
           const j = i > escEnd + 1 ? i - 2 : escStart - 1;
           if (escapedFolds[j])
-            return text3;
+            return text2;
           folds.push(j);
           escapedFolds[j] = true;
           end2 = j + endStep;
@@ -5838,39 +5880,39 @@ function foldFlowLines(text3, indent, mode = "flow", { indentAtStart, lineWidth 
   if (overflow && onOverflow)
     onOverflow();
   if (folds.length === 0)
-    return text3;
+    return text2;
   if (onFold)
     onFold();
-  let res = text3.slice(0, folds[0]);
+  let res = text2.slice(0, folds[0]);
   for (let i2 = 0; i2 < folds.length; ++i2) {
     const fold = folds[i2];
-    const end3 = folds[i2 + 1] || text3.length;
+    const end3 = folds[i2 + 1] || text2.length;
     if (fold === 0)
       res = `
-${indent}${text3.slice(0, end3)}`;
+${indent}${text2.slice(0, end3)}`;
     else {
       if (mode === FOLD_QUOTED && escapedFolds[fold])
-        res += `${text3[fold]}\\`;
+        res += `${text2[fold]}\\`;
       res += `
-${indent}${text3.slice(fold + 1, end3)}`;
+${indent}${text2.slice(fold + 1, end3)}`;
     }
   }
   return res;
 }
-function consumeMoreIndentedLines(text3, i, indent) {
+function consumeMoreIndentedLines(text2, i, indent) {
   let end2 = i;
   let start = i + 1;
-  let ch = text3[start];
+  let ch = text2[start];
   while (ch === " " || ch === "	") {
     if (i < start + indent) {
-      ch = text3[++i];
+      ch = text2[++i];
     } else {
       do {
-        ch = text3[++i];
+        ch = text2[++i];
       } while (ch && ch !== "\n");
       end2 = i;
       start = i + 1;
-      ch = text3[start];
+      ch = text2[start];
     }
   }
   return end2;
@@ -5924,8 +5966,8 @@ function doubleQuotedString(value, ctx) {
         case "u":
           {
             str += json2.slice(start, i);
-            const code2 = json2.substr(i + 2, 4);
-            switch (code2) {
+            const code = json2.substr(i + 2, 4);
+            switch (code) {
               case "0000":
                 str += "\\0";
                 break;
@@ -5951,8 +5993,8 @@ function doubleQuotedString(value, ctx) {
                 str += "\\P";
                 break;
               default:
-                if (code2.substr(0, 2) === "00")
-                  str += "\\x" + code2.substr(2);
+                if (code.substr(0, 2) === "00")
+                  str += "\\x" + code.substr(2);
                 else
                   str += json2.substr(i, 6);
             }
@@ -7092,14 +7134,14 @@ var init_bool = __esm({
 });
 
 // node_modules/yaml/browser/dist/stringify/stringifyNumber.js
-function stringifyNumber({ format: format2, minFractionDigits, tag: tag2, value }) {
+function stringifyNumber({ format, minFractionDigits, tag: tag2, value }) {
   if (typeof value === "bigint")
     return String(value);
   const num = typeof value === "number" ? value : Number(value);
   if (!isFinite(num))
     return isNaN(num) ? ".nan" : num < 0 ? "-.inf" : ".inf";
   let n = Object.is(value, -0) ? "-0" : JSON.stringify(value);
-  if (!format2 && minFractionDigits && (!tag2 || tag2 === "tag:yaml.org,2002:float") && /^-?\d/.test(n) && !n.includes("e")) {
+  if (!format && minFractionDigits && (!tag2 || tag2 === "tag:yaml.org,2002:float") && /^-?\d/.test(n) && !n.includes("e")) {
     let i = n.indexOf(".");
     if (i < 0) {
       i = n.length;
@@ -8385,22 +8427,22 @@ var YAMLError, YAMLParseError, YAMLWarning, prettifyError;
 var init_errors3 = __esm({
   "node_modules/yaml/browser/dist/errors.js"() {
     YAMLError = class extends Error {
-      constructor(name2, pos, code2, message) {
+      constructor(name2, pos, code, message) {
         super();
         this.name = name2;
-        this.code = code2;
+        this.code = code;
         this.message = message;
         this.pos = pos;
       }
     };
     YAMLParseError = class extends YAMLError {
-      constructor(pos, code2, message) {
-        super("YAMLParseError", pos, code2, message);
+      constructor(pos, code, message) {
+        super("YAMLParseError", pos, code, message);
       }
     };
     YAMLWarning = class extends YAMLError {
-      constructor(pos, code2, message) {
-        super("YAMLWarning", pos, code2, message);
+      constructor(pos, code, message) {
+        super("YAMLWarning", pos, code, message);
       }
     };
     prettifyError = (src, lc) => (error) => {
@@ -9282,7 +9324,7 @@ function resolveFlowScalar(scalar, strict, onError) {
   const { offset, type, source, end: end2 } = scalar;
   let _type;
   let value;
-  const _onError = (rel, code2, msg) => onError(offset + rel, code2, msg);
+  const _onError = (rel, code, msg) => onError(offset + rel, code, msg);
   switch (type) {
     case "scalar":
       _type = Scalar.PLAIN;
@@ -9447,9 +9489,9 @@ function foldNewline(source, offset) {
 function parseCharCode(source, offset, length, onError) {
   const cc = source.substr(offset, length);
   const ok = cc.length === length && /^[0-9a-fA-F]+$/.test(cc);
-  const code2 = ok ? parseInt(cc, 16) : NaN;
+  const code = ok ? parseInt(cc, 16) : NaN;
   try {
-    return String.fromCodePoint(code2);
+    return String.fromCodePoint(code);
   } catch {
     const raw = source.substr(offset - 2, length + 2);
     onError(offset - 2, "BAD_DQ_ESCAPE", `Invalid escape sequence ${raw}`);
@@ -9799,12 +9841,12 @@ var init_composer = __esm({
         this.prelude = [];
         this.errors = [];
         this.warnings = [];
-        this.onError = (source, code2, message, warning) => {
+        this.onError = (source, code, message, warning) => {
           const pos = getErrorPos(source);
           if (warning)
-            this.warnings.push(new YAMLWarning(pos, code2, message));
+            this.warnings.push(new YAMLWarning(pos, code, message));
           else
-            this.errors.push(new YAMLParseError(pos, code2, message));
+            this.errors.push(new YAMLParseError(pos, code, message));
         };
         this.directives = new Directives({ version: options2.version || "1.2" });
         this.options = options2;
@@ -9956,12 +9998,12 @@ ${end2.comment}` : end2.comment;
 // node_modules/yaml/browser/dist/parse/cst-scalar.js
 function resolveAsScalar(token2, strict = true, onError) {
   if (token2) {
-    const _onError = (pos, code2, message) => {
+    const _onError = (pos, code, message) => {
       const offset = typeof pos === "number" ? pos : Array.isArray(pos) ? pos[0] : pos.offset;
       if (onError)
-        onError(offset, code2, message);
+        onError(offset, code, message);
       else
-        throw new YAMLParseError([offset, offset + 1], code2, message);
+        throw new YAMLParseError([offset, offset + 1], code, message);
     };
     switch (token2.type) {
       case "scalar":
@@ -10979,15 +11021,15 @@ var init_line_counter = __esm({
 });
 
 // node_modules/yaml/browser/dist/parse/parser.js
-function includesToken(list4, type) {
-  for (let i = 0; i < list4.length; ++i)
-    if (list4[i].type === type)
+function includesToken(list3, type) {
+  for (let i = 0; i < list3.length; ++i)
+    if (list3[i].type === type)
       return true;
   return false;
 }
-function findNonEmptyIndex(list4) {
-  for (let i = 0; i < list4.length; ++i) {
-    switch (list4[i].type) {
+function findNonEmptyIndex(list3) {
+  for (let i = 0; i < list3.length; ++i) {
+    switch (list3[i].type) {
       case "space":
       case "comment":
       case "newline":
@@ -12006,13 +12048,13 @@ var init_browser = __esm({
 
 // src/talos/tree/parse-documents.ts
 function createParser({ merge: merge5 }) {
-  return memoize((text3) => {
+  return memoize((text2) => {
     const lineCounter = new LineCounter();
     const composer = new Composer({ merge: merge5, schema: "core", uniqueKeys: false, logLevel: "silent" });
     keepFirstProblem(composer);
     const limitErrors = [];
-    const documents = [...composer.compose(readTokens(text3, lineCounter, limitErrors))];
-    if (!text3.endsWith("\n")) dropAddedNewline(documents.at(-1)?.contents, text3);
+    const documents = [...composer.compose(readTokens(text2, lineCounter, limitErrors))];
+    if (!text2.endsWith("\n")) dropAddedNewline(documents.at(-1)?.contents, text2);
     documents.at(-1)?.errors.unshift(...limitErrors);
     return { documents, lineCounter };
   });
@@ -12020,17 +12062,17 @@ function createParser({ merge: merge5 }) {
 function keepFirstProblem(composer) {
   const report = composer["onError"];
   const reported = /* @__PURE__ */ new Set();
-  composer["onError"] = (source, code2, message, isWarning = false) => {
+  composer["onError"] = (source, code, message, isWarning = false) => {
     const severity = isWarning ? "warning" : "error";
-    if (!reported.has(severity)) report(source, code2, message, isWarning);
+    if (!reported.has(severity)) report(source, code, message, isWarning);
     reported.add(severity);
   };
 }
-function* readTokens(text3, lineCounter, limitErrors) {
+function* readTokens(text2, lineCounter, limitErrors) {
   const parser2 = new Parser(lineCounter.addNewLine);
   lineCounter.addNewLine(0);
   let count = 0;
-  for (const lexeme of new Lexer().lex(text3)) {
+  for (const lexeme of new Lexer().lex(text2)) {
     let hasError = false;
     for (const token2 of parser2.next(lexeme)) {
       hasError ||= token2.type === "error";
@@ -12045,11 +12087,11 @@ function* readTokens(text3, lineCounter, limitErrors) {
   }
   yield* parser2.end();
 }
-function dropAddedNewline(node3, text3) {
-  if (isMap(node3)) dropAddedNewline(node3.items.at(-1)?.value, text3);
-  if (isSeq(node3)) dropAddedNewline(node3.items.at(-1), text3);
-  if (!isScalar(node3) || !node3.type?.startsWith("BLOCK") || node3.range?.[1] !== text3.length) return;
-  const isLastLineText = String(node3.value).endsWith(`${text3.at(-1)}
+function dropAddedNewline(node3, text2) {
+  if (isMap(node3)) dropAddedNewline(node3.items.at(-1)?.value, text2);
+  if (isSeq(node3)) dropAddedNewline(node3.items.at(-1), text2);
+  if (!isScalar(node3) || !node3.type?.startsWith("BLOCK") || node3.range?.[1] !== text2.length) return;
+  const isLastLineText = String(node3.value).endsWith(`${text2.at(-1)}
 `);
   if (isLastLineText) node3.value = String(node3.value).slice(0, -1);
 }
@@ -12067,20 +12109,20 @@ var init_parse_documents = __esm({
 });
 
 // src/desired/layouts/read-node-list.ts
-async function readNodeList(list4, files, options2) {
-  const nodes2 = await readEntries(list4, files, options2);
+async function readNodeList(list3, files, options2) {
+  const nodes2 = await readEntries(list3, files, options2);
   return nodes2 instanceof UserError ? { nodes: [], ambiguous: [], problem: nodes2 } : { nodes: nodes2, ambiguous: [] };
 }
 async function readEntries({ layout, file, schema: schema7, toEntries: toEntries2 }, files, options2) {
-  const text3 = await files.read(file, options2);
-  const source = text3?.replace(/^ *- ENC\[.*,type:comment\]$/gm, "") ?? "";
+  const text2 = await files.read(file, options2);
+  const source = text2?.replace(/^ *- ENC\[.*,type:comment\]$/gm, "") ?? "";
   const { documents, lineCounter } = parseWithMergeKeys(source);
   const invalid2 = (reason, offset = 0) => new UserError(`Cannot read the nodes in ${file}: ${reason}`, {
     code: "config_invalid",
     hint: `Fix the file. See docs/guides/layouts.md for help with ${layout}.`,
     location: { file, line: lineCounter.linePos(offset).line }
   });
-  if (text3 === void 0)
+  if (text2 === void 0)
     return new UserError(`Cannot find ${file}`, {
       code: "file_missing",
       hint: `Check config.${layout} in the settings. ${movedFileHint}`
@@ -12142,32 +12184,32 @@ var read_talhelper_nodes_exports = {};
 __export(read_talhelper_nodes_exports, {
   readTalhelperNodes: () => readTalhelperNodes
 });
-async function readTalhelperNodes(config5, files, options2) {
-  const file = config5.base;
-  const schema7 = talconfigSchema(await readPlainVariables(file, config5, files));
+async function readTalhelperNodes(config4, files, options2) {
+  const file = config4.base;
+  const schema7 = talconfigSchema(await readPlainVariables(file, config4, files));
   return readNodeList({ layout: "talhelper", file, schema: schema7, toEntries }, files, options2);
 }
-async function readPlainVariables(file, config5, files) {
-  const variables2 = new Map(Object.entries(config5.variables).filter(([, text3]) => !text3?.includes("{")));
-  for (const path5 of config5.envFiles ?? await findBeside(file, "talenv", files)) {
+async function readPlainVariables(file, config4, files) {
+  const variables2 = new Map(Object.entries(config4.variables).filter(([, text2]) => !text2?.includes("{")));
+  for (const path5 of config4.envFiles ?? await findBeside(file, "talenv", files)) {
     const source = await files.read(path5) ?? "";
-    for (const { name: name2, text: text3 } of parseEnvFile(source.replace(/^sops:.*/ms, "")))
-      if (name2 !== void 0) variables2.set(name2, isEncrypted(text3) ? null : text3);
+    for (const { name: name2, text: text2 } of parseEnvFile(source.replace(/^sops:.*/ms, "")))
+      if (name2 !== void 0) variables2.set(name2, isEncrypted(text2) ? null : text2);
   }
   return variables2;
 }
 function talconfigSchema(variables2) {
   const substitute = (value) => String(value ?? "").replace(variableUse, (whole, bare, braced, fallback) => {
-    const text3 = variables2.get(bare ?? braced);
-    if (text3 === null) return whole;
-    return text3 || (fallback ?? whole);
+    const text2 = variables2.get(bare ?? braced);
+    if (text2 === null) return whole;
+    return text2 || (fallback ?? whole);
   });
   const substitutedText = (rule, isValid) => pipe(pipe(optional(unknown()), transform(substitute)), string2().check(refine(isValid, rule)));
   const isAddress = (address4) => isUnresolved(address4) || addressPattern.test(address4);
   const node3 = object(
     {
       hostname: substitutedText("must be a host name", (name2) => isUnresolved(name2) || namePattern.test(name2)),
-      ipAddress: substitutedText("must be an IP address or a host name", (list4) => addressesOf(list4).every(isAddress)),
+      ipAddress: substitutedText("must be an IP address or a host name", (list3) => addressesOf(list3).every(isAddress)),
       controlPlane: substitutedText("must be true or false", (flag) => isTrue(flag) || isFalse(flag))
     },
     "must have a hostname and an ipAddress"
@@ -12175,9 +12217,9 @@ function talconfigSchema(variables2) {
   const listRule2 = "must list the nodes";
   return object({ nodes: array(node3, listRule2).check(_minLength(1, listRule2)) }, "must be a map");
 }
-function addressesOf(list4) {
-  if (list4 === "") return [];
-  return isEncrypted(list4) ? [list4] : list4.split(",").map((address4) => address4.trim());
+function addressesOf(list3) {
+  if (list3 === "") return [];
+  return isEncrypted(list3) ? [list3] : list3.split(",").map((address4) => address4.trim());
 }
 function toEntries({ hostname, ipAddress, controlPlane: controlPlane2 }, position) {
   const host = hostOf(hostname) ?? `node-${position + 1}`;
@@ -12199,8 +12241,8 @@ function hostOf(hostname) {
   if (isEncrypted(hostname)) return void 0;
   return isUnresolved(hostname) ? toName(hostname.replace(/\..*/s, "")) : hostname;
 }
-function toName(text3) {
-  const words = text3.match(/[\w.]+/g) ?? [];
+function toName(text2) {
+  const words = text2.match(/[\w.]+/g) ?? [];
   return namePattern.exec(words.join("-"))?.[0];
 }
 var isEncrypted, isUnresolved, variableUse, isTrue, isFalse;
@@ -12212,8 +12254,8 @@ var init_read_talhelper_nodes = __esm({
     init_parse_env_file();
     init_read_node_list();
     init_talenv();
-    isEncrypted = (text3) => text3.startsWith("ENC[");
-    isUnresolved = (text3) => isEncrypted(text3) || /\$|:\/\//.test(text3);
+    isEncrypted = (text2) => text2.startsWith("ENC[");
+    isUnresolved = (text2) => isEncrypted(text2) || /\$|:\/\//.test(text2);
     variableUse = /\$(\w+)|\$\{(\w+)(?::?[-=]([^${}]*))?\}/g;
     isTrue = (flag) => /^(true|y|yes|on|ENC\[AES256_GCM,data:[\w+/]{6}==,.*)$/i.test(flag);
     isFalse = (flag) => /^(false|no?|off|ENC\[AES256_GCM,data:[\w+/]{7}=,.*|)$/i.test(flag);
@@ -12341,17 +12383,17 @@ function normalizeArgs(name2, defaultCode, message, node3, cause) {
     range: opts.range
   };
 }
-function parseError(code2, message, node3) {
-  if (typeof code2 === "object") return new ParseError2(code2);
-  return new ParseError2({ code: code2, message, node: node3 });
+function parseError(code, message, node3) {
+  if (typeof code === "object") return new ParseError2(code);
+  return new ParseError2({ code, message, node: node3 });
 }
-function evaluationError(code2, message, node3) {
-  if (typeof code2 === "object") return new EvaluationError(code2);
-  return new EvaluationError({ code: code2, message, node: node3 });
+function evaluationError(code, message, node3) {
+  if (typeof code === "object") return new EvaluationError(code);
+  return new EvaluationError({ code, message, node: node3 });
 }
-function typeError(code2, message, node3) {
-  if (typeof code2 === "object") return new TypeError2(code2);
-  return new TypeError2({ code: code2, message, node: node3 });
+function typeError(code, message, node3) {
+  if (typeof code === "object") return new TypeError2(code);
+  return new TypeError2({ code, message, node: node3 });
 }
 function normalizeRange(node3) {
   const start = node3?.pos ?? node3?.start;
@@ -12398,10 +12440,10 @@ var init_errors4 = __esm({
       #code;
       #range;
       #summary;
-      constructor({ name: name2, code: code2, message, node: node3, cause, range }) {
+      constructor({ name: name2, code, message, node: node3, cause, range }) {
         super(message, cause ? { cause } : void 0);
         this.name = name2;
-        this.#code = code2;
+        this.#code = code;
         this.#summary = message;
         this.#node = node3;
         this.#range = range && normalizeRange(range) || normalizeRange(node3);
@@ -13420,13 +13462,13 @@ var init_registry = __esm({
           ast
         );
       }
-      #getListElementAtIndex(list4, pos) {
-        switch (list4?.constructor) {
+      #getListElementAtIndex(list3, pos) {
+        switch (list3?.constructor) {
           case Array:
-            return list4[pos];
+            return list3[pos];
           case Set: {
             let i = 0;
-            for (const item of list4) {
+            for (const item of list3) {
               if (i++ !== pos) continue;
               return item;
             }
@@ -13557,9 +13599,9 @@ var init_registry = __esm({
       "map<dyn, dyn>": mapType
     };
     for (const t of [celTypes.string, celTypes.double, celTypes.int]) {
-      const list4 = _createListType(t);
+      const list3 = _createListType(t);
       const map3 = _createMapType(celTypes.string, t);
-      celTypes[list4.name] = list4;
+      celTypes[list3.name] = list3;
       celTypes[map3.name] = map3;
     }
     Object.freeze(celTypes);
@@ -14410,13 +14452,13 @@ function checkOptionalAccessNode(chk, ast, ctx) {
   const actualType = leftType.kind === "optional" ? leftType.valueType : leftType;
   return chk.registry.getOptionalType(chk.checkAccessOnType(ast, ctx, actualType, true));
 }
-function checkElementHomogenous(chk, ctx, expected, el, code2) {
+function checkElementHomogenous(chk, ctx, expected, el, code) {
   const type = chk.check(el, ctx);
   if (type === expected || expected.isEmpty()) return type;
   if (type.isEmpty()) return expected;
   throw chk.createError(
-    code2,
-    `${HOMOGENEOUS_PREFIX[code2]} expected type '${chk.formatType(expected)}' but found '${chk.formatType(type)}'`,
+    code,
+    `${HOMOGENEOUS_PREFIX[code]} expected type '${chk.formatType(expected)}' but found '${chk.formatType(type)}'`,
     el
   );
 }
@@ -15339,17 +15381,17 @@ function registerOverloads(registry3) {
   binaryOverload(GPT, "-", GPD, (a, b) => b.subtractTimestamp(a));
   binaryOverload(GPT, "+", GPD, (a, b) => b.extendTimestamp(a));
   binaryOverload(GPD, "+", GPT, (a, b) => a.extendTimestamp(b));
-  function listIncludes(value, list4, ast, ev) {
-    if (list4 instanceof Set && list4.has(value)) return true;
-    for (const v of list4) if (isEqual(value, v, ast, ev)) return true;
+  function listIncludes(value, list3, ast, ev) {
+    if (list3 instanceof Set && list3.has(value)) return true;
+    for (const v of list3) if (isEqual(value, v, ast, ev)) return true;
     return false;
   }
   function mapIncludes2(a, b) {
     if (b instanceof Map) return b.get(a) !== void 0;
     return hasOwn(b, a) ? b[a] !== void 0 : false;
   }
-  function listMembership(value, list4, ast, ev) {
-    return listIncludes(value, list4, ast, ev);
+  function listMembership(value, list3, ast, ev) {
+    return listIncludes(value, list3, ast, ev);
   }
   binaryOverload("V", "in", "list<V>", listMembership);
   binaryOverload("K", "in", "map<K, V>", mapIncludes2);
@@ -15839,9 +15881,9 @@ var init_parser2 = __esm({
               return this.readIdentifier();
             }
             default: {
-              const code2 = ch.charCodeAt(0);
-              if (code2 <= 57 && code2 >= 48) return this.readNumber();
-              if (this._isIdentifierCharCode(code2)) return this.readIdentifier();
+              const code = ch.charCodeAt(0);
+              if (code <= 57 && code >= 48) return this.readNumber();
+              if (this._isIdentifierCharCode(code)) return this.readIdentifier();
             }
           }
           throw parseError("unexpected_character", `Unexpected character: ${ch}`, {
@@ -15887,8 +15929,8 @@ var init_parser2 = __esm({
           { pos: start, start, end: this.pos, input: this.input }
         );
       }
-      _readDigits(input, length, pos, code2) {
-        while (pos < length && (code2 = input.charCodeAt(pos)) && !(code2 > 57 || code2 < 48)) pos++;
+      _readDigits(input, length, pos, code) {
+        while (pos < length && (code = input.charCodeAt(pos)) && !(code > 57 || code < 48)) pos++;
         return pos;
       }
       _readExponent(input, length, pos) {
@@ -16008,9 +16050,9 @@ var init_parser2 = __esm({
           input
         });
       }
-      #escapeErr(code2, offset, len, i, chars, extra) {
+      #escapeErr(code, offset, len, i, chars, extra) {
         const start = offset + i;
-        return parseError(code2, ESCAPE_ERRORS[code2](extra), {
+        return parseError(code, ESCAPE_ERRORS[code](extra), {
           input: this.input,
           pos: start,
           start,
@@ -16628,32 +16670,32 @@ var check_expression_exports = {};
 __export(check_expression_exports, {
   parseExpression: () => parseExpression
 });
-function parseExpression(text3) {
-  if (text3.length > maxCharacters2) return { kind: "invalid", reason: `is longer than ${maxCharacters2} characters` };
+function parseExpression(text2) {
+  if (text2.length > maxCharacters2) return { kind: "invalid", reason: `is longer than ${maxCharacters2} characters` };
   try {
-    const expression = environment.parse(text3);
+    const expression = environment.parse(text2);
     const { valid, type, error } = expression.check();
-    if (!valid) return invalid(text3, error);
+    if (!valid) return invalid(text2, error);
     if (type !== "bool" && type !== "dyn") return { kind: "invalid", reason: `returns a ${type}, not true or false` };
     if (macroDepth(expression.ast) > maxNestedMacros) {
       return { kind: "invalid", reason: `has more than ${maxNestedMacros} nested macros` };
     }
-    const reads = { paths: listFieldPaths(expression.ast), words: new Set(text3.match(/\w+/g)) };
+    const reads = { paths: listFieldPaths(expression.ast), words: new Set(text2.match(/\w+/g)) };
     return { kind: "expression", evaluate: (object3) => evaluate2(expression, object3, reads) };
   } catch (error) {
-    return invalid(text3, error);
+    return invalid(text2, error);
   }
 }
-function invalid(text3, error) {
+function invalid(text2, error) {
   if (!(error instanceof ParseError2) && !(error instanceof TypeError2) && !(error instanceof EvaluationError))
     throw error;
   const reason = lowerFirst(error.summary);
   if (error.range === void 0) return { kind: "invalid", reason };
-  const before = text3.slice(0, error.range.start).split("\n");
+  const before = text2.slice(0, error.range.start).split("\n");
   return { kind: "invalid", reason, line: before.length, column: (before.at(-1) ?? "").length + 1 };
 }
-function lowerFirst(text3) {
-  return text3.slice(0, 1).toLowerCase() + text3.slice(1);
+function lowerFirst(text2) {
+  return text2.slice(0, 1).toLowerCase() + text2.slice(1);
 }
 function evaluate2(expression, object3, { paths: paths2, words }) {
   try {
@@ -16701,15 +16743,15 @@ function describeValue(value) {
   if (value === void 0) return "missing";
   if (Array.isArray(value)) return describeList(value);
   if (isRecord(value)) return `a map of ${Object.keys(value).length}`;
-  const text3 = String(value);
-  return text3.length > maxValueCharacters ? `${text3.slice(0, maxValueCharacters)}\u2026` : text3;
+  const text2 = String(value);
+  return text2.length > maxValueCharacters ? `${text2.slice(0, maxValueCharacters)}\u2026` : text2;
 }
-function describeList(list4) {
-  const conditions = list4.flatMap((item) => {
+function describeList(list3) {
+  const conditions = list3.flatMap((item) => {
     if (!isRecord(item) || typeof item["type"] !== "string" || typeof item["status"] !== "string") return [];
     return [`${item["type"]}=${item["status"]}`];
   });
-  if (conditions.length === 0 || conditions.length < list4.length) return `a list of ${list4.length}`;
+  if (conditions.length === 0 || conditions.length < list3.length) return `a list of ${list3.length}`;
   return describeValue(conditions.join(", "));
 }
 function listFieldPaths(node3) {
@@ -16758,294 +16800,6 @@ var init_check_expression = __esm({
       "unknown_variable"
     ]);
     macros = /* @__PURE__ */ new Set(["all", "exists", "exists_one", "filter", "map"]);
-  }
-});
-
-// node_modules/punycode.js/punycode.js
-var require_punycode = __commonJS({
-  "node_modules/punycode.js/punycode.js"(exports2, module2) {
-    "use strict";
-    var maxInt = 2147483647;
-    var base = 36;
-    var tMin = 1;
-    var tMax = 26;
-    var skew = 38;
-    var damp = 700;
-    var initialBias = 72;
-    var initialN = 128;
-    var delimiter = "-";
-    var regexPunycode = /^xn--/;
-    var regexNonASCII = /[^\0-\x7F]/;
-    var regexSeparators = /[\x2E\u3002\uFF0E\uFF61]/g;
-    var errors = {
-      "overflow": "Overflow: input needs wider integers to process",
-      "not-basic": "Illegal input >= 0x80 (not a basic code point)",
-      "invalid-input": "Invalid input"
-    };
-    var baseMinusTMin = base - tMin;
-    var floor = Math.floor;
-    var stringFromCharCode = String.fromCharCode;
-    function error(type) {
-      throw new RangeError(errors[type]);
-    }
-    function map3(array2, callback) {
-      const result = [];
-      let length = array2.length;
-      while (length--) {
-        result[length] = callback(array2[length]);
-      }
-      return result;
-    }
-    function mapDomain(domain, callback) {
-      const parts = domain.split("@");
-      let result = "";
-      if (parts.length > 1) {
-        result = parts[0] + "@";
-        domain = parts[1];
-      }
-      domain = domain.replace(regexSeparators, ".");
-      const labels = domain.split(".");
-      const encoded = map3(labels, callback).join(".");
-      return result + encoded;
-    }
-    function ucs2decode(string4) {
-      const output = [];
-      let counter = 0;
-      const length = string4.length;
-      while (counter < length) {
-        const value = string4.charCodeAt(counter++);
-        if (value >= 55296 && value <= 56319 && counter < length) {
-          const extra = string4.charCodeAt(counter++);
-          if ((extra & 64512) == 56320) {
-            output.push(((value & 1023) << 10) + (extra & 1023) + 65536);
-          } else {
-            output.push(value);
-            counter--;
-          }
-        } else {
-          output.push(value);
-        }
-      }
-      return output;
-    }
-    var ucs2encode = (codePoints) => String.fromCodePoint(...codePoints);
-    var basicToDigit = function(codePoint) {
-      if (codePoint >= 48 && codePoint < 58) {
-        return 26 + (codePoint - 48);
-      }
-      if (codePoint >= 65 && codePoint < 91) {
-        return codePoint - 65;
-      }
-      if (codePoint >= 97 && codePoint < 123) {
-        return codePoint - 97;
-      }
-      return base;
-    };
-    var digitToBasic = function(digit, flag) {
-      return digit + 22 + 75 * (digit < 26) - ((flag != 0) << 5);
-    };
-    var adapt = function(delta, numPoints, firstTime) {
-      let k = 0;
-      delta = firstTime ? floor(delta / damp) : delta >> 1;
-      delta += floor(delta / numPoints);
-      for (; delta > baseMinusTMin * tMax >> 1; k += base) {
-        delta = floor(delta / baseMinusTMin);
-      }
-      return floor(k + (baseMinusTMin + 1) * delta / (delta + skew));
-    };
-    var decode6 = function(input) {
-      const output = [];
-      const inputLength = input.length;
-      let i = 0;
-      let n = initialN;
-      let bias = initialBias;
-      let basic = input.lastIndexOf(delimiter);
-      if (basic < 0) {
-        basic = 0;
-      }
-      for (let j = 0; j < basic; ++j) {
-        if (input.charCodeAt(j) >= 128) {
-          error("not-basic");
-        }
-        output.push(input.charCodeAt(j));
-      }
-      for (let index = basic > 0 ? basic + 1 : 0; index < inputLength; ) {
-        const oldi = i;
-        for (let w = 1, k = base; ; k += base) {
-          if (index >= inputLength) {
-            error("invalid-input");
-          }
-          const digit = basicToDigit(input.charCodeAt(index++));
-          if (digit >= base) {
-            error("invalid-input");
-          }
-          if (digit > floor((maxInt - i) / w)) {
-            error("overflow");
-          }
-          i += digit * w;
-          const t = k <= bias ? tMin : k >= bias + tMax ? tMax : k - bias;
-          if (digit < t) {
-            break;
-          }
-          const baseMinusT = base - t;
-          if (w > floor(maxInt / baseMinusT)) {
-            error("overflow");
-          }
-          w *= baseMinusT;
-        }
-        const out = output.length + 1;
-        bias = adapt(i - oldi, out, oldi == 0);
-        if (floor(i / out) > maxInt - n) {
-          error("overflow");
-        }
-        n += floor(i / out);
-        i %= out;
-        output.splice(i++, 0, n);
-      }
-      return String.fromCodePoint(...output);
-    };
-    var encode3 = function(input) {
-      const output = [];
-      input = ucs2decode(input);
-      const inputLength = input.length;
-      let n = initialN;
-      let delta = 0;
-      let bias = initialBias;
-      for (const currentValue of input) {
-        if (currentValue < 128) {
-          output.push(stringFromCharCode(currentValue));
-        }
-      }
-      const basicLength = output.length;
-      let handledCPCount = basicLength;
-      if (basicLength) {
-        output.push(delimiter);
-      }
-      while (handledCPCount < inputLength) {
-        let m = maxInt;
-        for (const currentValue of input) {
-          if (currentValue >= n && currentValue < m) {
-            m = currentValue;
-          }
-        }
-        const handledCPCountPlusOne = handledCPCount + 1;
-        if (m - n > floor((maxInt - delta) / handledCPCountPlusOne)) {
-          error("overflow");
-        }
-        delta += (m - n) * handledCPCountPlusOne;
-        n = m;
-        for (const currentValue of input) {
-          if (currentValue < n && ++delta > maxInt) {
-            error("overflow");
-          }
-          if (currentValue === n) {
-            let q = delta;
-            for (let k = base; ; k += base) {
-              const t = k <= bias ? tMin : k >= bias + tMax ? tMax : k - bias;
-              if (q < t) {
-                break;
-              }
-              const qMinusT = q - t;
-              const baseMinusT = base - t;
-              output.push(
-                stringFromCharCode(digitToBasic(t + qMinusT % baseMinusT, 0))
-              );
-              q = floor(qMinusT / baseMinusT);
-            }
-            output.push(stringFromCharCode(digitToBasic(q, 0)));
-            bias = adapt(delta, handledCPCountPlusOne, handledCPCount === basicLength);
-            delta = 0;
-            ++handledCPCount;
-          }
-        }
-        ++delta;
-        ++n;
-      }
-      return output.join("");
-    };
-    var toUnicode = function(input) {
-      return mapDomain(input, function(string4) {
-        return regexPunycode.test(string4) ? decode6(string4.slice(4).toLowerCase()) : string4;
-      });
-    };
-    var toASCII = function(input) {
-      return mapDomain(input, function(string4) {
-        return regexNonASCII.test(string4) ? "xn--" + encode3(string4) : string4;
-      });
-    };
-    var punycode2 = {
-      /**
-       * A string representing the current Punycode.js version number.
-       * @memberOf punycode
-       * @type String
-       */
-      "version": "2.3.1",
-      /**
-       * An object of methods to convert from JavaScript's internal character
-       * representation (UCS-2) to Unicode code points, and back.
-       * @see <https://mathiasbynens.be/notes/javascript-encoding>
-       * @memberOf punycode
-       * @type Object
-       */
-      "ucs2": {
-        "decode": ucs2decode,
-        "encode": ucs2encode
-      },
-      "decode": decode6,
-      "encode": encode3,
-      "toASCII": toASCII,
-      "toUnicode": toUnicode
-    };
-    module2.exports = punycode2;
-  }
-});
-
-// separate:parse5
-var require_parse5 = __commonJS({
-  "separate:parse5"(exports2, module2) {
-    var library;
-    var load = () => library ??= __require("./parse5.cjs");
-    module2.exports = {
-      get ErrorCodes() {
-        return load().ErrorCodes;
-      },
-      get InsertionMode() {
-        return load().InsertionMode;
-      },
-      get Parser() {
-        return load().Parser;
-      },
-      get Token() {
-        return load().Token;
-      },
-      get Tokenizer() {
-        return load().Tokenizer;
-      },
-      get TokenizerMode() {
-        return load().TokenizerMode;
-      },
-      get defaultTreeAdapter() {
-        return load().defaultTreeAdapter;
-      },
-      get foreignContent() {
-        return load().foreignContent;
-      },
-      get html() {
-        return load().html;
-      },
-      get parse() {
-        return load().parse;
-      },
-      get parseFragment() {
-        return load().parseFragment;
-      },
-      get serialize() {
-        return load().serialize;
-      },
-      get serializeOuter() {
-        return load().serializeOuter;
-      }
-    };
   }
 });
 
@@ -18091,8 +17845,8 @@ var require_quick_format_unescaped = __commonJS({
         return '"[Circular]"';
       }
     }
-    module2.exports = format2;
-    function format2(f, args, opts) {
+    module2.exports = format;
+    function format(f, args, opts) {
       var ss = opts && opts.stringify || tryStringify;
       var offset = 1;
       if (typeof f === "object" && f !== null) {
@@ -19236,7 +18990,7 @@ var require_thread_stream = __commonJS({
           destroy(stream, new Error("this should not happen: " + msg.code));
       }
     }
-    function onWorkerExit(code2) {
+    function onWorkerExit(code) {
       const stream = this.stream.deref();
       if (stream === void 0) {
         return;
@@ -19244,7 +18998,7 @@ var require_thread_stream = __commonJS({
       registry3.unregister(stream);
       stream.worker.exited = true;
       stream.worker.off("exit", onWorkerExit);
-      destroy(stream, code2 !== 0 ? new Error("the worker thread exited") : null);
+      destroy(stream, code !== 0 ? new Error("the worker thread exited") : null);
     }
     var ThreadStream = class extends EventEmitter {
       constructor(opts = {}) {
@@ -19863,7 +19617,7 @@ var require_tools = __commonJS({
   "node_modules/pino/lib/tools.js"(exports2, module2) {
     "use strict";
     var diagChan = __require("node:diagnostics_channel");
-    var format2 = require_quick_format_unescaped();
+    var format = require_quick_format_unescaped();
     var { mapHttpRequest, mapHttpResponse } = require_pino_std_serializers();
     var SonicBoom = require_sonic_boom();
     var onExit = require_on_exit_leak_free();
@@ -19917,13 +19671,13 @@ var require_tools = __commonJS({
           if (typeof this[msgPrefixSym] === "string" && msg !== void 0 && msg !== null) {
             msg = this[msgPrefixSym] + msg;
           }
-          this[writeSym](o, format2(msg, formatParams, this[formatOptsSym]), level);
+          this[writeSym](o, format(msg, formatParams, this[formatOptsSym]), level);
         } else {
           let msg = o === void 0 ? n.shift() : o;
           if (typeof this[msgPrefixSym] === "string" && msg !== void 0 && msg !== null) {
             msg = this[msgPrefixSym] + msg;
           }
-          this[writeSym](null, format2(msg, n, this[formatOptsSym]), level);
+          this[writeSym](null, format(msg, n, this[formatOptsSym]), level);
         }
       }
     }
@@ -20099,7 +19853,7 @@ var require_tools = __commonJS({
         stream.flushSync();
       }
     }
-    function createArgsNormalizer(defaultOptions3) {
+    function createArgsNormalizer(defaultOptions2) {
       return function normalizeArgs2(instance, caller, opts = {}, stream) {
         if (typeof opts === "string") {
           stream = buildSafeSonicBoom({ dest: opts });
@@ -20125,9 +19879,9 @@ var require_tools = __commonJS({
           }
           stream = transport({ caller, ...opts.transport, levels: customLevels });
         }
-        opts = Object.assign({}, defaultOptions3, opts);
-        opts.serializers = Object.assign(/* @__PURE__ */ Object.create(null), defaultOptions3.serializers, opts.serializers);
-        opts.formatters = Object.assign({}, defaultOptions3.formatters, opts.formatters);
+        opts = Object.assign({}, defaultOptions2, opts);
+        opts.serializers = Object.assign(/* @__PURE__ */ Object.create(null), defaultOptions2.serializers, opts.serializers);
+        opts.formatters = Object.assign({}, defaultOptions2.formatters, opts.formatters);
         if (opts.prettyPrint) {
           throw new Error("prettyPrint option is no longer supported, see the pino-pretty package (https://github.com/pinojs/pino-pretty)");
         }
@@ -21460,7 +21214,7 @@ var require_pino = __commonJS({
     var { pid } = process;
     var hostname = os.hostname();
     var defaultErrorSerializer = stdSerializers.err;
-    var defaultOptions3 = {
+    var defaultOptions2 = {
       level: "info",
       levelComparison: SORTING_ORDER.ASC,
       levels: DEFAULT_LEVELS,
@@ -21492,11 +21246,11 @@ var require_pino = __commonJS({
       depthLimit: 5,
       edgeLimit: 100
     };
-    var normalize3 = createArgsNormalizer(defaultOptions3);
+    var normalize2 = createArgsNormalizer(defaultOptions2);
     var serializers = Object.assign(/* @__PURE__ */ Object.create(null), stdSerializers);
     function pino4(...args) {
       const instance = {};
-      const { opts, stream } = normalize3(instance, caller(), ...args);
+      const { opts, stream } = normalize2(instance, caller(), ...args);
       if (opts.level && typeof opts.level === "string" && DEFAULT_LEVELS[opts.level.toLowerCase()] !== void 0) opts.level = opts.level.toLowerCase();
       const {
         redact: redact2,
@@ -21813,16 +21567,16 @@ var require_colorette = __commonJS({
     var isCompatibleTerminal = tty__namespace && tty__namespace.isatty && tty__namespace.isatty(1) && env.TERM && !isDumbTerminal;
     var isCI = "CI" in env && ("GITHUB_ACTIONS" in env || "GITLAB_CI" in env || "CIRCLECI" in env);
     var isColorSupported = !isDisabled2 && (isForced || isWindows && !isDumbTerminal || isCompatibleTerminal || isCI);
-    var replaceClose = (index, string4, close, replace2, head = string4.substring(0, index) + replace2, tail = string4.substring(index + close.length), next = tail.indexOf(close)) => head + (next < 0 ? tail : replaceClose(next, tail, close, replace2));
-    var clearBleed = (index, string4, open, close, replace2) => index < 0 ? open + string4 + close : open + replaceClose(index, string4, close, replace2) + close;
-    var filterEmpty = (open, close, replace2 = open, at2 = open.length + 1) => (string4) => string4 || !(string4 === "" || string4 === void 0) ? clearBleed(
+    var replaceClose = (index, string4, close, replace, head = string4.substring(0, index) + replace, tail = string4.substring(index + close.length), next = tail.indexOf(close)) => head + (next < 0 ? tail : replaceClose(next, tail, close, replace));
+    var clearBleed = (index, string4, open, close, replace) => index < 0 ? open + string4 + close : open + replaceClose(index, string4, close, replace) + close;
+    var filterEmpty = (open, close, replace = open, at2 = open.length + 1) => (string4) => string4 || !(string4 === "" || string4 === void 0) ? clearBleed(
       ("" + string4).indexOf(close, at2),
       string4,
       open,
       close,
-      replace2
+      replace
     ) : "";
-    var init2 = (open, close, replace2) => filterEmpty(`\x1B[${open}m`, `\x1B[${close}m`, replace2);
+    var init2 = (open, close, replace) => filterEmpty(`\x1B[${open}m`, `\x1B[${close}m`, replace);
     var colors = {
       reset: init2(0, 0),
       bold: init2(1, 22, "\x1B[22m\x1B[1m"),
@@ -22200,21 +21954,21 @@ var require_split2 = __commonJS({
     var kLast = /* @__PURE__ */ Symbol("last");
     var kDecoder = /* @__PURE__ */ Symbol("decoder");
     function transform2(chunk, enc, cb) {
-      let list4;
+      let list3;
       if (this.overflow) {
         const buf = this[kDecoder].write(chunk);
-        list4 = buf.split(this.matcher);
-        if (list4.length === 1) return cb();
-        list4.shift();
+        list3 = buf.split(this.matcher);
+        if (list3.length === 1) return cb();
+        list3.shift();
         this.overflow = false;
       } else {
         this[kLast] += this[kDecoder].write(chunk);
-        list4 = this[kLast].split(this.matcher);
+        list3 = this[kLast].split(this.matcher);
       }
-      this[kLast] = list4.pop();
-      for (let i = 0; i < list4.length; i++) {
+      this[kLast] = list3.pop();
+      for (let i = 0; i < list3.length; i++) {
         try {
-          push(this, this.mapper(list4[i]));
+          push(this, this.mapper(list3[i]));
         } catch (error) {
           return cb(error);
         }
@@ -23874,18 +23628,18 @@ var require_filter_log = __commonJS({
 var require_dateformat = __commonJS({
   "node_modules/dateformat/lib/dateformat.js"(exports2, module2) {
     "use strict";
-    function _typeof2(obj) {
+    function _typeof(obj) {
       "@babel/helpers - typeof";
       if (typeof Symbol === "function" && typeof Symbol.iterator === "symbol") {
-        _typeof2 = function _typeof3(obj2) {
+        _typeof = function _typeof2(obj2) {
           return typeof obj2;
         };
       } else {
-        _typeof2 = function _typeof3(obj2) {
+        _typeof = function _typeof2(obj2) {
           return obj2 && typeof Symbol === "function" && obj2.constructor === Symbol && obj2 !== Symbol.prototype ? "symbol" : typeof obj2;
         };
       }
-      return _typeof2(obj);
+      return _typeof(obj);
     }
     (function(global2) {
       var _arguments = arguments;
@@ -24002,13 +23756,13 @@ var require_dateformat = __commonJS({
             return _H() < 12 ? dateFormat.i18n.timeNames[4] : dateFormat.i18n.timeNames[5];
           }, TT: function TT() {
             return _H() < 12 ? dateFormat.i18n.timeNames[6] : dateFormat.i18n.timeNames[7];
-          }, Z: function Z2() {
+          }, Z: function Z() {
             return gmt ? "GMT" : utc ? "UTC" : (String(date2).match(timezone) || [""]).pop().replace(timezoneClip, "").replace(/GMT\+0000/g, "UTC");
           }, o: function o() {
             return (_o() > 0 ? "-" : "+") + pad(Math.floor(Math.abs(_o()) / 60) * 100 + Math.abs(_o()) % 60, 4);
           }, p: function p() {
             return (_o() > 0 ? "-" : "+") + pad(Math.floor(Math.abs(_o()) / 60), 2) + ":" + pad(Math.floor(Math.abs(_o()) % 60), 2);
-          }, S: function S2() {
+          }, S: function S() {
             return ["th", "st", "nd", "rd"][_d() % 10 > 3 ? 0 : (_d() % 100 - _d() % 10 != 10) * _d() % 10];
           }, W: function W() {
             return _W();
@@ -24102,8 +23856,8 @@ var require_dateformat = __commonJS({
         if (val === void 0) {
           return "undefined";
         }
-        if (_typeof2(val) !== "object") {
-          return _typeof2(val);
+        if (_typeof(val) !== "object") {
+          return _typeof(val);
         }
         if (Array.isArray(val)) {
           return "array";
@@ -24114,7 +23868,7 @@ var require_dateformat = __commonJS({
         define(function() {
           return dateFormat;
         });
-      } else if ((typeof exports2 === "undefined" ? "undefined" : _typeof2(exports2)) === "object") {
+      } else if ((typeof exports2 === "undefined" ? "undefined" : _typeof(exports2)) === "object") {
         module2.exports = dateFormat;
       } else {
         global2.dateFormat = dateFormat;
@@ -24375,7 +24129,7 @@ var require_fast_safe_stringify = __commonJS({
     var CIRCULAR_REPLACE_NODE = "[Circular]";
     var arr = [];
     var replacerStack = [];
-    function defaultOptions3() {
+    function defaultOptions2() {
       return {
         depthLimit: Number.MAX_SAFE_INTEGER,
         edgesLimit: Number.MAX_SAFE_INTEGER
@@ -24383,7 +24137,7 @@ var require_fast_safe_stringify = __commonJS({
     }
     function stringify4(obj, replacer, spacer, options2) {
       if (typeof options2 === "undefined") {
-        options2 = defaultOptions3();
+        options2 = defaultOptions2();
       }
       decirc(obj, "", 0, [], void 0, 0, options2);
       var res;
@@ -24407,17 +24161,17 @@ var require_fast_safe_stringify = __commonJS({
       }
       return res;
     }
-    function setReplace(replace2, val, k, parent) {
+    function setReplace(replace, val, k, parent) {
       var propertyDescriptor = Object.getOwnPropertyDescriptor(parent, k);
       if (propertyDescriptor.get !== void 0) {
         if (propertyDescriptor.configurable) {
-          Object.defineProperty(parent, k, { value: replace2 });
+          Object.defineProperty(parent, k, { value: replace });
           arr.push([parent, k, val, propertyDescriptor]);
         } else {
-          replacerStack.push([val, k, replace2]);
+          replacerStack.push([val, k, replace]);
         }
       } else {
-        parent[k] = replace2;
+        parent[k] = replace;
         arr.push([parent, k, val]);
       }
     }
@@ -24465,7 +24219,7 @@ var require_fast_safe_stringify = __commonJS({
     }
     function deterministicStringify(obj, replacer, spacer, options2) {
       if (typeof options2 === "undefined") {
-        options2 = defaultOptions3();
+        options2 = defaultOptions2();
       }
       var tmp = deterministicDecirc(obj, "", 0, [], void 0, 0, options2) || obj;
       var res;
@@ -24581,10 +24335,10 @@ var require_prettify_error = __commonJS({
       let result = "";
       const joinedLines = joinLinesWithIndentation({ input: lines, ident, eol });
       const safeKeyName = stripUnsafeControlChars(keyName);
-      const splitLines3 = `${ident}${safeKeyName}: ${joinedLines}${eol}`.split(eol);
-      for (let j = 0; j < splitLines3.length; j += 1) {
+      const splitLines4 = `${ident}${safeKeyName}: ${joinedLines}${eol}`.split(eol);
+      for (let j = 0; j < splitLines4.length; j += 1) {
         if (j !== 0) result += eol;
-        const line = splitLines3[j];
+        const line = splitLines4[j];
         if (/^\s*"stack"/.test(line)) {
           const matches2 = /^(\s*"stack":)\s*(".*"),?$/.exec(line);
           if (matches2 && matches2.length === 3) {
@@ -24911,20 +24665,20 @@ var require_secure_json_parse = __commonJS({
     var hasBuffer = typeof Buffer !== "undefined";
     var suspectProtoRx = /"(?:_|\\u005[Ff])(?:_|\\u005[Ff])(?:p|\\u0070)(?:r|\\u0072)(?:o|\\u006[Ff])(?:t|\\u0074)(?:o|\\u006[Ff])(?:_|\\u005[Ff])(?:_|\\u005[Ff])"\s*:/;
     var suspectConstructorRx = /"(?:c|\\u0063)(?:o|\\u006[Ff])(?:n|\\u006[Ee])(?:s|\\u0073)(?:t|\\u0074)(?:r|\\u0072)(?:u|\\u0075)(?:c|\\u0063)(?:t|\\u0074)(?:o|\\u006[Ff])(?:r|\\u0072)"\s*:/;
-    function _parse2(text3, reviver, options2) {
+    function _parse2(text2, reviver, options2) {
       if (options2 == null) {
         if (reviver !== null && typeof reviver === "object") {
           options2 = reviver;
           reviver = void 0;
         }
       }
-      if (hasBuffer && Buffer.isBuffer(text3)) {
-        text3 = text3.toString();
+      if (hasBuffer && Buffer.isBuffer(text2)) {
+        text2 = text2.toString();
       }
-      if (text3 && text3.charCodeAt(0) === 65279) {
-        text3 = text3.slice(1);
+      if (text2 && text2.charCodeAt(0) === 65279) {
+        text2 = text2.slice(1);
       }
-      const obj = JSON.parse(text3, reviver);
+      const obj = JSON.parse(text2, reviver);
       if (obj === null || typeof obj !== "object") {
         return obj;
       }
@@ -24934,15 +24688,15 @@ var require_secure_json_parse = __commonJS({
         return obj;
       }
       if (protoAction !== "ignore" && constructorAction !== "ignore") {
-        if (suspectProtoRx.test(text3) === false && suspectConstructorRx.test(text3) === false) {
+        if (suspectProtoRx.test(text2) === false && suspectConstructorRx.test(text2) === false) {
           return obj;
         }
       } else if (protoAction !== "ignore" && constructorAction === "ignore") {
-        if (suspectProtoRx.test(text3) === false) {
+        if (suspectProtoRx.test(text2) === false) {
           return obj;
         }
       } else {
-        if (suspectConstructorRx.test(text3) === false) {
+        if (suspectConstructorRx.test(text2) === false) {
           return obj;
         }
       }
@@ -24980,21 +24734,21 @@ var require_secure_json_parse = __commonJS({
       }
       return obj;
     }
-    function parse6(text3, reviver, options2) {
+    function parse6(text2, reviver, options2) {
       const { stackTraceLimit } = Error;
       Error.stackTraceLimit = 0;
       try {
-        return _parse2(text3, reviver, options2);
+        return _parse2(text2, reviver, options2);
       } finally {
         Error.stackTraceLimit = stackTraceLimit;
       }
     }
-    function safeParse2(text3, reviver) {
+    function safeParse2(text2, reviver) {
       const { stackTraceLimit } = Error;
       Error.stackTraceLimit = 0;
       let result;
       try {
-        result = _parse2(text3, reviver, { safe: true });
+        result = _parse2(text2, reviver, { safe: true });
       } catch {
         result = void 0;
       } finally {
@@ -25166,7 +24920,7 @@ var require_pino_pretty = __commonJS({
       parseFactoryOptions
     } = require_utils();
     var pretty = require_pretty();
-    var defaultOptions3 = {
+    var defaultOptions2 = {
       colorize: isColorSupported,
       colorizeObjects: true,
       crlf: false,
@@ -25216,7 +24970,7 @@ var require_pino_pretty = __commonJS({
       return normalized;
     }
     function prettyFactory2(options2) {
-      const mergedOptions = Object.assign({}, defaultOptions3, options2);
+      const mergedOptions = Object.assign({}, defaultOptions2, options2);
       const normalizedOptions = normalizeBooleanOptions(mergedOptions);
       const context = parseFactoryOptions(normalizedOptions);
       return pretty.bind({ ...context, context });
@@ -25538,7 +25292,7 @@ function parse4(options2) {
   if (!isBinaryRequest) {
     if (options2.mediaType.format) {
       headers.accept = headers.accept.split(/,/).map(
-        (format2) => format2.replace(
+        (format) => format.replace(
           /application\/vnd(\.\w+)(\.v3)?(\.\w+)?(\+json)?$/,
           `application/vnd$1$2.${options2.mediaType.format}`
         )
@@ -25548,8 +25302,8 @@ function parse4(options2) {
       if (options2.mediaType.previews?.length) {
         const previewsFromAcceptHeader = headers.accept.match(/(?<![\w-])[\w-]+(?=-preview)/g) || [];
         headers.accept = previewsFromAcceptHeader.concat(options2.mediaType.previews).map((preview) => {
-          const format2 = options2.mediaType.format ? `.${options2.mediaType.format}` : "+json";
-          return `application/vnd.github.${preview}-preview${format2}`;
+          const format = options2.mediaType.format ? `.${options2.mediaType.format}` : "+json";
+          return `application/vnd.github.${preview}-preview${format}`;
         }).join(",");
       }
     }
@@ -25625,8 +25379,8 @@ function parse5(header, options2) {
   let whitespace = -1;
   let stop = options2?.parameters === false ? COMMA_FLAG : 0;
   while (index < len) {
-    const code2 = header.charCodeAt(index);
-    const flags = CHAR_MAP[code2];
+    const code = header.charCodeAt(index);
+    const flags = CHAR_MAP[code];
     if ((flags & stopFlags) !== 0) {
       stop |= flags & COMMA_FLAG;
       break;
@@ -25637,7 +25391,7 @@ function parse5(header, options2) {
     } else {
       whitespace = -1;
     }
-    typeFlags |= code2 & NON_ASCII | flags;
+    typeFlags |= code & NON_ASCII | flags;
     index++;
   }
   const valueEnd = whitespace === -1 ? index : whitespace;
@@ -25659,14 +25413,14 @@ function parseParameters(header, type, index, len, stopFlags) {
     let keyFlags = 0;
     let keyWhitespace = -1;
     while (index < len) {
-      const code2 = header.charCodeAt(index);
-      const flags = CHAR_MAP[code2];
+      const code = header.charCodeAt(index);
+      const flags = CHAR_MAP[code];
       if ((flags & stopFlags) !== 0) {
         if ((flags & COMMA_FLAG) !== 0)
           break parameter;
         continue parameter;
       }
-      if (code2 === EQ) {
+      if (code === EQ) {
         const keyEnd = keyWhitespace === -1 ? index : keyWhitespace;
         const value = header.slice(keyStart, keyEnd);
         const key = (keyFlags & CASE_FLAGS) === 0 ? value : value.toLowerCase();
@@ -25678,16 +25432,16 @@ function parseParameters(header, type, index, len, stopFlags) {
           const quotedStart = ++index;
           let escaped = false;
           while (index < len) {
-            const code3 = header.charCodeAt(index);
-            if (code3 === DQUOTE) {
+            const code2 = header.charCodeAt(index);
+            if (code2 === DQUOTE) {
               if (parameters[key] === void 0) {
                 parameters[key] = escaped ? unescapeQuotedPairs(header, quotedStart, index) : header.slice(quotedStart, index);
               }
               index++;
               let stop2 = 0;
               while (index < len) {
-                const code4 = header.charCodeAt(index);
-                const flags2 = CHAR_MAP[code4];
+                const code3 = header.charCodeAt(index);
+                const flags2 = CHAR_MAP[code3];
                 if ((flags2 & stopFlags) !== 0) {
                   stop2 = flags2 & COMMA_FLAG;
                   break;
@@ -25698,7 +25452,7 @@ function parseParameters(header, type, index, len, stopFlags) {
                 break parameter;
               continue parameter;
             }
-            if (code3 === BSLASH && index + 1 < len) {
+            if (code2 === BSLASH && index + 1 < len) {
               escaped = true;
               index += 2;
               continue;
@@ -25711,8 +25465,8 @@ function parseParameters(header, type, index, len, stopFlags) {
         let stop = 0;
         let valueWhitespace = -1;
         while (index < len) {
-          const code3 = header.charCodeAt(index);
-          const flags2 = CHAR_MAP[code3];
+          const code2 = header.charCodeAt(index);
+          const flags2 = CHAR_MAP[code2];
           if ((flags2 & stopFlags) !== 0) {
             stop = flags2 & COMMA_FLAG;
             break;
@@ -25739,7 +25493,7 @@ function parseParameters(header, type, index, len, stopFlags) {
       } else {
         keyWhitespace = -1;
       }
-      keyFlags |= code2 & NON_ASCII | flags;
+      keyFlags |= code & NON_ASCII | flags;
       index++;
     }
   }
@@ -25777,20 +25531,20 @@ var init_dist2 = __esm({
     CHAR_MAP[SP] |= OWS;
     CHAR_MAP[SEMI] |= SEMI_FLAG;
     CHAR_MAP[COMMA] |= COMMA_FLAG;
-    for (let code2 = 128; code2 <= 255; code2++) {
-      CHAR_MAP[code2] |= LOWER_CASE;
+    for (let code = 128; code <= 255; code++) {
+      CHAR_MAP[code] |= LOWER_CASE;
     }
     for (const char of "!#$%&'*+-.^_`|~") {
       CHAR_MAP[char.charCodeAt(0)] |= TOKEN_FLAG;
     }
-    for (let code2 = 48; code2 <= 57; code2++) {
-      CHAR_MAP[code2] |= TOKEN_FLAG;
+    for (let code = 48; code <= 57; code++) {
+      CHAR_MAP[code] |= TOKEN_FLAG;
     }
-    for (let code2 = 65; code2 <= 90; code2++) {
-      CHAR_MAP[code2] |= LOWER_CASE | TOKEN_FLAG;
+    for (let code = 65; code <= 90; code++) {
+      CHAR_MAP[code] |= LOWER_CASE | TOKEN_FLAG;
     }
-    for (let code2 = 97; code2 <= 122; code2++) {
-      CHAR_MAP[code2] |= TOKEN_FLAG;
+    for (let code = 97; code <= 122; code++) {
+      CHAR_MAP[code] |= TOKEN_FLAG;
     }
     NullObject = /* @__PURE__ */ (() => {
       const C = function() {
@@ -26046,11 +25800,11 @@ var init_json_with_bigint = __esm({
       if (!hasUserReviver) return value;
       return userReviver(key, value, context);
     };
-    JSONParseV2 = (text3, reviver) => {
-      return JSON.parse(text3, (key, value, context) => {
-        const isNumber2 = typeof value === "number";
+    JSONParseV2 = (text2, reviver) => {
+      return JSON.parse(text2, (key, value, context) => {
+        const isNumber = typeof value === "number";
         const isOutOfBounds = value > Number.MAX_SAFE_INTEGER || value < Number.MIN_SAFE_INTEGER;
-        const isBigNumber = isNumber2 && isOutOfBounds;
+        const isBigNumber = isNumber && isOutOfBounds;
         const isInt = context && intRegex.test(context.source);
         const isBigInt = isBigNumber && isInt;
         if (isBigInt) return BigInt(context.source);
@@ -26105,8 +25859,8 @@ var init_json_with_bigint = __esm({
       }
       return rootHolder[""];
     };
-    serializeBigInts = (text3) => {
-      return text3.replace(
+    serializeBigInts = (text2) => {
+      return text2.replace(
         stringsOrLargeNumbers,
         (match, digits, fractional, exponential) => {
           const isString = match[0] === '"';
@@ -26120,18 +25874,18 @@ var init_json_with_bigint = __esm({
         }
       );
     };
-    JSONParse = (text3, reviver) => {
-      if (!text3) return originalParse(text3, reviver);
+    JSONParse = (text2, reviver) => {
+      if (!text2) return originalParse(text2, reviver);
       try {
-        if (isContextSourceSupported()) return JSONParseV2(text3, reviver);
-        const serializedData = serializeBigInts(text3);
+        if (isContextSourceSupported()) return JSONParseV2(text2, reviver);
+        const serializedData = serializeBigInts(text2);
         return originalParse(
           serializedData,
           (key, value, context) => convertMarkedBigIntsReviver(key, value, context, reviver)
         );
       } catch (error) {
         if (error instanceof RangeError) {
-          const serializedData = serializeBigInts(text3);
+          const serializedData = serializeBigInts(text2);
           const parsed = originalParse(serializedData);
           return applyReviverIteratively(parsed, reviver);
         }
@@ -26299,12 +26053,12 @@ async function getResponseData(response) {
   }
   const mimetype = parse5(contentType);
   if (isJSONResponse(mimetype)) {
-    let text3 = "";
+    let text2 = "";
     try {
-      text3 = await response.text();
-      return JSONParse(text3);
+      text2 = await response.text();
+      return JSONParse(text2);
     } catch (err) {
-      return text3;
+      return text2;
     }
   } else if (mimetype.type.startsWith("text/") || // `application/octet-stream` is the canonical "arbitrary binary" type
   // (RFC 2046) and must never be decoded as text, even when the response
@@ -29644,16 +29398,16 @@ var require_light = __commonJS({
           }
         }
         shiftAll(fn) {
-          return this._lists.forEach(function(list4) {
-            return list4.forEachShift(fn);
+          return this._lists.forEach(function(list3) {
+            return list3.forEachShift(fn);
           });
         }
         getFirst(arr = this._lists) {
-          var j, len, list4;
+          var j, len, list3;
           for (j = 0, len = arr.length; j < len; j++) {
-            list4 = arr[j];
-            if (list4.length > 0) {
-              return list4;
+            list3 = arr[j];
+            if (list3.length > 0) {
+              return list3;
             }
           }
           return [];
@@ -30714,8 +30468,8 @@ var require_light = __commonJS({
         return Bottleneck4;
       }).call(commonjsGlobal);
       var Bottleneck_1 = Bottleneck3;
-      var lib2 = Bottleneck_1;
-      return lib2;
+      var lib = Bottleneck_1;
+      return lib;
     }));
   }
 });
@@ -31332,16 +31086,16 @@ var require_Queues = __commonJS({
         }
       }
       shiftAll(fn) {
-        return this._lists.forEach(function(list4) {
-          return list4.forEachShift(fn);
+        return this._lists.forEach(function(list3) {
+          return list3.forEachShift(fn);
         });
       }
       getFirst(arr = this._lists) {
-        var j, len, list4;
+        var j, len, list3;
         for (j = 0, len = arr.length; j < len; j++) {
-          list4 = arr[j];
-          if (list4.length > 0) {
-            return list4;
+          list3 = arr[j];
+          if (list3.length > 0) {
+            return list3;
           }
         }
         return [];
@@ -34249,7 +34003,7 @@ function fetchWithin(timeoutMs) {
     const signal = init2?.signal ? AbortSignal.any([init2.signal, deadline]) : deadline;
     try {
       const response = await fetch(input, { ...init2, signal });
-      await response.clone().arrayBuffer();
+      requireApiResponse(response, new Uint8Array(await response.clone().arrayBuffer()));
       return response;
     } catch (error) {
       if (init2?.signal?.aborted) throw abortError();
@@ -34269,6 +34023,7 @@ var init_create_client = __esm({
     init_describe_request();
     init_github_error();
     init_limit_writes();
+    init_require_api_response();
     Client = Octokit2.plugin(retry, throttling);
     abortError = () => new DOMException("The request was aborted", "AbortError");
   }
@@ -34602,8 +34357,8 @@ var require_metric = __commonJS({
     var { isObject: isObject2 } = require_util();
     var { validateMetricName, validateLabelName } = require_validation();
     var Metric = class {
-      constructor(config5, defaults = {}) {
-        if (!isObject2(config5)) {
+      constructor(config4, defaults = {}) {
+        if (!isObject2(config4)) {
           throw new TypeError("constructor expected a config object");
         }
         Object.assign(
@@ -34615,7 +34370,7 @@ var require_metric = __commonJS({
             enableExemplars: false
           },
           defaults,
-          config5
+          config4
         );
         if (!this.registers) {
           this.registers = [Registry3.globalRegistry];
@@ -34706,13 +34461,13 @@ var require_counter = __commonJS({
     var { Metric } = require_metric();
     var Exemplar = require_exemplar();
     var Counter2 = class extends Metric {
-      constructor(config5) {
-        super(config5);
+      constructor(config4) {
+        super(config4);
         this.type = "counter";
         this.defaultLabels = {};
         this.defaultValue = 1;
         this.defaultExemplarLabelSet = {};
-        if (config5.enableExemplars) {
+        if (config4.enableExemplars) {
           this.enableExemplars = true;
           this.inc = this.incWithExemplar;
         } else {
@@ -34840,8 +34595,8 @@ var require_gauge = __commonJS({
     var { validateLabel } = require_validation();
     var { Metric } = require_metric();
     var Gauge2 = class extends Metric {
-      constructor(config5) {
-        super(config5);
+      constructor(config4) {
+        super(config4);
         this.type = "gauge";
       }
       /**
@@ -34996,8 +34751,8 @@ var require_histogram = __commonJS({
     var { Metric } = require_metric();
     var Exemplar = require_exemplar();
     var Histogram2 = class extends Metric {
-      constructor(config5) {
-        super(config5, {
+      constructor(config4) {
+        super(config4, {
           buckets: [5e-3, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10]
         });
         this.type = "histogram";
@@ -35014,7 +34769,7 @@ var require_histogram = __commonJS({
           acc[upperBound] = 0;
           return acc;
         }, {});
-        if (config5.enableExemplars) {
+        if (config4.enableExemplars) {
           this.enableExemplars = true;
           this.bucketExemplars = this.upperBounds.reduce((acc, upperBound) => {
             acc[upperBound] = null;
@@ -35938,10 +35693,10 @@ var require_tdigest = __commonJS({
       this._cumulate(true);
       this.compressing = false;
     };
-    function Digest(config5) {
-      this.config = config5 || {};
+    function Digest(config4) {
+      this.config = config4 || {};
       this.mode = this.config.mode || "auto";
-      TDigest.call(this, this.mode === "cont" ? config5.delta : false);
+      TDigest.call(this, this.mode === "cont" ? config4.delta : false);
       this.digest_ratio = this.config.ratio || 0.9;
       this.digest_thresh = this.config.thresh || 1e3;
       this.n_unique = 0;
@@ -36049,8 +35804,8 @@ var require_summary = __commonJS({
     var timeWindowQuantiles = require_timeWindowQuantiles();
     var DEFAULT_COMPRESS_COUNT = 1e3;
     var Summary = class extends Metric {
-      constructor(config5) {
-        super(config5, {
+      constructor(config4) {
+        super(config4, {
           percentiles: [0.01, 0.05, 0.5, 0.9, 0.95, 0.99, 0.999],
           compressCount: DEFAULT_COMPRESS_COUNT,
           hashMap: {}
@@ -38137,11 +37892,11 @@ var require_processCpuTotal = __commonJS({
     var PROCESS_CPU_USER_SECONDS = "process_cpu_user_seconds_total";
     var PROCESS_CPU_SYSTEM_SECONDS = "process_cpu_system_seconds_total";
     var PROCESS_CPU_SECONDS = "process_cpu_seconds_total";
-    module2.exports = (registry3, config5 = {}) => {
+    module2.exports = (registry3, config4 = {}) => {
       const registers = registry3 ? [registry3] : void 0;
-      const namePrefix = config5.prefix ? config5.prefix : "";
-      const labels = config5.labels ? config5.labels : {};
-      const exemplars = config5.enableExemplars ? config5.enableExemplars : false;
+      const namePrefix = config4.prefix ? config4.prefix : "";
+      const labels = config4.labels ? config4.labels : {};
+      const exemplars = config4.enableExemplars ? config4.enableExemplars : false;
       const labelNames2 = Object.keys(labels);
       let lastCpuUsage = process.cpuUsage();
       const cpuUserUsageCounter = new Counter2({
@@ -38220,9 +37975,9 @@ var require_processStartTime = __commonJS({
     var Gauge2 = require_gauge();
     var startInSeconds = Math.round(Date.now() / 1e3 - process.uptime());
     var PROCESS_START_TIME = "process_start_time_seconds";
-    module2.exports = (registry3, config5 = {}) => {
-      const namePrefix = config5.prefix ? config5.prefix : "";
-      const labels = config5.labels ? config5.labels : {};
+    module2.exports = (registry3, config4 = {}) => {
+      const namePrefix = config4.prefix ? config4.prefix : "";
+      const labels = config4.labels ? config4.labels : {};
       const labelNames2 = Object.keys(labels);
       new Gauge2({
         name: namePrefix + PROCESS_START_TIME,
@@ -38262,10 +38017,10 @@ var require_osMemoryHeapLinux = __commonJS({
         return acc;
       }, {});
     }
-    module2.exports = (registry3, config5 = {}) => {
+    module2.exports = (registry3, config4 = {}) => {
       const registers = registry3 ? [registry3] : void 0;
-      const namePrefix = config5.prefix ? config5.prefix : "";
-      const labels = config5.labels ? config5.labels : {};
+      const namePrefix = config4.prefix ? config4.prefix : "";
+      const labels = config4.labels ? config4.labels : {};
       const labelNames2 = Object.keys(labels);
       const residentMemGauge = new Gauge2({
         name: namePrefix + PROCESS_RESIDENT_MEMORY,
@@ -38328,9 +38083,9 @@ var require_osMemoryHeap = __commonJS({
     var linuxVariant = require_osMemoryHeapLinux();
     var safeMemoryUsage = require_safeMemoryUsage();
     var PROCESS_RESIDENT_MEMORY = "process_resident_memory_bytes";
-    function notLinuxVariant(registry3, config5 = {}) {
-      const namePrefix = config5.prefix ? config5.prefix : "";
-      const labels = config5.labels ? config5.labels : {};
+    function notLinuxVariant(registry3, config4 = {}) {
+      const namePrefix = config4.prefix ? config4.prefix : "";
+      const labels = config4.labels ? config4.labels : {};
       const labelNames2 = Object.keys(labels);
       new Gauge2({
         name: namePrefix + PROCESS_RESIDENT_MEMORY,
@@ -38345,7 +38100,7 @@ var require_osMemoryHeap = __commonJS({
         }
       });
     }
-    module2.exports = (registry3, config5) => process.platform === "linux" ? linuxVariant(registry3, config5) : notLinuxVariant(registry3, config5);
+    module2.exports = (registry3, config4) => process.platform === "linux" ? linuxVariant(registry3, config4) : notLinuxVariant(registry3, config4);
     module2.exports.metricNames = process.platform === "linux" ? linuxVariant.metricNames : [PROCESS_RESIDENT_MEMORY];
   }
 });
@@ -38358,12 +38113,12 @@ var require_processOpenFileDescriptors = __commonJS({
     var fs3 = __require("node:fs");
     var process2 = __require("node:process");
     var PROCESS_OPEN_FDS = "process_open_fds";
-    module2.exports = (registry3, config5 = {}) => {
+    module2.exports = (registry3, config4 = {}) => {
       if (process2.platform !== "linux") {
         return;
       }
-      const namePrefix = config5.prefix ? config5.prefix : "";
-      const labels = config5.labels ? config5.labels : {};
+      const namePrefix = config4.prefix ? config4.prefix : "";
+      const labels = config4.labels ? config4.labels : {};
       const labelNames2 = Object.keys(labels);
       new Gauge2({
         name: namePrefix + PROCESS_OPEN_FDS,
@@ -38391,7 +38146,7 @@ var require_processMaxFileDescriptors = __commonJS({
     var fs3 = __require("node:fs");
     var PROCESS_MAX_FDS = "process_max_fds";
     var maxFds;
-    module2.exports = (registry3, config5 = {}) => {
+    module2.exports = (registry3, config4 = {}) => {
       if (maxFds === void 0) {
         try {
           const limits2 = fs3.readFileSync("/proc/self/limits", "utf8");
@@ -38408,8 +38163,8 @@ var require_processMaxFileDescriptors = __commonJS({
         }
       }
       if (maxFds === void 0) return;
-      const namePrefix = config5.prefix ? config5.prefix : "";
-      const labels = config5.labels ? config5.labels : {};
+      const namePrefix = config4.prefix ? config4.prefix : "";
+      const labels = config4.labels ? config4.labels : {};
       const labelNames2 = Object.keys(labels);
       new Gauge2({
         name: namePrefix + PROCESS_MAX_FDS,
@@ -38449,9 +38204,9 @@ var require_eventLoopLag = __commonJS({
       const seconds = nanosec / 1e9;
       gauge.set(labels, seconds);
     }
-    module2.exports = (registry3, config5 = {}) => {
-      const namePrefix = config5.prefix ? config5.prefix : "";
-      const labels = config5.labels ? config5.labels : {};
+    module2.exports = (registry3, config4 = {}) => {
+      const namePrefix = config4.prefix ? config4.prefix : "";
+      const labels = config4.labels ? config4.labels : {};
       const labelNames2 = Object.keys(labels);
       const registers = registry3 ? [registry3] : void 0;
       let collect = () => {
@@ -38461,7 +38216,7 @@ var require_eventLoopLag = __commonJS({
       if (perf_hooks && perf_hooks.monitorEventLoopDelay) {
         try {
           const histogram = perf_hooks.monitorEventLoopDelay({
-            resolution: config5.eventLoopMonitoringPrecision
+            resolution: config4.eventLoopMonitoringPrecision
           });
           histogram.enable();
           collect = () => {
@@ -38559,10 +38314,10 @@ var require_eventLoopLag = __commonJS({
 var require_processMetricsHelpers = __commonJS({
   "node_modules/prom-client/lib/metrics/helpers/processMetricsHelpers.js"(exports2, module2) {
     "use strict";
-    function aggregateByObjectName(list4) {
+    function aggregateByObjectName(list3) {
       const data = {};
-      for (let i = 0; i < list4.length; i++) {
-        const listElement = list4[i];
+      for (let i = 0; i < list3.length; i++) {
+        const listElement = list3[i];
         if (!listElement || typeof listElement.constructor === "undefined") {
           continue;
         }
@@ -38596,13 +38351,13 @@ var require_processHandles = __commonJS({
     var Gauge2 = require_gauge();
     var NODEJS_ACTIVE_HANDLES = "nodejs_active_handles";
     var NODEJS_ACTIVE_HANDLES_TOTAL = "nodejs_active_handles_total";
-    module2.exports = (registry3, config5 = {}) => {
+    module2.exports = (registry3, config4 = {}) => {
       if (typeof process._getActiveHandles !== "function") {
         return;
       }
       const registers = registry3 ? [registry3] : void 0;
-      const namePrefix = config5.prefix ? config5.prefix : "";
-      const labels = config5.labels ? config5.labels : {};
+      const namePrefix = config4.prefix ? config4.prefix : "";
+      const labels = config4.labels ? config4.labels : {};
       const labelNames2 = Object.keys(labels);
       new Gauge2({
         name: namePrefix + NODEJS_ACTIVE_HANDLES,
@@ -38641,12 +38396,12 @@ var require_processRequests = __commonJS({
     var { updateMetrics } = require_processMetricsHelpers();
     var NODEJS_ACTIVE_REQUESTS = "nodejs_active_requests";
     var NODEJS_ACTIVE_REQUESTS_TOTAL = "nodejs_active_requests_total";
-    module2.exports = (registry3, config5 = {}) => {
+    module2.exports = (registry3, config4 = {}) => {
       if (typeof process._getActiveRequests !== "function") {
         return;
       }
-      const namePrefix = config5.prefix ? config5.prefix : "";
-      const labels = config5.labels ? config5.labels : {};
+      const namePrefix = config4.prefix ? config4.prefix : "";
+      const labels = config4.labels ? config4.labels : {};
       const labelNames2 = Object.keys(labels);
       new Gauge2({
         name: namePrefix + NODEJS_ACTIVE_REQUESTS,
@@ -38684,12 +38439,12 @@ var require_processResources = __commonJS({
     var { updateMetrics } = require_processMetricsHelpers();
     var NODEJS_ACTIVE_RESOURCES = "nodejs_active_resources";
     var NODEJS_ACTIVE_RESOURCES_TOTAL = "nodejs_active_resources_total";
-    module2.exports = (registry3, config5 = {}) => {
+    module2.exports = (registry3, config4 = {}) => {
       if (typeof process.getActiveResourcesInfo !== "function") {
         return;
       }
-      const namePrefix = config5.prefix ? config5.prefix : "";
-      const labels = config5.labels ? config5.labels : {};
+      const namePrefix = config4.prefix ? config4.prefix : "";
+      const labels = config4.labels ? config4.labels : {};
       const labelNames2 = Object.keys(labels);
       new Gauge2({
         name: namePrefix + NODEJS_ACTIVE_RESOURCES,
@@ -38737,14 +38492,14 @@ var require_heapSizeAndUsed = __commonJS({
     var NODEJS_HEAP_SIZE_TOTAL = "nodejs_heap_size_total_bytes";
     var NODEJS_HEAP_SIZE_USED = "nodejs_heap_size_used_bytes";
     var NODEJS_EXTERNAL_MEMORY = "nodejs_external_memory_bytes";
-    module2.exports = (registry3, config5 = {}) => {
+    module2.exports = (registry3, config4 = {}) => {
       if (typeof process.memoryUsage !== "function") {
         return;
       }
-      const labels = config5.labels ? config5.labels : {};
+      const labels = config4.labels ? config4.labels : {};
       const labelNames2 = Object.keys(labels);
       const registers = registry3 ? [registry3] : void 0;
-      const namePrefix = config5.prefix ? config5.prefix : "";
+      const namePrefix = config4.prefix ? config4.prefix : "";
       const collect = () => {
         const memUsage = safeMemoryUsage();
         if (memUsage) {
@@ -38795,7 +38550,7 @@ var require_heapSpacesSizeAndUsed = __commonJS({
     METRICS.forEach((metricType) => {
       NODEJS_HEAP_SIZE[metricType] = `nodejs_heap_space_size_${metricType}_bytes`;
     });
-    module2.exports = (registry3, config5 = {}) => {
+    module2.exports = (registry3, config4 = {}) => {
       try {
         v8.getHeapSpaceStatistics();
       } catch (e) {
@@ -38805,8 +38560,8 @@ var require_heapSpacesSizeAndUsed = __commonJS({
         throw e;
       }
       const registers = registry3 ? [registry3] : void 0;
-      const namePrefix = config5.prefix ? config5.prefix : "";
-      const labels = config5.labels ? config5.labels : {};
+      const namePrefix = config4.prefix ? config4.prefix : "";
+      const labels = config4.labels ? config4.labels : {};
       const labelNames2 = ["space", ...Object.keys(labels)];
       const gauges = {};
       METRICS.forEach((metricType) => {
@@ -38844,9 +38599,9 @@ var require_version3 = __commonJS({
     var version2 = process.version;
     var versionSegments = version2.slice(1).split(".").map(Number);
     var NODE_VERSION_INFO = "nodejs_version_info";
-    module2.exports = (registry3, config5 = {}) => {
-      const namePrefix = config5.prefix ? config5.prefix : "";
-      const labels = config5.labels ? config5.labels : {};
+    module2.exports = (registry3, config4 = {}) => {
+      const namePrefix = config4.prefix ? config4.prefix : "";
+      const labels = config4.labels ? config4.labels : {};
       const labelNames2 = Object.keys(labels);
       new Gauge2({
         name: namePrefix + NODE_VERSION_INFO,
@@ -38888,14 +38643,14 @@ var require_gc = __commonJS({
       kinds[perf_hooks.constants.NODE_PERFORMANCE_GC_INCREMENTAL] = "incremental";
       kinds[perf_hooks.constants.NODE_PERFORMANCE_GC_WEAKCB] = "weakcb";
     }
-    module2.exports = (registry3, config5 = {}) => {
+    module2.exports = (registry3, config4 = {}) => {
       if (!perf_hooks) {
         return;
       }
-      const namePrefix = config5.prefix ? config5.prefix : "";
-      const labels = config5.labels ? config5.labels : {};
+      const namePrefix = config4.prefix ? config4.prefix : "";
+      const labels = config4.labels ? config4.labels : {};
       const labelNames2 = Object.keys(labels);
-      const buckets = config5.gcDurationBuckets ? config5.gcDurationBuckets : DEFAULT_GC_DURATION_BUCKETS;
+      const buckets = config4.gcDurationBuckets ? config4.gcDurationBuckets : DEFAULT_GC_DURATION_BUCKETS;
       const gcHistogram = new Histogram2({
         name: namePrefix + NODEJS_GC_DURATION_SECONDS,
         help: "Garbage collection duration by kind, one of major, minor, incremental or weakcb.",
@@ -38904,8 +38659,8 @@ var require_gc = __commonJS({
         buckets,
         registers: registry3 ? [registry3] : void 0
       });
-      const obs = new perf_hooks.PerformanceObserver((list4) => {
-        const entry = list4.getEntries()[0];
+      const obs = new perf_hooks.PerformanceObserver((list3) => {
+        const entry = list3.getEntries()[0];
         const kind = entry.detail ? kinds[entry.detail.kind] : kinds[entry.kind];
         gcHistogram.observe(Object.assign({ kind }, labels), entry.duration / 1e3);
       });
@@ -38949,13 +38704,13 @@ var require_defaultMetrics = __commonJS({
       gc
     };
     var metricsList = Object.keys(metrics);
-    module2.exports = function collectDefaultMetrics2(config5) {
-      if (config5 !== null && config5 !== void 0 && !isObject2(config5)) {
+    module2.exports = function collectDefaultMetrics2(config4) {
+      if (config4 !== null && config4 !== void 0 && !isObject2(config4)) {
         throw new TypeError("config must be null, undefined, or an object");
       }
-      config5 = { eventLoopMonitoringPrecision: 10, ...config5 };
+      config4 = { eventLoopMonitoringPrecision: 10, ...config4 };
       for (const metric of Object.values(metrics)) {
-        metric(config5.register, config5);
+        metric(config4.register, config4);
       }
     };
     module2.exports.metricsList = metricsList;
@@ -39284,11 +39039,8 @@ var package_default = {
     bottleneck: "2.19.5",
     commander: "15.1.0",
     diff: "9.0.0",
-    "markdown-it": "15.0.3",
-    "markdown-it-footnote": "4.0.0",
     nunjucks: "3.2.4",
     "p-map": "7.1.1",
-    parse5: "8.1.1",
     pino: "10.4.0",
     probot: "14.3.2",
     "prom-client": "15.1.3",
@@ -39323,6 +39075,7 @@ var package_default = {
     "fast-check": "4.10.2",
     gifenc: "1.0.3",
     graphql: "16.15.0",
+    "markdown-it": "15.0.3",
     nock: "15.0.6",
     "playwright-core": "1.66.1",
     pngjs: "7.0.0",
@@ -39423,9 +39176,9 @@ function isInRange(address4, range) {
   const [family, bits] = (0, import_node_net.isIP)(address4) === 4 ? ["ipv4", 32] : ["ipv6", 128];
   const length = Number(prefix2 ?? bits);
   if (length > bits) return false;
-  const list4 = new import_node_net.BlockList();
-  list4.addSubnet(network2, length, family);
-  return list4.check(address4, family);
+  const list3 = new import_node_net.BlockList();
+  list3.addSubnet(network2, length, family);
+  return list3.check(address4, family);
 }
 
 // src/shared/proxy/use-proxy.ts
@@ -39470,8 +39223,8 @@ async function listBotFiles(environment2) {
   return paths2.filter(isBotFile).map((path5) => (0, import_node_path2.join)(folder, path5));
 }
 async function readAppFile(path5) {
-  const text3 = await (0, import_promises3.readFile)(path5, "utf8").catch(ignoreMissing);
-  return text3 === void 0 ? void 0 : { ...(0, import_node_util.parseEnv)(text3) };
+  const text2 = await (0, import_promises3.readFile)(path5, "utf8").catch(ignoreMissing);
+  return text2 === void 0 ? void 0 : { ...(0, import_node_util.parseEnv)(text2) };
 }
 function configFolder({ XDG_CONFIG_HOME, HOME }) {
   return (0, import_node_path2.join)(XDG_CONFIG_HOME || (0, import_node_path2.join)(HOME || (0, import_node_os.homedir)(), ".config"), "talos-chatops");
@@ -39576,17 +39329,17 @@ init_mini();
 var import_node_crypto2 = __toESM(require_node_crypto(), 1);
 var import_promises4 = __toESM(require_promises2(), 1);
 init_errors();
-function parsePrivateKey(text3) {
+function parsePrivateKey(text2) {
   try {
-    const pem2 = toPem(text3);
+    const pem2 = toPem(text2);
     const key = (0, import_node_crypto2.createPrivateKey)(pem2);
     return key.asymmetricKeyType === "rsa" ? { kind: "key", key, pem: pem2 } : { kind: "not-rsa" };
   } catch {
     return { kind: "no-key" };
   }
 }
-function toPem(text3) {
-  const plain = text3.includes("-----BEGIN") ? text3 : Buffer.from(text3, "base64").toString();
+function toPem(text2) {
+  const plain = text2.includes("-----BEGIN") ? text2 : Buffer.from(text2, "base64").toString();
   return `${plain.replaceAll("\\n", "\n").trim()}
 `;
 }
@@ -39657,8 +39410,8 @@ function toProblem(name2, problem) {
   const hint = optionTable.find((row) => row.name === name2)?.hint ?? "";
   return { name: name2, problem, hint };
 }
-function readPrivateKey(text3, path5, readFile3) {
-  if (text3 !== void 0) return parseKey(text3, "PRIVATE_KEY");
+function readPrivateKey(text2, path5, readFile3) {
+  if (text2 !== void 0) return parseKey(text2, "PRIVATE_KEY");
   if (path5 === void 0) return toProblem("PRIVATE_KEY", "is missing");
   try {
     return parseKey(readFile3(path5), "PRIVATE_KEY_PATH");
@@ -39666,8 +39419,8 @@ function readPrivateKey(text3, path5, readFile3) {
     return toProblem("PRIVATE_KEY_PATH", "points to a file that cannot be read");
   }
 }
-function parseKey(text3, name2) {
-  const parsed = parsePrivateKey(text3);
+function parseKey(text2, name2) {
+  const parsed = parsePrivateKey(text2);
   if (parsed.kind === "key") return parsed.key.export({ type: "pkcs8", format: "pem" }).toString();
   const problem = parsed.kind === "not-rsa" ? "is not an RSA key" : "is not a private key in PEM format";
   return toProblem(name2, problem);
@@ -39710,8 +39463,142 @@ function withoutSlash(url3) {
 var import_node_events2 = __toESM(require_node_events(), 1);
 init_errors();
 
+// src/adapters/github/await-visible.ts
+var import_promises6 = __toESM(require_promises(), 1);
+init_untrusted_json();
+init_github_error();
+var pausesSeconds = [0.25, 0.75, 1, 2];
+var maxLagMs = 1e3 * pausesSeconds.reduce((sum, pause) => sum + pause);
+async function awaitVisible({ secondMs = 1e3 }, read, isVisible, { signal }) {
+  for (const seconds of pausesSeconds) {
+    const answer2 = await read();
+    if (isVisible(answer2)) return answer2;
+    await (0, import_promises6.setTimeout)(seconds * secondMs, void 0, { signal });
+  }
+  return read();
+}
+async function awaitFound(github, call, options2) {
+  const attempt = () => Promise.allSettled([call()]);
+  const isFound = ([result2]) => result2.status === "fulfilled" || !isNotFound(result2.reason);
+  const [result] = await awaitVisible(github, attempt, isFound, options2);
+  if (result.status === "rejected") throw result.reason;
+  return result.value;
+}
+function isNotFound(error) {
+  const { errors } = fieldsOf(error);
+  const lacksNode = Array.isArray(errors) && errors.some((one) => fieldsOf(one)["type"] === "NOT_FOUND");
+  return lacksNode || failureStatus(error) === 404;
+}
+
+// src/adapters/github/connect-github.ts
+async function openApi(github, { signal }) {
+  const client = await github.octokit();
+  const { rest } = client;
+  const request3 = signal ? { signal } : {};
+  const paginate2 = paginateWith(client, request3);
+  const repo = { ...github.at, request: request3 };
+  const repoWithoutRetry = { ...repo, request: { ...request3, retries: 0 } };
+  const repoForCreate = github.outlastsOutages ? repo : repoWithoutRetry;
+  const onceFound = (call) => awaitFound(github, call, { signal });
+  return { rest, paginate: paginate2, request: request3, repo, repoWithoutRetry, repoForCreate, onceFound };
+}
+function paginateWith(client, request3) {
+  return new Proxy(client.paginate, {
+    apply: (target, _, [route3, ...rest]) => {
+      const method = typeof route3 === "string" ? client.request.defaults(client.request.endpoint.merge(route3)) : route3;
+      return Reflect.apply(target, void 0, [method.defaults({ request: request3 }), ...rest]);
+    }
+  });
+}
+
+// src/adapters/github/issue-feeds.ts
+init_github_error();
+
+// src/adapters/github/rate-limit.ts
+init_errors();
+init_memoize();
+init_github_error();
+var reservedFromComments = 0.1;
+async function hasCallsToSpare(github, options2, reservedShare = 0.5) {
+  const { rest, request: request3 } = await openApi(github, options2);
+  const response = await awaitApi(rest.rateLimit.get({ request: request3 }).catch(ignoreStatus(404)), "read the rate limit");
+  const { core, graphql: graphql3 } = response?.data.resources ?? {};
+  return [core, graphql3].every((quota) => quota === void 0 || quota.remaining > quota.limit * reservedShare);
+}
+function callsReserved(hint) {
+  const reason = "half of the hourly API rate limit is used up, and the rest is reserved for known collaborators";
+  return new UserError(`Not run: ${reason}`, { code: "github_failed", hint });
+}
+var readsPerCheck = 50;
+var singleReads = /* @__PURE__ */ new WeakMap();
+function limitSingleRead(github, read, options2) {
+  const reads = once2(singleReads, github, () => ({ group: [], mayStart: Promise.resolve() }));
+  if (reads.group.length === readsPerCheck) {
+    reads.mayStart = Promise.allSettled(reads.group.splice(0)).then(async () => {
+      if (await hasCallsToSpare(github, options2)) return;
+      throw new UserError("Cannot read more files: half of the hourly API rate limit is used up", {
+        code: "github_failed",
+        hint: "Try again in an hour. Binary files and very large folders each take a call of their own."
+      });
+    });
+  }
+  const result = reads.mayStart.then(read);
+  reads.group.push(result);
+  return result;
+}
+
+// src/adapters/github/issue-feeds.ts
+var botPageSize = 10;
+var pagesPerCheck = 3;
+async function pollComments(github, query2, options2) {
+  const { rest, repo } = await openApi(github, options2);
+  const newestFirst = { ...repo, sort: "created", direction: "desc" };
+  const mayReadMore = () => hasCallsToSpare(github, options2, reservedFromComments);
+  const call = pollFeed((page) => rest.issues.listCommentsForRepo({ ...newestFirst, ...page }), query2, mayReadMore);
+  return awaitApi(call, "list the repository's comments");
+}
+async function pollIssueEvents(github, query2, options2) {
+  const { rest, repo } = await openApi(github, options2);
+  const mayReadMore = () => hasCallsToSpare(github, options2);
+  const call = pollFeed((page) => rest.issues.listEventsForRepo({ ...repo, ...page }), query2, mayReadMore);
+  return awaitApi(call, "list the repository's issue events");
+}
+async function pollFeed(readPage, { etag, lastId, since: since2, select: select2 }, mayReadMore) {
+  const isRecent = (item) => Date.parse(item.created_at) >= since2;
+  const items = [];
+  let cursor = { etag, lastId };
+  for (let page = 1; ; page++) {
+    const headers = page === 1 && etag !== void 0 ? { "if-none-match": etag } : {};
+    const response = await readPage({ page, per_page: botPageSize, headers }).catch(ignoreStatus(304));
+    if (response === void 0) break;
+    const { data } = response;
+    if (page === 1) cursor = { etag: response.headers.etag, lastId: Math.max(lastId, ...data.map(({ id: id2 }) => id2)) };
+    items.push(...data.filter(isRecent).flatMap(select2));
+    const last = data[botPageSize - 1];
+    if (last === void 0 || last.id <= lastId || !isRecent(last)) break;
+    if (page % pagesPerCheck === 0 && !await mayReadMore()) {
+      cursor = { ...cursor, lastId };
+      break;
+    }
+  }
+  return { items: items.toReversed(), cursor };
+}
+
 // src/bot/deliveries/delivery.ts
 init_mini();
+
+// src/shared/own-issue.ts
+var markerStart = "<!-- talos-chatops issue ";
+function isAssociated(association) {
+  return association === "OWNER" || association === "MEMBER" || association === "COLLABORATOR";
+}
+function takesCommands({ body, user: user2, author_association }) {
+  const hasMarker = typeof body === "string" && body.startsWith(markerStart);
+  return hasMarker && (Object(user2).type === "Bot" || isAssociated(author_association));
+}
+
+// src/bot/deliveries/delivery.ts
+init_untrusted_json();
 var numbered = object({ number: int() });
 var schema2 = object({
   repository: object({ name: string2(), owner: object({ login: string2() }) }),
@@ -39728,9 +39615,15 @@ function readScope(payload) {
     pullRequest: issue2?.number ?? pull_request?.number
   };
 }
+var strangersLane = "possible strangers";
 function laneOf(id2, payload) {
+  if (mayBeFromStranger(payload)) return strangersLane;
   const scope = readScope(payload);
   return scope?.pullRequest === void 0 ? id2 : `${scope.owner}/${scope.repo} #${scope.pullRequest}`;
+}
+function mayBeFromStranger(payload) {
+  const association = fieldsOf(fieldsOf(payload)["comment"])["author_association"];
+  return association !== void 0 && !isAssociated(association);
 }
 function logFor({ id: id2, name: name2, payload }, log) {
   const scope = readScope(payload);
@@ -39754,7 +39647,7 @@ function repositoryOf(context, { appId, serverUrl, log, signal, secondMs }) {
   if (scope === void 0) return void 0;
   const { owner, repo } = scope;
   const { octokit } = context;
-  const github = { octokit: async () => octokit, at: { owner, repo }, secondMs };
+  const github = { octokit: async () => octokit, at: { owner, repo }, secondMs, commentsPerPage: botPageSize };
   return { github, url: `${serverUrl}/${owner}/${repo}`, appId, log: logFor(context, log), signal };
 }
 
@@ -40024,62 +39917,30 @@ var LruObject = class {
   }
 };
 
-// src/shared/own-issue.ts
-var markerStart = "<!-- talos-chatops issue ";
-function isAssociated(association) {
-  return association === "OWNER" || association === "MEMBER" || association === "COLLABORATOR";
-}
-function takesCommands({ body, user: user2, author_association }) {
-  const hasMarker = typeof body === "string" && body.startsWith(markerStart);
-  return hasMarker && (Object(user2).type === "Bot" || isAssociated(author_association));
-}
-
-// src/adapters/github/await-visible.ts
-var import_promises6 = __toESM(require_promises(), 1);
-init_untrusted_json();
+// src/adapters/github/comment-pages.ts
 init_github_error();
-var pausesSeconds = [0.25, 0.75, 1, 2];
-var maxLagMs = 1e3 * pausesSeconds.reduce((sum, pause) => sum + pause);
-async function awaitVisible({ secondMs = 1e3 }, read, isVisible, { signal }) {
-  for (const seconds of pausesSeconds) {
-    const answer2 = await read();
-    if (isVisible(answer2)) return answer2;
-    await (0, import_promises6.setTimeout)(seconds * secondMs, void 0, { signal });
+async function listThreadComments(github, { number: number2, since: since2 }, cache, options2) {
+  const { rest, repo, onceFound } = await openApi(github, options2);
+  const read = (page) => onceFound(() => rest.issues.listComments({ ...repo, issue_number: number2, since: since2, ...page }));
+  const items = [];
+  for await (const page of readCommentPages(github, read, cache)) items.push(...page.items);
+  return items.toSorted((a, b) => a.id - b.id);
+}
+async function* readCommentPages({ commentsPerPage = 100 }, read, { select: select2, pages: pages2 }) {
+  for (let index = 0; ; index++) {
+    const cached2 = pages2[index];
+    const headers = cached2?.etag ? { "if-none-match": cached2.etag } : {};
+    const page = await read({ page: index + 1, per_page: commentsPerPage, headers }).then(
+      ({ data, headers: { etag } }) => ({ items: select2(data), etag, isFull: data.length >= commentsPerPage }),
+      (error) => {
+        if (cached2 !== void 0 && failureStatus(error) === 304) return cached2;
+        throw error;
+      }
+    );
+    pages2[index] = page;
+    yield { ...page, index, isCached: page === cached2 };
+    if (!page.isFull) return;
   }
-  return read();
-}
-async function awaitFound(github, call, options2) {
-  const attempt = () => Promise.allSettled([call()]);
-  const isFound = ([result2]) => result2.status === "fulfilled" || !isNotFound(result2.reason);
-  const [result] = await awaitVisible(github, attempt, isFound, options2);
-  if (result.status === "rejected") throw result.reason;
-  return result.value;
-}
-function isNotFound(error) {
-  const { errors } = fieldsOf(error);
-  const lacksNode = Array.isArray(errors) && errors.some((one) => fieldsOf(one)["type"] === "NOT_FOUND");
-  return lacksNode || failureStatus(error) === 404;
-}
-
-// src/adapters/github/connect-github.ts
-async function openApi(github, { signal }) {
-  const client = await github.octokit();
-  const { rest } = client;
-  const request3 = signal ? { signal } : {};
-  const paginate2 = paginateWith(client, request3);
-  const repo = { ...github.at, request: request3 };
-  const repoWithoutRetry = { ...repo, request: { ...request3, retries: 0 } };
-  const repoForCreate = github.outlastsOutages ? repo : repoWithoutRetry;
-  const onceFound = (call) => awaitFound(github, call, { signal });
-  return { rest, paginate: paginate2, request: request3, repo, repoWithoutRetry, repoForCreate, onceFound };
-}
-function paginateWith(client, request3) {
-  return new Proxy(client.paginate, {
-    apply: (target, _, [route3, ...rest]) => {
-      const method = typeof route3 === "string" ? client.request.defaults(client.request.endpoint.merge(route3)) : route3;
-      return Reflect.apply(target, void 0, [method.defaults({ request: request3 }), ...rest]);
-    }
-  });
 }
 
 // src/adapters/github/despite-lock.ts
@@ -40117,23 +39978,20 @@ init_github_error();
 function commentMarker(key, part) {
   return `${markerStart2(key)}${part} -->`;
 }
-async function listOwnComments(github, { number: number2, key }, options2) {
-  return (await listComments(github, number2, options2)).flatMap((comment) => {
+async function listOwnComments(github, { key, ...thread }, options2) {
+  return (await listComments(github, thread, options2)).flatMap((comment) => {
     const part = markedPart(comment.body, key);
     return part === void 0 ? [] : [{ ...comment, part }];
   });
 }
-async function listComments(github, number2, options2) {
-  const { rest, repo, paginate: paginate2, onceFound } = await openApi(github, options2);
+var pageCache = /* @__PURE__ */ new WeakMap();
+async function listComments(github, thread, options2) {
   const identity2 = await readIdentity(github, options2);
-  const call = onceFound(
-    () => paginate2(
-      rest.issues.listComments,
-      { ...repo, issue_number: number2, per_page: 100 },
-      ({ data }) => data.flatMap(({ id: id2, body = "", html_url: url3, user: user2 }) => isAuthor(identity2, user2) ? [{ id: id2, body, url: url3 }] : [])
-    )
-  );
-  return (await awaitApi(call, "read the comments", "pull-requests: write")).toSorted((a, b) => a.id - b.id);
+  const select2 = (comments) => comments.flatMap(({ id: id2, body = "", html_url: url3, user: user2 }) => isAuthor(identity2, user2) ? [{ id: id2, body, url: url3 }] : []);
+  const threads = once2(pageCache, github, () => /* @__PURE__ */ new Map());
+  const pages2 = once2(threads, `${thread.number} ${thread.since} ${identity2.login}`, () => []);
+  const call = listThreadComments(github, thread, { select: select2, pages: pages2 }, options2);
+  return awaitApi(call, "read the comments", "pull-requests: write");
 }
 function markerStart2(key) {
   return `<!-- talos-chatops ${encodeURIComponent(key)} `;
@@ -40168,9 +40026,6 @@ function parseViewer(answer2) {
   return { login, id: typeof databaseId === "number" ? databaseId : void 0 };
 }
 
-// src/adapters/github/rate-limit.ts
-init_github_error();
-
 // src/adapters/github/comments.ts
 function describeComment(comment) {
   const { id: id2, body = "", user: user2, performed_via_github_app: app } = comment;
@@ -40179,7 +40034,7 @@ function describeComment(comment) {
     body,
     author: { login: user2?.login ?? "ghost", id: user2?.id ?? 0 },
     createdAt: comment.created_at,
-    edited: comment.updated_at !== comment.created_at,
+    isAssociated: isAssociated(comment.author_association),
     number: issueNumberOf(comment),
     isOnPullRequest: /\/pull\/\d+#/.test(comment.html_url),
     isByPerson: user2?.type === "User" && !app,
@@ -40200,12 +40055,17 @@ function awaitComment(github, id2, options2) {
   const read = () => readComment(github, id2, options2);
   return awaitVisible(github, read, (comment) => comment !== void 0, options2);
 }
-async function listRecentComments(github, { number: number2, since: since2 }, options2) {
-  const { rest, repo, paginate: paginate2, onceFound } = await openApi(github, options2);
-  const call = onceFound(
-    () => paginate2(rest.issues.listComments, { ...repo, issue_number: number2, since: since2, per_page: 100 })
-  );
-  return (await awaitApi(call, "read the comments", "pull-requests: read")).map(describeComment).toSorted((a, b) => a.id - b.id);
+var editQuery = "query ($id: ID!) { node(id: $id) { ... on IssueComment { lastEditedAt } } }";
+async function isOriginalComment(github, { nodeId: id2 }, { signal }) {
+  const { graphql: graphql3 } = await github.octokit();
+  const query2 = () => graphql3(editQuery, { id: id2, request: { signal } });
+  const { node: node3 } = await awaitApi(awaitFound(github, query2, { signal }), "check whether the comment was edited");
+  return node3?.lastEditedAt === null;
+}
+function listRecentComments(github, { isWanted, ...thread }, options2) {
+  const select2 = (comments) => comments.map(describeComment).filter(isWanted);
+  const call = listThreadComments(github, thread, { select: select2, pages: [] }, options2);
+  return awaitApi(call, "read the comments", "pull-requests: read");
 }
 function isOwnComment({ appId, body }, expected) {
   return appId === expected.appId && body.startsWith(`${commentMarker(expected.key, 1)}
@@ -40240,7 +40100,8 @@ function openTree(github, revision) {
   const pendingFolders = /* @__PURE__ */ new Map([["", revision]]);
   let listedFolders = 0;
   const listFolder = async (folder, sha, options2) => {
-    const { entries: entries2, isDeep } = await listOnce(github, sha, options2);
+    const read = () => listOnce(github, sha, options2);
+    const { entries: entries2, isDeep } = await (folder === "" ? read() : limitSingleRead(github, read, options2));
     if (!pendingFolders.delete(folder)) return;
     listedFolders += 1;
     for (const entry of entries2) {
@@ -40355,8 +40216,8 @@ init_github_error();
 
 // src/shared/blob-id.ts
 var import_node_crypto3 = __toESM(require_node_crypto(), 1);
-function blobId(text3) {
-  return (0, import_node_crypto3.createHash)("sha1").update(`blob ${Buffer.byteLength(text3)}\0${text3}`).digest("hex");
+function blobId(text2) {
+  return (0, import_node_crypto3.createHash)("sha1").update(`blob ${Buffer.byteLength(text2)}\0${text2}`).digest("hex");
 }
 
 // src/adapters/github/query-repository.ts
@@ -40377,8 +40238,8 @@ async function sendQuery(github, fields, options2) {
   return answer2.repository;
 }
 function exactText(blob, id2 = blob?.oid) {
-  const text3 = blob?.text;
-  return typeof text3 === "string" && blobId(text3) === id2 ? text3.replace(/^\uFEFF/, "") : void 0;
+  const text2 = blob?.text;
+  return typeof text2 === "string" && blobId(text2) === id2 ? text2.replace(/^\uFEFF/, "") : void 0;
 }
 
 // src/adapters/github/read-blobs.ts
@@ -40388,11 +40249,11 @@ var maxPrefetchBytes = 32 * 1024 * 1024;
 function readBlob(github, file, tree, options2) {
   const blobs = blobsOf(github);
   const read = async () => await readInBulk(github, file, tree, options2) ?? readThroughRest(github, file, options2);
-  const text3 = once2(blobs.texts, file.sha, read);
-  text3.catch((error) => {
+  const text2 = once2(blobs.texts, file.sha, read);
+  text2.catch((error) => {
     if (!isAboutContent(error)) blobs.texts.delete(file.sha);
   });
-  return text3;
+  return text2;
 }
 var isAboutContent = (error) => error instanceof UserError && error.code === "config_invalid";
 function blobsOf(github) {
@@ -40437,7 +40298,8 @@ async function fetchBatchWith(github, file, tree, options2) {
 }
 async function readThroughRest(github, { path: path5, sha }, options2) {
   const { rest, repo } = await openApi(github, options2);
-  const { data } = await awaitApi(rest.git.getBlob({ ...repo, file_sha: sha }), `read ${path5}`, "contents: read");
+  const call = limitSingleRead(github, () => rest.git.getBlob({ ...repo, file_sha: sha }), options2);
+  const { data } = await awaitApi(call, `read ${path5}`, "contents: read");
   try {
     return new TextDecoder("utf-8", { fatal: true }).decode(Buffer.from(data.content, "base64"));
   } catch (cause) {
@@ -40519,8 +40381,8 @@ function compareNames(a, b) {
   collator ??= new Intl.Collator("en", { numeric: true });
   return collator.compare(a, b);
 }
-function listPatches({ config: config5, nodes: nodes2 }) {
-  return [...config5.patches, ...nodes2.flatMap((node3) => node3.patches ?? [])];
+function listPatches({ config: config4, nodes: nodes2 }) {
+  return [...config4.patches, ...nodes2.flatMap((node3) => node3.patches ?? [])];
 }
 
 // src/desired/cluster/neighbors.ts
@@ -40532,9 +40394,9 @@ function withNeighbors(clusters) {
     return { ...cluster3, neighborPaths: others.flatMap(configPaths), isAwaited };
   });
 }
-function configPaths({ config: config5, nodes: nodes2 }) {
-  const patches2 = listPatches({ config: config5, nodes: nodes2 });
-  const patterns = [config5.base, config5.schematic ?? [], ...patches2.map(({ path: path5 }) => path5)].flat();
+function configPaths({ config: config4, nodes: nodes2 }) {
+  const patches2 = listPatches({ config: config4, nodes: nodes2 });
+  const patterns = [config4.base, config4.schematic ?? [], ...patches2.map(({ path: path5 }) => path5)].flat();
   const paths2 = patterns.flatMap(
     (pattern) => nodes2.map(({ name: name2, fileName = name2 }) => pattern.replaceAll("{node}", fileName))
   );
@@ -40543,7 +40405,7 @@ function configPaths({ config: config5, nodes: nodes2 }) {
 
 // src/desired/cluster/operation-settings.ts
 init_settings_schema();
-var secondsOr = (text3, fallback) => durationSeconds(text3 ?? "") ?? fallback;
+var secondsOr = (text2, fallback) => durationSeconds(text2 ?? "") ?? fallback;
 function toOperations(raw) {
   const rebootSeconds = secondsOr(raw?.rebootTimeout, 900);
   return {
@@ -40578,10 +40440,10 @@ function toPermissions(raw) {
   return raw ?? [{ commands: ["destroy"], role: "admin" }, { role: "write" }];
 }
 var unitSeconds2 = { ms: 1e-3, s: 1, m: 60, h: 3600 };
-function durationSeconds(text3) {
-  if (!/^(\d+(\.\d+)?(ms|s|m|h))+$/.test(text3)) return void 0;
+function durationSeconds(text2) {
+  if (!/^(\d+(\.\d+)?(ms|s|m|h))+$/.test(text2)) return void 0;
   let seconds = 0;
-  for (const [, amount, unit] of text3.matchAll(/(?<!\d)(\d+(?:\.\d+)?)(ms|s|m|h)/g)) {
+  for (const [, amount, unit] of text2.matchAll(/(?<!\d)(\d+(?:\.\d+)?)(ms|s|m|h)/g)) {
     seconds += Number(amount) * unitSeconds2[unit];
   }
   return seconds;
@@ -40678,11 +40540,11 @@ function findWrongSelector(cluster3, nodes2, selector2) {
 }
 
 // src/desired/layouts/find-node-files.ts
-async function findNodeFiles(config5, files, options2) {
+async function findNodeFiles(config4, files, options2) {
   const found = /* @__PURE__ */ new Map();
   const ambiguous2 = /* @__PURE__ */ new Map();
-  for (const layer of config5.patches.filter((patch) => patch.path.includes("{node}"))) {
-    const match = pathMatcher(layer.path, config5);
+  for (const layer of config4.patches.filter((patch) => patch.path.includes("{node}"))) {
+    const match = pathMatcher(layer.path, config4);
     for (const path5 of await files.list(fixedFolder(layer.path), options2)) {
       const entry = match(path5);
       if (entry === void 0) continue;
@@ -40702,22 +40564,22 @@ function fixedFolder(path5) {
   const fixed = path5.slice(0, path5.indexOf("{"));
   return fixed.slice(0, Math.max(0, fixed.lastIndexOf("/")));
 }
-function pathMatcher(path5, config5) {
-  const pattern = pathPattern2(path5, config5);
-  const shared = [config5.base, ...config5.patches.map((patch) => patch.path)].filter((file) => !file.includes("{node}"));
-  const nonNodePatterns = [...shared, config5.schematic ?? ""].map((file) => pathPattern2(file, config5));
+function pathMatcher(path5, config4) {
+  const pattern = pathPattern2(path5, config4);
+  const shared = [config4.base, ...config4.patches.map((patch) => patch.path)].filter((file) => !file.includes("{node}"));
+  const nonNodePatterns = [...shared, config4.schematic ?? ""].map((file) => pathPattern2(file, config4));
   return (candidate) => {
     const groups4 = pattern.exec(candidate)?.groups;
     const name2 = groups4?.["node"];
     if (name2 === void 0 || nonNodePatterns.some((other) => other.test(candidate))) return void 0;
     if (/(^|[._-])schematic($|[._-])/.test(name2)) return void 0;
-    const role2 = roleNamed(groups4?.["role"], config5);
+    const role2 = roleNamed(groups4?.["role"], config4);
     if (role2 === void 0) return { name: name2, variables: {} };
     return { name: name2, role: role2, variables: {} };
   };
 }
-function pathPattern2(path5, config5) {
-  const roles2 = Object.values(config5.roleNames).map(escapeRegExp).join("|");
+function pathPattern2(path5, config4) {
+  const roles2 = Object.values(config4.roleNames).map(escapeRegExp).join("|");
   const groups4 = /* @__PURE__ */ new Map([
     ["{node}", "[A-Za-z0-9][A-Za-z0-9._-]*"],
     ["{role}", roles2]
@@ -40729,12 +40591,12 @@ function pathPattern2(path5, config5) {
   });
   return new RegExp(`^${source.join("")}$`);
 }
-function roleNamed(text3, config5) {
-  if (text3 === void 0) return void 0;
-  return text3 === config5.roleNames.controlplane ? "controlplane" : "worker";
+function roleNamed(text2, config4) {
+  if (text2 === void 0) return void 0;
+  return text2 === config4.roleNames.controlplane ? "controlplane" : "worker";
 }
-function escapeRegExp(text3) {
-  return text3.replace(/[.*+?^${}()|[\]\\]/g, "\\$&");
+function escapeRegExp(text2) {
+  return text2.replace(/[.*+?^${}()|[\]\\]/g, "\\$&");
 }
 
 // src/desired/layouts/base-and-patches/definition.ts
@@ -40800,16 +40662,16 @@ var versionsOnly = {
 };
 
 // src/desired/layouts/table.ts
-function layoutOf(config5) {
-  if (config5.versions) return versionsOnly;
-  if (config5.topf) return topf;
-  if (config5.talhelper) return talhelper;
-  return config5.generate ? genConfig : baseAndPatches;
+function layoutOf(config4) {
+  if (config4.versions) return versionsOnly;
+  if (config4.topf) return topf;
+  if (config4.talhelper) return talhelper;
+  return config4.generate ? genConfig : baseAndPatches;
 }
 
 // src/desired/layouts/discover-nodes.ts
-function discoverNodes(config5, files, options2 = {}) {
-  return layoutOf(config5).listNodes(config5, files, options2);
+function discoverNodes(config4, files, options2 = {}) {
+  return layoutOf(config4).listNodes(config4, files, options2);
 }
 
 // src/desired/settings/check-order.ts
@@ -40826,7 +40688,7 @@ init_errors();
 init_nearest_name();
 init_settings_schema();
 function settingsProblem(source, issues) {
-  const rank = ({ code: code2 }) => code2 === "unrecognized_keys" ? 0 : 1;
+  const rank = ({ code }) => code === "unrecognized_keys" ? 0 : 1;
   const problems = [...issues].sort((a, b) => rank(a) - rank(b)).flatMap((issue2) => describe3(source, issue2));
   const [first, ...others] = problems;
   if (first === void 0) throw new Error("a refused settings file must have an issue");
@@ -40916,9 +40778,9 @@ function keyAt(document, path5) {
   return pair?.key;
 }
 function formatSettingsPath(path5) {
-  return path5.reduce((text3, step) => {
-    if (typeof step === "number") return `${text3}[${step}]`;
-    return text3 === "" ? String(step) : `${text3}.${String(step)}`;
+  return path5.reduce((text2, step) => {
+    if (typeof step === "number") return `${text2}[${step}]`;
+    return text2 === "" ? String(step) : `${text2}.${String(step)}`;
   }, "");
 }
 
@@ -41111,14 +40973,14 @@ init_errors();
 init_settings_schema();
 var maxCharacters = 256 * 1024;
 var maxAliases = 100;
-function parseSettingsYaml(path5, text3) {
-  if (text3.length > maxCharacters) {
+function parseSettingsYaml(path5, text2) {
+  if (text2.length > maxCharacters) {
     throw unreadableError(path5, `it is longer than ${maxCharacters} characters`);
   }
   const lines = new LineCounter();
   let document;
   try {
-    document = parseDocument(text3, { lineCounter: lines, version: "1.2", merge: true, prettyErrors: false });
+    document = parseDocument(text2, { lineCounter: lines, version: "1.2", merge: true, prettyErrors: false });
   } catch (error) {
     if (error instanceof RangeError) throw unreadableError(path5, "its values are nested too deeply");
     throw error;
@@ -41253,15 +41115,15 @@ function toLayer(patch, source) {
 // src/desired/settings/read-settings.ts
 async function readSettings(files, options2 = {}) {
   const path5 = options2.path ?? defaultSettingsPath;
-  const text3 = await files.read(path5, options2);
-  if (text3 === void 0) {
+  const text2 = await files.read(path5, options2);
+  if (text2 === void 0) {
     throw new UserError(`Cannot find the settings: there is no ${path5}`, {
       code: "settings_missing",
       hint: "Run talos-chatops init in the repository to create the file. diff --base main works without it.",
       location: { file: path5 }
     });
   }
-  const source = parseSettingsYaml(path5, text3);
+  const source = parseSettingsYaml(path5, text2);
   const raw = validateSettings(source);
   const clusters = [];
   for (const [name2, cluster3] of Object.entries(raw.clusters)) {
@@ -41274,7 +41136,7 @@ async function readSettings(files, options2 = {}) {
   return { path: path5, clusters: withNeighbors(clusters), bot: toBot(raw.bot) };
 }
 async function completeCluster(source, name2, raw, trustedFiles, options2) {
-  const config5 = toSources(source, name2, raw);
+  const config4 = toSources(source, name2, raw);
   const wrongRule = findWrongRule(raw.permissions ?? []);
   if (wrongRule !== void 0) {
     const { index, message, hint } = wrongRule;
@@ -41282,27 +41144,27 @@ async function completeCluster(source, name2, raw, trustedFiles, options2) {
   }
   const { nodesFrom = trustedFiles } = options2;
   const findsNodes = raw.nodes === void 0;
-  const nodes2 = raw.nodes ? listNodes(raw.nodes, source) : await findNodes(source, name2, config5, nodesFrom, options2);
+  const nodes2 = raw.nodes ? listNodes(raw.nodes, source) : await findNodes(source, name2, config4, nodesFrom, options2);
   if (!findsNodes && nodes2.length === 0) {
     throw settingsError(source, { path: ["clusters", name2, "nodes"], message: "must list at least one node" });
   }
-  if (config5.versions) requireRolesAndAddresses(source, name2, nodes2);
+  if (config4.versions) requireRolesAndAddresses(source, name2, nodes2);
   if (!findsNodes) checkOptionalWorkers(source, name2, raw.operations, nodes2);
   const patched = nodes2.find(({ patches: patches2 }) => patches2 !== void 0);
-  const layout = layoutOf(config5).setting;
+  const layout = layoutOf(config4).setting;
   if (patched !== void 0 && !isUsedBy(layout, "patches")) {
     const path5 = ["clusters", name2, "nodes", patched.name, "patches"];
     throw settingsError(source, { path: path5, message: `can't be used together with ${layout}`, atKey: true });
   }
   let defaultBranchNodes = nodes2;
   if (findsNodes && nodesFrom !== trustedFiles) {
-    defaultBranchNodes = (await discoverNodes(config5, trustedFiles, options2)).nodes;
+    defaultBranchNodes = (await discoverNodes(config4, trustedFiles, options2)).nodes;
   }
   const { after, soak, versions: _, ...others } = raw;
   return {
     name: name2,
     ...others,
-    config: config5,
+    config: config4,
     nodes: nodes2,
     defaultBranchNodes,
     findsNodes,
@@ -41346,19 +41208,19 @@ function listNodes(raw, source) {
     return patches2 === void 0 ? entry : { ...entry, patches: patches2.map((patch) => toLayer(patch, source)) };
   });
 }
-async function findNodes(source, cluster3, config5, files, options2) {
-  if (config5.versions && config5.todo?.length) return [];
+async function findNodes(source, cluster3, config4, files, options2) {
+  if (config4.versions && config4.todo?.length) return [];
   const place = ["clusters", cluster3, "config", "patches"];
-  const patterns = config5.patches.map((patch) => patch.path).filter((path5) => path5.includes("{node}"));
-  if (patterns.length === 0 && !layoutOf(config5).hasNodeList) {
+  const patterns = config4.patches.map((patch) => patch.path).filter((path5) => path5.includes("{node}"));
+  if (patterns.length === 0 && !layoutOf(config4).hasNodeList) {
     throw settingsError(source, {
       path: ["clusters", cluster3],
       message: "has no nodes",
-      hint: config5.versions ? "List them as nodes, each with its role and address." : "List them as nodes, or use a patch path with {node}, such as talos/nodes/{node}.yaml.j2.",
+      hint: config4.versions ? "List them as nodes, each with its role and address." : "List them as nodes, or use a patch path with {node}, such as talos/nodes/{node}.yaml.j2.",
       atKey: true
     });
   }
-  const { nodes: nodes2, ambiguous: ambiguous2, problem } = await discoverNodes(config5, files, options2);
+  const { nodes: nodes2, ambiguous: ambiguous2, problem } = await discoverNodes(config4, files, options2);
   if (problem !== void 0) throw problem;
   const [duplicate] = ambiguous2;
   if (duplicate !== void 0) {
@@ -41383,8 +41245,8 @@ function requireValidJobs(source, cluster3, jobs) {
   throw settingsError(source, { path: path5, message: "can only be used with when: check", atKey: true });
 }
 async function readJob({ file, when, timeout = "", guards: guards2 }, files, { signal }) {
-  const text3 = await files.read(file, { signal });
-  return { file, when, timeoutSeconds: durationSeconds(timeout) ?? 600, guards: guards2, text: text3 };
+  const text2 = await files.read(file, { signal });
+  return { file, when, timeoutSeconds: durationSeconds(timeout) ?? 600, guards: guards2, text: text2 };
 }
 
 // src/bot/github/repository.ts
@@ -41458,8 +41320,8 @@ async function removeLabel(github, { number: number2, label }, options2) {
 function formatRequestId({ kind, id: id2 }) {
   return kind === "label" ? `label-${id2}` : String(id2);
 }
-function parseRequestId(text3) {
-  const [, prefix2, digits] = /^(label-)?([1-9]\d{0,14})$/.exec(text3) ?? [];
+function parseRequestId(text2) {
+  const [, prefix2, digits] = /^(label-)?([1-9]\d{0,14})$/.exec(text2) ?? [];
   return digits === void 0 ? void 0 : { kind: prefix2 ? "label" : "comment", id: Number(digits) };
 }
 function requestIdInTitle(title) {
@@ -41469,18 +41331,19 @@ function requestIdInTitle(title) {
 // src/adapters/github/read-request.ts
 init_github_error();
 async function readRequest(github, id2, options2) {
-  const reference3 = parseRequestId(id2);
-  if (reference3 === void 0) return void 0;
-  const read = reference3.kind === "comment" ? readCommentRequest : readLabelRequest;
-  const fields = await read(github, reference3.id, options2);
+  const reference2 = parseRequestId(id2);
+  if (reference2 === void 0) return void 0;
+  const read = reference2.kind === "comment" ? readCommentRequest : readLabelRequest;
+  const fields = await read(github, reference2.id, options2);
   return fields && { id: id2, ...fields };
 }
 async function readCommentRequest(github, commentId, options2) {
   const comment = await awaitComment(github, commentId, options2);
   if (!comment?.isByPerson) return void 0;
-  const { number: number2, author, createdAt, nodeId, body, edited: isEdited } = comment;
+  const { number: number2, author, createdAt, body } = comment;
   if (!comment.isOnPullRequest && !await isOwnIssue(github, number2, options2)) return void 0;
-  return { number: number2, author, createdAt, source: { kind: "comment", commentId, nodeId, body, isEdited } };
+  const isEdited = !await isOriginalComment(github, comment, options2);
+  return { number: number2, author, createdAt, source: { kind: "comment", commentId, body, isEdited } };
 }
 async function isOwnIssue(github, number2, options2) {
   const { rest, repo, onceFound } = await openApi(github, options2);
@@ -41502,5391 +41365,97 @@ async function readLabelRequest(github, eventId, options2) {
   return { number: issue2.number, author, createdAt, source: { kind: "label", label: label.name } };
 }
 
-// node_modules/mdurl/index.mjs
-var mdurl_exports = {};
-__export(mdurl_exports, {
-  decode: () => decode_default,
-  encode: () => encode_default,
-  format: () => format,
-  parse: () => parse_default
-});
-
-// node_modules/mdurl/lib/decode.mjs
-var decodeCache = {};
-function getDecodeCache(exclude2) {
-  let cache = decodeCache[exclude2];
-  if (cache) {
-    return cache;
-  }
-  cache = decodeCache[exclude2] = [];
-  for (let i = 0; i < 128; i++) {
-    const ch = String.fromCharCode(i);
-    cache.push(ch);
-  }
-  for (let i = 0; i < exclude2.length; i++) {
-    const ch = exclude2.charCodeAt(i);
-    cache[ch] = "%" + ("0" + ch.toString(16).toUpperCase()).slice(-2);
-  }
-  return cache;
-}
-function decode2(string4, exclude2) {
-  if (typeof exclude2 !== "string") {
-    exclude2 = decode2.defaultChars;
-  }
-  const cache = getDecodeCache(exclude2);
-  return string4.replace(/(%[a-f0-9]{2})+/gi, function(seq2) {
-    let result = "";
-    for (let i = 0, l = seq2.length; i < l; i += 3) {
-      const b1 = parseInt(seq2.slice(i + 1, i + 3), 16);
-      if (b1 < 128) {
-        result += cache[b1];
-        continue;
-      }
-      if ((b1 & 224) === 192 && i + 3 < l) {
-        const b2 = parseInt(seq2.slice(i + 4, i + 6), 16);
-        if ((b2 & 192) === 128) {
-          const chr = b1 << 6 & 1984 | b2 & 63;
-          if (chr < 128) {
-            result += "\uFFFD\uFFFD";
-          } else {
-            result += String.fromCharCode(chr);
-          }
-          i += 3;
-          continue;
-        }
-      }
-      if ((b1 & 240) === 224 && i + 6 < l) {
-        const b2 = parseInt(seq2.slice(i + 4, i + 6), 16);
-        const b3 = parseInt(seq2.slice(i + 7, i + 9), 16);
-        if ((b2 & 192) === 128 && (b3 & 192) === 128) {
-          const chr = b1 << 12 & 61440 | b2 << 6 & 4032 | b3 & 63;
-          if (chr < 2048 || chr >= 55296 && chr <= 57343) {
-            result += "\uFFFD\uFFFD\uFFFD";
-          } else {
-            result += String.fromCharCode(chr);
-          }
-          i += 6;
-          continue;
-        }
-      }
-      if ((b1 & 248) === 240 && i + 9 < l) {
-        const b2 = parseInt(seq2.slice(i + 4, i + 6), 16);
-        const b3 = parseInt(seq2.slice(i + 7, i + 9), 16);
-        const b4 = parseInt(seq2.slice(i + 10, i + 12), 16);
-        if ((b2 & 192) === 128 && (b3 & 192) === 128 && (b4 & 192) === 128) {
-          let chr = b1 << 18 & 1835008 | b2 << 12 & 258048 | b3 << 6 & 4032 | b4 & 63;
-          if (chr < 65536 || chr > 1114111) {
-            result += "\uFFFD\uFFFD\uFFFD\uFFFD";
-          } else {
-            chr -= 65536;
-            result += String.fromCharCode(55296 + (chr >> 10), 56320 + (chr & 1023));
-          }
-          i += 9;
-          continue;
-        }
-      }
-      result += "\uFFFD";
-    }
-    return result;
-  });
-}
-decode2.defaultChars = ";/?:@&=+$,#";
-decode2.componentChars = "";
-var decode_default = decode2;
-
-// node_modules/mdurl/lib/encode.mjs
-var encodeCache = {};
-function getEncodeCache(exclude2) {
-  let cache = encodeCache[exclude2];
-  if (cache) {
-    return cache;
-  }
-  cache = encodeCache[exclude2] = [];
-  for (let i = 0; i < 128; i++) {
-    const ch = String.fromCharCode(i);
-    if (/^[0-9a-z]$/i.test(ch)) {
-      cache.push(ch);
-    } else {
-      cache.push("%" + ("0" + i.toString(16).toUpperCase()).slice(-2));
-    }
-  }
-  for (let i = 0; i < exclude2.length; i++) {
-    cache[exclude2.charCodeAt(i)] = exclude2[i];
-  }
-  return cache;
-}
-function encode2(string4, exclude2, keepEscaped) {
-  if (typeof exclude2 !== "string") {
-    keepEscaped = exclude2;
-    exclude2 = encode2.defaultChars;
-  }
-  if (typeof keepEscaped === "undefined") {
-    keepEscaped = true;
-  }
-  const cache = getEncodeCache(exclude2);
-  let result = "";
-  for (let i = 0, l = string4.length; i < l; i++) {
-    const code2 = string4.charCodeAt(i);
-    if (keepEscaped && code2 === 37 && i + 2 < l) {
-      if (/^[0-9a-f]{2}$/i.test(string4.slice(i + 1, i + 3))) {
-        result += string4.slice(i, i + 3);
-        i += 2;
-        continue;
-      }
-    }
-    if (code2 < 128) {
-      result += cache[code2];
-      continue;
-    }
-    if (code2 >= 55296 && code2 <= 57343) {
-      if (code2 >= 55296 && code2 <= 56319 && i + 1 < l) {
-        const nextCode = string4.charCodeAt(i + 1);
-        if (nextCode >= 56320 && nextCode <= 57343) {
-          result += encodeURIComponent(string4[i] + string4[i + 1]);
-          i++;
-          continue;
-        }
-      }
-      result += "%EF%BF%BD";
-      continue;
-    }
-    result += encodeURIComponent(string4[i]);
-  }
-  return result;
-}
-encode2.defaultChars = ";/?:@&=+$,-_.!~*'()#";
-encode2.componentChars = "-_.!~*'()";
-var encode_default = encode2;
-
-// node_modules/mdurl/lib/format.mjs
-function format(url3) {
-  let result = "";
-  result += url3.protocol || "";
-  result += url3.slashes ? "//" : "";
-  result += url3.auth ? url3.auth + "@" : "";
-  if (url3.hostname && url3.hostname.indexOf(":") !== -1) {
-    result += "[" + url3.hostname + "]";
-  } else {
-    result += url3.hostname || "";
-  }
-  result += url3.port ? ":" + url3.port : "";
-  result += url3.pathname || "";
-  result += url3.search || "";
-  result += url3.hash || "";
-  return result;
-}
-
-// node_modules/mdurl/lib/parse.mjs
-function Url() {
-  this.protocol = null;
-  this.slashes = null;
-  this.auth = null;
-  this.port = null;
-  this.hostname = null;
-  this.hash = null;
-  this.search = null;
-  this.pathname = null;
-}
-var protocolPattern = /^([a-z0-9.+-]+:)/i;
-var portPattern = /:[0-9]*$/;
-var simplePathPattern = /^(\/\/?(?!\/)[^\?\s]*)(\?[^\s]*)?$/;
-var delims = ["<", ">", '"', "`", " ", "\r", "\n", "	"];
-var unwise = ["{", "}", "|", "\\", "^", "`"].concat(delims);
-var autoEscape = ["'"].concat(unwise);
-var nonHostChars = ["%", "/", "?", ";", "#"].concat(autoEscape);
-var hostEndingChars = ["/", "?", "#"];
-var hostnameMaxLen = 255;
-var hostnamePartPattern = /^[+a-z0-9A-Z_-]{0,63}$/;
-var hostnamePartStart = /^([+a-z0-9A-Z_-]{0,63})(.*)$/;
-var hostlessProtocol = {
-  javascript: true,
-  "javascript:": true
-};
-var slashedProtocol = {
-  http: true,
-  https: true,
-  ftp: true,
-  gopher: true,
-  file: true,
-  "http:": true,
-  "https:": true,
-  "ftp:": true,
-  "gopher:": true,
-  "file:": true
-};
-function urlParse(url3, slashesDenoteHost) {
-  if (url3 && url3 instanceof Url) return url3;
-  const u = new Url();
-  u.parse(url3, slashesDenoteHost);
-  return u;
-}
-Url.prototype.parse = function(url3, slashesDenoteHost) {
-  let lowerProto, hec, slashes;
-  let rest = url3;
-  rest = rest.trim();
-  if (!slashesDenoteHost && url3.split("#").length === 1) {
-    const simplePath = simplePathPattern.exec(rest);
-    if (simplePath) {
-      this.pathname = simplePath[1];
-      if (simplePath[2]) {
-        this.search = simplePath[2];
-      }
-      return this;
-    }
-  }
-  let proto = protocolPattern.exec(rest);
-  if (proto) {
-    proto = proto[0];
-    lowerProto = proto.toLowerCase();
-    this.protocol = proto;
-    rest = rest.substr(proto.length);
-  }
-  if (slashesDenoteHost || proto || rest.match(/^\/\/[^@\/]+@[^@\/]+/)) {
-    slashes = rest.substr(0, 2) === "//";
-    if (slashes && !(proto && hostlessProtocol[proto])) {
-      rest = rest.substr(2);
-      this.slashes = true;
-    }
-  }
-  if (!hostlessProtocol[proto] && (slashes || proto && !slashedProtocol[proto])) {
-    let hostEnd = -1;
-    for (let i = 0; i < hostEndingChars.length; i++) {
-      hec = rest.indexOf(hostEndingChars[i]);
-      if (hec !== -1 && (hostEnd === -1 || hec < hostEnd)) {
-        hostEnd = hec;
-      }
-    }
-    let auth8, atSign;
-    if (hostEnd === -1) {
-      atSign = rest.lastIndexOf("@");
-    } else {
-      atSign = rest.lastIndexOf("@", hostEnd);
-    }
-    if (atSign !== -1) {
-      auth8 = rest.slice(0, atSign);
-      rest = rest.slice(atSign + 1);
-      this.auth = auth8;
-    }
-    hostEnd = -1;
-    for (let i = 0; i < nonHostChars.length; i++) {
-      hec = rest.indexOf(nonHostChars[i]);
-      if (hec !== -1 && (hostEnd === -1 || hec < hostEnd)) {
-        hostEnd = hec;
-      }
-    }
-    if (hostEnd === -1) {
-      hostEnd = rest.length;
-    }
-    if (rest[hostEnd - 1] === ":") {
-      hostEnd--;
-    }
-    const host = rest.slice(0, hostEnd);
-    rest = rest.slice(hostEnd);
-    this.parseHost(host);
-    this.hostname = this.hostname || "";
-    const ipv6Hostname = this.hostname[0] === "[" && this.hostname[this.hostname.length - 1] === "]";
-    if (!ipv6Hostname) {
-      const hostparts = this.hostname.split(/\./);
-      for (let i = 0, l = hostparts.length; i < l; i++) {
-        const part = hostparts[i];
-        if (!part) {
-          continue;
-        }
-        if (!part.match(hostnamePartPattern)) {
-          let newpart = "";
-          for (let j = 0, k = part.length; j < k; j++) {
-            if (part.charCodeAt(j) > 127) {
-              newpart += "x";
-            } else {
-              newpart += part[j];
-            }
-          }
-          if (!newpart.match(hostnamePartPattern)) {
-            const validParts = hostparts.slice(0, i);
-            const notHost = hostparts.slice(i + 1);
-            const bit = part.match(hostnamePartStart);
-            if (bit) {
-              validParts.push(bit[1]);
-              notHost.unshift(bit[2]);
-            }
-            if (notHost.length) {
-              rest = notHost.join(".") + rest;
-            }
-            this.hostname = validParts.join(".");
-            break;
-          }
-        }
-      }
-    }
-    if (this.hostname.length > hostnameMaxLen) {
-      this.hostname = "";
-    }
-    if (ipv6Hostname) {
-      this.hostname = this.hostname.substr(1, this.hostname.length - 2);
-    }
-  }
-  const hash = rest.indexOf("#");
-  if (hash !== -1) {
-    this.hash = rest.substr(hash);
-    rest = rest.slice(0, hash);
-  }
-  const qm = rest.indexOf("?");
-  if (qm !== -1) {
-    this.search = rest.substr(qm);
-    rest = rest.slice(0, qm);
-  }
-  if (rest) {
-    this.pathname = rest;
-  }
-  if (slashedProtocol[lowerProto] && this.hostname && !this.pathname) {
-    this.pathname = "";
-  }
-  return this;
-};
-Url.prototype.parseHost = function(host) {
-  let port = portPattern.exec(host);
-  if (port) {
-    port = port[0];
-    if (port !== ":") {
-      this.port = port.substr(1);
-    }
-    host = host.substr(0, host.length - port.length);
-  }
-  if (host) {
-    this.hostname = host;
-  }
-};
-var parse_default = urlParse;
-
-// node_modules/uc.micro/build/index.mjs
-var build_exports = {};
-__export(build_exports, {
-  Any: () => Any,
-  Cc: () => Cc,
-  Cf: () => Cf,
-  P: () => P,
-  S: () => S,
-  Z: () => Z
-});
-var Any = /[\0-\uD7FF\uE000-\uFFFF]|[\uD800-\uDBFF][\uDC00-\uDFFF]|[\uD800-\uDBFF](?![\uDC00-\uDFFF])|(?:[^\uD800-\uDBFF]|^)[\uDC00-\uDFFF]/;
-var Cc = /[\0-\x1F\x7F-\x9F]/;
-var Cf = /[\xAD\u0600-\u0605\u061C\u06DD\u070F\u0890\u0891\u08E2\u180E\u200B-\u200F\u202A-\u202E\u2060-\u2064\u2066-\u206F\uFEFF\uFFF9-\uFFFB]|\uD804[\uDCBD\uDCCD]|\uD80D[\uDC30-\uDC3F]|\uD82F[\uDCA0-\uDCA3]|\uD834[\uDD73-\uDD7A]|\uDB40[\uDC01\uDC20-\uDC7F]/;
-var P = /[!-#%-\*,-\/:;\?@\[-\]_\{\}\xA1\xA7\xAB\xB6\xB7\xBB\xBF\u037E\u0387\u055A-\u055F\u0589\u058A\u05BE\u05C0\u05C3\u05C6\u05F3\u05F4\u0609\u060A\u060C\u060D\u061B\u061D-\u061F\u066A-\u066D\u06D4\u0700-\u070D\u07F7-\u07F9\u0830-\u083E\u085E\u0964\u0965\u0970\u09FD\u0A76\u0AF0\u0C77\u0C84\u0DF4\u0E4F\u0E5A\u0E5B\u0F04-\u0F12\u0F14\u0F3A-\u0F3D\u0F85\u0FD0-\u0FD4\u0FD9\u0FDA\u104A-\u104F\u10FB\u1360-\u1368\u1400\u166E\u169B\u169C\u16EB-\u16ED\u1735\u1736\u17D4-\u17D6\u17D8-\u17DA\u1800-\u180A\u1944\u1945\u1A1E\u1A1F\u1AA0-\u1AA6\u1AA8-\u1AAD\u1B4E\u1B4F\u1B5A-\u1B60\u1B7D-\u1B7F\u1BFC-\u1BFF\u1C3B-\u1C3F\u1C7E\u1C7F\u1CC0-\u1CC7\u1CD3\u2010-\u2027\u2030-\u2043\u2045-\u2051\u2053-\u205E\u207D\u207E\u208D\u208E\u2308-\u230B\u2329\u232A\u2768-\u2775\u27C5\u27C6\u27E6-\u27EF\u2983-\u2998\u29D8-\u29DB\u29FC\u29FD\u2CF9-\u2CFC\u2CFE\u2CFF\u2D70\u2E00-\u2E2E\u2E30-\u2E4F\u2E52-\u2E5D\u3001-\u3003\u3008-\u3011\u3014-\u301F\u3030\u303D\u30A0\u30FB\uA4FE\uA4FF\uA60D-\uA60F\uA673\uA67E\uA6F2-\uA6F7\uA874-\uA877\uA8CE\uA8CF\uA8F8-\uA8FA\uA8FC\uA92E\uA92F\uA95F\uA9C1-\uA9CD\uA9DE\uA9DF\uAA5C-\uAA5F\uAADE\uAADF\uAAF0\uAAF1\uABEB\uFD3E\uFD3F\uFE10-\uFE19\uFE30-\uFE52\uFE54-\uFE61\uFE63\uFE68\uFE6A\uFE6B\uFF01-\uFF03\uFF05-\uFF0A\uFF0C-\uFF0F\uFF1A\uFF1B\uFF1F\uFF20\uFF3B-\uFF3D\uFF3F\uFF5B\uFF5D\uFF5F-\uFF65]|\uD800[\uDD00-\uDD02\uDF9F\uDFD0]|\uD801\uDD6F|\uD802[\uDC57\uDD1F\uDD3F\uDE50-\uDE58\uDE7F\uDEF0-\uDEF6\uDF39-\uDF3F\uDF99-\uDF9C]|\uD803[\uDD6E\uDEAD\uDED0\uDF55-\uDF59\uDF86-\uDF89]|\uD804[\uDC47-\uDC4D\uDCBB\uDCBC\uDCBE-\uDCC1\uDD40-\uDD43\uDD74\uDD75\uDDC5-\uDDC8\uDDCD\uDDDB\uDDDD-\uDDDF\uDE38-\uDE3D\uDEA9\uDFD4\uDFD5\uDFD7\uDFD8]|\uD805[\uDC4B-\uDC4F\uDC5A\uDC5B\uDC5D\uDCC6\uDDC1-\uDDD7\uDE41-\uDE43\uDE60-\uDE6C\uDEB9\uDF3C-\uDF3E]|\uD806[\uDC3B\uDD44-\uDD46\uDDE2\uDE3F-\uDE46\uDE9A-\uDE9C\uDE9E-\uDEA2\uDF00-\uDF09\uDFE1]|\uD807[\uDC41-\uDC45\uDC70\uDC71\uDEF7\uDEF8\uDF43-\uDF4F\uDFFF]|\uD809[\uDC70-\uDC74]|\uD80B[\uDFF1\uDFF2]|\uD81A[\uDE6E\uDE6F\uDEF5\uDF37-\uDF3B\uDF44]|\uD81B[\uDD6D-\uDD6F\uDE97-\uDE9A\uDFE2]|\uD82F\uDC9F|\uD836[\uDE87-\uDE8B]|\uD839\uDDFF|\uD83A[\uDD5E\uDD5F]/;
-var S = /[\$\+<->\^`\|~\xA2-\xA6\xA8\xA9\xAC\xAE-\xB1\xB4\xB8\xD7\xF7\u02C2-\u02C5\u02D2-\u02DF\u02E5-\u02EB\u02ED\u02EF-\u02FF\u0375\u0384\u0385\u03F6\u0482\u058D-\u058F\u0606-\u0608\u060B\u060E\u060F\u06DE\u06E9\u06FD\u06FE\u07F6\u07FE\u07FF\u0888\u09F2\u09F3\u09FA\u09FB\u0AF1\u0B70\u0BF3-\u0BFA\u0C7F\u0D4F\u0D79\u0E3F\u0F01-\u0F03\u0F13\u0F15-\u0F17\u0F1A-\u0F1F\u0F34\u0F36\u0F38\u0FBE-\u0FC5\u0FC7-\u0FCC\u0FCE\u0FCF\u0FD5-\u0FD8\u109E\u109F\u1390-\u1399\u166D\u17DB\u1940\u19DE-\u19FF\u1B61-\u1B6A\u1B74-\u1B7C\u1FBD\u1FBF-\u1FC1\u1FCD-\u1FCF\u1FDD-\u1FDF\u1FED-\u1FEF\u1FFD\u1FFE\u2044\u2052\u207A-\u207C\u208A-\u208C\u20A0-\u20C1\u2100\u2101\u2103-\u2106\u2108\u2109\u2114\u2116-\u2118\u211E-\u2123\u2125\u2127\u2129\u212E\u213A\u213B\u2140-\u2144\u214A-\u214D\u214F\u218A\u218B\u2190-\u2307\u230C-\u2328\u232B-\u2429\u2440-\u244A\u249C-\u24E9\u2500-\u2767\u2794-\u27C4\u27C7-\u27E5\u27F0-\u2982\u2999-\u29D7\u29DC-\u29FB\u29FE-\u2B73\u2B76-\u2BFF\u2CE5-\u2CEA\u2E50\u2E51\u2E80-\u2E99\u2E9B-\u2EF3\u2F00-\u2FD5\u2FF0-\u2FFF\u3004\u3012\u3013\u3020\u3036\u3037\u303E\u303F\u309B\u309C\u3190\u3191\u3196-\u319F\u31C0-\u31E5\u31EF\u3200-\u321E\u322A-\u3247\u3250\u3260-\u327F\u328A-\u32B0\u32C0-\u33FF\u4DC0-\u4DFF\uA490-\uA4C6\uA700-\uA716\uA720\uA721\uA789\uA78A\uA828-\uA82B\uA836-\uA839\uAA77-\uAA79\uAB5B\uAB6A\uAB6B\uFB29\uFBB2-\uFBD2\uFD40-\uFD4F\uFD90\uFD91\uFDC8-\uFDCF\uFDFC-\uFDFF\uFE62\uFE64-\uFE66\uFE69\uFF04\uFF0B\uFF1C-\uFF1E\uFF3E\uFF40\uFF5C\uFF5E\uFFE0-\uFFE6\uFFE8-\uFFEE\uFFFC\uFFFD]|\uD800[\uDD37-\uDD3F\uDD79-\uDD89\uDD8C-\uDD8E\uDD90-\uDD9C\uDDA0\uDDD0-\uDDFC]|\uD802[\uDC77\uDC78\uDEC8]|\uD803[\uDD8E\uDD8F\uDED1-\uDED8]|\uD805\uDF3F|\uD807[\uDFD5-\uDFF1]|\uD81A[\uDF3C-\uDF3F\uDF45]|\uD82F\uDC9C|\uD833[\uDC00-\uDCEF\uDCFA-\uDCFC\uDD00-\uDEB3\uDEBA-\uDED0\uDEE0-\uDEF0\uDF50-\uDFC3]|\uD834[\uDC00-\uDCF5\uDD00-\uDD26\uDD29-\uDD64\uDD6A-\uDD6C\uDD83\uDD84\uDD8C-\uDDA9\uDDAE-\uDDEA\uDE00-\uDE41\uDE45\uDF00-\uDF56]|\uD835[\uDEC1\uDEDB\uDEFB\uDF15\uDF35\uDF4F\uDF6F\uDF89\uDFA9\uDFC3]|\uD836[\uDC00-\uDDFF\uDE37-\uDE3A\uDE6D-\uDE74\uDE76-\uDE83\uDE85\uDE86]|\uD838[\uDD4F\uDEFF]|\uD83B[\uDCAC\uDCB0\uDD2E\uDEF0\uDEF1]|\uD83C[\uDC00-\uDC2B\uDC30-\uDC93\uDCA0-\uDCAE\uDCB1-\uDCBF\uDCC1-\uDCCF\uDCD1-\uDCF5\uDD0D-\uDDAD\uDDE6-\uDE02\uDE10-\uDE3B\uDE40-\uDE48\uDE50\uDE51\uDE60-\uDE65\uDF00-\uDFFF]|\uD83D[\uDC00-\uDED8\uDEDC-\uDEEC\uDEF0-\uDEFC\uDF00-\uDFD9\uDFE0-\uDFEB\uDFF0]|\uD83E[\uDC00-\uDC0B\uDC10-\uDC47\uDC50-\uDC59\uDC60-\uDC87\uDC90-\uDCAD\uDCB0-\uDCBB\uDCC0\uDCC1\uDCD0-\uDCD8\uDD00-\uDE57\uDE60-\uDE6D\uDE70-\uDE7C\uDE80-\uDE8A\uDE8E-\uDEC6\uDEC8\uDECD-\uDEDC\uDEDF-\uDEEA\uDEEF-\uDEF8\uDF00-\uDF92\uDF94-\uDFEF\uDFFA]/;
-var Z = /[ \xA0\u1680\u2000-\u200A\u2028\u2029\u202F\u205F\u3000]/;
-
-// node_modules/entities/dist/decode-codepoint.js
-var c1 = [
-  8364,
-  0,
-  8218,
-  402,
-  8222,
-  8230,
-  8224,
-  8225,
-  710,
-  8240,
-  352,
-  8249,
-  338,
-  0,
-  381,
-  0,
-  0,
-  8216,
-  8217,
-  8220,
-  8221,
-  8226,
-  8211,
-  8212,
-  732,
-  8482,
-  353,
-  8250,
-  339,
-  0,
-  382,
-  376
-];
-function isInvalidCodePoint(codePoint) {
-  return codePoint === 0 || codePoint >= 55296 && codePoint <= 57343 || codePoint > 1114111;
-}
-function replaceCodePoint(codePoint) {
-  if (isInvalidCodePoint(codePoint)) {
-    return 65533;
-  }
-  if (codePoint >= 128 && codePoint <= 159) {
-    return c1[codePoint - 128] || codePoint;
-  }
-  return codePoint;
-}
-function codePointToString(codePoint) {
-  return codePoint - 1 >>> 0 < 127 || codePoint - 160 >>> 0 < 55136 ? String.fromCharCode(codePoint) : String.fromCodePoint(replaceCodePoint(codePoint));
-}
-
-// node_modules/entities/dist/internal/decode-shared.js
-var BASE91_INVERSE = /* @__PURE__ */ (() => {
-  const table2 = new Uint8Array(127);
-  let code2 = 0;
-  for (let char = 33; char <= 126; char++) {
-    if (char !== 34 && char !== 36 && char !== 92) {
-      table2[char] = code2++;
-    }
-  }
-  return table2;
-})();
-function decodeTrieDict(input, resultLength, atomCount, dict1AtomCount, ngramCount, dictSize) {
-  const base = 91;
-  const inputLength = input.length;
-  const twoCharBias = dictSize * (base - 1);
-  let pos = 0;
-  const readSlotCode = () => {
-    const c12 = BASE91_INVERSE[input.charCodeAt(pos++)];
-    return c12 < dictSize ? c12 : c12 * base - twoCharBias + BASE91_INVERSE[input.charCodeAt(pos++)];
-  };
-  const dict2AtomCount = atomCount - dict1AtomCount;
-  const slotCount = atomCount + ngramCount;
-  const single = new Int32Array(slotCount);
-  single.fill(-1, dict1AtomCount, dictSize);
-  single.fill(-1, dictSize + dict2AtomCount, slotCount);
-  const start = new Int32Array(slotCount);
-  const length = new Int32Array(slotCount);
-  function decodeDelta(count, off) {
-    let previous = 0;
-    let slot = off;
-    const end2 = off + count;
-    while (slot < end2) {
-      const code2 = BASE91_INVERSE[input.charCodeAt(pos++)];
-      if (code2 < 89) {
-        previous += code2;
-        single[slot++] = previous;
-      } else if (code2 === 89) {
-        let runLength = BASE91_INVERSE[input.charCodeAt(pos++)] + 2;
-        while (runLength--)
-          single[slot++] = ++previous;
-      } else {
-        const next = BASE91_INVERSE[input.charCodeAt(pos++)];
-        previous += 89 + // eslint-disable-next-line unicorn/prefer-minimal-ternary -- branches read a different number of side-effecting input bytes
-        (next < 90 ? next * base + BASE91_INVERSE[input.charCodeAt(pos++)] : BASE91_INVERSE[input.charCodeAt(pos++)] * 8281 + BASE91_INVERSE[input.charCodeAt(pos++)] * base + BASE91_INVERSE[input.charCodeAt(pos++)]);
-        single[slot++] = previous;
-      }
-    }
-  }
-  decodeDelta(dict1AtomCount, 0);
-  decodeDelta(dict2AtomCount, dictSize);
-  const references = new Int32Array(ngramCount * 2);
-  let poolSize = 0;
-  let ngramIndex = 0;
-  function readNgramReferences(count, startSlot) {
-    for (let index = 0; index < count; index++) {
-      const slot = startSlot + index;
-      const a = readSlotCode();
-      const b = readSlotCode();
-      references[ngramIndex * 2] = a;
-      references[ngramIndex * 2 + 1] = b;
-      ngramIndex += 1;
-      start[slot] = poolSize;
-      const entryLength = (single[a] < 0 ? length[a] : 1) + (single[b] < 0 ? length[b] : 1);
-      length[slot] = entryLength;
-      poolSize += entryLength;
-    }
-  }
-  readNgramReferences(ngramCount - dictSize + dict1AtomCount, dictSize + dict2AtomCount);
-  readNgramReferences(dictSize - dict1AtomCount, dict1AtomCount);
-  const pool = new Uint16Array(poolSize);
-  let write = 0;
-  for (let index = 0; index < ngramIndex; index++) {
-    for (let half = 0; half < 2; half++) {
-      const source = references[index * 2 + half];
-      const value = single[source];
-      if (value < 0) {
-        let read = start[source];
-        const readEnd = read + length[source];
-        while (read < readEnd)
-          pool[write++] = pool[read++];
-      } else {
-        pool[write++] = value;
-      }
-    }
-  }
-  const out = new Uint16Array(resultLength);
-  let outIndex = 0;
-  while (pos < inputLength) {
-    let slot = BASE91_INVERSE[input.charCodeAt(pos++)];
-    if (slot >= dictSize) {
-      slot = slot * base - twoCharBias + BASE91_INVERSE[input.charCodeAt(pos++)];
-    }
-    const value = single[slot];
-    if (value < 0) {
-      let read = start[slot];
-      const readEnd = read + length[slot];
-      while (read < readEnd)
-        out[outIndex++] = pool[read++];
-    } else {
-      out[outIndex++] = value;
-    }
-  }
-  return out;
-}
-
-// node_modules/entities/dist/generated/decode-data-html.js
-var htmlDecodeTree = /* @__PURE__ */ decodeTrieDict("!}.&u%}'&}*'~!6*)%&,~!J~!J~%L~y<~!R,~~%Lu~~#GD~~#|)1#%}^%}2%+#.##%##%}&%##%'#%##&%#%#'%#&#%#&#'#%%#&#%##%#)%''%&%#%#'%#%%#%%}%%%#%#&(23#%%#&-%0%('1#(##%#'##+%'*.:1}#%#6-+(%'%%#%%%}#L'2351&('%}&/N'(0(/*-%(%%}#'+&T%7.2}#&%&#%#36/5##%&%%#&#%%#))2%%##%&&'0~!#*+&'%1~!%).'3q?&%'1~!.##%6(~!+%%%(Gw'rT~!E#<nA%#jZ~!H%(~!42##~!*31&~!G%U~#)5~#`3~!J~!Z~%]~%Y~%C~!q~!u~#kz~%#~!6'~!D~!U~!?~#T~!c%~!G#'~%7|~!G~!J~!G&~#pb~(Df}#%}*&}#%##%##%##&#-}&'#'&%#.++}%mI,#,@&(}*%}*'%&##&#%##%}&0}#.},U},%}+%}&%}#%##&}B%(}(%}+%)})%##%#&}&%##%&}<%}>%#%&}*%}(%}9%}/%})%}*%}*%}?&}&%}3%}&*#%})%#%#)}#&#-#+*%E%%'%'#%}#*V##&##I}#&&##%&%#&&Qf%%))w/0+&%#(#.%-''''++++7}>%4'',##1,#%#&%##&#'##&#*#9)%&%}#*}%,#+P(%A&%#'&##wSD',9E00#y#@}(+}&%&>~!#~!X}#*}(&&}(&}(,%}%&#+&}#&}I%#%}%)#(},'%#*}4%%#%}(''}#/##(##),%-##%%)#&}(.}&%#&}%%}*&#%},&&}&%}#%*'#%})%}D&}&%}-&}6&#&}-,%}#%})-(~+`~,=?~I9'9%~!,#%})%})%}@%}?%}(~!?~#<~#pP~#BG~#=1#%K+~#?#~%;)~#A~#mF1~#A'~'X%'~#lR~#N~'N~#r~#m#-~#i'?%#'%~#B%##%,%#~#_%#0%~#]732~,w~2+#:&#%&'0%&>%}#>##F+)#%&&#(+_}4&}-%}(&}@&}O7Fdf0@+/v4}&WU##&/0#&'('B#%}.%}'+#%}#%%&#&%#%##+#&#)#6#'#.},%}c%},%#%##%&#&%#&~#>'*-.%##%##%}#%%}%'~#)D1}#%*&~#_%%'(~#S2%'.}#~#=##*'*-%}&'%'##&&~'E%.#&~#M4}%%##&'%#~#O1##%&#'+~#<B%##%%'%+~#;#@%}#&%#&&%#(~#H1}'%'##&&~#?A}&'~#D#%32}'&&&&~#[}'(#%}'~#;C})&}%%#%~#=&%,3}%'(#%%~#^'#&&)#%'~#Y%-~#d-%'~#^%%&#&&&}#~#b~2t*&'~&(~&@~0%~e~3}%*''0})&}+~!9##-}#%-hD*)1fC#%/&/fB#40~!+#)*4~!+~!K'&:~!/*7~!.#~!H~!L':~%x&~!H#~!*~%1~!I#~!+A~#p'~!F~~#-#~,,(~.Z~!V~%;'B'mq-W~!N~%I%#&&#&}#%},%%}'%}+X#%}#&}(%}'%}<%}#%}%%'}'%}:~![)9@~%>~#UA%-%##&~!C%~!-.9:~!1~!-^2/:a~!y,D*J#-5)/4~%23,~#G~!L1~!0X3`~!2+~!!0-~&E~!W~!o,>Y&]~%cZx_&~#O*9#A#'#+I'%#)~!0B*-5A+-((F&*M#)(-7-5+'-3a5Vi~!Y~!?+[)%3),ERHm~!+:D,VG.+)?fB%%*(%)'(#&80%1'8`K8?`+'Z#&O&'H5#*9)A%%5&3))0%39+.*7#()&&*=4@**L)<'_&*+..;(#*+)./&0#3)%')-8(4ixD(&.}%,('aI:,)%,k2231T)I'#/-W7,/'Q#.'Y24+h')37</31&83##&0#),H(?'&?/1##%#&&#%''-%&&&#(&''&#.-'%#%%(,')*'&#&#'##%(%(#%('#&##%%%%('%#%#%%#%#&%##h>w+v<ayvyvcg.uuhKr}g/v|g>u9i[~>g5uI~=RvdwEg;v/g;uk!!TTSx]@RT!U!#!@VBRUU!'UTe-d0c`e&gSdicedFcrdTaqb.kYcAohdYd@a3e+d}dMdtd.aJ#bqcK`dle/e.e'dwdPdodddjbEb}ogd^ofdpduc6j?l%d{drdqc)d7bacOdQ%T#Y)X.sR[yH>6Vyv3[xwLu>vo'!*.[yBacahoj>6Rew3[xqdZa#!a&#^(X-[yG>6Vyu3[xvg3sEr|g.u/Ri9db0T#^(Xa)!-[y;>6Vylg4wKs{JwNZt3@3r=c4Z([xlg;wKt!cpq's@v7A'*a(a+!-a#[y<3Dt?3Dt'>6Vym3[xmg9rxsNJwLZt4~?r?db1T#`-!(Xa,!0[yS>6Vz%NuQs.g4wKtnJwNZtS@3r>c4Z([y%g;wKtrdga8!a(!#&T*Y-Xa#!a0<or[yc3Dtq>6Vz43[y3JwNZtf@3s!Ju}!%Dti:pm3c_%X#tjB5pkd6q!r]u?voC'*-a.a2!0a&a+[yI3DtI3Ds~3DtH>6Vyw3[xx;:s#~<5pKJwNZtE@3r~d`a)!a2T#a.(!+U.X1[yT3Dt`3Dtv>6Vz&3[y&g9rxwzcxstPu.<rAJwLZtT~?r@dZa%!a.&^*Za(/Reu[ya>6Vz23[y1g3sEr}wkg{NuQRg{ci(U#5@b`~,cg#U(2WnH5wugcRh7dX#T(Y,a'Ta!!a,[yZ<]mj>6Vz,3[y+Pv#5ReZKu+=,%!H}7ABwkaS?Rh:BcW(X#<]mrj:ubv/ARekdg%!(!a.*Ta(Y.X1!#sP>Rl*Dt6[y>>6Vyo3Wf*jOvuumvuRgRJuq*!:9<B@bX~3jVv&v@s@5Re[d/rQt{uAvo&a&a*)a2!,0Wf!3Dt0=Bs'>6Re}3[xy~<5s%JwJZt1~Gs)c;&!#2sJkNuXvzq7rxu,Re8dka4!a8(aEZ+a@Y.X1Xa)[yd=Bs(3DtP>6Vz53[y4cX#X&Re:avRe9~<5s&JwJZtQ~Gs*i^rzvdRg+Jv{%!2sbB@bX}kdga,!Za?&^*T1/!a'Dt+[y6>6Vyf3Wf%g/u;s4hGu6?Rh-JvZ,!c%#&RoX54Rivj7uyvf8RgTKvZB%*!2sGh<vu5Rgq<=C::9bb~#dZ#T&Ta6Y.X*Dt>[y93Wf)coZ(T,6VyifluvRgC@95@B@bX~/hFu34cC#T,k/unq8w8Q5RkUklwQuzunq8w8Q5Rk8d/rJu?v8w9)-&!a0a;a&aIWejg3sEr/h1s<DtDJvyZqY5aws3Jvy!&Wei~Hr1:au5@Bag>23E~5c:Z&bX};kKv?w&unuVu5Rjc;>bs)#~@:Rh.=ay<a]C;b`}Vd6s/t{uAvoaxa()!a,a7%-a#a2Dt,[yF2Wo[>6Vyt3[xuNuPRi&NuPwpi#RoWh?vf8Ri%Jv]!%Ri:KvxD!.'2WeAjZu`q9rxu,Re7woeAg-unLq(qA_/*2Wg_g3u5q^9:4E}/jTrxrzv=Wkkd~0UX#^^Xa-a1a5T&a=U1a'*aEa]!a*aPaA-adok[y54Rn>;:p3~Dp5g9rpsFNvZqjg3uJp4~<5p0Pw;5qlJwNZt*@3p1Pw:5p/Ou!5p2JvG'!6Vye=<qnJvh_[xhg3v,Rh3kOwOw-sDuev/Re^dha[a%!%!a+#Ta7)-5TaCaO!aka!a)sf[yb2>Rl!9ARiq5E}Qg=ucRkBE|oJrJ_@Wk~@Wk{JrJ_@Wk|@WkyJrJ_@Wk}@WkzJvO_[y2g-vMRmiKuYC!)&>Ri;>Ri<@3RkNc](X#@9Rk=g5vuRmhKvDB!+'=]meg3u4Rmgd)#Y'Vz3CARmfd`a+!%T'!+#Ta1Ta6TaM-sTDt9[yA9sYd'%Y#s[[xpj:ueunaXRgEjRq,v-vuqdd2'`#6Rev<32@5>:2<E}5xIo9a*X#Y(;5RePJvD_g>vyRgNj8w)v8<wggs:RgXiZt|vjx,hSq3ah!-(~@:Ro/Ou!5RhWj^v(pyw8unRhUdx-UY#^Ua.a3a70!)%UX1TaDa)'omRiRRhE[y:3Dsz=Br,>6Vyj3[xkg6ruwjcqsrPw;5r*Ku]D'Zt-@3r(~?r.i[vwv]dU1a--U#`a4(g/vsRhPOu!5RhLj:rmu9Wo!~@:wdh@g/vsRiTjXuvvNr}:RhBj^v(pyw8unRn]dz1UYa'a+^Y(!aETZalaRY.Ta?a4[yDJw1!#qLsW>6Vyrfzq-pLflpwRe|Js>%!Dt@3Dt&Jvy_[xs~HrnjMuwpsw'RecKu+D#'!t<~Grl~?rjg5u-x,gwp{ah!-(~@:Rg~Ou!5Rh'jXuvvNr}:Rh#cW#X/c;&!#2sLi[v7u7RgpJv)(!iLrxu,Re6j7v@s@5Se[e7d`aW!Za(a`T.a#!a3!&aDa-!9)Dt_=6s+3[x~~DR|h~DS6avhGun5RkZj3w)v-]mkKunB!&*]kb97R|i<ARk<c:Z(6Vy}Juh'!wziMRoS:F|vkLuauJv5vtvQRh1d='T+Y#VyO~DR|jcF#T'7R|g97R|kJv3'!ay<Rj,Jvh&!:ReXcsa6*a+#a#_aIRf9aLRf?c,Z&Rf5Rf7c.Z&Rf;Rf>cQ#%T'p-Rf8Rf=ct#%'(*!,p,Rf4p+Rf6Rf:Rf<d~'Ua%U*^UYa(!a,-!#a4YaTalaEX0a8a<Weo3Dt/3Dsx=Br93Wen~Dr;~<5p<JwNZt2@3p=Pw:5p;Ou!5r3c7&!#:p>3Ds}KvGB)_6Vyk2sM=<r7x'eovA(!hFu1ARf}cV#X&@r5j6rvwQa^Rf3c=Za'wkghJv__g;unRggA53B9=b^}%j6uduo5Jq;!(hIv%2Re`Ou4ARe_e%a#^^^Xa&!a*a2!&a6YaP!*ad!#a:aE/5Rn?[y@>6Vyp;:pE~DrY~<5pBJwNZt8@3pCh=rt3rWPw:5pAJup_[xoNuPpF9c!#'45pD5ARn)d8#X'X*3@rU72s]h>v<<sSjJpqvewOJq/(!hNw'5ReBk0s2u3w/w'5ReE5@Jq.!a+JQ!&WeU23d(#Y&RjG5]jBk!u7w&u0udARjEe#+^^^Ub#!a2/a`Z(agT1!a-a;|@TaG!aS[yV=Re~fow'RguNuPRe?bz#'>RoUWeL>:Cbb|?JwPZtVg6ruRmzJvD'!6Vz(g/vmRh~Jvy_[y(g9voRgyx*cy(#2>Ri2B9b]~9kIw9u7rluJu3Rg]dI#a%UY'@=p%CAx.gQZ&RhwwygtRm{x5g_Z'+ABqR9Woa=Bp&dV#^*Xa'!&@o{g4v]Rk;Jv{!%Rk[wkkiA5RkiwwfUB=x,fUuqC&*!>RfTg8v0RfV~ARfSd;rJsAuAv9wR'ae+/aO!a@aza/a#[yQ@Wg!2Wemg3sEr0JvB_g>uvReWg2v+Re=KupB_+[y!2AbY~-~Hr2AJwD!(h<~El>h<~El?Kun@+_:9b`}Kg-v/Ri3g;vtwyk_9]k_d=&T#*U.6qh@Ab`|K9:H|CJv[!&3Dtex'fDwC%!Rf[9WlMd[(^X,!a%Z06Vz!@WgBg=v~Rgvg,QRe@awd,#Y+jTv|Q~EfWj]uNr|~FRfXdy#Y&^Ua%!aO.!(a)Ua;=!a@aKap!a-,a!Ta]a[rSa]p?[y82sK=Bq~;:p:~<5p8Pw:5p7d'#Y'Wf(;RnRi[u4w&RgJJvG'!6Vyh=<r#ijuuv/sIKuYD'ZtG@3p9~Gr&d2#`(g<vtRgFj`u5w&rqpxRf2CJuY!+:wfnTOu!5Rg}jNs1ucv&RfwJvA!&3@q|BDcC#T,k/unq8w8Q5RkTklwQuzunq8w8Q5Rk9dga#!a'!a=#a0!:+Tb*b@aO.a4!aba8aFJv^}?!VyR~Dr<g;u%Rn.~<5p[x'e`wNZtR@3p]Pw:5pZhNvjBp.woe_g5u-r4JwF!%DtO3:ooc7&!#:p^3DtpLuGw(!+%)Dtk6Vz#2sd=<r8d'#Y([y#<x3gJt`w@!)%}MRiowzikRij=]ilxAf3,U(#B2Rf#g0v-Rm[ck{`U#]giKv3>)!&6Ri154s,KuGB_%@r68r:dJ|t`#X(9<E|u2@H|rx3gJu?w'!+'1Nu7Reg4=H~+9<wxgY95Rm]xLggZ-`(X}U2:Ri4h<uOawRmsJv__5@bb{jbV~3dka#a'a]!,#a+U=a>b6a3b%!/aKa/)!arwve^VyJ;:pR~DpTg3uJpS~<5pOPw;5qmPw:5pNOu!5pQJvG'!6Vyx=<qoJvA!{~Jup!%@qk7Rn/KvyD!}''[xz;>wkh'?Rh,x8gyt`w5D!&),(SgyccRgztJ@3pPB5p#d'(Y#<]mmifubw&RgoJvE&!82s^JvF&!8Rf,ADb]~;x=h'rNu]vK!,%'*0RnORh)4Rh*AqQg-vaRnNg;wHwkh'ba~4cE#Ta*x3gctyw@'!+%RnFRnD<4Rn@hFvK5RnCxWg[#`&a0Ua()`1Rm75Rg[c]%X#qi8Rg^NvdRj>BwzgZauwji7Rm6A4wgg]d1#&(*,.0a#Rm;Rm<Rm=Rm>Rm?Rm@RmARmBe%#^^^Xaea?aC/b+(,!a+a#!a/!>a&Ta<aKbD!2wphBRnk[yPw}hE|.=Br-3Dtm>6Vy~g6urRf.x,hPrNav!%'RnqRo%Ro#Nu;q[Pw;5r+JwNZtM@3r)d'#Y'Weh;xChL#`&RnmRnoKu}>%(!Rne~Bs-;2wjcussJv+'!aYSO}6@B<5?ba~8LrNvj!.%*ROwungw~ng~:9;Ri^>wtnig;wHRnixDh@|(UZ.x1h@|)!#:2<H|*xHn]#-UX'3Ro)z=iT}6ARns=Bwsn_wpnaRncw]aR(#UXa&Ua*a/=]iPd'#Y&Ro'WnXf{QRm2hNvj]nZd`'T~&1`{|`#9b]{}c:'!#Wl{>@=be}]?cl{{U#:5Abb}Jds#^YaF!a*b4a#a3aPa>&Tb!bH!*a_!Eau?/a&RjY<]gj>6Vz*;:pe~DrZg,QRj1JwNZtX@wihspcJvZ&!VyX9WmOJu|!|N2WmHJvh&!]ht~Bpbcn&T(!#RmQ<s7Nu;padH#X'`+WmJ@>RmKCARhnKup=!)&Wf+:RhqNuPpf9c!#'45pd5AwghpARn(Ls@w!%,)!RmP@Wfe<E|IJva!&WmNg8vsRmLd`*.`#Y'Xa!axRn*]hrA8Rhug5s@rXg8u!RmMd8#X'X*3@rV72smdI*#UY&RmICARho~GsgxVgd)Ta'U-Y&Xa!T#RnEWnA@Wffg1uDRi0hFvK5RnBxGnG&#`%owp)@wsf+bX}Ze-*1!a*^^^Ua|!#a.aq&Ya2!a>.a6!a:aO`aJDtL[y`@Wg#>6Vz12@wzoYRoZNuPRi!NuPRhzg=ucRi,@=b`{Yg=ucRi-ACJvB!&Sh[ebSh]ebi`wUuFRm4Jw2_[y0JvB!.<Ju(!&SoG}6Shd}6<Ju(!&SoH}6She}6Kur@._g5vHRieJvx!{L2G{Kx6gd'T#?Rh82Wi5cZ#X(g1w)Rm5dW-Y(Ta#!a)!#aYa=wnfE=su2>>bU{0j9udv:<svj8uQv-7RgHdE%#^'sq9sp=>Bb_{TJv`!&g/r|snj6v(us5d,#Y(56H}[978H}]Jw5!&g1rushJvB!+j;v{u5?zDhd}6}bj;v{u5?zDhe}6}ce*#`(^^^a[aea!=!a6a*aoXb1a.!aAbL!b>,b'aL!aV@Wf|2Wlg3[y/JwNZt^@3piPw:5pgJunZou3@rsJva&!Vy_g<v~Rm#JvG'!6Vz0=<r{Ju{%!:pj@WfsiXuJu3Rm:JvZ&!WfA~Bph@c4Z&Dtwax5rubx(#:awRk1@d,#Y&RfjRfid1#,Y(@Wfp2Wlrg5s@ryKu[@!,'=]ig9wlk?Rk>g5u-rqJvy'!@9RkQcH(T#=>Ri~@<wkj(Wj(KuZB*!&<7rw@9RkRcH(T#=>Ri}@<wkj)Wj)dg(Ta2Xa9X#`-!a*CARhg@@=I}d9x;c~#X%so=<sj>2@@=aybb}XjWv0Q~EfEj3vLv;<d,#Y(56H}`978H}_dgaPaFa'a/!#a3Y0a_a;a|!1(a7-[yE3[xt;:pJNvZrrg3uJrvJwNZt=@3pIh=rt3rxPw:5pGOu!5rpJvG'!6Vys=<rz@c4Z&Dt(ax5rtJvZ!&~BpH@wsfNg-vaRlNci*U#=<wei<F}a5@Jq.!a*JQ!%@qZ23d(#Y&RjH5]jCk!u7w&u0udARjFd/prq=tyvpaEa(a:.!a1aZ(@@=I}:9wpd%=<sX55w_h}@@=I{t=ay<aU@@=I}T=ay<2@@=I})?C9:9au@9Cb]}DP~=x-fAZ(2Wl1=ay<aU@@=I}>5@d##Y+jTv|vV~EfFj]uNpn~FRfGdgaK!Z2&!a8a-Tb({E!acTbM*!a(DtY[yYd'%Y#sl[y*hHvh>Re5x2c{Z}.j4uCvcawRiMd+#X+_x&d!},<5RkX;2Hzw@x,gavfB-!{CcF&T#Roe;RodwWbBg5urRgaKvHC*_6Vz+<4opieuew&Rmq@d]&Y)X,T#X0Rh}<BqP=4qS9:ReMg/ujReNJw0!/<Jui%!bd{kawwnemRelAxUa?a3#*.&UX(Ya+a/RhvRnQ<o}9Wmtd-#Y&RgSRmw9;Rmxay=Rmyg-vaRmuxEhSrNu,v-voC!%(aR.a(a7+1Ro1>Ro5CE{A9b]{@;5x#eO{:g;urRi+KrNA!%(Ro3>Ro79;Ri_Ku@>{;&!x%gX|{KunA_+g5QRj/g3u5Rj#g>uERj%wio/xRhS&!,!#^1U}wba{8>>@=be}qC@:D5ba{7Ku+A&!}x?ba}t>>@=be}se(aA^^^Uat!b0#{pa+awUazbGa#aLb9bgaWac'a5TbS=Br!d1#`%scp_Jvl!#rT>Re0JvX&!VyN=H{Fcm#U&:pY=ReaJv2&!]h0=]nUJvG'!6Vy|=<r%JrM_=]h2@Wlud'#)U'Wf'b]{i=]h/Jvh!&~BpWg=v]RnMx+ny#'Nu;pVwjnu=]nwxJnx,T#`&Reqwjnt=]nvieu9vrRjLLuYwP(#+!th@wih5pX~Gr'g5v/Rh4KunA'!-CARnP@wwiN:Rm_9x'cvw>!|l=<saKvAA!0&3@q}>w^e1bp#&Re2Re3BDx7gH#T|f5H|eKuZ>!%(:qNAH{]Jv6!+3B2B9=b^{X<5<B92:E{ZLvhwA(a;a%!igQuyRmad+#Y}m@3Rh5d8#X'X*:AqUAHzmaxwbh<aXRnVcF}RT#Nw&cj#U(BWnug/vsRntdka)(a3+.Zb7aYYan1!bVa@Xa}[y^@b[{G=H{+hFu73Rj&Pv#5ReQcK%T#sig1v{Rj'Ku+D#'!t]~Grm~?rkKuMB!01d5#`'Vy.ta3Dtu~Hroc8#'{^45s85AwZbP&!#Rn!wghxWn#KvEA!)&2RlA2RlBx:h|#(T,=]j09Wobz>x]z/@awRoTd+#Y(az]hFhCrm4d,#Y+jTv|Q~EfMj]uNr|~FRfOdCa!Xa9_X#@<plJvf!%b`{(9;Rgwc;.!#2x7cw#T|UDb]|T5Ju={(!=@E{&Jv)&!Ab`{'awJvf!~*>>@=be{#KuY>!+&4Ezyi[ugv&RjIdea+T)#UXa&T-T&a!Rh9auRmW=]kLg5vuRn+g3u4Rn-Ow6ARn,hHus5xNk?#UX(U~)/g8v0RkD~AwkkF?Ri.OuNBwkkA?Ri/d|a2`a*^UYa.!aBTZaTa'Xa;!(!2!-a#b2[yC>6Vyq3[xr2Wi?g1rusVh%s?DtF~<5rbJs;%!DtBfswKtCj[uvuSsEu3RgVx3o:u+wN'*Zt;@3rd~Grh~?rfg8w)Lq)qE&-a%!>bI|`jWv0vV~EfCjTv|vV~Ef@j]uNpn~FRfBcK#T']gWNu7x,k7q4ai(0!hHv8<RhmkMu9vrsBuev/RhlCJvB!,g<v{wchh~@:Rhji[vrv{wchi~@:RhkdS&a5UY#Ta!RgPwwiI5BwciI~@:Rh`x'iJvj'!5]iJPu8Bwch]~@:Rhach)U#h3rp]gLh@t|Ax,hTq3ah!-(~@:Ro0Ou!5RhXj^v(pyw8unRhVd|)`,^UYas!a?/a2Z'a^Ta{Tb7Ta(a#!a,Wf&9sZ3DtAadamov=Bqt3[xig8vsRm~>waiL2b`{QJv*_Ouv2qgj<v]v2BqfdR'X*X#Y-@3qr~Gqv~?p6hHv-]glPup5Lq+q?_%*b_{qF{n9b^{rOu4ARhpKvCD!+&~Bqp:5Dbb}nwoiKl&unuTuBv]v+ueunaXRf0=Jvh!0nKufu8v1w&w7q%w&uHrz:Rgnj5w,uxDJq/(!hNw'5ReCk0s2u3w/w'5ReFd>Za&!*UaA=<wkgsRnSJv^!%Refifw3vyRgOKu_B'!,<]gkiiu:w&Rh<=C@a^<B57@2F{[<B5@aW:=3away9A5aW=<B=C@a^<B57@2F{Ie-#`(^^^bCara.b8aza6!/bZ,!adTbnTbOb+aFaS!aAT9@Wf~2Wli3Dtl2@d,#Y&RfnRfmJwJZtN~GqyJva&!VyMg<v~Rm%iXuJu3Rm9Jv[_=]ih9wlkDRkCd1#`(@Wg>2Wls3cH#T(@<Rj*=>Ri|b~'#23s9h<~El.d'#Y&Dtxi^rzvdRl#d*#U%(o|B2s`hJwSaxRmDKv4B&!1:Rmdd5#`'Vx}to~Hq{x'f1v3(!BA5ba|bJv_&!Wfug1v]ReIdO+U/Y#&G}-8wze=Rh{g1v]ReHg/uQRf/by#)ibQwERl/cH#T(@<Rj+=>Ri{cNu+vlax-!(#a0qa9<Rii2;;bU{H;x<i=&X#Rk`<4wwi=C9H~8xAI(Y#<azRi@45wXI<B9;5bb~7dL(X#Xa(+!aL6Vy{g5QqOau:5au2@ay547EzbxOcU(UX-T#Ta#:Cbb|A?wjh/b_|SOw6ARgtihr}u7Rhy<d1#T)X1@@=I|~=ay<2@@=aybb}Sj3vLv;<d,#Y(56H}A978H}@dGpvs@uAu`vcw9*!aFa+ai%(b!aXa8.a?a[ozWey=sU2@G}Nch&U#Rf_WexKu+D#'!t:~Gr`~?r^j]uNr|~FRg*j^psurwJt|RmcKv)@&!)7Rkv~Br[@wxfO:Rl3co#U'6Rezj_q#vIuavjRltwzeyh@vr5JqD0!>aY?C9:9au@9Cb]}9cl#U*5;5<H||jbuus1ucv&Rfvg1v~d/pppzqFr^a--a~!aMat1(hFv;Wiz@@=Izoj5uuv-7Rix~Cw`fk2WlVcZ#X,k)u3vWs@u2]ktg;wEx'fBq(_2Wg/jTv|vV~EfoJv]!15x'hzqG!(P~EfU~CRl_j6v(us5x4i-#T(2WmZ?C2F|d>Kq<aj1!*jTqIsBv=Wl`~Cw`fi2WlWj`v0u*~>RlR=c>Z,k#u3vWs@u2]kr<c1Z+jTqIsBv=Wla~Cw`fm2WlXdmb3!a{(arZa`bkTa%TbQTa-a9+c'!aM!/[yL=Bqug.w'RifhFvyDRj.g>vgwyk^9]k^Jv3_@WfbAARkhJw2_[x|JvB_wkoIRoKwkoJRoLd'(Y#<]gm=<9<H|yd'%_X#skDtb3awwqkgNulRkgdB#^',9:p'hJwSaxRmEBwVb8@4=H|qLu+w50&!)@3qs~?pU>Awwn;;Rn=c:Z'ARn<=<qwKvC@!/&~BqqJv6!&]eVb^z^xRge'/a%+^`#Sge}6<4Rn3=]n0Pw2>Rn8Jw0!&>Rn:>Rn6cY#a7+!a&=<wkaNw~h3z_c5Z{=wjh#=]nLKv^D!&)Vyz=bW|swYb<WetcG#T(2wxa@qVx@gD#Y&b^|V5JwG&!5bb|pg/w&RgD@x=kHs=uAvn!a%%/'+RmSRh694Ro`g-vaRmRhHv-]mlxCcS#`&ba~.5cD#Ta)P~=d,#Y(56H{>978H{Dd_#{2^Y%_+qbbb{6g3sERhsbU{?dfa.,`a(Xa<!aiX#(55RiG54RiHcI#T'WiU3RiVNvdwtfcRlKNvdd,#Y&RlHRlExQgf.1*^T'X#Sgf}6Wn4=]hfPrk>Rn7Jw0!&>Rn5>Rn9Lunw?&a2!,5<oq@@wqfdRlJj5Q~=d,#Y(~ARfcOuN]fdDKw;ay(}i!547E}j?cI#T(@5bV}iCbV}hdv(^^Tb?a40,b##Tbo!a*bR!a<b|a/!aKai!aU[yK=]o^g:v>ReGJwPZtK<7Rh+h<~El,Pv#5ReR@awwxjCg,ulRjDJv6&!]j!z?aQeeg>w=Sh<eeJw;!&axEzOg,Qosc!#*:wkeJ]eJ>x'h-u(!%Ro.w~h.zPdNZ(X,Ya![x{;9ReY;wkgxRiF:x?ap#Y&RmUg<s2Rkod]+UY0TZ'!a&A9sw<=bczLNvuw{gqzNhJwSaxRmCKuLay!#&s_Rf-55b^{uJvZa!!c%#(55Ri654wmiu5RiuawLu,vp!+}^%b_}Y9;wkgxba}o>A9:=b^}zKuh=a''!3awRk3c*'!#aHRk6c+Z&Rk5Rk4Jv)&!awRjSawd9*`#0?C2@EzMj8u<uJ5RmbjQrquJu3x,k>uq@_+=ayb^|W~ARkEOuN]k@7dhzV^X/X&a-#zRzSb`zXcJzTT#2WkVKvDBzW!%FzY9;5bbzWjQrquJu3Jw3%!b`zU=ayb^zQd:#X(T-a!6Vyywxh}=b]{Jg=u1RiAdGp~qHtzv!w(wA+a+a;<!aJaYai'anasb(=azRmV:Cbb{MLq2vb!%')RjuRjrRjtRjqx3jnqCw3!%')Rk(Rk+Rk&Rk)Lq2vb!%')Rj{RjxRjzRjwLq2vb!%')RjsRjpRjfRjex3jcqCw3!%')Rk'Rk*RjkRjl9<CbbzfOu4ARhxLq2vb!%')RjyRjvRjhRjgx=joq*uKvb!%')+-Rk.Rk%Rj~Rk-Rk#Rj}x=jdq*uKvb!%')+-Rk,Rk!Rj|RjmRjjRjidAq&qKs@uAv8Aa.'*-a@a&0!aM@a5[y73Dsy3Ds|3Dt):wxgI2sHJwJZt.~Gqxwsf0ikrzt}Rl0Jvy_[xj~HqzKv_A|D!&WfP8axRoVcf,U#k(v]v+ueunaXRf1Ju}'!g8u#Ri=jQw!sCunLprq>!,')~<5qeGzq9F{W=c##%s5au:5aU3CBE|;d4#X(D!a&6Vygx(b;#(=]ed?C2F{N<capoq2r[a&!aPa9,'Pw;5s:@@=I|,55w_h|@@=IzcP~=x'fCqB_2Wl2>aU@@=I|1OuNBc1Z+jTqIsBv=Wlc~Cw`fl2WlZ~AcTa%!Z+jTqIsBv=Wlb~Cw`fh2WlYk+uNqJsBv=WlSg,u3dca3#UXaMYa)TaB-=cM|7T#<bI}l5@B932:aV2G{BOuNBJq:|M!5Ezt=<B=C@a^<B57@2F{v>cB{/T#=ay<bI{3Jv6!a.6BKq0ah&+!5E}HP~Ef{978BaU@@=Iza<7d#.Y#978BaU@@=IzH~AJq0!(@@=IzG978BaU@@=IzFe,aU*Y&^^^bvJb,b:bFad!a,c2Ta>aL.bo6!a#CbTa'T#Re{2Wlh2@G{yg6t~Ro_NvdRfticuRQRllJv3&!x&c|zs@Jw3!%RflwpfkRlpKuL;%(!Re<@G|C2GzdhIvuBwgjAg-u0RjAKQB%!(GzZ@G|5NuuRl7d='T+Y#Vy[g<v~Rm!==G|>JvA!)@wma=]m1ifuaw&RmnLs@vT'!|/+[y,g:v>ReTJw1!#qX=x!eC{bLu+wT&)ZtZauq_~Graci&U#F|89:r_Lupvq!.)&2RlG8RfaC=x!eF{_h?rpWlmd&'!#X|&]k::xJey#`'T|+<E|&2@H|%dE#(^,g;u.RiEg6vjRiC9xCkA{O|zY#g=ucRmXKs0@!&*@G|m@awRknJuh!,3d(}gY}eJvj!%Rm):Jw3!%Rm+Rm-Ls0w(&!a(a#@b[|6cZ#X'7RkxWgAOu4ARn'dH'U#Y*Vz-Wm'CARm}d]*#a%^a*T'aK!a<9bV{PC=p*Jw4!&SgxcbB5r]idw(wBRmF7xFkt#&`(Rm/Rm8E|!JuY_9:Rl5=wrgr2:bbxd@xXfB(a*#T+!.X0X1Ta/a'T&RlDRfL>RlyARl9b[z[>RfZ:RlL:RfRwlg/ARl;9;RlxKv,A/!%7s69<74=BA5ba{-8Bde#`a<XaKYa1,a'P~=wxfB2bZ}}?C972@@=I}r8@55B9;5bb}G978B2@@=aybb}3j3vLv;<Jw3&!>Rfk=ayb^}4~Ad1#`*@@=aybb{w2@>==<bbz]dx+UY#^UaF!a9!bB'Ya1.!ajXa#%olRhD[y=3Dt#Ov5BrHKuMB%!(Rf^Wep~HrJwkiQjKr|~FRg)Ku+D#'!t5~GrF~?rDdV)UY,Z/_7RkuG{<~BrBg,rlsO:235B@bX}|d?a1!#`(6Vyn5@d##Y+jTv|vV~EfIj]uNpn~FRfH7Lq2vb1!a9-978BaU@@=Iz9978BbU}#~AJq0!(@@=Iz8978BaU@@=Iz7~AJQ|}!978BbU}!JvkaK!AdUa21-U#`a+(g/vsRn~Ou!5RPj:rmu9WhOjXuvvNr}:RhAj^v(pyw8unRn[kPr}p|u7vwv]RiSBd;pppzq@qHQa?(b.!a.a`@.|xa(hFv;Wiyj5uuv-7Riw~Cw`fg2WlU978BbU|wOuNBJqG!(P~EfD~CRlQcZ#X,k)u3vWs@u2]ksg;wEx'f@q1_2Wg.j]uNpn~FRfqJv]!15x'h{qG!(@@=IzK~CRl^j6v(us5x4i,#T(2WmY?C2F{1>Kq<aj1!*jTqIsBv=Wld~Cw`fj2Wl[j`v0u*~>RlT=c>Z,k#u3vWs@u2]kq<c1Z+jTqIsBv=Wle~Cw`fn2Wl]dn1#c(a(b^a2!b/bAT(bj!aDa7bu,a_a{c0!2T0g:v>ReD2@G{42@G{5~DpM~<5rc=Bx6i>{RT#RnI@zCx]y]z:2Jv[!zr5Awyk]9]k]dD(Y+X#6Vz.g=wKtgwhaCwgmTWj2Lu,w%_+/[y-B;b^xeg3u3Rj-2@bX{*KrJ<!+'@Wg(g?QRlC@Jv`!%b[zIwsfII}8JQ_@w|kW|=Jv(%!AqcOuNBJvEzh!bYzjLs@wP#(0!oy@>RkdJwMZtc3Dtd@BcG#T'9bWxg2@2Fznd*#Y+;2x'c}w<zizixNgwa#Z'U+!/!a'!a+w~g~z6wcn{Rn}wcnzRn|5Rh%=]nJg5vuRmvNvdRlvcprJu}w*az*a#!%.a.'Bot9qT]kj@Wg'ay2Gzv@Jv`!%b[zEwsfHI}1;ck#Ux`<Cbbx_Lu+w!a&0*!wko*wwo,So,}6Juqxf!E}PigQuyRm`d3(`#8>Rn%:A5B;bZ~%KvhCa!a2!x>k7#Uxb@b{#xaRk7Jw0!)>wwhlShl}6>wwhmShm}6CJvB!.x'hhvj{!!5Bwkhhbaz}x'hivjz~!5Bwkhibaz|xEhTrNu,v-vpD!a%&/)a3a.,%Ro2t[CE{)@3re9b]{%wjo09:rgc:Z&Ro6=<riifuaw&RmoKrNA!%(Ro4>Ro89;Ri`dSaL'UYzxZb)7Rka3xRhT&!,!#^1U}vbaz{>>@=be}yC@:D5bazzKu+A&!}{?ba}y>>@=be}wxBh[t`u~vJvr!%a!a()a,a0a4RoC=]o;Ju(!%RoGRhdwjh`=]oAg>w#Ro?g5vuRo=NvdRl|Ku]C.!&;RoEJvB!%RoORoMBx'h[v+_?w~h`}~5?w~hd~!xKh]oiptu-utv.vp!#%&a30a@a'a+(a/aOp(o~p!RoDJu(!%RoHRhewjha=]oBNvdRl}g>w#Ro@g5vuRo>c[#X']o<CauRoRAd-#Y':RkpauRoQKu]C.!&;RoFJvB!%RoNRoPBx'h]v+_?w~ha}t5?w~he}ue!/UbhYacXaW^Tc&a;b:a-c/#b&aja1(!cL+!bKbt!bmcRc9aIc?8[yW3Dtt94Rg`Jv}!&SiRMzBhEebShEMNuPRe>x7gL#TzuwjirRipc<Z&>on;>z=h-MSh.Mwqczx'a7vj&!>Re4@=ResJt__NuPRi*NuPRi)j]uNr|~FRfzKrJ>_+@Wfy@Wf]2WocKrJ<!+'@Wg%g/QRl@@Jv`!&awRl<wsfFIzgLu(w*!.*&ShBMwvhIRhI9;RhNx1hK'!#Sn]Mx1hK~0!#:2<H~7cNu+w7D*'1ZtW>Rn1~?rOc:Z&Rn2=<rQ<7wjh&=BSnLMc]#X(6Vz)w[b=a!U#9wzgMc3#&(RgMRitRis<x,gKt`ax!&+SioM=BSilMc3#&(RgKRinRimKurB,!&SiQMzBhDebShDM6BJQ!(P~Efx978B2@@=I}WLrJw!!,a*&@G}O@9wkibRid@@x'fKwC!&SlDMSfLMjUv~Q~EfKKv3@a+!(hFv-]mpx/hYZ(C5RiWz<o/MwkhY?So/M@x,gbvfB*&!SgEM:SoeeehFu3:Rgbda(,^TZa)X/7Sg[eb:2RgI~BrMC@wgkc:wwkcRerx3h(uUvK!&*,SnOM4Sh*MArRg;wHRh(x=h;rJvPwI!a4',a'0@Wg&=BSh/Mg>w=Rh=g3w*wwgGRgGcW(X#;Sg}M2Gzk@Jv`!&awRl=wsfGIz`dKZ*T'Y-:RhR7RhQg5u-p`j6v(us5d,#Y+~Awkia?RicOuNBwkibba}Ld6p~tyu_vbAa'a+!a/'a3aEa8a!>Sh,ebJv{!&Sh@ebSaReb9;SgwebNuPRi(NvdRl)NuPRi'hHu^<Rm^Jvv_@Wl(g;u1Si/ebKu'B&!*Sh?eb@Wl'z@aPeb95Si.ebcpputyvjB)!,&a+0a%ShAMWeK@G}C@WfJ9;RhMwvhH9w{ia}ix,hJvRA1(!zAn[MRhHx1hJ~*!#hFv(BSn[MBJQ!(@@=I~'978B2@@=I}2db.Ua<'X}+T#a0XaG2G}E;wkg|wuh!Rh!x,hZu,@)!&So0MVy)C5RiXACJvB!&5RiY5RiZg8w)cG}*T#2@bU}=KsA>(!a.3wkhZba~(x,h^u(A!&(SoCMRhb5Bz=h[eb?w~hb~6x,h_u(A!&(SoDMRhc5Bz=h]eb?w~hc~6e)aA1T#T,^^^c-bMb&blcPaP(a/!0!bA=b5c@a(!bfbrc#2afwmhARnjwchORnp2Wlf3DtsNvdRl-2@wpa<]m0bx(#:awRk2@Jw3!%RfhwpfgRlnKQB%!(G{V@G|'NuuRl6d='T+Y#VyUg<v~Rl~==G|<Jv+'!aYShC}6@B<5?ba~8@Jw3'!g2QRljhLrpWlOd+#Y'g.w'rIg>w*wgj@g-u0Rj@Lu+wT&)ZtUauq]~GrGci&U#F|39:rELrNvj!.%*RhCwunfw~nf~:9;Ri]>wtnhg;wHRnhx3hDs@v~!/+'@Wfr@9RkSNu&Rlo=@<5GzoKs0@_+@Wl+@awRkmJuh!-3d(}pY#qWJvj!%Rm(:Jw3!%Rm,Rm*de&!1U-U#`)Re;@G|.@9Ri82@wjfvRlq=@<5GzpLvOvr!).&2RlF8Rf`C=x!eE{.Jw3_g2QRlkhLrpWlPde(!#U{s,UXa*Ta'[y'g:v>ReS;x0PZ&RnlRnn~HrKJw1}f!=x!eB|2w]aP(#Xa&a*Ta.Ua2a7=]iOd'#Y&Ro&WnWg;u.RiDg6vjRiBNvdRlzhNvj]nYJuW_2Wm3x)kFze{9d])!a.!,Y01!#&aC!a3RndC=ox~BrC@2b^{pg,rlse7x'ksuq!%Rm.E{xidw(wBRmGx9o+)X#wwo-So-}69:Rl4@xSf@a#XZ'X)X,Ta(/ARl8b[xc>RfY:RlI:RfQwlg.ARl:9;Rlwdn'#^XafaQa1X1TaHTa)@b[{zcZ#X'7RkwWg@Ou4ARn&x)kG#{,g7u/RkGdH'U#Y*Vz'Wm&CARm|bx#(A]gUbUzJj9Q~=d,#Y(56H}l978H{U7d,0#U*2>ABb_xZ978BbU{e~AJQ{g!978BbU{hxMh?ad{oUYZ.x1h?{l!#:2<H{mx3n[t{vl!,&a%3Ro(z=iS}6ARnr=Bwsn^wvn`Rnbd`*T}B0!#^X'BG{c9b]{a>>@=be}F?JvS!&BG{d7BG}(Bde#`a1X,Ya@!a'P~=wxf@2bZ}I56B2@@=aybb}08@55B9;5bb}<j3vLv;<Jw3&!>Rfg=ayb^}&OuNBKuLA!)a!P~=x#fD{f2@>==<bbzl?C972@@=Ix^d6rSu,v7w*C(0a)a6#B+a%!sQ[y?3Dt%3[xn~<5rLOu!5p@Ku+D#'!t7~GrP~?rNKvlaya7'!h+v-5qMg=t|cd,U#5AAaa5Abb{S@52B5@a[@52B5Gx[iXueu;d<#`a(!/549C;ag>23ExY5@Dah89b^~689Jv)!~2b[~1Lv'w(%*!a#bX|aPrmawRe]keu7uhv-q6rxu,q`xTo]/a5aU!bNaDXbi!b-!ao!b<bwA!#5@B932:aV2G|:d-)Y#hJrL>RhG<7@C5<H|_=Cau:5aj5@B932:bJ|ng>vIbs)#?C2F|9jPv0w.vISh-MKvUaz(.!9ABbb|[5;5<H|Eg>unwfh;9:4E|YjQsBt|vjx'hYq3!(?C2F|J:2<BaY?C2F|GOu!5x,g|p{ah!-(?C2F|c9:4E|OjXuvvNr}:Rh&i[w*t|cd+U#jJvsu)vsSn~Mkfrmu9p}u7vwv]So!McW#Xa!ax5@A5aY:5;5<H|>kJv~vYrquJu3x4ib#T)2@SmZM?C2F|Bj:rmu9@xPhI(a*a#U#`a3-5Abb|L~@:RhK9:4E|0@52B5G|#C::aY?C2F|-:2<BaY?C2F|.5Jvk!a)javYrquJu3x4ia#T)2@SmYM?C2F|HAxPhH(!a#U#`a*-5Abb|4~@:RhJ9:4E|R@52B5G|F:2<BaY?C2F|Sc^#Xa2j=Qq5CJvB!-g<v{z;hhM?C2F|Zi[vrv{z;hiM?C2F|XKsA>!a)-g<v{z;h[eb?C2F|]i[vrv{z;h]eb?C2F|^iZu.vix,hZq3ah!.(?C2F|QOu!5ShXM:2<BaY?C2F|P", 13494, 2713, 49, 25, 61);
-
-// node_modules/entities/dist/internal/bin-trie-flags.js
-var BinTrieFlags;
-(function(BinTrieFlags2) {
-  BinTrieFlags2[BinTrieFlags2["VALUE_LENGTH"] = 49152] = "VALUE_LENGTH";
-  BinTrieFlags2[BinTrieFlags2["FLAG13"] = 8192] = "FLAG13";
-  BinTrieFlags2[BinTrieFlags2["BRANCH_LENGTH"] = 8064] = "BRANCH_LENGTH";
-  BinTrieFlags2[BinTrieFlags2["JUMP_TABLE"] = 127] = "JUMP_TABLE";
-  BinTrieFlags2[BinTrieFlags2["VALUE_MASK"] = 8191] = "VALUE_MASK";
-})(BinTrieFlags || (BinTrieFlags = {}));
-
-// node_modules/entities/dist/decode.js
-var CharCodes;
-(function(CharCodes2) {
-  CharCodes2[CharCodes2["AMP"] = 38] = "AMP";
-  CharCodes2[CharCodes2["NUM"] = 35] = "NUM";
-  CharCodes2[CharCodes2["SEMI"] = 59] = "SEMI";
-  CharCodes2[CharCodes2["EQUALS"] = 61] = "EQUALS";
-  CharCodes2[CharCodes2["ZERO"] = 48] = "ZERO";
-  CharCodes2[CharCodes2["NINE"] = 57] = "NINE";
-  CharCodes2[CharCodes2["LOWER_A"] = 97] = "LOWER_A";
-  CharCodes2[CharCodes2["LOWER_X"] = 120] = "LOWER_X";
-})(CharCodes || (CharCodes = {}));
-var TO_LOWER_BIT = 32;
-var CONSUMED_SHIFT = 21;
-var CODE_POINT_MASK = 2097151;
-var CONSUMED_OVERFLOW = 2047;
-var longNumericConsumed = 0;
-function unpackConsumed(packed) {
-  const consumed = packed >>> CONSUMED_SHIFT;
-  return consumed === CONSUMED_OVERFLOW ? longNumericConsumed : consumed;
-}
-function isNumber(code2) {
-  return code2 - CharCodes.ZERO >>> 0 <= 9;
-}
-function isHexadecimalCharacter(code2) {
-  return (code2 | TO_LOWER_BIT) - CharCodes.LOWER_A >>> 0 <= 5;
-}
-function isAlpha(code2) {
-  return (code2 | TO_LOWER_BIT) - CharCodes.LOWER_A >>> 0 <= 25;
-}
-function isEntityInAttributeInvalidEnd(code2) {
-  return code2 === CharCodes.EQUALS || isAlpha(code2) || isNumber(code2);
-}
-var EntityDecoderState;
-(function(EntityDecoderState2) {
-  EntityDecoderState2[EntityDecoderState2["EntityStart"] = 0] = "EntityStart";
-  EntityDecoderState2[EntityDecoderState2["NumericStart"] = 1] = "NumericStart";
-  EntityDecoderState2[EntityDecoderState2["NumericDecimal"] = 2] = "NumericDecimal";
-  EntityDecoderState2[EntityDecoderState2["NumericHex"] = 3] = "NumericHex";
-  EntityDecoderState2[EntityDecoderState2["NamedEntity"] = 4] = "NamedEntity";
-})(EntityDecoderState || (EntityDecoderState = {}));
-var DecodingMode;
-(function(DecodingMode2) {
-  DecodingMode2[DecodingMode2["Legacy"] = 0] = "Legacy";
-  DecodingMode2[DecodingMode2["Strict"] = 1] = "Strict";
-  DecodingMode2[DecodingMode2["Attribute"] = 2] = "Attribute";
-})(DecodingMode || (DecodingMode = {}));
-function determineBranch(decodeTree, current, nodeIndex, char) {
-  const branchCount = (current & BinTrieFlags.BRANCH_LENGTH) >> 7;
-  const jumpOffset = current & BinTrieFlags.JUMP_TABLE;
-  if (jumpOffset) {
-    if (branchCount === 0) {
-      return char === jumpOffset ? nodeIndex : -1;
-    }
-    const slot = char - jumpOffset;
-    if (slot >>> 0 >= branchCount)
-      return -1;
-    const stored = decodeTree[nodeIndex + slot];
-    return stored === 0 ? -1 : nodeIndex + branchCount + stored - 1 & 65535;
-  }
-  if (branchCount === 0)
-    return -1;
-  const packedKeySlots = branchCount + 1 >> 1;
-  const branchEnd = nodeIndex + packedKeySlots + branchCount;
-  for (let index = 0; index < branchCount; index++) {
-    const packed = decodeTree[nodeIndex + (index >> 1)];
-    const key = packed >> ((index & 1) << 3) & 255;
-    if (key === char) {
-      const pointerIndex = nodeIndex + packedKeySlots + index;
-      return branchEnd + decodeTree[pointerIndex] & 65535;
-    }
-    if (key > char)
-      return -1;
-  }
-  return -1;
-}
-function readTrieValue(decodeTree, nodeIndex, valueLength) {
-  if (valueLength === 1) {
-    return String.fromCharCode(decodeTree[nodeIndex] & BinTrieFlags.VALUE_MASK);
-  }
-  if (valueLength === 2) {
-    return String.fromCharCode(decodeTree[nodeIndex + 1]);
-  }
-  return String.fromCharCode(decodeTree[nodeIndex + 1], decodeTree[nodeIndex + 2]);
-}
-function parseNumericEntity(input, numberStart, inputLength) {
-  let offset = numberStart + 1;
-  let cp = 0;
-  let digitStart = offset;
-  if (offset < inputLength && (input.charCodeAt(offset) | TO_LOWER_BIT) === CharCodes.LOWER_X) {
-    offset += 1;
-    digitStart = offset;
-    while (offset < inputLength) {
-      const char = input.charCodeAt(offset);
-      if (isNumber(char)) {
-        cp = cp * 16 + (char - CharCodes.ZERO);
-      } else if (isHexadecimalCharacter(char)) {
-        cp = cp * 16 + ((char | TO_LOWER_BIT) - CharCodes.LOWER_A + 10);
-      } else {
-        break;
-      }
-      offset += 1;
-    }
-  } else {
-    while (offset < inputLength) {
-      const digit = input.charCodeAt(offset) - CharCodes.ZERO;
-      if (digit >>> 0 > 9)
-        break;
-      cp = cp * 10 + digit;
-      offset += 1;
-    }
-  }
-  if (offset === digitStart)
-    return 0;
-  if (offset < inputLength && input.charCodeAt(offset) === CharCodes.SEMI) {
-    offset += 1;
-  }
-  if (cp > 1114111)
-    cp = 1114112;
-  let consumed = offset - numberStart;
-  if (consumed >= CONSUMED_OVERFLOW) {
-    longNumericConsumed = consumed;
-    consumed = CONSUMED_OVERFLOW;
-  }
-  return consumed << CONSUMED_SHIFT | cp;
-}
-function decodeWithTrie(input, isStrict, isAttribute) {
-  const decodeTree = htmlDecodeTree;
-  let offset = input.indexOf("&");
-  if (offset < 0)
-    return input;
-  const inputLength = input.length;
-  let chunkStart = 0;
-  let result = "";
-  const root = decodeTree[0];
-  const rootJumpOffset = root & BinTrieFlags.JUMP_TABLE;
-  const rootBranchCount = (root & BinTrieFlags.BRANCH_LENGTH) >> 7;
-  do {
-    const entityStart = offset + 1;
-    const firstChar = input.charCodeAt(entityStart);
-    let consumed;
-    let value;
-    if (firstChar === CharCodes.NUM) {
-      const packed = parseNumericEntity(input, entityStart, inputLength);
-      consumed = unpackConsumed(packed);
-      if (isStrict && consumed > 0 && input.charCodeAt(entityStart + consumed - 1) !== CharCodes.SEMI) {
-        consumed = 0;
-      }
-      value = consumed === 0 ? "" : codePointToString(packed & CODE_POINT_MASK);
-    } else if (isAlpha(firstChar)) {
-      consumed = 0;
-      value = "";
-      const rootSlotIndex = firstChar - rootJumpOffset;
-      let nodeIndex;
-      if (rootSlotIndex >>> 0 < rootBranchCount) {
-        const stored = decodeTree[1 + rootSlotIndex];
-        nodeIndex = stored === 0 ? -1 : rootBranchCount + stored & 65535;
-      } else {
-        nodeIndex = -1;
-      }
-      let bestNodeIndex = 0;
-      let bestValueLength = 0;
-      let current = nodeIndex < 0 ? 0 : decodeTree[nodeIndex];
-      let index = entityStart + 1;
-      trie: while (index < inputLength) {
-        while (
-          // Value-less, non-run node with a nonzero jump offset.
-          (current & (BinTrieFlags.VALUE_LENGTH | BinTrieFlags.FLAG13)) === 0 && (current & BinTrieFlags.JUMP_TABLE) !== 0
-        ) {
-          const jumpOffset = current & BinTrieFlags.JUMP_TABLE;
-          const branchCount = (current & BinTrieFlags.BRANCH_LENGTH) >> 7;
-          if (branchCount === 0) {
-            if (input.charCodeAt(index) !== jumpOffset)
-              break trie;
-            nodeIndex += 1;
-          } else {
-            const slot = input.charCodeAt(index) - jumpOffset;
-            if (slot >>> 0 >= branchCount)
-              break trie;
-            const stored = decodeTree[nodeIndex + 1 + slot];
-            if (stored === 0)
-              break trie;
-            nodeIndex = nodeIndex + branchCount + stored & 65535;
-          }
-          current = decodeTree[nodeIndex];
-          index += 1;
-          if (index >= inputLength)
-            break trie;
-        }
-        if ((current & (BinTrieFlags.VALUE_LENGTH | BinTrieFlags.FLAG13)) === BinTrieFlags.FLAG13) {
-          const runLength = (current & BinTrieFlags.BRANCH_LENGTH) >> 7;
-          if (input.charCodeAt(index) !== (current & BinTrieFlags.JUMP_TABLE)) {
-            break;
-          }
-          index += 1;
-          const remaining = runLength - 1;
-          let wordIndex = nodeIndex + 1;
-          let charIndexInPacked = 0;
-          for (; charIndexInPacked + 1 < remaining; charIndexInPacked += 2) {
-            const packed = decodeTree[wordIndex];
-            if (input.charCodeAt(index) !== (packed & 255))
-              break trie;
-            index += 1;
-            if (input.charCodeAt(index) !== (packed >> 8 & 255))
-              break trie;
-            index += 1;
-            wordIndex += 1;
-          }
-          if (charIndexInPacked < remaining) {
-            if (input.charCodeAt(index) !== (decodeTree[wordIndex] & 255))
-              break;
-            index += 1;
-          }
-          nodeIndex += 1 + (runLength >> 1);
-          current = decodeTree[nodeIndex];
-          continue;
-        }
-        const valueLength = current >>> 14;
-        const char = input.charCodeAt(index);
-        if (valueLength !== 0) {
-          if (char === CharCodes.SEMI) {
-            consumed = index - entityStart + 1;
-            value = valueLength === 1 ? String.fromCharCode(current & BinTrieFlags.VALUE_MASK) : readTrieValue(decodeTree, nodeIndex, valueLength);
-            break;
-          }
-          if (!isStrict && (current & BinTrieFlags.FLAG13) === 0) {
-            consumed = index - entityStart;
-            bestNodeIndex = nodeIndex;
-            bestValueLength = valueLength;
-          }
-          if (valueLength === 1)
-            break;
-        }
-        const next = determineBranch(decodeTree, current, nodeIndex + (valueLength || 1), char);
-        if (next < 0)
-          break;
-        nodeIndex = next;
-        current = decodeTree[nodeIndex];
-        index += 1;
-      }
-      if (value === "") {
-        const finalVL = current >>> 14;
-        if (finalVL !== 0 && !isStrict && (current & BinTrieFlags.FLAG13) === 0) {
-          consumed = index - entityStart;
-          bestNodeIndex = nodeIndex;
-          bestValueLength = finalVL;
-        }
-        if (consumed > 0) {
-          value = readTrieValue(decodeTree, bestNodeIndex, bestValueLength);
-        }
-      }
-    } else {
-      consumed = 0;
-      value = "";
-    }
-    if (consumed === 0 || isAttribute && firstChar !== CharCodes.NUM && input.charCodeAt(entityStart + consumed - 1) !== CharCodes.SEMI && entityStart + consumed < inputLength && isEntityInAttributeInvalidEnd(input.charCodeAt(entityStart + consumed))) {
-      offset = entityStart;
-    } else {
-      if (chunkStart < offset) {
-        result += input.slice(chunkStart, offset);
-      }
-      result += value;
-      offset = chunkStart = entityStart + consumed;
-    }
-    if (input.charCodeAt(offset) !== CharCodes.AMP) {
-      offset = input.indexOf("&", offset);
-    }
-  } while (offset >= 0);
-  return result + input.slice(chunkStart);
-}
-function decodeHTMLStrict(htmlString) {
-  return decodeWithTrie(htmlString, true, false);
-}
-
-// node_modules/entities/dist/index.js
-var EntityLevel;
-(function(EntityLevel2) {
-  EntityLevel2[EntityLevel2["XML"] = 0] = "XML";
-  EntityLevel2[EntityLevel2["HTML"] = 1] = "HTML";
-})(EntityLevel || (EntityLevel = {}));
-var EncodingMode;
-(function(EncodingMode2) {
-  EncodingMode2[EncodingMode2["UTF8"] = 0] = "UTF8";
-  EncodingMode2[EncodingMode2["ASCII"] = 1] = "ASCII";
-  EncodingMode2[EncodingMode2["Extensive"] = 2] = "Extensive";
-  EncodingMode2[EncodingMode2["Attribute"] = 3] = "Attribute";
-  EncodingMode2[EncodingMode2["Text"] = 4] = "Text";
-})(EncodingMode || (EncodingMode = {}));
-
-// node_modules/linkify-it/build/index.mjs
-var REBuilder = class {
-  src_Any = Any.source;
-  src_Cc = Cc.source;
-  src_Z = Z.source;
-  src_P = P.source;
-  src_ZPCc = [
-    this.src_Z,
-    this.src_P,
-    this.src_Cc
-  ].join("|");
-  src_ZCc = [this.src_Z, this.src_Cc].join("|");
-  cache = {};
-  opts = {
-    maxLength: 1e4,
-    urlAuth: false,
-    schema_names: []
-  };
-  constructor(opts = {}) {
-    this.opts = {
-      ...this.opts,
-      ...opts
-    };
-  }
-  set(opts = {}) {
-    this.opts = {
-      ...this.opts,
-      ...opts
-    };
-    this.cache = {};
-    return this;
-  }
-  escapeRE(str) {
-    return str.replace(/[.?*+^$[\]\\(){}|-]/g, "\\$&");
-  }
-  nestedPairRE(open, close, depth = 4) {
-    const openRE = this.escapeRE(open);
-    const closeRE = this.escapeRE(close);
-    const atom = `(?:(?!${this.src_ZCc}|${openRE}|${closeRE}).)`;
-    let pair = `${openRE}${atom}{0,1000}${closeRE}`;
-    for (let level = 2; level <= depth; level++) pair = `${openRE}(?:${atom}|${pair}){0,1000}${closeRE}`;
-    return pair;
-  }
-  get_text_separators() {
-    return this.cache.text_separators ??= /[><\uff5c]/;
-  }
-  get_pseudo_letter() {
-    return this.cache.src_pseudo_letter ??= new RegExp(`(?:(?!${this.get_text_separators().source}|${this.src_ZPCc})${this.src_Any})`);
-  }
-  get_ipv4_addr() {
-    return this.cache.src_ip4 ??= /* @__PURE__ */ new RegExp("(?:(?:25[0-5]|2[0-4][0-9]|1[0-9]{2}|[1-9][0-9]|[0-9])[.]){3}(?:25[0-5]|2[0-4][0-9]|1[0-9]{2}|[1-9][0-9]|[0-9])");
-  }
-  get_ipv6_addr() {
-    const h16 = "[0-9A-Fa-f]{1,4}";
-    const ls32 = `(?:(?:${h16}:${h16})|${this.get_ipv4_addr().source})`;
-    return this.cache.src_ip6_addr ??= new RegExp(`(?:(?:${h16}:){6}${ls32}|::(?:${h16}:){5}${ls32}|(?:${h16})?::(?:${h16}:){4}${ls32}|(?:(?:${h16}:){0,1}${h16})?::(?:${h16}:){3}${ls32}|(?:(?:${h16}:){0,2}${h16})?::(?:${h16}:){2}${ls32}|(?:(?:${h16}:){0,3}${h16})?::${h16}:${ls32}|(?:(?:${h16}:){0,4}${h16})?::${ls32}|(?:(?:${h16}:){0,5}${h16})?::${h16}|(?:(?:${h16}:){0,6}${h16})?::)`);
-  }
-  get_ipv6_url_host() {
-    return this.cache.src_ip6_host ??= new RegExp(`\\[${this.get_ipv6_addr().source}\\]`);
-  }
-  get_ipv6_mail_host() {
-    return this.cache.src_ipv6_mail_host ??= new RegExp(`\\[IPv6:${this.get_ipv6_addr().source}\\]`);
-  }
-  get_auth() {
-    return this.cache.src_auth ??= new RegExp(`(?:(?:(?!${this.src_ZCc}|[@/\\[\\]()]).){1,50}@)?`);
-  }
-  get_port() {
-    return this.cache.src_port ??= /* @__PURE__ */ new RegExp("(?::(?:6(?:[0-4]\\d{3}|5(?:[0-4]\\d{2}|5(?:[0-2]\\d|3[0-5])))|[1-5]?\\d{1,4}))?");
-  }
-  get_host_terminator() {
-    return this.cache.src_host_terminator ??= new RegExp(`(?=$|${this.get_text_separators().source}|${this.src_ZPCc})(?!${this.opts["---"] ? "-(?!--)|" : "-|"}_|:\\d|\\.-|\\.(?!$|${this.src_ZPCc}))`);
-  }
-  get_path_terminator() {
-    return this.cache.src_path_terminator ??= new RegExp(`${this.src_ZPCc}|${this.get_text_separators().source}`);
-  }
-  get_path() {
-    return this.cache.src_path ??= new RegExp(`(?:[/?#](?:${this.nestedPairRE("[", "]")}|${this.nestedPairRE("(", ")")}|${this.nestedPairRE("{", "}")}|\\"(?:(?!${this.src_ZCc}|["]).){1,100}\\"|\\'(?:(?!${this.src_ZCc}|[']).){1,100}\\'|\\'(?=${this.get_pseudo_letter().source}|[-])|\\.{2,20}[:]?[a-zA-Z0-9%/&]|\\.(?!${this.src_ZCc}|[.]|$)|` + (this.opts["---"] ? "\\-(?!--(?:[^-]|$))(?:-{0,19})|" : "\\-{1,20}|") + `,(?!${this.src_ZCc}|$)|;(?!${this.src_ZCc}|$)|\\!{1,20}(?!${this.src_ZCc}|[!]|$)|\\?(?!${this.src_ZCc}|[?]|$)|` + this.get_path_extra().source + `[\\\\/:%@#&=_~*]|(?!${this.get_path_terminator().source}).){1,${this.opts.maxLength}}|\\/)?`);
-  }
-  get_mail_name() {
-    return this.cache.src_mail_name ??= /* @__PURE__ */ new RegExp("[-!#$%&'*+/=?^_`{|}~a-zA-Z0-9](?:[-!#$%&'*+/=?^_`{|}~a-zA-Z0-9]|[.](?=[-!#$%&'*+/=?^_`{|}~a-zA-Z0-9])){0,63}");
-  }
-  get_xn() {
-    return this.cache.src_xn ??= /* @__PURE__ */ new RegExp("xn--[a-z0-9\\-]{1,59}");
-  }
-  get_tld() {
-    if (this.cache.tld) return this.cache.tld;
-    const tlds_src = [...new Set(this.opts.tlds || [])].sort().reverse().join("|");
-    this.cache.tld = new RegExp(`${tlds_src || "$#none#$"}|${this.get_xn().source}`);
-    return this.cache.tld;
-  }
-  get_domain_root() {
-    return this.cache.src_domain_root ??= new RegExp("(?:" + this.get_xn().source + `|${this.get_pseudo_letter().source}{1,63})`);
-  }
-  get_domain() {
-    return this.cache.src_domain ??= new RegExp("(?:" + this.get_xn().source + `|(?:${this.get_pseudo_letter().source})|(?:${this.get_pseudo_letter().source}(?:-|${this.get_pseudo_letter().source}){0,61}${this.get_pseudo_letter().source}))`);
-  }
-  get_url_host_port() {
-    return this.cache.url_host_port ??= new RegExp("(?:" + this.get_ipv6_url_host().source + `|(?:(?:(?:${this.get_domain().source})\\.){0,10}${this.get_domain().source}))` + this.get_port().source + this.get_host_terminator().source);
-  }
-  get_fuzzy_url_host_port() {
-    return this.cache.fuzzy_url_host_port ??= new RegExp("(?:" + (this.opts.fuzzyIP ? this.get_ipv4_addr().source + "|" : "") + `(?:(?:(?:${this.get_domain().source})\\.){1,10}(?:${this.get_tld().source})))` + this.get_host_terminator().source);
-  }
-  get_mail_host() {
-    return this.cache.src_mail_host ??= new RegExp("(?:" + this.get_ipv6_mail_host().source + `|(?:(?:(?:${this.get_domain().source})\\.){0,4}${this.get_domain().source}))` + this.get_host_terminator().source);
-  }
-  get_fuzzy_mail_host() {
-    return this.cache.src_fuzzy_mail_host ??= new RegExp("(?:" + this.get_ipv6_mail_host().source + `|(?:(?:(?:${this.get_domain().source})[.]){1,4}${this.get_domain_root().source}))` + this.get_host_terminator().source);
-  }
-  get_path_extra() {
-    return this.cache.src_path_extra ??= /* @__PURE__ */ new RegExp("");
-  }
-  get_fuzzy_mail_host_search() {
-    return this.cache.mail_fuzzy_host_search ??= new RegExp(`@${this.get_fuzzy_mail_host().source}`, "ig");
-  }
-  get_fuzzy_link_search() {
-    return this.cache.link_fuzzy_search ??= new RegExp(`(^|(?![.:/\\-_@])(?:[$+<=>^\`|\uFF5C]|${this.src_ZPCc}))(?:(?![$+<=>^\`|\uFF5C])${this.get_fuzzy_url_host_port().source}${this.get_path().source})`, "ig");
-  }
-  get_http_validator() {
-    return this.cache.http_validator ??= new RegExp("\\/\\/" + (this.opts.urlAuth ? this.get_auth().source : "") + this.get_url_host_port().source + this.get_path().source, "iy");
-  }
-  get_relative_proto_validator() {
-    return this.cache.relative_proto_validator ??= new RegExp((this.opts.urlAuth ? this.get_auth().source : "") + `(?:localhost|${this.get_ipv6_url_host().source}|(?:(?:${this.get_domain().source})[.]){1,10}${this.get_domain_root().source})` + this.get_port().source + this.get_host_terminator().source + this.get_path().source, "iy");
-  }
-  get_mail_name_validator() {
-    return this.cache.mail_name_validator ??= new RegExp(`(?:^|${this.get_text_separators().source}|"|\\(|${this.src_ZCc})(${this.get_mail_name().source})$`);
-  }
-  get_mailto_validator() {
-    return this.cache.mailto_validator ??= new RegExp(`${this.get_mail_name().source}@${this.get_mail_host().source}`, "iy");
-  }
-  get_schema_names() {
-    return this.cache.schema_names ??= new RegExp((this.opts.schema_names || []).map((name2) => this.escapeRE(name2)).join("|"));
-  }
-  get_schema_search() {
-    return this.cache.schema_search ??= new RegExp(`(^|(?!_)(?:[><\uFF5C]|${this.src_ZPCc}))(${this.get_schema_names().source})`, "ig");
-  }
-  get_schema_at_start() {
-    return this.cache.schema_at_start ??= new RegExp(`^${this.get_schema_search().source}`, "i");
-  }
-};
-var web_schema = {
-  validate: (text3, pos, self2) => {
-    const re = self2.re.get_http_validator();
-    re.lastIndex = pos;
-    const m = re.exec(text3);
-    return m ? m[0].length : 0;
-  },
-  normalize: (match, self2) => self2.normalize(match)
-};
-var defaultSchemas = {
-  "http:": web_schema,
-  "https:": web_schema,
-  "ftp:": web_schema,
-  "//": {
-    validate: function(text3, pos, self2) {
-      const re = self2.re.get_relative_proto_validator();
-      re.lastIndex = pos;
-      const m = re.exec(text3);
-      if (m) {
-        if (pos >= 3 && text3[pos - 3] === ":") return 0;
-        if (pos >= 3 && text3[pos - 3] === "/") return 0;
-        return m[0].length;
-      }
-      return 0;
-    },
-    normalize: (match, self2) => self2.normalize(match)
-  },
-  "mailto:": {
-    validate: function(text3, pos, self2) {
-      const re = self2.re.get_mailto_validator();
-      re.lastIndex = pos;
-      const m = re.exec(text3);
-      return m ? m[0].length : 0;
-    },
-    normalize: (match, self2) => self2.normalize(match)
-  }
-};
-var tlds_2ch = "a:cdefgilmnoqrstuwxz|b:abdefghijmnorstvwyz|c:acdfghiklmnoruvwxyz|d:ejkmoz|e:cegrstu|f:ijkmor|g:abdefghilmnpqrstuwy|h:kmnrtu|i:delmnoqrst|j:emop|k:eghimnprwyz|l:abcikrstuvy|m:acdeghklmnopqrstuvwxyz|n:acefgilopruz|o:m|p:aefghklmnrstwy|q:a|r:eosuw|s:abcdeghijklmnortuvxyz|t:cdfghjklmnortvwz|u:agksyz|v:aceginu|w:fs|y:et|z:amw";
-var tlds_default = "biz|com|edu|gov|net|org|pro|web|xxx|aero|asia|coop|info|museum|name|shop|\u0440\u0444";
-function unpackTlds() {
-  const result = tlds_default.split("|");
-  tlds_2ch.split("|").forEach((item) => {
-    const sep2 = item.indexOf(":");
-    const prefix2 = item.slice(0, sep2);
-    for (const suffix of item.slice(sep2 + 1)) result.push(prefix2 + suffix);
-  });
-  return result;
-}
-var defaultOptions = {
-  fuzzyLink: false,
-  fuzzyEmail: true,
-  fuzzyIP: false,
-  "---": false,
-  tlds: unpackTlds(),
-  urlAuth: false,
-  maxLength: 1e4
-};
-var Match = class {
-  /** Prefix (protocol) for matched string. Empty for fuzzy links. */
-  schema;
-  /** First position of matched string. */
-  index;
-  /** Next position after matched string. */
-  lastIndex;
-  /** Matched string. */
-  raw;
-  /** Normalized text of matched string. */
-  text;
-  /** Normalized URL of matched string. */
-  url;
-  constructor(text3, schema7, index, lastIndex) {
-    const raw = text3.slice(index, lastIndex);
-    this.schema = schema7.toLowerCase();
-    this.index = index;
-    this.lastIndex = lastIndex;
-    this.raw = raw;
-    this.text = raw;
-    this.url = raw;
-  }
-};
-var LinkifyIt = class {
-  __opts__;
-  __schemas__;
-  re;
-  /**
-  * Creates new linkifier instance.
-  *
-  * By default understands:
-  *
-  * - `http(s)://...` , `ftp://...`, `mailto:...` & `//...` links
-  * - "fuzzy" emails (foo@bar.com).
-  *
-  * See {@link LinkifyConstructorOptions} for available options.
-  *
-  * @param options Recognition options.
-  *
-  * @example
-  * ```javascript
-  * import { LinkifyIt } from 'linkify-it'
-  *
-  * const linkify = new LinkifyIt({ fuzzyLink: true })
-  *
-  * linkify
-  *   .tlds(require('tlds'))       // Reload with full TLD list
-  *   .tlds('onion', true)         // Add unofficial `.onion` domain
-  *   .add('ftp:', null)           // Disable `ftp:` protocol
-  *   .set({ fuzzyIP: true })      // Enable IPs in fuzzy links
-  *
-  * console.log(linkify.test('Site github.com!')) // true
-  * console.log(linkify.match('Site github.com!'))
-  * ```
-  */
-  constructor(options2 = {}) {
-    const { rebuilder, ...linkifyOptions } = options2;
-    this.__opts__ = {
-      ...defaultOptions,
-      ...linkifyOptions
-    };
-    this.__schemas__ = { ...defaultSchemas };
-    this.re = rebuilder || new REBuilder();
-    this.re.set({
-      ...this.__opts__,
-      schema_names: Object.keys(this.__schemas__)
-    });
-  }
-  /**
-  * Add new rule definition.
-  *
-  * `schema` is a link prefix (usually, protocol name with `:` at the end,
-  * `skype:` for example). `linkify-it` makes sure that prefix is not
-  * preceded with alphanumeric char and symbols. Only whitespaces and
-  * punctuation allowed.
-  *
-  * `definition` is a rule to check tail after link prefix. To disable an
-  * existing rule, pass `null`.
-  *
-  * @param schema Rule name (fixed pattern prefix).
-  * @param definition Schema definition, or `null` to disable the rule.
-  *
-  * See [twitter mentions example](https://github.com/markdown-it/linkify-it/blob/master/examples/twitter.mjs).
-  */
-  add(schema7, definition = null) {
-    if (!definition) delete this.__schemas__[schema7];
-    else {
-      const def = {
-        normalize: (match, self2) => self2.normalize(match),
-        ...definition
-      };
-      this.__schemas__[schema7] = def;
-    }
-    this.re.set({
-      ...this.__opts__,
-      schema_names: Object.keys(this.__schemas__)
-    });
-    return this;
-  }
-  /**
-  * Set recognition options for links without schema.
-  *
-  * @param options Recognition options.
-  */
-  set(options2 = {}) {
-    this.__opts__ = {
-      ...this.__opts__,
-      ...options2
-    };
-    this.re.set({
-      ...this.__opts__,
-      schema_names: Object.keys(this.__schemas__)
-    });
-    return this;
-  }
-  /**
-  * Searches linkifiable pattern and returns `true` on success or `false` on fail.
-  *
-  * @param text Text to scan.
-  */
-  test(text3) {
-    if (!text3.length) return false;
-    let m, re;
-    re = this.re.get_schema_search();
-    re.lastIndex = 0;
-    while ((m = re.exec(text3)) !== null) if (this.testSchemaAt(text3, m[2], re.lastIndex)) return true;
-    if (this.__opts__.fuzzyLink && this.__schemas__["http:"]) {
-      re = this.re.get_fuzzy_link_search();
-      re.lastIndex = 0;
-      if (re.exec(text3) !== null) return true;
-    }
-    if (this.__opts__.fuzzyEmail && this.__schemas__["mailto:"]) {
-      if (text3.indexOf("@") >= 0) {
-        const mailHostRe = this.re.get_fuzzy_mail_host_search();
-        const mailNameRe = this.re.get_mail_name_validator();
-        mailHostRe.lastIndex = 0;
-        while ((m = mailHostRe.exec(text3)) !== null) {
-          const name2 = text3.slice(Math.max(0, m.index - 65), m.index);
-          if (mailNameRe.test(name2)) return true;
-        }
-      }
-    }
-    return false;
-  }
-  /**
-  * Similar to {@link LinkifyIt.test} but checks only specific protocol tail exactly
-  * at given position. Returns length of found pattern (0 on fail).
-  *
-  * @param text Text to scan.
-  * @param schema Rule (schema) name.
-  * @param pos Text offset to check from.
-  */
-  testSchemaAt(text3, schema7, pos) {
-    if (!this.__schemas__[schema7.toLowerCase()]) return 0;
-    return this.__schemas__[schema7.toLowerCase()].validate(text3.slice(0, pos + this.__opts__.maxLength), pos, this);
-  }
-  /**
-  * Returns array of found link descriptions or `null` on fail. We strongly
-  * recommend to use {@link LinkifyIt.test} first, for best speed.
-  *
-  * @param text Text to scan.
-  */
-  match(text3) {
-    const result = [];
-    const schemaRe = this.re.get_schema_search();
-    let fuzzyLinkRe;
-    let mailHostRe;
-    let mailNameRe;
-    let fuzzyLinkCandidate;
-    let fuzzyEmailCandidate;
-    let schemaPrefix;
-    let schemaDone = false;
-    let fuzzyLinkDone = false;
-    let fuzzyEmailDone = false;
-    let pos = 0;
-    if (!text3.length) return null;
-    schemaRe.lastIndex = 0;
-    if (this.__opts__.fuzzyLink && this.__schemas__["http:"]) {
-      fuzzyLinkRe = this.re.get_fuzzy_link_search();
-      fuzzyLinkRe.lastIndex = 0;
-    }
-    if (this.__opts__.fuzzyEmail && this.__schemas__["mailto:"]) {
-      mailHostRe = this.re.get_fuzzy_mail_host_search();
-      mailHostRe.lastIndex = 0;
-      mailNameRe = this.re.get_mail_name_validator();
-    }
-    for (; ; ) {
-      const scanFrom = Math.max(pos - 1, 0);
-      if (mailHostRe && mailNameRe && !fuzzyEmailDone && (!fuzzyEmailCandidate || fuzzyEmailCandidate.index < pos)) {
-        if (mailHostRe.lastIndex < scanFrom) mailHostRe.lastIndex = scanFrom;
-        for (; ; ) {
-          const m = mailHostRe.exec(text3);
-          if (!m) {
-            fuzzyEmailDone = true;
-            fuzzyEmailCandidate = void 0;
-            break;
-          }
-          const name2 = mailNameRe.exec(text3.slice(Math.max(0, m.index - 65), m.index));
-          if (!name2) continue;
-          fuzzyEmailCandidate = {
-            schema: "mailto:",
-            index: m.index - name2[1].length,
-            lastIndex: m.index + m[0].length
-          };
-          if (fuzzyEmailCandidate.index >= pos) break;
-          if (mailHostRe.lastIndex < scanFrom) mailHostRe.lastIndex = scanFrom;
-        }
-      }
-      if (fuzzyLinkRe && !fuzzyLinkDone && (!fuzzyLinkCandidate || fuzzyLinkCandidate.index < pos)) {
-        if (fuzzyLinkRe.lastIndex < scanFrom) fuzzyLinkRe.lastIndex = scanFrom;
-        for (; ; ) {
-          const m = fuzzyLinkRe.exec(text3);
-          if (!m) {
-            fuzzyLinkDone = true;
-            fuzzyLinkCandidate = void 0;
-            break;
-          }
-          fuzzyLinkCandidate = {
-            schema: "",
-            index: m.index + m[1].length,
-            lastIndex: m.index + m[0].length
-          };
-          if (fuzzyLinkCandidate.index >= pos) break;
-          if (fuzzyLinkRe.lastIndex < scanFrom) fuzzyLinkRe.lastIndex = scanFrom;
-        }
-      }
-      let fuzzyCandidate = fuzzyEmailCandidate;
-      if (!fuzzyCandidate || fuzzyLinkCandidate && (fuzzyLinkCandidate.index < fuzzyCandidate.index || fuzzyLinkCandidate.index === fuzzyCandidate.index && fuzzyLinkCandidate.lastIndex > fuzzyCandidate.lastIndex)) fuzzyCandidate = fuzzyLinkCandidate;
-      let schemaCandidate;
-      if (!schemaDone) for (; ; ) {
-        if (!schemaPrefix) {
-          if (schemaRe.lastIndex < scanFrom) schemaRe.lastIndex = scanFrom;
-          const m = schemaRe.exec(text3);
-          if (!m) {
-            schemaDone = true;
-            break;
-          }
-          schemaPrefix = {
-            schema: m[2],
-            index: m.index + m[1].length,
-            lastIndex: m.index + m[0].length
-          };
-        }
-        if (schemaPrefix.index < pos) {
-          schemaPrefix = void 0;
-          continue;
-        }
-        if (fuzzyCandidate && schemaPrefix.index > fuzzyCandidate.index) break;
-        const prefix2 = schemaPrefix;
-        schemaPrefix = void 0;
-        const len = this.testSchemaAt(text3, prefix2.schema, prefix2.lastIndex);
-        if (len) {
-          schemaCandidate = {
-            schema: prefix2.schema,
-            index: prefix2.index,
-            lastIndex: prefix2.lastIndex + len
-          };
-          break;
-        }
-      }
-      let candidate = schemaCandidate;
-      if (!candidate || fuzzyEmailCandidate && (fuzzyEmailCandidate.index < candidate.index || fuzzyEmailCandidate.index === candidate.index && fuzzyEmailCandidate.lastIndex > candidate.lastIndex)) candidate = fuzzyEmailCandidate;
-      if (!candidate || fuzzyLinkCandidate && (fuzzyLinkCandidate.index < candidate.index || fuzzyLinkCandidate.index === candidate.index && fuzzyLinkCandidate.lastIndex > candidate.lastIndex)) candidate = fuzzyLinkCandidate;
-      if (!candidate) break;
-      if (candidate === fuzzyEmailCandidate) fuzzyEmailCandidate = void 0;
-      else if (candidate === fuzzyLinkCandidate) fuzzyLinkCandidate = void 0;
-      const match = new Match(text3, candidate.schema, candidate.index, candidate.lastIndex);
-      if (match.schema) this.__schemas__[match.schema].normalize(match, this);
-      else this.normalize(match);
-      result.push(match);
-      pos = candidate.lastIndex;
-    }
-    if (result.length) return result;
-    return null;
-  }
-  /**
-  * Returns fully-formed (not fuzzy) link if it starts at the beginning
-  * of the string, and null otherwise.
-  *
-  * @param text Text to scan.
-  */
-  matchAtStart(text3) {
-    if (!text3.length) return null;
-    const m = this.re.get_schema_at_start().exec(text3);
-    if (!m) return null;
-    const len = this.testSchemaAt(text3, m[2], m[0].length);
-    if (!len) return null;
-    const match = new Match(text3, m[2], m.index + m[1].length, m.index + m[0].length + len);
-    this.__schemas__[match.schema].normalize(match, this);
-    return match;
-  }
-  /**
-  * Load (or merge) new TLDs list. Those are used for fuzzy links (without
-  * prefix) to avoid false positives. By default this algorithm is used:
-  *
-  * - hostname with any 2-letter root zones are ok.
-  * - biz|com|edu|gov|net|org|pro|web|xxx|aero|asia|coop|info|museum|name|shop|\u0440\u0444
-  *   are ok.
-  * - encoded (`xn--...`) root zones are ok.
-  *
-  * If list is replaced, then exact match for 2-chars root zones will be checked.
-  *
-  * @param list List of TLDs.
-  * @param keepOld Merge with current list if `true` (`false` by default).
-  */
-  tlds(list4, keepOld = false) {
-    list4 = Array.isArray(list4) ? list4 : [list4];
-    if (!keepOld) this.__opts__.tlds = list4;
-    else this.__opts__.tlds = this.__opts__.tlds.concat(list4);
-    this.re.set({
-      ...this.__opts__,
-      schema_names: Object.keys(this.__schemas__)
-    });
-    return this;
-  }
-  /**
-  * Default normalizer (if schema does not define its own).
-  *
-  * @param match Match to normalize.
-  */
-  normalize(match) {
-    if (!match.schema) match.url = `http://${match.url}`;
-    if (match.schema === "mailto:" && !/^mailto:/i.test(match.url)) match.url = `mailto:${match.url}`;
-  }
-};
-
-// node_modules/markdown-it/dist/markdown-it.mjs
-var import_punycode = __toESM(require_punycode(), 1);
-var __defProp2 = Object.defineProperty;
-var __exportAll = (all, no_symbols) => {
-  let target = {};
-  for (var name2 in all) __defProp2(target, name2, {
-    get: all[name2],
-    enumerable: true
-  });
-  if (!no_symbols) __defProp2(target, Symbol.toStringTag, { value: "Module" });
-  return target;
-};
-var utils_exports = /* @__PURE__ */ __exportAll({
-  arrayReplaceAt: () => arrayReplaceAt,
-  asciiTrim: () => asciiTrim,
-  callable: () => callable,
-  escapeHtml: () => escapeHtml,
-  escapeRE: () => escapeRE,
-  fromCodePoint: () => fromCodePoint,
-  isMdAsciiPunct: () => isMdAsciiPunct,
-  isPunctChar: () => isPunctChar,
-  isPunctCharCode: () => isPunctCharCode,
-  isSpace: () => isSpace,
-  isValidEntityCode: () => isValidEntityCode,
-  isWhiteSpace: () => isWhiteSpace,
-  lib: () => lib,
-  normalizeReference: () => normalizeReference,
-  unescapeAll: () => unescapeAll,
-  unescapeMd: () => unescapeMd
-});
-function callable(cls) {
-  const wrapper = function(...args) {
-    return Reflect.construct(cls, args, new.target && new.target !== wrapper ? new.target : cls);
-  };
-  Object.defineProperty(wrapper, "name", { value: cls.name });
-  Object.setPrototypeOf(wrapper, cls);
-  wrapper.prototype = cls.prototype;
-  return wrapper;
-}
-function arrayReplaceAt(src, pos, newElements) {
-  return [].concat(src.slice(0, pos), newElements, src.slice(pos + 1));
-}
-function isValidEntityCode(c) {
-  if (c >= 55296 && c <= 57343) return false;
-  if (c >= 64976 && c <= 65007) return false;
-  if ((c & 65535) === 65535 || (c & 65535) === 65534) return false;
-  if (c >= 0 && c <= 8) return false;
-  if (c === 11) return false;
-  if (c >= 14 && c <= 31) return false;
-  if (c >= 127 && c <= 159) return false;
-  if (c > 1114111) return false;
-  return true;
-}
-function fromCodePoint(c) {
-  if (c > 65535) {
-    c -= 65536;
-    const surrogate1 = 55296 + (c >> 10);
-    const surrogate2 = 56320 + (c & 1023);
-    return String.fromCharCode(surrogate1, surrogate2);
-  }
-  return String.fromCharCode(c);
-}
-var UNESCAPE_MD_RE = /\\([!"#$%&'()*+,\-./:;<=>?@[\\\]^_`{|}~])/g;
-var UNESCAPE_ALL_RE = new RegExp(`${UNESCAPE_MD_RE.source}|${/&([a-z#][a-z0-9]{1,31});/gi.source}`, "gi");
-var DIGITAL_ENTITY_TEST_RE = /^#((?:x[a-f0-9]{1,8}|[0-9]{1,8}))$/i;
-function replaceEntityPattern(match, name2) {
-  if (name2.charCodeAt(0) === 35 && DIGITAL_ENTITY_TEST_RE.test(name2)) {
-    const code2 = name2[1].toLowerCase() === "x" ? parseInt(name2.slice(2), 16) : parseInt(name2.slice(1), 10);
-    if (isValidEntityCode(code2)) return fromCodePoint(code2);
-    return match;
-  }
-  const decoded = decodeHTMLStrict(match);
-  if (decoded !== match) return decoded;
-  return match;
-}
-function unescapeMd(str) {
-  if (str.indexOf("\\") < 0) return str;
-  return str.replace(UNESCAPE_MD_RE, "$1");
-}
-function unescapeAll(str) {
-  if (str.indexOf("\\") < 0 && str.indexOf("&") < 0) return str;
-  return str.replace(UNESCAPE_ALL_RE, function(match, escaped, entity2) {
-    if (escaped) return escaped;
-    return replaceEntityPattern(match, entity2);
-  });
-}
-var HTML_ESCAPE_TEST_RE = /[&<>"]/;
-var HTML_ESCAPE_REPLACE_RE = /[&<>"]/g;
-var HTML_REPLACEMENTS = {
-  "&": "&amp;",
-  "<": "&lt;",
-  ">": "&gt;",
-  '"': "&quot;"
-};
-function replaceUnsafeChar(ch) {
-  return HTML_REPLACEMENTS[ch];
-}
-function escapeHtml(str) {
-  if (HTML_ESCAPE_TEST_RE.test(str)) return str.replace(HTML_ESCAPE_REPLACE_RE, replaceUnsafeChar);
-  return str;
-}
-var REGEXP_ESCAPE_RE = /[.?*+^$[\]\\(){}|-]/g;
-function escapeRE(str) {
-  return str.replace(REGEXP_ESCAPE_RE, "\\$&");
-}
-function isSpace(code2) {
-  switch (code2) {
-    case 9:
-    case 32:
-      return true;
-  }
-  return false;
-}
-function isWhiteSpace(code2) {
-  if (code2 >= 8192 && code2 <= 8202) return true;
-  switch (code2) {
-    case 9:
-    case 10:
-    case 11:
-    case 12:
-    case 13:
-    case 32:
-    case 160:
-    case 5760:
-    case 8239:
-    case 8287:
-    case 12288:
-      return true;
-  }
-  return false;
-}
-function isPunctChar(ch) {
-  return P.test(ch) || S.test(ch);
-}
-function isPunctCharCode(code2) {
-  return isPunctChar(fromCodePoint(code2));
-}
-function isMdAsciiPunct(ch) {
-  switch (ch) {
-    case 33:
-    case 34:
-    case 35:
-    case 36:
-    case 37:
-    case 38:
-    case 39:
-    case 40:
-    case 41:
-    case 42:
-    case 43:
-    case 44:
-    case 45:
-    case 46:
-    case 47:
-    case 58:
-    case 59:
-    case 60:
-    case 61:
-    case 62:
-    case 63:
-    case 64:
-    case 91:
-    case 92:
-    case 93:
-    case 94:
-    case 95:
-    case 96:
-    case 123:
-    case 124:
-    case 125:
-    case 126:
-      return true;
-    default:
-      return false;
-  }
-}
-function normalizeReference(str) {
-  str = str.trim().replace(/\s+/g, " ");
-  return str.toLowerCase().toUpperCase();
-}
-function isAsciiTrimmable(c) {
-  return c === 32 || c === 9 || c === 10 || c === 13;
-}
-function asciiTrim(str) {
-  let start = 0;
-  for (; start < str.length; start++) if (!isAsciiTrimmable(str.charCodeAt(start))) break;
-  let end2 = str.length - 1;
-  for (; end2 >= start; end2--) if (!isAsciiTrimmable(str.charCodeAt(end2))) break;
-  return str.slice(start, end2 + 1);
-}
-var lib = {
-  mdurl: mdurl_exports,
-  ucmicro: build_exports
-};
-function parseLinkLabel(state, start, disableNested) {
-  let level, found, marker, prevPos;
-  const max = state.posMax;
-  const oldPos = state.pos;
-  state.pos = start + 1;
-  level = 1;
-  while (state.pos < max) {
-    marker = state.src.charCodeAt(state.pos);
-    if (marker === 93) {
-      level--;
-      if (level === 0) {
-        found = true;
-        break;
-      }
-    }
-    prevPos = state.pos;
-    state.md.inline.skipToken(state);
-    if (marker === 91) {
-      if (prevPos === state.pos - 1) level++;
-      else if (disableNested) {
-        state.pos = oldPos;
-        return -1;
-      }
-    }
-  }
-  let labelEnd = -1;
-  if (found) labelEnd = state.pos;
-  state.pos = oldPos;
-  return labelEnd;
-}
-function parseLinkDestination(str, start, max) {
-  let code2;
-  let pos = start;
-  const result = {
-    ok: false,
-    pos: 0,
-    str: ""
-  };
-  if (str.charCodeAt(pos) === 60) {
-    pos++;
-    while (pos < max) {
-      code2 = str.charCodeAt(pos);
-      if (code2 === 10) return result;
-      if (code2 === 60) return result;
-      if (code2 === 62) {
-        result.pos = pos + 1;
-        result.str = unescapeAll(str.slice(start + 1, pos));
-        result.ok = true;
-        return result;
-      }
-      if (code2 === 92 && pos + 1 < max) {
-        pos += 2;
-        continue;
-      }
-      pos++;
-    }
-    return result;
-  }
-  let level = 0;
-  while (pos < max) {
-    code2 = str.charCodeAt(pos);
-    if (code2 === 32) break;
-    if (code2 < 32 || code2 === 127) break;
-    if (code2 === 92 && pos + 1 < max) {
-      if (str.charCodeAt(pos + 1) === 32) {
-        pos++;
-        continue;
-      }
-      pos += 2;
-      continue;
-    }
-    if (code2 === 40) {
-      level++;
-      if (level > 32) return result;
-    }
-    if (code2 === 41) {
-      if (level === 0) break;
-      level--;
-    }
-    pos++;
-  }
-  if (start === pos) return result;
-  if (level !== 0) return result;
-  result.str = unescapeAll(str.slice(start, pos));
-  result.pos = pos;
-  result.ok = true;
-  return result;
-}
-function parseLinkTitle(str, start, max, prev_state) {
-  let code2;
-  let pos = start;
-  const state = {
-    ok: false,
-    can_continue: false,
-    pos: 0,
-    str: "",
-    marker: 0
-  };
-  if (prev_state) {
-    state.str = prev_state.str;
-    state.marker = prev_state.marker;
-  } else {
-    if (pos >= max) return state;
-    let marker = str.charCodeAt(pos);
-    if (marker !== 34 && marker !== 39 && marker !== 40) return state;
-    start++;
-    pos++;
-    if (marker === 40) marker = 41;
-    state.marker = marker;
-  }
-  while (pos < max) {
-    code2 = str.charCodeAt(pos);
-    if (code2 === state.marker) {
-      state.pos = pos + 1;
-      state.str += unescapeAll(str.slice(start, pos));
-      state.ok = true;
-      return state;
-    } else if (code2 === 40 && state.marker === 41) return state;
-    else if (code2 === 92 && pos + 1 < max) pos++;
-    pos++;
-  }
-  state.can_continue = true;
-  state.str += unescapeAll(str.slice(start, pos));
-  return state;
-}
-var helpers_exports = /* @__PURE__ */ __exportAll({
-  parseLinkDestination: () => parseLinkDestination,
-  parseLinkLabel: () => parseLinkLabel,
-  parseLinkTitle: () => parseLinkTitle
-});
-function _typeof(o) {
-  "@babel/helpers - typeof";
-  return _typeof = "function" == typeof Symbol && "symbol" == typeof Symbol.iterator ? function(o2) {
-    return typeof o2;
-  } : function(o2) {
-    return o2 && "function" == typeof Symbol && o2.constructor === Symbol && o2 !== Symbol.prototype ? "symbol" : typeof o2;
-  }, _typeof(o);
-}
-function toPrimitive(t, r) {
-  if ("object" != _typeof(t) || !t) return t;
-  var e = t[Symbol.toPrimitive];
-  if (void 0 !== e) {
-    var i = e.call(t, r || "default");
-    if ("object" != _typeof(i)) return i;
-    throw new TypeError("@@toPrimitive must return a primitive value.");
-  }
-  return ("string" === r ? String : Number)(t);
-}
-function toPropertyKey(t) {
-  var i = toPrimitive(t, "string");
-  return "symbol" == _typeof(i) ? i : i + "";
-}
-function _defineProperty(e, r, t) {
-  return (r = toPropertyKey(r)) in e ? Object.defineProperty(e, r, {
-    value: t,
-    enumerable: true,
-    configurable: true,
-    writable: true
-  }) : e[r] = t, e;
-}
-var Token = class {
-  constructor(type, tag2, nesting) {
-    _defineProperty(
-      this,
-      /**
-      * Source map info. Format: `[ line_begin, line_end ]`
-      */
-      "map",
-      null
-    );
-    _defineProperty(
-      this,
-      /**
-      * nesting level, the same as `state.level`
-      */
-      "level",
-      0
-    );
-    _defineProperty(
-      this,
-      /**
-      * An array of child nodes (inline and img tokens)
-      */
-      "children",
-      null
-    );
-    _defineProperty(
-      this,
-      /**
-      * In a case of self-closing tag (code, html, fence, etc.),
-      * it has contents of this tag.
-      */
-      "content",
-      ""
-    );
-    _defineProperty(
-      this,
-      /**
-      * '*' or '_' for emphasis, fence string for fence, etc.
-      */
-      "markup",
-      ""
-    );
-    _defineProperty(
-      this,
-      /**
-      * Additional information:
-      *
-      * - Info string for "fence" tokens
-      * - The value "auto" for autolink "link_open" and "link_close" tokens
-      * - The string value of the item marker for ordered-list "list_item_open" tokens
-      */
-      "info",
-      ""
-    );
-    _defineProperty(
-      this,
-      /**
-      * True for block-level tokens, false for inline tokens.
-      * Used in renderer to calculate line breaks
-      */
-      "block",
-      false
-    );
-    _defineProperty(
-      this,
-      /**
-      * If it's true, ignore this element when rendering. Used for tight lists
-      * to hide paragraphs.
-      */
-      "hidden",
-      false
-    );
-    this.type = type;
-    this.tag = tag2;
-    this.attrs = null;
-    this.nesting = nesting;
-    this.meta = null;
-  }
-  /**
-  * Search attribute index by name.
-  */
-  attrIndex(name2) {
-    if (!this.attrs) return -1;
-    const attrs = this.attrs;
-    for (let i = 0, len = attrs.length; i < len; i++) if (attrs[i][0] === name2) return i;
-    return -1;
-  }
-  /**
-  * Add `[ name, value ]` attribute to list. Init attrs if necessary
-  */
-  attrPush(attrData) {
-    if (this.attrs) this.attrs.push(attrData);
-    else this.attrs = [attrData];
-  }
-  /**
-  * Set `name` attribute to `value`. Override old value if exists.
-  */
-  attrSet(name2, value) {
-    const idx = this.attrIndex(name2);
-    const attrData = [name2, value];
-    if (idx < 0) this.attrPush(attrData);
-    else this.attrs[idx] = attrData;
-  }
-  /**
-  * Get the value of attribute `name`, or null if it does not exist.
-  */
-  attrGet(name2) {
-    const idx = this.attrIndex(name2);
-    let value = null;
-    if (idx >= 0) value = this.attrs[idx][1];
-    return value;
-  }
-  /**
-  * Join value to existing attribute via space. Or create new attribute if not
-  * exists. Useful to operate with token classes.
-  */
-  attrJoin(name2, value) {
-    const idx = this.attrIndex(name2);
-    if (idx < 0) this.attrPush([name2, value]);
-    else this.attrs[idx][1] = `${this.attrs[idx][1]} ${value}`;
-  }
-};
-var Ruler = class {
-  constructor() {
-    _defineProperty(
-      this,
-      /** @internal */
-      "__rules__",
-      []
-    );
-    _defineProperty(
-      this,
-      /** @internal */
-      "__cache__",
-      null
-    );
-  }
-  /** @internal */
-  __find__(name2) {
-    for (let i = 0; i < this.__rules__.length; i++) if (this.__rules__[i].name === name2) return i;
-    return -1;
-  }
-  /** @internal */
-  __compile__() {
-    const chains = /* @__PURE__ */ new Set();
-    this.__rules__.forEach((rule) => {
-      if (!rule.enabled) return;
-      rule.alt.forEach((altName) => {
-        if (altName) chains.add(altName);
-      });
-    });
-    this.__cache__ = /* @__PURE__ */ Object.create(null);
-    this.__cache__[""] = [];
-    this.__rules__.forEach((rule) => {
-      if (rule.enabled) this.__cache__[""].push(rule.fn);
-    });
-    chains.forEach((chain) => {
-      this.__cache__[chain] = [];
-      this.__rules__.forEach((rule) => {
-        if (rule.enabled && rule.alt.indexOf(chain) >= 0) this.__cache__[chain].push(rule.fn);
-      });
-    });
-  }
-  /**
-  * Replace rule by name with new function & options. Throws error if name not
-  * found.
-  *
-  * @example Replace existing typographer replacement rule with new one
-  * ```javascript
-  * import MarkdownIt from 'markdown-it'
-  * const md = new MarkdownIt()
-  *
-  * md.core.ruler.at('replacements', function replace(state) {
-  *   //...
-  * });
-  * ```
-  */
-  at(name2, fn, options2 = {}) {
-    const index = this.__find__(name2);
-    if (index === -1) throw new Error(`Parser rule not found: ${name2}`);
-    this.__rules__[index].fn = fn;
-    this.__rules__[index].alt = options2.alt || [];
-    this.__cache__ = null;
-  }
-  /**
-  * Add new rule to chain before one with given name. See also
-  * {@link Ruler.after}, {@link Ruler.push}.
-  *
-  * @example
-  * ```javascript
-  * import MarkdownIt from 'markdown-it'
-  * const md = new MarkdownIt()
-  *
-  * md.block.ruler.before('paragraph', 'my_rule', function replace(state) {
-  *   //...
-  * });
-  * ```
-  */
-  before(beforeName, ruleName, fn, options2 = {}) {
-    const index = this.__find__(beforeName);
-    if (index === -1) throw new Error(`Parser rule not found: ${beforeName}`);
-    this.__rules__.splice(index, 0, {
-      name: ruleName,
-      enabled: true,
-      fn,
-      alt: options2.alt || []
-    });
-    this.__cache__ = null;
-  }
-  /**
-  * Add new rule to chain after one with given name. See also
-  * {@link Ruler.before}, {@link Ruler.push}.
-  *
-  * @example
-  * ```javascript
-  * import MarkdownIt from 'markdown-it'
-  * const md = new MarkdownIt()
-  *
-  * md.inline.ruler.after('text', 'my_rule', function replace(state) {
-  *   //...
-  * });
-  * ```
-  */
-  after(afterName, ruleName, fn, options2 = {}) {
-    const index = this.__find__(afterName);
-    if (index === -1) throw new Error(`Parser rule not found: ${afterName}`);
-    this.__rules__.splice(index + 1, 0, {
-      name: ruleName,
-      enabled: true,
-      fn,
-      alt: options2.alt || []
-    });
-    this.__cache__ = null;
-  }
-  /**
-  * Push new rule to the end of chain. See also
-  * {@link Ruler.before}, {@link Ruler.after}.
-  *
-  * @example
-  * ```javascript
-  * import MarkdownIt from 'markdown-it'
-  * const md = new MarkdownIt()
-  *
-  * md.core.ruler.push('my_rule', function replace(state) {
-  *   //...
-  * });
-  * ```
-  */
-  push(ruleName, fn, options2 = {}) {
-    this.__rules__.push({
-      name: ruleName,
-      enabled: true,
-      fn,
-      alt: options2.alt || []
-    });
-    this.__cache__ = null;
-  }
-  /**
-  * Enable rules with given names. If any rule name not found - throw Error.
-  * Errors can be disabled by second param.
-  *
-  * See also {@link Ruler.disable}, {@link Ruler.enableOnly}.
-  *
-  * Returns list of found rule names (if no exception happened).
-  */
-  enable(list4, ignoreInvalid = false) {
-    if (!Array.isArray(list4)) list4 = [list4];
-    const result = [];
-    list4.forEach((name2) => {
-      const idx = this.__find__(name2);
-      if (idx < 0) {
-        if (ignoreInvalid) return;
-        throw new Error(`Rules manager: invalid rule name ${name2}`);
-      }
-      this.__rules__[idx].enabled = true;
-      result.push(name2);
-    });
-    this.__cache__ = null;
-    return result;
-  }
-  /**
-  * Enable rules with given names, and disable everything else. If any rule name
-  * not found - throw Error. Errors can be disabled by second param.
-  *
-  * See also {@link Ruler.disable}, {@link Ruler.enable}.
-  */
-  enableOnly(list4, ignoreInvalid = false) {
-    if (!Array.isArray(list4)) list4 = [list4];
-    this.__rules__.forEach((rule) => {
-      rule.enabled = false;
-    });
-    this.enable(list4, ignoreInvalid);
-  }
-  /**
-  * Disable rules with given names. If any rule name not found - throw Error.
-  * Errors can be disabled by second param.
-  *
-  * See also {@link Ruler.enable}, {@link Ruler.enableOnly}.
-  *
-  * Returns list of found rule names (if no exception happened).
-  */
-  disable(list4, ignoreInvalid = false) {
-    if (!Array.isArray(list4)) list4 = [list4];
-    const result = [];
-    list4.forEach((name2) => {
-      const idx = this.__find__(name2);
-      if (idx < 0) {
-        if (ignoreInvalid) return;
-        throw new Error(`Rules manager: invalid rule name ${name2}`);
-      }
-      this.__rules__[idx].enabled = false;
-      result.push(name2);
-    });
-    this.__cache__ = null;
-    return result;
-  }
-  /**
-  * Return array of active functions (rules) for given chain name. It analyzes
-  * rules configuration, compiles caches if not exists and returns result.
-  *
-  * Default chain name is `''` (empty string). It can't be skipped. That's
-  * done intentionally, to keep signature monomorphic for high speed.
-  */
-  getRules(chainName) {
-    if (!this.__cache__) this.__compile__();
-    return this.__cache__[chainName] || [];
-  }
-};
-var default_rules = {};
-default_rules.code_inline = function(tokens, idx, options2, env, slf) {
-  const token2 = tokens[idx];
-  return `<code${slf.renderAttrs(token2)}>${escapeHtml(token2.content)}</code>`;
-};
-default_rules.code_block = function(tokens, idx, options2, env, slf) {
-  const token2 = tokens[idx];
-  return `<pre${slf.renderAttrs(token2)}><code>${escapeHtml(tokens[idx].content)}</code></pre>
-`;
-};
-default_rules.fence = function(tokens, idx, options2, env, slf) {
-  const token2 = tokens[idx];
-  const info = token2.info ? unescapeAll(token2.info).trim() : "";
-  let langName = "";
-  let langAttrs = "";
-  if (info) {
-    const arr = info.split(/(\s+)/g);
-    langName = arr[0];
-    langAttrs = arr.slice(2).join("");
-  }
-  let highlighted;
-  if (options2.highlight) highlighted = options2.highlight(token2.content, langName, langAttrs) || escapeHtml(token2.content);
-  else highlighted = escapeHtml(token2.content);
-  if (highlighted.indexOf("<pre") === 0) return highlighted + "\n";
-  if (info) {
-    const i = token2.attrIndex("class");
-    const tmpAttrs = token2.attrs ? token2.attrs.slice() : [];
-    if (i < 0) tmpAttrs.push(["class", `${options2.langPrefix}${langName}`]);
-    else {
-      tmpAttrs[i] = [tmpAttrs[i][0], tmpAttrs[i][1]];
-      tmpAttrs[i][1] += ` ${options2.langPrefix}${langName}`;
-    }
-    const tmpToken = { attrs: tmpAttrs };
-    return `<pre><code${slf.renderAttrs(tmpToken)}>${highlighted}</code></pre>
-`;
-  }
-  return `<pre><code${slf.renderAttrs(token2)}>${highlighted}</code></pre>
-`;
-};
-default_rules.image = function(tokens, idx, options2, env, slf) {
-  const token2 = tokens[idx];
-  token2.attrs[token2.attrIndex("alt")][1] = slf.renderInlineAsText(token2.children, options2, env);
-  return slf.renderToken(tokens, idx, options2);
-};
-default_rules.hardbreak = function(tokens, idx, options2) {
-  return options2.xhtmlOut ? "<br />\n" : "<br>\n";
-};
-default_rules.softbreak = function(tokens, idx, options2) {
-  return options2.breaks ? options2.xhtmlOut ? "<br />\n" : "<br>\n" : "\n";
-};
-default_rules.text = function(tokens, idx) {
-  return escapeHtml(tokens[idx].content);
-};
-default_rules.html_block = function(tokens, idx) {
-  return tokens[idx].content;
-};
-default_rules.html_inline = function(tokens, idx) {
-  return tokens[idx].content;
-};
-var Renderer = class {
-  constructor() {
-    _defineProperty(
-      this,
-      /**
-      * Contains render rules for tokens. Can be updated and extended.
-      *
-      * See [source code](https://github.com/markdown-it/markdown-it/blob/master/src/renderer.ts)
-      * for more details and examples.
-      *
-      * @example Custom render rules
-      * ```javascript
-      * import MarkdownIt from 'markdown-it'
-      * const md = new MarkdownIt()
-      *
-      * md.renderer.rules.strong_open  = function () { return '<b>'; };
-      * md.renderer.rules.strong_close = function () { return '</b>'; };
-      *
-      * const result = md.renderInline(...);
-      * ```
-      *
-      * @example Each rule is called as independent static function with fixed signature
-      * ```javascript
-      * function my_token_render(tokens, idx, options, env, renderer) {
-      *   // ...
-      *   return renderedHTML;
-      * }
-      * ```
-      */
-      "rules",
-      Object.assign({}, default_rules)
-    );
-  }
-  /**
-  * Render token attributes to string.
-  */
-  renderAttrs(token2) {
-    let i, l, result;
-    if (!token2.attrs) return "";
-    result = "";
-    for (i = 0, l = token2.attrs.length; i < l; i++) result += ` ${escapeHtml(token2.attrs[i][0])}="${escapeHtml(String(token2.attrs[i][1]))}"`;
-    return result;
-  }
-  /**
-  * Default token renderer. Can be overriden by custom function
-  * in {@link Renderer.rules}.
-  */
-  renderToken(tokens, idx, options2) {
-    const token2 = tokens[idx];
-    let result = "";
-    if (token2.hidden) return "";
-    let prev = idx - 1;
-    while (prev >= 0 && tokens[prev].hidden && tokens[prev].nesting === 0) prev--;
-    if (token2.block && token2.nesting !== -1 && prev >= 0 && tokens[prev].hidden && tokens[prev].nesting === -1) result += "\n";
-    result += (token2.nesting === -1 ? "</" : "<") + token2.tag;
-    result += this.renderAttrs(token2);
-    if (token2.nesting === 0 && options2.xhtmlOut) result += " /";
-    let needLf = false;
-    if (token2.block) {
-      needLf = true;
-      if (token2.nesting === 1) {
-        let next = idx + 1;
-        while (next < tokens.length && tokens[next].hidden && tokens[next].nesting === 0) next++;
-        if (next < tokens.length) {
-          const nextToken = tokens[next];
-          if (nextToken.type === "inline" || nextToken.hidden) needLf = false;
-          else if (nextToken.nesting === -1 && nextToken.tag === token2.tag) needLf = false;
-        }
-      }
-    }
-    result += needLf ? ">\n" : ">";
-    return result;
-  }
-  /**
-  * The same as {@link Renderer.render}, but for single token of `inline` type.
-  */
-  renderInline(tokens, options2, env) {
-    let result = "";
-    const rules = this.rules;
-    for (let i = 0, len = tokens.length; i < len; i++) {
-      const type = tokens[i].type;
-      if (typeof rules[type] !== "undefined") result += rules[type](tokens, i, options2, env, this);
-      else result += this.renderToken(tokens, i, options2);
-    }
-    return result;
-  }
-  /**
-  * Special kludge for image `alt` attributes to conform CommonMark spec.
-  * Don't try to use it! Spec requires to show `alt` content with stripped markup,
-  * instead of simple escaping.
-  */
-  renderInlineAsText(tokens, options2, env) {
-    let result = "";
-    for (let i = 0, len = tokens.length; i < len; i++) switch (tokens[i].type) {
-      case "text":
-      case "code_inline":
-        result += tokens[i].content;
-        break;
-      case "image":
-        result += this.renderInlineAsText(tokens[i].children, options2, env);
-        break;
-      case "html_inline":
-      case "html_block":
-        result += tokens[i].content;
-        break;
-      case "softbreak":
-      case "hardbreak":
-        result += "\n";
-    }
-    return result;
-  }
-  /**
-  * Takes token stream and generates HTML. Probably, you will never need to call
-  * this method directly.
-  */
-  render(tokens, options2, env) {
-    let result = "";
-    const rules = this.rules;
-    for (let i = 0, len = tokens.length; i < len; i++) {
-      const type = tokens[i].type;
-      if (type === "inline") result += this.renderInline(tokens[i].children, options2, env);
-      else if (typeof rules[type] !== "undefined") result += rules[type](tokens, i, options2, env, this);
-      else result += this.renderToken(tokens, i, options2);
-    }
-    return result;
-  }
-};
-var StateCore = class {
-  constructor(src, md, env) {
-    _defineProperty(this, "tokens", []);
-    _defineProperty(this, "inlineMode", false);
-    _defineProperty(this, "Token", Token);
-    this.src = src;
-    this.env = env;
-    this.md = md;
-  }
-};
-var UNNORMALIZED_NEWLINE_RE = /\r\n?/g;
-var NULL_RE = /\0/g;
-function normalize(state) {
-  let str;
-  str = state.src.replace(UNNORMALIZED_NEWLINE_RE, "\n");
-  str = str.replace(NULL_RE, "\uFFFD");
-  state.src = str;
-}
-function block(state) {
-  let token2;
-  if (state.inlineMode) {
-    token2 = new state.Token("inline", "", 0);
-    token2.content = state.src;
-    token2.map = [0, 1];
-    token2.children = [];
-    state.tokens.push(token2);
-  } else state.md.block.parse(state.src, state.md, state.env, state.tokens);
-}
-function strip_references(state) {
-  const tokens = state.tokens;
-  let last = 0;
-  for (let curr = 0; curr < tokens.length; curr++) {
-    if (tokens[curr].type === "reference_definition") continue;
-    if (curr !== last) tokens[last] = tokens[curr];
-    last++;
-  }
-  if (tokens.length !== last) tokens.length = last;
-}
-function inline(state) {
-  const tokens = state.tokens;
-  for (let i = 0, l = tokens.length; i < l; i++) {
-    const tok = tokens[i];
-    if (tok.type === "inline") state.md.inline.parse(tok.content, state.md, state.env, tok.children);
-  }
-}
-function isLinkOpen$1(str) {
-  return /^<a[>\s]/i.test(str);
-}
-function isLinkClose$1(str) {
-  return /^<\/a\s*>/i.test(str);
-}
-function linkify$1(state) {
-  const blockTokens = state.tokens;
-  if (!state.md.options.linkify) return;
-  for (let j = 0, l = blockTokens.length; j < l; j++) {
-    if (blockTokens[j].type !== "inline" || !state.md.linkify.test(blockTokens[j].content)) continue;
-    const tokens = blockTokens[j].children;
-    const replacements = [];
-    let htmlLinkLevel = 0;
-    for (let i = tokens.length - 1; i >= 0; i--) {
-      const currentToken = tokens[i];
-      if (currentToken.type === "link_close") {
-        i--;
-        while (tokens[i].level !== currentToken.level && tokens[i].type !== "link_open") i--;
-        continue;
-      }
-      if (currentToken.type === "html_inline") {
-        if (isLinkOpen$1(currentToken.content) && htmlLinkLevel > 0) htmlLinkLevel--;
-        if (isLinkClose$1(currentToken.content)) htmlLinkLevel++;
-      }
-      if (htmlLinkLevel > 0) continue;
-      if (currentToken.type === "text" && state.md.linkify.test(currentToken.content)) {
-        const text3 = currentToken.content;
-        let links = state.md.linkify.match(text3);
-        const nodes2 = [];
-        let level = currentToken.level;
-        let lastPos = 0;
-        if (links.length > 0 && links[0].index === 0 && i > 0 && tokens[i - 1].type === "text_special") links = links.slice(1);
-        for (let ln = 0; ln < links.length; ln++) {
-          const url3 = links[ln].url;
-          const fullUrl = state.md.normalizeLink(url3);
-          if (!state.md.validateLink(fullUrl)) continue;
-          let urlText = links[ln].text;
-          if (!links[ln].schema) urlText = state.md.normalizeLinkText(`http://${urlText}`).replace(/^http:\/\//, "");
-          else if (links[ln].schema === "mailto:" && !/^mailto:/i.test(urlText)) urlText = state.md.normalizeLinkText(`mailto:${urlText}`).replace(/^mailto:/, "");
-          else urlText = state.md.normalizeLinkText(urlText);
-          const pos = links[ln].index;
-          if (pos > lastPos) {
-            const token2 = new state.Token("text", "", 0);
-            token2.content = text3.slice(lastPos, pos);
-            token2.level = level;
-            nodes2.push(token2);
-          }
-          const token_o = new state.Token("link_open", "a", 1);
-          token_o.attrs = [["href", fullUrl]];
-          token_o.level = level++;
-          token_o.markup = "linkify";
-          token_o.info = "auto";
-          nodes2.push(token_o);
-          const token_t = new state.Token("text", "", 0);
-          token_t.content = urlText;
-          token_t.level = level;
-          nodes2.push(token_t);
-          const token_c = new state.Token("link_close", "a", -1);
-          token_c.level = --level;
-          token_c.markup = "linkify";
-          token_c.info = "auto";
-          nodes2.push(token_c);
-          lastPos = links[ln].lastIndex;
-        }
-        if (lastPos < text3.length) {
-          const token2 = new state.Token("text", "", 0);
-          token2.content = text3.slice(lastPos);
-          token2.level = level;
-          nodes2.push(token2);
-        }
-        replacements.push({
-          index: i,
-          nodes: nodes2
-        });
-      }
-    }
-    if (replacements.length > 0) {
-      let newTokensLength = tokens.length;
-      for (const replacement of replacements) newTokensLength += replacement.nodes.length - 1;
-      const newTokens = new Array(newTokensLength);
-      let replacementIndex = 0;
-      let newTokenIndex = 0;
-      replacements.reverse();
-      for (let i = 0; i < tokens.length; i++) {
-        const replacement = replacements[replacementIndex];
-        if ((replacement === null || replacement === void 0 ? void 0 : replacement.index) === i) {
-          for (const node3 of replacement.nodes) newTokens[newTokenIndex++] = node3;
-          replacementIndex++;
-        } else newTokens[newTokenIndex++] = tokens[i];
-      }
-      blockTokens[j].children = newTokens;
-    }
-  }
-}
-var RARE_RE = /\+-|\.\.|\?\?\?\?|!!!!|,,|--/;
-var SCOPED_ABBR_TEST_RE = /\((c|tm|r)\)/i;
-var SCOPED_ABBR_RE = /\((c|tm|r)\)/gi;
-var SCOPED_ABBR = {
-  c: "\xA9",
-  r: "\xAE",
-  tm: "\u2122"
-};
-function replaceFn(match, name2) {
-  return SCOPED_ABBR[name2.toLowerCase()];
-}
-function replace_scoped(inlineTokens) {
-  let inside_autolink = 0;
-  for (let i = inlineTokens.length - 1; i >= 0; i--) {
-    const token2 = inlineTokens[i];
-    if (token2.type === "text" && !inside_autolink) token2.content = token2.content.replace(SCOPED_ABBR_RE, replaceFn);
-    if (token2.type === "link_open" && token2.info === "auto") inside_autolink--;
-    if (token2.type === "link_close" && token2.info === "auto") inside_autolink++;
-  }
-}
-function replace_rare(inlineTokens) {
-  let inside_autolink = 0;
-  for (let i = inlineTokens.length - 1; i >= 0; i--) {
-    const token2 = inlineTokens[i];
-    if (token2.type === "text" && !inside_autolink) {
-      if (RARE_RE.test(token2.content)) token2.content = token2.content.replace(/\+-/g, "\xB1").replace(/\.{2,}/g, "\u2026").replace(/([?!])\u2026/g, "$1..").replace(/([?!]){4,}/g, "$1$1$1").replace(/,{2,}/g, ",").replace(/(^|[^-])---(?=[^-]|$)/gm, "$1\u2014").replace(/(^|\s)--(?=\s|$)/gm, "$1\u2013").replace(/(^|[^-\s])--(?=[^-\s]|$)/gm, "$1\u2013");
-    }
-    if (token2.type === "link_open" && token2.info === "auto") inside_autolink--;
-    if (token2.type === "link_close" && token2.info === "auto") inside_autolink++;
-  }
-}
-function replace(state) {
-  let blkIdx;
-  if (!state.md.options.typographer) return;
-  for (blkIdx = state.tokens.length - 1; blkIdx >= 0; blkIdx--) {
-    if (state.tokens[blkIdx].type !== "inline") continue;
-    if (SCOPED_ABBR_TEST_RE.test(state.tokens[blkIdx].content)) replace_scoped(state.tokens[blkIdx].children);
-    if (RARE_RE.test(state.tokens[blkIdx].content)) replace_rare(state.tokens[blkIdx].children);
-  }
-}
-var QUOTE_TEST_RE = /['"]/;
-var QUOTE_RE = /['"]/g;
-var APOSTROPHE = "\u2019";
-var MAX_OPENERS = 1e3;
-function truncateStack(stack, heads, length) {
-  while (stack.length > length) {
-    const item = stack.pop();
-    if (item.isSingleQuote) heads.single = item.prevSameQuoteIdx;
-    else heads.double = item.prevSameQuoteIdx;
-  }
-}
-function addReplacement(replacements, tokenIdx, pos, ch) {
-  if (!replacements[tokenIdx]) replacements[tokenIdx] = [];
-  replacements[tokenIdx].push({
-    pos,
-    ch
-  });
-}
-function applyReplacements(str, replacements) {
-  let result = "";
-  let lastPos = 0;
-  replacements.sort((a, b) => a.pos - b.pos);
-  for (let i = 0; i < replacements.length; i++) {
-    const replacement = replacements[i];
-    result += str.slice(lastPos, replacement.pos) + replacement.ch;
-    lastPos = replacement.pos + 1;
-  }
-  return result + str.slice(lastPos);
-}
-function process_inlines(tokens, state) {
-  let j;
-  const stack = [];
-  const heads = {
-    single: -1,
-    double: -1
-  };
-  const replacements = {};
-  for (let i = 0; i < tokens.length; i++) {
-    const token2 = tokens[i];
-    const thisLevel = tokens[i].level;
-    for (j = stack.length - 1; j >= 0; j--) if (stack[j].level <= thisLevel) break;
-    truncateStack(stack, heads, j + 1);
-    if (token2.type !== "text") continue;
-    const text3 = token2.content;
-    let pos = 0;
-    const max = text3.length;
-    OUTER: while (pos < max) {
-      QUOTE_RE.lastIndex = pos;
-      const t = QUOTE_RE.exec(text3);
-      if (!t) break;
-      let canOpen = true;
-      let canClose = true;
-      pos = t.index + 1;
-      const isSingle = t[0] === "'";
-      let lastChar = 32;
-      if (t.index - 1 >= 0) lastChar = text3.charCodeAt(t.index - 1);
-      else for (j = i - 1; j >= 0; j--) {
-        if (tokens[j].type === "softbreak" || tokens[j].type === "hardbreak") break;
-        if (!tokens[j].content) continue;
-        lastChar = tokens[j].content.charCodeAt(tokens[j].content.length - 1);
-        break;
-      }
-      let nextChar = 32;
-      if (pos < max) nextChar = text3.charCodeAt(pos);
-      else for (j = i + 1; j < tokens.length; j++) {
-        if (tokens[j].type === "softbreak" || tokens[j].type === "hardbreak") break;
-        if (!tokens[j].content) continue;
-        nextChar = tokens[j].content.charCodeAt(0);
-        break;
-      }
-      const isLastPunctChar = isMdAsciiPunct(lastChar) || isPunctCharCode(lastChar);
-      const isNextPunctChar = isMdAsciiPunct(nextChar) || isPunctCharCode(nextChar);
-      const isLastWhiteSpace = isWhiteSpace(lastChar);
-      const isNextWhiteSpace = isWhiteSpace(nextChar);
-      if (isNextWhiteSpace) canOpen = false;
-      else if (isNextPunctChar) {
-        if (!(isLastWhiteSpace || isLastPunctChar)) canOpen = false;
-      }
-      if (isLastWhiteSpace) canClose = false;
-      else if (isLastPunctChar) {
-        if (!(isNextWhiteSpace || isNextPunctChar)) canClose = false;
-      }
-      if (nextChar === 34 && t[0] === '"') {
-        if (lastChar >= 48 && lastChar <= 57) canClose = canOpen = false;
-      }
-      if (canOpen && canClose) {
-        canOpen = isLastPunctChar;
-        canClose = isNextPunctChar;
-      }
-      if (!canOpen && !canClose) {
-        if (isSingle) addReplacement(replacements, i, t.index, APOSTROPHE);
-        continue;
-      }
-      if (canClose) {
-        j = isSingle ? heads.single : heads.double;
-        if (j >= 0 && stack[j].level === thisLevel) {
-          const item = stack[j];
-          let openQuote;
-          let closeQuote;
-          if (isSingle) {
-            openQuote = state.md.options.quotes[2];
-            closeQuote = state.md.options.quotes[3];
-          } else {
-            openQuote = state.md.options.quotes[0];
-            closeQuote = state.md.options.quotes[1];
-          }
-          addReplacement(replacements, i, t.index, closeQuote);
-          addReplacement(replacements, item.tokenIdx, item.contentPos, openQuote);
-          truncateStack(stack, heads, j);
-          continue OUTER;
-        }
-      }
-      if (canOpen) {
-        if (stack.length >= MAX_OPENERS) return;
-        stack.push({
-          tokenIdx: i,
-          contentPos: t.index,
-          isSingleQuote: isSingle,
-          level: thisLevel,
-          prevSameQuoteIdx: isSingle ? heads.single : heads.double
-        });
-        if (isSingle) heads.single = stack.length - 1;
-        else heads.double = stack.length - 1;
-      } else if (canClose && isSingle) addReplacement(replacements, i, t.index, APOSTROPHE);
-    }
-  }
-  Object.keys(replacements).forEach(function(tokenIdx) {
-    const idx = Number(tokenIdx);
-    tokens[idx].content = applyReplacements(tokens[idx].content, replacements[tokenIdx]);
-  });
-}
-function smartquotes(state) {
-  if (!state.md.options.typographer) return;
-  for (let blkIdx = state.tokens.length - 1; blkIdx >= 0; blkIdx--) {
-    if (state.tokens[blkIdx].type !== "inline" || !QUOTE_TEST_RE.test(state.tokens[blkIdx].content)) continue;
-    process_inlines(state.tokens[blkIdx].children, state);
-  }
-}
-function join_alt(tokens) {
-  let curr, last;
-  const max = tokens.length;
-  for (curr = 0; curr < max; curr++) if (tokens[curr].type === "text_special") tokens[curr].type = "text";
-  for (curr = last = 0; curr < max; curr++) if (tokens[curr].type === "text" && curr + 1 < max && tokens[curr + 1].type === "text") tokens[curr + 1].content = tokens[curr].content + tokens[curr + 1].content;
-  else {
-    if (curr !== last) tokens[last] = tokens[curr];
-    last++;
-  }
-  if (curr !== last) tokens.length = last;
-}
-function text_join(state) {
-  let curr, last;
-  const blockTokens = state.tokens;
-  const l = blockTokens.length;
-  for (let j = 0; j < l; j++) {
-    if (blockTokens[j].type !== "inline") continue;
-    const tokens = blockTokens[j].children;
-    const max = tokens.length;
-    for (curr = 0; curr < max; curr++) {
-      if (tokens[curr].type === "text_special") tokens[curr].type = "text";
-      if (tokens[curr].children) join_alt(tokens[curr].children);
-    }
-    for (curr = last = 0; curr < max; curr++) if (tokens[curr].type === "text" && curr + 1 < max && tokens[curr + 1].type === "text") tokens[curr + 1].content = tokens[curr].content + tokens[curr + 1].content;
-    else {
-      if (curr !== last) tokens[last] = tokens[curr];
-      last++;
-    }
-    if (curr !== last) tokens.length = last;
-  }
-}
-var _rules$2 = [
-  ["normalize", normalize],
-  ["block", block],
-  ["strip_references", strip_references],
-  ["inline", inline],
-  ["linkify", linkify$1],
-  ["replacements", replace],
-  ["smartquotes", smartquotes],
-  ["text_join", text_join]
-];
-var ParserCore = class {
-  constructor() {
-    _defineProperty(
-      this,
-      /**
-      * {@link Ruler} instance. Keep configuration of core rules.
-      */
-      "ruler",
-      new Ruler()
-    );
-    _defineProperty(this, "State", StateCore);
-    for (let i = 0; i < _rules$2.length; i++) this.ruler.push(_rules$2[i][0], _rules$2[i][1]);
-  }
-  /**
-  * Executes core chain rules.
-  */
-  process(state) {
-    const rules = this.ruler.getRules("");
-    for (let i = 0, l = rules.length; i < l; i++) rules[i](state);
-  }
-};
-var StateBlock = class {
-  constructor(src, md, env, tokens) {
-    _defineProperty(this, "bMarks", []);
-    _defineProperty(this, "eMarks", []);
-    _defineProperty(this, "tShift", []);
-    _defineProperty(this, "sCount", []);
-    _defineProperty(this, "bsCount", []);
-    _defineProperty(this, "blkIndent", 0);
-    _defineProperty(this, "line", 0);
-    _defineProperty(this, "lineMax", 0);
-    _defineProperty(this, "tight", false);
-    _defineProperty(this, "listIndent", -1);
-    _defineProperty(this, "parentType", "root");
-    _defineProperty(this, "level", 0);
-    _defineProperty(this, "Token", Token);
-    this.src = src;
-    this.md = md;
-    this.env = env;
-    this.tokens = tokens;
-    const s = this.src;
-    for (let start = 0, pos = 0, indent = 0, offset = 0, len = s.length, indent_found = false; pos < len; pos++) {
-      const ch = s.charCodeAt(pos);
-      if (!indent_found) {
-        if (isSpace(ch)) {
-          indent++;
-          if (ch === 9) offset += 4 - offset % 4;
-          else offset++;
-          continue;
-        } else indent_found = true;
-      }
-      if (ch === 10 || pos === len - 1) {
-        if (ch !== 10) pos++;
-        this.bMarks.push(start);
-        this.eMarks.push(pos);
-        this.tShift.push(indent);
-        this.sCount.push(offset);
-        this.bsCount.push(0);
-        indent_found = false;
-        indent = 0;
-        offset = 0;
-        start = pos + 1;
-      }
-    }
-    this.bMarks.push(s.length);
-    this.eMarks.push(s.length);
-    this.tShift.push(0);
-    this.sCount.push(0);
-    this.bsCount.push(0);
-    this.lineMax = this.bMarks.length - 1;
-  }
-  push(type, tag2, nesting) {
-    const token2 = new Token(type, tag2, nesting);
-    token2.block = true;
-    if (nesting < 0) this.level--;
-    token2.level = this.level;
-    if (nesting > 0) this.level++;
-    this.tokens.push(token2);
-    return token2;
-  }
-  isEmpty(line) {
-    return this.bMarks[line] + this.tShift[line] >= this.eMarks[line];
-  }
-  skipEmptyLines(from) {
-    for (let max = this.lineMax; from < max; from++) if (this.bMarks[from] + this.tShift[from] < this.eMarks[from]) break;
-    return from;
-  }
-  skipSpaces(pos) {
-    for (let max = this.src.length; pos < max; pos++) if (!isSpace(this.src.charCodeAt(pos))) break;
-    return pos;
-  }
-  skipSpacesBack(pos, min) {
-    if (pos <= min) return pos;
-    while (pos > min) if (!isSpace(this.src.charCodeAt(--pos))) return pos + 1;
-    return pos;
-  }
-  skipChars(pos, code2) {
-    for (let max = this.src.length; pos < max; pos++) if (this.src.charCodeAt(pos) !== code2) break;
-    return pos;
-  }
-  skipCharsBack(pos, code2, min) {
-    if (pos <= min) return pos;
-    while (pos > min) if (code2 !== this.src.charCodeAt(--pos)) return pos + 1;
-    return pos;
-  }
-  getLines(begin, end2, indent, keepLastLF) {
-    if (begin >= end2) return "";
-    const queue = new Array(end2 - begin);
-    for (let i = 0, line = begin; line < end2; line++, i++) {
-      let lineIndent = 0;
-      const lineStart = this.bMarks[line];
-      let first = lineStart;
-      let last;
-      if (line + 1 < end2 || keepLastLF) last = this.eMarks[line] + 1;
-      else last = this.eMarks[line];
-      while (first < last && lineIndent < indent) {
-        const ch = this.src.charCodeAt(first);
-        if (isSpace(ch)) {
-          if (ch === 9) lineIndent += 4 - (lineIndent + this.bsCount[line]) % 4;
-          else lineIndent++;
-        } else if (first - lineStart < this.tShift[line]) lineIndent++;
-        else break;
-        first++;
-      }
-      if (lineIndent > indent) queue[i] = new Array(lineIndent - indent + 1).join(" ") + this.src.slice(first, last);
-      else queue[i] = this.src.slice(first, last);
-    }
-    return queue.join("");
-  }
-};
-var MAX_AUTOCOMPLETED_CELLS = 65536;
-function getLine(state, line) {
-  const pos = state.bMarks[line] + state.tShift[line];
-  const max = state.eMarks[line];
-  return state.src.slice(pos, max);
-}
-function escapedSplit(str) {
-  const result = [];
-  const max = str.length;
-  let pos = 0;
-  let ch = str.charCodeAt(pos);
-  let isEscaped = false;
-  let lastPos = 0;
-  let current = "";
-  while (pos < max) {
-    if (ch === 124) {
-      if (!isEscaped) {
-        result.push(current + str.substring(lastPos, pos));
-        current = "";
-        lastPos = pos + 1;
-      } else {
-        current += str.substring(lastPos, pos - 1);
-        lastPos = pos;
-      }
-    }
-    isEscaped = ch === 92;
-    pos++;
-    ch = str.charCodeAt(pos);
-  }
-  result.push(current + str.substring(lastPos));
-  return result;
-}
-function table(state, startLine, endLine, silent) {
-  if (startLine + 2 > endLine) return false;
-  let nextLine = startLine + 1;
-  if (state.sCount[nextLine] < state.blkIndent) return false;
-  if (state.sCount[nextLine] - state.blkIndent >= 4) return false;
-  let pos = state.bMarks[nextLine] + state.tShift[nextLine];
-  if (pos >= state.eMarks[nextLine]) return false;
-  const firstCh = state.src.charCodeAt(pos++);
-  if (firstCh !== 124 && firstCh !== 45 && firstCh !== 58) return false;
-  if (pos >= state.eMarks[nextLine]) return false;
-  const secondCh = state.src.charCodeAt(pos++);
-  if (secondCh !== 124 && secondCh !== 45 && secondCh !== 58 && !isSpace(secondCh)) return false;
-  if (firstCh === 45 && isSpace(secondCh)) return false;
-  while (pos < state.eMarks[nextLine]) {
-    const ch = state.src.charCodeAt(pos);
-    if (ch !== 124 && ch !== 45 && ch !== 58 && !isSpace(ch)) return false;
-    pos++;
-  }
-  let lineText = getLine(state, startLine + 1);
-  let columns = lineText.split("|");
-  const aligns = [];
-  for (let i = 0; i < columns.length; i++) {
-    const t = columns[i].trim();
-    if (!t) {
-      if (i === 0 || i === columns.length - 1) continue;
-      else return false;
-    }
-    if (!/^:?-+:?$/.test(t)) return false;
-    if (t.charCodeAt(t.length - 1) === 58) aligns.push(t.charCodeAt(0) === 58 ? "center" : "right");
-    else if (t.charCodeAt(0) === 58) aligns.push("left");
-    else aligns.push("");
-  }
-  lineText = getLine(state, startLine).trim();
-  if (lineText.indexOf("|") === -1) return false;
-  if (state.sCount[startLine] - state.blkIndent >= 4) return false;
-  columns = escapedSplit(lineText);
-  if (columns.length && columns[0] === "") columns.shift();
-  if (columns.length && columns[columns.length - 1] === "") columns.pop();
-  const columnCount = columns.length;
-  if (columnCount === 0 || columnCount !== aligns.length) return false;
-  if (silent) return true;
-  const oldParentType = state.parentType;
-  state.parentType = "table";
-  const terminatorRules = state.md.block.ruler.getRules("blockquote");
-  const token_to = state.push("table_open", "table", 1);
-  const tableLines = [startLine, 0];
-  token_to.map = tableLines;
-  const token_tho = state.push("thead_open", "thead", 1);
-  token_tho.map = [startLine, startLine + 1];
-  const token_htro = state.push("tr_open", "tr", 1);
-  token_htro.map = [startLine, startLine + 1];
-  for (let i = 0; i < columns.length; i++) {
-    const token_ho = state.push("th_open", "th", 1);
-    if (aligns[i]) token_ho.attrs = [["style", `text-align:${aligns[i]}`]];
-    const token_il = state.push("inline", "", 0);
-    token_il.content = columns[i].trim();
-    token_il.children = [];
-    state.push("th_close", "th", -1);
-  }
-  state.push("tr_close", "tr", -1);
-  state.push("thead_close", "thead", -1);
-  let tbodyLines;
-  let autocompletedCells = 0;
-  for (nextLine = startLine + 2; nextLine < endLine; nextLine++) {
-    if (state.sCount[nextLine] < state.blkIndent) break;
-    let terminate = false;
-    for (let i = 0, l = terminatorRules.length; i < l; i++) if (terminatorRules[i](state, nextLine, endLine, true)) {
-      terminate = true;
-      break;
-    }
-    if (terminate) break;
-    lineText = getLine(state, nextLine).trim();
-    if (!lineText) break;
-    if (state.sCount[nextLine] - state.blkIndent >= 4) break;
-    columns = escapedSplit(lineText);
-    if (columns.length && columns[0] === "") columns.shift();
-    if (columns.length && columns[columns.length - 1] === "") columns.pop();
-    autocompletedCells += columnCount - columns.length;
-    if (autocompletedCells > MAX_AUTOCOMPLETED_CELLS) break;
-    if (nextLine === startLine + 2) {
-      const token_tbo = state.push("tbody_open", "tbody", 1);
-      token_tbo.map = tbodyLines = [startLine + 2, 0];
-    }
-    const token_tro = state.push("tr_open", "tr", 1);
-    token_tro.map = [nextLine, nextLine + 1];
-    for (let i = 0; i < columnCount; i++) {
-      const token_tdo = state.push("td_open", "td", 1);
-      if (aligns[i]) token_tdo.attrs = [["style", `text-align:${aligns[i]}`]];
-      const token_il = state.push("inline", "", 0);
-      token_il.content = columns[i] ? columns[i].trim() : "";
-      token_il.children = [];
-      state.push("td_close", "td", -1);
-    }
-    state.push("tr_close", "tr", -1);
-  }
-  if (tbodyLines) {
-    state.push("tbody_close", "tbody", -1);
-    tbodyLines[1] = nextLine;
-  }
-  state.push("table_close", "table", -1);
-  tableLines[1] = nextLine;
-  state.parentType = oldParentType;
-  state.line = nextLine;
-  return true;
-}
-function code(state, startLine, endLine) {
-  if (state.sCount[startLine] - state.blkIndent < 4) return false;
-  let nextLine = startLine + 1;
-  let last = nextLine;
-  while (nextLine < endLine) {
-    if (state.isEmpty(nextLine)) {
-      nextLine++;
-      continue;
-    }
-    if (state.sCount[nextLine] - state.blkIndent >= 4) {
-      nextLine++;
-      last = nextLine;
-      continue;
-    }
-    break;
-  }
-  state.line = last;
-  const token2 = state.push("code_block", "code", 0);
-  token2.content = state.getLines(startLine, last, 4 + state.blkIndent, false) + "\n";
-  token2.map = [startLine, state.line];
-  return true;
-}
-function fence(state, startLine, endLine, silent) {
-  let pos = state.bMarks[startLine] + state.tShift[startLine];
-  let max = state.eMarks[startLine];
-  if (state.sCount[startLine] - state.blkIndent >= 4) return false;
-  if (pos + 3 > max) return false;
-  const marker = state.src.charCodeAt(pos);
-  if (marker !== 126 && marker !== 96) return false;
-  let mem = pos;
-  pos = state.skipChars(pos, marker);
-  let len = pos - mem;
-  if (len < 3) return false;
-  const markup = state.src.slice(mem, pos);
-  const params = state.src.slice(pos, max);
-  if (marker === 96) {
-    if (params.indexOf(String.fromCharCode(marker)) >= 0) return false;
-  }
-  if (silent) return true;
-  let nextLine = startLine;
-  let haveEndMarker = false;
-  for (; ; ) {
-    nextLine++;
-    if (nextLine >= endLine) break;
-    pos = mem = state.bMarks[nextLine] + state.tShift[nextLine];
-    max = state.eMarks[nextLine];
-    if (pos < max && state.sCount[nextLine] < state.blkIndent) break;
-    if (state.src.charCodeAt(pos) !== marker) continue;
-    if (state.sCount[nextLine] - state.blkIndent >= 4) continue;
-    pos = state.skipChars(pos, marker);
-    if (pos - mem < len) continue;
-    pos = state.skipSpaces(pos);
-    if (pos < max) continue;
-    haveEndMarker = true;
-    break;
-  }
-  len = state.sCount[startLine];
-  state.line = nextLine + (haveEndMarker ? 1 : 0);
-  const token2 = state.push("fence", "code", 0);
-  token2.info = params;
-  token2.content = state.getLines(startLine + 1, nextLine, len, true);
-  token2.markup = markup;
-  token2.map = [startLine, state.line];
-  return true;
-}
-function blockquote(state, startLine, endLine, silent) {
-  let pos = state.bMarks[startLine] + state.tShift[startLine];
-  let max = state.eMarks[startLine];
-  const oldLineMax = state.lineMax;
-  if (state.sCount[startLine] - state.blkIndent >= 4) return false;
-  if (state.src.charCodeAt(pos) !== 62) return false;
-  if (silent) return true;
-  const oldBMarks = [];
-  const oldBSCount = [];
-  const oldSCount = [];
-  const oldTShift = [];
-  const terminatorRules = state.md.block.ruler.getRules("blockquote");
-  const oldParentType = state.parentType;
-  state.parentType = "blockquote";
-  let lastLineEmpty = false;
-  let nextLine;
-  for (nextLine = startLine; nextLine < endLine; nextLine++) {
-    const isOutdented = state.sCount[nextLine] < state.blkIndent;
-    pos = state.bMarks[nextLine] + state.tShift[nextLine];
-    max = state.eMarks[nextLine];
-    if (pos >= max) break;
-    if (state.src.charCodeAt(pos++) === 62 && !isOutdented) {
-      let initial = state.sCount[nextLine] + 1;
-      let spaceAfterMarker;
-      let adjustTab;
-      if (state.src.charCodeAt(pos) === 32) {
-        pos++;
-        initial++;
-        adjustTab = false;
-        spaceAfterMarker = true;
-      } else if (state.src.charCodeAt(pos) === 9) {
-        spaceAfterMarker = true;
-        if ((state.bsCount[nextLine] + initial) % 4 === 3) {
-          pos++;
-          initial++;
-          adjustTab = false;
-        } else adjustTab = true;
-      } else spaceAfterMarker = false;
-      let offset = initial;
-      oldBMarks.push(state.bMarks[nextLine]);
-      state.bMarks[nextLine] = pos;
-      while (pos < max) {
-        const ch = state.src.charCodeAt(pos);
-        if (isSpace(ch)) {
-          if (ch === 9) offset += 4 - (offset + state.bsCount[nextLine] + (adjustTab ? 1 : 0)) % 4;
-          else offset++;
-        } else break;
-        pos++;
-      }
-      lastLineEmpty = pos >= max;
-      oldBSCount.push(state.bsCount[nextLine]);
-      state.bsCount[nextLine] = state.sCount[nextLine] + 1 + (spaceAfterMarker ? 1 : 0);
-      oldSCount.push(state.sCount[nextLine]);
-      state.sCount[nextLine] = offset - initial;
-      oldTShift.push(state.tShift[nextLine]);
-      state.tShift[nextLine] = pos - state.bMarks[nextLine];
-      continue;
-    }
-    if (lastLineEmpty) break;
-    let terminate = false;
-    for (let i = 0, l = terminatorRules.length; i < l; i++) if (terminatorRules[i](state, nextLine, endLine, true)) {
-      terminate = true;
-      break;
-    }
-    if (terminate) {
-      state.lineMax = nextLine;
-      if (state.blkIndent !== 0) {
-        oldBMarks.push(state.bMarks[nextLine]);
-        oldBSCount.push(state.bsCount[nextLine]);
-        oldTShift.push(state.tShift[nextLine]);
-        oldSCount.push(state.sCount[nextLine]);
-        state.sCount[nextLine] -= state.blkIndent;
-      }
-      break;
-    }
-    oldBMarks.push(state.bMarks[nextLine]);
-    oldBSCount.push(state.bsCount[nextLine]);
-    oldTShift.push(state.tShift[nextLine]);
-    oldSCount.push(state.sCount[nextLine]);
-    state.sCount[nextLine] = -1;
-  }
-  const oldIndent = state.blkIndent;
-  state.blkIndent = 0;
-  const token_o = state.push("blockquote_open", "blockquote", 1);
-  token_o.markup = ">";
-  const lines = [startLine, 0];
-  token_o.map = lines;
-  state.md.block.tokenize(state, startLine, nextLine);
-  const token_c = state.push("blockquote_close", "blockquote", -1);
-  token_c.markup = ">";
-  state.lineMax = oldLineMax;
-  state.parentType = oldParentType;
-  lines[1] = state.line;
-  for (let i = 0; i < oldTShift.length; i++) {
-    state.bMarks[i + startLine] = oldBMarks[i];
-    state.tShift[i + startLine] = oldTShift[i];
-    state.sCount[i + startLine] = oldSCount[i];
-    state.bsCount[i + startLine] = oldBSCount[i];
-  }
-  state.blkIndent = oldIndent;
-  return true;
-}
-function hr(state, startLine, endLine, silent) {
-  const max = state.eMarks[startLine];
-  if (state.sCount[startLine] - state.blkIndent >= 4) return false;
-  let pos = state.bMarks[startLine] + state.tShift[startLine];
-  const marker = state.src.charCodeAt(pos++);
-  if (marker !== 42 && marker !== 45 && marker !== 95) return false;
-  let cnt = 1;
-  while (pos < max) {
-    const ch = state.src.charCodeAt(pos++);
-    if (ch !== marker && !isSpace(ch)) return false;
-    if (ch === marker) cnt++;
-  }
-  if (cnt < 3) return false;
-  if (silent) return true;
-  state.line = startLine + 1;
-  const token2 = state.push("hr", "hr", 0);
-  token2.map = [startLine, state.line];
-  token2.markup = Array(cnt + 1).join(String.fromCharCode(marker));
-  return true;
-}
-function skipBulletListMarker(state, startLine) {
-  const max = state.eMarks[startLine];
-  let pos = state.bMarks[startLine] + state.tShift[startLine];
-  const marker = state.src.charCodeAt(pos++);
-  if (marker !== 42 && marker !== 45 && marker !== 43) return -1;
-  if (pos < max) {
-    if (!isSpace(state.src.charCodeAt(pos))) return -1;
-  }
-  return pos;
-}
-function skipOrderedListMarker(state, startLine) {
-  const start = state.bMarks[startLine] + state.tShift[startLine];
-  const max = state.eMarks[startLine];
-  let pos = start;
-  if (pos + 1 >= max) return -1;
-  let ch = state.src.charCodeAt(pos++);
-  if (ch < 48 || ch > 57) return -1;
-  for (; ; ) {
-    if (pos >= max) return -1;
-    ch = state.src.charCodeAt(pos++);
-    if (ch >= 48 && ch <= 57) {
-      if (pos - start >= 10) return -1;
-      continue;
-    }
-    if (ch === 41 || ch === 46) break;
-    return -1;
-  }
-  if (pos < max) {
-    ch = state.src.charCodeAt(pos);
-    if (!isSpace(ch)) return -1;
-  }
-  return pos;
-}
-function markTightParagraphs(state, idx) {
-  const level = state.level + 2;
-  for (let i = idx + 2, l = state.tokens.length - 2; i < l; i++) if (state.tokens[i].level === level && state.tokens[i].type === "paragraph_open") {
-    state.tokens[i + 2].hidden = true;
-    state.tokens[i].hidden = true;
-    i += 2;
-  }
-}
-function list2(state, startLine, endLine, silent) {
-  let max, pos, start, token2;
-  let nextLine = startLine;
-  let tight = true;
-  if (state.sCount[nextLine] - state.blkIndent >= 4) return false;
-  if (state.listIndent >= 0 && state.sCount[nextLine] - state.listIndent >= 4 && state.sCount[nextLine] < state.blkIndent) return false;
-  let isTerminatingParagraph = false;
-  if (silent && state.parentType === "paragraph") {
-    if (state.sCount[nextLine] >= state.blkIndent) isTerminatingParagraph = true;
-  }
-  let isOrdered;
-  let markerValue;
-  let posAfterMarker;
-  if ((posAfterMarker = skipOrderedListMarker(state, nextLine)) >= 0) {
-    isOrdered = true;
-    start = state.bMarks[nextLine] + state.tShift[nextLine];
-    markerValue = Number(state.src.slice(start, posAfterMarker - 1));
-    if (isTerminatingParagraph && markerValue !== 1) return false;
-  } else if ((posAfterMarker = skipBulletListMarker(state, nextLine)) >= 0) isOrdered = false;
-  else return false;
-  if (isTerminatingParagraph) {
-    if (state.skipSpaces(posAfterMarker) >= state.eMarks[nextLine]) return false;
-  }
-  if (silent) return true;
-  const markerCharCode = state.src.charCodeAt(posAfterMarker - 1);
-  const listTokIdx = state.tokens.length;
-  if (isOrdered) {
-    token2 = state.push("ordered_list_open", "ol", 1);
-    if (markerValue !== 1) token2.attrs = [["start", markerValue]];
-  } else token2 = state.push("bullet_list_open", "ul", 1);
-  const listLines = [nextLine, 0];
-  token2.map = listLines;
-  token2.markup = String.fromCharCode(markerCharCode);
-  let prevEmptyEnd = false;
-  const terminatorRules = state.md.block.ruler.getRules("list");
-  const oldParentType = state.parentType;
-  state.parentType = "list";
-  while (nextLine < endLine) {
-    pos = posAfterMarker;
-    max = state.eMarks[nextLine];
-    const initial = state.sCount[nextLine] + posAfterMarker - (state.bMarks[nextLine] + state.tShift[nextLine]);
-    let offset = initial;
-    while (pos < max) {
-      const ch = state.src.charCodeAt(pos);
-      if (ch === 9) offset += 4 - (offset + state.bsCount[nextLine]) % 4;
-      else if (ch === 32) offset++;
-      else break;
-      pos++;
-    }
-    const contentStart = pos;
-    let indentAfterMarker;
-    if (contentStart >= max) indentAfterMarker = 1;
-    else indentAfterMarker = offset - initial;
-    if (indentAfterMarker > 4) indentAfterMarker = 1;
-    const indent = initial + indentAfterMarker;
-    token2 = state.push("list_item_open", "li", 1);
-    token2.markup = String.fromCharCode(markerCharCode);
-    const itemLines = [nextLine, 0];
-    token2.map = itemLines;
-    if (isOrdered) token2.info = state.src.slice(start, posAfterMarker - 1);
-    const oldTight = state.tight;
-    const oldTShift = state.tShift[nextLine];
-    const oldSCount = state.sCount[nextLine];
-    const oldListIndent = state.listIndent;
-    state.listIndent = state.blkIndent;
-    state.blkIndent = indent;
-    state.tight = true;
-    state.tShift[nextLine] = contentStart - state.bMarks[nextLine];
-    state.sCount[nextLine] = offset;
-    if (contentStart >= max && state.isEmpty(nextLine + 1)) state.line = Math.min(state.line + 2, endLine);
-    else state.md.block.tokenize(state, nextLine, endLine);
-    if (!state.tight || prevEmptyEnd) tight = false;
-    prevEmptyEnd = state.line - nextLine > 1 && state.isEmpty(state.line - 1);
-    state.blkIndent = state.listIndent;
-    state.listIndent = oldListIndent;
-    state.tShift[nextLine] = oldTShift;
-    state.sCount[nextLine] = oldSCount;
-    state.tight = oldTight;
-    token2 = state.push("list_item_close", "li", -1);
-    token2.markup = String.fromCharCode(markerCharCode);
-    nextLine = state.line;
-    itemLines[1] = nextLine;
-    if (nextLine >= endLine) break;
-    if (state.sCount[nextLine] < state.blkIndent) break;
-    if (state.sCount[nextLine] - state.blkIndent >= 4) break;
-    let terminate = false;
-    for (let i = 0, l = terminatorRules.length; i < l; i++) if (terminatorRules[i](state, nextLine, endLine, true)) {
-      terminate = true;
-      break;
-    }
-    if (terminate) break;
-    if (isOrdered) {
-      posAfterMarker = skipOrderedListMarker(state, nextLine);
-      if (posAfterMarker < 0) break;
-      start = state.bMarks[nextLine] + state.tShift[nextLine];
-    } else {
-      posAfterMarker = skipBulletListMarker(state, nextLine);
-      if (posAfterMarker < 0) break;
-    }
-    if (markerCharCode !== state.src.charCodeAt(posAfterMarker - 1)) break;
-  }
-  if (isOrdered) token2 = state.push("ordered_list_close", "ol", -1);
-  else token2 = state.push("bullet_list_close", "ul", -1);
-  token2.markup = String.fromCharCode(markerCharCode);
-  listLines[1] = nextLine;
-  state.line = nextLine;
-  state.parentType = oldParentType;
-  if (tight) markTightParagraphs(state, listTokIdx);
-  return true;
-}
-var MAX_LABEL_LENGTH = 999;
-function countCodePoints(str) {
-  let length = str.length;
-  for (let i = 0; i < str.length - 1; i++) {
-    const high = str.charCodeAt(i);
-    if (high < 55296 || high > 56319) continue;
-    const low = str.charCodeAt(i + 1);
-    if (low >= 56320 && low <= 57343) {
-      length--;
-      i++;
-    }
-  }
-  return length;
-}
-function lineEnd(state, line) {
-  return Math.min(state.eMarks[line] + 1, state.src.length);
-}
-function getNextLinePos(state, nextLine) {
-  const endLine = state.lineMax;
-  if (nextLine >= endLine || state.isEmpty(nextLine)) return -1;
-  let isContinuation = false;
-  if (state.sCount[nextLine] - state.blkIndent > 3) isContinuation = true;
-  if (state.sCount[nextLine] < 0) isContinuation = true;
-  if (!isContinuation) {
-    const terminatorRules = state.md.block.ruler.getRules("reference");
-    const oldParentType = state.parentType;
-    state.parentType = "reference";
-    let terminate = false;
-    for (let i = 0, l = terminatorRules.length; i < l; i++) if (terminatorRules[i](state, nextLine, endLine, true)) {
-      terminate = true;
-      break;
-    }
-    state.parentType = oldParentType;
-    if (terminate) return -1;
-  }
-  return state.bMarks[nextLine] + state.tShift[nextLine];
-}
-function reference(state, startLine, _endLine, silent) {
-  const src = state.src;
-  let pos = state.bMarks[startLine] + state.tShift[startLine];
-  let nextLine = startLine + 1;
-  if (state.sCount[startLine] - state.blkIndent >= 4) return false;
-  if (src.charCodeAt(pos) !== 91) return false;
-  let max = lineEnd(state, startLine);
-  let rawLabel = "";
-  let labelEnd = -1;
-  let segmentStart = ++pos;
-  while (pos < max) {
-    if (rawLabel.length + pos - segmentStart > MAX_LABEL_LENGTH * 2) return false;
-    let ch = src.charCodeAt(pos);
-    if (ch === 91) return false;
-    if (ch === 93) {
-      labelEnd = pos;
-      break;
-    }
-    if (ch === 92) ch = src.charCodeAt(++pos);
-    if (ch === 10 && pos < max) {
-      const nextPos = getNextLinePos(state, nextLine);
-      if (nextPos < 0) return false;
-      rawLabel += src.slice(segmentStart, max);
-      pos = segmentStart = nextPos;
-      max = lineEnd(state, nextLine++);
-      continue;
-    }
-    pos++;
-  }
-  if (labelEnd < 0 || src.charCodeAt(labelEnd + 1) !== 58) return false;
-  rawLabel += src.slice(segmentStart, labelEnd);
-  if (rawLabel.length > MAX_LABEL_LENGTH && countCodePoints(rawLabel) > MAX_LABEL_LENGTH) return false;
-  pos = labelEnd + 2;
-  while (pos < max) {
-    const ch = src.charCodeAt(pos);
-    if (ch === 10) {
-      const nextPos = getNextLinePos(state, nextLine);
-      if (nextPos < 0) break;
-      pos = nextPos;
-      max = lineEnd(state, nextLine++);
-    } else if (isSpace(ch)) pos++;
-    else break;
-  }
-  const destRes = state.md.helpers.parseLinkDestination(src, pos, max);
-  if (!destRes.ok) return false;
-  const href = state.md.normalizeLink(destRes.str);
-  if (!state.md.validateLink(href)) return false;
-  pos = destRes.pos;
-  const destEndPos = pos;
-  const destEndMax = max;
-  const destEndLineNo = nextLine;
-  while (pos < max) {
-    const ch = src.charCodeAt(pos);
-    if (ch === 10) {
-      const nextPos = getNextLinePos(state, nextLine);
-      if (nextPos < 0) break;
-      pos = nextPos;
-      max = lineEnd(state, nextLine++);
-    } else if (isSpace(ch)) pos++;
-    else break;
-  }
-  const titleStart = pos;
-  let titleRes = state.md.helpers.parseLinkTitle(src, pos, max);
-  while (titleRes.can_continue) {
-    const nextPos = getNextLinePos(state, nextLine);
-    if (nextPos < 0) break;
-    pos = nextPos;
-    max = lineEnd(state, nextLine++);
-    titleRes = state.md.helpers.parseLinkTitle(src, pos, max, titleRes);
-  }
-  let title;
-  if (titleStart !== destEndPos && titleRes.ok) {
-    title = titleRes.str;
-    pos = titleRes.pos;
-  } else {
-    title = "";
-    pos = destEndPos;
-    max = destEndMax;
-    nextLine = destEndLineNo;
-  }
-  while (pos < max) {
-    if (!isSpace(src.charCodeAt(pos))) break;
-    pos++;
-  }
-  if (pos < max && src.charCodeAt(pos) !== 10) {
-    if (title) {
-      title = "";
-      pos = destEndPos;
-      max = destEndMax;
-      nextLine = destEndLineNo;
-      while (pos < max) {
-        if (!isSpace(src.charCodeAt(pos))) break;
-        pos++;
-      }
-    }
-  }
-  if (pos < max && src.charCodeAt(pos) !== 10) return false;
-  const label = normalizeReference(rawLabel);
-  if (!label) return false;
-  if (silent) return true;
-  if (typeof state.env.references === "undefined") state.env.references = {};
-  if (typeof state.env.references[label] === "undefined") state.env.references[label] = {
-    title,
-    href
-  };
-  const token2 = state.push("reference_definition", "", 0);
-  token2.map = [startLine, nextLine];
-  token2.hidden = true;
-  const meta2 = /* @__PURE__ */ Object.create(null);
-  meta2.label = label;
-  token2.meta = meta2;
-  state.line = nextLine;
-  return true;
-}
-var html_blocks_default = [
-  "address",
-  "article",
-  "aside",
-  "base",
-  "basefont",
-  "blockquote",
-  "body",
-  "caption",
-  "center",
-  "col",
-  "colgroup",
-  "dd",
-  "details",
-  "dialog",
-  "dir",
-  "div",
-  "dl",
-  "dt",
-  "fieldset",
-  "figcaption",
-  "figure",
-  "footer",
-  "form",
-  "frame",
-  "frameset",
-  "h1",
-  "h2",
-  "h3",
-  "h4",
-  "h5",
-  "h6",
-  "head",
-  "header",
-  "hr",
-  "html",
-  "iframe",
-  "legend",
-  "li",
-  "link",
-  "main",
-  "menu",
-  "menuitem",
-  "nav",
-  "noframes",
-  "ol",
-  "optgroup",
-  "option",
-  "p",
-  "param",
-  "search",
-  "section",
-  "summary",
-  "table",
-  "tbody",
-  "td",
-  "tfoot",
-  "th",
-  "thead",
-  "title",
-  "tr",
-  "track",
-  "ul"
-];
-var open_tag = `<[A-Za-z][A-Za-z0-9\\-]*(?:\\s+[a-zA-Z_:][a-zA-Z0-9:._-]*(?:\\s*=\\s*(?:[^"'=<>\`\\x00-\\x20]+|'[^']*'|"[^"]*"))?)*\\s*\\/?>`;
-var close_tag = "<\\/[A-Za-z][A-Za-z0-9\\-]*\\s*>";
-new RegExp(`^(?:${open_tag}|${close_tag}|<!---?>|<!--(?:[^-]|-[^-]|--[^>])*-->|<[?][\\s\\S]*?[?]>|<![A-Za-z][^>]*>|<!\\[CDATA\\[[\\s\\S]*?\\]\\]>)`);
-var HTML_OPEN_CLOSE_TAG_RE = new RegExp(`^(?:${open_tag}|${close_tag})`);
-var HTML_SEQUENCES = [
-  [
-    /^<(script|pre|style|textarea)(?=(\s|>|$))/i,
-    /<\/(script|pre|style|textarea)>/i,
-    true
-  ],
-  [
-    /^<!--/,
-    /-->/,
-    true
-  ],
-  [
-    /^<\?/,
-    /\?>/,
-    true
-  ],
-  [
-    /^<![A-Za-z]/,
-    />/,
-    true
-  ],
-  [
-    /^<!\[CDATA\[/,
-    /\]\]>/,
-    true
-  ],
-  [
-    new RegExp(`^</?(${html_blocks_default.join("|")})(?=(\\s|/?>|$))`, "i"),
-    /^$/,
-    true
-  ],
-  [
-    new RegExp(`${HTML_OPEN_CLOSE_TAG_RE.source}\\s*$`),
-    /^$/,
-    false
-  ]
-];
-function html_block(state, startLine, endLine, silent) {
-  let pos = state.bMarks[startLine] + state.tShift[startLine];
-  let max = state.eMarks[startLine];
-  if (state.sCount[startLine] - state.blkIndent >= 4) return false;
-  if (!state.md.options.html) return false;
-  if (state.src.charCodeAt(pos) !== 60) return false;
-  let lineText = state.src.slice(pos, max);
-  let i = 0;
-  for (; i < HTML_SEQUENCES.length; i++) if (HTML_SEQUENCES[i][0].test(lineText)) break;
-  if (i === HTML_SEQUENCES.length) return false;
-  if (silent) return HTML_SEQUENCES[i][2];
-  let nextLine = startLine + 1;
-  const endsOnBlankLine = HTML_SEQUENCES[i][1].test("");
-  if (!HTML_SEQUENCES[i][1].test(lineText)) for (; nextLine < endLine; nextLine++) {
-    if (state.sCount[nextLine] < state.blkIndent) {
-      if (endsOnBlankLine || !state.isEmpty(nextLine)) break;
-    }
-    pos = state.bMarks[nextLine] + state.tShift[nextLine];
-    max = state.eMarks[nextLine];
-    lineText = state.src.slice(pos, max);
-    if (HTML_SEQUENCES[i][1].test(lineText)) {
-      if (lineText.length !== 0) nextLine++;
-      break;
-    }
-  }
-  state.line = nextLine;
-  const token2 = state.push("html_block", "", 0);
-  token2.map = [startLine, nextLine];
-  token2.content = state.getLines(startLine, nextLine, state.blkIndent, true);
-  return true;
-}
-function heading(state, startLine, endLine, silent) {
-  let pos = state.bMarks[startLine] + state.tShift[startLine];
-  let max = state.eMarks[startLine];
-  if (state.sCount[startLine] - state.blkIndent >= 4) return false;
-  let ch = state.src.charCodeAt(pos);
-  if (ch !== 35 || pos >= max) return false;
-  let level = 1;
-  ch = state.src.charCodeAt(++pos);
-  while (ch === 35 && pos < max && level <= 6) {
-    level++;
-    ch = state.src.charCodeAt(++pos);
-  }
-  if (level > 6 || pos < max && !isSpace(ch)) return false;
-  if (silent) return true;
-  max = state.skipSpacesBack(max, pos);
-  const tmp = state.skipCharsBack(max, 35, pos);
-  if (tmp > pos && isSpace(state.src.charCodeAt(tmp - 1))) max = tmp;
-  state.line = startLine + 1;
-  const token_o = state.push("heading_open", `h${level}`, 1);
-  token_o.markup = "########".slice(0, level);
-  token_o.map = [startLine, state.line];
-  const token_i = state.push("inline", "", 0);
-  token_i.content = asciiTrim(state.src.slice(pos, max));
-  token_i.map = [startLine, state.line];
-  token_i.children = [];
-  const token_c = state.push("heading_close", `h${level}`, -1);
-  token_c.markup = "########".slice(0, level);
-  return true;
-}
-function lheading(state, startLine, endLine) {
-  const terminatorRules = state.md.block.ruler.getRules("paragraph");
-  if (state.sCount[startLine] - state.blkIndent >= 4) return false;
-  const oldParentType = state.parentType;
-  state.parentType = "paragraph";
-  let level = 0;
-  let marker;
-  let nextLine = startLine + 1;
-  for (; nextLine < endLine && !state.isEmpty(nextLine); nextLine++) {
-    if (state.sCount[nextLine] - state.blkIndent > 3) continue;
-    if (state.sCount[nextLine] >= state.blkIndent) {
-      let pos = state.bMarks[nextLine] + state.tShift[nextLine];
-      const max = state.eMarks[nextLine];
-      if (pos < max) {
-        marker = state.src.charCodeAt(pos);
-        if (marker === 45 || marker === 61) {
-          pos = state.skipChars(pos, marker);
-          pos = state.skipSpaces(pos);
-          if (pos >= max) {
-            level = marker === 61 ? 1 : 2;
-            break;
-          }
-        }
-      }
-    }
-    if (state.sCount[nextLine] < 0) continue;
-    let terminate = false;
-    for (let i = 0, l = terminatorRules.length; i < l; i++) if (terminatorRules[i](state, nextLine, endLine, true)) {
-      terminate = true;
-      break;
-    }
-    if (terminate) break;
-  }
-  if (!level) {
-    state.parentType = oldParentType;
-    return false;
-  }
-  const content = asciiTrim(state.getLines(startLine, nextLine, state.blkIndent, false));
-  state.line = nextLine + 1;
-  const token_o = state.push("heading_open", `h${level}`, 1);
-  token_o.markup = String.fromCharCode(marker);
-  token_o.map = [startLine, state.line];
-  const token_i = state.push("inline", "", 0);
-  token_i.content = content;
-  token_i.map = [startLine, state.line - 1];
-  token_i.children = [];
-  const token_c = state.push("heading_close", `h${level}`, -1);
-  token_c.markup = String.fromCharCode(marker);
-  state.parentType = oldParentType;
-  return true;
-}
-function paragraph(state, startLine, endLine) {
-  const terminatorRules = state.md.block.ruler.getRules("paragraph");
-  const oldParentType = state.parentType;
-  let nextLine = startLine + 1;
-  state.parentType = "paragraph";
-  for (; nextLine < endLine && !state.isEmpty(nextLine); nextLine++) {
-    if (state.sCount[nextLine] - state.blkIndent > 3) continue;
-    if (state.sCount[nextLine] < 0) continue;
-    let terminate = false;
-    for (let i = 0, l = terminatorRules.length; i < l; i++) if (terminatorRules[i](state, nextLine, endLine, true)) {
-      terminate = true;
-      break;
-    }
-    if (terminate) break;
-  }
-  const content = asciiTrim(state.getLines(startLine, nextLine, state.blkIndent, false));
-  state.line = nextLine;
-  const token_o = state.push("paragraph_open", "p", 1);
-  token_o.map = [startLine, state.line];
-  const token_i = state.push("inline", "", 0);
-  token_i.content = content;
-  token_i.map = [startLine, state.line];
-  token_i.children = [];
-  state.push("paragraph_close", "p", -1);
-  state.parentType = oldParentType;
-  return true;
-}
-var _rules$1 = [
-  [
-    "table",
-    table,
-    ["paragraph", "reference"]
-  ],
-  ["code", code],
-  [
-    "fence",
-    fence,
-    [
-      "paragraph",
-      "reference",
-      "blockquote",
-      "list"
-    ]
-  ],
-  [
-    "blockquote",
-    blockquote,
-    [
-      "paragraph",
-      "reference",
-      "blockquote",
-      "list"
-    ]
-  ],
-  [
-    "hr",
-    hr,
-    [
-      "paragraph",
-      "reference",
-      "blockquote",
-      "list"
-    ]
-  ],
-  [
-    "list",
-    list2,
-    [
-      "paragraph",
-      "reference",
-      "blockquote"
-    ]
-  ],
-  ["reference", reference],
-  [
-    "html_block",
-    html_block,
-    [
-      "paragraph",
-      "reference",
-      "blockquote"
-    ]
-  ],
-  [
-    "heading",
-    heading,
-    [
-      "paragraph",
-      "reference",
-      "blockquote"
-    ]
-  ],
-  ["lheading", lheading],
-  ["paragraph", paragraph]
-];
-var ParserBlock = class {
-  constructor() {
-    _defineProperty(
-      this,
-      /**
-      * {@link Ruler} instance. Keep configuration of block rules.
-      */
-      "ruler",
-      new Ruler()
-    );
-    _defineProperty(this, "State", StateBlock);
-    for (let i = 0; i < _rules$1.length; i++) this.ruler.push(_rules$1[i][0], _rules$1[i][1], { alt: (_rules$1[i][2] || []).slice() });
-  }
-  tokenize(state, startLine, endLine) {
-    const rules = this.ruler.getRules("");
-    const len = rules.length;
-    const maxNesting = state.md.options.maxNesting;
-    let line = startLine;
-    let hasEmptyLines = false;
-    while (line < endLine) {
-      state.line = line = state.skipEmptyLines(line);
-      if (line >= endLine) break;
-      if (state.sCount[line] < state.blkIndent) break;
-      if (state.level >= maxNesting) {
-        state.line = endLine;
-        break;
-      }
-      const prevLine = state.line;
-      let ok = false;
-      for (let i = 0; i < len; i++) {
-        ok = rules[i](state, line, endLine, false);
-        if (ok) {
-          if (prevLine >= state.line) throw new Error("block rule didn't increment state.line");
-          break;
-        }
-      }
-      if (!ok) throw new Error("none of the block rules matched");
-      state.tight = !hasEmptyLines;
-      if (state.isEmpty(state.line - 1)) hasEmptyLines = true;
-      line = state.line;
-      if (line < endLine && state.isEmpty(line)) {
-        hasEmptyLines = true;
-        line++;
-        state.line = line;
-      }
-    }
-  }
-  /**
-  * Process input string and push block tokens into `outTokens`
-  */
-  parse(src, md, env, outTokens) {
-    if (!src) return;
-    const state = new this.State(src, md, env, outTokens);
-    this.tokenize(state, state.line, state.lineMax);
-  }
-};
-var StateInline = class {
-  constructor(src, md, env, outTokens) {
-    _defineProperty(this, "pos", 0);
-    _defineProperty(this, "level", 0);
-    _defineProperty(this, "pending", "");
-    _defineProperty(this, "pendingLevel", 0);
-    _defineProperty(this, "cache", {});
-    _defineProperty(this, "backticks", {});
-    _defineProperty(this, "backticksScanned", false);
-    _defineProperty(this, "skipHtmlSpecial", false);
-    _defineProperty(this, "linkLevel", 0);
-    _defineProperty(this, "delimiters", []);
-    _defineProperty(this, "_prev_delimiters", []);
-    _defineProperty(this, "Token", Token);
-    this.src = src;
-    this.env = env;
-    this.md = md;
-    this.tokens = outTokens;
-    this.tokens_meta = Array(outTokens.length);
-    this.posMax = this.src.length;
-  }
-  pushPending() {
-    const token2 = new Token("text", "", 0);
-    token2.content = this.pending;
-    token2.level = this.pendingLevel;
-    this.tokens.push(token2);
-    this.pending = "";
-    return token2;
-  }
-  push(type, tag2, nesting) {
-    if (this.pending) this.pushPending();
-    const token2 = new Token(type, tag2, nesting);
-    let token_meta = void 0;
-    if (nesting < 0) {
-      this.level--;
-      this.delimiters = this._prev_delimiters.pop();
-    }
-    token2.level = this.level;
-    if (nesting > 0) {
-      this.level++;
-      this._prev_delimiters.push(this.delimiters);
-      this.delimiters = [];
-      token_meta = { delimiters: this.delimiters };
-    }
-    this.pendingLevel = this.level;
-    this.tokens.push(token2);
-    this.tokens_meta.push(token_meta);
-    return token2;
-  }
-  scanDelims(start, canSplitWord) {
-    const max = this.posMax;
-    const marker = this.src.charCodeAt(start);
-    let lastChar;
-    if (start === 0) lastChar = 32;
-    else if (start === 1) {
-      lastChar = this.src.charCodeAt(0);
-      if ((lastChar & 63488) === 55296) lastChar = 65533;
-    } else {
-      lastChar = this.src.charCodeAt(start - 1);
-      if ((lastChar & 64512) === 56320) {
-        const highSurr = this.src.charCodeAt(start - 2);
-        lastChar = (highSurr & 64512) === 55296 ? 65536 + (highSurr - 55296 << 10) + (lastChar - 56320) : 65533;
-      } else if ((lastChar & 64512) === 55296) lastChar = 65533;
-    }
-    let pos = start;
-    while (pos < max && this.src.charCodeAt(pos) === marker) pos++;
-    const count = pos - start;
-    let nextChar = pos < max ? this.src.charCodeAt(pos) : 32;
-    if ((nextChar & 64512) === 55296) {
-      const lowSurr = this.src.charCodeAt(pos + 1);
-      nextChar = (lowSurr & 64512) === 56320 ? 65536 + (nextChar - 55296 << 10) + (lowSurr - 56320) : 65533;
-    } else if ((nextChar & 64512) === 56320) nextChar = 65533;
-    const isLastPunctChar = isMdAsciiPunct(lastChar) || isPunctCharCode(lastChar);
-    const isNextPunctChar = isMdAsciiPunct(nextChar) || isPunctCharCode(nextChar);
-    const isLastWhiteSpace = isWhiteSpace(lastChar);
-    const isNextWhiteSpace = isWhiteSpace(nextChar);
-    const left_flanking = !isNextWhiteSpace && (!isNextPunctChar || isLastWhiteSpace || isLastPunctChar);
-    const right_flanking = !isLastWhiteSpace && (!isLastPunctChar || isNextWhiteSpace || isNextPunctChar);
-    return {
-      can_open: left_flanking && (canSplitWord || !right_flanking || isLastPunctChar),
-      can_close: right_flanking && (canSplitWord || !left_flanking || isNextPunctChar),
-      length: count
-    };
-  }
-};
-function isTerminatorChar(ch) {
-  switch (ch) {
-    case 10:
-    case 33:
-    case 35:
-    case 36:
-    case 37:
-    case 38:
-    case 42:
-    case 43:
-    case 45:
-    case 58:
-    case 60:
-    case 61:
-    case 62:
-    case 64:
-    case 91:
-    case 92:
-    case 93:
-    case 94:
-    case 95:
-    case 96:
-    case 123:
-    case 125:
-    case 126:
-      return true;
-    default:
-      return false;
-  }
-}
-function text2(state, silent) {
-  let pos = state.pos;
-  while (pos < state.posMax && !isTerminatorChar(state.src.charCodeAt(pos))) pos++;
-  if (pos === state.pos) return false;
-  if (!silent) state.pending += state.src.slice(state.pos, pos);
-  state.pos = pos;
-  return true;
-}
-function isAsciiAlpha(code2) {
-  return code2 >= 65 && code2 <= 90 || code2 >= 97 && code2 <= 122;
-}
-function isSchemeChar(code2) {
-  return code2 >= 65 && code2 <= 90 || code2 >= 97 && code2 <= 122 || code2 >= 48 && code2 <= 57 || code2 === 43 || code2 === 45 || code2 === 46;
-}
-function linkify(state, silent) {
-  if (!state.md.options.linkify) return false;
-  if (state.linkLevel > 0) return false;
-  const pos = state.pos;
-  const max = state.posMax;
-  if (pos + 3 > max) return false;
-  if (state.src.charCodeAt(pos) !== 58) return false;
-  if (state.src.charCodeAt(pos + 1) !== 47) return false;
-  if (state.src.charCodeAt(pos + 2) !== 47) return false;
-  const protoMin = pos - Math.min(10, state.pending.length, pos);
-  let protoStart = pos;
-  while (protoStart > protoMin && isSchemeChar(state.src.charCodeAt(protoStart - 1))) protoStart--;
-  if (protoStart === pos || !isAsciiAlpha(state.src.charCodeAt(protoStart))) return false;
-  const protoLength = pos - protoStart;
-  const link4 = state.md.linkify.matchAtStart(state.src.slice(protoStart));
-  if (!link4) return false;
-  let url3 = link4.url;
-  if (url3.length <= protoLength) return false;
-  let urlEnd = url3.length;
-  while (urlEnd > 0 && url3.charCodeAt(urlEnd - 1) === 42) urlEnd--;
-  if (urlEnd !== url3.length) url3 = url3.slice(0, urlEnd);
-  const fullUrl = state.md.normalizeLink(url3);
-  if (!state.md.validateLink(fullUrl)) return false;
-  if (!silent) {
-    state.pending = state.pending.slice(0, -protoLength);
-    const token_o = state.push("link_open", "a", 1);
-    token_o.attrs = [["href", fullUrl]];
-    token_o.markup = "linkify";
-    token_o.info = "auto";
-    const token_t = state.push("text", "", 0);
-    token_t.content = state.md.normalizeLinkText(url3);
-    const token_c = state.push("link_close", "a", -1);
-    token_c.markup = "linkify";
-    token_c.info = "auto";
-  }
-  state.pos += url3.length - protoLength;
-  return true;
-}
-function newline(state, silent) {
-  let pos = state.pos;
-  if (state.src.charCodeAt(pos) !== 10) return false;
-  const pmax = state.pending.length - 1;
-  const max = state.posMax;
-  if (!silent) {
-    if (pmax >= 0 && state.pending.charCodeAt(pmax) === 32) {
-      if (pmax >= 1 && state.pending.charCodeAt(pmax - 1) === 32) {
-        let ws = pmax - 1;
-        while (ws >= 1 && state.pending.charCodeAt(ws - 1) === 32) ws--;
-        state.pending = state.pending.slice(0, ws);
-        state.push("hardbreak", "br", 0);
-      } else {
-        state.pending = state.pending.slice(0, -1);
-        state.push("softbreak", "br", 0);
-      }
-    } else state.push("softbreak", "br", 0);
-  }
-  pos++;
-  while (pos < max && isSpace(state.src.charCodeAt(pos))) pos++;
-  state.pos = pos;
-  return true;
-}
-var ESCAPED = [];
-for (let i = 0; i < 256; i++) ESCAPED.push(0);
-"\\!\"#$%&'()*+,./:;<=>?@[]^_`{|}~-".split("").forEach(function(ch) {
-  ESCAPED[ch.charCodeAt(0)] = 1;
-});
-function escape(state, silent) {
-  let pos = state.pos;
-  const max = state.posMax;
-  if (state.src.charCodeAt(pos) !== 92) return false;
-  pos++;
-  if (pos >= max) return false;
-  let ch1 = state.src.charCodeAt(pos);
-  if (ch1 === 10) {
-    if (!silent) state.push("hardbreak", "br", 0);
-    pos++;
-    while (pos < max) {
-      ch1 = state.src.charCodeAt(pos);
-      if (!isSpace(ch1)) break;
-      pos++;
-    }
-    state.pos = pos;
-    return true;
-  }
-  if (ch1 === 32) {
-    if (!silent) {
-      const token2 = state.push("text_special", "", 0);
-      token2.content = "\\";
-      token2.markup = "\\";
-      token2.info = "escape";
-    }
-    state.pos = pos;
-    return true;
-  }
-  let escapedStr = state.src[pos];
-  if (ch1 >= 55296 && ch1 <= 56319 && pos + 1 < max) {
-    const ch2 = state.src.charCodeAt(pos + 1);
-    if (ch2 >= 56320 && ch2 <= 57343) {
-      escapedStr += state.src[pos + 1];
-      pos++;
-    }
-  }
-  const origStr = "\\" + escapedStr;
-  if (!silent) {
-    const token2 = state.push("text_special", "", 0);
-    if (ch1 < 256 && ESCAPED[ch1] !== 0) token2.content = escapedStr;
-    else token2.content = origStr;
-    token2.markup = origStr;
-    token2.info = "escape";
-  }
-  state.pos = pos + 1;
-  return true;
-}
-function buildLastRuns(src) {
-  const lastRuns = {};
-  let pos = 0;
-  while ((pos = src.indexOf("`", pos)) !== -1) {
-    const start = pos;
-    while (src.charCodeAt(++pos) === 96) ;
-    lastRuns[pos - start] = start;
-  }
-  return lastRuns;
-}
-function backtick(state, silent) {
-  var _state$backticks$open;
-  const start = state.pos;
-  if (state.src.charCodeAt(start) !== 96) return false;
-  const max = state.posMax;
-  let pos = start + 1;
-  while (pos < max && state.src.charCodeAt(pos) === 96) pos++;
-  const marker = state.src.slice(start, pos);
-  const openerLength = marker.length;
-  if (!state.backticksScanned) {
-    state.backticks = buildLastRuns(state.src);
-    state.backticksScanned = true;
-  }
-  if (((_state$backticks$open = state.backticks[openerLength]) !== null && _state$backticks$open !== void 0 ? _state$backticks$open : -1) >= pos) {
-    let matchEnd = pos;
-    let matchStart;
-    while ((matchStart = state.src.indexOf("`", matchEnd)) !== -1 && matchStart < max) {
-      matchEnd = matchStart + 1;
-      while (state.src.charCodeAt(matchEnd) === 96) matchEnd++;
-      if (matchEnd > max) break;
-      if (matchEnd - matchStart === openerLength) {
-        if (!silent) {
-          const token2 = state.push("code_inline", "code", 0);
-          token2.markup = marker;
-          let content = state.src.slice(pos, matchStart).replace(/\n/g, " ");
-          if (content.startsWith(" ") && content.endsWith(" ") && /[^ ]/.test(content)) content = content.slice(1, -1);
-          token2.content = content;
-        }
-        state.pos = matchEnd;
-        return true;
-      }
-    }
-  }
-  if (!silent) state.pending += marker;
-  state.pos = pos;
-  return true;
-}
-function strikethrough_tokenize(state, silent) {
-  const start = state.pos;
-  const marker = state.src.charCodeAt(start);
-  if (silent) return false;
-  if (marker !== 126) return false;
-  const scanned = state.scanDelims(state.pos, true);
-  let len = scanned.length;
-  const ch = String.fromCharCode(marker);
-  if (len < 2) return false;
-  let token2;
-  if (len % 2) {
-    token2 = state.push("text", "", 0);
-    token2.content = ch;
-    len--;
-  }
-  for (let i = 0; i < len; i += 2) {
-    token2 = state.push("text", "", 0);
-    token2.content = ch + ch;
-    state.delimiters.push({
-      marker,
-      length: 0,
-      token: state.tokens.length - 1,
-      end: -1,
-      open: scanned.can_open,
-      close: scanned.can_close
-    });
-  }
-  state.pos += scanned.length;
-  return true;
-}
-function postProcess$1(state, delimiters) {
-  let token2;
-  const loneMarkers = [];
-  const max = delimiters.length;
-  for (let i = 0; i < max; i++) {
-    const startDelim = delimiters[i];
-    if (startDelim.marker !== 126) continue;
-    if (startDelim.end === -1) continue;
-    const endDelim = delimiters[startDelim.end];
-    token2 = state.tokens[startDelim.token];
-    token2.type = "s_open";
-    token2.tag = "s";
-    token2.nesting = 1;
-    token2.markup = "~~";
-    token2.content = "";
-    token2 = state.tokens[endDelim.token];
-    token2.type = "s_close";
-    token2.tag = "s";
-    token2.nesting = -1;
-    token2.markup = "~~";
-    token2.content = "";
-    if (state.tokens[endDelim.token - 1].type === "text" && state.tokens[endDelim.token - 1].content === "~") loneMarkers.push(endDelim.token - 1);
-  }
-  while (loneMarkers.length) {
-    const i = loneMarkers.pop();
-    let j = i + 1;
-    while (j < state.tokens.length && state.tokens[j].type === "s_close") j++;
-    j--;
-    if (i !== j) {
-      token2 = state.tokens[j];
-      state.tokens[j] = state.tokens[i];
-      state.tokens[i] = token2;
-    }
-  }
-}
-function strikethrough_postProcess(state) {
-  const tokens_meta = state.tokens_meta;
-  const max = state.tokens_meta.length;
-  postProcess$1(state, state.delimiters);
-  for (let curr = 0; curr < max; curr++) {
-    var _tokens_meta$curr;
-    const delimiters = (_tokens_meta$curr = tokens_meta[curr]) === null || _tokens_meta$curr === void 0 ? void 0 : _tokens_meta$curr.delimiters;
-    if (delimiters) postProcess$1(state, delimiters);
-  }
-}
-var strikethrough_default = {
-  tokenize: strikethrough_tokenize,
-  postProcess: strikethrough_postProcess
-};
-function emphasis_tokenize(state, silent) {
-  const start = state.pos;
-  const marker = state.src.charCodeAt(start);
-  if (silent) return false;
-  if (marker !== 95 && marker !== 42) return false;
-  const scanned = state.scanDelims(state.pos, marker === 42);
-  for (let i = 0; i < scanned.length; i++) {
-    const token2 = state.push("text", "", 0);
-    token2.content = String.fromCharCode(marker);
-    state.delimiters.push({
-      marker,
-      length: scanned.length,
-      token: state.tokens.length - 1,
-      end: -1,
-      open: scanned.can_open,
-      close: scanned.can_close
-    });
-  }
-  state.pos += scanned.length;
-  return true;
-}
-function postProcess(state, delimiters) {
-  const max = delimiters.length;
-  for (let i = max - 1; i >= 0; i--) {
-    const startDelim = delimiters[i];
-    if (startDelim.marker !== 95 && startDelim.marker !== 42) continue;
-    if (startDelim.end === -1) continue;
-    const endDelim = delimiters[startDelim.end];
-    const isStrong = i > 0 && delimiters[i - 1].end === startDelim.end + 1 && delimiters[i - 1].marker === startDelim.marker && delimiters[i - 1].token === startDelim.token - 1 && delimiters[startDelim.end + 1].token === endDelim.token + 1;
-    const ch = String.fromCharCode(startDelim.marker);
-    const token_o = state.tokens[startDelim.token];
-    token_o.type = isStrong ? "strong_open" : "em_open";
-    token_o.tag = isStrong ? "strong" : "em";
-    token_o.nesting = 1;
-    token_o.markup = isStrong ? ch + ch : ch;
-    token_o.content = "";
-    const token_c = state.tokens[endDelim.token];
-    token_c.type = isStrong ? "strong_close" : "em_close";
-    token_c.tag = isStrong ? "strong" : "em";
-    token_c.nesting = -1;
-    token_c.markup = isStrong ? ch + ch : ch;
-    token_c.content = "";
-    if (isStrong) {
-      state.tokens[delimiters[i - 1].token].content = "";
-      state.tokens[delimiters[startDelim.end + 1].token].content = "";
-      i--;
-    }
-  }
-}
-function emphasis_post_process(state) {
-  const tokens_meta = state.tokens_meta;
-  const max = state.tokens_meta.length;
-  postProcess(state, state.delimiters);
-  for (let curr = 0; curr < max; curr++) {
-    var _tokens_meta$curr;
-    const delimiters = (_tokens_meta$curr = tokens_meta[curr]) === null || _tokens_meta$curr === void 0 ? void 0 : _tokens_meta$curr.delimiters;
-    if (delimiters) postProcess(state, delimiters);
-  }
-}
-var emphasis_default = {
-  tokenize: emphasis_tokenize,
-  postProcess: emphasis_post_process
-};
-function link2(state, silent) {
-  let code2, label, res, ref;
-  let href = "";
-  let title = "";
-  let start = state.pos;
-  let parseReference2 = true;
-  if (state.src.charCodeAt(state.pos) !== 91) return false;
-  const oldPos = state.pos;
-  const max = state.posMax;
-  const labelStart = state.pos + 1;
-  const labelEnd = state.md.helpers.parseLinkLabel(state, state.pos, true);
-  if (labelEnd < 0) return false;
-  let pos = labelEnd + 1;
-  if (pos < max && state.src.charCodeAt(pos) === 40) {
-    parseReference2 = false;
-    pos++;
-    for (; pos < max; pos++) {
-      code2 = state.src.charCodeAt(pos);
-      if (!isSpace(code2) && code2 !== 10) break;
-    }
-    if (pos >= max) return false;
-    start = pos;
-    res = state.md.helpers.parseLinkDestination(state.src, pos, state.posMax);
-    if (res.ok) {
-      href = state.md.normalizeLink(res.str);
-      if (state.md.validateLink(href)) pos = res.pos;
-      else href = "";
-      start = pos;
-      for (; pos < max; pos++) {
-        code2 = state.src.charCodeAt(pos);
-        if (!isSpace(code2) && code2 !== 10) break;
-      }
-      res = state.md.helpers.parseLinkTitle(state.src, pos, state.posMax);
-      if (pos < max && start !== pos && res.ok) {
-        title = res.str;
-        pos = res.pos;
-        for (; pos < max; pos++) {
-          code2 = state.src.charCodeAt(pos);
-          if (!isSpace(code2) && code2 !== 10) break;
-        }
-      }
-    }
-    if (pos >= max || state.src.charCodeAt(pos) !== 41) parseReference2 = true;
-    pos++;
-  }
-  if (parseReference2) {
-    if (typeof state.env.references === "undefined") return false;
-    if (pos < max && state.src.charCodeAt(pos) === 91) {
-      start = pos + 1;
-      pos = state.md.helpers.parseLinkLabel(state, pos);
-      if (pos >= 0) label = state.src.slice(start, pos++);
-      else pos = labelEnd + 1;
-    } else pos = labelEnd + 1;
-    if (!label) label = state.src.slice(labelStart, labelEnd);
-    label = normalizeReference(label);
-    ref = state.env.references[label];
-    if (!ref) {
-      state.pos = oldPos;
-      return false;
-    }
-    href = ref.href;
-    title = ref.title;
-  }
-  if (!silent) {
-    state.pos = labelStart;
-    state.posMax = labelEnd;
-    const token_o = state.push("link_open", "a", 1);
-    const attrs = [["href", href]];
-    token_o.attrs = attrs;
-    if (title) attrs.push(["title", title]);
-    if (label) {
-      const meta2 = /* @__PURE__ */ Object.create(null);
-      meta2.label = label;
-      token_o.meta = meta2;
-    }
-    state.linkLevel++;
-    state.md.inline.tokenize(state);
-    state.linkLevel--;
-    state.push("link_close", "a", -1);
-  }
-  state.pos = pos;
-  state.posMax = max;
-  return true;
-}
-function image(state, silent) {
-  let code2, content, label, pos, ref, res, title, start;
-  let href = "";
-  const oldPos = state.pos;
-  const max = state.posMax;
-  if (state.src.charCodeAt(state.pos) !== 33) return false;
-  if (state.src.charCodeAt(state.pos + 1) !== 91) return false;
-  const labelStart = state.pos + 2;
-  const labelEnd = state.md.helpers.parseLinkLabel(state, state.pos + 1, false);
-  if (labelEnd < 0) return false;
-  pos = labelEnd + 1;
-  if (pos < max && state.src.charCodeAt(pos) === 40) {
-    pos++;
-    for (; pos < max; pos++) {
-      code2 = state.src.charCodeAt(pos);
-      if (!isSpace(code2) && code2 !== 10) break;
-    }
-    if (pos >= max) return false;
-    start = pos;
-    res = state.md.helpers.parseLinkDestination(state.src, pos, state.posMax);
-    if (res.ok) {
-      href = state.md.normalizeLink(res.str);
-      if (state.md.validateLink(href)) pos = res.pos;
-      else href = "";
-    }
-    start = pos;
-    for (; pos < max; pos++) {
-      code2 = state.src.charCodeAt(pos);
-      if (!isSpace(code2) && code2 !== 10) break;
-    }
-    res = state.md.helpers.parseLinkTitle(state.src, pos, state.posMax);
-    if (pos < max && start !== pos && res.ok) {
-      title = res.str;
-      pos = res.pos;
-      for (; pos < max; pos++) {
-        code2 = state.src.charCodeAt(pos);
-        if (!isSpace(code2) && code2 !== 10) break;
-      }
-    } else title = "";
-    if (pos >= max || state.src.charCodeAt(pos) !== 41) {
-      state.pos = oldPos;
-      return false;
-    }
-    pos++;
-  } else {
-    if (typeof state.env.references === "undefined") return false;
-    if (pos < max && state.src.charCodeAt(pos) === 91) {
-      start = pos + 1;
-      pos = state.md.helpers.parseLinkLabel(state, pos);
-      if (pos >= 0) label = state.src.slice(start, pos++);
-      else pos = labelEnd + 1;
-    } else pos = labelEnd + 1;
-    if (!label) label = state.src.slice(labelStart, labelEnd);
-    label = normalizeReference(label);
-    ref = state.env.references[label];
-    if (!ref) {
-      state.pos = oldPos;
-      return false;
-    }
-    href = ref.href;
-    title = ref.title;
-  }
-  if (!silent) {
-    content = state.src.slice(labelStart, labelEnd);
-    const tokens = [];
-    state.md.inline.parse(content, state.md, state.env, tokens);
-    const token2 = state.push("image", "img", 0);
-    const attrs = [["src", href], ["alt", ""]];
-    token2.attrs = attrs;
-    token2.children = tokens;
-    token2.content = content;
-    if (title) attrs.push(["title", title]);
-    if (label) {
-      const meta2 = /* @__PURE__ */ Object.create(null);
-      meta2.label = label;
-      token2.meta = meta2;
-    }
-  }
-  state.pos = pos;
-  state.posMax = max;
-  return true;
-}
-var EMAIL_RE = /^([a-zA-Z0-9.!#$%&'*+/=?^_`{|}~-]+@[a-zA-Z0-9](?:[a-zA-Z0-9-]{0,61}[a-zA-Z0-9])?(?:\.[a-zA-Z0-9](?:[a-zA-Z0-9-]{0,61}[a-zA-Z0-9])?)*)$/;
-var AUTOLINK_RE = /^([a-zA-Z][a-zA-Z0-9+.-]{1,31}):([^<>\x00-\x20]*)$/;
-function autolink(state, silent) {
-  let pos = state.pos;
-  if (state.src.charCodeAt(pos) !== 60) return false;
-  const start = state.pos;
-  const max = state.posMax;
-  for (; ; ) {
-    if (++pos >= max) return false;
-    const ch = state.src.charCodeAt(pos);
-    if (ch === 60) return false;
-    if (ch === 62) break;
-  }
-  const url3 = state.src.slice(start + 1, pos);
-  if (AUTOLINK_RE.test(url3)) {
-    const fullUrl = state.md.normalizeLink(url3);
-    if (!state.md.validateLink(fullUrl)) return false;
-    if (!silent) {
-      const token_o = state.push("link_open", "a", 1);
-      token_o.attrs = [["href", fullUrl]];
-      token_o.markup = "autolink";
-      token_o.info = "auto";
-      const token_t = state.push("text", "", 0);
-      token_t.content = state.md.normalizeLinkText(url3);
-      const token_c = state.push("link_close", "a", -1);
-      token_c.markup = "autolink";
-      token_c.info = "auto";
-    }
-    state.pos += url3.length + 2;
-    return true;
-  }
-  if (EMAIL_RE.test(url3)) {
-    const fullUrl = state.md.normalizeLink(`mailto:${url3}`);
-    if (!state.md.validateLink(fullUrl)) return false;
-    if (!silent) {
-      const token_o = state.push("link_open", "a", 1);
-      token_o.attrs = [["href", fullUrl]];
-      token_o.markup = "autolink";
-      token_o.info = "auto";
-      const token_t = state.push("text", "", 0);
-      token_t.content = state.md.normalizeLinkText(url3);
-      const token_c = state.push("link_close", "a", -1);
-      token_c.markup = "autolink";
-      token_c.info = "auto";
-    }
-    state.pos += url3.length + 2;
-    return true;
-  }
-  return false;
-}
-function isLinkOpen(str) {
-  return /^<a[>\s]/i.test(str);
-}
-function isLinkClose(str) {
-  return /^<\/a\s*>/i.test(str);
-}
-function isLetter(ch) {
-  const lc = ch | 32;
-  return lc >= 97 && lc <= 122;
-}
-function scanSpecial(state, pos) {
-  const src = state.src;
-  let start;
-  let terminator;
-  if (src.startsWith("<!--", pos)) {
-    if (src.startsWith(">", pos + 4)) return pos + 5;
-    if (src.startsWith("->", pos + 4)) return pos + 6;
-    start = pos + 4;
-    terminator = "-->";
-  } else if (src.startsWith("<![CDATA[", pos)) {
-    start = pos + 9;
-    terminator = "]]>";
-  } else if (src.charCodeAt(pos + 1) === 63) {
-    start = pos + 2;
-    terminator = "?>";
-  } else if (isLetter(src.charCodeAt(pos + 2))) {
-    start = pos + 3;
-    terminator = ">";
-  } else return -1;
-  if (state.skipHtmlSpecial) return -1;
-  const end2 = src.indexOf(terminator, start);
-  if (end2 < 0) {
-    state.skipHtmlSpecial = true;
-    return -1;
-  }
-  return end2 + terminator.length;
-}
-function html_inline(state, silent) {
-  if (!state.md.options.html) return false;
-  const max = state.posMax;
-  const pos = state.pos;
-  if (state.src.charCodeAt(pos) !== 60 || pos + 2 >= max) return false;
-  let end2;
-  const ch = state.src.charCodeAt(pos + 1);
-  if (ch === 33 || ch === 63) end2 = scanSpecial(state, pos);
-  else if (ch === 47 || isLetter(ch)) {
-    const match = state.src.slice(pos).match(HTML_OPEN_CLOSE_TAG_RE);
-    end2 = match ? pos + match[0].length : -1;
-  } else return false;
-  if (end2 < 0) return false;
-  if (!silent) {
-    const token2 = state.push("html_inline", "", 0);
-    token2.content = state.src.slice(pos, end2);
-    if (isLinkOpen(token2.content)) state.linkLevel++;
-    if (isLinkClose(token2.content)) state.linkLevel--;
-  }
-  state.pos = end2;
-  return true;
-}
-var DIGITAL_RE = /^&#((?:x[a-f0-9]{1,6}|[0-9]{1,7}));/i;
-var NAMED_RE = /^&([a-z][a-z0-9]{1,31});/i;
-function entity(state, silent) {
-  const pos = state.pos;
-  const max = state.posMax;
-  if (state.src.charCodeAt(pos) !== 38) return false;
-  if (pos + 1 >= max) return false;
-  if (state.src.charCodeAt(pos + 1) === 35) {
-    const match = state.src.slice(pos).match(DIGITAL_RE);
-    if (match) {
-      if (!silent) {
-        const code2 = match[1][0].toLowerCase() === "x" ? parseInt(match[1].slice(1), 16) : parseInt(match[1], 10);
-        const token2 = state.push("text_special", "", 0);
-        token2.content = isValidEntityCode(code2) ? fromCodePoint(code2) : fromCodePoint(65533);
-        token2.markup = match[0];
-        token2.info = "entity";
-      }
-      state.pos += match[0].length;
-      return true;
-    }
-  } else {
-    const match = state.src.slice(pos).match(NAMED_RE);
-    if (match) {
-      const decoded = decodeHTMLStrict(match[0]);
-      if (decoded !== match[0]) {
-        if (!silent) {
-          const token2 = state.push("text_special", "", 0);
-          token2.content = decoded;
-          token2.markup = match[0];
-          token2.info = "entity";
-        }
-        state.pos += match[0].length;
-        return true;
-      }
-    }
-  }
-  return false;
-}
-function processDelimiters(delimiters) {
-  const openersBottom = {};
-  const max = delimiters.length;
-  if (!max) return;
-  let headerIdx = 0;
-  let lastTokenIdx = -2;
-  const jumps = [];
-  for (let closerIdx = 0; closerIdx < max; closerIdx++) {
-    const closer = delimiters[closerIdx];
-    jumps.push(0);
-    if (delimiters[headerIdx].marker !== closer.marker || lastTokenIdx !== closer.token - 1) headerIdx = closerIdx;
-    lastTokenIdx = closer.token;
-    closer.length = closer.length || 0;
-    if (!closer.close) continue;
-    if (!openersBottom.hasOwnProperty(closer.marker)) openersBottom[closer.marker] = [
-      -1,
-      -1,
-      -1,
-      -1,
-      -1,
-      -1
-    ];
-    const minOpenerIdx = openersBottom[closer.marker][(closer.open ? 3 : 0) + closer.length % 3];
-    let openerIdx = headerIdx - jumps[headerIdx] - 1;
-    let newMinOpenerIdx = openerIdx;
-    for (; openerIdx > minOpenerIdx; openerIdx -= jumps[openerIdx] + 1) {
-      const opener = delimiters[openerIdx];
-      if (opener.marker !== closer.marker) continue;
-      if (opener.open && opener.end < 0) {
-        let isOddMatch = false;
-        if (opener.close || closer.open) {
-          if ((opener.length + closer.length) % 3 === 0) {
-            if (opener.length % 3 !== 0 || closer.length % 3 !== 0) isOddMatch = true;
-          }
-        }
-        if (!isOddMatch) {
-          const lastJump = openerIdx > 0 && !delimiters[openerIdx - 1].open ? jumps[openerIdx - 1] + 1 : 0;
-          jumps[closerIdx] = closerIdx - openerIdx + lastJump;
-          jumps[openerIdx] = lastJump;
-          closer.open = false;
-          opener.end = closerIdx;
-          opener.close = false;
-          newMinOpenerIdx = -1;
-          lastTokenIdx = -2;
-          break;
-        }
-      }
-    }
-    if (newMinOpenerIdx !== -1) openersBottom[closer.marker][(closer.open ? 3 : 0) + (closer.length || 0) % 3] = newMinOpenerIdx;
-  }
-}
-function link_pairs(state) {
-  const tokens_meta = state.tokens_meta;
-  const max = state.tokens_meta.length;
-  processDelimiters(state.delimiters);
-  for (let curr = 0; curr < max; curr++) {
-    var _tokens_meta$curr;
-    const delimiters = (_tokens_meta$curr = tokens_meta[curr]) === null || _tokens_meta$curr === void 0 ? void 0 : _tokens_meta$curr.delimiters;
-    if (delimiters) processDelimiters(delimiters);
-  }
-}
-function fragments_join(state) {
-  let curr, last;
-  let level = 0;
-  const tokens = state.tokens;
-  const max = state.tokens.length;
-  for (curr = last = 0; curr < max; curr++) {
-    if (tokens[curr].nesting < 0) level--;
-    tokens[curr].level = level;
-    if (tokens[curr].nesting > 0) level++;
-    if (tokens[curr].type === "text" && curr + 1 < max && tokens[curr + 1].type === "text") tokens[curr + 1].content = tokens[curr].content + tokens[curr + 1].content;
-    else {
-      if (curr !== last) tokens[last] = tokens[curr];
-      last++;
-    }
-  }
-  if (curr !== last) tokens.length = last;
-}
-var _rules = [
-  ["text", text2],
-  ["linkify", linkify],
-  ["newline", newline],
-  ["escape", escape],
-  ["backticks", backtick],
-  ["strikethrough", strikethrough_default.tokenize],
-  ["emphasis", emphasis_default.tokenize],
-  ["link", link2],
-  ["image", image],
-  ["autolink", autolink],
-  ["html_inline", html_inline],
-  ["entity", entity]
-];
-var _rules2 = [
-  ["balance_pairs", link_pairs],
-  ["strikethrough", strikethrough_default.postProcess],
-  ["emphasis", emphasis_default.postProcess],
-  ["fragments_join", fragments_join]
-];
-var ParserInline = class {
-  constructor() {
-    _defineProperty(
-      this,
-      /**
-      * {@link Ruler} instance. Keep configuration of inline rules.
-      */
-      "ruler",
-      new Ruler()
-    );
-    _defineProperty(
-      this,
-      /**
-      * {@link Ruler} instance. Second ruler used for post-processing
-      * (e.g. in emphasis-like rules).
-      */
-      "ruler2",
-      new Ruler()
-    );
-    _defineProperty(this, "State", StateInline);
-    for (let i = 0; i < _rules.length; i++) this.ruler.push(_rules[i][0], _rules[i][1]);
-    for (let i = 0; i < _rules2.length; i++) this.ruler2.push(_rules2[i][0], _rules2[i][1]);
-  }
-  skipToken(state) {
-    const pos = state.pos;
-    const rules = this.ruler.getRules("");
-    const len = rules.length;
-    const maxNesting = state.md.options.maxNesting;
-    const cache = state.cache;
-    if (typeof cache[pos] !== "undefined") {
-      state.pos = cache[pos];
-      return;
-    }
-    let ok = false;
-    if (state.level < maxNesting) for (let i = 0; i < len; i++) {
-      state.level++;
-      ok = rules[i](state, true);
-      state.level--;
-      if (ok) {
-        if (pos >= state.pos) throw new Error("inline rule didn't increment state.pos");
-        break;
-      }
-    }
-    else state.pos = state.posMax;
-    if (!ok) state.pos++;
-    cache[pos] = state.pos;
-  }
-  tokenize(state) {
-    const rules = this.ruler.getRules("");
-    const len = rules.length;
-    const end2 = state.posMax;
-    const maxNesting = state.md.options.maxNesting;
-    while (state.pos < end2) {
-      const prevPos = state.pos;
-      let ok = false;
-      if (state.level < maxNesting) for (let i = 0; i < len; i++) {
-        ok = rules[i](state, false);
-        if (ok) {
-          if (prevPos >= state.pos) throw new Error("inline rule didn't increment state.pos");
-          break;
-        }
-      }
-      if (ok) {
-        if (state.pos >= end2) break;
-        continue;
-      }
-      state.pending += state.src[state.pos++];
-    }
-    if (state.pending) state.pushPending();
-  }
-  /**
-  * Process input string and push inline tokens into `outTokens`
-  */
-  parse(str, md, env, outTokens) {
-    const state = new this.State(str, md, env, outTokens);
-    this.tokenize(state);
-    const rules = this.ruler2.getRules("");
-    const len = rules.length;
-    for (let i = 0; i < len; i++) rules[i](state);
-  }
-};
-var config3 = {
-  default: {
-    options: {
-      html: false,
-      xhtmlOut: false,
-      breaks: false,
-      langPrefix: "language-",
-      linkify: false,
-      typographer: false,
-      quotes: "\u201C\u201D\u2018\u2019",
-      highlight: null,
-      maxNesting: 100
-    },
-    components: {
-      core: {},
-      block: {},
-      inline: {}
-    }
-  },
-  zero: {
-    options: {
-      html: false,
-      xhtmlOut: false,
-      breaks: false,
-      langPrefix: "language-",
-      linkify: false,
-      typographer: false,
-      quotes: "\u201C\u201D\u2018\u2019",
-      highlight: null,
-      maxNesting: 20
-    },
-    components: {
-      core: { rules: [
-        "normalize",
-        "block",
-        "strip_references",
-        "inline",
-        "text_join"
-      ] },
-      block: { rules: ["paragraph"] },
-      inline: {
-        rules: ["text"],
-        rules2: ["balance_pairs", "fragments_join"]
-      }
-    }
-  },
-  commonmark: {
-    options: {
-      html: true,
-      xhtmlOut: true,
-      breaks: false,
-      langPrefix: "language-",
-      linkify: false,
-      typographer: false,
-      quotes: "\u201C\u201D\u2018\u2019",
-      highlight: null,
-      maxNesting: 20
-    },
-    components: {
-      core: { rules: [
-        "normalize",
-        "block",
-        "strip_references",
-        "inline",
-        "text_join"
-      ] },
-      block: { rules: [
-        "blockquote",
-        "code",
-        "fence",
-        "heading",
-        "hr",
-        "html_block",
-        "lheading",
-        "list",
-        "reference",
-        "paragraph"
-      ] },
-      inline: {
-        rules: [
-          "autolink",
-          "backticks",
-          "emphasis",
-          "entity",
-          "escape",
-          "html_inline",
-          "image",
-          "link",
-          "newline",
-          "text"
-        ],
-        rules2: [
-          "balance_pairs",
-          "emphasis",
-          "fragments_join"
-        ]
-      }
-    }
-  }
-};
-var BAD_PROTO_RE = /^(vbscript|javascript|file|data):/;
-var GOOD_DATA_RE = /^data:image\/(gif|png|jpeg|webp);/;
-var RECODE_HOSTNAME_FOR = [
-  "http:",
-  "https:",
-  "mailto:"
-];
-var MarkdownIt = class {
-  /**
-  * Link validation function. CommonMark allows too much in links. By default
-  * we disable `javascript:`, `vbscript:`, `file:` schemas, and almost all `data:...` schemas
-  * except some embedded image types.
-  *
-  * You can change this behaviour:
-  *
-  * @example
-  * ```javascript
-  * import MarkdownIt from 'markdown-it'
-  * const md = new MarkdownIt()
-  *
-  * // enable everything
-  * md.validateLink = function () { return true; }
-  * ```
-  */
-  validateLink(url3) {
-    const str = url3.trim().toLowerCase();
-    return BAD_PROTO_RE.test(str) ? GOOD_DATA_RE.test(str) : true;
-  }
-  /**
-  * Function used to encode link url to a machine-readable format,
-  * which includes url-encoding, punycode, etc.
-  */
-  normalizeLink(url3) {
-    const parsed = parse_default(url3, true);
-    if (parsed.hostname) {
-      if (!parsed.protocol || RECODE_HOSTNAME_FOR.indexOf(parsed.protocol) >= 0) try {
-        parsed.hostname = import_punycode.default.toASCII(parsed.hostname);
-      } catch (er) {
-      }
-    }
-    if (parsed.auth) parsed.auth = encode_default(parsed.auth);
-    if (parsed.hostname) parsed.hostname = encode_default(parsed.hostname);
-    if (parsed.pathname) parsed.pathname = encode_default(parsed.pathname);
-    if (parsed.search) parsed.search = encode_default(parsed.search);
-    if (parsed.hash) parsed.hash = encode_default(parsed.hash);
-    return format(parsed);
-  }
-  /**
-  * Function used to decode link url to a human-readable format`
-  */
-  normalizeLinkText(url3) {
-    const parsed = parse_default(url3, true);
-    if (parsed.hostname) {
-      if (!parsed.protocol || RECODE_HOSTNAME_FOR.indexOf(parsed.protocol) >= 0) try {
-        parsed.hostname = import_punycode.default.toUnicode(parsed.hostname);
-      } catch (er) {
-      }
-    }
-    return decode_default(format(parsed), decode_default.defaultChars + "%");
-  }
-  constructor(...args) {
-    _defineProperty(
-      this,
-      /**
-      * Instance of {@link ParserInline}. You may need it to add new rules when
-      * writing plugins. For simple rules control use {@link MarkdownIt.disable}
-      * and {@link MarkdownIt.enable}.
-      */
-      "inline",
-      new ParserInline()
-    );
-    _defineProperty(
-      this,
-      /**
-      * Instance of {@link ParserBlock}. You may need it to add new rules when
-      * writing plugins. For simple rules control use {@link MarkdownIt.disable}
-      * and {@link MarkdownIt.enable}.
-      */
-      "block",
-      new ParserBlock()
-    );
-    _defineProperty(
-      this,
-      /**
-      * Instance of {@link ParserCore} chain executor. You may need it to add new
-      * rules when writing plugins. For simple rules control use
-      * {@link MarkdownIt.disable} and {@link MarkdownIt.enable}.
-      */
-      "core",
-      new ParserCore()
-    );
-    _defineProperty(
-      this,
-      /**
-      * Instance of {@link Renderer}. Use it to modify output look. Or to add rendering
-      * rules for new token types, generated by plugins.
-      *
-      * See {@link Renderer} docs and
-      * [source code](https://github.com/markdown-it/markdown-it/blob/master/src/renderer.ts).
-      *
-      * @example
-      * ```javascript
-      * import MarkdownIt from 'markdown-it'
-      * const md = new MarkdownIt()
-      *
-      * function myToken(tokens, idx, options, env, self) {
-      *   //...
-      *   return result;
-      * };
-      *
-      * md.renderer.rules['my_token'] = myToken
-      * ```
-      */
-      "renderer",
-      new Renderer()
-    );
-    _defineProperty(
-      this,
-      /**
-      * [linkify-it](https://github.com/markdown-it/linkify-it) instance.
-      * Used by [linkify](https://github.com/markdown-it/markdown-it/blob/master/src/rules_core/linkify.ts)
-      * rule.
-      */
-      "linkify",
-      new LinkifyIt()
-    );
-    _defineProperty(
-      this,
-      /**
-      * Assorted utility functions, useful to write plugins. See details
-      * [here](https://github.com/markdown-it/markdown-it/blob/master/src/common/utils.ts).
-      */
-      "utils",
-      utils_exports
-    );
-    _defineProperty(
-      this,
-      /**
-      * Link components parser functions, useful to write plugins. See details
-      * [here](https://github.com/markdown-it/markdown-it/blob/master/src/helpers).
-      */
-      "helpers",
-      Object.assign({}, helpers_exports)
-    );
-    const [presetNameOrOptions, options2] = args;
-    if (typeof presetNameOrOptions === "string") {
-      this.configure(presetNameOrOptions);
-      if (options2) this.set(options2);
-    } else {
-      this.configure("default");
-      this.set(presetNameOrOptions || {});
-    }
-  }
-  /**
-  * Set parser options (in the same format as in constructor). Probably, you
-  * will never need it, but you can change options after constructor call.
-  *
-  * __Note:__ To achieve the best possible performance, don't modify a
-  * `markdown-it` instance options on the fly. If you need multiple configurations
-  * it's best to create multiple instances and initialize each with separate
-  * config.
-  *
-  * @example
-  * ```javascript
-  * import MarkdownIt from 'markdown-it'
-  *
-  * const md = new MarkdownIt()
-  *   .set({ html: true, breaks: true })
-  *   .set({ typographer: true })
-  * ```
-  */
-  set(options2) {
-    Object.assign(this.options, options2);
-    return this;
-  }
-  /**
-  * Batch load of all options and compenent settings. This is internal method,
-  * and you probably will not need it. But if you will - see available presets
-  * and data structure [here](https://github.com/markdown-it/markdown-it/tree/master/src/presets)
-  *
-  * We strongly recommend to use presets instead of direct config loads. That
-  * will give better compatibility with next versions.
-  */
-  configure(presets) {
-    let p;
-    if (typeof presets === "string") {
-      const presetName = presets;
-      p = config3[presetName];
-      if (!p) throw new Error(`Wrong 'markdown-it' preset "${presetName}", check name`);
-    } else p = presets;
-    if (!p) throw new Error("Wrong `markdown-it` preset, can't be empty");
-    if (p.options) this.options = { ...p.options };
-    const components2 = p.components;
-    if (components2) {
-      var _components$inline;
-      [
-        "core",
-        "block",
-        "inline"
-      ].forEach((name2) => {
-        var _components$name;
-        const rules = (_components$name = components2[name2]) === null || _components$name === void 0 ? void 0 : _components$name.rules;
-        if (rules) this[name2].ruler.enableOnly(rules);
-      });
-      const rules2 = (_components$inline = components2.inline) === null || _components$inline === void 0 ? void 0 : _components$inline.rules2;
-      if (rules2) this.inline.ruler2.enableOnly(rules2);
-    }
-    return this;
-  }
-  /**
-  * Enable list or rules. It will automatically find appropriate components,
-  * containing rules with given names. If rule not found, and `ignoreInvalid`
-  * not set - throws exception.
-  *
-  * @example
-  * ```javascript
-  * import MarkdownIt from 'markdown-it'
-  *
-  * const md = new MarkdownIt()
-  *   .enable(['sub', 'sup'])
-  *   .disable('smartquotes')
-  * ```
-  */
-  enable(list4, ignoreInvalid = false) {
-    let result = [];
-    if (!Array.isArray(list4)) list4 = [list4];
-    [
-      "core",
-      "block",
-      "inline"
-    ].forEach((chain) => {
-      result = result.concat(this[chain].ruler.enable(list4, true));
-    });
-    result = result.concat(this.inline.ruler2.enable(list4, true));
-    const missed = list4.filter((name2) => result.indexOf(name2) < 0);
-    if (missed.length && !ignoreInvalid) throw new Error(`MarkdownIt. Failed to enable unknown rule(s): ${missed}`);
-    return this;
-  }
-  /**
-  * The same as {@link MarkdownIt.enable}, but turn specified rules off.
-  */
-  disable(list4, ignoreInvalid = false) {
-    let result = [];
-    if (!Array.isArray(list4)) list4 = [list4];
-    [
-      "core",
-      "block",
-      "inline"
-    ].forEach((chain) => {
-      result = result.concat(this[chain].ruler.disable(list4, true));
-    });
-    result = result.concat(this.inline.ruler2.disable(list4, true));
-    const missed = list4.filter((name2) => result.indexOf(name2) < 0);
-    if (missed.length && !ignoreInvalid) throw new Error(`MarkdownIt. Failed to disable unknown rule(s): ${missed}`);
-    return this;
-  }
-  /**
-  * Load specified plugin with given params into current parser instance.
-  * It's just a sugar to call `plugin(md, params)` with curring.
-  *
-  * @example
-  * ```javascript
-  * import MarkdownIt from 'markdown-it'
-  * import iterator from 'markdown-it-for-inline'
-  *
-  * const md = new MarkdownIt()
-  *   .use(iterator, 'foo_replace', 'text', function (tokens, idx) {
-  *     tokens[idx].content = tokens[idx].content.replace(/foo/g, 'bar')
-  *   })
-  * ```
-  */
-  use(plugin, ...params) {
-    plugin.apply(plugin, [this, ...params]);
-    return this;
-  }
-  /**
-  * Parse input string and return list of block tokens (special token type
-  * "inline" will contain list of inline tokens). You should not call this
-  * method directly, until you write custom renderer (for example, to produce
-  * AST).
-  *
-  * `env` is used to pass data between "distributed" rules and return additional
-  * metadata like reference info, needed for the renderer. It also can be used to
-  * inject data in specific cases. Usually, you will be ok to pass `{}`,
-  * and then pass updated object to renderer.
-  */
-  parse(src, env) {
-    if (typeof src !== "string") throw new Error("Input data should be a String");
-    const state = new this.core.State(src, this, env);
-    this.core.process(state);
-    return state.tokens;
-  }
-  /**
-  * Render markdown string into html. It does all magic for you :).
-  *
-  * `env` can be used to inject additional metadata (`{}` by default).
-  * But you will not need it with high probability. See also comment
-  * in {@link MarkdownIt.parse}.
-  */
-  render(src, env = {}) {
-    return this.renderer.render(this.parse(src, env), this.options, env);
-  }
-  /**
-  * The same as {@link MarkdownIt.parse} but skip all block rules. It returns
-  * the block tokens list with the single `inline` element, containing parsed
-  * inline tokens in `children` property. Also updates `env` object.
-  */
-  parseInline(src, env) {
-    const state = new this.core.State(src, this, env);
-    state.inlineMode = true;
-    this.core.process(state);
-    return state.tokens;
-  }
-  /**
-  * Similar to {@link MarkdownIt.render} but for single paragraph content.
-  * Result will NOT be wrapped into `<p>` tags.
-  */
-  renderInline(src, env = {}) {
-    return this.renderer.render(this.parseInline(src, env), this.options, env);
-  }
-};
-_defineProperty(MarkdownIt, "Token", Token);
-_defineProperty(MarkdownIt, "Ruler", Ruler);
-_defineProperty(MarkdownIt, "Renderer", Renderer);
-_defineProperty(MarkdownIt, "ParserCore", ParserCore);
-_defineProperty(MarkdownIt, "StateCore", StateCore);
-_defineProperty(MarkdownIt, "ParserBlock", ParserBlock);
-_defineProperty(MarkdownIt, "StateBlock", StateBlock);
-_defineProperty(MarkdownIt, "ParserInline", ParserInline);
-_defineProperty(MarkdownIt, "StateInline", StateInline);
-var MarkdownItCallable = callable(MarkdownIt);
-
-// node_modules/markdown-it-footnote/index.mjs
-function render_footnote_anchor_name(tokens, idx, options2, env) {
-  const n = Number(tokens[idx].meta.id + 1).toString();
-  let prefix2 = "";
-  if (typeof env.docId === "string") prefix2 = `-${env.docId}-`;
-  return prefix2 + n;
-}
-function render_footnote_caption(tokens, idx) {
-  let n = Number(tokens[idx].meta.id + 1).toString();
-  if (tokens[idx].meta.subId > 0) n += `:${tokens[idx].meta.subId}`;
-  return `[${n}]`;
-}
-function render_footnote_ref(tokens, idx, options2, env, slf) {
-  const id2 = slf.rules.footnote_anchor_name(tokens, idx, options2, env, slf);
-  const caption = slf.rules.footnote_caption(tokens, idx, options2, env, slf);
-  let refid = id2;
-  if (tokens[idx].meta.subId > 0) refid += `:${tokens[idx].meta.subId}`;
-  return `<sup class="footnote-ref"><a href="#fn${id2}" id="fnref${refid}">${caption}</a></sup>`;
-}
-function render_footnote_block_open(tokens, idx, options2) {
-  return (options2.xhtmlOut ? '<hr class="footnotes-sep" />\n' : '<hr class="footnotes-sep">\n') + '<section class="footnotes">\n<ol class="footnotes-list">\n';
-}
-function render_footnote_block_close() {
-  return "</ol>\n</section>\n";
-}
-function render_footnote_open(tokens, idx, options2, env, slf) {
-  let id2 = slf.rules.footnote_anchor_name(tokens, idx, options2, env, slf);
-  if (tokens[idx].meta.subId > 0) id2 += `:${tokens[idx].meta.subId}`;
-  return `<li id="fn${id2}" class="footnote-item">`;
-}
-function render_footnote_close() {
-  return "</li>\n";
-}
-function render_footnote_anchor(tokens, idx, options2, env, slf) {
-  let id2 = slf.rules.footnote_anchor_name(tokens, idx, options2, env, slf);
-  if (tokens[idx].meta.subId > 0) id2 += `:${tokens[idx].meta.subId}`;
-  return ` <a href="#fnref${id2}" class="footnote-backref">\u21A9\uFE0E</a>`;
-}
-function footnote_plugin(md) {
-  const parseLinkLabel2 = md.helpers.parseLinkLabel;
-  const isSpace2 = md.utils.isSpace;
-  md.renderer.rules.footnote_ref = render_footnote_ref;
-  md.renderer.rules.footnote_block_open = render_footnote_block_open;
-  md.renderer.rules.footnote_block_close = render_footnote_block_close;
-  md.renderer.rules.footnote_open = render_footnote_open;
-  md.renderer.rules.footnote_close = render_footnote_close;
-  md.renderer.rules.footnote_anchor = render_footnote_anchor;
-  md.renderer.rules.footnote_caption = render_footnote_caption;
-  md.renderer.rules.footnote_anchor_name = render_footnote_anchor_name;
-  function footnote_def(state, startLine, endLine, silent) {
-    const start = state.bMarks[startLine] + state.tShift[startLine];
-    const max = state.eMarks[startLine];
-    if (start + 4 > max) return false;
-    if (state.src.charCodeAt(start) !== 91) return false;
-    if (state.src.charCodeAt(start + 1) !== 94) return false;
-    let pos;
-    for (pos = start + 2; pos < max; pos++) {
-      if (state.src.charCodeAt(pos) === 32) return false;
-      if (state.src.charCodeAt(pos) === 93) {
-        break;
-      }
-    }
-    if (pos === start + 2) return false;
-    if (pos + 1 >= max || state.src.charCodeAt(++pos) !== 58) return false;
-    if (silent) return true;
-    pos++;
-    if (!state.env.footnotes) state.env.footnotes = {};
-    if (!state.env.footnotes.refs) state.env.footnotes.refs = {};
-    const label = state.src.slice(start + 2, pos - 2);
-    state.env.footnotes.refs[`:${label}`] = -1;
-    const token_fref_o = new state.Token("footnote_reference_open", "", 1);
-    token_fref_o.meta = { label };
-    token_fref_o.level = state.level++;
-    state.tokens.push(token_fref_o);
-    const oldBMark = state.bMarks[startLine];
-    const oldTShift = state.tShift[startLine];
-    const oldSCount = state.sCount[startLine];
-    const oldParentType = state.parentType;
-    const posAfterColon = pos;
-    const initial = state.sCount[startLine] + pos - (state.bMarks[startLine] + state.tShift[startLine]);
-    let offset = initial;
-    while (pos < max) {
-      const ch = state.src.charCodeAt(pos);
-      if (isSpace2(ch)) {
-        if (ch === 9) {
-          offset += 4 - offset % 4;
-        } else {
-          offset++;
-        }
-      } else {
-        break;
-      }
-      pos++;
-    }
-    state.tShift[startLine] = pos - posAfterColon;
-    state.sCount[startLine] = offset - initial;
-    state.bMarks[startLine] = posAfterColon;
-    state.blkIndent += 4;
-    state.parentType = "footnote";
-    if (state.sCount[startLine] < state.blkIndent) {
-      state.sCount[startLine] += state.blkIndent;
-    }
-    state.md.block.tokenize(state, startLine, endLine, true);
-    state.parentType = oldParentType;
-    state.blkIndent -= 4;
-    state.tShift[startLine] = oldTShift;
-    state.sCount[startLine] = oldSCount;
-    state.bMarks[startLine] = oldBMark;
-    const token_fref_c = new state.Token("footnote_reference_close", "", -1);
-    token_fref_c.level = --state.level;
-    state.tokens.push(token_fref_c);
-    return true;
-  }
-  function footnote_inline(state, silent) {
-    const max = state.posMax;
-    const start = state.pos;
-    if (start + 2 >= max) return false;
-    if (state.src.charCodeAt(start) !== 94) return false;
-    if (state.src.charCodeAt(start + 1) !== 91) return false;
-    const labelStart = start + 2;
-    const labelEnd = parseLinkLabel2(state, start + 1);
-    if (labelEnd < 0) return false;
-    if (!silent) {
-      if (!state.env.footnotes) state.env.footnotes = {};
-      if (!state.env.footnotes.list) state.env.footnotes.list = [];
-      const footnoteId = state.env.footnotes.list.length;
-      const tokens = [];
-      state.md.inline.parse(
-        state.src.slice(labelStart, labelEnd),
-        state.md,
-        state.env,
-        tokens
-      );
-      const token2 = state.push("footnote_ref", "", 0);
-      token2.meta = { id: footnoteId };
-      state.env.footnotes.list[footnoteId] = {
-        content: state.src.slice(labelStart, labelEnd),
-        tokens
-      };
-    }
-    state.pos = labelEnd + 1;
-    state.posMax = max;
-    return true;
-  }
-  function footnote_ref(state, silent) {
-    const max = state.posMax;
-    const start = state.pos;
-    if (start + 3 > max) return false;
-    if (!state.env.footnotes || !state.env.footnotes.refs) return false;
-    if (state.src.charCodeAt(start) !== 91) return false;
-    if (state.src.charCodeAt(start + 1) !== 94) return false;
-    let pos;
-    for (pos = start + 2; pos < max; pos++) {
-      if (state.src.charCodeAt(pos) === 32) return false;
-      if (state.src.charCodeAt(pos) === 10) return false;
-      if (state.src.charCodeAt(pos) === 93) {
-        break;
-      }
-    }
-    if (pos === start + 2) return false;
-    if (pos >= max) return false;
-    pos++;
-    const label = state.src.slice(start + 2, pos - 1);
-    if (typeof state.env.footnotes.refs[`:${label}`] === "undefined") return false;
-    if (!silent) {
-      if (!state.env.footnotes.list) state.env.footnotes.list = [];
-      let footnoteId;
-      if (state.env.footnotes.refs[`:${label}`] < 0) {
-        footnoteId = state.env.footnotes.list.length;
-        state.env.footnotes.list[footnoteId] = { label, count: 0 };
-        state.env.footnotes.refs[`:${label}`] = footnoteId;
-      } else {
-        footnoteId = state.env.footnotes.refs[`:${label}`];
-      }
-      const footnoteSubId = state.env.footnotes.list[footnoteId].count;
-      state.env.footnotes.list[footnoteId].count++;
-      const token2 = state.push("footnote_ref", "", 0);
-      token2.meta = { id: footnoteId, subId: footnoteSubId, label };
-    }
-    state.pos = pos;
-    state.posMax = max;
-    return true;
-  }
-  function footnote_tail(state) {
-    let tokens;
-    let current;
-    let currentLabel;
-    let insideRef = false;
-    const refTokens = {};
-    if (!state.env.footnotes) {
-      return;
-    }
-    state.tokens = state.tokens.filter(function(tok) {
-      if (tok.type === "footnote_reference_open") {
-        insideRef = true;
-        current = [];
-        currentLabel = tok.meta.label;
-        return false;
-      }
-      if (tok.type === "footnote_reference_close") {
-        insideRef = false;
-        refTokens[":" + currentLabel] = current;
-        return false;
-      }
-      if (insideRef) {
-        current.push(tok);
-      }
-      return !insideRef;
-    });
-    if (!state.env.footnotes.list) {
-      return;
-    }
-    const list4 = state.env.footnotes.list;
-    state.tokens.push(new state.Token("footnote_block_open", "", 1));
-    for (let i = 0, l = list4.length; i < l; i++) {
-      const token_fo = new state.Token("footnote_open", "", 1);
-      token_fo.meta = { id: i, label: list4[i].label };
-      state.tokens.push(token_fo);
-      if (list4[i].tokens) {
-        tokens = [];
-        const token_po = new state.Token("paragraph_open", "p", 1);
-        token_po.block = true;
-        tokens.push(token_po);
-        const token_i = new state.Token("inline", "", 0);
-        token_i.children = list4[i].tokens;
-        token_i.content = list4[i].content;
-        tokens.push(token_i);
-        const token_pc = new state.Token("paragraph_close", "p", -1);
-        token_pc.block = true;
-        tokens.push(token_pc);
-      } else if (list4[i].label) {
-        tokens = refTokens[`:${list4[i].label}`];
-      }
-      if (tokens) state.tokens = state.tokens.concat(tokens);
-      let lastParagraph;
-      if (state.tokens[state.tokens.length - 1].type === "paragraph_close") {
-        lastParagraph = state.tokens.pop();
-      } else {
-        lastParagraph = null;
-      }
-      const t = list4[i].count > 0 ? list4[i].count : 1;
-      for (let j = 0; j < t; j++) {
-        const token_a = new state.Token("footnote_anchor", "", 0);
-        token_a.meta = { id: i, subId: j, label: list4[i].label };
-        state.tokens.push(token_a);
-      }
-      if (lastParagraph) {
-        state.tokens.push(lastParagraph);
-      }
-      state.tokens.push(new state.Token("footnote_close", "", -1));
-    }
-    state.tokens.push(new state.Token("footnote_block_close", "", -1));
-  }
-  md.block.ruler.before("reference", "footnote_def", footnote_def, { alt: ["paragraph", "reference"] });
-  md.inline.ruler.after("image", "footnote_inline", footnote_inline);
-  md.inline.ruler.after("footnote_inline", "footnote_ref", footnote_ref);
-  md.core.ruler.after("inline", "footnote_tail", footnote_tail);
-}
-
 // src/chatops/find-command-lines.ts
-var import_parse5 = __toESM(require_parse5(), 1);
 var maxCommands = 10;
-var listMarker = String.raw`(?:[-*+]|\d+[.)])[ \t]+`;
-var quotedLine = new RegExp(String.raw`^([\ufeff \t]*(?:${listMarker})*>)[^\r\n]*`, "gm");
-function findCommandLines(comment) {
-  if (!comment.toLowerCase().includes("/talos")) return [];
-  const ownText = comment.replace(quotedLine, "$1 quote");
-  const own2 = findVisibleCommands(ownText);
-  const visible = new Set(ownText === comment ? own2 : findVisibleCommands(comment));
-  return own2.filter((line) => visible.has(line)).slice(0, maxCommands);
+var maxLines = 2e3;
+var commandStart = /^ {0,3}\/talos(\s|$)/i;
+function scanComment(comment) {
+  const { commands: lines, rest } = takeCommands(splitLines2(comment));
+  const misplaced = findMisplaced(rest);
+  return lines.length > 0 || misplaced !== void 0 ? { lines, misplaced } : void 0;
 }
-function findVisibleCommands(comment) {
-  return plainSpaces(visibleCommentText(comment)).split("\n").map((line) => line.trim().replace(/^\/talos/i, "/talos")).filter((line) => /^\/talos(\s|$)/.test(line)).map(plainDashes);
+function isAbortLine(line) {
+  return /^\/talos\s+["']?(abort|cancel)\b/.test(line);
+}
+function splitLines2(comment) {
+  const isOwnComment2 = comment.startsWith("<!-- talos-chatops ");
+  if (isOwnComment2 || !/\/talos/i.test(comment)) return [];
+  const text2 = plainSpaces(comment).replace(/\r\n?/g, "\n");
+  const lines = text2.replace(/\n\s*\n/g, "\n\n").split("\n", maxLines);
+  const commandInHtml = /^ {0,3}(<div>|<p>)?\/talos/i;
+  return lines.flatMap((line) => commandInHtml.test(line) ? splitAtHtml(line) : line).slice(0, maxLines);
+}
+function splitAtHtml(line) {
+  const text2 = line.replace(/<!--[^<>]*-->|<\/?(b|em|i|span|strong)>/gi, "");
+  return text2.split(/<\/?(?:br|div|p) ?\/?>/i).filter((part) => part.trim() !== "");
+}
+function takeCommands(lines) {
+  const commands = [];
+  let next = 0;
+  while (commands.length < maxCommands) {
+    const start = lines.findIndex((line2, index) => index >= next && line2.trim() !== "");
+    const line = lines[start] ?? "";
+    if (!commandStart.test(line)) break;
+    next = start + 1;
+    const command2 = toCommand(line);
+    const flagLine = findSlippedFlag(command2, lines.slice(next));
+    commands.push(flagLine === void 0 ? command2 : `${command2}
+${flagLine}`);
+    const mayHideNextLine = /<[!a-z]/i.test(command2);
+    if (mayHideNextLine) break;
+  }
+  return { commands, rest: lines.slice(next) };
+}
+function toCommand(line) {
+  return plainDashes(line.trim().replace(/^\/talos/i, "/talos"));
+}
+var flagPatterns = [
+  /(?<![\w!-])(--[A-Za-z]|[\u2010-\u2014\u2212][a-z])/,
+  /^-[a-z]/,
+  /[-\u2010-\u2014\u2212] ?dry.?run/i,
+  /(?<!\w)@(plan-)?[\da-f]{7,}\b/
+];
+var abortFlagPatterns = [/^\W*[-\u2010-\u2014\u2212]cluster\b/i];
+function findSlippedFlag(command2, below) {
+  const patterns = isAbortLine(command2) ? abortFlagPatterns : flagPatterns;
+  let isSameParagraph = true;
+  for (const line of below.map((text2) => text2.trim())) {
+    if (line === "") isSameParagraph = false;
+    if (commandStart.test(line) || line.startsWith(">") || originalMessageStart.test(line)) break;
+    const text2 = line.replace(/<[!/a-z][^<>]*>|\[x\]|^(```|~~~)\w*$/gi, "");
+    const [firstWord = ""] = new RegExp("^\\P{L}*\\S*", "u").exec(text2) ?? [];
+    if (patterns.some((pattern) => pattern.test(isSameParagraph ? text2 : firstWord))) return line;
+    if (!isSameParagraph && new RegExp("\\p{L}", "u").test(text2)) break;
+  }
+  return void 0;
+}
+var blockStart = /^[\s\d.)*+-]*(?:(?<fence>`{3,}(?=[^`]*$)|~{3,})|<!--|<(?<tag>blockquote|code|pre)\b)/;
+var originalMessageStart = new RegExp("^(_{20}|-{5,} ?\\p{L}|From: )", "u");
+function findMisplaced(lines) {
+  let blockEnd;
+  for (const line of lines) {
+    if (blockEnd !== void 0) {
+      if (line.includes(blockEnd)) blockEnd = void 0;
+      continue;
+    }
+    if (commandStart.test(line)) return toCommand(line);
+    if (originalMessageStart.test(line)) return void 0;
+    blockEnd = endOfOpenBlock(line);
+  }
+  return void 0;
+}
+function endOfOpenBlock(line) {
+  const groups4 = blockStart.exec(line)?.groups;
+  if (groups4 === void 0) return void 0;
+  const { fence, tag: tag2 } = groups4;
+  const end2 = tag2 === void 0 ? "-->" : `</${tag2}>`;
+  return fence ?? (line.includes(end2) ? void 0 : end2);
 }
 function plainSpaces(line) {
-  return line.replace(/[\u00a0\u2000-\u200a\u202f\u205f\u3000]/g, " ").replace(/\u200b|\u200c|\u200d|\u2060|\ufeff/g, "");
+  return line.replace(/[\u00a0\u2000-\u200a\u202f\u205f\u3000]|&nbsp;/g, " ").replace(/\u200b|\u200c|\u200d|\u200e|\u200f|\u2060|\ufeff/g, "");
 }
 function plainDashes(line) {
   return line.replace(/(^|\s)[\u2014\u2013](?=\w)/g, "$1--").replace(/[\u2010\u2011\u2012\u2212]/g, "-");
-}
-var maxTags = 1e3;
-var proseTags = /* @__PURE__ */ new Set(["b", "div", "em", "i", "ol", "p", "span", "strong", "ul"]);
-var mathBlock = /\$\$[^$]*\$\$/g;
-var markdown = new MarkdownItCallable({ html: true }).use(footnote_plugin).disable(["emphasis", "footnote_inline", "table"]);
-markdown.core.ruler.after("block", "quote_continuations", quoteContinuations);
-markdown.core.ruler.before("text_join", "keep_escapes", keepEscapes);
-markdown.validateLink = () => true;
-function visibleCommentText(comment) {
-  const html = markdown.render(comment);
-  if (html.split("<").length > maxTags) return "";
-  const text3 = (0, import_parse5.parseFragment)(html).childNodes.map(textOf).join("").replace(mathBlock, toInlineCode);
-  const lines = text3.split("\n");
-  const lastVisibleLine = lines.findIndex(hasUnparsedTag);
-  return lastVisibleLine === -1 ? text3 : lines.slice(0, lastVisibleLine + 1).join("\n");
-}
-function quoteContinuations({ src, tokens }) {
-  const lines = src.split("\n");
-  for (const [index, { type, map: map3 }] of tokens.entries()) {
-    const followsContainer = /(blockquote|footnote_reference|list)_close/.test(tokens[index - 1]?.type ?? "");
-    if (type !== "paragraph_open" || !followsContainer || !map3) continue;
-    const [firstLineIndex] = map3;
-    const followsBlankLine = !/[^ \t]/.test(lines[firstLineIndex - 1] ?? "");
-    if (followsBlankLine) continue;
-    const inline2 = tokens[index + 1];
-    if (inline2) inline2.content = `<q>${inline2.content}</q>`;
-  }
-}
-function keepEscapes({ tokens }) {
-  for (const token2 of tokens.flatMap(({ children }) => children ?? [])) {
-    if (token2.info === "escape") token2.content = token2.markup;
-  }
-}
-function textOf(node3) {
-  if ("value" in node3) return node3.value;
-  if (!("tagName" in node3)) return "";
-  if (node3.tagName === "br") return "\n";
-  const text3 = node3.childNodes.map(textOf).join("");
-  if (node3.attrs.some(({ name: name2 }) => name2 !== "start")) return toInlineCode(text3);
-  if (node3.tagName === "li") return `- ${text3.trimStart()}`;
-  return proseTags.has(node3.tagName) ? text3 : toInlineCode(text3);
-}
-function hasUnparsedTag(line) {
-  return /<[!?a-z]/i.test(line.replace(/`[^`]*`/g, ""));
-}
-function toInlineCode(text3) {
-  return `\`${text3.replaceAll("\n", " ")}\``;
 }
 
 // src/chatops/parse-command.ts
@@ -46929,8 +41498,8 @@ function formatFlag({ name: name2, value: spec }, value) {
       return value === void 0 ? [] : [`--${name2}`, String(value)];
   }
 }
-function quote(text3) {
-  return `"${text3.replace(/["\\]/g, (character) => `\\${character}`)}"`;
+function quote(text2) {
+  return `"${text2.replace(/["\\]/g, (character) => `\\${character}`)}"`;
 }
 function prefixOf({ sources: sources2 }) {
   return sources2.includes("comment") ? "/talos" : "talos-chatops";
@@ -47029,23 +41598,23 @@ function partitionWords(command2, words) {
   }
   return { flags, args, commits };
 }
-function isFlag({ text: text3, quoted }) {
-  return !quoted && text3.startsWith("-");
+function isFlag({ text: text2, quoted }) {
+  return !quoted && text2.startsWith("-");
 }
 function takeFlag(word, rest, specs) {
-  const { text: text3, offset, length } = word;
-  const equalsIndex = text3.indexOf("=");
-  const typed = (equalsIndex === -1 ? text3 : text3.slice(0, equalsIndex)).replace(/^-+/, "");
+  const { text: text2, offset, length } = word;
+  const equalsIndex = text2.indexOf("=");
+  const typed = (equalsIndex === -1 ? text2 : text2.slice(0, equalsIndex)).replace(/^-+/, "");
   const name2 = { offset, length: equalsIndex === -1 ? length : equalsIndex };
   const spec = specs.find((flag) => flag.name === typed);
-  if (spec === void 0 || !text3.startsWith("--")) throw unknownFlag(typed, name2, specs);
+  if (spec === void 0 || !text2.startsWith("--")) throw unknownFlag(typed, name2, specs);
   if (spec.value.kind === "switch") {
     if (equalsIndex !== -1) throw new ParseError("value_invalid", `--${spec.name} takes no value`, word);
     return { spec, name: name2, value: word };
   }
   const valueStart = equalsIndex + 1;
-  const inline2 = { text: text3.slice(valueStart), offset: offset + valueStart, length: length - valueStart };
-  const value = equalsIndex === -1 ? rest.shift() : { ...inline2, quoted: true };
+  const inline = { text: text2.slice(valueStart), offset: offset + valueStart, length: length - valueStart };
+  const value = equalsIndex === -1 ? rest.shift() : { ...inline, quoted: true };
   if (value !== void 0 && !isFlag(value)) return { spec, name: name2, value };
   throw new ParseError("value_missing", `--${spec.name} needs a value`, name2, {
     hint: `Write it as ${flagForm(spec)}.`
@@ -47112,19 +41681,19 @@ function readWord(line, token2, offset) {
   const quoteIndex = closingQuotesByOpening[token2.charAt(0)] ? 0 : token2.indexOf("=") + 1;
   const closingQuotes = closingQuotesByOpening[token2.charAt(quoteIndex)];
   if (closingQuotes === void 0) return { text: token2, offset, length: token2.length, quoted: false };
-  const { text: text3, end: end2 } = readQuoted(line, offset + quoteIndex, closingQuotes);
+  const { text: text2, end: end2 } = readQuoted(line, offset + quoteIndex, closingQuotes);
   if (/\S/.test(line.charAt(end2))) {
     throw new ParseError("quote_open", "A space must follow the closing quote", { offset: end2 - 1, length: 1 });
   }
-  return { text: token2.slice(0, quoteIndex) + text3, offset, length: end2 - offset, quoted: quoteIndex === 0 };
+  return { text: token2.slice(0, quoteIndex) + text2, offset, length: end2 - offset, quoted: quoteIndex === 0 };
 }
 function readQuoted(line, start, closingQuotes) {
-  let text3 = "";
+  let text2 = "";
   for (let position = start + 1; position < line.length; position++) {
     const character = line.charAt(position);
-    if (closingQuotes.includes(character)) return { text: text3, end: position + 1 };
+    if (closingQuotes.includes(character)) return { text: text2, end: position + 1 };
     if (character === "\\") position++;
-    text3 += line.charAt(position);
+    text2 += line.charAt(position);
   }
   throw new ParseError("quote_open", "This quote is never closed", { offset: start, length: line.length - start });
 }
@@ -47197,10 +41766,17 @@ function command(...words) {
 var maxLineLength = 4e3;
 function parseCommand(line) {
   return catchProblem(() => {
+    if (line.includes("\n")) throw splitCommandError(line);
     if (line.length <= maxLineLength) return readCommand(splitWords(line));
     const message = `The line is longer than ${maxLineLength} characters`;
     throw new ParseError("line_too_long", message, { offset: 0, length: line.length });
   });
+}
+function splitCommandError(line) {
+  const offset = line.indexOf("\n") + 1;
+  const hint = "Post the whole command on one line, and leave a blank line before any other text.";
+  const message = "Command not run: a line below the command seems to have one of its flags";
+  return new ParseError("flag_misplaced", message, { offset, length: line.length - offset }, { hint });
 }
 function parseWords(words) {
   return catchProblem(() => readCommand(words));
@@ -47209,7 +41785,7 @@ function readCommand(all) {
   const words = all[0]?.text === "/talos" ? all.slice(1) : all;
   const [first, second] = words;
   if (first === void 0) return { kind: "command", command: { name: "help" }, selectors: [] };
-  const recipeHint = adviseOnRecipe(words.map(({ text: text3 }) => text3));
+  const recipeHint = adviseOnRecipe(words.map(({ text: text2 }) => text2));
   if (recipeHint !== void 0) throw justRecipeError(first, second, recipeHint);
   const subcommand = second && findCommand(`${first.text} ${second.text}`);
   const spec = subcommand ?? findCommand(first.text);
@@ -47314,7 +41890,7 @@ function readArguments({ args: [spec], name: name2 }, all, nameSpan) {
 }
 function splitAtCommas(word) {
   return [...word.text.matchAll(/[^,]+/g)].map(
-    ({ 0: text3, index }) => word.quoted ? { ...word, text: text3 } : { ...word, text: text3, offset: word.offset + index, length: text3.length }
+    ({ 0: text2, index }) => word.quoted ? { ...word, text: text2 } : { ...word, text: text2, offset: word.offset + index, length: text2.length }
   );
 }
 function readSelectors2({ field: field2 }, words) {
@@ -47326,7 +41902,7 @@ function readStages(words) {
   return stageNames.filter((stage) => named.includes(stage));
 }
 function readTopic(words, span) {
-  const typed = words.map(({ text: text3 }) => text3).join(" ");
+  const typed = words.map(({ text: text2 }) => text2).join(" ");
   const found = findCommand(typed.replace(/^\/talos /, ""));
   if (found !== void 0) return found.name;
   const nearest = guessCommand(typed, commandTable);
@@ -47383,16 +41959,16 @@ function suggestComment(spec, parsed, name2) {
 }
 function splitSegments(label) {
   let position = 0;
-  const words = label.split("/").map((text3) => {
+  const words = label.split("/").map((text2) => {
     const offset = position;
-    position += text3.length + 1;
-    return { text: text3, offset, length: text3.length, quoted: true };
+    position += text2.length + 1;
+    return { text: text2, offset, length: text2.length, quoted: true };
   });
   return words.at(-1)?.text === "" ? words.slice(0, -1) : words;
 }
-var joinSegments = (segments) => segments.map(({ text: text3 }) => text3).join("/");
+var joinSegments = (segments) => segments.map(({ text: text2 }) => text2).join("/");
 function toCommentWords(spec, name2, rest) {
-  const command2 = spec.name.split(" ").map((text3) => ({ ...name2, text: text3 }));
+  const command2 = spec.name.split(" ").map((text2) => ({ ...name2, text: text2 }));
   if (rest[0] === void 0) return command2;
   const target = { text: joinSegments(rest), ...spanOf(rest[0], rest.at(-1)), quoted: true };
   const clusterFlag2 = { ...target, text: "--cluster", quoted: false };
@@ -47400,11 +41976,35 @@ function toCommentWords(spec, name2, rest) {
   return takesNodes ? [...command2, target] : [...command2, clusterFlag2, target];
 }
 
+// src/chatops/refusals.ts
+init_errors();
+var retryHint = "Post the command again in a new comment.";
+var misplacedCommand = {
+  code: "command_misplaced",
+  message: `Command not run: commands must come before any other text in a comment (at most ${maxCommands}, one per line)`,
+  hint: "To run this command, post it as the first line of a new comment.",
+  offset: 0,
+  length: "/talos".length
+};
+var accessHint = "Ask a repository admin. Access is set under `permissions` in the settings.";
+function notAllowedAnything() {
+  return new UserError("You may not run any command here", { code: "permission_denied", hint: accessHint });
+}
+function commentEdited() {
+  return new UserError("Command not run: its comment was edited", {
+    code: "comment_changed",
+    hint: retryHint
+  });
+}
+
 // src/chatops/request.ts
 var maxRequestAgeMs = 15 * 6e4;
 function parseRequest({ source }) {
   if (source.kind === "comment") {
-    return findCommandLines(source.body).map((text3) => ({ text: text3, parsed: parseCommand(text3) }));
+    const { lines = [], misplaced } = scanComment(source.body) ?? {};
+    const commands = lines.map((text2) => ({ text: text2, parsed: parseCommand(text2) }));
+    if (misplaced === void 0) return commands;
+    return [...commands, { text: misplaced, parsed: { kind: "problem", problem: misplacedCommand } }];
   }
   const parsed = parseLabel(source.label);
   return parsed === void 0 ? [] : [{ text: source.label, parsed }];
@@ -47460,22 +42060,22 @@ function escapeUnicode(json2) {
   return json2.replace(/[^\x20-\x7e]/g, (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, "0")}`);
 }
 function decodedBytes(value) {
-  const text3 = value.replace(/\s/g, "");
-  if (text3.length < 16) return void 0;
-  if (text3.length % 2 === 0 && /^([0-9a-f]+|[0-9A-F]+)$/.test(text3)) return Buffer.from(text3, "hex");
-  if (!/^[A-Za-z0-9+/_-]+={0,2}$/.test(text3)) return void 0;
-  return Buffer.from(text3, "base64");
+  const text2 = value.replace(/\s/g, "");
+  if (text2.length < 16) return void 0;
+  if (text2.length % 2 === 0 && /^([0-9a-f]+|[0-9A-F]+)$/.test(text2)) return Buffer.from(text2, "hex");
+  if (!/^[A-Za-z0-9+/_-]+={0,2}$/.test(text2)) return void 0;
+  return Buffer.from(text2, "base64");
 }
-function withoutMarkup(text3) {
-  const plain = decodeEntities(text3);
-  return [.../* @__PURE__ */ new Set([text3, plain, plain.replace(/^[ \t]*[-+>|#]+/gm, "")])];
+function withoutMarkup(text2) {
+  const plain = decodeEntities(text2);
+  return [.../* @__PURE__ */ new Set([text2, plain, plain.replace(/^[ \t]*[-+>|#]+/gm, "")])];
 }
 var entities = { amp: "&", lt: "<", gt: ">", quot: '"', apos: "'", nbsp: " " };
-function decodeEntities(text3) {
-  return text3.replace(/&(?:#([0-9]{1,7})|#x([0-9a-f]{1,6})|([a-z]{2,4}));/gi, (whole, decimal, hex, name2) => {
+function decodeEntities(text2) {
+  return text2.replace(/&(?:#([0-9]{1,7})|#x([0-9a-f]{1,6})|([a-z]{2,4}));/gi, (whole, decimal, hex, name2) => {
     if (name2 !== void 0) return entities[String(name2).toLowerCase()] ?? whole;
-    const code2 = decimal === void 0 ? Number.parseInt(hex, 16) : Number(decimal);
-    return code2 <= 1114111 ? String.fromCodePoint(code2) : whole;
+    const code = decimal === void 0 ? Number.parseInt(hex, 16) : Number(decimal);
+    return code <= 1114111 ? String.fromCodePoint(code) : whole;
   });
 }
 
@@ -47504,7 +42104,7 @@ var SubtreeCache = class {
 
 // src/talos/tree/secret.ts
 var import_node_util2 = __toESM(require_node_util(), 1);
-var joinPieces = (pieces) => pieces.map(({ text: text3 }) => text3).join("");
+var joinPieces = (pieces) => pieces.map(({ text: text2 }) => text2).join("");
 var placeholder = "<secret>";
 var Secret = class {
   #value;
@@ -47540,10 +42140,10 @@ var Secret = class {
 
 // src/talos/tree/config-node.ts
 function formatPath(path5) {
-  return path5.reduce((text3, step) => {
-    if (typeof step === "number") return `${text3}[${step}]`;
+  return path5.reduce((text2, step) => {
+    if (typeof step === "number") return `${text2}[${step}]`;
     const key = /^[^.[\]"]+$/.test(step) ? step : JSON.stringify(step);
-    return text3 === "" ? key : `${text3}.${key}`;
+    return text2 === "" ? key : `${text2}.${key}`;
   }, "");
 }
 function isNull(node3) {
@@ -47557,8 +42157,8 @@ function scalarAt(root, path5) {
   const found = nodeAt(root, path5);
   return found?.kind === "scalar" && found.text !== "" ? found : void 0;
 }
-function revealScalar({ value, text: text3 }) {
-  return value instanceof Secret ? value.reveal() : text3;
+function revealScalar({ value, text: text2 }) {
+  return value instanceof Secret ? value.reveal() : text2;
 }
 function childrenOf(node3) {
   if (node3.kind === "scalar") return [];
@@ -47591,12 +42191,12 @@ function isEmpty2(node3) {
 var import_node_querystring = __toESM(require_node_querystring(), 1);
 
 // src/talos/fields/parse-scalar.ts
-function parseBoolean(text3) {
-  if (/^([Tt]rue|TRUE|[Yy]es|YES|[Oo]n|ON|[Yy])$/.test(text3)) return true;
-  return /^([Ff]alse|FALSE|[Nn]o|NO|[Oo]ff|OFF|[Nn])$/.test(text3) ? false : void 0;
+function parseBoolean(text2) {
+  if (/^([Tt]rue|TRUE|[Yy]es|YES|[Oo]n|ON|[Yy])$/.test(text2)) return true;
+  return /^([Ff]alse|FALSE|[Nn]o|NO|[Oo]ff|OFF|[Nn])$/.test(text2) ? false : void 0;
 }
-function parseNumber(text3) {
-  const [, sign2, digits] = /^([-+]?)([\d.]\S*)$/.exec(text3) ?? [];
+function parseNumber(text2) {
+  const [, sign2, digits] = /^([-+]?)([\d.]\S*)$/.exec(text2) ?? [];
   const number2 = Number(digits?.replaceAll("_", "").replace(/^0(?=[0-7]+$)/, "0o"));
   if (Number.isNaN(number2)) return void 0;
   return sign2 === "-" ? -number2 : number2;
@@ -47613,17 +42213,17 @@ var unitSeconds3 = {
   m: 60,
   h: 3600
 };
-function parseDuration(text3) {
-  const unsigned = text3.replace(/^[-+]/, "");
+function parseDuration(text2) {
+  const unsigned = text2.replace(/^[-+]/, "");
   if (unsigned === "0") return 0;
   const parts = [...unsigned.matchAll(/(\d+(?:\.\d*)?|\.\d+)([nu\u00b5\u03bcm]?s|m|h)/gy)];
   if (unsigned === "" || parts.map(([part]) => part).join("") !== unsigned) return void 0;
   const seconds = parts.reduce((sum, [, count, unit = ""]) => sum + Number(count) * (unitSeconds3[unit] ?? 0), 0);
-  return text3.startsWith("-") ? -seconds : seconds;
+  return text2.startsWith("-") ? -seconds : seconds;
 }
 var prefixExponents = { k: 1, m: 2, g: 3, t: 4, p: 5, e: 6 };
-function parseByteSize(text3) {
-  const [, digits, prefix2 = "", binary2] = /^([\d.,]+)\s*(?:([kmgtpe])(i)?)?b?$/.exec(text3.trimEnd().toLowerCase()) ?? [];
+function parseByteSize(text2) {
+  const [, digits, prefix2 = "", binary2] = /^([\d.,]+)\s*(?:([kmgtpe])(i)?)?b?$/.exec(text2.trimEnd().toLowerCase()) ?? [];
   const base = binary2 ? 1024 : 1e3;
   const exponent = prefixExponents[prefix2] ?? 0;
   const bytes = Number(digits?.replaceAll(",", "")) * base ** exponent;
@@ -47632,10 +42232,10 @@ function parseByteSize(text3) {
 var controlCharacter = new RegExp("\\p{Cc}", "u");
 
 // src/talos/fields/canonical-spelling.ts
-function canonicalSpelling(text3, field2) {
-  if (field2.trimmed) return text3.replace(/^[\t\n\v\f\r]+/, "");
-  if (field2.kind === "enum") return field2.values.find((value) => value.toLowerCase() === text3.toLowerCase()) ?? text3;
-  return normalizers[field2.kind]?.(text3) ?? text3;
+function canonicalSpelling(text2, field2) {
+  if (field2.trimmed) return text2.replace(/^[\t\n\v\f\r]+/, "");
+  if (field2.kind === "enum") return field2.values.find((value) => value.toLowerCase() === text2.toLowerCase()) ?? text2;
+  return normalizers[field2.kind]?.(text2) ?? text2;
 }
 function zeroSpelling(field2) {
   return field2.zero ?? zeros[field2.kind] ?? "";
@@ -47648,13 +42248,13 @@ var zeros = {
   "routing-table": "unspec"
 };
 var normalizers = {
-  bool: (text3) => parseBoolean(text3)?.toString(),
-  int: (text3) => parseInteger(text3)?.toString(),
-  "file-mode": (text3) => parseInteger(text3)?.toString(8).replace(/^/, "0o"),
+  bool: (text2) => parseBoolean(text2)?.toString(),
+  int: (text2) => parseInteger(text2)?.toString(),
+  "file-mode": (text2) => parseInteger(text2)?.toString(8).replace(/^/, "0o"),
   duration: normalizeDuration,
   "byte-size": normalizeSize,
   "byte-size-or-percent": normalizeSize,
-  "size-condition": (text3) => text3.trim(),
+  "size-condition": (text2) => text2.trim(),
   base64: normalizeBase64,
   "base64-certificate": normalizeBase64,
   "base64-key": normalizeBase64,
@@ -47662,16 +42262,16 @@ var normalizers = {
   cidr: normalizeAddress,
   "ip-port": normalizeAddress,
   mac: normalizeMac,
-  "routing-table": (text3) => /^[a-z]+$/i.exec(text3)?.[0].toLowerCase(),
+  "routing-table": (text2) => /^[a-z]+$/i.exec(text2)?.[0].toLowerCase(),
   "port-range": normalizePorts,
   url: normalizeUrl
 };
-function parseInteger(text3) {
-  const number2 = parseNumber(text3);
+function parseInteger(text2) {
+  const number2 = parseNumber(text2);
   return Number.isSafeInteger(number2) ? number2 : void 0;
 }
-function normalizeDuration(text3) {
-  const seconds = parseDuration(text3);
+function normalizeDuration(text2) {
+  const seconds = parseDuration(text2);
   if (seconds === void 0) return void 0;
   return seconds < 0 ? `-${formatSeconds(-seconds)}` : formatSeconds(seconds);
 }
@@ -47686,31 +42286,31 @@ function formatSeconds(seconds) {
   return `${Math.floor(minutes / 60)}h${minutes % 60}m${rest}s`.replace(/^0h(0m)?/, "");
 }
 var sizeUnits = ["TiB", "TB", "GiB", "GB", "MiB", "MB", "KiB", "kB", "B"];
-function normalizeSize(text3) {
+function normalizeSize(text2) {
   const bytesOf = (size) => Math.floor(parseByteSize(size) ?? Number.NaN);
-  const bytes = bytesOf(text3);
+  const bytes = bytesOf(text2);
   return sizeUnits.filter((unit) => unit === "B" || bytes >= bytesOf(`1${unit}`)).map((unit) => `${Number((bytes / bytesOf(`1${unit}`)).toFixed(1))}${unit}`).find((size) => bytesOf(size) === bytes);
 }
-function normalizeBase64(text3) {
-  return text3.replace(/[\r\n]/g, "");
+function normalizeBase64(text2) {
+  return text2.replace(/[\r\n]/g, "");
 }
-function normalizeAddress(text3) {
-  return text3.replace(
+function normalizeAddress(text2) {
+  return text2.replace(
     /(?<=^\[?)[\da-f:.]+/i,
     (address4) => URL.parse(`http://[${address4}]`)?.hostname.slice(1, -1) ?? address4
   );
 }
-function normalizeMac(text3) {
-  const digits = text3.replaceAll(":", "").toLowerCase();
+function normalizeMac(text2) {
+  const digits = text2.replaceAll(":", "").toLowerCase();
   return /^[\da-f]+$/.test(digits) ? digits.replace(/..(?!$)/g, "$&:") : void 0;
 }
-function normalizePorts(text3) {
-  if (!/^\d+-\d+$/.test(text3)) return parseInteger(text3)?.toString();
-  return [...new Set(text3.split("-").map(Number))].join("-");
+function normalizePorts(text2) {
+  if (!/^\d+-\d+$/.test(text2)) return parseInteger(text2)?.toString();
+  return [...new Set(text2.split("-").map(Number))].join("-");
 }
-function normalizeUrl(text3) {
-  const [, scheme2, user2, host, path5 = "", rest = ""] = /^(https?|tcp|udp|grpc):\/\/(?:([^/?#]*)@)?([^/?#]*)([^?#]*)(.*)$/is.exec(text3) ?? [];
-  const hasSecretReference = text3.split("://").length > 2;
+function normalizeUrl(text2) {
+  const [, scheme2, user2, host, path5 = "", rest = ""] = /^(https?|tcp|udp|grpc):\/\/(?:([^/?#]*)@)?([^/?#]*)([^?#]*)(.*)$/is.exec(text2) ?? [];
+  const hasSecretReference = text2.split("://").length > 2;
   if (scheme2 === void 0 || hasSecretReference) return void 0;
   const login = user2 === void 0 ? "" : `${normalizeLogin(user2)}@`;
   const needsEscaping = /[^\w.~$&+,;=:@/!'()*[\]%-]/.test(path5);
@@ -47721,9 +42321,9 @@ function normalizeLogin(user2) {
   const [name2 = "", ...password] = user2.split(":").map((part) => reescape(part, /[^\w.~$&+,;=-]+/g));
   return password.length > 0 ? `${name2}:${password.join("%3A")}` : name2;
 }
-function reescape(text3, reserved2) {
-  const decoded = (0, import_node_querystring.unescape)(text3);
-  if (decoded.includes("\uFFFD")) return text3;
+function reescape(text2, reserved2) {
+  const decoded = (0, import_node_querystring.unescape)(text2);
+  if (decoded.includes("\uFFFD")) return text2;
   return decoded.replace(reserved2, (part) => Buffer.from(part).toString("hex").toUpperCase().replace(/../g, "%$&"));
 }
 
@@ -47738,7 +42338,7 @@ var object2 = (fields) => ({
   fields: new Map(Object.entries(fields).map(([name2, spec]) => [name2, toField(spec)]))
 });
 var map2 = (item) => ({ kind: "map", item: toField(item) });
-var list3 = (item) => ({ kind: "list", item: toField(item) });
+var list2 = (item) => ({ kind: "list", item: toField(item) });
 var oneOf = (...values) => ({ kind: "enum", values });
 var int4 = (min, max = Number.POSITIVE_INFINITY) => ({ kind: "int", min, max });
 var uint = int4(0);
@@ -47750,7 +42350,7 @@ var required2 = (spec) => mark(spec, { required: true });
 var pointer = (spec) => mark(spec, { pointer: true });
 var kept = (spec) => mark(spec, { kept: true });
 var shown = (visibility, spec) => mark(spec, { shown: visibility });
-var zero = (text3, spec) => mark(spec, { zero: text3 });
+var zero = (text2, spec) => mark(spec, { zero: text2 });
 var offByDefault = (spec) => mark(spec, { offByDefault: true });
 var trimmed = (spec) => mark(spec, { trimmed: true });
 var merged = (merge5, spec) => mark(spec, { merge: merge5 });
@@ -47770,9 +42370,9 @@ var issuerServiceAccount = object2({
   issuerURL: shown("url", required2(kept("url")))
 });
 var acceptedServiceAccount = object2({
-  publicKeys: shown("certificate", list3("string")),
-  issuers: shown("url", list3("url")),
-  audiences: list3("string")
+  publicKeys: shown("certificate", list2("string")),
+  issuers: shown("url", list2("url")),
+  audiences: list2("string")
 });
 var providerFile = object2({ name: requiredString, content: shown("text", kept("string")) });
 var kubernetesFields = {
@@ -47791,7 +42391,7 @@ var kubernetesFields = {
     "1.15",
     object2({
       issuingCA: required2(kept(pointer(certificateAndKey))),
-      acceptedCAs: shown("certificate", list3("pem-certificate"))
+      acceptedCAs: shown("certificate", list2("pem-certificate"))
     })
   ),
   EtcdMemberConfig: since(
@@ -47799,8 +42399,8 @@ var kubernetesFields = {
     object2({
       image: "string",
       extraArgs: shown("arguments", map2("string-or-list")),
-      advertisedSubnets: list3("subnet-filter"),
-      listenSubnets: list3("subnet-filter")
+      advertisedSubnets: list2("subnet-filter"),
+      listenSubnets: list2("subnet-filter")
     })
   ),
   KubeAdmissionControlConfig: since(
@@ -47811,12 +42411,12 @@ var kubernetesFields = {
     "1.14",
     object2({
       issuingCA: required2(pointer(certificateAndKey)),
-      acceptedCAs: shown("certificate", list3("pem-certificate"))
+      acceptedCAs: shown("certificate", list2("pem-certificate"))
     })
   ),
   KubeAPIServerCAConfig: since(
     "1.14",
-    object2({ issuingCA: pointer(certificateAndKey), acceptedCAs: shown("certificate", list3("pem-certificate")) })
+    object2({ issuingCA: pointer(certificateAndKey), acceptedCAs: shown("certificate", list2("pem-certificate")) })
   ),
   KubeAPIServerConfig: since(
     "1.14",
@@ -47826,7 +42426,7 @@ var kubernetesFields = {
       env: shown("text", map2("string")),
       resources,
       apiPort: pointer("int"),
-      certExtraSANs: list3("string"),
+      certExtraSANs: list2("string"),
       startupProbes: pointer("bool")
     })
   ),
@@ -47871,7 +42471,7 @@ var kubernetesFields = {
     "1.14",
     object2({
       configuration: merged("replace", shown("opaque", kept(map2("any")))),
-      configFiles: since("1.15", merged("replace", list3(providerFile)))
+      configFiles: since("1.15", merged("replace", list2(providerFile)))
     })
   ),
   KubeEtcdEncryptionConfig: since("1.14", object2({ config: shown("opaque", required2(kept(map2("any")))) })),
@@ -47891,9 +42491,9 @@ var kubernetesFields = {
       backendMTU: uint32,
       backendExtraConfig: shown("arguments", map2("any")),
       resources,
-      extraArgs: shown("arguments", list3("string")),
+      extraArgs: shown("arguments", list2("string")),
       kubeNetworkPoliciesEnabled: pointer("bool"),
-      kubeNetworkPoliciesArgs: since("1.15", shown("arguments", list3("string")))
+      kubeNetworkPoliciesArgs: since("1.15", shown("arguments", list2("string")))
     })
   ),
   KubeInlineManifestConfig: since("1.14", object2({ name: requiredString, manifest: shown("text", kept("string")) })),
@@ -47903,7 +42503,7 @@ var kubernetesFields = {
       image: requiredString,
       config: shown("arguments", kept(map2("any"))),
       extraArgs: shown("arguments", map2("string-or-list")),
-      clusterDNS: list3("string"),
+      clusterDNS: list2("string"),
       defaultRuntimeSeccompProfileEnabled: pointer("bool")
     })
   ),
@@ -47911,8 +42511,8 @@ var kubernetesFields = {
     "1.14",
     object2({
       dnsDomain: kept("string"),
-      podSubnets: merged("replace", required2(kept(list3("cidr")))),
-      serviceSubnets: merged("replace", required2(kept(list3("cidr")))),
+      podSubnets: merged("replace", required2(kept(list2("cidr")))),
+      serviceSubnets: merged("replace", required2(kept(list2("cidr")))),
       nodeCIDRMaskSizeIPv4: "int",
       nodeCIDRMaskSizeIPv6: "int"
     })
@@ -47922,7 +42522,7 @@ var kubernetesFields = {
     object2({
       skipNodeRegistration: pointer("bool"),
       registerWithFQDN: pointer("bool"),
-      nodeIP: kept(object2({ validSubnets: list3("subnet-filter") })),
+      nodeIP: kept(object2({ validSubnets: list2("subnet-filter") })),
       labels: map2("string"),
       annotations: map2("string"),
       taints: map2("string")
@@ -47969,7 +42569,7 @@ var kubernetesFields = {
   KubeTalosAPIAccessConfig: since(
     "1.14",
     object2({
-      allowedRoles: list3(
+      allowedRoles: list2(
         oneOf(
           "os:admin",
           "os:operator",
@@ -47980,13 +42580,13 @@ var kubernetesFields = {
           "os:impersonator"
         )
       ),
-      allowedKubernetesNamespaces: list3("string")
+      allowedKubernetesNamespaces: list2("string")
     })
   )
 };
 
 // src/talos/fields/network-fields.ts
-var bgpImportRoute = object2({ bgpInstance: requiredString, prefixes: required2(kept(list3("cidr"))) });
+var bgpImportRoute = object2({ bgpInstance: requiredString, prefixes: required2(kept(list2("cidr"))) });
 var bfd = object2({ transmitInterval: "duration", receiveInterval: "duration", detectMultiplier: uint8 });
 var bgpNeighbor = object2({
   address: "ip",
@@ -48016,8 +42616,8 @@ var route = object2({
 var linkSettings = {
   up: pointer("bool"),
   mtu: uint32,
-  addresses: list3(address2),
-  routes: list3(route),
+  addresses: list2(address2),
+  routes: list2(route),
   multicast: pointer("bool")
 };
 var ethernetRings = object2({
@@ -48040,12 +42640,12 @@ var ethernetChannels = object2({
 });
 var flowControl = object2({ rx: pointer("bool"), tx: pointer("bool"), autoneg: pointer("bool") });
 var kubeSpanFilters = object2({
-  endpoints: list3("subnet-filter"),
-  peerEndpoints: since("1.15", list3("subnet-filter")),
-  excludeAdvertisedNetworks: list3("cidr")
+  endpoints: list2("subnet-filter"),
+  peerEndpoints: since("1.15", list2("subnet-filter")),
+  excludeAdvertisedNetworks: list2("cidr")
 });
 var rulePortSelector = object2({
-  ports: merged("replace", required2(kept(list3("port-range")))),
+  ports: merged("replace", required2(kept(list2("port-range")))),
   protocol: kept(oneOf("icmp", "tcp", "udp", "icmpv6"))
 });
 var nameserver = object2({
@@ -48059,13 +42659,13 @@ var hostDNS = object2({
   resolveMemberNames: pointer("bool"),
   logLevel: since("1.15", "string")
 });
-var ntp = object2({ servers: list3("string"), useNTS: since("1.14", pointer("bool")) });
+var ntp = object2({ servers: list2("string"), useNTS: since("1.14", pointer("bool")) });
 var wireguardPeer = object2({
   publicKey: required2("base64-32"),
   presharedKey: shown("secret", "base64-32"),
   endpoint: "ip-port",
   persistentKeepaliveInterval: "duration",
-  allowedIPs: list3("cidr")
+  allowedIPs: list2("cidr")
 });
 var networkFields = {
   BGPInstanceConfig: since(
@@ -48076,12 +42676,12 @@ var networkFields = {
       localASN: required2(kept(uint32)),
       routerID: "ip",
       routeSource: "ip",
-      advertise: merged("replace", list3("string")),
+      advertise: merged("replace", list2("string")),
       multipath: pointer("bool"),
       maxPaths: uint8,
       installRoutes: pointer("bool"),
-      importRoutes: merged("replace", list3(bgpImportRoute)),
-      neighbors: merged("replace", list3(bgpNeighbor))
+      importRoutes: merged("replace", list2(bgpImportRoute)),
+      neighbors: merged("replace", list2(bgpNeighbor))
     })
   ),
   BlackholeRouteConfig: since("1.13", object2({ name: required2(kept("cidr")), metric: uint32 })),
@@ -48090,7 +42690,7 @@ var networkFields = {
     object2({
       name: requiredString,
       hardwareAddr: "mac",
-      links: required2(list3("string")),
+      links: required2(list2("string")),
       bondMode: required2(
         pointer(
           oneOf("balance-rr", "active-backup", "balance-xor", "broadcast", "802.3ad", "balance-tlb", "balance-alb")
@@ -48102,8 +42702,8 @@ var networkFields = {
       useCarrier: pointer("bool"),
       xmitHashPolicy: pointer(oneOf("layer2", "layer3+4", "layer2+3", "encap2+3", "encap3+4")),
       arpInterval: pointer(uint32),
-      arpIpTargets: list3("ip"),
-      nsIp6Targets: list3("ip"),
+      arpIpTargets: list2("ip"),
+      nsIp6Targets: list2("ip"),
       arpValidate: pointer(oneOf("none", "active", "backup", "all", "filter", "filter-active", "filter-backup")),
       arpAllTargets: pointer(oneOf("any", "all")),
       lacpRate: pointer(oneOf("slow", "fast")),
@@ -48131,7 +42731,7 @@ var networkFields = {
     object2({
       name: requiredString,
       hardwareAddr: "mac",
-      links: list3("string"),
+      links: list2("string"),
       stp: object2({ enabled: pointer("bool") }),
       vlan: object2({ filtering: pointer("bool") }),
       ...linkSettings
@@ -48168,7 +42768,7 @@ var networkFields = {
       rings: pointer(ethernetRings),
       channels: pointer(ethernetChannels),
       wakeOnLan: pointer(
-        since("1.12", list3(oneOf("phy", "unicast", "multicast", "broadcast", "magic", "magicsecure", "filter")))
+        since("1.12", list2(oneOf("phy", "unicast", "multicast", "broadcast", "magic", "magicsecure", "filter")))
       ),
       flowControl: since("1.15", pointer(flowControl))
     })
@@ -48203,7 +42803,7 @@ var networkFields = {
       filters: pointer(kubeSpanFilters)
     })
   ),
-  KubeSpanEndpointsConfig: object2({ extraAnnouncedEndpoints: kept(list3("ip-port")) }),
+  KubeSpanEndpointsConfig: object2({ extraAnnouncedEndpoints: kept(list2("ip-port")) }),
   Layer2VIPConfig: since("1.12", object2({ name: required2(kept("ip")), link: requiredString })),
   LinkAliasConfig: since(
     "1.12",
@@ -48223,19 +42823,19 @@ var networkFields = {
   NetworkDefaultActionConfig: object2({ ingress: zero("accept", kept(oneOf("accept", "block"))) }),
   NetworkLinkIngressConfig: since(
     "1.15",
-    object2({ name: requiredString, destinationAddresses: merged("replace", pointer(list3("cidr"))) })
+    object2({ name: requiredString, destinationAddresses: merged("replace", pointer(list2("cidr"))) })
   ),
   NetworkRuleConfig: object2({
     name: requiredString,
     portSelector: required2(kept(rulePortSelector)),
-    ingress: merged("replace", kept(list3(object2({ subnet: required2(kept("cidr")), except: "cidr" }))))
+    ingress: merged("replace", kept(list2(object2({ subnet: required2(kept("cidr")), except: "cidr" }))))
   }),
   ResolverConfig: since(
     "1.12",
     object2({
-      nameservers: list3(nameserver),
+      nameservers: list2(nameserver),
       searchDomains: object2({
-        domains: replacedSince("1.14", pointer(list3("string"))),
+        domains: replacedSince("1.14", pointer(list2("string"))),
         disableDefault: pointer("bool")
       }),
       hostDNS: since("1.14", hostDNS)
@@ -48255,7 +42855,7 @@ var networkFields = {
       fwMask: uint32
     })
   ),
-  StaticHostConfig: since("1.12", object2({ name: required2(kept("ip")), hostnames: required2(kept(list3("string"))) })),
+  StaticHostConfig: since("1.12", object2({ name: required2(kept("ip")), hostnames: required2(kept(list2("string"))) })),
   TCPProbeConfig: since(
     "1.13",
     object2({
@@ -48272,7 +42872,7 @@ var networkFields = {
       enabled: pointer("bool"),
       bootTimeout: "duration",
       ntp: pointer(ntp),
-      ptp: pointer(object2({ devices: list3("string") }))
+      ptp: pointer(object2({ devices: list2("string") }))
     })
   ),
   VethConfig: since(
@@ -48298,7 +42898,7 @@ var networkFields = {
     object2({
       name: requiredString,
       hardwareAddr: "mac",
-      links: list3("string"),
+      links: list2("string"),
       table: required2(kept("routing-table")),
       ...linkSettings
     })
@@ -48324,7 +42924,7 @@ var networkFields = {
       privateKey: shown("secret", required2("base64-32")),
       listenPort: uint16,
       firewallMark: "int",
-      peers: list3(wireguardPeer),
+      peers: list2(wireguardPeer),
       ...linkSettings
     })
   )
@@ -48344,20 +42944,20 @@ var extraMount = object2({
   destination: kept("string"),
   type: "string",
   source: "string",
-  options: list3("string"),
-  uidMappings: list3(linuxIDMapping),
-  gidMappings: list3(linuxIDMapping)
+  options: list2("string"),
+  uidMappings: list2(linuxIDMapping),
+  gidMappings: list2(linuxIDMapping)
 });
 var kubelet = object2({
   image: "string",
-  clusterDNS: list3("string"),
+  clusterDNS: list2("string"),
   extraArgs: shown("arguments", map2("string-or-list")),
-  extraMounts: list3(extraMount),
+  extraMounts: list2(extraMount),
   extraConfig: shown("arguments", map2("any")),
   credentialProviderConfig: shown("opaque", map2("any")),
   defaultRuntimeSeccompProfileEnabled: pointer("bool"),
   registerWithFQDN: pointer("bool"),
-  nodeIP: pointer(object2({ validSubnets: list3("subnet-filter") })),
+  nodeIP: pointer(object2({ validSubnets: list2("subnet-filter") })),
   skipNodeRegistration: pointer("bool"),
   disableManifestsDirectory: pointer("bool")
 });
@@ -48371,9 +42971,9 @@ var networkDeviceSelector = object2({
 });
 var route2 = object2({ network: kept("cidr"), gateway: kept("ip"), source: "ip", metric: uint32, mtu: uint32 });
 var bond = object2({
-  interfaces: kept(list3("string")),
-  deviceSelectors: list3(networkDeviceSelector),
-  arpIPTarget: list3("string"),
+  interfaces: kept(list2("string")),
+  deviceSelectors: list2(networkDeviceSelector),
+  arpIPTarget: list2("string"),
   mode: kept(oneOf("balance-rr", "active-backup", "balance-xor", "broadcast", "802.3ad", "balance-tlb", "balance-alb")),
   xmitHashPolicy: oneOf("layer2", "layer3+4", "layer2+3", "encap2+3", "encap3+4"),
   lacpRate: oneOf("slow", "fast"),
@@ -48401,7 +43001,7 @@ var bond = object2({
   peerNotifyDelay: uint32
 });
 var bridge = object2({
-  interfaces: kept(list3("string")),
+  interfaces: kept(list2("string")),
   stp: pointer(object2({ enabled: pointer("bool") })),
   vlan: pointer(object2({ vlanFiltering: pointer("bool") }))
 });
@@ -48424,9 +43024,9 @@ var dhcpOptions = object2({
   duidv6: "string"
 });
 var vlan = object2({
-  addresses: list3("ip-or-cidr"),
+  addresses: list2("ip-or-cidr"),
   cidr: "ip-or-cidr",
-  routes: kept(list3(vlanRoute)),
+  routes: kept(list2(vlanRoute)),
   dhcp: pointer("bool"),
   vlanId: kept(uint16),
   mtu: uint32,
@@ -48437,13 +43037,13 @@ var deviceWireguardPeer = object2({
   publicKey: required2("base64-32"),
   endpoint: "host-port",
   persistentKeepaliveInterval: "duration",
-  allowedIPs: list3("cidr")
+  allowedIPs: list2("cidr")
 });
 var deviceWireguard = object2({
   privateKey: shown("secret", required2("base64-32")),
   listenPort: "int",
   firewallMark: "int",
-  peers: list3(deviceWireguardPeer)
+  peers: list2(deviceWireguardPeer)
 });
 var vip = object2({
   ip: required2("ip"),
@@ -48453,13 +43053,13 @@ var vip = object2({
 var device = object2({
   interface: "string",
   deviceSelector: pointer(networkDeviceSelector),
-  addresses: list3("ip-or-cidr"),
+  addresses: list2("ip-or-cidr"),
   cidr: "ip-or-cidr",
-  routes: list3(route2),
+  routes: list2(route2),
   bond: pointer(bond),
   bridge: pointer(bridge),
   bridgePort: pointer(object2({ master: "string" })),
-  vlans: merged({ key: "vlanId" }, list3(vlan)),
+  vlans: merged({ key: "vlanId" }, list2(vlan)),
   mtu: "int",
   dhcp: pointer("bool"),
   ignore: pointer("bool"),
@@ -48469,8 +43069,8 @@ var device = object2({
   vip: pointer(vip)
 });
 var kubeSpanFilters2 = object2({
-  endpoints: list3("subnet-filter"),
-  excludeAdvertisedNetworks: since("1.12.4", list3("cidr"))
+  endpoints: list2("subnet-filter"),
+  excludeAdvertisedNetworks: since("1.12.4", list2("cidr"))
 });
 var networkKubeSpan = object2({
   enabled: pointer("bool"),
@@ -48482,16 +43082,16 @@ var networkKubeSpan = object2({
 });
 var network = object2({
   hostname: "string",
-  interfaces: merged("interfaces", list3(device)),
-  nameservers: list3("string"),
-  searchDomains: list3("string"),
-  extraHostEntries: list3(object2({ ip: kept("string"), aliases: kept(list3("string")) })),
+  interfaces: merged("interfaces", list2(device)),
+  nameservers: list2("string"),
+  searchDomains: list2("string"),
+  extraHostEntries: list2(object2({ ip: kept("string"), aliases: kept(list2("string")) })),
   kubespan: pointer(networkKubeSpan),
   disableSearchDomain: pointer("bool")
 });
 var machineDisk = object2({
   device: shown("public", "string"),
-  partitions: list3(object2({ size: zero("0B", "byte-size"), mountpoint: "string" }))
+  partitions: list2(object2({ size: zero("0B", "byte-size"), mountpoint: "string" }))
 });
 var installDiskSelector = object2({
   size: pointer("size-condition"),
@@ -48507,9 +43107,9 @@ var installDiskSelector = object2({
 var install = object2({
   disk: shown("public", "string"),
   diskSelector: shown("public", pointer(installDiskSelector)),
-  extraKernelArgs: shown("arguments", list3("string")),
+  extraKernelArgs: shown("arguments", list2("string")),
   image: "string",
-  extensions: shown("public", list3(object2({ image: kept("string") }))),
+  extensions: shown("public", list2(object2({ image: kept("string") }))),
   bootloader: pointer("bool"),
   wipe: offByDefault(kept(pointer("bool"))),
   legacyBIOSSupport: offByDefault(pointer("bool")),
@@ -48521,9 +43121,9 @@ var machineFile = object2({
   path: kept("string"),
   op: kept("string")
 });
-var time3 = object2({ disabled: pointer("bool"), servers: list3("string"), bootTimeout: "duration" });
+var time3 = object2({ disabled: pointer("bool"), servers: list2("string"), bootTimeout: "duration" });
 var registryMirror = object2({
-  endpoints: shown("url", kept(list3("string"))),
+  endpoints: shown("url", kept(list2("string"))),
   overridePath: pointer("bool"),
   skipFallback: pointer("bool")
 });
@@ -48551,15 +43151,15 @@ var encryptionKey = object2({
 });
 var encryption = object2({
   provider: kept("string"),
-  keys: required2(kept(list3(encryptionKey))),
+  keys: required2(kept(list2(encryptionKey))),
   cipher: "string",
   keySize: uint,
   blockSize: uint,
-  options: list3("string")
+  options: list2("string")
 });
 var kubernetesTalosAPIAccess = object2({
   enabled: pointer("bool"),
-  allowedRoles: list3(
+  allowedRoles: list2(
     oneOf(
       "os:admin",
       "os:operator",
@@ -48570,7 +43170,7 @@ var kubernetesTalosAPIAccess = object2({
       "os:impersonator"
     )
   ),
-  allowedKubernetesNamespaces: list3("string")
+  allowedKubernetesNamespaces: list2("string")
 });
 var hostDNS2 = object2({
   enabled: pointer("bool"),
@@ -48594,20 +43194,20 @@ var loggingDestination = object2({
   format: required2(kept(oneOf("json_lines"))),
   extraTags: shown("text", map2("string"))
 });
-var kernelModule = object2({ name: kept("string"), parameters: shown("arguments", list3("string")) });
+var kernelModule = object2({ name: kept("string"), parameters: shown("arguments", list2("string")) });
 var machine = object2({
   type: kept(oneOf("controlplane", "worker", "init", "join")),
   token: shown("secret", kept("string")),
   ca: immediate(pointer(certificateAndKey2)),
-  acceptedCAs: immediate(shown("certificate", list3(object2({ crt: kept("base64-certificate") })))),
-  certSANs: immediate(kept(list3("string"))),
+  acceptedCAs: immediate(shown("certificate", list2(object2({ crt: kept("base64-certificate") })))),
+  certSANs: immediate(kept(list2("string"))),
   controlPlane: immediate(pointer(machineControlPlane)),
   kubelet: immediate(pointer(kubelet)),
-  pods: immediate(shown("opaque", list3(map2("any")))),
+  pods: immediate(shown("opaque", list2(map2("any")))),
   network: immediate(offByDefault(pointer(network))),
-  disks: list3(machineDisk),
+  disks: list2(machineDisk),
   install: immediate(pointer(install)),
-  files: list3(machineFile),
+  files: list2(machineFile),
   env: shown("text", map2("string")),
   time: immediate(offByDefault(pointer(time3))),
   sysctls: immediate(map2("string")),
@@ -48615,10 +43215,10 @@ var machine = object2({
   registries: immediate(registries),
   systemDiskEncryption: pointer(object2({ state: pointer(encryption), ephemeral: pointer(encryption) })),
   features: pointer(features),
-  udev: pointer(object2({ rules: shown("public", list3("string")) })),
-  logging: immediate(pointer(object2({ destinations: kept(list3(loggingDestination)) }))),
-  kernel: immediate(pointer(object2({ modules: list3(kernelModule) }))),
-  seccompProfiles: immediate(list3(object2({ name: kept("string"), value: kept(map2("any")) }))),
+  udev: pointer(object2({ rules: shown("public", list2("string")) })),
+  logging: immediate(pointer(object2({ destinations: kept(list2(loggingDestination)) }))),
+  kernel: immediate(pointer(object2({ modules: list2(kernelModule) }))),
+  seccompProfiles: immediate(list2(object2({ name: kept("string"), value: kept(map2("any")) }))),
   baseRuntimeSpecOverrides: map2("any"),
   nodeLabels: immediate(map2("string")),
   nodeAnnotations: immediate(map2("string")),
@@ -48626,19 +43226,19 @@ var machine = object2({
 });
 var controlPlane = object2({ endpoint: shown("url", required2(kept(pointer("url")))), localAPIServerPort: "int" });
 var flannelCNI = object2({
-  extraArgs: shown("arguments", list3("string")),
+  extraArgs: shown("arguments", list2("string")),
   kubeNetworkPoliciesEnabled: since("1.13", pointer("bool"))
 });
 var cni = object2({
   name: oneOf("flannel", "custom", "none"),
-  urls: shown("url", list3("url")),
+  urls: shown("url", list2("url")),
   flannel: pointer(flannelCNI)
 });
 var clusterNetwork = object2({
   cni: pointer(cni),
   dnsDomain: kept("string"),
-  podSubnets: merged("replace", kept(list3("string"))),
-  serviceSubnets: merged("replace", kept(list3("string")))
+  podSubnets: merged("replace", kept(list2("string"))),
+  serviceSubnets: merged("replace", kept(list2("string")))
 });
 var volumeMount = object2({ hostPath: kept("string"), mountPath: kept("string"), readonly: "bool" });
 var admissionPlugin = object2({ name: kept("string"), configuration: shown("arguments", kept(map2("any"))) });
@@ -48651,19 +43251,19 @@ var authorizationConfigAuthorizer = object2({
 var apiServer = object2({
   image: "string",
   extraArgs: shown("arguments", map2("string-or-list")),
-  extraVolumes: list3(volumeMount),
+  extraVolumes: list2(volumeMount),
   env: shown("text", map2("string")),
-  certSANs: list3("string"),
+  certSANs: list2("string"),
   disablePodSecurityPolicy: pointer("bool"),
-  admissionControl: merged({ key: "name" }, list3(admissionPlugin)),
+  admissionControl: merged({ key: "name" }, list2(admissionPlugin)),
   auditPolicy: merged("replace", map2("any")),
   resources: pointer(resources2),
-  authorizationConfig: list3(authorizationConfigAuthorizer)
+  authorizationConfig: list2(authorizationConfigAuthorizer)
 });
 var controllerManager = object2({
   image: "string",
   extraArgs: shown("arguments", map2("string-or-list")),
-  extraVolumes: list3(volumeMount),
+  extraVolumes: list2(volumeMount),
   env: shown("text", map2("string")),
   resources: pointer(resources2)
 });
@@ -48676,7 +43276,7 @@ var proxy = object2({
 var scheduler = object2({
   image: "string",
   extraArgs: shown("arguments", map2("string-or-list")),
-  extraVolumes: list3(volumeMount),
+  extraVolumes: list2(volumeMount),
   env: shown("text", map2("string")),
   resources: pointer(resources2),
   config: shown("arguments", map2("any"))
@@ -48691,10 +43291,10 @@ var etcd = object2({
   ca: kept(pointer(certificateAndKey2)),
   extraArgs: shown("arguments", map2("string-or-list")),
   subnet: "subnet-filter",
-  advertisedSubnets: list3("subnet-filter"),
-  listenSubnets: list3("subnet-filter")
+  advertisedSubnets: list2("subnet-filter"),
+  listenSubnets: list2("subnet-filter")
 });
-var externalCloudProvider = object2({ enabled: pointer("bool"), manifests: shown("url", list3("url")) });
+var externalCloudProvider = object2({ enabled: pointer("bool"), manifests: shown("url", list2("url")) });
 var clusterInlineManifest = object2({ name: requiredString, contents: trimmed(shown("text", kept("string"))) });
 var cluster2 = object2({
   id: shown("secret", "string"),
@@ -48706,7 +43306,7 @@ var cluster2 = object2({
   aescbcEncryptionSecret: shown("secret", "string"),
   secretboxEncryptionSecret: shown("secret", "string"),
   ca: pointer(certificateAndKey2),
-  acceptedCAs: shown("certificate", list3(object2({ crt: kept("base64-certificate") }))),
+  acceptedCAs: shown("certificate", list2(object2({ crt: kept("base64-certificate") }))),
   aggregatorCA: pointer(certificateAndKey2),
   serviceAccount: shown("secret", pointer(object2({ key: kept("base64-key") }))),
   apiServer: pointer(apiServer),
@@ -48717,9 +43317,9 @@ var cluster2 = object2({
   etcd: pointer(etcd),
   coreDNS: pointer(object2({ disabled: pointer("bool"), image: "string" })),
   externalCloudProvider: pointer(externalCloudProvider),
-  extraManifests: shown("url", list3("string")),
+  extraManifests: shown("url", list2("string")),
   extraManifestHeaders: shown("text", map2("string")),
-  inlineManifests: list3(clusterInlineManifest),
+  inlineManifests: list2(clusterInlineManifest),
   adminKubeconfig: pointer(object2({ certLifetime: "duration" })),
   allowSchedulingOnMasters: pointer("bool"),
   allowSchedulingOnControlPlanes: pointer("bool")
@@ -48788,7 +43388,7 @@ var provisioning = object2({
   maxSize: "byte-size-or-percent"
 });
 var encryptionKeyTPM = object2({
-  options: since("1.12", pointer(object2({ pcrs: list3(int4(0, 23)) }))),
+  options: since("1.12", pointer(object2({ pcrs: list2(int4(0, 23)) }))),
   checkSecurebootStatusOnEnroll: pointer("bool")
 });
 var encryptionKey2 = object2({
@@ -48801,11 +43401,11 @@ var encryptionKey2 = object2({
 });
 var encryption2 = object2({
   provider: zero("none", required2(kept(oneOf("luks2")))),
-  keys: required2(kept(list3(encryptionKey2))),
+  keys: required2(kept(list2(encryptionKey2))),
   cipher: "string",
   keySize: uint,
   blockSize: uint,
-  options: list3("string"),
+  options: list2("string"),
   allowDiscards: since("1.14", pointer("bool"))
 });
 var optionalProvisioning = object2({
@@ -48935,8 +43535,8 @@ var systemFields = {
   EventSinkConfig: object2({ endpoint: shown("url", required2(kept("host-port"))) }),
   ExtensionServiceConfig: object2({
     name: requiredString,
-    configFiles: merged({ key: "mountPath" }, list3(configFile)),
-    environment: shown("text", list3("string"))
+    configFiles: merged({ key: "mountPath" }, list2(configFile)),
+    environment: shown("text", list2("string"))
   }),
   ImageCacheConfig: since("1.14", object2({ local: kept(object2({ enabled: pointer("bool") })) })),
   ImageVerificationConfig: since(
@@ -48944,7 +43544,7 @@ var systemFields = {
     object2({
       rules: merged(
         "images",
-        list3(
+        list2(
           object2({
             image: required2("string"),
             skip: pointer("bool"),
@@ -48956,7 +43556,7 @@ var systemFields = {
       )
     })
   ),
-  KernelModuleConfig: since("1.14", object2({ name: requiredString, parameters: shown("arguments", list3("string")) })),
+  KernelModuleConfig: since("1.14", object2({ name: requiredString, parameters: shown("arguments", list2("string")) })),
   KmsgLogConfig: object2({
     name: requiredString,
     url: shown("url", required2(kept("url"))),
@@ -48984,7 +43584,7 @@ var systemFields = {
   ),
   RegistryMirrorConfig: since(
     "1.12",
-    object2({ name: requiredString, endpoints: list3(registryEndpoint), skipFallback: pointer("bool") })
+    object2({ name: requiredString, endpoints: list2(registryEndpoint), skipFallback: pointer("bool") })
   ),
   RegistryTLSConfig: since(
     "1.12",
@@ -49011,11 +43611,11 @@ var systemFields = {
     apiUrl: shown("url", required2(kept("url"))),
     uniqueToken: since("1.10", shown("secret", "string"))
   }),
-  StaticEndpointsConfig: since("1.15", object2({ addresses: list3("ip"), hostnames: list3("string") })),
+  StaticEndpointsConfig: since("1.15", object2({ addresses: list2("ip"), hostnames: list2("string") })),
   SysctlConfig: since("1.14", object2({ params: kept(map2("string")) })),
   SysfsConfig: since("1.14", object2({ params: kept(map2("string")) })),
   TrustedRootsConfig: object2({ name: kept("string"), certificates: shown("certificate", kept("string")) }),
-  UdevRulesConfig: since("1.14", object2({ rules: shown("public", list3("string")) })),
+  UdevRulesConfig: since("1.14", object2({ rules: shown("public", list2("string")) })),
   UnattendedInstallConfig: since(
     "1.14",
     object2({
@@ -49029,7 +43629,7 @@ var systemFields = {
 
 // src/talos/fields/workload-fields.ts
 var containerRunAs = object2({ uid: pointer(int4(0, 2147483647)), gid: pointer(int4(0, 2147483647)) });
-var mountOptions = list3(oneOf("ro", "rw", "noexec", "nosuid", "nodev", "noatime", "rbind", "rshared"));
+var mountOptions = list2(oneOf("ro", "rw", "noexec", "nosuid", "nodev", "noatime", "rbind", "rshared"));
 var volumeMount2 = object2({ name: requiredString, destination: requiredString, options: mountOptions });
 var containerMount = object2({
   volume: since("1.15", pointer(volumeMount2)),
@@ -49040,7 +43640,7 @@ var containerMount = object2({
 var containerDevice = object2({ rawVolume: pointer(object2({ name: requiredString, destination: requiredString })) });
 var containerSecurity = object2({
   profile: oneOf("restricted", "privileged"),
-  capabilities: pointer(object2({ add: list3("string"), drop: list3("string") })),
+  capabilities: pointer(object2({ add: list2("string"), drop: list2("string") })),
   machinedAccess: "bool",
   readOnlyRootFS: since("1.15", pointer("bool")),
   seccompProfile: since("1.15", shorthand("type", pointer(object2({ type: "string", localhostProfile: "string" }))))
@@ -49050,13 +43650,13 @@ var containerLimits = object2({
   memory: merged("replace", "byte-size"),
   swap: since("1.15", "byte-size")
 });
-var networkConditions = list3(oneOf("addresses", "connectivity", "hostname", "etcfiles"));
+var networkConditions = list2(oneOf("addresses", "connectivity", "hostname", "etcfiles"));
 var containerDependsOn = object2({
-  paths: list3("string"),
+  paths: list2("string"),
   network: since("1.15", networkConditions),
   networks: networkConditions,
   time: pointer("bool"),
-  containers: list3(shorthand("name", object2({ name: since("1.15", "string"), condition: since("1.15", "string") })))
+  containers: list2(shorthand("name", object2({ name: since("1.15", "string"), condition: since("1.15", "string") })))
 });
 var healthCheck = object2({
   tcp: pointer(object2({ port: kept(uint16) })),
@@ -49085,7 +43685,7 @@ var guestTopology = object2({
   cores: pointer(uint32),
   threads: pointer(uint32),
   pinning: object2({
-    vcpus: merged("replace", list3(object2({ vcpu: kept(uint32), cpus: kept("string") }))),
+    vcpus: merged("replace", list2(object2({ vcpu: kept(uint32), cpus: kept("string") }))),
     emulator: "string"
   })
 });
@@ -49129,7 +43729,7 @@ var cpuModel = object2({
   mode: kept(oneOf("host-model", "host-passthrough", "custom")),
   model: "string",
   fallback: "string",
-  features: list3(
+  features: list2(
     object2({ name: kept("string"), policy: kept(oneOf("require", "disable", "optional", "force", "forbid")) })
   )
 });
@@ -49139,13 +43739,13 @@ var workloadFields = {
     object2({
       name: requiredString,
       image: requiredString,
-      entrypoint: replacedSince("1.15", shown("text", list3("string"))),
-      args: replacedSince("1.15", shown("text", list3("string"))),
+      entrypoint: replacedSince("1.15", shown("text", list2("string"))),
+      args: replacedSince("1.15", shown("text", list2("string"))),
       workingDir: "string",
       runAs: pointer(containerRunAs),
-      environment: shown("text", list3("string")),
-      mounts: list3(containerMount),
-      devices: since("1.15", list3(containerDevice)),
+      environment: shown("text", list2("string")),
+      mounts: list2(containerMount),
+      devices: since("1.15", list2(containerDevice)),
       security: pointer(containerSecurity),
       network: pointer(object2({ mode: oneOf("none", "host") })),
       resources: pointer(object2({ limits: pointer(containerLimits) })),
@@ -49165,7 +43765,7 @@ var workloadFields = {
       podruntime: cpuSet,
       kubepods: cpuSet,
       taloscontainers: cpuSet,
-      virtualMachines: pointer(object2({ cpus: kept("string"), slices: merged("replace", list3(cpuSlice)) }))
+      virtualMachines: pointer(object2({ cpus: kept("string"), slices: merged("replace", list2(cpuSlice)) }))
     })
   ),
   InlineDataVolumeConfig: since("1.15", object2({ name: requiredString, secret: "bool", files: kept(map2(inlineFile)) })),
@@ -49179,9 +43779,9 @@ var workloadFields = {
       cpu: kept(object2({ count: kept(uint32), limit: "string", topology: guestTopology })),
       memory: kept(guestMemory),
       firmware: kept(object2({ type: kept(oneOf("uefi", "bios")), secureBoot: toggle })),
-      disks: merged({ key: "name" }, list3(guestDisk)),
+      disks: merged({ key: "name" }, list2(guestDisk)),
       console: object2({ serial: toggle, vnc: toggle }),
-      networking: object2({ interfaces: merged("replace", list3(guestInterface)) }),
+      networking: object2({ interfaces: merged("replace", list2(guestInterface)) }),
       guest: object2({ cloudInit: pointer(cloudInit), agent: pointer(toggle) }),
       video: object2({ model: "string", vramMiB: uint32 })
     })
@@ -49244,15 +43844,15 @@ function encodeYaml(node3, options2) {
 }
 var Verbatim = class {
   text;
-  constructor(text3) {
-    this.text = text3;
+  constructor(text2) {
+    this.text = text2;
   }
 };
 var verbatimTag = {
   tag: "tag:yaml.org,2002:verbatim",
   default: true,
   identify: (value) => value instanceof Verbatim,
-  resolve: (text3) => new Verbatim(text3),
+  resolve: (text2) => new Verbatim(text2),
   // This never matches, so no ordinary text is taken for this tag.
   test: /(?!)/,
   stringify: (node3) => node3.value.text
@@ -49268,17 +43868,17 @@ function toYaml(node3, options2) {
 function toScalar(node3, options2) {
   if (node3.value instanceof Secret) return toSecret(options2.secret(node3.value), node3);
   if (typeof node3.value === "string") return toText(node3.value, node3.quoted);
-  const isNumber2 = typeof node3.value === "number" || typeof node3.value === "bigint";
-  return new Scalar(isNumber2 && node3.text !== "" ? new Verbatim(node3.text) : node3.value);
+  const isNumber = typeof node3.value === "number" || typeof node3.value === "bigint";
+  return new Scalar(isNumber && node3.text !== "" ? new Verbatim(node3.text) : node3.value);
 }
-function toSecret(text3, node3) {
-  return isPlainSecret(text3, node3) ? new Scalar(new Verbatim(text3)) : toText(text3, true);
+function toSecret(text2, node3) {
+  return isPlainSecret(text2, node3) ? new Scalar(new Verbatim(text2)) : toText(text2, true);
 }
-function isPlainSecret(text3, node3) {
+function isPlainSecret(text2, node3) {
   if (node3.quoted) return false;
-  if (/^(true|false|0|[1-9][0-9]*)$/.test(text3)) return true;
-  const isSinglePiece = node3.value instanceof Secret && node3.value.revealPieces().some((piece) => piece.text === text3);
-  return isSinglePiece && /^-?(0|[1-9]\d*)(\.\d*[1-9])?$/.test(text3);
+  if (/^(true|false|0|[1-9][0-9]*)$/.test(text2)) return true;
+  const isSinglePiece = node3.value instanceof Secret && node3.value.revealPieces().some((piece) => piece.text === text2);
+  return isSinglePiece && /^-?(0|[1-9]\d*)(\.\d*[1-9])?$/.test(text2);
 }
 function toKey(key) {
   const needsQuotes2 = ambiguous.test(key) || key === "" || unprintable.test(key) || key.includes("\n");
@@ -49287,17 +43887,17 @@ function toKey(key) {
 var ambiguous = /^(y|n|yes|no|on|off|<<|=|[-+]?(0b[01_]+|0o[0-7_]+|0x[0-9a-f_]+|\.?[0-9][0-9_,:.]*(e[-+]?[0-9]+)?)|[0-9]{4}-[0-9]{1,2}-[0-9]{1,2}([t ].*)?)$/i;
 var unprintable = new RegExp("[\\x00-\\x08\\x0b-\\x1f\\x7f-\\x9f\\u2028\\u2029\\ufeff\\ufffe\\uffff]|\\p{Surrogate}", "u");
 var readableBlock = /^\S[\s\S]*\n/;
-function toText(text3, quoted) {
-  const isUnreadableBlock = text3.includes("\n") && !readableBlock.test(text3);
-  const couldChangeType = quoted && ambiguous.test(text3);
-  if (unprintable.test(text3) || isUnreadableBlock || couldChangeType) {
-    return new Scalar(new Verbatim(doubleQuoted(text3)));
+function toText(text2, quoted) {
+  const isUnreadableBlock = text2.includes("\n") && !readableBlock.test(text2);
+  const couldChangeType = quoted && ambiguous.test(text2);
+  if (unprintable.test(text2) || isUnreadableBlock || couldChangeType) {
+    return new Scalar(new Verbatim(doubleQuoted(text2)));
   }
-  return new Scalar(text3);
+  return new Scalar(text2);
 }
-function doubleQuoted(text3) {
+function doubleQuoted(text2) {
   const escaped = (character) => `\\u${(character.codePointAt(0) ?? 0).toString(16).padStart(4, "0")}`;
-  return JSON.stringify(text3).replace(/[\x7f-\x9f\u2028\u2029\ufeff\ufffe\uffff]/g, escaped);
+  return JSON.stringify(text2).replace(/[\x7f-\x9f\u2028\u2029\ufeff\ufffe\uffff]/g, escaped);
 }
 
 // src/talos/tree/parse-in-sections.ts
@@ -49335,8 +43935,8 @@ var texts2 = {
   TAG_RESOLVE_FAILED: "a tag does not fit its value",
   UNEXPECTED_TOKEN: "the YAML is invalid: check the indentation and quotes"
 };
-function describeYamlProblem(code2) {
-  return texts2[code2];
+function describeYamlProblem(code) {
+  return texts2[code];
 }
 
 // src/talos/tree/parse-yaml.ts
@@ -49346,15 +43946,15 @@ var maxBytes = 4 * 1024 * 1024;
 var maxDocuments = 1e3;
 var maxNodes2 = 2e5;
 var maxDepth = 100;
-function parseYaml(text3, options2) {
-  refuseLarge(text3, options2);
-  const { documents, lineCounter } = parseDocuments(text3);
-  const reader = new Reader(text3, options2, lineCounter);
+function parseYaml(text2, options2) {
+  refuseLarge(text2, options2);
+  const { documents, lineCounter } = parseDocuments(text2);
+  const reader = new Reader(text2, options2, lineCounter);
   return documents.flatMap((document) => reader.read(document));
 }
-function refuseLarge(text3, options2) {
-  if (Buffer.byteLength(text3) > maxBytes) throw limitError(options2.file, `it is larger than ${maxBytes} bytes`);
-  const separators = text3.match(/^(---|\.\.\.)/gm)?.length ?? 0;
+function refuseLarge(text2, options2) {
+  if (Buffer.byteLength(text2) > maxBytes) throw limitError(options2.file, `it is larger than ${maxBytes} bytes`);
+  const separators = text2.match(/^(---|\.\.\.)/gm)?.length ?? 0;
   if (separators > maxDocuments) throw limitError(options2.file, `it has more than ${maxDocuments} documents`);
 }
 function limitError(file, reason) {
@@ -49375,8 +43975,8 @@ var Reader = class {
   text;
   options;
   lineCounter;
-  constructor(text3, options2, lineCounter) {
-    this.text = text3;
+  constructor(text2, options2, lineCounter) {
+    this.text = text2;
     this.options = options2;
     this.lineCounter = lineCounter;
   }
@@ -49418,9 +44018,9 @@ var Reader = class {
   }
   /** Reads 1Password's `{{ op://\u2026 }}` without quotes as text. To YAML, it is a map in a map. */
   convertBracedReference({ range: [start, end2] }) {
-    const text3 = this.text.slice(start, end2);
-    if (!/^\{\{ *op:\/\/[^{}\n]*\}\}$/.test(text3)) return void 0;
-    return { kind: "scalar", value: text3, text: text3, quoted: false, origin: this.originAt(start) };
+    const text2 = this.text.slice(start, end2);
+    if (!/^\{\{ *op:\/\/[^{}\n]*\}\}$/.test(text2)) return void 0;
+    return { kind: "scalar", value: text2, text: text2, quoted: false, origin: this.originAt(start) };
   }
   convertMap(map3, depth) {
     const entries2 = /* @__PURE__ */ new Map();
@@ -49502,10 +44102,10 @@ function scalarValue(node3) {
   return typeof value === "boolean" || value === null ? value : scalarText(node3);
 }
 var longestInteger = 100;
-function exactNumber(value, text3) {
+function exactNumber(value, text2) {
   const isExact = !Number.isInteger(value) || Number.isSafeInteger(value);
-  if (isExact || text3.length > longestInteger || !/^([-+]?[0-9]+|0[ox][0-9a-fA-F]+)$/.test(text3)) return value;
-  return text3.startsWith("-") ? -BigInt(text3.slice(1)) : BigInt(text3.replace(/^\+/, ""));
+  if (isExact || text2.length > longestInteger || !/^([-+]?[0-9]+|0[ox][0-9a-fA-F]+)$/.test(text2)) return value;
+  return text2.startsWith("-") ? -BigInt(text2.slice(1)) : BigInt(text2.replace(/^\+/, ""));
 }
 
 // src/talos/tree/parse-in-sections.ts
@@ -49521,8 +44121,8 @@ var parseSection = memoize((cacheKey) => {
 });
 
 // src/talos/tree/machine-config.ts
-function rootDocument(config5) {
-  return config5.documents.find((document) => document.id.kind === void 0);
+function rootDocument(config4) {
+  return config4.documents.find((document) => document.id.kind === void 0);
 }
 
 // src/talos/images/kubernetes-images.ts
@@ -49535,14 +44135,14 @@ var componentPlaces = {
   "kube-proxy": { kind: "KubeProxyConfig", section: "cluster.proxy" },
   "kube-scheduler": { kind: "KubeSchedulerConfig", section: "cluster.scheduler" }
 };
-function findSection(config5, component) {
+function findSection(config4, component) {
   const { kind, section } = componentPlaces[component];
-  const document = config5.documents.find(({ id: id2 }) => id2.kind === kind);
+  const document = config4.documents.find(({ id: id2 }) => id2.kind === kind);
   if (document !== void 0) return { kind, path: [], node: document.root };
-  return { kind: void 0, path: section.split("."), node: nodeAt(rootDocument(config5)?.root, section) };
+  return { kind: void 0, path: section.split("."), node: nodeAt(rootDocument(config4)?.root, section) };
 }
-function imagePlace(config5, component) {
-  const { kind, path: path5, node: node3 } = findSection(config5, component);
+function imagePlace(config4, component) {
+  const { kind, path: path5, node: node3 } = findSection(config4, component);
   const title = kind === void 0 ? `${path5.join(".")}.image` : `${kind} image`;
   return { kind, path: [...path5, "image"], title, node: scalarAt(node3, "image") };
 }
@@ -49551,13 +44151,13 @@ var disabledFields = {
   "kube-proxy": "cluster.proxy.disabled",
   "kube-scheduler": "machine.controlPlane.scheduler.disabled"
 };
-function isDisabled(config5, component) {
-  const { kind, node: node3 } = findSection(config5, component);
+function isDisabled(config4, component) {
+  const { kind, node: node3 } = findSection(config4, component);
   if (kind !== void 0) return scalarAt(node3, "enabled")?.value === false;
   const path5 = disabledFields[component];
-  return path5 !== void 0 && scalarAt(rootDocument(config5)?.root, path5)?.value === true;
+  return path5 !== void 0 && scalarAt(rootDocument(config4)?.root, path5)?.value === true;
 }
-var isProxyDisabled = (config5) => isDisabled(config5, "kube-proxy");
+var isProxyDisabled = (config4) => isDisabled(config4, "kube-proxy");
 
 // src/diff/compare-trees.ts
 var comparisons = new SubtreeCache();
@@ -49573,14 +44173,14 @@ function writeText(node3, secrets2) {
 }
 function plainValue2({ value, text: written, quoted }) {
   if (value === null) return null;
-  let text3;
-  if (value instanceof Secret) text3 = value.reveal();
-  else if (typeof value === "number") text3 = written;
-  else text3 = String(value);
-  return quoted && needsQuotes(text3) ? { quoted: text3 } : text3;
+  let text2;
+  if (value instanceof Secret) text2 = value.reveal();
+  else if (typeof value === "number") text2 = written;
+  else text2 = String(value);
+  return quoted && needsQuotes(text2) ? { quoted: text2 } : text2;
 }
-function needsQuotes(text3) {
-  return text3 === "true" || text3 === "false" || parseNumber(text3) !== void 0;
+function needsQuotes(text2) {
+  return text2 === "true" || text2 === "false" || parseNumber(text2) !== void 0;
 }
 function withoutSecret(node3) {
   return node3.value instanceof Secret ? [node3.value.references] : plainValue2(node3);
@@ -49592,9 +44192,9 @@ function normalizeDocument(document) {
 }
 var officialProxy = /^registry\.k8s\.io\/kube-proxy:v1\.\d\d\.\d\d?$/;
 function withoutUnusedImage(document) {
-  const config5 = { documents: [document] };
-  if (!isProxyDisabled(config5)) return document.root;
-  const { node: node3, path: path5 } = imagePlace(config5, "kube-proxy");
+  const config4 = { documents: [document] };
+  if (!isProxyDisabled(config4)) return document.root;
+  const { node: node3, path: path5 } = imagePlace(config4, "kube-proxy");
   return node3 && officialProxy.test(revealScalar(node3)) ? without(document.root, path5.join(".")) : document.root;
 }
 var freeYaml = { kind: "any" };
@@ -49602,12 +44202,12 @@ var normalizedSubtrees = new SubtreeCache();
 function normalizeMap(map3, field2) {
   return mapChildren(map3, (value, key) => {
     const child = childField(field2, key) ?? freeYaml;
-    const normal = normalize2(value, child);
+    const normal = normalize(value, child);
     const isUnset = field2.kind === "object" && (isNull(value) || equalsAbsent(normal, child));
     return isUnset ? void 0 : normal;
   });
 }
-function normalize2(node3, field2) {
+function normalize(node3, field2) {
   if (node3.kind === "scalar") return field2.kind === "any" ? normalizeFreeForm(node3) : normalizeTyped(node3, field2);
   return normalizedSubtrees.get(
     node3,
@@ -49615,10 +44215,10 @@ function normalize2(node3, field2) {
     () => node3.kind === "map" ? normalizeMap(node3, field2) : normalizeList(node3, field2)
   );
 }
-function normalizeList(list4, field2) {
+function normalizeList(list3, field2) {
   return mapChildren(
-    list4,
-    (item) => field2.kind === "list" && isNull(item) ? void 0 : normalize2(item, childField(field2, 0) ?? freeYaml)
+    list3,
+    (item) => field2.kind === "list" && isNull(item) ? void 0 : normalize(item, childField(field2, 0) ?? freeYaml)
   );
 }
 function normalizeFreeForm(node3) {
@@ -49632,16 +44232,16 @@ function normalizeFreeForm(node3) {
 }
 function normalizeTyped(node3, field2) {
   const { value } = node3;
-  const text3 = value === null ? zeroSpelling(field2) : canonicalSpelling(revealScalar(node3), field2);
-  const isAlreadyNormal = text3 === node3.text && !node3.quoted && value === typedValue(text3, field2);
+  const text2 = value === null ? zeroSpelling(field2) : canonicalSpelling(revealScalar(node3), field2);
+  const isAlreadyNormal = text2 === node3.text && !node3.quoted && value === typedValue(text2, field2);
   if (isAlreadyNormal) return node3;
-  if (!(value instanceof Secret)) return { ...node3, value: typedValue(text3, field2), text: text3, quoted: false };
-  return { ...node3, value: new Secret(text3, value.references, value.revealPieces()), quoted: false };
+  if (!(value instanceof Secret)) return { ...node3, value: typedValue(text2, field2), text: text2, quoted: false };
+  return { ...node3, value: new Secret(text2, value.references, value.revealPieces()), quoted: false };
 }
-function typedValue(text3, { kind }) {
-  if (kind === "bool" && /^(true|false)$/.test(text3)) return text3 === "true";
+function typedValue(text2, { kind }) {
+  if (kind === "bool" && /^(true|false)$/.test(text2)) return text2 === "true";
   const isNumeric = ["int", "file-mode", "port-range", "routing-table"].includes(kind);
-  return isNumeric && text3 !== "" && Number.isSafeInteger(Number(text3)) ? Number(text3) : text3;
+  return isNumeric && text2 !== "" && Number.isSafeInteger(Number(text2)) ? Number(text2) : text2;
 }
 function equalsAbsent(node3, field2) {
   if (field2.kind === "any" || field2.pointer && !field2.offByDefault) return false;
@@ -49711,7 +44311,7 @@ var markedPlaceholder = /<(secret|certificate)([\u{f0000}-\u{10ffff}]+)>|[\u{f00
 function placeholder2(hidden = "", kind = "secret") {
   return `<${kind}${hidden.match(marks)?.join("") ?? ""}>`;
 }
-function replaceRanges(text3, ranges) {
+function replaceRanges(text2, ranges) {
   const merged2 = [];
   for (const { start, end: end2, kind } of ranges.toSorted((a, b) => a.start - b.start || b.end - a.end)) {
     const last = merged2.at(-1);
@@ -49721,22 +44321,22 @@ function replaceRanges(text3, ranges) {
   let result = "";
   let from = 0;
   for (const { start, end: end2, kind } of merged2) {
-    result += text3.slice(from, start) + placeholder2(text3.slice(start, end2), kind);
+    result += text2.slice(from, start) + placeholder2(text2.slice(start, end2), kind);
     from = end2;
   }
-  return result + text3.slice(from);
+  return result + text2.slice(from);
 }
-function asOld(text3) {
-  return text3.replace(/<(secret|certificate)>/g, "<old $1>");
+function asOld(text2) {
+  return text2.replace(/<(secret|certificate)>/g, "<old $1>");
 }
 var unknownValue = /ref\+unknown:\/\/([\w./-]+)\+/g;
 var encryptedValue = /ref\+sops:\/\/([\w./%-]+)\?version=([\da-f]{8})#\/([\w./%-]+)\+/g;
-function showUnknown(text3) {
-  return text3.replace(unknownValue, "<unknown $1>").replace(encryptedValue, "<encrypted $3 in $1, version $2>");
+function showUnknown(text2) {
+  return text2.replace(unknownValue, "<unknown $1>").replace(encryptedValue, "<encrypted $3 in $1, version $2>");
 }
 function showPieces(pieces, redact2) {
   const marked = pieces.map(
-    ({ text: text3, reference: reference3 }, index) => reference3 === void 0 ? text3.replace(marks, "\uFFFD") : String.fromCodePoint(firstMark + index)
+    ({ text: text2, reference: reference2 }, index) => reference2 === void 0 ? text2.replace(marks, "\uFFFD") : String.fromCodePoint(firstMark + index)
   );
   const nameOf = (mark2) => withoutParameters(pieces[(mark2.codePointAt(0) ?? 0) - firstMark]?.reference ?? "");
   return redact2(marked.join("")).replace(
@@ -49746,25 +44346,25 @@ function showPieces(pieces, redact2) {
 }
 var echoedValue = /(?<=^ref\+echo:\/\/).*/;
 var query = /(?<=\?)(?!version=[\da-f]{8}#)[^#]*/;
-function withoutParameters(reference3) {
-  return reference3.replace(echoedValue.test(reference3) ? echoedValue : query, "\u2026");
+function withoutParameters(reference2) {
+  return reference2.replace(echoedValue.test(reference2) ? echoedValue : query, "\u2026");
 }
 function piecesOf(node3) {
   const { value } = node3;
   if (!(value instanceof Secret)) return [{ text: scalarText2(node3) }];
   const pieces = value.revealPieces();
-  const isSplit = pieces.some(({ reference: reference3 }) => reference3 !== void 0);
+  const isSplit = pieces.some(({ reference: reference2 }) => reference2 !== void 0);
   return isSplit ? pieces : [{ text: value.reveal(), reference: value.references.join(", ") }];
 }
 function writtenText(node3) {
   return joinUnresolved(piecesOf(node3));
 }
 function joinUnresolved(pieces) {
-  return pieces.map(({ text: text3, reference: reference3 }) => reference3 ?? text3).join("");
+  return pieces.map(({ text: text2, reference: reference2 }) => reference2 ?? text2).join("");
 }
-function scalarText2({ value, text: text3 }) {
+function scalarText2({ value, text: text2 }) {
   if (value instanceof Secret) return value.reveal();
-  return typeof value === "string" ? value : text3;
+  return typeof value === "string" ? value : text2;
 }
 
 // src/diff/redaction/config-sources.ts
@@ -49793,32 +44393,32 @@ var ConfigSourceIndex = class {
     }
   }
   /** Checks that a trusted revision has this text at this place. */
-  hasTrustedValue(text3, place) {
-    return this.trustedValues.has(valueKey(text3, place));
+  hasTrustedValue(text2, place) {
+    return this.trustedValues.has(valueKey(text2, place));
   }
   /** Checks that a trusted revision has this line in a text at this place. */
   hasTrustedLine(line, place) {
     return this.trustedLines.has(valueKey(line, place));
   }
   /** Checks that a trusted revision has this text anywhere, also as a part of a value. */
-  occursInTrustedText(text3) {
-    return [...this.trustedTexts].some((trusted) => trusted.includes(text3));
+  occursInTrustedText(text2) {
+    return [...this.trustedTexts].some((trusted) => trusted.includes(text2));
   }
   /** Checks that any revision, even a pull request, has a secret reference at this place. */
   hasReferenceAt({ path: path5 }) {
     return this.referencePlaces.has(path5);
   }
-  addVisible(text3, source) {
-    this.visibleTexts.add(text3);
-    this.onVisible?.(text3);
-    if (source === "trusted") this.trustedTexts.add(text3);
+  addVisible(text2, source) {
+    this.visibleTexts.add(text2);
+    this.onVisible?.(text2);
+    if (source === "trusted") this.trustedTexts.add(text2);
   }
   /** Marks every full path as visible. Messages join keys into paths, which can spell a guess that no single key has. */
   addPaths(node3, path5, source) {
-    const text3 = formatPath(path5);
-    this.addedPaths.get(node3, `${source} ${text3}`, () => {
+    const text2 = formatPath(path5);
+    this.addedPaths.get(node3, `${source} ${text2}`, () => {
       const children = [...childrenOf(node3)];
-      if (children.length === 0) this.addVisible(text3, source);
+      if (children.length === 0) this.addVisible(text2, source);
       for (const [step, child] of children) this.addPaths(child, [...path5, step], source);
     });
   }
@@ -49831,17 +44431,17 @@ var ConfigSourceIndex = class {
     });
   }
   addScalar(node3, place, source) {
-    const text3 = writtenText(node3);
+    const text2 = writtenText(node3);
     const hasReference = node3.value instanceof Secret;
     if (hasReference) this.referencePlaces.add(place.path);
-    if (hasReference || !isForSecrets(place)) this.addVisible(text3, source);
+    if (hasReference || !isForSecrets(place)) this.addVisible(text2, source);
     if (source === "proposed") return;
-    this.trustedValues.add(valueKey(text3, place));
-    if (place.class === "text") for (const line of text3.split("\n")) this.trustedLines.add(valueKey(line, place));
+    this.trustedValues.add(valueKey(text2, place));
+    if (place.class === "text") for (const line of text2.split("\n")) this.trustedLines.add(valueKey(line, place));
   }
 };
-function valueKey(text3, { path: path5 }) {
-  return JSON.stringify([path5, text3]);
+function valueKey(text2, { path: path5 }) {
+  return JSON.stringify([path5, text2]);
 }
 
 // src/diff/redaction/looks-secret.ts
@@ -49864,11 +44464,11 @@ function minChangeRate(token2, stem) {
   const isBase36 = /^([0-9a-z]+|[0-9A-Z]+)$/.test(token2);
   return isBase36 ? 0.15 : 0.3;
 }
-function classChanges(text3) {
+function classChanges(text2) {
   let changes = 0;
-  let last = characterClass(text3.charCodeAt(0));
-  for (let index = 1; index < text3.length; index += 1) {
-    const next = characterClass(text3.charCodeAt(index));
+  let last = characterClass(text2.charCodeAt(0));
+  for (let index = 1; index < text2.length; index += 1) {
+    const next = characterClass(text2.charCodeAt(index));
     if (next !== last) changes += 1;
     last = next;
   }
@@ -49876,9 +44476,9 @@ function classChanges(text3) {
 }
 var codeOf9 = 57;
 var codeOfZ = 90;
-function characterClass(code2) {
-  if (code2 <= codeOf9) return "digit";
-  return code2 <= codeOfZ ? "upper" : "lower";
+function characterClass(code) {
+  if (code <= codeOf9) return "digit";
+  return code <= codeOfZ ? "upper" : "lower";
 }
 var secretWords = [
   ...["token", "secret", "passw", "passphrase", "pwd", "credential", "psk", "preshared", "bearer"],
@@ -49901,12 +44501,12 @@ function isNamedSecret(name2, value) {
   return isNumericSecret || !isHarmless(value);
 }
 var passwordWord = /(?:pass(?:w(?:or)?d|phrase)?|token|secret|psk|(?<![a-z])pin|(?:api|auth|access|private|encryption)[-_]?key)$/i;
-function isOpaqueWord(text3) {
-  const isPlainWords = /^\w[\w ]*$/.test(text3);
+function isOpaqueWord(text2) {
+  const isPlainWords = /^\w[\w ]*$/.test(text2);
   if (isPlainWords) return true;
-  const isFlagPathOrUrl = /^[-/]/.test(text3) || text3.includes("://");
-  const hasShellSyntax = /[\s"'`|;&<>(){}[\],$]/.test(text3);
-  return text3 !== "" && !isFlagPathOrUrl && !hasShellSyntax;
+  const isFlagPathOrUrl = /^[-/]/.test(text2) || text2.includes("://");
+  const hasShellSyntax = /[\s"'`|;&<>(){}[\],$]/.test(text2);
+  return text2 !== "" && !isFlagPathOrUrl && !hasShellSyntax;
 }
 function isPassword(name2, value) {
   return passwordWord.test(name2) && isOpaqueWord(value) && isNamedSecret(name2, value);
@@ -49948,12 +44548,12 @@ var pemLine = `${gap}[A-Za-z0-9+/=]{16,}`;
 var pemEnd = `${gap}(?:[A-Za-z0-9+/=]{1,15}${gap})?(?:=[A-Za-z0-9+/]{4}${gap})?-----END [A-Z0-9 ]+-----`;
 var strictPem = new RegExp(`-----BEGIN ([A-Z0-9 ]+)-----(?:${pemLine})*(?:${pemEnd})?`, "g");
 var minPemLineLength = 56;
-function isWholePem(block2) {
+function isWholePem(block) {
   const armorOrChecksum = /-----[A-Z0-9 ]+-----|(?<=\s|\\n)=[A-Za-z0-9+/]{4}(?=\s|\\n)/g;
-  const lines = block2.replace(armorOrChecksum, "").split(/\s+|\\n/).filter(Boolean);
+  const lines = block.replace(armorOrChecksum, "").split(/\s+|\\n/).filter(Boolean);
   const fullLines = lines.length === 1 ? lines : lines.slice(0, -1);
   const isWholeBase64 = lines.join("").length % 4 === 0;
-  return block2.includes("-----END") && isWholeBase64 && fullLines.every(({ length }) => length >= minPemLineLength);
+  return block.includes("-----END") && isWholeBase64 && fullLines.every(({ length }) => length >= minPemLineLength);
 }
 function decodesToPem(base64) {
   return Buffer.from(base64, "base64").toString().replace(strictPem, "").trim() === "";
@@ -49961,12 +44561,12 @@ function decodesToPem(base64) {
 
 // src/diff/redaction/find-shapes.ts
 var shortestShape = "a://b@";
-function findShapes(text3, options2) {
-  if (text3.length < shortestShape.length) return [];
+function findShapes(text2, options2) {
+  if (text2.length < shortestShape.length) return [];
   const shapes = [
-    ...findPem(text3, pem),
-    ...findFormats(text3, [...likelyFormats, urlUser, unescapedLogin, ...namedFormats]),
-    ...findRandom(text3, options2)
+    ...findPem(text2, pem),
+    ...findFormats(text2, [...likelyFormats, urlUser, unescapedLogin, ...namedFormats]),
+    ...findRandom(text2, options2)
   ];
   shapes.sort((a, b) => a.start - b.start || b.end - a.end);
   let end2 = 0;
@@ -49976,38 +44576,38 @@ function findShapes(text3, options2) {
     return true;
   });
 }
-function findWrittenShapes(text3, isPublic) {
-  const isHash = ({ start, end: end2 }) => /^[0-9a-f]+$/.test(text3.slice(start, end2));
-  const random = findRandom(text3, { context: "setting", isPublic }).filter((shape) => !isHash(shape));
-  const words = [...findFormats(text3, likelyFormats), ...random, ...findPasswords(text3)].filter(isWholeWordOf(text3));
-  const opaque = [...words, ...findFormats(text3, [urlUser])].filter(
-    ({ start, end: end2 }) => isOpaqueWord(text3.slice(start, end2))
+function findWrittenShapes(text2, isPublic) {
+  const isHash = ({ start, end: end2 }) => /^[0-9a-f]+$/.test(text2.slice(start, end2));
+  const random = findRandom(text2, { context: "setting", isPublic }).filter((shape) => !isHash(shape));
+  const words = [...findFormats(text2, likelyFormats), ...random, ...findPasswords(text2)].filter(isWholeWordOf(text2));
+  const opaque = [...words, ...findFormats(text2, [urlUser])].filter(
+    ({ start, end: end2 }) => isOpaqueWord(text2.slice(start, end2))
   );
-  return [...findPem(text3, strictPem), ...opaque];
+  return [...findPem(text2, strictPem), ...opaque];
 }
-function findCertainShapes(text3) {
-  const encoded = findFormats(text3, [encodedPem]).filter(({ start, end: end2 }) => decodesToPem(text3.slice(start, end2)));
-  const tokens = [...findFormats(text3, certainFormats), ...encoded].map(
-    ({ start, end: end2 }) => shapeAt(start, text3.slice(start, end2))
+function findCertainShapes(text2) {
+  const encoded = findFormats(text2, [encodedPem]).filter(({ start, end: end2 }) => decodesToPem(text2.slice(start, end2)));
+  const tokens = [...findFormats(text2, certainFormats), ...encoded].map(
+    ({ start, end: end2 }) => shapeAt(start, text2.slice(start, end2))
   );
-  const blocks = findPem(text3, strictPem).filter(({ start, end: end2 }) => isWholePem(text3.slice(start, end2)));
-  return [...blocks, ...tokens.filter(isWholeWordOf(text3))];
+  const blocks = findPem(text2, strictPem).filter(({ start, end: end2 }) => isWholePem(text2.slice(start, end2)));
+  return [...blocks, ...tokens.filter(isWholeWordOf(text2))];
 }
-function isWholeWordOf(text3) {
-  return ({ start, end: end2 }) => /^[\s"'=:,([{]?$/.test(text3.charAt(start - 1)) && /^[\s"'&,)\]}]?$/.test(text3.charAt(end2));
+function isWholeWordOf(text2) {
+  return ({ start, end: end2 }) => /^[\s"'=:,([{]?$/.test(text2.charAt(start - 1)) && /^[\s"'&,)\]}]?$/.test(text2.charAt(end2));
 }
 var assignedName = String.raw`(?<![\w.-])([\w.-]+)["']?[ \t]*[:=][ \t]*["']?`;
 var severalWords = String.raw`(?<=["']|: )\w[\w ]{0,200}(?=["']|$)`;
 var oneWord = String.raw`[^\s"'&,]{1,200}`;
 var assignment2 = new RegExp(`${assignedName}(?=(${severalWords}|${oneWord}))`, "gm");
-function findPasswords(text3) {
-  return [...text3.matchAll(assignment2)].flatMap(
+function findPasswords(text2) {
+  return [...text2.matchAll(assignment2)].flatMap(
     ({ 0: before, 1: name2 = "", 2: value = "", index }) => isPassword(name2, value) ? shapeAt(index + before.length, value) : []
   );
 }
-function findPem(text3, pattern) {
-  if (!text3.includes("-----BEGIN")) return [];
-  return [...text3.matchAll(pattern)].map((match) => ({
+function findPem(text2, pattern) {
+  if (!text2.includes("-----BEGIN")) return [];
+  return [...text2.matchAll(pattern)].map((match) => ({
     start: match.index,
     end: match.index + match[0].length,
     kind: match[1] === "CERTIFICATE" ? "certificate" : "secret"
@@ -50057,9 +44657,9 @@ var namedFormats = [
   // name=value, "name": "value", ?name=value
   new RegExp(String.raw`(?:${secretNames})["']?(?:\s*=\s*|"\s*:\s*)["']?(${notUrlOrKeyword}[^\s"'&,;<>]{4,})`, "dgi")
 ];
-function findFormats(text3, patterns) {
-  return patterns.filter((format2) => text3.search(format2) >= 0).flatMap(
-    (format2) => [...text3.matchAll(format2)].flatMap((match) => {
+function findFormats(text2, patterns) {
+  return patterns.filter((format) => text2.search(format) >= 0).flatMap(
+    (format) => [...text2.matchAll(format)].flatMap((match) => {
       const range = match.indices?.[1];
       return range === void 0 ? [] : [{ start: range[0], end: range[1], kind: "secret" }];
     })
@@ -50067,13 +44667,13 @@ function findFormats(text3, patterns) {
 }
 var token = /[A-Za-z0-9+/_-]{20,}={0,2}/g;
 var uuid2 = /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/i;
-var reference2 = /(?:ak|op|env|file):(?:\/\/[^\s"']*)?$/;
-function findRandom(text3, options2) {
-  if (text3.length < 20) return [];
-  return [...text3.matchAll(token)].flatMap((match) => {
+var reference = /(?:ak|op|env|file):(?:\/\/[^\s"']*)?$/;
+function findRandom(text2, options2) {
+  if (text2.length < 20) return [];
+  return [...text2.matchAll(token)].flatMap((match) => {
     const [found] = match;
-    const before = text3.slice(Math.max(0, match.index - 200), match.index);
-    if (before.endsWith("sha256:") || reference2.test(before)) return [];
+    const before = text2.slice(Math.max(0, match.index - 200), match.index);
+    if (before.endsWith("sha256:") || reference.test(before)) return [];
     if (uuid2.test(found)) return options2.context === "text" ? [shapeAt(match.index, found)] : [];
     return randomPieces(found, options2).map(([offset, piece]) => shapeAt(match.index + offset, piece));
   });
@@ -50091,8 +44691,8 @@ function shapeAt(start, found) {
 
 // src/diff/redaction/match-values.ts
 var formattingCharacters = /[ \t\n\r\\'"\u00a0\u2028\u2029\ufeff\u200b-\u200d\u2060]+/g;
-function squeeze(text3) {
-  return text3.replace(formattingCharacters, "");
+function squeeze(text2) {
+  return text2.replace(formattingCharacters, "");
 }
 var prefixLength = 4;
 var ValueIndex = class {
@@ -50115,9 +44715,9 @@ var ValueIndex = class {
    *
    * @param isSearched selects the forms to search for
    */
-  find(text3, isSearched = () => true) {
-    if (this.forms.size === 0 || text3.length < prefixLength) return [];
-    const squeezed = squeeze(text3);
+  find(text2, isSearched = () => true) {
+    if (this.forms.size === 0 || text2.length < prefixLength) return [];
+    const squeezed = squeeze(text2);
     const slices = new SliceHashes(squeezed);
     const found = [];
     let coveredUntil = 0;
@@ -50129,20 +44729,20 @@ var ValueIndex = class {
       found.push({ start: index, end: coveredUntil, value: entry.value });
     }
     if (found.length === 0) return [];
-    const toOriginal = originalPositions(text3);
+    const toOriginal = originalPositions(text2);
     return found.map(({ start, end: end2, value }) => ({ start: toOriginal(start), end: toOriginal(end2 - 1) + 1, value }));
   }
   /** Finds every form that occurs in one of the texts, even inside another form. */
   findForms(texts3) {
     const found = /* @__PURE__ */ new Set();
-    for (const text3 of [...texts3].map(squeeze)) {
-      const slices = new SliceHashes(text3);
-      for (let index = 0; index <= text3.length - prefixLength; ) {
+    for (const text2 of [...texts3].map(squeeze)) {
+      const slices = new SliceHashes(text2);
+      for (let index = 0; index <= text2.length - prefixLength; ) {
         const entry = this.longestEntryAt(
-          text3,
+          text2,
           index,
           slices,
-          (form) => !found.has(form) && text3.startsWith(form, index)
+          (form) => !found.has(form) && text2.startsWith(form, index)
         );
         if (entry === void 0) index += 1;
         else found.add(entry.form);
@@ -50151,13 +44751,13 @@ var ValueIndex = class {
     return found;
   }
   /** Finds the longest entry that has the hash of the text at `index`, and that `isMatch` accepts. */
-  longestEntryAt(text3, index, slices, isMatch) {
-    if (this.hasPrefixHash[prefixHashAt(text3, index)] === 0) return void 0;
-    const bucket2 = this.byPrefix.get(text3.slice(index, index + prefixLength));
+  longestEntryAt(text2, index, slices, isMatch) {
+    if (this.hasPrefixHash[prefixHashAt(text2, index)] === 0) return void 0;
+    const bucket2 = this.byPrefix.get(text2.slice(index, index + prefixLength));
     if (bucket2 === void 0) return void 0;
     bucket2.byLength ??= groupEntries(bucket2.entries);
     for (const [length, byHash] of bucket2.byLength) {
-      if (index + length > text3.length) continue;
+      if (index + length > text2.length) continue;
       const alike = byHash.get(slices.at(index, length));
       const entry = alike?.find(({ form }) => isMatch(form));
       if (entry !== void 0) return entry;
@@ -50169,9 +44769,9 @@ function groupEntries(entries2) {
   return [...Map.groupBy(entries2, ({ form }) => form.length)].sort(([a], [b]) => b - a).map(([length, group]) => [length, Map.groupBy(group, ({ form }) => hashOf(form))]);
 }
 var hashBase = 16777619;
-function hashOf(text3) {
+function hashOf(text2) {
   let hash = 0;
-  for (let index = 0; index < text3.length; index += 1) hash = Math.imul(hash, hashBase) + text3.charCodeAt(index) | 0;
+  for (let index = 0; index < text2.length; index += 1) hash = Math.imul(hash, hashBase) + text2.charCodeAt(index) | 0;
   return hash;
 }
 var SliceHashes = class {
@@ -50179,8 +44779,8 @@ var SliceHashes = class {
   /** `sums[n]` is the hash of the first `n` characters, and `powers[n]` is `hashBase ** n`. */
   sums;
   powers = new Int32Array(0);
-  constructor(text3) {
-    this.text = text3;
+  constructor(text2) {
+    this.text = text2;
   }
   /** Equals `hashOf(text.slice(index, index + length))`, because hash(ab) = hash(a) * hashBase ** |b| + hash(b). */
   at(index, length) {
@@ -50200,24 +44800,24 @@ var SliceHashes = class {
     return sums;
   }
 };
-function prefixHashAt(text3, index) {
-  const first = text3.charCodeAt(index) * 31 + text3.charCodeAt(index + 1);
-  const second = text3.charCodeAt(index + 2) * 31 + text3.charCodeAt(index + 3);
+function prefixHashAt(text2, index) {
+  const first = text2.charCodeAt(index) * 31 + text2.charCodeAt(index + 1);
+  const second = text2.charCodeAt(index + 2) * 31 + text2.charCodeAt(index + 3);
   return first * 31 ** 2 + second & 65535;
 }
-function originalPositions(text3) {
-  const positions = new Uint32Array(text3.length);
+function originalPositions(text2) {
+  const positions = new Uint32Array(text2.length);
   let kept2 = 0;
   let from = 0;
   const keep = (end2) => {
     for (let index = from; index < end2; index += 1) positions[kept2++] = index;
   };
-  for (const match of text3.matchAll(formattingCharacters)) {
+  for (const match of text2.matchAll(formattingCharacters)) {
     keep(match.index);
     from = match.index + match[0].length;
   }
-  keep(text3.length);
-  return (index) => positions[index] ?? text3.length;
+  keep(text2.length);
+  return (index) => positions[index] ?? text2.length;
 }
 
 // src/diff/redaction/secret-forms.ts
@@ -50227,8 +44827,8 @@ function secretForms(part) {
 function decodedForms(part) {
   const bytes = decodedBytes(part);
   if (bytes === void 0) return [];
-  const text3 = bytes.toString("utf8");
-  return [...byteForms(bytes), ...isReadable(text3) ? [text3, ...secretParts(text3)].flatMap(encodedForms) : []];
+  const text2 = bytes.toString("utf8");
+  return [...byteForms(bytes), ...isReadable(text2) ? [text2, ...secretParts(text2)].flatMap(encodedForms) : []];
 }
 var userAndPassword = /^[^\s:]+:(\S{6,})$/;
 var assignment3 = /^[ \t{,]*(?:export )?["']?[\w.-]{1,100}["']?[ \t]{0,9}[:=][ \t]{0,9}["']?([^\s"',}]{8,})["']?[ \t,}]*$/gm;
@@ -50245,8 +44845,8 @@ function secretParts(value) {
   );
   return [...longParts, ...credentials];
 }
-function isReadable(text3) {
-  return /^[\P{C}\s]+$/u.test(text3);
+function isReadable(text2) {
+  return /^[\P{C}\s]+$/u.test(text2);
 }
 
 // src/diff/redaction/known-secrets.ts
@@ -50292,12 +44892,12 @@ var KnownSecrets = class {
     this.seenByScope.set(scope, values.add(value));
     return true;
   }
-  addSource(config5, source) {
-    this.sourceIndex.add(config5, source);
+  addSource(config4, source) {
+    this.sourceIndex.add(config4, source);
     this.clearCaches();
   }
   addVisible(texts3) {
-    for (const text3 of texts3) this.sourceIndex.addVisible(text3, "proposed");
+    for (const text2 of texts3) this.sourceIndex.addVisible(text2, "proposed");
     this.clearCaches();
   }
   /** Redacts a value everywhere. A word or a short value is redacted only as the whole value of the same key. */
@@ -50320,8 +44920,8 @@ var KnownSecrets = class {
     if (!isDistinctive(value) || !this.markSeen(value, "proposed")) return;
     for (const part of [value, ...secretParts(value)]) this.addForms(this.proposedIndex, part, value);
   }
-  hasProposed(text3) {
-    return this.proposedIndex.find(text3).length > 0;
+  hasProposed(text2) {
+    return this.proposedIndex.find(text2).length > 0;
   }
   /**
    * Records text that may contain a secret. Its secret-looking parts are redacted, and so is all of it unless ordinary.
@@ -50335,12 +44935,12 @@ var KnownSecrets = class {
     this.redactedTexts.clear();
   }
   /** Redacts one of our own messages. Use `forLive` for text from a node. */
-  text = (text3) => {
-    const cached2 = this.redactedTexts.get(text3);
+  text = (text2) => {
+    const cached2 = this.redactedTexts.get(text2);
     if (cached2 !== void 0) return cached2;
-    const redacted = this.replace(text3, "text");
+    const redacted = this.replace(text2, "text");
     if (this.redactedTexts.size >= maxCachedTexts) this.redactedTexts.clear();
-    if (text3.length <= maxCachedLength) this.redactedTexts.set(text3, redacted);
+    if (text2.length <= maxCachedLength) this.redactedTexts.set(text2, redacted);
     return redacted;
   };
   isPublic = (token2) => this.publicTokens.has(token2);
@@ -50350,21 +44950,21 @@ var KnownSecrets = class {
   }
   /** Redacts text that comes from a node. Secrets stay hidden even if a pull request has guessed them. */
   forLive = {
-    replace: (text3, context, more = []) => this.replaceShapesAndRanges(text3, context, [...this.find(text3, this.sources.trustedTexts), ...more])
+    replace: (text2, context, more = []) => this.replaceShapesAndRanges(text2, context, [...this.find(text2, this.sources.trustedTexts), ...more])
   };
   /** Redacts text from Git or from us. Use `forLive` for text from a node. */
-  replace(text3, context, more = []) {
-    return this.replaceShapesAndRanges(text3, context, [...this.find(text3), ...more]);
+  replace(text2, context, more = []) {
+    return this.replaceShapesAndRanges(text2, context, [...this.find(text2), ...more]);
   }
   /** Finds the known secrets in a text, except those that occur in the `visible` texts. */
-  find(text3, visible = this.sources.visibleTexts) {
-    const matches2 = this.index.find(text3, (form) => !this.formsIn(visible).has(form));
+  find(text2, visible = this.sources.visibleTexts) {
+    const matches2 = this.index.find(text2, (form) => !this.formsIn(visible).has(form));
     return matches2.map((match) => ({ ...match, kind: this.kindByValue.get(match.value) }));
   }
-  replaceShapesAndRanges(text3, context, ranges) {
+  replaceShapesAndRanges(text2, context, ranges) {
     const isPublic = context === "public" ? () => true : this.isPublic;
-    const shapes = findShapes(text3, { context: context === "text" ? context : "setting", isPublic });
-    return replaceRanges(text3, [...shapes, ...ranges]);
+    const shapes = findShapes(text2, { context: context === "text" ? context : "setting", isPublic });
+    return replaceRanges(text2, [...shapes, ...ranges]);
   }
   formsIn(texts3) {
     const forms = this.formsInGit.get(texts3) ?? this.index.findForms(texts3);
@@ -50402,13 +45002,13 @@ var knownSchemes = [
   ...["bao", "onepassword", "onepasswordconnect", "openbao", "pass", "sops", "vault"],
   ...["akv", "awssecrets", "awssm", "awsssm", "azkv", "azurekeyvault", "gcpsecrets", "gcpsm", "gsm", "ssm"]
 ];
-function findReferences({ text: text3, quoted }, schemes) {
-  if (!text3.includes("://")) return [];
+function findReferences({ text: text2, quoted }, schemes) {
+  if (!text2.includes("://")) return [];
   const wholeOnePassword = quoted ? quotedOnePassword : plainOnePassword;
-  if (schemes.includes("op") && wholeOnePassword.test(text3)) {
-    return [{ ...parseReference(text3, schemes), index: 0, end: text3.length }];
+  if (schemes.includes("op") && wholeOnePassword.test(text2)) {
+    return [{ ...parseReference(text2, schemes), index: 0, end: text2.length }];
   }
-  return [...text3.matchAll(patternOf(schemes.join(" ")))].map(({ 0: written, groups: groups4, index }) => ({
+  return [...text2.matchAll(patternOf(schemes.join(" ")))].map(({ 0: written, groups: groups4, index }) => ({
     ...parseReference(groups4?.["vals"] ?? groups4?.["braced"] ?? groups4?.["plain"] ?? written, schemes),
     filter: groups4?.["filter"],
     index,
@@ -50416,10 +45016,10 @@ function findReferences({ text: text3, quoted }, schemes) {
   }));
 }
 var anyScheme = [...knownSchemes, "file"];
-function isReference(text3) {
-  const [first] = findReferences({ text: text3, quoted: false }, anyScheme);
-  const isWholeText = first?.index === 0 && first.end === text3.length;
-  const mayHoldCredentials = /\?(?!version=[\da-f]{8}#)|@/.test(text3);
+function isReference(text2) {
+  const [first] = findReferences({ text: text2, quoted: false }, anyScheme);
+  const isWholeText = first?.index === 0 && first.end === text2.length;
+  const mayHoldCredentials = /\?(?!version=[\da-f]{8}#)|@/.test(text2);
   const holdsItsValue = first?.scheme === "ref+echo";
   return isWholeText && !holdsItsValue && !mayHoldCredentials;
 }
@@ -50439,37 +45039,37 @@ var patternOf = memoize((schemes) => {
   const plain = (schemes.match(/\S+/g) ?? []).map(
     (scheme2) => `${scheme2.replace(/[.+]/g, "\\$&")}://${(paths.get(scheme2) ?? commandPath).source}`
   );
-  const reference3 = `${vals}|${bracedOnePassword}|(?<![A-Za-z0-9]\\+?)(?<plain>${plain.join("|")})`;
-  return new RegExp(`(?:${reference3})(?:\\|(?<filter>b64dec|quote))?`, "g");
+  const reference2 = `${vals}|${bracedOnePassword}|(?<![A-Za-z0-9]\\+?)(?<plain>${plain.join("|")})`;
+  return new RegExp(`(?:${reference2})(?:\\|(?<filter>b64dec|quote))?`, "g");
 });
 function parseReference(written, schemes) {
-  const text3 = withoutVals(written, schemes);
-  const scheme2 = text3.slice(0, text3.indexOf("://"));
-  return { scheme: scheme2, path: text3.slice(scheme2.length + 3), text: text3 };
+  const text2 = withoutVals(written, schemes);
+  const scheme2 = text2.slice(0, text2.indexOf("://"));
+  return { scheme: scheme2, path: text2.slice(scheme2.length + 3), text: text2 };
 }
 function withoutVals(written, schemes) {
   const isOnePassword = !schemes.includes("ref+op") && /^ref\+op:\/\/(?:[\w/.-]|%20)+$/.test(written);
   if (isOnePassword) return written.slice("ref+".length).replaceAll("%20", " ");
   return written.startsWith("ref+env://") ? written.slice("ref+".length) : written;
 }
-function resolvesFromGit(reference3) {
-  return /^(ref\+)?(sops|echo|file):/.test(reference3);
+function resolvesFromGit(reference2) {
+  return /^(ref\+)?(sops|echo|file):/.test(reference2);
 }
 
 // src/diff/redaction/redact-url.ts
-function urlSecrets(text3) {
-  const credentials = findCredentials(text3).filter((part) => !mayBeNodeName(part, text3));
-  const passwords = findLogins(text3).map(({ start, end: end2 }) => passwordOf(text3.slice(start, end2)));
+function urlSecrets(text2) {
+  const credentials = findCredentials(text2).filter((part) => !mayBeNodeName(part, text2));
+  const passwords = findLogins(text2).map(({ start, end: end2 }) => passwordOf(text2.slice(start, end2)));
   return [...credentials.map(({ value }) => value), ...passwords];
 }
-function redactUrl(text3, secrets2) {
-  return secrets2.replace(text3, "setting", findCredentials(text3));
+function redactUrl(text2, secrets2) {
+  return secrets2.replace(text2, "setting", findCredentials(text2));
 }
-function mayBeNodeName({ start, value }, text3) {
-  return text3[start - 1] === "/" && /^[a-z-]+\d+$/.test(value);
+function mayBeNodeName({ start, value }, text2) {
+  return text2[start - 1] === "/" && /^[a-z-]+\d+$/.test(value);
 }
 function passwordOf(login) {
-  return decode3(login.slice(login.indexOf(":") + 1));
+  return decode2(login.slice(login.indexOf(":") + 1));
 }
 var scheme = "[a-z][a-z0-9+.-]*://";
 var optionalLogin = "(?:(?<login>[^/?#]*)@)?";
@@ -50485,28 +45085,28 @@ var wholePart = /(?<value>.+)/dgs;
 var pathSegment2 = /(?<value>[^/]+)/dg;
 var queryParameter = /(?:[^&=]*=)?(?<value>[^&]*)/dg;
 var paddedParameter = /(?:^|&)(?<value>[^&=]+={1,2})(?=&|$)/dg;
-function findCredentials(text3) {
-  const match = url2.exec(text3);
-  if (match === null) return findLogins(text3);
+function findCredentials(text2) {
+  const match = url2.exec(text2);
+  if (match === null) return findLogins(text2);
   return [
-    ...findLogins(text3),
+    ...findLogins(text2),
     ...findValues(match, "hostAndPath", pathSegment2).filter(isToken),
     ...findValues(match, "query", queryParameter),
     ...findValues(match, "query", paddedParameter).filter(({ value }) => looksGenerated(value)),
     ...findValues(match, "fragment", wholePart)
   ];
 }
-function findLogins(text3) {
-  const matches2 = [url2, unescapedLogin2, bareLogin].map((pattern) => pattern.exec(text3)).filter((match) => match !== null);
+function findLogins(text2) {
+  const matches2 = [url2, unescapedLogin2, bareLogin].map((pattern) => pattern.exec(text2)).filter((match) => match !== null);
   return matches2.flatMap((match) => findValues(match, "login", wholePart));
 }
 function findValues(match, part, pattern) {
-  const text3 = match.groups?.[part] ?? "";
+  const text2 = match.groups?.[part] ?? "";
   const [offset] = match.indices?.groups?.[part] ?? [0];
-  return [...text3.matchAll(pattern)].flatMap(({ indices }) => {
+  return [...text2.matchAll(pattern)].flatMap(({ indices }) => {
     const [start, end2] = indices?.groups?.["value"] ?? [0, 0];
     if (start === end2) return [];
-    return { start: offset + start, end: offset + end2, value: decode3(text3.slice(start, end2)) };
+    return { start: offset + start, end: offset + end2, value: decode2(text2.slice(start, end2)) };
   });
 }
 var gitHosts = /* @__PURE__ */ new Set(["github.com", "raw.githubusercontent.com", "gitlab.com"]);
@@ -50529,7 +45129,7 @@ function looksGenerated(word) {
   const hasLettersAndDigits = /[a-z]/i.test(word) && /\d/.test(word);
   return hasLettersAndDigits || alternatingCase.test(word);
 }
-function decode3(part) {
+function decode2(part) {
   try {
     return decodeURIComponent(part);
   } catch {
@@ -50540,53 +45140,53 @@ function decode3(part) {
 // src/diff/redaction/redact-written.ts
 function redactWritten(node3, place, secrets2) {
   if (isBooleanOrEmpty(node3)) return scalarText2(node3);
-  return showPieces(piecesOf(node3), (text3) => redactWrittenText(text3, place, secrets2));
+  return showPieces(piecesOf(node3), (text2) => redactWrittenText(text2, place, secrets2));
 }
 function isBooleanOrEmpty({ value }) {
   return !(value instanceof Secret) && (value === "" || value === null || typeof value === "boolean");
 }
-function redactWrittenText(text3, place, secrets2) {
-  if (isInProgram(place) && !secrets2.mayBeRendered) return replaceRanges(text3, findCertainShapes(text3));
-  const isWholeSecret = !isReference(text3) && (isForSecrets(place) || isPassword(place.key, text3));
-  if (isWholeSecret) return placeholder2(text3, placeholderKind(place));
+function redactWrittenText(text2, place, secrets2) {
+  if (isInProgram(place) && !secrets2.mayBeRendered) return replaceRanges(text2, findCertainShapes(text2));
+  const isWholeSecret = !isReference(text2) && (isForSecrets(place) || isPassword(place.key, text2));
+  if (isWholeSecret) return placeholder2(text2, placeholderKind(place));
   const isPublic = place.class === "public" ? () => true : secrets2.isPublic;
-  return replaceRanges(text3, findWrittenShapes(text3, isPublic));
+  return replaceRanges(text2, findWrittenShapes(text2, isPublic));
 }
 
 // src/diff/redaction/redact-unknown.ts
 function redactUnknown(node3, place, secrets2) {
-  const text3 = scalarText2(node3);
+  const text2 = scalarText2(node3);
   const hidden = placeholder2("", placeholderKind(place));
-  if (secrets2.isWhole(text3, place.key)) return hidden;
-  if (isBooleanOrEmpty(node3) || isReference(text3)) return secrets2.forLive.replace(text3, "setting");
+  if (secrets2.isWhole(text2, place.key)) return hidden;
+  if (isBooleanOrEmpty(node3) || isReference(text2)) return secrets2.forLive.replace(text2, "setting");
   if (isHiddenByPlace(node3, place)) return hidden;
-  if (place.class === "arguments") return redactArgument(text3, place.key, secrets2.forLive);
-  if (place.class === "public") return secrets2.forLive.replace(text3, "public", findNamedSecrets(text3));
-  return isNamedSecret(place.key, text3) ? hidden : redactUrl(text3, secrets2.forLive);
+  if (place.class === "arguments") return redactArgument(text2, place.key, secrets2.forLive);
+  if (place.class === "public") return secrets2.forLive.replace(text2, "public", findNamedSecrets(text2));
+  return isNamedSecret(place.key, text2) ? hidden : redactUrl(text2, secrets2.forLive);
 }
 function isHiddenByPlace(node3, place) {
   if (isBooleanOrEmpty(node3)) return false;
   if (place.class === "opaque") return typeof node3.value === "string" && !namingKeys.has(place.key);
   return isForSecrets(place) || place.class === "text";
 }
-function argumentSecrets(text3, key) {
-  const { name: name2, value } = splitArgument(text3, key);
+function argumentSecrets(text2, key) {
+  const { name: name2, value } = splitArgument(text2, key);
   return isNamedSecret(name2, value) ? [value] : urlSecrets(value);
 }
-function redactArgument(text3, key, secrets2) {
-  const { before, name: name2, value } = splitArgument(text3, key);
+function redactArgument(text2, key, secrets2) {
+  const { before, name: name2, value } = splitArgument(text2, key);
   const hiddenValue = isNamedSecret(name2, value) ? placeholder2(value) : void 0;
   return secrets2.replace(before, "setting") + (hiddenValue ?? redactUrl(value, secrets2));
 }
-function splitArgument(text3, key) {
-  const match = namesSecret(key) ? null : /^(-{0,2}([A-Za-z][\w.-]*)=)(.+)$/s.exec(text3);
-  if (match === null) return { before: "", name: key, value: text3 };
+function splitArgument(text2, key) {
+  const match = namesSecret(key) ? null : /^(-{0,2}([A-Za-z][\w.-]*)=)(.+)$/s.exec(text2);
+  if (match === null) return { before: "", name: key, value: text2 };
   const [, before = "", name2 = "", value = ""] = match;
   return { before, name: name2, value };
 }
 var namedValue = /(?<![\w.-])([\w.-]+)["'}]?(?:[ \t]*[:=]{1,2}[ \t]*|[ \t]+)["']{0,3}(?=([^\s"',=:][^\s"',]{0,199}))/g;
-function findNamedSecrets(text3) {
-  return [...text3.matchAll(namedValue)].flatMap(({ 0: before, 1: name2 = "", 2: value = "", index }) => {
+function findNamedSecrets(text2) {
+  return [...text2.matchAll(namedValue)].flatMap(({ 0: before, 1: name2 = "", 2: value = "", index }) => {
     const isLogin = /^(-u|--user)$/.test(name2) && value.includes(":");
     const start = index + before.length;
     return isLogin || isNamedSecret(name2, value) ? { start, end: start + value.length, value } : [];
@@ -50594,26 +45194,26 @@ function findNamedSecrets(text3) {
 }
 
 // src/diff/redaction/learn-config.ts
-function learnConfig(config5, secrets2) {
-  allowImageDigests(config5, secrets2);
-  visitNewScalars(config5, secrets2.learnedTrees, (node3, place) => {
+function learnConfig(config4, secrets2) {
+  allowImageDigests(config4, secrets2);
+  visitNewScalars(config4, secrets2.learnedTrees, (node3, place) => {
     if (!(node3.value instanceof Secret)) return learnPlainValue(node3, place, secrets2);
     learnSecret(scalarText2(node3), place, secrets2);
-    for (const { text: text3, reference: reference3 } of piecesOf(node3)) if (reference3 !== void 0) learnSecret(text3, place, secrets2);
+    for (const { text: text2, reference: reference2 } of piecesOf(node3)) if (reference2 !== void 0) learnSecret(text2, place, secrets2);
   });
 }
-function learnProposed(config5, secrets2) {
-  visitNewScalars(config5, new SubtreeCache(), (node3, place) => {
-    for (const { text: text3, reference: reference3 } of piecesOf(node3)) {
-      if (reference3 === void 0) continue;
+function learnProposed(config4, secrets2) {
+  visitNewScalars(config4, new SubtreeCache(), (node3, place) => {
+    for (const { text: text2, reference: reference2 } of piecesOf(node3)) {
+      if (reference2 === void 0) continue;
       const isLive = secrets2.liveValues.has(valueKey(scalarText2(node3), place));
-      if (resolvesFromGit(reference3) && !isLive) secrets2.addProposed(text3);
-      else learnSecret(text3, place, secrets2);
+      if (resolvesFromGit(reference2) && !isLive) secrets2.addProposed(text2);
+      else learnSecret(text2, place, secrets2);
     }
   });
 }
-function allowImageDigests(config5, secrets2) {
-  visitNewScalars(config5, secrets2.searchedTrees, (node3, { key }) => {
+function allowImageDigests(config4, secrets2) {
+  visitNewScalars(config4, secrets2.searchedTrees, (node3, { key }) => {
     if (key === "image") for (const [digest2] of writtenText(node3).matchAll(imageDigest)) secrets2.addPublic(digest2);
   });
 }
@@ -50631,28 +45231,28 @@ function learnSecret(value, place, secrets2) {
   secrets2.addSecret(value, placeholderKind(place), { key: place.key, isWord });
 }
 function learnPlainValue(node3, place, secrets2) {
-  const text3 = scalarText2(node3);
-  if (typeof node3.value === "boolean" || text3 === "") return;
-  const isFirstTime = secrets2.markSeen(text3, place.path);
-  if (!isFirstTime || isReference(text3)) return;
-  const wasResolved = secrets2.sources.hasReferenceAt(place) && !secrets2.sources.hasTrustedValue(text3, place);
-  if (wasResolved) secrets2.liveValues.add(valueKey(text3, place));
-  if (wasResolved || place.class === "secret") learnSecret(text3, place, secrets2);
-  for (const suspect of suspects(text3, place)) secrets2.addSuspect(suspect);
+  const text2 = scalarText2(node3);
+  if (typeof node3.value === "boolean" || text2 === "") return;
+  const isFirstTime = secrets2.markSeen(text2, place.path);
+  if (!isFirstTime || isReference(text2)) return;
+  const wasResolved = secrets2.sources.hasReferenceAt(place) && !secrets2.sources.hasTrustedValue(text2, place);
+  if (wasResolved) secrets2.liveValues.add(valueKey(text2, place));
+  if (wasResolved || place.class === "secret") learnSecret(text2, place, secrets2);
+  for (const suspect of suspects(text2, place)) secrets2.addSuspect(suspect);
 }
 var imageDigest = /\b[0-9a-f]{64}\b/g;
-function suspects(text3, place) {
+function suspects(text2, place) {
   switch (place.class) {
     case "text":
-      return [text3];
+      return [text2];
     case "opaque":
-      return namingKeys.has(place.key) ? [] : [text3];
+      return namingKeys.has(place.key) ? [] : [text2];
     case "url":
-      return urlSecrets(text3);
+      return urlSecrets(text2);
     case "arguments":
-      return argumentSecrets(text3, place.key);
+      return argumentSecrets(text2, place.key);
     case void 0:
-      return isNamedSecret(place.key, text3) ? [text3] : urlSecrets(text3);
+      return isNamedSecret(place.key, text2) ? [text2] : urlSecrets(text2);
     case "secret":
     case "certificate":
     case "public":
@@ -50663,14 +45263,14 @@ function suspects(text3, place) {
 }
 
 // src/diff/redaction/redact-data.ts
-function redactData(value, text3) {
-  return redact(value, text3);
+function redactData(value, text2) {
+  return redact(value, text2);
 }
-function redact(value, text3) {
-  if (typeof value === "string") return text3(value);
-  if (Array.isArray(value)) return value.map((item) => redact(item, text3));
+function redact(value, text2) {
+  if (typeof value === "string") return text2(value);
+  if (Array.isArray(value)) return value.map((item) => redact(item, text2));
   if (typeof value !== "object" || value === null) return value;
-  return Object.fromEntries(Object.entries(value).map(([key, item]) => [text3(key), redact(item, text3)]));
+  return Object.fromEntries(Object.entries(value).map(([key, item]) => [text2(key), redact(item, text2)]));
 }
 
 // src/diff/redaction/redact-log.ts
@@ -50681,15 +45281,15 @@ var minValueLength = 4;
 var minDistinctiveLength = 6;
 var minPlainPrefixLength = 7;
 function withoutConfigValues(log, configs) {
-  const text3 = log.replace(wordWithSecret, "<value>").replace(truncatedYamlValue, "<value>");
-  const isPrivate = createWordTest(text3, configs);
+  const text2 = log.replace(wordWithSecret, "<value>").replace(truncatedYamlValue, "<value>");
+  const isPrivate = createWordTest(text2, configs);
   let position = 0;
-  return text3.replace(wordPattern, (word) => isPrivate(word.toLowerCase(), position++) ? "<value>" : word);
+  return text2.replace(wordPattern, (word) => isPrivate(word.toLowerCase(), position++) ? "<value>" : word);
 }
-function createWordTest(text3, configs) {
+function createWordTest(text2, configs) {
   const { nodeNames, values, valueWords, phraseWords, phrasePairs } = indexPrivateValues(configs);
-  const logWords = wordsOf(text3).map((word) => word.toLowerCase());
-  const lowerText = text3.toLowerCase();
+  const logWords = wordsOf(text2).map((word) => word.toLowerCase());
+  const lowerText = text2.toLowerCase();
   const valueWordsInLog = valueWords.filter((valueWord) => lowerText.includes(valueWord));
   return (word, position) => {
     if (values.has(word)) return true;
@@ -50713,7 +45313,7 @@ function indexPrivateValues(configs) {
     phrasePairs: new Set(phrases.map(wordsOf).flatMap(pairsOf))
   };
 }
-var wordsOf = (text3) => text3.match(wordPattern) ?? [];
+var wordsOf = (text2) => text2.match(wordPattern) ?? [];
 var assignmentLine = /^([^:=\n\r\u2028\u2029]*)[:=](.*)/gm;
 function phrasesOf(value) {
   if (!value.trim().includes("\n")) return [value];
@@ -50730,12 +45330,12 @@ function isFragment(word, index) {
 }
 function privateValues({ live, desired }) {
   const trusted = scalarsIn(desired).filter(({ value, isProposed }) => !(value instanceof Secret) && !isProposed);
-  const trustedTexts = new Set(trusted.map(({ text: text3 }) => text3));
-  return [...scalarsIn(live), ...scalarsIn(desired)].flatMap((node3) => piecesOf(node3).map(({ text: text3 }) => text3)).filter((text3) => !trustedTexts.has(text3) && !commonValue.test(text3));
+  const trustedTexts = new Set(trusted.map(({ text: text2 }) => text2));
+  return [...scalarsIn(live), ...scalarsIn(desired)].flatMap((node3) => piecesOf(node3).map(({ text: text2 }) => text2)).filter((text2) => !trustedTexts.has(text2) && !commonValue.test(text2));
 }
 var commonValue = /^(true|false|(ghcr\.io\/siderolabs|registry\.k8s\.io)\/[a-z-]+:v[\d.]+)$/;
-function scalarsIn(config5) {
-  return config5?.documents.flatMap(({ root }) => scalarsOf(root)) ?? [];
+function scalarsIn(config4) {
+  return config4?.documents.flatMap(({ root }) => scalarsOf(root)) ?? [];
 }
 var shortPlainWord = /^[A-Za-z]{0,11}$/;
 function isDistinctive2(word) {
@@ -50799,7 +45399,7 @@ function redactLive(live, desired, place, secrets2) {
     case "resolved-secret":
       return hidden;
     case "maybe-private":
-      return "<not in Git>";
+      return "<hidden live value>";
     case "only-on-node": {
       const redacted = redactUnknown(live, place, secrets2);
       const showsPullRequestSecret = secrets2.hasProposed(redacted);
@@ -50810,37 +45410,37 @@ function redactLive(live, desired, place, secrets2) {
   }
 }
 function classifyLive(live, desired, place, secrets2) {
-  const text3 = scalarText2(live);
-  if (text3 !== "" && place.class === "text") return "file-content";
-  if (text3 === "" || secrets2.sources.hasTrustedValue(text3, place)) return "public-in-git";
+  const text2 = scalarText2(live);
+  if (text2 !== "" && place.class === "text") return "file-content";
+  if (text2 === "" || secrets2.sources.hasTrustedValue(text2, place)) return "public-in-git";
   if (secrets2.sources.hasReferenceAt(place) || desired?.value instanceof Secret) return "resolved-secret";
   const mayBePrivate = secrets2.hidesUnknown && !isHiddenByPlace(live, place) && !isPlainSetting(live, desired);
   return mayBePrivate ? "maybe-private" : "only-on-node";
 }
 var imageRelease = /(\/[\da-f]{64})?:v?\d+\.\d+\.\d+$/;
 var officialImage = /^(ghcr\.io\/siderolabs|registry\.k8s\.io|factory\.talos\.dev)\/[a-z-]+$/;
-function isPlainSetting({ value, text: text3 }, desired) {
-  if (value === null || /^(true|false|v1alpha1)$/.test(text3)) return true;
-  if (!imageRelease.test(text3)) return false;
-  const image2 = text3.replace(imageRelease, "");
-  return officialImage.test(image2) || image2 === desired?.text.replace(imageRelease, "");
+function isPlainSetting({ value, text: text2 }, desired) {
+  if (value === null || /^(true|false|v1alpha1)$/.test(text2)) return true;
+  if (!imageRelease.test(text2)) return false;
+  const image = text2.replace(imageRelease, "");
+  return officialImage.test(image) || image === desired?.text.replace(imageRelease, "");
 }
-function redactLines(text3, desired, place, secrets2) {
-  const lines = classifyLines(text3, desired, place, secrets2);
+function redactLines(text2, desired, place, secrets2) {
+  const lines = classifyLines(text2, desired, place, secrets2);
   if (lines.every(({ status }) => status === "hidden")) return asOld(placeholder2());
   const pieces = lines.flatMap((line) => [...line.pieces, { text: "\n" }]).slice(0, -1);
   const redactedLines = showPieces(pieces, (marked) => redactWrittenText(marked, place, secrets2)).split("\n");
   const keepsLineNumbers = redactedLines.length === lines.length;
   const isUnchanged = (index) => keepsLineNumbers && lines[index]?.status === "unchanged";
   const labelled = redactedLines.map((line, index) => isUnchanged(index) ? line : asOld(line));
-  return labelled.join("\n") + (text3.endsWith("\n") ? "\n" : "");
+  return labelled.join("\n") + (text2.endsWith("\n") ? "\n" : "");
 }
-function classifyLines(text3, desired, place, { sources: sources2 }) {
-  const desiredLines = splitLines2(desired ? piecesOf(desired) : []);
+function classifyLines(text2, desired, place, { sources: sources2 }) {
+  const desiredLines = splitLines3(desired ? piecesOf(desired) : []);
   const trusted = desiredLines.filter((line) => sources2.hasTrustedLine(joinUnresolved(line), place));
   const trustedByResolvedText = new Map(trusted.map((line) => [joinPieces(line), line]));
   const lines = [];
-  for (const line of text3.replace(/\n$/, "").split("\n")) {
+  for (const line of text2.replace(/\n$/, "").split("\n")) {
     const followsHidden = lines.at(-1)?.status === "hidden";
     if (followsHidden && line === "") continue;
     const desiredLine = trustedByResolvedText.get(line);
@@ -50850,12 +45450,12 @@ function classifyLines(text3, desired, place, { sources: sources2 }) {
   }
   return lines;
 }
-function splitLines2(pieces) {
+function splitLines3(pieces) {
   const lines = [[]];
   for (const piece of pieces) {
     const [first = "", ...rest] = piece.reference === void 0 ? piece.text.split("\n") : [piece.text];
     lines.at(-1)?.push({ ...piece, text: first });
-    for (const text3 of rest) lines.push([{ text: text3 }]);
+    for (const text2 of rest) lines.push([{ text: text2 }]);
   }
   return lines;
 }
@@ -50911,10 +45511,10 @@ function redactPair(live, desired, place, secrets2) {
   return looksUnchanged ? toScalar2(live, `<old> ${redactedLive.text}`) : redactedLive;
 }
 function toScalar2(node3, redacted) {
-  const { value, text: text3, quoted } = node3;
+  const { value, text: text2, quoted } = node3;
   const displayText = showUnknown(redacted);
   const isUnredacted = !(value instanceof Secret) && displayText === scalarText2(node3);
-  if (isUnredacted) return { kind: "scalar", value, text: text3, quoted };
+  if (isUnredacted) return { kind: "scalar", value, text: text2, quoted };
   return { kind: "scalar", value: displayText, text: displayText, quoted: false };
 }
 function toMap(map3, redact2) {
@@ -50995,19 +45595,19 @@ function isStrayText({ key, value, parent }) {
 
 // src/diff/redaction/redact-plan.ts
 function redactPlan(plan2, secrets2) {
-  const { text: text3 } = secrets2;
+  const { text: text2 } = secrets2;
   const redact2 = (node3) => {
     try {
       return redactNode(node3, secrets2);
     } catch {
-      return withholdNode(node3, text3);
+      return withholdNode(node3, text2);
     }
   };
   allowDigests(plan2, secrets2);
   return {
-    cluster: text3(plan2.cluster),
-    revision: text3(plan2.revision),
-    command: text3(plan2.command),
+    cluster: text2(plan2.cluster),
+    revision: text2(plan2.revision),
+    command: text2(plan2.command),
     mode: plan2.mode,
     detected: plan2.detected,
     isVersionsOnly: plan2.isVersionsOnly,
@@ -51019,10 +45619,10 @@ function redactPlan(plan2, secrets2) {
   };
 }
 function redactFile(file, secrets2) {
-  const { text: text3 } = secrets2;
+  const { text: text2 } = secrets2;
   const { kind, content, program, lines } = file;
   const notes = file.notes.map((note) => redactNote(note, secrets2));
-  const facts = { path: text3(file.path), oldPath: redactData(file.oldPath, text3), kind, program, lines, notes };
+  const facts = { path: text2(file.path), oldPath: redactData(file.oldPath, text2), kind, program, lines, notes };
   try {
     return { ...facts, content, documents: redactFileDocuments(file, secrets2) };
   } catch {
@@ -51030,41 +45630,41 @@ function redactFile(file, secrets2) {
   }
 }
 var documentsOf = (node3) => node3.kind === "changed" ? node3.documents : [];
-function withholdNode(node3, text3) {
+function withholdNode(node3, text2) {
   const changes = documentsOf(node3).flatMap((document) => document.changes).length;
-  return { kind: "withheld", name: text3(node3.node.name), changes, notes: [] };
+  return { kind: "withheld", name: text2(node3.node.name), changes, notes: [] };
 }
 function allowDigests(plan2, secrets2) {
   const images = plan2.nodes.map((node3) => "image" in node3 ? node3.image : void 0);
-  const schematics = images.flatMap((image2) => [image2?.liveSchematic, image2?.desiredSchematic]);
+  const schematics = images.flatMap((image) => [image?.liveSchematic, image?.desiredSchematic]);
   const digests = [plan2.revision, plan2.digest.value, ...Object.values(plan2.digest.parts), ...schematics];
   for (const digest2 of digests) if (digest2 !== void 0 && /^[0-9a-f]{40,64}$/.test(digest2)) secrets2.addPublic(digest2);
 }
 function redactNode(node3, secrets2) {
-  const { text: text3 } = secrets2;
-  const name2 = text3(node3.node.name);
+  const { text: text2 } = secrets2;
+  const name2 = text2(node3.node.name);
   if (node3.kind === "invalid") {
-    return { kind: "invalid", name: name2, code: node3.error.code, ...redactMessage(node3.error, text3), notes: [] };
+    return { kind: "invalid", name: name2, code: node3.error.code, ...redactMessage(node3.error, text2), notes: [] };
   }
   const base = {
     name: name2,
     role: node3.node.role,
-    address: text3(node3.node.address),
+    address: text2(node3.node.address),
     notes: node3.notes.map((note) => redactNote(note, secrets2))
   };
   if (node3.kind === "unreachable") {
-    return { kind: "unreachable", ...base, reason: node3.problem.kind, ...redactMessage(node3.problem, text3) };
+    return { kind: "unreachable", ...base, reason: node3.problem.kind, ...redactMessage(node3.problem, text2) };
   }
-  const image2 = {
-    image: redactData(node3.image, text3),
+  const image = {
+    image: redactData(node3.image, text2),
     isUpgradePending: node3.isUpgradePending || void 0
   };
-  if (node3.kind === "unchanged") return { kind: "unchanged", ...base, ...image2 };
+  if (node3.kind === "unchanged") return { kind: "unchanged", ...base, ...image };
   const paths2 = node3.reboot.kind === "none" ? [] : redactRebootPaths(node3.reboot.paths, node3.documents, secrets2);
   return {
     kind: "changed",
     ...base,
-    ...image2,
+    ...image,
     documents: node3.documents.map((document) => redactDocument2(document, secrets2)),
     presence: node3.presence,
     reboot: { kind: node3.reboot.kind, paths: paths2 }
@@ -51109,42 +45709,42 @@ function redactRebootPaths(paths2, documents, secrets2) {
   return paths2.map((path5) => secrets2.text(byPath.get(path5) ?? path5));
 }
 function redactNote(note, secrets2) {
-  const { text: text3 } = secrets2;
-  const { code: code2, severity, subject } = note;
-  if (subject?.kind === "live-setting") return { code: code2, severity, message: redactLiveSetting(note, subject, secrets2) };
-  return { code: code2, severity, subject: subject && redactSubject(subject, text3), ...redactMessage(note, text3) };
+  const { text: text2 } = secrets2;
+  const { code, severity, subject } = note;
+  if (subject?.kind === "live-setting") return { code, severity, message: redactLiveSetting(note, subject, secrets2) };
+  return { code, severity, subject: subject && redactSubject(subject, text2), ...redactMessage(note, text2) };
 }
 function redactLiveSetting({ message }, { name: name2 = "" }, secrets2) {
   const isHidden = name2 !== "" && secrets2.hidesUnknown && !secrets2.sources.occursInTrustedText(name2);
   const nameAndField = /(?<=`\S+ ).*(?=`)/s;
-  const publicMessage = isHidden ? message.replace(nameAndField, "<not in Git>") : message;
+  const publicMessage = isHidden ? message.replace(nameAndField, "<hidden live value>") : message;
   return showUnknown(secrets2.forLive.replace(publicMessage, "text"));
 }
-function redactSubject(subject, text3) {
-  return subject.kind === "version" ? { ...subject, to: redactData(subject.to, text3) } : { kind: subject.kind };
+function redactSubject(subject, text2) {
+  return subject.kind === "version" ? { ...subject, to: redactData(subject.to, text2) } : { kind: subject.kind };
 }
-function redactError(error, text3) {
-  return error instanceof UserError ? { kind: "user", code: error.code, ...redactMessage(error, text3) } : { kind: "bug" };
+function redactError(error, text2) {
+  return error instanceof UserError ? { kind: "user", code: error.code, ...redactMessage(error, text2) } : { kind: "bug" };
 }
-function redactMessage({ message, hint, location }, text3) {
+function redactMessage({ message, hint, location }, text2) {
   return {
-    message: showUnknown(text3(message)),
-    hint: redactData(hint, text3),
-    location: location && redactLocation(location, text3)
+    message: showUnknown(text2(message)),
+    hint: redactData(hint, text2),
+    location: location && redactLocation(location, text2)
   };
 }
-function redactLocation({ file, line, column }, text3) {
-  return { file: text3(file), line, column };
+function redactLocation({ file, line, column }, text2) {
+  return { file: text2(file), line, column };
 }
 
 // src/diff/redaction/create-redactor.ts
 function createRedactor({ hidesLiveOnlyText = false, onVisible } = {}) {
   const secrets2 = new KnownSecrets(hidesLiveOnlyText, onVisible);
-  const { text: text3 } = secrets2;
+  const { text: text2 } = secrets2;
   return {
-    addSource(config5, source) {
-      secrets2.addSource(config5, source);
-      allowImageDigests(config5, secrets2);
+    addSource(config4, source) {
+      secrets2.addSource(config4, source);
+      allowImageDigests(config4, secrets2);
     },
     hideUnknown() {
       secrets2.hidesUnknown = true;
@@ -51153,17 +45753,17 @@ function createRedactor({ hidesLiveOnlyText = false, onVisible } = {}) {
       secrets2.mayBeRendered = true;
     },
     addVisible: (texts3) => secrets2.addVisible(texts3),
-    learn: (config5) => learnConfig(config5, secrets2),
-    learnProposed: (config5) => learnProposed(config5, secrets2),
+    learn: (config4) => learnConfig(config4, secrets2),
+    learnProposed: (config4) => learnProposed(config4, secrets2),
     learnValue: (value) => secrets2.addSecret(value, "secret"),
     allow: (token2) => secrets2.addPublic(token2),
-    text: text3,
+    text: text2,
     liveText: (live) => secrets2.forLive.replace(live, "text"),
     log: (log, configs) => withoutConfigValues(secrets2.forLive.replace(log, "text"), configs),
     tree: (document, id2) => redactTree(document, id2, secrets2),
-    data: (value) => redactData(value, text3),
+    data: (value) => redactData(value, text2),
     plan: (plan2) => redactPlan(plan2, secrets2),
-    error: (error) => redactError(error, text3),
+    error: (error) => redactError(error, text2),
     isClean: (published, { except = [] } = {}) => {
       const checked = except.reduce(
         (rest, publicText) => publicText === "" ? rest : rest.replaceAll(publicText, "\0"),
@@ -51179,20 +45779,6 @@ function createRedactor({ hidesLiveOnlyText = false, onVisible } = {}) {
 
 // src/bot/relay/create-relay.ts
 init_errors();
-
-// src/chatops/refusals.ts
-init_errors();
-var retryHint = "Post the command again in a new comment.";
-var accessHint = "Ask a repository admin. Access is set under `permissions` in the settings.";
-function notAllowedAnything() {
-  return new UserError("You may not run any command here", { code: "permission_denied", hint: accessHint });
-}
-function commentEdited() {
-  return new UserError("Command not run: its comment was edited", {
-    code: "comment_changed",
-    hint: retryHint
-  });
-}
 
 // src/desired/cluster/check-nodes.ts
 init_nearest_name();
@@ -51240,8 +45826,8 @@ function checkSelector(placed, command2, clusters) {
   return { code: "node_unknown", message: "Unknown node", ...at2, ...suggestion };
 }
 var newNodeHint = "Commit the node's file first. If your settings list their nodes, also run `talos-chatops init` to add this one.";
-function suggest(text3, known, groups4 = []) {
-  const nearest = nearestName(text3, [...known.map(({ name: name2 }) => name2), ...groups4]);
+function suggest(text2, known, groups4 = []) {
+  const nearest = nearestName(text2, [...known.map(({ name: name2 }) => name2), ...groups4]);
   if (nearest !== void 0) return { nearest };
   const names2 = known.map(({ name: name2 }) => name2);
   return { hint: `There are ${shortList(names2, 10)}.` };
@@ -51263,12 +45849,12 @@ function changeFlags(command2, { add = "", remove = "" }) {
   const isReplaced = (flag) => !isRepeatable(specOf(flag)) && added.some((other) => isSameName(flag, other));
   const kept2 = existing.filter((flag) => !isRemoved(flag) && !isReplaced(flag));
   const flags = [...kept2, ...added.map((flag) => mergeExcludedWorkers(flag, specOf(flag), existing))];
-  const texts3 = flags.map(textOf2);
+  const texts3 = flags.map(textOf);
   const hasPrerequisite = (flag) => {
     const condition = specOf(flag)?.onlyWith;
     return condition === void 0 || texts3.includes(`--${condition.flag} ${condition.value}`);
   };
-  const unique2 = flags.filter((flag, index) => texts3.indexOf(textOf2(flag)) === index);
+  const unique2 = flags.filter((flag, index) => texts3.indexOf(textOf(flag)) === index);
   const parsed = parseWords([...start, ...unique2.filter(hasPrerequisite).flat()]);
   return parsed.kind === "problem" ? void 0 : { ...parsed.command, commit: command2.commit, planId: command2.planId };
 }
@@ -51282,7 +45868,7 @@ function splitFlags(line) {
   return { start, flags };
 }
 function startsWithWords(flag, prefix2) {
-  return prefix2.every(({ text: text3 }, index) => text3 === flag[index]?.text);
+  return prefix2.every(({ text: text2 }, index) => text2 === flag[index]?.text);
 }
 function mergeExcludedWorkers(flag, spec, existing) {
   const [name2, value] = flag;
@@ -51294,8 +45880,8 @@ function mergeExcludedWorkers(flag, spec, existing) {
 function isSameName([name2], [other]) {
   return name2.text === other.text;
 }
-function textOf2(flag) {
-  return flag.map(({ text: text3 }) => text3).join(" ");
+function textOf(flag) {
+  return flag.map(({ text: text2 }) => text2).join(" ");
 }
 
 // src/report/complete-hint.ts
@@ -51307,7 +45893,7 @@ var publisher = new URL(package_default.repository.url).pathname.replace(/^\/|\.
 
 // src/report/help-entries.ts
 var symptoms = {
-  "A node didn't come back": ["node_timeout", "node_rolled_back", "node_failed", "rollback_failed"],
+  "A node didn't come back": ["node_timeout", "node_rolled_back", "rollback_failed"],
   "The drain is stuck": ["drain_blocked"],
   "A check never passes": ["job_failed"],
   "The operation is paused": ["waiting"],
@@ -51325,13 +45911,13 @@ var symptoms = {
     "branch_outdated"
   ]
 };
-function findSymptom(code2) {
-  const title = Object.keys(symptoms).find((symptom) => symptoms[symptom]?.includes(code2));
+function findSymptom(code) {
+  const title = Object.keys(symptoms).find((symptom) => symptoms[symptom]?.includes(code));
   const anchor = title?.toLowerCase().replaceAll("'", "").replaceAll(" ", "-");
   return title === void 0 ? void 0 : { title, path: `troubleshooting.md#${anchor}` };
 }
-function findHelp(code2) {
-  return findSymptom(code2) ?? { title: "Error codes", path: `reference/errors.md#${encodeURIComponent(code2)}` };
+function findHelp(code) {
+  return findSymptom(code) ?? { title: "Error codes", path: `reference/errors.md#${encodeURIComponent(code)}` };
 }
 
 // src/report/text/escape-markdown.ts
@@ -51341,8 +45927,8 @@ var trailingPunctuation = /(?<![.,;:!?)\]])[.,;:!?)\]]+$/;
 var inlineMarkup = /[\\`*_{}[\]|~$]/g;
 var blockMarker = /^(\s*)([-+#=]|[0-9]+[.)](?![0-9]))/;
 var issuePrefix = /GH-(?=[0-9])/gi;
-function escapeMarkdown(text3) {
-  const line = visibleLine(text3, 2e3);
+function escapeMarkdown(text2) {
+  const line = visibleLine(text2, 2e3);
   let result = "";
   let from = 0;
   for (const match of line.matchAll(address3)) {
@@ -51352,33 +45938,33 @@ function escapeMarkdown(text3) {
   }
   return result + escapeProse(line.slice(from));
 }
-function escapeProse(text3) {
-  return escapeHtml2(text3).replace(inlineMarkup, "\\$&").replace(blockMarker, (_, space, sign2) => `${space}${escapeLast(sign2)}`).replace(issuePrefix, "$&\u2060");
+function escapeProse(text2) {
+  return escapeHtml(text2).replace(inlineMarkup, "\\$&").replace(blockMarker, (_, space, sign2) => `${space}${escapeLast(sign2)}`).replace(issuePrefix, "$&\u2060");
 }
 function escapeLast(sign2) {
   return `${sign2.slice(0, -1)}\\${sign2.slice(-1)}`;
 }
-function escapeHtml2(text3) {
-  return text3.replaceAll("&", "&amp;").replaceAll("<", "&lt;").replaceAll(">", "&gt;").replace(/@(?=[\w-])|#(?=[0-9])/g, "$&\u2060");
+function escapeHtml(text2) {
+  return text2.replaceAll("&", "&amp;").replaceAll("<", "&lt;").replaceAll(">", "&gt;").replace(/@(?=[\w-])|#(?=[0-9])/g, "$&\u2060");
 }
-function visibleLine(text3, maxLength2 = 500) {
-  return singleLine(visibleText(cutText(text3, maxLength2)));
+function visibleLine(text2, maxLength2 = 500) {
+  return singleLine(visibleText(cutText(text2, maxLength2)));
 }
-function htmlText(text3) {
-  return escapeHtml2(visibleLine(text3)).replaceAll('"', "&quot;");
+function htmlText(text2) {
+  return escapeHtml(visibleLine(text2)).replaceAll('"', "&quot;");
 }
-function bold(text3) {
-  return `**${escapeMarkdown(text3)}**`;
+function bold(text2) {
+  return `**${escapeMarkdown(text2)}**`;
 }
-function codeSpan(text3) {
-  const line = visibleLine(text3);
+function codeSpan(text2) {
+  const line = visibleLine(text2);
   if (line === "") return "";
   const ticks = backticksAround(line, 1);
   const space = ticks.length > 1 ? " " : "";
   return `${ticks}${space}${line}${space}${ticks}`;
 }
-function backticksAround(text3, minimum) {
-  const runs = text3.match(/`+/g) ?? [];
+function backticksAround(text2, minimum) {
+  const runs = text2.match(/`+/g) ?? [];
   return "`".repeat(runs.reduce((count, run3) => Math.max(count, run3.length + 1), minimum));
 }
 var maxHintLength = 1e3;
@@ -51386,14 +45972,14 @@ function hintText(hint) {
   if (hint.length > maxHintLength) return escapeMarkdown(hint);
   return hint.split(/`([^`]+)`/).map((part, index) => index % 2 === 1 ? codeSpan(part) || " " : escapeBetween(part)).join("").trim();
 }
-function escapeBetween(text3) {
-  const [before, after] = [/^\s/, /\s$/].map((space) => space.test(text3) ? " " : "");
-  return text3.trim() === "" ? before ?? "" : `${before}${escapeMarkdown(text3)}${after}`;
+function escapeBetween(text2) {
+  const [before, after] = [/^\s/, /\s$/].map((space) => space.test(text2) ? " " : "");
+  return text2.trim() === "" ? before ?? "" : `${before}${escapeMarkdown(text2)}${after}`;
 }
 
 // src/report/text/markdown.ts
-function paragraph2(text3, name2) {
-  return { wrappers: [], text: `${text3}
+function paragraph(text2, name2) {
+  return { wrappers: [], text: `${text2}
 
 `, name: name2 };
 }
@@ -51405,13 +45991,13 @@ ${paragraphs.filter(Boolean).join("\n\n")}`.split("\n");
 function bulletList(items) {
   return items.map((item) => `- ${item}`).join("\n");
 }
-function codeBlock(text3, language = "") {
-  const { open, close } = codeFence(text3, language);
-  return `${open}${text3}
+function codeBlock(text2, language = "") {
+  const { open, close } = codeFence(text2, language);
+  return `${open}${text2}
 ${close.trimEnd()}`;
 }
-function codeFence(text3, language) {
-  const ticks = backticksAround(text3, 3);
+function codeFence(text2, language) {
+  const ticks = backticksAround(text2, 3);
   return { open: `${ticks}${language}
 `, close: `${ticks}
 
@@ -51424,51 +46010,51 @@ function tableText(header, rows) {
 function rowText(cells) {
   return `| ${cells.map((cell) => cell.replace(/\\?\|/g, "\\|")).join(" | ")} |`;
 }
-function helpText(code2, { docsUrl }) {
-  const { title, path: path5 } = findHelp(code2);
-  return docsUrl === void 0 ? void 0 : `For more help, see ${link3(title, `${docsUrl}/${path5}`)}.`;
+function helpText(code, { docsUrl }) {
+  const { title, path: path5 } = findHelp(code);
+  return docsUrl === void 0 ? void 0 : `For more help, see ${link2(title, `${docsUrl}/${path5}`)}.`;
 }
 function footerLine(facts, { runUrl }) {
-  const all = runUrl === void 0 ? facts : [...facts, link3("workflow run", runUrl)];
+  const all = runUrl === void 0 ? facts : [...facts, link2("workflow run", runUrl)];
   return all.length === 0 ? "" : `<sub>${all.join(" \xB7 ")}</sub>
 `;
 }
-function link3(label, url3) {
+function link2(label, url3) {
   return url3 === void 0 ? label : `[${label}](${url3})`;
 }
 function linkRevision(revision, { repositoryUrl }) {
   if (!isCommit(revision)) return codeSpan(revision);
-  return link3(codeSpan(revision.slice(0, 7)), repositoryUrl && `${repositoryUrl}/commit/${revision}`);
+  return link2(codeSpan(revision.slice(0, 7)), repositoryUrl && `${repositoryUrl}/commit/${revision}`);
 }
 function isCommit(revision) {
   return /^[0-9a-f]{40}([0-9a-f]{24})?$/.test(revision);
 }
 var plainUrl = /^https?:\/\/[\w.:-]+(\/[\w.~%+@-]+)*\/?(#[\w-]+)?$/;
 function safeLink(label, url3) {
-  return url3 !== void 0 && plainUrl.test(url3) ? link3(label, url3) : label;
+  return url3 !== void 0 && plainUrl.test(url3) ? link2(label, url3) : label;
 }
 
 // src/report/text/shell-quote.ts
-function shellQuote(text3) {
-  return `'${text3.replaceAll("'", "'\\''")}'`;
+function shellQuote(text2) {
+  return `'${text2.replaceAll("'", "'\\''")}'`;
 }
 
 // src/report/complete-hint.ts
 var inComment = { kind: "comment" };
 var inTerminal = { kind: "terminal", options: [] };
 function completeHint(hint, subject, reader) {
-  const completed = hint.replace(/`([^`]+)`/g, (span, code2) => {
-    if (isMalformed(code2)) return span;
-    if (code2.startsWith("<command>")) return repeatCommand(code2, subject, reader);
-    if (code2 === "continue" && subject.resumesByRerun) return repeatCommand("<command>", subject, reader);
-    const needsTerminal = reader.kind === "comment" && maySendKeysUnseen(code2);
-    const line = completeCommand(code2, subject, needsTerminal ? inTerminal : reader);
+  const completed = hint.replace(/`([^`]+)`/g, (span, code) => {
+    if (isMalformed(code)) return span;
+    if (code.startsWith("<command>")) return repeatCommand(code, subject, reader);
+    if (code === "continue" && subject.resumesByRerun) return repeatCommand("<command>", subject, reader);
+    const needsTerminal = reader.kind === "comment" && maySendKeysUnseen(code);
+    const line = completeCommand(code, subject, needsTerminal ? inTerminal : reader);
     return line === void 0 ? span : `\`${line}\``;
   });
   return completed;
 }
-function completeCommand(text3, subject, reader) {
-  const line = text3.replace(/^\/talos /, "");
+function completeCommand(text2, subject, reader) {
+  const line = text2.replace(/^\/talos /, "");
   const spec = findCommandOfLine(line);
   if (spec === void 0) return void 0;
   const command2 = readLine(line);
@@ -51477,7 +46063,7 @@ function completeCommand(text3, subject, reader) {
   const namesCluster = line.includes(" --cluster ") || Boolean(command2 && clusterNamedBy(command2));
   const cluster3 = takesCluster(spec) && !namesCluster ? clusterFlagFor(subject) : void 0;
   const withCluster = cluster3 === void 0 ? line : `${line} --cluster ${cluster3}`;
-  const hasCommentPrefix = text3 !== line;
+  const hasCommentPrefix = text2 !== line;
   const prefersComment = hasCommentPrefix || reader.kind === "comment" || !spec.sources.includes("cli");
   if (prefersComment && spec.sources.includes("comment")) return `/talos ${withCluster}`;
   const options2 = reader.kind === "terminal" ? reader.options : [];
@@ -51485,10 +46071,11 @@ function completeCommand(text3, subject, reader) {
   const words = splitWords(withCluster).filter((word) => word.quoted || !isCommitPin(word.text));
   return shellLine([...words.map((word) => word.text), ...options2]);
 }
-function repeatCommand(code2, subject, reader) {
-  const [add = "", remove = ""] = code2.slice("<command>".length).split(" without ").map((flags) => flags.trim());
+function repeatCommand(code, subject, reader) {
+  const [add = "", remove = ""] = code.slice("<command>".length).split(" without ").map((flags) => flags.trim());
   const current = subject.command === void 0 ? void 0 : readLine(subject.command);
-  const changed = current && changeFlags(current, { add, remove });
+  const dryRun2 = add.startsWith("--allow ") ? "--dry-run" : "";
+  const changed = current && changeFlags(current, { add, remove: `${remove} ${dryRun2}` });
   const line = changed && completeCommand(formatCommand(changed), subject, withOwnOptions(reader));
   if (line !== void 0) return `\`${line}\``;
   const changes = [add && `with \`${add}\``, remove && `without \`${remove}\``].filter(Boolean);
@@ -51502,9 +46089,9 @@ function maySendKeysUnseen(line) {
   const command2 = readLine(line);
   return command2 !== void 0 && installsMachines(command2) && riskOf(command2) !== "destroy";
 }
-function isMalformed(code2) {
-  const parsed = parseCommand(code2);
-  return parsed.kind === "problem" && ["quote_open", "line_too_long"].includes(parsed.problem.code);
+function isMalformed(code) {
+  const parsed = parseCommand(code);
+  return parsed.kind === "problem" && ["quote_open", "line_too_long", "flag_misplaced"].includes(parsed.problem.code);
 }
 function readLine(line) {
   const parsed = parseCommand(line);
@@ -51562,7 +46149,7 @@ var failureIcons = [stateBadges.failed.icon, stateBadges.cancelled.icon];
 
 // src/report/render-error.ts
 function renderErrorComment(error, context, subject = {}) {
-  const run3 = link3("the workflow run", context.runUrl);
+  const run3 = link2("the workflow run", context.runUrl);
   if (error.kind === "bug")
     return `${alertBlock("CAUTION", `**Internal error in talos-chatops.** See the log of ${run3}.`)}
 `;
@@ -51618,7 +46205,7 @@ function closed(part) {
   return part.text + closingText(part.open);
 }
 function closingText(wrappers) {
-  return wrappers.reduceRight((text3, wrapper) => text3 + wrapper.close, "");
+  return wrappers.reduceRight((text2, wrapper) => text2 + wrapper.close, "");
 }
 
 // src/report/answers/help-text.ts
@@ -51638,14 +46225,14 @@ var everydayCommands = ["status", "diff", "sync", "upgrade", "apply", "continue"
 function listText() {
   const commands = commandTable.filter(({ sources: sources2 }) => sources2.includes("comment"));
   const everyday = everydayCommands.flatMap((name2) => findCommand(name2) ?? []);
-  const list4 = (entries2) => bulletList(entries2.map((entry) => `${codeSpan(`/talos ${usageOf({ ...entry, flags: [] })}`)}: ${entry.summary}`));
+  const list3 = (entries2) => bulletList(entries2.map((entry) => `${codeSpan(`/talos ${usageOf({ ...entry, flags: [] })}`)}: ${entry.summary}`));
   const others = Object.entries(titles).flatMap(([risk, title]) => [
     `**${title}**`,
-    list4(commands.filter((entry) => entry.risk === risk && !everyday.includes(entry)))
+    list3(commands.filter((entry) => entry.risk === risk && !everyday.includes(entry)))
   ]);
   return [
     "**Everyday commands**",
-    list4(everyday),
+    list3(everyday),
     "Select nodes by name, glob (`talos-m*`), `all`, `controlplane`, `workers` or `<cluster>/<node>`. To see a command's flags and examples, comment `/talos help <command>`.",
     "<details><summary>More commands</summary>",
     ...others,
@@ -51723,7 +46310,7 @@ function approvalText(approval) {
 // src/report/answers/render-answers.ts
 function renderAnswers(answers, context) {
   const pieces = answers.flatMap(
-    ({ command: command2, answer: answer2 }) => answer2.kind === "problem" ? [paragraph2(problemText(command2, answer2.problem), "a problem")] : [paragraph2(codeSpan(command2), "a command"), ...composeAnswer(answer2, command2, context)]
+    ({ command: command2, answer: answer2 }) => answer2.kind === "problem" ? [paragraph(problemText(command2, answer2.problem), "a problem")] : [paragraph(codeSpan(command2), "a command"), ...composeAnswer(answer2, command2, context)]
   );
   const { parts, omitted } = packPieces(pieces, commentLimits);
   const facts = context.revision === void 0 ? [] : [`Revision ${linkRevision(context.revision, context)}`];
@@ -51735,22 +46322,22 @@ function composeAnswer(answer2, command2, context) {
     case "config":
       return composeConfig(answer2.node, answer2.documents);
     case "schematic":
-      return [paragraph2(schematicText(answer2), "a schematic")];
+      return [paragraph(schematicText(answer2), "a schematic")];
     case "help":
-      return [paragraph2(helpText2(answer2.topic), "help")];
+      return [paragraph(helpText2(answer2.topic), "help")];
     case "said":
       return [
-        paragraph2(
+        paragraph(
           `${adviceText(answer2.message, command2)} ${adviceText(answer2.hint ?? "", command2)}`.trimEnd(),
           "an answer"
         )
       ];
     case "rights":
-      return [paragraph2(rightsText(answer2), "your permissions")];
+      return [paragraph(rightsText(answer2), "your permissions")];
     case "pieces":
       return answer2.pieces;
     case "error":
-      return [paragraph2(renderErrorComment(answer2.error, context, { command: command2 }).trimEnd(), "an error")];
+      return [paragraph(renderErrorComment(answer2.error, context, { command: command2 }).trimEnd(), "an error")];
     default:
       return answer2;
   }
@@ -51761,9 +46348,9 @@ function adviceText(hint, command2) {
 var maxLineLength2 = 1e3;
 function composeConfig(node3, documents) {
   const texts3 = documents.map((document) => encodeYaml(document, { secret: () => "<secret>" }));
-  const text3 = visibleText(texts3.join("---\n"));
-  const wrappers = [foldFor(node3), codeFence(text3, "yaml")];
-  const lines = text3.replace(/\n$/, "").split("\n");
+  const text2 = visibleText(texts3.join("---\n"));
+  const wrappers = [foldFor(node3), codeFence(text2, "yaml")];
+  const lines = text2.replace(/\n$/, "").split("\n");
   return lines.map((line) => ({ wrappers, text: `${cutText(line, maxLineLength2)}
 `, name: `the config of ${node3}` }));
 }
@@ -51773,30 +46360,30 @@ function foldFor(node3) {
 `;
   return { open: summary(""), close: "</details>\n\n", reopen: summary(", continued") };
 }
-function schematicText({ schematic, image: image2 }) {
+function schematicText({ schematic, image }) {
   if (schematic === void 0) return "This node has no schematic in the settings.";
   const rows = [
     ["schematic", codeSpan(schematic.id)],
     ["file", codeSpan(schematic.file)]
   ];
-  if (image2) rows.push(["image", codeSpan(image2)]);
+  if (image) rows.push(["image", codeSpan(image)]);
   return tableText(["", ""], rows);
 }
-function problemText(command2, { code: code2, message, place, nearest, hint }) {
+function problemText(command2, { code, message, place, nearest, hint }) {
   const line = place === void 0 ? visibleText(command2) : underlineWord(command2, place);
   const sentences = [`${message}.`, nearest && `Did you mean ${codeSpan(nearest)}?`, hint && adviceText(hint, command2)];
   return `${codeBlock(line, "text")}
 ${sentences.filter(Boolean).join(" ")}
 
-<sub>${codeSpan(code2)}</sub>`;
+<sub>${codeSpan(code)}</sub>`;
 }
 function explainProblem(line, problem, redactor) {
-  const { code: code2, message, offset, length, nearest, hint } = problem;
+  const { code, message, offset, length, nearest, hint } = problem;
   const isRedacted = redactor.text(line) !== line;
   return {
     kind: "problem",
     problem: {
-      code: code2,
+      code,
       message,
       place: isRedacted ? void 0 : { offset, length },
       nearest: nearest === void 0 ? void 0 : redactor.text(nearest),
@@ -52104,17 +46691,17 @@ function refusalOf(request3, error, redactor) {
   const line = parseRequest(request3)[0]?.text ?? "";
   return { kind: "reply", answers: [{ line, answer: { kind: "error", error: redactor.error(error) } }] };
 }
-function answerLine({ text: text3, parsed }, sender, redactor) {
-  if (parsed.kind === "problem") return [explainProblem(text3, parsed.problem, redactor)];
+function answerLine({ text: text2, parsed }, sender, redactor) {
+  if (parsed.kind === "problem") return [explainProblem(text2, parsed.problem, redactor)];
   const { command: command2 } = parsed;
   if (command2.name === "help") return [{ kind: "help", topic: command2.topic }];
   const clusters = sender.settings instanceof UserError ? [] : sender.settings.clusters;
   const maySeeNodes = clusters.length > 0 && clusters.every((cluster3) => mayRun(command2, cluster3, sender));
   const unknownNode = maySeeNodes ? checkNodes(parsed, clusters) : void 0;
-  if (unknownNode !== void 0) return [explainProblem(text3, unknownNode, redactor)];
+  if (unknownNode !== void 0) return [explainProblem(text2, unknownNode, redactor)];
   if (parsed.kind === "command") return [];
   const message = redactor.text(describeDestruction(parsed.command).join(" "));
-  return [explainProblem(text3, parsed.problem, redactor), { kind: "said", message }];
+  return [explainProblem(text2, parsed.problem, redactor), { kind: "said", message }];
 }
 function mayRun(command2, cluster3, sender) {
   const rights = sender.rights.get(cluster3.name);
@@ -52245,30 +46832,30 @@ function unique(texts3) {
 init_errors();
 init_memoize();
 async function readAccess(repo, { number: number2, sender }, cachedSettings) {
-  const [{ name: defaultBranch, sha: defaultSha, isPublic }, pull] = await Promise.all([
-    readDefaultBranch(repo.github, repo),
-    readThread(repo.github, number2, repo)
-  ]);
   const people = connectPeople(repo.github);
-  const isMergedOrIssue = Boolean(pull.defaultSince);
-  const nodesSha = pull.fork || isMergedOrIssue ? defaultSha : pull.headSha;
-  const [role2, settings] = await Promise.all([
-    people.role(sender, repo),
-    cachedSettings(repo, defaultSha, nodesSha).catch(keepSettingsError)
-  ]);
-  if (settings instanceof UserError) {
-    const access2 = decideAccess(void 0, { role: role2, isPublic });
-    return { access: access2, defaultBranch, settings, bot: void 0, rights: /* @__PURE__ */ new Map() };
-  }
+  const [branch, role2] = await Promise.all([readDefaultBranch(repo.github, repo), people.role(sender, repo)]);
+  const { name: defaultBranch, sha: defaultSha, isPublic } = branch;
   const cached2 = {
     role: async () => role2,
     userId: memoizeByName(people.userId),
     isTeamMember: memoizeByName(people.isTeamMember)
   };
   const rightsIn = async ({ name: name2, permissions }) => [name2, await resolvePermissions(permissions, sender, cached2, repo)];
-  const rights = new Map(await Promise.all(settings.clusters.map(rightsIn)));
-  const access = decideAccess([...rights.values()], { role: role2, isPublic });
-  return { access, defaultBranch, settings, bot: settings.bot, rights };
+  const accessWithNodesOf = async (nodesSha) => {
+    const settings = await cachedSettings(repo, defaultSha, nodesSha).catch(keepSettingsError);
+    if (settings instanceof UserError) {
+      const access2 = decideAccess(void 0, { role: role2, isPublic });
+      return { access: access2, defaultBranch, settings, bot: void 0, rights: /* @__PURE__ */ new Map() };
+    }
+    const rights = new Map(await Promise.all(settings.clusters.map(rightsIn)));
+    const access = decideAccess([...rights.values()], { role: role2, isPublic });
+    return { access, defaultBranch, settings, bot: settings.bot, rights };
+  };
+  const onDefaultBranch = await accessWithNodesOf(defaultSha);
+  if (onDefaultBranch.access === "ignored") return onDefaultBranch;
+  const pull = await readThread(repo.github, number2, repo);
+  const isMergedOrIssue = Boolean(pull.defaultSince);
+  return pull.fork || isMergedOrIssue ? onDefaultBranch : accessWithNodesOf(pull.headSha);
 }
 function keepSettingsError(error) {
   if (isAboutFiles(error)) return error;
@@ -52298,9 +46885,9 @@ async function createOnce(github, target, body, options2) {
   return awaitApi(call, "post the comment", "pull-requests: write");
 }
 async function listIncluding(github, target, created, options2) {
-  const unlisted = (list4) => created.filter(({ id: id2 }) => !list4.some((own2) => own2.id === id2));
+  const unlisted = (list3) => created.filter(({ id: id2 }) => !list3.some((own2) => own2.id === id2));
   const read = () => listOwnComments(github, target, options2);
-  const listed = await awaitVisible(github, read, (list4) => unlisted(list4).length === 0, options2);
+  const listed = await awaitVisible(github, read, (list3) => unlisted(list3).length === 0, options2);
   return [...listed, ...unlisted(listed)];
 }
 var unconfirmedEdits = /* @__PURE__ */ new WeakMap();
@@ -52320,17 +46907,17 @@ async function deleteComment(github, { id: id2 }, options2) {
   await awaitApi(call, "remove a comment part", "pull-requests: write");
 }
 function sameText(first, second) {
-  const plain = (text3) => text3.replaceAll("\r\n", "\n").trim();
+  const plain = (text2) => text2.replaceAll("\r\n", "\n").trim();
   return plain(first) === plain(second);
 }
 
 // src/adapters/github/sticky-comment.ts
 init_github_error();
 async function publishStickyComment(github, comment, options2) {
-  const parts = comment.parts.map((text3, index) => {
+  const parts = comment.parts.map((text2, index) => {
     const number2 = index + 1;
     return { number: number2, body: `${commentMarker(comment.key, number2)}
-${text3}` };
+${text2}` };
   });
   const before = await listOwnComments(github, comment, options2);
   const missing = parts.filter(({ number: number2 }) => !before.some(({ part }) => part === number2));
@@ -52354,18 +46941,22 @@ async function removeStickyComment(github, target, options2) {
 
 // src/bot/relay/reply.ts
 async function hasReply(repo, request3) {
-  const comments = await listRecentComments(repo.github, { number: request3.number, since: request3.createdAt }, repo);
-  return comments.some((comment) => isOwnComment(comment, { appId: repo.appId, key: replyKey(request3) }));
+  const isWanted = (comment) => isOwnComment(comment, { appId: repo.appId, key: replyKey(request3) });
+  return (await listRecentComments(repo.github, { ...threadAfter(request3), isWanted }, repo)).length > 0;
 }
 async function postReply(repo, request3, { answers }, redactor) {
-  const { number: number2, source } = request3;
+  const { source } = request3;
   const isRefused2 = answers.some(({ answer: answer2 }) => answer2.kind === "error" || answer2.kind === "problem");
   if (isRefused2 && source.kind === "comment") await react(repo, source.commentId, "-1");
   const shown2 = answers.map(({ line, answer: answer2 }) => ({ command: redactor.text(line), answer: answer2 }));
   const parts = renderAnswers(shown2, { repositoryUrl: repo.url, revision: void 0 });
   const isClean = parts.every((part) => redactor.isClean(part, { except: [repo.url] }));
-  if (isClean) await publishStickyComment(repo.github, { number: number2, key: replyKey(request3), parts }, repo);
+  if (isClean)
+    await publishStickyComment(repo.github, { ...threadAfter(request3), key: replyKey(request3), parts }, repo);
   else repo.log.warn("sent no reply: redaction failed");
+}
+function threadAfter({ number: number2, createdAt }) {
+  return { number: number2, since: new Date(Date.parse(createdAt) - 1e3).toISOString() };
 }
 function replyKey({ id: id2 }) {
   return `answer ${id2}`;
@@ -52552,17 +47143,18 @@ function isFailedPlanJob(job2) {
   return isPlanJob(job2) && (job2.conclusion === "failure" || job2.hasRunner && job2.conclusion !== "success");
 }
 async function reportPlanFailure({ repo, request: request3 }, runId) {
-  const { id: id2, number: number2, createdAt: since2 } = request3;
+  const { id: id2 } = request3;
+  const thread = threadAfter(request3);
   const path5 = `/actions/runs/${runId}`;
-  const comments = await listRecentComments(repo.github, { number: number2, since: since2 }, repo);
-  if (comments.some(({ body }) => body.includes(`${path5})`))) return;
+  const isWanted = ({ author, body, isAssociated: isAssociated2 }) => (author.login.endsWith("[bot]") || isAssociated2) && body.includes(`${path5})`);
+  if ((await listRecentComments(repo.github, { ...thread, isWanted }, repo)).length > 0) return;
   if (await readRequest(repo.github, id2, repo) === void 0) return;
   const parts = [renderPlanFailure(repo.url + path5)];
-  await publishStickyComment(repo.github, { number: number2, key: `failure ${id2}`, parts }, repo);
+  await publishStickyComment(repo.github, { ...thread, key: `failure ${id2}`, parts }, repo);
 }
 async function updateNotice(watch, queuedJob, clock) {
   const { repo, request: request3, notice } = watch;
-  const place = { number: request3.number, key: `runner ${request3.id}` };
+  const place = { ...threadAfter(request3), key: `runner ${request3.id}` };
   if (queuedJob?.id !== watch.queued?.jobId) watch.queued = queuedJob && { jobId: queuedJob.id, since: clock.now() };
   const isOverdue = watch.queued !== void 0 && clock.now() - watch.queued.since >= runnerWaitMs;
   if (queuedJob && isOverdue) {
@@ -52578,37 +47170,43 @@ async function updateNotice(watch, queuedJob, clock) {
 }
 
 // src/bot/relay/create-relay.ts
+var noAccess = "the sender has no permission to run commands, and is ignored for a minute";
+var notARequest = {
+  comment: "the comment doesn't exist, isn't from a user, or isn't on a pull request or a talos-chatops issue",
+  label: "the label wasn't added to a pull request by a user, or a user has removed it"
+};
 var ignoreForMs = 6e4;
 function createRelay(services) {
   const { clock, metrics, settings } = services;
   const ignoredUntil = new LruMap(5e3);
   const handled = new LruMap(5e3);
   const limitRate = createRateLimit();
-  const lookups = /* @__PURE__ */ new Map();
-  async function lookUpSender(senderKey, read) {
-    const running = lookups.get(senderKey);
-    if (running !== void 0) {
-      const shared = await running.catch(() => void 0);
-      return shared?.access === "ignored" ? shared : read();
+  const knownSenders = new LruMap(5e3);
+  const reservedUntil = new LruMap(5e3);
+  async function requireCallsToSpare(repo) {
+    if (clock.now() >= (reservedUntil.get(repo.url) ?? 0)) {
+      if (await hasCallsToSpare(repo.github, repo)) return;
+      reservedUntil.set(repo.url, clock.now() + ignoreForMs);
     }
-    const lookup = read().finally(() => lookups.delete(senderKey));
-    lookups.set(senderKey, lookup);
-    return lookup;
+    throw callsReserved();
   }
   async function relay(repo, announcement) {
     const senderKey = `${repo.url} ${announcement.sender.id} ${announcement.sender.login}`;
-    if (clock.now() < (ignoredUntil.get(senderKey) ?? 0)) return "ignored";
+    if (clock.now() < (ignoredUntil.get(senderKey) ?? 0)) return { reason: noAccess, isRepeated: true };
     const id2 = await findRequestId(repo, announcement);
-    if (id2 === void 0) return "ignored";
+    if (id2 === void 0) return { reason: "GitHub lists no event for the label yet" };
     if (handled.get(id2)) return "duplicate";
-    const sender = await lookUpSender(senderKey, () => readAccess(repo, announcement, settings));
+    const isUnknown = announcement.kind === "comment" && announcement.mayBeStranger && !knownSenders.get(senderKey);
+    if (isUnknown) await requireCallsToSpare(repo);
+    const sender = await readAccess(repo, announcement, settings);
     if (sender.access === "ignored") {
       ignoredUntil.set(senderKey, clock.now() + ignoreForMs);
-      return "ignored";
+      return { reason: noAccess };
     }
+    knownSenders.set(senderKey, true);
     if (sender.bot !== void 0 && sender.bot.appId !== repo.appId) return "other_app";
-    const request3 = await readRequest(repo.github, id2, repo);
-    if (request3 === void 0 || !matchesAnnouncement(request3, announcement)) return "ignored";
+    const request3 = await readAnnounced(repo, id2, announcement);
+    if ("reason" in request3) return request3;
     if (ageMs(request3, clock) > maxRequestAgeMs) return "expired";
     const outcome = await respond(repo, request3, { ...sender, rate: limitRate(repo.url, request3) }, services);
     handled.set(id2, true);
@@ -52616,8 +47214,14 @@ function createRelay(services) {
   }
   return async (repo, announcement) => {
     const outcome = await relay(repo, announcement);
-    repo.log.info("handled a request", { outcome });
-    metrics.request(outcome);
+    if (typeof outcome === "string") {
+      repo.log.info("handled a request", { outcome });
+      metrics.request(outcome);
+      return;
+    }
+    const level = outcome.isRepeated ? "debug" : "info";
+    repo.log[level]("ignored a request", { outcome: "ignored", reason: outcome.reason });
+    metrics.request("ignored");
   };
 }
 async function findRequestId(repo, announcement) {
@@ -52626,8 +47230,16 @@ async function findRequestId(repo, announcement) {
   const event = (await listLabelEvents(repo.github, announcement, repo)).findLast(({ isAdded }) => isAdded);
   return event && formatRequestId({ kind: "label", id: event.id });
 }
+async function readAnnounced(repo, id2, announcement) {
+  const request3 = await readRequest(repo.github, id2, repo);
+  if (request3 === void 0) return { reason: notARequest[announcement.kind] };
+  if (!matchesAnnouncement(request3, announcement))
+    return { reason: "the event's sender or pull request differs from what GitHub reports" };
+  if (parseRequest(request3).length === 0) return { reason: `the ${announcement.kind} contains no command` };
+  return request3;
+}
 function matchesAnnouncement(request3, { sender, number: number2 }) {
-  return request3.author.id === sender.id && request3.number === number2 && parseRequest(request3).length > 0;
+  return request3.author.id === sender.id && request3.number === number2;
 }
 function ageMs({ createdAt }, clock) {
   return clock.now() - Date.parse(createdAt);
@@ -52669,6 +47281,7 @@ function acknowledge(repo, { number: number2, source }) {
 
 // src/bot/relay/read-payload.ts
 init_mini();
+init_untrusted_json();
 var id = int().check(_positive());
 var person = object({ id, login: string2(), type: literal("User") });
 var commentPayload = object({
@@ -52686,15 +47299,23 @@ function readCommentPayload(payload) {
   const { data } = commentPayload.safeParse(payload);
   if (data === void 0) return void 0;
   const { issue: issue2, comment } = data;
-  const isOwnComment2 = comment.body.startsWith("<!-- talos-chatops ");
-  if (isOwnComment2 || findCommandLines(comment.body).length === 0) return void 0;
-  return { kind: "comment", id: comment.id, number: issue2.number, sender: comment.user };
+  if (scanComment(comment.body) === void 0) return void 0;
+  const mayBeStranger = mayBeFromStranger(payload);
+  return { kind: "comment", id: comment.id, number: issue2.number, sender: comment.user, mayBeStranger };
 }
 function readLabelPayload(payload) {
   const { data } = labelPayload.safeParse(payload);
   if (data === void 0 || parseLabel(data.label.name) === void 0) return void 0;
   const { label, pull_request: pull, sender, issue_event_id: id2 } = data;
   return { kind: "label", id: id2, label: label.name, number: pull.number, sender };
+}
+function explainRejectedPayload(payload) {
+  const { comment, label, sender } = fieldsOf(payload);
+  const isInComment = scanComment(textField(comment, "body") ?? "") !== void 0;
+  if (!isInComment && parseLabel(textField(label, "name") ?? "") === void 0) return void 0;
+  const { user: user2 = sender, performed_via_github_app: app } = fieldsOf(comment);
+  if (textField(user2, "type") === "Bot") return "the sender is a bot";
+  return app ? "the comment was posted through a GitHub App" : "the event has missing or invalid fields";
 }
 
 // src/bot/create-handlers.ts
@@ -52712,11 +47333,15 @@ function createHandlers(settingsPath, metrics, clock) {
     return [event, handler2, (payload) => read(payload) !== void 0];
   });
 }
-function filterFor(handlers) {
+function filterFor(handlers, log) {
   return (name2, action, payload) => handlers.some(([event, , concerns]) => {
     const isSubscribed = event === name2 || event === `${name2}.${action}`;
     if (!isSubscribed) return false;
-    return concerns === void 0 || concerns(payload);
+    if (concerns === void 0 || concerns(payload)) return true;
+    const level = mayBeFromStranger(payload) ? "debug" : "info";
+    const reason = explainRejectedPayload(payload);
+    if (reason !== void 0) log[level]("ignored an event", { event: name2, reason });
+    return false;
   });
 }
 
@@ -52729,7 +47354,7 @@ function createDeliveryQueue(work, options2) {
   let length = 0;
   let waitingBytes = 0;
   let working = 0;
-  const isFull = () => length >= options2.capacity || waitingBytes >= options2.capacityBytes;
+  const isFull = (share = 1) => length >= options2.capacity * share || waitingBytes >= options2.capacityBytes * share;
   const startReadyLanes = () => {
     while (working < options2.lanes) {
       const lane = readyLanes.shift();
@@ -52753,7 +47378,7 @@ function createDeliveryQueue(work, options2) {
   };
   return {
     offer(delivery) {
-      if (isFull()) return false;
+      if (isFull(delivery.lane === strangersLane ? 0.5 : 1)) return false;
       const waiting = waitingByLane.get(delivery.lane);
       if (waiting === void 0) {
         waitingByLane.set(delivery.lane, [delivery]);
@@ -52814,36 +47439,6 @@ function causesOf(error) {
   return error instanceof AggregateError && error.errors.length > 0 ? error.errors : [error];
 }
 
-// src/adapters/github/issue-feeds.ts
-init_github_error();
-var pageSize = 30;
-async function pollComments(github, query2, options2) {
-  const { rest, repo } = await openApi(github, options2);
-  const newestFirst = { ...repo, sort: "created", direction: "desc" };
-  const call = pollFeed((page) => rest.issues.listCommentsForRepo({ ...newestFirst, ...page }), query2);
-  return awaitApi(call, "list the repository's comments");
-}
-async function pollIssueEvents(github, query2, options2) {
-  const { rest, repo } = await openApi(github, options2);
-  const call = pollFeed((page) => rest.issues.listEventsForRepo({ ...repo, ...page }), query2);
-  return awaitApi(call, "list the repository's issue events");
-}
-async function pollFeed(readPage, query2) {
-  const { etag, lastId, since: since2 } = query2;
-  const isRecent = (item) => Date.parse(item.created_at) >= since2;
-  const isNew = (item) => item !== void 0 && item.id > lastId && isRecent(item);
-  const headers = etag === void 0 ? {} : { "if-none-match": etag };
-  const first = await readPage({ page: 1, per_page: pageSize, headers }).catch(ignoreStatus(304));
-  if (first === void 0) return { items: [], cursor: { etag, lastId } };
-  const items = [...first.data];
-  const lastItemOf = (page) => items[page * pageSize - 1];
-  for (let page = 1; isNew(lastItemOf(page)); page++) {
-    items.push(...(await readPage({ page: page + 1, per_page: pageSize, headers: {} })).data);
-  }
-  const cursor = { etag: first.headers.etag, lastId: Math.max(lastId, ...first.data.map(({ id: id2 }) => id2)) };
-  return { items: items.filter(isRecent).toReversed(), cursor };
-}
-
 // src/bot/deliveries/poll-repositories.ts
 var pollEveryMs = 5e3;
 var pausePerRepositoryMs = 250;
@@ -52896,22 +47491,29 @@ async function pollRepository(repository, options2) {
   }
 }
 async function readComments({ github, cursors }, since2, signal) {
-  const { items, cursor } = await pollComments(github, { ...cursors.comments, since: since2 }, { signal });
+  const { items, cursor } = await pollComments(
+    github,
+    { ...cursors.comments, since: since2, select: commentEvent },
+    { signal }
+  );
   cursors.comments = cursor;
-  return items.map((comment) => {
-    const payload = { action: "created", comment, issue: { number: issueNumberOf(comment) }, sender: comment.user };
-    return { id: `comment:${comment.id}`, name: "issue_comment", createdAt: comment.created_at, payload };
-  });
+  return items;
+}
+function commentEvent(listed) {
+  if (scanComment(listed.body ?? "") === void 0) return [];
+  const comment = { ...listed, body: "/talos" };
+  const payload = { action: "created", comment, issue: { number: issueNumberOf(comment) }, sender: comment.user };
+  return [{ id: `comment:${comment.id}`, name: "issue_comment", createdAt: comment.created_at, payload }];
 }
 async function readLabels({ github, cursors }, since2, signal) {
-  const { items, cursor } = await pollIssueEvents(github, { ...cursors.labels, since: since2 }, { signal });
+  const { items, cursor } = await pollIssueEvents(github, { ...cursors.labels, since: since2, select: labelEvent }, { signal });
   cursors.labels = cursor;
-  return items.flatMap(({ id: id2, event, label, issue: issue2, actor, created_at: createdAt }) => {
-    if (event !== "labeled" || !issue2?.pull_request) return [];
-    const pull = { number: issue2.number };
-    const payload = { action: event, label, pull_request: pull, sender: actor, issue_event_id: id2 };
-    return [{ id: `label:${id2}`, name: "pull_request", createdAt, payload }];
-  });
+  return items;
+}
+function labelEvent({ id: id2, event, label, issue: issue2, actor, created_at: createdAt }) {
+  if (event !== "labeled" || !issue2?.pull_request) return [];
+  const payload = { action: event, label, pull_request: { number: issue2.number }, sender: actor, issue_event_id: id2 };
+  return [{ id: `label:${id2}`, name: "pull_request", createdAt, payload }];
 }
 function enqueue(event, { github, installationId }, options2) {
   const { clock, journal, queue } = options2;
@@ -53092,11 +47694,11 @@ var Context = class {
         return result;
       }
     });
-    const { config: config5, files } = await this.octokit.config.get(params);
+    const { config: config4, files } = await this.octokit.config.get(params);
     if (!defaultConfig && !files.find((file) => file.config !== null)) {
       return null;
     }
-    return config5;
+    return config4;
   }
 };
 
@@ -53873,15 +48475,15 @@ function concatUint8Array(data) {
   return result;
 }
 var textDecoder = new TextDecoder("utf-8", { fatal: false });
-var decode4 = textDecoder.decode.bind(textDecoder);
+var decode3 = textDecoder.decode.bind(textDecoder);
 async function getPayload(request3) {
   if (typeof request3.body === "object" && "rawBody" in request3 && request3.rawBody instanceof Uint8Array) {
-    return decode4(request3.rawBody);
+    return decode3(request3.rawBody);
   } else if (typeof request3.body === "string") {
     return request3.body;
   }
   const payload = await getPayloadFromRequestStream(request3);
-  return decode4(payload);
+  return decode3(payload);
 }
 function getPayloadFromRequestStream(request3) {
   return new Promise((resolve2, reject) => {
@@ -54458,23 +49060,23 @@ async function getConfigFile(octokit, { owner, repo, path: path5, ref }) {
       config: data
     };
   }
-  let config5;
+  let config4;
   try {
-    config5 = browser_default.parse(data, { logLevel: "error" }) || {};
+    config4 = browser_default.parse(data, { logLevel: "error" }) || {};
   } catch (error) {
     throw new Error(
       `[@probot/octokit-plugin-config] Configuration could not be parsed from ${url3} (invalid YAML)`,
       { cause: error }
     );
   }
-  if (typeof config5 === "string") {
+  if (typeof config4 === "string") {
     throw new Error(
       `[@probot/octokit-plugin-config] Configuration could not be parsed from ${url3} (YAML is not an object)`
     );
   }
   return {
     ...emptyConfigResult,
-    config: config5
+    config: config4
   };
 }
 
@@ -54580,7 +49182,7 @@ async function composeConfigGet(octokit, { owner, repo, defaults, path: path5, b
 }
 
 // node_modules/@probot/octokit-plugin-config/dist-src/index.js
-function config4(octokit) {
+function config3(octokit) {
   return {
     config: {
       async get(options2) {
@@ -54589,7 +49191,7 @@ function config4(octokit) {
     }
   };
 }
-config4.VERSION = VERSION11;
+config3.VERSION = VERSION11;
 
 // node_modules/@octokit/auth-unauthenticated/dist-node/index.js
 async function auth2(reason) {
@@ -55983,7 +50585,7 @@ function probotRequestLogging(octokit) {
 var VERSION17 = "14.3.2";
 
 // node_modules/probot/lib/octokit/probot-octokit.js
-var defaultOptions2 = {
+var defaultOptions = {
   authStrategy: createProbotAuth,
   throttle: {
     enabled: true,
@@ -55998,12 +50600,12 @@ var defaultOptions2 = {
   },
   userAgent: `probot/${VERSION17}`
 };
-var ProbotOctokit = Octokit.plugin(throttling, retry, paginateRest, restEndpointMethods, enterpriseCompatibility, probotRequestLogging, config4).defaults((instanceOptions) => {
+var ProbotOctokit = Octokit.plugin(throttling, retry, paginateRest, restEndpointMethods, enterpriseCompatibility, probotRequestLogging, config3).defaults((instanceOptions) => {
   const options2 = {
-    ...defaultOptions2,
+    ...defaultOptions,
     ...instanceOptions,
     ...{
-      throttle: { ...defaultOptions2.throttle, ...instanceOptions?.throttle }
+      throttle: { ...defaultOptions.throttle, ...instanceOptions?.throttle }
     }
   };
   return options2;
@@ -56069,25 +50671,25 @@ async function getProbotOctokitWithDefaults(options2) {
     log,
     redisConfig: options2.redisConfig
   });
-  const defaultOptions3 = {
+  const defaultOptions2 = {
     log,
     auth: authOptions
   };
   if (options2.request) {
-    defaultOptions3.request = options2.request;
+    defaultOptions2.request = options2.request;
   }
   if (options2.baseUrl) {
-    defaultOptions3.baseUrl = options2.baseUrl;
+    defaultOptions2.baseUrl = options2.baseUrl;
   }
   if (octokitThrottleOptions) {
-    defaultOptions3.throttle = octokitThrottleOptions;
+    defaultOptions2.throttle = octokitThrottleOptions;
   }
   return options2.Octokit.defaults((instanceOptions) => {
-    const options3 = Object.assign({}, defaultOptions3, instanceOptions, {
-      auth: instanceOptions.auth ? Object.assign({}, defaultOptions3.auth, instanceOptions.auth) : defaultOptions3.auth
+    const options3 = Object.assign({}, defaultOptions2, instanceOptions, {
+      auth: instanceOptions.auth ? Object.assign({}, defaultOptions2.auth, instanceOptions.auth) : defaultOptions2.auth
     });
     if (instanceOptions.throttle) {
-      options3.throttle = Object.assign({}, defaultOptions3.throttle, instanceOptions.throttle);
+      options3.throttle = Object.assign({}, defaultOptions2.throttle, instanceOptions.throttle);
     }
     return options3;
   });
@@ -56381,7 +50983,7 @@ var import_node_util3 = __toESM(require_node_util(), 1);
 
 // node_modules/probot/lib/helpers/get-payload.js
 var textDecoder2 = new TextDecoder("utf-8", { fatal: false });
-var decode5 = textDecoder2.decode.bind(textDecoder2);
+var decode4 = textDecoder2.decode.bind(textDecoder2);
 
 // node_modules/probot/lib/bin/read-cli-options.js
 var import_node_util4 = __toESM(require_node_util(), 1);
@@ -56753,7 +51355,7 @@ function createMetrics(gauges) {
     },
     waited: (seconds) => waits.observe(seconds),
     handled: (event, outcome, seconds) => work.observe({ event: asLabel(event), outcome }, seconds),
-    handlerFailed: (code2) => failures.inc({ code: code2 }),
+    handlerFailed: (code) => failures.inc({ code }),
     apiRequest: (method, status) => api.inc({ method: asLabel(method), status: status ?? "none" }),
     apiBudget: (resource, remaining) => budget.set({ resource: asLabel(resource) }, remaining),
     polled(outcome) {
@@ -56835,7 +51437,7 @@ async function startWorkers(options2, runtime, metrics) {
   const work = (delivery) => workOnDelivery(delivery, { receive, journal, metrics, log, now: clock.now });
   const queue = createDeliveryQueue(work, runtime.queue ?? defaultQueue);
   const abortHandlers = () => stopped.abort(new Error("the bot has stopped"));
-  return { probot, queue, journal, isWanted: filterFor(handlers), abortHandlers };
+  return { probot, queue, journal, isWanted: filterFor(handlers, log), abortHandlers };
 }
 async function listen(server, { host, port }) {
   server.listen(port, host);
@@ -56922,17 +51524,17 @@ function wrap(logger, redactor) {
 }
 function createLineRedactor(secrets2) {
   const longestFirst = [...new Set(secrets2.flatMap(formsOf))].toSorted((a, b) => b.length - a.length);
-  const escapeRegExp2 = (text3) => text3.replace(/[^\w\s]/g, "\\$&");
+  const escapeRegExp2 = (text2) => text2.replace(/[^\w\s]/g, "\\$&");
   const pattern = new RegExp([...longestFirst.map(escapeRegExp2), tokenPattern.source].join("|"), "g");
   return (line) => line.replace(pattern, "***");
 }
 var minKeyLineLength = 16;
 function formsOf(secret3) {
   const lines = secret3.split("\n").filter((line) => line.length >= minKeyLineLength && !line.startsWith("-----"));
-  return [secret3, ...lines].flatMap((text3) => {
-    const bytes = Buffer.from(text3);
-    const plain = [text3, bytes.toString("base64"), bytes.toString("base64url"), bytes.toString("hex")];
-    return [...plain, encodeURIComponent(text3)].map((form) => JSON.stringify(form).slice(1, -1));
+  return [secret3, ...lines].flatMap((text2) => {
+    const bytes = Buffer.from(text2);
+    const plain = [text2, bytes.toString("base64"), bytes.toString("base64url"), bytes.toString("hex")];
+    return [...plain, encodeURIComponent(text2)].map((form) => JSON.stringify(form).slice(1, -1));
   });
 }
 
@@ -56957,9 +51559,9 @@ hint: ${error.hint ?? ""}
 `);
   }
 }
-function end(code2, stream, text3) {
-  process.exitCode = code2;
-  stream.write(text3);
+function end(code, stream, text2) {
+  process.exitCode = code;
+  stream.write(text2);
 }
 async function run2(options2) {
   const log = createLog({
