@@ -1,6 +1,5 @@
 /** The stage `kubeconfig` waits until the Kubernetes API accepts a kubeconfig, and saves it. */
 
-import type { UserError } from "../../shared/errors.ts";
 import { retry } from "../execution/poll.ts";
 import type { KubeconfigFile } from "../ports/kubeconfig-file.ts";
 import type { Stage, StageSource } from "./stage.ts";
@@ -18,16 +17,7 @@ export function planKubeconfig({ cluster }: StageSource, file: KubeconfigFile | 
       return (await file.isCurrent({ signal })) ? `${file.path} is up to date` : undefined;
     },
     async run(context) {
-      const showAndRetry = ({ message }: UserError) => {
-        context.detail(message);
-        return true;
-      };
-      const kubeconfig = await retry(
-        () => context.ports.kubernetesControl.kubeconfig(context),
-        context,
-        Infinity,
-        showAndRetry,
-      );
+      const kubeconfig = await retry(() => context.ports.kubernetesControl.kubeconfig(context), context, Infinity);
       return file ? file.save(kubeconfig) : resultWithoutFile;
     },
   };
