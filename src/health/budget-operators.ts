@@ -1,5 +1,5 @@
 /** What we know about operators whose disruption budgets change during a drain. */
-import { matchesLabels } from "./kubernetes-objects.ts";
+import { matchesLabels, workloadOf } from "./kubernetes-objects.ts";
 import type { DisruptionBudget, KubernetesFacts, KubernetesPod } from "./observation.ts";
 
 export interface BudgetOperator {
@@ -9,6 +9,8 @@ export interface BudgetOperator {
   readonly willLift: (pod: KubernetesPod, budget: DisruptionBudget, cluster: KubernetesFacts) => boolean;
   /** The operator keeps the budget until the node's other pods have released their volumes. */
   readonly waitsForVolumes?: boolean;
+  /** Checks whether the operator keeps the pod's budget until another pod has left the same node. */
+  readonly waitsForPod?: (pod: KubernetesPod, other: KubernetesPod) => boolean;
   /** The hint to show if the eviction stays blocked. */
   readonly advice: string;
 }
@@ -20,8 +22,10 @@ const operators: readonly BudgetOperator[] = [
     guards: ({ owner, labels }) =>
       owner === "Cluster" && (labels["cnpg.io/instanceRole"] ?? labels["role"]) === "primary",
     willLift: hasReplicaElsewhere,
+    // The switchover only starts once no replica shares the node: see v1.30.0, internal/controller/replicas.go.
+    waitsForPod: (primary, other) => other.owner === primary.owner && workloadOf(other) === workloadOf(primary),
     advice:
-      "Give the database a healthy instance on another node, so that CloudNativePG can switch over. If it is meant to have only one instance, set `enablePDB: false` in its Cluster.",
+      "Make sure that all instances of the database are ready and that one is on another node, so that CloudNativePG can switch over. If the database is meant to have only one instance, set `enablePDB: false` in its Cluster.",
   },
   // Longhorn removes the budget of a cordoned node once its volumes are detached, unless it has a last replica.
   // https://longhorn.io/docs/latest/maintenance/maintenance/

@@ -14,6 +14,7 @@ const independentOwners = new Set([undefined, "ReplicaSet", "StatefulSet", "Clus
  * Chooses the pods to evict now.
  *
  * Pods whose budgets allow no eviction go first, so that a drain that can't finish disturbs no other pod.
+ * The pods that their operator waits for go with them, such as a database replica on the same node as its primary.
  */
 export function nextToLeave(leaving: readonly LeavingPod[], budgets: readonly DisruptionBudget[]) {
   const isBlockedByBudget = (pod: KubernetesPod) => {
@@ -25,7 +26,11 @@ export function nextToLeave(leaving: readonly LeavingPod[], budgets: readonly Di
   const first = leaving
     .filter(({ pod, state }) => state !== "evicted" && !pod.deleting && independentOwners.has(pod.owner))
     .filter(({ pod }) => isBlockedByBudget(pod));
-  return first.length > 0 ? first : leaving;
+  if (first.length === 0) return leaving;
+
+  const isAwaited = (other: KubernetesPod) =>
+    first.some(({ pod }) => findBudgetOperator(pod)?.waitsForPod?.(pod, other));
+  return leaving.filter((entry) => first.includes(entry) || isAwaited(entry.pod));
 }
 
 /** Updates an entry with the pod's latest state. For a terminating pod, records when the grace period ends. */

@@ -1,5 +1,7 @@
 /** What needs injected faults or simulated machines. The other tests are in contract/, and also run on a real server. */
+
 import { describe, expect, onTestFinished, test } from "vitest";
+import { installPostgres } from "../../../simulators/kubernetes/install-postgres.ts";
 import { connectKubernetes, type KubernetesOptions } from "../../../src/adapters/kubernetes/connect-kubernetes.ts";
 import { partName } from "../../../src/operations/state/object-change.ts";
 import { drainNode } from "../../../src/operations/steps/drain-node.ts";
@@ -249,6 +251,36 @@ describe("drainNode()", () => {
       code: "drain_blocked",
     });
     expect(kubernetes.log.writes.filter(({ verb }) => verb.startsWith("delete"))).toEqual([]);
+  });
+});
+
+describe("drainNode() with CloudNativePG v1.30.0", () => {
+  const [node, other] = ["talos-w01", "talos-w02"];
+
+  async function withDatabases(databases: Readonly<Record<string, readonly string[]>>) {
+    const { control, probe, clock, kubernetes } = await scene();
+    for (const [name, nodes] of Object.entries(databases)) installPostgres(kubernetes, name, nodes);
+    const reading = await probe.observe(abortable);
+    const budgets = reading.kind === "read" ? reading.facts.budgets : [];
+    await control.cordon(node, mark, abortable);
+    return { kubernetes, drain: () => drainNode(node, { control, clock, holdLock, budgets, seconds: 120 }, abortable) };
+  }
+
+  test.each([
+    { where: "on other nodes", nodes: [node, other, other], order: ["db-1"] },
+    { where: "on the same and another node", nodes: [node, node, other], order: ["db-2", "db-1"] },
+    { where: "on the same node", nodes: [node, node, node], order: [expect.any(String), expect.any(String), "db-1"] },
+  ])("evicts a primary whose replicas are $where", async ({ nodes, order }) => {
+    const { evicted } = await (await withDatabases({ db: nodes })).drain();
+    expect(evicted.map(({ name }) => name).filter((name) => name.startsWith("db-"))).toEqual(order);
+  });
+
+  test("stops at a single instance, without disturbing another database", async () => {
+    const { kubernetes, drain } = await withDatabases({ solo: [node], db: [other, node, other] });
+    const replica = kubernetes.get("pods", "db-2", "default");
+
+    await expect(drain()).rejects.toMatchObject({ code: "drain_blocked", hint: expect.stringContaining("enablePDB") });
+    expect(kubernetes.get("pods", "db-2", "default")).toEqual(replica);
   });
 });
 
