@@ -6,9 +6,19 @@ import { whyNoPods } from "./node-conditions.ts";
 import type { ClusterObservation, KubernetesNode, KubernetesPod, ObservedNode, Taint } from "./observation.ts";
 import type { PodName } from "./probes.ts";
 
+export const ciliumTaint = "node.cilium.io/agent-not-ready";
+
 /** Checks that the Node has no taint that keeps the pod away. Without a pod, no taint is tolerated. */
 export function admits({ taints = [] }: KubernetesNode, pod?: KubernetesPod): boolean {
   return taints.every((taint) => pod !== undefined && tolerates(pod, taint));
+}
+
+/**
+ * Like `admits`, but ignores the taint that Cilium's operator sets while the node's agent isn't ready.
+ * See https://docs.cilium.io/en/stable/installation/taints/.
+ */
+export function normallyAdmits(node: KubernetesNode, pod?: KubernetesPod): boolean {
+  return admits({ ...node, taints: node.taints?.filter(({ key }) => key !== ciliumTaint) }, pod);
 }
 
 /**

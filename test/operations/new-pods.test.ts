@@ -275,6 +275,18 @@ describe("a drain", () => {
     expect(outcomeOf(await scene.continue())).toBe("succeeded");
   });
 
+  it.each([
+    { cause: "their agents are down", skills: ["cni"] as const, evidence: /DaemonSet/ },
+    { cause: "its operator hasn't removed the taint", skills: [], evidence: /agent-not-ready/ },
+  ])("waits while Cilium taints the other nodes because $cause", async ({ skills, evidence }) => {
+    const { world, operate } = await lacking(upgrade, skills, elsewhere);
+    Object.assign(world.work, { isTainted: elsewhere, taintKey: "node.cilium.io/agent-not-ready" });
+
+    const result = await operate("upgrade m1");
+    expect(result?.prepared.findings[0]?.evidence[0]).toMatch(evidence);
+    expect([outcomeOf(result), writesIn(world, /^cordon/)]).toEqual(["waiting", []]);
+  });
+
   it("waits although its own node is short of memory, because the pods there still work", async () => {
     const { world, operate } = await lacking(upgrade);
     world.work.lacks = (one, skill) => skill === (elsewhere(one) ? "cni" : "memory");

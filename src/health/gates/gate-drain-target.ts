@@ -6,7 +6,7 @@ import type { OperationIntent } from "../intent.ts";
 import { findKubernetesNode, podsOn } from "../kubernetes-objects.ts";
 import { type ConditionType, whyNoPods } from "../node-conditions.ts";
 import type { ClusterObservation, KubernetesPod, ObservedNode } from "../observation.ts";
-import { admits, hasOtherHost } from "../pod-hosts.ts";
+import { ciliumTaint, hasOtherHost, normallyAdmits } from "../pod-hosts.ts";
 
 /**
  * Blocks the drain of a working node while the nodes that should take over its pods are unable to.
@@ -72,7 +72,7 @@ function whyUnfit(
   const kubernetesNode = findKubernetesNode(other, kubernetes);
   if (kubernetesNode === undefined) return undefined;
 
-  const areTaintsTolerated = pods.some((pod) => admits(kubernetesNode, pod));
-  if (areTaintsTolerated) return whyNoPods(other, kubernetes)[0]?.text;
+  const areTaintsTolerated = pods.some((pod) => normallyAdmits(kubernetesNode, pod));
+  if (areTaintsTolerated) return whyNoPods(other, kubernetes)[0]?.text ?? `it still has the taint ${ciliumTaint}`;
   return formerPodHosts.includes(other.node.name) ? "it has been tainted since its change" : undefined;
 }

@@ -52,6 +52,8 @@ export class NodeWork {
   /** Default: a control plane of one node takes no pods beside its workers. Larger ones do, as in most home clusters. */
   isTainted = ({ node }: WorldNode): boolean =>
     node.role === "controlplane" && this.#world.members.size === 1 && this.#world.nodes.length > 1;
+  /** The key of the taint on a tainted node. */
+  taintKey = "dedicated";
   /** The pods that no node can take. */
   waitingPods: () => readonly KubernetesPod[] = () => this.#world.apps.waiting;
   readonly #world: World;

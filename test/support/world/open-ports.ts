@@ -345,7 +345,7 @@ function observeKubernetes(
               !broken.has("node") &&
               !broken.has("kubelet"),
             taints: world.work.isTainted(world.at(node.name))
-              ? [{ key: "dedicated", effect: "NoSchedule" }]
+              ? [{ key: world.work.taintKey, effect: "NoSchedule" }]
               : undefined,
             pressure: world.work.lacks(world.at(node.name), "memory") ? ["MemoryPressure"] : undefined,
             maxPods: world.testPods.maxPods(world.at(node.name)),

@@ -10,7 +10,7 @@
 import type { Node } from "../../../desired/cluster/cluster.ts";
 import { findKubernetesNode } from "../../../health/kubernetes-objects.ts";
 import { parseProbeTargets } from "../../../health/node-probes/probe-node.ts";
-import { admits } from "../../../health/pod-hosts.ts";
+import { normallyAdmits } from "../../../health/pod-hosts.ts";
 import { checkStop, type Execution } from "../../execution/execution.ts";
 import type { NodeTask, NodeView } from "../../execution/node-task.ts";
 import { hashFields } from "../../rules/affected-nodes.ts";
@@ -118,7 +118,7 @@ async function begin(action: NodeChange, execution: Execution) {
 
   const { before, config } = await readBaseline(task, view, action, execution);
   const kubernetesNode = findKubernetesNode(view, view.observation.kubernetes);
-  const isUntainted = kubernetesNode !== undefined && admits(kubernetesNode);
+  const isUntainted = kubernetesNode !== undefined && normallyAdmits(kubernetesNode);
   if (isUntainted) {
     // If the change taints this node, later drains must not mistake it for a node that never ran apps.
     const formerPodHosts = [...new Set([...journal.current().carryover.formerPodHosts, name])];
