@@ -4,6 +4,7 @@ import { runChecks, skippedChecks } from "../../src/health/gates/run-checks.ts";
 import { UserError } from "../../src/shared/errors.ts";
 
 const { signal } = new AbortController();
+const options = { signal, now: 0 };
 const ceph: HealthCheck = {
   ...{ apiVersion: "ceph.rook.io/v1", kind: "CephCluster", namespace: "rook-ceph" },
   expr: "status.ceph.health in ['HEALTH_OK']",
@@ -15,13 +16,13 @@ const object = (name: string, status: unknown, labels = {}) => ({
 const healthy = object("ceph", { ceph: { health: "HEALTH_OK" } });
 const ill = object("ceph", { ceph: { health: "HEALTH_ERR" } });
 
-const probe = (...objects: readonly unknown[]) => ({ resources: async () => objects });
-const run = (check: HealthCheck, ...objects: readonly unknown[]) => runChecks([check], probe(...objects), { signal });
+const probe = (...objects: readonly unknown[]) => ({ resources: async () => objects, podsIn: async () => [] });
+const run = (check: HealthCheck, ...objects: readonly unknown[]) => runChecks([check], probe(...objects), options);
 
 describe("runChecks()", () => {
   test("passes if the expression is true for every object", async () => {
     expect(await run(ceph, healthy, healthy)).toEqual([]);
-    expect(await runChecks([], probe(), { signal })).toEqual([]);
+    expect(await runChecks([], probe(), options)).toEqual([]);
   });
 
   test("reports a false check with the values that it read", async () => {
@@ -52,7 +53,7 @@ describe("runChecks()", () => {
   ])("asks for the objects in the namespace '$namespace'", async ({ namespace, asked }) => {
     const resources = vi.fn(async () => [healthy]);
 
-    await runChecks([{ ...ceph, namespace }], { resources }, { signal });
+    await runChecks([{ ...ceph, namespace }], { ...probe(), resources }, options);
 
     expect(resources).toHaveBeenCalledExactlyOnceWith(expect.objectContaining({ namespace: asked }), { signal });
   });
@@ -81,14 +82,14 @@ describe("runChecks()", () => {
     const resources = async () => {
       throw new UserError("Cannot list CephCluster: not allowed", { code: "kubernetes_failed", hint: "Add a role." });
     };
-    expect(await runChecks([ceph], { resources }, { signal })).toMatchObject([
+    expect(await runChecks([ceph], { ...probe(), resources }, options)).toMatchObject([
       { code: "check_error", evidence: [ceph.expr, "Cannot list CephCluster: not allowed"], hint: "Add a role." },
     ]);
   });
 
   test("doesn't put the text of an unexpected error into a finding", async () => {
     const bug = new TypeError("may quote a Secret");
-    await expect(runChecks([ceph], { resources: () => Promise.reject(bug) }, { signal })).rejects.toBe(bug);
+    await expect(runChecks([ceph], { ...probe(), resources: () => Promise.reject(bug) }, options)).rejects.toBe(bug);
   });
 });
 

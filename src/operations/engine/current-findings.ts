@@ -106,9 +106,10 @@ function withoutResolved(findings: readonly GateFinding[], plan: OperationPlan, 
 }
 
 /** Runs the checks again, and drops the findings of those that pass now. A changed result loses its old evidence. */
-async function refreshChecks(findings: readonly GateFinding[], { cluster, ports, signal }: Execution) {
+async function refreshChecks(findings: readonly GateFinding[], { cluster, ports, clock, signal }: Execution) {
   if (!findings.some(isAboutCheck)) return findings;
-  const failures = await findFailures(cluster.checks, ports.probes.kubernetes, { signal }).catch(() => undefined);
+  const options = { now: clock.now(), signal };
+  const failures = await findFailures(cluster.checks, ports.probes.kubernetes, options).catch(() => undefined);
   if (failures === undefined) return findings;
 
   return findings.flatMap((finding) => {

@@ -56,6 +56,10 @@ export function describeDiscardedOperation(
   }
   if (inTryMode.length > 0)
     sentences.push(`Talos will automatically restore the previous config of ${shortList(inTryMode, 4)}`);
-  if (carryover.afterJobsDue) sentences.push("The final Jobs haven't run, so the next operation runs them");
+  if (carryover.afterJobsDue) {
+    sentences.push(
+      "The `after` hooks haven't run, so whatever the `before` hooks have set stays until the next operation ends",
+    );
+  }
   return sentences.join(". ");
 }

@@ -118,7 +118,8 @@ function listIgnoredWorkers({ findings }: OperationPlan, offDuringSync: readonly
 }
 
 async function checkHealth({ observation }: OperationPlan, ignored: readonly string[], context: OnMergeContext) {
-  const checks = await runChecks(context.cluster.checks.filter(guardsAll), context.ports.access.kubernetes, context);
+  const options = { now: context.ports.clock.now(), signal: context.signal };
+  const checks = await runChecks(context.cluster.checks.filter(guardsAll), context.ports.access.kubernetes, options);
   const health = gateCluster(observation).filter(({ node = "" }) => !ignored.includes(node));
   // Messages can quote a node, so only the codes are safe to publish.
   const codes = new Set(errorsOf([...health, ...checks]).map(({ code }) => code));

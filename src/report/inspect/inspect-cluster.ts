@@ -86,7 +86,9 @@ export async function inspectCluster(
     // The checks and the lock need the Kubernetes API, so their results are undefined while etcd is down.
     const [observed, checkFindings = skippedChecks(checks), targets, lockReading] = await Promise.all([
       observing,
-      unlessEtcdIsDown(observing, (abortable) => runChecks(checks, access.kubernetes, abortable), { signal }),
+      unlessEtcdIsDown(observing, (abortable) => runChecks(checks, access.kubernetes, { ...abortable, now }), {
+        signal,
+      }),
       readTargets(cluster, identified, context, redactor),
       unlessEtcdIsDown(observing, (abortable) => readLock(access.lock, abortable.signal), { signal }),
     ]);

@@ -60,6 +60,7 @@ export function findDueJobs(lock: LockState | undefined): readonly GateFinding[]
   const message = `The Jobs with \`when: after\` of \`${lock.record.command}\` haven't run yet`;
   if (isRunning) return [{ code: "job_due", severity: "warning", message, evidence: [] }];
 
-  const hint = "Run `continue` to start them now. Otherwise, they run with the next operation.";
+  const hint =
+    "Run `continue`, which finishes any remaining nodes and then runs the Jobs. Otherwise, they run at the end of the next operation.";
   return [{ code: "job_due", severity: "error", message, evidence: [], hint }];
 }

@@ -6,7 +6,7 @@ import { portsOf, type RunOptions, type Scene } from "./operate-scene.ts";
 export function inspect(scene: Scene, command: "health" | "status" = "health", options: RunOptions = {}) {
   const { cluster, files } = scene.request("sync");
   const { access } = portsOf(scene.world, scene.world.process("laptop"), options);
-  const ports = { openAccess: async () => access, redactor: createRedactor(), now: 0 };
+  const ports = { openAccess: async () => access, redactor: createRedactor(), now: scene.world.time.now() };
   return inspectCluster(
     { cluster, files, selectors: ["all"], runsChecks: command === "health" },
     ports,

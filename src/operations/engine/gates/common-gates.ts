@@ -39,7 +39,7 @@ export async function withCommonGates(
   ports: PreparePorts,
 ): Promise<ExecutablePlan> {
   const { revision, observation, found } = inputs;
-  const failingChecks = await findFailingChecks(draft, spec.cluster, ports.access.kubernetes, revision.context);
+  const failingChecks = await findFailingChecks(draft, spec.cluster, ports, revision.context);
   const plan = withJobs(draft, spec);
   const { intent, prepared } = plan;
   const snapshotProblem = plan.takesSnapshot ? await ports.access.storedSnapshots.whyNotSaved() : undefined;

@@ -1,10 +1,11 @@
 /** Runs the user's checks during planning. A failing check never blocks the plan, and only produces a warning. */
+
 import { type Cluster, guardsAll } from "../../../desired/cluster/cluster.ts";
 import { unlessEtcdIsDown } from "../../../health/etcd-outage.ts";
 import { asWarning, type GateFinding } from "../../../health/gate.ts";
 import { type CheckFailure, findFailures, skippedChecks } from "../../../health/gates/run-checks.ts";
 import type { NodeIntent } from "../../../health/intent.ts";
-import type { Abortable, KubernetesProbe } from "../../../health/probes.ts";
+import type { Abortable } from "../../../health/probes.ts";
 import { isRepair } from "../../../health/repair.ts";
 import { requireConsent } from "../../../health/require-consent.ts";
 import { isWorse } from "../../rules/failing-checks.ts";
@@ -12,6 +13,7 @@ import { meaningOf } from "../../rules/obstacles.ts";
 import { guardsRevert, isRemedy } from "../../rules/revert-first.ts";
 import { isRevertOf } from "../../rules/rollout-scope.ts";
 import { type ExecutablePlan, hasDisruptiveWork } from "../planning/executable-plan.ts";
+import type { PreparePorts } from "../planning/operation-spec.ts";
 
 /** A failed check, or only a finding if the checks couldn't run. */
 type FailingCheck = CheckFailure | { readonly finding: GateFinding; readonly check?: undefined };
@@ -20,14 +22,14 @@ type FailingCheck = CheckFailure | { readonly finding: GateFinding; readonly che
 export async function findFailingChecks(
   plan: ExecutablePlan,
   cluster: Cluster,
-  probe: KubernetesProbe,
+  { access, clock }: PreparePorts,
   abortable: Abortable,
 ): Promise<readonly FailingCheck[]> {
   const { prepared, rollouts = [] } = plan;
   if (rollouts.length === 0 || prepared.nodes.every(({ unchanged }) => unchanged)) return [];
 
   const checks = hasDisruptiveWork(plan) ? cluster.checks : cluster.checks.filter(guardsAll);
-  const run = (limited: Abortable) => findFailures(checks, probe, limited);
+  const run = (limited: Abortable) => findFailures(checks, access.kubernetes, { ...limited, now: clock?.now() });
   const failures = await unlessEtcdIsDown(Promise.resolve(prepared.observation), run, abortable);
   return failures ?? skippedChecks(checks).map((finding) => ({ finding }));
 }

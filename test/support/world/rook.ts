@@ -1,0 +1,43 @@
+/** Rook v1.20.6 with Ceph 20.2.4 and one OSD on each node, as observed in a real cluster. */
+import { pod, type World } from "./world.ts";
+
+const namespace = "rook-ceph";
+
+export class Rook {
+  /** While the operator is down, the CephCluster keeps its last status. */
+  isOperatorUp = true;
+  /** How long Ceph stays degraded after an OSD's pod is ready again. */
+  recoveryMs = 15_000;
+  readonly #world: World;
+  #status = {};
+
+  constructor(world: World, intervalSeconds = 60) {
+    this.#world = world;
+    for (const one of world.nodes) {
+      const osd = { ...pod(one.node.name, "rook-ceph-osd"), namespace, labels: { app: "rook-ceph-osd" } };
+      one.pods = [...one.pods, { ...osd, ownerName: osd.name }];
+    }
+    world.apps.isPinned = (one) => one.namespace === namespace;
+    world.apps.stateOf = ({ startedAt }) => ({ readyChangedAt: startedAt });
+
+    const spec = { healthCheck: { daemonHealth: { status: { interval: `${intervalSeconds}s` } } } };
+    world.resources = ({ kind }) =>
+      kind === "CephCluster" ? [{ metadata: { name: "rook-ceph", namespace }, spec, status: this.#status }] : [];
+    this.#refreshEvery(intervalSeconds * 1000);
+  }
+
+  /** What `ceph health` would print now. */
+  get health(): string {
+    const { nodes, time } = this.#world;
+    const osds = nodes.flatMap(({ pods }) => pods.filter((one) => one.namespace === namespace && !one.deleting));
+    const recovered = osds.filter(({ startedAt = 0 }) => time.now() >= startedAt + this.recoveryMs);
+    return recovered.length === nodes.length ? "HEALTH_OK" : "HEALTH_WARN";
+  }
+
+  #refreshEvery(ms: number): void {
+    const { time } = this.#world;
+    const lastChecked = new Date(time.now()).toISOString().replace(/\.\d+/, "");
+    if (this.isOperatorUp) this.#status = { phase: "Ready", ceph: { health: this.health, lastChecked } };
+    time.after(ms, () => this.#refreshEvery(ms));
+  }
+}
