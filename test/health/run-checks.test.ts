@@ -58,6 +58,14 @@ describe("runChecks()", () => {
     expect(resources).toHaveBeenCalledExactlyOnceWith(expect.objectContaining({ namespace: asked }), { signal });
   });
 
+  test.each([
+    ["has(status.ceph) && status.ceph.health == 'HEALTH_OK'", "status.ceph.health is HEALTH_ERR"],
+    ["has(status.other)", "status.other is missing"],
+    ["size(status.ceph) > 1 && has(status.ceph.health)", "status.ceph is a map of 1, status.ceph.health is HEALTH_ERR"],
+  ])("leaves out a parent only if it is just a guard: %s", async (expr, values) => {
+    expect(await run({ ...ceph, expr }, ill)).toMatchObject([{ evidence: [expr, `rook-ceph/ceph: ${values}`] }]);
+  });
+
   test("selects by labels", async () => {
     const labelled = { ...ceph, labelSelector: { matchLabels: { app: "web" } } };
     expect(await run(labelled, ill, object("web", { ceph: { health: "HEALTH_OK" } }, { app: "web" }))).toEqual([]);

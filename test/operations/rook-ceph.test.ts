@@ -2,16 +2,16 @@
 import { describe, expect, it } from "vitest";
 import { proposeCephCheck } from "../../src/cli/init/propose-ceph-check.ts";
 import { inspect } from "../support/world/inspect.ts";
-import { changedIn, nodesNamed, outcomeOf, upgrade } from "../support/world/lacking.ts";
+import { changedIn, nodesNamed, outcomeOf, sysctl, upgrade } from "../support/world/lacking.ts";
 import { operateScene } from "../support/world/operate-scene.ts";
 import { Rook } from "../support/world/rook.ts";
 
 const minute = 60_000;
 const [proposed] = proposeCephCheck(new Map([["cluster.yaml", "kind: CephCluster"]]), []).checks;
 
-async function clusterWithRook({ intervalSeconds = 60, check = {} } = {}) {
+async function clusterWithRook({ intervalSeconds = 60, check = {}, change = upgrade } = {}) {
   const settings = `    checks: [${JSON.stringify({ ...proposed, ...check })}]\n`;
-  const scene = await operateScene({ ...upgrade, nodes: nodesNamed("m1", "m2", "m3"), settings });
+  const scene = await operateScene({ ...change, nodes: nodesNamed("m1", "m2", "m3"), settings });
   return { ...scene, rook: new Rook(scene.world, intervalSeconds) };
 }
 
@@ -59,5 +59,17 @@ describe("an upgrade with Rook v1.20.6", () => {
     const scene = await clusterWithRook({ intervalSeconds: 600 });
     await scene.world.time.elapse(9 * minute);
     expect(await inspect(scene)).toMatchObject({ healthy: true });
+  });
+});
+
+describe("a config change with Rook v1.20.6", () => {
+  it.each([
+    { after: "HEALTH_WARN", outcome: "succeeded" },
+    { after: "HEALTH_ERR", outcome: "waiting" },
+  ])("ends as $outcome if a long-standing warning is followed by $after", async ({ after, outcome }) => {
+    const { world, operate, rook } = await clusterWithRook({ change: sysctl, intervalSeconds: 10 });
+    rook.healthWithAllOsds = () => (changedIn(world).length > 0 ? after : "HEALTH_WARN");
+    await world.time.elapse(minute);
+    expect(outcomeOf(await operate("apply all"))).toBe(outcome);
   });
 });

@@ -34,6 +34,7 @@ interface AppsOptions {
   readonly kubeconfig?: string;
   /** The stage's deadline passes when it shows this text. */
   readonly timeoutAt?: string;
+  readonly isPublished?: boolean;
 }
 
 /** Tests can edit `files` between commands. */
@@ -56,6 +57,7 @@ export async function startApps(files: Record<string, string>, options: AppsOpti
   const deadline = Promise.withResolvers<void>();
   const ports: OperatePorts = {
     ...operator.ports,
+    isPublished: options.isPublished,
     access: {
       ...access,
       stores: [...stores, sops],

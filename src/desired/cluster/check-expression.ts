@@ -52,7 +52,7 @@ export function parseExpression(text: string): ParsedExpression {
       return { kind: "invalid", reason: `has more than ${maxNestedMacros} nested macros` };
     }
 
-    const reads = { paths: listFieldPaths(expression.ast), words: new Set(text.match(/\w+/g)) };
+    const reads = { paths: listReadPaths(expression.ast), words: new Set(text.match(/\w+/g)) };
     return { kind: "expression", evaluate: (object) => evaluate(expression, object, reads) };
   } catch (error) {
     return invalid(text, error);
@@ -168,13 +168,29 @@ function describeList(list: readonly unknown[]): string {
   return describeValue(conditions.join(", "));
 }
 
-/** Lists the field paths that the expression reads, each once. */
-function listFieldPaths(node: ASTNode): readonly (readonly string[])[] {
+/**
+ * Lists the fields that the expression reads, except for parents that it only guards with `has()`.
+ *
+ * For example, `has(status.ceph) && status.ceph.health == "HEALTH_OK"` doesn't read all of `status.ceph`. That map has a
+ * timestamp, so an old warning would look like a new failure every minute.
+ */
+function listReadPaths(ast: ASTNode): readonly (readonly string[])[] {
+  const paths = listFieldPaths(ast);
+  const outsideHas = listFieldPaths(ast, (node) => node.op === "call" && node.args[0] === "has");
+  const isOnlyGuard = (text: string) =>
+    paths.some((path) => path.join(".").startsWith(`${text}.`)) && !outsideHas.some((path) => path.join(".") === text);
+  return paths.filter((path) => !isOnlyGuard(path.join(".")));
+}
+
+/** Lists the field paths in an expression, each once. */
+function listFieldPaths(node: ASTNode, skips?: (node: ASTNode) => boolean): readonly (readonly string[])[] {
+  if (skips?.(node)) return [];
+
   const path = asFieldPath(node);
   // A variable alone, such as `status`, isn't a field.
   if (path !== undefined) return path.length > 1 ? [path] : [];
 
-  const paths = childNodes(node.args).flatMap(listFieldPaths);
+  const paths = childNodes(node.args).flatMap((child) => listFieldPaths(child, skips));
   const byText = new Map(paths.map((steps) => [steps.join("."), steps]));
   return [...byText.values()];
 }

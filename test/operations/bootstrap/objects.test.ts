@@ -73,12 +73,12 @@ describe("bootstrap flux", () => {
       versions: [{ name: "v1", served: true, storage: true }],
     },
   });
-  const kustomization = (name: string, status: string) => ({
+  const kustomization = (name: string, status: string, cause = {}) => ({
     apiVersion: "kustomize.toolkit.fluxcd.io/v1",
     kind: "Kustomization",
     metadata: { name, labels: { "kustomize.toolkit.fluxcd.io/name": "root" } },
     spec: { sourceRef: { kind: "GitRepository", name: "home" } },
-    status: { conditions: [{ type: "Ready", status }] },
+    status: { conditions: [{ type: "Ready", status, ...cause }] },
   });
 
   test("waits for a Flux that a release installs", async () => {
@@ -103,6 +103,27 @@ describe("bootstrap flux", () => {
     expect((await run("flux")).steps).toMatchObject([{ state: "skipped" }]);
     expect((await plan("flux")).stages).toMatchObject([{ unchanged: true }]);
   });
+
+  const broken = { reason: "BuildFailed", message: "kustomize build failed: accumulating resources" };
+  test.each([
+    { status: "False", cause: broken, result: `but Kustomization cluster-apps isn't ready: ${broken.message}` },
+    { status: "False", cause: broken, isPublished: true, result: /cluster-apps isn't ready: BuildFailed$/ },
+    { status: "Unknown", cause: { reason: "Progressing", message: "Reconciliation in progress" }, result: "progress" },
+    { status: "False", cause: { reason: "DependencyNotReady" }, result: "Flux has applied the repository" },
+  ])(
+    "with Flux v2.8.8, reports $cause.reason below a ready root as $result",
+    async ({ status, cause, isPublished, result }) => {
+      const { kubernetes, run } = await startApps(helmfile, { isPublished });
+      kubernetes.apply(crd("kustomize.toolkit.fluxcd.io", "Kustomization", "kustomizations"));
+      kubernetes.apply(kustomization("root", "True"));
+      kubernetes.apply(kustomization("cluster-apps", status, cause));
+
+      expect(await run("flux")).toMatchObject({
+        state: "succeeded",
+        steps: [{ detail: expect.stringMatching(result) }],
+      });
+    },
+  );
 });
 
 test("the default branch's resources get their SOPS values from the default branch", async () => {

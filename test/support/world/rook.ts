@@ -8,6 +8,7 @@ export class Rook {
   isOperatorUp = true;
   /** How long Ceph stays degraded after an OSD's pod is ready again. */
   recoveryMs = 15_000;
+  healthWithAllOsds = () => "HEALTH_OK";
   readonly #world: World;
   #status = {};
 
@@ -31,7 +32,7 @@ export class Rook {
     const { nodes, time } = this.#world;
     const osds = nodes.flatMap(({ pods }) => pods.filter((one) => one.namespace === namespace && !one.deleting));
     const recovered = osds.filter(({ startedAt = 0 }) => time.now() >= startedAt + this.recoveryMs);
-    return recovered.length === nodes.length ? "HEALTH_OK" : "HEALTH_WARN";
+    return recovered.length === nodes.length ? this.healthWithAllOsds() : "HEALTH_WARN";
   }
 
   #refreshEvery(ms: number): void {

@@ -6,7 +6,12 @@ import { poll, retryKubernetes } from "../../execution/poll.ts";
 import type { StageContext, StageView } from "../stage.ts";
 
 const texts = z.record(z.string(), z.string());
-const condition = z.object({ type: z.string(), status: z.string(), message: z.optional(z.string()) });
+const condition = z.object({
+  type: z.string(),
+  status: z.string(),
+  reason: z.optional(z.string()),
+  message: z.optional(z.string()),
+});
 const liveSchema = z.looseObject({
   metadata: z.looseObject({ name: z.string(), namespace: z.optional(z.string()), labels: z._default(texts, {}) }),
   status: z.catch(z.looseObject({ conditions: z.catch(z.array(condition), []) }), { conditions: [] }),
@@ -41,6 +46,9 @@ export async function readLiveObject({ apiVersion, kind, metadata }: ManifestObj
 export const conditionOf = (live: LiveObject | undefined, name: string) =>
   live?.status.conditions.find(({ type }) => type === name);
 
+/** The labels that Flux's controllers put on their objects. The last is flux-operator's, which owns Flux's namespace. */
+const fluxOwnerLabels = ["kustomize.toolkit.fluxcd.io/name", "helm.toolkit.fluxcd.io/name", "fluxcd.controlplane.io/name"];
+
 /**
  * Checks whether an object is missing, or differs and isn't managed by Flux.
  *
@@ -50,7 +58,7 @@ export async function needsApply(object: ManifestObject, reader: ObjectReader): 
   const live = await readLiveObject(object, reader);
   if (live === undefined) return true;
 
-  const isManaged = ["kustomize", "helm"].some((owner) => `${owner}.toolkit.fluxcd.io/name` in live.metadata.labels);
+  const isManaged = fluxOwnerLabels.some((label) => label in live.metadata.labels);
   return !isManaged && !contains(live, asStored(object));
 }
 
