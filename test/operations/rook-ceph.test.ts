@@ -1,10 +1,12 @@
 /** A CephCluster's status is a copy that can be outdated. No node may go down on the strength of an old copy. */
+
 import { describe, expect, it } from "vitest";
 import { proposeCephCheck } from "../../src/cli/init/propose-ceph-check.ts";
 import { inspect } from "../support/world/inspect.ts";
 import { changedIn, nodesNamed, outcomeOf, sysctl, upgrade } from "../support/world/lacking.ts";
 import { operateScene } from "../support/world/operate-scene.ts";
 import { Rook } from "../support/world/rook.ts";
+import { pod } from "../support/world/world.ts";
 
 const minute = 60_000;
 const [proposed] = proposeCephCheck(new Map([["cluster.yaml", "kind: CephCluster"]]), []).checks;
@@ -55,6 +57,35 @@ describe("an upgrade with Rook v1.20.6", () => {
     expect([outcomeOf(result), changedIn(scene.world)]).toEqual(["waiting", []]);
   });
 
+  it("finishes with a warning if the status is only outdated after the last node", async () => {
+    const { operate, rook } = await clusterWithRook();
+    rook.isOperatorUp = false;
+    const result = await operate("upgrade m2");
+    expect(result?.progress).toMatchObject({ state: "succeeded", findings: [{ code: "check_still_false" }] });
+  });
+
+  it("doesn't trust an outdated warning either", async () => {
+    const scene = await clusterWithRook();
+    scene.rook.healthWithAllOsds = () => "HEALTH_WARN";
+    await scene.world.time.elapse(2 * minute);
+    scene.rook.isOperatorUp = false;
+    await scene.world.time.elapse(4 * minute);
+
+    const { findings } = await inspect(scene);
+    expect(findings).toMatchObject([{ code: "check_error", hint: expect.stringContaining("rook-ceph-operator") }]);
+  });
+
+  it.each([
+    { app: "rook-ceph-mon", healthy: false },
+    { app: "rook-ceph-tools", healthy: true },
+  ])("has the health $healthy if $app became unready after the last refresh", async ({ app, healthy }) => {
+    const scene = await clusterWithRook();
+    const [node, now] = [scene.world.at("m1"), scene.world.time.now()];
+    const failed = { namespace: "rook-ceph", labels: { app }, ready: false, readyChangedAt: now + 1000 };
+    node.pods = [...node.pods, { ...pod("m1", app), ...failed }];
+    expect(await inspect(scene)).toMatchObject({ healthy });
+  });
+
   it("accepts an older status if the CephCluster has a longer interval", async () => {
     const scene = await clusterWithRook({ intervalSeconds: 600 });
     await scene.world.time.elapse(9 * minute);
@@ -63,6 +94,13 @@ describe("an upgrade with Rook v1.20.6", () => {
 });
 
 describe("a config change with Rook v1.20.6", () => {
+  it("isn't blocked by an operator that was already down", async () => {
+    const { world, operate, rook } = await clusterWithRook({ change: sysctl });
+    rook.isOperatorUp = false;
+    await world.time.elapse(4 * minute);
+    expect([outcomeOf(await operate("apply all")), changedIn(world)]).toEqual(["succeeded", ["m1", "m2", "m3"]]);
+  });
+
   it.each([
     { after: "HEALTH_WARN", outcome: "succeeded" },
     { after: "HEALTH_ERR", outcome: "waiting" },

@@ -11,8 +11,8 @@ export const checkCodes = {
   check_error: {
     areas: ["checks"],
     severity: "error in `health`; an operation [waits](../guides/checks.md)",
-    when: "the expression can't be evaluated",
-    fix: "Use `has(…)` for a field that may be missing.",
+    when: "the expression can't be evaluated, or Ceph's status is outdated",
+    fix: "Use `has(…)` for a field that may be missing. For an outdated status, check Rook's operator.",
   },
   check_matches_nothing: {
     areas: ["checks"],

@@ -17,7 +17,7 @@ const toleranceSeconds = 120;
 const daemonApps = ["rook-ceph-mon", "rook-ceph-osd"];
 
 export const staleCephHint =
-  "Rook normally refreshes the status every minute. If it doesn't, check that the rook-ceph-operator pod is running, and read its log.";
+  "Rook normally refreshes the status every minute. If it doesn't, check that the rook-ceph-operator pod is running, that the CephCluster's status check is enabled, and that the runner's clock is correct.";
 
 /**
  * Explains why a CephCluster's status is outdated. Returns undefined if it is current, or if there is none yet.
@@ -46,7 +46,7 @@ export async function whyCephStatusIsStale(
   const changed = pods.find(
     ({ labels, readyChangedAt = 0 }) => daemonApps.includes(labels["app"] ?? "") && readyChangedAt > checkedAt,
   );
-  return changed && `${problem}, before ${changed.name} became ${changed.ready ? "ready" : "unready"}`;
+  return changed && `${problem}, before a ${changed.labels["app"]} pod became ${changed.ready ? "ready" : "unready"}`;
 }
 
 function maxAgeMs(cephCluster: unknown): number {

@@ -15,13 +15,16 @@ test("bootstrap skips the stages that have no files, and needs no helm for that"
   expect(findings).toEqual([]);
 });
 
-test("bootstrap namespaces takes over its fields, keeps the others, and leaves Flux's objects alone", async () => {
+test.each([
+  { owner: "Flux v2.8.8", label: "kustomize.toolkit.fluxcd.io/name" },
+  { owner: "flux-operator v0.50.0", label: "fluxcd.controlplane.io/name" },
+])("bootstrap namespaces takes over its fields, keeps the others, and skips objects of $owner", async ({ label }) => {
   const { kubernetes, run } = await startApps({
     "kubernetes/apps/media/namespace.yaml": documents(namespace("media", { tier: "git" })),
     "kubernetes/apps/home/namespace.yaml": documents(namespace("home", { tier: "git" })),
   });
   kubernetes.apply(namespace("media", { tier: "live", other: "kept" }));
-  kubernetes.apply(namespace("home", { tier: "live", "kustomize.toolkit.fluxcd.io/name": "apps" }));
+  kubernetes.apply(namespace("home", { tier: "live", [label]: "apps" }));
   expect((await run("namespaces")).steps).toMatchObject([{ detail: "1 of 2 namespaces applied" }]);
   expect(kubernetes.get("namespaces", "media")?.metadata).toMatchObject({
     labels: { tier: "git", other: "kept" },
@@ -77,7 +80,10 @@ describe("bootstrap flux", () => {
     apiVersion: "kustomize.toolkit.fluxcd.io/v1",
     kind: "Kustomization",
     metadata: { name, labels: { "kustomize.toolkit.fluxcd.io/name": "root" } },
-    spec: { sourceRef: { kind: "GitRepository", name: "home" } },
+    spec: {
+      sourceRef: { kind: "GitRepository", name: "home" },
+      postBuild: { substituteFrom: [{ kind: "Secret", name: "cluster" }] },
+    },
     status: { conditions: [{ type: "Ready", status, ...cause }] },
   });
 
@@ -108,8 +114,10 @@ describe("bootstrap flux", () => {
   test.each([
     { status: "False", cause: broken, result: `but Kustomization cluster-apps isn't ready: ${broken.message}` },
     { status: "False", cause: broken, isPublished: true, result: /cluster-apps isn't ready: BuildFailed$/ },
+    { status: "False", cause: { reason: "AccessDenied", message: "can't access" }, result: "can't access" },
     { status: "Unknown", cause: { reason: "Progressing", message: "Reconciliation in progress" }, result: "progress" },
-    { status: "False", cause: { reason: "DependencyNotReady" }, result: "Flux has applied the repository" },
+    { status: "False", cause: { reason: "DependencyNotReady", message: "not found" }, result: "not found" },
+    { status: "False", cause: { reason: "HealthCheckFailed" }, result: "Flux has applied the repository" },
   ])(
     "with Flux v2.8.8, reports $cause.reason below a ready root as $result",
     async ({ status, cause, isPublished, result }) => {

@@ -6,6 +6,7 @@ import type { LockState } from "../../../src/operations/ports/cluster-lock.ts";
 import { jobManifest } from "../../support/job-manifest.ts";
 import { createFleet, type Fleet } from "../../support/world/fleet.ts";
 import type { MergeScene, Values } from "../../support/world/merge-scene.ts";
+import { Rook } from "../../support/world/rook.ts";
 
 type TestFleet = Fleet<"staging" | "production">;
 
@@ -382,6 +383,20 @@ describe("a soak", () => {
     Object.assign(fleet.at("staging").cluster, { checks });
     await fleet.run(120);
     expectHeld(fleet, "is unhealthy (check_");
+  });
+
+  it("waits for an outdated Ceph status, without starting again", async () => {
+    const fleet = await soaking();
+    const { cluster, world } = fleet.at("staging");
+    const rook = Object.assign(new Rook(world), { isOperatorUp: false });
+    const expr = "status.ceph.health == 'HEALTH_OK'";
+    Object.assign(cluster, { checks: [{ apiVersion: "ceph.rook.io/v1", kind: "CephCluster", expr }] });
+    await fleet.run(120);
+    expectHeld(fleet, "outdated");
+
+    rook.isOperatorUp = true;
+    await fleet.run(2);
+    expectSynced(fleet);
   });
 
   it("runs while production has no merge", async () => {

@@ -1,19 +1,22 @@
 /** The stage `flux`: waits until Flux has applied the repository. It changes nothing. */
 import { waitWhile } from "../../execution/poll.ts";
-import type { Stage, StageContext, StageSource } from "../stage.ts";
+import type { Stage, StageSource } from "../stage.ts";
 import { findAppsLayout } from "./find-layout.ts";
 import { conditionOf, type LiveObject, listLive, type ObjectReader } from "./live-objects.ts";
 import { timeoutOf } from "./plan-helmfiles.ts";
 import { readReleases } from "./read-releases.ts";
 
 const done = "Flux has applied the repository";
+const parentLabel = "kustomize.toolkit.fluxcd.io/name";
 const kustomizations = { apiVersion: "kustomize.toolkit.fluxcd.io/v1", kind: "Kustomization" };
 
 /**
- * The reasons for which Flux couldn't apply a Kustomization, as opposed to waiting for its apps or dependencies.
+ * The reasons of a Kustomization that is waiting for its apps or its dependencies. Any other reason is a failure.
  * See https://fluxcd.io/flux/components/kustomize/kustomizations/#failed-kustomization.
  */
-const failureReasons = ["ArtifactFailed", "BuildFailed", "ReconciliationFailed"];
+const waitingReasons = ["DependencyNotReady", "HealthCheckFailed"];
+/** The longest wait for the first results of the Kustomizations below the roots. */
+const maxSettleSeconds = 30;
 
 /** Plans the stage `flux`. It waits for the root Kustomizations, and reports others that Flux hasn't applied. */
 export async function planFlux({ cluster, context: { files } }: StageSource): Promise<Stage> {
@@ -27,15 +30,15 @@ export async function planFlux({ cluster, context: { files } }: StageSource): Pr
     async whyDone(view) {
       if (!installsFlux && (await listRoots(view)).length === 0)
         return "Flux isn't installed, and no release installs it";
-      const problem = (await findProblem(view)) ?? (await findUnapplied(view, { isPublished: true }));
+      const problem = (await findProblem(view)) ?? (await findUnapplied(view));
       return problem === undefined ? done : undefined;
     },
     async run(context) {
       await waitWhile(() => findProblem(context), context, Infinity, context.detail);
 
       // A failed app doesn't fail the stage, because it may only lack a CRD or a Secret that another app will create.
-      const seconds = cluster.operations.stabilizationSeconds;
-      const problem = await waitWhile(() => findUnapplied(context, context), context, seconds, context.detail);
+      const seconds = Math.min(cluster.operations.stabilizationSeconds, maxSettleSeconds);
+      const problem = await waitWhile(() => findUnapplied(context), context, seconds, context.detail);
       return problem === undefined ? done : `Flux is running, but ${problem}`;
     },
   };
@@ -45,7 +48,7 @@ export async function planFlux({ cluster, context: { files } }: StageSource): Pr
 async function listRoots(reader: ObjectReader): Promise<readonly LiveObject[]> {
   const all = await listLive(kustomizations, reader);
   return all.filter(({ metadata: { name, labels } }) => {
-    const parent = labels["kustomize.toolkit.fluxcd.io/name"];
+    const parent = labels[parentLabel];
     return parent === undefined || parent === name;
   });
 }
@@ -55,31 +58,31 @@ async function findProblem(reader: ObjectReader): Promise<string | undefined> {
   if (roots.length === 0) return "Flux has no Kustomization yet";
 
   for (const root of roots) {
-    const problem = whyNotReady(root);
+    const problem = whyNotReady(root, reader);
     if (problem === undefined) continue;
 
     // Prefer the source's error, which shows the cause, such as a wrong deploy key.
     const [source] = await listSource(root, reader);
-    return (source && whyNotReady(source)) ?? problem;
+    return (source && whyNotReady(source, reader)) ?? problem;
   }
   return undefined;
 }
 
-/**
- * Describes a Kustomization that Flux has failed to apply, or else one that has no result yet.
- * A public report omits Flux's message, which can quote a value that Flux has substituted from a Secret.
- */
-async function findUnapplied(reader: ObjectReader, { isPublished }: Pick<StageContext, "isPublished">) {
+/** Describes a Kustomization that Flux has failed to apply, or else one that has no result yet. */
+async function findUnapplied(reader: ObjectReader): Promise<string | undefined> {
   const active = (await listLive(kustomizations, reader)).filter(({ spec }) => !Object(spec).suspend);
-  const reasonOf = (object: LiveObject) => conditionOf(object, "Ready")?.reason ?? "Progressing";
-  const isNew = (object: LiveObject) =>
-    (conditionOf(object, "Ready")?.status ?? "Unknown") === "Unknown" && !object.status["lastAppliedRevision"];
+  const unapplied = active.find(hasFailed) ?? active.find(hasNoResult);
+  return unapplied && whyNotReady(unapplied, reader);
+}
 
-  const unapplied = active.find((object) => failureReasons.includes(reasonOf(object))) ?? active.find(isNew);
-  if (unapplied === undefined) return undefined;
-  return isPublished
-    ? `Kustomization ${unapplied.metadata.name} isn't ready: ${reasonOf(unapplied)}`
-    : whyNotReady(unapplied);
+function hasFailed(kustomization: LiveObject): boolean {
+  const { status, reason } = conditionOf(kustomization, "Ready") ?? {};
+  return status === "False" && reason !== undefined && !waitingReasons.includes(reason);
+}
+
+function hasNoResult(kustomization: LiveObject): boolean {
+  const { status = "Unknown", reason } = conditionOf(kustomization, "Ready") ?? {};
+  return (status === "Unknown" || reason === "DependencyNotReady") && !kustomization.status["lastAppliedRevision"];
 }
 
 function listSource({ spec, metadata }: LiveObject, reader: ObjectReader) {
@@ -87,7 +90,17 @@ function listSource({ spec, metadata }: LiveObject, reader: ObjectReader) {
   return listLive({ apiVersion: "source.toolkit.fluxcd.io/v1", kind, name, namespace }, reader);
 }
 
-function whyNotReady(object: LiveObject): string | undefined {
-  const { status, message = "it has no status yet" } = conditionOf(object, "Ready") ?? {};
-  return status === "True" ? undefined : `${object["kind"]} ${object.metadata.name} isn't ready: ${message}`;
+/**
+ * Quotes Flux's message about an object that isn't ready.
+ * A public report only gets the reason if the object or its parent may have substituted or decrypted a secret.
+ */
+function whyNotReady(object: LiveObject, reader: ObjectReader): string | undefined {
+  const { status, reason, message } = conditionOf(object, "Ready") ?? {};
+  if (status === "True") return undefined;
+
+  const { postBuild, decryption } = Object(object["spec"]);
+  const mayQuoteSecret = postBuild || decryption || parentLabel in object.metadata.labels;
+  const isPrivate = "isPublished" in reader && !reader.isPublished;
+  const cause = isPrivate || !mayQuoteSecret ? message : reason;
+  return `${object["kind"]} ${object.metadata.name} isn't ready: ${cause ?? "it has no status yet"}`;
 }
