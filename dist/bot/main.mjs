@@ -16680,7 +16680,7 @@ function parseExpression(text2) {
     if (macroDepth(expression.ast) > maxNestedMacros) {
       return { kind: "invalid", reason: `has more than ${maxNestedMacros} nested macros` };
     }
-    const reads = { paths: listFieldPaths(expression.ast), words: new Set(text2.match(/\w+/g)) };
+    const reads = { paths: listReadPaths(expression.ast), words: new Set(text2.match(/\w+/g)) };
     return { kind: "expression", evaluate: (object3) => evaluate2(expression, object3, reads) };
   } catch (error) {
     return invalid(text2, error);
@@ -16754,10 +16754,17 @@ function describeList(list3) {
   if (conditions.length === 0 || conditions.length < list3.length) return `a list of ${list3.length}`;
   return describeValue(conditions.join(", "));
 }
-function listFieldPaths(node3) {
+function listReadPaths(ast) {
+  const paths2 = listFieldPaths(ast);
+  const outsideHas = listFieldPaths(ast, (node3) => node3.op === "call" && node3.args[0] === "has");
+  const isOnlyGuard = (text2) => paths2.some((path5) => path5.join(".").startsWith(`${text2}.`)) && !outsideHas.some((path5) => path5.join(".") === text2);
+  return paths2.filter((path5) => !isOnlyGuard(path5.join(".")));
+}
+function listFieldPaths(node3, skips) {
+  if (skips?.(node3)) return [];
   const path5 = asFieldPath(node3);
   if (path5 !== void 0) return path5.length > 1 ? [path5] : [];
-  const paths2 = childNodes(node3.args).flatMap(listFieldPaths);
+  const paths2 = childNodes(node3.args).flatMap((child) => listFieldPaths(child, skips));
   const byText = new Map(paths2.map((steps) => [steps.join("."), steps]));
   return [...byText.values()];
 }
