@@ -47,7 +47,11 @@ export const conditionOf = (live: LiveObject | undefined, name: string) =>
   live?.status.conditions.find(({ type }) => type === name);
 
 /** The labels that Flux's controllers put on their objects. The last is flux-operator's, which owns Flux's namespace. */
-const fluxOwnerLabels = ["kustomize.toolkit.fluxcd.io/name", "helm.toolkit.fluxcd.io/name", "fluxcd.controlplane.io/name"];
+const fluxOwnerLabels = [
+  "kustomize.toolkit.fluxcd.io/name",
+  "helm.toolkit.fluxcd.io/name",
+  "fluxcd.controlplane.io/name",
+];
 
 /**
  * Checks whether an object is missing, or differs and isn't managed by Flux.
