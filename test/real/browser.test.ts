@@ -135,7 +135,7 @@ describe.runIf(takesPictures)("the pictures", () => {
 
     scene().node.machine.faults.set({ kind: "never-returns" });
     await button("Approve as bob").click();
-    await comment.getByText("rebooting").first().waitFor();
+    await comment.getByText("isn't responding").first().waitFor();
     await savePicture("progress.png", comment);
 
     scene().node.repair("never-returns");
