@@ -55,6 +55,21 @@ globalThis.setTimeout = new Proxy(setRealTimeout, {
   },
 });
 
+/** Matches the Kubernetes client's limit of three seconds for a handshake, which a busy simulator can exceed. */
+const handshakeFrame = /^ +at limitConnecting\d* /;
+/** This makes it about as long as the other timeouts for a peer, but still shorter than that of the whole request. */
+const handshakeFactor = 3;
+
+// A test's own process also runs the simulators, so it notices their stalls.
+if (process.env.VITEST === undefined) {
+  globalThis.setInterval = new Proxy(setInterval, {
+    apply(setRealInterval, _this, [action, ms, ...args]) {
+      const isHandshake = handshakeFrame.test(new Error().stack.split("\n")[2]);
+      return setRealInterval(action, isHandshake ? ms * handshakeFactor : ms, ...args);
+    },
+  });
+}
+
 globalThis.clearTimeout = (timer) => {
   clearRealTimeout(extensions.get(timer));
   clearRealTimeout(timer);

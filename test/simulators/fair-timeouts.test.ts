@@ -1,7 +1,8 @@
 import { once } from "node:events";
+import { createServer } from "node:net";
 import { text } from "node:stream/consumers";
 import { setTimeout as sleep } from "node:timers/promises";
-import { expect, test, vi } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 import { systemClock } from "../../simulators/clock.ts";
 import { spawnNode } from "../../simulators/process/spawn-node.ts";
 import { createTimers } from "../../src/adapters/kubernetes/lock/lease-clock.ts";
@@ -46,4 +47,24 @@ test("a timeout in a spawned program survives a stall", async () => {
     setTimeout(console.log, 1, "response");`;
 
   expect(await text(spawnNode(["-e", script]).stdout)).toBe("response\ntimeout\n");
+});
+
+test("a spawned program waits longer for a handshake with Kubernetes", async () => {
+  const silent = createServer().listen(0, "127.0.0.1");
+  await once(silent, "listening");
+  onTestFinished(() => void silent.close());
+
+  const client = new URL("../../src/adapters/kubernetes/connection/send-request.ts", import.meta.url);
+  const script = `const { createHook } = await import("node:async_hooks");
+    const { sendRequest } = await import("${client}");
+    const init = (id, type, trigger, timer) => {
+      if (type === "Timeout" && timer._repeat) process.stdout.write(String(timer._repeat), () => process.exit());
+    };
+    createHook({ init }).enable();
+    const server = { url: new URL("https://127.0.0.1:${Object(silent.address()).port}"), headers: {} };
+    const limits = { connectMs: 3000, callMs: 600000 };
+    await sendRequest(server, { path: "/" }, { limits, signal: new AbortController().signal });`;
+
+  // The client counts ten intervals.
+  expect(await text(spawnNode(["--input-type=module", "-e", script]).stdout)).toBe("900");
 });

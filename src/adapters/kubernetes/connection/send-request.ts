@@ -77,7 +77,7 @@ async function sendTo(server: Server, apiRequest: ApiRequest, { limits, signal }
   const onAbort = failWith("ABORT_ERR");
   const deadline = setTimeout(failWith(callTimeoutCode), limits.callMs);
   signal.addEventListener("abort", onAbort, { once: true });
-  limitConnecting(outgoing, limits.connectMs, failWith(connectTimeoutCode));
+  outgoing.once("socket", (socket) => limitConnecting(outgoing, socket, limits.connectMs));
 
   try {
     const incoming = await new Promise<IncomingMessage>((resolve, reject) => {
@@ -112,23 +112,20 @@ function openRequest({ url, agent, headers }: Server, apiRequest: ApiRequest): C
 
 const connectTicks = 10;
 
-/** Calls `onTimeout` if connecting takes too long. Time spent waiting for a free socket in the pool doesn't count. */
-function limitConnecting(outgoing: ClientRequest, connectMs: number, onTimeout: () => void): void {
-  outgoing.once("socket", (socket: Socket) => {
-    // Skip a pooled socket. `reusedSocket` can't tell, because it is false if the request was queued for the socket.
-    if (!socket.connecting) return;
+/** Fails the request if connecting takes too long. Time spent waiting for a free socket in the pool doesn't count. */
+function limitConnecting(outgoing: ClientRequest, socket: Socket, connectMs: number): void {
+  // Skip a pooled socket. `reusedSocket` can't tell, because it is false if the request was queued for the socket.
+  if (!socket.connecting) return;
 
-    // Count ticks, so that a pause of this process costs only one. A single timer would fire before the response is
-    // read.
-    let ticks = 0;
-    const timer = setInterval(() => {
-      ticks += 1;
-      if (ticks === connectTicks) onTimeout();
-    }, connectMs / connectTicks);
-    const stop = () => clearInterval(timer);
-    socket.once("secureConnect", stop);
-    outgoing.once("close", stop);
-  });
+  // Count ticks, so that a pause of this process costs only one. A single timer would fire before the response is read.
+  let ticks = 0;
+  const timer = setInterval(() => {
+    ticks += 1;
+    if (ticks === connectTicks) outgoing.destroy(codedError(connectTimeoutCode));
+  }, connectMs / connectTicks);
+  const stop = () => clearInterval(timer);
+  socket.once("secureConnect", stop);
+  outgoing.once("close", stop);
 }
 
 async function readResponse(incoming: IncomingMessage, maxBytes: number): Promise<ApiResponse> {
