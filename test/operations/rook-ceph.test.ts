@@ -3,7 +3,7 @@
 import { describe, expect, it } from "vitest";
 import { proposeCephCheck } from "../../src/cli/init/propose-ceph-check.ts";
 import { inspect } from "../support/world/inspect.ts";
-import { changedIn, nodesNamed, outcomeOf, sysctl, upgrade } from "../support/world/lacking.ts";
+import { changedIn, nodesNamed, outcomeOf, sysctl, upgrade, writesIn } from "../support/world/lacking.ts";
 import { operateScene } from "../support/world/operate-scene.ts";
 import { Rook } from "../support/world/rook.ts";
 import { pod } from "../support/world/world.ts";
@@ -25,7 +25,8 @@ describe("an upgrade with Rook v1.20.6", () => {
     const process = world.process("run");
     process.afterWrite = (what) => what.startsWith("cordon") && healthAtCordon.push(rook.health);
 
-    expect(outcomeOf(await operate("upgrade all", { process }))).toBe("succeeded");
+    const result = await operate("upgrade all", { process });
+    expect([outcomeOf(result), result?.progress.findings ?? []]).toEqual(["succeeded", []]);
     expect(healthAtCordon).toEqual(["HEALTH_OK", "HEALTH_OK", "HEALTH_OK"]);
   });
 
@@ -102,10 +103,37 @@ describe("a config change with Rook v1.20.6", () => {
   });
 
   it.each([
+    { before: "HEALTH_OK", check: {} },
+    { before: "HEALTH_OK", check: { onFailure: "revert" } },
+    { before: "HEALTH_WARN", check: {} },
+  ])("pauses after a node that stops the operator, after $before and with $check", async ({ before, check }) => {
+    const { world, operate, rook } = await clusterWithRook({ change: sysctl, check });
+    rook.healthWithAllOsds = () => before;
+    await world.time.elapse(2 * minute);
+    const process = world.process("run");
+    process.afterWrite = (what) => what.startsWith("apply") && Object.assign(rook, { isOperatorUp: false });
+
+    expect([outcomeOf(await operate("apply all", { process })), changedIn(world)]).toEqual(["waiting", ["m2"]]);
+  });
+
+  it.each([false, true])("reverts the node that breaks Ceph (an OSD has just restarted: %s)", async (hasRestarted) => {
+    const { world, operate, rook } = await clusterWithRook({ change: sysctl, check: { onFailure: "revert" } });
+    rook.healthWithAllOsds = () => (changedIn(world).length > 0 ? "HEALTH_ERR" : "HEALTH_OK");
+    await world.time.elapse(2 * minute + 5_000);
+    const readyChangedAt = world.time.now();
+    if (hasRestarted) world.apps.stateOf = () => ({ readyChangedAt });
+    if (hasRestarted) world.at("m1").pods = world.at("m1").pods.map((one) => ({ ...one, readyChangedAt }));
+
+    const result = await operate("apply all");
+    expect([outcomeOf(result), changedIn(world)]).toEqual(["canary_failed", []]);
+    expect(new Set(writesIn(world, /^apply/).map((write) => /m\d/.exec(write)?.[0]))).toEqual(new Set(["m2"]));
+  });
+
+  it.each([
     { after: "HEALTH_WARN", outcome: "succeeded" },
     { after: "HEALTH_ERR", outcome: "waiting" },
   ])("ends as $outcome if a long-standing warning is followed by $after", async ({ after, outcome }) => {
-    const { world, operate, rook } = await clusterWithRook({ change: sysctl, intervalSeconds: 10 });
+    const { world, operate, rook } = await clusterWithRook({ change: sysctl });
     rook.healthWithAllOsds = () => (changedIn(world).length > 0 ? after : "HEALTH_WARN");
     await world.time.elapse(minute);
     expect(outcomeOf(await operate("apply all"))).toBe(outcome);

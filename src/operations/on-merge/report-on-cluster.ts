@@ -11,7 +11,7 @@ import { checkJobsOf, guardsAll } from "../../desired/cluster/cluster.ts";
 import { isAbsence } from "../../health/absent-workers.ts";
 import { errorsOf } from "../../health/gate.ts";
 import { gateCluster } from "../../health/gates/gate-cluster.ts";
-import { findFailures } from "../../health/gates/run-checks.ts";
+import { findFailures, isOnlyStale } from "../../health/gates/run-checks.ts";
 import type { OperationPlan } from "../engine/planning/operation-spec.ts";
 import type { LockState } from "../ports/cluster-lock.ts";
 import type { Push, Soak } from "../state/merge-schema.ts";
@@ -124,12 +124,12 @@ async function checkHealth({ observation }: OperationPlan, ignored: readonly str
     context.ports.access.kubernetes,
     options,
   );
-  const checks = failures.filter(({ isStale }) => !isStale).map(({ finding }) => finding);
+  const checks = failures.filter((failure) => !isOnlyStale(failure)).map(({ finding }) => finding);
   const health = gateCluster(observation).filter(({ node = "" }) => !ignored.includes(node));
   // Messages can quote a node, so only the codes are safe to publish.
   const codes = new Set(errorsOf([...health, ...checks]).map(({ code }) => code));
   if (codes.size > 0) return broken(`is unhealthy (${[...codes].join(", ")})`);
-  // An outdated status doesn't show that anything is broken, so the soak continues.
+  // An outdated status that passes doesn't show that anything is broken, so the soak continues.
   if (failures.length > 0) return busy("has a check whose status is outdated");
 
   // Healthy control plane nodes don't prove that the commit is safe for workers.

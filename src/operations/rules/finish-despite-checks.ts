@@ -24,10 +24,10 @@ export function finishDespiteChecks(scope: RolloutScope, now: number): Decision 
   return isOver ? { kind: "finish", warning: toWarning(failed) } : { kind: "wait", waits };
 }
 
-function isOnlyFalse({ check, finding, isStale = false }: FailedCheck): boolean {
+function isOnlyFalse({ check, finding, staleness }: FailedCheck): boolean {
   // The meaning of `check_false` is `not-yet`. It is looked up so that this rule follows a change to the table.
   const isHarm = check.onFailure === "revert" || obstacles.check_false.meaning === "harm";
-  return (obstacleOf(finding) === "check_false" || isStale) && !isHarm;
+  return (obstacleOf(finding) === "check_false" || staleness?.isOverdue === true) && !isHarm;
 }
 
 function toWarning(failed: readonly FailedCheck[]): GateFinding {

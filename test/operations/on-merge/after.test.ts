@@ -385,18 +385,25 @@ describe("a soak", () => {
     expectHeld(fleet, "is unhealthy (check_");
   });
 
-  it("waits for an outdated Ceph status, without starting again", async () => {
+  it.each([
+    { lastHealth: "HEALTH_OK", reason: "outdated", startsAgain: false },
+    { lastHealth: "HEALTH_ERR", reason: "unhealthy", startsAgain: true },
+  ])("waits while Rook v1.20.6 is stuck at $lastHealth, and starts again: $startsAgain", async (given) => {
     const fleet = await soaking();
     const { cluster, world } = fleet.at("staging");
-    const rook = Object.assign(new Rook(world), { isOperatorUp: false });
+    const rook = Object.assign(new Rook(world), { healthWithAllOsds: () => given.lastHealth });
+    await fleet.time.elapse(120_000);
+    rook.isOperatorUp = false;
+    await fleet.time.elapse(240_000);
     const expr = "status.ceph.health == 'HEALTH_OK'";
     Object.assign(cluster, { checks: [{ apiVersion: "ceph.rook.io/v1", kind: "CephCluster", expr }] });
     await fleet.run(120);
-    expectHeld(fleet, "outdated");
+    expectHeld(fleet, given.reason);
 
-    rook.isOperatorUp = true;
+    Object.assign(rook, { isOperatorUp: true, healthWithAllOsds: () => "HEALTH_OK" });
     await fleet.run(2);
-    expectSynced(fleet);
+    if (given.startsAgain) expectHeld(fleet, "");
+    else expectSynced(fleet);
   });
 
   it("runs while production has no merge", async () => {
