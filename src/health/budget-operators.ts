@@ -21,7 +21,7 @@ const operators: readonly BudgetOperator[] = [
   {
     guards: ({ owner, labels }) =>
       owner === "Cluster" && (labels["cnpg.io/instanceRole"] ?? labels["role"]) === "primary",
-    willLift: hasReplicaElsewhere,
+    willLift: canSwitchOver,
     // The switchover only starts once no replica shares the node: see v1.30.0, internal/controller/replicas.go.
     waitsForPod: (primary, other) => other.owner === primary.owner && workloadOf(other) === workloadOf(primary),
     advice:
@@ -50,20 +50,22 @@ export function findBudgetOperator(pod: KubernetesPod): BudgetOperator | undefin
 }
 
 /**
- * Checks whether a CloudNativePG primary has a ready replica on another schedulable node.
+ * Checks whether all replicas of a CloudNativePG primary are ready, and one is on another schedulable node.
  * The replicas are found with the budget's selector, changing the role from `primary` to `replica`.
  */
-function hasReplicaElsewhere(primary: KubernetesPod, { selector }: DisruptionBudget, cluster: KubernetesFacts) {
+function canSwitchOver(primary: KubernetesPod, { selector }: DisruptionBudget, cluster: KubernetesFacts) {
   const labels = Object.entries(selector.matchLabels).map(([key, value]) => {
     const isRole = key === "cnpg.io/instanceRole" || key === "role";
     return [key, isRole ? "replica" : value];
   });
-  const replicas = { ...selector, matchLabels: Object.fromEntries(labels) };
+  const replicaSelector = { ...selector, matchLabels: Object.fromEntries(labels) };
+  const replicas = cluster.pods.filter(
+    (pod) => pod.namespace === primary.namespace && matchesLabels(replicaSelector, pod.labels),
+  );
   const otherNodes = cluster.nodes.filter(({ name, unschedulable }) => name !== primary.node && !unschedulable);
 
-  return cluster.pods
-    .filter((pod) => pod.namespace === primary.namespace && matchesLabels(replicas, pod.labels))
-    .some((pod) => pod.ready && !pod.deleting && otherNodes.some(({ name }) => name === pod.node));
+  const areReady = replicas.every(({ ready, deleting }) => ready && !deleting);
+  return areReady && replicas.some((pod) => otherNodes.some(({ name }) => name === pod.node));
 }
 
 function isOsd({ labels }: KubernetesPod): boolean {

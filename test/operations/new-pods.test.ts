@@ -263,6 +263,7 @@ describe("an operation that takes over an unverified upgrade", () => {
 });
 
 describe("a drain", () => {
+  const ciliumTaint = "node.cilium.io/agent-not-ready";
   const elsewhere = ({ node }: WorldNode) => node.name !== "m1";
 
   it("waits while no other node has its pod network, and the plan says why", async () => {
@@ -278,9 +279,9 @@ describe("a drain", () => {
   it.each([
     { cause: "their agents are down", skills: ["cni"] as const, evidence: /DaemonSet/ },
     { cause: "its operator hasn't removed the taint", skills: [], evidence: /agent-not-ready/ },
-  ])("waits while Cilium taints the other nodes because $cause", async ({ skills, evidence }) => {
+  ])("waits while Cilium 1.19 taints the other nodes because $cause", async ({ skills, evidence }) => {
     const { world, operate } = await lacking(upgrade, skills, elsewhere);
-    Object.assign(world.work, { isTainted: elsewhere, taintKey: "node.cilium.io/agent-not-ready" });
+    Object.assign(world.work, { isTainted: elsewhere, taintKey: ciliumTaint });
 
     const result = await operate("upgrade m1");
     expect(result?.prepared.findings[0]?.evidence[0]).toMatch(evidence);
@@ -317,6 +318,16 @@ describe("a drain", () => {
 
     expect([outcomeOf(await scene.operate("sync")), outcomeOf(await scene.continue())]).toEqual(["waiting", "waiting"]);
     expect([outcomeOf(await scene.operate("sync")), changedIn(scene.world)]).toEqual(["waiting", ["m2", "m3"]]);
+  });
+
+  it("remembers that a node ran apps although Cilium 1.19 had tainted it before its change", async () => {
+    const { world, operate } = await lacking(upgrade);
+    Object.assign(world.work, { isTainted: elsewhere, taintKey: ciliumTaint });
+    const process = world.process("run");
+    process.afterWrite = (what) =>
+      what === "reboot m3" && Object.assign(world.work, { taintKey: "example.org/faulty" });
+
+    expect([outcomeOf(await operate("sync", { process })), changedIn(world)]).toEqual(["waiting", ["m2", "m3"]]);
   });
 
   it("leaves the only worker to its runner, and the plan warns of that", async () => {

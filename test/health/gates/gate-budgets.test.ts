@@ -95,6 +95,12 @@ describe("gateBudgets() with an operator's budget", () => {
       [instance("replica", { ...elsewhere, ready: false })],
       ["CloudNativePG"],
     ],
+    [
+      "a primary with one of two replicas down, which CloudNativePG v1.30.0 waits for",
+      primary,
+      [instance("replica", elsewhere), instance("replica", { ...elsewhere, name: "second", ready: false })],
+      ["CloudNativePG"],
+    ],
     ["a primary and another database's replica", primary, [instance("replica", elsewhere, "other")], ["CloudNativePG"]],
     ["an instance manager", manager, [], []],
     ["an OSD while all are up", osd, [otherOsd], []],

@@ -1,5 +1,6 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
+import type { JsonObject } from "../../../simulators/kubernetes/objects/json.ts";
 import { documents, secrets, startApps } from "../../support/start-apps.ts";
 
 const namespace = (name: string, labels = {}) => ({ apiVersion: "v1", kind: "Namespace", metadata: { name, labels } });
@@ -132,6 +133,21 @@ describe("bootstrap flux", () => {
       });
     },
   );
+
+  test.each<{ name: string; labels: JsonObject; spec: JsonObject; shown: string }>([
+    { name: "a root that decrypts", labels: {}, spec: { decryption: { provider: "sops" } }, shown: broken.reason },
+    { name: "a child", labels: { "kustomize.toolkit.fluxcd.io/name": "root" }, spec: {}, shown: broken.reason },
+    { name: "a plain root", labels: {}, spec: {}, shown: broken.message },
+  ])("in a public repository, reports $name as $shown", async ({ labels, spec, shown }) => {
+    const { kubernetes, run } = await startApps(helmfile, { isPublished: true, timeoutAt: "isn't ready" });
+    kubernetes.apply(crd("kustomize.toolkit.fluxcd.io", "Kustomization", "kustomizations"));
+    kubernetes.apply(kustomization("root", "True"));
+    kubernetes.apply({ ...kustomization("apps", "False", broken), metadata: { name: "apps", labels }, spec });
+
+    const result = JSON.stringify(await run("flux"));
+    expect(result).toContain(`Kustomization apps isn't ready: ${shown}`);
+    expect(result.includes(broken.message)).toBe(shown === broken.message);
+  });
 });
 
 test("the default branch's resources get their SOPS values from the default branch", async () => {
