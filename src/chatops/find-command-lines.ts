@@ -32,7 +32,7 @@ export function scanComment(comment: string): CommentCommands | undefined {
 
 /** Checks whether a command line is `abort` or its alias, without the cost of parsing the line. */
 export function isAbortLine(line: string): boolean {
-  return /^\/talos\s+["']?(abort|cancel)\b/.test(line);
+  return /^\/talos\s+\W?(abort|cancel)\b/.test(line);
 }
 
 /** Splits a comment into normalized lines. The `admit` job in the command workflow skips the same comments. */
@@ -89,19 +89,28 @@ const flagPatterns = [
 /** The only flag of `abort`. An explanation such as "I forgot --dry-run" must not keep an abort from running. */
 const abortFlagPatterns = [/^\W*[-\u2010-\u2014\u2212]cluster\b/i];
 
-/**
- * Finds a line below a command with a flag or `@<commit>` that may have slipped off the command.
- * It counts anywhere in the command's paragraph, and at the start of the next text.
- */
+/** Matches a line with nothing but `--dry-run`, however it is quoted or its dashes are written. */
+const onlyDryRun = /^\W*dry.?run\W*$/i;
+
+/** Finds a line with a flag or `@<commit>` that may have slipped off a command, up to the next command. */
 function findSlippedFlag(command: string, below: readonly string[]): string | undefined {
-  const patterns = isAbortLine(command) ? abortFlagPatterns : flagPatterns;
+  const trimmed = below.map((line) => line.trim());
+  const end = trimmed.findIndex((line) => commandStart.test(line) || originalMessageStart.test(line));
+  const lines = end < 0 ? trimmed : trimmed.slice(0, end);
+
+  if (isAbortLine(command)) return findNearbyFlag(lines, abortFlagPatterns);
+  return findNearbyFlag(lines, flagPatterns) ?? lines.find((line) => onlyDryRun.test(line));
+}
+
+/** Finds a flag anywhere in the command's paragraph, or at the start of the next text. */
+function findNearbyFlag(lines: readonly string[], patterns: readonly RegExp[]): string | undefined {
   let isSameParagraph = true;
 
-  for (const line of below.map((text) => text.trim())) {
+  for (const line of lines) {
     if (line === "") isSameParagraph = false;
-    if (commandStart.test(line) || line.startsWith(">") || originalMessageStart.test(line)) break;
+    if (line.startsWith(">")) break;
 
-    const text = line.replace(/<[!/a-z][^<>]*>|\[x\]|^(```|~~~)\w*$/gi, "");
+    const text = line.replace(/<[!/a-z][^<>]*>|\[x\]|^(```|~~~) ?[\w-]*$/gi, "");
     const [firstWord = ""] = /^\P{L}*\S*/u.exec(text) ?? [];
     if (patterns.some((pattern) => pattern.test(isSameParagraph ? text : firstWord))) return line;
     if (!isSameParagraph && /\p{L}/u.test(text)) break;
@@ -123,12 +132,18 @@ function findMisplaced(lines: readonly string[]): string | undefined {
       continue;
     }
 
-    if (commandStart.test(line)) return toCommand(line);
     if (originalMessageStart.test(line)) return undefined;
+
+    const isQuotedOrCode = line.trimStart().startsWith(">") || blockStart.test(line);
+    const command = isQuotedOrCode ? undefined : splitAtHtml(line).find((part) => commandStart.test(part));
+    if (command !== undefined) return toCommand(command);
     blockEnd = endOfOpenBlock(line);
   }
   return undefined;
 }
+
+/** Searching a line for a fence takes time proportional to both lengths, so only this much of a fence is compared. */
+const maxFenceLength = 32;
 
 /** Returns the text that will close the block that a line leaves open, if there is such a block. */
 function endOfOpenBlock(line: string): string | undefined {
@@ -137,7 +152,7 @@ function endOfOpenBlock(line: string): string | undefined {
 
   const { fence, tag } = groups;
   const end = tag === undefined ? "-->" : `</${tag}>`;
-  return fence ?? (line.includes(end) ? undefined : end);
+  return fence?.slice(0, maxFenceLength) ?? (line.includes(end) ? undefined : end);
 }
 
 /**

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { findCommandLines, maxCommands, scanComment } from "../../src/chatops/find-command-lines.ts";
+import { findCommandLines, isAbortLine, maxCommands, scanComment } from "../../src/chatops/find-command-lines.ts";
 import { parseCommand } from "../../src/chatops/parse-command.ts";
 import { hostileUnits, longestComment, outlookReply } from "../support/hostile-comments.ts";
 
@@ -21,6 +21,7 @@ describe("findCommandLines()", () => {
     { name: "a signature", comment: "/talos diff\n-- \nAlice" },
     { name: "a mention below it", comment: "/talos diff\n@bob, please check" },
     { name: "a flag in a later paragraph", comment: "/talos diff\n\nI will try --dry-run next" },
+    { name: "a dry run in its explanation", comment: "/talos diff\n\nDry run looked fine" },
     { name: "a flag in a quote", comment: "/talos diff\n> /talos sync --dry-run" },
     { name: "an email's original below it", comment: outlookReply("/talos diff", "/talos reboot all") },
   ])("finds a command with $name", ({ comment }) => {
@@ -108,10 +109,17 @@ describe("findCommandLines()", () => {
     ...["\n-- dry-run", "\n\u2014 dry-run", "\n`\u2014dry-run`", "<br>\n<b>--dry-run</b>", "\nm02\n--dry-run"],
     ...["\n<!-- a -->\n--dry-run", "\n\n1. --dry-run", "\n\n```\n--dry-run\n```", "\n\n--now\n\n--dry-run"],
     ...["\n\n<p>--dry-run</p>", "\n-cluster lab", "\n\n    --no-drain", "\n@3f9a1c2", "\n\n~~~sh\n--dry-run"],
+    ...["\n\nFlags:\n--dry-run", "\n> --dry-run", "\n\n![a](b.png)\n--dry-run", "\n\uff0d\uff0ddry-run", "\ndry-run"],
+    ...["\n\n``` bash\n--no-drain", "\n\n```shell-session\n--no-drain"],
   ])("lets the parser refuse a command that is followed by %j", (rest) => {
     expect(findCommandLines(`/talos reboot m01${rest}`).map(parseCommand)).toMatchObject([
       { problem: { code: "flag_misplaced" } },
     ]);
+  });
+
+  it.each(["abort", "cancel", '"abort"', "\u201cabort\u201d"])("agrees with the parser that %s is an abort", (word) => {
+    expect(parseCommand(`/talos ${word}`)).toMatchObject({ command: { name: "abort" } });
+    expect(isAbortLine(`/talos ${word}`)).toBe(true);
   });
 
   it("doesn't drop the cluster of an abort", () => {
@@ -147,6 +155,15 @@ describe("scanComment()", () => {
     (text) => expect(scanComment(`${text}\n/Talos abort`)).toEqual({ lines: [], misplaced: "/talos abort" }),
   );
 
+  it.each(["Stop<br>/talos abort", "<p>Stop</p><p>/talos abort</p>"])("reports the command in %j", (comment) => {
+    expect(scanComment(comment)).toEqual({ lines: [], misplaced: "/talos abort" });
+  });
+
+  it("compares only the start of a fence, whose length would otherwise multiply the time for each line", () => {
+    const comment = `Log\n${"~".repeat(80_000)}\n${"~".repeat(32)}\n/talos abort`;
+    expect(scanComment(comment)?.misplaced).toBe("/talos abort");
+  });
+
   it.each(["/talos status\nand then\n", "/talos status\n".repeat(maxCommands)])(
     "reports a command after %j",
     (text) => {
@@ -160,6 +177,8 @@ describe("scanComment()", () => {
     "1. ~~~\n   /talos abort",
     "Try\n\n    /talos abort",
     "<blockquote>\n/talos abort",
+    "<blockquote><p>/talos abort</p></blockquote>",
+    "> No<br>/talos abort",
     "<!-- talos-chatops answer 1 -->\n/talos abort",
     outlookReply("Please don't", "/talos abort"),
   ])("ignores %j", (comment) => expect(scanComment(comment)).toBeUndefined());

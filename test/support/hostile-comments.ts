@@ -16,6 +16,8 @@ export const hostileComments = [
   // As HTML, this is longer than the longest possible string.
   longestComment(`/talos\n\n[a]: /${"€".repeat(12_000)}\n\n`, "[a] "),
   longestComment("/talos\n\n> a\n\n[^a]: x\n\n", "[^"),
+  // Each position of the last line nearly matches the fence.
+  longestComment(`/talos\n${"~".repeat(87_000)}\n${"~".repeat(86_999)}a`, "~").slice(0, 261_005),
   ...hostileUnits.map((unit) => longestComment("/talos abort\n", unit)),
 ];
 
