@@ -8,8 +8,9 @@
 import { awaitVisible } from "../../adapters/github/await-visible.ts";
 import { isOriginalComment, listRecentComments, type ReadComment } from "../../adapters/github/comments.ts";
 import { isAuthor, markedKey, readIdentity } from "../../adapters/github/own-comments.ts";
-import type { ApprovalCommand, CommandScope } from "../../chatops/command.ts";
+import type { ApprovalCommand, Command, CommandScope } from "../../chatops/command.ts";
 import { findCommandLines } from "../../chatops/find-command-lines.ts";
+import { formatCommand } from "../../chatops/format-command.ts";
 import { awaitsApprovalComment, isUnderWay, plannedCommitIn } from "../../report/operation/command-status.ts";
 import { approvalIdPrefix } from "../command/approval-id.ts";
 import type { CommandContext } from "../command/command-context.ts";
@@ -41,9 +42,8 @@ export async function findPendingPlans(command: DecisionCommand, context: Comman
   const identity = await readIdentity(repository.github, repository);
   const isPlan = (comment: ReadComment) =>
     isAuthor(identity, comment.author) && awaitsApprovalComment(comment.body) && refersTo(command, comment);
-  const comments = await listEarlierComments(
-    context,
-    (comment) => isPlan(comment) || findCommandLines(comment.body).length > 0,
+  const comments = await listEarlierComments(context, (comment) =>
+    isPlan(comment) ? comment : onlyDecisions(comment),
   );
 
   const plans = comments.filter(isPlan);
@@ -67,13 +67,27 @@ export async function findPendingPlans(command: DecisionCommand, context: Comman
     });
 }
 
+/** Reduces a comment to its decisions, so that a flood of long comments can't fill the memory. */
+function onlyDecisions(comment: ReadComment): ReadComment | undefined {
+  const decisions = findCommandLines(comment.body).map(commandIn).filter(isDecision);
+  const body = decisions.map((command) => `/talos ${formatCommand(command)}`).join("\n");
+  return body === "" ? undefined : { ...comment, body };
+}
+
+function isDecision(command: Command | undefined): command is DecisionCommand {
+  return command?.name === "approve" || command?.name === "reject";
+}
+
 /** Lists the comments from before the event's own comment that are recent enough to hold a pending plan. */
-async function listEarlierComments({ event, repository }: CommandContext, isWanted: (comment: ReadComment) => boolean) {
+async function listEarlierComments(
+  { event, repository }: CommandContext,
+  keep: (comment: ReadComment) => ReadComment | undefined,
+) {
   const { commentId, pullRequest: number } = event;
   if (commentId === undefined || number === undefined) return [];
 
   const since = new Date(Date.now() - planLifetimeHours * 3_600_000).toISOString().replace(/\.\d+Z$/, "Z");
-  const list = () => listRecentComments(repository.github, { number, since, isWanted }, repository);
+  const list = () => listRecentComments(repository.github, { number, since, keep }, repository);
   // GitHub's lists can lag. Without the event's own comment, the list could lack a `reject`, so no plan counts.
   const hasOwnComment = (comments: readonly ReadComment[]) => comments.some(({ id }) => id === commentId);
 
@@ -101,7 +115,6 @@ function decisionsIn(
     // A plan has only one valid ID, so two approvals with different IDs can't both succeed.
     if (command?.name === "approve" && current.name === "approve" && command.plan !== current.plan) return [];
 
-    const isDecision = command?.name === "approve" || command?.name === "reject";
-    return isDecision && refersTo(command, plan) ? { name: command.name, author, isAssociated, nodeId } : [];
+    return isDecision(command) && refersTo(command, plan) ? { name: command.name, author, isAssociated, nodeId } : [];
   });
 }

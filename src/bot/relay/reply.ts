@@ -8,8 +8,9 @@ import type { Reply } from "./decide-request.ts";
 
 /** Checks whether the bot has already replied to a request. A refused request must not run after a restart. */
 export async function hasReply(repo: BotRepository, request: UserRequest): Promise<boolean> {
-  const isWanted = (comment: ReadComment) => isOwnComment(comment, { appId: repo.appId, key: replyKey(request) });
-  return (await listRecentComments(repo.github, { ...threadAfter(request), isWanted }, repo)).length > 0;
+  const reply = { appId: repo.appId, key: replyKey(request) };
+  const keep = (comment: ReadComment) => (isOwnComment(comment, reply) ? comment : undefined);
+  return (await listRecentComments(repo.github, { ...threadAfter(request), keep }, repo)).length > 0;
 }
 
 /** Posts the answers as one comment, and reacts with 👎 if a command was refused. */

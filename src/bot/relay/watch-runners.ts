@@ -80,9 +80,10 @@ async function reportPlanFailure({ repo, request }: Watch, runId: number): Promi
   const thread = threadAfter(request);
   const path = `/actions/runs/${runId}`;
   // A stranger's link must not suppress the report.
-  const isWanted = ({ author, body, isAssociated }: ReadComment) =>
+  const linksToRun = ({ author, body, isAssociated }: ReadComment) =>
     (author.login.endsWith("[bot]") || isAssociated) && body.includes(`${path})`);
-  if ((await listRecentComments(repo.github, { ...thread, isWanted }, repo)).length > 0) return;
+  const keep = (comment: ReadComment) => (linksToRun(comment) ? comment : undefined);
+  if ((await listRecentComments(repo.github, { ...thread, keep }, repo)).length > 0) return;
   // A withdrawn request is expected to fail.
   if ((await readRequest(repo.github, id, repo)) === undefined) return;
 
