@@ -46,7 +46,7 @@ export function hashImage(reference: string): string {
 /** Says what a pending install does at the node's next reboot. */
 export function describePending(node: string, { state, version }: InstallRecord): string {
   if (state === "installed") return `${node} has a staged upgrade: its next reboot starts ${version}`;
-  return `${node} has an install with an unknown result: its next reboot may start ${version}`;
+  return `${node} has an unfinished install: its next reboot may start ${version}`;
 }
 
 /**

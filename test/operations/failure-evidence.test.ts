@@ -1,11 +1,17 @@
 /** A failure quotes its cause, and a wait says how long it can take. */
 
-import { describe, expect, it } from "vitest";
+import { assert, describe, expect, it } from "vitest";
+import { createRedactor } from "../../src/diff/redaction/create-redactor.ts";
 import type { NodeFacts } from "../../src/health/observation.ts";
 import { type OperatePorts, operate } from "../../src/operations/operate.ts";
 import type { StepProgress } from "../../src/operations/state/operation.ts";
+import { inComment } from "../../src/report/complete-hint.ts";
+import { composeNodes } from "../../src/report/dashboard/compose-nodes.ts";
+import { describeEnding } from "../../src/report/notice/describe-ending.ts";
+import { renderProgress } from "../../src/report/operation/render-progress.ts";
 import { UserError } from "../../src/shared/errors.ts";
 import { NodeOutput } from "../../src/shared/node-output.ts";
+import { inspect } from "../support/world/inspect.ts";
 import { hasChange, lacking, sysctl, upgrade } from "../support/world/lacking.ts";
 import { portsOf, type Scene } from "../support/world/operate-scene.ts";
 import { versionedConfig } from "../support/world/sync-configs.ts";
@@ -58,8 +64,8 @@ it.each([
 });
 
 describe("a node that is up but not ready", () => {
-  async function upgradeUntil(name: string, stage: NodeFacts["stage"], isLasting = false) {
-    const scene = await lacking(upgrade);
+  async function upgradeUntil(name: string, stage: NodeFacts["stage"], isLasting = false, given?: Scene) {
+    const scene = given ?? (await lacking(upgrade));
     const { world } = scene;
     const isStuck = () => (isLasting ? world.log.includes("reboot m2") : hasChange(world.at("m2")));
 
@@ -84,10 +90,68 @@ describe("a node that is up but not ready", () => {
     expect(reason?.hint).not.toMatch(/revert/i);
   });
 
+  it("doesn't blame the release for time sync when the rollback is resumed", async () => {
+    const scene = await lacking(upgrade);
+    await upgradeUntil("time", "booting", true, scene);
+
+    const { reason } = (await scene.continue())?.progress ?? {};
+    expect(reason?.message).toContain("waiting for time sync");
+    expect(reason?.hint).not.toMatch(/revert/i);
+  });
+
+  it("doesn't blame the release for a problem that the rollback leaves as it was", async () => {
+    const { reason } = (await upgradeUntil("nodeReady", "running", true)) ?? {};
+    expect(reason?.message).toContain("may not be the cause");
+    expect(reason?.hint).not.toMatch(/revert/i);
+  });
+
+  it("gets no advice to `continue` after a rollback that didn't help, because that would fail again", async () => {
+    const scene = await lacking(upgrade);
+    const progress = await upgradeUntil("time", "booting", true, scene);
+    assert(progress);
+
+    const context = {
+      cluster: scene.request("sync").cluster,
+      now: 0,
+      redactor: createRedactor(),
+      isPublished: false,
+    };
+    const lock = { kind: "free", record: scene.world.record } as const;
+    const reports = [
+      renderProgress(progress, context),
+      describeEnding(progress, { reader: inComment })?.hint,
+      composeNodes(await inspect(scene), { lock, isAborted: false }, context),
+    ];
+    expect(reports).toEqual(reports.map(() => expect.not.stringContaining("/talos continue")));
+    expect(reports[2]).toContain("/talos abort");
+  });
+
   it("isn't said to be away", async () => {
     const progress = await upgradeUntil("nodeReady", "running");
     expect(progress?.reason?.message).toMatch(/^m2 is up, but .* waiting for its Kubernetes node to become Ready/);
   });
+});
+
+it("reports an outage that other nodes have too only once", async () => {
+  const hasRebootedM2 = (_: unknown, { log }: Scene["world"]) => log.includes("reboot m2");
+  const { operate } = await lacking(upgrade, ["names", "forwarding"], hasRebootedM2);
+
+  const { reason } = (await operate("upgrade m2"))?.progress ?? {};
+  expect(reason?.message.match(/other nodes have the same problem/g)).toHaveLength(1);
+  expect(reason?.message).not.toContain("Also");
+});
+
+it("doesn't count a node that needs no change as not started", async () => {
+  const scene = await lacking(
+    upgrade,
+    ["new-pods"],
+    ({ node }, { log }) => log.includes(`reboot ${node.name}`) && node.name === "m2",
+  );
+  await scene.operate("upgrade m3");
+
+  const result = await scene.operate("upgrade all");
+  assert(result);
+  expect(renderProgress(result.progress, { now: 0 })).toContain("failed, 0 of 2 nodes");
 });
 
 it.each([

@@ -37,6 +37,9 @@ export function unhealthy(node: Node, symptoms: readonly Symptom[], limit?: Unhe
 const maxRegressions = 6;
 
 function describeFurtherRegressions(symptoms: readonly Symptom[]): string {
+  // A problem that other nodes have too is probably one outage, which would be listed for every probe.
+  if (symptoms[0]?.kind === "elsewhere") return "";
+
   const [, ...further] = symptoms
     .filter(isRegression)
     .flatMap(({ text, consequences = [] }) => [text, ...consequences]);

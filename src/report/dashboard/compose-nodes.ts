@@ -5,6 +5,7 @@ import type { Safe } from "../../diff/redaction/redact-data.ts";
 import { isAbsence } from "../../health/absent-workers.ts";
 import type { ClusterReport, NodeReport } from "../../health/cluster-report.ts";
 import { suspensionText } from "../../operations/state/approval.ts";
+import type { OperationRecord } from "../../operations/state/operation-record.ts";
 import { shortList } from "../../shared/plain-text.ts";
 import { atLeast } from "../../talos/images/talos-version.ts";
 import { aboutCluster, completeHint, inComment } from "../complete-hint.ts";
@@ -82,10 +83,20 @@ function describeOperation(
   const line = `${codeSpan(redactor.text(record.command))}: ${escapeMarkdown(redactor.text(text))}.`;
   if (state !== "stuck") return statusLine(state, line);
 
-  // `continue` would resume the older commit.
-  const next = push?.state === "asks" ? `\`sync\` to apply ${push.name}` : "`continue`";
-  const advice = `When the problem is resolved, comment ${next}. To discard the operation, comment \`abort\`.`;
+  const advice = `${adviseOnStuck(record, push)} To discard the operation, comment \`abort\`.`;
   return statusLine(state, `${line} ${advise(advice, context)}`);
+}
+
+function adviseOnStuck({ status, nodes }: OperationRecord, push: PendingPush | undefined): string {
+  // `continue` would resume the older commit.
+  if (push?.state === "asks") return `When the problem is resolved, comment \`sync\` to apply ${push.name}.`;
+  if (status.kind === "interrupted") return "To resume, comment `continue`.";
+
+  // `continue` would only repeat the rollback, and then fail again.
+  const hasFailedRollback = status.kind === "failed" && nodes.some(({ phase }) => phase.kind === "reverting");
+  return hasFailedRollback
+    ? "Follow the next steps in its report."
+    : "When the problem is resolved, comment `continue`.";
 }
 
 function describeAbort(context: NodesContext): string {

@@ -38,6 +38,7 @@ export function hintSuggests(reason: Problem | undefined, command: string): bool
 
 /** Failures that resuming would repeat, in addition to those of `isFinal`. Their own hint names the next step. */
 const lastingFailures: readonly string[] = [
+  "canary_not_reverted",
   "config_invalid",
   "input_invalid",
   "node_rolled_back",

@@ -20,9 +20,9 @@ const stateOrder: readonly NodeState[] = [
   "unchanged",
 ];
 
-/** Marks waiting nodes without planned work as `unchanged` for display, although they will still be checked. */
+/** Marks nodes without planned work as `unchanged` for display, although they haven't been checked again yet. */
 export function withIdleNodes(progress: Safe<OperationProgress>): Safe<OperationProgress> {
-  const isIdle = ({ state, expectsNoWork }: Node) => state === "waiting" && expectsNoWork;
+  const isIdle = ({ state, expectsNoWork }: Node) => (state === "waiting" || state === "not-started") && expectsNoWork;
   return { ...progress, nodes: progress.nodes.map((node) => (isIdle(node) ? { ...node, state: "unchanged" } : node)) };
 }
 

@@ -77,7 +77,8 @@ export const checkEndpoint = "Check that the node is on and that the talosconfig
 export const renewTalosconfig = "Get the current talosconfig of this cluster, or select its context.";
 export const retryAfterReboot = "If the node is rebooting, try again when it is back. Otherwise check its console.";
 export const compareClocks = "Compare the clocks of the node and of this machine.";
-export const readNodeLog = "For details, read the node's log with `talosctl logs machined`.";
+export const readNodeLog = ({ address }: Node) =>
+  `For details, read the node's log with \`talosctl -n ${address} logs machined\`.`;
 
 /** Returns the message and hint for a client certificate that lacks the needed role. */
 export function missingRole({

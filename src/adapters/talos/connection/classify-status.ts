@@ -51,7 +51,7 @@ function classifyNodeError({ code }: ConnectError, { node, action }: Attempt): C
     case Code.Aborted:
       return failure("refused", `isn't ready (${Code[code]})`, "Try again in a moment.");
     default:
-      return failure("refused", `returned an error (${Code[code]})`, readNodeLog);
+      return failure("refused", `returned an error (${Code[code]})`, readNodeLog(node));
   }
 }
 

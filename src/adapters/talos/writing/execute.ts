@@ -158,7 +158,7 @@ export function explainNodeError(
   if (!isFromNode) return undefined;
 
   const { errorCode, message, hint, isOutage } =
-    refusals.find((refusal) => matches(refusal, error)) ?? fallbackRefusal(error.code);
+    refusals.find((refusal) => matches(refusal, error)) ?? fallbackRefusal(error.code, node);
   const cause = new NodeOutput(`${output}\n${error.rawMessage}`);
   return failedCall(`Cannot ${action}`, `${node.name} ${message}`, { code: errorCode, hint, isOutage, cause });
 }
@@ -174,10 +174,15 @@ const connectionOrAuthCodes: ReadonlySet<Code> = new Set([
 const matches = ({ code, text }: TalosRefusal, error: ConnectError): boolean =>
   code === error.code && (text === undefined || text.test(error.rawMessage));
 
-function fallbackRefusal(code: Code): TalosRefusal {
+function fallbackRefusal(code: Code, node: Node): TalosRefusal {
   if (code === Code.Unimplemented) {
     const hint = "Check its Talos version and its role.";
     return { code, errorCode: "operation_unsupported", message: "doesn't support this call", hint };
   }
-  return { code, errorCode: "operation_refused", message: `returned an error (${Code[code]})`, hint: readNodeLog };
+  return {
+    code,
+    errorCode: "operation_refused",
+    message: `returned an error (${Code[code]})`,
+    hint: readNodeLog(node),
+  };
 }

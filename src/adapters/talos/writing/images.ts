@@ -219,7 +219,6 @@ const missingResult = (action: string): UserError =>
  * See Talos v1.14.0-rc.1, pkg/machinery/constants/constants.go, and v1.13.9, cmd/installer/cmd/installer/root.go.
  */
 const exitCodes: Readonly<Record<number, readonly [code: ErrorCode, meaning: string]>> = {
-  1: ["node_failed", "unspecified error"],
   2: ["operation_refused", "invalid input"],
   3: ["operation_refused", "unsupported machine"],
   4: ["operation_refused", "incompatible with the running version or the node's state"],
@@ -228,11 +227,12 @@ const exitCodes: Readonly<Record<number, readonly [code: ErrorCode, meaning: str
   7: ["node_failed", "writing the system or its boot entry failed"],
 };
 
-function installerFailed({ name }: Node, exitCode: number, cause: NodeOutput): UserError {
-  const [code, meaning] = exitCodes[exitCode] ?? ["node_failed", "unknown error"];
-  return failedCall(`Cannot install the image on ${name}`, `the installer exited with ${exitCode} (${meaning})`, {
+function installerFailed(node: Node, exitCode: number, cause: NodeOutput): UserError {
+  const [code, meaning] = exitCodes[exitCode] ?? ["node_failed"];
+  const reason = `the installer exited with ${exitCode}${meaning ? ` (${meaning})` : ""}`;
+  return failedCall(`Cannot install the image on ${node.name}`, reason, {
     code,
     cause,
-    hint: `The running system is unchanged. The next attempt reboots the node first. ${readNodeLog}`,
+    hint: `The running system is unchanged. The next attempt first reboots the node, to find out which version it starts. ${readNodeLog(node)}`,
   });
 }

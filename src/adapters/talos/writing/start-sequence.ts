@@ -167,7 +167,7 @@ function hasStarted(event: MachineEvent, { node, request, actor }: PendingSequen
   if (event.state === "failed" && isOurs) {
     throw failedCall(`Cannot ${request.action}`, `Talos reported a failure on ${node.name}`, {
       code: "operation_refused",
-      hint: readNodeLog,
+      hint: readNodeLog(node),
     });
   }
 
@@ -177,5 +177,5 @@ function hasStarted(event: MachineEvent, { node, request, actor }: PendingSequen
 const notStartedError = (node: Node, { action }: SequenceRequest, startMs: number): UserError =>
   failedCall(`Cannot ${action}`, `nothing started on ${node.name} within ${startMs / 1000} s of the request`, {
     code: "timeout",
-    hint: readNodeLog,
+    hint: readNodeLog(node),
   });

@@ -31,10 +31,12 @@ interface Revert extends Restoration {
 const retryAfterTimeSync = `${timeSyncHint} Then run \`<command>\`.`;
 
 function fixHint({ symptom, limit }: Revert): string {
+  // A resumed revert only has the failure's message, so it can't tell whether the change is the likely cause.
+  if (symptom === undefined) return "Fix the cause, then run `<command>`.";
   if (waitsForTime(symptom)) return retryAfterTimeSync;
   if (isMismatch(symptom)) return `Fix or revert the change, then run \`<command>\`. ${keepIneffectiveHint}`;
   const slow = limit ? ` If the node was just slow, raise \`operations.${limit}\`.` : "";
-  const intended = symptom?.kind === "ability" ? ` ${intendedRegressionHint}` : "";
+  const intended = symptom.kind === "ability" ? ` ${intendedRegressionHint}` : "";
   return `Fix or revert the change, then run \`<command>\`.${intended}${slow}`;
 }
 
@@ -143,7 +145,7 @@ export async function findPendingRebootError(revert: Revert, execution: Executio
 /** Creates the error for a revert that has failed, or hasn't helped. */
 export function failedRevertError(revert: Revert, error: unknown, execution: Execution): UserError {
   if (!(error instanceof UserError)) throw error;
-  const { state, hint } = describeFailedRevert(revert.task.intent.node.name, error, execution);
+  const { state, hint } = describeFailedRevert(revert, error, execution);
   const message = `${revert.failure}. ${state}. ${describeStop(revert, execution)}`;
   const log = [revert.log, error.log].filter(Boolean).join("\n\n") || undefined;
   return new UserError(message, { code: "canary_not_reverted", hint, log, cause: error });
@@ -156,15 +158,18 @@ function describeStop({ task }: Revert, { journal }: Execution): string {
 }
 
 /** Returns the node's state and a hint, for a revert that either failed or didn't fix the problem. */
-function describeFailedRevert(name: string, error: UserError, { journal }: Execution) {
+function describeFailedRevert(revert: Revert, error: UserError, { journal }: Execution) {
+  const { name } = revert.task.intent.node;
   if (error instanceof LostConfigError) return { state: error.message, hint: error.hint };
 
   // The error has a symptom if the node was restored but failed verification. Otherwise the revert itself failed.
   const [symptom] = findUnhealthy(error)?.symptoms ?? [];
   const entry = journal.entry(name);
-  if (symptom !== undefined && isRegression(symptom) && isChangeGone(name, journal.current())) {
-    const hint =
-      "Fix the problem, then run `<command>`. If the node is just slow to start, raise `operations.rebootTimeout`.";
+  const persists = symptom !== undefined && (isRegression(symptom) || symptom.text === revert.symptom?.text);
+  if (persists && isChangeGone(name, journal.current())) {
+    const hint = waitsForTime(symptom)
+      ? retryAfterTimeSync
+      : "Fix the problem, then run `<command>`. If the node is just slow to start, raise `operations.rebootTimeout`.";
     const state = `${name} still has the problem after the rollback, so the change may not be the cause: ${symptom.text}`;
     return { state, hint: withPodAdvice(symptom, hint) };
   }
