@@ -55,7 +55,7 @@ function scanComment(comment) {
   return lines.length > 0 || misplaced !== void 0 ? { lines, misplaced } : void 0;
 }
 function isAbortLine(line) {
-  return /^\/talos\s+["']?(abort|cancel)\b/.test(line);
+  return /^\/talos\s+\W?(abort|cancel)\b/.test(line);
 }
 function splitLines(comment) {
   const isOwnComment = comment.startsWith("<!-- talos-chatops ");
@@ -96,13 +96,20 @@ var flagPatterns = [
   /(?<!\w)@(plan-)?[\da-f]{7,}\b/
 ];
 var abortFlagPatterns = [/^\W*[-\u2010-\u2014\u2212]cluster\b/i];
+var onlyDryRun = /^\W*dry.?run\W*$/i;
 function findSlippedFlag(command, below) {
-  const patterns = isAbortLine(command) ? abortFlagPatterns : flagPatterns;
+  const trimmed = below.map((line) => line.trim());
+  const end = trimmed.findIndex((line) => commandStart.test(line) || originalMessageStart.test(line));
+  const lines = end < 0 ? trimmed : trimmed.slice(0, end);
+  if (isAbortLine(command)) return findNearbyFlag(lines, abortFlagPatterns);
+  return findNearbyFlag(lines, flagPatterns) ?? lines.find((line) => onlyDryRun.test(line));
+}
+function findNearbyFlag(lines, patterns) {
   let isSameParagraph = true;
-  for (const line of below.map((text) => text.trim())) {
+  for (const line of lines) {
     if (line === "") isSameParagraph = false;
-    if (commandStart.test(line) || line.startsWith(">") || originalMessageStart.test(line)) break;
-    const text = line.replace(/<[!/a-z][^<>]*>|\[x\]|^(```|~~~)\w*$/gi, "");
+    if (line.startsWith(">")) break;
+    const text = line.replace(/<[!/a-z][^<>]*>|\[x\]|^(```|~~~) ?[\w-]*$/gi, "");
     const [firstWord = ""] = new RegExp("^\\P{L}*\\S*", "u").exec(text) ?? [];
     if (patterns.some((pattern) => pattern.test(isSameParagraph ? text : firstWord))) return line;
     if (!isSameParagraph && new RegExp("\\p{L}", "u").test(text)) break;
@@ -118,18 +125,21 @@ function findMisplaced(lines) {
       if (line.includes(blockEnd)) blockEnd = void 0;
       continue;
     }
-    if (commandStart.test(line)) return toCommand(line);
     if (originalMessageStart.test(line)) return void 0;
+    const isQuotedOrCode = line.trimStart().startsWith(">") || blockStart.test(line);
+    const command = isQuotedOrCode ? void 0 : splitAtHtml(line).find((part) => commandStart.test(part));
+    if (command !== void 0) return toCommand(command);
     blockEnd = endOfOpenBlock(line);
   }
   return void 0;
 }
+var maxFenceLength = 32;
 function endOfOpenBlock(line) {
   const groups = blockStart.exec(line)?.groups;
   if (groups === void 0) return void 0;
   const { fence, tag } = groups;
   const end = tag === void 0 ? "-->" : `</${tag}>`;
-  return fence ?? (line.includes(end) ? void 0 : end);
+  return fence?.slice(0, maxFenceLength) ?? (line.includes(end) ? void 0 : end);
 }
 function plainSpaces(line) {
   return line.replace(/[\u00a0\u2000-\u200a\u202f\u205f\u3000]|&nbsp;/g, " ").replace(/\u200b|\u200c|\u200d|\u200e|\u200f|\u2060|\ufeff/g, "");

@@ -40069,8 +40069,8 @@ async function isOriginalComment(github, { nodeId: id2 }, { signal }) {
   const { node: node3 } = await awaitApi(awaitFound(github, query2, { signal }), "check whether the comment was edited");
   return node3?.lastEditedAt === null;
 }
-function listRecentComments(github, { isWanted, ...thread }, options2) {
-  const select2 = (comments) => comments.map(describeComment).filter(isWanted);
+function listRecentComments(github, { keep, ...thread }, options2) {
+  const select2 = (comments) => comments.flatMap((comment) => keep(describeComment(comment)) ?? []);
   const call = listThreadComments(github, thread, { select: select2, pages: [] }, options2);
   return awaitApi(call, "read the comments", "pull-requests: read");
 }
@@ -41382,7 +41382,7 @@ function scanComment(comment) {
   return lines.length > 0 || misplaced !== void 0 ? { lines, misplaced } : void 0;
 }
 function isAbortLine(line) {
-  return /^\/talos\s+["']?(abort|cancel)\b/.test(line);
+  return /^\/talos\s+\W?(abort|cancel)\b/.test(line);
 }
 function splitLines2(comment) {
   const isOwnComment2 = comment.startsWith("<!-- talos-chatops ");
@@ -41423,13 +41423,20 @@ var flagPatterns = [
   /(?<!\w)@(plan-)?[\da-f]{7,}\b/
 ];
 var abortFlagPatterns = [/^\W*[-\u2010-\u2014\u2212]cluster\b/i];
+var onlyDryRun = /^\W*dry.?run\W*$/i;
 function findSlippedFlag(command2, below) {
-  const patterns = isAbortLine(command2) ? abortFlagPatterns : flagPatterns;
+  const trimmed2 = below.map((line) => line.trim());
+  const end2 = trimmed2.findIndex((line) => commandStart.test(line) || originalMessageStart.test(line));
+  const lines = end2 < 0 ? trimmed2 : trimmed2.slice(0, end2);
+  if (isAbortLine(command2)) return findNearbyFlag(lines, abortFlagPatterns);
+  return findNearbyFlag(lines, flagPatterns) ?? lines.find((line) => onlyDryRun.test(line));
+}
+function findNearbyFlag(lines, patterns) {
   let isSameParagraph = true;
-  for (const line of below.map((text2) => text2.trim())) {
+  for (const line of lines) {
     if (line === "") isSameParagraph = false;
-    if (commandStart.test(line) || line.startsWith(">") || originalMessageStart.test(line)) break;
-    const text2 = line.replace(/<[!/a-z][^<>]*>|\[x\]|^(```|~~~)\w*$/gi, "");
+    if (line.startsWith(">")) break;
+    const text2 = line.replace(/<[!/a-z][^<>]*>|\[x\]|^(```|~~~) ?[\w-]*$/gi, "");
     const [firstWord = ""] = new RegExp("^\\P{L}*\\S*", "u").exec(text2) ?? [];
     if (patterns.some((pattern) => pattern.test(isSameParagraph ? text2 : firstWord))) return line;
     if (!isSameParagraph && new RegExp("\\p{L}", "u").test(text2)) break;
@@ -41445,18 +41452,21 @@ function findMisplaced(lines) {
       if (line.includes(blockEnd)) blockEnd = void 0;
       continue;
     }
-    if (commandStart.test(line)) return toCommand(line);
     if (originalMessageStart.test(line)) return void 0;
+    const isQuotedOrCode = line.trimStart().startsWith(">") || blockStart.test(line);
+    const command2 = isQuotedOrCode ? void 0 : splitAtHtml(line).find((part) => commandStart.test(part));
+    if (command2 !== void 0) return toCommand(command2);
     blockEnd = endOfOpenBlock(line);
   }
   return void 0;
 }
+var maxFenceLength = 32;
 function endOfOpenBlock(line) {
   const groups4 = blockStart.exec(line)?.groups;
   if (groups4 === void 0) return void 0;
   const { fence, tag: tag2 } = groups4;
   const end2 = tag2 === void 0 ? "-->" : `</${tag2}>`;
-  return fence ?? (line.includes(end2) ? void 0 : end2);
+  return fence?.slice(0, maxFenceLength) ?? (line.includes(end2) ? void 0 : end2);
 }
 function plainSpaces(line) {
   return line.replace(/[\u00a0\u2000-\u200a\u202f\u205f\u3000]|&nbsp;/g, " ").replace(/\u200b|\u200c|\u200d|\u200e|\u200f|\u2060|\ufeff/g, "");
@@ -46948,8 +46958,9 @@ async function removeStickyComment(github, target, options2) {
 
 // src/bot/relay/reply.ts
 async function hasReply(repo, request3) {
-  const isWanted = (comment) => isOwnComment(comment, { appId: repo.appId, key: replyKey(request3) });
-  return (await listRecentComments(repo.github, { ...threadAfter(request3), isWanted }, repo)).length > 0;
+  const reply = { appId: repo.appId, key: replyKey(request3) };
+  const keep = (comment) => isOwnComment(comment, reply) ? comment : void 0;
+  return (await listRecentComments(repo.github, { ...threadAfter(request3), keep }, repo)).length > 0;
 }
 async function postReply(repo, request3, { answers }, redactor) {
   const { source } = request3;
@@ -47153,8 +47164,9 @@ async function reportPlanFailure({ repo, request: request3 }, runId) {
   const { id: id2 } = request3;
   const thread = threadAfter(request3);
   const path5 = `/actions/runs/${runId}`;
-  const isWanted = ({ author, body, isAssociated: isAssociated2 }) => (author.login.endsWith("[bot]") || isAssociated2) && body.includes(`${path5})`);
-  if ((await listRecentComments(repo.github, { ...thread, isWanted }, repo)).length > 0) return;
+  const linksToRun = ({ author, body, isAssociated: isAssociated2 }) => (author.login.endsWith("[bot]") || isAssociated2) && body.includes(`${path5})`);
+  const keep = (comment) => linksToRun(comment) ? comment : void 0;
+  if ((await listRecentComments(repo.github, { ...thread, keep }, repo)).length > 0) return;
   if (await readRequest(repo.github, id2, repo) === void 0) return;
   const parts = [renderPlanFailure(repo.url + path5)];
   await publishStickyComment(repo.github, { ...thread, key: `failure ${id2}`, parts }, repo);
