@@ -46,6 +46,13 @@ describe("an upgrade with Rook v1.20.6", () => {
     expect(outcomeOf(await resume())).toBe("succeeded");
   });
 
+  it("doesn't reboot a second node on an old status, even if the first node has no OSD", async () => {
+    const { world, operate, rook } = await clusterWithRook({ check: { guards: "reboots" } });
+    world.at("m2").pods = world.at("m2").pods.filter(({ namespace }) => namespace !== "rook-ceph");
+    rook.isOperatorUp = false;
+    expect([outcomeOf(await operate("upgrade all")), changedIn(world)]).toEqual(["waiting", ["m2"]]);
+  });
+
   it("changes no node if the operator stopped earlier, and the plan and `health` say why", async () => {
     const scene = await clusterWithRook();
     scene.rook.isOperatorUp = false;
@@ -116,8 +123,19 @@ describe("a config change with Rook v1.20.6", () => {
     expect([outcomeOf(await operate("apply all", { process })), changedIn(world)]).toEqual(["waiting", ["m2"]]);
   });
 
-  it.each([false, true])("reverts the node that breaks Ceph (an OSD has just restarted: %s)", async (hasRestarted) => {
+  it.each([0, 20, 40])("isn't paused by a short timeout if it starts %i seconds after a refresh", async (seconds) => {
+    const { world, operate } = await clusterWithRook({ change: sysctl, check: { timeout: "5s" } });
+    await world.time.elapse(seconds * 1000);
+    expect(outcomeOf(await operate("apply all"))).toBe("succeeded");
+  });
+
+  it.each([
+    { situation: "nothing else happens" },
+    { situation: "an OSD has just restarted", hasRestarted: true },
+    { situation: "the runner's clock is slow", aheadMs: 5 * minute },
+  ])("reverts the node that breaks Ceph if $situation", async ({ hasRestarted = false, aheadMs = 0 }) => {
     const { world, operate, rook } = await clusterWithRook({ change: sysctl, check: { onFailure: "revert" } });
+    rook.clockAheadMs = aheadMs;
     rook.healthWithAllOsds = () => (changedIn(world).length > 0 ? "HEALTH_ERR" : "HEALTH_OK");
     await world.time.elapse(2 * minute + 5_000);
     const readyChangedAt = world.time.now();

@@ -1,5 +1,6 @@
 /** Detects an outdated status of a Rook CephCluster, whose old `HEALTH_OK` must not let the next node go down. */
 import * as z from "zod/mini";
+import type { HealthCheck } from "../../desired/cluster/cluster.ts";
 import { durationSeconds } from "../../desired/cluster/operation-settings.ts";
 import { field } from "../../shared/untrusted-json.ts";
 import type { Abortable, KubernetesProbe } from "../probes.ts";
@@ -19,11 +20,33 @@ const daemonApps = ["rook-ceph-mon", "rook-ceph-osd"];
 export const staleCephHint =
   "Rook normally refreshes the status every minute. If it doesn't, check that the rook-ceph-operator pod is running, that the CephCluster's status check is enabled, and that the runner's clock is correct.";
 
-export interface StatusTimes {
-  /** The current time in Unix milliseconds. Without it, a refresh is never overdue. */
-  readonly now: number | undefined;
-  /** When the node change that the status must reflect ended, in Unix milliseconds. */
-  readonly changedAt?: number;
+/** Checks whether a health check depends on the status that Rook copies from Ceph. */
+export function readsCephStatus({ kind, expr }: HealthCheck): boolean {
+  return kind === "CephCluster" && expr.includes("ceph");
+}
+
+export interface CephRefresh {
+  readonly namespace: string;
+  /** The time of the refresh, by the clock of Rook's operator. */
+  readonly lastChecked: string;
+  /** The age at which the next refresh is overdue. */
+  readonly maxAgeSeconds: number;
+  readonly isOverdue: boolean;
+}
+
+/**
+ * Describes the last refresh of a CephCluster's status. Returns undefined if there is no status yet.
+ * @param now Unix milliseconds. Without it, a refresh is never overdue.
+ */
+export function lastCephRefresh(object: unknown, now: number | undefined): CephRefresh | undefined {
+  const { data: cephCluster } = cephClusterSchema.safeParse(object);
+  if (cephCluster === undefined) return undefined;
+
+  const { lastChecked } = cephCluster.status.ceph;
+  const interval = intervalPath.reduce(field, object);
+  const maxAgeSeconds = (durationSeconds(String(interval)) ?? defaultIntervalSeconds) + toleranceSeconds;
+  const isOverdue = now !== undefined && now - Date.parse(lastChecked) > maxAgeSeconds * 1000;
+  return { namespace: cephCluster.metadata.namespace, lastChecked, maxAgeSeconds, isOverdue };
 }
 
 export interface Staleness {
@@ -35,26 +58,25 @@ export interface Staleness {
 /**
  * Explains why a CephCluster's status is outdated. Returns undefined if it is current, or if there is none yet.
  *
- * Rook copies Ceph's health at an interval, and the copy stays while its operator is down. A node can change between
- * two refreshes, so the status must also be newer than that change, and than the last readiness change of each monitor
- * and OSD. See Rook v1.20.6, pkg/operator/ceph/cluster/cephstatus.go.
+ * Rook copies Ceph's health at an interval, and the copy stays while its operator is down. A node can reboot between
+ * two refreshes, so the status must also be newer than the last readiness change of each monitor and OSD.
+ * See Rook v1.20.6, pkg/operator/ceph/cluster/cephstatus.go.
  * @throws UserError if the pods can't be listed
  */
 export async function findCephStaleness(
   object: unknown,
   probe: Pick<KubernetesProbe, "podsIn">,
-  { now, changedAt = 0, signal }: StatusTimes & Abortable,
+  now: number | undefined,
+  { signal }: Abortable,
 ): Promise<Staleness | undefined> {
-  const { data: cephCluster } = cephClusterSchema.safeParse(object);
-  if (cephCluster === undefined) return undefined;
+  const refresh = lastCephRefresh(object, now);
+  if (refresh === undefined) return undefined;
 
-  const { lastChecked } = cephCluster.status.ceph;
-  const checkedAt = Date.parse(lastChecked);
-  const problem = `Rook hasn't refreshed the status since ${lastChecked}`;
-  if (now !== undefined && now - checkedAt > maxAgeMs(object)) return { reason: problem, isOverdue: true };
-  if (changedAt > checkedAt) return { reason: `${problem}, before the last node was updated`, isOverdue: false };
+  const problem = `Rook hasn't refreshed the status since ${refresh.lastChecked}`;
+  if (refresh.isOverdue) return { reason: problem, isOverdue: true };
 
-  const pods = await probe.podsIn([cephCluster.metadata.namespace], { signal });
+  const checkedAt = Date.parse(refresh.lastChecked);
+  const pods = await probe.podsIn([refresh.namespace], { signal });
   const changed = pods.find(
     ({ labels, readyChangedAt = 0 }) => daemonApps.includes(labels["app"] ?? "") && readyChangedAt > checkedAt,
   );
@@ -62,9 +84,4 @@ export async function findCephStaleness(
 
   const event = `a ${changed.labels["app"]} pod became ${changed.ready ? "ready" : "unready"}`;
   return { reason: `${problem}, before ${event}`, isOverdue: false };
-}
-
-function maxAgeMs(cephCluster: unknown): number {
-  const interval = intervalPath.reduce(field, cephCluster);
-  return ((durationSeconds(String(interval)) ?? defaultIntervalSeconds) + toleranceSeconds) * 1000;
 }

@@ -19,7 +19,10 @@ export function finishDespiteChecks(scope: RolloutScope, now: number): Decision 
   const failed = findWorseChecks(scope);
   if (!scope.plan.endsDespiteChecks || failed.length === 0 || !failed.every(isOnlyFalse)) return undefined;
 
-  const waits = failed.map((check) => toWait({ ...check, seconds: Math.min(check.seconds, graceSeconds) }));
+  // A status whose refresh isn't overdue yet may take longer, if its operator has a long interval.
+  const limitOf = ({ seconds, staleness }: FailedCheck) =>
+    staleness?.isOverdue === false ? seconds : Math.min(seconds, graceSeconds);
+  const waits = failed.map((check) => toWait({ ...check, seconds: limitOf(check) }));
   const isOver = waits.every((wait) => findOverdue([wait], scope, now) !== undefined);
   return isOver ? { kind: "finish", warning: toWarning(failed) } : { kind: "wait", waits };
 }
@@ -27,7 +30,7 @@ export function finishDespiteChecks(scope: RolloutScope, now: number): Decision 
 function isOnlyFalse({ check, finding, staleness }: FailedCheck): boolean {
   // The meaning of `check_false` is `not-yet`. It is looked up so that this rule follows a change to the table.
   const isHarm = check.onFailure === "revert" || obstacles.check_false.meaning === "harm";
-  return (obstacleOf(finding) === "check_false" || staleness?.isOverdue === true) && !isHarm;
+  return (obstacleOf(finding) === "check_false" || staleness !== undefined) && !isHarm;
 }
 
 function toWarning(failed: readonly FailedCheck[]): GateFinding {

@@ -8,6 +8,8 @@ export class Rook {
   isOperatorUp = true;
   /** How long Ceph stays degraded after an OSD's pod is ready again. */
   recoveryMs = 15_000;
+  /** How far the operator's clock is ahead of the runner's. */
+  clockAheadMs = 0;
   healthWithAllOsds = () => "HEALTH_OK";
   readonly #world: World;
   #status = {};
@@ -37,7 +39,7 @@ export class Rook {
 
   #refreshEvery(ms: number): void {
     const { time } = this.#world;
-    const lastChecked = new Date(time.now()).toISOString().replace(/\.\d+/, "");
+    const lastChecked = new Date(time.now() + this.clockAheadMs).toISOString().replace(/\.\d+/, "");
     if (this.isOperatorUp) this.#status = { phase: "Ready", ceph: { health: this.health, lastChecked } };
     time.after(ms, () => this.#refreshEvery(ms));
   }
