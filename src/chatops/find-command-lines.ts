@@ -86,11 +86,11 @@ const flagPatterns = [
   /[-\u2010-\u2014\u2212] ?dry.?run/i,
   /(?<!\w)@(plan-)?[\da-f]{7,}\b/,
 ];
-/** The only flag of `abort`. An explanation such as "I forgot --dry-run" must not keep an abort from running. */
-const abortFlagPatterns = [/^\W*[-\u2010-\u2014\u2212]cluster\b/i];
+/** The only flag that changes what `abort` or `reject` stops. "I forgot --dry-run" must not keep them from running. */
+const stopFlagPatterns = [/^\W*[-\u2010-\u2014\u2212]cluster\b/i];
 
 /** Matches a line with nothing but `--dry-run`, however it is quoted or its dashes are written. */
-const onlyDryRun = /^\W*dry.?run\W*$/i;
+const onlyDryRun = /^[>`\s]*[-\u2010-\u2015\u2212\uff0d]*dry-run`*$/i;
 
 /** Finds a line with a flag or `@<commit>` that may have slipped off a command, up to the next command. */
 function findSlippedFlag(command: string, below: readonly string[]): string | undefined {
@@ -98,7 +98,8 @@ function findSlippedFlag(command: string, below: readonly string[]): string | un
   const end = trimmed.findIndex((line) => commandStart.test(line) || originalMessageStart.test(line));
   const lines = end < 0 ? trimmed : trimmed.slice(0, end);
 
-  if (isAbortLine(command)) return findNearbyFlag(lines, abortFlagPatterns);
+  const isStop = isAbortLine(command) || /^\/talos\s+reject\b/.test(command);
+  if (isStop) return findNearbyFlag(lines, stopFlagPatterns);
   return findNearbyFlag(lines, flagPatterns) ?? lines.find((line) => onlyDryRun.test(line));
 }
 
@@ -110,7 +111,7 @@ function findNearbyFlag(lines: readonly string[], patterns: readonly RegExp[]): 
     if (line === "") isSameParagraph = false;
     if (line.startsWith(">")) break;
 
-    const text = line.replace(/<[!/a-z][^<>]*>|\[x\]|^(```|~~~) ?[\w-]*$/gi, "");
+    const text = line.replace(/<[!/a-z][^<>]*>|\[x\]|^(```|~~~) ?(\w[\w-]*)?$/gi, "");
     const [firstWord = ""] = /^\P{L}*\S*/u.exec(text) ?? [];
     if (patterns.some((pattern) => pattern.test(isSameParagraph ? text : firstWord))) return line;
     if (!isSameParagraph && /\p{L}/u.test(text)) break;
@@ -120,6 +121,8 @@ function findNearbyFlag(lines: readonly string[], patterns: readonly RegExp[]): 
 
 /** Matches the start of a code fence, an HTML comment, or HTML that shows code or a quote. */
 const blockStart = /^[\s\d.)*+-]*(?:(?<fence>`{3,}(?=[^`]*$)|~{3,})|<!--|<(?<tag>blockquote|code|pre)\b)/;
+/** Matches the point from which the rest of a line may be quoted, code or hidden. */
+const quoteOrCodeStart = /^( {0,3}>| {4}|\t)|`|~~~|<!--|<(blockquote|code|pre)\b/;
 /** Matches the line below which a mail program such as Outlook appends the original message, without any `>`. */
 const originalMessageStart = /^(_{20}|-{5,} ?\p{L}|From: )/u;
 
@@ -134,8 +137,8 @@ function findMisplaced(lines: readonly string[]): string | undefined {
 
     if (originalMessageStart.test(line)) return undefined;
 
-    const isQuotedOrCode = line.trimStart().startsWith(">") || blockStart.test(line);
-    const command = isQuotedOrCode ? undefined : splitAtHtml(line).find((part) => commandStart.test(part));
+    const [ownText = ""] = line.split(quoteOrCodeStart, 1);
+    const command = [line, ...splitAtHtml(ownText)].find((part) => commandStart.test(part));
     if (command !== undefined) return toCommand(command);
     blockEnd = endOfOpenBlock(line);
   }

@@ -22,6 +22,8 @@ describe("findCommandLines()", () => {
     { name: "a mention below it", comment: "/talos diff\n@bob, please check" },
     { name: "a flag in a later paragraph", comment: "/talos diff\n\nI will try --dry-run next" },
     { name: "a dry run in its explanation", comment: "/talos diff\n\nDry run looked fine" },
+    { name: "a heading about a dry run", comment: "/talos diff\n\n### Dry run\nLooked fine" },
+    { name: "a dry run in another script", comment: "/talos diff\n\nГотово\nВсё хорошо после dry-run." },
     { name: "a flag in a quote", comment: "/talos diff\n> /talos sync --dry-run" },
     { name: "an email's original below it", comment: outlookReply("/talos diff", "/talos reboot all") },
   ])("finds a command with $name", ({ comment }) => {
@@ -110,7 +112,7 @@ describe("findCommandLines()", () => {
     ...["\n<!-- a -->\n--dry-run", "\n\n1. --dry-run", "\n\n```\n--dry-run\n```", "\n\n--now\n\n--dry-run"],
     ...["\n\n<p>--dry-run</p>", "\n-cluster lab", "\n\n    --no-drain", "\n@3f9a1c2", "\n\n~~~sh\n--dry-run"],
     ...["\n\nFlags:\n--dry-run", "\n> --dry-run", "\n\n![a](b.png)\n--dry-run", "\n\uff0d\uff0ddry-run", "\ndry-run"],
-    ...["\n\n``` bash\n--no-drain", "\n\n```shell-session\n--no-drain"],
+    ...["\n\n``` bash\n--no-drain", "\n\n```shell-session\n--no-drain", "\n```--no-drain"],
   ])("lets the parser refuse a command that is followed by %j", (rest) => {
     expect(findCommandLines(`/talos reboot m01${rest}`).map(parseCommand)).toMatchObject([
       { problem: { code: "flag_misplaced" } },
@@ -131,9 +133,10 @@ describe("findCommandLines()", () => {
   });
 
   it.each(["I forgot --dry-run", "\n`--dry-run` was missing", "\u2014Bob"])(
-    "doesn't take %j as an abort's flags",
+    "doesn't take %j as the flags of `abort` or `reject`",
     (text) => {
       expect(findCommandLines(`/talos abort\n${text}`)).toEqual(["/talos abort"]);
+      expect(findCommandLines(`/talos reject\n${text}`)).toEqual(["/talos reject"]);
     },
   );
 
@@ -179,6 +182,10 @@ describe("scanComment()", () => {
     "<blockquote>\n/talos abort",
     "<blockquote><p>/talos abort</p></blockquote>",
     "> No<br>/talos abort",
+    "<div>No</div><blockquote><div>/talos abort</div></blockquote>",
+    "Try\n\n    <p>/talos abort</p>",
+    "Use `<br>/talos abort` in a table",
+    "No <!-- <br>/talos abort -->",
     "<!-- talos-chatops answer 1 -->\n/talos abort",
     outlookReply("Please don't", "/talos abort"),
   ])("ignores %j", (comment) => expect(scanComment(comment)).toBeUndefined());

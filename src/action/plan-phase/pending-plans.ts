@@ -67,10 +67,11 @@ export async function findPendingPlans(command: DecisionCommand, context: Comman
     });
 }
 
-/** Reduces a comment to its decisions, so that a flood of long comments can't fill the memory. */
+/** Reduces a comment to its decisions without their reasons, so that a flood of long comments can't fill the memory. */
 function onlyDecisions(comment: ReadComment): ReadComment | undefined {
   const decisions = findCommandLines(comment.body).map(commandIn).filter(isDecision);
-  const body = decisions.map((command) => `/talos ${formatCommand(command)}`).join("\n");
+  const withoutReasons = decisions.map((command) => ({ ...command, reason: undefined }));
+  const body = withoutReasons.map((command) => `/talos ${formatCommand(command)}`).join("\n");
   return body === "" ? undefined : { ...comment, body };
 }
 

@@ -32,7 +32,7 @@ const retryAfterTimeSync = `${timeSyncHint} Then run \`<command>\`.`;
 
 function fixHint({ symptom, limit }: Revert): string {
   // A resumed revert only has the failure's message, so it can't tell whether the change is the likely cause.
-  if (symptom === undefined) return "Fix the cause, then run `<command>`.";
+  if (symptom === undefined) return "When the cause is fixed, run `<command>`.";
   if (waitsForTime(symptom)) return retryAfterTimeSync;
   if (isMismatch(symptom)) return `Fix or revert the change, then run \`<command>\`. ${keepIneffectiveHint}`;
   const slow = limit ? ` If the node was just slow, raise \`operations.${limit}\`.` : "";
