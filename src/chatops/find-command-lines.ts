@@ -89,8 +89,8 @@ const flagPatterns = [
 /** The only flag that changes what `abort` or `reject` stops. "I forgot --dry-run" must not keep them from running. */
 const stopFlagPatterns = [/^\W*[-\u2010-\u2014\u2212]cluster\b/i];
 
-/** Matches a line with nothing but `--dry-run`, however it is quoted or its dashes are written. */
-const onlyDryRun = /^[>`\s]*[-\u2010-\u2015\u2212\uff0d]*dry-run`*$/i;
+/** Matches a line with nothing but `--dry-run`, however it is written. A heading or a `Dry run:` isn't one. */
+const onlyDryRun = /^[^\p{L}\d#]*dry.?run[^\p{L}\d:]*$/iu;
 
 /** Finds a line with a flag or `@<commit>` that may have slipped off a command, up to the next command. */
 function findSlippedFlag(command: string, below: readonly string[]): string | undefined {
@@ -137,7 +137,7 @@ function findMisplaced(lines: readonly string[]): string | undefined {
 
     if (originalMessageStart.test(line)) return undefined;
 
-    const [ownText = ""] = line.split(quoteOrCodeStart, 1);
+    const [ownText = ""] = line.replace(/`[^`]+`/g, "code").split(quoteOrCodeStart, 1);
     const command = [line, ...splitAtHtml(ownText)].find((part) => commandStart.test(part));
     if (command !== undefined) return toCommand(command);
     blockEnd = endOfOpenBlock(line);

@@ -23,6 +23,7 @@ describe("findCommandLines()", () => {
     { name: "a flag in a later paragraph", comment: "/talos diff\n\nI will try --dry-run next" },
     { name: "a dry run in its explanation", comment: "/talos diff\n\nDry run looked fine" },
     { name: "a heading about a dry run", comment: "/talos diff\n\n### Dry run\nLooked fine" },
+    { name: "the output of a dry run", comment: "/talos diff\n\nDry run:\n```\nok\n```" },
     { name: "a dry run in another script", comment: "/talos diff\n\nГотово\nВсё хорошо после dry-run." },
     { name: "a flag in a quote", comment: "/talos diff\n> /talos sync --dry-run" },
     { name: "an email's original below it", comment: outlookReply("/talos diff", "/talos reboot all") },
@@ -113,6 +114,7 @@ describe("findCommandLines()", () => {
     ...["\n\n<p>--dry-run</p>", "\n-cluster lab", "\n\n    --no-drain", "\n@3f9a1c2", "\n\n~~~sh\n--dry-run"],
     ...["\n\nFlags:\n--dry-run", "\n> --dry-run", "\n\n![a](b.png)\n--dry-run", "\n\uff0d\uff0ddry-run", "\ndry-run"],
     ...["\n\n``` bash\n--no-drain", "\n\n```shell-session\n--no-drain", "\n```--no-drain"],
+    ...["\n\nFlags:\n- `--dry-run`", "\n\nFlags:\n**--dry-run**.", "\ndry run", "\n(dryrun)"],
   ])("lets the parser refuse a command that is followed by %j", (rest) => {
     expect(findCommandLines(`/talos reboot m01${rest}`).map(parseCommand)).toMatchObject([
       { problem: { code: "flag_misplaced" } },
@@ -158,7 +160,7 @@ describe("scanComment()", () => {
     (text) => expect(scanComment(`${text}\n/Talos abort`)).toEqual({ lines: [], misplaced: "/talos abort" }),
   );
 
-  it.each(["Stop<br>/talos abort", "<p>Stop</p><p>/talos abort</p>"])("reports the command in %j", (comment) => {
+  it.each(["Stop<br>/talos abort", "<p>Not `m01`</p><p>/talos abort</p>"])("reports the command in %j", (comment) => {
     expect(scanComment(comment)).toEqual({ lines: [], misplaced: "/talos abort" });
   });
 

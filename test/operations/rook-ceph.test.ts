@@ -2,6 +2,7 @@
 
 import { describe, expect, it } from "vitest";
 import { proposeCephCheck } from "../../src/cli/init/propose-ceph-check.ts";
+import { UserError } from "../../src/shared/errors.ts";
 import { inspect } from "../support/world/inspect.ts";
 import { changedIn, nodesNamed, outcomeOf, sysctl, upgrade, writesIn } from "../support/world/lacking.ts";
 import { operateScene } from "../support/world/operate-scene.ts";
@@ -145,6 +146,19 @@ describe("a config change with Rook v1.20.6", () => {
     const result = await operate("apply all");
     expect([outcomeOf(result), changedIn(world)]).toEqual(["canary_failed", []]);
     expect(new Set(writesIn(world, /^apply/).map((write) => /m\d/.exec(write)?.[0]))).toEqual(new Set(["m2"]));
+  });
+
+  it("still waits for a new status if reading it fails once after the change", async () => {
+    const { world, operate, rook } = await clusterWithRook({ change: sysctl });
+    rook.healthWithAllOsds = () => (changedIn(world).length > 0 ? "HEALTH_ERR" : "HEALTH_OK");
+    const { resources } = world;
+    world.resources = (query) => {
+      if (changedIn(world).length === 0) return resources(query);
+      world.resources = resources;
+      throw new UserError("Kubernetes returned an error", { code: "kubernetes_failed" });
+    };
+
+    expect([outcomeOf(await operate("apply all")), changedIn(world)]).toEqual(["waiting", ["m2"]]);
   });
 
   it.each([

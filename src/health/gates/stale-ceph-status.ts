@@ -14,6 +14,7 @@ const intervalPath = ["spec", "healthCheck", "daemonHealth", "status", "interval
 const defaultIntervalSeconds = 60;
 /** How late a refresh may be. Rook's interval only starts after it has queried Ceph, and its operator may restart. */
 const toleranceSeconds = 120;
+export const defaultMaxAgeSeconds = defaultIntervalSeconds + toleranceSeconds;
 
 const daemonApps = ["rook-ceph-mon", "rook-ceph-osd"];
 
