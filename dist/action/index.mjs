@@ -95,13 +95,14 @@ var flagPatterns = [
   /[-\u2010-\u2014\u2212] ?dry.?run/i,
   /(?<!\w)@(plan-)?[\da-f]{7,}\b/
 ];
-var abortFlagPatterns = [/^\W*[-\u2010-\u2014\u2212]cluster\b/i];
-var onlyDryRun = /^\W*dry.?run\W*$/i;
+var stopFlagPatterns = [/^\W*[-\u2010-\u2014\u2212]cluster\b/i];
+var onlyDryRun = /^[^\p{L}\d#]*dry.?run[^\p{L}\d:]*$/iu;
 function findSlippedFlag(command, below) {
   const trimmed = below.map((line) => line.trim());
   const end = trimmed.findIndex((line) => commandStart.test(line) || originalMessageStart.test(line));
   const lines = end < 0 ? trimmed : trimmed.slice(0, end);
-  if (isAbortLine(command)) return findNearbyFlag(lines, abortFlagPatterns);
+  const isStop = isAbortLine(command) || /^\/talos\s+reject\b/.test(command);
+  if (isStop) return findNearbyFlag(lines, stopFlagPatterns);
   return findNearbyFlag(lines, flagPatterns) ?? lines.find((line) => onlyDryRun.test(line));
 }
 function findNearbyFlag(lines, patterns) {
@@ -109,7 +110,7 @@ function findNearbyFlag(lines, patterns) {
   for (const line of lines) {
     if (line === "") isSameParagraph = false;
     if (line.startsWith(">")) break;
-    const text = line.replace(/<[!/a-z][^<>]*>|\[x\]|^(```|~~~) ?[\w-]*$/gi, "");
+    const text = line.replace(/<[!/a-z][^<>]*>|\[x\]|^(```|~~~) ?(\w[\w-]*)?$/gi, "");
     const [firstWord = ""] = new RegExp("^\\P{L}*\\S*", "u").exec(text) ?? [];
     if (patterns.some((pattern) => pattern.test(isSameParagraph ? text : firstWord))) return line;
     if (!isSameParagraph && new RegExp("\\p{L}", "u").test(text)) break;
@@ -117,6 +118,7 @@ function findNearbyFlag(lines, patterns) {
   return void 0;
 }
 var blockStart = /^[\s\d.)*+-]*(?:(?<fence>`{3,}(?=[^`]*$)|~{3,})|<!--|<(?<tag>blockquote|code|pre)\b)/;
+var quoteOrCodeStart = /^( {0,3}>| {4}|\t)|`|~~~|<!--|<(blockquote|code|pre)\b/;
 var originalMessageStart = new RegExp("^(_{20}|-{5,} ?\\p{L}|From: )", "u");
 function findMisplaced(lines) {
   let blockEnd;
@@ -126,8 +128,8 @@ function findMisplaced(lines) {
       continue;
     }
     if (originalMessageStart.test(line)) return void 0;
-    const isQuotedOrCode = line.trimStart().startsWith(">") || blockStart.test(line);
-    const command = isQuotedOrCode ? void 0 : splitAtHtml(line).find((part) => commandStart.test(part));
+    const [ownText = ""] = line.replace(/`[^`]+`/g, "code").split(quoteOrCodeStart, 1);
+    const command = [line, ...splitAtHtml(ownText)].find((part) => commandStart.test(part));
     if (command !== void 0) return toCommand(command);
     blockEnd = endOfOpenBlock(line);
   }
