@@ -48,7 +48,7 @@ describe.concurrent("a merge that pauses for a check", () => {
   it("keeps one comment up to date, and is finished by a scheduled run", async () => {
     const { scene, pull, setBackup, progress, outcomes } = await mergeDuringBackup();
     await pull.schedule();
-    expect(statesIn(progress?.body)).toEqual(["paused 0/3"]);
+    expect(statesIn(progress?.body)).toEqual(["paused 0/1"]);
     expect(progress?.body).toContain("backup");
     expect(progress?.body).toContain(describeOutlook({ kind: "scheduled", approvedUntil: deadlineIn(progress?.body) }));
     expect(outcomes()).toEqual([]);
