@@ -576,7 +576,9 @@ export class World {
 
   /** A failure that no operation caused. */
   goDown(one: WorldNode, phase: "down" | "maintenance" | "off"): void {
-    this.watch.change(this.workerNamed(one.node.name));
+    // Neither etcd nor Kubernetes can see one machine in maintenance mode replace another.
+    const staysInMaintenance = one.phase === "maintenance" && phase === "maintenance";
+    if (!staysInMaintenance) this.watch.change(this.workerNamed(one.node.name));
     one.phase = phase;
     one.broken.follow([]);
     one.endTry?.();
