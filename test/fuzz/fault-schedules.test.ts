@@ -15,13 +15,13 @@ const lostConfigs = [306];
 const lostReleases = [905613881];
 // A reset is killed after removing the etcd member. Another one ends while a member is cut off from the runner.
 const removedMembers = [454157009, 454157073];
+// A resumed run is cancelled just after it has uncordoned a node that was down.
+const recoveredNodes = [787054921];
+const regressions = [pastFailures, lateCanaries, lostConfigs, lostReleases, removedMembers, recoveredNodes].flat();
 
-it.each([...seeds, ...pastFailures, ...lateCanaries, ...lostConfigs, ...lostReleases, ...removedMembers])(
-  "the fault schedule with seed %i breaks no invariant",
-  async (seed) => {
-    expect((await runSchedule(seed)).failure).toBeUndefined();
-  },
-);
+it.each([...seeds, ...regressions])("the fault schedule with seed %i breaks no invariant", async (seed) => {
+  expect((await runSchedule(seed)).failure).toBeUndefined();
+});
 
 it.each(seedsUpTo(12))("the fault schedule with seed %i breaks no invariant without configs", async (seed) => {
   expect((await runVersionsSchedule(seed)).failure).toBeUndefined();

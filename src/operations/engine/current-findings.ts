@@ -43,7 +43,9 @@ export async function listShownAtEnd(
   // A resumed operation only starts despite an error if that error no longer applies. See `blockingErrors`.
   const isObsolete = ({ code, severity }: GateFinding) =>
     severity === "error" || (hasResult && gateTable.get(code)?.isAdvice);
-  const findings = listShownAtStart(plan).filter((finding) => !isObsolete(finding));
+  const findings = listShownAtStart(plan).filter(
+    (finding) => !isObsolete(finding) && !(state === "cancelled" && hasRecovered(finding, plan, execution)),
+  );
   if (findings.length === 0) return findings;
 
   const latest = execution.observer.latest();
@@ -54,6 +56,18 @@ export async function listShownAtEnd(
 
   const isComplete = hasSucceeded && !hasLeftovers(plan, replaced, latest);
   return current.filter(({ code }) => !(isComplete && code === "operation_unfinished")).map(withoutObstacleHint);
+}
+
+/**
+ * Checks whether a finding is about a node that was down and cordoned, and that this run has returned to service.
+ * A cancelled run has no time to observe the cluster again, so its latest observation still shows the node as down.
+ */
+function hasRecovered({ code, node }: GateFinding, { observation }: OperationPlan, { journal }: Execution): boolean {
+  const isAboutDownNode = ["node_not_ready", "node_unreachable", "services_unhealthy"].includes(code);
+  if (node === undefined || !isAboutDownNode) return false;
+
+  const wasCordoned = listProblems(observation).has(keyOf({ code: "cordoned_by_other", node }));
+  return wasCordoned && journal.entry(node)?.attempt?.cordon === "removed";
 }
 
 function withoutObstacleHint(finding: GateFinding): GateFinding {
