@@ -40074,6 +40074,10 @@ function listRecentComments(github, { keep, ...thread }, options2) {
   const call = listThreadComments(github, thread, { select: select2, pages: [] }, options2);
   return awaitApi(call, "read the comments", "pull-requests: read");
 }
+async function hasRecentComment(github, { isWanted, ...thread }, options2) {
+  const keep = (comment) => isWanted(comment) ? comment : void 0;
+  return (await listRecentComments(github, { ...thread, keep }, options2)).length > 0;
+}
 function isOwnComment({ appId, body }, expected) {
   return appId === expected.appId && body.startsWith(`${commentMarker(expected.key, 1)}
 `);
@@ -46960,9 +46964,8 @@ async function removeStickyComment(github, target, options2) {
 
 // src/bot/relay/reply.ts
 async function hasReply(repo, request3) {
-  const reply = { appId: repo.appId, key: replyKey(request3) };
-  const keep = (comment) => isOwnComment(comment, reply) ? comment : void 0;
-  return (await listRecentComments(repo.github, { ...threadAfter(request3), keep }, repo)).length > 0;
+  const isWanted = (comment) => isOwnComment(comment, { appId: repo.appId, key: replyKey(request3) });
+  return hasRecentComment(repo.github, { ...threadAfter(request3), isWanted }, repo);
 }
 async function postReply(repo, request3, { answers }, redactor) {
   const { source } = request3;
@@ -47166,9 +47169,8 @@ async function reportPlanFailure({ repo, request: request3 }, runId) {
   const { id: id2 } = request3;
   const thread = threadAfter(request3);
   const path5 = `/actions/runs/${runId}`;
-  const linksToRun = ({ author, body, isAssociated: isAssociated2 }) => (author.login.endsWith("[bot]") || isAssociated2) && body.includes(`${path5})`);
-  const keep = (comment) => linksToRun(comment) ? comment : void 0;
-  if ((await listRecentComments(repo.github, { ...thread, keep }, repo)).length > 0) return;
+  const isWanted = ({ author, body, isAssociated: isAssociated2 }) => (author.login.endsWith("[bot]") || isAssociated2) && body.includes(`${path5})`);
+  if (await hasRecentComment(repo.github, { ...thread, isWanted }, repo)) return;
   if (await readRequest(repo.github, id2, repo) === void 0) return;
   const parts = [renderPlanFailure(repo.url + path5)];
   await publishStickyComment(repo.github, { ...thread, key: `failure ${id2}`, parts }, repo);

@@ -1,4 +1,4 @@
-import { isOwnComment, listRecentComments, type ReadComment } from "../../adapters/github/comments.ts";
+import { hasRecentComment, isOwnComment, type ReadComment } from "../../adapters/github/comments.ts";
 import { publishStickyComment } from "../../adapters/github/sticky-comment.ts";
 import type { UserRequest } from "../../chatops/request.ts";
 import type { Redactor } from "../../diff/redaction/create-redactor.ts";
@@ -8,9 +8,8 @@ import type { Reply } from "./decide-request.ts";
 
 /** Checks whether the bot has already replied to a request. A refused request must not run after a restart. */
 export async function hasReply(repo: BotRepository, request: UserRequest): Promise<boolean> {
-  const reply = { appId: repo.appId, key: replyKey(request) };
-  const keep = (comment: ReadComment) => (isOwnComment(comment, reply) ? comment : undefined);
-  return (await listRecentComments(repo.github, { ...threadAfter(request), keep }, repo)).length > 0;
+  const isWanted = (comment: ReadComment) => isOwnComment(comment, { appId: repo.appId, key: replyKey(request) });
+  return hasRecentComment(repo.github, { ...threadAfter(request), isWanted }, repo);
 }
 
 /** Posts the answers as one comment, and reacts with 👎 if a command was refused. */

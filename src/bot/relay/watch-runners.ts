@@ -1,6 +1,6 @@
 /** Reports what a run can't report itself: a job that no runner picks up, or a plan job that fails without a reply. */
 
-import { listRecentComments, type ReadComment } from "../../adapters/github/comments.ts";
+import { hasRecentComment, type ReadComment } from "../../adapters/github/comments.ts";
 import { readRequest } from "../../adapters/github/read-request.ts";
 import { publishStickyComment, removeStickyComment } from "../../adapters/github/sticky-comment.ts";
 import { isPlanJob, isWaitingForRunner, listJobs, type RunJob, readRun } from "../../adapters/github/workflow-run.ts";
@@ -80,10 +80,9 @@ async function reportPlanFailure({ repo, request }: Watch, runId: number): Promi
   const thread = threadAfter(request);
   const path = `/actions/runs/${runId}`;
   // A stranger's link must not suppress the report.
-  const linksToRun = ({ author, body, isAssociated }: ReadComment) =>
+  const isWanted = ({ author, body, isAssociated }: ReadComment) =>
     (author.login.endsWith("[bot]") || isAssociated) && body.includes(`${path})`);
-  const keep = (comment: ReadComment) => (linksToRun(comment) ? comment : undefined);
-  if ((await listRecentComments(repo.github, { ...thread, keep }, repo)).length > 0) return;
+  if (await hasRecentComment(repo.github, { ...thread, isWanted }, repo)) return;
   // A withdrawn request is expected to fail.
   if ((await readRequest(repo.github, id, repo)) === undefined) return;
 
