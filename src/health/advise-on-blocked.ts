@@ -1,8 +1,9 @@
 /** Builds the hints for pods that can't be evicted, so that the plan and the drain give the same advice. */
-import { findBudgetOperator } from "./budget-operators.ts";
+
 import { covers, matchesAny, matchesSelector, podTitle, whyRemaining } from "./drained-pods.ts";
 import { hasGuardedData } from "./has-guarded-data.ts";
 import type { DisruptionBudget, KubernetesPod } from "./observation.ts";
+import { findBudgetOperator } from "./operators/table.ts";
 
 export interface DrainedNode {
   /** All pods on the node. */
@@ -10,14 +11,20 @@ export interface DrainedNode {
   readonly budgets: readonly DisruptionBudget[];
   /** The label selectors of the pods that are excluded from the drain. */
   readonly exclude?: readonly string[];
+  /** The pods whose eviction an admission webhook has refused. */
+  readonly denied?: readonly KubernetesPod[];
 }
+
+/** The hint for any blocked drain in a single-node cluster. */
+export const onlyNodeHint =
+  "No other node can take the pods, so run `<command> --no-drain`. To skip every drain in this cluster, set `operations.drain` to `false`.";
 
 /** Returns a hint on how to unblock the eviction, followed by the flags to delete the pods if that can't lose data. */
 export function adviseOnBlocked(blocked: readonly KubernetesPod[], node: DrainedNode): string {
   const exclusions = new Set(blocked.flatMap((pod) => findHoldingExclusions(pod, node)));
   if (exclusions.size > 0) return adviseOnExclusions(exclusions, node);
 
-  const fixes = new Set(blocked.map((pod) => adviseOnCause(pod, node.budgets)));
+  const fixes = new Set(blocked.map((pod) => adviseOnCause(pod, node)));
   // Don't offer to delete just the unguarded pods: a drain deletes nothing while another pod is still blocked.
   if (blocked.some((pod) => hasGuardedData(pod, node.budgets))) return [...fixes].join(" ");
   return [...fixes, offerDeletion(blocked, node.budgets)].join(" ");
@@ -37,9 +44,9 @@ function adviseOnExclusions(exclusions: ReadonlySet<string>, { pods, budgets }: 
 /**
  * Finds the `exclude` selectors that keep an operator from lifting the budget of a blocked pod.
  *
- * For example, Longhorn protects its own pod until the node's volumes are detached, and an excluded app never releases
- * its volume. A pod without a list of `claims` is assumed to have one. That is rare, because the list is only missing
- * if the pod has no volumes at all, not even a service account token.
+ * For example, a storage operator protects its own pod until the node's volumes are detached, and an excluded app never
+ * releases its volume. A pod without a list of `claims` is assumed to have one. That is rare, because the list is only
+ * missing if the pod has no volumes at all, not even a service account token.
  */
 export function findHoldingExclusions(blocked: KubernetesPod, { pods, exclude = [] }: DrainedNode): readonly string[] {
   if (!findBudgetOperator(blocked)?.waitsForVolumes) return [];
@@ -48,7 +55,10 @@ export function findHoldingExclusions(blocked: KubernetesPod, { pods, exclude = 
   return exclude.filter((selector) => holders.some((pod) => matchesSelector(selector, pod)));
 }
 
-function adviseOnCause(pod: KubernetesPod, budgets: readonly DisruptionBudget[]): string {
+function adviseOnCause(pod: KubernetesPod, { budgets, denied = [] }: DrainedNode): string {
+  if (denied.includes(pod))
+    return "Resolve what the admission webhook reports, for example by stopping a virtual machine that can't migrate.";
+
   const [budget, secondBudget] = budgets.filter((candidate) => covers(candidate, pod));
   if (secondBudget !== undefined)
     return "Make sure that only one budget selects the pod, because Kubernetes can't evict a pod with several.";

@@ -13,7 +13,7 @@ export type Availability =
   /** Kubernetes works, but schedules pods on a node whose change failed. */
   | { readonly kind: "harmed"; readonly node: string }
   /** The nodes work, but apps haven't come back from a drain. */
-  | { readonly kind: "lacks-apps"; readonly count: number }
+  | { readonly kind: "lacks-apps"; readonly apps: readonly string[] }
   /** The cluster is available. With `isAtQuorum`, an etcd member is down, and losing another would stop etcd. */
   | { readonly kind: "serves"; readonly working: number; readonly total: number; readonly isAtQuorum: boolean };
 
@@ -24,14 +24,14 @@ export interface AvailabilityContext {
   readonly harmed?: readonly string[];
   /** The nodes that have a change, and fail a probe for an unknown reason. */
   readonly unverified?: readonly string[];
-  /** The number of apps that haven't recovered from a drain. */
-  readonly missingApps?: number;
+  /** The redacted names of the apps that haven't recovered from a drain. */
+  readonly missingApps?: readonly string[];
 }
 
 /** Assesses the cluster's availability from etcd's quorum, the Kubernetes API and the conditions of its nodes. */
 export function assessAvailability(
   observation: ClusterObservation,
-  { optional = [], harmed = [], unverified = [], missingApps = 0 }: AvailabilityContext = {},
+  { optional = [], harmed = [], unverified = [], missingApps = [] }: AvailabilityContext = {},
 ): Availability {
   if (isApiDown(observation)) return { kind: "api-down" };
 
@@ -57,7 +57,7 @@ export function assessAvailability(
 
   const faultyNodeInUse = nodes.find((observed) => harmed.includes(observed.node.name) && isSchedulable(observed));
   if (faultyNodeInUse !== undefined) return { kind: "harmed", node: faultyNodeInUse.node.name };
-  if (missingApps > 0) return { kind: "lacks-apps", count: missingApps };
+  if (missingApps.length > 0) return { kind: "lacks-apps", apps: missingApps };
 
   const isAtQuorum = healthy < voters && healthy === quorum;
   const working = nodes.filter((observed) => works(observed) && !unverified.includes(observed.node.name)).length;

@@ -1,6 +1,6 @@
-import { findBudgetOperator } from "./budget-operators.ts";
 import { covers } from "./drained-pods.ts";
 import type { DisruptionBudget, KubernetesPod } from "./observation.ts";
+import { findBudgetOperator } from "./operators/table.ts";
 
 /**
  * Checks whether a budget may protect replicated data in this pod. Hints never suggest overriding such a budget.

@@ -1,7 +1,7 @@
 /** The part of a notice that says whether the cluster is available, and how urgent the problem is. */
 
 import type { Availability } from "../health/assess-availability.ts";
-import { plural } from "../shared/plain-text.ts";
+import { plural, shortList } from "../shared/plain-text.ts";
 
 /** The text for a failure outside an operation, when the cluster's health is unknown. */
 export const notObserved = "The cluster's health wasn't checked. If your apps are working, this isn't urgent.";
@@ -36,7 +36,7 @@ function describeTrouble(availability: Exclude<Availability, { readonly kind: "s
     case "harmed":
       return `Your apps may be down: ${availability.node} still has the faulty change and is accepting pods.`;
     case "lacks-apps":
-      return `The nodes are ready, but ${plural(availability.count, "app")} didn't recover after a drain.`;
+      return `The nodes are ready, but ${shortList(availability.apps, 4)} didn't recover after a drain.`;
     default:
       return availability satisfies never;
   }

@@ -1,7 +1,7 @@
 /** A CephCluster's status is a copy that can be outdated. No node may go down on the strength of an old copy. */
 
 import { describe, expect, it } from "vitest";
-import { proposeCephCheck } from "../../src/cli/init/propose-ceph-check.ts";
+import { proposeStorageChecks } from "../../src/cli/init/propose-storage-checks.ts";
 import { UserError } from "../../src/shared/errors.ts";
 import { inspect } from "../support/world/inspect.ts";
 import { changedIn, nodesNamed, outcomeOf, sysctl, upgrade, writesIn } from "../support/world/lacking.ts";
@@ -10,7 +10,7 @@ import { Rook } from "../support/world/rook.ts";
 import { pod } from "../support/world/world.ts";
 
 const minute = 60_000;
-const [proposed] = proposeCephCheck(new Map([["cluster.yaml", "kind: CephCluster"]]), []).checks;
+const [proposed] = proposeStorageChecks(new Map([["cluster.yaml", "kind: CephCluster"]]), []).checks;
 
 async function clusterWithRook({ intervalSeconds = 60, check = {}, change = upgrade } = {}) {
   const settings = `    checks: [${JSON.stringify({ ...proposed, ...check })}]\n`;

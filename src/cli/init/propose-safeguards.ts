@@ -1,4 +1,4 @@
-/** Imports existing safeguards (the reboot mode and tuppr's health checks), and adds a check for Ceph. */
+/** Imports existing safeguards (the reboot mode and tuppr's health checks), and adds checks for storage. */
 
 import { parseExpression } from "../../desired/cluster/check-expression.ts";
 import type { HealthCheck } from "../../desired/cluster/cluster.ts";
@@ -9,10 +9,11 @@ import { dataListAt, dataTextAt, entriesAt } from "../../desired/recipes/read-da
 import { isRecipeFile, withoutComments } from "../../desired/recipes/read-recipes.ts";
 import type { Texts } from "../../desired/recipes/trace.ts";
 import type { InlineValue } from "../../desired/templates/jinja/index.ts";
+import { findCheckedStorage } from "../../health/operators/table.ts";
 import { parseWithMergeKeys } from "../../talos/tree/parse-documents.ts";
 import { tupprObject } from "./find-upgraders.ts";
 import { mergeChecks } from "./merge-checks.ts";
-import { proposeCephCheck } from "./propose-ceph-check.ts";
+import { proposeStorageChecks } from "./propose-storage-checks.ts";
 
 /** A TalosUpgrade or KubernetesUpgrade. `spec` is undefined if the file isn't plain YAML. */
 interface Upgrade {
@@ -27,18 +28,18 @@ export function withSafeguards(proposal: Proposal, texts: Texts): Proposal {
   const powercycleFile = findPowercycle(texts, upgrades);
   const readable = upgrades.filter(({ spec }) => spec !== undefined);
   const merged = mergeChecks(readable.map((upgrade) => ({ ...upgrade, checks: toChecks(upgrade) })));
-  const ceph = proposeCephCheck(texts, merged.checks);
+  const storage = proposeStorageChecks(texts, merged.checks);
 
   const remarks = [...proposal.remarks];
   if (powercycleFile) remarks.push(`The reboot mode was imported from ${powercycleFile}.`);
-  remarks.push(...merged.remarks, ...ceph.remarks);
+  remarks.push(...merged.remarks, ...storage.remarks);
   for (const upgrade of upgrades) remarks.push(...describeNotImported(upgrade).map((loss) => `Not imported: ${loss}`));
 
   return {
     ...proposal,
     remarks,
     operations: powercycleFile ? { rebootMode: "powercycle" } : undefined,
-    checks: [...merged.checks, ...ceph.checks],
+    checks: [...merged.checks, ...storage.checks],
   };
 }
 
@@ -92,7 +93,7 @@ function toChecks({ spec }: Upgrade): readonly HealthCheck[] {
 
   return checks.map((check) => {
     const selectsAll = check.name === undefined && check.labelSelector === undefined;
-    const guards = isAboutBackups(check) ? "reboots" : undefined;
+    const guards = isAboutBackups(check) ? "reboots" : findCheckedStorage(check)?.check.guards;
     return { ...check, expr: check.expr.trim(), timeout, allowEmpty: selectsAll || undefined, guards };
   });
 }

@@ -105,7 +105,7 @@ function isStranded(pod: KubernetesPod, app: EvictedApp, { nodes, kubernetes }: 
   });
 }
 
-/** CloudNativePG calls its replicas `instances`. */
+/** Some database operators call their replicas `instances`. */
 const ownerSchema = z.object({
   spec: z.object({ replicas: z.optional(z.number()), instances: z.optional(z.number()) }),
 });

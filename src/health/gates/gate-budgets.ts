@@ -1,5 +1,10 @@
-import { adviseOnBlocked, type DrainedNode, findHoldingExclusions, offerDeletion } from "../advise-on-blocked.ts";
-import { findBudgetOperator } from "../budget-operators.ts";
+import {
+  adviseOnBlocked,
+  type DrainedNode,
+  findHoldingExclusions,
+  offerDeletion,
+  onlyNodeHint,
+} from "../advise-on-blocked.ts";
 import { covers, matchesAny, podTitle, whyRemaining } from "../drained-pods.ts";
 import type { GateFinding } from "../gate.ts";
 import { hasGuardedData } from "../has-guarded-data.ts";
@@ -12,6 +17,7 @@ import type {
   KubernetesPod,
   ObservedNode,
 } from "../observation.ts";
+import { findBudgetOperator } from "../operators/table.ts";
 
 /** A node that is about to be drained. */
 interface Drain extends DrainedNode {
@@ -65,10 +71,8 @@ function gateBudget(budget: DisruptionBudget, pods: readonly KubernetesPod[], dr
 }
 
 function adviseOnOnlyNode(blocked: readonly KubernetesPod[], { budgets }: Drain): string {
-  if (blocked.some((pod) => hasGuardedData(pod, budgets))) {
-    return "Disable the budget in the chart or operator that creates it, because no other node can take its pods.";
-  }
-  return `${offerDeletion(blocked, budgets)} No other node can take pods, so you can also run \`<command> --no-drain\`.`;
+  const canLoseData = blocked.some((pod) => hasGuardedData(pod, budgets));
+  return canLoseData ? onlyNodeHint : `${onlyNodeHint} ${offerDeletion(blocked, budgets)}`;
 }
 
 function willOperatorAllowEviction(budget: DisruptionBudget, pod: KubernetesPod, drain: Drain): boolean {

@@ -8,7 +8,7 @@ import { ownedBy } from "../rules/rollout-scope.ts";
 import type { Reason } from "../state/operation.ts";
 import type { OperationContext } from "./open-operation.ts";
 import { repairsApi } from "./planning/plan-repair.ts";
-import { withRedactedErrors } from "./redact-cluster-text.ts";
+import { withRedactedDenials, withRedactedErrors } from "./redact-cluster-text.ts";
 import { createJobRedactor } from "./redact-job-text.ts";
 import { createLogRedactor, withNodeOutput, withRedactedWarnings } from "./redact-logs.ts";
 import { reasonToPauseForTimeLimit } from "./time-limit.ts";
@@ -52,7 +52,7 @@ export function createExecution(context: OperationContext, held: HeldLock | unde
       machines: access.machines,
       liveNodes: access.liveNodes,
       nodeControl: withNodeOutput(nodeControl, redactLog, context.options),
-      kubernetesControl: redacting(write.kubernetes),
+      kubernetesControl: redacting(withRedactedDenials(write.kubernetes, plan.prepared)),
       openHelmfile: write.openHelmfile,
       snapshots: write.snapshots,
     },

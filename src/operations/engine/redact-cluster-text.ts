@@ -18,6 +18,7 @@ import type { ClusterObservation } from "../../health/observation.ts";
 import { catchMethods } from "../../shared/catch-methods.ts";
 import { UserError } from "../../shared/errors.ts";
 import { once } from "../../shared/memoize.ts";
+import type { KubernetesControl } from "../ports/kubernetes-control.ts";
 import { isLateWarning, type NodeProgress, type OperationProgress, type StepProgress } from "../state/operation.ts";
 import type { OperationPlan } from "./planning/operation-spec.ts";
 
@@ -38,6 +39,19 @@ export function withRedactedErrors<Port extends object>(
   };
 
   return catchMethods(port, fail);
+}
+
+/** Wraps `control` so that a webhook's reason for refusing an eviction is redacted like an error. */
+export function withRedactedDenials(
+  control: KubernetesControl,
+  { redactor, configs }: OperationPlan,
+): KubernetesControl {
+  const evict: KubernetesControl["evict"] = async (pod, abortable) => {
+    const eviction = await control.evict(pod, abortable);
+    if (eviction.kind !== "blocked" || eviction.denial === undefined) return eviction;
+    return { ...eviction, denial: redactor.log(eviction.denial, joinConfigs(configs)) };
+  };
+  return { ...control, evict };
 }
 
 /** Joins the configs of all nodes, because Kubernetes can quote any of them. */
@@ -67,7 +81,8 @@ export function redactFindings({ findings, observation, redactor }: OperationPla
   const redactorKeeping = createNameRedactor(observation, redactor);
 
   return findings.map((finding) => {
-    if (finding.code.startsWith("check_")) return { ...finding, evidence: finding.evidence.map(redactor.liveText) };
+    const quotesObjects = /^(check|storage)_/.test(finding.code);
+    if (quotesObjects) return { ...finding, evidence: finding.evidence.map(redactor.liveText) };
     if (!liveNameCodes.some((prefix) => finding.code.startsWith(prefix))) return finding;
 
     const redact = redactorKeeping(finding.node ? [finding.node] : []);

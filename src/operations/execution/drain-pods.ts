@@ -2,7 +2,7 @@
 import { listPods, podTitle, type ReasonToStay } from "../../health/drained-pods.ts";
 import type { KubernetesPod } from "../../health/observation.ts";
 import type { PodName } from "../../health/probes.ts";
-import { firstFew, plural } from "../../shared/plain-text.ts";
+import { firstFew, plural, shorten } from "../../shared/plain-text.ts";
 
 /** A pod that the drain still has to remove from its node. */
 export interface LeavingPod {
@@ -12,6 +12,8 @@ export interface LeavingPod {
   /** The disruption budget that blocks the eviction, if known. */
   readonly budget?: string;
   readonly hasSeveralBudgets?: boolean;
+  /** The redacted message of the admission webhook that blocks the eviction. */
+  readonly denial?: string;
   /** The drain deleted the pod because its eviction stayed blocked. */
   readonly wasDeleted?: boolean;
   /** When the pod's grace period ends, in Unix milliseconds. Undefined until the pod is terminating. */
@@ -23,6 +25,7 @@ export interface LeavingPod {
 }
 
 const maxNamed = 3;
+const maxDenialLength = 300;
 
 /** Summarizes a drain: `3 pods left; media/jellyfin is blocked by its disruption budget`. */
 export function describeDrain(leaving: readonly LeavingPod[]): string {
@@ -38,6 +41,8 @@ export function describeLeaving(leaving: LeavingPod): string {
   const { pod, budget } = leaving;
   const name = podTitle(pod);
   if (!isBlocked(leaving)) return `${name} is still ${pod.deleting ? "terminating" : "running"}`;
+  if (leaving.denial !== undefined)
+    return `${name} is blocked, because the ${shorten(leaving.denial, maxDenialLength)}`;
   if (leaving.hasSeveralBudgets) return `${name} has several disruption budgets`;
   if (budget === undefined || budget === pod.name) return `${name} is blocked by its disruption budget`;
   return `${name} is blocked by the disruption budget ${budget}`;

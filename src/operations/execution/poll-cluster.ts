@@ -55,7 +55,7 @@ function isDown(observed: ObservedNode, { kubernetes }: ClusterObservation, { in
  * Checks whether a new observation is needed, because a Node or a machine's status has changed, or a minute has passed.
  *
  * Changed nodes are checked too. For example, the new kubelet on m01 fails for ten seconds in every
- * minute while Ceph recovers. One observation a minute could miss that, and the change would spread to m02.
+ * minute while a check recovers. One observation a minute could miss that, and the change would spread to m02.
  * @param readAt when `last` was read, in Unix milliseconds
  */
 export async function isRereadDue(last: ClusterObservation, readAt: number, execution: Execution): Promise<boolean> {

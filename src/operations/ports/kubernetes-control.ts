@@ -12,6 +12,8 @@ export type Eviction =
       readonly budget?: string;
       /** The pod matches more than one disruption budget, so Kubernetes refuses to evict it. */
       readonly hasSeveralBudgets?: boolean;
+      /** The message of the admission webhook that refused the eviction. It is untrusted. */
+      readonly denial?: string;
       readonly retryAfterSeconds?: number;
     };
 

@@ -5,7 +5,7 @@ import { type EvictedApp, keyOfApp } from "../../health/apps/evicted-apps.ts";
 import { type AppStatus, listMissing } from "../../health/apps/read-app-statuses.ts";
 import { waitingCode } from "../state/operation-record.ts";
 import { missingAppsHint } from "../state/revert-hint.ts";
-import type { Decision, Wait } from "./rollout.ts";
+import type { Decision, ObservedState, Wait } from "./rollout.ts";
 import { type ClusterAndActions, isRevertOf, type RolloutJournal, type RolloutScope } from "./rollout-scope.ts";
 
 /**
@@ -46,9 +46,12 @@ export function withoutSettled(apps: readonly EvictedApp[], settled: readonly Ap
   });
 }
 
-/** Checks whether a decision stops waiting for the missing apps, by pausing or by starting a revert anyway. */
-export function stopsWaitingForApps(next: Decision, journal: RolloutJournal): boolean {
-  if (next.kind === "pause") return next.reason.code === waitingCode;
+/**
+ * Checks whether a decision stops waiting for the missing apps, by pausing or by starting a revert anyway.
+ * A pause after a request to stop doesn't count, because the apps may have had no time to start.
+ */
+export function stopsWaitingForApps(next: Decision, journal: RolloutJournal, { stop }: ObservedState): boolean {
+  if (next.kind === "pause") return next.reason.code === waitingCode && stop === undefined;
   return next.kind === "start" && next.actions.some(({ kind, node }) => kind === "change" && isRevertOf(node, journal));
 }
 

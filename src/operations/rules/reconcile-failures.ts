@@ -11,13 +11,14 @@ import { revertHint } from "../../health/repair.ts";
 import { isFinal, type Reason } from "../state/operation.ts";
 import { isUndoing, openChangeOf } from "../state/operation-record.ts";
 import { describeAffectedNodes, nextToUndo, summarizeAffectedNodes } from "./affected-nodes.ts";
+import { waitsForApps } from "./await-apps.ts";
 import { canRevert, revertRebootsRunner } from "./can-revert.ts";
 import { describeLateFailure, findBroken, firstBroken } from "./changed-nodes.ts";
 import { isTolerated } from "./classify-failure.ts";
 import { findBrokenChecks, toWait } from "./failing-checks.ts";
 import type { Action, Decision, Failure } from "./rollout.ts";
 import { idleNodes, isReachable, type RolloutNode, type RolloutScope } from "./rollout-scope.ts";
-import { findOverdue, pause, timeoutReason, waitForActions } from "./wait-or-pause.ts";
+import { describeWait, findOverdue, pause, timeoutReason, waitForActions } from "./wait-or-pause.ts";
 
 /** Returns the next decision after a failed action or an interrupted revert, and otherwise undefined. */
 export function reconcileFailures(scope: RolloutScope, now: number): Decision | undefined {
@@ -36,7 +37,24 @@ export function reconcileFailures(scope: RolloutScope, now: number): Decision | 
   const areAllTolerated = first !== undefined && serious.size === 0;
   if (!areAllTolerated) return handleEarlierNodes(serious, scope) ?? waitOrStop(serious, scope, now);
   // Check the earlier nodes before pausing. The timeout may be due to an earlier node that the change broke.
-  return watchBroken(scope) ?? pause(timeoutReason(first), scope);
+  return watchBroken(scope) ?? pauseOnceAppsStart(timeoutReason(first), scope, now);
+}
+
+/**
+ * Pauses after a node's work has timed out, once the evicted apps have had time to start.
+ *
+ * For example, a stuck drain ends with an uncordon, and only then can the pods that are bound to the node start again.
+ * The pause would report them as missing, although they are ready seconds later.
+ */
+function pauseOnceAppsStart(reason: Reason, scope: RolloutScope, now: number): Decision {
+  const { apps = [], stop } = scope.state;
+  const missing = apps.filter(({ state }) => state === "missing");
+  const [wait] = waitsForApps(missing);
+  if (wait === undefined || stop !== undefined) return pause(reason, scope);
+
+  const waits = [{ ...wait, seconds: scope.plan.settings.restartSeconds }];
+  if (findOverdue(waits, scope, now) === undefined) return { kind: "wait", waits };
+  return pause({ ...reason, message: `${reason.message}. ${describeWait(wait)}` }, scope);
 }
 
 /**

@@ -39,8 +39,8 @@ const guardHint =
 /**
  * Lists what a revert waits for before it takes a healthy node down.
  *
- * A check may protect data. For example, m03 was just reverted, and Ceph is still recovering from that reboot. Only
- * checks with `onFailure: revert` are ignored, because they are known to fail as a result of a faulty change.
+ * A check may protect data. For example, m03 was just reverted, and the storage is still recovering from that reboot.
+ * Only checks with `onFailure: revert` are ignored, because they are known to fail as a result of a faulty change.
  */
 export function waitsBeforeRevert(scope: RolloutScope, now: number): readonly Wait[] {
   const { failedChecks } = scope.state;

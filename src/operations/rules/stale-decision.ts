@@ -1,7 +1,7 @@
 /**
  * Says when the decision to start a node is too old to act on.
  *
- * For example, the checks pass and m02 starts, but its image takes five minutes to pull. By then, Ceph may be unhealthy
+ * For example, the checks pass and m02 starts, but its image takes five minutes to pull. By then, a check may fail
  * or the maintenance window closed. So `decide` is asked again before m02 is cordoned.
  */
 

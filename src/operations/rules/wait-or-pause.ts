@@ -100,7 +100,7 @@ function pauseOrStop(reason: Reason, cordoned: readonly RolloutNode[], code: Err
   return { kind: "stop", reason: failure, failed: new Map(cordoned.map(({ name }) => [name, failure])) };
 }
 
-/** Describes a wait in one line: `The check "Ceph" is failing (store: status.ceph.health is HEALTH_WARN)`. */
+/** Describes a wait in one line: `The check "GPU" is failing (gpu/plugin: status.numberReady is 0)`. */
 export function describeWait({ message, evidence }: Wait): string {
   return evidence === undefined ? message : `${message} (${evidence})`;
 }

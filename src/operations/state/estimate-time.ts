@@ -11,6 +11,8 @@ export interface ExpectedBatch {
   readonly work: TaskKind;
   /** The batch includes leader elections to test a changed controller manager or scheduler. */
   readonly hasElections?: boolean;
+  /** The typical wait for a new status of the cluster's storage after the batch. */
+  readonly refreshSeconds?: number;
 }
 
 /** Part of the result JSON, so don't rename its fields. */
@@ -31,7 +33,7 @@ export function estimateTime(batches: readonly ExpectedBatch[]): TimeEstimate {
 }
 
 /** Returns the typical time for one batch. */
-export function secondsOf({ work, role, hasElections }: ExpectedBatch): number {
+export function secondsOf({ work, role, hasElections, refreshSeconds = 0 }: ExpectedBatch): number {
   const times = work === "kubernetes" && role === "controlplane" ? controlPlaneRestarts : 1;
-  return times * typicalSeconds[work] + (hasElections ? electionSeconds : 0);
+  return times * typicalSeconds[work] + (hasElections ? electionSeconds : 0) + refreshSeconds;
 }

@@ -1,3 +1,5 @@
+import { onlyNodeHint } from "../../health/advise-on-blocked.ts";
+import { UserError } from "../../shared/errors.ts";
 import { describeDrained } from "../execution/drain-pods.ts";
 import type { Execution } from "../execution/execution.ts";
 import type { NodeContext, WaitContext } from "../execution/node-task.ts";
@@ -26,7 +28,18 @@ export async function cordonAndDrain(context: NodeContext, execution: Execution,
 
   if (!context.task.intent.drains) return;
   if (execution.intent.consents.drain?.skip) return context.skip("drain", "turned off");
-  await context.write("drain", (detail) => drain(kubernetesName, context, execution, detail));
+  await context.write("drain", (detail) =>
+    drain(kubernetesName, context, execution, detail).catch((error) => rethrowForOnlyNode(error, context)),
+  );
+}
+
+/** Replaces the hint for a blocked drain of the only node, whose pods come back and block the next drain too. */
+function rethrowForOnlyNode(error: unknown, { observation: { kubernetes } }: WaitContext): never {
+  const isOnlyNode = kubernetes.kind === "read" && kubernetes.facts.nodes.length === 1;
+  if (!isOnlyNode || !(error instanceof UserError) || error.code !== "drain_blocked") throw error;
+
+  const hint = `${onlyNodeHint} Don't run \`continue\`, which would stop your apps for the same drain again.`;
+  throw new UserError(error.message, { code: error.code, hint, cause: error });
 }
 
 async function drain(nodeName: string, context: WaitContext, { intent, runnerPod }: Execution, onDetail: Detail) {

@@ -210,7 +210,8 @@ function timeoutError(blocked: readonly LeavingPod[], pods: readonly KubernetesP
   const message = `Cannot drain ${nodeName}: ${remaining.join("; ")} (no progress for ${seconds} s)`;
 
   const blockedPods = blocked.map(({ pod }) => pod);
-  const hint = blocked.length > 0 ? adviseOnBlocked(blockedPods, { pods, budgets, exclude }) : terminationHint;
+  const denied = blocked.flatMap(({ pod, denial }) => (denial === undefined ? [] : pod));
+  const hint = blocked.length > 0 ? adviseOnBlocked(blockedPods, { pods, budgets, exclude, denied }) : terminationHint;
   return new UserError(message, { code: "drain_blocked", hint });
 }
 
@@ -232,10 +233,10 @@ function afterEviction(entry: LeavingPod, response: Eviction, now: number): Leav
   if (response.kind !== "blocked") return { ...entry, state: "evicted", nextAt: now + repeatEvictionMs };
 
   const { tries } = entry;
-  const { budget, hasSeveralBudgets, retryAfterSeconds = 0 } = response;
+  const { budget, hasSeveralBudgets, denial, retryAfterSeconds = 0 } = response;
   const waitMs =
     retryAfterSeconds > 0 ? Math.min(retryAfterSeconds, maxRetrySeconds) * 1000 : delay(tries, evictionBackOff);
-  return { ...entry, state: "blocked", tries: tries + 1, nextAt: now + waitMs, budget, hasSeveralBudgets };
+  return { ...entry, state: "blocked", tries: tries + 1, nextAt: now + waitMs, budget, hasSeveralBudgets, denial };
 }
 
 function delay(round: number, { firstMs, factor, maxMs }: typeof listBackOff): number {

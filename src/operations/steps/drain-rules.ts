@@ -1,14 +1,20 @@
 /** Decides which pods a drain evicts next, how long it waits, and what happens after the timeout. */
-import { findBudgetOperator } from "../../health/budget-operators.ts";
+
 import { covers, matchesAny } from "../../health/drained-pods.ts";
 import type { DisruptionBudget, KubernetesPod } from "../../health/observation.ts";
+import { findBudgetOperator, operators } from "../../health/operators/table.ts";
 import { isBlocked, type LeavingPod } from "../execution/drain-pods.ts";
 
 /**
- * The owner kinds whose pods can be evicted ahead of others: `undefined` is no owner, and `Cluster` is CloudNativePG.
- * Other operators, such as Longhorn, only lift their disruption budget after the other pods are gone.
+ * The owner kinds whose pods can be evicted ahead of others, where `undefined` is no owner.
+ * Any other owner may be an operator that only lifts its disruption budget after the other pods are gone.
  */
-const independentOwners = new Set([undefined, "ReplicaSet", "StatefulSet", "Cluster"]);
+const independentOwners = new Set([
+  undefined,
+  "ReplicaSet",
+  "StatefulSet",
+  ...operators.flatMap(({ budget }) => budget.independentOwner ?? []),
+]);
 
 /**
  * Chooses the pods to evict now.

@@ -12,7 +12,7 @@ import type { JobName, JobState } from "../ports/job-control.ts";
 export interface JobResult {
   /** `unknown` means that the Job never started, or that its result can't be read. */
   readonly kind: "passed" | "failed" | "unknown";
-  /** Completes a sentence that starts with "The Job rook-ceph/set-noout", such as `has failed (exit code 1)`. */
+  /** Completes a sentence that starts with "The Job storage/prepare", such as `has failed (exit code 1)`. */
   readonly text: string;
   /** The last log lines of a failed Job. For a public report, the `kubectl logs` command instead. */
   readonly log: readonly string[];

@@ -1,6 +1,8 @@
 /** Waits for the volumes that a drain has released. Volumes that were already left over are ignored. */
+import * as z from "zod/mini";
 import type { KubernetesPod } from "../../health/observation.ts";
-import { UserError } from "../../shared/errors.ts";
+import { ignoreUserError, UserError } from "../../shared/errors.ts";
+import { shortList } from "../../shared/plain-text.ts";
 import type { StepContext } from "../execution/node-task.ts";
 import { retry } from "../execution/poll.ts";
 import type { Detail } from "../execution/record-progress.ts";
@@ -16,6 +18,7 @@ export interface NodeVolumes {
 const detachSeconds = 120;
 const pauseMs = 2_000;
 const firstPauseMs = 100;
+const maxClaims = 5;
 
 /** Reads a node's volumes. A Kubernetes API outage is retried until the drain timeout. */
 export function readVolumes(nodeName: string, context: StepContext): Promise<NodeVolumes> {
@@ -61,9 +64,14 @@ export async function waitForVolumes(
     const seconds = mounted.length > 0 ? limits.drainSeconds : Math.min(detachSeconds, limits.drainSeconds);
     const deadline = progress.at + seconds * 1000;
 
-    const note = describeAwaited(mounted, unmounted);
-    if (mounted.length > 0 && clock.now() >= deadline) throw stillMounted(nodeName, note, context);
-    if (clock.now() >= deadline) return note;
+    const isOverdue = clock.now() >= deadline;
+    const awaited = mounted.length > 0 ? mounted : unmounted;
+    // Most waits take seconds, and aren't worth a list of all PersistentVolumes.
+    const confirmed = isOverdue ? await readClaimsOf(awaited, context) : [];
+    const state = mounted.length > 0 ? "still mounted" : "unmounted, but still attached";
+    const note = `${state}${describeClaims(listReleased(before, current), confirmed)}`;
+    if (isOverdue && mounted.length > 0) throw stillMounted(nodeName, note, context);
+    if (isOverdue) return note;
 
     detail(note, deadline);
     await clock.sleep(Math.min(pauseMs, firstPauseMs * 2 ** round), signal);
@@ -78,8 +86,7 @@ export async function waitForVolumes(
  * too many are mounted, `mounted` lists them all, because we can't tell which ones have to go.
  */
 export function findAwaited(before: NodeVolumes, current: NodeVolumes) {
-  const released = before.claims.filter((claim) => !current.claims.includes(claim));
-  const mayStay = Math.max(current.claims.length, before.inUse.length - released.length);
+  const mayStay = Math.max(current.claims.length, before.inUse.length - listReleased(before, current).length);
 
   return {
     mounted: current.inUse.length > mayStay ? current.inUse : [],
@@ -87,16 +94,44 @@ export function findAwaited(before: NodeVolumes, current: NodeVolumes) {
   };
 }
 
-function describeAwaited(mounted: readonly string[], unmounted: readonly string[]): string {
-  if (mounted.length > 0) return `still mounted: ${mounted.join(", ")}`;
-  return `unmounted, but still attached: ${unmounted.join(", ")}`;
+function listReleased(before: NodeVolumes, current: NodeVolumes): readonly string[] {
+  return before.claims.filter((claim) => !current.claims.includes(claim));
+}
+
+const boundVolumeSchema = z.object({
+  spec: z.object({
+    csi: z.object({ driver: z.string(), volumeHandle: z.string() }),
+    claimRef: z.object({ namespace: z.string(), name: z.string() }),
+  }),
+});
+
+/**
+ * Finds the claims of the CSI volumes in a Node's status. Returns none if the PersistentVolumes can't be listed.
+ * For the volumes' names, see `GetUniqueVolumeName` in Kubernetes v1.34.1, pkg/volume/util/util.go.
+ */
+async function readClaimsOf(volumes: readonly string[], { ports, signal }: StepContext): Promise<readonly string[]> {
+  const query = { apiVersion: "v1", kind: "PersistentVolume" };
+  const objects = (await ports.probes.kubernetes.resources(query, { signal }).catch(ignoreUserError)) ?? [];
+  return objects
+    .flatMap((object) => boundVolumeSchema.safeParse(object).data?.spec ?? [])
+    .filter(({ csi }) => volumes.includes(`kubernetes.io/csi/${csi.driver}^${csi.volumeHandle}`))
+    .map(({ claimRef }) => `${claimRef.namespace}/${claimRef.name}`);
+}
+
+/** Names the released claims that are confirmed to be stuck, or else all candidates: ` (claim media/photos)`. */
+function describeClaims(released: readonly string[], confirmed: readonly string[]): string {
+  const stuck = released.filter((claim) => confirmed.includes(claim));
+  const claims = stuck.length > 0 ? stuck : released;
+  if (claims.length === 0) return "";
+  if (claims.length === 1) return ` (claim ${claims[0]})`;
+  return ` (${stuck.length > 0 ? "claims" : "at least one of the claims"} ${shortList(claims, maxClaims)})`;
 }
 
 function stillMounted(nodeName: string, note: string, { limits }: StepContext): UserError {
   return new UserError(`Cannot drain ${nodeName}: after ${limits.drainSeconds} s, volumes are ${note}`, {
     code: "drain_blocked",
     hint:
-      "Check the CSI driver's pod on the node, or raise `operations.drainTimeout`. " +
-      "To proceed with these volumes mounted, run `continue`. Their pods have stopped.",
+      "Check the CSI driver's pod on the node and the server of the volume, or raise `operations.drainTimeout`. " +
+      "Then run `continue`. If an app has returned to the node and its volume still can't be unmounted, the drain pauses again.",
   });
 }

@@ -2,6 +2,7 @@
 
 import type { Cluster } from "../../desired/cluster/cluster.ts";
 import { findOptionalWorkers } from "../../desired/cluster/optional-workers.ts";
+import { appTitle } from "../../health/apps/evicted-apps.ts";
 import { type Availability, type AvailabilityContext, assessAvailability } from "../../health/assess-availability.ts";
 import type { ClusterObservation } from "../../health/observation.ts";
 import { factsIn, observeCluster } from "../../health/observe-cluster.ts";
@@ -44,7 +45,9 @@ export async function readAftermath(result: OperationResult, options: AftermathC
 
   if (observation === undefined && options.signal.aborted) return { changes: listChanges(result.prepared) };
 
-  const missingApps = record?.carryover.evictedApps.filter(({ isOverdue }) => isOverdue).length;
+  const { redactor } = result.prepared;
+  const overdueApps = record?.carryover.evictedApps.filter(({ isOverdue }) => isOverdue);
+  const missingApps = overdueApps?.map((app) => redactor.text(redactor.liveText(appTitle(app))));
   const service: Availability = observation
     ? availabilityOf(observation, cluster, { ...listSuspectNodes(result.progress.nodes), missingApps })
     : { kind: "unknown" };
@@ -56,7 +59,7 @@ export async function readAftermath(result: OperationResult, options: AftermathC
   const { prepared, lastObservation = prepared.observation } = result;
   const isReachableNow = (name: string) => observation && factsIn(observation, name);
   const recovered = listUnread(lastObservation).filter(isReachableNow);
-  return { service, changes: listChanges(prepared), waitsFor, recovered: prepared.redactor.data(recovered) };
+  return { service, changes: listChanges(prepared), waitsFor, recovered: redactor.data(recovered) };
 }
 
 /** Derives the availability and the changes from a plan, for a notice that is sent before any node changes. */

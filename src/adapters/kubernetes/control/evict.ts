@@ -16,7 +16,7 @@ const terminatingCause = "NamespaceTerminating";
 /** The statuses for a pod that is already gone. 409 means that a new pod has taken its name. */
 const goneStatuses = [404, 409];
 
-/** Asks Kubernetes to evict a pod, without waiting until it is gone. A blocking budget is a result, not an error. */
+/** Asks Kubernetes to evict a pod, without waiting until it is gone. A blocked eviction is a result, not an error. */
 export async function evict(call: CallApi, pod: PodId, { signal }: Abortable): Promise<Eviction> {
   const body: V1Eviction = {
     apiVersion: "policy/v1",
@@ -25,7 +25,7 @@ export async function evict(call: CallApi, pod: PodId, { signal }: Abortable): P
     deleteOptions: { preconditions: { uid: pod.uid } },
   };
   const path = `${pathOf(pod)}/eviction`;
-  const isFinal = (response: ApiResponse) => response.status === 429 && isFromBudget(new ApiRefusal(response));
+  const isFinal = (response: ApiResponse) => readBlock(new ApiRefusal(response)) !== undefined;
 
   try {
     await requestJson(call, { method: "POST", path, query: { fieldManager }, body }, { signal, isFinal });
@@ -50,16 +50,30 @@ function pathOf({ namespace, name }: PodId): string {
 function readRefusal(refusal: ApiRefusal): Eviction {
   const { status } = refusal;
   if (goneStatuses.includes(status)) return { kind: "gone" };
-  if (status === 429 && isFromBudget(refusal)) return blockedBy(refusal);
-  if (status === 500 && refusal.message.includes("more than one PodDisruptionBudget")) {
-    return { kind: "blocked", hasSeveralBudgets: true };
-  }
   // The namespace is being deleted, together with its pods.
   if (status === 403 && hasCause(refusal, terminatingCause)) return { kind: "evicted" };
-  throw refusal;
+
+  const block = readBlock(refusal);
+  if (block === undefined) throw refusal;
+  return block;
 }
 
-const isFromBudget = (refusal: ApiRefusal): boolean => hasCause(refusal, budgetCause);
+/**
+ * Matches the denial of an admission webhook, in the API server's wording. KubeVirt denies an eviction with the status
+ * 429 until it has migrated the virtual machine: see its docs/handling-eviction-requests.md.
+ */
+const webhookDenial = /admission webhook "[^"]*" denied the request.*/;
+
+/** Recognizes a blocked eviction, whose status would otherwise mean that the API server is overloaded or failing. */
+function readBlock(refusal: ApiRefusal): Eviction | undefined {
+  const { status, message, retryAfterSeconds } = refusal;
+  if (status !== 429 && status !== 500) return undefined;
+  if (hasCause(refusal, budgetCause)) return blockedBy(refusal);
+  if (message.includes("more than one PodDisruptionBudget")) return { kind: "blocked", hasSeveralBudgets: true };
+
+  const [denial] = webhookDenial.exec(message) ?? [];
+  return denial === undefined ? undefined : { kind: "blocked", denial, retryAfterSeconds };
+}
 
 const hasCause = ({ causes }: ApiRefusal, reason: string): boolean => causes.some((cause) => cause.reason === reason);
 

@@ -26,6 +26,7 @@ import { gateNewerTalos } from "./gate-newer-talos.ts";
 import { gateOtherTools } from "./gate-other-tools.ts";
 import { gateUnidentified } from "./gate-plan.ts";
 import { gateSnapshot } from "./gate-snapshots.ts";
+import { gateStorage } from "./gate-storage.ts";
 import { gateSuspects } from "./gate-suspects.ts";
 import { gateTakeover } from "./gate-takeover.ts";
 import { gateTrustdOrder } from "./gate-trustd.ts";
@@ -39,7 +40,11 @@ export async function withCommonGates(
   ports: PreparePorts,
 ): Promise<ExecutablePlan> {
   const { revision, observation, found } = inputs;
-  const failingChecks = await findFailingChecks(draft, spec.cluster, ports, revision.context);
+  const kubernetesSource = { kubernetes: ports.access.kubernetes, signal: revision.context.signal };
+  const [failingChecks, storageFindings] = await Promise.all([
+    findFailingChecks(draft, spec.cluster, ports, revision.context),
+    gateStorage(draft, spec.cluster, kubernetesSource),
+  ]);
   const plan = withJobs(draft, spec);
   const { intent, prepared } = plan;
   const snapshotProblem = plan.takesSnapshot ? await ports.access.storedSnapshots.whyNotSaved() : undefined;
@@ -62,7 +67,7 @@ export async function withCommonGates(
     ...(await gateKnownFaults(plan, plannerFindings, inputs, ports)),
     ...inputs.absences.map(describeAbsence),
     ...gateLock(plan, inputs.lock),
-    ...(await gateTakeover(plan, found, { kubernetes: ports.access.kubernetes, signal: revision.context.signal })),
+    ...(await gateTakeover(plan, found, kubernetesSource)),
     ...gateBadChanges(plan, inputs.lock),
     ...gateSuspects(plan, plannerFindings, spec, inputs),
     ...(await gateDangers(plan, inputs, ports)),
@@ -77,6 +82,7 @@ export async function withCommonGates(
     ...gateNewerTalos(plan),
     ...(await gateConfigOwner(plan, revision)),
     ...gateExpiry(observation.access),
+    ...storageFindings,
     ...failingChecks.map((check) => gateCheck(check, plan)),
   ]);
 }

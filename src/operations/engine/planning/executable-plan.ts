@@ -7,7 +7,7 @@ import type { IdentifiedNode } from "../../../desired/layouts/identify-nodes.ts"
 import type { ChangedValues } from "../../../diff/changed-values.ts";
 import type { Absence } from "../../../health/absent-workers.ts";
 import { errorsFirst, type GateFinding } from "../../../health/gate.ts";
-import type { DrainPolicy, OperationIntent, OperationTraits } from "../../../health/intent.ts";
+import type { DrainPolicy, NodeIntent, OperationIntent, OperationTraits } from "../../../health/intent.ts";
 import type { ClusterObservation } from "../../../health/observation.ts";
 import type { Revision } from "../../../plan/open-revision.ts";
 import type { Execution, ExecutionResult } from "../../execution/execution.ts";
@@ -172,6 +172,12 @@ export function hasDisruptiveWork({ rollouts = [] }: ExecutablePlan, exceptNodes
   return rollouts
     .flatMap(({ tasks, isKubernetes }) => tasks.filter(({ intent }) => isKubernetes || intent.disrupts))
     .some(({ intent, unchanged }) => !unchanged && !exceptNodes.includes(intent.node.name));
+}
+
+/** Lists the work that takes a node down. A Kubernetes upgrade only restarts components. */
+export function listDisruptions({ rollouts = [] }: ExecutablePlan): readonly NodeIntent[] {
+  const tasks = rollouts.flatMap((rollout) => (rollout.isKubernetes ? [] : rollout.tasks));
+  return tasks.flatMap(({ intent, unchanged }) => (intent.disrupts && !unchanged ? intent : []));
 }
 
 /** Lists the tasks of all rollouts that have something to do. */

@@ -7,7 +7,7 @@ import { requireConsent } from "../../../health/require-consent.ts";
 import { formatLocation, UserError } from "../../../shared/errors.ts";
 import { bindParts } from "./bind-plan.ts";
 import { jobsPart, owedJobsPart } from "./compare-digests.ts";
-import { type ExecutablePlan, hasDisruptiveWork, replaceFindings } from "./executable-plan.ts";
+import { type ExecutablePlan, hasDisruptiveWork, listDisruptions, replaceFindings } from "./executable-plan.ts";
 import type { OperationSpec } from "./operation-spec.ts";
 import { repairsApi } from "./plan-repair.ts";
 
@@ -39,7 +39,7 @@ export function withJobs(plan: ExecutablePlan, spec: OperationSpec): ExecutableP
 
   // While the Kubernetes API is down, the journal is unreadable, so assume that the `when: after` Jobs are due.
   const afterJobsDue = canRunAfterJobs && (inheritsAfterJobs || repairsApi(plan));
-  const hooksDue = triggersHooks(plan);
+  const hooksDue = listDisruptions(plan).length > 0;
   const due = { check: needsChecks(plan, spec), before: hooksDue, after: hooksDue || afterJobsDue };
   // A check Job with `guards: reboots` only runs if a node goes down or Kubernetes is upgraded.
   const wanted = settings.filter((job) => due[job.when] && (guardsAll(job) || hasDisruptiveWork(plan)));
@@ -63,12 +63,6 @@ export function withJobs(plan: ExecutablePlan, spec: OperationSpec): ExecutableP
 function needsChecks({ rollouts, prepared }: ExecutablePlan, { previous }: OperationSpec): boolean {
   const hasWork = previous !== undefined || prepared.nodes.some(({ unchanged }) => !unchanged);
   return rollouts !== undefined && hasWork;
-}
-
-/** Checks whether a rollout takes a node down, which triggers hooks. A Kubernetes upgrade only restarts components. */
-function triggersHooks({ rollouts = [] }: ExecutablePlan): boolean {
-  const tasks = rollouts.flatMap((rollout) => (rollout.isKubernetes ? [] : rollout.tasks));
-  return tasks.some(({ intent, unchanged }) => intent.disrupts && !unchanged);
 }
 
 function parseJobs(settings: readonly JobSetting[]) {

@@ -93,8 +93,8 @@ function inheritApps(found: OperationRecord, isRevert: boolean, { isUnattended }
 /**
  * Returns the old operation's check baseline if its unverified changes may have broken a check.
  *
- * For example, a sysctl on m01 makes Ceph unhealthy, and the sync pauses. With a new baseline, the next sync would
- * treat that as an existing problem, and apply the sysctl to m02. With the old baseline, it waits for Ceph.
+ * For example, a sysctl on m01 makes a check fail, and the sync pauses. With a new baseline, the next sync would
+ * treat that as an existing problem, and apply the sysctl to m02. With the old baseline, it waits for the check.
  *
  * A change that drains nodes can't spread in this way, because it waits for every failing check. It only needs the old
  * baseline if a check has `onFailure: revert`, which compares with the baseline to blame the change.
@@ -108,7 +108,7 @@ function inheritCheckBaseline(found: OperationRecord, { cluster }: TakeoverConte
 /**
  * Names the nodes whose unverified change the plan replaces.
  *
- * For example, Ceph has been unhealthy since the change of m02. Any other config for m02 may be the fix, if it needs no
+ * For example, a check has failed since the change of m02. Any other config for m02 may be the fix, if it needs no
  * reboot. Work with a reboot counts only if it is the revert.
  */
 function findReplacedNodes({ intent, prepared }: ExecutablePlan, reverts: readonly string[], found: OperationRecord) {

@@ -1,7 +1,8 @@
 /** Predicts how long an operation takes, and how many runs it needs. */
 
+import { listAwaitedRefreshes } from "../../rules/awaited-refreshes.ts";
 import { findLeaders, listUnproven } from "../../rules/leader-election.ts";
-import { type ExpectedBatch, estimateTime, secondsOf } from "../../state/estimate-time.ts";
+import { type ExpectedBatch, estimateTime, secondsOf, type TaskKind } from "../../state/estimate-time.ts";
 import { isDone } from "../../state/operation-record.ts";
 import type { PlannedTask } from "../../state/planned-task.ts";
 import { reserveSeconds } from "../time-limit.ts";
@@ -17,7 +18,8 @@ interface TimeOptions extends Pick<PreparePorts, "timeLimitSeconds"> {
 /** Adds the estimated time to a plan, and the number of runs if it is expected to need more than one. */
 export function withTime(plan: ExecutablePlan, spec: OperationSpec, options: TimeOptions): ExecutablePlan {
   const { prepared } = plan;
-  const expected = markElections(prepared.batches?.list ?? listWork(plan, spec), plan, spec);
+  const batches = markElections(prepared.batches?.list ?? listWork(plan, spec), plan, spec);
+  const expected = addRefreshWaits(batches, plan, spec);
   if (expected.length === 0) return plan;
 
   const runCount = countRuns(expected, spec, options);
@@ -35,7 +37,7 @@ function listWork({ rollouts = [] }: ExecutablePlan, { previous }: OperationSpec
     return left.map((task) => ({
       nodes: [task.intent.node.name],
       role: task.intent.node.role,
-      work: isKubernetes ? "kubernetes" : longestWork([task]),
+      work: workOf(task, isKubernetes),
     }));
   });
 }
@@ -54,13 +56,38 @@ function markElections(
     const first = tasks.find(needsElections);
     if (first === undefined) continue;
 
-    const work = isKubernetes ? "kubernetes" : longestWork([first]);
+    const work = workOf(first, isKubernetes);
     const { name } = first.intent.node;
     const index = marked.findIndex((batch) => batch.work === work && batch.nodes.includes(name) && !batch.hasElections);
     const batch = marked[index];
     if (batch) marked[index] = { ...batch, hasElections: true };
   }
   return marked;
+}
+
+/** Adds the wait for a new storage status to each batch whose work needs one. */
+function addRefreshWaits(
+  batches: readonly ExpectedBatch[],
+  { rollouts = [], intent }: ExecutablePlan,
+  { cluster }: OperationSpec,
+): readonly ExpectedBatch[] {
+  const secondsByWork = new Map<string, number>();
+  for (const { tasks, isKubernetes } of rollouts) {
+    for (const task of tasks.filter(({ unchanged }) => !unchanged)) {
+      const awaited = listAwaitedRefreshes({ ...task, restartsKubernetes: isKubernetes }, cluster, intent.consents);
+      const seconds = awaited.reduce((sum, { rules }) => sum + rules.typicalSeconds, 0);
+      secondsByWork.set(`${task.intent.node.name} ${workOf(task, isKubernetes)}`, seconds);
+    }
+  }
+
+  return batches.map((batch) => {
+    const waits = batch.nodes.map((name) => secondsByWork.get(`${name} ${batch.work}`) ?? 0);
+    return { ...batch, refreshSeconds: Math.max(0, ...waits) };
+  });
+}
+
+function workOf(task: PlannedTask, isKubernetes = false): TaskKind {
+  return isKubernetes ? "kubernetes" : longestWork([task]);
 }
 
 /** Counts the runs. Undefined if one is enough. */

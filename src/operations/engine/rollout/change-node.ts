@@ -21,7 +21,7 @@ import { hasWindowClosed, isStale } from "../../rules/stale-decision.ts";
 import type { Complete } from "../../state/node-lifecycle.ts";
 import { baselineOf } from "../../state/operation-record.ts";
 import { takesEffect } from "../../state/planned-task.ts";
-import { waitForCephStatus } from "../../steps/wait-for-ceph-status.ts";
+import { waitForStorageStatus } from "../../steps/wait-for-storage-status.ts";
 import { readBaseline, readBoot } from "./baseline.ts";
 import { createNodeContext, startOf } from "./create-node-context.ts";
 import { readRevertible } from "./late-revert.ts";
@@ -72,7 +72,7 @@ export async function changeNode(change: NodeChange, execution: Execution): Prom
     // A failure on a later node must not bring the failed change back to this one.
     const revertible = isVerified && !isRevert ? await readRevertible(context, execution) : undefined;
     const verified = isVerified ? await readVerified(context.node, execution) : undefined;
-    if (isVerified) await waitForCephStatus(name, execution);
+    if (isVerified) await waitForStorageStatus(task, execution);
     hasCompleted = true;
     return () => noteEnd(change, { kind: "complete", hasWorked: hasWork, verified, revertible }, execution);
   } catch (error) {

@@ -59,9 +59,12 @@ async function runUntilEnd(plan: Rollout, activity: Activity, execution: Executi
 
   for (;;) {
     const next = decide(plan, journal.current(), state, clock.now());
-    if (stopsWaitingForApps(next, journal.current())) updateApps(journal, (apps) => withOverdue(apps, state.apps));
+    if (stopsWaitingForApps(next, journal.current(), state))
+      updateApps(journal, (apps) => withOverdue(apps, state.apps));
     // A warning means that the rollout ends although the awaited check still fails.
     if (next.kind === "finish" && next.warning) waiting.end({ hasFailed: true });
+    // A pause for a node's failure has only waited for the apps.
+    if (next.kind === "pause" && state.failures.size > 0 && listMissing(state.apps).length === 0) waiting.end();
     if (isEnding(next)) return end(await withAppWarnings(next, state, execution), state, execution);
 
     if (next.kind === "settle" || next.kind === "settle-apps") {

@@ -1,0 +1,176 @@
+/**
+ * Longhorn only rebuilds a node's replicas after the uncordon, and its budgets only protect a volume's last healthy
+ * replica. Paths refer to longhorn-manager v1.12.1. For a volume's status, see controller/volume_controller.go.
+ */
+import * as z from "zod/mini";
+import { plural, shortLines } from "../../shared/plain-text.ts";
+import { textField } from "../../shared/untrusted-json.ts";
+import type { GateFinding } from "../gate.ts";
+import type { ListObjects, Operator, Staleness, StatusSource, StorageProblem } from "./operator.ts";
+
+const singleReplicaAdvice =
+  "If a volume is meant to have only one replica, set Longhorn's `node-drain-policy` to `allow-if-replica-is-stopped`. If its app runs on another node than the replica, use `block-for-eviction-if-contains-last-replica` instead.";
+
+export const longhorn: Operator = {
+  // Longhorn removes the budget of a cordoned node once its volumes are detached, unless it has a last replica.
+  // See `canDeleteInstanceManagerPDB` in controller/instance_manager_controller.go.
+  budget: {
+    guards: ({ owner }) => owner === "InstanceManager",
+    willLift: (_pod, _budget, { nodes }) => nodes.length > 1,
+    waitsForVolumes: true,
+    advice: `Check in Longhorn that no volume is attached to the node, or has its last healthy replica there. ${singleReplicaAdvice}`,
+  },
+  storage: {
+    name: "Longhorn",
+    installPattern: new RegExp(
+      [
+        // The chart in Flux, Argo CD or helmfile. A HelmRepository alone doesn't count, because it installs nothing.
+        /^[ -]*(chart|url): *["']?(\S*\/)?longhorn["']? *$/,
+        // The chart in a kustomization, or as the dependency of another chart.
+        /^[ -]*(repo|repository): *["']?https:\/\/charts\.longhorn\.io/,
+        /\/longhorn\/longhorn\/\S+\/longhorn\.yaml/,
+        /^provisioner: *["']?driver\.longhorn\.io/,
+      ]
+        .map(({ source }) => source)
+        .join("|"),
+      "m",
+    ),
+    // A detached volume isn't rebuilt, and its robustness is `unknown`. So is that of a volume that is still attaching,
+    // which has to wait because it may turn out to be degraded.
+    check: {
+      description: "Longhorn's volumes are healthy",
+      apiVersion: "longhorn.io/v1beta2",
+      kind: "Volume",
+      expr: 'status.state == "detached" || status.robustness == "healthy"',
+      timeout: "1h",
+      allowEmpty: true,
+      // Every reboot degrades volumes, so a rebuild after the last node says nothing about the change.
+      guards: "reboots",
+    },
+    isCoveredBy: ({ apiVersion, kind, expr }) =>
+      apiVersion.startsWith("longhorn.io/") && kind === "Volume" && expr.includes("robustness"),
+    usesNodes: (volume) => parseVolume(volume) !== undefined,
+    aliasOf: (volume) => claimOf(parseVolume(volume)),
+    listProblems: listSchedulingFailures,
+    advice:
+      "Longhorn rebuilds degraded volumes automatically. If a volume stays degraded, check that Longhorn has a usable disk on a separate node for each replica. Repair or add a disk, or lower `spec.numberOfReplicas` with `kubectl -n longhorn-system edit volumes.longhorn.io <name>`.",
+    findStaleness,
+    gateDrains: gateSingleReplicas,
+  },
+};
+
+const text = z.optional(z.string());
+
+/** See k8s/pkg/apis/longhorn/v1beta2/volume.go. Longhorn writes an empty string for a field that has no value. */
+const volumeSchema = z.object({
+  metadata: z.object({ namespace: z.string(), name: z.string() }),
+  spec: z.object({ numberOfReplicas: z.number() }),
+  status: z._default(
+    z.object({
+      state: text,
+      ownerID: text,
+      currentNodeID: text,
+      kubernetesStatus: z.optional(z.object({ namespace: text, pvcName: text })),
+      conditions: z.nullish(z.array(z.object({ type: text, status: text, reason: text }))),
+    }),
+    {},
+  ),
+});
+
+type Volume = z.infer<typeof volumeSchema>;
+
+function parseVolume(object: unknown): Volume | undefined {
+  return volumeSchema.safeParse(object).data;
+}
+
+function claimOf(volume: Volume | undefined): string | undefined {
+  const { namespace, pvcName } = volume?.status.kubernetesStatus ?? {};
+  return pvcName ? `claim ${namespace}/${pvcName}` : undefined;
+}
+
+/** Lists the reason why Longhorn can't place a missing replica, such as `ReplicaSchedulingFailure`. */
+function listSchedulingFailures(object: unknown): readonly StorageProblem[] {
+  const conditions = parseVolume(object)?.status.conditions ?? [];
+  return conditions.flatMap(({ type, status, reason = "" }) => {
+    const hasFailed = type === "Scheduled" && status === "False" && /^\w{1,60}$/.test(reason);
+    return hasFailed ? [{ code: reason, count: 1 }] : [];
+  });
+}
+
+/**
+ * Explains why the status of a volume in use is outdated.
+ *
+ * Only the manager on the owner's node updates a volume, and no other manager takes over from a pod that exists but
+ * isn't ready. See `isControllerResponsibleFor` in controller/controller_manager.go.
+ */
+async function findStaleness(object: unknown, { podsIn }: StatusSource): Promise<Staleness | undefined> {
+  const volume = parseVolume(object);
+  if (!volume?.status.ownerID || volume.status.state === "detached") return undefined;
+
+  const { namespace } = volume.metadata;
+  const { ownerID } = volume.status;
+  const managers = (await podsIn(namespace)).filter(({ labels }) => labels["app"] === "longhorn-manager");
+  if (managers.some(({ node, ready }) => node === ownerID && ready)) return undefined;
+
+  return {
+    reason: `the status may be outdated, because longhorn-manager isn't ready on ${ownerID}`,
+    hint: `To see why, run \`kubectl -n ${namespace} describe pod -l app=longhorn-manager\`.`,
+    isOverdue: true,
+  };
+}
+
+/** See k8s/pkg/apis/longhorn/v1beta2/replica.go. */
+const replicaSchema = z.object({ spec: z.object({ volumeName: z.string(), nodeID: text, healthyAt: text }) });
+
+type Replica = z.infer<typeof replicaSchema>["spec"];
+
+const defaultDrainPolicy = "block-if-contains-last-replica";
+const maxVolumes = 10;
+
+/** Warns of the volumes whose only replica keeps Longhorn from allowing the drain of one of these nodes. */
+async function gateSingleReplicas(
+  objects: readonly unknown[],
+  nodeNames: readonly string[],
+  list: ListObjects,
+): Promise<readonly GateFinding[]> {
+  const volumes = objects.flatMap((one) => parseVolume(one) ?? []).filter(({ spec }) => spec.numberOfReplicas === 1);
+  if (volumes.length === 0) return [];
+
+  const [[setting], replicaObjects] = await Promise.all([list("Setting", "node-drain-policy"), list("Replica")]);
+  const policy = textField(setting, "value") || defaultDrainPolicy;
+  const replicas = replicaObjects.flatMap((one) => replicaSchema.safeParse(one).data?.spec ?? []);
+
+  const evidence = volumes.flatMap((volume) => {
+    const replica = replicas.find(({ volumeName }) => volumeName === volume.metadata.name);
+    const isOnOtherNode = replica !== undefined && !nodeNames.includes(replica.nodeID ?? "");
+    return isOnOtherNode || !blocksDrain(volume, replica, policy) ? [] : [describeSingleReplica(volume, replica)];
+  });
+  if (evidence.length === 0) return [];
+
+  return [
+    {
+      code: "storage_blocks_drain",
+      severity: "warning",
+      message: `Longhorn will block a drain to protect the only replica of ${plural(evidence.length, "volume")}`,
+      evidence: shortLines(evidence, maxVolumes),
+      hint: `Add a second replica. ${singleReplicaAdvice}`,
+      isAwaited: true,
+    },
+  ];
+}
+
+/** Checks whether a volume's only replica blocks the drain of its node. See `canDeleteInstanceManagerPDB`. */
+function blocksDrain({ status }: Volume, replica: Replica | undefined, policy: string): boolean {
+  const hasNoData = replica !== undefined && !replica.healthyAt;
+  if (hasNoData) return false;
+
+  // The drain only stops the replica if it evicts the volume's app.
+  const isUsedElsewhere = Boolean(status.currentNodeID) && replica && status.currentNodeID !== replica.nodeID;
+  return policy === defaultDrainPolicy || (policy === "allow-if-replica-is-stopped" && isUsedElsewhere === true);
+}
+
+function describeSingleReplica(volume: Volume, replica: Replica | undefined): string {
+  const claim = claimOf(volume);
+  const name = claim ? `${volume.metadata.name} (${claim})` : volume.metadata.name;
+  return replica ? `${name} has its only replica on ${replica.nodeID}` : `${name} has only one replica`;
+}

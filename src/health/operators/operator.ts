@@ -1,0 +1,98 @@
+/** What we know about a Kubernetes operator whose pods hold data. `table.ts` lists the operators. */
+import type { HealthCheck } from "../../desired/cluster/cluster.ts";
+import type { GateFinding } from "../gate.ts";
+import type { DisruptionBudget, KubernetesFacts, KubernetesPod } from "../observation.ts";
+
+export interface Operator {
+  readonly budget: BudgetRules;
+  readonly storage?: StorageRules;
+}
+
+/** How an operator changes its disruption budgets during a drain. */
+export interface BudgetRules {
+  /** Checks whether this operator manages the pod's budget. */
+  readonly guards: (pod: KubernetesPod) => boolean;
+  /** Checks whether the operator will allow the eviction, although the budget allows no disruption now. */
+  readonly willLift: (pod: KubernetesPod, budget: DisruptionBudget, cluster: KubernetesFacts) => boolean;
+  /** The kind that owns the operator's pods, if they can be evicted ahead of the node's other pods. */
+  readonly independentOwner?: string;
+  /** The operator keeps the budget until the node's other pods have released their volumes. */
+  readonly waitsForVolumes?: boolean;
+  /** Checks whether the operator keeps the pod's budget until another pod has left the same node. */
+  readonly waitsForPod?: (pod: KubernetesPod, other: KubernetesPod) => boolean;
+  /** The hint to show if the eviction stays blocked. */
+  readonly advice: string;
+}
+
+/** How to tell that replicated storage has recovered. Each `object` is one of the kind that `check` selects. */
+export interface StorageRules {
+  /** The storage's name in messages. */
+  readonly name: string;
+  /** Matches the files in a repository that install the storage. */
+  readonly installPattern: RegExp;
+  /** The health check that `init` proposes. */
+  readonly check: HealthCheck;
+  /** Checks whether a user's health check reads the health of this storage. */
+  readonly isCoveredBy: (check: HealthCheck) => boolean;
+  /** Checks whether the object keeps data on the cluster's own nodes. */
+  readonly usesNodes: (object: unknown) => boolean;
+  /** Returns a name that users know better than the object's own name. */
+  readonly aliasOf?: (object: unknown) => string | undefined;
+  /** Lists the problems that the object's status reports. */
+  readonly listProblems: (object: unknown) => readonly StorageProblem[];
+  /** The hint to show while the health check is false. */
+  readonly advice: string;
+  /** Explains why the object's status is outdated. @throws UserError if the pods can't be listed */
+  readonly findStaleness: (object: unknown, source: StatusSource) => Promise<Staleness | undefined>;
+  /** Set if the operator only updates the status at an interval. */
+  readonly refresh?: RefreshRules;
+  /** Warns of the data that will block the drain of these Kubernetes Nodes. @throws UserError if a read fails */
+  readonly gateDrains?: (
+    objects: readonly unknown[],
+    nodeNames: readonly string[],
+    list: ListObjects,
+  ) => Promise<readonly GateFinding[]>;
+}
+
+export interface StorageProblem {
+  /** The storage's own name for the problem, such as `OSD_DOWN`. It never has free text. */
+  readonly code: string;
+  /** How many daemons have the problem, or 1 if it isn't counted. A higher count is a worse result. */
+  readonly count: number;
+}
+
+export interface StatusSource {
+  /** The current time in Unix milliseconds. Without it, a refresh is never overdue. */
+  readonly now: number | undefined;
+  readonly podsIn: (namespace: string) => Promise<readonly KubernetesPod[]>;
+}
+
+export interface Staleness {
+  readonly reason: string;
+  readonly hint: string;
+  /** The operator has stopped updating the status. Otherwise, the next refresh is still expected. */
+  readonly isOverdue: boolean;
+}
+
+export interface RefreshRules {
+  /** Completes "waiting" in a progress message. */
+  readonly awaited: string;
+  /** The average wait for the next refresh with the operator's default settings. */
+  readonly typicalSeconds: number;
+  /** The age at which a refresh is overdue with the operator's default settings. */
+  readonly defaultMaxAgeSeconds: number;
+  /** Describes the last refresh of the object's status. Returns undefined if there is no status yet. */
+  readonly lastOf: (object: unknown, now: StatusSource["now"]) => Refresh | undefined;
+}
+
+export interface Refresh {
+  readonly namespace: string;
+  /** The time of the refresh, by the operator's clock. */
+  readonly lastChecked: string;
+  /** The age at which the next refresh is overdue. */
+  readonly maxAgeSeconds: number;
+  readonly isOverdue: boolean;
+}
+
+/** Lists the objects of a kind in the operator's API group. The list is empty if the cluster has no such kind. */
+export type ListObjects = (kind: string, name?: string) => Promise<readonly unknown[]>;
