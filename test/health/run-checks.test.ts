@@ -31,6 +31,7 @@ describe("runChecks()", () => {
         code: "check_false",
         severity: "error",
         message: "The check of CephCluster rook-ceph is failing for 1 of 2 objects",
+        hint: expect.stringContaining("`ceph health detail`"),
         evidence: [ceph.expr, "rook-ceph/ceph: status.ceph.health is HEALTH_ERR"],
       },
     ]);

@@ -15,9 +15,9 @@ const codesOf = (report: { readonly findings: readonly { readonly code: string }
 
 describe("the final report", () => {
   it("omits a check that has recovered", async () => {
-    const { world, prepare, operate } = await operateScene({ settings: cephCheck });
+    const { world, prepare, operate } = await operateScene({ settings: cephCheck.replace("CephCluster", "Pool") });
     const recoversAt = world.time.now() + 60_000;
-    world.resources = () => [{ status: { ok: world.time.now() > recoversAt } }];
+    world.resources = ({ kind }) => (kind === "Pool" ? [{ status: { ok: world.time.now() > recoversAt } }] : []);
 
     expect(codesOf(await prepare("reboot w1"))).toEqual(["check_false"]);
     expect((await operate("reboot w1"))?.progress).toMatchObject({ state: "succeeded", findings: [] });

@@ -16,7 +16,8 @@ async function withCheck(options: SceneOptions, isOk: (world: World) => boolean,
   const settings = `    checks: [{ description: Ceph, apiVersion: v1, kind: Storage, expr: status.ok${more} }]\n`;
   const all = { ...options, nodes, settings };
   const scene = await operateScene(all);
-  scene.world.resources = () => [{ metadata: { name: "store" }, status: { ok: isOk(scene.world) } }];
+  scene.world.resources = ({ kind }) =>
+    kind === "Storage" ? [{ metadata: { name: "store" }, status: { ok: isOk(scene.world) } }] : [];
   return { ...scene, options: all };
 }
 

@@ -5,8 +5,9 @@ import { proposeStorageChecks } from "../../src/cli/init/propose-storage-checks.
 import { UserError } from "../../src/shared/errors.ts";
 import { inspect } from "../support/world/inspect.ts";
 import { changedIn, nodesNamed, outcomeOf, sysctl, upgrade, writesIn } from "../support/world/lacking.ts";
-import { operateScene } from "../support/world/operate-scene.ts";
+import { operateScene, type Scene } from "../support/world/operate-scene.ts";
 import { Rook } from "../support/world/rook.ts";
+import { syncing } from "../support/world/sync-configs.ts";
 import { pod } from "../support/world/world.ts";
 
 const minute = 60_000;
@@ -71,6 +72,20 @@ describe("an upgrade with Rook v1.20.6", () => {
     rook.isOperatorUp = false;
     const result = await operate("upgrade m2");
     expect(result?.progress).toMatchObject({ state: "succeeded", findings: [{ code: "check_still_false" }] });
+  });
+
+  it("names Ceph's codes in the plan, the pause and `health`, and suggests muting first", async () => {
+    const scene = await clusterWithRook();
+    scene.rook.healthWithAllOsds = () => "HEALTH_WARN";
+    scene.rook.messages = () => ({ MON_DISK_LOW: "mon b is low on space", RECENT_CRASH: "", "not a code": "" });
+    await scene.world.time.elapse(minute);
+    const status = "rook-ceph/rook-ceph: status.ceph.health is HEALTH_WARN (MON_DISK_LOW, RECENT_CRASH)";
+    const hint = expect.stringMatching(/`ceph health mute .*--allow failing-checks/);
+
+    expect((await inspect(scene)).findings).toMatchObject([{ evidence: [proposed?.expr, status] }]);
+    const result = await scene.operate("upgrade all");
+    expect(result?.prepared.findings).toMatchObject([{ evidence: [proposed?.expr, status], hint }]);
+    expect(result?.progress.reason).toMatchObject({ message: expect.stringContaining(status), hint });
   });
 
   it("doesn't trust an outdated warning either", async () => {
@@ -161,6 +176,41 @@ describe("a config change with Rook v1.20.6", () => {
     expect([outcomeOf(await operate("apply all")), changedIn(world)]).toEqual(["waiting", ["m2"]]);
   });
 
+  it("doesn't take a failed read for a new status", async () => {
+    const { world, operate, rook } = await clusterWithRook({ change: sysctl });
+    rook.healthWithAllOsds = () => (changedIn(world).length > 0 ? "HEALTH_ERR" : "HEALTH_OK");
+    const { resources } = world;
+    let readsAfterChange = 0;
+    world.resources = (query) => {
+      const isSecondRead = changedIn(world).length > 0 && ++readsAfterChange === 2;
+      if (isSecondRead) throw new UserError("Kubernetes returned an error", { code: "kubernetes_failed" });
+      return resources(query);
+    };
+
+    expect([outcomeOf(await operate("apply all")), changedIn(world)]).toEqual(["waiting", ["m2"]]);
+  });
+
+  const slow = { BLUESTORE_SLOW_OP_ALERT: "1 OSD(s) experiencing slow operations in BlueStore" };
+  const osdsDown = (count: number) => ({ OSD_DOWN: `${count} osds down` });
+  const monsDown = (count: number) => ({ MON_DOWN: `${count}/5 mons down, quorum a,b,c` });
+  it.each([
+    { name: "a new code", before: slow, after: { ...slow, ...osdsDown(1) }, changed: 1 },
+    { name: "another code", before: slow, after: osdsDown(1), changed: 1 },
+    { name: "a second dead OSD", before: osdsDown(1), after: osdsDown(2), changed: 1 },
+    { name: "a second dead monitor", before: monsDown(1), after: monsDown(2), changed: 1 },
+    { name: "fewer dead OSDs", before: osdsDown(2), after: osdsDown(1), changed: 3 },
+    { name: "fewer codes", before: { ...slow, ...osdsDown(1) }, after: slow, changed: 3 },
+    { name: "another message", before: slow, after: { BLUESTORE_SLOW_OP_ALERT: "2 OSD(s) slowed down" }, changed: 3 },
+  ])("reaches $changed nodes if an old warning is followed by $name", async ({ before, after, changed }) => {
+    const { world, operate, rook } = await clusterWithRook({ change: sysctl });
+    rook.healthWithAllOsds = () => "HEALTH_WARN";
+    rook.messages = () => (changedIn(world).length > 0 ? after : before);
+    await world.time.elapse(minute);
+
+    await operate("apply all");
+    expect(changedIn(world)).toHaveLength(changed);
+  });
+
   it.each([
     { after: "HEALTH_WARN", outcome: "succeeded" },
     { after: "HEALTH_ERR", outcome: "waiting" },
@@ -169,5 +219,55 @@ describe("a config change with Rook v1.20.6", () => {
     rook.healthWithAllOsds = () => (changedIn(world).length > 0 ? after : "HEALTH_WARN");
     await world.time.elapse(minute);
     expect(outcomeOf(await operate("apply all"))).toBe(outcome);
+  });
+});
+
+describe("the wait for Rook's next status", () => {
+  const kubernetes = syncing({}, { kubernetes: "v1.34.2" });
+
+  async function countWaits({ operate }: Scene, command: string) {
+    const startTimes = new Set<unknown>();
+    const result = await operate(command, {
+      onOperation: ({ nodes }) => {
+        const waits = nodes.flatMap(({ steps }) => steps).filter(({ detail }) => detail?.includes("Rook"));
+        for (const { startedAt } of waits) startTimes.add(startedAt);
+      },
+    });
+    return { result, waits: startTimes.size };
+  }
+
+  it.each([
+    { command: "upgrade all", change: upgrade, waits: 3, extraMinutes: 2 },
+    { command: "apply all", change: sysctl, waits: 3, extraMinutes: 2 },
+    { command: "upgrade-k8s", change: kubernetes, waits: 3, extraMinutes: 2 },
+    { command: "sync", change: kubernetes, waits: 3, extraMinutes: 2 },
+    { command: "apply all", change: upgrade, waits: 0, extraMinutes: 0 },
+    { command: "apply all --allow failing-checks", change: sysctl, waits: 0, extraMinutes: 0 },
+  ])("happens $waits times in `$command`, and is part of the estimate", async ({ command, change, ...expected }) => {
+    const withoutCheck = await (await operateScene({ ...change, nodes: nodesNamed("m1", "m2", "m3") })).prepare(
+      command,
+    );
+    const { result, waits } = await countWaits(await clusterWithRook({ change }), command);
+
+    const extraMinutes = (result?.prepared.estimate?.minutes ?? 0) - (withoutCheck.estimate?.minutes ?? 0);
+    expect([outcomeOf(result), { waits, extraMinutes }]).toEqual(["succeeded", expected]);
+  });
+
+  it.each([
+    { command: "upgrade-k8s", change: kubernetes, without: ["m3"], waits: 2 },
+    { command: "upgrade-k8s", change: kubernetes, without: ["m1", "m2", "m3"], waits: 3 },
+    { command: "apply all", change: sysctl, without: ["m3"], waits: 3 },
+  ])("happens $waits times in `$command` if no Ceph pod is seen on $without", async ({ command, change, ...more }) => {
+    const scene = await clusterWithRook({ change });
+    Object.defineProperty(scene.rook, "health", { value: "HEALTH_OK" });
+    for (const name of more.without) scene.world.at(name).pods = [];
+    expect((await countWaits(scene, command)).waits).toBe(more.waits);
+  });
+
+  it("stops a Kubernetes upgrade after the first kubelet that breaks Ceph", async () => {
+    const { world, operate, rook } = await clusterWithRook({ change: kubernetes });
+    const upgraded = () => world.nodes.filter(({ config }) => String(config).includes("kubelet:v1.34.2"));
+    rook.healthWithAllOsds = () => (upgraded().length > 0 ? "HEALTH_WARN" : "HEALTH_OK");
+    expect([outcomeOf(await operate("upgrade-k8s")), upgraded().length]).toEqual(["waiting", 1]);
   });
 });

@@ -5,19 +5,19 @@ import { hasChange, lacking, nodesNamed, sysctl, upgrade } from "../support/worl
 import { pod } from "../support/world/world.ts";
 
 describe.each([
-  { code: "drain_without_target", options: upgrade },
-  { code: "budget_blocks_drain", options: { ...upgrade, nodes: nodesNamed("m1") } },
-])("$code", ({ code, options }) => {
+  { code: "drain_without_target", options: upgrade, flag: "--no-drain" },
+  { code: "budget_blocks_drain", options: { ...upgrade, nodes: nodesNamed("m1") }, flag: "--drain-delete" },
+])("$code", ({ code, options, flag }) => {
   it.each([
     { claims: [], isOffered: true },
     { claims: ["default/db"], isOffered: false },
-  ])("offers --no-drain with the volumes $claims: $isOffered", async ({ claims, isOffered }) => {
+  ])(`offers ${flag} with the volumes $claims: $isOffered`, async ({ claims, isOffered }) => {
     const { world, prepare } = await lacking(options, ["cni"], ({ node }) => node.name !== "m1");
     world.at("m1").pods = [...world.at("m1").pods, { ...pod("m1", "db"), labels: { role: "primary" }, claims }];
     world.budgets = [{ ...budgetFor("db", { role: "primary" }), namespace: "default" }];
 
     const { findings } = await prepare("upgrade m1");
-    expect(findings.find((one) => one.code === code)?.hint?.includes("--no-drain")).toBe(isOffered);
+    expect(findings.find((one) => one.code === code)?.hint?.includes(flag)).toBe(isOffered);
   });
 });
 

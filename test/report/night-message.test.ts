@@ -1,26 +1,10 @@
 /** What the phone says when an operation ends: what happened, and whether it is urgent. */
 import { expect, it } from "vitest";
-import type { OperationResult } from "../../src/operations/operate.ts";
-import { inComment } from "../../src/report/complete-hint.ts";
-import { describeEnding } from "../../src/report/notice/describe-ending.ts";
-import { readAftermath } from "../../src/report/notice/read-aftermath.ts";
-import { operateScene, portsOf, type Scene, type SceneOptions } from "../support/world/operate-scene.ts";
+import { noticeOf } from "../support/world/notice-of.ts";
+import { operateScene, type Scene, type SceneOptions } from "../support/world/operate-scene.ts";
 import { needsNoReboot, syncing } from "../support/world/sync-configs.ts";
 
 const upgrade = syncing({}, { talos: "v1.13.9" });
-
-async function noticeOf({ world, request }: Scene, result: OperationResult | undefined, signal?: AbortSignal) {
-  if (result === undefined) throw new Error("killed");
-
-  const ports = portsOf(world, world.process("runner"), {});
-  const origin = {
-    cluster: request("sync").cluster,
-    reader: inComment,
-    signal: signal ?? new AbortController().signal,
-  };
-  const aftermath = await world.time.pass(readAftermath(result, { ...ports, ...origin }));
-  return describeEnding(result.progress, origin, aftermath);
-}
 
 it("a notice has the cause, the cluster's state and the next step, in this order", async () => {
   const scene = await operateScene({ ...upgrade, faults: { m2: "never-returns" } });
@@ -102,6 +86,8 @@ it("a notice doesn't say that missing apps can wait", async () => {
   scene.world.apps.stateOf = () => ({ ready: false });
 
   const notice = await noticeOf(scene, await scene.operate("sync"));
-  expect(notice?.text).toMatch(/\(default\/app.*\n\nThe nodes are ready, but 1 app didn't recover .* This is urgent/);
+  expect(notice?.text).toMatch(
+    /\(default\/app.*\n\nThe nodes are ready, but default\/app didn't recover .* This is urgent/,
+  );
   expect(notice?.hint).toContain("`/talos abort` and then `/talos sync`");
 });

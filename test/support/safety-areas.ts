@@ -14,6 +14,17 @@ const areas: Readonly<Record<string, SafetyArea>> = {
     sources: ["src/health/gates/*.ts", "src/diff/dangers/*.ts"],
     tests: ["test/health/**/*.test.ts", "test/diff/find-dangers.test.ts"],
   },
+  storage: {
+    sources: [
+      "src/health/operators/*.ts",
+      "src/operations/{engine/gates/gate-storage,rules/awaited-refreshes,steps/wait-for-storage-status}.ts",
+    ],
+    tests: [
+      "test/operations/{longhorn,rook-ceph,unchecked-storage}.test.ts",
+      "test/health/{advise-on-blocked,gates/gate-budgets}.test.ts",
+      "test/operations/steps/drain{,-node,-rules}.test.ts",
+    ],
+  },
   engine: {
     guards: ["src/operations/**/*.ts"],
     sources: ["src/operations/execution/{await-gates,guarded-write}.ts", "src/operations/engine/rollout/roll-out.ts"],

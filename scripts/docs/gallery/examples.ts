@@ -67,7 +67,8 @@ export async function scheduled(): Promise<Example> {
 export async function paused(): Promise<Example> {
   const check = `{ apiVersion: ceph.rook.io/v1, kind: CephCluster, expr: "status.ceph.health == 'HEALTH_OK'" }`;
   const scene = await startCluster({ settings: `    checks: [${check}]\n` });
-  const ceph = { metadata: { name: "rook-ceph" }, status: { ceph: { health: "HEALTH_WARN" } } };
+  const details = { MON_DISK_LOW: { message: "mon b is low on available space", severity: "HEALTH_WARN" } };
+  const ceph = { metadata: { name: "rook-ceph" }, status: { ceph: { health: "HEALTH_WARN", details } } };
   scene.world.resources = ({ kind }) => (kind === "CephCluster" ? [ceph] : []);
   return runCommand(scene, "sync");
 }

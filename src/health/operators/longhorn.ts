@@ -25,7 +25,7 @@ export const longhorn: Operator = {
     installPattern: new RegExp(
       [
         // The chart in Flux, Argo CD or helmfile. A HelmRepository alone doesn't count, because it installs nothing.
-        /^[ -]*(chart|url): *["']?(\S*\/)?longhorn["']? *$/,
+        /^[ -]*(chart: *["']?(\S*\/)?|url: *["']?oci:\S*\/)longhorn["']? *$/,
         // The chart in a kustomization, or as the dependency of another chart.
         /^[ -]*(repo|repository): *["']?https:\/\/charts\.longhorn\.io/,
         /\/longhorn\/longhorn\/\S+\/longhorn\.yaml/,

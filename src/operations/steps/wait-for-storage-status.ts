@@ -3,9 +3,9 @@ import { findMatchingObjects } from "../../health/gates/run-checks.ts";
 import type { Refresh, RefreshRules } from "../../health/operators/operator.ts";
 import { ignoreUserError } from "../../shared/errors.ts";
 import type { Execution } from "../execution/execution.ts";
+import type { NodeContext } from "../execution/node-task.ts";
 import { retry, waitWhile } from "../execution/poll.ts";
 import { type AwaitedRefresh, listAwaitedRefreshes } from "../rules/awaited-refreshes.ts";
-import type { PlannedTask } from "../state/planned-task.ts";
 
 /**
  * Waits for the storage operator's next status after a node's change, so that the checks don't judge the change by an
@@ -13,17 +13,23 @@ import type { PlannedTask } from "../state/planned-task.ts";
  *
  * It never fails. If no new status arrives, the checks report that the old one is outdated or unreadable.
  */
-export async function waitForStorageStatus(task: PlannedTask, execution: Execution): Promise<void> {
-  for (const awaited of listAwaitedRefreshes(task, execution.cluster, execution.intent.consents)) {
-    await waitForRefresh(task.intent.node.name, awaited, execution);
+export async function waitForStorageStatus(context: NodeContext, execution: Execution): Promise<void> {
+  for (const awaited of listAwaitedRefreshes(context.task, execution.cluster, execution.intent.consents)) {
+    await waitForRefresh(context, awaited, execution);
   }
 }
 
-async function waitForRefresh(node: string, { rules, checks }: AwaitedRefresh, execution: Execution): Promise<void> {
+async function waitForRefresh(
+  context: NodeContext,
+  { rules, checks }: AwaitedRefresh,
+  execution: Execution,
+): Promise<void> {
   const read = () => readRefreshes(checks, rules, execution);
   // After an outage of this length, a status from before the change is normally overdue.
   const before = await retry(read, execution, rules.defaultMaxAgeSeconds).catch(ignoreUserError);
   if (before === undefined || before.length === 0) return;
+  // Unlike a config, a new kubelet can't cut the storage off from another node.
+  if (context.task.restartsKubernetes && (await runsElsewhere(before, context))) return;
 
   // Look for a different timestamp instead of a later one, because the runner's clock may differ from the operator's.
   const isOld = ({ namespace, lastChecked }: Refresh) =>
@@ -33,7 +39,15 @@ async function waitForRefresh(node: string, { rules, checks }: AwaitedRefresh, e
     return latest.some(isOld) ? rules.awaited : undefined;
   };
   const seconds = Math.min(Math.max(...before.map(({ maxAgeSeconds }) => maxAgeSeconds)), execution.maxWaitSeconds);
-  await execution.progress.step(node, "wait", (detail) => waitWhile(findProblem, execution, seconds, detail));
+  await context.step("wait", (detail) => waitWhile(findProblem, execution, seconds, detail));
+}
+
+/** Checks that the storage's pods are all on other nodes, apart from DaemonSet pods. False if that is unknown. */
+async function runsElsewhere(refreshes: readonly Refresh[], { kubernetesName, ports, signal }: NodeContext) {
+  const namespaces = refreshes.map(({ namespace }) => namespace);
+  const pods = (await ports.probes.kubernetes.podsIn(namespaces, { signal }).catch(ignoreUserError)) ?? [];
+  const daemons = pods.filter(({ namespace, owner }) => namespaces.includes(namespace) && owner !== "DaemonSet");
+  return kubernetesName !== undefined && daemons.length > 0 && daemons.every(({ node }) => node !== kubernetesName);
 }
 
 /** Reads the last refresh of each checked object that isn't overdue. @throws UserError if they can't be read */

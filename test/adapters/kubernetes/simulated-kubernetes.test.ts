@@ -197,6 +197,22 @@ describe("KubernetesControl.evict()", () => {
     expect(kubernetes.log.writes.filter(({ resource }) => resource === "pods/eviction")).toHaveLength(1);
   });
 
+  test.each([429, 500])("quotes a webhook that denies it with the status %i, and doesn't retry", async (code) => {
+    const { control, podOf, kubernetes } = await scene([deployment("web", 1)]);
+    const pod = await podOf("web");
+    const message = 'admission webhook "eviction.kubevirt.io" denied the request: Eviction triggered evacuation of VMI';
+    kubernetes.addFault({ kind: "error", code, message, resources: ["pods/eviction"], times: 1 });
+    expect(await control.evict(pod, abortable)).toEqual({ kind: "blocked", denial: message });
+  });
+
+  test("retries if a webhook can't be called", async () => {
+    const { control, podOf, kubernetes } = await scene([deployment("web", 1)]);
+    const pod = await podOf("web");
+    const message = 'Internal error occurred: failed calling webhook "eviction.kubevirt.io": connection refused';
+    kubernetes.addFault({ kind: "error", code: 500, message, resources: ["pods/eviction"], times: 1 });
+    expect(await control.evict(pod, abortable)).toEqual({ kind: "evicted" });
+  });
+
   test("retries when rate limited", async () => {
     const { control, podOf, kubernetes } = await scene([deployment("web", 1)]);
     const pod = await podOf("web");

@@ -47,6 +47,28 @@ describe("proposeSettings() keeps the owner's safeguards", () => {
     expect(cluster?.checks.filter(({ kind }) => kind === "CephCluster")).toHaveLength(count);
   });
 
+  test.for([
+    ["spec:\n  chart:\n    spec:\n      chart: longhorn\n", 1],
+    ["releases:\n  - chart: longhorn/longhorn\n", 1],
+    ["spec:\n  url: oci://registry.example.com/charts/longhorn\n", 1],
+    ["helmCharts:\n  - name: longhorn\n    repo: https://charts.longhorn.io\n", 1],
+    ["resources:\n  - https://raw.githubusercontent.com/longhorn/longhorn/v1.12.1/deploy/longhorn.yaml\n", 1],
+    ["kind: StorageClass\nprovisioner: driver.longhorn.io\n", 1],
+    ["kind: HelmRepository\nspec:\n  url: https://charts.longhorn.io\n", 0],
+    ["items:\n  - name: Storage\n    url: https://home.example.com/longhorn\n", 0],
+    ["# chart: longhorn\n", 0],
+    ["persistence:\n  storageClass: longhorn\n", 0],
+  ] as const)("waits for Longhorn only if a file installs it: %j", async ([text, count]) => {
+    const { cluster } = await propose({ "apps/storage.yaml": text });
+    expect(cluster?.checks.filter(({ kind }) => kind === "Volume")).toHaveLength(count);
+  });
+
+  test("keeps tuppr's check for Longhorn, but doesn't let it judge the rebuild after the last node", async () => {
+    const own = { apiVersion: "longhorn.io/v1beta2", kind: "Volume", expr: "status.robustness != 'degraded'" };
+    const texts = { "apps/storage.yaml": "chart: longhorn\n", "apps/os.yaml": tuppr({ healthChecks: [own] }) };
+    expect((await propose(texts)).cluster?.checks).toMatchObject([{ ...own, guards: "reboots" }]);
+  });
+
   test("adds no second check for Ceph, because the owner's check may accept a warning", async () => {
     const own = { apiVersion: "ceph.rook.io/v1", kind: "CephCluster", expr: "status.ceph.health != 'HEALTH_ERR'" };
     const texts = { "apps/storage.yaml": "kind: CephCluster\n", "apps/os.yaml": tuppr({ healthChecks: [own] }) };

@@ -26,7 +26,7 @@ import type {
 import type { Clock } from "../../../src/operations/ports/clock.ts";
 import type { ClusterLock, HeldLock } from "../../../src/operations/ports/cluster-lock.ts";
 import type { JobControl } from "../../../src/operations/ports/job-control.ts";
-import type { KubernetesControl } from "../../../src/operations/ports/kubernetes-control.ts";
+import type { Eviction, KubernetesControl } from "../../../src/operations/ports/kubernetes-control.ts";
 import type { NodeControl } from "../../../src/operations/ports/node-control.ts";
 import type { SnapshotStore } from "../../../src/operations/ports/snapshot-store.ts";
 import type { TestPodControl } from "../../../src/operations/ports/test-pod-control.ts";
@@ -642,24 +642,25 @@ function kubernetesControl(
           world.objects.delete(`${name.kind} ${name.name}`);
         }),
       ),
-    evict: (evicted) =>
-      write(`evict ${evicted.name}`, () =>
-        ask(() => {
-          const one = world.nodes.find(({ pods }) => pods.some(({ uid }) => uid === evicted.uid));
-          if (one === undefined) return { kind: "gone" as const };
-          const pod = one.pods.find(({ uid }) => uid === evicted.uid);
-          const budgets = world.budgets.filter((budget) => pod !== undefined && covers(budget, pod));
-          if (budgets.length > 1) return { kind: "blocked" as const, hasSeveralBudgets: true };
-
-          const isGuarded = budgets[0]?.disruptionsAllowed === 0;
-          if (one.fault === "drain-stuck" || isGuarded) return { kind: "blocked" as const, budget: "default/app" };
-          terminate(world, evicted.uid);
-          if (budgets[0]) world.disruptions.set(evicted.uid, { budget: budgets[0], from: one, cordon: one.cordon });
-          return { kind: "evicted" as const };
-        }),
-      ),
+    evict: ({ name, uid }) => write(`evict ${name}`, () => ask(() => evict(world, uid))),
     deletePod: ({ name, uid }) => write(`delete ${name}`, () => ask(() => terminate(world, uid))),
   };
+}
+
+function evict(world: World, uid: string): Eviction {
+  const host = world.nodes.find(({ pods }) => pods.some((pod) => pod.uid === uid));
+  const pod = host?.pods.find((one) => one.uid === uid);
+  if (host === undefined || pod === undefined) return { kind: "gone" };
+  if (world.evictionDenial) return { kind: "blocked", denial: world.evictionDenial };
+
+  const [budget, secondBudget] = world.budgets.filter((one) => covers(one, pod));
+  if (secondBudget) return { kind: "blocked", hasSeveralBudgets: true };
+  if (host.fault === "drain-stuck" || budget?.disruptionsAllowed === 0)
+    return { kind: "blocked", budget: "default/app" };
+
+  terminate(world, uid);
+  if (budget) world.disruptions.set(uid, { budget, from: host, cordon: host.cordon });
+  return { kind: "evicted" };
 }
 
 function terminate(world: World, uid: string): void {

@@ -11,6 +11,8 @@ export class Rook {
   /** How far the operator's clock is ahead of the runner's. */
   clockAheadMs = 0;
   healthWithAllOsds = () => "HEALTH_OK";
+  /** Returns the message of each health code. */
+  messages = (): Readonly<Record<string, string>> => ({});
   readonly #world: World;
   #status = {};
 
@@ -40,7 +42,12 @@ export class Rook {
   #refreshEvery(ms: number): void {
     const { time } = this.#world;
     const lastChecked = new Date(time.now() + this.clockAheadMs).toISOString().replace(/\.\d+/, "");
-    if (this.isOperatorUp) this.#status = { phase: "Ready", ceph: { health: this.health, lastChecked } };
+    const entries = Object.entries(this.messages()).map(([code, message]) => [
+      code,
+      { message, severity: this.health },
+    ]);
+    const ceph = { health: this.health, lastChecked, details: Object.fromEntries(entries) };
+    if (this.isOperatorUp) this.#status = { phase: "Ready", ceph };
     time.after(ms, () => this.#refreshEvery(ms));
   }
 }

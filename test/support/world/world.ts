@@ -238,6 +238,8 @@ export class World {
   mostDown = 0;
   /** One that allows no disruption blocks evictions. */
   budgets: readonly DisruptionBudget[] = [];
+  /** The message with which an admission webhook refuses every eviction. */
+  evictionDenial: string | undefined;
   upgraders: UpgradersReading = { kind: "read", found: [] };
   /** By pod. Its replacement starts when its node is uncordoned. */
   readonly disruptions = new Map<string, Pick<WorldNode, "cordon"> & { budget: DisruptionBudget; from: WorldNode }>();

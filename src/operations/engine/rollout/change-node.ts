@@ -72,7 +72,7 @@ export async function changeNode(change: NodeChange, execution: Execution): Prom
     // A failure on a later node must not bring the failed change back to this one.
     const revertible = isVerified && !isRevert ? await readRevertible(context, execution) : undefined;
     const verified = isVerified ? await readVerified(context.node, execution) : undefined;
-    if (isVerified) await waitForStorageStatus(task, execution);
+    if (isVerified) await waitForStorageStatus(context, execution);
     hasCompleted = true;
     return () => noteEnd(change, { kind: "complete", hasWorked: hasWork, verified, revertible }, execution);
   } catch (error) {

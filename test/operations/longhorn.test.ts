@@ -1,0 +1,138 @@
+/** Longhorn's budgets only protect a volume's last replica, so an operation has to wait for the rebuilds itself. */
+
+import { describe, expect, it } from "vitest";
+import { proposeStorageChecks } from "../../src/cli/init/propose-storage-checks.ts";
+import { UserError } from "../../src/shared/errors.ts";
+import { inspect } from "../support/world/inspect.ts";
+import { changedIn, nodesNamed, outcomeOf, sysctl, upgrade } from "../support/world/lacking.ts";
+import { Longhorn, volumeName } from "../support/world/longhorn.ts";
+import { operateScene } from "../support/world/operate-scene.ts";
+
+const minute = 60_000;
+const { checks } = proposeStorageChecks(new Map([["release.yaml", "chart: longhorn"]]), []);
+
+async function clusterWithLonghorn(change = upgrade) {
+  const settings = `    checks: ${JSON.stringify(checks)}\n`;
+  const scene = await operateScene({ ...change, nodes: nodesNamed("m1", "m2", "m3"), settings });
+  return { ...scene, longhorn: new Longhorn(scene.world) };
+}
+
+describe("an upgrade with Longhorn's proposed check", () => {
+  it.each([1, 12, 50])(
+    "only drains with all replicas, and has no warning, if a rebuild takes %i min",
+    async (minutes) => {
+      const { world, operate, longhorn } = await clusterWithLonghorn();
+      longhorn.rebuildMs = minutes * minute;
+      const replicasAtCordon: number[] = [];
+      const process = world.process("run");
+      process.afterWrite = (what) => what.startsWith("cordon") && replicasAtCordon.push(longhorn.healthyNodes.length);
+
+      const result = await operate("upgrade all", { process });
+      expect([outcomeOf(result), result?.progress.findings]).toEqual(["succeeded", []]);
+      expect(replicasAtCordon).toEqual([3, 3, 3]);
+    },
+  );
+
+  it("pauses after the first node if its disk is unusable, and names the claim", async () => {
+    const { world, operate, longhorn, continue: resume } = await clusterWithLonghorn();
+    longhorn.brokenDisks.add("m2");
+
+    const paused = await operate("upgrade all");
+    expect([outcomeOf(paused), changedIn(world)]).toEqual(["waiting", ["m2"]]);
+    expect(paused?.progress.reason?.message).toContain(`${volumeName} (claim media/photos)`);
+
+    longhorn.brokenDisks.clear();
+    expect(outcomeOf(await resume())).toBe("succeeded");
+  });
+
+  it("names a volume that is always degraded in the plan, and gets through with fewer replicas", async () => {
+    const { world, prepare, operate, longhorn } = await clusterWithLonghorn();
+    longhorn.replicaNodes = ["m1", "m2"];
+
+    const [finding] = (await prepare("upgrade all")).findings;
+    expect(finding).toMatchObject({ code: "check_false", hint: expect.stringContaining("spec.numberOfReplicas") });
+    expect(finding?.evidence[1]).toMatch(/\(claim media\/photos\).* degraded \(ReplicaSchedulingFailure\)$/);
+    expect([outcomeOf(await operate("upgrade all")), changedIn(world)]).toEqual(["waiting", []]);
+
+    longhorn.numberOfReplicas = 2;
+    expect(outcomeOf(await operate("upgrade all"))).toBe("succeeded");
+  });
+
+  it("doesn't delay a config change for a degraded volume", async () => {
+    const { operate, longhorn } = await clusterWithLonghorn(sysctl);
+    longhorn.replicaNodes = ["m1", "m2"];
+    expect(outcomeOf(await operate("apply all"))).toBe("succeeded");
+  });
+
+  it.each([
+    { state: "attached", robustness: "unknown", healthy: false },
+    { state: "attaching", robustness: "unknown", healthy: false },
+    { state: "detaching", robustness: "unknown", healthy: false },
+    { state: "detached", robustness: "unknown", healthy: true },
+    { state: "detached", robustness: "faulted", healthy: true },
+  ])("has the health $healthy for a volume that is $state and $robustness", async ({ healthy, ...status }) => {
+    const scene = await clusterWithLonghorn();
+    scene.longhorn.status = status;
+    expect(await inspect(scene)).toMatchObject({ healthy });
+  });
+
+  it.each([
+    { node: "m1", state: "attached", codes: ["check_error"] },
+    { node: "m1", state: "detached", codes: [] },
+    { node: "m2", state: "attached", codes: [] },
+  ])("reports $codes if the manager on $node is down, and m1 owns a volume that is $state", async (options) => {
+    const { prepare, longhorn } = await clusterWithLonghorn();
+    longhorn.status = { state: options.state };
+    longhorn.setManager(options.node, { ready: false });
+
+    const { findings } = await prepare("upgrade m3");
+    expect(findings.map(({ code }) => code).filter((code) => code.startsWith("check_"))).toEqual(options.codes);
+  });
+
+  it("reboots no second node while the volumes can't be listed", async () => {
+    const { world, operate } = await clusterWithLonghorn();
+    const { resources } = world;
+    world.resources = (query) => {
+      if (changedIn(world).length === 0) return resources(query);
+      throw new UserError("Kubernetes returned an error", { code: "kubernetes_failed" });
+    };
+    expect([outcomeOf(await operate("upgrade all")), changedIn(world)]).toEqual(["waiting", ["m2"]]);
+  });
+});
+
+describe("a plan with a Longhorn volume that has one replica", () => {
+  async function findingsOf(command: string, changes: Partial<Longhorn>) {
+    const { prepare, longhorn } = await clusterWithLonghorn();
+    Object.assign(longhorn, { numberOfReplicas: 1, replicaNodes: ["m1"], ...changes });
+    return (await prepare(command)).findings.filter(({ code }) => code.startsWith("storage_"));
+  }
+
+  it("names the volume, its node and the setting", async () => {
+    expect(await findingsOf("upgrade all", {})).toMatchObject([
+      {
+        code: "storage_blocks_drain",
+        severity: "warning",
+        evidence: [`${volumeName} (claim media/photos) has its only replica on m1`],
+        hint: expect.stringContaining("`node-drain-policy` to `allow-if-replica-is-stopped`"),
+      },
+    ]);
+  });
+
+  const ifStopped = "allow-if-replica-is-stopped";
+  const detached = { state: "detached", currentNodeID: "" };
+  it.each([
+    { name: "it is detached", changes: { status: detached }, count: 1 },
+    { name: "the policy isn't stored", changes: { drainPolicy: undefined }, count: 1 },
+    { name: "its replica is unknown", changes: { replicaNodes: [] }, count: 1 },
+    { name: "its app would keep it running", changes: { drainPolicy: ifStopped, replicaNodes: ["m2"] }, count: 1 },
+    { name: "the drain stops its replica", changes: { drainPolicy: ifStopped }, count: 0 },
+    { name: "its replica is stopped", changes: { drainPolicy: ifStopped, status: detached }, count: 0 },
+    { name: "Longhorn moves it", changes: { drainPolicy: "block-for-eviction-if-contains-last-replica" }, count: 0 },
+    { name: "it has never had data", changes: { healthyAt: "" }, count: 0 },
+    { name: "it has a second replica", changes: { numberOfReplicas: 2, replicaNodes: ["m1", "m2"] }, count: 0 },
+    { name: "another node is drained", command: "upgrade m2", count: 0 },
+    { name: "the drain is skipped", command: "upgrade all --no-drain", count: 0 },
+  ])("has $count warnings if $name", async ({ command = "upgrade all", changes = {}, count }) => {
+    expect(await findingsOf(command, changes)).toHaveLength(count);
+  });
+});

@@ -1,0 +1,83 @@
+/** Longhorn v1.12.1 with one attached volume, as its controllers' source describes it. */
+import type { KubernetesPod } from "../../../src/health/observation.ts";
+import { pod, type World } from "./world.ts";
+
+const namespace = "longhorn-system";
+export const volumeName = "pvc-3f9c1a52-7b0e-4d68-9a41-c5e2d7f80b63";
+
+export class Longhorn {
+  /** How long a node's replica takes to rebuild after the uncordon. */
+  rebuildMs = 180_000;
+  numberOfReplicas = 3;
+  /** The nodes that have a replica. */
+  replicaNodes = ["m1", "m2", "m3"];
+  /** The nodes whose replica can't be rebuilt. */
+  readonly brokenDisks = new Set<string>();
+  /** Undefined until the manager has written its default settings. */
+  drainPolicy: string | undefined = "block-if-contains-last-replica";
+  /** Replaces fields of the volume's status. */
+  status: Readonly<Record<string, unknown>> = {};
+  /** Empty for a replica that has never had data. */
+  healthyAt = "2026-11-01T00:00:00Z";
+  readonly #world: World;
+  /** When each failed replica will be healthy again. */
+  readonly #rebuiltAt = new Map<string, number>();
+
+  constructor(world: World) {
+    this.#world = world;
+    const labels = { app: "longhorn-manager" };
+    for (const one of world.nodes) {
+      one.pods = [...one.pods, { ...pod(one.node.name, "longhorn-manager", "DaemonSet"), namespace, labels }];
+    }
+    world.resources = ({ kind }) => this.#list(kind);
+    this.#watchNodes();
+  }
+
+  get healthyNodes(): readonly string[] {
+    const now = this.#world.time.now();
+    return this.replicaNodes.filter((name) => now >= (this.#rebuiltAt.get(name) ?? 0));
+  }
+
+  setManager(node: string, changes: Partial<KubernetesPod>): void {
+    const one = this.#world.at(node);
+    one.pods = one.pods.map((old) => (old.namespace === namespace ? { ...old, ...changes } : old));
+  }
+
+  #watchNodes(): void {
+    const { nodes, time } = this.#world;
+    for (const { node, phase, cordon } of nodes) {
+      const hasFailed = time.now() < (this.#rebuiltAt.get(node.name) ?? 0);
+      const cannotRebuild = hasFailed && (cordon !== undefined || this.brokenDisks.has(node.name));
+      if (phase !== "running" || cannotRebuild) this.#rebuiltAt.set(node.name, time.now() + this.rebuildMs);
+    }
+    time.after(5_000, () => this.#watchNodes());
+  }
+
+  #list(kind: string): readonly unknown[] {
+    if (kind === "Volume") return [this.#volume()];
+    if (kind === "Setting") return this.drainPolicy === undefined ? [] : [{ value: this.drainPolicy }];
+    if (kind !== "Replica") return [];
+    return this.replicaNodes.map((nodeID) => ({ spec: { volumeName, nodeID, healthyAt: this.healthyAt } }));
+  }
+
+  #volume() {
+    const { numberOfReplicas } = this;
+    const canSchedule = this.replicaNodes.length >= numberOfReplicas;
+    const scheduled = canSchedule
+      ? { status: "True", reason: "" }
+      : { status: "False", reason: "ReplicaSchedulingFailure" };
+    const status = {
+      state: "attached",
+      robustness: this.healthyNodes.length >= numberOfReplicas ? "healthy" : "degraded",
+      ownerID: "m1",
+      currentNodeID: "m1",
+      kubernetesStatus: { namespace: "media", pvcName: "photos" },
+      conditions: [{ type: "Scheduled", ...scheduled }],
+    };
+    return {
+      metadata: { namespace, name: volumeName },
+      spec: { numberOfReplicas },
+      status: { ...status, ...this.status },
+    };
+  }
+}
