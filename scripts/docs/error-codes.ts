@@ -70,7 +70,10 @@ export const errorCodes: Explanations<ErrorCode | CommandProblemCode> & Explanat
   file_missing: ["A file doesn't exist or can't be read.", "Correct the path, or commit the file."],
   file_too_large: ["A file on GitHub is larger than 1 MiB.", "Split it into smaller files."],
   flag_conflict: ["The flags can't be used in this combination.", "Follow the hint, or see [Commands](commands.md)."],
-  flag_misplaced: ["A flag is on a line below its command.", "Post the whole command on one line."],
+  text_misplaced: [
+    "A command's paragraph has other text, or the next paragraph has a flag.",
+    "Post the whole command on one line, and put other text below a blank line.",
+  ],
   flag_repeated: ["A flag is specified twice.", "Remove the duplicate."],
   flag_unknown: ["The command doesn't have this flag.", "Look up its flags in [Commands](commands.md)."],
   format_newer: [

@@ -69,11 +69,14 @@ export function commentEvent(
 export function workflowRunEvent(origin: Origin, { number, pull }: Issue): EventPayload {
   if (pull === undefined) throw new Error(`#${number} isn't a pull request`);
 
+  // Commits have no author here, so whoever pushed a commit has written it.
+  const pusher = pull.headRepository?.activity.findLast(({ after }) => after === pull.headSha)?.actor;
   const run = {
     event: "pull_request",
     actor: presentUser(origin.sender, origin.apiUrl),
     head_branch: pull.headRef,
     head_sha: pull.headSha,
+    head_commit: { id: pull.headSha, author: pusher ? { name: pusher.login } : null },
     head_repository: pull.headRepository && { id: pull.headRepository.id },
   };
   const payload = { action: "completed", workflow_run: run, ...commonFields(origin, origin.sender) };

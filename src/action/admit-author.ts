@@ -9,7 +9,7 @@ import type { Task } from "./choose-task.ts";
 import type { Job } from "./job/open-job.ts";
 import { writeOutputs } from "./job/outputs.ts";
 import type { JobRepository } from "./job/repository.ts";
-import { mayBeStranger, requireCallsToSpare } from "./strangers.ts";
+import { hasPushed, mayBeStranger, requireCallsToSpare } from "./strangers.ts";
 
 /** Sets the output `author` if the requester may have access. The plan phase still authorizes each command. */
 export async function admitAuthor(task: Task, payload: Fields, { repository, publisher }: Job): Promise<void> {
@@ -20,6 +20,7 @@ export async function admitAuthor(task: Task, payload: Fields, { repository, pub
 async function isAdmitted(task: Task, payload: Fields, repository: JobRepository): Promise<boolean> {
   if (task.kind !== "command" && task.kind !== "branch") return false;
   if (!mayBeStranger(payload)) return true;
+  if (task.kind === "branch" && (await hasPushed(payload, task.branch, repository))) return true;
   await requireCallsToSpare(repository);
 
   const author = task.kind === "command" ? task.event.author : task.actor;

@@ -17,6 +17,8 @@ const maxLines = 2_000;
 
 /** Case is ignored, because phones capitalize words. With a deeper indent, the line is a Markdown code block. */
 const commandStart = /^ {0,3}\/talos(\s|$)/i;
+/** Stopping is safe, so an abort may have any case and a reason. */
+const abortStart = /^\/talos\s+\W?(abort|cancel)\b(?!\s+--(help|dry-run)$)/i;
 
 /** Returns the commands that a comment asks to run. */
 export function findCommandLines(comment: string): readonly string[] {
@@ -30,9 +32,10 @@ export function scanComment(comment: string): CommentCommands | undefined {
   return lines.length > 0 || misplaced !== undefined ? { lines, misplaced } : undefined;
 }
 
-/** Checks whether a command line is `abort` or its alias, without the cost of parsing the line. */
-export function isAbortLine(line: string): boolean {
-  return /^\/talos\s+\W?(abort|cancel)\b/.test(line);
+/** Lists a comment's aborts. An edit gets no reply, so a misplaced abort in an edited comment counts too. */
+export function findAbortLines(comment: string, { isEdited }: { readonly isEdited: boolean }): readonly string[] {
+  const { lines = [], misplaced = "" } = scanComment(comment) ?? {};
+  return [...lines, isEdited ? misplaced : ""].filter((line) => abortStart.test(line));
 }
 
 /** Splits a comment into normalized lines. The `admit` job in the command workflow skips the same comments. */
@@ -56,67 +59,40 @@ function splitAtHtml(line: string): readonly string[] {
 /** Reads commands up to the first other text, and returns them with the remaining lines. */
 function takeCommands(lines: readonly string[]) {
   const commands: string[] = [];
-  let next = 0;
+  for (const [index, line] of lines.entries()) {
+    if (line.trim() === "") continue;
+    // An open tag in a command may hide the next line.
+    const mayBeHidden = /<[!a-z]/i.test(lines.slice(0, index).join());
+    if (!commandStart.test(line) || mayBeHidden || commands.length === maxCommands)
+      return { commands, rest: lines.slice(index) };
 
-  while (commands.length < maxCommands) {
-    const start = lines.findIndex((line, index) => index >= next && line.trim() !== "");
-    const line = lines[start] ?? "";
-    if (!commandStart.test(line)) break;
-
-    next = start + 1;
-    const command = toCommand(line);
-    const flagLine = findSlippedFlag(command, lines.slice(next));
-    // `parseCommand` refuses a command with a line break.
-    commands.push(flagLine === undefined ? command : `${command}\n${flagLine}`);
-
-    const mayHideNextLine = /<[!a-z]/i.test(command);
-    if (mayHideNextLine) break;
+    const [own = "", next = ""] = lines.slice(index).join("\n").split("\n\n", 2);
+    commands.push(toCommand(line, textLinesOf(own), textLinesOf(next)));
   }
-  return { commands, rest: lines.slice(next) };
+  return { commands, rest: [] };
 }
 
-function toCommand(line: string): string {
-  return plainDashes(line.trim().replace(/^\/talos/i, "/talos"));
+function textLinesOf(paragraph: string): readonly string[] {
+  return paragraph.split("\n").filter((line) => line.trim() !== "" && !commandStart.test(line));
 }
 
-/** What looks like a part of a command. A capital letter after one dash is more likely a signature. */
-const flagPatterns = [
-  /(?<![\w!-])(--[A-Za-z]|[\u2010-\u2014\u2212][a-z])/,
-  /^-[a-z]/,
-  /[-\u2010-\u2014\u2212] ?dry.?run/i,
-  /(?<!\w)@(plan-)?[\da-f]{7,}\b/,
-];
-/** The only flag that changes what `abort` or `reject` stops. "I forgot --dry-run" must not keep them from running. */
-const stopFlagPatterns = [/^\W*[-\u2010-\u2014\u2212]cluster\b/i];
+/** Matches a line that starts with a flag or `@<commit>`, behind any markup. `—Alice` is a signature. */
+const flagStart = /^\P{L}*((?<!\d|--)([\p{Pd}\u2212][a-z]|--[A-Z])|dry-run|@(plan-)?[\da-f]{7,}\b)/u;
 
-/** Matches a line with nothing but `--dry-run`, however it is written. A heading or a `Dry run:` isn't one. */
-const onlyDryRun = /^[^\p{L}\d#]*dry.?run[^\p{L}\d:]*$/iu;
+/**
+ * Normalizes a command. Text in its own paragraph, or a flag in the next one, is appended after a line break, so that
+ * `parseCommand` refuses it. `abort` and `reject` are exempt, and only take `--cluster` from that text.
+ */
+function toCommand(line: string, ownText: readonly string[] = [], nextText: readonly string[] = []): string {
+  const command = plainDashes(line.trim().replace(/^\/talos/i, "/talos"));
+  const flags = [...ownText, ...nextText].filter((text) => flagStart.test(text.replace(/<[^<>]*>|\[x\]/g, "")));
+  const isAbort = abortStart.test(command);
+  const strayText = ownText[0] ?? flags[0];
+  if (!isAbort && !/^\/talos\s+reject\b/.test(command)) return strayText ? `${command}\n${strayText}` : command;
 
-/** Finds a line with a flag or `@<commit>` that may have slipped off a command, up to the next command. */
-function findSlippedFlag(command: string, below: readonly string[]): string | undefined {
-  const trimmed = below.map((line) => line.trim());
-  const end = trimmed.findIndex((line) => commandStart.test(line) || originalMessageStart.test(line));
-  const lines = end < 0 ? trimmed : trimmed.slice(0, end);
-
-  const isStop = isAbortLine(command) || /^\/talos\s+reject\b/.test(command);
-  if (isStop) return findNearbyFlag(lines, stopFlagPatterns);
-  return findNearbyFlag(lines, flagPatterns) ?? lines.find((line) => onlyDryRun.test(line));
-}
-
-/** Finds a flag anywhere in the command's paragraph, or at the start of the next text. */
-function findNearbyFlag(lines: readonly string[], patterns: readonly RegExp[]): string | undefined {
-  let isSameParagraph = true;
-
-  for (const line of lines) {
-    if (line === "") isSameParagraph = false;
-    if (line.startsWith(">")) break;
-
-    const text = line.replace(/<[!/a-z][^<>]*>|\[x\]|^(```|~~~) ?(\w[\w-]*)?$/gi, "");
-    const [firstWord = ""] = /^\P{L}*\S*/u.exec(text) ?? [];
-    if (patterns.some((pattern) => pattern.test(isSameParagraph ? text : firstWord))) return line;
-    if (!isSameParagraph && /\p{L}/u.test(text)) break;
-  }
-  return undefined;
+  const stop = isAbort ? "/talos abort" : command;
+  const cluster = /--cluster[ =]+\W?([\w.-]*\w)/.exec(plainDashes([command, ...flags].join(" ")))?.[1];
+  return cluster === undefined || stop.includes("--cluster") ? stop : `${stop} --cluster ${cluster}`;
 }
 
 /** Matches the start of a code fence, an HTML comment, or HTML that shows code or a quote. */

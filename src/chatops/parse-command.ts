@@ -37,9 +37,9 @@ export function parseCommand(line: string): ParsedCommand {
 
 function splitCommandError(line: string): ParseError {
   const offset = line.indexOf("\n") + 1;
-  const hint = "Post the whole command on one line, and leave a blank line before any other text.";
-  const message = "Command not run: a line below the command seems to have one of its flags";
-  return new ParseError("flag_misplaced", message, { offset, length: line.length - offset }, { hint });
+  const hint = "Post the whole command on one line. Other text goes below a blank line, and can't start with a flag.";
+  const message = "Command not run: the text below the command may be meant as a part of it";
+  return new ParseError("text_misplaced", message, { offset, length: line.length - offset }, { hint });
 }
 
 /** Parses words that are already split. Bad input is returned as a problem. */

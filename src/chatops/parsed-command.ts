@@ -12,13 +12,13 @@ export type CommandProblemCode =
   | "confirmation_missing"
   | "confirmation_wrong"
   | "flag_conflict"
-  | "flag_misplaced"
   | "flag_repeated"
   | "flag_unknown"
   | "label_refused"
   | "line_too_long"
   | "node_unknown"
   | "quote_open"
+  | "text_misplaced"
   | "value_invalid"
   | "value_missing";
 

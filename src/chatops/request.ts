@@ -1,6 +1,6 @@
 /** A request is a comment or a label event that contains commands. The bot passes its ID to the action. */
 
-import { scanComment } from "./find-command-lines.ts";
+import { findAbortLines, scanComment } from "./find-command-lines.ts";
 import { parseCommand } from "./parse-command.ts";
 import { parseLabel } from "./parse-label.ts";
 import type { ParsedCommand } from "./parsed-command.ts";
@@ -33,6 +33,18 @@ export interface RequestLine {
 
 /** The bot ignores older requests, because their authors may no longer expect them to run. */
 export const maxRequestAgeMs = 15 * 60_000;
+
+/**
+ * Reduces an edited comment to its aborts, which count despite the edit. Any other request is returned as it is.
+ * A writer who could forge an abort by editing a comment could also cancel the workflow run.
+ */
+export function acceptEditedAbort(request: UserRequest): UserRequest {
+  const { source } = request;
+  if (source.kind !== "comment" || !source.isEdited) return request;
+
+  const body = findAbortLines(source.body, source).join("\n");
+  return body === "" ? request : { ...request, source: { ...source, body, isEdited: false } };
+}
 
 /** Parses the commands in a request. A label has at most one. */
 export function parseRequest({ source }: UserRequest): readonly RequestLine[] {

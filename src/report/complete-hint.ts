@@ -139,7 +139,7 @@ function maySendKeysUnseen(line: string): boolean {
 
 function isMalformed(code: string): boolean {
   const parsed = parseCommand(code);
-  return parsed.kind === "problem" && ["quote_open", "line_too_long", "flag_misplaced"].includes(parsed.problem.code);
+  return parsed.kind === "problem" && ["quote_open", "line_too_long", "text_misplaced"].includes(parsed.problem.code);
 }
 
 function readLine(line: string): Command | undefined {

@@ -14,7 +14,7 @@ export function renderRunnerNotice(labels: readonly string[], runUrl: string | u
     "Open *Settings → Actions → Runners*:",
     "",
     `- **Missing or offline:** start a runner with the ${named}. For a scale set, the label is its name.`,
-    "- **Active:** wait for its job. To stop an operation on your only runner, cancel that workflow run.",
+    "- **Active:** wait for its job. To stop an operation on your only runner, comment `/talos abort`. The running job confirms it with 👍, and stops after the current node.",
     "",
   ].join("\n");
 }

@@ -18,7 +18,7 @@ export function isAssociated(association: unknown): boolean {
 /**
  * Checks whether an event's issue is one of ours, and so accepts commands. Each command still needs permission.
  *
- * Anyone can copy the marker, so the author is checked too. Outsiders can't open or edit an issue as an App.
+ * Anyone can copy the marker, so the author is checked too. A stranger's App passes, because it looks like our own.
  */
 export function takesCommands({ body, user, author_association }: Readonly<Record<string, unknown>>): boolean {
   const hasMarker = typeof body === "string" && body.startsWith(markerStart);

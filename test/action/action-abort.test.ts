@@ -60,6 +60,8 @@ async function startJob(ownerType = "Organization") {
     return requests;
   };
 
+  world.addUser("helper[bot]", { type: "Bot" });
+  world.setRole(repository, "helper[bot]", "write");
   const say = (author: string, body: string) => world.comment(issue, { author, body });
   const event = { author: issue.user, lines: [], requestedAt: new Date(time.now).toISOString() };
   const context = openCommand(event, { ...job.repository, github });
@@ -67,6 +69,7 @@ async function startJob(ownerType = "Organization") {
 }
 
 const wait = () => undefined;
+const later = "2099-01-01T00:00:00Z";
 const times = <T>(count: number, make: (index: number) => T) =>
   Array.from({ length: count }, (_, index) => make(index));
 
@@ -78,8 +81,20 @@ test.each([
   { name: "ignores another cluster", body: "/talos abort --cluster lab", asked: [] },
   { name: "ignores a cluster with a similar name", body: "/talos abort --cluster main-lab", asked: [] },
   { name: "passes on an abort after another command", body: "/talos status\n/talos abort", asked: ["acme"] },
-  { name: "ignores an edited comment", edit: { editedAt: "2099-01-01T00:00:00Z" }, asked: [] },
-  { name: "passes on a hidden comment", edit: { updatedAt: "2099-01-01T00:00:00Z" }, asked: ["acme"] },
+  { name: "passes on an edited comment", edit: { editedAt: later, updatedAt: later }, asked: ["acme"] },
+  {
+    name: "passes on an abort below an added reason",
+    body: "No\n/talos abort",
+    edit: { updatedAt: later },
+    asked: ["acme"],
+  },
+  { name: "ignores an edited quote", body: "No\n> /talos abort", edit: { updatedAt: later }, asked: [] },
+  { name: "ignores an edited abort from before the run", afterMs: -5000, edit: { updatedAt: later }, asked: [] },
+  { name: "passes on a capitalized abort with a reason", body: "/talos Abort wrong version\nSorry", asked: ["acme"] },
+  { name: "passes on an abort for this cluster", body: "/talos abort --cluster main", asked: ["acme"] },
+  { name: "ignores another cluster on the next line", body: "/talos abort\n--cluster lab", asked: [] },
+  { name: "ignores a bot", author: "helper[bot]", asked: [] },
+  { name: "passes on a hidden comment", edit: { updatedAt: later }, asked: ["acme"] },
   { name: "passes on the alias", body: "/talos cancel", asked: ["acme"] },
   { name: "ignores an abort below other text", body: "No\n/talos abort", asked: [] },
   { name: "passes on an abort from during the plan", afterMs: -1000, asked: ["acme"] },
@@ -168,6 +183,49 @@ test("relayAbort() checks the other aborts if one author's lookup fails", async 
   say("acme", "/talos abort");
 
   expect(await relay([wait])).toEqual(["acme"]);
+});
+
+test.each([/collaborators\/acme\/permission/, /issues\/comments\/\d+$/, /issues\/comments\?/])(
+  "relayAbort() keeps an abort after a failed read of %s",
+  async (path) => {
+    const { server, say, relay } = await startJob();
+    server.faults.add({ path, fault: { kind: "status", status: 422 }, times: 1 });
+    say("acme", "/talos abort");
+
+    expect(await relay([wait])).toEqual([]);
+    server.faults.add({ path, fault: { kind: "status", status: 422 }, times: 1 });
+    expect(await relay([wait, wait])).toEqual(["acme"]);
+  },
+);
+
+test("relayAbort() passes on a typo that is corrected after a poll", async () => {
+  const { time, world, say, relay } = await startJob();
+  const comment = say("acme", "/talos abrot");
+  const correct = () => {
+    time.now += 15_000;
+    world.editComment(comment, "/talos abort");
+  };
+
+  expect(await relay([wait, correct])).toEqual(["acme"]);
+});
+
+test("relayAbort() drops an abort that is deleted before the operation has the lock", async () => {
+  const { repository, say, relay } = await startJob();
+  say("acme", "/talos abort");
+  const remove = () => repository.issues.get(1)?.comments.pop();
+
+  expect(await relay([wait, remove, wait], { lockedAtTry: 2 })).toEqual(["acme"]);
+});
+
+test.each([
+  { listed: "guest", login: "Guest" },
+  { listed: "Guest", login: "guest" },
+])("refuseCommentedAbort() obeys $login if a rule lists $listed", async ({ listed, login }) => {
+  const { context, say } = await startJob("User");
+  say(login, "/talos abort");
+  const permissions = [{ role: "read" as const, users: [listed] }];
+
+  await expect(refuseCommentedAbort({ ...cluster, permissions }, context)).rejects.toMatchObject({ code: "cancelled" });
 });
 
 test("refuseCommentedAbort() looks no stranger up in a personal repository", async () => {

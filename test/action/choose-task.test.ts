@@ -176,7 +176,7 @@ describe("chooseTask()", () => {
   });
 
   it("reads a command from a comment", () => {
-    expect(chooseTask(commented({ body: "/talos diff a\r\nThanks\r\n" }))).toEqual({
+    expect(chooseTask(commented({ body: "/talos diff a\r\n\r\nThanks\r\n" }))).toEqual({
       kind: "command",
       event: {
         id: "99",

@@ -127,6 +127,16 @@ it("a stranger's further pull requests from our branch get no diff", async () =>
   expect(await listBranchPulls(connect(), "change", calm)).toMatchObject([{ number: issue.number }]);
 });
 
+it("a stranger's only pull request from our branch gets no diff either, unless the repository is private", async () => {
+  const { world, repository, connect } = await startWithStranger();
+  world.push(repository, "other", { "README.md": "Hello" });
+  const { number } = world.openPullRequest({ base: repository, branch: "other", author: "mallory" });
+  expect(await listBranchPulls(connect(), "other", calm)).toEqual([]);
+
+  Object.assign(repository, { isPrivate: true });
+  expect(await listBranchPulls(connect(), "other", calm)).toMatchObject([{ number }]);
+});
+
 it("binary files, which cost a call each, can't use up the rate limit", async () => {
   const { world, repository, server, connect } = await startWithStranger();
   world.state.rateLimit = 200;

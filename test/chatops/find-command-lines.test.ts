@@ -1,31 +1,35 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { findCommandLines, isAbortLine, maxCommands, scanComment } from "../../src/chatops/find-command-lines.ts";
+import { findAbortLines, findCommandLines, maxCommands, scanComment } from "../../src/chatops/find-command-lines.ts";
 import { parseCommand } from "../../src/chatops/parse-command.ts";
 import { hostileUnits, longestComment, outlookReply } from "../support/hostile-comments.ts";
 
 describe("findCommandLines()", () => {
   it.each([
     { name: "a plain line", comment: "/talos diff" },
-    { name: "text below it", comment: "/talos diff\nThanks" },
+    { name: "text below it", comment: "/talos diff\n\nThanks" },
     { name: "blank lines and CRLF", comment: "\r\n \r\n/talos diff\r\n" },
     { name: "outer spaces", comment: "  /talos diff  " },
     { name: "a no-break space", comment: "/talos\u00a0diff&nbsp;" },
     { name: "a byte order mark", comment: "\ufeff/talos diff" },
     { name: "a capital letter", comment: "/Talos diff" },
     { name: "hidden arguments", comment: "/talos diff <!-- all -->" },
-    { name: "trailing HTML", comment: "/talos diff<br />Sent from my phone</div>" },
-    { name: "HTML below it", comment: '/talos diff\n<img src="a.png">' },
+    { name: "trailing HTML", comment: "/talos diff<br /></div>" },
+    { name: "HTML below it", comment: '/talos diff\n\n<img src="a.png">' },
     { name: "HTML around it", comment: "<p>/talos diff</p>" },
     { name: "a name below it", comment: "/talos diff\n\n\u2014Alice" },
-    { name: "a signature", comment: "/talos diff\n-- \nAlice" },
-    { name: "a mention below it", comment: "/talos diff\n@bob, please check" },
+    { name: "a signature", comment: "/talos diff\n\n-- \nAlice" },
+    { name: "a mention below it", comment: "/talos diff\n\n@bob, please check" },
     { name: "a flag in a later paragraph", comment: "/talos diff\n\nI will try --dry-run next" },
     { name: "a dry run in its explanation", comment: "/talos diff\n\nDry run looked fine" },
     { name: "a heading about a dry run", comment: "/talos diff\n\n### Dry run\nLooked fine" },
     { name: "the output of a dry run", comment: "/talos diff\n\nDry run:\n```\nok\n```" },
     { name: "a dry run in another script", comment: "/talos diff\n\nГотово\nВсё хорошо после dry-run." },
-    { name: "a flag in a quote", comment: "/talos diff\n> /talos sync --dry-run" },
+    { name: "a list below it", comment: "/talos diff\n\n- first\n- 3-node cluster\n---" },
+    { name: "a forwarded email below it", comment: "/talos diff\n\n-----Original Message-----" },
+    { name: "a flag two paragraphs below it", comment: "/talos diff\n\nNext time:\n\n--json" },
+    { name: "spaces in the blank line", comment: "/talos diff\r\n \t\r\nm01" },
+    { name: "a flag in a quote", comment: "/talos diff\n\n> /talos sync --dry-run" },
     { name: "an email's original below it", comment: outlookReply("/talos diff", "/talos reboot all") },
   ])("finds a command with $name", ({ comment }) => {
     expect(findCommandLines(comment)).toEqual(["/talos diff"]);
@@ -115,26 +119,51 @@ describe("findCommandLines()", () => {
     ...["\n\nFlags:\n--dry-run", "\n> --dry-run", "\n\n![a](b.png)\n--dry-run", "\n\uff0d\uff0ddry-run", "\ndry-run"],
     ...["\n\n``` bash\n--no-drain", "\n\n```shell-session\n--no-drain", "\n```--no-drain"],
     ...["\n\nFlags:\n- `--dry-run`", "\n\nFlags:\n**--dry-run**.", "\ndry run", "\n(dryrun)"],
+    ...["\nm02", "\n- m02\n- m03", "\nDry run please", "\nexcept m01", "<br />Sent from my phone", "\n> a", "\n."],
+    ...["\n    /talos status", "\n\n@3f9a1c2", "\n\n@plan-5e1d07c3a9b4", "\n\n-- dry-run", "\n\n\u2014now"],
+    ...["\n\n--Now", "\n\n- [x] --now", "\n\n\u2212now", "\n\n> --now"],
   ])("lets the parser refuse a command that is followed by %j", (rest) => {
     expect(findCommandLines(`/talos reboot m01${rest}`).map(parseCommand)).toMatchObject([
-      { problem: { code: "flag_misplaced" } },
+      { problem: { code: "text_misplaced" } },
     ]);
   });
 
-  it.each(["abort", "cancel", '"abort"', "\u201cabort\u201d"])("agrees with the parser that %s is an abort", (word) => {
-    expect(parseCommand(`/talos ${word}`)).toMatchObject({ command: { name: "abort" } });
-    expect(isAbortLine(`/talos ${word}`)).toBe(true);
+  it.each([
+    { comment: "/talos status\n/talos sync\nm01", kinds: ["problem", "problem"] },
+    { comment: "/talos status\n\n/talos sync\nm01", kinds: ["command", "problem"] },
+    { comment: "/talos abort\n/talos status\nOops", kinds: ["command", "problem"] },
+  ])("refuses only the commands that share a paragraph with text in $comment", ({ comment, kinds }) => {
+    expect(findCommandLines(comment).map((line) => parseCommand(line).kind)).toEqual(kinds);
   });
 
-  it("doesn't drop the cluster of an abort", () => {
-    expect(findCommandLines("/talos abort\n`--cluster lab`").map(parseCommand)).toMatchObject([{ kind: "problem" }]);
+  it.each([
+    ...["abort", "cancel", '"abort"', "\u201cabort\u201d", "Abort", "CANCEL", "abort!", "abort wrong version"],
+    ...["abort it's wrong", "abort --force", "abort --dry-run was missing", "abort\nNot on --cluster main"],
+  ])("reads %j as an abort", (text) => expect(findCommandLines(`/talos ${text}`)).toEqual(["/talos abort"]));
+
+  it.each(["abort --help", "abort --dry-run", "aborted", "help abort", "lock --reason abort"])(
+    "doesn't read %j as an abort",
+    (text) => expect(findAbortLines(`/talos ${text}`, { isEdited: false })).toEqual([]),
+  );
+
+  it.each([
+    " --cluster lab.1",
+    " --cluster=lab.1",
+    ' \u2014cluster "lab.1"',
+    "\n`--cluster lab.1`",
+    "\n\n--cluster lab.1.",
+  ])("doesn't drop the cluster in %j from `abort` or `reject`", (text) => {
+    for (const name of ["abort", "reject"]) {
+      const commands = findCommandLines(`/talos ${name}${text}`).map(parseCommand);
+      expect(commands).toMatchObject([{ command: { name, cluster: "lab.1" } }]);
+    }
   });
 
   it.each(["\nNot on --cluster main", " <!--", "\n```\ntalosctl --nodes a"])("reads no further after %j", (text) => {
     expect(findCommandLines(`/talos status${text}\n/talos abort`)).toHaveLength(1);
   });
 
-  it.each(["I forgot --dry-run", "\n`--dry-run` was missing", "\u2014Bob"])(
+  it.each(["Wrong version", "I forgot --dry-run", "\n`--dry-run` was missing", "\u2014Bob"])(
     "doesn't take %j as the flags of `abort` or `reject`",
     (text) => {
       expect(findCommandLines(`/talos abort\n${text}`)).toEqual(["/talos abort"]);

@@ -1,3 +1,4 @@
+import { acceptEditedAbort } from "../../chatops/request.ts";
 import { renderErrorComment } from "../../report/render-error.ts";
 import { link } from "../../report/text/markdown.ts";
 import { UserError } from "../../shared/errors.ts";
@@ -14,7 +15,7 @@ import { writeOutputs, writeSummary } from "../job/outputs.ts";
  * @throws UserError if the run is refused. The requester gets a reply, unless the dispatch was forged.
  */
 export async function admitRequest(id: string, { publisher, repository }: Job): Promise<CommandEvent | undefined> {
-  const request = await requireRequest(id, repository);
+  const request = acceptEditedAbort(await requireRequest(id, repository));
   const run = await verifyDispatch(request, repository);
 
   try {

@@ -167,7 +167,8 @@ export async function diffCommand(selection: Selection, job: Job): Promise<Comma
 
     // Outside a pull request, this is a later diff of a pushed commit. See `earlierCheckRule`.
     if (target.pullRequest === undefined) return { purpose: "other", places, earlierCheck: "keep-success" };
-    return { purpose: "plan-comment", places, earlierCheck: "replace" };
+    // A fork's head can be one of our own commits, whose result an offline diff must not replace.
+    return { purpose: "plan-comment", places, earlierCheck: target.trusted ? "replace" : "keep-success-or-live" };
   };
 
   const diffs = await diffClusters(selection, optionsFor, job);

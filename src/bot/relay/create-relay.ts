@@ -11,7 +11,7 @@ import { isRefused } from "../../adapters/github/github-error.ts";
 import { listLabelEvents, removeLabel } from "../../adapters/github/pull-request.ts";
 import { callsReserved, hasCallsToSpare } from "../../adapters/github/rate-limit.ts";
 import { readRequest } from "../../adapters/github/read-request.ts";
-import { maxRequestAgeMs, parseRequest, type UserRequest } from "../../chatops/request.ts";
+import { acceptEditedAbort, maxRequestAgeMs, parseRequest, type UserRequest } from "../../chatops/request.ts";
 import { createRedactor } from "../../diff/redaction/create-redactor.ts";
 import type { Clock } from "../../operations/ports/clock.ts";
 import { UserError } from "../../shared/errors.ts";
@@ -133,7 +133,7 @@ async function readAnnounced(
   if (!matchesAnnouncement(request, announcement))
     return { reason: "the event's sender or pull request differs from what GitHub reports" };
   if (parseRequest(request).length === 0) return { reason: `the ${announcement.kind} contains no command` };
-  return request;
+  return acceptEditedAbort(request);
 }
 
 function matchesAnnouncement(request: UserRequest, { sender, number }: Announcement): boolean {

@@ -57,6 +57,12 @@ describe("admitRequest()", () => {
     });
   });
 
+  it("takes nothing but the abort from an edited comment", async () => {
+    const { admit, dispatch, comment, world } = await startRelay();
+    world.editComment(comment, "/talos unlock\n/talos abort\n\n/talos reboot all", { person: "bob" });
+    expect((await admit(dispatch()))?.lines).toEqual(["/talos abort"]);
+  });
+
   it("takes a label's command and its time from the issue event", async () => {
     const { admit, dispatch, label } = await startRelay();
     expect(await admit(dispatch(label("talos/reboot/talos-m01")))).toMatchObject({
@@ -270,13 +276,13 @@ describe("admitRequest()", () => {
     [
       "an edit",
       "comment_changed",
-      ({ world, comment }) => world.editComment(comment, "/talos abort", { person: "bob" }),
+      ({ world, comment }) => world.editComment(comment, "/talos unlock", { person: "bob" }),
     ],
     [
       "an edit in the comment's first second",
       "comment_changed",
       ({ world, comment }) => {
-        world.editComment(comment, "/talos abort", { person: "bob" });
+        world.editComment(comment, "/talos unlock", { person: "bob" });
         comment.updatedAt = comment.createdAt;
       },
     ],

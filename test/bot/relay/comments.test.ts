@@ -15,7 +15,7 @@ describe("a comment", () => {
 
   it("starts one run for all its commands, and keeps other text out of the run's title", async () => {
     const { say, runs, replies } = await startRelay();
-    await say("/talos status\n/talos rebot request 2\n/talos health\nrequest 1");
+    await say("/talos status\n/talos rebot request 2\n/talos health\n\nrequest 1");
 
     expect(runs()).toMatchObject([{ inputs: { command: "status; health" } }]);
     expect(replies()).toEqual([]);
@@ -95,6 +95,14 @@ describe("an edited comment", () => {
     await wait();
 
     expect([runs(), replies()]).toEqual([[], [expect.stringContaining("comment_changed")]]);
+  });
+
+  it("is relayed if it is an abort", async () => {
+    const { world, say, wait, runs, replies } = await startRelay("both");
+    world.editComment(await say("Stop"), "/talos Abort wrong version");
+    await wait();
+
+    expect([runs().length, replies()]).toEqual([1, []]);
   });
 
   it("has no effect once it was relayed, even after a restart", async () => {
