@@ -1,7 +1,7 @@
 /** Builds the hints for pods that can't be evicted, so that the plan and the drain give the same advice. */
 
 import { covers, matchesAny, matchesSelector, podTitle, whyRemaining } from "./drained-pods.ts";
-import { hasGuardedData } from "./has-guarded-data.ts";
+import { hasGuardedData, keepsData } from "./has-guarded-data.ts";
 import type { DisruptionBudget, KubernetesPod } from "./observation.ts";
 import { findBudgetOperator } from "./operators/table.ts";
 
@@ -26,7 +26,9 @@ export function adviseOnBlocked(blocked: readonly KubernetesPod[], node: Drained
 
   const fixes = new Set(blocked.map((pod) => adviseOnCause(pod, node)));
   // Don't offer to delete just the unguarded pods: a drain deletes nothing while another pod is still blocked.
-  if (blocked.some((pod) => hasGuardedData(pod, node.budgets))) return [...fixes].join(" ");
+  // A webhook may protect replicated data too.
+  if (node.denied?.some(keepsData) || blocked.some((pod) => hasGuardedData(pod, node.budgets)))
+    return [...fixes].join(" ");
   return [...fixes, offerDeletion(blocked, node.budgets)].join(" ");
 }
 

@@ -16,7 +16,8 @@ export function hasGuardedData(pod: KubernetesPod, budgets: readonly DisruptionB
 /** The controllers whose pods are interchangeable. A StatefulSet or an operator gives each pod an identity. */
 const statelessOwners = ["ReplicaSet", "ReplicationController", "Job"];
 
-function keepsData({ owner, claims = [], hasHostPath = false }: KubernetesPod): boolean {
+/** Checks whether a pod has storage or an identity of its own. */
+export function keepsData({ owner, claims = [], hasHostPath = false }: KubernetesPod): boolean {
   const hasIdentity = owner !== undefined && !statelessOwners.includes(owner);
   return claims.length > 0 || hasHostPath || hasIdentity;
 }

@@ -58,7 +58,23 @@ describe("an upgrade with Longhorn's proposed check", () => {
     expect(outcomeOf(await operate("upgrade all"))).toBe("succeeded");
   });
 
-  it("doesn't delay a config change for a degraded volume", async () => {
+  it("warns without advising a revert if the last node's rebuild doesn't finish in time", async () => {
+    const { operate, longhorn } = await clusterWithLonghorn();
+    longhorn.rebuildMs = 90 * minute;
+    expect((await operate("upgrade m2"))?.progress).toMatchObject({
+      state: "succeeded",
+      findings: [{ code: "check_still_false", hint: expect.not.stringContaining("revert") }],
+    });
+  });
+
+  it("stops a config change after the first node whose replica it cuts off", async () => {
+    const { world, operate, longhorn } = await clusterWithLonghorn(sysctl);
+    const process = world.process("run");
+    process.afterWrite = (what) => what.startsWith("apply") && Object.assign(longhorn, { replicaNodes: ["m1", "m3"] });
+    expect([outcomeOf(await operate("apply all", { process })), changedIn(world)]).toEqual(["waiting", ["m2"]]);
+  });
+
+  it("doesn't delay a config change for a volume that was already degraded", async () => {
     const { operate, longhorn } = await clusterWithLonghorn(sysctl);
     longhorn.replicaNodes = ["m1", "m2"];
     expect(outcomeOf(await operate("apply all"))).toBe("succeeded");
@@ -69,7 +85,7 @@ describe("an upgrade with Longhorn's proposed check", () => {
     { state: "attaching", robustness: "unknown", healthy: false },
     { state: "detaching", robustness: "unknown", healthy: false },
     { state: "detached", robustness: "unknown", healthy: true },
-    { state: "detached", robustness: "faulted", healthy: true },
+    { state: "detached", robustness: "faulted", healthy: false },
   ])("has the health $healthy for a volume that is $state and $robustness", async ({ healthy, ...status }) => {
     const scene = await clusterWithLonghorn();
     scene.longhorn.status = status;
@@ -128,6 +144,13 @@ describe("a plan with a Longhorn volume that has one replica", () => {
     { name: "the drain stops its replica", changes: { drainPolicy: ifStopped }, count: 0 },
     { name: "its replica is stopped", changes: { drainPolicy: ifStopped, status: detached }, count: 0 },
     { name: "Longhorn moves it", changes: { drainPolicy: "block-for-eviction-if-contains-last-replica" }, count: 0 },
+    {
+      name: "it can't be moved",
+      changes: { drainPolicy: "block-for-eviction", spec: { dataLocality: "strict-local" } },
+      count: 1,
+    },
+    { name: "it is erasure-coded", changes: { replicaNodes: [], spec: { dataLayout: { type: "sharded" } } }, count: 0 },
+    { name: "every drain is allowed", changes: { drainPolicy: "always-allow" }, count: 0 },
     { name: "it has never had data", changes: { healthyAt: "" }, count: 0 },
     { name: "it has a second replica", changes: { numberOfReplicas: 2, replicaNodes: ["m1", "m2"] }, count: 0 },
     { name: "another node is drained", command: "upgrade m2", count: 0 },

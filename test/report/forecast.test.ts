@@ -1,4 +1,5 @@
 import { expect, it } from "vitest";
+import { describePlan } from "../../src/action/plan-phase/forecast-sync.ts";
 import { compareConfigs } from "../../src/diff/compare-configs.ts";
 import { markPending } from "../../src/diff/mark-pending.ts";
 import { createRedactor } from "../../src/diff/redaction/create-redactor.ts";
@@ -6,6 +7,9 @@ import type { SyncForecast } from "../../src/report/plan/compose-forecast.ts";
 import { renderComment } from "../../src/report/plan/render-comment.ts";
 import { parseMachineConfig } from "../../src/talos/tree/machine-config.ts";
 import { node, plan } from "../support/plans.ts";
+import { upgrade } from "../support/world/lacking.ts";
+import { Longhorn } from "../support/world/longhorn.ts";
+import { operateScene } from "../support/world/operate-scene.ts";
 import { expectGolden } from "./expect-golden.ts";
 
 const worker = node("w1", { role: "worker" });
@@ -60,6 +64,16 @@ it("renderComment() names another upgrader first, and promises no sync", () => {
 
   expect(comment.split("\n\n")[1]).toContain(message);
   expect(comment).toContain("disable the other upgrader first**, then comment `/talos sync`");
+});
+
+it("renderComment() shows the sync's warnings about storage, with their hints", async () => {
+  const { world, prepare } = await operateScene(upgrade);
+  Object.assign(new Longhorn(world), { numberOfReplicas: 1, replicaNodes: ["m1"] });
+  const comment = commentOf(describePlan(await prepare("sync"), undefined));
+
+  expect(comment).toMatch(/no health check covers it.*`\{ description: Longhorn/s);
+  expect(comment).toMatch(/only replica of 1 volume.*`node-drain-policy`.*media\/photos/s);
+  expect(comment).not.toContain("would have to wait");
 });
 
 it.each<{ name: string; forecast: Partial<SyncForecast>; isBehind?: boolean; line: string }>([

@@ -157,8 +157,11 @@ export function describePlan(
   { nodes, taskKinds = [], estimate, runCount, objects, findings, redactor }: OperationPlan,
   lock: LockState | undefined,
 ) {
+  const storage = findings.filter(({ code }) => code.startsWith("storage_"));
   // The evidence stays out of the comment, because it has the values that a check has read from the cluster.
-  const delays = findings.filter(isDelay).map(({ message }) => message);
+  const delays = findings
+    .filter((finding) => isDelay(finding) && !storage.includes(finding))
+    .map(({ message }) => message);
   if (lock?.kind === "operation" && !lock.expired) delays.push(`${lock.holder.name} is running an operation`);
 
   for (const id of writeIds(objects)) redactor.allow(id);
@@ -172,6 +175,7 @@ export function describePlan(
     objects,
     conflicts: findings.filter(isUpgraderConflict),
     losses: findings.filter(({ code }) => code.startsWith("drain_")),
+    storage,
     writeIds: writeIds(objects),
     blockers: findings.filter(isBlocking).map(({ message }) => message),
     delays,

@@ -9,7 +9,6 @@ import { dataListAt, dataTextAt, entriesAt } from "../../desired/recipes/read-da
 import { isRecipeFile, withoutComments } from "../../desired/recipes/read-recipes.ts";
 import type { Texts } from "../../desired/recipes/trace.ts";
 import type { InlineValue } from "../../desired/templates/jinja/index.ts";
-import { findCheckedStorage } from "../../health/operators/table.ts";
 import { parseWithMergeKeys } from "../../talos/tree/parse-documents.ts";
 import { tupprObject } from "./find-upgraders.ts";
 import { mergeChecks } from "./merge-checks.ts";
@@ -93,7 +92,7 @@ function toChecks({ spec }: Upgrade): readonly HealthCheck[] {
 
   return checks.map((check) => {
     const selectsAll = check.name === undefined && check.labelSelector === undefined;
-    const guards = isAboutBackups(check) ? "reboots" : findCheckedStorage(check)?.check.guards;
+    const guards = isAboutBackups(check) ? "reboots" : undefined;
     return { ...check, expr: check.expr.trim(), timeout, allowEmpty: selectsAll || undefined, guards };
   });
 }

@@ -33,7 +33,6 @@ export const checkCodes = {
     fix: "Repair the object. If a commit is the cause, revert it and run `sync`.",
   },
   storage_unchecked: {
-    isAdvice: true,
     areas: [],
     severity: "warning",
     when: "the plan reboots a node, and no check covers the cluster's [replicated storage](../guides/checks.md#replicated-storage)",

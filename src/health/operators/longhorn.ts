@@ -25,7 +25,7 @@ export const longhorn: Operator = {
     installPattern: new RegExp(
       [
         // The chart in Flux, Argo CD or helmfile. A HelmRepository alone doesn't count, because it installs nothing.
-        /^[ -]*(chart: *["']?(\S*\/)?|url: *["']?oci:\S*\/)longhorn["']? *$/,
+        /^[ -]*(chart: *["']?(\S*\/)?|url: *["']?oci:\S*\/)longhorn["']? *(#.*)?$/,
         // The chart in a kustomization, or as the dependency of another chart.
         /^[ -]*(repo|repository): *["']?https:\/\/charts\.longhorn\.io/,
         /\/longhorn\/longhorn\/\S+\/longhorn\.yaml/,
@@ -36,24 +36,23 @@ export const longhorn: Operator = {
       "m",
     ),
     // A detached volume isn't rebuilt, and its robustness is `unknown`. So is that of a volume that is still attaching,
-    // which has to wait because it may turn out to be degraded.
+    // which has to wait because it may turn out to be degraded. A volume without any healthy replica is detached too.
     check: {
       description: "Longhorn's volumes are healthy",
       apiVersion: "longhorn.io/v1beta2",
       kind: "Volume",
-      expr: 'status.state == "detached" || status.robustness == "healthy"',
+      expr: 'status.robustness == "healthy" || (status.state == "detached" && status.robustness != "faulted")',
       timeout: "1h",
       allowEmpty: true,
-      // Every reboot degrades volumes, so a rebuild after the last node says nothing about the change.
-      guards: "reboots",
     },
     isCoveredBy: ({ apiVersion, kind, expr }) =>
       apiVersion.startsWith("longhorn.io/") && kind === "Volume" && expr.includes("robustness"),
+    recoversSlowly: true,
     usesNodes: (volume) => parseVolume(volume) !== undefined,
     aliasOf: (volume) => claimOf(parseVolume(volume)),
     listProblems: listSchedulingFailures,
     advice:
-      "Longhorn rebuilds degraded volumes automatically. If a volume stays degraded, check that Longhorn has a usable disk on a separate node for each replica. Repair or add a disk, or lower `spec.numberOfReplicas` with `kubectl -n longhorn-system edit volumes.longhorn.io <name>`.",
+      "Longhorn rebuilds degraded volumes automatically. If a volume stays degraded, check that Longhorn has a usable disk on a separate node for each replica. Repair or add a disk, or lower `spec.numberOfReplicas` with `kubectl -n longhorn-system edit volumes.longhorn.io <name>`. Salvage or delete a faulted volume.",
     findStaleness,
     gateDrains: gateSingleReplicas,
   },
@@ -64,7 +63,11 @@ const text = z.optional(z.string());
 /** See k8s/pkg/apis/longhorn/v1beta2/volume.go. Longhorn writes an empty string for a field that has no value. */
 const volumeSchema = z.object({
   metadata: z.object({ namespace: z.string(), name: z.string() }),
-  spec: z.object({ numberOfReplicas: z.number() }),
+  spec: z.object({
+    numberOfReplicas: z.number(),
+    dataLocality: text,
+    dataLayout: z.optional(z.object({ type: text })),
+  }),
   status: z._default(
     z.object({
       state: text,
@@ -125,7 +128,7 @@ const replicaSchema = z.object({ spec: z.object({ volumeName: z.string(), nodeID
 type Replica = z.infer<typeof replicaSchema>["spec"];
 
 const defaultDrainPolicy = "block-if-contains-last-replica";
-const maxVolumes = 10;
+const maxVolumes = 7;
 
 /** Warns of the volumes whose only replica keeps Longhorn from allowing the drain of one of these nodes. */
 async function gateSingleReplicas(
@@ -133,7 +136,7 @@ async function gateSingleReplicas(
   nodeNames: readonly string[],
   list: ListObjects,
 ): Promise<readonly GateFinding[]> {
-  const volumes = objects.flatMap((one) => parseVolume(one) ?? []).filter(({ spec }) => spec.numberOfReplicas === 1);
+  const volumes = objects.flatMap((one) => parseVolume(one) ?? []).filter(hasSingleCopy);
   if (volumes.length === 0) return [];
 
   const [[setting], replicaObjects] = await Promise.all([list("Setting", "node-drain-policy"), list("Replica")]);
@@ -153,20 +156,28 @@ async function gateSingleReplicas(
       severity: "warning",
       message: `Longhorn will block a drain to protect the only replica of ${plural(evidence.length, "volume")}`,
       evidence: shortLines(evidence, maxVolumes),
-      hint: `Add a second replica. ${singleReplicaAdvice}`,
+      hint: singleReplicaAdvice,
       isAwaited: true,
     },
   ];
 }
 
+/** An erasure-coded volume has shards instead of replicas. See webhook/resources/volume/validator.go. */
+function hasSingleCopy({ spec }: Volume): boolean {
+  return spec.numberOfReplicas === 1 && spec.dataLayout?.type !== "sharded";
+}
+
 /** Checks whether a volume's only replica blocks the drain of its node. See `canDeleteInstanceManagerPDB`. */
-function blocksDrain({ status }: Volume, replica: Replica | undefined, policy: string): boolean {
+function blocksDrain({ spec, status }: Volume, replica: Replica | undefined, policy: string): boolean {
   const hasNoData = replica !== undefined && !replica.healthyAt;
   if (hasNoData) return false;
 
+  // A strict-local replica can't be moved.
+  if (policy.startsWith("block-for-eviction")) return spec.dataLocality === "strict-local";
+  if (policy !== "allow-if-replica-is-stopped") return policy === defaultDrainPolicy;
+
   // The drain only stops the replica if it evicts the volume's app.
-  const isUsedElsewhere = Boolean(status.currentNodeID) && replica && status.currentNodeID !== replica.nodeID;
-  return policy === defaultDrainPolicy || (policy === "allow-if-replica-is-stopped" && isUsedElsewhere === true);
+  return replica !== undefined && Boolean(status.currentNodeID) && status.currentNodeID !== replica.nodeID;
 }
 
 function describeSingleReplica(volume: Volume, replica: Replica | undefined): string {

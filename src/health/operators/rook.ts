@@ -35,7 +35,7 @@ export const rook: Operator = {
     usesNodes: (cephCluster) => ["spec", "external", "enable"].reduce(field, cephCluster) !== true,
     listProblems: listHealthCodes,
     advice:
-      "To see the cause, run `ceph health detail` in Rook's toolbox. If a warning is harmless, mute it there with `ceph health mute <code> --sticky`, but never mute a missing OSD or degraded data.",
+      "To see the cause, run `ceph health detail` in Rook's toolbox. If the warnings are harmless, mute each of them there with `ceph health mute <code> --sticky`, but never mute a missing OSD or degraded data.",
     findStaleness,
     refresh: {
       awaited: "for Rook to refresh Ceph's status",

@@ -1,6 +1,7 @@
 /** After the last change, a check that evaluates to false has nothing left to block, so it is only reported. */
 
 import type { GateFinding } from "../../health/gate.ts";
+import { findCheckedStorage } from "../../health/operators/table.ts";
 import { plural } from "../../shared/plain-text.ts";
 import { findWorseChecks, toWait } from "./failing-checks.ts";
 import { obstacleOf, obstacles } from "./obstacles.ts";
@@ -11,6 +12,9 @@ import { findOverdue } from "./wait-or-pause.ts";
 /** How long to wait before warning. Storage often needs a few minutes to recover after a reboot. */
 const graceSeconds = 300;
 
+const revertAdvice =
+  "Investigate the failure. If a commit is the cause, revert it and run `sync`. If that needs a reboot, run `sync --allow failing-checks`.";
+
 /**
  * Waits briefly for the failing checks, and then finishes with a warning.
  * Returns undefined if a check can still pause or revert the rollout.
@@ -20,11 +24,15 @@ export function finishDespiteChecks(scope: RolloutScope, now: number): Decision 
   if (!scope.plan.endsDespiteChecks || failed.length === 0 || !failed.every(isOnlyFalse)) return undefined;
 
   // A status whose refresh isn't overdue yet may take longer, if its operator has a long interval.
-  const limitOf = ({ seconds, staleness }: FailedCheck) =>
-    staleness?.isOverdue === false ? seconds : Math.min(seconds, graceSeconds);
+  const needsFullTimeout = (one: FailedCheck) => one.staleness?.isOverdue === false || recoversSlowly(one);
+  const limitOf = (one: FailedCheck) => (needsFullTimeout(one) ? one.seconds : Math.min(one.seconds, graceSeconds));
   const waits = failed.map((check) => toWait({ ...check, seconds: limitOf(check) }));
   const isOver = waits.every((wait) => findOverdue([wait], scope, now) !== undefined);
   return isOver ? { kind: "finish", warning: toWarning(failed) } : { kind: "wait", waits };
+}
+
+function recoversSlowly({ check }: FailedCheck): boolean {
+  return findCheckedStorage(check)?.recoversSlowly === true;
 }
 
 function isOnlyFalse({ check, finding, staleness }: FailedCheck): boolean {
@@ -41,6 +49,6 @@ function toWarning(failed: readonly FailedCheck[]): GateFinding {
     message: `${plural(failed.length, "check")} failed after the last node was updated. ${messages.join(". ")}`,
     // The first line is the expression.
     evidence: failed.flatMap(({ finding }) => finding.evidence.slice(1)),
-    hint: "Investigate the failure. If a commit is the cause, revert it and run `sync`. If that needs a reboot, run `sync --allow failing-checks`.",
+    hint: failed.every(recoversSlowly) ? failed[0]?.finding.hint : revertAdvice,
   };
 }

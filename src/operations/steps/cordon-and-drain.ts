@@ -38,7 +38,7 @@ function rethrowForOnlyNode(error: unknown, { observation: { kubernetes } }: Wai
   const isOnlyNode = kubernetes.kind === "read" && kubernetes.facts.nodes.length === 1;
   if (!isOnlyNode || !(error instanceof UserError) || error.code !== "drain_blocked") throw error;
 
-  const hint = `${onlyNodeHint} Don't run \`continue\`, which would stop your apps for the same drain again.`;
+  const hint = `${onlyNodeHint} Unless the cause is gone, \`continue\` only stops your apps for the same drain again.`;
   throw new UserError(error.message, { code: error.code, hint, cause: error });
 }
 

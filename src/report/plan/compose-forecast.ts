@@ -36,6 +36,8 @@ export interface SyncForecast extends Pick<Cluster, "after" | "soakSeconds"> {
   readonly conflicts?: readonly GateFinding[];
   /** Findings about the data that drains would delete, and the pods that they would skip. */
   readonly losses?: readonly GateFinding[];
+  /** Warnings about replicated storage that no check covers, or that would block a drain. */
+  readonly storage?: readonly GateFinding[];
   /** Why the sync would be refused now. */
   readonly blockers: readonly string[];
   /** What the sync would wait for. */

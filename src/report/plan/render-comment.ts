@@ -66,6 +66,7 @@ function renderPages(
     ...composeFindings(forecast?.conflicts ?? []),
     ...composeLead(plan, context),
     ...(forecast ? [composeForecast(forecast, state)] : []),
+    ...composeFindings(forecast?.storage ?? []),
     ...composeLosses(forecast?.losses),
     ...composeObjects(forecast?.objects),
     ...(pending ? [paragraph("### Changes in this pull request", "a heading")] : []),

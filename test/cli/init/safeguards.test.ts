@@ -49,7 +49,7 @@ describe("proposeSettings() keeps the owner's safeguards", () => {
 
   test.for([
     ["spec:\n  chart:\n    spec:\n      chart: longhorn\n", 1],
-    ["releases:\n  - chart: longhorn/longhorn\n", 1],
+    ["releases:\n  - chart: longhorn/longhorn # storage\n", 1],
     ["spec:\n  url: oci://registry.example.com/charts/longhorn\n", 1],
     ["helmCharts:\n  - name: longhorn\n    repo: https://charts.longhorn.io\n", 1],
     ["resources:\n  - https://raw.githubusercontent.com/longhorn/longhorn/v1.12.1/deploy/longhorn.yaml\n", 1],
@@ -63,10 +63,10 @@ describe("proposeSettings() keeps the owner's safeguards", () => {
     expect(cluster?.checks.filter(({ kind }) => kind === "Volume")).toHaveLength(count);
   });
 
-  test("keeps tuppr's check for Longhorn, but doesn't let it judge the rebuild after the last node", async () => {
+  test("adds no second check for Longhorn", async () => {
     const own = { apiVersion: "longhorn.io/v1beta2", kind: "Volume", expr: "status.robustness != 'degraded'" };
     const texts = { "apps/storage.yaml": "chart: longhorn\n", "apps/os.yaml": tuppr({ healthChecks: [own] }) };
-    expect((await propose(texts)).cluster?.checks).toMatchObject([{ ...own, guards: "reboots" }]);
+    expect((await propose(texts)).cluster?.checks).toMatchObject([own]);
   });
 
   test("adds no second check for Ceph, because the owner's check may accept a warning", async () => {

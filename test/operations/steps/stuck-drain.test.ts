@@ -110,12 +110,13 @@ describe("a drain that an admission webhook blocks", () => {
     return scene;
   }
 
-  it("quotes the reason, retries slowly, and gets through with the flag in its hint", async () => {
+  it("quotes the reason, retries slowly, and gets through with --drain-delete", async () => {
     const { world, operate } = await withVirtualMachine();
     expect((await operate("reboot w1"))?.progress.reason).toMatchObject({
       code: "waiting",
       message: expect.stringContaining(`default/router-w1 is blocked, because the ${denial}`),
-      hint: expect.stringMatching(/^Resolve what the admission webhook reports.*--drain-delete vm=router/),
+      // Only the webhook knows whether it protects data, so the hint doesn't offer to delete the pod.
+      hint: expect.stringMatching(/^Resolve what the admission webhook reports[^`]*$/),
     });
     expect(world.log.filter((line) => line.startsWith("evict ")).length).toBeLessThan(50);
 

@@ -15,6 +15,8 @@ export class Longhorn {
   readonly brokenDisks = new Set<string>();
   /** Undefined until the manager has written its default settings. */
   drainPolicy: string | undefined = "block-if-contains-last-replica";
+  /** Adds fields to the volume's spec. */
+  spec: Readonly<Record<string, unknown>> = {};
   /** Replaces fields of the volume's status. */
   status: Readonly<Record<string, unknown>> = {};
   /** Empty for a replica that has never had data. */
@@ -76,7 +78,7 @@ export class Longhorn {
     };
     return {
       metadata: { namespace, name: volumeName },
-      spec: { numberOfReplicas },
+      spec: { numberOfReplicas, ...this.spec },
       status: { ...status, ...this.status },
     };
   }
