@@ -81,10 +81,10 @@ describe("runChecks()", () => {
     expect(findings).toMatchObject([{ code: "check_false", evidence: [secret.expr, "s"] }]);
   });
 
-  test("shows ten lines of evidence at most, and how many more there are", async () => {
+  test("shows seven lines of evidence at most, and how many more there are", async () => {
     const [finding] = await run(ceph, ...Array.from({ length: 30 }, () => ill));
-    expect(finding?.evidence).toHaveLength(11);
-    expect(finding?.evidence.at(-1)).toBe("and 21 more");
+    expect(finding?.evidence).toHaveLength(8);
+    expect(finding?.evidence.at(-1)).toBe("and 24 more");
   });
 
   test("reports why the cluster couldn't be read", async () => {

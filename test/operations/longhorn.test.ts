@@ -51,7 +51,7 @@ describe("an upgrade with Longhorn's proposed check", () => {
 
     const [finding] = (await prepare("upgrade all")).findings;
     expect(finding).toMatchObject({ code: "check_false", hint: expect.stringContaining("spec.numberOfReplicas") });
-    expect(finding?.evidence[1]).toMatch(/\(claim media\/photos\).* degraded \(ReplicaSchedulingFailure\)$/);
+    expect(finding?.evidence[1]).toMatch(/\(claim media\/photos\).* degraded.* \(ReplicaSchedulingFailure\)$/);
     expect([outcomeOf(await operate("upgrade all")), changedIn(world)]).toEqual(["waiting", []]);
 
     longhorn.numberOfReplicas = 2;

@@ -44,6 +44,22 @@ const areas: Readonly<Record<string, SafetyArea>> = {
       "test/action/admit-author.test.ts",
     ],
   },
+  comments: {
+    sources: [
+      "src/chatops/find-command-lines.ts",
+      "src/action/{strangers,command/screen-authors,operate-phase/abort-inbox}.ts",
+      "src/adapters/github/follow-comments.ts",
+    ],
+    tests: [
+      "test/chatops/find-command-lines.test.ts",
+      "test/action/{action-abort,admit-author,strangers}.test.ts",
+      "test/adapters/github/follow-comments.test.ts",
+    ],
+  },
+  evidence: {
+    sources: ["src/operations/{engine/redact-logs,steps/read-failure-log}.ts"],
+    tests: ["test/operations/{redact-evidence,failure-evidence}.test.ts"],
+  },
   merges: {
     sources: [
       "src/operations/on-merge/{find-approver,signatures,verify-merge}.ts",
