@@ -33,7 +33,10 @@ export function withoutUselessOffers(findings: readonly GateFinding[]): readonly
 
   return findings.map((finding) => {
     const { severity, consent, hint = "" } = finding;
-    if (severity !== "error" || consent === undefined) return finding;
-    return { ...finding, consent: undefined, hint: hint.replace(offerOf(consent), "").trim() || undefined };
+    if (consent === undefined) return finding;
+
+    // An error that an automatic sync waits for has become a warning, but still has its offer.
+    const withoutOffer = { ...finding, hint: hint.replace(offerOf(consent), "").trim() || undefined };
+    return severity === "error" ? { ...withoutOffer, consent: undefined } : withoutOffer;
   });
 }

@@ -3,6 +3,7 @@
 import type { Command, OperationCommandOf } from "../chatops/command.ts";
 import { formatCommand } from "../chatops/format-command.ts";
 import type { Node } from "../desired/cluster/cluster.ts";
+import { changesOnlyInstaller } from "../diff/changes-only-installer.ts";
 import { errorsOf, type GateCode, type GateFinding } from "../health/gate.ts";
 import type { Abortable } from "../health/probes.ts";
 import { ignoreUserError } from "../shared/errors.ts";
@@ -39,11 +40,10 @@ export async function withWorkaround(
   const steps = command && (await findSteps({ ...spec, command }, plan, ports, abortable).catch(ignoreUserError));
   if (steps === undefined) return plan;
 
-  const caution = `Make sure that this config didn't break ${unreachable.join(", ")}, because it could break the other nodes too.`;
-  const hint = `${caution} To change them without a reboot, run ${steps}.`;
+  const hint = `If you can't bring ${unreachable.join(", ")} back yet, and this config didn't cause the outage, you can change the other nodes without a reboot: run ${steps}.`;
   const others = plan.findings.filter((finding) => finding !== refusal).map(withoutFutileHint);
   const lead = withoutFutileHint(refusal);
-  return { ...plan, findings: [{ ...lead, hint: [hint, lead.hint].filter(Boolean).join(" ") }, ...others] };
+  return { ...plan, findings: [{ ...lead, hint: [lead.hint, hint].filter(Boolean).join(" ") }, ...others] };
 }
 
 function listUnreachableControlPlanes({ observation }: OperationPlan): readonly string[] {
@@ -53,12 +53,19 @@ function listUnreachableControlPlanes({ observation }: OperationPlan): readonly 
   return unreachable.map(({ node }) => node.name);
 }
 
-/** Builds the `apply` for the command's nodes whose config changes without a reboot. */
+/**
+ * Builds the `apply` for the command's nodes whose config changes without a reboot.
+ * A new installer image alone doesn't count, because `apply` doesn't upgrade Talos.
+ */
 function applyToOthers({ command, safe, observation }: OperationPlan): Apply | undefined {
   if (command.name !== "sync" && command.name !== "apply") return undefined;
 
   const changing = safe.nodes.filter(
-    (diff) => diff.kind === "changed" && diff.documents.length > 0 && diff.reboot.kind === "none",
+    (diff) =>
+      diff.kind === "changed" &&
+      diff.documents.length > 0 &&
+      !changesOnlyInstaller(diff.documents) &&
+      diff.reboot.kind === "none",
   );
   const names = new Set<string>(changing.map(({ name }) => name));
   const allNodes = observation.nodes.map(({ node }) => node);
@@ -97,8 +104,9 @@ async function findSteps(
     ...currentLock,
     record: currentLock.record && transitionStatus(currentLock.record, { kind: "discard", by: spec.requester }),
   };
-  const workaround = { ...spec, commandText: formatCommand(spec.command), diff: undefined };
-  const plan = await prepare(applyOperation, workaround, ports, { signal, lock });
+  // A user will run this command without having seen its plan, and is refused where an automatic sync would wait.
+  const workaround = { ...spec, commandText: formatCommand(spec.command), diff: undefined, isReviewed: false };
+  const plan = await prepare(applyOperation, workaround, { ...ports, isUnattended: false }, { signal, lock });
   const errors = errorsOf(plan.prepared.findings);
   if (!errors.every(({ consent }) => consent)) return undefined;
 

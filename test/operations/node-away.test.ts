@@ -4,6 +4,7 @@ import { describe, expect, it } from "vitest";
 import { describeOperation } from "../../src/cli/terminal/show-operation.ts";
 import { errorsOf } from "../../src/health/gate.ts";
 import { abortOperation } from "../../src/operations/engine/watch-lock.ts";
+import { prepareOperation } from "../../src/operations/operate.ts";
 import { inComment } from "../../src/report/complete-hint.ts";
 import { calm } from "../support/github.ts";
 import { operateScene, portsOf, type Scene } from "../support/world/operate-scene.ts";
@@ -106,6 +107,45 @@ describe("with a dead control plane node", () => {
 
     expect(withSysctl(scene)).toEqual(["m1", "m2", "m3", "w1"]);
     expect(world.at("m2").cordon).toBeUndefined();
+  });
+});
+
+describe("an automatic sync that finds a node switched off", () => {
+  async function planWithout(name: string, change: Parameters<typeof syncing>[1]) {
+    const scene = await operateScene(syncing({}, change));
+    const { world } = scene;
+    world.goDown(world.at(name), "off");
+    await world.time.elapse(120_000);
+
+    const ports = portsOf(world, world.process("run"), {});
+    const problem = { kind: "unreachable", message: "no answer", hint: "Check that the node is on." } as const;
+    const read: typeof ports.access.liveNodes.read = async (node, options) =>
+      node.name === name ? { kind: "problem", problem } : ports.access.liveNodes.read(node, options);
+    const unattended = { ...ports, access: { ...ports.access, liveNodes: { read } }, isUnattended: true };
+    const plan = await world.time.pass(prepareOperation(scene.request("sync"), unattended, calm));
+
+    const { findings } = describeOperation(plan ?? assert.fail(), "octocat", inComment);
+    const hints = findings.map(({ hint }) => hint).join(" ");
+    const commands = [...hints.matchAll(/`\/talos ([^`]+)`/g)].map(([, command = ""]) => command);
+    return { scene, lead: findings[0], commands };
+  }
+
+  const sysctl = { machine: needsNoReboot };
+  const version = { talos: "v1.13.9" };
+  const apply = "apply m1 m3 w1 --allow unhealthy-nodes";
+
+  it.each([
+    { name: "a new version", off: "m2", change: version, offered: [] },
+    { name: "a sysctl", off: "m2", change: sysctl, offered: [apply] },
+    { name: "a sysctl and a new version", off: "m2", change: { ...sysctl, ...version }, offered: [apply] },
+    { name: "a sysctl", off: "w1", change: sysctl, offered: ["sync --exclude w1"] },
+  ])("points to $off first, and only offers commands that work for $name", async ({ off, change, offered }) => {
+    const { scene, lead, commands } = await planWithout(off, change);
+
+    expect(lead?.message).toBe(`Cannot plan for ${off}: the node is unreachable`);
+    expect(lead?.hint).toMatch(/^Check that the node is on\./);
+    expect(commands).toEqual(offered);
+    await follow(scene, commands);
   });
 });
 

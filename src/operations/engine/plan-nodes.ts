@@ -122,7 +122,7 @@ async function planOrBlock(
 ): Promise<ChosenTask> {
   const diff = bound.diffs.get(node.name);
   if (diff?.kind === "invalid") return blockedNode(node, diff.error);
-  if (diff?.kind === "unreachable") return blockedNode(node, cannotPlanUnreadableError(node));
+  if (diff?.kind === "unreachable") return blockedNode(node, cannotPlanUnreadableError(node, diff));
 
   try {
     return await planner.planNode(node, {

@@ -212,7 +212,7 @@ async function findDrifts(
     const diff = bound.diffs.get(node.name);
     const { desired, live } = bound.configs.get(node.name) ?? {};
     try {
-      if (desired === undefined) throw diff?.kind === "invalid" ? diff.error : cannotPlanUnreadableError(node);
+      if (desired === undefined) throw diff?.kind === "invalid" ? diff.error : cannotPlanUnreadableError(node, diff);
       const target = desiredUpgrade(desired);
       const goal = {
         desired,
@@ -224,7 +224,7 @@ async function findDrifts(
       };
       goals.push(goal);
 
-      if (live === undefined) throw cannotPlanUnreadableError(node);
+      if (live === undefined) throw cannotPlanUnreadableError(node, diff);
       drifts.push(findDrift(goal, live, observation));
     } catch (error) {
       if (!(error instanceof UserError)) throw error;

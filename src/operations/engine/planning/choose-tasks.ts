@@ -2,6 +2,7 @@
 
 import type { OperationCommand } from "../../../chatops/command.ts";
 import type { Cluster, Node, RebootMode } from "../../../desired/cluster/cluster.ts";
+import type { NodeDiff } from "../../../diff/node-diff.ts";
 import { toDrainPolicy } from "../../../health/drained-pods.ts";
 import type { OperationIntent } from "../../../health/intent.ts";
 import { UserError } from "../../../shared/errors.ts";
@@ -13,8 +14,15 @@ export interface ChosenTask extends NodeTask {
   readonly blocked?: UserError;
 }
 
-/** Creates the error for a node that can't be read for the plan. */
-export function cannotPlanUnreadableError({ name }: Node): UserError {
+/** Creates the error for a node that can't be read for the plan. `diff` tells whether the node is unreachable. */
+export function cannotPlanUnreadableError({ name }: Node, diff?: NodeDiff): UserError {
+  const problem = diff?.kind === "unreachable" ? diff.problem : undefined;
+  if (problem?.kind === "unreachable" || problem?.kind === "timeout") {
+    return new UserError(`Cannot plan for ${name}: the node is unreachable`, {
+      code: "unreachable",
+      hint: problem.hint,
+    });
+  }
   return new UserError(`Cannot plan for ${name}: the node cannot be read`, { code: "unreachable" });
 }
 
