@@ -1,6 +1,8 @@
 /** Describes a failed call: what failed, and whether a retry can help. */
+
 import type { Node } from "../../../desired/cluster/cluster.ts";
 import type { NodeProblem } from "../../../diff/live-nodes.ts";
+import { renewCommand } from "../../../shared/renewal.ts";
 import type { Endpoint } from "../talosconfig/parse-endpoint.ts";
 
 /** One attempt to call a node through one endpoint. */
@@ -59,7 +61,7 @@ export const aboutNode = (problem: NodeProblem, flags: FailureFlags = {}): CallF
 /** Creates the failure for a call that passed its deadline. The node may have received it. */
 export function timedOut({ node, endpoint, action, limitMs }: Attempt): CallFailure {
   const message = `Cannot ${action}: ${node.name} didn't respond through ${endpoint.label} within ${limitMs / 1000} s`;
-  const hint = "Check the node's console. It may be frozen or overloaded.";
+  const hint = "Check the node's console. It may be off, frozen or overloaded.";
   return aboutNode(
     { kind: "timeout", message, hint },
     { canFailOver: true, unanswered: true, messageIncludesAction: true },
@@ -74,7 +76,7 @@ export function nodeGone({ name, address }: Node, silentMs: number): CallFailure
 }
 
 export const checkEndpoint = "Check that the node is on and that the talosconfig's endpoints are correct.";
-export const renewTalosconfig = "Get the current talosconfig of this cluster, or select its context.";
+export const renewTalosconfig = `Get the current talosconfig of this cluster, or select its context. Workflows read theirs from the GitHub secret TALOSCONFIG, which you can replace with \`${renewCommand}\`.`;
 export const retryAfterReboot = "If the node is rebooting, try again when it is back. Otherwise check its console.";
 export const compareClocks = "Compare the clocks of the node and of this machine.";
 export const readNodeLog = ({ address }: Node) =>

@@ -155,6 +155,15 @@ describe("classifyFailure() of a connection", () => {
     });
   });
 
+  test("classifyFailure() says how to replace the talosconfig of the workflows", () => {
+    const { hint } = classifyFailure(dialling("SELF_SIGNED_CERT_IN_CHAIN"), attempt).problem;
+    expect(hint).toMatch(/GitHub secret TALOSCONFIG.*`talos-chatops renew`/);
+  });
+
+  test("classifyFailure() considers that a silent node is switched off", () => {
+    expect(classifyFailure(status(Code.DeadlineExceeded), attempt).problem.hint).toContain("may be off");
+  });
+
   test("classifyFailure() passes on talosconfig errors", () => {
     const cause = new UserError("Cannot sign in", { code: "credential_invalid", hint: "Renew it." });
     const error = new ConnectError("x", Code.Internal, {}, [], cause);
