@@ -9,6 +9,7 @@ import {
   awaitsNextRun,
   isScheduled,
   type NodePhase,
+  namesWithFault,
   nextRunMs,
   type OperationRecord,
   waitingCode,
@@ -56,13 +57,19 @@ export function describeJournal(record: OperationRecord, context: JournalContext
     }
     case "paused":
       return describePause(record, context);
-    default:
-      return { kind: "stopped", text: `${status.kind}${onUnfinishedNodes}` };
+    default: {
+      // After a takeover, a node can be unfinished although this operation never started on it.
+      const onFailedNodes = onNames(namesWithFault("failed", record));
+      return { kind: "stopped", text: `${status.kind}${onFailedNodes || onUnfinishedNodes}` };
+    }
   }
 }
 
 function onNodes({ nodes }: OperationRecord, ...phases: readonly NodePhase["kind"][]): string {
-  const names = nodes.filter(({ phase }) => phases.includes(phase.kind)).map(({ name }) => name);
+  return onNames(nodes.filter(({ phase }) => phases.includes(phase.kind)).map(({ name }) => name));
+}
+
+function onNames(names: readonly string[]): string {
   return names.length === 0 ? "" : ` on ${shortList(names, 4)}`;
 }
 

@@ -67,6 +67,12 @@ test.each<[string, Partial<OperationRecord>, Partial<JournalContext>, string]>([
     "stopped: interrupted on node-1",
   ],
   ["a failure", { status: { kind: "failed" }, nodes: changing }, {}, "stopped: failed on node-1"],
+  [
+    "a failure before the turn of a node that was taken over",
+    { status: { kind: "failed" }, nodes: [...changing, entryAfter("node-2", [begin, { kind: "fail" }])] },
+    {},
+    "stopped: failed on node-2",
+  ],
 ])("describeJournal() describes %s", (_, record, context, expected) => {
   const cluster = { onMerge: "sync", windows } as const;
   const { kind, text } = describeJournal({ ...waiting, ...record }, { cluster, now, isRunning: false, ...context });
