@@ -50,6 +50,13 @@ describe("gateCluster()", () => {
     expect(codes({ ...observedCluster(names), kubernetes: problem })).toEqual(["error kubernetes_unreadable"]);
   });
 
+  test("reports an alarm before the unhealthy members that it causes", () => {
+    const members = names.slice(0, 3);
+    const full = { alarms: [{ memberId: "a2", kind: "NOSPACE" as const }], errors: ["memberID:1 alarm:NOSPACE"] };
+    const facts = Object.fromEntries(members.map((name) => [name, { etcd: { ...etcdFacts(name, members), ...full } }]));
+    expect(codes(observedCluster(names, { facts }))).toEqual(["error etcd_alarm", "error etcd_quorum"]);
+  });
+
   test("names the node that raised an alarm", () => {
     const alarms = [{ memberId: "a2", kind: "NOSPACE" as const }];
     const facts = { "talos-m01": { etcd: { ...etcdFacts("talos-m01", names.slice(0, 3)), alarms } } };

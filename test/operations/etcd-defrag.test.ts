@@ -4,6 +4,7 @@ import type { NodeReading } from "../../src/health/observation.ts";
 import { operate } from "../../src/operations/operate.ts";
 import { atStep } from "../support/world/at-step.ts";
 import { operateScene, portsOf, type RunOptions, type SceneOptions } from "../support/world/operate-scene.ts";
+import { syncing } from "../support/world/sync-configs.ts";
 
 type Alarm = "NOSPACE" | "CORRUPT";
 
@@ -35,12 +36,23 @@ async function start(options?: SceneOptions) {
     ...scene,
     alarms,
     lagging,
+    probes,
     plan: (flags: string) => scene.prepare(`etcd defrag ${flags}`, { probes }),
     run: async (flags = "", more?: RunOptions) =>
       (await scene.operate(`etcd defrag ${flags}`, { probes, ...more }))?.progress,
     defragmented: () => world.log.flatMap((line) => /^defragment (.*)/.exec(line)?.[1] ?? []),
   };
 }
+
+it("the plan of an upgrade lists the NOSPACE alarm before an unhealthy member", async () => {
+  const scene = await start(syncing({}, { talos: "v1.13.9" }));
+  scene.alarms.add("NOSPACE");
+  scene.world.at("m2").broken.follow([{ part: "etcd" }]);
+  await scene.world.time.elapse(1_000);
+
+  const { findings } = await scene.prepare("upgrade m2", { probes: scene.probes });
+  expect(findings[0]?.code).toBe("etcd_alarm");
+});
 
 describe("etcd defrag", () => {
   it("takes a snapshot first, and does without a worker that is off", async () => {
