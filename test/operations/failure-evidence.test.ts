@@ -105,6 +105,15 @@ describe("a node that is up but not ready", () => {
     expect(reason?.hint).not.toMatch(/revert/i);
   });
 
+  it("doesn't assume that there is a commit to revert if the problem persists after a takeover", async () => {
+    const scene = await lacking({ ...upgrade, faults: { m3: "drain-stuck" } });
+    await scene.operate("upgrade m3");
+    scene.world.at("m3").fault = undefined;
+
+    const { reason } = (await upgradeUntil("nodeReady", "running", true, scene)) ?? {};
+    expect(reason?.hint).toMatch(/^If a commit caused this, revert it and run `sync`\. If the problem persists/);
+  });
+
   it("gets no advice to `continue` after a rollback that didn't help, because that would fail again", async () => {
     const scene = await lacking(upgrade);
     const progress = await upgradeUntil("time", "booting", true, scene);

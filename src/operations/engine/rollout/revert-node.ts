@@ -6,6 +6,7 @@
  */
 
 import { isMismatch, isRegression, type Symptom, waitsForTime } from "../../../health/node-symptoms.ts";
+import { revertHint } from "../../../health/repair.ts";
 import { ignoreUserError, UserError } from "../../../shared/errors.ts";
 import type { Execution } from "../../execution/execution.ts";
 import type { NodeTask, NodeView } from "../../execution/node-task.ts";
@@ -174,23 +175,25 @@ function describeFailedRevert(revert: Revert, error: UserError, { journal }: Exe
     return { state, hint: withPodAdvice(symptom, hint) };
   }
 
-  const next = "Revert the commit, then run `sync`.";
   if (symptom !== undefined) {
     const otherwise = mayHaveRebooted(entry) ? "the change isn't its only cause" : `run \`reboot ${name}\``;
     const hint = waitsForTime(symptom)
       ? retryAfterTimeSync
-      : withPodAdvice(symptom, `${next} If the problem persists, ${otherwise}.`);
+      : withPodAdvice(symptom, `${revertHint} If the problem persists, ${otherwise}.`);
     return { state: `${name} didn't recover after the rollback: ${symptom.text}`, hint };
   }
 
   const kept = baselineOf(entry)?.keptUntilReboot;
   if (kept !== undefined && error.code === "unreachable") {
     const state = `${describePendingReboot(name, kept).message}. ${error.message}`;
-    return { state, hint: `Restart ${name} at its console. ${next}` };
+    return { state, hint: `Restart ${name} at its console. ${revertHint}` };
   }
 
   const hasOwnHint = ["gate_refused", "waiting"].includes(error.code) && error.hint !== undefined;
-  return { state: `The rollback failed. ${error.message}`, hint: hasOwnHint ? `${error.hint} ${next}` : next };
+  return {
+    state: `The rollback failed. ${error.message}`,
+    hint: hasOwnHint ? `${error.hint} ${revertHint}` : revertHint,
+  };
 }
 
 /**
