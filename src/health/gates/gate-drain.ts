@@ -77,13 +77,15 @@ function gateLosses(node: string, evicted: readonly KubernetesPod[]): readonly G
   const withData = evicted.filter(({ hasEmptyDir }) => hasEmptyDir);
   const evidence = [
     ...listPods("no controller, so not recreated", withoutController),
-    ...listPods("emptyDir data is lost", withData),
+    ...listPods("emptyDir is cleared, as in any rollout", withData),
   ];
   if (evidence.length === 0) return [];
 
   const finding = { code: "drain_loses_data", evidence, node } as const;
   if (withoutController.length === 0)
-    return [{ ...finding, severity: "info", message: `The drain of ${node} deletes emptyDir data` }];
+    return [
+      { ...finding, severity: "info", message: `The drain of ${node} deletes temporary files in emptyDir volumes` },
+    ];
 
   const message = `The drain of ${node} deletes pods without a controller`;
   return [{ ...finding, severity: "warning", message, hint: "Back up any data that you need first." }];

@@ -74,7 +74,11 @@ describe("gateNode() before a drain", () => {
 
   test.each([
     { pods: [bare], what: "pods without a controller", evidence: "no controller, so not recreated: media/bare" },
-    { pods: [cache], what: "emptyDir data", evidence: "emptyDir data is lost: media/cache" },
+    {
+      pods: [cache],
+      what: "temporary files in emptyDir volumes",
+      evidence: "emptyDir is cleared, as in any rollout: media/cache",
+    },
   ])("names the loss of $what", ({ pods, what, evidence }) => {
     expect(judge({ pods })).toMatchObject([
       { message: `The drain of talos-w01 deletes ${what}`, evidence: [evidence] },

@@ -29,7 +29,10 @@ describe("operate() with a drain", () => {
     expect((await prepare("reboot w1")).findings).toMatchObject([
       {
         code: "drain_loses_data",
-        evidence: ["no controller, so not recreated: media/bare", "emptyDir data is lost: media/scratch"],
+        evidence: [
+          "no controller, so not recreated: media/bare",
+          "emptyDir is cleared, as in any rollout: media/scratch",
+        ],
       },
     ]);
   });
