@@ -20,6 +20,14 @@ async function clusterWithRook({ intervalSeconds = 60, check = {}, change = upgr
 }
 
 describe("an upgrade with Rook v1.20.6", () => {
+  it("shows no reason for a wait that has ended", async () => {
+    const { operate, rook } = await clusterWithRook();
+    rook.recoveryMs = 5 * minute;
+
+    const waits = (await operate("upgrade m2"))?.progress.steps.filter(({ name }) => name === "wait");
+    expect(waits?.map(({ state, detail }) => [state, detail])).toEqual([["done", undefined]]);
+  });
+
   it.each([60, 600])("only drains while Ceph is healthy, with a status every %i seconds", async (intervalSeconds) => {
     const { world, operate, rook } = await clusterWithRook({ intervalSeconds });
     rook.recoveryMs = 5 * minute;
@@ -118,6 +126,12 @@ describe("an upgrade with Rook v1.20.6", () => {
 });
 
 describe("a config change with Rook v1.20.6", () => {
+  it("shows the wait for a new status as the step `storage`", async () => {
+    const { operate } = await clusterWithRook({ change: sysctl });
+    const node = (await operate("apply m2"))?.progress.nodes[0];
+    expect(node?.steps.at(-1)).toMatchObject({ name: "storage", state: "done" });
+  });
+
   it("isn't blocked by an operator that was already down", async () => {
     const { world, operate, rook } = await clusterWithRook({ change: sysctl });
     rook.isOperatorUp = false;

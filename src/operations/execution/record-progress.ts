@@ -39,7 +39,8 @@ export interface ProgressRecorder extends ProgressLog {
 }
 
 export interface OpenStep {
-  readonly detail: Detail;
+  /** See `Detail`. Without a text, it removes the current one. */
+  readonly detail: (text: string | undefined, deadline?: number) => void;
   end(state?: "done" | "failed"): void;
 }
 

@@ -45,6 +45,7 @@ export type StepName =
   | "job-before"
   | "lock"
   | "snapshot"
+  | "storage"
   | "verify"
   | "wait";
 

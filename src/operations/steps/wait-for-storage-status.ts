@@ -39,7 +39,7 @@ async function waitForRefresh(
     return latest.some(isOld) ? rules.awaited : undefined;
   };
   const seconds = Math.min(Math.max(...before.map(({ maxAgeSeconds }) => maxAgeSeconds)), execution.maxWaitSeconds);
-  await context.step("wait", (detail) => waitWhile(findProblem, execution, seconds, detail));
+  await context.step("storage", (detail) => waitWhile(findProblem, execution, seconds, detail));
 }
 
 /** Checks that the storage's pods are all on other nodes, apart from DaemonSet pods. False if that is unknown. */

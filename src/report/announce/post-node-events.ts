@@ -12,7 +12,7 @@ type NodeProgress = Progress["nodes"][number];
 type EventContent = Pick<NodeEvent, "type" | "reason" | "message">;
 
 /** The steps that change nothing get no Event. */
-const readOnlySteps: readonly StepName[] = ["check", "diff", "verify", "wait"];
+const readOnlySteps: readonly StepName[] = ["check", "diff", "storage", "verify", "wait"];
 
 /** Returns a listener that posts an Event when a step starts on a node, and when the node is done or has failed. */
 export function postNodeEvents(

@@ -60,7 +60,7 @@ export class Waiting {
 
   /** Ends the progress step for the wait. `hasFailed` means that the problem persists. */
   end({ hasFailed = false } = {}): void {
-    if (!hasFailed) this.#progressStep?.detail("done waiting");
+    if (!hasFailed) this.#progressStep?.detail(undefined);
     this.#progressStep?.end(hasFailed ? "failed" : "done");
     this.#progressStep = undefined;
   }
