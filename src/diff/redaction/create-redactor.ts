@@ -13,6 +13,7 @@ import { type LoggedConfigs, withoutConfigValues } from "./redact-log.ts";
 import { redactError, redactPlan } from "./redact-plan.ts";
 import { redactTree } from "./redact-tree.ts";
 import type { SafeError, SafePlan, SafeText, SafeTree } from "./redacted.ts";
+import { withoutUrlQueries } from "./without-url-queries.ts";
 
 /**
  * Use it in this order: `addSource`, `learn`, `learnProposed`, and then the methods that redact.
@@ -38,9 +39,12 @@ export interface Redactor {
   allow(token: string): void;
   /** Redacts learned secrets that aren't visible, in any encoding, and anything that looks like a secret. */
   text(text: string): SafeText;
-  /** Redacts text from a node that hasn't seen the pull request. Hides a secret even if the pull request has it. */
+  /**
+   * Redacts text from a node that hasn't seen the pull request, and removes the queries of its URLs.
+   * Hides a secret even if the pull request has it.
+   */
   liveText(text: string): string;
-  /** Redacts the log of a node's service or pod, which can quote these configs. */
+  /** Redacts the log of a node's service or pod like `liveText`, and also hides the private values of these configs. */
   log(text: string, configs: LoggedConfigs): string;
   tree(document: MapNode, id: DocumentId): SafeTree;
   /** Redacts every string in plain data. */
@@ -88,8 +92,8 @@ export function createRedactor({ hidesLiveOnlyText = false, onVisible }: Redacto
     learnValue: (value) => secrets.addSecret(value, "secret"),
     allow: (token) => secrets.addPublic(token),
     text,
-    liveText: (live) => secrets.forLive.replace(live, "text"),
-    log: (log, configs) => withoutConfigValues(secrets.forLive.replace(log, "text"), configs),
+    liveText: (live) => withoutUrlQueries(secrets.forLive.replace(live, "text")),
+    log: (log, configs) => withoutUrlQueries(withoutConfigValues(secrets.forLive.replace(log, "text"), configs)),
     tree: (document, id) => redactTree(document, id, secrets),
     data: (value) => redactData(value, text),
     plan: (plan) => redactPlan(plan, secrets),

@@ -69,6 +69,7 @@ function learnSecret(value: string, place: Place, secrets: KnownSecrets): void {
   // A plain word in an ordinary setting (`clusterName: ak://talos/NAME`) is too common to redact everywhere.
   const isWord = place.class === undefined && /^[A-Za-z]{0,11}$/.test(value);
   secrets.addSecret(value, placeholderKind(place), { key: place.key, isWord });
+  for (const credential of urlSecrets(value)) secrets.addSuspect(credential);
 }
 
 function learnPlainValue(node: ScalarNode, place: Place, secrets: KnownSecrets): void {
@@ -92,9 +93,9 @@ const imageDigest = /\b[0-9a-f]{64}\b/g;
 function suspects(text: string, place: Place): readonly string[] {
   switch (place.class) {
     case "text":
-      return [text];
+      return [text, ...urlSecrets(text)];
     case "opaque":
-      return namingKeys.has(place.key) ? [] : [text];
+      return namingKeys.has(place.key) ? [] : [text, ...urlSecrets(text)];
     case "url":
       return urlSecrets(text);
     case "arguments":
