@@ -58,12 +58,11 @@ async function findProblem(reader: ObjectReader): Promise<string | undefined> {
   if (roots.length === 0) return "Flux has no Kustomization yet";
 
   for (const root of roots) {
-    const problem = whyNotReady(root, reader);
-    if (problem === undefined) continue;
+    if (isReady(root)) continue;
 
     // Prefer the source's error, which shows the cause, such as a wrong deploy key.
     const [source] = await listSource(root, reader);
-    return (source && whyNotReady(source, reader)) ?? problem;
+    return whyNotReady(source && !isReady(source) ? source : root, reader);
   }
   return undefined;
 }
@@ -73,6 +72,10 @@ async function findUnapplied(reader: ObjectReader): Promise<string | undefined> 
   const active = (await listLive(kustomizations, reader)).filter(({ spec }) => !Object(spec).suspend);
   const unapplied = active.find(hasFailed) ?? active.find(hasNoResult);
   return unapplied && whyNotReady(unapplied, reader);
+}
+
+function isReady(object: LiveObject): boolean {
+  return conditionOf(object, "Ready")?.status === "True";
 }
 
 function hasFailed(kustomization: LiveObject): boolean {
@@ -91,16 +94,20 @@ function listSource({ spec, metadata }: LiveObject, reader: ObjectReader) {
 }
 
 /**
- * Quotes Flux's message about an object that isn't ready.
+ * Quotes Flux's message about an object that isn't ready, redacted like the log of a Job.
  * A public report only gets the reason if the object or its parent may have substituted or decrypted a secret.
  */
-function whyNotReady(object: LiveObject, reader: ObjectReader): string | undefined {
-  const { status, reason, message } = conditionOf(object, "Ready") ?? {};
-  if (status === "True") return undefined;
-
+async function whyNotReady(object: LiveObject, reader: ObjectReader): Promise<string> {
+  const { reason, message } = conditionOf(object, "Ready") ?? {};
   const { postBuild, decryption } = Object(object["spec"]);
   const mayQuoteSecret = postBuild || decryption || parentLabel in object.metadata.labels;
-  const isPrivate = "isPublished" in reader && !reader.isPublished;
-  const cause = isPrivate || !mayQuoteSecret ? message : reason;
-  return `${object["kind"]} ${object.metadata.name} isn't ready: ${cause ?? "it has no status yet"}`;
+  const title = `${object["kind"]} ${object.metadata.name} isn't ready`;
+
+  // Only a running stage can redact the message. `whyDone` doesn't show the result.
+  const mayQuote = "ports" in reader && !(reader.isPublished && mayQuoteSecret);
+  if (!mayQuote || message === undefined) return `${title}: ${reason ?? "it has no status yet"}`;
+
+  const text = await reader.ports.redactJobText(message.split("\n"), reader);
+  if (text.kind === "redacted") return `${title}: ${text.lines.join("\n")}`;
+  return `${title} (Flux's message isn't shown, because ${text.node} is unreachable and its secrets are unknown)`;
 }
