@@ -39,14 +39,12 @@ export async function hasPushed(payload: Fields, branch: string, repository: Job
 /** The hosted update bots. A stranger can't use their logins, or make them open a pull request between our branches. */
 const updateBots: readonly unknown[] = ["renovate[bot]", "dependabot[bot]"];
 
-/** Checks for an event that a stranger can't cause at will: a push, an update bot's, or that of the commit's own App. */
+/** Checks for an App that has probably pushed the branch, by signs that a stranger can't fake. */
 function mayUseReserve(payload: Fields): boolean {
   const author = authorOf(payload);
   const login = field(author, "login");
   const commitAuthor = ["workflow_run", "head_commit", "author", "name"].reduce(field, payload);
-  return (
-    payload["action"] === "synchronize" || (isBot(author) && (updateBots.includes(login) || login === commitAuthor))
-  );
+  return isBot(author) && (payload["action"] === "synchronize" || updateBots.includes(login) || login === commitAuthor);
 }
 
 /**

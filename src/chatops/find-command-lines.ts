@@ -35,7 +35,7 @@ export function scanComment(comment: string): CommentCommands | undefined {
 /** Lists a comment's aborts. An edit gets no reply, so a misplaced abort in an edited comment counts too. */
 export function findAbortLines(comment: string, { isEdited }: { readonly isEdited: boolean }): readonly string[] {
   const { lines = [], misplaced = "" } = scanComment(comment) ?? {};
-  return [...lines, isEdited ? misplaced : ""].filter((line) => abortStart.test(line));
+  return [...lines, isEdited ? misplaced : ""].filter((line) => /^\/talos abort( --cluster [\w.-]+)?$/.test(line));
 }
 
 /** Splits a comment into normalized lines. The `admit` job in the command workflow skips the same comments. */
@@ -66,7 +66,8 @@ function takeCommands(lines: readonly string[]) {
     if (!commandStart.test(line) || mayBeHidden || commands.length === maxCommands)
       return { commands, rest: lines.slice(index) };
 
-    const [own = "", next = ""] = lines.slice(index).join("\n").split("\n\n", 2);
+    const [own = "", ...below] = lines.slice(index).join("\n").split("\n\n");
+    const next = below.find((paragraph) => /\p{L}/u.test(withoutMarkup(paragraph))) ?? "";
     commands.push(toCommand(line, textLinesOf(own), textLinesOf(next)));
   }
   return { commands, rest: [] };
@@ -76,8 +77,13 @@ function textLinesOf(paragraph: string): readonly string[] {
   return paragraph.split("\n").filter((line) => line.trim() !== "" && !commandStart.test(line));
 }
 
-/** Matches a line that starts with a flag or `@<commit>`, behind any markup. `—Alice` is a signature. */
-const flagStart = /^\P{L}*((?<!\d|--)([\p{Pd}\u2212][a-z]|--[A-Z])|dry-run|@(plan-)?[\da-f]{7,}\b)/u;
+const withoutMarkup = (text: string) => text.replace(/<[^<>]*>|\[x\]/gi, "");
+
+/** Checks whether a line starts with a flag or `@<commit>`, or is only "Dry run". `—Alice` is a signature. */
+function isFlagLine(line: string): boolean {
+  const flagStart = /^\P{L}*((?<!\d|--)([\p{Pd}\u2212][a-z]|--[A-Z])|@(plan-)?[\da-f]{7,}\b)/u;
+  return [flagStart, /^[^\p{L}#]*dry.?run[^\p{L}:]*$/iu].some((pattern) => pattern.test(withoutMarkup(line)));
+}
 
 /**
  * Normalizes a command. Text in its own paragraph, or a flag in the next one, is appended after a line break, so that
@@ -85,13 +91,14 @@ const flagStart = /^\P{L}*((?<!\d|--)([\p{Pd}\u2212][a-z]|--[A-Z])|dry-run|@(pla
  */
 function toCommand(line: string, ownText: readonly string[] = [], nextText: readonly string[] = []): string {
   const command = plainDashes(line.trim().replace(/^\/talos/i, "/talos"));
-  const flags = [...ownText, ...nextText].filter((text) => flagStart.test(text.replace(/<[^<>]*>|\[x\]/g, "")));
   const isAbort = abortStart.test(command);
-  const strayText = ownText[0] ?? flags[0];
+  const strayText = ownText[0] ?? nextText.find(isFlagLine);
   if (!isAbort && !/^\/talos\s+reject\b/.test(command)) return strayText ? `${command}\n${strayText}` : command;
 
   const stop = isAbort ? "/talos abort" : command;
-  const cluster = /--cluster[ =]+\W?([\w.-]*\w)/.exec(plainDashes([command, ...flags].join(" ")))?.[1];
+  // A reason can mention a cluster too, so the flag has to come first in its line.
+  const lines = [command.replace(abortStart, ""), ...ownText, ...nextText].map(plainDashes);
+  const cluster = lines.map((text) => /^[^\w>]*--cluster[ =]+\W?([\w.-]*\w)/.exec(text)?.[1]).find(Boolean);
   return cluster === undefined || stop.includes("--cluster") ? stop : `${stop} --cluster ${cluster}`;
 }
 

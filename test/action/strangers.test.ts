@@ -88,6 +88,16 @@ describe("while strangers have used up their half of the rate limit", () => {
     expect([await getsOfflineDiff(action), await getsRunner(), await getsLiveDiff()]).toEqual([true, true, true]);
   });
 
+  it("our push spends no reserved call on a stranger's pull request", async () => {
+    const { getsOfflineDiff } = await openPullRequest({
+      author: "mallory",
+      pushers: ["alice"],
+      sender: "alice",
+      usedCalls,
+    });
+    await expect(getsOfflineDiff("synchronize")).rejects.toMatchObject({ code: "github_failed" });
+  });
+
   it.each(["strangers-app[bot]", "mallory"])("%s spends no reserved call", async (author) => {
     const { getsOfflineDiff, getsRunner, spentCalls } = await openPullRequest({
       author,

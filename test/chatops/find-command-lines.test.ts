@@ -122,6 +122,8 @@ describe("findCommandLines()", () => {
     ...["\nm02", "\n- m02\n- m03", "\nDry run please", "\nexcept m01", "<br />Sent from my phone", "\n> a", "\n."],
     ...["\n    /talos status", "\n\n@3f9a1c2", "\n\n@plan-5e1d07c3a9b4", "\n\n-- dry-run", "\n\n\u2014now"],
     ...["\n\n--Now", "\n\n- [x] --now", "\n\n\u2212now", "\n\n> --now"],
+    ...["\n\nDry run", "\n\nDRY-RUN", "\n\n\u2014Dry-run", "\n\n- [X] --now", "\n\n---\n\n--now", "<br><br>m02"],
+    ...["\n\n<!-- a -->\n\n--now", "\n\nFlags:\n--now"],
   ])("lets the parser refuse a command that is followed by %j", (rest) => {
     expect(findCommandLines(`/talos reboot m01${rest}`).map(parseCommand)).toMatchObject([
       { problem: { code: "text_misplaced" } },
@@ -139,11 +141,18 @@ describe("findCommandLines()", () => {
   it.each([
     ...["abort", "cancel", '"abort"', "\u201cabort\u201d", "Abort", "CANCEL", "abort!", "abort wrong version"],
     ...["abort it's wrong", "abort --force", "abort --dry-run was missing", "abort\nNot on --cluster main"],
+    ...["abort I forgot --cluster lab", "abort\n\n> --cluster lab", "abort\n--dry-run was meant, and --cluster too"],
   ])("reads %j as an abort", (text) => expect(findCommandLines(`/talos ${text}`)).toEqual(["/talos abort"]));
 
-  it.each(["abort --help", "abort --dry-run", "aborted", "help abort", "lock --reason abort"])(
-    "doesn't read %j as an abort",
-    (text) => expect(findAbortLines(`/talos ${text}`, { isEdited: false })).toEqual([]),
+  it.each([
+    "abort --help",
+    "abort --dry-run",
+    "aborted",
+    "help abort",
+    "lock --reason abort",
+    "abort --help\n&nb\u200bsp;/talos lock",
+  ])("doesn't read %j as an abort", (text) =>
+    expect(findAbortLines(`/talos ${text}`, { isEdited: false })).toEqual([]),
   );
 
   it.each([
@@ -184,6 +193,10 @@ describe("findCommandLines()", () => {
 });
 
 describe("scanComment()", () => {
+  it("returns a command below a line of spaces", () => {
+    expect(scanComment(" \n/talos abort")).toEqual({ lines: ["/talos abort"] });
+  });
+
   it.each(["Stop!", "> a\n", "> <!--", "if a <b", "```\n/talos sync\n```", "```a```", "<!-- a -->", "<pre>\n</pre>"])(
     "reports a command below %j as misplaced",
     (text) => expect(scanComment(`${text}\n/Talos abort`)).toEqual({ lines: [], misplaced: "/talos abort" }),

@@ -142,7 +142,7 @@ test("forks, strangers and mentions of Talos start no job on the self-hosted run
   expect(calls(day)).toBe(before);
 });
 
-test("a stranger's pull request from our own branch gets no live diff, but an App's does", async () => {
+test("a stranger's pull request from our own branch gets no live diff, but a push by an App does", async () => {
   const day = await startFirstDay();
   const { world, from } = day;
   await setUp(day, "--reviewers none");
@@ -151,6 +151,9 @@ test("a stranger's pull request from our own branch gets no live diff, but an Ap
   const byStranger = workflowRunEvent({ ...from, sender: world.addUser("mallory") }, issue);
   expect(await day.trigger(byStranger)).toEqual(["admit done"]);
 
-  const byApp = workflowRunEvent({ ...from, sender: world.addUser("renovate[bot]", { type: "Bot" }) }, issue);
-  expect(await day.trigger(byApp)).toContain("plan done talos-chatops");
+  const byApp = () => workflowRunEvent({ ...from, sender: world.addUser("renovate[bot]", { type: "Bot" }) }, issue);
+  expect(await day.trigger(byApp())).toEqual(["admit done"]);
+
+  world.push(from.repository, issue.pull?.headRef ?? "", { "README.md": "Updated" }, { author: "renovate[bot]" });
+  expect(await day.trigger(byApp())).toContain("plan done talos-chatops");
 });

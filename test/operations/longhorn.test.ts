@@ -67,11 +67,19 @@ describe("an upgrade with Longhorn's proposed check", () => {
     });
   });
 
-  it("stops a config change after the first node whose replica it cuts off", async () => {
+  it("pauses without advising a revert if a rebuild before the next node doesn't finish in time", async () => {
+    const { operate, longhorn } = await clusterWithLonghorn();
+    longhorn.rebuildMs = 90 * minute;
+    const reason = (await operate("sync"))?.progress.reason;
+    expect(reason).toMatchObject({ code: "waiting", hint: expect.not.stringContaining("revert") });
+  });
+
+  it("stops a config change after the first node whose replica it cuts off, and suggests a revert", async () => {
     const { world, operate, longhorn } = await clusterWithLonghorn(sysctl);
     const process = world.process("run");
     process.afterWrite = (what) => what.startsWith("apply") && Object.assign(longhorn, { replicaNodes: ["m1", "m3"] });
-    expect([outcomeOf(await operate("apply all", { process })), changedIn(world)]).toEqual(["waiting", ["m2"]]);
+    const result = await operate("sync", { process });
+    expect([result?.progress.reason?.hint, changedIn(world)]).toEqual([expect.stringContaining("revert it"), ["m2"]]);
   });
 
   it("doesn't delay a config change for a volume that was already degraded", async () => {

@@ -1,8 +1,8 @@
 import type { ExecutionResult } from "../execution/execution.ts";
 import type { Journal } from "../execution/journal.ts";
-import { isUnfinishedAfterCordon } from "../state/node-attempt.ts";
+import { hasRecordedCordon, isUnfinishedAfterCordon } from "../state/node-attempt.ts";
 import { isFinal, type Reason } from "../state/operation.ts";
-import { type NodeRecord, namesWithFault, waitingCode } from "../state/operation-record.ts";
+import { hasUnverifiedChange, type NodeRecord, namesWithFault, waitingCode } from "../state/operation-record.ts";
 import { gitRevertHint, withRevertHint } from "../state/revert-hint.ts";
 
 /** Returns the result's reason, with the nodes that are still cordoned and the advice on how to revert. */
@@ -33,10 +33,17 @@ function withCordons(reason: Reason, journal: Journal): Reason {
  * Adds the advice to revert in Git. The advice is firm if nodes keep a change that is known to be faulty, and only a
  * suggestion if the operation is stuck and the change may be the cause.
  */
-function withRevertAdvice(reason: Reason, state: ExecutionResult["state"], journal: Journal): Reason {
+function withRevertAdvice(
+  { recoversSlowly, ...reason }: Reason,
+  state: ExecutionResult["state"],
+  journal: Journal,
+): Reason {
   const affected = namesWithFault("keeps-bad-change", journal.current());
   if (affected.length > 0)
     return { ...reason, hint: `${reason.hint ?? ""} ${gitRevertHint(affected, journal.current())}`.trim() };
+
+  // Any reboot degrades such storage, and a revert would only reboot the nodes again.
+  if (recoversSlowly && journal.nodes().filter(hasUnverifiedChange).every(hasRecordedCordon)) return reason;
 
   const isCauseKnown = isFinal(reason) || reason.code === "canary_not_reverted";
   const isStuck = (state === "failed" && !isCauseKnown) || reason.code === waitingCode;

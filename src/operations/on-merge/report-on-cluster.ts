@@ -14,6 +14,7 @@ import { gateCluster } from "../../health/gates/gate-cluster.ts";
 import { findFailures, isOnlyStale } from "../../health/gates/run-checks.ts";
 import type { OperationPlan } from "../engine/planning/operation-spec.ts";
 import type { LockState } from "../ports/cluster-lock.ts";
+import { recoversSlowly } from "../rules/failing-checks.ts";
 import type { Push, Soak } from "../state/merge-schema.ts";
 import { baselineOf, isScheduled, type OperationRecord } from "../state/operation-record.ts";
 import { isStopped, stateOf } from "../state/operation-status.ts";
@@ -124,12 +125,15 @@ async function checkHealth({ observation }: OperationPlan, ignored: readonly str
     context.ports.access.kubernetes,
     options,
   );
-  const checks = failures.filter((failure) => !isOnlyStale(failure)).map(({ finding }) => finding);
+  const checks = failures
+    .filter((failure) => !isOnlyStale(failure) && !recoversSlowly(failure))
+    .map(({ finding }) => finding);
   const health = gateCluster(observation).filter(({ node = "" }) => !ignored.includes(node));
   // Messages can quote a node, so only the codes are safe to publish.
   const codes = new Set(errorsOf([...health, ...checks]).map(({ code }) => code));
   if (codes.size > 0) return broken(`is unhealthy (${[...codes].join(", ")})`);
-  // An outdated status that passes doesn't show that anything is broken, so the soak continues.
+  // Neither a rebuild nor an outdated status that passes shows that anything is broken, so the soak continues.
+  if (failures.some(recoversSlowly)) return busy("has storage that hasn't recovered yet");
   if (failures.length > 0) return busy("has a check whose status is outdated");
 
   // Healthy control plane nodes don't prove that the commit is safe for workers.

@@ -1,9 +1,8 @@
 /** After the last change, a check that evaluates to false has nothing left to block, so it is only reported. */
 
 import type { GateFinding } from "../../health/gate.ts";
-import { findCheckedStorage } from "../../health/operators/table.ts";
 import { plural } from "../../shared/plain-text.ts";
-import { findWorseChecks, toWait } from "./failing-checks.ts";
+import { findWorseChecks, recoversSlowly, toWait } from "./failing-checks.ts";
 import { obstacleOf, obstacles } from "./obstacles.ts";
 import type { Decision, FailedCheck } from "./rollout.ts";
 import type { RolloutScope } from "./rollout-scope.ts";
@@ -29,10 +28,6 @@ export function finishDespiteChecks(scope: RolloutScope, now: number): Decision 
   const waits = failed.map((check) => toWait({ ...check, seconds: limitOf(check) }));
   const isOver = waits.every((wait) => findOverdue([wait], scope, now) !== undefined);
   return isOver ? { kind: "finish", warning: toWarning(failed) } : { kind: "wait", waits };
-}
-
-function recoversSlowly({ check }: FailedCheck): boolean {
-  return findCheckedStorage(check)?.recoversSlowly === true;
 }
 
 function isOnlyFalse({ check, finding, staleness }: FailedCheck): boolean {

@@ -92,7 +92,7 @@ export interface ChangeAction {
 }
 
 /** A condition that the rollout waits for. A different message counts as progress, and restarts the timeout. */
-export interface Wait extends Problem {
+export interface Wait extends Problem, Pick<Reason, "recoversSlowly"> {
   readonly obstacle: ObstacleName;
   /** Identifies the wait across changing messages. Defaults to the obstacle. */
   readonly subject?: string;

@@ -106,6 +106,7 @@ export function describeWait({ message, evidence }: Wait): string {
 }
 
 /** Creates the reason for a pause after a timeout. */
-export function timeoutReason({ message, hint, log }: Pick<Reason, "message" | "hint" | "log">): Reason {
-  return { code: waitingCode, message, hint: hint ?? "Fix the cause, or wait until the cluster has recovered.", log };
+export function timeoutReason(wait: Omit<Reason, "code">): Reason {
+  const { message, hint = "Fix the cause, or wait until the cluster has recovered.", log, recoversSlowly } = wait;
+  return { code: waitingCode, message, hint, log, recoversSlowly };
 }

@@ -1,10 +1,12 @@
 import { describe, expect, it, vi } from "vitest";
 import type { Cluster } from "../../../src/desired/cluster/cluster.ts";
+import { longhorn } from "../../../src/health/operators/longhorn.ts";
 import { findHold } from "../../../src/operations/on-merge/find-hold.ts";
 import type { FleetReport } from "../../../src/operations/on-merge/merge-ports.ts";
 import type { LockState } from "../../../src/operations/ports/cluster-lock.ts";
 import { jobManifest } from "../../support/job-manifest.ts";
 import { createFleet, type Fleet } from "../../support/world/fleet.ts";
+import { Longhorn } from "../../support/world/longhorn.ts";
 import type { MergeScene, Values } from "../../support/world/merge-scene.ts";
 import { Rook } from "../../support/world/rook.ts";
 
@@ -383,6 +385,20 @@ describe("a soak", () => {
     Object.assign(fleet.at("staging").cluster, { checks });
     await fleet.run(120);
     expectHeld(fleet, "is unhealthy (check_");
+  });
+
+  it("waits for a degraded Longhorn volume in staging, without starting again", async () => {
+    const fleet = await soaking();
+    const { cluster, world } = fleet.at("staging");
+    const storage = new Longhorn(world);
+    storage.status = { robustness: "degraded" };
+    Object.assign(cluster, { checks: [longhorn.storage?.check] });
+    await fleet.run(120);
+    expectHeld(fleet, "storage that hasn't recovered");
+
+    storage.status = {};
+    await fleet.run();
+    expectSynced(fleet);
   });
 
   it.each([
