@@ -60,12 +60,10 @@ async function startJob(ownerType = "Organization") {
     return requests;
   };
 
-  world.addUser("helper[bot]", { type: "Bot" });
-  world.setRole(repository, "helper[bot]", "write");
   const say = (author: string, body: string) => world.comment(issue, { author, body });
   const event = { author: issue.user, lines: [], requestedAt: new Date(time.now).toISOString() };
   const context = openCommand(event, { ...job.repository, github });
-  return { context, time, world, repository, server, quota: token.quota, say, relay };
+  return { context, time, world, issue, repository, server, quota: token.quota, say, relay };
 }
 
 const wait = () => undefined;
@@ -93,7 +91,6 @@ test.each([
   { name: "passes on a capitalized abort with a reason", body: "/talos Abort wrong version\nSorry", asked: ["acme"] },
   { name: "passes on an abort for this cluster", body: "/talos abort --cluster main", asked: ["acme"] },
   { name: "ignores another cluster on the next line", body: "/talos abort\n--cluster lab", asked: [] },
-  { name: "ignores a bot", author: "helper[bot]", asked: [] },
   { name: "passes on a hidden comment", edit: { updatedAt: later }, asked: ["acme"] },
   { name: "passes on the alias", body: "/talos cancel", asked: ["acme"] },
   { name: "ignores an abort below other text", body: "No\n/talos abort", asked: [] },
@@ -226,6 +223,48 @@ test.each([
   const permissions = [{ role: "read" as const, users: [listed] }];
 
   await expect(refuseCommentedAbort({ ...cluster, permissions }, context)).rejects.toMatchObject({ code: "cancelled" });
+});
+
+test("relayAbort() ignores an abort that an App has posted on a user's behalf", async () => {
+  const { world, issue, relay } = await startJob();
+  world.comment(issue, {
+    author: "acme",
+    body: "/talos abort",
+    app: world.addApp({ slug: "helper", permissions: {} }),
+  });
+
+  expect(await relay([wait])).toEqual([]);
+});
+
+test.each([
+  { strangers: 9, used: 600 },
+  { strangers: 12, used: 0 },
+])("refuseCommentedAbort() obeys an unknown user after $strangers strangers, with $used calls used", async (given) => {
+  const { context, server, quota, say } = await startJob();
+  Object.assign(quota, { used: given.used, resetsAt: Number.MAX_SAFE_INTEGER });
+  // Like a private member of the organization, a reader is only recognized by a lookup.
+  const permissions = [{ role: "read" as const }];
+  server.faults.add({ path: /stranger\d+\/permission/, fault: { kind: "status", status: 404 }, times: Infinity });
+  times(given.strangers, (index) => say(`stranger${index}`, "/talos abort"));
+  say("member", "/talos abort");
+
+  await expect(refuseCommentedAbort({ ...cluster, permissions }, context)).rejects.toMatchObject({ code: "cancelled" });
+});
+
+test("refuseCommentedAbort() ignores the aborts up to the command's own comment", async () => {
+  const { context, say } = await startJob();
+  say("acme", "/talos abort");
+  const event = { ...context.event, commentId: say("acme", "/talos abort\n/talos reboot all").id };
+
+  await expect(refuseCommentedAbort(cluster, { ...context, event })).resolves.toBeUndefined();
+});
+
+test("refuseCommentedAbort() refuses with the reason if an abort can't be checked", async () => {
+  const { context, server, say } = await startJob();
+  server.faults.add({ path: /acme\/permission/, fault: { kind: "status", status: 422 }, times: Infinity });
+  say("acme", "/talos abort");
+
+  await expect(refuseCommentedAbort(cluster, context)).rejects.toThrow("422");
 });
 
 test("refuseCommentedAbort() looks no stranger up in a personal repository", async () => {

@@ -25,6 +25,7 @@ const tuning = { "metal/tuning/sysctls.txt": 'vm.swappiness: "20"\n' };
 async function openPull(files: FileTree, edits: Edits) {
   const { world, repository, server } = await startTestGitHub({ files });
   const from = { repository, apiUrl: server.url, sender: world.addUser("alice") };
+  world.setRole(repository, "alice", "write");
   const push = (pushed: Edits) => world.push(repository, "change", pushed);
   push(edits);
   const issue = world.openPullRequest({ base: repository, branch: "change", author: "alice" });

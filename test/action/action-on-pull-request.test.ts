@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { pullRequestEvent } from "../../simulators/github/event-payloads.ts";
+import { commentEvent, pullRequestEvent } from "../../simulators/github/event-payloads.ts";
 import {
   calls,
   drifted,
@@ -135,6 +135,26 @@ parent: ak://talos/CLUSTER_ETCD_CA_KEY
     const body = issue.comments[0]?.body ?? "";
     expect(body).toMatch(/hostname: talos-m02\n\+hostname: <secret ak:/);
     expect(body).toContain("| `talos-m02` |");
+  });
+
+  it("keeps our commit's failed check if a stranger opens a pull request for the same commit", async () => {
+    const scene = await startActionScene();
+    const { world, repository, origin } = scene;
+    const own = openPull(scene, { change: (text) => `${text}\n{% if %}\n` });
+    await scene.run(pullRequestEvent(scene.from, { issue: own, action: "opened" }));
+
+    const sender = world.addUser("mallory");
+    const issue = world.openPullRequest({ base: repository, branch: "change", author: "mallory" });
+    const run = await scene.run(pullRequestEvent({ ...origin, sender }, { issue, action: "opened" }));
+    expect([run.exitCode, issue.comments]).toEqual([0, []]);
+
+    const head = world.fork(repository, "mallory");
+    const fromFork = world.openPullRequest({ base: repository, head, branch: "change", author: "mallory" });
+    const comment = world.comment(fromFork, { author: "alice", body: "/talos diff" });
+    await scene.run(commentEvent(scene.from, { issue: fromFork, comment }), { environment: { GITHUB_RUN_ID: "7" } });
+    expect(fromFork.comments).toHaveLength(2);
+
+    expect([...repository.checkRuns.values()]).toMatchObject([{ conclusion: "failure" }]);
   });
 
   it("reports a broken template on its line and fails", async () => {

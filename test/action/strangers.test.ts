@@ -30,10 +30,11 @@ async function openPullRequest({ author, pushers, sender = author, usedCalls = 0
 
   return {
     server,
+    repository,
     spentCalls: () => quota.used - usedCalls,
-    getsOfflineDiff(action: string) {
+    getsOfflineDiff(action: string, fork = false) {
       const { payload } = pullRequestEvent(origin, { issue, action });
-      return admitsPullRequest(payload, { fork: false }, job.repository);
+      return admitsPullRequest(payload, { fork }, job.repository);
     },
     async getsRunner() {
       const task = { kind: "branch", branch: "update", actor: origin.sender } as const;
@@ -63,6 +64,12 @@ describe("a pull request between two of our branches", () => {
     expect(await getsOfflineDiff("synchronize")).toBe(false);
   });
 
+  it("by anyone gets diffs in a private repository", async () => {
+    const { getsOfflineDiff, repository } = await openPullRequest({ author: "dan", pushers: ["alice"] });
+    Object.assign(repository, { isPrivate: true });
+    expect(await getsOfflineDiff("opened")).toBe(true);
+  });
+
   it("gets no diff if the pushes can't be read", async () => {
     const { getsOfflineDiff, getsRunner, server } = await openPullRequest({ author: "a[bot]", pushers: ["a[bot]"] });
     server.faults.add({ path: /activity/, fault: { kind: "status", status: 422 }, times: Infinity });
@@ -70,6 +77,12 @@ describe("a pull request between two of our branches", () => {
     await expect(getsOfflineDiff("opened")).rejects.toMatchObject({ code: "github_failed" });
     await expect(getsRunner()).rejects.toMatchObject({ code: "github_failed" });
   });
+});
+
+it("a stranger's fork gets an offline diff, but only while there are calls to spare", async () => {
+  const open = (usedCalls: number) => openPullRequest({ author: "mallory", pushers: ["alice"], usedCalls });
+  expect(await (await open(0)).getsOfflineDiff("opened", true)).toBe(true);
+  await expect((await open(900)).getsOfflineDiff("opened", true)).rejects.toMatchObject({ code: "github_failed" });
 });
 
 describe("while strangers have used up their half of the rate limit", () => {
@@ -86,6 +99,11 @@ describe("while strangers have used up their half of the rate limit", () => {
       usedCalls,
     });
     expect([await getsOfflineDiff(action), await getsRunner(), await getsLiveDiff()]).toEqual([true, true, true]);
+  });
+
+  it("the owner's push gets the runner", async () => {
+    const { getsRunner } = await openPullRequest({ author: "alice", pushers: ["acme"], sender: "acme", usedCalls });
+    expect(await getsRunner()).toBe(true);
   });
 
   it("our push spends no reserved call on a stranger's pull request", async () => {

@@ -58,6 +58,7 @@ describe("a topf repository", () => {
 kind: KubeNodeConfig
 labels: { a: x{{ .Data.registryPassword }}, b: "ref+sops://new.sops.yaml#/registry/password" }`,
     });
+    world.setRole(repository, "alice", "write");
     const issue = world.openPullRequest({ base: repository, branch: "change", author: "alice" });
     const origin = { repository, apiUrl: server.url, sender: world.addUser("alice") };
     const token = world.addWorkflowToken(repository, allPermissions).value;

@@ -78,6 +78,14 @@ describe("the output of a failed call", () => {
     expect(reason?.log).toBe("Reported by m2:\ncannot use <value>");
   });
 
+  it("is left out of an error that has none", async () => {
+    const reason = await reasonOf(await lacking({}), "reboot m2", ({ write }) => {
+      write.nodes.reboot = () => Promise.reject(new UserError("The call failed", { code: "operation_refused" }));
+    });
+
+    expect([reason?.code, reason?.log]).toEqual(["operation_refused", undefined]);
+  });
+
   it("isn't quoted for a rejected first config", async () => {
     const scene = await clusterToRecover({ lost: ["m3"] });
 
@@ -120,6 +128,21 @@ describe("the output of a failed call", () => {
 
     expect(reason?.log).toBe(`Reported by m2:\n${start}<omitted>\n${start}<omitted>`);
   });
+});
+
+it("a warning about a config is redacted with the live config of the node that gave it", async () => {
+  const { world, request } = await lacking(sysctl);
+  world.at("m3").config = Buffer.from(versionedConfig({ machine: `  sysctls: { kernel.domainname: ${host} }\n` }));
+  for (const name of ["m1", "m2"]) world.at(name).config = Buffer.from(sysctl.desired);
+  const shown: unknown[] = [];
+  const ports = portsOf(world, world.process("runner"), { onOperation: (progress) => shown.push(progress) });
+  const { apply } = ports.write.nodes;
+  ports.write.nodes.apply = async (...args) => ({ ...(await apply(...args)), warnings: [`${host} is replaced`] });
+
+  await world.time.pass(operate(request("sync"), ports, undefined, { ...calm, stop: calm.signal }));
+
+  expect(JSON.stringify(shown)).toContain("<value> is replaced");
+  expect(JSON.stringify(shown)).not.toContain(host);
 });
 
 describe("a pod's warning event", () => {

@@ -53,7 +53,7 @@ const areas: Readonly<Record<string, SafetyArea>> = {
     tests: [
       "test/chatops/find-command-lines.test.ts",
       "test/action/{action-abort,admit-author,strangers}.test.ts",
-      "test/adapters/github/follow-comments.test.ts",
+      "test/adapters/github/{comments,follow-comments}.test.ts",
     ],
   },
   evidence: {

@@ -1,7 +1,8 @@
 /**
  * Answers a push or pull request that changes nothing for Talos, such as most of Renovate's, with five API calls.
  *
- * They are the comparison, one overview, the tree, one batch of files and the check runs.
+ * They are the comparison, one overview, the tree, one batch of files and the check runs. In a public repository, an
+ * App's pull request has already cost one more, in `admitsPullRequest`.
  */
 import { recordCheckRuns } from "../../adapters/github/check-run.ts";
 import { compareCommits } from "../../adapters/github/commits.ts";
