@@ -44,7 +44,8 @@ function mayUseReserve(payload: Fields): boolean {
   const author = authorOf(payload);
   const login = field(author, "login");
   const commitAuthor = ["workflow_run", "head_commit", "author", "name"].reduce(field, payload);
-  return isBot(author) && (payload["action"] === "synchronize" || updateBots.includes(login) || login === commitAuthor);
+  const isOwnPush = payload["action"] === "synchronize" && field(payload["sender"], "login") === login;
+  return isBot(author) && (isOwnPush || updateBots.includes(login) || login === commitAuthor);
 }
 
 /**

@@ -66,15 +66,36 @@ function takeCommands(lines: readonly string[]) {
     if (!commandStart.test(line) || mayBeHidden || commands.length === maxCommands)
       return { commands, rest: lines.slice(index) };
 
-    const [own = "", ...below] = lines.slice(index).join("\n").split("\n\n");
-    const next = below.find((paragraph) => /\p{L}/u.test(withoutMarkup(paragraph))) ?? "";
-    commands.push(toCommand(line, textLinesOf(own), textLinesOf(next)));
+    commands.push(toCommand(line, lines.slice(index + 1)));
   }
   return { commands, rest: [] };
 }
 
-function textLinesOf(paragraph: string): readonly string[] {
-  return paragraph.split("\n").filter((line) => line.trim() !== "" && !commandStart.test(line));
+/**
+ * Normalizes a command. Stray text is appended after a line break, so that `parseCommand` refuses the command.
+ * `abort` and `reject` are exempt, and only take a `--cluster` flag that fills the next line.
+ */
+function toCommand(line: string, below: readonly string[] = []): string {
+  const command = plainDashes(line.trim().replace(/^\/talos/i, "/talos"));
+  const isAbort = abortStart.test(command);
+  if (!isAbort && !/^\/talos\s+reject\b/.test(command)) return [command, ...findStrayText(below)].join("\n");
+
+  // A reason can mention a cluster too, so the flag doesn't count after other words.
+  const nextLine = plainDashes(below.find((text) => text.trim() !== "")?.slice(0, 300) ?? "");
+  const [, cluster] =
+    /^\S+\s+\S*[^\s,:]\s+(?:--[\w-]+\s+){0,3}--cluster[ =]+\W?([\w.-]*\w)/.exec(command) ??
+    /^[^\w>]*--cluster[ =]+\W?([\w.-]*\w)\W*$/.exec(nextLine) ??
+    [];
+  const stop = isAbort ? "/talos abort" : command;
+  return cluster === undefined || stop.includes("--cluster") ? stop : `${stop} --cluster ${cluster}`;
+}
+
+/** Returns at most one line: text in the command's own paragraph, or else a flag in the next paragraph. */
+function findStrayText(below: readonly string[]): readonly string[] {
+  const [own = "", ...others] = ["", ...below].join("\n").split("\n\n");
+  const next = others.find((paragraph) => /[\p{L}@]/u.test(withoutMarkup(paragraph))) ?? "";
+  const ownText = own.split("\n").filter((line) => line.trim() !== "" && !commandStart.test(line));
+  return [...ownText, ...next.split("\n").filter(isFlagLine)].slice(0, 1);
 }
 
 const withoutMarkup = (text: string) => text.replace(/<[^<>]*>|\[x\]/gi, "");
@@ -83,23 +104,6 @@ const withoutMarkup = (text: string) => text.replace(/<[^<>]*>|\[x\]/gi, "");
 function isFlagLine(line: string): boolean {
   const flagStart = /^\P{L}*((?<!\d|--)([\p{Pd}\u2212][a-z]|--[A-Z])|@(plan-)?[\da-f]{7,}\b)/u;
   return [flagStart, /^[^\p{L}#]*dry.?run[^\p{L}:]*$/iu].some((pattern) => pattern.test(withoutMarkup(line)));
-}
-
-/**
- * Normalizes a command. Text in its own paragraph, or a flag in the next one, is appended after a line break, so that
- * `parseCommand` refuses it. `abort` and `reject` are exempt, and only take `--cluster` from that text.
- */
-function toCommand(line: string, ownText: readonly string[] = [], nextText: readonly string[] = []): string {
-  const command = plainDashes(line.trim().replace(/^\/talos/i, "/talos"));
-  const isAbort = abortStart.test(command);
-  const strayText = ownText[0] ?? nextText.find(isFlagLine);
-  if (!isAbort && !/^\/talos\s+reject\b/.test(command)) return strayText ? `${command}\n${strayText}` : command;
-
-  const stop = isAbort ? "/talos abort" : command;
-  // A reason can mention a cluster too, so the flag has to come first in its line.
-  const lines = [command.replace(abortStart, ""), ...ownText, ...nextText].map(plainDashes);
-  const cluster = lines.map((text) => /^[^\w>]*--cluster[ =]+\W?([\w.-]*\w)/.exec(text)?.[1]).find(Boolean);
-  return cluster === undefined || stop.includes("--cluster") ? stop : `${stop} --cluster ${cluster}`;
 }
 
 /** Matches the start of a code fence, an HTML comment, or HTML that shows code or a quote. */

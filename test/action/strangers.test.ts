@@ -106,15 +106,18 @@ describe("while strangers have used up their half of the rate limit", () => {
     expect(await getsRunner()).toBe(true);
   });
 
-  it("our push spends no reserved call on a stranger's pull request", async () => {
-    const { getsOfflineDiff } = await openPullRequest({
-      author: "mallory",
-      pushers: ["alice"],
-      sender: "alice",
-      usedCalls,
-    });
-    await expect(getsOfflineDiff("synchronize")).rejects.toMatchObject({ code: "github_failed" });
-  });
+  it.each(["mallory", "strangers-app[bot]"])(
+    "our push spends no reserved call on a pull request by %s",
+    async (author) => {
+      const { getsOfflineDiff } = await openPullRequest({
+        author,
+        pushers: ["alice"],
+        sender: "alice",
+        usedCalls,
+      });
+      await expect(getsOfflineDiff("synchronize")).rejects.toMatchObject({ code: "github_failed" });
+    },
+  );
 
   it.each(["strangers-app[bot]", "mallory"])("%s spends no reserved call", async (author) => {
     const { getsOfflineDiff, getsRunner, spentCalls } = await openPullRequest({

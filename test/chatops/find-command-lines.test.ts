@@ -123,7 +123,7 @@ describe("findCommandLines()", () => {
     ...["\n    /talos status", "\n\n@3f9a1c2", "\n\n@plan-5e1d07c3a9b4", "\n\n-- dry-run", "\n\n\u2014now"],
     ...["\n\n--Now", "\n\n- [x] --now", "\n\n\u2212now", "\n\n> --now"],
     ...["\n\nDry run", "\n\nDRY-RUN", "\n\n\u2014Dry-run", "\n\n- [X] --now", "\n\n---\n\n--now", "<br><br>m02"],
-    ...["\n\n<!-- a -->\n\n--now", "\n\nFlags:\n--now"],
+    ...["\n\n<!-- a -->\n\n--now", "\n\nFlags:\n--now", "\n\n@4821937"],
   ])("lets the parser refuse a command that is followed by %j", (rest) => {
     expect(findCommandLines(`/talos reboot m01${rest}`).map(parseCommand)).toMatchObject([
       { problem: { code: "text_misplaced" } },
@@ -141,7 +141,14 @@ describe("findCommandLines()", () => {
   it.each([
     ...["abort", "cancel", '"abort"', "\u201cabort\u201d", "Abort", "CANCEL", "abort!", "abort wrong version"],
     ...["abort it's wrong", "abort --force", "abort --dry-run was missing", "abort\nNot on --cluster main"],
-    ...["abort I forgot --cluster lab", "abort\n\n> --cluster lab", "abort\n--dry-run was meant, and --cluster too"],
+    ...[
+      "abort I forgot --cluster lab",
+      "abort, --cluster lab was wrong",
+      "abort\n\n--cluster was missing",
+      "abort\n\nI meant\n--cluster lab",
+      "abort\n\n> --cluster lab",
+      "abort\n--dry-run was meant, and --cluster too",
+    ],
   ])("reads %j as an abort", (text) => expect(findCommandLines(`/talos ${text}`)).toEqual(["/talos abort"]));
 
   it.each([
@@ -166,6 +173,11 @@ describe("findCommandLines()", () => {
       const commands = findCommandLines(`/talos ${name}${text}`).map(parseCommand);
       expect(commands).toMatchObject([{ command: { name, cluster: "lab.1" } }]);
     }
+  });
+
+  it("takes an abort's cluster from behind another flag, but not from the next command", () => {
+    expect(findCommandLines("/talos abort --force --cluster lab")).toEqual(["/talos abort --cluster lab"]);
+    expect(findCommandLines("/talos abort\n/talos sync\n--cluster lab")[0]).toBe("/talos abort");
   });
 
   it.each(["\nNot on --cluster main", " <!--", "\n```\ntalosctl --nodes a"])("reads no further after %j", (text) => {

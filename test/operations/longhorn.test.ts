@@ -67,6 +67,14 @@ describe("an upgrade with Longhorn's proposed check", () => {
     });
   });
 
+  it("suggests a revert if a volume is faulted after the upgrade", async () => {
+    const { world, operate, longhorn } = await clusterWithLonghorn();
+    const process = world.process("run");
+    const status = { state: "detached", robustness: "faulted" };
+    process.afterWrite = (what) => what.startsWith("uncordon") && Object.assign(longhorn, { status });
+    expect((await operate("sync", { process }))?.progress.reason?.hint).toContain("revert it");
+  });
+
   it("pauses without advising a revert if a rebuild before the next node doesn't finish in time", async () => {
     const { operate, longhorn } = await clusterWithLonghorn();
     longhorn.rebuildMs = 90 * minute;

@@ -47,7 +47,7 @@ export const longhorn: Operator = {
     },
     isCoveredBy: ({ apiVersion, kind, expr }) =>
       apiVersion.startsWith("longhorn.io/") && kind === "Volume" && expr.includes("robustness"),
-    recoversSlowly: true,
+    recoversSlowly: (volume) => parseVolume(volume)?.status.robustness !== "faulted",
     usesNodes: (volume) => parseVolume(volume) !== undefined,
     aliasOf: (volume) => claimOf(parseVolume(volume)),
     listProblems: listSchedulingFailures,
@@ -71,6 +71,7 @@ const volumeSchema = z.object({
   status: z._default(
     z.object({
       state: text,
+      robustness: text,
       ownerID: text,
       currentNodeID: text,
       kubernetesStatus: z.optional(z.object({ namespace: text, pvcName: text })),

@@ -34,8 +34,8 @@ export interface StorageRules {
   readonly check: HealthCheck;
   /** Checks whether a user's health check reads the health of this storage. */
   readonly isCoveredBy: (check: HealthCheck) => boolean;
-  /** Recovering from a harmless reboot can take as long as the check's timeout, so it says nothing about the change. */
-  readonly recoversSlowly?: boolean;
+  /** Checks whether a failing object may only be recovering from a reboot, which can take the check's whole timeout. */
+  readonly recoversSlowly?: (object: unknown) => boolean;
   /** Checks whether the object keeps data on the cluster's own nodes. */
   readonly usesNodes: (object: unknown) => boolean;
   /** Returns a name that users know better than the object's own name. */

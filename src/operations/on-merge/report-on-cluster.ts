@@ -14,7 +14,6 @@ import { gateCluster } from "../../health/gates/gate-cluster.ts";
 import { findFailures, isOnlyStale } from "../../health/gates/run-checks.ts";
 import type { OperationPlan } from "../engine/planning/operation-spec.ts";
 import type { LockState } from "../ports/cluster-lock.ts";
-import { recoversSlowly } from "../rules/failing-checks.ts";
 import type { Push, Soak } from "../state/merge-schema.ts";
 import { baselineOf, isScheduled, type OperationRecord } from "../state/operation-record.ts";
 import { isStopped, stateOf } from "../state/operation-status.ts";
@@ -126,14 +125,14 @@ async function checkHealth({ observation }: OperationPlan, ignored: readonly str
     options,
   );
   const checks = failures
-    .filter((failure) => !isOnlyStale(failure) && !recoversSlowly(failure))
+    .filter((failure) => !isOnlyStale(failure) && !failure.recoversSlowly)
     .map(({ finding }) => finding);
   const health = gateCluster(observation).filter(({ node = "" }) => !ignored.includes(node));
   // Messages can quote a node, so only the codes are safe to publish.
   const codes = new Set(errorsOf([...health, ...checks]).map(({ code }) => code));
   if (codes.size > 0) return broken(`is unhealthy (${[...codes].join(", ")})`);
   // Neither a rebuild nor an outdated status that passes shows that anything is broken, so the soak continues.
-  if (failures.some(recoversSlowly)) return busy("has storage that hasn't recovered yet");
+  if (failures.some(({ recoversSlowly }) => recoversSlowly)) return busy("has storage that hasn't recovered yet");
   if (failures.length > 0) return busy("has a check whose status is outdated");
 
   // Healthy control plane nodes don't prove that the commit is safe for workers.

@@ -2,7 +2,7 @@
 
 import type { GateFinding } from "../../health/gate.ts";
 import { plural } from "../../shared/plain-text.ts";
-import { findWorseChecks, recoversSlowly, toWait } from "./failing-checks.ts";
+import { findWorseChecks, toWait } from "./failing-checks.ts";
 import { obstacleOf, obstacles } from "./obstacles.ts";
 import type { Decision, FailedCheck } from "./rollout.ts";
 import type { RolloutScope } from "./rollout-scope.ts";
@@ -23,7 +23,7 @@ export function finishDespiteChecks(scope: RolloutScope, now: number): Decision 
   if (!scope.plan.endsDespiteChecks || failed.length === 0 || !failed.every(isOnlyFalse)) return undefined;
 
   // A status whose refresh isn't overdue yet may take longer, if its operator has a long interval.
-  const needsFullTimeout = (one: FailedCheck) => one.staleness?.isOverdue === false || recoversSlowly(one);
+  const needsFullTimeout = (one: FailedCheck) => one.staleness?.isOverdue === false || one.recoversSlowly;
   const limitOf = (one: FailedCheck) => (needsFullTimeout(one) ? one.seconds : Math.min(one.seconds, graceSeconds));
   const waits = failed.map((check) => toWait({ ...check, seconds: limitOf(check) }));
   const isOver = waits.every((wait) => findOverdue([wait], scope, now) !== undefined);
@@ -44,6 +44,6 @@ function toWarning(failed: readonly FailedCheck[]): GateFinding {
     message: `${plural(failed.length, "check")} failed after the last node was updated. ${messages.join(". ")}`,
     // The first line is the expression.
     evidence: failed.flatMap(({ finding }) => finding.evidence.slice(1)),
-    hint: failed.every(recoversSlowly) ? failed[0]?.finding.hint : revertAdvice,
+    hint: failed.every(({ recoversSlowly }) => recoversSlowly) ? failed[0]?.finding.hint : revertAdvice,
   };
 }

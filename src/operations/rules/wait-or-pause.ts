@@ -96,7 +96,7 @@ function mayHaveCordon({ name, entry }: RolloutNode, { state }: RolloutScope): b
 function pauseOrStop(reason: Reason, cordoned: readonly RolloutNode[], code: ErrorCode): Decision {
   if (cordoned.length === 0) return { kind: "pause", reason };
 
-  const failure = { ...reason, code };
+  const failure = { ...reason, code, recoversSlowly: undefined };
   return { kind: "stop", reason: failure, failed: new Map(cordoned.map(({ name }) => [name, failure])) };
 }
 
