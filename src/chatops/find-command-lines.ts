@@ -83,8 +83,8 @@ function toCommand(line: string, below: readonly string[] = []): string {
   // A reason can mention a cluster too, so the flag doesn't count after other words.
   const nextLine = plainDashes(below.find((text) => text.trim() !== "")?.slice(0, 300) ?? "");
   const [, cluster] =
-    /^\S+\s+\S*[^\s,:]\s+(?:--[\w-]+\s+){0,3}--cluster[ =]+\W?([\w.-]*\w)/.exec(command) ??
-    /^[^\w>]*--cluster[ =]+\W?([\w.-]*\w)\W*$/.exec(nextLine) ??
+    /^\S+\s+\w+\s+(?:--force\s+)?[`(]?--cluster[ =]+\W?([\w.-]*\w)/.exec(command) ??
+    /^[^\w>]*--cluster[ =]+\W?([\w.-]*\w)\W*$/.exec(withoutMarkup(nextLine)) ??
     [];
   const stop = isAbort ? "/talos abort" : command;
   return cluster === undefined || stop.includes("--cluster") ? stop : `${stop} --cluster ${cluster}`;
@@ -93,7 +93,7 @@ function toCommand(line: string, below: readonly string[] = []): string {
 /** Returns at most one line: text in the command's own paragraph, or else a flag in the next paragraph. */
 function findStrayText(below: readonly string[]): readonly string[] {
   const [own = "", ...others] = ["", ...below].join("\n").split("\n\n");
-  const next = others.find((paragraph) => /[\p{L}@]/u.test(withoutMarkup(paragraph))) ?? "";
+  const next = others.find((paragraph) => /\p{L}|@\d{7}/u.test(withoutMarkup(paragraph))) ?? "";
   const ownText = own.split("\n").filter((line) => line.trim() !== "" && !commandStart.test(line));
   return [...ownText, ...next.split("\n").filter(isFlagLine)].slice(0, 1);
 }
@@ -145,15 +145,11 @@ function endOfOpenBlock(line: string): string | undefined {
   return fence?.slice(0, maxFenceLength) ?? (line.includes(end) ? undefined : end);
 }
 
-/**
- * Replaces Unicode spaces by plain ones, and removes those without width.
- *
- * Phones and word processors write no-break spaces; a byte order mark may come from a paste.
- */
+/** Replaces the Unicode spaces that phones and pasted text contain, and removes those without width. */
 function plainSpaces(line: string): string {
   return line
     .replace(/[\u00a0\u2000-\u200a\u202f\u205f\u3000]|&nbsp;/g, " ")
-    .replace(/\u200b|\u200c|\u200d|\u200e|\u200f|\u2060|\ufeff/g, "");
+    .replace(/[\u200b-\u200f\u2060\ufeff]/g, "");
 }
 
 /** Replaces typographic dashes by hyphens. `—force` was typed as `--force`. */

@@ -144,6 +144,9 @@ describe("findCommandLines()", () => {
     ...[
       "abort I forgot --cluster lab",
       "abort, --cluster lab was wrong",
+      "abort. --cluster lab is fine",
+      "abort \u2014forgot --cluster lab",
+      "abort\u2014wrong --cluster flag",
       "abort\n\n--cluster was missing",
       "abort\n\nI meant\n--cluster lab",
       "abort\n\n> --cluster lab",
@@ -167,6 +170,7 @@ describe("findCommandLines()", () => {
     " --cluster=lab.1",
     ' \u2014cluster "lab.1"',
     "\n`--cluster lab.1`",
+    "\n--cluster lab.1<br>",
     "\n\n--cluster lab.1.",
   ])("doesn't drop the cluster in %j from `abort` or `reject`", (text) => {
     for (const name of ["abort", "reject"]) {
@@ -175,7 +179,8 @@ describe("findCommandLines()", () => {
     }
   });
 
-  it("takes an abort's cluster from behind another flag, but not from the next command", () => {
+  it("takes an abort's cluster from inline code or behind --force, but not from the next command", () => {
+    expect(findCommandLines("/talos abort `--cluster lab`")).toEqual(["/talos abort --cluster lab"]);
     expect(findCommandLines("/talos abort --force --cluster lab")).toEqual(["/talos abort --cluster lab"]);
     expect(findCommandLines("/talos abort\n/talos sync\n--cluster lab")[0]).toBe("/talos abort");
   });

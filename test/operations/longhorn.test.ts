@@ -67,6 +67,16 @@ describe("an upgrade with Longhorn's proposed check", () => {
     });
   });
 
+  it("doesn't advise a revert for a slow rebuild whose status is also outdated", async () => {
+    const { world, operate, longhorn } = await clusterWithLonghorn();
+    longhorn.rebuildMs = 90 * minute;
+    const process = world.process("run");
+    process.afterWrite = (what) => what.startsWith("uncordon") && longhorn.setManager("m1", { ready: false });
+    expect((await operate("upgrade m2", { process }))?.progress.findings).toMatchObject([
+      { code: "check_still_false", hint: expect.not.stringContaining("revert") },
+    ]);
+  });
+
   it("suggests a revert if a volume is faulted after the upgrade", async () => {
     const { world, operate, longhorn } = await clusterWithLonghorn();
     const process = world.process("run");
