@@ -49,13 +49,11 @@ var import_node_fs = __toESM(require_node_fs(), 1);
 var maxCommands = 10;
 var maxLines = 2e3;
 var commandStart = /^ {0,3}\/talos(\s|$)/i;
+var abortStart = /^\/talos\s+\W?(abort|cancel)\b(?!\s+--(help|dry-run)$)/i;
 function scanComment(comment) {
   const { commands: lines, rest } = takeCommands(splitLines(comment));
   const misplaced = findMisplaced(rest);
   return lines.length > 0 || misplaced !== void 0 ? { lines, misplaced } : void 0;
-}
-function isAbortLine(line) {
-  return /^\/talos\s+\W?(abort|cancel)\b/.test(line);
 }
 function splitLines(comment) {
   const isOwnComment = comment.startsWith("<!-- talos-chatops ");
@@ -71,51 +69,34 @@ function splitAtHtml(line) {
 }
 function takeCommands(lines) {
   const commands = [];
-  let next = 0;
-  while (commands.length < maxCommands) {
-    const start = lines.findIndex((line2, index) => index >= next && line2.trim() !== "");
-    const line = lines[start] ?? "";
-    if (!commandStart.test(line)) break;
-    next = start + 1;
-    const command = toCommand(line);
-    const flagLine = findSlippedFlag(command, lines.slice(next));
-    commands.push(flagLine === void 0 ? command : `${command}
-${flagLine}`);
-    const mayHideNextLine = /<[!a-z]/i.test(command);
-    if (mayHideNextLine) break;
+  for (const [index, line] of lines.entries()) {
+    if (line.trim() === "") continue;
+    const mayBeHidden = /<[!a-z]/i.test(lines.slice(0, index).join());
+    if (!commandStart.test(line) || mayBeHidden || commands.length === maxCommands)
+      return { commands, rest: lines.slice(index) };
+    commands.push(toCommand(line, lines.slice(index + 1)));
   }
-  return { commands, rest: lines.slice(next) };
+  return { commands, rest: [] };
 }
-function toCommand(line) {
-  return plainDashes(line.trim().replace(/^\/talos/i, "/talos"));
+function toCommand(line, below = []) {
+  const command = plainDashes(line.trim().replace(/^\/talos/i, "/talos"));
+  const isAbort = abortStart.test(command);
+  if (!isAbort && !/^\/talos\s+reject\b/.test(command)) return [command, ...findStrayText(below)].join("\n");
+  const nextLine = plainDashes(below.find((text) => text.trim() !== "")?.slice(0, 300) ?? "");
+  const [, cluster] = /^\S+\s+\w+\s+(?:--force\s+)?[`(]?--cluster[ =]+\W?([\w.-]*\w)/.exec(command) ?? /^[^\w>]*--cluster[ =]+\W?([\w.-]*\w)\W*$/.exec(withoutMarkup(nextLine)) ?? [];
+  const stop = isAbort ? "/talos abort" : command;
+  return cluster === void 0 || stop.includes("--cluster") ? stop : `${stop} --cluster ${cluster}`;
 }
-var flagPatterns = [
-  /(?<![\w!-])(--[A-Za-z]|[\u2010-\u2014\u2212][a-z])/,
-  /^-[a-z]/,
-  /[-\u2010-\u2014\u2212] ?dry.?run/i,
-  /(?<!\w)@(plan-)?[\da-f]{7,}\b/
-];
-var stopFlagPatterns = [/^\W*[-\u2010-\u2014\u2212]cluster\b/i];
-var onlyDryRun = /^[^\p{L}\d#]*dry.?run[^\p{L}\d:]*$/iu;
-function findSlippedFlag(command, below) {
-  const trimmed = below.map((line) => line.trim());
-  const end = trimmed.findIndex((line) => commandStart.test(line) || originalMessageStart.test(line));
-  const lines = end < 0 ? trimmed : trimmed.slice(0, end);
-  const isStop = isAbortLine(command) || /^\/talos\s+reject\b/.test(command);
-  if (isStop) return findNearbyFlag(lines, stopFlagPatterns);
-  return findNearbyFlag(lines, flagPatterns) ?? lines.find((line) => onlyDryRun.test(line));
+function findStrayText(below) {
+  const [own = "", ...others] = ["", ...below].join("\n").split("\n\n");
+  const next = others.find((paragraph) => new RegExp("\\p{L}|@\\d{7}", "u").test(withoutMarkup(paragraph))) ?? "";
+  const ownText = own.split("\n").filter((line) => line.trim() !== "" && !commandStart.test(line));
+  return [...ownText, ...next.split("\n").filter(isFlagLine)].slice(0, 1);
 }
-function findNearbyFlag(lines, patterns) {
-  let isSameParagraph = true;
-  for (const line of lines) {
-    if (line === "") isSameParagraph = false;
-    if (line.startsWith(">")) break;
-    const text = line.replace(/<[!/a-z][^<>]*>|\[x\]|^(```|~~~) ?(\w[\w-]*)?$/gi, "");
-    const [firstWord = ""] = new RegExp("^\\P{L}*\\S*", "u").exec(text) ?? [];
-    if (patterns.some((pattern) => pattern.test(isSameParagraph ? text : firstWord))) return line;
-    if (!isSameParagraph && new RegExp("\\p{L}", "u").test(text)) break;
-  }
-  return void 0;
+var withoutMarkup = (text) => text.replace(/<[^<>]*>|\[x\]/gi, "");
+function isFlagLine(line) {
+  const flagStart = new RegExp("^\\P{L}*((?<!\\d|--)([\\p{Pd}\\u2212][a-z]|--[A-Z])|@(plan-)?[\\da-f]{7,}\\b)", "u");
+  return [flagStart, /^[^\p{L}#]*dry.?run[^\p{L}:]*$/iu].some((pattern) => pattern.test(withoutMarkup(line)));
 }
 var blockStart = /^[\s\d.)*+-]*(?:(?<fence>`{3,}(?=[^`]*$)|~{3,})|<!--|<(?<tag>blockquote|code|pre)\b)/;
 var quoteOrCodeStart = /^( {0,3}>| {4}|\t)|`|~~~|<!--|<(blockquote|code|pre)\b/;
@@ -144,7 +125,7 @@ function endOfOpenBlock(line) {
   return fence?.slice(0, maxFenceLength) ?? (line.includes(end) ? void 0 : end);
 }
 function plainSpaces(line) {
-  return line.replace(/[\u00a0\u2000-\u200a\u202f\u205f\u3000]|&nbsp;/g, " ").replace(/\u200b|\u200c|\u200d|\u200e|\u200f|\u2060|\ufeff/g, "");
+  return line.replace(/[\u00a0\u2000-\u200a\u202f\u205f\u3000]|&nbsp;/g, " ").replace(/[\u200b-\u200f\u2060\ufeff]/g, "");
 }
 function plainDashes(line) {
   return line.replace(/(^|\s)[\u2014\u2013](?=\w)/g, "$1--").replace(/[\u2010\u2011\u2012\u2212]/g, "-");

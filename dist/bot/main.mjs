@@ -41293,6 +41293,23 @@ init_github_error();
 
 // src/adapters/github/pull-request.ts
 init_untrusted_json();
+
+// src/adapters/github/commits.ts
+init_memoize();
+init_github_error();
+async function readDefaultBranch(github, options2) {
+  const { rest, repo } = await openApi(github, options2);
+  const { data } = await awaitApi(rest.repos.get(repo), "find the default branch", "contents: read");
+  const name2 = data.default_branch;
+  return { name: name2, sha: await readBranchHead(github, name2, options2), isPublic: !data.private };
+}
+async function readBranchHead(github, name2, options2) {
+  const { rest, repo } = await openApi(github, options2);
+  const call = rest.git.getRef({ ...repo, ref: `heads/${name2}` });
+  return (await awaitApi(call, "find the default branch", "contents: read")).data.object.sha;
+}
+
+// src/adapters/github/pull-request.ts
 init_github_error();
 async function readPullRequest(github, number2, options2) {
   const { rest, repo, onceFound } = await openApi(github, options2);
@@ -41380,13 +41397,15 @@ async function readLabelRequest(github, eventId, options2) {
 var maxCommands = 10;
 var maxLines = 2e3;
 var commandStart = /^ {0,3}\/talos(\s|$)/i;
+var abortStart = /^\/talos\s+\W?(abort|cancel)\b(?!\s+--(help|dry-run)$)/i;
 function scanComment(comment) {
   const { commands: lines, rest } = takeCommands(splitLines2(comment));
   const misplaced = findMisplaced(rest);
   return lines.length > 0 || misplaced !== void 0 ? { lines, misplaced } : void 0;
 }
-function isAbortLine(line) {
-  return /^\/talos\s+\W?(abort|cancel)\b/.test(line);
+function findAbortLines(comment, { isEdited }) {
+  const { lines = [], misplaced = "" } = scanComment(comment) ?? {};
+  return [...lines, isEdited ? misplaced : ""].filter((line) => /^\/talos abort( --cluster [\w.-]+)?$/.test(line));
 }
 function splitLines2(comment) {
   const isOwnComment2 = comment.startsWith("<!-- talos-chatops ");
@@ -41402,51 +41421,34 @@ function splitAtHtml(line) {
 }
 function takeCommands(lines) {
   const commands = [];
-  let next = 0;
-  while (commands.length < maxCommands) {
-    const start = lines.findIndex((line2, index) => index >= next && line2.trim() !== "");
-    const line = lines[start] ?? "";
-    if (!commandStart.test(line)) break;
-    next = start + 1;
-    const command2 = toCommand(line);
-    const flagLine = findSlippedFlag(command2, lines.slice(next));
-    commands.push(flagLine === void 0 ? command2 : `${command2}
-${flagLine}`);
-    const mayHideNextLine = /<[!a-z]/i.test(command2);
-    if (mayHideNextLine) break;
+  for (const [index, line] of lines.entries()) {
+    if (line.trim() === "") continue;
+    const mayBeHidden = /<[!a-z]/i.test(lines.slice(0, index).join());
+    if (!commandStart.test(line) || mayBeHidden || commands.length === maxCommands)
+      return { commands, rest: lines.slice(index) };
+    commands.push(toCommand(line, lines.slice(index + 1)));
   }
-  return { commands, rest: lines.slice(next) };
+  return { commands, rest: [] };
 }
-function toCommand(line) {
-  return plainDashes(line.trim().replace(/^\/talos/i, "/talos"));
+function toCommand(line, below = []) {
+  const command2 = plainDashes(line.trim().replace(/^\/talos/i, "/talos"));
+  const isAbort2 = abortStart.test(command2);
+  if (!isAbort2 && !/^\/talos\s+reject\b/.test(command2)) return [command2, ...findStrayText(below)].join("\n");
+  const nextLine = plainDashes(below.find((text2) => text2.trim() !== "")?.slice(0, 300) ?? "");
+  const [, cluster3] = /^\S+\s+\w+\s+(?:--force\s+)?[`(]?--cluster[ =]+\W?([\w.-]*\w)/.exec(command2) ?? /^[^\w>]*--cluster[ =]+\W?([\w.-]*\w)\W*$/.exec(withoutMarkup(nextLine)) ?? [];
+  const stop = isAbort2 ? "/talos abort" : command2;
+  return cluster3 === void 0 || stop.includes("--cluster") ? stop : `${stop} --cluster ${cluster3}`;
 }
-var flagPatterns = [
-  /(?<![\w!-])(--[A-Za-z]|[\u2010-\u2014\u2212][a-z])/,
-  /^-[a-z]/,
-  /[-\u2010-\u2014\u2212] ?dry.?run/i,
-  /(?<!\w)@(plan-)?[\da-f]{7,}\b/
-];
-var stopFlagPatterns = [/^\W*[-\u2010-\u2014\u2212]cluster\b/i];
-var onlyDryRun = /^[^\p{L}\d#]*dry.?run[^\p{L}\d:]*$/iu;
-function findSlippedFlag(command2, below) {
-  const trimmed2 = below.map((line) => line.trim());
-  const end2 = trimmed2.findIndex((line) => commandStart.test(line) || originalMessageStart.test(line));
-  const lines = end2 < 0 ? trimmed2 : trimmed2.slice(0, end2);
-  const isStop = isAbortLine(command2) || /^\/talos\s+reject\b/.test(command2);
-  if (isStop) return findNearbyFlag(lines, stopFlagPatterns);
-  return findNearbyFlag(lines, flagPatterns) ?? lines.find((line) => onlyDryRun.test(line));
+function findStrayText(below) {
+  const [own2 = "", ...others] = ["", ...below].join("\n").split("\n\n");
+  const next = others.find((paragraph2) => new RegExp("\\p{L}|@\\d{7}", "u").test(withoutMarkup(paragraph2))) ?? "";
+  const ownText = own2.split("\n").filter((line) => line.trim() !== "" && !commandStart.test(line));
+  return [...ownText, ...next.split("\n").filter(isFlagLine)].slice(0, 1);
 }
-function findNearbyFlag(lines, patterns) {
-  let isSameParagraph = true;
-  for (const line of lines) {
-    if (line === "") isSameParagraph = false;
-    if (line.startsWith(">")) break;
-    const text2 = line.replace(/<[!/a-z][^<>]*>|\[x\]|^(```|~~~) ?(\w[\w-]*)?$/gi, "");
-    const [firstWord = ""] = new RegExp("^\\P{L}*\\S*", "u").exec(text2) ?? [];
-    if (patterns.some((pattern) => pattern.test(isSameParagraph ? text2 : firstWord))) return line;
-    if (!isSameParagraph && new RegExp("\\p{L}", "u").test(text2)) break;
-  }
-  return void 0;
+var withoutMarkup = (text2) => text2.replace(/<[^<>]*>|\[x\]/gi, "");
+function isFlagLine(line) {
+  const flagStart = new RegExp("^\\P{L}*((?<!\\d|--)([\\p{Pd}\\u2212][a-z]|--[A-Z])|@(plan-)?[\\da-f]{7,}\\b)", "u");
+  return [flagStart, /^[^\p{L}#]*dry.?run[^\p{L}:]*$/iu].some((pattern) => pattern.test(withoutMarkup(line)));
 }
 var blockStart = /^[\s\d.)*+-]*(?:(?<fence>`{3,}(?=[^`]*$)|~{3,})|<!--|<(?<tag>blockquote|code|pre)\b)/;
 var quoteOrCodeStart = /^( {0,3}>| {4}|\t)|`|~~~|<!--|<(blockquote|code|pre)\b/;
@@ -41475,7 +41477,7 @@ function endOfOpenBlock(line) {
   return fence?.slice(0, maxFenceLength) ?? (line.includes(end2) ? void 0 : end2);
 }
 function plainSpaces(line) {
-  return line.replace(/[\u00a0\u2000-\u200a\u202f\u205f\u3000]|&nbsp;/g, " ").replace(/\u200b|\u200c|\u200d|\u200e|\u200f|\u2060|\ufeff/g, "");
+  return line.replace(/[\u00a0\u2000-\u200a\u202f\u205f\u3000]|&nbsp;/g, " ").replace(/[\u200b-\u200f\u2060\ufeff]/g, "");
 }
 function plainDashes(line) {
   return line.replace(/(^|\s)[\u2014\u2013](?=\w)/g, "$1--").replace(/[\u2010\u2011\u2012\u2212]/g, "-");
@@ -41797,9 +41799,9 @@ function parseCommand(line) {
 }
 function splitCommandError(line) {
   const offset = line.indexOf("\n") + 1;
-  const hint = "Post the whole command on one line, and leave a blank line before any other text.";
-  const message = "Command not run: a line below the command seems to have one of its flags";
-  return new ParseError("flag_misplaced", message, { offset, length: line.length - offset }, { hint });
+  const hint = "Post the whole command on one line. Other text goes below a blank line, and can't start with a flag.";
+  const message = "Command not run: the text below the command may be meant as a part of it";
+  return new ParseError("text_misplaced", message, { offset, length: line.length - offset }, { hint });
 }
 function parseWords(words) {
   return catchProblem(() => readCommand(words));
@@ -42022,6 +42024,12 @@ function commentEdited() {
 
 // src/chatops/request.ts
 var maxRequestAgeMs = 15 * 6e4;
+function acceptEditedAbort(request3) {
+  const { source } = request3;
+  if (source.kind !== "comment" || !source.isEdited) return request3;
+  const body = findAbortLines(source.body, source).join("\n");
+  return body === "" ? request3 : { ...request3, source: { ...source, body, isEdited: false } };
+}
 function parseRequest({ source }) {
   if (source.kind === "comment") {
     const { lines = [], misplaced } = scanComment(source.body) ?? {};
@@ -42089,7 +42097,7 @@ function decodedBytes(value) {
   if (!/^[A-Za-z0-9+/_-]+={0,2}$/.test(text2)) return void 0;
   return Buffer.from(text2, "base64");
 }
-function withoutMarkup(text2) {
+function withoutMarkup2(text2) {
   const plain = decodeEntities(text2);
   return [.../* @__PURE__ */ new Set([text2, plain, plain.replace(/^[ \t]*[-+>|#]+/gm, "")])];
 }
@@ -44876,6 +44884,7 @@ function isReadable(text2) {
 var minSearchLength = 6;
 var maxCachedTexts = 1e3;
 var maxCachedLength = 1e3;
+var provisionedVolume = /^pvc-[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/;
 var KnownSecrets = class {
   sourceIndex;
   /** The `valueKey` of each live value in the place of a reference. */
@@ -44966,7 +44975,7 @@ var KnownSecrets = class {
     if (text2.length <= maxCachedLength) this.redactedTexts.set(text2, redacted);
     return redacted;
   };
-  isPublic = (token2) => this.publicTokens.has(token2);
+  isPublic = (token2) => this.publicTokens.has(token2) || provisionedVolume.test(token2);
   /** Checks whether the whole value is a known secret. */
   isWhole(value, key) {
     return this.kindByValue.has(value) || this.shortSecrets.has(`${key}=${value}`);
@@ -45252,6 +45261,7 @@ function visitNewScalars({ documents }, visited, visit3) {
 function learnSecret(value, place, secrets2) {
   const isWord = place.class === void 0 && /^[A-Za-z]{0,11}$/.test(value);
   secrets2.addSecret(value, placeholderKind(place), { key: place.key, isWord });
+  for (const credential of urlSecrets(value)) secrets2.addSuspect(credential);
 }
 function learnPlainValue(node3, place, secrets2) {
   const text2 = scalarText2(node3);
@@ -45267,9 +45277,9 @@ var imageDigest = /\b[0-9a-f]{64}\b/g;
 function suspects(text2, place) {
   switch (place.class) {
     case "text":
-      return [text2];
+      return [text2, ...urlSecrets(text2)];
     case "opaque":
-      return namingKeys.has(place.key) ? [] : [text2];
+      return namingKeys.has(place.key) ? [] : [text2, ...urlSecrets(text2)];
     case "url":
       return urlSecrets(text2);
     case "arguments":
@@ -45760,6 +45770,14 @@ function redactLocation({ file, line, column }, text2) {
   return { file: text2(file), line, column };
 }
 
+// src/diff/redaction/without-url-queries.ts
+var queryStart = String.raw`\?(?<=[/>][^\s?]*\?)`;
+var queryText = String.raw`[^\s"]*[^\s"'\x60\\)\],.:;]`;
+var urlQuery = new RegExp(queryStart + queryText, "g");
+function withoutUrlQueries(text2) {
+  return text2.replace(urlQuery, "?<omitted>");
+}
+
 // src/diff/redaction/create-redactor.ts
 function createRedactor({ hidesLiveOnlyText = false, onVisible } = {}) {
   const secrets2 = new KnownSecrets(hidesLiveOnlyText, onVisible);
@@ -45781,8 +45799,8 @@ function createRedactor({ hidesLiveOnlyText = false, onVisible } = {}) {
     learnValue: (value) => secrets2.addSecret(value, "secret"),
     allow: (token2) => secrets2.addPublic(token2),
     text: text2,
-    liveText: (live) => secrets2.forLive.replace(live, "text"),
-    log: (log, configs) => withoutConfigValues(secrets2.forLive.replace(log, "text"), configs),
+    liveText: (live) => withoutUrlQueries(secrets2.forLive.replace(live, "text")),
+    log: (log, configs) => withoutUrlQueries(withoutConfigValues(secrets2.forLive.replace(log, "text"), configs)),
     tree: (document, id2) => redactTree(document, id2, secrets2),
     data: (value) => redactData(value, text2),
     plan: (plan2) => redactPlan(plan2, secrets2),
@@ -45792,9 +45810,9 @@ function createRedactor({ hidesLiveOnlyText = false, onVisible } = {}) {
         (rest, publicText) => publicText === "" ? rest : rest.replaceAll(publicText, "\0"),
         published
       );
-      return withoutMarkup(checked).every((variant) => secrets2.find(variant).length === 0);
+      return withoutMarkup2(checked).every((variant) => secrets2.find(variant).length === 0);
     },
-    containsRandomSecret: (published) => withoutMarkup(published).some(
+    containsRandomSecret: (published) => withoutMarkup2(published).some(
       (variant) => secrets2.find(variant).some(({ start, end: end2 }) => looksRandom(variant.slice(start, end2)))
     )
   };
@@ -46114,7 +46132,7 @@ function maySendKeysUnseen(line) {
 }
 function isMalformed(code) {
   const parsed = parseCommand(code);
-  return parsed.kind === "problem" && ["quote_open", "line_too_long", "flag_misplaced"].includes(parsed.problem.code);
+  return parsed.kind === "problem" && ["quote_open", "line_too_long", "text_misplaced"].includes(parsed.problem.code);
 }
 function readLine(line) {
   const parsed = parseCommand(line);
@@ -46740,21 +46758,6 @@ function botNotConfigured(path5) {
   });
 }
 
-// src/adapters/github/commits.ts
-init_memoize();
-init_github_error();
-async function readDefaultBranch(github, options2) {
-  const { rest, repo } = await openApi(github, options2);
-  const { data } = await awaitApi(rest.repos.get(repo), "find the default branch", "contents: read");
-  const name2 = data.default_branch;
-  return { name: name2, sha: await readBranchHead(github, name2, options2), isPublic: !data.private };
-}
-async function readBranchHead(github, name2, options2) {
-  const { rest, repo } = await openApi(github, options2);
-  const call = rest.git.getRef({ ...repo, ref: `heads/${name2}` });
-  return (await awaitApi(call, "find the default branch", "contents: read")).data.object.sha;
-}
-
 // src/adapters/github/people.ts
 init_github_error();
 function connectPeople(github, { teams = github } = {}) {
@@ -47119,7 +47122,7 @@ function renderRunnerNotice(labels, runUrl) {
     "Open *Settings \u2192 Actions \u2192 Runners*:",
     "",
     `- **Missing or offline:** start a runner with the ${named}. For a scale set, the label is its name.`,
-    "- **Active:** wait for its job. To stop an operation on your only runner, cancel that workflow run.",
+    "- **Active:** wait for its job. To stop an operation on your only runner, comment `/talos abort`. The running job confirms it with \u{1F44D}, and stops after the current node.",
     ""
   ].join("\n");
 }
@@ -47259,7 +47262,7 @@ async function readAnnounced(repo, id2, announcement) {
   if (!matchesAnnouncement(request3, announcement))
     return { reason: "the event's sender or pull request differs from what GitHub reports" };
   if (parseRequest(request3).length === 0) return { reason: `the ${announcement.kind} contains no command` };
-  return request3;
+  return acceptEditedAbort(request3);
 }
 function matchesAnnouncement(request3, { sender, number: number2 }) {
   return request3.author.id === sender.id && request3.number === number2;
