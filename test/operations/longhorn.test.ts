@@ -131,6 +131,12 @@ describe("an upgrade with Longhorn's proposed check", () => {
     expect(findings.map(({ code }) => code).filter((code) => code.startsWith("check_"))).toEqual(options.codes);
   });
 
+  it("doesn't take another ready pod of Longhorn for the owner's manager", async () => {
+    const { prepare, longhorn } = await clusterWithLonghorn();
+    longhorn.setManager("m1", { labels: { app: "longhorn-csi-plugin" } });
+    expect((await prepare("upgrade m3")).findings).toMatchObject([{ code: "check_error" }]);
+  });
+
   it("reboots no second node while the volumes can't be listed", async () => {
     const { world, operate } = await clusterWithLonghorn();
     const { resources } = world;
@@ -160,6 +166,16 @@ describe("a plan with a Longhorn volume that has one replica", () => {
     ]);
   });
 
+  it("doesn't take another volume's replica for the volume's own", async () => {
+    const { world, prepare, longhorn } = await clusterWithLonghorn();
+    Object.assign(longhorn, { numberOfReplicas: 1, replicaNodes: ["m1"] });
+    const { resources } = world;
+    const other = { spec: { volumeName: "other", nodeID: "m2", healthyAt: longhorn.healthyAt } };
+    world.resources = (query) => (query.kind === "Replica" ? [other, ...resources(query)] : resources(query));
+
+    expect((await prepare("upgrade m1")).findings).toMatchObject([{ code: "storage_blocks_drain" }]);
+  });
+
   const ifStopped = "allow-if-replica-is-stopped";
   const detached = { state: "detached", currentNodeID: "" };
   it.each([
@@ -167,12 +183,13 @@ describe("a plan with a Longhorn volume that has one replica", () => {
     { name: "the policy isn't stored", changes: { drainPolicy: undefined }, count: 1 },
     { name: "its replica is unknown", changes: { replicaNodes: [] }, count: 1 },
     { name: "its app would keep it running", changes: { drainPolicy: ifStopped, replicaNodes: ["m2"] }, count: 1 },
+    { name: "its replica is unknown and may stop", changes: { drainPolicy: ifStopped, replicaNodes: [] }, count: 0 },
     { name: "the drain stops its replica", changes: { drainPolicy: ifStopped }, count: 0 },
     { name: "its replica is stopped", changes: { drainPolicy: ifStopped, status: detached }, count: 0 },
     { name: "Longhorn moves it", changes: { drainPolicy: "block-for-eviction-if-contains-last-replica" }, count: 0 },
     {
       name: "it can't be moved",
-      changes: { drainPolicy: "block-for-eviction", spec: { dataLocality: "strict-local" } },
+      changes: { drainPolicy: "block-for-eviction-if-contains-last-replica", spec: { dataLocality: "strict-local" } },
       count: 1,
     },
     { name: "it is erasure-coded", changes: { replicaNodes: [], spec: { dataLayout: { type: "sharded" } } }, count: 0 },

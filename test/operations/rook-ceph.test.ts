@@ -118,6 +118,13 @@ describe("an upgrade with Rook v1.20.6", () => {
     expect(await inspect(scene)).toMatchObject({ healthy });
   });
 
+  it("fails the check for a CephCluster that has no status yet", async () => {
+    const scene = await clusterWithRook();
+    const created = { metadata: { name: "rook-ceph", namespace: "rook-ceph" }, status: {} };
+    scene.world.resources = ({ kind }) => (kind === "CephCluster" ? [created] : []);
+    expect((await inspect(scene)).findings).toMatchObject([{ code: "check_false" }]);
+  });
+
   it("accepts an older status if the CephCluster has a longer interval", async () => {
     const scene = await clusterWithRook({ intervalSeconds: 600 });
     await scene.world.time.elapse(9 * minute);
@@ -276,6 +283,49 @@ describe("the wait for Rook's next status", () => {
     Object.defineProperty(scene.rook, "health", { value: "HEALTH_OK" });
     for (const name of more.without) scene.world.at(name).pods = [];
     expect((await countWaits(scene, command)).waits).toBe(more.waits);
+  });
+
+  it("is skipped after the kubelet of a node that only has Rook's DaemonSet pods", async () => {
+    const scene = await clusterWithRook({ change: kubernetes });
+    Object.defineProperty(scene.rook, "health", { value: "HEALTH_OK" });
+    scene.world.at("m3").pods = [{ ...pod("m3", "csi-plugin", "DaemonSet"), namespace: "rook-ceph" }];
+    expect((await countWaits(scene, "upgrade-k8s")).waits).toBe(2);
+  });
+
+  it("is skipped if the status is already overdue", async () => {
+    const scene = await clusterWithRook({ change: sysctl });
+    scene.rook.isOperatorUp = false;
+    await scene.world.time.elapse(4 * minute);
+    const steps = (await scene.operate("apply m2"))?.progress.nodes[0]?.steps;
+    expect(steps?.map(({ name }) => name)).not.toContain("storage");
+  });
+
+  it("ends with the next refresh", async () => {
+    const { world, operate } = await clusterWithRook({ change: sysctl });
+    const start = world.time.now();
+    await operate("apply m2");
+    expect(world.time.now() - start).toBeLessThan(2 * minute);
+  });
+
+  it("lasts until the slower of two CephClusters has a new status", async () => {
+    const { world, operate } = await clusterWithRook({ change: sysctl });
+    const listFast = world.resources;
+    const slow = new Rook(world, 600, "slow-ceph");
+    const listSlow = world.resources;
+    world.resources = (query) => [...listFast(query), ...listSlow(query)];
+    slow.healthWithAllOsds = () => (changedIn(world).length > 0 ? "HEALTH_ERR" : "HEALTH_OK");
+
+    expect([outcomeOf(await operate("apply all")), changedIn(world)]).toEqual(["waiting", ["m2"]]);
+  });
+
+  it("changes no second node if the status can't be read after the first", async () => {
+    const { world, operate } = await clusterWithRook({ change: sysctl });
+    const { resources } = world;
+    world.resources = (query) => {
+      if (changedIn(world).length === 0) return resources(query);
+      throw new UserError("Kubernetes returned an error", { code: "kubernetes_failed" });
+    };
+    expect([outcomeOf(await operate("apply all")), changedIn(world)]).toEqual(["waiting", ["m2"]]);
   });
 
   it("stops a Kubernetes upgrade after the first kubelet that breaks Ceph", async () => {

@@ -11,9 +11,13 @@ const budget = (changes: Partial<DisruptionBudget> = {}): DisruptionBudget => ({
   ...changes,
 });
 
-const judge = (pods: readonly KubernetesPod[], budgets: readonly DisruptionBudget[]) => {
-  const observation = observedCluster(["talos-m01", "talos-w01", "talos-w02"], { kubernetes: { pods, budgets } });
-  const [, worker] = observation.nodes;
+const judge = (
+  pods: readonly KubernetesPod[],
+  budgets: readonly DisruptionBudget[],
+  others = ["talos-m01", "talos-w02"],
+) => {
+  const observation = observedCluster([...others, "talos-w01"], { kubernetes: { pods, budgets } });
+  const worker = observation.nodes.at(-1);
   return worker === undefined ? [] : gateBudgets(observation, worker);
 };
 
@@ -79,6 +83,7 @@ describe("gateBudgets() with an operator's budget", () => {
     const labels = { "cnpg.io/cluster": database, "cnpg.io/instanceRole": role };
     return pod(role, { owner: "Cluster", labels, ...changes });
   };
+  const withOldLabel = (role: string, changes = {}) => instance(role, { labels: { role }, ...changes });
   const primary = instance("primary");
   const elsewhere = { node: "talos-w02" };
   const manager = pod("manager", { owner: "InstanceManager", labels: { "longhorn.io/node": "talos-w01" } });
@@ -102,11 +107,30 @@ describe("gateBudgets() with an operator's budget", () => {
       ["CloudNativePG"],
     ],
     ["a primary and another database's replica", primary, [instance("replica", elsewhere, "other")], ["CloudNativePG"]],
+    [
+      "a primary and a replica in another namespace",
+      primary,
+      [instance("replica", { ...elsewhere, namespace: "other" })],
+      ["CloudNativePG"],
+    ],
+    ["a primary with the older role label", withOldLabel("primary"), [withOldLabel("replica", elsewhere)], []],
+    ["a replica", instance("replica"), [instance("replica", { ...elsewhere, name: "second" })], ["Add a replica"]],
+    [
+      "another operator's primary",
+      { ...primary, owner: "StatefulSet" },
+      [instance("replica", elsewhere)],
+      ["Add a replica"],
+    ],
     ["an instance manager", manager, [], []],
+    ["an OSD while an app is down", osd, [otherOsd, pod("app", { ...elsewhere, ready: false })], []],
     ["an OSD while all are up", osd, [otherOsd], []],
     ["an OSD while another is down", osd, [{ ...otherOsd, ready: false }], ["Ceph"]],
   ])("%s", (_, guarded, others, advice) => {
     const hints = judge([guarded, ...others], [budgetFor("guard", guarded.labels)]).map(({ hint }) => hint);
     expect(hints).toEqual(advice.map((word) => expect.stringContaining(word)));
+  });
+
+  test.each([manager, osd])("doesn't expect the budget of $name to be lifted in a cluster of one node", (guarded) => {
+    expect(judge([guarded], [budgetFor("guard", guarded.labels)], [])).toMatchObject([{ code: "budget_blocks_drain" }]);
   });
 });

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import type { LeavingPod } from "../../../src/operations/execution/drain-pods.ts";
-import { decideAfterTimeout } from "../../../src/operations/steps/drain-rules.ts";
-import { pod } from "../../support/fake-kubernetes.ts";
+import { decideAfterTimeout, nextToLeave } from "../../../src/operations/steps/drain-rules.ts";
+import { budgetFor, pod } from "../../support/fake-kubernetes.ts";
 
 function blocked(app: string, owner = "StatefulSet"): LeavingPod {
   return { pod: pod(app, { labels: { app }, owner }), state: "blocked", tries: 1, nextAt: 0 };
@@ -24,5 +24,17 @@ describe("decideAfterTimeout()", () => {
     ["deletes no pod twice", [{ ...db, wasDeleted: true }], ["app"], "give-up", [{ ...db, wasDeleted: true }]],
   ])("%s", (_, leaving, selectors, kind, pods) => {
     expect(Object.values(decideAfterTimeout(leaving, selectors))).toEqual([kind, pods]);
+  });
+});
+
+describe("nextToLeave()", () => {
+  test("evicts a CloudNativePG primary together with its own replicas only", () => {
+    const leaving = (name: string, owner: string, ownerName: string): LeavingPod => {
+      return { ...db, pod: pod(name, { owner, ownerName, labels: { role: name } }) };
+    };
+    const instances = [leaving("primary", "Cluster", "pg"), leaving("replica", "Cluster", "pg")];
+    const others = [leaving("other-database", "Cluster", "other"), leaving("namesake", "StatefulSet", "pg")];
+
+    expect(nextToLeave([...instances, ...others], [budgetFor("pg", { role: "primary" })])).toEqual(instances);
   });
 });

@@ -1,8 +1,6 @@
 /** Rook v1.20.6 with Ceph 20.2.4 and one OSD on each node, as observed in a real cluster. */
 import { pod, type World } from "./world.ts";
 
-const namespace = "rook-ceph";
-
 export class Rook {
   /** While the operator is down, the CephCluster keeps its last status. */
   isOperatorUp = true;
@@ -14,10 +12,12 @@ export class Rook {
   /** Returns the message of each health code. */
   messages = (): Readonly<Record<string, string>> => ({});
   readonly #world: World;
+  readonly #namespace: string;
   #status = {};
 
-  constructor(world: World, intervalSeconds = 60) {
+  constructor(world: World, intervalSeconds = 60, namespace = "rook-ceph") {
     this.#world = world;
+    this.#namespace = namespace;
     for (const one of world.nodes) {
       const osd = { ...pod(one.node.name, "rook-ceph-osd"), namespace, labels: { app: "rook-ceph-osd" } };
       one.pods = [...one.pods, { ...osd, ownerName: osd.name }];
@@ -34,7 +34,7 @@ export class Rook {
   /** What `ceph health` would print now. */
   get health(): string {
     const { nodes, time } = this.#world;
-    const osds = nodes.flatMap(({ pods }) => pods.filter((one) => one.namespace === namespace && !one.deleting));
+    const osds = nodes.flatMap(({ pods }) => pods.filter((one) => one.namespace === this.#namespace && !one.deleting));
     const recovered = osds.filter(({ startedAt = 0 }) => time.now() >= startedAt + this.recoveryMs);
     return recovered.length === nodes.length ? this.healthWithAllOsds() : "HEALTH_WARN";
   }
