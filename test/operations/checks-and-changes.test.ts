@@ -308,7 +308,7 @@ describe("a check that guards only reboots", () => {
 
   it("doesn't count after the last reboot", async () => {
     const { world, operate } = await sceneOf(upgrade, 2, backup);
-    world.resources = () => withStatus({ ok: boots(world).length < 2 });
+    world.resources = ({ kind }) => (kind === "Backup" ? withStatus({ ok: boots(world).length < 2 }) : []);
     expect((await operate("sync workers"))?.progress).toMatchObject({ state: "succeeded", findings: [] });
   });
 });
@@ -343,7 +343,8 @@ describe("a check that turns false with the last node", () => {
   it("is no warning if it passes within minutes", async () => {
     const { world, operate } = await sceneOf(upgrade, 2, check("Ceph"));
     let backAt: number | undefined;
-    world.resources = () => {
+    world.resources = ({ kind }) => {
+      if (kind !== "Ceph") return [];
       if (boots(world).length === 2) backAt ??= world.time.now();
       return withStatus({ ok: backAt === undefined || world.time.now() > backAt + 4 * minute });
     };

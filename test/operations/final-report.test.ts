@@ -9,15 +9,18 @@ import { operateScene, portsOf } from "../support/world/operate-scene.ts";
 import { needsNoReboot, syncing } from "../support/world/sync-configs.ts";
 
 const { signal } = new AbortController();
-const cephCheck = "    checks: [{ apiVersion: v1, kind: CephCluster, expr: status.ok }]\n";
+const poolCheck = "    checks: [{ apiVersion: v1, kind: Pool, expr: status.ok }]\n";
+/** Lists one Pool for each result. */
+const pools = (results: () => readonly boolean[]) => (query: { readonly kind: string }) =>
+  query.kind === "Pool" ? results().map((ok) => ({ status: { ok } })) : [];
 const codesOf = (report: { readonly findings: readonly { readonly code: string }[] } | undefined) =>
   report?.findings.map(({ code }) => code);
 
 describe("the final report", () => {
   it("omits a check that has recovered", async () => {
-    const { world, prepare, operate } = await operateScene({ settings: cephCheck.replace("CephCluster", "Pool") });
+    const { world, prepare, operate } = await operateScene({ settings: poolCheck });
     const recoversAt = world.time.now() + 60_000;
-    world.resources = ({ kind }) => (kind === "Pool" ? [{ status: { ok: world.time.now() > recoversAt } }] : []);
+    world.resources = pools(() => [world.time.now() > recoversAt]);
 
     expect(codesOf(await prepare("reboot w1"))).toEqual(["check_false"]);
     expect((await operate("reboot w1"))?.progress).toMatchObject({ state: "succeeded", findings: [] });
@@ -27,29 +30,29 @@ describe("the final report", () => {
     { recoversMs: 20_000, codes: [] },
     { recoversMs: 86_400_000, codes: ["check_false"] },
   ])("shows $codes for an accepted check that fails for $recoversMs ms", async ({ recoversMs, codes }) => {
-    const { world, operate } = await operateScene({ settings: cephCheck });
+    const { world, operate } = await operateScene({ settings: poolCheck });
     const recoversAt = world.time.now() + recoversMs;
-    world.resources = () => [{ status: { ok: world.time.now() > recoversAt } }];
+    world.resources = pools(() => [world.time.now() > recoversAt]);
 
     expect(codesOf((await operate("reboot w1 --allow failing-checks"))?.progress)).toEqual(codes);
   });
 
   it("updates an accepted check that has become worse", async () => {
-    const { world, operate } = await operateScene({ settings: cephCheck });
-    world.resources = () => [false, !world.log.includes("reboot w1")].map((ok) => ({ status: { ok } }));
+    const { world, operate } = await operateScene({ settings: poolCheck });
+    world.resources = pools(() => [false, !world.log.includes("reboot w1")]);
 
     const { findings } = (await operate("reboot w1 --allow failing-checks"))?.progress ?? {};
     expect(findings).toMatchObject([{ message: expect.stringContaining("2 of 2") }]);
   });
 
   it("keeps a check that broke before an abort", async () => {
-    const { world, operate } = await operateScene({ settings: cephCheck });
+    const { world, operate } = await operateScene({ settings: poolCheck });
     const { lock } = portsOf(world, world.process("other"), {}).write;
-    world.resources = () => [{ status: { ok: !world.log.includes("reboot w1") } }];
+    world.resources = pools(() => [!world.log.includes("reboot w1")]);
     world.time.after(400_000, () => void lock.requestAbort("alice", { signal }));
 
     const { reason } = (await operate("reboot all"))?.progress ?? {};
-    expect(reason).toMatchObject({ by: "alice", message: expect.stringContaining("CephCluster") });
+    expect(reason).toMatchObject({ by: "alice", message: expect.stringContaining("Pool") });
   });
 
   it.each([

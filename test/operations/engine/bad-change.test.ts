@@ -22,7 +22,7 @@ const configOf = ({ world }: Scene, name: string) => String(world.at(name).confi
 const changesIn = ({ world }: Scene) => world.log.filter((line) => /^(apply-|reboot|rollback)/.test(line));
 
 function setCheck({ world }: Scene, isOk: () => boolean): void {
-  world.resources = () => [{ status: { ok: isOk() } }];
+  world.resources = ({ kind }) => (kind === "Storage" ? [{ status: { ok: isOk() } }] : []);
 }
 
 function afterWrite({ world }: Scene, write: string, action: (process: { dead: boolean }) => void) {

@@ -394,7 +394,7 @@ describe("a soak", () => {
     storage.status = { robustness: "degraded" };
     Object.assign(cluster, { checks: [longhorn.storage?.check] });
     await fleet.run(120);
-    expectHeld(fleet, "storage that hasn't recovered");
+    expectHeld(fleet, "storage");
 
     storage.status = {};
     await fleet.run();
