@@ -3,7 +3,7 @@ import { commentEvent, pullRequestEvent } from "../../simulators/github/event-pa
 import { comment, drifted, expectNoSecrets, openPull, shows, startActionScene } from "../support/action-scene.ts";
 
 describe.concurrent("action on issue_comment", () => {
-  it.each(["/talos diff", "\r\n/talos\u00a0plan all\r\nLet us see"])(
+  it.each(["/talos diff", "\r\n/talos\u00a0plan all\r\n\r\nLet us see"])(
     "answers %j with the plan comment",
     async (body) => {
       const scene = await startActionScene();
