@@ -31,11 +31,16 @@ export interface GateFinding extends Problem {
 /** Returns the findings that block an operation. */
 export const errorsOf = (findings: readonly GateFinding[]) => findings.filter(({ severity }) => severity === "error");
 
-/** Puts errors before the other findings, and keeps the order within each. */
-export function errorsFirst<Finding extends Pick<GateFinding, "severity">>(
+/**
+ * Puts errors before the other findings, and otherwise keeps the order.
+ * An etcd alarm makes every member unhealthy, so it comes before the errors that it causes.
+ */
+export function errorsFirst<Finding extends Pick<GateFinding, "severity" | "code">>(
   findings: readonly Finding[],
 ): readonly Finding[] {
-  return findings.toSorted((a, b) => Number(b.severity === "error") - Number(a.severity === "error"));
+  const isError = ({ severity }: Finding) => Number(severity === "error");
+  const isAlarm = ({ code }: Finding) => Number(code === "etcd_alarm");
+  return findings.toSorted((a, b) => isError(b) - isError(a) || isAlarm(b) - isAlarm(a));
 }
 
 /** Turns an error into a warning that the operation waits for. */

@@ -39,12 +39,11 @@ export function gateEtcdHealth(nodes: readonly ObservedNode[]): readonly GateFin
 
   return [
     ...foreign.map(foreignMember),
-    // An alarm makes every member unhealthy, so it comes before the findings that it causes.
-    ...gateAlarms(nodes, members),
     ...gateLearners(members),
     ...gateAgreement(sourcesInCluster),
     ...gateMembers(members, missing),
     ...gateQuorum(members),
+    ...gateAlarms(nodes, members),
     ...gateLag(sourcesInCluster),
   ];
 }

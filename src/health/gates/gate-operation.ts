@@ -14,10 +14,8 @@ export function gateOperation(observation: ClusterObservation, intent: Operation
     predicted = predictAfter(predicted, planned);
   }
 
-  // An alarm makes every etcd member unhealthy, so it comes before the findings that it causes.
-  const alarms = findings.filter(({ code }) => code === "etcd_alarm");
   const unique = new Map(
-    [...alarms, ...findings].map((finding) => [`${finding.severity} ${finding.code} ${finding.message}`, finding]),
+    findings.map((finding) => [`${finding.severity} ${finding.code} ${finding.message}`, finding]),
   );
   return errorsFirst([...unique.values()]);
 }
