@@ -6,12 +6,13 @@ import { hasUnverifiedChange, type NodeRecord, namesWithFault, waitingCode } fro
 import { gitRevertHint, withRevertHint } from "../state/revert-hint.ts";
 
 /** Returns the result's reason, with the nodes that are still cordoned and the advice on how to revert. */
-export function completeReason({ state, reason }: ExecutionResult, journal: Journal): Reason | undefined {
+export function completeReason(result: ExecutionResult, journal: Journal): Reason | undefined {
+  const { state, reason } = result;
   if (reason === undefined) return undefined;
 
   // A paused operation never leaves a node cordoned.
   const described = state === "paused" ? reason : withCordons(reason, journal);
-  return withRevertAdvice(described, state, journal);
+  return withRevertAdvice(described, result, journal);
 }
 
 /** Appends each node's cordon state to a reason. Uses the journal, because Kubernetes may be unreachable. */
@@ -33,11 +34,7 @@ function withCordons(reason: Reason, journal: Journal): Reason {
  * Adds the advice to revert in Git. The advice is firm if nodes keep a change that is known to be faulty, and only a
  * suggestion if the operation is stuck and the change may be the cause.
  */
-function withRevertAdvice(
-  { recoversSlowly, ...reason }: Reason,
-  state: ExecutionResult["state"],
-  journal: Journal,
-): Reason {
+function withRevertAdvice(reason: Reason, { state, recoversSlowly }: ExecutionResult, journal: Journal): Reason {
   const affected = namesWithFault("keeps-bad-change", journal.current());
   if (affected.length > 0)
     return { ...reason, hint: `${reason.hint ?? ""} ${gitRevertHint(affected, journal.current())}`.trim() };

@@ -89,6 +89,8 @@ export interface NextWork {
 export interface ExecutionResult {
   readonly state: FinalState;
   readonly reason?: Reason;
+  /** The operation has paused for storage that can take longer than the timeout to recover from any reboot. */
+  readonly recoversSlowly?: boolean;
   /** An internal error. It is thrown again after the lock is released. */
   readonly bug?: unknown;
 }

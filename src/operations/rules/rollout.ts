@@ -92,7 +92,7 @@ export interface ChangeAction {
 }
 
 /** A condition that the rollout waits for. A different message counts as progress, and restarts the timeout. */
-export interface Wait extends Problem, Pick<Reason, "recoversSlowly"> {
+export interface Wait extends Problem {
   readonly obstacle: ObstacleName;
   /** Identifies the wait across changing messages. Defaults to the obstacle. */
   readonly subject?: string;
@@ -102,6 +102,8 @@ export interface Wait extends Problem, Pick<Reason, "recoversSlowly"> {
   readonly log?: string;
   /** The timeout. Defaults to the obstacle's limit. */
   readonly seconds?: number;
+  /** The wait is for storage that can take longer than the timeout to recover from any reboot. */
+  readonly recoversSlowly?: boolean;
 }
 
 export type Decision =
@@ -124,7 +126,8 @@ export type SettleDecision =
 export type RolloutEnd =
   | { readonly kind: "finish"; readonly warning?: GateFinding }
   | { readonly kind: "hand-over"; readonly node: string }
-  | { readonly kind: "pause" | "cancel"; readonly reason: Reason }
+  | { readonly kind: "pause"; readonly reason: Reason; readonly wait?: Wait }
+  | { readonly kind: "cancel"; readonly reason: Reason }
   | {
       readonly kind: "stop";
       readonly reason: Reason;

@@ -27,7 +27,8 @@ export function waitOrPause(waits: readonly Wait[], scope: RolloutScope, now: nu
   const limit = hasLasted(overdue.message, seconds, scope, now)
     ? `Timed out after ${formatLimit(seconds)}`
     : `The status kept changing, and the wait timed out after ${formatLimit(maxTimeoutFactor * seconds)}`;
-  return pause(timeoutReason({ ...overdue, message: `${describeWait(overdue)}. ${limit}` }), scope);
+  const decision = pause(timeoutReason({ ...overdue, message: `${describeWait(overdue)}. ${limit}` }), scope);
+  return decision.kind === "pause" ? { ...decision, wait: overdue } : decision;
 }
 
 /** Blames the changes that were made since the checks last passed. */
@@ -96,7 +97,7 @@ function mayHaveCordon({ name, entry }: RolloutNode, { state }: RolloutScope): b
 function pauseOrStop(reason: Reason, cordoned: readonly RolloutNode[], code: ErrorCode): Decision {
   if (cordoned.length === 0) return { kind: "pause", reason };
 
-  const failure = { ...reason, code, recoversSlowly: undefined };
+  const failure = { ...reason, code };
   return { kind: "stop", reason: failure, failed: new Map(cordoned.map(({ name }) => [name, failure])) };
 }
 
@@ -106,7 +107,6 @@ export function describeWait({ message, evidence }: Wait): string {
 }
 
 /** Creates the reason for a pause after a timeout. */
-export function timeoutReason(wait: Omit<Reason, "code">): Reason {
-  const { message, hint = "Fix the cause, or wait until the cluster has recovered.", log, recoversSlowly } = wait;
-  return { code: waitingCode, message, hint, log, recoversSlowly };
+export function timeoutReason({ message, hint, log }: Pick<Reason, "message" | "hint" | "log">): Reason {
+  return { code: waitingCode, message, hint: hint ?? "Fix the cause, or wait until the cluster has recovered.", log };
 }

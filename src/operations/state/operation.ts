@@ -103,8 +103,6 @@ export interface Reason extends Problem {
   readonly by?: string;
   /** The operation resumes automatically in the next maintenance window. */
   readonly isScheduled?: boolean;
-  /** The operation has waited for storage that can take longer than the timeout to recover from any reboot. */
-  readonly recoversSlowly?: boolean;
 }
 
 /** Checks whether resuming would only repeat the failure. The repository or the command has to change first. */

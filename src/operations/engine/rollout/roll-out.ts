@@ -178,7 +178,7 @@ async function end(ending: RolloutEnd, state: ObservedState, execution: Executio
       if (ending.warning) execution.progress.warn(ending.warning);
       return { state: "succeeded" };
     case "pause":
-      return { state: "paused", reason: ending.reason };
+      return { state: "paused", reason: ending.reason, recoversSlowly: ending.wait?.recoversSlowly };
     case "cancel":
       return { state: "cancelled", reason: ending.reason };
     case "hand-over":
