@@ -147,6 +147,8 @@ describe("findCommandLines()", () => {
       "abort. --cluster lab is fine",
       "abort \u2014forgot --cluster lab",
       "abort\u2014wrong --cluster flag",
+      "abort (--cluster flag missing)",
+      "abort `--cluster lab` was wrong",
       "abort\n\n--cluster was missing",
       "abort\n\nI meant\n--cluster lab",
       "abort\n\n> --cluster lab",
@@ -163,6 +165,11 @@ describe("findCommandLines()", () => {
     "abort --help\n&nb\u200bsp;/talos lock",
   ])("doesn't read %j as an abort", (text) =>
     expect(findAbortLines(`/talos ${text}`, { isEdited: false })).toEqual([]),
+  );
+
+  it.each(["`abort --cluster lab`", "*abort* --cluster lab", "abort `--cluster lab`", "abort (--cluster=lab)"])(
+    "keeps the cluster of %j",
+    (text) => expect(findCommandLines(`/talos ${text}`)).toEqual(["/talos abort --cluster lab"]),
   );
 
   it.each([

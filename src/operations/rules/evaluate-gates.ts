@@ -2,7 +2,7 @@
 
 import type { Node, OperationSettings } from "../../desired/cluster/cluster.ts";
 import { isApiDown } from "../../health/api-outage.ts";
-import { errorsOf, type GateFinding } from "../../health/gate.ts";
+import { errorsFirst, errorsOf, type GateFinding } from "../../health/gate.ts";
 import { gateNode } from "../../health/gates/gate-node.ts";
 import { type OperationIntent, rollsOutConfig } from "../../health/intent.ts";
 import type { ClusterObservation } from "../../health/observation.ts";
@@ -57,7 +57,7 @@ export function toGateResult(errors: readonly GateFinding[]): GateResult {
   const waits: Wait[] = [];
   for (const { code, message, hint, evidence } of errors) {
     const obstacle = obstacleOf({ code });
-    if (obstacle === undefined) return { kind: "refuse", reason: refusalOf(errors) };
+    if (obstacle === undefined) return { kind: "refuse", reason: refusalOf(errorsFirst(errors)) };
 
     const onlyFact = evidence.length === 1 ? evidence[0] : undefined;
     waits.push({ obstacle, message, hint, evidence: onlyFact });

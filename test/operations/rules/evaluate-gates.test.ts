@@ -70,3 +70,8 @@ it("toGateResult() refuses if any error won't go away by itself", () => {
   const error = (code: GateCode) => ({ code, severity: "error", message: "", evidence: [] }) as const;
   expect(toGateResult([error("etcd_lag"), error("version_path")]).kind).toBe("refuse");
 });
+
+it("toGateResult() gives the hint for an etcd alarm, and not for the lost quorum that it causes", () => {
+  const error = (code: GateCode) => ({ code, severity: "error", message: "", evidence: [], hint: code }) as const;
+  expect(toGateResult([error("etcd_quorum"), error("etcd_alarm")])).toMatchObject({ reason: { hint: "etcd_alarm" } });
+});
