@@ -2,6 +2,7 @@ import { expect, test } from "vitest";
 import { addJob, beginJob } from "../../simulators/github/runs/job-lifecycle.ts";
 import { startRun } from "../../simulators/github/runs/run-lifecycle.ts";
 import { openCommand } from "../../src/action/command/command-context.ts";
+import { openInbox, triageAborts } from "../../src/action/operate-phase/abort-inbox.ts";
 import { refuseCommentedAbort } from "../../src/action/operate-phase/refuse-abort.ts";
 import { relayAbort } from "../../src/action/operate-phase/relay-abort.ts";
 import { connectGitHub } from "../../src/adapters/github/connect-github.ts";
@@ -9,7 +10,7 @@ import { openWorkspace } from "../../src/adapters/workspace/open-workspace.ts";
 import { chooseCluster } from "../../src/desired/cluster/choose-cluster.ts";
 import { readSettings } from "../../src/desired/settings/read-settings.ts";
 import { issueMarker } from "../../src/shared/own-issue.ts";
-import { startTestGitHub } from "../support/github.ts";
+import { calm, startTestGitHub } from "../support/github.ts";
 import { hostileComments } from "../support/hostile-comments.ts";
 import { pausedFor } from "../support/journals.ts";
 import { quietJob } from "../support/quiet-job.ts";
@@ -180,6 +181,22 @@ test("relayAbort() checks the other aborts if one author's lookup fails", async 
   say("acme", "/talos abort");
 
   expect(await relay([wait])).toEqual(["acme"]);
+});
+
+test("triageAborts() starts with another abort after a lookup has used up a poll's time", async () => {
+  const { context, world, repository, server, say } = await startJob();
+  const inbox = openInbox({ cluster, context }, 0);
+  for (const writer of ["bob", "carol"]) {
+    world.setRole(repository, writer, "write");
+    say(writer, "/talos abort");
+  }
+  await inbox.read(calm);
+  const poll = new AbortController();
+  server.faults.add({ path: /bob\/permission/, fault: { kind: "drop" }, onHit: () => poll.abort() });
+
+  await expect(triageAborts(inbox, poll.signal)).rejects.toThrow();
+
+  expect(await triageAborts(inbox, calm.signal)).toMatchObject({ author: { login: "carol" } });
 });
 
 test.each([/collaborators\/acme\/permission/, /issues\/comments\/\d+$/, /issues\/comments\?/])(

@@ -97,6 +97,21 @@ describe("followComments()", () => {
     expect(received).toContain(abort);
   });
 
+  it("doesn't move past a comment that a deletion has moved to a cached page", async () => {
+    const { world, server, flood, post, read, received } = await startFollowing();
+    const first = post(1, "First");
+    flood(99, () => 1);
+    await read();
+    post(1, abort);
+    post(60, "Later");
+    const onHit = () => world.deleteComment(first);
+    server.faults.add({ path: /[?&]page=2/, fault: { kind: "slow", delayMs: 0 }, onHit });
+
+    await read();
+
+    expect(received).toContain(abort);
+  });
+
   it.each([0, 1, 2])("throws if a read fails after %i pages, and loses no comment", async (after) => {
     const { server, flood, post, read, received } = await startFollowing();
     const comments = [...flood(250, (index) => 1 + index), post(300, abort)];
