@@ -261,7 +261,7 @@ const table = [
     },
   },
   {
-    // Read at commit 987903dc of siderolabs/talos, from the time of the betas. docs/status.md lists later sources.
+    // Read at commit 987903dc of siderolabs/talos, from the time of the betas. See docs/internals/trials.md.
     minor: 15,
     kubernetes: { oldest: 33, newest: 38 },
     defaultPatches: [0],
