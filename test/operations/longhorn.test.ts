@@ -9,6 +9,7 @@ import { Longhorn, volumeName } from "../support/world/longhorn.ts";
 import { operateScene } from "../support/world/operate-scene.ts";
 
 const minute = 60_000;
+const detached = { state: "detached", robustness: "unknown", currentNodeID: "" };
 const { checks } = proposeStorageChecks(new Map([["release.yaml", "chart: longhorn"]]), []);
 
 async function clusterWithLonghorn(change = upgrade) {
@@ -137,14 +138,98 @@ describe("an upgrade with Longhorn's proposed check", () => {
     expect((await prepare("upgrade m3")).findings).toMatchObject([{ code: "check_error" }]);
   });
 
-  it("reboots no second node while the volumes can't be listed", async () => {
-    const { world, operate } = await clusterWithLonghorn();
+  it.each(["Volume", "Node", "Replica"])("reboots no second node while a %s can't be listed", async (kind) => {
+    const { world, operate, longhorn } = await clusterWithLonghorn();
+    longhorn.status = detached;
     const { resources } = world;
     world.resources = (query) => {
-      if (changedIn(world).length === 0) return resources(query);
+      if (changedIn(world).length === 0 || query.kind !== kind) return resources(query);
       throw new UserError("Kubernetes returned an error", { code: "kubernetes_failed" });
     };
     expect([outcomeOf(await operate("upgrade all")), changedIn(world)]).toEqual(["waiting", ["m2"]]);
+  });
+});
+
+describe("a Longhorn disk that isn't ready", () => {
+  it("stops an upgrade after its node, although the replicas were rebuilt elsewhere", async () => {
+    const { world, operate, longhorn, continue: resume } = await clusterWithLonghorn();
+    Object.assign(longhorn, { numberOfReplicas: 2, replicaNodes: ["m1", "m3"] });
+    const process = world.process("run");
+    process.afterWrite = (what) =>
+      what.startsWith("uncordon") && longhorn.unready.disks.set("m2", "DiskFilesystemChanged");
+
+    const paused = await operate("sync", { process });
+    expect([outcomeOf(paused), changedIn(world)]).toEqual(["waiting", ["m2"]]);
+    expect(paused?.progress.reason).toMatchObject({
+      message: expect.stringContaining("the disk /var/mnt/longhorn on m2 isn't ready (DiskFilesystemChanged)"),
+      hint: expect.stringMatching(/describe nodes\.longhorn\.io m2.*revert it/),
+    });
+
+    longhorn.unready.disks.clear();
+    expect(outcomeOf(await resume())).toBe("succeeded");
+  });
+
+  it("stops a config change after the node whose disk it breaks, but not for an old failure", async () => {
+    const { world, operate, longhorn } = await clusterWithLonghorn(sysctl);
+    longhorn.unready.disks.set("m1", "NoDiskInfo");
+    const process = world.process("run");
+    process.afterWrite = (what) => what.startsWith("apply") && longhorn.unready.disks.set("m2", "NoDiskInfo");
+
+    expect([outcomeOf(await operate("apply all", { process })), changedIn(world)]).toEqual(["waiting", ["m2"]]);
+  });
+
+  it.each([
+    { name: "its manager is down", node: "ManagerPodDown", healthy: false },
+    { name: "its node is off", node: "KubernetesNodeNotReady", healthy: true },
+    { name: "its node was deleted", node: "KubernetesNodeGone", healthy: true },
+    { name: "its scheduling is disabled", allowScheduling: { disks: false }, healthy: true },
+    { name: "its node's scheduling is disabled", allowScheduling: { nodes: false }, healthy: true },
+  ])("has the health $healthy if $name", async ({ node = "", allowScheduling, healthy }) => {
+    const scene = await clusterWithLonghorn();
+    scene.longhorn.unready.disks.set("m2", "NodeNotReady");
+    scene.longhorn.unready.nodes.set("m2", node);
+    Object.assign(scene.longhorn.allowScheduling, allowScheduling);
+    expect(await inspect(scene)).toMatchObject({ healthy });
+  });
+
+  it("doesn't quote a reason that has free text", async () => {
+    const { prepare, longhorn } = await clusterWithLonghorn();
+    longhorn.unready.disks.set("m2", "cannot open /secret");
+    expect((await prepare("upgrade all")).findings[0]?.evidence[1]).toMatch(/on m2 isn't ready \(NotReady\)$/);
+  });
+});
+
+describe("a Longhorn volume that is detached before its rebuild", () => {
+  it("keeps the node with its last healthy replica up, and doesn't blame the change", async () => {
+    const { world, operate, longhorn, continue: resume } = await clusterWithLonghorn();
+    Object.assign(longhorn, { numberOfReplicas: 2, replicaNodes: ["m2", "m3"] });
+    longhorn.brokenDisks.add("m2");
+    const process = world.process("run");
+    process.afterWrite = (what) => what.startsWith("uncordon") && Object.assign(longhorn, { status: detached });
+
+    const result = await operate("sync", { process });
+    expect([outcomeOf(result), changedIn(world)]).toEqual(["waiting", ["m2"]]);
+    expect(result?.progress.reason?.message).toContain("is detached, and has its last healthy replica on m3");
+    expect(result?.progress.reason?.hint).toContain("offline-replica-rebuilding");
+    expect(result?.progress.reason?.hint).not.toContain("revert");
+
+    longhorn.brokenDisks.clear();
+    expect(outcomeOf(await resume())).toBe("succeeded");
+  });
+
+  it("doesn't stop the upgrade while it has two healthy replicas", async () => {
+    const { world, longhorn, operate } = await clusterWithLonghorn();
+    Object.assign(longhorn, { status: detached, replicaNodes: ["m1", "m3"], rebuildMs: 0 });
+    expect([outcomeOf(await operate("upgrade all")), changedIn(world)]).toMatchObject(["succeeded", { length: 3 }]);
+  });
+
+  it.each([
+    { name: "is meant to have one replica", changes: { numberOfReplicas: 1 } },
+    { name: "has never had data", changes: { healthyAt: "" } },
+  ])("is healthy if it $name", async ({ changes }) => {
+    const scene = await clusterWithLonghorn();
+    Object.assign(scene.longhorn, { status: detached, replicaNodes: ["m1"], ...changes });
+    expect(await inspect(scene)).toMatchObject({ healthy: true });
   });
 });
 
@@ -177,7 +262,6 @@ describe("a plan with a Longhorn volume that has one replica", () => {
   });
 
   const ifStopped = "allow-if-replica-is-stopped";
-  const detached = { state: "detached", currentNodeID: "" };
   it.each([
     { name: "it is detached", changes: { status: detached }, count: 1 },
     { name: "the policy isn't stored", changes: { drainPolicy: undefined }, count: 1 },

@@ -6,7 +6,7 @@ import * as z from "zod/mini";
 import { plural, shortLines } from "../../shared/plain-text.ts";
 import { textField } from "../../shared/untrusted-json.ts";
 import type { GateFinding } from "../gate.ts";
-import type { ListObjects, Operator, Staleness, StatusSource, StorageProblem } from "./operator.ts";
+import type { HiddenFault, ListObjects, Operator, Staleness, StatusSource, StorageProblem } from "./operator.ts";
 
 const singleReplicaAdvice =
   "If a volume is meant to have only one replica, set Longhorn's `node-drain-policy` to `allow-if-replica-is-stopped`. If its app runs on another node than the replica, use `block-for-eviction-if-contains-last-replica` instead.";
@@ -53,12 +53,14 @@ export const longhorn: Operator = {
     listProblems: listSchedulingFailures,
     advice:
       "Longhorn rebuilds degraded volumes automatically. If a volume stays degraded, check that Longhorn has a usable disk on a separate node for each replica. Repair or add a disk, or lower `spec.numberOfReplicas` with `kubectl -n longhorn-system edit volumes.longhorn.io <name>`. Salvage or delete a faulted volume.",
+    findHiddenFaults,
     findStaleness,
     gateDrains: gateSingleReplicas,
   },
 };
 
 const text = z.optional(z.string());
+const conditionsSchema = z.nullish(z.array(z.object({ type: text, status: text, reason: text })));
 
 /** See k8s/pkg/apis/longhorn/v1beta2/volume.go. Longhorn writes an empty string for a field that has no value. */
 const volumeSchema = z.object({
@@ -75,7 +77,7 @@ const volumeSchema = z.object({
       ownerID: text,
       currentNodeID: text,
       kubernetesStatus: z.optional(z.object({ namespace: text, pvcName: text })),
-      conditions: z.nullish(z.array(z.object({ type: text, status: text, reason: text }))),
+      conditions: conditionsSchema,
     }),
     {},
   ),
@@ -87,6 +89,15 @@ function parseVolume(object: unknown): Volume | undefined {
   return volumeSchema.safeParse(object).data;
 }
 
+function parseVolumes(objects: readonly unknown[]): readonly Volume[] {
+  return objects.flatMap((one) => parseVolume(one) ?? []);
+}
+
+function titleOf(volume: Volume): string {
+  const claim = claimOf(volume);
+  return claim ? `${volume.metadata.name} (${claim})` : volume.metadata.name;
+}
+
 function claimOf(volume: Volume | undefined): string | undefined {
   const { namespace, pvcName } = volume?.status.kubernetesStatus ?? {};
   return pvcName ? `claim ${namespace}/${pvcName}` : undefined;
@@ -94,10 +105,76 @@ function claimOf(volume: Volume | undefined): string | undefined {
 
 /** Lists the reason why Longhorn can't place a missing replica, such as `ReplicaSchedulingFailure`. */
 function listSchedulingFailures(object: unknown): readonly StorageProblem[] {
-  const conditions = parseVolume(object)?.status.conditions ?? [];
-  return conditions.flatMap(({ type, status, reason = "" }) => {
-    const hasFailed = type === "Scheduled" && status === "False" && /^\w{1,60}$/.test(reason);
-    return hasFailed ? [{ code: reason, count: 1 }] : [];
+  const code = whyFalse("Scheduled", parseVolume(object)?.status.conditions);
+  return code === undefined ? [] : [{ code, count: 1 }];
+}
+
+/** Returns the reason of a condition that is false, and otherwise undefined. The result never has free text. */
+function whyFalse(type: string, conditions: z.infer<typeof conditionsSchema>): string | undefined {
+  const { status, reason = "" } = conditions?.find((condition) => condition.type === type) ?? {};
+  if (status !== "False") return undefined;
+  return /^\w{1,60}$/.test(reason) ? reason : `Not${type}`;
+}
+
+/** See k8s/pkg/apis/longhorn/v1beta2/node.go. Both maps have the disks' names as their keys. */
+const nodeSchema = z.object({
+  metadata: z.object({ namespace: z.string(), name: z.string() }),
+  spec: z.object({
+    allowScheduling: z.optional(z.boolean()),
+    disks: z.record(z.string(), z.object({ allowScheduling: z.optional(z.boolean()), path: text })),
+  }),
+  status: z.object({
+    conditions: conditionsSchema,
+    diskStatus: z.record(z.string(), z.object({ conditions: conditionsSchema })),
+  }),
+});
+
+async function findHiddenFaults(objects: readonly unknown[], list: ListObjects): Promise<readonly HiddenFault[]> {
+  const [nodes, lastReplicas] = await Promise.all([list("Node"), findLastReplicas(parseVolumes(objects), list)]);
+  return [...nodes.flatMap((one) => nodeSchema.safeParse(one).data ?? []).flatMap(listBrokenDisks), ...lastReplicas];
+}
+
+/**
+ * Lists the disks of a node that Longhorn should use, but can't.
+ *
+ * For example, m02 loses its disk in an upgrade, and after ten minutes, Longhorn rebuilds its replicas on other nodes.
+ * All volumes are healthy again, but m03 would lose its disk in the same way.
+ */
+function listBrokenDisks({ metadata, spec, status }: z.infer<typeof nodeSchema>): readonly HiddenFault[] {
+  // Other gates decide whether a node may be down. See `setReadyConditionForKubeNode` in controller/node_controller.go.
+  const isDown = ["KubernetesNodeNotReady", "KubernetesNodeGone"].includes(whyFalse("Ready", status.conditions) ?? "");
+  if (isDown || !spec.allowScheduling) return [];
+
+  return Object.entries(spec.disks).flatMap(([name, { allowScheduling, path = name }]) => {
+    const reason = whyFalse("Ready", status.diskStatus[name]?.conditions);
+    if (!allowScheduling || reason === undefined) return [];
+
+    const key = `the disk ${path} on ${metadata.name}`;
+    const hint = `To see why, run \`kubectl -n ${metadata.namespace} describe nodes.longhorn.io ${metadata.name}\`. Repair the disk, or disable its scheduling in Longhorn if you no longer use it.`;
+    return [{ key, text: `${key} isn't ready (${reason})`, hint, recoversSlowly: false }];
+  });
+}
+
+/**
+ * Finds the detached volumes that are down to their last healthy replica.
+ *
+ * For example, a Job writes to a volume while m02 reboots, and ends before the replica on m02 is rebuilt. If the Job
+ * starts again while m03 is down with the other replica, Longhorn salvages the outdated one, and the writes are lost.
+ */
+async function findLastReplicas(volumes: readonly Volume[], list: ListObjects): Promise<readonly HiddenFault[]> {
+  const detached = volumes.filter(({ spec, status }) => status.state === "detached" && spec.numberOfReplicas > 1);
+  if (detached.length === 0) return [];
+
+  const healthy = (await listReplicas(list)).filter(({ healthyAt, failedAt }) => healthyAt && !failedAt);
+  return detached.flatMap((volume) => {
+    const { namespace, name } = volume.metadata;
+    const [last, ...others] = healthy.filter(({ volumeName }) => volumeName === name);
+    if (last === undefined || others.length > 0) return [];
+
+    const text = `${titleOf(volume)} is detached, and has its last healthy replica on ${last.nodeID}`;
+    const hint =
+      "Longhorn doesn't rebuild a detached volume by default. To rebuild it, enable Longhorn's `offline-replica-rebuilding` setting, or start the volume's app.";
+    return [{ key: `${namespace}/${name}`, text, hint, recoversSlowly: true }];
   });
 }
 
@@ -124,9 +201,15 @@ async function findStaleness(object: unknown, { podsIn }: StatusSource): Promise
 }
 
 /** See k8s/pkg/apis/longhorn/v1beta2/replica.go. */
-const replicaSchema = z.object({ spec: z.object({ volumeName: z.string(), nodeID: text, healthyAt: text }) });
+const replicaSchema = z.object({
+  spec: z.object({ volumeName: z.string(), nodeID: text, healthyAt: text, failedAt: text }),
+});
 
 type Replica = z.infer<typeof replicaSchema>["spec"];
+
+async function listReplicas(list: ListObjects): Promise<readonly Replica[]> {
+  return (await list("Replica")).flatMap((one) => replicaSchema.safeParse(one).data?.spec ?? []);
+}
 
 const defaultDrainPolicy = "block-if-contains-last-replica";
 const maxVolumes = 7;
@@ -137,12 +220,11 @@ async function gateSingleReplicas(
   nodeNames: readonly string[],
   list: ListObjects,
 ): Promise<readonly GateFinding[]> {
-  const volumes = objects.flatMap((one) => parseVolume(one) ?? []).filter(hasSingleCopy);
+  const volumes = parseVolumes(objects).filter(hasSingleCopy);
   if (volumes.length === 0) return [];
 
-  const [[setting], replicaObjects] = await Promise.all([list("Setting", "node-drain-policy"), list("Replica")]);
+  const [[setting], replicas] = await Promise.all([list("Setting", "node-drain-policy"), listReplicas(list)]);
   const policy = textField(setting, "value") || defaultDrainPolicy;
-  const replicas = replicaObjects.flatMap((one) => replicaSchema.safeParse(one).data?.spec ?? []);
 
   const evidence = volumes.flatMap((volume) => {
     const replica = replicas.find(({ volumeName }) => volumeName === volume.metadata.name);
@@ -182,7 +264,6 @@ function blocksDrain({ spec, status }: Volume, replica: Replica | undefined, pol
 }
 
 function describeSingleReplica(volume: Volume, replica: Replica | undefined): string {
-  const claim = claimOf(volume);
-  const name = claim ? `${volume.metadata.name} (${claim})` : volume.metadata.name;
+  const name = titleOf(volume);
   return replica ? `${name} has its only replica on ${replica.nodeID}` : `${name} has only one replica`;
 }

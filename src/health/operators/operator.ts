@@ -44,6 +44,8 @@ export interface StorageRules {
   readonly listProblems: (object: unknown) => readonly StorageProblem[];
   /** The hint to show while the health check is false. */
   readonly advice: string;
+  /** Finds the faults that fail the check even if the objects look healthy. @throws UserError if a read fails */
+  readonly findHiddenFaults?: (objects: readonly unknown[], list: ListObjects) => Promise<readonly HiddenFault[]>;
   /** Explains why the object's status is outdated. @throws UserError if the pods can't be listed */
   readonly findStaleness: (object: unknown, source: StatusSource) => Promise<Staleness | undefined>;
   /** Set if the operator only updates the status at an interval. */
@@ -61,6 +63,15 @@ export interface StorageProblem {
   readonly code: string;
   /** How many daemons have the problem, or 1 if it isn't counted. A higher count is a worse result. */
   readonly count: number;
+}
+
+export interface HiddenFault {
+  /** Identifies the fault while its details change. */
+  readonly key: string;
+  readonly text: string;
+  readonly hint: string;
+  /** Any reboot can cause this fault, so it doesn't point to a faulty change. */
+  readonly recoversSlowly: boolean;
 }
 
 export interface StatusSource {

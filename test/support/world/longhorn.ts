@@ -1,4 +1,4 @@
-/** Longhorn v1.12.1 with one attached volume, as its controllers' source describes it. */
+/** Longhorn v1.12.1 with one attached volume. Its objects have the fields that we observed on a real cluster. */
 import type { KubernetesPod } from "../../../src/health/observation.ts";
 import { pod, type World } from "./world.ts";
 
@@ -21,6 +21,10 @@ export class Longhorn {
   status: Readonly<Record<string, unknown>> = {};
   /** Empty for a replica that has never had data. */
   healthyAt = "2026-11-01T00:00:00Z";
+  /** The conditions that are false, as their reasons by node: a disk's `Ready`, and a Longhorn Node's `Ready`. */
+  readonly unready = { disks: new Map<string, string>(), nodes: new Map<string, string>() };
+  /** Whether Longhorn may schedule replicas on the disks, and on the nodes. */
+  allowScheduling = { disks: true, nodes: true };
   readonly #world: World;
   /** When each failed replica will be healthy again. */
   readonly #rebuiltAt = new Map<string, number>();
@@ -58,8 +62,27 @@ export class Longhorn {
   #list(kind: string): readonly unknown[] {
     if (kind === "Volume") return [this.#volume()];
     if (kind === "Setting") return this.drainPolicy === undefined ? [] : [{ value: this.drainPolicy }];
-    if (kind !== "Replica") return [];
-    return this.replicaNodes.map((nodeID) => ({ spec: { volumeName, nodeID, healthyAt: this.healthyAt } }));
+    if (kind === "Node") return this.#world.nodes.map(({ node }) => this.#node(node.name));
+    return kind === "Replica" ? this.replicaNodes.map((name) => this.#replica(name)) : [];
+  }
+
+  /** A failed replica keeps its `healthyAt`. */
+  #replica(nodeID: string) {
+    const failedAt = this.healthyNodes.includes(nodeID) ? "" : "2026-11-02T00:00:00Z";
+    return { spec: { volumeName, nodeID, healthyAt: this.healthyAt, failedAt } };
+  }
+
+  #node(name: string) {
+    const conditionsOf = (reason = "") => [{ type: "Ready", status: reason ? "False" : "True", reason }];
+    const disk = { allowScheduling: this.allowScheduling.disks, path: "/var/mnt/longhorn" };
+    return {
+      metadata: { namespace, name },
+      spec: { allowScheduling: this.allowScheduling.nodes, disks: { "default-disk": disk } },
+      status: {
+        conditions: conditionsOf(this.unready.nodes.get(name)),
+        diskStatus: { "default-disk": { conditions: conditionsOf(this.unready.disks.get(name)) } },
+      },
+    };
   }
 
   #volume() {

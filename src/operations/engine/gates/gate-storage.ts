@@ -2,8 +2,9 @@
 
 import { type Cluster, checkJobsOf, type HealthCheck } from "../../../desired/cluster/cluster.ts";
 import type { GateFinding } from "../../../health/gate.ts";
+import { listObjectsOf } from "../../../health/gates/run-checks.ts";
 import { findKubernetesNode } from "../../../health/kubernetes-objects.ts";
-import type { ListObjects, StorageRules } from "../../../health/operators/operator.ts";
+import type { StorageRules } from "../../../health/operators/operator.ts";
 import { storageSystems } from "../../../health/operators/table.ts";
 import type { Abortable, KubernetesProbe } from "../../../health/probes.ts";
 import { UserError } from "../../../shared/errors.ts";
@@ -56,9 +57,8 @@ async function gateSystem(
   const gateDrains = drainedNodes.length > 0 ? storage.gateDrains : undefined;
   if (!lacksCheck && gateDrains === undefined) return [];
 
-  const { apiVersion, kind: checkedKind } = storage.check;
-  const list: ListObjects = (kind, name) => kubernetes.resources({ apiVersion, kind, name }, { signal });
-  const objects = (await list(checkedKind)).filter(storage.usesNodes);
+  const list = listObjectsOf(storage, kubernetes, { signal });
+  const objects = (await list(storage.check.kind)).filter(storage.usesNodes);
   if (objects.length === 0) return [];
 
   const drainFindings = (await gateDrains?.(objects, drainedNodes, list)) ?? [];
