@@ -83,7 +83,7 @@ function toCommand(line: string, below: readonly string[] = []): string {
   // A reason can mention a cluster too, so the flag doesn't count after other words.
   const nextLine = plainDashes(below.find((text) => text.trim() !== "")?.slice(0, 300) ?? "");
   const [, cluster] =
-    /^\S+\s+[`"*]?\w+[`"*]?\s+(?:--force\s+)?(?:[`(](?=[^ =]+[ =][^ ]+$))?--cluster[ =]+\W?([\w.-]*\w)/.exec(command) ??
+    /^\S+\s+[`"*]?\w+[`"*]?\s+(?:--force\s+)?(?:`(?=[^ =]+[ =][^ ]+$))?--cluster[ =]+\W?([\w.-]*\w)/.exec(command) ??
     /^[^\w>]*--cluster[ =]+\W?([\w.-]*\w)\W*$/.exec(withoutMarkup(nextLine)) ??
     [];
   const stop = isAbort ? "/talos abort" : command;

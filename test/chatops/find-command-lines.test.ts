@@ -147,7 +147,7 @@ describe("findCommandLines()", () => {
       "abort. --cluster lab is fine",
       "abort \u2014forgot --cluster lab",
       "abort\u2014wrong --cluster flag",
-      "abort (--cluster flag missing)",
+      "abort (--cluster missing)",
       "abort `--cluster lab` was wrong",
       "abort\n\n--cluster was missing",
       "abort\n\nI meant\n--cluster lab",
@@ -167,7 +167,7 @@ describe("findCommandLines()", () => {
     expect(findAbortLines(`/talos ${text}`, { isEdited: false })).toEqual([]),
   );
 
-  it.each(["`abort --cluster lab`", "*abort* --cluster lab", "abort `--cluster lab`", "abort (--cluster=lab)"])(
+  it.each(["`abort --cluster lab`", "*abort* --cluster lab", "abort `--cluster lab`"])(
     "keeps the cluster of %j",
     (text) => expect(findCommandLines(`/talos ${text}`)).toEqual(["/talos abort --cluster lab"]),
   );

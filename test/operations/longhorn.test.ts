@@ -192,6 +192,20 @@ describe("a Longhorn disk that isn't ready", () => {
     expect(await inspect(scene)).toMatchObject({ healthy });
   });
 
+  it("names a manager that is down as the cause, and doesn't advise a revert", async () => {
+    const { world, operate, longhorn } = await clusterWithLonghorn();
+    const process = world.process("run");
+    process.afterWrite = (what) => {
+      if (!what.startsWith("uncordon")) return;
+      longhorn.unready.disks.set("m3", "NodeNotReady");
+      longhorn.unready.nodes.set("m3", "ManagerPodDown");
+    };
+    expect((await operate("sync", { process }))?.progress.reason).toMatchObject({
+      message: expect.stringContaining("on m3 isn't ready (ManagerPodDown)"),
+      hint: expect.not.stringContaining("revert"),
+    });
+  });
+
   it("doesn't quote a reason that has free text", async () => {
     const { prepare, longhorn } = await clusterWithLonghorn();
     longhorn.unready.disks.set("m2", "cannot open /secret");
@@ -221,6 +235,26 @@ describe("a Longhorn volume that is detached before its rebuild", () => {
     const { world, longhorn, operate } = await clusterWithLonghorn();
     Object.assign(longhorn, { status: detached, replicaNodes: ["m1", "m3"], rebuildMs: 0 });
     expect([outcomeOf(await operate("upgrade all")), changedIn(world)]).toMatchObject(["succeeded", { length: 3 }]);
+  });
+
+  it("doesn't stop a config change", async () => {
+    const { world, operate, longhorn } = await clusterWithLonghorn(sysctl);
+    Object.assign(longhorn, { numberOfReplicas: 2, replicaNodes: ["m3"] });
+    const process = world.process("run");
+    process.afterWrite = (what) => what.startsWith("apply") && Object.assign(longhorn, { status: detached });
+    expect(outcomeOf(await operate("sync", { process }))).toBe("succeeded");
+  });
+
+  it.each([
+    { name: "a broken disk", node: "m2", reason: "NoDiskInfo", healthy: false },
+    { name: "a removed node", node: "m4", reason: "", healthy: false },
+    { name: "a node that is off", node: "m2", reason: "NodeNotReady", healthy: true },
+  ])("has the health $healthy if its second replica is on $name", async ({ node, reason, healthy }) => {
+    const scene = await clusterWithLonghorn();
+    Object.assign(scene.longhorn, { status: detached, numberOfReplicas: 2, replicaNodes: [node, "m3"] });
+    scene.longhorn.unready.disks.set(node, reason);
+    scene.longhorn.allowScheduling.disks = false;
+    expect(await inspect(scene)).toMatchObject({ healthy });
   });
 
   it.each([

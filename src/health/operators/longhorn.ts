@@ -125,13 +125,18 @@ const nodeSchema = z.object({
   }),
   status: z.object({
     conditions: conditionsSchema,
-    diskStatus: z.record(z.string(), z.object({ conditions: conditionsSchema })),
+    diskStatus: z.record(z.string(), z.object({ diskUUID: text, conditions: conditionsSchema })),
   }),
 });
 
+type LonghornNode = z.infer<typeof nodeSchema>;
+
+/** The reason of a disk's `Ready` condition until Longhorn has started on its node. It says nothing about the disk. */
+const nodeNotReady = "NodeNotReady";
+
 async function findHiddenFaults(objects: readonly unknown[], list: ListObjects): Promise<readonly HiddenFault[]> {
-  const [nodes, lastReplicas] = await Promise.all([list("Node"), findLastReplicas(parseVolumes(objects), list)]);
-  return [...nodes.flatMap((one) => nodeSchema.safeParse(one).data ?? []).flatMap(listBrokenDisks), ...lastReplicas];
+  const nodes = (await list("Node")).flatMap((one) => nodeSchema.safeParse(one).data ?? []);
+  return [...nodes.flatMap(listUnreadyDisks), ...(await findLastReplicas(parseVolumes(objects), nodes, list))];
 }
 
 /**
@@ -140,9 +145,10 @@ async function findHiddenFaults(objects: readonly unknown[], list: ListObjects):
  * For example, m02 loses its disk in an upgrade, and after ten minutes, Longhorn rebuilds its replicas on other nodes.
  * All volumes are healthy again, but m03 would lose its disk in the same way.
  */
-function listBrokenDisks({ metadata, spec, status }: z.infer<typeof nodeSchema>): readonly HiddenFault[] {
+function listUnreadyDisks({ metadata, spec, status }: LonghornNode): readonly HiddenFault[] {
   // Other gates decide whether a node may be down. See `setReadyConditionForKubeNode` in controller/node_controller.go.
-  const isDown = ["KubernetesNodeNotReady", "KubernetesNodeGone"].includes(whyFalse("Ready", status.conditions) ?? "");
+  const nodeReason = whyFalse("Ready", status.conditions);
+  const isDown = nodeReason === "KubernetesNodeNotReady" || nodeReason === "KubernetesNodeGone";
   if (isDown || !spec.allowScheduling) return [];
 
   return Object.entries(spec.disks).flatMap(([name, { allowScheduling, path = name }]) => {
@@ -150,10 +156,14 @@ function listBrokenDisks({ metadata, spec, status }: z.infer<typeof nodeSchema>)
     if (!allowScheduling || reason === undefined) return [];
 
     const key = `the disk ${path} on ${metadata.name}`;
-    const hint = `To see why, run \`kubectl -n ${metadata.namespace} describe nodes.longhorn.io ${metadata.name}\`. Repair the disk, or disable its scheduling in Longhorn if you no longer use it.`;
-    return [{ key, text: `${key} isn't ready (${reason})`, hint, recoversSlowly: false }];
+    const text = `${key} isn't ready (${nodeReason ?? reason})`;
+    const hint = `To see why, run \`kubectl -n ${metadata.namespace} describe nodes.longhorn.io ${metadata.name}\`. If you no longer use the disk, disable its scheduling in Longhorn.`;
+    return [{ key, text, hint, recoversSlowly: reason === nodeNotReady }];
   });
 }
+
+const lastReplicaAdvice =
+  "Longhorn doesn't rebuild a detached volume by default. Enable its `offline-replica-rebuilding` setting, or start the volume's app. If no other node has a usable disk, lower the volume's `spec.numberOfReplicas` instead.";
 
 /**
  * Finds the detached volumes that are down to their last healthy replica.
@@ -161,21 +171,32 @@ function listBrokenDisks({ metadata, spec, status }: z.infer<typeof nodeSchema>)
  * For example, a Job writes to a volume while m02 reboots, and ends before the replica on m02 is rebuilt. If the Job
  * starts again while m03 is down with the other replica, Longhorn salvages the outdated one, and the writes are lost.
  */
-async function findLastReplicas(volumes: readonly Volume[], list: ListObjects): Promise<readonly HiddenFault[]> {
+async function findLastReplicas(
+  volumes: readonly Volume[],
+  nodes: readonly LonghornNode[],
+  list: ListObjects,
+): Promise<readonly HiddenFault[]> {
   const detached = volumes.filter(({ spec, status }) => status.state === "detached" && spec.numberOfReplicas > 1);
   if (detached.length === 0) return [];
 
-  const healthy = (await listReplicas(list)).filter(({ healthyAt, failedAt }) => healthyAt && !failedAt);
+  // Longhorn doesn't mark a stopped replica as failed when its disk breaks or is removed.
+  const intactDisks = nodes.flatMap(listIntactDiskIds);
+  const healthy = (await listReplicas(list)).filter(
+    ({ healthyAt, failedAt, diskID }) => healthyAt && !failedAt && intactDisks.includes(diskID),
+  );
   return detached.flatMap((volume) => {
-    const { namespace, name } = volume.metadata;
-    const [last, ...others] = healthy.filter(({ volumeName }) => volumeName === name);
+    const [last, ...others] = healthy.filter(({ volumeName }) => volumeName === volume.metadata.name);
     if (last === undefined || others.length > 0) return [];
 
     const text = `${titleOf(volume)} is detached, and has its last healthy replica on ${last.nodeID}`;
-    const hint =
-      "Longhorn doesn't rebuild a detached volume by default. To rebuild it, enable Longhorn's `offline-replica-rebuilding` setting, or start the volume's app.";
-    return [{ key: `${namespace}/${name}`, text, hint, recoversSlowly: true }];
+    return [{ text, hint: lastReplicaAdvice, recoversSlowly: true }];
   });
+}
+
+function listIntactDiskIds({ status }: LonghornNode) {
+  return Object.values(status.diskStatus)
+    .filter(({ conditions }) => [undefined, nodeNotReady].includes(whyFalse("Ready", conditions)))
+    .map(({ diskUUID }) => diskUUID);
 }
 
 /**
@@ -202,7 +223,7 @@ async function findStaleness(object: unknown, { podsIn }: StatusSource): Promise
 
 /** See k8s/pkg/apis/longhorn/v1beta2/replica.go. */
 const replicaSchema = z.object({
-  spec: z.object({ volumeName: z.string(), nodeID: text, healthyAt: text, failedAt: text }),
+  spec: z.object({ volumeName: z.string(), nodeID: text, diskID: text, healthyAt: text, failedAt: text }),
 });
 
 type Replica = z.infer<typeof replicaSchema>["spec"];

@@ -66,8 +66,8 @@ export interface StorageProblem {
 }
 
 export interface HiddenFault {
-  /** Identifies the fault while its details change. */
-  readonly key: string;
+  /** Identifies the fault, so that a new one makes the check worse. Without a key, it only blocks disruptive work. */
+  readonly key?: string;
   readonly text: string;
   readonly hint: string;
   /** Any reboot can cause this fault, so it doesn't point to a faulty change. */

@@ -69,7 +69,7 @@ export class Longhorn {
   /** A failed replica keeps its `healthyAt`. */
   #replica(nodeID: string) {
     const failedAt = this.healthyNodes.includes(nodeID) ? "" : "2026-11-02T00:00:00Z";
-    return { spec: { volumeName, nodeID, healthyAt: this.healthyAt, failedAt } };
+    return { spec: { volumeName, nodeID, diskID: `disk-${nodeID}`, healthyAt: this.healthyAt, failedAt } };
   }
 
   #node(name: string) {
@@ -80,7 +80,9 @@ export class Longhorn {
       spec: { allowScheduling: this.allowScheduling.nodes, disks: { "default-disk": disk } },
       status: {
         conditions: conditionsOf(this.unready.nodes.get(name)),
-        diskStatus: { "default-disk": { conditions: conditionsOf(this.unready.disks.get(name)) } },
+        diskStatus: {
+          "default-disk": { diskUUID: `disk-${name}`, conditions: conditionsOf(this.unready.disks.get(name)) },
+        },
       },
     };
   }
