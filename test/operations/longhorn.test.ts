@@ -237,6 +237,21 @@ describe("a Longhorn volume that is detached before its rebuild", () => {
     expect([outcomeOf(await operate("upgrade all")), changedIn(world)]).toMatchObject(["succeeded", { length: 3 }]);
   });
 
+  it("doesn't hide a faulted volume", async () => {
+    const { world, prepare, longhorn } = await clusterWithLonghorn();
+    Object.assign(longhorn, { status: detached, replicaNodes: ["m3"] });
+    const { resources } = world;
+    const faulted = { metadata: { name: "other" }, status: { ...detached, robustness: "faulted" } };
+    world.resources = (query) => (query.kind === "Volume" ? [...resources(query), faulted] : resources(query));
+
+    expect((await prepare("upgrade all")).findings).toMatchObject([
+      {
+        evidence: [expect.anything(), expect.stringMatching(/^other: /), expect.stringContaining("is detached")],
+        hint: expect.stringContaining("Salvage"),
+      },
+    ]);
+  });
+
   it("doesn't stop a config change", async () => {
     const { world, operate, longhorn } = await clusterWithLonghorn(sysctl);
     Object.assign(longhorn, { numberOfReplicas: 2, replicaNodes: ["m3"] });
