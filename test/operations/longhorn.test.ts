@@ -132,6 +132,18 @@ describe("an upgrade with Longhorn's proposed check", () => {
     expect(findings.map(({ code }) => code).filter((code) => code.startsWith("check_"))).toEqual(options.codes);
   });
 
+  it("doesn't trust a healthy status right after its manager has restarted", async () => {
+    const { world, operate, longhorn } = await clusterWithLonghorn();
+    longhorn.status = { robustness: "healthy" };
+    longhorn.setManager("m1", { ready: false });
+    world.time.after(2 * minute, () => longhorn.setManager("m1", { ready: true, readyChangedAt: world.time.now() }));
+    world.time.after(2 * minute + 50_000, () => Object.assign(longhorn, { status: { robustness: "degraded" } }));
+    expect([outcomeOf(await operate("upgrade m3")), changedIn(world)]).toEqual(["waiting", []]);
+
+    longhorn.status = {};
+    expect(outcomeOf(await operate("upgrade m3"))).toBe("succeeded");
+  });
+
   it("doesn't take another ready pod of Longhorn for the owner's manager", async () => {
     const { prepare, longhorn } = await clusterWithLonghorn();
     longhorn.setManager("m1", { labels: { app: "longhorn-csi-plugin" } });

@@ -199,25 +199,38 @@ function listIntactDiskIds({ status }: LonghornNode) {
     .map(({ diskUUID }) => diskUUID);
 }
 
+/** A manager is ready as soon as its webhook runs. In our trial, it corrected a volume's status eight seconds later. */
+const managerStartSeconds = 60;
+
 /**
  * Explains why the status of a volume in use is outdated.
  *
  * Only the manager on the owner's node updates a volume, and no other manager takes over from a pod that exists but
  * isn't ready. See `isControllerResponsibleFor` in controller/controller_manager.go.
  */
-async function findStaleness(object: unknown, { podsIn }: StatusSource): Promise<Staleness | undefined> {
+async function findStaleness(object: unknown, { now, podsIn }: StatusSource): Promise<Staleness | undefined> {
   const volume = parseVolume(object);
   if (!volume?.status.ownerID || volume.status.state === "detached") return undefined;
 
   const { namespace } = volume.metadata;
   const { ownerID } = volume.status;
   const managers = (await podsIn(namespace)).filter(({ labels }) => labels["app"] === "longhorn-manager");
-  if (managers.some(({ node, ready }) => node === ownerID && ready)) return undefined;
+  const manager = managers.find(({ node, ready }) => node === ownerID && ready);
+  if (manager === undefined) {
+    return {
+      reason: `the status may be outdated, because longhorn-manager isn't ready on ${ownerID}`,
+      hint: `To see why, run \`kubectl -n ${namespace} describe pod -l app=longhorn-manager\`.`,
+      isOverdue: true,
+    };
+  }
+
+  const hasStarted = now === undefined || now - (manager.readyChangedAt ?? 0) >= managerStartSeconds * 1000;
+  if (hasStarted) return undefined;
 
   return {
-    reason: `the status may be outdated, because longhorn-manager isn't ready on ${ownerID}`,
-    hint: `To see why, run \`kubectl -n ${namespace} describe pod -l app=longhorn-manager\`.`,
-    isOverdue: true,
+    reason: `the status may be outdated, because longhorn-manager has only just started on ${ownerID}`,
+    hint: "Wait for a minute. If this persists, check that the pod doesn't keep restarting, and that the runner's clock is correct.",
+    isOverdue: false,
   };
 }
 
