@@ -83,7 +83,7 @@ function toCommand(line, below = []) {
   const isAbort = abortStart.test(command);
   if (!isAbort && !/^\/talos\s+reject\b/.test(command)) return [command, ...findStrayText(below)].join("\n");
   const nextLine = plainDashes(below.find((text) => text.trim() !== "")?.slice(0, 300) ?? "");
-  const [, cluster] = /^\S+\s+\w+\s+(?:--force\s+)?[`(]?--cluster[ =]+\W?([\w.-]*\w)/.exec(command) ?? /^[^\w>]*--cluster[ =]+\W?([\w.-]*\w)\W*$/.exec(withoutMarkup(nextLine)) ?? [];
+  const [, cluster] = /^\S+\s+[`"*]?\w+[`"*]?\s+(?:--force\s+)?(?:`(?=[^ =]+[ =][^ ]+$))?--cluster[ =]+\W?([\w.-]*\w)/.exec(command) ?? /^[^\w>]*--cluster[ =]+\W?([\w.-]*\w)\W*$/.exec(withoutMarkup(nextLine)) ?? [];
   const stop = isAbort ? "/talos abort" : command;
   return cluster === void 0 || stop.includes("--cluster") ? stop : `${stop} --cluster ${cluster}`;
 }

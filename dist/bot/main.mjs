@@ -41435,7 +41435,7 @@ function toCommand(line, below = []) {
   const isAbort2 = abortStart.test(command2);
   if (!isAbort2 && !/^\/talos\s+reject\b/.test(command2)) return [command2, ...findStrayText(below)].join("\n");
   const nextLine = plainDashes(below.find((text2) => text2.trim() !== "")?.slice(0, 300) ?? "");
-  const [, cluster3] = /^\S+\s+\w+\s+(?:--force\s+)?[`(]?--cluster[ =]+\W?([\w.-]*\w)/.exec(command2) ?? /^[^\w>]*--cluster[ =]+\W?([\w.-]*\w)\W*$/.exec(withoutMarkup(nextLine)) ?? [];
+  const [, cluster3] = /^\S+\s+[`"*]?\w+[`"*]?\s+(?:--force\s+)?(?:`(?=[^ =]+[ =][^ ]+$))?--cluster[ =]+\W?([\w.-]*\w)/.exec(command2) ?? /^[^\w>]*--cluster[ =]+\W?([\w.-]*\w)\W*$/.exec(withoutMarkup(nextLine)) ?? [];
   const stop = isAbort2 ? "/talos abort" : command2;
   return cluster3 === void 0 || stop.includes("--cluster") ? stop : `${stop} --cluster ${cluster3}`;
 }
