@@ -144,6 +144,21 @@ describe("an upgrade with Longhorn's proposed check", () => {
     expect(outcomeOf(await operate("upgrade m3"))).toBe("succeeded");
   });
 
+  it.each([
+    { name: "waits for a manager that has just started", ready: true, waits: true },
+    { name: "doesn't wait for a manager that was already down", ready: false, waits: false },
+  ])("$name before a config change", async ({ ready, waits }) => {
+    const { world, operate, longhorn } = await clusterWithLonghorn(sysctl);
+    const startMs = world.time.now();
+    longhorn.setManager("m1", { ready, readyChangedAt: startMs });
+    const process = world.process("run");
+    const delays: number[] = [];
+    process.afterWrite = (what) => what.startsWith("apply") && delays.push(world.time.now() - startMs);
+
+    expect(outcomeOf(await operate("apply all", { process }))).toBe("succeeded");
+    expect(Math.min(...delays) >= minute).toBe(waits);
+  });
+
   it("doesn't take another ready pod of Longhorn for the owner's manager", async () => {
     const { prepare, longhorn } = await clusterWithLonghorn();
     longhorn.setManager("m1", { labels: { app: "longhorn-csi-plugin" } });
@@ -247,6 +262,17 @@ describe("a Longhorn volume that is detached before its rebuild", () => {
     const { world, longhorn, operate } = await clusterWithLonghorn();
     Object.assign(longhorn, { status: detached, replicaNodes: ["m1", "m3"], rebuildMs: 0 });
     expect([outcomeOf(await operate("upgrade all")), changedIn(world)]).toMatchObject(["succeeded", { length: 3 }]);
+  });
+
+  it("doesn't count another volume's replica as its own", async () => {
+    const scene = await clusterWithLonghorn();
+    const { world, longhorn } = scene;
+    Object.assign(longhorn, { status: detached, replicaNodes: ["m3"] });
+    const { resources } = world;
+    const other = { spec: { volumeName: "other", nodeID: "m2", diskID: "disk-m2", healthyAt: longhorn.healthyAt } };
+    world.resources = (query) => (query.kind === "Replica" ? [other, ...resources(query)] : resources(query));
+
+    expect(await inspect(scene)).toMatchObject({ healthy: false });
   });
 
   it("doesn't hide a faulted volume", async () => {

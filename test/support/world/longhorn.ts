@@ -73,7 +73,10 @@ export class Longhorn {
   }
 
   #node(name: string) {
-    const conditionsOf = (reason = "") => [{ type: "Ready", status: reason ? "False" : "True", reason }];
+    const conditionsOf = (reason = "") => [
+      { type: "Schedulable", status: "True", reason: "" },
+      { type: "Ready", status: reason ? "False" : "True", reason },
+    ];
     const disk = { allowScheduling: this.allowScheduling.disks, path: "/var/mnt/longhorn" };
     return {
       metadata: { namespace, name },
