@@ -1,10 +1,10 @@
-import type { ConsentName } from "../shared/consents.ts";
+import { type ConsentName, consentReasons } from "../shared/consents.ts";
 import type { GateFinding } from "./gate.ts";
 import { errorsOf } from "./gate.ts";
 import type { Consents } from "./intent.ts";
 
 /**
- * Makes a finding an error that names the flag to add, or a warning if the command has that flag.
+ * Makes a finding an error that names the flag to add, or a warning that names the risk if the command has that flag.
  *
  * The finding's own hint should name the safe way, such as "Add them to the schematic."
  */
@@ -13,7 +13,7 @@ export function requireConsent(
   { hint, ...finding }: Omit<GateFinding, "severity">,
   { allow = [] }: Pick<Consents, "allow">,
 ): GateFinding {
-  const accepted = `Accepted with \`--allow ${consent}\`.`;
+  const accepted = `Accepted with \`--allow ${consent}\`. ${consentReasons[consent]}`;
   if (allow.includes(consent)) return { ...finding, consent, severity: "warning", hint: accepted };
 
   const offer = offerOf(consent);

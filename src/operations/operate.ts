@@ -95,7 +95,7 @@ export async function operate(
   options: OperateOptions,
 ): Promise<OperationResult> {
   // The digest covers the live configs, so an approved plan already accounts for every manual change.
-  const spec = { ...request, isReviewed: approval !== undefined };
+  const spec = { ...request, isReviewed: approval !== undefined, approvedParts: approval?.parts };
   const { lock, plan } = await lockAndPlanWithRetry(spec, ports, options);
 
   const startedAt = ports.clock.now();

@@ -23,7 +23,7 @@ export const consentReasons = {
   "no-effect":
     "Talos may reject or ignore part of the config. The node may lose functionality, or fail at its next boot.",
   "failing-checks":
-    "The operation doesn't wait for your checks. If a check is failing, a reboot can make the problem worse.",
+    "The operation doesn't wait for the check failures that its plan lists, and skips the check Jobs. This can lose data if one of them protects storage. Any other failure pauses the operation, without a rollback.",
   "no-hooks":
     "Your Jobs before and after the operation don't run. The cluster isn't prepared for the operation, and isn't cleaned up afterwards.",
   "lose-fallback":

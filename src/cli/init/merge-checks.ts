@@ -1,7 +1,7 @@
 /** Merges the health checks of several tuppr objects into the single list that a cluster's settings have. */
 import { isDeepStrictEqual } from "node:util";
 import type { HealthCheck } from "../../desired/cluster/cluster.ts";
-import { durationSeconds } from "../../desired/cluster/operation-settings.ts";
+import { timeoutSeconds } from "../../health/gates/run-checks.ts";
 
 interface CheckList {
   readonly file: string;
@@ -64,5 +64,4 @@ function hasSameObjects(check: HealthCheck, other: HealthCheck): boolean {
   return fields.every((field) => isDeepStrictEqual(check[field], other[field]));
 }
 
-const timeoutSeconds = ({ timeout = "" }: HealthCheck) => durationSeconds(timeout) ?? 0;
 const listKinds = (checks: readonly HealthCheck[]) => [...new Set(checks.map(({ kind }) => kind))].join(", ");

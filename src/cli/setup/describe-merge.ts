@@ -1,7 +1,7 @@
 import { type Cluster, defaultSettingsPath } from "../../desired/cluster/cluster.ts";
 import { isBranchApproval } from "../../desired/cluster/is-branch-approval.ts";
 import { hasBackups } from "../../desired/cluster/runner-needs.ts";
-import { checkTitle } from "../../health/gates/run-checks.ts";
+import { checkTitle } from "../../health/gates/check-failure.ts";
 import { escapeMarkdown } from "../../report/text/escape-markdown.ts";
 import { alertBlock } from "../../report/text/markdown.ts";
 import type { Note } from "../../shared/errors.ts";

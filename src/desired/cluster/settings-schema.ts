@@ -224,7 +224,7 @@ export const checkSchema = z.strictObject({
   allowEmpty: optional(z.boolean(), "Pass if no object matches. The kind must still exist (default: false)."),
   timeout: optional(
     duration,
-    "How long an operation waits for the check to pass before pausing or rolling back (default: 10m).",
+    "How long an operation waits for the check to pass before pausing or rolling back (default: 30m for Ceph, 1h for Longhorn, otherwise 10m).",
   ),
   onFailure: optional(
     z.enum(["wait", "revert"]),

@@ -11,6 +11,9 @@ import type { HiddenFault, ListObjects, Operator, Staleness, StatusSource, Stora
 const singleReplicaAdvice =
   "If a volume is meant to have only one replica, set Longhorn's `node-drain-policy` to `allow-if-replica-is-stopped`. If its app runs on another node than the replica, use `block-for-eviction-if-contains-last-replica` instead.";
 
+const degradedAdvice =
+  "Longhorn rebuilds degraded volumes automatically. If a volume stays degraded, check that Longhorn has a usable disk on a separate node for each replica. Repair or add a disk, or lower `spec.numberOfReplicas` with `kubectl -n longhorn-system edit volumes.longhorn.io <name>`. Salvage or delete a faulted volume.";
+
 export const longhorn: Operator = {
   // Longhorn removes the budget of a cordoned node once its volumes are detached, unless it has a last replica.
   // See `canDeleteInstanceManagerPDB` in controller/instance_manager_controller.go.
@@ -51,8 +54,7 @@ export const longhorn: Operator = {
     usesNodes: (volume) => parseVolume(volume) !== undefined,
     aliasOf: (volume) => claimOf(parseVolume(volume)),
     listProblems: listSchedulingFailures,
-    advice:
-      "Longhorn rebuilds degraded volumes automatically. If a volume stays degraded, check that Longhorn has a usable disk on a separate node for each replica. Repair or add a disk, or lower `spec.numberOfReplicas` with `kubectl -n longhorn-system edit volumes.longhorn.io <name>`. Salvage or delete a faulted volume.",
+    advice: degradedAdvice,
     findHiddenFaults,
     findStaleness,
     gateDrains: gateSingleReplicas,
@@ -162,34 +164,38 @@ function listUnreadyDisks({ metadata, spec, status }: LonghornNode): readonly Hi
   });
 }
 
-const lastReplicaAdvice =
-  "Longhorn doesn't rebuild a detached volume by default. Enable its `offline-replica-rebuilding` setting, or start the volume's app. If no other node has a usable disk, lower the volume's `spec.numberOfReplicas` instead.";
+const detachedAdvice =
+  "Longhorn doesn't rebuild a detached volume by default. Enable its `offline-replica-rebuilding` setting, start the volume's app, or delete the volume if you no longer need it. If no other node has a usable disk, lower the volume's `spec.numberOfReplicas` instead.";
 
 /**
- * Finds the detached volumes that are down to their last healthy replica.
+ * Finds the volumes that are down to their last healthy replica. Each one only blocks the node that has the replica.
  *
  * For example, a Job writes to a volume while m02 reboots, and ends before the replica on m02 is rebuilt. If the Job
  * starts again while m03 is down with the other replica, Longhorn salvages the outdated one, and the writes are lost.
+ * A degraded volume fails the check anyway, but a user may have accepted that while it had more replicas.
  */
 async function findLastReplicas(
   volumes: readonly Volume[],
   nodes: readonly LonghornNode[],
   list: ListObjects,
 ): Promise<readonly HiddenFault[]> {
-  const detached = volumes.filter(({ spec, status }) => status.state === "detached" && spec.numberOfReplicas > 1);
-  if (detached.length === 0) return [];
+  const mayLackReplicas = ({ status }: Volume) => status.state === "detached" || status.robustness === "degraded";
+  const candidates = volumes.filter((volume) => volume.spec.numberOfReplicas > 1 && mayLackReplicas(volume));
+  if (candidates.length === 0) return [];
 
   // Longhorn doesn't mark a stopped replica as failed when its disk breaks or is removed.
   const intactDisks = nodes.flatMap(listIntactDiskIds);
   const healthy = (await listReplicas(list)).filter(
     ({ healthyAt, failedAt, diskID }) => healthyAt && !failedAt && intactDisks.includes(diskID),
   );
-  return detached.flatMap((volume) => {
+  return candidates.flatMap((volume) => {
     const [last, ...others] = healthy.filter(({ volumeName }) => volumeName === volume.metadata.name);
     if (last === undefined || others.length > 0) return [];
 
-    const text = `${titleOf(volume)} is detached, and has its last healthy replica on ${last.nodeID}`;
-    return [{ text, hint: lastReplicaAdvice, recoversSlowly: true }];
+    const isDetached = volume.status.state === "detached";
+    const text = `${titleOf(volume)} is ${isDetached ? "detached" : "degraded"}, and has its last healthy replica on ${last.nodeID}`;
+    const hint = isDetached ? detachedAdvice : degradedAdvice;
+    return [{ text, hint, node: last.nodeID, recoversSlowly: true }];
   });
 }
 
@@ -224,11 +230,11 @@ async function findStaleness(object: unknown, { now, podsIn }: StatusSource): Pr
     };
   }
 
-  const hasStarted = now === undefined || now - (manager.readyChangedAt ?? 0) >= managerStartSeconds * 1000;
-  if (hasStarted) return undefined;
+  const { readyChangedAt: readyAt = 0 } = manager;
+  if (now === undefined || now - readyAt >= managerStartSeconds * 1000) return undefined;
 
   return {
-    reason: `the status may be outdated, because longhorn-manager has only just started on ${ownerID}`,
+    reason: `the status may be outdated, because longhorn-manager has only just started on ${ownerID}, at ${new Date(readyAt).toISOString()}`,
     hint: "Wait for a minute. If this persists, check that the pod doesn't keep restarting, and that the runner's clock is correct.",
     isOverdue: false,
   };

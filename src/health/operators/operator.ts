@@ -68,6 +68,8 @@ export interface StorageProblem {
 export interface HiddenFault {
   /** Identifies the fault, so that a new one makes the check worse. Without a key, it only blocks disruptive work. */
   readonly key?: string;
+  /** Set if the fault only blocks the work on this Kubernetes Node. */
+  readonly node?: string;
   readonly text: string;
   readonly hint: string;
   /** Any reboot can cause this fault, so it doesn't point to a faulty change. */
@@ -81,6 +83,7 @@ export interface StatusSource {
 }
 
 export interface Staleness {
+  /** Also identifies the problem, so it has to differ from the reason after a later restart. */
   readonly reason: string;
   readonly hint: string;
   /** The operator has stopped updating the status. Otherwise, the next refresh is still expected. */

@@ -3,8 +3,9 @@
 import { pendingInstall } from "../../diff/install-record.ts";
 import type { GateFinding } from "../../health/gate.ts";
 import { type GateCode, gateTable } from "../../health/gate-codes/gate-table.ts";
+import { checkTitle } from "../../health/gates/check-failure.ts";
 import { gateCluster } from "../../health/gates/gate-cluster.ts";
-import { checkTitle, findFailures } from "../../health/gates/run-checks.ts";
+import { findFailures } from "../../health/gates/run-checks.ts";
 import { findKubernetesNode } from "../../health/kubernetes-objects.ts";
 import { nodeConditions } from "../../health/node-conditions.ts";
 import type { ClusterObservation } from "../../health/observation.ts";

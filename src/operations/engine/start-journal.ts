@@ -42,6 +42,7 @@ export function newJournal(header: JournalHeader, plan: ExecutablePlan): Operati
     nodesToRevert,
     replacedNodes,
     carryover: { ...carryover, afterJobsDue },
+    acceptedFailures: plan.acceptedFailures,
     overriddenManualChanges: [...new Set(manualChanges.map(({ id }) => id))],
     interruptedSteps: [],
   };

@@ -1,12 +1,9 @@
 /** Decides after which work an operation waits for a new storage status. The plan's estimate uses the same rule. */
 
 import type { Cluster, HealthCheck } from "../../desired/cluster/cluster.ts";
-import type { Consents } from "../../health/intent.ts";
 import type { RefreshRules } from "../../health/operators/operator.ts";
 import { storageSystems } from "../../health/operators/table.ts";
 import type { PlannedTask } from "../state/planned-task.ts";
-import { checkObstacles } from "./failing-checks.ts";
-import { acceptsAll } from "./obstacles.ts";
 
 export interface AwaitedRefresh {
   readonly rules: RefreshRules;
@@ -18,9 +15,8 @@ export interface AwaitedRefresh {
 export function listAwaitedRefreshes(
   task: PlannedTask,
   cluster: Pick<Cluster, "checks">,
-  consents: Consents,
 ): readonly AwaitedRefresh[] {
-  if (!canAffectStorage(task) || consents.withoutLock || acceptsAll(checkObstacles, consents)) return [];
+  if (!canAffectStorage(task)) return [];
 
   return storageSystems.flatMap(({ refresh, isCoveredBy }) => {
     const checks = cluster.checks.filter(isCoveredBy);

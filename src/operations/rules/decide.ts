@@ -69,12 +69,12 @@ export function decide(plan: Rollout, journal: RolloutJournal, state: ObservedSt
 
 /** Marks the verified nodes as done and updates the check baseline, if no check has become worse. */
 function settle(scope: RolloutScope): Decision | undefined {
-  const { failedChecks } = scope.state;
+  const { failedChecks, acceptedChecks = [] } = scope.state;
   if (failedChecks === undefined || findWorseChecks(scope).length > 0) return undefined;
 
   const stable = idleNodes(scope).filter(({ entry }) => entry.phase.kind === "stable");
   const nodes = stable.map(({ name }) => name);
-  const knownFailures = hashFailures(failedChecks);
+  const knownFailures = hashFailures([...failedChecks, ...acceptedChecks]);
   const changesJournal =
     nodes.length > 0 ||
     !isDeepStrictEqual({ kind: "recorded", failures: knownFailures }, scope.journal.carryover.checkBaseline);
@@ -158,7 +158,7 @@ function finish(scope: RolloutScope, now: number): Decision {
 
   const hasChanged = [...scope.nodes.values()].some(({ entry }) => entry.verified);
   const forApps = waitsForApps(scope.state.apps);
-  const forChecks = hasChanged ? waitsForChecks(scope, { isDisruptive: false }) : [];
+  const forChecks = hasChanged ? waitsForChecks(scope) : [];
   if (forApps.length === 0 && forChecks.length === 0) return { kind: "finish" };
   if (scope.state.hold) return pause(scope.state.hold, scope);
   if (forApps.length > 0) return waitOrPause(forApps, scope, now);

@@ -12,7 +12,7 @@ import { findOverdue } from "./wait-or-pause.ts";
 const graceSeconds = 300;
 
 const revertAdvice =
-  "Investigate the failure. If a commit is the cause, revert it and run `sync`. If that needs a reboot, run `sync --allow failing-checks`.";
+  "Investigate the failure. If a commit is the cause, revert it and run `sync`.";
 
 /**
  * Waits briefly for the failing checks, and then finishes with a warning.

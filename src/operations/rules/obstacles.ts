@@ -90,7 +90,6 @@ const table = {
   check_false: {
     seen: "A check is false, or its Job fails",
     meaning: "not-yet",
-    consent: "failing-checks",
     codes: ["check_false", "check_matches_nothing"],
   },
   apps_missing: {
@@ -154,7 +153,6 @@ const table = {
   check_unreadable: {
     seen: "A check can't be evaluated, or its Job has no result yet",
     meaning: "not-yet",
-    consent: "failing-checks",
     codes: ["check_error", "check_not_run"],
   },
   no_answer: {

@@ -8,9 +8,9 @@
 import type { NodeIntent } from "../../health/intent.ts";
 import { isFinished } from "../state/operation-record.ts";
 import { waitsForApps } from "./await-apps.ts";
-import { toWait, waitsForChecks } from "./failing-checks.ts";
+import { findBlockingChecks, toWait, waitsForChecks } from "./failing-checks.ts";
 import type { Decision, FailedCheck, Wait } from "./rollout.ts";
-import { type ClusterAndActions, idleNodes, isFixOf, isRevertOf, type RolloutScope } from "./rollout-scope.ts";
+import { type ClusterAndActions, idleNodes, isFixOf, isRevertOf, type RolloutNode, type RolloutScope } from "./rollout-scope.ts";
 import { findOverdue } from "./wait-or-pause.ts";
 
 /** Checks whether any node still has to be reverted. A sync always has a regular round after its revert rounds. */
@@ -34,7 +34,7 @@ export function isRemedy({ node, disrupts }: NodeIntent, journal: Parameters<typ
 export const guardsRevert = (check: FailedCheck["check"] | undefined) => check?.onFailure !== "revert";
 
 const guardHint =
-  "The rollback is waiting, because its next reboot could put data at risk. If the change itself makes the check fail, and your storage can tolerate losing another node, run `<command> --allow failing-checks`.";
+  "The rollback is waiting, because its next reboot could put data at risk. If the change itself makes the check fail, and you accept that another reboot can lose data, run `<command> --allow failing-checks`.";
 
 /**
  * Lists what a revert waits for before it takes a healthy node down.
@@ -42,11 +42,10 @@ const guardHint =
  * A check may protect data. For example, m03 was just reverted, and the storage is still recovering from that reboot.
  * Only checks with `onFailure: revert` are ignored, because they are known to fail as a result of a faulty change.
  */
-export function waitsBeforeRevert(scope: RolloutScope, now: number): readonly Wait[] {
-  const { failedChecks } = scope.state;
-  if (failedChecks === undefined) return waitsForChecks(scope, { isDisruptive: true });
+export function waitsBeforeRevert(node: RolloutNode, scope: RolloutScope, now: number): readonly Wait[] {
+  if (scope.state.failedChecks === undefined) return waitsForChecks(scope, node);
 
-  const guards = failedChecks.filter(({ check }) => guardsRevert(check));
+  const guards = findBlockingChecks(node, scope).filter(({ check }) => guardsRevert(check));
   if (guards.length === 0) return waitsForMovedApps(scope, now);
   return guards.map((failed) => ({ ...toWait(failed), hint: guardHint }));
 }

@@ -3,7 +3,7 @@
 import type { OperationSettings } from "../../desired/cluster/cluster.ts";
 import type { AppStatus } from "../../health/apps/read-app-statuses.ts";
 import type { GateFinding } from "../../health/gate.ts";
-import type { CheckFailure } from "../../health/gates/run-checks.ts";
+import type { CheckFailure } from "../../health/gates/check-failure.ts";
 import type { OperationIntent } from "../../health/intent.ts";
 import type { Symptom } from "../../health/node-symptoms.ts";
 import type { ClusterObservation } from "../../health/observation.ts";
@@ -33,8 +33,10 @@ export interface ObservedState {
   readonly cluster: ClusterObservation;
   /** The task status of each node that is next, or the reason why the status couldn't be read. */
   readonly statuses: ReadonlyMap<string, TaskStatus | Reason>;
-  /** The checks that fail. Undefined if the checks weren't run: see `canRunChecks`. */
+  /** The failures that aren't accepted. Undefined if the checks weren't run: see `canRunChecks`. */
   readonly failedChecks: readonly FailedCheck[] | undefined;
+  /** The failures that `--allow failing-checks` accepts. Undefined if the checks weren't run. */
+  readonly acceptedChecks?: readonly FailedCheck[];
   /** The evicted apps that should be back by now. */
   readonly apps?: readonly AppStatus[];
   /** The Jobs with `when: before` have yet to run. */

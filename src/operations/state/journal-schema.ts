@@ -258,6 +258,8 @@ export const journalSchema = storedObject({
   carryover: carryoverSchema,
   /** The boot time of the first verified node that rebooted unexpectedly, in Unix seconds. */
   firstUnplannedBootAt: z.optional(z.number()),
+  /** Hashes of the check failures that `--allow failing-checks` accepts. See accepted-failures.ts. */
+  acceptedFailures: z.optional(texts),
   /** The IDs of the manual changes that the approver agreed to overwrite. */
   overriddenManualChanges: texts,
   /** Hashes of the steps at which earlier runs died. See lost-runs.ts. */

@@ -14,7 +14,7 @@ import { type AwaitedRefresh, listAwaitedRefreshes } from "../rules/awaited-refr
  * It never fails. If no new status arrives, the checks report that the old one is outdated or unreadable.
  */
 export async function waitForStorageStatus(context: NodeContext, execution: Execution): Promise<void> {
-  for (const awaited of listAwaitedRefreshes(context.task, execution.cluster, execution.intent.consents)) {
+  for (const awaited of listAwaitedRefreshes(context.task, execution.cluster)) {
     await waitForRefresh(context, awaited, execution);
   }
 }
@@ -26,7 +26,9 @@ async function waitForRefresh(
 ): Promise<void> {
   const read = () => readRefreshes(checks, rules, execution);
   // After an outage of this length, a status from before the change is normally overdue.
-  const before = await retry(read, execution, rules.defaultMaxAgeSeconds).catch(ignoreUserError);
+  // With `--without-lock`, the Kubernetes API may be down for the whole operation.
+  const retrySeconds = execution.intent.consents.withoutLock ? 0 : rules.defaultMaxAgeSeconds;
+  const before = await retry(read, execution, retrySeconds).catch(ignoreUserError);
   if (before === undefined || before.length === 0) return;
   // Unlike a config, a new kubelet can't cut the storage off from another node.
   if (context.task.restartsKubernetes && (await runsElsewhere(before, context))) return;

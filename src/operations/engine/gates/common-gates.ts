@@ -15,7 +15,7 @@ import { changingTasks, type ExecutablePlan, type PlanInputs, replaceFindings } 
 import type { OperationSpec, PreparePorts } from "../planning/operation-spec.ts";
 import { withJobs } from "../planning/plan-jobs.ts";
 import { gateBadChanges } from "./gate-bad-changes.ts";
-import { findFailingChecks, gateCheck } from "./gate-checks.ts";
+import { findFailingChecks, gateChecks, withAcceptedFailures } from "./gate-checks.ts";
 import { gateDangers } from "./gate-dangers.ts";
 import { gateElections, gateRefusedConfigs, gateUnverified } from "./gate-effects.ts";
 import { gateFirewall } from "./gate-firewall.ts";
@@ -42,10 +42,10 @@ export async function withCommonGates(
   const { revision, observation, found } = inputs;
   const kubernetesSource = { kubernetes: ports.access.kubernetes, signal: revision.context.signal };
   const [failingChecks, storageFindings] = await Promise.all([
-    findFailingChecks(draft, spec.cluster, ports, revision.context),
+    findFailingChecks(draft, spec, ports, revision.context),
     gateStorage(draft, spec.cluster, kubernetesSource),
   ]);
-  const plan = withJobs(draft, spec);
+  const plan = withAcceptedFailures(withJobs(draft, spec), failingChecks, spec);
   const { intent, prepared } = plan;
   const snapshotProblem = plan.takesSnapshot ? await ports.access.storedSnapshots.whyNotSaved() : undefined;
   // Don't redact the branch name, because redacting it could confirm a guess at a secret.
@@ -83,7 +83,7 @@ export async function withCommonGates(
     ...(await gateConfigOwner(plan, revision)),
     ...gateExpiry(observation.access),
     ...storageFindings,
-    ...failingChecks.map((check) => gateCheck(check, plan)),
+    ...gateChecks(failingChecks, plan),
   ]);
 }
 

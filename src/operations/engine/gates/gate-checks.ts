@@ -1,57 +1,115 @@
 /** Runs the user's checks during planning. A failing check never blocks the plan, and only produces a warning. */
 
-import { type Cluster, guardsAll } from "../../../desired/cluster/cluster.ts";
+import { guardsAll, type HealthCheck } from "../../../desired/cluster/cluster.ts";
 import { unlessEtcdIsDown } from "../../../health/etcd-outage.ts";
 import { asWarning, type GateFinding } from "../../../health/gate.ts";
-import { type CheckFailure, findFailures, skippedChecks } from "../../../health/gates/run-checks.ts";
+import { type Cause, type CheckFailure, filterCauses, listEvidence } from "../../../health/gates/check-failure.ts";
+import { findFailures, skippedChecks } from "../../../health/gates/run-checks.ts";
 import type { NodeIntent } from "../../../health/intent.ts";
+import { findKubernetesNode } from "../../../health/kubernetes-objects.ts";
+import { findCheckedStorage } from "../../../health/operators/table.ts";
 import type { Abortable } from "../../../health/probes.ts";
 import { isRepair } from "../../../health/repair.ts";
 import { requireConsent } from "../../../health/require-consent.ts";
-import { isWorse } from "../../rules/failing-checks.ts";
-import { meaningOf } from "../../rules/obstacles.ts";
+import { hashAccepted, splitAccepted } from "../../rules/accepted-failures.ts";
+import { acceptsFailures, blocksNode, isWorse, offerToAccept } from "../../rules/failing-checks.ts";
 import { guardsRevert, isRemedy } from "../../rules/revert-first.ts";
 import { isRevertOf } from "../../rules/rollout-scope.ts";
-import { type ExecutablePlan, hasDisruptiveWork } from "../planning/executable-plan.ts";
-import type { PreparePorts } from "../planning/operation-spec.ts";
+import { bindParts } from "../planning/bind-plan.ts";
+import { acceptedPrefix } from "../planning/compare-digests.ts";
+import { type ExecutablePlan, hasDisruptiveWork, listDisruptiveWork } from "../planning/executable-plan.ts";
+import type { OperationSpec, PreparePorts } from "../planning/operation-spec.ts";
 
-/** A failed check, or only a finding if the checks couldn't run. */
-type FailingCheck = CheckFailure | { readonly finding: GateFinding; readonly check?: undefined };
+interface CheckResults {
+  readonly failures: readonly CheckFailure[];
+  /** The checks that couldn't run, because etcd is down. */
+  readonly skipped?: readonly HealthCheck[];
+}
 
-/** Runs the checks that apply to the plan once, and returns the failures. Empty unless a rollout changes a node. */
+/** Runs the checks that apply to the plan once. There are none unless a rollout changes or verifies a node. */
 export async function findFailingChecks(
   plan: ExecutablePlan,
-  cluster: Cluster,
+  { cluster }: OperationSpec,
   { access, clock }: PreparePorts,
   abortable: Abortable,
-): Promise<readonly FailingCheck[]> {
-  const { prepared, rollouts = [] } = plan;
-  if (rollouts.length === 0 || prepared.nodes.every(({ unchanged }) => unchanged)) return [];
+): Promise<CheckResults> {
+  const { prepared, rollouts = [], unverifiedNodes = [] } = plan;
+  const hasWork = prepared.nodes.some(({ unchanged }) => !unchanged) || unverifiedNodes.length > 0;
+  if (rollouts.length === 0 || !hasWork) return { failures: [] };
 
   const checks = hasDisruptiveWork(plan) ? cluster.checks : cluster.checks.filter(guardsAll);
   const run = (limited: Abortable) => findFailures(checks, access.kubernetes, { ...limited, now: clock?.now() });
   const failures = await unlessEtcdIsDown(Promise.resolve(prepared.observation), run, abortable);
-  return failures ?? skippedChecks(checks).map((finding) => ({ finding }));
+  if (failures === undefined) return { failures: [], skipped: checks };
+
+  const disrupted = listDisruptedNames(plan);
+  const isRelevant = (cause: Cause) => cause.node === undefined || disrupted.some((name) => blocksNode(cause, name));
+  return { failures: filterCauses(failures, isRelevant) };
 }
 
-/** Turns a failing check into a warning that says what the operation does about it. */
-export function gateCheck(failing: FailingCheck, plan: ExecutablePlan): GateFinding {
-  const { finding } = failing;
-  const { consents } = plan.intent;
-  if (meaningOf("check_false", consents) === "accepted") return requireConsent("failing-checks", finding, consents);
+/** Lists the Kubernetes names of the nodes with disruptive work. A name is undefined if it is unknown. */
+function listDisruptedNames(plan: ExecutablePlan): readonly (string | undefined)[] {
+  const { nodes, kubernetes } = plan.prepared.observation;
+  const names = new Set(listDisruptiveWork(plan).map(({ node }) => node.name));
+  return nodes.filter(({ node }) => names.has(node.name)).map((node) => findKubernetesNode(node, kubernetes)?.name);
+}
 
-  const exempt = listExempt(failing, plan);
-  const couldNotRun = failing.check === undefined;
-  const isAwaited = couldNotRun || isWorse(failing, plan.carryover?.checkBaseline) || hasDisruptiveWork(plan, exempt);
-  const effect = `${describeEffect(failing, exempt, isAwaited)} To proceed without the checks, run \`<command> --allow failing-checks\`.`;
-  return { ...asWarning(finding), isAwaited, hint: finding.hint ? `${finding.hint} ${effect}` : effect };
+/**
+ * Sets the failures that `--allow failing-checks` accepts, and binds the approval to them.
+ *
+ * Only a plan for approval accepts the current failures. A failure that appears later doesn't change the digest, and
+ * the operation waits for it as usual.
+ */
+export function withAcceptedFailures(
+  plan: ExecutablePlan,
+  { failures }: CheckResults,
+  { previous, approvedParts }: OperationSpec,
+): ExecutablePlan {
+  if (!acceptsFailures(plan.intent.consents)) return plan;
+  if (previous !== undefined) return { ...plan, acceptedFailures: previous.acceptedFailures };
+
+  const approved = Object.keys(approvedParts ?? {}).filter((part) => part.startsWith(acceptedPrefix));
+  const hashes = approvedParts ? approved.map((part) => part.slice(acceptedPrefix.length)) : hashAccepted(failures);
+  const parts = hashes.map((hash) => [`${acceptedPrefix}${hash}`, hash] as const);
+  return { ...plan, acceptedFailures: hashes, prepared: bindParts(plan.prepared, parts) };
+}
+
+/** Turns the failing checks into warnings that say what the operation does about them. */
+export function gateChecks({ failures, skipped = [] }: CheckResults, plan: ExecutablePlan): readonly GateFinding[] {
+  const { accepted, blocking } = splitAccepted(failures, plan.acceptedFailures ?? []);
+  return [
+    ...accepted.map((failure) => describeAccepted(failure, plan)),
+    ...blocking.map((failure) => describeBlocking(failure, plan)),
+    ...skippedChecks(skipped).map((finding) => describeSkipped(finding, plan)),
+  ];
+}
+
+/** Lists all causes instead of only the first few, because the approver accepts each of them. */
+function describeAccepted({ check, finding, causes = [] }: CheckFailure, { intent }: ExecutablePlan): GateFinding {
+  const accepted = requireConsent("failing-checks", { ...finding, evidence: listEvidence(check, causes) }, intent.consents);
+  const storage = findCheckedStorage(check);
+  if (storage === undefined) return accepted;
+
+  return { ...accepted, hint: `Going ahead before ${storage.name} has recovered can lose data. ${accepted.hint}` };
+}
+
+function describeBlocking(failure: CheckFailure, plan: ExecutablePlan): GateFinding {
+  const { check, finding } = failure;
+  const exempt = listExempt(check, plan);
+  const isAwaited = isWorse(failure, plan.carryover?.checkBaseline) || hasDisruptiveWork(plan, exempt);
+  const hint = [finding.hint, describeEffect(failure, exempt, isAwaited), offerToAccept(check)].filter(Boolean);
+  return { ...asWarning(finding), isAwaited, hint: hint.join(" ") };
+}
+
+function describeSkipped(finding: GateFinding, plan: ExecutablePlan): GateFinding {
+  return { ...asWarning(finding), isAwaited: true, hint: describeEffect({}, listExempt(undefined, plan), true) };
 }
 
 /**
  * Lists the nodes whose change may be the fix, and so starts although the check fails: a repair, a replacement for an
  * unverified change, or a revert. A revert that reboots is only exempt from checks with `onFailure: revert`.
  */
-function listExempt({ check }: FailingCheck, plan: ExecutablePlan): readonly string[] {
+function listExempt(check: HealthCheck | undefined, plan: ExecutablePlan): readonly string[] {
   const { intent, prepared, rounds, nodesToRevert = [], replacedNodes = [] } = plan;
   const journal = { rounds, nodesToRevert, replacedNodes };
   const isExempt = (work: NodeIntent) =>
@@ -61,7 +119,7 @@ function listExempt({ check }: FailingCheck, plan: ExecutablePlan): readonly str
   return intent.nodes.filter(isExempt).map(({ node }) => node.name);
 }
 
-function describeEffect({ check }: FailingCheck, exempt: readonly string[], isAwaited: boolean): string {
+function describeEffect({ check, causes }: Partial<CheckFailure>, exempt: readonly string[], isAwaited: boolean): string {
   if (check !== undefined && !guardsAll(check)) {
     const exception = exempt.length === 0 ? "" : ` The change to ${exempt.join(", ")} starts anyway.`;
     return `The operation waits for the check only before it takes a node down or upgrades Kubernetes, and pauses if the wait times out.${exception}`;
@@ -69,6 +127,7 @@ function describeEffect({ check }: FailingCheck, exempt: readonly string[], isAw
   if (exempt.length > 0)
     return `Changing ${exempt.join(", ")} may fix the check, so that change starts anyway. The other nodes wait until the check passes.`;
 
-  if (isAwaited) return "The operation waits for the check before each node, and pauses if the wait times out.";
+  const nodes = causes?.every(({ node }) => node !== undefined) ? "the listed nodes" : "each node";
+  if (isAwaited) return `The operation waits for the check before ${nodes}, and pauses if the wait times out.`;
   return "These changes don't require a reboot, so the operation waits for the check only if it gets worse.";
 }

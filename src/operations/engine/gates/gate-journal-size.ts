@@ -14,7 +14,7 @@ import { type NodeEvent, newEntry, transition } from "../../state/node-lifecycle
 import { keptConfigs, type NodeRecord, shortHash, shortParts } from "../../state/operation-record.ts";
 import type { ExecutablePlan } from "../planning/executable-plan.ts";
 
-type JournalPlan = Pick<ExecutablePlan, "prepared" | "rounds"> & { readonly intent: Pick<OperationIntent, "nodes"> };
+type JournalPlan = Pick<ExecutablePlan, "prepared" | "rounds" | "acceptedFailures"> & { readonly intent: Pick<OperationIntent, "nodes"> };
 
 /** The space reserved for the approval, the signature and failure reasons. */
 const reserveBytes = 16 * 1024;
@@ -41,7 +41,7 @@ export function gateJournalSize(plan: JournalPlan): readonly GateFinding[] {
 }
 
 /** Builds a synthetic journal that is as large as the real journal can become. */
-function worstCaseJournal({ prepared, intent, rounds = [] }: JournalPlan) {
+function worstCaseJournal({ prepared, intent, rounds = [], acceptedFailures }: JournalPlan) {
   const readings = new Map(prepared.observation.nodes.map(({ node, reading }) => [node.name, reading]));
   const nodes = intent.nodes.map((planned, index): NodeRecord => {
     const reading = readings.get(planned.node.name);
@@ -55,6 +55,7 @@ function worstCaseJournal({ prepared, intent, rounds = [] }: JournalPlan) {
   const evictedApps = listEvicted({ prepared, intent });
   return {
     evictedApps,
+    acceptedFailures,
     command: prepared.safe.command,
     digestParts: shortParts(prepared.digest.parts),
     rounds,

@@ -21,6 +21,9 @@ export const owedJobsPart = "owed-jobs";
 /** The digest part that is added if the plan reverts a failed change, which affects the node order and the waits. */
 export const revertsPart = "reverts";
 
+/** The prefix of the digest parts that each name one failure that `--allow failing-checks` accepts. */
+export const acceptedPrefix = "accepted/";
+
 /**
  * Updates the Jobs' digest part in the journal of a failed or aborted operation, so that a corrected Job can run.
  *
@@ -49,8 +52,8 @@ export function changedSince({ digestParts, nodes }: OperationRecord, now: PlanD
     const kind = isClusterWide ? "" : part.slice(0, slash);
     const node = part.slice(slash + 1);
 
-    // A resumed operation reads its repairs, reverts and pending Jobs from the journal.
-    if (kind === "repair" || part === revertsPart || part === owedJobsPart) return false;
+    // A resumed operation reads its repairs, accepted failures, reverts and pending Jobs from the journal.
+    if (kind === "repair" || kind === "accepted" || part === revertsPart || part === owedJobsPart) return false;
     // Kubernetes objects change during the operation, which only writes the objects that were approved.
     if (kind === "manifest") return false;
     // A skipped worker stays skipped, even if it is reachable again.
@@ -112,6 +115,7 @@ const partTitles = new Map([
   ["version", "the Kubernetes version"],
   ["place", "the role or the address"],
   ["repair", "the health"],
+  ["accepted", "the failing checks"],
   ["reboot", "the reboot mode"],
 ]);
 
@@ -125,6 +129,6 @@ export function describeParts(parts: readonly string[]): string {
 
   const names = parts
     .filter((part) => !isSideEffect(part))
-    .map((part) => part.replace(/^pending\//, "").replace(/^manifest\/.*/, "manifest"));
+    .map((part) => part.replace(/^pending\//, "").replace(/^(manifest|accepted)\/.*/, "$1"));
   return [...new Set(names)].map((name) => describe(name.split("/"))).join(", ");
 }

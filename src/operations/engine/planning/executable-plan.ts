@@ -40,6 +40,8 @@ export interface ExecutablePlan extends Partial<Inheritance> {
   readonly jobs?: readonly KubernetesJob[];
   /** This run must run the `when: after` Jobs that an earlier run didn't finish. */
   readonly afterJobsDue?: boolean;
+  /** The failures that `--allow failing-checks` accepts. See accepted-failures.ts. */
+  readonly acceptedFailures?: readonly string[];
   readonly takesSnapshot: boolean;
   /** The expected batches, for estimating the remaining time. */
   readonly expected?: readonly ExpectedBatch[];
@@ -153,8 +155,10 @@ export function replaceFindings(plan: ExecutablePlan, findings: readonly GateFin
 /** Drops repeated findings, and puts errors first. Both the plan and a gate report an unreachable node. */
 function withoutDuplicates(findings: readonly GateFinding[]): readonly GateFinding[] {
   const seen = new Set<string>();
-  const unique = findings.filter(({ code, node, message }) => {
-    const key = code === "node_unreachable" ? `${code} ${node ?? ""}` : `${code} ${message}`;
+  const unique = findings.filter(({ code, node, message, consent, evidence }) => {
+    // Two checks can have the same title, and the approver has to see everything that a consent accepts.
+    const accepted = consent === undefined ? "" : evidence.join();
+    const key = code === "node_unreachable" ? `${code} ${node ?? ""}` : `${code} ${message} ${accepted}`;
     const isNew = !seen.has(key);
     seen.add(key);
     return isNew;
@@ -167,11 +171,16 @@ export function kubernetesVersionsOf(rounds: readonly Round[] = []): readonly st
   return rounds.flatMap((round) => (round.kind === "kubernetes" ? round.version : []));
 }
 
-/** Checks whether the plan has work for which every check has to pass: a node goes down, or Kubernetes is upgraded. */
-export function hasDisruptiveWork({ rollouts = [] }: ExecutablePlan, exceptNodes: readonly string[] = []): boolean {
+/** Lists the work for which every check has to pass: a node goes down, or Kubernetes is upgraded. */
+export function listDisruptiveWork({ rollouts = [] }: ExecutablePlan): readonly NodeIntent[] {
   return rollouts
     .flatMap(({ tasks, isKubernetes }) => tasks.filter(({ intent }) => isKubernetes || intent.disrupts))
-    .some(({ intent, unchanged }) => !unchanged && !exceptNodes.includes(intent.node.name));
+    .flatMap(({ intent, unchanged }) => (unchanged ? [] : intent));
+}
+
+/** Checks whether the plan has disruptive work on a node that isn't one of `exceptNodes`. */
+export function hasDisruptiveWork(plan: ExecutablePlan, exceptNodes: readonly string[] = []): boolean {
+  return listDisruptiveWork(plan).some(({ node }) => !exceptNodes.includes(node.name));
 }
 
 /** Lists the work that takes a node down. A Kubernetes upgrade only restarts components. */

@@ -53,6 +53,8 @@ export interface OperationSpec<Command extends OperationCommand = OperationComma
   readonly requester: string;
   /** A user approves this exact plan, or has passed its ID. Only such a plan may overwrite a manual change. */
   readonly isReviewed?: boolean;
+  /** The digest parts of the approved plan, when it is planned again for execution. */
+  readonly approvedParts?: ApprovedPlan["parts"];
   /** A recent diff of the same nodes, to reuse for a forecast. Its digest can't serve as an approval. */
   readonly diff?: PlanResult;
   /** The journal of the operation that is resumed. */
@@ -224,7 +226,7 @@ export interface OperateOptions {
 /** The operation is refused with `plan_changed` if the new plan has a different digest. */
 export interface ApprovedPlan {
   readonly digest: string;
-  /** The digest's parts, used to report what has changed. */
+  /** The digest's parts. They name the accepted check failures, and show what has changed. */
   readonly parts?: Readonly<Record<string, string>>;
 }
 

@@ -68,13 +68,13 @@ function markElections(
 /** Adds the wait for a new storage status to each batch whose work needs one. */
 function addRefreshWaits(
   batches: readonly ExpectedBatch[],
-  { rollouts = [], intent }: ExecutablePlan,
+  { rollouts = [] }: ExecutablePlan,
   { cluster }: OperationSpec,
 ): readonly ExpectedBatch[] {
   const secondsByWork = new Map<string, number>();
   for (const { tasks, isKubernetes } of rollouts) {
     for (const task of tasks.filter(({ unchanged }) => !unchanged)) {
-      const awaited = listAwaitedRefreshes({ ...task, restartsKubernetes: isKubernetes }, cluster, intent.consents);
+      const awaited = listAwaitedRefreshes({ ...task, restartsKubernetes: isKubernetes }, cluster);
       const seconds = awaited.reduce((sum, { rules }) => sum + rules.typicalSeconds, 0);
       secondsByWork.set(`${task.intent.node.name} ${workOf(task, isKubernetes)}`, seconds);
     }

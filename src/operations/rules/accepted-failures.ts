@@ -1,0 +1,74 @@
+/**
+ * `--allow failing-checks` accepts the causes that the approved plan lists. Every other cause blocks work as usual.
+ *
+ * A set of accepted failures has one hash for each of a cause's `ids`. The approval covers the first set. The journal
+ * keeps the current set, which never gains a failure.
+ */
+
+import type { HealthCheck } from "../../desired/cluster/cluster.ts";
+import { sha256 } from "../../diff/digest-plan.ts";
+import { type Cause, type CheckFailure, filterCauses } from "../../health/gates/check-failure.ts";
+import type { OperationRecord } from "../state/operation-record.ts";
+import { checkIdOf } from "./failing-checks.ts";
+import type { Action, Decision, ObservedState, Rollout } from "./rollout.ts";
+import { isRevertOf } from "./rollout-scope.ts";
+
+/** Returns the sorted hashes that accept these failures, even if a number in their values changes. */
+export function hashAccepted(failures: readonly CheckFailure[]): readonly string[] {
+  return hashCauses(failures, looseHashesOf);
+}
+
+/**
+ * Returns the accepted failures to keep in the journal after a decision.
+ *
+ * When a change starts, only the failures that are still present stay accepted, and only with their current values. For
+ * example, a volume was rebuilding during the plan, and is healthy by now. The next node then waits for its next rebuild.
+ * A revert is expected to change the values, so they may still change during a revert.
+ */
+export function narrowAccepted(
+  next: Decision,
+  { tasks }: Rollout,
+  journal: OperationRecord,
+  { acceptedChecks }: ObservedState,
+): readonly string[] | undefined {
+  const { acceptedFailures } = journal;
+  if (acceptedFailures === undefined || acceptedChecks === undefined || next.kind !== "start") return acceptedFailures;
+
+  const changed = next.actions.filter((action) => beginsChange(action, tasks));
+  if (changed.length === 0) return acceptedFailures;
+
+  const isRevert = changed.every(({ node }) => isRevertOf(node, journal));
+  return hashCauses(acceptedChecks, isRevert ? looseHashesOf : exactHashesOf);
+}
+
+function beginsChange(action: Action, tasks: Rollout["tasks"]): boolean {
+  const isPending = action.kind === "change" && action.status === "pending";
+  return isPending && tasks.some(({ intent, unchanged }) => intent.node.name === action.node && !unchanged);
+}
+
+/** Splits failures into the causes that `hashes` accept, and the others. One check can appear in both lists. */
+export function splitAccepted<Failure extends CheckFailure>(failures: readonly Failure[], hashes: readonly string[]) {
+  if (hashes.length === 0) return { accepted: [], blocking: failures };
+
+  const known = new Set(hashes);
+  const isAccepted = (cause: Cause, check: HealthCheck) =>
+    [looseHashesOf, exactHashesOf].some((hashesOf) => hashesOf(cause, check).every((hash) => known.has(hash)));
+  return {
+    accepted: filterCauses(failures, isAccepted),
+    blocking: filterCauses(failures, (cause, check) => !isAccepted(cause, check)),
+  };
+}
+
+type HashesOf = (cause: Cause, check: HealthCheck) => readonly string[];
+
+const hashOf = (check: HealthCheck, text: string) => sha256(`${checkIdOf(check)} ${text}`).slice(0, 16);
+
+const looseHashesOf: HashesOf = ({ ids }, check) => ids.map((id) => hashOf(check, `id ${id}`));
+
+const exactHashesOf: HashesOf = (cause, check) =>
+  cause.kind === "false" ? cause.keys.map((key) => hashOf(check, `key ${key}`)) : looseHashesOf(cause, check);
+
+function hashCauses(failures: readonly CheckFailure[], hashesOf: HashesOf): readonly string[] {
+  const hashes = failures.flatMap(({ check, causes = [] }) => causes.flatMap((cause) => hashesOf(cause, check)));
+  return [...new Set(hashes)].sort();
+}
