@@ -82,7 +82,10 @@ export function withoutNodes(kubernetes: KubernetesReading, dropped: readonly Ku
 /** Returns the warning for a skipped worker, with the reason and how to update the worker later. */
 export function describeAbsence({ name, reason }: Absence): GateFinding {
   const texts = {
-    excluded: { why: "it is excluded", hint: "The next sync that includes this worker updates it." },
+    excluded: {
+      why: "it is excluded",
+      hint: "Its health is ignored. The next sync that includes this worker updates it.",
+    },
     off: { why: "it is off or unreachable", hint: "When the worker is back online, the next sync updates it." },
     new: {
       why: "it is in maintenance mode, and hasn't joined Kubernetes yet",

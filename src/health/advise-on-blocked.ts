@@ -17,7 +17,7 @@ export interface DrainedNode {
 
 /** The hint for any blocked drain in a single-node cluster. */
 export const onlyNodeHint =
-  "No other node can take the pods, so run `<command> --no-drain`. To skip every drain in this cluster, set `operations.drain` to `false`.";
+  "No other node can take the pods, so run `<command> --no-drain`, which stops them regardless of their disruption budgets. To skip every drain in this cluster, set `operations.drain` to `false`.";
 
 /** Returns a hint on how to unblock the eviction, followed by the flags to delete the pods if that can't lose data. */
 export function adviseOnBlocked(blocked: readonly KubernetesPod[], node: DrainedNode): string {

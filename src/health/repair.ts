@@ -139,9 +139,10 @@ export function gateSpread(cluster: ClusterObservation, { consents, absent }: Op
   const unhealthy = findUnhealthyNodes(observation);
   if (unhealthy.length === 0) return [];
 
+  const verb = consents.allow?.includes("unhealthy-nodes") ? "will" : "won't";
   const finding = {
     code: "node_damaged" as const,
-    message: `Healthy nodes won't be updated while ${unhealthy.join(", ")} ${unhealthy.length === 1 ? "is" : "are"} unhealthy`,
+    message: `Healthy nodes ${verb} be updated while ${unhealthy.join(", ")} ${unhealthy.length === 1 ? "is" : "are"} unhealthy`,
     evidence: findHealthErrors(observation).flatMap(({ evidence }) => evidence),
     hint: revertHint,
   };

@@ -37,6 +37,8 @@ function describeTrouble(availability: Exclude<Availability, { readonly kind: "s
       return `Your apps may be down: ${availability.node} still has the faulty change and is accepting pods.`;
     case "lacks-apps":
       return `The nodes are ready, but ${shortList(availability.apps, 4)} didn't recover after a drain.`;
+    case "lacks-storage":
+      return `Your apps may be down: ${availability.outage}.`;
     default:
       return availability satisfies never;
   }

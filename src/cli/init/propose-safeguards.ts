@@ -9,6 +9,7 @@ import { dataListAt, dataTextAt, entriesAt } from "../../desired/recipes/read-da
 import { isRecipeFile, withoutComments } from "../../desired/recipes/read-recipes.ts";
 import type { Texts } from "../../desired/recipes/trace.ts";
 import type { InlineValue } from "../../desired/templates/jinja/index.ts";
+import { timeoutSeconds } from "../../health/gates/run-checks.ts";
 import { parseWithMergeKeys } from "../../talos/tree/parse-documents.ts";
 import { tupprObject } from "./find-upgraders.ts";
 import { mergeChecks } from "./merge-checks.ts";
@@ -88,9 +89,11 @@ function toChecks({ spec }: Upgrade): readonly HealthCheck[] {
 
   // tuppr gives all checks the longest timeout, and never less than its default.
   const seconds = Math.max(...checks.map(({ timeout = "" }) => durationSeconds(timeout) ?? 0));
-  const timeout = seconds > tupprTimeoutSeconds ? `${seconds}s` : undefined;
 
   return checks.map((check) => {
+    // Another check's timeout must not shorten our longer default for a storage check.
+    const minSeconds = check.timeout === undefined ? timeoutSeconds(check) : tupprTimeoutSeconds;
+    const timeout = seconds > minSeconds ? `${seconds}s` : undefined;
     const selectsAll = check.name === undefined && check.labelSelector === undefined;
     const guards = isAboutBackups(check) ? "reboots" : undefined;
     return { ...check, expr: check.expr.trim(), timeout, allowEmpty: selectsAll || undefined, guards };

@@ -200,6 +200,13 @@ export const nodeCodes = {
     when: "a command applies a commit that the clusters under [`after`](../guides/fleets.md#staging-before-production) haven't passed",
     fix: "Wait for the automatic sync, unless the change is urgent.",
   },
+  safeguard_off: {
+    isAdvice: true,
+    areas: [],
+    severity: "warning",
+    when: "a flag of the command [turns off a safeguard](consents.md#what-each-flag-turns-off)",
+    fix: "Only approve the plan if you accept the risk. Otherwise run the command without the flag.",
+  },
   outside_window: {
     areas: [],
     severity: "info",

@@ -47,7 +47,7 @@ export function gateSkew({ nodes, kubernetes }: ClusterObservation): readonly Ga
     const node = observed?.node.name ?? nodeName;
     const message = `${node} has a version skew that Kubernetes doesn't support`;
     const hint =
-      "Run `upgrade-k8s`. If it refuses, commit the right version and run `apply all --allow kubernetes-version`.";
+      "Run `upgrade-k8s`. If it refuses, commit the right version and run `apply all --allow kubernetes-version`, which skips the ordered rollout.";
     return [{ code: "kubernetes_skew", severity: "error", message, evidence: [...new Set(skews)], hint, node }];
   });
 }

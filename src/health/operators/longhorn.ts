@@ -54,6 +54,7 @@ export const longhorn: Operator = {
     usesNodes: (volume) => parseVolume(volume) !== undefined,
     aliasOf: (volume) => claimOf(parseVolume(volume)),
     listProblems: listSchedulingFailures,
+    describeOutage,
     advice: degradedAdvice,
     findHiddenFaults,
     findStaleness,
@@ -103,6 +104,11 @@ function titleOf(volume: Volume): string {
 function claimOf(volume: Volume | undefined): string | undefined {
   const { namespace, pvcName } = volume?.status.kubernetesStatus ?? {};
   return pvcName ? `claim ${namespace}/${pvcName}` : undefined;
+}
+
+function describeOutage(objects: readonly unknown[]): string | undefined {
+  const faulted = parseVolumes(objects).filter(({ status }) => status.robustness === "faulted");
+  return faulted.length === 0 ? undefined : `Longhorn has ${plural(faulted.length, "faulted volume")}`;
 }
 
 /** Lists the reason why Longhorn can't place a missing replica, such as `ReplicaSchedulingFailure`. */

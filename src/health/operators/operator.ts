@@ -42,6 +42,8 @@ export interface StorageRules {
   readonly aliasOf?: (object: unknown) => string | undefined;
   /** Lists the problems that the object's status reports. */
   readonly listProblems: (object: unknown) => readonly StorageProblem[];
+  /** Says that some data is unavailable, without quoting the objects. Undefined if it isn't. */
+  readonly describeOutage: (objects: readonly unknown[]) => string | undefined;
   /** The hint to show while the health check is false. */
   readonly advice: string;
   /** Finds the faults that fail the check even if the objects look healthy. @throws UserError if a read fails */

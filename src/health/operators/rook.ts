@@ -34,6 +34,7 @@ export const rook: Operator = {
     isCoveredBy: ({ kind, expr }) => kind === "CephCluster" && expr.includes("ceph"),
     usesNodes: (cephCluster) => ["spec", "external", "enable"].reduce(field, cephCluster) !== true,
     listProblems: listHealthCodes,
+    describeOutage: (cephClusters) => (cephClusters.some(hasError) ? "Ceph reports HEALTH_ERR" : undefined),
     advice:
       "To see the cause, run `ceph health detail` in Rook's toolbox. If the warnings are harmless, mute each of them there with `ceph health mute <code> --sticky`, but never mute a missing OSD or degraded data.",
     findStaleness,
@@ -48,6 +49,10 @@ export const rook: Operator = {
 
 function isOsd({ labels }: KubernetesPod): boolean {
   return labels["app"] === "rook-ceph-osd";
+}
+
+function hasError(cephCluster: unknown): boolean {
+  return ["status", "ceph", "health"].reduce(field, cephCluster) === "HEALTH_ERR";
 }
 
 /** Matches the count in the message of a code such as `OSD_DOWN` ("2 osds down") or `MON_DOWN` ("1/3 mons down"). */

@@ -15,7 +15,9 @@ export interface StartedWrite {
 }
 
 /** The fields that change during a run, apart from the status and the nodes, which have their own state machines. */
-type JournalFields = Partial<Pick<OperationRecord, "rounds" | "verifiedCountByKind" | "firstUnplannedBootAt" | "acceptedFailures">> & {
+type JournalFields = Partial<
+  Pick<OperationRecord, "rounds" | "verifiedCountByKind" | "firstUnplannedBootAt" | "acceptedFailures">
+> & {
   readonly carryover?: Partial<Carryover>;
 };
 

@@ -10,8 +10,8 @@
 import { checkJobsOf, guardsAll } from "../../desired/cluster/cluster.ts";
 import { isAbsence } from "../../health/absent-workers.ts";
 import { errorsOf } from "../../health/gate.ts";
-import { gateCluster } from "../../health/gates/gate-cluster.ts";
 import { isOnlyStale } from "../../health/gates/check-failure.ts";
+import { gateCluster } from "../../health/gates/gate-cluster.ts";
 import { findFailures } from "../../health/gates/run-checks.ts";
 import type { OperationPlan } from "../engine/planning/operation-spec.ts";
 import type { LockState } from "../ports/cluster-lock.ts";

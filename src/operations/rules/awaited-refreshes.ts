@@ -12,10 +12,7 @@ export interface AwaitedRefresh {
 }
 
 /** Lists the statuses that have to be refreshed after a task, before the checks can judge it. */
-export function listAwaitedRefreshes(
-  task: PlannedTask,
-  cluster: Pick<Cluster, "checks">,
-): readonly AwaitedRefresh[] {
+export function listAwaitedRefreshes(task: PlannedTask, cluster: Pick<Cluster, "checks">): readonly AwaitedRefresh[] {
   if (!canAffectStorage(task)) return [];
 
   return storageSystems.flatMap(({ refresh, isCoveredBy }) => {

@@ -11,8 +11,7 @@ import { findOverdue } from "./wait-or-pause.ts";
 /** How long to wait before warning. Storage often needs a few minutes to recover after a reboot. */
 const graceSeconds = 300;
 
-const revertAdvice =
-  "Investigate the failure. If a commit is the cause, revert it and run `sync`.";
+const revertAdvice = "Investigate the failure. If a commit is the cause, revert it and run `sync`.";
 
 /**
  * Waits briefly for the failing checks, and then finishes with a warning.

@@ -10,7 +10,14 @@ import { isFinished } from "../state/operation-record.ts";
 import { waitsForApps } from "./await-apps.ts";
 import { findBlockingChecks, toWait, waitsForChecks } from "./failing-checks.ts";
 import type { Decision, FailedCheck, Wait } from "./rollout.ts";
-import { type ClusterAndActions, idleNodes, isFixOf, isRevertOf, type RolloutNode, type RolloutScope } from "./rollout-scope.ts";
+import {
+  type ClusterAndActions,
+  idleNodes,
+  isFixOf,
+  isRevertOf,
+  type RolloutNode,
+  type RolloutScope,
+} from "./rollout-scope.ts";
 import { findOverdue } from "./wait-or-pause.ts";
 
 /** Checks whether any node still has to be reverted. A sync always has a regular round after its revert rounds. */

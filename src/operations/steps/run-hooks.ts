@@ -13,6 +13,9 @@ import { isFinal, type Reason } from "../state/operation.ts";
 import { waitingCode } from "../state/operation-record.ts";
 import { deleteJob, formatLog, isCopyOf, type JobResult, runJob } from "./run-job.ts";
 
+export const offerToSkipHooks =
+  "To proceed without any hooks, including those that protect your data, run `<command> --allow no-hooks`.";
+
 /** Checks whether `runBeforeJobs` has yet to run in this process. */
 export function awaitsBeforeJobs({ jobs, passedJobs, journal }: Execution): boolean {
   const areAfterJobsRecorded = journal.current().carryover.afterJobsDue;
@@ -37,7 +40,7 @@ export async function runBeforeJobs(execution: Execution): Promise<void> {
       throw new UserError(describe(job, result), {
         code: result.kind === "failed" ? "job_failed" : waitingCode,
         log: formatLog(job, result),
-        hint: "Fix the cause, then run `continue`. To proceed without hooks, run `<command> --allow no-hooks`.",
+        hint: `Fix the cause, then run \`continue\`. ${offerToSkipHooks}`,
       });
     }
     passedJobs.add(job);

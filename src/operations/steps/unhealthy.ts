@@ -5,11 +5,13 @@ import { revertHint } from "../../health/repair.ts";
 import { shortList } from "../../shared/plain-text.ts";
 import { UnhealthyNodeError } from "../execution/unhealthy-node.ts";
 
-export const keepIneffectiveHint = "To keep a config that isn't in effect, run `<command> --allow no-effect`.";
+const acceptNoEffect = "run `<command> --allow no-effect`, which turns off all probes and the test pod on every node.";
 
-export const intendedRegressionHint = "If the loss of functionality is intended, run `<command> --allow no-effect`.";
+export const keepIneffectiveHint = `To keep a config that isn't in effect, ${acceptNoEffect}`;
 
-export const elsewhereHint = `Run \`continue\` when the problem is resolved. To proceed anyway, run \`<command> --allow no-effect\`. ${revertHint}`;
+export const intendedRegressionHint = `If the loss of functionality is intended, ${acceptNoEffect}`;
+
+export const elsewhereHint = `Run \`continue\` when the problem is resolved. To proceed anyway, ${acceptNoEffect} ${revertHint}`;
 
 export const timeSyncHint =
   "Check the node's time servers, and that it can reach them. The default server is on the internet.";

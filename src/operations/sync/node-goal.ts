@@ -146,7 +146,7 @@ function keepKubernetes(desired: DesiredNode, live: MachineConfig, observation: 
 
 const unknownVersionOptions = {
   code: "unreachable",
-  hint: "Run `health` to check Kubernetes. To set the version anyway, run `apply all --allow kubernetes-version`.",
+  hint: "Run `health` to check Kubernetes. To set the version anyway, without the ordered rollout and its checks, run `apply all --allow kubernetes-version`.",
 } as const;
 
 function runningVersion({ node }: DesiredNode, component: Component, observation: ClusterObservation) {

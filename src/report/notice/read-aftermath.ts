@@ -6,6 +6,7 @@ import { appTitle } from "../../health/apps/evicted-apps.ts";
 import { type Availability, type AvailabilityContext, assessAvailability } from "../../health/assess-availability.ts";
 import type { ClusterObservation } from "../../health/observation.ts";
 import { factsIn, observeCluster } from "../../health/observe-cluster.ts";
+import { withStorageOutage } from "../../health/storage-outage.ts";
 import type { OperatePorts, OperationPlan, OperationResult } from "../../operations/engine/planning/operation-spec.ts";
 import type { NodeProgress } from "../../operations/state/operation.ts";
 import { UserError } from "../../shared/errors.ts";
@@ -48,9 +49,10 @@ export async function readAftermath(result: OperationResult, options: AftermathC
   const { redactor } = result.prepared;
   const overdueApps = record?.carryover.evictedApps.filter(({ isOverdue }) => isOverdue);
   const missingApps = overdueApps?.map((app) => redactor.text(redactor.liveText(appTitle(app))));
-  const service: Availability = observation
+  const ofNodes: Availability = observation
     ? availabilityOf(observation, cluster, { ...listSuspectNodes(result.progress.nodes), missingApps })
     : { kind: "unknown" };
+  const service = await withStorageOutage(ofNodes, cluster, context.access, context);
 
   const waitsForWindow = record !== undefined && result.progress.reason?.code === "outside_window";
   const waitsFor = waitsForWindow

@@ -142,7 +142,8 @@ function describeSafeguard(plan: UnredactedPlan, nodes: readonly PlannedNode[]) 
   const { canaries = [], verification, pullsFirst } = plan;
   const isVerified = canaries.length > 0 && verification !== undefined;
   const pulls = pullsFirst && "Images are pulled on all nodes first.";
-  const test = isVerified && `The change is tested on ${nameSome(canaries)} first.`;
+  const verb = plan.command.allow?.includes("no-effect") ? "applied to" : "tested on";
+  const test = isVerified && `The change is ${verb} ${nameSome(canaries)} first.`;
 
   // The order of pulls and canaries doesn't matter for a single node.
   const isSingleNode = nodes.filter(({ unchanged }) => !unchanged).length === 1;

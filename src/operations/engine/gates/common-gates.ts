@@ -19,6 +19,7 @@ import { findFailingChecks, gateChecks, withAcceptedFailures } from "./gate-chec
 import { gateDangers } from "./gate-dangers.ts";
 import { gateElections, gateRefusedConfigs, gateUnverified } from "./gate-effects.ts";
 import { gateFirewall } from "./gate-firewall.ts";
+import { gateFlags } from "./gate-flags.ts";
 import { gateJournalSize } from "./gate-journal-size.ts";
 import { gateKnownFaults } from "./gate-known-faults.ts";
 import { gateLock } from "./gate-lock.ts";
@@ -71,6 +72,7 @@ export async function withCommonGates(
     ...gateBadChanges(plan, inputs.lock),
     ...gateSuspects(plan, plannerFindings, spec, inputs),
     ...(await gateDangers(plan, inputs, ports)),
+    ...gateFlags(plan, spec.cluster),
     ...gateFirewall(plan, inputs),
     ...(await gateTrustdOrder(plan, inputs, ports)),
     ...(await gateRefusedConfigs(plan, inputs, ports)),

@@ -86,7 +86,11 @@ export function gateChecks({ failures, skipped = [] }: CheckResults, plan: Execu
 
 /** Lists all causes instead of only the first few, because the approver accepts each of them. */
 function describeAccepted({ check, finding, causes = [] }: CheckFailure, { intent }: ExecutablePlan): GateFinding {
-  const accepted = requireConsent("failing-checks", { ...finding, evidence: listEvidence(check, causes) }, intent.consents);
+  const accepted = requireConsent(
+    "failing-checks",
+    { ...finding, evidence: listEvidence(check, causes) },
+    intent.consents,
+  );
   const storage = findCheckedStorage(check);
   if (storage === undefined) return accepted;
 
@@ -119,7 +123,11 @@ function listExempt(check: HealthCheck | undefined, plan: ExecutablePlan): reado
   return intent.nodes.filter(isExempt).map(({ node }) => node.name);
 }
 
-function describeEffect({ check, causes }: Partial<CheckFailure>, exempt: readonly string[], isAwaited: boolean): string {
+function describeEffect(
+  { check, causes }: Partial<CheckFailure>,
+  exempt: readonly string[],
+  isAwaited: boolean,
+): string {
   if (check !== undefined && !guardsAll(check)) {
     const exception = exempt.length === 0 ? "" : ` The change to ${exempt.join(", ")} starts anyway.`;
     return `The operation waits for the check only before it takes a node down or upgrades Kubernetes, and pauses if the wait times out.${exception}`;

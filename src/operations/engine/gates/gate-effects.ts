@@ -12,8 +12,10 @@ import type { PlannedTask } from "../../state/planned-task.ts";
 import { changingTasks, type ExecutablePlan, type PlanInputs } from "../planning/executable-plan.ts";
 import type { PreparePorts } from "../planning/operation-spec.ts";
 
-/** Reports the changed fields whose effect can't be verified. */
-export function gateUnverified({ rollouts = [] }: ExecutablePlan): readonly GateFinding[] {
+/** Reports the changed fields whose effect can't be verified. With `--allow no-effect`, `gateFlags` reports them all. */
+export function gateUnverified({ rollouts = [], intent }: ExecutablePlan): readonly GateFinding[] {
+  if (intent.consents.allow?.includes("no-effect")) return [];
+
   const fields = new Set(rollouts.flatMap(({ tasks }) => tasks.flatMap(({ effects }) => effects?.unverified ?? [])));
   if (fields.size === 0) return [];
 

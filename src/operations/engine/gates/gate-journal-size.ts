@@ -14,7 +14,9 @@ import { type NodeEvent, newEntry, transition } from "../../state/node-lifecycle
 import { keptConfigs, type NodeRecord, shortHash, shortParts } from "../../state/operation-record.ts";
 import type { ExecutablePlan } from "../planning/executable-plan.ts";
 
-type JournalPlan = Pick<ExecutablePlan, "prepared" | "rounds" | "acceptedFailures"> & { readonly intent: Pick<OperationIntent, "nodes"> };
+type JournalPlan = Pick<ExecutablePlan, "prepared" | "rounds" | "acceptedFailures"> & {
+  readonly intent: Pick<OperationIntent, "nodes">;
+};
 
 /** The space reserved for the approval, the signature and failure reasons. */
 const reserveBytes = 16 * 1024;

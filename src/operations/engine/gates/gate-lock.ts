@@ -107,5 +107,5 @@ function gateUnwritable({ prepared: { command, observation } }: ExecutablePlan):
 export function unavailableHint({ lock }: OperationTraits): string {
   const check = "Check that this machine can reach the Kubernetes API.";
   if (lock !== "optional") return check;
-  return `${check} ${revertHint} If no one else is changing the cluster, you can run \`<command> --without-lock\`.`;
+  return `${check} ${revertHint} If no one else is changing the cluster, you can run \`<command> --without-lock\`, but a reboot without a drain and without your checks can lose data.`;
 }

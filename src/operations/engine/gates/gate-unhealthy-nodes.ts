@@ -67,12 +67,13 @@ function describeRepair({ intent, prepared }: ExecutablePlan, repairs: readonly 
   const undrained = rebooting.map(({ node }) => node.name).filter((name) => !canDrain(prepared.observation, name));
   const drainNote =
     undrained.length === 0 ? "" : `. A drain can't run now, so ${undrained.join(", ")} may reboot without one`;
+  const waitsForAll = !intent.consents.allow?.includes("unhealthy-nodes");
 
   return {
     code: "node_damaged",
     severity: "warning",
     message: `This is a repair: it starts with ${repairs.join(", ")}, even outside a maintenance window${drainNote}`,
     evidence: [],
-    hint: "Healthy nodes change only after all nodes are healthy again.",
+    hint: waitsForAll ? "Healthy nodes change only after all nodes are healthy again." : undefined,
   };
 }

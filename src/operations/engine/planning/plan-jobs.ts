@@ -5,6 +5,8 @@ import { type KubernetesJob, parseJob } from "../../../desired/config/parse-job.
 import type { GateFinding } from "../../../health/gate.ts";
 import { requireConsent } from "../../../health/require-consent.ts";
 import { formatLocation, UserError } from "../../../shared/errors.ts";
+import { offerToAccept } from "../../rules/failing-checks.ts";
+import { offerToSkipHooks } from "../../steps/run-hooks.ts";
 import { bindParts } from "./bind-plan.ts";
 import { jobsPart, owedJobsPart } from "./compare-digests.ts";
 import { type ExecutablePlan, hasDisruptiveWork, listDisruptions, replaceFindings } from "./executable-plan.ts";
@@ -76,7 +78,7 @@ function parseJobs(settings: readonly JobSetting[]) {
 
       const { message, location, hint = "" } = error;
       const evidence = location === undefined ? [] : [formatLocation(location)];
-      const skip = `To proceed without the Job, run \`<command> --allow ${consentToSkip[setting.when]}\`.`;
+      const skip = setting.when === "check" ? offerToAccept() : offerToSkipHooks;
       errors.push({ code: "job_invalid", severity: "error", message, evidence, hint: `${hint} ${skip}`.trim() });
     }
   }

@@ -8,11 +8,11 @@ import { parseLiveConfig } from "../../../diff/compare-node.ts";
 import { valuesAt } from "../../../diff/dangers/watched-value.ts";
 import { runsSystem } from "../../../diff/install-record.ts";
 import type { LiveNode } from "../../../diff/live-nodes.ts";
-import type { ConsentName } from "../../../shared/consents.ts";
 import { ignoreUserError } from "../../../shared/errors.ts";
 import { minorsBetween } from "../../../talos/images/talos-version.ts";
 import type { Execution } from "../../execution/execution.ts";
 import type { WaitContext } from "../../execution/node-task.ts";
+import { lastingRisks, risksAfterBoot } from "../../rules/can-revert.ts";
 import { isOwnConfig } from "../../rules/own-config.ts";
 import { bootedSystem, parseBootedSystem } from "../../state/booted-system.ts";
 import { mayHaveRebooted } from "../../state/node-attempt.ts";
@@ -21,11 +21,6 @@ import { withReconnect } from "../resume.ts";
 import { readLive } from "./baseline.ts";
 import { findPreviousConfig } from "./previous-config.ts";
 import type { Restoration } from "./restore-node.ts";
-
-/** The consents for changes that, once in use, are as dangerous to revert as to apply. */
-const lastingRisks: readonly ConsentName[] = ["disks", "identity", "keys", "kubernetes-version"];
-/** The consents for changes that can persist after a reboot, such as in the addresses of pods. */
-const risksAfterBoot: readonly ConsentName[] = ["control-plane", "network"];
 
 /** Returns the data for reverting a newly verified change later, or undefined if a late revert wouldn't be safe. */
 export async function readRevertible(context: WaitContext, execution: Execution): Promise<NodeRecord["revertible"]> {

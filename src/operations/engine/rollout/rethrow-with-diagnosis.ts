@@ -10,7 +10,7 @@ import { readFailureLog } from "../../steps/read-failure-log.ts";
 
 const stillUnhealthyHint =
   "The node had this problem before the change. If other damaged nodes are the cause, run `<command>` to repair them. " +
-  "To proceed without this node, run `<command> --allow unhealthy-nodes`.";
+  "To proceed without this node, at the risk of spreading a faulty config, run `<command> --allow unhealthy-nodes`.";
 
 /** Rethrows the error. If the node is unhealthy, adds a hint and the log of the failed component. */
 export async function rethrowWithDiagnosis(
