@@ -48,9 +48,10 @@ export function composeFindings(findings: Findings): readonly Piece[] {
 
 /** Lists findings briefly. Those that differ only in their node share a line. */
 function foldFindings(expanded: Safe<GateFinding>, findings: Findings): readonly Piece[] {
-  const items = groupAlike(findings).flatMap(({ finding: { message, evidence, hint }, others }) => {
+  const items = groupAlike(findings).flatMap(({ finding, others }) => {
+    const { message, hint } = finding;
     const details = [
-      ...shortLines(evidence, 12).map(escapeMarkdown),
+      ...listEvidence(finding, 12).map(escapeMarkdown),
       hint === expanded.hint ? "" : hintText(hint ?? ""),
     ];
     const nameChunks = Map.groupBy(others, (_, index) => Math.floor(index / namesPerItem));
@@ -93,9 +94,9 @@ function groupAlike(findings: Findings) {
 }
 
 function composeFinding(finding: Safe<GateFinding>, others: readonly string[]): Piece {
-  const { code, message, evidence, hint = "" } = finding;
+  const { code, message, hint = "" } = finding;
   const type = isBlocking(finding) ? "CAUTION" : "WARNING";
-  const list = bulletList(shortLines(evidence, 12).map(escapeMarkdown));
+  const list = bulletList(listEvidence(finding, 12).map(escapeMarkdown));
   const sameFor = others.length === 0 ? "" : `Also affects ${listNames(others, codeSpan)}`;
   if (isPlanLine(finding)) {
     const line = `${escapeMarkdown(message)}. ${hintText(hint)}`.trim();
@@ -107,6 +108,14 @@ function composeFinding(finding: Safe<GateFinding>, others: readonly string[]): 
   );
 }
 
+/** The most evidence lines of an accepted check. A finding is never split, so it must fit in a comment. */
+const maxAccepted = 100;
+
+/** Shortens the evidence to `max` lines. An accepted check has more lines, because the approver accepts each one. */
+function listEvidence({ evidence, consent }: Safe<GateFinding>, max: number) {
+  return shortLines(evidence, consent === "failing-checks" ? maxAccepted : max);
+}
+
 /** Renders one section for each finding. */
 export function terminalFindings(
   findings: Findings,
@@ -114,10 +123,10 @@ export function terminalFindings(
   { errorLabel = "refused:", maxEvidence = 8 } = {},
 ): readonly string[] {
   return groupAlike(listShown(findings)).map(({ finding, others }) => {
-    const { code, message, evidence, hint } = finding;
+    const { code, message, hint } = finding;
     const label = isBlocking(finding) ? paint(errorLabel, "red", options) : paint("warning:", "yellow", options);
     const title = wrapText(`${label} ${logLine(message)} ${paint(`(${code})`, "dim", options)}`, options.width);
-    const list = shortLines(evidence, maxEvidence).map((line) =>
+    const list = listEvidence(finding, maxEvidence).map((line) =>
       wrapText(`  - ${logLine(line)}`, options.width, "    "),
     );
     if (others.length > 0) list.push(wrapText(`  Also affects ${listNames(others, logText)}`, options.width, "    "));

@@ -6,6 +6,7 @@ import { UserError } from "../../src/shared/errors.ts";
 import { inspect } from "../support/world/inspect.ts";
 import { changedIn, nodesNamed, outcomeOf, sysctl, upgrade } from "../support/world/lacking.ts";
 import { Longhorn, volumeName } from "../support/world/longhorn.ts";
+import { noticeOf } from "../support/world/notice-of.ts";
 import { operateScene } from "../support/world/operate-scene.ts";
 
 const minute = 60_000;
@@ -177,6 +178,36 @@ describe("an upgrade with Longhorn's proposed check", () => {
   });
 });
 
+describe("a Longhorn check without a timeout", () => {
+  it("waits as long as the proposed check", async () => {
+    const settings = `    checks: ${JSON.stringify([{ ...checks[0], timeout: undefined }])}\n`;
+    const { world, operate } = await operateScene({ ...upgrade, nodes: nodesNamed("m1", "m2", "m3"), settings });
+    new Longhorn(world).rebuildMs = 50 * minute;
+    expect(outcomeOf(await operate("upgrade all"))).toBe("succeeded");
+  });
+});
+
+describe("the notice of an operation that pauses for Longhorn", () => {
+  it.each([
+    { robustness: "degraded", text: "so this isn't urgent" },
+    { robustness: "faulted", text: "Longhorn has 1 faulted volume. This is urgent." },
+    { robustness: "unreadable", text: "couldn't confirm that it is available. This is urgent." },
+  ])("says `$text` if a volume is $robustness", async ({ robustness, text }) => {
+    const scene = await clusterWithLonghorn();
+    const process = scene.world.process("run");
+    process.afterWrite = (what) =>
+      what.startsWith("uncordon") && Object.assign(scene.longhorn, { status: { robustness } });
+    const result = await scene.operate("upgrade all", { process });
+
+    if (robustness === "unreadable") {
+      scene.world.resources = () => {
+        throw new UserError("Kubernetes returned an error", { code: "kubernetes_failed" });
+      };
+    }
+    expect((await noticeOf(scene, result))?.text).toContain(text);
+  });
+});
+
 describe("a Longhorn disk that isn't ready", () => {
   it("stops an upgrade after its node, although the replicas were rebuilt elsewhere", async () => {
     const { world, operate, longhorn, continue: resume } = await clusterWithLonghorn();
@@ -256,6 +287,18 @@ describe("a Longhorn volume that is detached before its rebuild", () => {
 
     longhorn.brokenDisks.clear();
     expect(outcomeOf(await resume())).toBe("succeeded");
+  });
+
+  it.each([
+    { command: "reboot m1 m2", outcome: "succeeded", codes: [] },
+    { command: "reboot m1 m3", outcome: "waiting", codes: ["check_false"] },
+  ])("only holds the node that has its last healthy replica: $command", async ({ command, outcome, codes }) => {
+    const { world, prepare, operate, longhorn } = await clusterWithLonghorn();
+    Object.assign(longhorn, { status: detached, replicaNodes: ["m3"] });
+
+    expect((await prepare(command)).findings.map(({ code }) => code)).toEqual(codes);
+    expect(outcomeOf(await operate(command))).toBe(outcome);
+    expect(world.log).not.toContain("reboot m3");
   });
 
   it("doesn't stop the upgrade while it has two healthy replicas", async () => {

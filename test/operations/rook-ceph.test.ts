@@ -263,7 +263,8 @@ describe("the wait for Rook's next status", () => {
     { command: "upgrade-k8s", change: kubernetes, waits: 3, extraMinutes: 2 },
     { command: "sync", change: kubernetes, waits: 3, extraMinutes: 2 },
     { command: "apply all", change: upgrade, waits: 0, extraMinutes: 0 },
-    { command: "apply all --allow failing-checks", change: sysctl, waits: 0, extraMinutes: 0 },
+    { command: "apply all --allow failing-checks", change: sysctl, waits: 3, extraMinutes: 2 },
+    { command: "apply all --without-lock", change: sysctl, waits: 3, extraMinutes: 2 },
   ])("happens $waits times in `$command`, and is part of the estimate", async ({ command, change, ...expected }) => {
     const withoutCheck = await (await operateScene({ ...change, nodes: nodesNamed("m1", "m2", "m3") })).prepare(
       command,

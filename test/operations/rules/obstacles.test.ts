@@ -147,17 +147,12 @@ describe.each(rows)("the obstacle $name", ({ name, expected, measure }) => {
 
 describe("the consent of an obstacle", () => {
   const hasChange = ({ config }: WorldNode) => String(config).includes("max_map_count");
-  const check = (more = "") => `    checks: [{ apiVersion: v1, kind: Storage, expr: status.ok, ${more} }]\n`;
-  const breaksCheck = (world: World) => ({ resources: () => [{ status: { ok: !world.nodes.some(hasChange) } }] });
   const parameter = (type: string) =>
     type.startsWith("KernelParamSpecs")
       ? [{ id: "proc.sys.vm.max_map_count", version: 1, createdAt: 0, updatedAt: 0, spec: { value: "2" } }]
       : [];
 
-  const cases: Record<
-    string,
-    { settings?: string; consent: string; bend: (world: World) => Partial<World> | undefined }
-  > = {
+  const cases: Record<string, { consent: string; bend: (world: World) => Partial<World> | undefined }> = {
     controller_failed: {
       consent: "no-effect",
       bend: () => ({ defects: (one) => (hasChange(one) ? [{ part: "controller" }] : []) }),
@@ -167,9 +162,6 @@ describe("the consent of an obstacle", () => {
       bend: () => ({ talosResources: (one, type) => (hasChange(one) ? parameter(type) : []) }),
     },
     ability_lost: { consent: "no-effect", bend: ({ work }) => void Object.assign(work, { lacks: hasChange }) },
-    check_broken: { consent: "failing-checks", settings: check("onFailure: revert"), bend: breaksCheck },
-    check_false: { consent: "failing-checks", settings: check(), bend: breaksCheck },
-    check_unreadable: { consent: "failing-checks", settings: check(), bend: () => ({ resources: () => [{}] }) },
     damaged: {
       consent: "unhealthy-nodes",
       bend: (world) => void Object.assign(world.at("w1"), { kubeletReady: false }),
@@ -178,12 +170,13 @@ describe("the consent of an obstacle", () => {
 
   it("is there only for these rows", () => {
     const withConsent = Object.entries(obstacles).flatMap(([name, { consent }]) => (consent ? [name] : []));
-    expect(withConsent.sort()).toEqual(Object.keys(cases).sort());
+    // The consent of `check_broken` only prevents the revert. See accepted-failures.test.ts.
+    expect(withConsent.sort()).toEqual([...Object.keys(cases), "check_broken"].sort());
   });
 
-  it.each(Object.entries(cases))("lets a sync go on despite %s", async (name, { settings, consent, bend }) => {
+  it.each(Object.entries(cases))("lets a sync go on despite %s", async (name, { consent, bend }) => {
     const run = async () => {
-      const { world, operate } = await operateScene({ ...syncing({}, { machine: needsNoReboot }), settings });
+      const { world, operate } = await operateScene(syncing({}, { machine: needsNoReboot }));
       Object.assign(world, bend(world));
       return (await operate(`sync --allow ${consent}`))?.progress.state;
     };

@@ -11,6 +11,7 @@ import { rollsOutConfig } from "../../../health/intent.ts";
 import { endpoint } from "../../../health/node-probes/endpoint.ts";
 import type { ConsentName } from "../../../shared/consents.ts";
 import { lastingRisks, risksAfterBoot } from "../../rules/can-revert.ts";
+import { takesEffect } from "../../state/planned-task.ts";
 import { changingTasks, type ExecutablePlan, hasDisruptiveWork, listDisruptions } from "../planning/executable-plan.ts";
 
 interface Safeguard {
@@ -127,6 +128,8 @@ const safeguards: readonly Safeguard[] = [
   {
     flagsOf: (command) =>
       given({ "--mode staged": hasMode(command, "staged"), "--stage": command.name === "upgrade" && command.stage }),
+    // Before Talos 1.13, `--stage` reboots the node, and the upgrade is verified as usual.
+    applies: (plan) => !changingTasks(plan).every(takesEffect),
     effect: "this operation doesn't verify the change, and can't roll it back",
     risk: "The change takes effect at a node's next boot, even after a power cut.",
   },

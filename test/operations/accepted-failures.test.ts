@@ -1,0 +1,295 @@
+/** `--allow failing-checks` accepts the failures that the approved plan lists. Any other failure still holds a node. */
+
+import { describe, expect, it } from "vitest";
+import { proposeStorageChecks } from "../../src/cli/init/propose-storage-checks.ts";
+import type { OperationPlan } from "../../src/operations/operate.ts";
+import { UserError } from "../../src/shared/errors.ts";
+import { changedIn, hasChange, nodesNamed, outcomeOf, sysctl, upgrade } from "../support/world/lacking.ts";
+import { Longhorn } from "../support/world/longhorn.ts";
+import { noticeOf } from "../support/world/notice-of.ts";
+import { operateScene, type Scene, type SceneOptions } from "../support/world/operate-scene.ts";
+import { Rook } from "../support/world/rook.ts";
+
+const minute = 60_000;
+const flag = "--allow failing-checks";
+const nodes = nodesNamed("m1", "m2", "m3");
+const appCheck = { apiVersion: "example.com/v1", kind: "App", expr: "status.ready == 3" };
+const [longhornCheck] = proposeStorageChecks(new Map([["release.yaml", "chart: longhorn"]]), []).checks;
+const [cephCheck] = proposeStorageChecks(new Map([["cluster.yaml", "kind: CephCluster"]]), []).checks;
+
+function clusterWith(checks: readonly unknown[], change: SceneOptions = upgrade) {
+  return operateScene({ ...change, nodes, settings: `    checks: ${JSON.stringify(checks)}\n` });
+}
+
+/** Adds App objects to the cluster. `read` returns how many instances of each app are ready, or throws. */
+function addApps({ world }: Scene, read: () => Readonly<Record<string, number | undefined>>): void {
+  const { resources } = world;
+  const toApp = ([name, ready]: [string, number | undefined]) => ({
+    metadata: { name },
+    status: ready === undefined ? {} : { ready },
+  });
+  world.resources = (query) => (query.kind === "App" ? Object.entries(read()).map(toApp) : resources(query));
+}
+
+function failToRead(): never {
+  throw new UserError("Kubernetes returned an error", { code: "kubernetes_failed" });
+}
+
+const approvalOf = ({ digest }: OperationPlan) => ({ digest: digest.value, parts: digest.parts });
+
+/** Plans a command, and runs it with the approval of that plan. */
+async function approve({ prepare, operate }: Scene, command: string) {
+  return operate(command, { approval: approvalOf(await prepare(command)) });
+}
+
+/** Returns a process that records a value whenever it cordons a node. */
+function recordAtCordon<Value>({ world }: Scene, read: () => Value) {
+  const values: Value[] = [];
+  const process = world.process("run");
+  process.afterWrite = (what) => what.startsWith("cordon") && values.push(read());
+  return { process, values };
+}
+
+describe("an accepted failure of another check", () => {
+  async function clusterWithStuckApp() {
+    const scene = await clusterWith([appCheck, longhornCheck]);
+    const longhorn = new Longhorn(scene.world);
+    addApps(scene, () => ({ backup: 0 }));
+    return { ...scene, longhorn };
+  }
+
+  it("doesn't stop the wait for Longhorn", async () => {
+    const scene = await clusterWithStuckApp();
+    const { process, values } = recordAtCordon(scene, () => scene.longhorn.healthyNodes.length);
+    expect(outcomeOf(await scene.operate(`upgrade all ${flag}`, { process }))).toBe("succeeded");
+    expect(values).toEqual([3, 3, 3]);
+  });
+
+  it.each(["a pause", "a killed job"])("is still all that is accepted after %s", async (ending) => {
+    const scene = await clusterWithStuckApp();
+    const { world, longhorn } = scene;
+    longhorn.brokenDisks.add("m2");
+    const process = world.process("run");
+    if (ending === "a killed job")
+      process.afterWrite = (what) => what.startsWith("uncordon") && Object.assign(process, { dead: true });
+    await scene.operate(`upgrade all ${flag}`, { process });
+    await world.time.elapse(10 * minute);
+
+    const resumed = await scene.continue();
+    expect([outcomeOf(resumed), changedIn(world)]).toEqual(["waiting", ["m2"]]);
+    const ofChecks = resumed?.prepared.findings.filter(({ code }) => code === "check_false");
+    expect(ofChecks?.map(({ consent }) => consent)).toEqual(["failing-checks", undefined]);
+
+    longhorn.brokenDisks.clear();
+    expect(outcomeOf(await scene.continue())).toBe("succeeded");
+  });
+});
+
+describe("an accepted object", () => {
+  it.each([
+    { name: "another object fails", after: { db: 2, web: 2 } },
+    { name: "another object can't be evaluated", after: { db: 2, web: undefined } },
+    { name: "its value changes", after: { db: 1, web: 3 } },
+    { name: "no object matches any more", after: {} },
+    { name: "the objects can't be listed", after: undefined },
+  ])("holds the next node if $name, until the command is repeated", async ({ after }) => {
+    const scene = await clusterWith([appCheck]);
+    addApps(scene, () => (changedIn(scene.world).length === 0 ? { db: 2, web: 3 } : (after ?? failToRead())));
+
+    const paused = await approve(scene, `upgrade all ${flag}`);
+    expect([outcomeOf(paused), changedIn(scene.world)]).toEqual(["waiting", ["m2"]]);
+    expect(outcomeOf(await approve(scene, `upgrade all ${flag}`))).toBe("succeeded");
+  });
+
+  it("isn't named as the reason for a pause", async () => {
+    const scene = await clusterWith([appCheck]);
+    addApps(scene, () => ({ db: 2, web: changedIn(scene.world).length === 0 ? 3 : 0 }));
+    const { reason } = (await approve(scene, `upgrade all ${flag}`))?.progress ?? {};
+    expect(reason?.message).toContain("for 1 of 2 objects (web: status.ready is 0)");
+  });
+
+  it("doesn't hide a new failure if it can't be evaluated", async () => {
+    const scene = await clusterWith([appCheck]);
+    addApps(scene, () => ({ db: undefined, web: changedIn(scene.world).length === 0 ? 3 : 0 }));
+    const paused = await approve(scene, `upgrade all ${flag}`);
+    expect([outcomeOf(paused), changedIn(scene.world)]).toEqual(["waiting", ["m2"]]);
+  });
+
+  it("isn't accepted for another check of the same objects", async () => {
+    const scene = await clusterWith([appCheck, { ...appCheck, expr: "status.ready > 0" }]);
+    let ready = 2;
+    addApps(scene, () => ({ db: ready }));
+    const approval = approvalOf(await scene.prepare(`upgrade all ${flag}`));
+
+    ready = 0;
+    const paused = await scene.operate(`upgrade all ${flag}`, { approval });
+    expect([outcomeOf(paused), changedIn(scene.world)]).toEqual(["waiting", []]);
+  });
+
+  it("doesn't stop a config change, which still stops for a new failure", async () => {
+    const scene = await clusterWith([appCheck], sysctl);
+    addApps(scene, () => ({ db: 2, web: changedIn(scene.world).length < 2 ? 3 : 0 }));
+    const paused = await approve(scene, `apply all ${flag}`);
+    expect([outcomeOf(paused), changedIn(scene.world).length]).toEqual(["waiting", 2]);
+  });
+});
+
+describe("a change between the plan and its approval", () => {
+  it.each([
+    { name: "a new failure", later: { db: 2, web: 0 }, outcome: "waiting" },
+    { name: "another number", later: { db: 1, web: 3 }, outcome: "succeeded" },
+    { name: "a recovery", later: { db: 3, web: 3 }, outcome: "succeeded" },
+  ])("ends with $outcome for $name", async ({ later, outcome }) => {
+    const scene = await clusterWith([appCheck]);
+    let apps = { db: 2, web: 3 };
+    addApps(scene, () => apps);
+    const approval = approvalOf(await scene.prepare(`upgrade all ${flag}`));
+
+    apps = later;
+    expect(outcomeOf(await scene.operate(`upgrade all ${flag}`, { approval }))).toBe(outcome);
+  });
+
+  it.each([
+    { name: "has no parts", partsOf: () => undefined },
+    { name: "has the parts of another plan", partsOf: ({ digest }: OperationPlan) => digest.parts },
+  ])("refuses a new failure if the approval $name", async ({ partsOf }) => {
+    const scene = await clusterWith([appCheck]);
+    let web = 3;
+    addApps(scene, () => ({ db: 2, web }));
+    const { digest } = approvalOf(await scene.prepare(`upgrade all ${flag}`));
+
+    web = 0;
+    const parts = partsOf(await scene.prepare(`upgrade all ${flag}`));
+    const refused = await scene.operate(`upgrade all ${flag}`, { approval: { digest, parts } });
+    expect([refused?.progress.reason?.code, changedIn(scene.world)]).toEqual(["plan_changed", []]);
+  });
+
+  it("waits for the rebuilds of a volume that was only degraded during the plan", async () => {
+    const scene = await clusterWith([longhornCheck]);
+    const longhorn = new Longhorn(scene.world);
+    longhorn.status = { robustness: "degraded" };
+    const approval = approvalOf(await scene.prepare(`upgrade all ${flag}`));
+
+    longhorn.status = {};
+    const { process, values } = recordAtCordon(scene, () => longhorn.healthyNodes.length);
+    expect(outcomeOf(await scene.operate(`upgrade all ${flag}`, { approval, process }))).toBe("succeeded");
+    expect(values).toEqual([3, 3, 3]);
+  });
+
+  it("doesn't accept a faulted volume that was degraded during the plan", async () => {
+    const scene = await clusterWith([longhornCheck]);
+    const longhorn = new Longhorn(scene.world);
+    longhorn.status = { robustness: "degraded" };
+    const approval = approvalOf(await scene.prepare(`upgrade all ${flag}`));
+
+    longhorn.status = { robustness: "faulted" };
+    const paused = await scene.operate(`upgrade all ${flag}`, { approval });
+    expect([outcomeOf(paused), changedIn(scene.world)]).toEqual(["waiting", []]);
+  });
+});
+
+describe("accepted storage", () => {
+  it("keeps the last healthy replica of a volume that is always degraded", async () => {
+    const scene = await clusterWith([longhornCheck]);
+    const longhorn = new Longhorn(scene.world);
+    Object.assign(longhorn, { replicaNodes: ["m2", "m3"], rebuildMs: 20 * minute });
+    const process = scene.world.process("run");
+    const copiesLeft: number[] = [];
+    process.afterWrite = (what) =>
+      what.startsWith("cordon") && copiesLeft.push(longhorn.healthyNodes.filter((name) => !what.includes(name)).length);
+
+    expect(outcomeOf(await scene.operate(`upgrade all ${flag}`, { process }))).toBe("succeeded");
+    expect([copiesLeft.length, Math.min(...copiesLeft)]).toEqual([3, 1]);
+  });
+
+  it("waits for Ceph's other codes", async () => {
+    const scene = await clusterWith([cephCheck]);
+    const rook = new Rook(scene.world);
+    const isDegraded = () => rook.health === "HEALTH_WARN";
+    rook.recoveryMs = 5 * minute;
+    rook.messages = () => ({ MON_DISK_LOW: "mon a is low on space", ...(isDegraded() && { PG_DEGRADED: "3 pgs" }) });
+    const { resources } = scene.world;
+    scene.world.resources = (query) => JSON.parse(JSON.stringify(resources(query)).replaceAll("_OK", "_WARN"));
+    await scene.world.time.elapse(10 * minute);
+
+    const { process, values } = recordAtCordon(scene, isDegraded);
+    expect(outcomeOf(await scene.operate(`upgrade all ${flag}`, { process }))).toBe("succeeded");
+    expect(values).toEqual([false, false, false]);
+  });
+
+  it.each([
+    { name: "an outdated status", bend: (longhorn: Longhorn) => longhorn.setManager("m1", { ready: false }) },
+    { name: "an unreadable list of disks", kind: "Node" },
+  ])("still waits for the volumes despite $name", async ({ bend, kind }) => {
+    const scene = await clusterWith([longhornCheck]);
+    const longhorn = new Longhorn(scene.world);
+    bend?.(longhorn);
+    const { resources } = scene.world;
+    scene.world.resources = (query) => (query.kind === kind ? failToRead() : resources(query));
+
+    const { process, values } = recordAtCordon(scene, () => longhorn.healthyNodes.length);
+    expect(outcomeOf(await scene.operate(`upgrade m2 m3 ${flag}`, { process }))).toBe("succeeded");
+    expect(values).toEqual([3, 3]);
+  });
+});
+
+describe("a check with `onFailure: revert`", () => {
+  async function clusterWithBrokenApp() {
+    const scene = await clusterWith([{ ...appCheck, onFailure: "revert" }], sysctl);
+    addApps(scene, () => ({ web: scene.world.nodes.some(hasChange) ? 0 : 3 }));
+    return scene;
+  }
+
+  it("only pauses the operation, and the repeated command finishes it", async () => {
+    const scene = await clusterWithBrokenApp();
+    expect([outcomeOf(await approve(scene, `sync ${flag}`)), changedIn(scene.world)]).toEqual(["waiting", ["m2"]]);
+    expect(outcomeOf(await approve(scene, `sync ${flag}`))).toBe("succeeded");
+  });
+
+  it("can be accepted after the last node", async () => {
+    const scene = await clusterWithBrokenApp();
+    expect(outcomeOf(await approve(scene, `apply m2 ${flag}`))).toBe("waiting");
+    expect([outcomeOf(await approve(scene, `apply m2 ${flag}`)), changedIn(scene.world)]).toEqual([
+      "succeeded",
+      ["m2"],
+    ]);
+  });
+
+  it("doesn't cause a revert in a later command if it was accepted", async () => {
+    const other = { ...appCheck, name: "other", expr: "status.ready > 0" };
+    const scene = await clusterWith([{ ...appCheck, onFailure: "revert" }, other], sysctl);
+    addApps(scene, () => ({ db: 2, ...(scene.world.nodes.some(hasChange) && { web: 0 }) }));
+    expect(outcomeOf(await approve(scene, `sync ${flag}`))).toBe("waiting");
+    expect([outcomeOf(await scene.operate("sync")), changedIn(scene.world)]).toEqual(["waiting", ["m2"]]);
+  });
+});
+
+describe("the plan", () => {
+  it("lists every accepted object, also for two checks with the same title", async () => {
+    const scene = await clusterWith([appCheck, { ...appCheck, expr: "status.ready > 0" }]);
+    addApps(scene, () => Object.fromEntries(Array.from({ length: 20 }, (_, index) => [`app-${index}`, 0])));
+    const { findings } = await scene.prepare(`upgrade all ${flag}`);
+    expect(findings.map(({ consent, evidence }) => [consent, evidence.length])).toEqual([
+      ["failing-checks", 21],
+      ["failing-checks", 21],
+    ]);
+  });
+
+  it("names the risk to data wherever it offers or accepts a storage check, and so does the notice", async () => {
+    const scene = await clusterWith([longhornCheck]);
+    new Longhorn(scene.world).replicaNodes = ["m1", "m2"];
+
+    const offer = "at the risk of losing data, run";
+    expect((await scene.prepare("upgrade all")).findings[0]?.hint).toContain(offer);
+    expect((await scene.prepare(`upgrade all ${flag}`)).findings[0]?.hint).toMatch(/^Going ahead .* can lose data/);
+    expect((await noticeOf(scene, await scene.operate("upgrade all")))?.hint).toContain(offer);
+  });
+
+  it("doesn't offer the flag after the last node", async () => {
+    const scene = await clusterWith([appCheck]);
+    addApps(scene, () => ({ web: changedIn(scene.world).length === 0 ? 3 : 0 }));
+    expect((await scene.operate("upgrade m2"))?.progress.findings).toMatchObject([
+      { code: "check_still_false", hint: expect.not.stringContaining("--allow") },
+    ]);
+  });
+});
