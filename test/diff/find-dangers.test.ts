@@ -228,6 +228,11 @@ describe("findDangers()", () => {
     expect(inConfig(parse(desired), parse(desired))).toEqual([]);
   });
 
+  test("finds a worker that is excluded from load balancers", () => {
+    const excluded = root("machine.nodeLabels", '{node.kubernetes.io/exclude-from-external-load-balancers: ""}');
+    expect(inConfig(parse(""), parse(excluded), "worker")).toEqual([expect.stringContaining("load balancers")]);
+  });
+
   test.each(harmless)("accepts %s → %s", (live, desired) => {
     expect(inConfig(parse(live), parse(desired))).toEqual([]);
   });

@@ -43,9 +43,8 @@ export const formRules: readonly ConfigRule[] = [
   },
   {
     consent: "network",
-    change: "A control plane node is excluded from load balancers",
-    reason: "MetalLB stops announcing from it. Without workers, Services fail only after the last node is updated.",
-    isControlPlaneOnly: true,
+    change: "A node is excluded from load balancers",
+    reason: "MetalLB stops announcing from the node. Services only fail once no node is left to announce them.",
     find: inWholeConfig(added(nodeMark("labels", "node.kubernetes.io/exclude-from-external-load-balancers"))),
   },
   {
