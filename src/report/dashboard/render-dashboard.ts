@@ -3,10 +3,11 @@
  * that it read and keeps the rest. The text is informational: no operation depends on it.
  */
 
-import type { Cluster } from "../../desired/cluster/cluster.ts";
+import { type Cluster, checkJobsOf } from "../../desired/cluster/cluster.ts";
 import { hasNeighbors } from "../../desired/cluster/neighbors.ts";
+import { aboutCluster, completeHint, inComment } from "../complete-hint.ts";
 import { judgeCluster } from "../status.ts";
-import { codeSpan } from "../text/escape-markdown.ts";
+import { codeSpan, hintText } from "../text/escape-markdown.ts";
 import { link, type ReportContext } from "../text/markdown.ts";
 import { readStatusLines, statusLine } from "./status-line.ts";
 
@@ -49,20 +50,22 @@ export function renderDashboard(
     if (text === "") return [];
     return `${title && `### ${title}\n\n`}<!-- ${name} -->\n\n${text.trim()}\n\n<!-- /${name} -->`;
   });
-  return `${[composeVerdict(parts), ...parts, explainCommands(cluster, context)].join("\n\n")}\n`;
+  return `${[composeVerdict(parts, cluster), ...parts, explainCommands(cluster, context)].join("\n\n")}\n`;
 }
 
-const verdicts = {
-  "needs-you": "✋ **Action required:**",
-  unknown: "⚪ **Status unknown:**",
-  decided: "✅ **No action required.**",
-  fine: "✅ **No action required.**",
-} as const;
-
 /** Renders the dashboard's first line: whether action is required, and the first reason. */
-function composeVerdict(parts: readonly string[]): string {
+function composeVerdict(parts: readonly string[], cluster: Cluster): string {
   const verdict = judgeCluster(parts.flatMap(readStatusLines));
-  return verdict.kind === "fine" ? verdicts.fine : `${verdicts[verdict.kind]} ${verdict.reason.text}`;
+  if (verdict.kind === "needs-you") return `✋ **Action required:** ${verdict.reason.text}`;
+  if (verdict.kind === "unknown") return `⚪ **Status unknown:** ${verdict.reason.text}`;
+
+  const reason = verdict.kind === "fine" ? "" : ` ${verdict.reason.text}`;
+  const hasChecks = cluster.checks.length > 0 || checkJobsOf(cluster).length > 0;
+  if (!hasChecks) return `✅ **No action required.**${reason}`;
+
+  const hint = "The dashboard doesn't monitor your health checks. To see their state, comment `health`.";
+  const advice = hintText(completeHint(hint, aboutCluster(cluster), inComment));
+  return `✅ **The nodes don't need your attention.**${reason} ${advice}`;
 }
 
 /** Renders the hidden section `told`, with at most 100 nodes. */
