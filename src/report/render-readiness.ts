@@ -49,7 +49,7 @@ export function renderReadiness(
   return [
     isReady ? headings.ready : headings.unready,
     isReady
-      ? "The runner passed all checks. To see the available commands, comment `/talos help`."
+      ? "The runner passed the checks below, which don't include your cluster's health checks. Comment `/talos health` to run those, or `/talos help` to see all commands."
       : "Some of the runner's checks didn't pass.",
     ...clusters.flatMap(composeCluster),
     ...(isReady ? [] : [replaceSecret, retry]),
