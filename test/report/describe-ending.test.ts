@@ -4,7 +4,7 @@ import { describeEnding } from "../../src/report/notice/describe-ending.ts";
 import type { Ending } from "../../src/report/operation/ending-status.ts";
 
 test("describeEnding() has a text also if no node needed a change", () => {
-  const nodes = [{ name: "m2", state: "done", expectsNoWork: true, steps: [] }];
+  const nodes = [{ name: "m2", state: "unchanged", expectsNoWork: true, steps: [] }];
   const times = { startedAt: 0, endedAt: 2_000 };
   const progress = { command: "upgrade m2", cluster: "main", state: "succeeded", requester: "alice", findings: [] };
   const ending = { ...progress, ...times, nodes } as unknown as Ending;

@@ -91,3 +91,12 @@ it("a notice doesn't say that missing apps can wait", async () => {
   );
   expect(notice?.hint).toContain("`/talos abort` and then `/talos sync`");
 });
+
+it("the notice of a resumed operation lists the nodes that an earlier run has finished", async () => {
+  const scene = await operateScene(upgrade);
+  const process = scene.world.process("killed");
+  process.afterWrite = (what) => Object.assign(process, { dead: what === "cordon m2" });
+  await scene.operate("sync", { process });
+
+  expect((await noticeOf(scene, await scene.continue()))?.text).toMatch(/Done: w1, m\d, m\d, m\d\./);
+});

@@ -8,6 +8,7 @@ import { completeHint, type Reader } from "../complete-hint.ts";
 import { describeAvailability, stateUnknown } from "../describe-availability.ts";
 import { type Ending, problemsOf, statusOf, unsettledNodesOf } from "../operation/ending-status.ts";
 import { canResume, hintSuggests, resumesByRerun } from "../operation/resume-command.ts";
+import { isIdle } from "../operation/summarize-progress.ts";
 import { shortenHint } from "../shorten-hint.ts";
 import { isActionRequired, type Status, statuses } from "../status.ts";
 
@@ -119,7 +120,7 @@ function adviseResuming(ending: Ending): string | undefined {
 
 /** Lists nodes by state: `Done: m01, m03. Not started: w01.` Omits a single node that the title or reason names. */
 function listNodesByState(ending: Ending): string {
-  const nodes = nodesOf(ending).filter(({ state, expectsNoWork }) => state !== "unchanged" && !expectsNoWork);
+  const nodes = nodesOf(ending).filter((node) => node.state !== "unchanged" && !isIdle(node));
   const isUntouched = nodes.every(({ state }) => state === "not-started");
   if (isUntouched || (nodes.length === 1 && ending.reason !== undefined)) return "";
 

@@ -22,8 +22,12 @@ const stateOrder: readonly NodeState[] = [
 
 /** Marks nodes without planned work as `unchanged` for display, although they haven't been checked again yet. */
 export function withIdleNodes(progress: Safe<OperationProgress>): Safe<OperationProgress> {
-  const isIdle = ({ state, expectsNoWork }: Node) => (state === "waiting" || state === "not-started") && expectsNoWork;
   return { ...progress, nodes: progress.nodes.map((node) => (isIdle(node) ? { ...node, state: "unchanged" } : node)) };
+}
+
+/** Checks whether a node has no planned work, and wasn't changed by an earlier run of the operation either. */
+export function isIdle({ state, expectsNoWork }: Pick<NodeProgress, "state" | "expectsNoWork">): boolean {
+  return (state === "waiting" || state === "not-started") && expectsNoWork === true;
 }
 
 /** Sorts the nodes by their state. Within a state they keep their order, so that rows don't jump. */
