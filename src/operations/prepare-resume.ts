@@ -72,6 +72,7 @@ function withProgress(planned: OperationPlan["nodes"][number], record: Operation
   const isUnverified = baselineOf(entry) !== undefined;
   if (!isUnverified || !planned.unchanged) return { ...planned, summary: planned.summary + caveat };
 
-  const summary = "was changed, but not verified; if the node is unhealthy, the rollback can drain and reboot it";
+  const state = isDone(entry) ? "already changed, but waits for the health checks" : "was changed, but not verified";
+  const summary = `${state}; if the node is unhealthy, the rollback can drain and reboot it`;
   return { ...planned, summary, unchanged: false };
 }

@@ -200,6 +200,21 @@ describe("prepareResume()", () => {
     expect(plan?.nodes.map(({ unchanged }) => unchanged)).toEqual([true, false, false, false]);
   });
 
+  it("doesn't call a node unverified that only waits for a check", async () => {
+    const settings = "    checks: [{ apiVersion: v1, kind: Pool, expr: status.ok }]\n";
+    const { world, operate, request } = await operateScene({ ...syncing({}, { talos: "v1.13.9" }), settings });
+    world.resources = ({ kind }) => (kind === "Pool" ? [{ status: { ok: !world.log.includes("reboot w1") } }] : []);
+    await operate("sync");
+    assert(world.record);
+
+    const { cluster, files } = request("sync");
+    const asked = { cluster, openFiles: async () => files, requester: "octocat" };
+    const ports = portsOf(world, world.process("second"), {});
+    const plan = await world.time.pass(prepareResume(world.record, asked, ports, new AbortController()));
+
+    expect(plan?.nodes.find(({ node }) => node.name === "w1")?.summary).toContain("waits for the health checks");
+  });
+
   it.each<[string, Partial<OperationRecord>, string]>([
     ["another cluster's journal", { cluster: "staging" }, "nothing_to_continue"],
     ["a journal that a snapshot brought back", { raftIndexAtStart: Number.MAX_SAFE_INTEGER }, "nothing_to_continue"],
