@@ -3,6 +3,7 @@ import type { SecretLookup, SecretStore } from "../../desired/secrets/secret-sto
 import { UserError } from "../../shared/errors.ts";
 import { field, textField } from "../../shared/untrusted-json.ts";
 import { findValues, missing, plainValue } from "./find-values.ts";
+import { replaceCredentialHint } from "./replace-credential-hint.ts";
 import { type HttpOptions, type JsonServiceOptions, requestServiceJson } from "./request-json.ts";
 
 export type AkeylessLogin =
@@ -57,7 +58,7 @@ async function authenticate(
 function refused(service: JsonServiceOptions, login: AkeylessLogin, status: number): UserError {
   const hint =
     login.kind === "api_key"
-      ? "Check the access ID and $AKEYLESS_ACCESS_KEY."
+      ? `Check the access ID and $AKEYLESS_ACCESS_KEY. ${replaceCredentialHint}`
       : "Check the access ID, and that Akeyless accepts OIDC tokens with this repository, its default branch and this job's environment.";
   const message = `Cannot log in to Akeyless at ${new URL(service.baseUrl).host}: it rejected the credential (${status})`;
   return new UserError(message, { code: "secret_store_failed", hint });

@@ -8,6 +8,7 @@ import { isInside, pathOutside } from "../../shared/search-path.ts";
 import type { SecretReference } from "../../talos/references/find-references.ts";
 import { exchangeReferences } from "./exchange-references.ts";
 import { missing } from "./find-values.ts";
+import { replaceCredentialHint } from "./replace-credential-hint.ts";
 import { type ProgramResult, runProgram } from "./run-program.ts";
 import { withOnlyFiles } from "./with-only-files.ts";
 
@@ -177,7 +178,7 @@ function programFailed(options: CommandStoreOptions, reason: string): UserError 
   return new UserError(`Cannot read ${scheme}:// secrets with ${command[0]}: ${reason}${whereItRan(options)}`, {
     code: "secret_store_failed",
     hint: isOpInject(command)
-      ? "Check that your login or $OP_SERVICE_ACCOUNT_TOKEN can read the vault, and that 1Password is reachable."
+      ? `Check that 1Password is reachable, and that your login or $OP_SERVICE_ACCOUNT_TOKEN can read the vault. ${replaceCredentialHint}`
       : "Run the program yourself. If it needs more environment variables, list them in secrets.commandEnvironment.",
   });
 }

@@ -4,6 +4,7 @@ import { once } from "../../shared/memoize.ts";
 import { field, textField } from "../../shared/untrusted-json.ts";
 import type { SecretReference } from "../../talos/references/find-references.ts";
 import { missing } from "./find-values.ts";
+import { replaceCredentialHint } from "./replace-credential-hint.ts";
 import { type HttpOptions, type JsonServiceOptions, requestServiceJson } from "./request-json.ts";
 
 export interface OnePasswordOptions extends HttpOptions {
@@ -115,7 +116,9 @@ class Session {
     const { status, body } = await requestServiceJson(this.service, { path, headers, signal: this.signal });
     if (status === 200) return body;
     if (status === 404) return undefined;
-    throw this.failed(`it responded with ${status}`, "Check $OP_CONNECT_TOKEN, and that it can read the vault.");
+
+    const hint = `Check that $OP_CONNECT_TOKEN can read the vault. ${replaceCredentialHint}`;
+    throw this.failed(`it responded with ${status}`, hint);
   }
 
   private failed(reason: string, hint: string): UserError {

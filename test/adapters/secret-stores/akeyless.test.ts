@@ -99,7 +99,10 @@ describe("createAkeylessStore()", () => {
     const error: unknown = await read(["plain"], { ...login, accessKey: "wrong-key" }).catch(
       (thrown: unknown) => thrown,
     );
-    expect(error).toMatchObject({ code: "secret_store_failed", hint: expect.stringContaining("AKEYLESS_ACCESS_KEY") });
+    expect(error).toMatchObject({
+      code: "secret_store_failed",
+      hint: expect.stringMatching(/AKEYLESS_ACCESS_KEY.*each environment/),
+    });
     expect(String(error)).not.toContain("wrong-key");
   });
 

@@ -93,7 +93,10 @@ describe("createOnePasswordStore()", () => {
   test("reports that the token is refused, without showing it", async () => {
     const { read } = await start("wrong-token");
     const error: unknown = await read("Home Ops/talos/TOKEN").catch((thrown: unknown) => thrown);
-    expect(error).toMatchObject({ code: "secret_store_failed", hint: expect.stringContaining("OP_CONNECT_TOKEN") });
+    expect(error).toMatchObject({
+      code: "secret_store_failed",
+      hint: expect.stringMatching(/OP_CONNECT_TOKEN.*each environment/),
+    });
     expect(String(error)).not.toContain("wrong-token");
   });
 
