@@ -14,7 +14,7 @@ import {
 describe.concurrent("action on pull_request", () => {
   it("posts the live diff as comment, check run, summary and outputs, without a secret", async () => {
     const scene = await startActionScene({ drift: drifted });
-    const issue = openPull(scene, { change: (text) => text });
+    const issue = openPull(scene, { change: (text) => `${text}# Only a comment\n` });
     const run = await scene.run(pullRequestEvent(scene.from, { issue, action: "opened" }));
     expect(run).toMatchObject({ exitCode: 0, outputs: { changed: "true", nodes: '["main/talos-m02"]' } });
     const result = JSON.parse(run.outputs["result"] ?? "");
@@ -27,6 +27,22 @@ describe.concurrent("action on pull_request", () => {
     expect(run.summary).toMatch(/mtu: "?9000/);
     expect(run.log).toContain(`${issue.pull?.headSha.slice(0, 7)}`);
     expectNoSecrets(scene, run);
+  });
+
+  it("doesn't contact the nodes for an app update, unless a user asks for the diff", async () => {
+    const scene = await startActionScene({ drift: drifted });
+    const issue = openPull(scene, { path: "kubernetes/apps/web/helmrelease.yaml", change: () => "tag: 1.0.1\n" });
+
+    await scene.run(pullRequestEvent(scene.from, { issue, action: "opened" }));
+    expect(calls(scene)).toBe(0);
+    expect(scene.gateway.requests).toEqual([]);
+    expect([...scene.repository.checkRuns.values()]).toMatchObject([
+      { name: "talos plan / main", conclusion: "success" },
+    ]);
+
+    const comment = scene.world.comment(issue, { author: "alice", body: "/talos diff" });
+    await scene.run(commentEvent(scene.from, { issue, comment }));
+    expect(issue.comments.at(-1)?.body).toMatch(shows("mtu", 1500, 9000));
   });
 
   it("updates its comment instead of posting a second one", async () => {

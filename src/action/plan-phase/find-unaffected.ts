@@ -5,9 +5,11 @@ import { chooseClusters } from "../../desired/cluster/choose-cluster.ts";
 import { type Cluster, unknownLayoutName } from "../../desired/cluster/cluster.ts";
 import type { RepositoryFiles, Revisions } from "../../desired/cluster/repository-files.ts";
 import { editsCommands, mayBuildConfigs } from "../../desired/config/build-scripts.ts";
-import { desireStates } from "../../desired/layouts/desire-nodes.ts";
+import { configsOf, type DesiredResult, desireStates } from "../../desired/layouts/desire-nodes.ts";
 import { clusterAt } from "../../desired/layouts/discover-nodes.ts";
+import { collectReferences } from "../../desired/secrets/resolve-secrets.ts";
 import { readSettings } from "../../desired/settings/read-settings.ts";
+import { parseSopsPlace } from "../../desired/sops/sops-place.ts";
 import { type OtherInputs, readFileChanges } from "../../diff/files/read-file-changes.ts";
 import { listPlaceholders } from "../../plan/offline/compare-with-base.ts";
 import { findUnevaluated } from "../../plan/offline/find-unevaluated.ts";
@@ -46,6 +48,8 @@ interface Build {
   readonly isComplete: boolean;
   /** The variables that placeholders stand for. */
   readonly placeholders?: readonly string[];
+  /** The files that `ref+sops://` references point to. Rendering a template doesn't open them. */
+  readonly sopsFiles?: readonly string[];
 }
 
 export interface Unaffected {
@@ -86,6 +90,7 @@ export async function findUnaffected(
     if (build === undefined || accessed.isCutShort) return undefined;
 
     if (paths.some((path) => affectsBuild(path, changes, accessed))) return undefined;
+    if (build.sopsFiles?.some((file) => paths.includes(file))) return undefined;
 
     // Look at the changed files again, now with the inputs and variables that the build couldn't evaluate.
     const unevaluated = await findUnevaluated(changes, build, signal);
@@ -174,6 +179,7 @@ async function buildClusters(
 ) {
   let isComplete = true;
   const placeholders: string[] = [];
+  const sopsFiles: string[] = [];
   for (const cluster of clusters) {
     // The first read decides which files are prefetched, so it must be in the cluster's folder.
     await files.read(cluster.config.base, { signal }).catch(ignoreUserError);
@@ -183,8 +189,15 @@ async function buildClusters(
     const results = await desireStates(cluster, nodes, context, desireOptions({}, nodes.length));
     if (results.some(({ kind }) => kind === "failed")) isComplete = false;
     placeholders.push(...listPlaceholders(results));
+    sopsFiles.push(...listSopsFiles(results));
   }
-  return { clusters, isComplete, placeholders } satisfies Build;
+  return { clusters, isComplete, placeholders, sopsFiles } satisfies Build;
+}
+
+function listSopsFiles(results: readonly DesiredResult[]): readonly string[] {
+  return collectReferences(configsOf(results), ["ref+sops"])
+    .filter(({ scheme }) => scheme === "ref+sops")
+    .map((reference) => parseSopsPlace(reference).file);
 }
 
 /** Wraps `files` so that every read and listing is recorded in `accessed`. */

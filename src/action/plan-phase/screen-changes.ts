@@ -29,7 +29,7 @@ export type Screening =
 /** Handles changes that don't affect Talos: a pull request gets a check, a push nothing. If unsure, requests a diff. */
 export async function screenChanges(commits: ChangedCommits, job: Job): Promise<Screening> {
   const { github, settingsPath, limit, signal } = job.repository;
-  if (!isOfflinePlan(commits, job)) return { kind: "needs-diff" };
+  if (!showsAllChanges(commits, job)) return { kind: "needs-diff" };
 
   const { mergeBase, changed } = await compareCommits(
     github,
@@ -59,13 +59,14 @@ export async function screenChanges(commits: ChangedCommits, job: Job): Promise<
 }
 
 /**
- * Checks whether the diff depends only on the two commits.
+ * Checks whether comparing the two commits finds every change that the diff has to show.
  *
- * A live diff also depends on the nodes, and earlier workflow steps can change the files in `root`.
+ * It doesn't for a drift check, or if earlier workflow steps can change the files in `root`. The live plan of a stacked
+ * pull request also includes the changes of its base branch.
  */
-function isOfflinePlan({ fork }: ChangedCommits, { connector, inputs }: Job): boolean {
-  const mayBeLive = !fork && connector.hasTalosconfig;
-  return !mayBeLive && inputs.mode !== "drift" && inputs.root === undefined;
+function showsAllChanges({ fork, otherBase }: ChangedCommits, { connector, inputs }: Job): boolean {
+  const includesBaseBranch = otherBase !== undefined && !fork && connector.hasTalosconfig;
+  return !includesBaseBranch && inputs.mode !== "drift" && inputs.root === undefined;
 }
 
 const inCommit = (sha: string) => (path: string) => `${sha}:${path}`;

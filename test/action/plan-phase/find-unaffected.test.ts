@@ -79,6 +79,14 @@ describe.each([
     expect(await find(orchard, edits, settings)).toBeUndefined();
   });
 
+  it("asks for a diff of a SOPS file that a config refers to, but not of an app's", async () => {
+    const token = edit("metal/machineconfig.yaml.j2", "op://orchard/talos/token", "ref+sops://keys/a.sops.yaml#/token");
+    const files = { ...orchard, ...token, "keys/a.sops.yaml": "token: ENC[1]\n", "keys/b.sops.yaml": "a: ENC[1]\n" };
+
+    expect(await find(files, { "keys/a.sops.yaml": "token: ENC[2]\n" }, settings)).toBeUndefined();
+    expect(await find(files, { "keys/b.sops.yaml": "a: ENC[2]\n" }, settings)).toMatchObject({ isProven: true });
+  });
+
   it("doesn't blame an app for a broken base, but can't tell what the base would read", async () => {
     const broken = { ...orchard, ...edit("metal/machineconfig.yaml.j2", "  sysctls:", "{% if %}") };
 
