@@ -51,6 +51,7 @@ jobs:
           url=$(node -p 'require("./package.json").repository.url')
           [ "$GITHUB_REF_NAME" = "v$version" ] || fail "package.json has version $version"
           [ "$url" = "git+https://github.com/$GITHUB_REPOSITORY.git" ] || fail "package.json names the repository $url"
+          grep -qxF "## $version" CHANGELOG.md || fail "CHANGELOG.md has no section for $version"
           git merge-base --is-ancestor HEAD "origin/$BRANCH" || fail "its commit isn't on $BRANCH"
           echo "version=$version" >> "$GITHUB_OUTPUT"
           echo "registry=ghcr.io/${GITHUB_REPOSITORY%/*}" | tr '[:upper:]' '[:lower:]' >> "$GITHUB_OUTPUT"
@@ -63,11 +64,22 @@ jobs:
     permissions:
       contents: write
     steps:
+      - uses: actions/checkout@9c091bb21b7c1c1d1991bb908d89e4e9dddfe3e0 # v7.0.0
+        with:
+          persist-credentials: false
+      # The notes are this version's section of the changelog, with its relative links pointing to the tagged files.
+      - name: Write the release notes
+        run: |
+          files="$GITHUB_SERVER_URL/$GITHUB_REPOSITORY/blob/$GITHUB_REF_NAME"
+          awk -v heading="## ${GITHUB_REF_NAME#v}" '/^## / { inside = ($0 == heading); next } inside' CHANGELOG.md |
+            sed -E "s|\]\(([^:)]+)\)|]($files/\1)|g" > "$RUNNER_TEMP/notes.md"
       - name: Create the release
         env:
           GH_TOKEN: ${{ github.token }}
           GH_REPO: ${{ github.repository }}
-        run: gh release view "$GITHUB_REF_NAME" || gh release create "$GITHUB_REF_NAME" --verify-tag --generate-notes
+        run: |
+          gh release view "$GITHUB_REF_NAME" ||
+            gh release create "$GITHUB_REF_NAME" --verify-tag --notes-file "$RUNNER_TEMP/notes.md"
 
   # GitHub would create a missing environment without any protection.
   check-environment:

@@ -6,10 +6,22 @@ import { temporaryFolder } from "../support/temporary-folder.ts";
 
 const { jobs } = readWorkflow("release");
 
+const changelog = `# Changelog
+
+## 1.11.0 (unreleased)
+Later.
+## 1.10.0
+### Fixes
+See the [status](docs/status.md#limits) and [Talos](https://talos.dev).
+## 1.9.0
+Earlier.
+`;
+
 async function runInClone(lines: readonly string[], variables = {}) {
   const repository = { url: "git+https://github.com/Acme/tool.git" };
   const root = await temporaryFolder({
     "package.json": JSON.stringify({ version: "1.10.0", repository }),
+    "CHANGELOG.md": changelog,
     ".gitconfig": "[user]\nname = alice\nemail = alice@example.test",
   });
   const clone = `commit() { git commit -q --allow-empty -m "$1"; }
@@ -82,9 +94,21 @@ describe("the release workflow", () => {
     });
   });
 
+  test("publishes the version's section of the changelog as the release notes", async () => {
+    const gh = 'gh() { [ "$2" = create ] && [ "$5" = --notes-file ] && cat "$6"; }';
+    const scripts = [gh, scriptOf("Write the release notes"), scriptOf("Create the release")];
+    const status = "https://github.com/Acme/tool/blob/v1.10.0/docs/status.md#limits";
+
+    expect(await runInClone(scripts, { GITHUB_SERVER_URL: "https://github.com", RUNNER_TEMP: "." })).toMatchObject({
+      code: 0,
+      stdout: `### Fixes\nSee the [status](${status}) and [Talos](https://talos.dev).\n`,
+    });
+  });
+
   test.each([
     { reason: "has version 1.10.0", variables: { GITHUB_REF_NAME: "v1.10.1" } },
     { reason: "names the repository", variables: { GITHUB_REPOSITORY: "fork/tool" } },
+    { reason: "has no section for 1.10.0", before: "echo '## 1.10.0 (unreleased)' > CHANGELOG.md" },
     { reason: "isn't on main", before: "commit unmerged" },
   ])("refuses a tag: $reason", async ({ reason, variables, before = "" }) => {
     expect(await runInClone([before, scriptOf("Check the tag")], variables)).toMatchObject({
