@@ -34,6 +34,7 @@ async function start() {
     label: (before = "") => ({
       [nodeFile]: read(nodeFile).replace("machine:\n", `$&${before}  nodeLabels:\n    a: planted\n`),
     }),
+    addComment: () => ({ [nodeFile]: `${read(nodeFile)}# Only a comment\n` }),
     async open(files: Readonly<Record<string, string>>) {
       const branch = `change-${repository.issues.size}`;
       world.push(repository, branch, files, { author: "carol" });
@@ -59,7 +60,7 @@ async function start() {
 
 describe("a merge", () => {
   it("doesn't approve a change that a reviewer has rejected", async () => {
-    const { open, label, merge, rejects, cluster } = await start();
+    const { open, label, addComment, merge, rejects, cluster } = await start();
     const bad = await open(label());
     await merge(bad, "carol", rejects);
     expect(last(bad)).toMatch(rejectedByBob);
@@ -68,7 +69,12 @@ describe("a merge", () => {
     const docs = await open({ "talos/README.md": "A typo less.\n" });
     await merge(docs, "bob");
     expect(statesIn(last(docs))).toEqual(["needs-approval"]);
-    expect(mentionIn(last(docs)), "the node with a change that no merge approves").toContain("talos-m03");
+
+    // Unlike the docs, this pull request gets a live plan.
+    const harmless = await open(addComment());
+    await merge(harmless, "bob");
+    expect(statesIn(last(harmless))).toEqual(["needs-approval"]);
+    expect(mentionIn(last(harmless)), "the node with a change that no merge approves").toContain("talos-m03");
     expect(cluster.writes()).toEqual([]);
   });
 
