@@ -107,6 +107,8 @@ test("goes through the main path on a personal account, and deletes its reposito
   const { exitCode, output } = await scene.run("alice/trial", { onLine });
   expect(output.match(/(?<=^passed +)\S.*(?= \(\d+ s\)$)/gm), output).toEqual(steps.map(({ name }) => name));
   expect(output).toMatch(/Left for you: delete the App.*\nDeleted alice\/trial\.$/);
+  expect(output).toContain("The first 15 of 22 steps run unattended");
+  expect(repository && textsOf(repository)["renovate.json"]).toContain("siderolabs/talos");
   expect(exitCode).toBe(0);
   expect(scene.names()).toEqual(scene.before);
 

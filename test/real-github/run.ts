@@ -6,7 +6,7 @@ import { parseArgs } from "node:util";
 import { UserError } from "../../src/shared/errors.ts";
 import { stopPrograms } from "./programs.ts";
 import { listReplies, removeRepository } from "./repository.ts";
-import { steps } from "./steps.ts";
+import { browserStep, steps } from "./steps.ts";
 import { openTrial, project, refusal, type Trial } from "./trial.ts";
 import { describeRuns } from "./workflow-runs.ts";
 
@@ -58,6 +58,7 @@ function readArguments() {
 }
 
 async function confirm({ name, action, login }: Trial, keep: boolean): Promise<void> {
+  const stepsBeforeBrowser = steps.findIndex((step) => step.name === browserStep);
   say(`This tries ${action} on GitHub, as ${login}. It takes about half an hour, and creates:
 
 - the public repository ${name}, with example files and made-up secrets. ${keep ? "It is kept." : "It is deleted at the end, also after Ctrl-C."}
@@ -65,6 +66,9 @@ async function confirm({ name, action, login }: Trial, keep: boolean): Promise<v
 - a GitHub App, which you confirm in your browser. Only you can delete it, so its page is shown at the end.
 
 On this machine, only setup and the bot run, in a temporary folder. Your token isn't stored on GitHub.
+
+The first ${stepsBeforeBrowser} of ${steps.length} steps run unattended. The test then prints a link, and waits for you to create and install the App.
+Come back within an hour, because the simulated nodes stop after 90 minutes.
 `);
   if (name.split("/")[0] === action.split("/")[0]) {
     say(

@@ -29,6 +29,9 @@ const template = "talos/machineconfig.yaml.j2";
 const settings = ".github/talos-chatops.yaml";
 const [initialVersion, windowVersion, reviewedVersion, botVersion] = versions;
 
+/** The only step that waits for the user. */
+export const browserStep = "set up the bot without a webhook, and start it";
+
 export const steps: readonly { readonly name: string; run(trial: Trial): Promise<void> }[] = [
   { name: "create the repository", run: create },
   { name: "start the nodes and the runner", run: startLab },
@@ -45,7 +48,7 @@ export const steps: readonly { readonly name: string; run(trial: Trial): Promise
   { name: `comment ${upgrade}, and approve it`, run: approve },
   { name: "merge, and sync the nodes", run: mergeAndSync },
   { name: "save a snapshot as an artifact", run: saveSnapshot },
-  { name: "set up the bot without a webhook, and start it", run: setUpBot },
+  { name: browserStep, run: setUpBot },
   { name: "comment /talos help, which the bot answers", run: askBotForHelp },
   { name: `comment ${upgrade} to the bot, and approve it`, run: upgradeByBot },
   { name: `add the label ${upgradeLabel}, and approve it`, run: upgradeByLabel },
@@ -74,9 +77,12 @@ async function startLab(trial: Trial): Promise<void> {
   await waitUntil("the runner has connected", isOnline, trial);
 }
 
-/** `setup` can't reach the nodes from here, so the jobs use the talosconfig of their runner. */
+/**
+ * `setup` can't reach the nodes from here, so the jobs use the talosconfig of their runner.
+ * The Renovate rules are for the manual test that CONTRIBUTING.md describes.
+ */
 function setUp(trial: Trial): Promise<void> {
-  return mergeSetup(trial, ["--reviewers=none", "--on-merge=sync", "--backups=artifact"]);
+  return mergeSetup(trial, ["--reviewers=none", "--on-merge=sync", "--backups=artifact", "--renovate=propose"]);
 }
 
 async function mergeSetup(trial: Trial, flags: readonly string[]): Promise<void> {
