@@ -21,7 +21,7 @@ export const consentReasons = {
   "unhealthy-nodes":
     "A config is applied to healthy nodes while another node is unhealthy. If the config is the cause, they fail too.",
   "no-effect":
-    "Talos may reject or ignore part of the config. The node may lose functionality, or fail at its next boot.",
+    "Talos may reject or ignore part of the config, and no probe or test pod runs. Every node may lose functionality, or fail at its next boot.",
   "failing-checks":
     "The operation doesn't wait for the check failures that its plan lists, and skips the check Jobs. This can lose data if one of them protects storage. Any other failure pauses the operation, without a rollback.",
   "no-hooks":

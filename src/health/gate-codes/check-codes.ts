@@ -5,7 +5,7 @@ export const checkCodes = {
   check_false: {
     areas: ["checks"],
     severity: "error in `health`; an operation [waits](../guides/checks.md)",
-    when: "the expression is false for an object, or the checked storage has an unusable disk or a last replica at risk",
+    when: "the expression is false for an object, or the checked storage has an unusable disk or a volume that is down to its last healthy replica",
     fix: "Repair the object. The message shows its values.",
   },
   check_error: {
