@@ -13,7 +13,7 @@ import { createUntidySchedule, type UntidySchedule, untidyOptions } from "./crea
 import { checkReports } from "./report-laws.ts";
 import type { ScheduleResult } from "./run-schedule.ts";
 import { Troubles, timeOf } from "./troubles.ts";
-import { UntidyLaws } from "./untidy-laws.ts";
+import { type Run, UntidyLaws } from "./untidy-laws.ts";
 import { targetOf } from "./worker-pool.ts";
 
 /** Far more than the pauses that any schedule can cause. */
@@ -73,7 +73,7 @@ async function run(trial: Trial, line: string): Promise<OperationProgress | unde
   const startedAt = world.time.now();
   world.log.push(`# ${timeOf(world)} starts ${line}`);
 
-  const options = optionsOf(trial);
+  const options = optionsOf(trial, { line, startedAt });
   const running = line === "continue" ? scene.continue(options) : scene.operate(line, options);
   const result = await running.catch((error: unknown): undefined => {
     if (!(error instanceof UserError)) throw error;
@@ -89,7 +89,10 @@ async function run(trial: Trial, line: string): Promise<OperationProgress | unde
   return progress;
 }
 
-function optionsOf({ scene: { world }, schedule: { nodes, jobMinutes }, troubles, laws }: Trial): RunOptions {
+function optionsOf(
+  { scene: { world }, schedule: { nodes, jobMinutes }, troubles, laws }: Trial,
+  current: Run,
+): RunOptions {
   const callMs = (name: string | undefined) => nodes.find((node) => node.name === name)?.callMs ?? 0;
   const process = world.process(`process-${world.log.length}`);
   process.shortestSleepMs = 4000;
@@ -103,7 +106,10 @@ function optionsOf({ scene: { world }, schedule: { nodes, jobMinutes }, troubles
     troubles.afterWrite(what);
   };
 
+  let isPlanned = false;
   const onOperation = (progress: OperationProgress) => {
+    if (!isPlanned) laws.afterPlan(current);
+    isPlanned = true;
     troubles.progress = progress;
   };
   return { process, onOperation, job: jobMinutes === undefined ? undefined : jobOf(world, jobMinutes) };

@@ -12,6 +12,8 @@ import { targetOf } from "./worker-pool.ts";
 /** No check can see what happens between its reading and the next write. */
 const unseenMs = 20_000;
 
+const checkTroubles = ["backup", "storage", "unreadable"] as const;
+
 /** A trouble, the names by which a message points to it, and how long an operation has to wait for it before it may pause. */
 interface Cause {
   readonly trouble: Trouble;
@@ -39,6 +41,8 @@ export class UntidyLaws {
   readonly #unsureInstalls: string[] = [];
   /** What failed a check at the last moment with no node drained. */
   #failedBeforeDrain: Trouble | undefined;
+  /** What failed a check while a command with `--allow failing-checks` was planned. */
+  readonly #accepted = new Set<Trouble>();
   /** When the first run that wasn't refused started. */
   #firstStartedAt: number | undefined;
   /** By node: how many parts of the change it has. */
@@ -51,6 +55,14 @@ export class UntidyLaws {
     this.#schedule = schedule;
     this.#troubles = troubles;
     for (const one of world.nodes) this.#images.set(one.node.name, imagesOf(one));
+  }
+
+  /** Notes what a run may have accepted. `continue` accepts nothing new. */
+  afterPlan({ line, startedAt }: Run): void {
+    if (!this.#schedule.acceptsChecks || line === "continue") return;
+    for (const trouble of checkTroubles) {
+      if (this.#troubles.secondsSince(trouble, startedAt - 1) > 0) this.#accepted.add(trouble);
+    }
   }
 
   /** Notes a write that is on its way. */
@@ -136,13 +148,14 @@ export class UntidyLaws {
   }
 
   #findFailedCheck(): Trouble | undefined {
-    const { acceptsChecks, backups, storage } = this.#schedule;
-    if (acceptsChecks || !(backups ?? storage)) return undefined;
+    const { backups, storage } = this.#schedule;
+    // An unreadable check that is accepted can hide the other troubles.
+    if (this.#accepted.has("unreadable") || !(backups ?? storage)) return undefined;
 
     const now = this.#world.time.now();
     const hasBeenThere = (trouble: Trouble) =>
       this.#troubles.has(trouble) && this.#troubles.secondsSince(trouble, now - unseenMs) >= unseenMs / 1000;
-    return (["backup", "storage", "unreadable"] as const).find(hasBeenThere);
+    return checkTroubles.filter((trouble) => !this.#accepted.has(trouble)).find(hasBeenThere);
   }
 
   /** A new Kubernetes version is a disruption too. */
@@ -175,7 +188,7 @@ export class UntidyLaws {
   }
 
   #causes(): readonly Cause[] {
-    const { workers, acceptsChecks } = this.#schedule;
+    const { workers } = this.#schedule;
     const others: Cause[] = [
       { trouble: "budget", words: /default\/app/, seconds: limits.drain },
       { trouble: "app", words: /default\/app/, seconds: limits.restart },
@@ -183,8 +196,6 @@ export class UntidyLaws {
       { trouble: "registry", words: /can't pull images/, seconds: limits.restart },
       ...workers.map((name): Cause => ({ trouble: `off ${name}`, words: RegExp(name), seconds: limits.reboot })),
     ];
-    if (acceptsChecks) return others;
-
     const checks: Cause[] = [
       { trouble: "backup", words: /Backup .*InProgress/, seconds: limits.backup },
       { trouble: "storage", words: /Storage .*HEALTH_WARN/, seconds: limits.storage },

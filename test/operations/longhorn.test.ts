@@ -160,6 +160,14 @@ describe("an upgrade with Longhorn's proposed check", () => {
     expect(Math.min(...delays) >= minute).toBe(waits);
   });
 
+  it("stops a config change that degrades a volume, although its status was already outdated", async () => {
+    const { world, operate, longhorn } = await clusterWithLonghorn(sysctl);
+    longhorn.setManager("m1", { ready: false });
+    const process = world.process("run");
+    process.afterWrite = (what) => what.startsWith("apply") && Object.assign(longhorn, { replicaNodes: ["m1", "m3"] });
+    expect([outcomeOf(await operate("apply all", { process })), changedIn(world)]).toEqual(["waiting", ["m2"]]);
+  });
+
   it("doesn't take another ready pod of Longhorn for the owner's manager", async () => {
     const { prepare, longhorn } = await clusterWithLonghorn();
     longhorn.setManager("m1", { labels: { app: "longhorn-csi-plugin" } });

@@ -5,6 +5,7 @@ import { proposeStorageChecks } from "../../src/cli/init/propose-storage-checks.
 import { UserError } from "../../src/shared/errors.ts";
 import { inspect } from "../support/world/inspect.ts";
 import { changedIn, nodesNamed, outcomeOf, sysctl, upgrade, writesIn } from "../support/world/lacking.ts";
+import { noticeOf } from "../support/world/notice-of.ts";
 import { operateScene, type Scene } from "../support/world/operate-scene.ts";
 import { Rook } from "../support/world/rook.ts";
 import { syncing } from "../support/world/sync-configs.ts";
@@ -26,6 +27,15 @@ describe("an upgrade with Rook v1.20.6", () => {
 
     const waits = (await operate("upgrade m2"))?.progress.steps.filter(({ name }) => name === "wait");
     expect(waits?.map(({ state, detail }) => [state, detail])).toEqual([["done", undefined]]);
+  });
+
+  it.each([
+    { health: "HEALTH_WARN", text: "so this isn't urgent" },
+    { health: "HEALTH_ERR", text: "Ceph reports HEALTH_ERR. This is urgent." },
+  ])("says `$text` in the notice of a pause for $health", async ({ health, text }) => {
+    const scene = await clusterWithRook();
+    scene.rook.healthWithAllOsds = () => (changedIn(scene.world).length === 0 ? "HEALTH_OK" : health);
+    expect((await noticeOf(scene, await scene.operate("upgrade all")))?.text).toContain(text);
   });
 
   it.each([60, 600])("only drains while Ceph is healthy, with a status every %i seconds", async (intervalSeconds) => {

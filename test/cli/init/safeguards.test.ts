@@ -87,6 +87,21 @@ describe("proposeSettings() keeps the owner's safeguards", () => {
   });
 
   test.for([
+    { other: "20m", own: undefined, expected: undefined },
+    { other: "45m", own: undefined, expected: "2700s" },
+    { other: "1m", own: "20m", expected: "1200s" },
+  ])("only shortens our default for Ceph if its own check has a timeout: %o", async ({ other, own, expected }) => {
+    const ceph = { apiVersion: "ceph.rook.io/v1", kind: "CephCluster", expr: "status.ceph.health == 'HEALTH_OK'" };
+    const healthChecks = [
+      { ...ceph, timeout: own },
+      { ...pool, timeout: other },
+    ];
+    const { cluster } = await propose({ "apps/os.yaml": tuppr({ healthChecks }) });
+    expect(cluster?.checks.find(({ kind }) => kind === ceph.kind)).toMatchObject(ceph);
+    expect(cluster?.checks.find(({ kind }) => kind === ceph.kind)?.timeout).toBe(expected);
+  });
+
+  test.for([
     ["1m", undefined],
     ["20m", "1200s"],
   ])("gives all checks the time that tuppr gives them, if one has %s", async ([timeout, expected]) => {

@@ -1,0 +1,18 @@
+import { describe, expect, it } from "vitest";
+import { createRedactor } from "../../src/diff/redaction/create-redactor.ts";
+import type { GateFinding } from "../../src/health/gate.ts";
+import { composeFindings, terminalFindings } from "../../src/report/render-findings.ts";
+
+describe("a failing check with many objects", () => {
+  const evidence = Array.from({ length: 30 }, (_, index) => `volume ${index} is degraded`);
+  const finding: GateFinding = { code: "check_false", severity: "warning", message: "The check is failing", evidence };
+
+  it.each([
+    { consent: undefined, listsAll: false },
+    { consent: "failing-checks" as const, listsAll: true },
+  ])("only lists them all if they are accepted: $consent", ({ consent, listsAll }) => {
+    const findings = createRedactor().data([{ ...finding, consent }]);
+    const texts = [composeFindings(findings)[0]?.text, terminalFindings(findings, { color: false, width: 100 })[0]];
+    expect(texts.map((text) => text?.includes("volume 29 is degraded"))).toEqual([listsAll, listsAll]);
+  });
+});
