@@ -285,6 +285,16 @@ describe("the plan", () => {
     expect((await noticeOf(scene, await scene.operate("upgrade all")))?.hint).toContain(offer);
   });
 
+  it.each([
+    { command: "upgrade m2", isOffered: false },
+    { command: "upgrade m2 m3", isOffered: true },
+  ])("only offers the flag in a pause if a node is left: $command", async ({ command, isOffered }) => {
+    const scene = await clusterWith([appCheck]);
+    addApps(scene, () => (changedIn(scene.world).length === 0 ? { web: 3 } : failToRead()));
+    const { code, hint } = (await scene.operate(command))?.progress.reason ?? {};
+    expect([code, hint?.includes(flag)]).toEqual(["waiting", isOffered]);
+  });
+
   it("doesn't offer the flag after the last node", async () => {
     const scene = await clusterWith([appCheck]);
     addApps(scene, () => ({ web: changedIn(scene.world).length === 0 ? 3 : 0 }));

@@ -25,6 +25,16 @@ const areas: Readonly<Record<string, SafetyArea>> = {
       "test/operations/steps/drain{,-node,-rules}.test.ts",
     ],
   },
+  checks: {
+    sources: [
+      "src/health/{gates/check-failure,gates/run-checks,storage-outage}.ts",
+      "src/operations/{engine/gates/gate-checks,engine/gates/gate-flags,rules/accepted-failures,rules/failing-checks}.ts",
+    ],
+    tests: [
+      "test/health/run-checks.test.ts",
+      "test/operations/{accepted-failures,gate-flags,longhorn,rook-ceph,rules/decide}.test.ts",
+    ],
+  },
   engine: {
     guards: ["src/operations/**/*.ts"],
     sources: ["src/operations/execution/{await-gates,guarded-write}.ts", "src/operations/engine/rollout/roll-out.ts"],

@@ -91,7 +91,7 @@ function awaitBrokenChecks(scope: RolloutScope, now: number): Decision | undefin
   if (findSuspects(scope).length === 0 || isReverting(scope)) return undefined;
 
   const waits = findBrokenChecks(scope)
-    .map(toWait)
+    .map((failed) => toWait(failed, scope))
     .map((wait): Wait => (wait.obstacle === "check_false" ? { ...wait, obstacle: "check_broken" } : wait));
   return waits.length === 0 ? undefined : waitOrPause(waits, scope, now);
 }
@@ -104,7 +104,8 @@ function cancel(head: RolloutNode | undefined, scope: RolloutScope): Decision | 
 
   const problems = [
     ...[...findDegraded(scope)].map(([{ name }, [symptom]]) => `${name} isn't healthy: ${symptom?.text}`),
-    ...[...findWorseChecks(scope).map(toWait), ...waitsForApps(scope.state.apps)].map(({ message }) => message),
+    ...findWorseChecks(scope).map(({ finding }) => finding.message),
+    ...waitsForApps(scope.state.apps).map(({ message }) => message),
   ];
   if (head === undefined && problems.length === 0) return undefined;
 

@@ -24,7 +24,7 @@ export function finishDespiteChecks(scope: RolloutScope, now: number): Decision 
   // A status whose refresh isn't overdue yet may take longer, if its operator has a long interval.
   const needsFullTimeout = (one: FailedCheck) => one.staleness?.isOverdue === false || one.recoversSlowly;
   const limitOf = (one: FailedCheck) => (needsFullTimeout(one) ? one.seconds : Math.min(one.seconds, graceSeconds));
-  const waits = failed.map((check) => toWait({ ...check, seconds: limitOf(check) }));
+  const waits = failed.map((check) => toWait({ ...check, seconds: limitOf(check) }, scope));
   const isOver = waits.every((wait) => findOverdue([wait], scope, now) !== undefined);
   return isOver ? { kind: "finish", warning: toWarning(failed) } : { kind: "wait", waits };
 }

@@ -139,7 +139,7 @@ function wasRevertedForCheck(failure: Failure): boolean {
 /** Ends the rollout as failed. If a check caused the revert, first waits to see whether the check recovers. */
 function waitOrStop(failures: ReadonlyMap<string, Failure>, scope: RolloutScope, now: number): Decision {
   const isCausedByCheck = [...failures.values()].some(wasRevertedForCheck);
-  const waits = isCausedByCheck ? findBrokenChecks(scope).map(toWait) : [];
+  const waits = isCausedByCheck ? findBrokenChecks(scope).map((failed) => toWait(failed, scope)) : [];
   if (waits.length > 0 && findOverdue(waits, scope, now) === undefined) return { kind: "wait", waits };
 
   const main = isCausedByCheck ? withCheckOutcome(summarize(failures), waits[0]?.message) : summarize(failures);

@@ -54,7 +54,7 @@ export function waitsBeforeRevert(node: RolloutNode, scope: RolloutScope, now: n
 
   const guards = findBlockingChecks(node, scope).filter(({ check }) => guardsRevert(check));
   if (guards.length === 0) return waitsForMovedApps(scope, now);
-  return guards.map((failed) => ({ ...toWait(failed), hint: guardHint }));
+  return guards.map((failed) => ({ ...toWait(failed, scope), hint: guardHint }));
 }
 
 /**
