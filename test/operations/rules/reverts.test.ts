@@ -79,6 +79,12 @@ function afterStop({ autoRevert = true, cluster, runnerNode, ...more }: Case) {
 describe("canRevert()", () => {
   const inTry = [begin, { ...write("apply"), revertsAt: 1 }];
   const noQuorum = { readings: { "c-m1": silent, "c-m2": silent } };
+  const rebooting = [...changing, write("reboot")];
+  const revertibleByReboot = { ...completeRevertible.revertible, hasRebooted: true };
+  const rebooted = [...rebooting, { ...complete, revertible: revertibleByReboot }, checksPassed];
+  const failsAfterReboot = { ...failsLate, failed: rebooted };
+  const firstIsUnreachable = { cluster: { readings: { "c-m1": silent } } };
+  const firstIsDown = { ...firstIsUnreachable, first: rebooting };
 
   function judge(one: Case) {
     const { failure, scope } = afterStop(one);
@@ -92,6 +98,19 @@ describe("canRevert()", () => {
     ["in a try, even without autoRevert", { failed: inTry, autoRevert: false }],
     ["that Talos has rolled back with the new config", { failure: showing("system") }],
     ["that this operation has changed in an earlier run", { task: { unchanged: true } }],
+    [
+      "that was verified, without a reboot, while another node is down for its change",
+      { ...failsLate, ...firstIsDown },
+    ],
+    ["that was verified, with a reboot, once another node is back", { ...failsAfterReboot, first: rebooting }],
+    [
+      "that was verified, with a reboot, while a node that has finished its change is unreachable",
+      { ...failsAfterReboot, ...firstIsUnreachable, first: rebooted },
+    ],
+    [
+      "that was verified, with a reboot, while a node whose change has no reboot is unreachable",
+      { ...failsAfterReboot, ...firstIsUnreachable, first: changing },
+    ],
   ])("reverts a node %s", (_, one) => {
     expect(judge(one)).toBe(true);
   });
@@ -103,6 +122,10 @@ describe("canRevert()", () => {
     ["after the others have lost the quorum", { cluster: noQuorum }],
     ["that was verified, after the others have lost the quorum", { ...failsLate, cluster: noQuorum }],
     ["that was verified, without autoRevert", { ...failsLate, autoRevert: false }],
+    [
+      "that was verified, with a reboot, while another node is down for its change",
+      { ...failsAfterReboot, ...firstIsDown },
+    ],
     ["whose plan has no revert, even in a try", { failed: inTry, task: { revertible: false } }],
     ["that would take the runner down", { runnerNode: "c-m3" }],
     ["without a good config", { failed: [{ ...begin, before: { ...before, config: undefined } }, write("apply")] }],
