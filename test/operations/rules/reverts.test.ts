@@ -85,6 +85,7 @@ describe("canRevert()", () => {
   const failsAfterReboot = { ...failsLate, failed: rebooted };
   const firstIsUnreachable = { cluster: { readings: { "c-m1": silent } } };
   const firstIsDown = { ...firstIsUnreachable, first: rebooting };
+  const onRunner = { runnerNode: "c-m3", task: { unchanged: true } };
 
   function judge(one: Case) {
     const { failure, scope } = afterStop(one);
@@ -98,6 +99,8 @@ describe("canRevert()", () => {
     ["in a try, even without autoRevert", { failed: inTry, autoRevert: false }],
     ["that Talos has rolled back with the new config", { failure: showing("system") }],
     ["that this operation has changed in an earlier run", { task: { unchanged: true } }],
+    ["whose revert was interrupted, even without autoRevert", { failed: [...changing, revert], autoRevert: false }],
+    ["that hosts the runner, if its change had no reboot", { ...failsLate, ...onRunner }],
     [
       "that was verified, without a reboot, while another node is down for its change",
       { ...failsLate, ...firstIsDown },
@@ -128,6 +131,11 @@ describe("canRevert()", () => {
     ],
     ["whose plan has no revert, even in a try", { failed: inTry, task: { revertible: false } }],
     ["that would take the runner down", { runnerNode: "c-m3" }],
+    ["that hosts the runner, if an earlier run has rebooted it", { ...onRunner, failed: rebooting }],
+    [
+      "that hosts the runner, if an earlier round has rebooted it",
+      { ...failsLate, ...onRunner, failed: [...rebooted, { kind: "advance", work: "nodes" }] },
+    ],
     ["without a good config", { failed: [{ ...begin, before: { ...before, config: undefined } }, write("apply")] }],
     [
       "that another operation has changed",
