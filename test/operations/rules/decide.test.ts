@@ -165,8 +165,15 @@ const tables: Readonly<Record<string, readonly Case[]>> = {
       expected: "run-before-jobs",
     },
     {
-      name: "doesn't hold a drained node",
+      name: "has to run again before a node that was left drained goes down",
       cluster: { kubernetesNodes: { "c-w3": drained } },
+      state: { failedChecks: undefined },
+      expected: "uncordon c-w3",
+    },
+    {
+      name: "doesn't hold the revert of a drained node's own change",
+      cluster: { kubernetesNodes: { "c-w3": drained } },
+      journal: { replacedNodes: ["c-w3"], nodesToRevert: ["c-w3"] },
       state: { failedChecks: undefined },
       expected: "change c-w3",
     },
@@ -238,13 +245,12 @@ const tables: Readonly<Record<string, readonly Case[]>> = {
     {
       name: "comes after a drained node",
       cluster: { kubernetesNodes: { "c-w2": drained } },
-      state: { hold: reason, failedChecks: undefined },
+      state: { hold: reason },
       expected: "change c-w2",
     },
     {
       name: "uncordons first",
       cluster: { kubernetesNodes: { "c-w2": drained }, readings: { "c-w4": silent } },
-      state: { failedChecks: undefined },
       expected: ["wait no_answer", "uncordon c-w2"],
     },
     {
