@@ -18,7 +18,6 @@ export default {
       "ArrowFunction",
       "AssignmentOperator",
       "BlockStatement",
-      "LogicalOperator",
       "ObjectLiteral",
       "OptionalChaining",
       "Regex",

@@ -28,12 +28,14 @@ export interface AvailabilityContext {
   readonly unverified?: readonly string[];
   /** The redacted names of the apps that haven't recovered from a drain. */
   readonly missingApps?: readonly string[];
+  /** The result of `findStorageOutage`. */
+  readonly storageOutage?: Availability;
 }
 
 /** Assesses the cluster's availability from etcd's quorum, the Kubernetes API and the conditions of its nodes. */
 export function assessAvailability(
   observation: ClusterObservation,
-  { optional = [], harmed = [], unverified = [], missingApps = [] }: AvailabilityContext = {},
+  { optional = [], harmed = [], unverified = [], missingApps = [], storageOutage }: AvailabilityContext = {},
 ): Availability {
   if (isApiDown(observation)) return { kind: "api-down" };
 
@@ -60,6 +62,7 @@ export function assessAvailability(
   const faultyNodeInUse = nodes.find((observed) => harmed.includes(observed.node.name) && isSchedulable(observed));
   if (faultyNodeInUse !== undefined) return { kind: "harmed", node: faultyNodeInUse.node.name };
   if (missingApps.length > 0) return { kind: "lacks-apps", apps: missingApps };
+  if (storageOutage !== undefined) return storageOutage;
 
   const isAtQuorum = healthy < voters && healthy === quorum;
   const working = nodes.filter((observed) => works(observed) && !unverified.includes(observed.node.name)).length;

@@ -4,21 +4,25 @@ import type { Cluster } from "../desired/cluster/cluster.ts";
 import { UserError } from "../shared/errors.ts";
 import type { Availability } from "./assess-availability.ts";
 import { listObjectsOf } from "./gates/run-checks.ts";
+import type { ClusterObservation } from "./observation.ts";
 import type { StorageRules } from "./operators/operator.ts";
 import { storageSystems } from "./operators/table.ts";
 import type { Abortable, KubernetesProbe } from "./probes.ts";
 
+interface StorageSource extends Abortable {
+  readonly kubernetes: Pick<KubernetesProbe, "resources">;
+}
+
 /**
- * Reads the storage of a cluster that is otherwise available, and returns the first outage instead, if there is one.
+ * Reads each storage system, and returns the first outage. Reads nothing if Kubernetes is unreachable.
  * The result is `unknown` if a storage system that one of the checks covers can't be read.
  */
-export async function withStorageOutage(
-  availability: Availability,
+export async function findStorageOutage(
+  observation: ClusterObservation,
   { checks }: Pick<Cluster, "checks">,
-  { kubernetes }: { readonly kubernetes: Pick<KubernetesProbe, "resources"> },
-  { signal }: Abortable,
-): Promise<Availability> {
-  if (availability.kind !== "serves") return availability;
+  { kubernetes, signal }: StorageSource,
+): Promise<Availability | undefined> {
+  if (observation.kubernetes.kind !== "read") return undefined;
 
   const findOutage = async (storage: StorageRules): Promise<Availability | undefined> => {
     try {
@@ -30,5 +34,5 @@ export async function withStorageOutage(
     }
   };
   const outages = await Promise.all(storageSystems.map(findOutage));
-  return outages.find((outage) => outage !== undefined) ?? availability;
+  return outages.find((outage) => outage !== undefined);
 }

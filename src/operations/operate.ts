@@ -12,7 +12,7 @@ import { executePlan, refuse } from "./engine/execute-plan.ts";
 import { mayIgnoreManualLock } from "./engine/gates/gate-lock.ts";
 import { openOperation } from "./engine/open-operation.ts";
 import { beforeApproval } from "./engine/planning/before-approval.ts";
-import { changedParts, jobsPart, planChanged } from "./engine/planning/compare-digests.ts";
+import { acceptedPrefix, changedParts, jobsPart, planChanged } from "./engine/planning/compare-digests.ts";
 import type {
   ApprovedPlan,
   OperateOptions,
@@ -67,6 +67,7 @@ function withPlanId(plan: OperationPlan, spec: OperationSpec): OperationPlan {
     plan.digest.parts[jobsPart],
     plan.objects?.map(objectTitle).sort(),
     ...(plan.manualChanges ?? []).map(({ id }) => id),
+    ...Object.keys(plan.digest.parts).filter((part) => part.startsWith(acceptedPrefix)),
   ];
   const pullRequestCommit = spec.defaultBranch && spec.files.revision;
   const id = planIdOf(plan.configs, extraIdParts, pullRequestCommit);

@@ -108,12 +108,9 @@ function composeFinding(finding: Safe<GateFinding>, others: readonly string[]): 
   );
 }
 
-/** The most evidence lines of an accepted check. A finding is never split, so it must fit in a comment. */
-const maxAccepted = 100;
-
-/** Shortens the evidence to `max` lines. An accepted check has more lines, because the approver accepts each one. */
+/** Shortens the evidence to `max` lines. An accepted check keeps all lines, because the approver accepts each one. */
 function listEvidence({ evidence, consent }: Safe<GateFinding>, max: number) {
-  return shortLines(evidence, consent === "failing-checks" ? maxAccepted : max);
+  return consent === "failing-checks" ? evidence : shortLines(evidence, max);
 }
 
 /** Renders one section for each finding. */

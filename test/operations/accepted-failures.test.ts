@@ -85,6 +85,29 @@ describe("an accepted failure of another check", () => {
   });
 });
 
+describe("a node that a killed job has left drained", () => {
+  it.each([
+    { command: "upgrade all", resumption: "continue" },
+    { command: "upgrade all", resumption: "upgrade all" },
+    { command: `upgrade all ${flag}`, resumption: "continue" },
+  ])("only reboots once the checks pass again: $command, $resumption", async ({ command, resumption }) => {
+    const scene = await clusterWith([longhornCheck]);
+    const { world } = scene;
+    const longhorn = new Longhorn(world);
+    const process = world.process("run");
+    process.afterWrite = (what) => what.startsWith("cordon") && Object.assign(process, { dead: true });
+    await scene.operate(command, { process });
+    await world.time.elapse(10 * minute);
+
+    longhorn.replicaNodes = ["m2"];
+    const paused = await (resumption === "continue" ? scene.continue() : scene.operate(resumption));
+    expect([outcomeOf(paused), changedIn(world)]).toEqual(["waiting", []]);
+
+    longhorn.replicaNodes = ["m1", "m2", "m3"];
+    expect(outcomeOf(await scene.continue())).toBe("succeeded");
+  });
+});
+
 describe("an accepted object", () => {
   it.each([
     { name: "another object fails", after: { db: 2, web: 2 } },
@@ -164,6 +187,28 @@ describe("a change between the plan and its approval", () => {
     expect([refused?.progress.reason?.code, changedIn(scene.world)]).toEqual(["plan_changed", []]);
   });
 
+  it("refuses a new failure if the command has the ID of the earlier plan", async () => {
+    const scene = await clusterWith([appCheck]);
+    let web = 3;
+    addApps(scene, () => ({ db: 2, web }));
+    const command = `upgrade all ${flag} @plan-${(await scene.prepare(`upgrade all ${flag}`)).id}`;
+    const codesOf = async () => (await scene.prepare(command)).findings.map(({ code }) => code);
+    expect(await codesOf()).not.toContain("plan_outdated");
+
+    web = 0;
+    expect(await codesOf()).toContain("plan_outdated");
+  });
+
+  it("accepts a status that stays outdated, although its time changes", async () => {
+    const scene = await clusterWith([cephCheck]);
+    new Rook(scene.world).clockAheadMs = -5 * minute;
+    await scene.world.time.elapse(2 * minute);
+    const approval = approvalOf(await scene.prepare(`upgrade all ${flag}`));
+
+    await scene.world.time.elapse(2 * minute);
+    expect(outcomeOf(await scene.operate(`upgrade all ${flag}`, { approval }))).toBe("succeeded");
+  });
+
   it("waits for the rebuilds of a volume that was only degraded during the plan", async () => {
     const scene = await clusterWith([longhornCheck]);
     const longhorn = new Longhorn(scene.world);
@@ -200,6 +245,26 @@ describe("accepted storage", () => {
 
     expect(outcomeOf(await scene.operate(`upgrade all ${flag}`, { process }))).toBe("succeeded");
     expect([copiesLeft.length, Math.min(...copiesLeft)]).toEqual([3, 1]);
+  });
+
+  it("waits for a manager that starts again, although its earlier start was accepted", async () => {
+    const scene = await clusterWith([longhornCheck]);
+    const { time } = scene.world;
+    const longhorn = new Longhorn(scene.world);
+    longhorn.status = { robustness: "healthy" };
+    let readyAt = time.now();
+    const process = scene.world.process("run");
+    const agesAtCordon: number[] = [];
+    longhorn.setManager("m1", { readyChangedAt: readyAt });
+    process.afterWrite = (what) => {
+      if (what.startsWith("cordon")) agesAtCordon.push(time.now() - readyAt);
+      if (!what.startsWith("uncordon")) return;
+      readyAt = time.now() + 5 * minute;
+      longhorn.setManager("m1", { readyChangedAt: readyAt });
+    };
+
+    expect(outcomeOf(await scene.operate(`upgrade m2 m3 ${flag}`, { process }))).toBe("succeeded");
+    expect(agesAtCordon.map((age) => age >= minute)).toEqual([false, true]);
   });
 
   it("waits for Ceph's other codes", async () => {

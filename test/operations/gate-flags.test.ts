@@ -1,4 +1,4 @@
-/** If a flag turns off a safeguard, the approver sees that in the plan. */
+/** If a flag disables a safeguard, the approver sees that in the plan. */
 
 import { describe, expect, it } from "vitest";
 import { type ConsentName, consentReasons } from "../../src/shared/consents.ts";
@@ -40,7 +40,7 @@ describe("the plan of a sync with a reboot", () => {
     "manifest-overwrite": [],
   };
 
-  it.each(Object.entries(warnings))("says what --allow %s turns off", async (name, expected) => {
+  it.each(Object.entries(warnings))("says what --allow %s disables", async (name, expected) => {
     expect(await warningsOf(`sync --allow ${name}`, { ...upgrade, settings: revertCheck })).toEqual(
       expected.map((text) => expect.stringContaining(text)),
     );
@@ -58,7 +58,7 @@ describe("the plan of a command with another flag", () => {
     { command: "upgrade m1 --stage", text: "doesn't verify the change" },
     { command: "apply m1 --mode staged", text: "doesn't verify the change", change: sysctl },
     { command: "apply m1 --mode no-reboot", text: "try mode", change: sysctl },
-  ])("says what `$command` turns off", async ({ command, text, change = upgrade }) => {
+  ])("says what `$command` disables", async ({ command, text, change = upgrade }) => {
     expect(await warningsOf(command, { ...change, settings: window })).toEqual([expect.stringContaining(text)]);
   });
 
@@ -69,7 +69,7 @@ describe("the plan of a command with another flag", () => {
     { command: "sync --no-drain --allow extensions", change: sysctl },
     { command: "reboot m1 --allow keys", change: sysctl },
     { command: "upgrade all --allow no-effect", change: sysctl },
-  ])("has no warning for `$command` if it turns off nothing that applies", async ({ command, change }) => {
+  ])("has no warning for `$command` if it disables nothing that applies", async ({ command, change }) => {
     expect(await warningsOf(command, change)).toEqual([]);
   });
 });

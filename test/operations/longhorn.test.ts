@@ -2,6 +2,7 @@
 
 import { describe, expect, it } from "vitest";
 import { proposeStorageChecks } from "../../src/cli/init/propose-storage-checks.ts";
+import { beforeChanges } from "../../src/report/notice/read-aftermath.ts";
 import { UserError } from "../../src/shared/errors.ts";
 import { inspect } from "../support/world/inspect.ts";
 import { changedIn, nodesNamed, outcomeOf, sysctl, upgrade } from "../support/world/lacking.ts";
@@ -213,6 +214,14 @@ describe("the notice of an operation that pauses for Longhorn", () => {
       };
     }
     expect((await noticeOf(scene, result))?.text).toContain(text);
+  });
+});
+
+describe("a notice before any change", () => {
+  it("doesn't call a cluster with a faulted volume available", async () => {
+    const { prepare, request, longhorn } = await clusterWithLonghorn();
+    longhorn.status = { ...detached, robustness: "faulted" };
+    expect(beforeChanges(await prepare("sync"), request("sync").cluster).service.kind).toBe("lacks-storage");
   });
 });
 

@@ -4,7 +4,7 @@ import type { GateFinding } from "../../src/health/gate.ts";
 import { composeFindings, terminalFindings } from "../../src/report/render-findings.ts";
 
 describe("a failing check with many objects", () => {
-  const evidence = Array.from({ length: 30 }, (_, index) => `volume ${index} is degraded`);
+  const evidence = Array.from({ length: 150 }, (_, index) => `volume ${index} is degraded`);
   const finding: GateFinding = { code: "check_false", severity: "warning", message: "The check is failing", evidence };
 
   it.each([
@@ -13,6 +13,6 @@ describe("a failing check with many objects", () => {
   ])("only lists them all if they are accepted: $consent", ({ consent, listsAll }) => {
     const findings = createRedactor().data([{ ...finding, consent }]);
     const texts = [composeFindings(findings)[0]?.text, terminalFindings(findings, { color: false, width: 100 })[0]];
-    expect(texts.map((text) => text?.includes("volume 29 is degraded"))).toEqual([listsAll, listsAll]);
+    expect(texts.map((text) => text?.includes("volume 149 is degraded"))).toEqual([listsAll, listsAll]);
   });
 });

@@ -35,6 +35,10 @@ const areas: Readonly<Record<string, SafetyArea>> = {
       "test/operations/{accepted-failures,gate-flags,longhorn,rook-ceph,rules/decide}.test.ts",
     ],
   },
+  rules: {
+    sources: ["src/operations/rules/{can-revert,start-next}.ts"],
+    tests: ["test/operations/rules/{decide,reverts,start-next}.test.ts"],
+  },
   engine: {
     guards: ["src/operations/**/*.ts"],
     sources: ["src/operations/execution/{await-gates,guarded-write}.ts", "src/operations/engine/rollout/roll-out.ts"],

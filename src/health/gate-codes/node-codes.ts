@@ -204,7 +204,7 @@ export const nodeCodes = {
     isAdvice: true,
     areas: [],
     severity: "warning",
-    when: "a flag of the command [turns off a safeguard](consents.md#what-each-flag-turns-off)",
+    when: "a flag of the command [disables a safeguard](consents.md#what-each-flag-disables)",
     fix: "Only approve the plan if you accept the risk. Otherwise run the command without the flag.",
   },
   outside_window: {

@@ -30,8 +30,10 @@ export interface Cause {
    * A new key makes the check worse. Used for comparison only, and never displayed.
    */
   readonly keys: readonly string[];
-  /** Like `keys`, but never empty, and without the numbers in an object's values, which may change at any moment. */
+  /** Identify the cause when a user accepts it. There is at least one, and none has a part that keeps changing. */
   readonly ids: readonly string[];
+  /** The parts that may change from one moment to the next, such as the numbers in an object's values. */
+  readonly state?: string;
   /** Set if the cause only blocks the work on this Kubernetes Node. */
   readonly node?: string;
   readonly staleness?: Staleness;

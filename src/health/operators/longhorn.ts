@@ -230,6 +230,7 @@ async function findStaleness(object: unknown, { now, podsIn }: StatusSource): Pr
   const manager = managers.find(({ node, ready }) => node === ownerID && ready);
   if (manager === undefined) {
     return {
+      source: ownerID,
       reason: `the status may be outdated, because longhorn-manager isn't ready on ${ownerID}`,
       hint: `To see why, run \`kubectl -n ${namespace} describe pod -l app=longhorn-manager\`.`,
       isOverdue: true,
@@ -240,6 +241,7 @@ async function findStaleness(object: unknown, { now, podsIn }: StatusSource): Pr
   if (now === undefined || now - readyAt >= managerStartSeconds * 1000) return undefined;
 
   return {
+    source: ownerID,
     reason: `the status may be outdated, because longhorn-manager has only just started on ${ownerID}, at ${new Date(readyAt).toISOString()}`,
     hint: "Wait for a minute. If this persists, check that the pod doesn't keep restarting, and that the runner's clock is correct.",
     isOverdue: false,

@@ -85,7 +85,9 @@ export interface StatusSource {
 }
 
 export interface Staleness {
-  /** Also identifies the problem, so it has to differ from the reason after a later restart. */
+  /** Names what should have updated the status, such as the node of its manager. */
+  readonly source: string;
+  /** Unless the status is overdue, this includes a time, so that it differs after a later restart. */
   readonly reason: string;
   readonly hint: string;
   /** The operator has stopped updating the status. Otherwise, the next refresh is still expected. */

@@ -89,8 +89,9 @@ async function findStaleness(cephCluster: unknown, { now, podsIn }: StatusSource
   const refresh = lastRefresh(cephCluster, now);
   if (refresh === undefined) return undefined;
 
+  const stale = { source: refresh.namespace, hint: staleHint };
   const problem = `Rook hasn't refreshed the status since ${refresh.lastChecked}`;
-  if (refresh.isOverdue) return { reason: problem, hint: staleHint, isOverdue: true };
+  if (refresh.isOverdue) return { ...stale, reason: problem, isOverdue: true };
 
   const checkedAt = Date.parse(refresh.lastChecked);
   const changed = (await podsIn(refresh.namespace)).find(
@@ -99,7 +100,7 @@ async function findStaleness(cephCluster: unknown, { now, podsIn }: StatusSource
   if (changed === undefined) return undefined;
 
   const event = `a ${changed.labels["app"]} pod became ${changed.ready ? "ready" : "unready"}`;
-  return { reason: `${problem}, before ${event}`, hint: staleHint, isOverdue: false };
+  return { ...stale, reason: `${problem}, before ${event}`, isOverdue: false };
 }
 
 const refreshedSchema = z.object({

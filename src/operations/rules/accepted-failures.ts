@@ -11,9 +11,8 @@ import { type Cause, type CheckFailure, filterCauses } from "../../health/gates/
 import type { OperationRecord } from "../state/operation-record.ts";
 import { checkIdOf } from "./failing-checks.ts";
 import type { Action, Decision, ObservedState, Rollout } from "./rollout.ts";
-import { isRevertOf } from "./rollout-scope.ts";
 
-/** Returns the sorted hashes that accept these failures, even if a number in their values changes. */
+/** Returns the sorted hashes that accept these failures, even if their `state` changes. */
 export function hashAccepted(failures: readonly CheckFailure[]): readonly string[] {
   return hashCauses(failures, looseHashesOf);
 }
@@ -21,24 +20,19 @@ export function hashAccepted(failures: readonly CheckFailure[]): readonly string
 /**
  * Returns the accepted failures to keep in the journal after a decision.
  *
- * When a change starts, only the failures that are still present stay accepted, and only with their current values. For
+ * When a change starts, only the failures that are still present stay accepted, and only in their current `state`. For
  * example, a volume was rebuilding during the plan, and is healthy by now. The next node then waits for its next rebuild.
- * A revert is expected to change the values, so they may still change during a revert.
  */
 export function narrowAccepted(
   next: Decision,
   { tasks }: Rollout,
-  journal: OperationRecord,
+  { acceptedFailures }: OperationRecord,
   { acceptedChecks }: ObservedState,
 ): readonly string[] | undefined {
-  const { acceptedFailures } = journal;
   if (acceptedFailures === undefined || acceptedChecks === undefined || next.kind !== "start") return acceptedFailures;
 
-  const changed = next.actions.filter((action) => beginsChange(action, tasks));
-  if (changed.length === 0) return acceptedFailures;
-
-  const isRevert = changed.every(({ node }) => isRevertOf(node, journal));
-  return hashCauses(acceptedChecks, isRevert ? looseHashesOf : exactHashesOf);
+  const isChanging = next.actions.some((action) => beginsChange(action, tasks));
+  return isChanging ? hashCauses(acceptedChecks, exactHashesOf) : acceptedFailures;
 }
 
 function beginsChange(action: Action, tasks: Rollout["tasks"]): boolean {
@@ -61,12 +55,11 @@ export function splitAccepted<Failure extends CheckFailure>(failures: readonly F
 
 type HashesOf = (cause: Cause, check: HealthCheck) => readonly string[];
 
-const hashOf = (check: HealthCheck, text: string) => sha256(`${checkIdOf(check)} ${text}`).slice(0, 16);
+const hashOf = (check: HealthCheck, ...parts: readonly string[]) =>
+  sha256(JSON.stringify([checkIdOf(check), ...parts])).slice(0, 16);
 
-const looseHashesOf: HashesOf = ({ ids }, check) => ids.map((id) => hashOf(check, `id ${id}`));
-
-const exactHashesOf: HashesOf = (cause, check) =>
-  cause.kind === "false" ? cause.keys.map((key) => hashOf(check, `key ${key}`)) : looseHashesOf(cause, check);
+const looseHashesOf: HashesOf = ({ ids }, check) => ids.map((id) => hashOf(check, id));
+const exactHashesOf: HashesOf = ({ ids, state = "" }, check) => ids.map((id) => hashOf(check, id, state));
 
 function hashCauses(failures: readonly CheckFailure[], hashesOf: HashesOf): readonly string[] {
   const hashes = failures.flatMap(({ check, causes = [] }) => causes.flatMap((cause) => hashesOf(cause, check)));

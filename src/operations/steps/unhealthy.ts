@@ -5,7 +5,7 @@ import { revertHint } from "../../health/repair.ts";
 import { shortList } from "../../shared/plain-text.ts";
 import { UnhealthyNodeError } from "../execution/unhealthy-node.ts";
 
-const acceptNoEffect = "run `<command> --allow no-effect`, which turns off all probes and the test pod on every node.";
+const acceptNoEffect = "run `<command> --allow no-effect`, which disables all probes and the test pod on every node.";
 
 export const keepIneffectiveHint = `To keep a config that isn't in effect, ${acceptNoEffect}`;
 

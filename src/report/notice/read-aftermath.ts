@@ -6,7 +6,7 @@ import { appTitle } from "../../health/apps/evicted-apps.ts";
 import { type Availability, type AvailabilityContext, assessAvailability } from "../../health/assess-availability.ts";
 import type { ClusterObservation } from "../../health/observation.ts";
 import { factsIn, observeCluster } from "../../health/observe-cluster.ts";
-import { withStorageOutage } from "../../health/storage-outage.ts";
+import { findStorageOutage } from "../../health/storage-outage.ts";
 import type { OperatePorts, OperationPlan, OperationResult } from "../../operations/engine/planning/operation-spec.ts";
 import type { NodeProgress } from "../../operations/state/operation.ts";
 import { UserError } from "../../shared/errors.ts";
@@ -49,10 +49,11 @@ export async function readAftermath(result: OperationResult, options: AftermathC
   const { redactor } = result.prepared;
   const overdueApps = record?.carryover.evictedApps.filter(({ isOverdue }) => isOverdue);
   const missingApps = overdueApps?.map((app) => redactor.text(redactor.liveText(appTitle(app))));
-  const ofNodes: Availability = observation
-    ? availabilityOf(observation, cluster, { ...listSuspectNodes(result.progress.nodes), missingApps })
+  const source = { kubernetes: context.access.kubernetes, signal: context.signal };
+  const storageOutage = observation && (await findStorageOutage(observation, cluster, source));
+  const service: Availability = observation
+    ? availabilityOf(observation, cluster, { ...listSuspectNodes(result.progress.nodes), missingApps, storageOutage })
     : { kind: "unknown" };
-  const service = await withStorageOutage(ofNodes, cluster, context.access, context);
 
   const waitsForWindow = record !== undefined && result.progress.reason?.code === "outside_window";
   const waitsFor = waitsForWindow
@@ -67,7 +68,10 @@ export async function readAftermath(result: OperationResult, options: AftermathC
 /** Derives the availability and the changes from a plan, for a notice that is sent before any node changes. */
 export function beforeChanges(plan: OperationPlan, cluster: Cluster): Required<Pick<Aftermath, "service" | "changes">> {
   return {
-    service: availabilityOf(plan.observation, cluster, { unverified: listUnreachable(plan) }),
+    service: availabilityOf(plan.observation, cluster, {
+      unverified: listUnreachable(plan),
+      storageOutage: plan.storageOutage,
+    }),
     changes: listChanges(plan),
   };
 }

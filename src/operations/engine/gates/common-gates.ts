@@ -3,7 +3,9 @@
 import { describeAbsence } from "../../../health/absent-workers.ts";
 import type { GateFinding } from "../../../health/gate.ts";
 import { gateExpiry, gateRole } from "../../../health/gates/gate-access.ts";
+import { findCheckedStorage } from "../../../health/operators/table.ts";
 import { canRunnerMove } from "../../../health/pod-hosts.ts";
+import { findStorageOutage } from "../../../health/storage-outage.ts";
 import { noteConfigOwner } from "../../../plan/note-config-owner.ts";
 import { noteOtherBase } from "../../../plan/note-other-base.ts";
 import type { Revision } from "../../../plan/open-revision.ts";
@@ -42,9 +44,11 @@ export async function withCommonGates(
 ): Promise<ExecutablePlan> {
   const { revision, observation, found } = inputs;
   const kubernetesSource = { kubernetes: ports.access.kubernetes, signal: revision.context.signal };
-  const [failingChecks, storageFindings] = await Promise.all([
+  const checksStorage = spec.cluster.checks.some(findCheckedStorage);
+  const [failingChecks, storageFindings, storageOutage] = await Promise.all([
     findFailingChecks(draft, spec, ports, revision.context),
     gateStorage(draft, spec.cluster, kubernetesSource),
+    checksStorage ? findStorageOutage(observation, spec.cluster, kubernetesSource) : undefined,
   ]);
   const plan = withAcceptedFailures(withJobs(draft, spec), failingChecks, spec);
   const { intent, prepared } = plan;
@@ -58,7 +62,7 @@ export async function withCommonGates(
     silences: listSilences(plan, spec),
     testPod: describeTestPod(plan, spec, found ?? spec.previous),
   };
-  const withSettings = { ...plan, prepared: { ...prepared, ...settings } };
+  const withSettings = { ...plan, prepared: { ...prepared, ...settings, storageOutage } };
   return replaceFindings(withSettings, [
     ...gateOtherTools(plan),
     ...noteOtherBase(spec.otherBase).map((note) => ({ ...note, evidence: [] })),

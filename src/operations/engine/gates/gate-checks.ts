@@ -94,7 +94,8 @@ function describeAccepted({ check, finding, causes = [] }: CheckFailure, { inten
   const storage = findCheckedStorage(check);
   if (storage === undefined) return accepted;
 
-  return { ...accepted, hint: `Going ahead before ${storage.name} has recovered can lose data. ${accepted.hint}` };
+  const risk = `Going ahead before ${storage.name} has recovered can lose data. No node waits for this failure while it lasts, even if an earlier node's reboot prolongs it.`;
+  return { ...accepted, hint: `${risk} ${accepted.hint}` };
 }
 
 function describeBlocking(failure: CheckFailure, plan: ExecutablePlan): GateFinding {

@@ -1,5 +1,5 @@
 /**
- * Warns of each safeguard that a flag of the command turns off for the whole operation.
+ * Warns of each safeguard that a flag of the command disables for the whole operation.
  *
  * A flag that only accepts one finding, such as `--allow downgrade`, has no row, because that finding names the risk.
  */
@@ -15,7 +15,7 @@ import { takesEffect } from "../../state/planned-task.ts";
 import { changingTasks, type ExecutablePlan, hasDisruptiveWork, listDisruptions } from "../planning/executable-plan.ts";
 
 interface Safeguard {
-  /** Lists the command's flags that turn the safeguard off. */
+  /** Lists the command's flags that disable the safeguard. */
   readonly flagsOf: (command: OperationCommand) => readonly string[];
   /** Checks whether the safeguard would protect this plan. Default: it would. */
   readonly applies?: (plan: ExecutablePlan, cluster: Cluster) => boolean;
@@ -50,7 +50,7 @@ const safeguards: readonly Safeguard[] = [
       "no probes, such as for DNS, registries, time servers and DaemonSet pods",
       "no test pod, and no test of a changed controller manager or scheduler",
     ],
-    risk: "A mistake such as a wrong nameserver can reach every node. Apply other changes separately, without this flag.",
+    risk: "A fault, such as a wrong nameserver or a broken pod network, can reach every node. Make other changes separately, without this flag.",
   },
   {
     flagsOf: allows(["failing-checks"]),
@@ -97,8 +97,11 @@ const safeguards: readonly Safeguard[] = [
   {
     flagsOf: ({ withoutLock }) => given({ "--without-lock": withoutLock }),
     effect: "the operation doesn't stop while the Kubernetes API is down",
-    evidence: ["while it is down: no lock, no drain, no health checks, no wait for apps, and no Jobs"],
-    risk: "A node can then reboot before your storage has recovered, which can lose data.",
+    evidence: [
+      "while it is down: no lock, no drain, no health checks, no wait for apps, and no Jobs",
+      "no wait if the state of tuppr or system-upgrade-controller can't be read",
+    ],
+    risk: "If the operation takes a node down in that state, your storage may not have recovered, which can lose data.",
   },
   {
     flagsOf: (command) =>
@@ -135,7 +138,7 @@ const safeguards: readonly Safeguard[] = [
   },
 ];
 
-/** Returns one warning for each safeguard that is turned off. Empty unless a rollout changes or verifies a node. */
+/** Returns one warning for each safeguard that is disabled. Empty unless a rollout changes or verifies a node. */
 export function gateFlags(plan: ExecutablePlan, cluster: Cluster): readonly GateFinding[] {
   if (changingTasks(plan).length === 0 && !plan.unverifiedNodes?.length) return [];
 

@@ -10,6 +10,7 @@ import type { PlanDigest } from "../../../diff/plan.ts";
 import type { Redactor } from "../../../diff/redaction/create-redactor.ts";
 import type { Safe } from "../../../diff/redaction/redact-data.ts";
 import type { SafePlan } from "../../../diff/redaction/redacted.ts";
+import type { Availability } from "../../../health/assess-availability.ts";
 import type { MachineProbe } from "../../../health/bare-machine.ts";
 import type { GateFinding } from "../../../health/gate.ts";
 import type { ClusterObservation } from "../../../health/observation.ts";
@@ -116,6 +117,8 @@ export interface OperationPlan {
   /** The configs behind the diffs. They contain secrets. */
   readonly configs: readonly NodeConfigs[];
   readonly observation: ClusterObservation;
+  /** The result of `findStorageOutage`, for a notice. Undefined if no check covers a storage system. */
+  readonly storageOutage?: Availability;
   /** In execution order, including nodes with nothing to do. */
   readonly nodes: readonly PreparedNode[];
   /** For `sync`: one entry for each node in each round. */
