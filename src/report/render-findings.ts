@@ -35,23 +35,34 @@ export function splitLead(findings: Findings): Readonly<Record<"lead" | "rest" |
 
 /** Renders an alert or a paragraph per finding. If many findings share a code, all but the first are collapsed. */
 export function composeFindings(findings: Findings): readonly Piece[] {
-  const byCode = Map.groupBy(listShown(findings), ({ code, severity }) => `${severity} ${code}`);
+  const foldable = listShown(findings).filter((finding) => !isAcceptedCheck(finding));
+  const byCode = Map.groupBy(foldable, ({ code, severity }) => `${severity} ${code}`);
   const largeGroups = [...byCode.values()].filter(isLarge);
   const folded = new Set(largeGroups.flatMap((group) => group.slice(1)));
 
   const expanded = listShown(findings).filter((finding) => !folded.has(finding));
   return groupAlike(expanded).flatMap(({ finding, others }) => {
     const group = largeGroups.find(([first]) => first === finding) ?? [];
-    return [composeFinding(finding, others), ...foldFindings(finding, group.slice(1))];
+    return [composeFinding(finding, others), ...foldAcceptedLines(finding), ...foldFindings(finding, group.slice(1))];
   });
+}
+
+/** The evidence of an accepted check is never shortened, because the approver accepts each line. */
+const isAcceptedCheck = ({ consent }: Safe<GateFinding>) => consent === "failing-checks";
+
+/** The most evidence lines in the alert of an accepted check. An alert is never split, so it must fit in a comment. */
+const maxAcceptedLines = 30;
+
+function foldAcceptedLines(finding: Safe<GateFinding>): readonly Piece[] {
+  const lines = isAcceptedCheck(finding) ? finding.evidence.slice(maxAcceptedLines) : [];
+  return foldedList(`${lines.length} more accepted failures`, lines.map(escapeMarkdown), "the accepted failures");
 }
 
 /** Lists findings briefly. Those that differ only in their node share a line. */
 function foldFindings(expanded: Safe<GateFinding>, findings: Findings): readonly Piece[] {
-  const items = groupAlike(findings).flatMap(({ finding, others }) => {
-    const { message, hint } = finding;
+  const items = groupAlike(findings).flatMap(({ finding: { message, evidence, hint }, others }) => {
     const details = [
-      ...listEvidence(finding, 12).map(escapeMarkdown),
+      ...shortLines(evidence, 12).map(escapeMarkdown),
       hint === expanded.hint ? "" : hintText(hint ?? ""),
     ];
     const nameChunks = Map.groupBy(others, (_, index) => Math.floor(index / namesPerItem));
@@ -94,9 +105,10 @@ function groupAlike(findings: Findings) {
 }
 
 function composeFinding(finding: Safe<GateFinding>, others: readonly string[]): Piece {
-  const { code, message, hint = "" } = finding;
+  const { code, message, evidence, hint = "" } = finding;
   const type = isBlocking(finding) ? "CAUTION" : "WARNING";
-  const list = bulletList(listEvidence(finding, 12).map(escapeMarkdown));
+  const lines = isAcceptedCheck(finding) ? evidence.slice(0, maxAcceptedLines) : shortLines(evidence, 12);
+  const list = bulletList(lines.map(escapeMarkdown));
   const sameFor = others.length === 0 ? "" : `Also affects ${listNames(others, codeSpan)}`;
   if (isPlanLine(finding)) {
     const line = `${escapeMarkdown(message)}. ${hintText(hint)}`.trim();
@@ -108,11 +120,6 @@ function composeFinding(finding: Safe<GateFinding>, others: readonly string[]): 
   );
 }
 
-/** Shortens the evidence to `max` lines. An accepted check keeps all lines, because the approver accepts each one. */
-function listEvidence({ evidence, consent }: Safe<GateFinding>, max: number) {
-  return consent === "failing-checks" ? evidence : shortLines(evidence, max);
-}
-
 /** Renders one section for each finding. */
 export function terminalFindings(
   findings: Findings,
@@ -120,10 +127,10 @@ export function terminalFindings(
   { errorLabel = "refused:", maxEvidence = 8 } = {},
 ): readonly string[] {
   return groupAlike(listShown(findings)).map(({ finding, others }) => {
-    const { code, message, hint } = finding;
+    const { code, message, evidence, hint } = finding;
     const label = isBlocking(finding) ? paint(errorLabel, "red", options) : paint("warning:", "yellow", options);
     const title = wrapText(`${label} ${logLine(message)} ${paint(`(${code})`, "dim", options)}`, options.width);
-    const list = listEvidence(finding, maxEvidence).map((line) =>
+    const list = shortLines(evidence, isAcceptedCheck(finding) ? Infinity : maxEvidence).map((line) =>
       wrapText(`  - ${logLine(line)}`, options.width, "    "),
     );
     if (others.length > 0) list.push(wrapText(`  Also affects ${listNames(others, logText)}`, options.width, "    "));

@@ -12,7 +12,10 @@ describe("a failing check with many objects", () => {
     { consent: "failing-checks" as const, listsAll: true },
   ])("only lists them all if they are accepted: $consent", ({ consent, listsAll }) => {
     const findings = createRedactor().data([{ ...finding, consent }]);
-    const texts = [composeFindings(findings)[0]?.text, terminalFindings(findings, { color: false, width: 100 })[0]];
-    expect(texts.map((text) => text?.includes("volume 149 is degraded"))).toEqual([listsAll, listsAll]);
+    const pieces = composeFindings(findings).map(({ text }) => text);
+    const texts = [pieces.join(""), terminalFindings(findings, { color: false, width: 100 }).join("")];
+    expect(texts.map((text) => evidence.every((line) => text.includes(line)))).toEqual([listsAll, listsAll]);
+    // A piece is never split, so its size must not depend on the number of objects.
+    expect(Math.max(...pieces.map(({ length }) => length))).toBeLessThan(2_000);
   });
 });
