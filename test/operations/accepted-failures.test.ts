@@ -4,7 +4,7 @@ import { describe, expect, it } from "vitest";
 import { proposeStorageChecks } from "../../src/cli/init/propose-storage-checks.ts";
 import type { OperationPlan } from "../../src/operations/operate.ts";
 import { UserError } from "../../src/shared/errors.ts";
-import { changedIn, hasChange, nodesNamed, outcomeOf, sysctl, upgrade } from "../support/world/lacking.ts";
+import { changedIn, hasChange, nodesNamed, outcomeOf, sysctl, upgrade, writesIn } from "../support/world/lacking.ts";
 import { Longhorn } from "../support/world/longhorn.ts";
 import { noticeOf } from "../support/world/notice-of.ts";
 import { operateScene, type Scene, type SceneOptions } from "../support/world/operate-scene.ts";
@@ -86,25 +86,48 @@ describe("an accepted failure of another check", () => {
 });
 
 describe("a node that a killed job has left drained", () => {
+  /** Kills a command right before its write with this number takes effect. */
+  async function killAt(command: string, at: number) {
+    const scene = await clusterWith([longhornCheck]);
+    const longhorn = new Longhorn(scene.world);
+    await scene.operate(command, { process: scene.world.process("run", { at, after: false }) });
+    return { ...scene, longhorn };
+  }
+
   it.each([
-    { command: "upgrade all", resumption: "continue" },
-    { command: "upgrade all", resumption: "upgrade all" },
-    { command: `upgrade all ${flag}`, resumption: "continue" },
+    { command: "reboot m2", resumption: "continue" },
+    { command: "reboot m2", resumption: "reboot m2" },
+    { command: `reboot m2 ${flag}`, resumption: "continue" },
   ])("only reboots once the checks pass again: $command, $resumption", async ({ command, resumption }) => {
+    let drainedCount = 0;
+    for (let at = 1; ; at++) {
+      const { world, longhorn, ...scene } = await killAt(command, at);
+      if (world.log.includes("reboot m2")) break;
+      if (world.at("m2").cordon === undefined) continue;
+
+      drainedCount++;
+      await world.time.elapse(10 * minute);
+      longhorn.replicaNodes = ["m2"];
+      const paused = await (resumption === "continue" ? scene.continue() : scene.operate(resumption));
+      expect([outcomeOf(paused), world.log.includes("reboot m2")]).toEqual(["waiting", false]);
+
+      longhorn.replicaNodes = ["m1", "m2", "m3"];
+      expect(outcomeOf(await scene.continue())).toBe("succeeded");
+    }
+    expect(drainedCount).toBeGreaterThan(2);
+  });
+
+  it("stays cordoned for its next reboot if it has already rebooted, because it may be broken", async () => {
     const scene = await clusterWith([longhornCheck]);
     const { world } = scene;
-    const longhorn = new Longhorn(world);
+    new Longhorn(world);
     const process = world.process("run");
-    process.afterWrite = (what) => what.startsWith("cordon") && Object.assign(process, { dead: true });
-    await scene.operate(command, { process });
+    process.afterWrite = (what) => what === "reboot m2" && Object.assign(process, { dead: true });
+    await scene.operate("reboot m2", { process });
     await world.time.elapse(10 * minute);
 
-    longhorn.replicaNodes = ["m2"];
-    const paused = await (resumption === "continue" ? scene.continue() : scene.operate(resumption));
-    expect([outcomeOf(paused), changedIn(world)]).toEqual(["waiting", []]);
-
-    longhorn.replicaNodes = ["m1", "m2", "m3"];
-    expect(outcomeOf(await scene.continue())).toBe("succeeded");
+    expect(outcomeOf(await scene.operate("upgrade m2"))).toBe("succeeded");
+    expect(writesIn(world, /^(reboot|uncordon) /)).toEqual(["reboot m2", "reboot m2", "uncordon m2"]);
   });
 });
 
