@@ -94,8 +94,8 @@ function describeAccepted({ check, finding, causes = [] }: CheckFailure, { inten
   const storage = findCheckedStorage(check);
   if (storage === undefined) return accepted;
 
-  const risk = `Going ahead before ${storage.name} has recovered can lose data. No node waits for this failure while it lasts, even if an earlier node's reboot prolongs it.`;
-  return { ...accepted, hint: `${risk} ${accepted.hint}` };
+  const hint = `Accepted with \`--allow failing-checks\`. Going ahead before ${storage.name} has recovered can lose data. No node waits for these problems, even if an earlier node's reboot prolongs them. Any other failure still pauses the operation.`;
+  return { ...accepted, hint };
 }
 
 function describeBlocking(failure: CheckFailure, plan: ExecutablePlan): GateFinding {
