@@ -51,7 +51,7 @@ export function composeFindings(findings: Findings): readonly Piece[] {
 const isAcceptedCheck = ({ consent }: Safe<GateFinding>) => consent === "failing-checks";
 
 /** The most evidence lines in the alert of an accepted check. An alert is never split, so it must fit in a comment. */
-const maxAcceptedLines = 30;
+const maxAcceptedLines = 12;
 
 function foldAcceptedLines(finding: Safe<GateFinding>): readonly Piece[] {
   const lines = isAcceptedCheck(finding) ? finding.evidence.slice(maxAcceptedLines) : [];

@@ -50,6 +50,13 @@ function recordAtCordon<Value>({ world }: Scene, read: () => Value) {
   return { process, values };
 }
 
+/** Returns a process whose etcd snapshot takes so long that the checks run again before the first cordon. */
+function withSlowSnapshot(world: Scene["world"]) {
+  const process = world.process("slow-run");
+  process.slowWrite = (what) => (what.startsWith("keep ") ? 15_000 : 0);
+  return process;
+}
+
 describe("an accepted failure of another check", () => {
   async function clusterWithStuckApp() {
     const scene = await clusterWith([appCheck, longhornCheck]);
@@ -117,17 +124,34 @@ describe("a node that a killed job has left drained", () => {
     expect(drainedCount).toBeGreaterThan(2);
   });
 
-  it("stays cordoned for its next reboot if it has already rebooted, because it may be broken", async () => {
-    const scene = await clusterWith([longhornCheck]);
-    const { world } = scene;
-    new Longhorn(world);
-    const process = world.process("run");
+  /** Kills `reboot m2` right after its reboot. The check then fails as soon as `breakApp` is called. */
+  async function killAfterReboot() {
+    const scene = await clusterWith([appCheck]);
+    let db = 3;
+    addApps(scene, () => ({ db }));
+    const process = scene.world.process("run");
     process.afterWrite = (what) => what === "reboot m2" && Object.assign(process, { dead: true });
     await scene.operate("reboot m2", { process });
-    await world.time.elapse(10 * minute);
+    await scene.world.time.elapse(10 * minute);
+    return { ...scene, breakApp: () => (db = 0) };
+  }
 
-    expect(outcomeOf(await scene.operate("upgrade m2"))).toBe("succeeded");
+  it("stays cordoned for its next reboot if it has already rebooted, and the plan says so", async () => {
+    const { world, prepare, operate, breakApp } = await killAfterReboot();
+    breakApp();
+    const { findings } = await prepare("upgrade m2");
+    expect(findings.find(({ code }) => code === "check_false")?.hint).toContain("so that change starts anyway");
+
+    expect(outcomeOf(await operate("upgrade m2", { process: withSlowSnapshot(world) }))).toBe("succeeded");
     expect(writesIn(world, /^(reboot|uncordon) /)).toEqual(["reboot m2", "reboot m2", "uncordon m2"]);
+  });
+
+  it("doesn't reboot again with the flag if the plan didn't list the failure", async () => {
+    const { world, prepare, operate, breakApp } = await killAfterReboot();
+    const approval = approvalOf(await prepare(`upgrade m2 ${flag}`));
+    breakApp();
+    expect(outcomeOf(await operate(`upgrade m2 ${flag}`, { approval }))).toBe("waiting");
+    expect(writesIn(world, /^(reboot|uncordon) /)).toEqual(["reboot m2", "uncordon m2"]);
   });
 });
 
@@ -145,6 +169,13 @@ describe("an accepted object", () => {
     const paused = await approve(scene, `upgrade all ${flag}`);
     expect([outcomeOf(paused), changedIn(scene.world)]).toEqual(["waiting", ["m2"]]);
     expect(outcomeOf(await approve(scene, `upgrade all ${flag}`))).toBe("succeeded");
+  });
+
+  it("doesn't hold the first node if its number keeps changing", async () => {
+    const scene = await clusterWith([appCheck]);
+    addApps(scene, () => ({ db: 10 + Math.floor(scene.world.time.now() / 10_000) }));
+    const result = await scene.operate(`upgrade all ${flag}`, { process: withSlowSnapshot(scene.world) });
+    expect([outcomeOf(result), changedIn(scene.world)]).toEqual(["waiting", ["m2"]]);
   });
 
   it("isn't named as the reason for a pause", async () => {
@@ -230,6 +261,27 @@ describe("a change between the plan and its approval", () => {
 
     await scene.world.time.elapse(2 * minute);
     expect(outcomeOf(await scene.operate(`upgrade all ${flag}`, { approval }))).toBe("succeeded");
+  });
+
+  it("doesn't take an OSD that has just failed for the one that had just started", async () => {
+    const scene = await clusterWith([cephCheck]);
+    const { world } = scene;
+    const rook = new Rook(world);
+    const setReady = (name: string, ready: boolean) => {
+      const change = { ready, readyChangedAt: world.time.now() };
+      const node = world.at(name);
+      node.pods = node.pods.map((pod) => (pod.namespace === "rook-ceph" ? { ...pod, ...change } : pod));
+    };
+    await world.time.elapse(10 * minute + 5_000);
+    setReady("m1", true);
+    const plan = await scene.prepare(`upgrade m2 ${flag}`);
+    expect(plan.findings).toMatchObject([{ code: "check_error", consent: "failing-checks" }]);
+
+    await world.time.elapse(120 * minute);
+    setReady("m3", false);
+    rook.healthWithAllOsds = () => "HEALTH_WARN";
+    const paused = await scene.operate(`upgrade m2 ${flag}`, { approval: approvalOf(plan) });
+    expect([outcomeOf(paused), changedIn(world)]).toEqual(["waiting", []]);
   });
 
   it("waits for the rebuilds of a volume that was only degraded during the plan", async () => {

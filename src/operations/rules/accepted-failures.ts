@@ -8,9 +8,7 @@
 import type { HealthCheck } from "../../desired/cluster/cluster.ts";
 import { sha256 } from "../../diff/digest-plan.ts";
 import { type Cause, type CheckFailure, filterCauses } from "../../health/gates/check-failure.ts";
-import type { OperationRecord } from "../state/operation-record.ts";
 import { checkIdOf } from "./failing-checks.ts";
-import type { Action, Decision, ObservedState, Rollout } from "./rollout.ts";
 
 /** Returns the sorted hashes that accept these failures, even if their `state` changes. */
 export function hashAccepted(failures: readonly CheckFailure[]): readonly string[] {
@@ -18,26 +16,13 @@ export function hashAccepted(failures: readonly CheckFailure[]): readonly string
 }
 
 /**
- * Returns the accepted failures to keep in the journal after a decision.
+ * Returns the hashes to keep once a change starts: only the failures that are still present, in their current `state`.
  *
- * When a change starts, only the failures that are still present stay accepted, and only in their current `state`. For
- * example, a volume was rebuilding during the plan, and is healthy by now. The next node then waits for its next rebuild.
+ * For example, a volume was rebuilding during the plan, and is healthy by now. The next node then waits for its next
+ * rebuild.
  */
-export function narrowAccepted(
-  next: Decision,
-  { tasks }: Rollout,
-  { acceptedFailures }: OperationRecord,
-  { acceptedChecks }: ObservedState,
-): readonly string[] | undefined {
-  if (acceptedFailures === undefined || acceptedChecks === undefined || next.kind !== "start") return acceptedFailures;
-
-  const isChanging = next.actions.some((action) => beginsChange(action, tasks));
-  return isChanging ? hashCauses(acceptedChecks, exactHashesOf) : acceptedFailures;
-}
-
-function beginsChange(action: Action, tasks: Rollout["tasks"]): boolean {
-  const isPending = action.kind === "change" && action.status === "pending";
-  return isPending && tasks.some(({ intent, unchanged }) => intent.node.name === action.node && !unchanged);
+export function hashStillAccepted(accepted: readonly CheckFailure[]): readonly string[] {
+  return hashCauses(accepted, exactHashesOf);
 }
 
 /** Splits failures into the causes that `hashes` accept, and the others. One check can appear in both lists. */

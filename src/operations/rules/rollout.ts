@@ -89,6 +89,8 @@ export interface ChangeAction {
   readonly changeKind: string | undefined;
   /** The value to store in `Baseline.passedChecks`. */
   readonly passedChecks: boolean;
+  /** The journal's new `acceptedFailures`. Undefined if they stay the same. */
+  readonly acceptedFailures?: readonly string[];
   /** No node has been verified with this kind of change yet. */
   readonly isFirst: boolean;
 }

@@ -4,7 +4,7 @@ import { hasRebooted, isSettled } from "../../health/node-state.ts";
 import type { ObservedNode } from "../../health/observation.ts";
 import { components } from "../../talos/images/kubernetes-images.ts";
 import type { WorkName, WriteStep } from "./operation.ts";
-import { type Attempt, isFinished, type NodeRecord, openChangeOf } from "./operation-record.ts";
+import { type Attempt, baselineOf, isFinished, type NodeRecord, openChangeOf } from "./operation-record.ts";
 
 interface StepEffect extends Partial<Pick<Attempt, "hasChanged" | "hasInstalled" | "cordon" | "config" | "etcd">> {
   readonly disruptsBy?: NonNullable<Attempt["disruption"]>["by"];
@@ -67,6 +67,12 @@ export function hasStayedUp(entry: Attempted, reading: ObservedNode["reading"] |
   const start = entry?.attempt?.start;
   if (start === undefined || reading?.kind !== "read") return false;
   return isSettled(reading) && !hasRebooted(start.bootTime, reading.facts.bootTime);
+}
+
+/** Checks whether the node's unverified change has taken it down, in this operation or in one that it took over. */
+export function hasGoneDown(entry: NodeRecord | undefined, reading?: ObservedNode["reading"]): boolean {
+  const wasTakenDown = entry?.attempt?.disruption !== undefined && !hasStayedUp(entry, reading);
+  return wasTakenDown || baselineOf(entry)?.probeTargets?.hasRebooted === true;
 }
 
 /** Checks whether the current work may have applied a config to the node. */

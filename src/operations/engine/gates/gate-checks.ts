@@ -14,7 +14,8 @@ import { requireConsent } from "../../../health/require-consent.ts";
 import { hashAccepted, splitAccepted } from "../../rules/accepted-failures.ts";
 import { acceptsFailures, blocksNode, isWorse, offerToAccept } from "../../rules/failing-checks.ts";
 import { guardsRevert, isRemedy } from "../../rules/revert-first.ts";
-import { isRevertOf } from "../../rules/rollout-scope.ts";
+import { hasOurCordon, isRevertOf } from "../../rules/rollout-scope.ts";
+import { hasGoneDown } from "../../state/node-attempt.ts";
 import { bindParts } from "../planning/bind-plan.ts";
 import { acceptedPrefix } from "../planning/compare-digests.ts";
 import { type ExecutablePlan, hasDisruptiveWork, listDisruptiveWork } from "../planning/executable-plan.ts";
@@ -112,7 +113,8 @@ function describeSkipped(finding: GateFinding, plan: ExecutablePlan): GateFindin
 
 /**
  * Lists the nodes whose change may be the fix, and so starts although the check fails: a repair, a replacement for an
- * unverified change, or a revert. A revert that reboots is only exempt from checks with `onFailure: revert`.
+ * unverified change, a revert, or the change of a node that is still cordoned after a reboot. A revert that reboots is
+ * only exempt from checks with `onFailure: revert`.
  */
 function listExempt(check: HealthCheck | undefined, plan: ExecutablePlan): readonly string[] {
   const { intent, prepared, rounds, nodesToRevert = [], replacedNodes = [] } = plan;
@@ -120,8 +122,14 @@ function listExempt(check: HealthCheck | undefined, plan: ExecutablePlan): reado
   const isExempt = (work: NodeIntent) =>
     isRepair(prepared.observation, work.node.name, intent) ||
     isRemedy(work, journal) ||
+    (!acceptsFailures(intent.consents) && isCordonedAfterReboot(work.node.name, plan)) ||
     (isRevertOf(work.node.name, journal) && !guardsRevert(check));
   return intent.nodes.filter(isExempt).map(({ node }) => node.name);
+}
+
+function isCordonedAfterReboot(name: string, { prepared: { observation }, unverifiedNodes = [] }: ExecutablePlan) {
+  const isCordoned = observation.nodes.some((one) => one.node.name === name && hasOurCordon(one, observation));
+  return isCordoned && hasGoneDown(unverifiedNodes.find((entry) => entry.name === name));
 }
 
 function describeEffect(

@@ -88,31 +88,38 @@ export async function changeNode(change: NodeChange, execution: Execution): Prom
  * Returns the guard that a task calls after its preparation, such as an image pull, and before it disrupts the node.
  * If the decision to start is outdated by then, the guard records that and throws `StaleDecision`.
  */
-function watchPreparation({ node: name, sentBack }: NodeChange, execution: Execution): () => void {
+function watchPreparation({ node: name, isFirst, sentBack }: NodeChange, execution: Execution): () => void {
   const { clock, cluster, journal } = execution;
   const startedAt = clock.now();
   const earlier = journal.entry(name);
+  const { acceptedFailures } = journal.current();
+  const sendBack = () => {
+    // Undo `begin`, or a failure whose number keeps changing could never be accepted. No other node has started since.
+    if (isFirst) journal.update({ acceptedFailures });
+    return new StaleDecision();
+  };
 
   return () => {
     if (hasWindowClosed(startedAt, clock.now(), cluster)) {
       // By the next window, the baseline is too old to blame anything on the change.
       if (earlier) journal.note(name, { kind: "postpone", earlier });
-      throw new StaleDecision();
+      throw sendBack();
     }
 
     if (!isStale(clock.now() - startedAt, cluster)) return;
     // Send a node back only once, or one that is always slow would never start. A request to stop still sends it back.
     if (sentBack.has(name) && checkStop(execution) === undefined) return;
     sentBack.add(name);
-    throw new StaleDecision();
+    throw sendBack();
   };
 }
 
 /** Records the start of the change and the baseline. The journal is stored with the node's first write. */
 async function begin(action: NodeChange, execution: Execution) {
-  const { node: name, task, view, status, changeKind } = action;
+  const { node: name, task, view, status, changeKind, acceptedFailures } = action;
   const { journal, previousStates } = execution;
   if (status === "done") return;
+  if (acceptedFailures !== undefined) journal.update({ acceptedFailures });
 
   // A task that has started may have changed the node, so the current state is no baseline.
   const needsBaseline = status !== "started" && takesEffect(task);

@@ -6,7 +6,6 @@ import { listMissing } from "../../../health/apps/read-app-statuses.ts";
 import { type Execution, type ExecutionResult, pauseOrFail, recordFault } from "../../execution/execution.ts";
 import type { NodeTask } from "../../execution/node-task.ts";
 import { hasDownNode } from "../../execution/poll-cluster.ts";
-import { narrowAccepted } from "../../rules/accepted-failures.ts";
 import { stopsWaitingForApps, withOverdue, withoutSettled } from "../../rules/await-apps.ts";
 import { decide } from "../../rules/decide.ts";
 import { isForCheck, outdatesChecks } from "../../rules/failing-checks.ts";
@@ -114,7 +113,6 @@ async function act(
 ) {
   const { plan, actions, waiting, checkJobs } = loop;
   if (outdatesChecks(next, plan, state)) await checkJobs.reset();
-  execution.journal.update({ acceptedFailures: narrowAccepted(next, plan, execution.journal.current(), state) });
 
   if (next.kind === "blame") actions.blame(next.nodes, next.failure);
   else if (next.kind === "reopen") for (const name of next.nodes) execution.journal.note(name, { kind: "reopen" });
