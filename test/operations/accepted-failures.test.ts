@@ -50,6 +50,13 @@ function recordAtCordon<Value>({ world }: Scene, read: () => Value) {
   return { process, values };
 }
 
+/** Returns a process that dies right after its first write with this prefix. */
+function killedAfter(world: Scene["world"], prefix: string) {
+  const process = world.process(`until-${prefix}`);
+  process.afterWrite = (what) => what.startsWith(prefix) && Object.assign(process, { dead: true });
+  return process;
+}
+
 /** Returns a process whose etcd snapshot takes so long that the checks run again before the first cordon. */
 function withSlowSnapshot(world: Scene["world"]) {
   const process = world.process("slow-run");
@@ -76,9 +83,7 @@ describe("an accepted failure of another check", () => {
     const scene = await clusterWithStuckApp();
     const { world, longhorn } = scene;
     longhorn.brokenDisks.add("m2");
-    const process = world.process("run");
-    if (ending === "a killed job")
-      process.afterWrite = (what) => what.startsWith("uncordon") && Object.assign(process, { dead: true });
+    const process = ending === "a killed job" ? killedAfter(world, "uncordon") : world.process("run");
     await scene.operate(`upgrade all ${flag}`, { process });
     await world.time.elapse(10 * minute);
 
@@ -129,9 +134,7 @@ describe("a node that a killed job has left drained", () => {
     const scene = await clusterWith([appCheck]);
     let db = 3;
     addApps(scene, () => ({ db }));
-    const process = scene.world.process("run");
-    process.afterWrite = (what) => what === "reboot m2" && Object.assign(process, { dead: true });
-    await scene.operate("reboot m2", { process });
+    await scene.operate("reboot m2", { process: killedAfter(scene.world, "reboot m2") });
     await scene.world.time.elapse(10 * minute);
     return { ...scene, breakApp: () => (db = 0) };
   }
@@ -144,6 +147,45 @@ describe("a node that a killed job has left drained", () => {
 
     expect(outcomeOf(await operate("upgrade m2", { process: withSlowSnapshot(world) }))).toBe("succeeded");
     expect(writesIn(world, /^(reboot|uncordon) /)).toEqual(["reboot m2", "reboot m2", "uncordon m2"]);
+  });
+
+  it("isn't said to wait by `continue` either", async () => {
+    const { world, breakApp, ...scene } = await killAfterReboot();
+    await scene.operate("upgrade m2", { process: killedAfter(world, "pull") });
+    await world.time.elapse(10 * minute);
+    breakApp();
+    const { findings } = (await scene.continue())?.prepared ?? {};
+    expect(findings?.find(({ code }) => code === "check_false")?.hint).toContain("so that change starts anyway");
+  });
+
+  it.each(["shutdown m2", "reset m2", "upgrade m2"])(
+    "waits for the checks if it was in service after its reboot: %s",
+    async (command) => {
+      const scene = await clusterWith([longhornCheck]);
+      const { world } = scene;
+      const longhorn = new Longhorn(world);
+      await scene.operate("reboot m2", { process: killedAfter(world, "uncordon m2") });
+      await world.time.elapse(60 * minute);
+      await scene.operate(command, { process: killedAfter(world, "cordon m2") });
+      await world.time.elapse(10 * minute);
+
+      longhorn.replicaNodes = ["m2"];
+      expect(outcomeOf(await scene.continue())).toBe("waiting");
+      expect(writesIn(world, /^(reboot|reset|shutdown) /)).toEqual(["reboot m2"]);
+    },
+  );
+
+  it("waits for the checks if a power cut has interrupted its drain", async () => {
+    const scene = await clusterWith([longhornCheck]);
+    const { world } = scene;
+    const longhorn = new Longhorn(world);
+    await scene.operate("upgrade m2", { process: killedAfter(world, "cordon m2") });
+    await world.time.elapse(minute);
+    world.at("m2").bootTime = Math.floor(world.time.now() / 1000);
+    await world.time.elapse(10 * minute);
+
+    longhorn.replicaNodes = ["m2"];
+    expect([outcomeOf(await scene.continue()), changedIn(world)]).toEqual(["waiting", []]);
   });
 
   it("doesn't reboot again with the flag if the plan didn't list the failure", async () => {
@@ -263,22 +305,32 @@ describe("a change between the plan and its approval", () => {
     expect(outcomeOf(await scene.operate(`upgrade all ${flag}`, { approval }))).toBe("succeeded");
   });
 
+  function setOsdReady({ world }: Scene, name: string, ready: boolean, readyChangedAt = world.time.now()): void {
+    const node = world.at(name);
+    node.pods = node.pods.map((pod) => (pod.namespace === "rook-ceph" ? { ...pod, ready, readyChangedAt } : pod));
+  }
+
+  it("accepts a status that never catches up with a node whose clock is ahead", async () => {
+    const scene = await clusterWith([cephCheck]);
+    new Rook(scene.world);
+    setOsdReady(scene, "m1", true, scene.world.time.now() + 480 * minute);
+    const approval = approvalOf(await scene.prepare(`upgrade m2 ${flag}`));
+
+    await scene.world.time.elapse(2 * minute);
+    expect(outcomeOf(await scene.operate(`upgrade m2 ${flag}`, { approval }))).toBe("succeeded");
+  });
+
   it("doesn't take an OSD that has just failed for the one that had just started", async () => {
     const scene = await clusterWith([cephCheck]);
     const { world } = scene;
     const rook = new Rook(world);
-    const setReady = (name: string, ready: boolean) => {
-      const change = { ready, readyChangedAt: world.time.now() };
-      const node = world.at(name);
-      node.pods = node.pods.map((pod) => (pod.namespace === "rook-ceph" ? { ...pod, ...change } : pod));
-    };
     await world.time.elapse(10 * minute + 5_000);
-    setReady("m1", true);
+    setOsdReady(scene, "m1", true);
     const plan = await scene.prepare(`upgrade m2 ${flag}`);
     expect(plan.findings).toMatchObject([{ code: "check_error", consent: "failing-checks" }]);
 
     await world.time.elapse(120 * minute);
-    setReady("m3", false);
+    setOsdReady(scene, "m3", false);
     rook.healthWithAllOsds = () => "HEALTH_WARN";
     const paused = await scene.operate(`upgrade m2 ${flag}`, { approval: approvalOf(plan) });
     expect([outcomeOf(paused), changedIn(world)]).toEqual(["waiting", []]);

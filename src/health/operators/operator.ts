@@ -87,7 +87,7 @@ export interface StatusSource {
 export interface Staleness {
   /** Names what should have updated the status, such as the node of its manager. */
   readonly source: string;
-  /** Unless the status is overdue, this includes a time, so that it differs after a later restart. */
+  /** Unless the status is overdue, this includes the time of the restart, and no other part that changes. */
   readonly reason: string;
   readonly hint: string;
   /** The operator has stopped updating the status. Otherwise, the next refresh is still expected. */

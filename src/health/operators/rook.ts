@@ -90,8 +90,8 @@ async function findStaleness(cephCluster: unknown, { now, podsIn }: StatusSource
   if (refresh === undefined) return undefined;
 
   const stale = { source: refresh.namespace, hint: staleHint };
-  const problem = `Rook hasn't refreshed the status since ${refresh.lastChecked}`;
-  if (refresh.isOverdue) return { ...stale, reason: problem, isOverdue: true };
+  const problem = "Rook hasn't refreshed the status since";
+  if (refresh.isOverdue) return { ...stale, reason: `${problem} ${refresh.lastChecked}`, isOverdue: true };
 
   const checkedAt = Date.parse(refresh.lastChecked);
   const changed = (await podsIn(refresh.namespace)).find(
@@ -100,7 +100,8 @@ async function findStaleness(cephCluster: unknown, { now, podsIn }: StatusSource
   if (changed === undefined) return undefined;
 
   const event = `a ${changed.labels["app"]} pod became ${changed.ready ? "ready" : "unready"}`;
-  return { ...stale, reason: `${problem}, before ${event}`, isOverdue: false };
+  const changedAt = new Date(changed.readyChangedAt ?? 0).toISOString();
+  return { ...stale, reason: `${problem} ${event}, at ${changedAt}`, isOverdue: false };
 }
 
 const refreshedSchema = z.object({

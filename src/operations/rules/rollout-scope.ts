@@ -2,9 +2,10 @@
 
 import type { OperationIntent } from "../../health/intent.ts";
 import { findKubernetesNode } from "../../health/kubernetes-objects.ts";
+import { isSettled } from "../../health/node-state.ts";
 import type { ClusterObservation, ObservedNode } from "../../health/observation.ts";
 import type { NodeRecord, OperationRecord } from "../state/operation-record.ts";
-import { isRevertRound } from "../state/operation-record.ts";
+import { baselineOf, isRevertRound } from "../state/operation-record.ts";
 import type { PlannedTask } from "../state/planned-task.ts";
 import type { ObservedState, Rollout } from "./rollout.ts";
 
@@ -108,6 +109,27 @@ export function isReachable({ observed }: RolloutNode): boolean {
 export function hasOurCordon(observed: ObservedNode, { kubernetes }: ClusterObservation): boolean {
   const kubernetesNode = findKubernetesNode(observed, kubernetes);
   return kubernetesNode?.cordon !== undefined && kubernetesNode.unschedulable;
+}
+
+/**
+ * Checks whether an unverified change took the node down, and the node has been cordoned ever since.
+ *
+ * The journal alone isn't enough, because it records a reboot in advance, and the node may have been in service again.
+ * The boot time alone isn't enough either, because a power cut can interrupt a drain.
+ */
+export function isCordonedSinceReboot(
+  entry: NodeRecord | undefined,
+  observed: ObservedNode,
+  cluster: ClusterObservation,
+): boolean {
+  const wasTakenDown = entry?.attempt?.disruption !== undefined || baselineOf(entry)?.probeTargets?.hasRebooted;
+  if (!wasTakenDown || !hasOurCordon(observed, cluster)) return false;
+
+  const { reading } = observed;
+  if (reading.kind !== "read" || !isSettled(reading)) return true;
+  return (
+    reading.facts.bootTime * 1000 >= Date.parse(findKubernetesNode(observed, cluster.kubernetes)?.cordon?.at ?? "")
+  );
 }
 
 /** Names the nodes that an operation may uncordon. */

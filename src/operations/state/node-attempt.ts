@@ -1,10 +1,8 @@
 /** Tracks the effects of each step on a node. The rules only look at these effects, and never at step names. */
 
-import { hasRebooted, isSettled } from "../../health/node-state.ts";
-import type { ObservedNode } from "../../health/observation.ts";
 import { components } from "../../talos/images/kubernetes-images.ts";
 import type { WorkName, WriteStep } from "./operation.ts";
-import { type Attempt, baselineOf, isFinished, type NodeRecord, openChangeOf } from "./operation-record.ts";
+import { type Attempt, isFinished, type NodeRecord, openChangeOf } from "./operation-record.ts";
 
 interface StepEffect extends Partial<Pick<Attempt, "hasChanged" | "hasInstalled" | "cordon" | "config" | "etcd">> {
   readonly disruptsBy?: NonNullable<Attempt["disruption"]>["by"];
@@ -60,19 +58,6 @@ type Attempted = Pick<NodeRecord, "attempt"> | undefined;
 export function mayHaveRebooted(entry: Attempted): boolean {
   const by = entry?.attempt?.disruption?.by;
   return by === "reboot" || by === "rollback" || by === "upgrade";
-}
-
-/** Checks that the node still runs normally on the boot from before the work, whatever the journal has announced. */
-export function hasStayedUp(entry: Attempted, reading: ObservedNode["reading"] | undefined): boolean {
-  const start = entry?.attempt?.start;
-  if (start === undefined || reading?.kind !== "read") return false;
-  return isSettled(reading) && !hasRebooted(start.bootTime, reading.facts.bootTime);
-}
-
-/** Checks whether the node's unverified change has taken it down, in this operation or in one that it took over. */
-export function hasGoneDown(entry: NodeRecord | undefined, reading?: ObservedNode["reading"]): boolean {
-  const wasTakenDown = entry?.attempt?.disruption !== undefined && !hasStayedUp(entry, reading);
-  return wasTakenDown || baselineOf(entry)?.probeTargets?.hasRebooted === true;
 }
 
 /** Checks whether the current work may have applied a config to the node. */

@@ -89,7 +89,7 @@ export async function withCommonGates(
     ...(await gateConfigOwner(plan, revision)),
     ...gateExpiry(observation.access),
     ...storageFindings,
-    ...gateChecks(failingChecks, plan),
+    ...gateChecks(failingChecks, plan, spec),
   ]);
 }
 

@@ -14,8 +14,7 @@ import { requireConsent } from "../../../health/require-consent.ts";
 import { hashAccepted, splitAccepted } from "../../rules/accepted-failures.ts";
 import { acceptsFailures, blocksNode, isWorse, offerToAccept } from "../../rules/failing-checks.ts";
 import { guardsRevert, isRemedy } from "../../rules/revert-first.ts";
-import { hasOurCordon, isRevertOf } from "../../rules/rollout-scope.ts";
-import { hasGoneDown } from "../../state/node-attempt.ts";
+import { isCordonedSinceReboot, isRevertOf } from "../../rules/rollout-scope.ts";
 import { bindParts } from "../planning/bind-plan.ts";
 import { acceptedPrefix } from "../planning/compare-digests.ts";
 import { type ExecutablePlan, hasDisruptiveWork, listDisruptiveWork } from "../planning/executable-plan.ts";
@@ -76,12 +75,16 @@ export function withAcceptedFailures(
 }
 
 /** Turns the failing checks into warnings that say what the operation does about them. */
-export function gateChecks({ failures, skipped = [] }: CheckResults, plan: ExecutablePlan): readonly GateFinding[] {
+export function gateChecks(
+  { failures, skipped = [] }: CheckResults,
+  plan: ExecutablePlan,
+  spec: OperationSpec,
+): readonly GateFinding[] {
   const { accepted, blocking } = splitAccepted(failures, plan.acceptedFailures ?? []);
   return [
     ...accepted.map((failure) => describeAccepted(failure, plan)),
-    ...blocking.map((failure) => describeBlocking(failure, plan)),
-    ...skippedChecks(skipped).map((finding) => describeSkipped(finding, plan)),
+    ...blocking.map((failure) => describeBlocking(failure, listExempt(failure.check, plan, spec), plan)),
+    ...skippedChecks(skipped).map((finding) => describeSkipped(finding, listExempt(undefined, plan, spec))),
   ];
 }
 
@@ -99,16 +102,15 @@ function describeAccepted({ check, finding, causes = [] }: CheckFailure, { inten
   return { ...accepted, hint };
 }
 
-function describeBlocking(failure: CheckFailure, plan: ExecutablePlan): GateFinding {
+function describeBlocking(failure: CheckFailure, exempt: readonly string[], plan: ExecutablePlan): GateFinding {
   const { check, finding } = failure;
-  const exempt = listExempt(check, plan);
   const isAwaited = isWorse(failure, plan.carryover?.checkBaseline) || hasDisruptiveWork(plan, exempt);
   const hint = [finding.hint, describeEffect(failure, exempt, isAwaited), offerToAccept(check)].filter(Boolean);
   return { ...asWarning(finding), isAwaited, hint: hint.join(" ") };
 }
 
-function describeSkipped(finding: GateFinding, plan: ExecutablePlan): GateFinding {
-  return { ...asWarning(finding), isAwaited: true, hint: describeEffect({}, listExempt(undefined, plan), true) };
+function describeSkipped(finding: GateFinding, exempt: readonly string[]): GateFinding {
+  return { ...asWarning(finding), isAwaited: true, hint: describeEffect({}, exempt, true) };
 }
 
 /**
@@ -116,20 +118,27 @@ function describeSkipped(finding: GateFinding, plan: ExecutablePlan): GateFindin
  * unverified change, a revert, or the change of a node that is still cordoned after a reboot. A revert that reboots is
  * only exempt from checks with `onFailure: revert`.
  */
-function listExempt(check: HealthCheck | undefined, plan: ExecutablePlan): readonly string[] {
+function listExempt(check: HealthCheck | undefined, plan: ExecutablePlan, spec: OperationSpec): readonly string[] {
   const { intent, prepared, rounds, nodesToRevert = [], replacedNodes = [] } = plan;
   const journal = { rounds, nodesToRevert, replacedNodes };
+  const cordoned = listCordonedSinceReboot(plan, spec);
   const isExempt = (work: NodeIntent) =>
     isRepair(prepared.observation, work.node.name, intent) ||
     isRemedy(work, journal) ||
-    (!acceptsFailures(intent.consents) && isCordonedAfterReboot(work.node.name, plan)) ||
+    cordoned.includes(work.node.name) ||
     (isRevertOf(work.node.name, journal) && !guardsRevert(check));
   return intent.nodes.filter(isExempt).map(({ node }) => node.name);
 }
 
-function isCordonedAfterReboot(name: string, { prepared: { observation }, unverifiedNodes = [] }: ExecutablePlan) {
-  const isCordoned = observation.nodes.some((one) => one.node.name === name && hasOurCordon(one, observation));
-  return isCordoned && hasGoneDown(unverifiedNodes.find((entry) => entry.name === name));
+/** Lists the nodes that don't wait for checks that can't run. With `--allow failing-checks`, the checks do run. */
+function listCordonedSinceReboot(plan: ExecutablePlan, { previous }: OperationSpec): readonly string[] {
+  if (acceptsFailures(plan.intent.consents)) return [];
+
+  const { observation } = plan.prepared;
+  const entries = new Map((previous?.nodes ?? plan.unverifiedNodes)?.map((entry) => [entry.name, entry]));
+  return observation.nodes
+    .filter((observed) => isCordonedSinceReboot(entries.get(observed.node.name), observed, observation))
+    .map(({ node }) => node.name);
 }
 
 function describeEffect(

@@ -107,7 +107,7 @@ const safeguards: readonly Safeguard[] = [
     flagsOf: (command) =>
       given({ "--no-drain": command.noDrain, "--force": command.name === "shutdown" && command.force }),
     applies: takesNodeDown,
-    effect: "no disruption budget keeps a node from going down",
+    effect: "no disruption budget keeps a node from going down, and its volumes aren't detached first",
     risk: "If a budget protects a database or storage, this can lose data.",
   },
   {

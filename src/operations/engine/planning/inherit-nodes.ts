@@ -2,7 +2,7 @@ import { findSymptoms } from "../../../health/node-conditions.ts";
 import { apps, resources } from "../../../health/node-probes/pods.ts";
 import { parseProbeTargets } from "../../../health/node-probes/probe-node.ts";
 import { isRevertOf } from "../../rules/rollout-scope.ts";
-import { hasSentComponent, hasStayedUp, mayHaveRebooted } from "../../state/node-attempt.ts";
+import { hasSentComponent, mayHaveRebooted } from "../../state/node-attempt.ts";
 import { type NodeEvent, newEntry, transition } from "../../state/node-lifecycle.ts";
 import {
   type Baseline,
@@ -82,8 +82,7 @@ function isSingleRevertStep(name: string, plan: ExecutablePlan): boolean {
 function inheritBaseline(entry: NodeRecord, before: Baseline, plan: ExecutablePlan, found: OperationRecord): Baseline {
   if (before.probeTargets === undefined) return before;
 
-  const reading = plan.prepared.observation.nodes.find(({ node }) => node.name === entry.name)?.reading;
-  const hasRebooted = before.probeTargets.hasRebooted || (mayHaveRebooted(entry) && !hasStayedUp(entry, reading));
+  const hasRebooted = before.probeTargets.hasRebooted || mayHaveRebooted(entry);
   const probeTargets = { ...before.probeTargets, hasRebooted };
   const isReverted = plan.nodesToRevert?.includes(entry.name);
   if (isReverted && isWholePlanRevert(plan)) {

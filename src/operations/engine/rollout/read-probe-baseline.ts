@@ -20,7 +20,6 @@ import { canDrain } from "../../../health/repair.ts";
 import type { Execution } from "../../execution/execution.ts";
 import { factsOf, type NodeTask, type NodeView } from "../../execution/node-task.ts";
 import { sampleMs } from "../../execution/poll.ts";
-import { hasOurCordon } from "../../rules/rollout-scope.ts";
 import { mayHaveRebooted } from "../../state/node-attempt.ts";
 import { baselineOf, type NodeRecord } from "../../state/operation-record.ts";
 import { noteLeftOut } from "../../steps/note-untested.ts";
@@ -80,13 +79,9 @@ export async function readProbeBaseline(task: NodeTask, view: NodeView, servesAp
     hasOlderRegression: failing.some(({ key }) => inheritedKeys.includes(key)),
     // Undefined leaves the field out of the journal.
     lacksRoom: withoutRoom.some(isNew) || undefined,
-    hasRebooted: (task.intent.disrupts && staysOutOfService(view)) || undefined,
+    // `isCordonedSinceReboot` needs this if the node returns to `decide` before its next reboot.
+    hasRebooted: task.intent.disrupts ? baselineOf(view.entry)?.probeTargets?.hasRebooted : undefined,
   };
-}
-
-/** Checks whether the node is still cordoned after an earlier operation's reboot. */
-function staysOutOfService(view: NodeView): boolean {
-  return baselineOf(view.entry)?.probeTargets?.hasRebooted === true && hasOurCordon(view, view.observation);
 }
 
 /**
