@@ -374,6 +374,17 @@ describe("accepted storage", () => {
     expect([copiesLeft.length, Math.min(...copiesLeft)]).toEqual([3, 1]);
   });
 
+  it("holds a node that only gets a volume's last replica after the plan", async () => {
+    const scene = await clusterWith([longhornCheck]);
+    const longhorn = new Longhorn(scene.world);
+    Object.assign(longhorn, { status: { state: "detached", robustness: "unknown" }, replicaNodes: ["m3"] });
+    const approval = approvalOf(await scene.prepare(`upgrade all ${flag}`));
+
+    longhorn.replicaNodes = ["m2"];
+    const paused = await scene.operate(`upgrade all ${flag}`, { approval });
+    expect([outcomeOf(paused), changedIn(scene.world)]).toEqual(["waiting", []]);
+  });
+
   it("waits for a manager that starts again, although its earlier start was accepted", async () => {
     const scene = await clusterWith([longhornCheck]);
     const { time } = scene.world;

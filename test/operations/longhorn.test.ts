@@ -1,7 +1,10 @@
 /** Longhorn's budgets only protect a volume's last replica, so an operation has to wait for the rebuilds itself. */
 
-import { describe, expect, it } from "vitest";
+import { assert, describe, expect, it } from "vitest";
 import { proposeStorageChecks } from "../../src/cli/init/propose-storage-checks.ts";
+import { isOnlyStale } from "../../src/health/gates/check-failure.ts";
+import { findFailures } from "../../src/health/gates/run-checks.ts";
+import { hashFailures, isWorse } from "../../src/operations/rules/failing-checks.ts";
 import { beforeChanges } from "../../src/report/notice/read-aftermath.ts";
 import { UserError } from "../../src/shared/errors.ts";
 import { inspect } from "../support/world/inspect.ts";
@@ -214,6 +217,49 @@ describe("the notice of an operation that pauses for Longhorn", () => {
       };
     }
     expect((await noticeOf(scene, result))?.text).toContain(text);
+  });
+});
+
+describe("Longhorn's check with an outdated status", () => {
+  async function findFailure(bend: (longhorn: Longhorn) => void, unreadableKind?: string) {
+    const { world, longhorn, request } = await clusterWithLonghorn();
+    longhorn.setManager("m1", { ready: false });
+    bend(longhorn);
+    const probe = {
+      podsIn: async () => world.nodes.flatMap(({ pods }) => pods),
+      resources: async (query: Parameters<typeof world.resources>[0]) => {
+        if (query.kind === unreadableKind) throw new UserError("No answer", { code: "kubernetes_failed" });
+        return world.resources(query);
+      },
+    };
+    const { signal } = new AbortController();
+    const [failure] = await findFailures(request("sync").cluster.checks, probe, { signal, now: world.time.now() });
+    assert(failure);
+    return failure;
+  }
+
+  it.each([
+    { robustness: "healthy", expected: { isOnlyStale: true, recoversSlowly: false } },
+    { robustness: "degraded", expected: { isOnlyStale: false, recoversSlowly: true } },
+    { robustness: "faulted", expected: { isOnlyStale: false, recoversSlowly: false } },
+  ])("still shows that a volume is $robustness", async ({ robustness, expected }) => {
+    const failure = await findFailure((longhorn) => Object.assign(longhorn, { status: { robustness } }));
+    expect({ isOnlyStale: isOnlyStale(failure), recoversSlowly: failure.recoversSlowly }).toEqual(expected);
+  });
+
+  it("doesn't take a broken disk for a slow rebuild", async () => {
+    const failure = await findFailure((longhorn) => {
+      longhorn.status = { robustness: "degraded" };
+      longhorn.unready.disks.set("m2", "DiskFilesystemChanged");
+    });
+    expect(failure.recoversSlowly).toBe(false);
+  });
+
+  it("holds a config change if a read fails too, although the outdated status is known", async () => {
+    const known = await findFailure(() => undefined);
+    const baseline = { kind: "recorded", failures: hashFailures([{ ...known, seconds: 0 }]) } as const;
+    const unreadable = await findFailure(() => undefined, "Node");
+    expect([isWorse(known, baseline), isWorse(unreadable, baseline)]).toEqual([false, true]);
   });
 });
 

@@ -32,7 +32,7 @@ const areas: Readonly<Record<string, SafetyArea>> = {
     ],
     tests: [
       "test/health/run-checks.test.ts",
-      "test/operations/{accepted-failures,gate-flags,longhorn,rook-ceph,rules/decide}.test.ts",
+      "test/operations/{accepted-failures,checks-and-changes,gate-flags,longhorn,rook-ceph,rules/decide,rules/start-next}.test.ts",
     ],
   },
   rules: {

@@ -127,9 +127,9 @@ export function isCordonedSinceReboot(
 
   const { reading } = observed;
   if (reading.kind !== "read" || !isSettled(reading)) return true;
-  return (
-    reading.facts.bootTime * 1000 >= Date.parse(findKubernetesNode(observed, cluster.kubernetes)?.cordon?.at ?? "")
-  );
+
+  const cordonedAt = Date.parse(findKubernetesNode(observed, cluster.kubernetes)?.cordon?.at ?? "");
+  return reading.facts.bootTime * 1000 >= cordonedAt;
 }
 
 /** Names the nodes that an operation may uncordon. */

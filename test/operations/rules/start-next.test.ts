@@ -3,10 +3,18 @@
 import { describe, expect, it } from "vitest";
 import { toOperations } from "../../../src/desired/cluster/operation-settings.ts";
 import type { AppStatus } from "../../../src/health/apps/read-app-statuses.ts";
+import { toFailure } from "../../../src/health/gates/check-failure.ts";
 import type { NodeIntent } from "../../../src/health/intent.ts";
+import { canRunChecks, outdatesChecks } from "../../../src/operations/rules/failing-checks.ts";
 import { kindOfChange } from "../../../src/operations/rules/kind-of-change.ts";
 import { findNext } from "../../../src/operations/rules/order-work.ts";
-import type { ChangeAction, Decision, FailedCheck, ObservedState } from "../../../src/operations/rules/rollout.ts";
+import type {
+  Action,
+  ChangeAction,
+  Decision,
+  FailedCheck,
+  ObservedState,
+} from "../../../src/operations/rules/rollout.ts";
 import { type RolloutJournal, toScope } from "../../../src/operations/rules/rollout-scope.ts";
 import { startNext } from "../../../src/operations/rules/start-next.ts";
 import type { NodeEvent } from "../../../src/operations/state/node-lifecycle.ts";
@@ -43,6 +51,7 @@ interface Case {
   readonly runnerNode?: string;
   readonly repairs?: readonly string[];
   readonly withoutLock?: boolean;
+  readonly allow?: readonly ["failing-checks"];
   readonly journal?: Partial<RolloutJournal>;
   readonly cluster?: ClusterChanges;
   readonly isApiUnreachable?: boolean;
@@ -53,7 +62,7 @@ interface Case {
 
 type Row<Expected> = Case & { readonly name: string; readonly expected: Expected };
 
-function decideFor(one: Case): Decision {
+function scopeFor(one: Case) {
   const {
     work,
     repairs = [],
@@ -64,10 +73,10 @@ function decideFor(one: Case): Decision {
     maxUnavailable,
     verified = 0,
     runnerNode,
-    now = 0,
+    allow,
   } = one;
   const nodes = names.map((name) => nodeIntent(name, work));
-  const sync = { ...intent("sync", nodes, { withoutLock }), repairs };
+  const sync = { ...intent("sync", nodes, { withoutLock, allow }), repairs };
   const tasks = nodes.map((node) => ({ intent: node, summary: "", unchanged: unchanged.includes(node.node.name) }));
   const plan = { tasks, runnerNode, intent: sync, settings: toOperations({ maxUnavailable }), owned: new Set(names) };
 
@@ -94,8 +103,12 @@ function decideFor(one: Case): Decision {
     ...one.state,
   };
 
-  const scope = toScope(plan, journal, state);
-  return startNext(findNext(scope), scope, now);
+  return toScope(plan, journal, state);
+}
+
+function decideFor(one: Case): Decision {
+  const scope = scopeFor(one);
+  return startNext(findNext(scope), scope, one.now ?? 0);
 }
 
 function describeDecision(decision: Decision): string {
@@ -139,7 +152,46 @@ const notReady = { kubernetesNodes: { "c-w1": { ready: false } } };
 const booting = { facts: { "c-w1": { stage: "booting", ready: false } } } as const;
 const besideUnhealthy = { ...inBatch, ...withoutReboot, cluster: notReady, state: { running: new Set(["c-w1"]) } };
 
+const withFlag = { allow: ["failing-checks"] } as const;
+const checksDidNotRun = { state: { failedChecks: undefined } };
+const cordonedAt = 1_000;
+const cordon = { unschedulable: true, cordon: { operation: "this", at: new Date(cordonedAt * 1000).toISOString() } };
+const drained = { kubernetesNodes: { "c-w1": cordon } };
+
+/** The journal has recorded a reboot of the drained c-w1, but its task is still pending. */
+function bootedAt(bootTime: number): Case {
+  return { ...checksDidNotRun, events: afterReboot.events, cluster: { ...drained, facts: { "c-w1": { bootTime } } } };
+}
+
+function lastReplicaOn(node: string): FailedCheck {
+  const cause = { kind: "fault", text: "the last replica", hint: undefined, keys: [], ids: [node], node } as const;
+  return { ...failedCheck, ...toFailure(failedCheck.check, [cause]) };
+}
+
 const tables: Readonly<Record<string, readonly Row<string>[]>> = {
+  "if the checks didn't run": [
+    { name: "holds a reboot", ...checksDidNotRun, expected: "wait no_answer" },
+    { name: "holds a config", ...checksDidNotRun, ...withoutReboot, expected: "wait no_answer" },
+  ],
+  "with a volume's last replica": [
+    { name: "holds its node", state: { failedChecks: [lastReplicaOn("c-w1")] }, expected: "wait check_false" },
+    { name: "starts another node", state: { failedChecks: [lastReplicaOn("c-w2")] }, expected: "change c-w1" },
+  ],
+  "for a node that was left drained": [
+    { name: "uncordons it for the checks", ...checksDidNotRun, cluster: drained, expected: "uncordon c-w1" },
+    { name: "uncordons it if its recorded reboot never came", ...bootedAt(cordonedAt - 1), expected: "uncordon c-w1" },
+    { name: "uncordons it after a power cut", ...bootedAt(cordonedAt + 1), events: [], expected: "uncordon c-w1" },
+    { name: "keeps its cordon after its own reboot", ...bootedAt(cordonedAt + 1), expected: "change c-w1" },
+    {
+      name: "uncordons it after its own reboot if a check is known to fail",
+      ...bootedAt(cordonedAt + 1),
+      state: { failedChecks: [failedCheck] },
+      expected: "uncordon c-w1",
+    },
+    { name: "starts it if the checks pass", cluster: drained, expected: "change c-w1" },
+    { name: "starts its fix", ...checksDidNotRun, ...fix, cluster: drained, expected: "change c-w1" },
+    { name: "starts a config", ...checksDidNotRun, ...withoutReboot, cluster: drained, expected: "change c-w1" },
+  ],
   "without the Kubernetes API": [
     {
       name: "resumes a repair if the API is down on every control plane node",
@@ -371,6 +423,7 @@ describe.each(Object.entries(tables))("startNext() %s", (_, cases) => {
 
 describe("startNext() tells the action", () => {
   const checksCannotRun = { status: "started", state: { failedChecks: undefined } } as const;
+  const recovered = { ...withFlag, state: { acceptedChecks: [] } };
   const failing = { ...fix, state: { failedChecks: [failedCheck] } };
   const begunEarlier = [{ ...begin, changeKind: "earlier" }];
 
@@ -385,6 +438,17 @@ describe("startNext() tells the action", () => {
       expected: { changeKind: "earlier" },
     },
     { name: "no kind for a change that it hasn't made", status: "done", expected: { changeKind: undefined } },
+    { name: "to forget the accepted failures that have cleared", ...recovered, expected: { acceptedFailures: [] } },
+    ...[
+      { name: "for a resumed change", ...recovered, status: "started" as const },
+      { name: "for a node without work", ...recovered, unchanged: ["c-w1"] },
+      { name: "without the flag", state: recovered.state },
+      { name: "if the checks didn't run", ...withFlag, ...fix, ...checksDidNotRun },
+    ].map((one) => ({
+      ...one,
+      name: `to keep the accepted failures ${one.name}`,
+      expected: { acceptedFailures: undefined },
+    })),
     { name: "that the checks pass", expected: { passedChecks: true } },
     { name: "that a check has become worse", ...failing, expected: { passedChecks: false } },
     {
@@ -401,5 +465,52 @@ describe("startNext() tells the action", () => {
     },
   ])("$name", (one) => {
     expect(decideFor(one)).toMatchObject({ actions: [one.expected] });
+  });
+});
+
+describe("canRunChecks()", () => {
+  const running = { state: { running: new Set(["c-w1"]) } };
+
+  it.each<Row<boolean>>([
+    { name: "on an idle cluster", expected: true },
+    { name: "without the Kubernetes API", isApiUnreachable: true, expected: false },
+    { name: "while a node is about to reboot", ...running, expected: false },
+    { name: "while a config is applied", ...running, ...withoutReboot, expected: true },
+    {
+      name: "while a drained node is changed",
+      ...running,
+      ...withoutReboot,
+      ...withFlag,
+      cluster: drained,
+      expected: false,
+    },
+    { name: "while a node is left drained", cluster: drained, expected: false },
+    { name: "while a node is left drained, with the flag", ...withFlag, cluster: drained, expected: true },
+  ])("is $expected $name", (one) => {
+    expect(canRunChecks(scopeFor(one))).toBe(one.expected);
+  });
+});
+
+describe("outdatesChecks()", () => {
+  const start = (...actions: readonly Action[]): Decision => ({ kind: "start", actions });
+  const change = (node: string) =>
+    ({ kind: "change", node, status: "pending", changeKind: undefined, passedChecks: true, isFirst: false }) as const;
+
+  it.each<Row<boolean> & { next: Decision }>([
+    { name: "a wait", next: { kind: "wait", waits: [] }, expected: false },
+    {
+      name: "a wait while the checks can't run",
+      ...checksDidNotRun,
+      next: { kind: "wait", waits: [] },
+      expected: true,
+    },
+    { name: "the Jobs with when: before", next: { kind: "run-before-jobs" }, expected: true },
+    { name: "a change", next: start(change("c-w1")), expected: true },
+    { name: "a node without work", next: start(change("c-w2")), expected: false },
+    { name: "a change beside a node without work", next: start(change("c-w1"), change("c-w2")), expected: true },
+    { name: "the uncordon of a node without work", next: start({ kind: "uncordon", node: "c-w2" }), expected: true },
+  ])("is $expected for $name", ({ next, ...one }) => {
+    const { plan, state } = scopeFor({ ...one, unchanged: ["c-w2"] });
+    expect(outdatesChecks(next, plan, state)).toBe(one.expected);
   });
 });
