@@ -4,7 +4,7 @@ import { assert, describe, expect, it } from "vitest";
 import { proposeStorageChecks } from "../../src/cli/init/propose-storage-checks.ts";
 import { isOnlyStale } from "../../src/health/gates/check-failure.ts";
 import { findFailures } from "../../src/health/gates/run-checks.ts";
-import { hashFailures, isWorse } from "../../src/operations/rules/failing-checks.ts";
+import { blocksNode, hashFailures, isWorse } from "../../src/operations/rules/failing-checks.ts";
 import { beforeChanges } from "../../src/report/notice/read-aftermath.ts";
 import { UserError } from "../../src/shared/errors.ts";
 import { inspect } from "../support/world/inspect.ts";
@@ -255,10 +255,22 @@ describe("Longhorn's check with an outdated status", () => {
     expect(failure.recoversSlowly).toBe(false);
   });
 
-  it("holds a config change if a read fails too, although the outdated status is known", async () => {
+  it("takes a detached volume's last replica for a slow rebuild, and holds a node of unknown name", async () => {
+    const failure = await findFailure((longhorn) =>
+      Object.assign(longhorn, { status: detached, replicaNodes: ["m3"] }),
+    );
+    const [lastReplica] = failure.causes?.filter(({ node }) => node === "m3") ?? [];
+    assert(lastReplica);
+    expect([failure.recoversSlowly, blocksNode(lastReplica, undefined)]).toEqual([true, true]);
+  });
+
+  it.each([
+    { name: "a read fails", status: {}, unreadableKind: "Node" },
+    { name: "a volume can't be evaluated", status: { robustness: undefined } },
+  ])("holds a config change if $name, although the outdated status is known", async ({ status, unreadableKind }) => {
     const known = await findFailure(() => undefined);
     const baseline = { kind: "recorded", failures: hashFailures([{ ...known, seconds: 0 }]) } as const;
-    const unreadable = await findFailure(() => undefined, "Node");
+    const unreadable = await findFailure((longhorn) => Object.assign(longhorn, { status }), unreadableKind);
     expect([isWorse(known, baseline), isWorse(unreadable, baseline)]).toEqual([false, true]);
   });
 });
