@@ -179,6 +179,8 @@ describe("a node that a killed job has left drained", () => {
     const scene = await clusterWith([longhornCheck]);
     const { world } = scene;
     const longhorn = new Longhorn(world);
+    await scene.operate("reboot m2", { process: killedAfter(world, "uncordon m2") });
+    await world.time.elapse(60 * minute);
     await scene.operate("upgrade m2", { process: killedAfter(world, "cordon m2") });
     await world.time.elapse(minute);
     world.at("m2").bootTime = Math.floor(world.time.now() / 1000);
@@ -320,21 +322,24 @@ describe("a change between the plan and its approval", () => {
     expect(outcomeOf(await scene.operate(`upgrade m2 ${flag}`, { approval }))).toBe("succeeded");
   });
 
-  it("doesn't take an OSD that has just failed for the one that had just started", async () => {
-    const scene = await clusterWith([cephCheck]);
-    const { world } = scene;
-    const rook = new Rook(world);
-    await world.time.elapse(10 * minute + 5_000);
-    setOsdReady(scene, "m1", true);
-    const plan = await scene.prepare(`upgrade m2 ${flag}`);
-    expect(plan.findings).toMatchObject([{ code: "check_error", consent: "failing-checks" }]);
+  it.each([0, 480])(
+    "doesn't take a failing OSD for the one that started, with its clock %i min ahead",
+    async (ahead) => {
+      const scene = await clusterWith([cephCheck]);
+      const { world } = scene;
+      const rook = new Rook(world);
+      await world.time.elapse(10 * minute + 5_000);
+      setOsdReady(scene, "m1", true, world.time.now() + ahead * minute);
+      const plan = await scene.prepare(`upgrade m2 ${flag}`);
+      expect(plan.findings).toMatchObject([{ code: "check_error", consent: "failing-checks" }]);
 
-    await world.time.elapse(120 * minute);
-    setOsdReady(scene, "m3", false);
-    rook.healthWithAllOsds = () => "HEALTH_WARN";
-    const paused = await scene.operate(`upgrade m2 ${flag}`, { approval: approvalOf(plan) });
-    expect([outcomeOf(paused), changedIn(world)]).toEqual(["waiting", []]);
-  });
+      await world.time.elapse(120 * minute);
+      setOsdReady(scene, "m3", false);
+      rook.healthWithAllOsds = () => "HEALTH_WARN";
+      const paused = await scene.operate(`upgrade m2 ${flag}`, { approval: approvalOf(plan) });
+      expect([outcomeOf(paused), changedIn(world)]).toEqual(["waiting", []]);
+    },
+  );
 
   it("waits for the rebuilds of a volume that was only degraded during the plan", async () => {
     const scene = await clusterWith([longhornCheck]);

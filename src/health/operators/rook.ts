@@ -4,6 +4,7 @@
  */
 import * as z from "zod/mini";
 import { durationSeconds } from "../../desired/cluster/operation-settings.ts";
+import { plural } from "../../shared/plain-text.ts";
 import { field, fieldsOf, textField } from "../../shared/untrusted-json.ts";
 import type { KubernetesPod } from "../observation.ts";
 import type { Operator, Refresh, Staleness, StatusSource, StorageProblem } from "./operator.ts";
@@ -94,14 +95,16 @@ async function findStaleness(cephCluster: unknown, { now, podsIn }: StatusSource
   if (refresh.isOverdue) return { ...stale, reason: `${problem} ${refresh.lastChecked}`, isOverdue: true };
 
   const checkedAt = Date.parse(refresh.lastChecked);
-  const changed = (await podsIn(refresh.namespace)).find(
+  const [first, ...others] = (await podsIn(refresh.namespace)).filter(
     ({ labels, readyChangedAt = 0 }) => daemonApps.includes(labels["app"] ?? "") && readyChangedAt > checkedAt,
   );
-  if (changed === undefined) return undefined;
+  if (first === undefined) return undefined;
 
-  const event = `a ${changed.labels["app"]} pod became ${changed.ready ? "ready" : "unready"}`;
-  const changedAt = new Date(changed.readyChangedAt ?? 0).toISOString();
-  return { ...stale, reason: `${problem} ${event}, at ${changedAt}`, isOverdue: false };
+  const event = `a ${first.labels["app"]} pod became ${first.ready ? "ready" : "unready"}`;
+  const changedAt = new Date(first.readyChangedAt ?? 0).toISOString();
+  // Count the others, so that accepting one pod's change doesn't hide the next.
+  const more = others.length === 0 ? "" : `, and ${plural(others.length, "other pod")} changed`;
+  return { ...stale, reason: `${problem} ${event} at ${changedAt}${more}`, isOverdue: false };
 }
 
 const refreshedSchema = z.object({

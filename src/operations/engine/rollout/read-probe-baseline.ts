@@ -20,6 +20,7 @@ import { canDrain } from "../../../health/repair.ts";
 import type { Execution } from "../../execution/execution.ts";
 import { factsOf, type NodeTask, type NodeView } from "../../execution/node-task.ts";
 import { sampleMs } from "../../execution/poll.ts";
+import { isCordonedSinceReboot } from "../../rules/rollout-scope.ts";
 import { mayHaveRebooted } from "../../state/node-attempt.ts";
 import { baselineOf, type NodeRecord } from "../../state/operation-record.ts";
 import { noteLeftOut } from "../../steps/note-untested.ts";
@@ -79,8 +80,8 @@ export async function readProbeBaseline(task: NodeTask, view: NodeView, servesAp
     hasOlderRegression: failing.some(({ key }) => inheritedKeys.includes(key)),
     // Undefined leaves the field out of the journal.
     lacksRoom: withoutRoom.some(isNew) || undefined,
-    // `isCordonedSinceReboot` needs this if the node returns to `decide` before its next reboot.
-    hasRebooted: task.intent.disrupts ? baselineOf(view.entry)?.probeTargets?.hasRebooted : undefined,
+    // The node must keep its cordon if it returns to `decide` before its next reboot.
+    hasRebooted: (task.intent.disrupts && isCordonedSinceReboot(view.entry, view, observation)) || undefined,
   };
 }
 
