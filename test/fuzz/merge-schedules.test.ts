@@ -46,8 +46,11 @@ const unsentAtWindowEnd = 469130487;
 const trialAfterAbort = 476037142;
 // A push supersedes another one from the same second.
 const sameSecond = 245278658;
+// Killed twice at an uncordon. The node stays unverified until the revert runs in the next window.
+const lostUncordon = 400672519;
+const kills = [killedBeforeApiServer, killedTwice, unsentAtWindowEnd, lostUncordon];
 
-it.each([...seeds, overtakenTwice, killedBeforeApiServer, killedTwice, unsentAtWindowEnd, trialAfterAbort, sameSecond])(
+it.each([...seeds, ...kills, overtakenTwice, trialAfterAbort, sameSecond])(
   "the pushes of one owner with seed %i break no invariant",
   async (seed) => {
     expect((await runSoloSchedule(seed)).failure).toBeUndefined();

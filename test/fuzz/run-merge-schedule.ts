@@ -397,7 +397,10 @@ function checkDashboards(early: Dashboard, last: Dashboard, model: Model): reado
 
   // Nobody knows that a release is bad before it has failed.
   const judged = head.includes(badRelease) ? [last] : [early, last];
-  const wrong = judged.filter(({ needsYou }) => needsYou !== isNeeded);
+  // A lost sync leaves its node unverified until a later sync runs, and the dashboard has to report that node.
+  const showsLostNode = (one: Dashboard) =>
+    one === early && one.reason?.status === "unhealthy" && listLostSyncs(model).length > 0;
+  const wrong = judged.filter((one) => one.needsYou !== isNeeded && !showsLostNode(one));
   return wrong.map(
     ({ reason }) => `a person is ${isNeeded ? "" : "not "}needed, but the dashboard says: ${reason?.text}`,
   );
@@ -420,13 +423,17 @@ function awaitsConsent({ notice }: Shown, scene: MergeScene): boolean {
   return isDowngrade && notice?.kind === "blocked" && notice.needsConsent === true;
 }
 
+/** Only killed runs are left in `running`. Two of them at one step fail a sync, whose leftovers wait for a person. */
+function listLostSyncs({ scene: { pulls, pushes }, running }: Model): readonly Shown[] {
+  const isLost = ({ notice }: Shown) => notice?.kind === "failed" && /interrupted twice/.test(notice.reason ?? "");
+  return running.size > 1 ? [...pulls, ...pushes].filter(isLost) : [];
+}
+
 function checkEnd(model: Model): readonly string[] {
-  const { scene, hasLostChecks, running } = model;
+  const { scene, hasLostChecks } = model;
   const { pulls, pushes, world } = scene;
-  // Only killed runs are left in `running`. Two of them at one step fail a sync, whose leftovers wait for a person.
-  const isLost = ({ notice }: Shown) =>
-    running.size > 1 && notice?.kind === "failed" && /interrupted twice/.test(notice.reason ?? "");
-  const hasLost = [...pulls, ...pushes].some(isLost);
+  const lost = listLostSyncs(model);
+  const hasLost = lost.length > 0;
   const wasStopped = model.wasStopped || hasLost;
   const approved = hasLost ? undefined : model.mustSucceed;
   const merged = [...pulls, ...pushes].filter((pull) => pull.merge && !awaitsConsent(pull, scene));
@@ -439,7 +446,7 @@ function checkEnd(model: Model): readonly string[] {
   const forgotten = merged.filter(
     (pull) =>
       (pull.outcome === undefined && !hasLostChecks && !wasStopped) ||
-      (pull.outcome === "failed" && !isBad(pull) && !isLost(pull)),
+      (pull.outcome === "failed" && !isBad(pull) && !lost.includes(pull)),
   );
   const behind = mustSucceed ? findBehind(scene.configAt(scene.head), scene) : [];
   return [
