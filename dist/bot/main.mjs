@@ -3995,8 +3995,8 @@ var init_consents = __esm({
       extensions: "The new image is missing extensions that the node currently uses. Storage, network or GPU drivers can stop working.",
       "kubernetes-version": "The Kubernetes version changes without the ordered rollout and checks of `upgrade-k8s`.",
       "unhealthy-nodes": "A config is applied to healthy nodes while another node is unhealthy. If the config is the cause, they fail too.",
-      "no-effect": "Talos may reject or ignore part of the config. The node may lose functionality, or fail at its next boot.",
-      "failing-checks": "The operation doesn't wait for your checks. If a check is failing, a reboot can make the problem worse.",
+      "no-effect": "Talos may reject or ignore part of the config, and no probe or test pod runs. Every node may lose functionality, or fail at its next boot.",
+      "failing-checks": "The operation doesn't wait for the check failures that its plan lists, and skips the check Jobs. This can lose data if one of them protects storage. Any other failure pauses the operation, without a rollback.",
       "no-hooks": "Your Jobs before and after the operation don't run. The cluster isn't prepared for the operation, and isn't cleaned up afterwards.",
       "lose-fallback": "The install overwrites the node's last working Talos version. If the new version fails, you need console access to recover.",
       "manifest-delete": "Kubernetes objects that are no longer in any bootstrap manifest are deleted, along with everything they contain.",
@@ -4485,7 +4485,7 @@ var init_settings_schema = __esm({
       allowEmpty: optional2(boolean2(), "Pass if no object matches. The kind must still exist (default: false)."),
       timeout: optional2(
         duration2,
-        "How long an operation waits for the check to pass before pausing or rolling back (default: 10m)."
+        "How long an operation waits for the check to pass before pausing or rolling back (default: 30m for Ceph, 1h for Longhorn, otherwise 10m)."
       ),
       onFailure: optional2(
         _enum(["wait", "revert"]),
