@@ -14,7 +14,10 @@ it.each([...seeds, ...pastFailures])("the fault schedule with seed %i breaks no 
 /** The revert of `upgrade-k8s` starts with one kubelet, while a check fails. A staged change isn't a revert. */
 const pastBadChanges = [38, 67000030];
 
-it.each([...seeds, ...pastBadChanges])(
+/** A check blames two workers, and the run is killed when only one of their reverts is in the journal. */
+const interruptedRollback = 127355193;
+
+it.each([...seeds, ...pastBadChanges, interruptedRollback])(
   "the bad change with seed %i stops at its batch, and its revert is accepted",
   async (seed) => {
     expect((await runBadBatchChange(seed)).failure).toBeUndefined();

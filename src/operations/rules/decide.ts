@@ -8,19 +8,12 @@ import { isDeepStrictEqual } from "node:util";
 import { isFinished, openChangeOf } from "../state/operation-record.ts";
 import { settleApps, waitsForApps } from "./await-apps.ts";
 import { blameRestart, findDegraded, findRestarted, firstBroken, waitsForUnreachable } from "./changed-nodes.ts";
-import {
-  findBrokenChecks,
-  findSuspects,
-  findWorseChecks,
-  hashFailures,
-  toWait,
-  waitsForChecks,
-} from "./failing-checks.ts";
+import { findWorseChecks, hashFailures, waitsForChecks } from "./failing-checks.ts";
 import { finishDespiteChecks } from "./finish-despite-checks.ts";
 import { findNext, priorityOf } from "./order-work.ts";
-import { reconcileFailures } from "./reconcile-failures.ts";
+import { awaitBrokenChecks, reconcileFailures } from "./reconcile-failures.ts";
 import { isReverting, reopenDeferred } from "./revert-first.ts";
-import type { Decision, ObservedState, Rollout, Wait } from "./rollout.ts";
+import type { Decision, ObservedState, Rollout } from "./rollout.ts";
 import {
   idleNodes,
   isReachable,
@@ -79,21 +72,6 @@ function settle(scope: RolloutScope): Decision | undefined {
     nodes.length > 0 ||
     !isDeepStrictEqual({ kind: "recorded", failures: knownFailures }, scope.journal.carryover.checkBaseline);
   return changesJournal ? { kind: "settle", nodes, knownFailures } : undefined;
-}
-
-/**
- * Waits for each check with `onFailure: revert` that has passed before the latest change, and fails now.
- *
- * For example, a check of the ingress turns false after m02 has got a new config. If the check is still false after its
- * timeout, m02 is blamed and reverted. A check that can't be read proves nothing, and only pauses the operation.
- */
-function awaitBrokenChecks(scope: RolloutScope, now: number): Decision | undefined {
-  if (findSuspects(scope).length === 0 || isReverting(scope)) return undefined;
-
-  const waits = findBrokenChecks(scope)
-    .map((failed) => toWait(failed, scope))
-    .map((wait): Wait => (wait.obstacle === "check_false" ? { ...wait, obstacle: "check_broken" } : wait));
-  return waits.length === 0 ? undefined : waitOrPause(waits, scope, now);
 }
 
 /** Cancels an aborted rollout once the running actions end. A complete, healthy rollout finishes normally instead. */

@@ -15,10 +15,11 @@ import { waitsForApps } from "./await-apps.ts";
 import { canRevert, revertRebootsRunner } from "./can-revert.ts";
 import { describeLateFailure, findBroken, firstBroken } from "./changed-nodes.ts";
 import { isTolerated } from "./classify-failure.ts";
-import { findBrokenChecks, toWait } from "./failing-checks.ts";
-import type { Action, Decision, Failure } from "./rollout.ts";
+import { findBrokenChecks, findSuspects, toWait } from "./failing-checks.ts";
+import { isReverting } from "./revert-first.ts";
+import type { Action, Decision, Failure, Wait } from "./rollout.ts";
 import { idleNodes, isReachable, type RolloutNode, type RolloutScope } from "./rollout-scope.ts";
-import { describeWait, findOverdue, pause, timeoutReason, waitForActions } from "./wait-or-pause.ts";
+import { describeWait, findOverdue, pause, timeoutReason, waitForActions, waitOrPause } from "./wait-or-pause.ts";
 
 /** Returns the next decision after a failed action or an interrupted revert, and otherwise undefined. */
 export function reconcileFailures(scope: RolloutScope, now: number): Decision | undefined {
@@ -26,8 +27,8 @@ export function reconcileFailures(scope: RolloutScope, now: number): Decision | 
   const reverts = idleNodes(scope).filter((node) => needsRevert(node, scope));
   if (reverts.length > 0) return startReverts(reverts, scope);
 
-  const isReverting = [...running].some((name) => scope.nodes.get(name)?.entry.phase.kind === "reverting");
-  if (failures.size === 0 && !isFailing && !isReverting) return undefined;
+  const hasRunningRevert = [...running].some((name) => scope.nodes.get(name)?.entry.phase.kind === "reverting");
+  if (failures.size === 0 && !isFailing && !hasRunningRevert) return undefined;
   if (running.size > 0) return waitForActions;
 
   // Only a running action can be failing or reverting, so at least one failure has been recorded by now.
@@ -35,9 +36,44 @@ export function reconcileFailures(scope: RolloutScope, now: number): Decision | 
   // A tolerated failure, such as a timeout, is no evidence against the change, and only pauses the operation.
   const serious = new Map([...failures].filter(([name, failure]) => !isTolerated(name, failure, scope)));
   const areAllTolerated = first !== undefined && serious.size === 0;
-  if (!areAllTolerated) return handleEarlierNodes(serious, scope) ?? waitOrStop(serious, scope, now);
+  if (!areAllTolerated)
+    return blameRestOfBatch(scope, now) ?? handleEarlierNodes(serious, scope) ?? waitOrStop(serious, scope, now);
   // Check the earlier nodes before pausing. The timeout may be due to an earlier node that the change broke.
   return watchBroken(scope) ?? pauseOnceAppsStart(timeoutReason(first), scope, now);
+}
+
+/**
+ * Waits for each check with `onFailure: revert` that has passed before the latest change, and fails now.
+ *
+ * For example, a check of the ingress turns false after m02 has got a new config. If the check is still false after its
+ * timeout, m02 is blamed and reverted. A check that can't be read proves nothing, and only pauses the operation.
+ */
+export function awaitBrokenChecks(scope: RolloutScope, now: number): Decision | undefined {
+  if (findSuspects(scope).length === 0 || isReverting(scope)) return undefined;
+
+  const waits = findBrokenChecks(scope)
+    .map((failed) => toWait(failed, scope))
+    .map((wait): Wait => (wait.obstacle === "check_false" ? { ...wait, obstacle: "check_broken" } : wait));
+  return waits.length === 0 ? undefined : waitOrPause(waits, scope, now);
+}
+
+/**
+ * Judges the remaining nodes of a batch whose rollback was interrupted.
+ *
+ * For example, a check blames w02 and w03, and the run is killed when only the revert of w02 is in the journal.
+ */
+function blameRestOfBatch(scope: RolloutScope, now: number): Decision | undefined {
+  const { failures } = scope.state;
+  // Only a revert from an earlier run has no symptoms.
+  const resumed = [...failures.values()].filter(({ action, symptoms }) => action === "revert" && !symptoms);
+  const nodes = findSuspects(scope).filter((name) => !failures.has(name));
+  // A node that is still broken could be why the check fails.
+  if (resumed.length === 0 || !resumed.every(hasRecoveredAfterRevert) || nodes.length === 0) return undefined;
+
+  const next = awaitBrokenChecks(scope, now);
+  if (next?.kind === "blame") return { ...next, nodes };
+  // A pause for an unreadable check would hide the failure.
+  return next?.kind === "wait" ? next : undefined;
 }
 
 /**
