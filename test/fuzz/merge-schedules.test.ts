@@ -48,9 +48,11 @@ const trialAfterAbort = 476037142;
 const sameSecond = 245278658;
 // Killed twice at an uncordon. The node stays unverified until the revert runs in the next window.
 const lostUncordon = 400672519;
+// A config goes to a node together with a bad release, so the next push has to ask.
+const sharedFailure = 996375638;
 const kills = [killedBeforeApiServer, killedTwice, unsentAtWindowEnd, lostUncordon];
 
-it.each([...seeds, ...kills, overtakenTwice, trialAfterAbort, sameSecond])(
+it.each([...seeds, ...kills, overtakenTwice, trialAfterAbort, sameSecond, sharedFailure])(
   "the pushes of one owner with seed %i break no invariant",
   async (seed) => {
     expect((await runSoloSchedule(seed)).failure).toBeUndefined();
