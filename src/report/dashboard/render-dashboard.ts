@@ -3,7 +3,7 @@
  * that it read and keeps the rest. The text is informational: no operation depends on it.
  */
 
-import { type Cluster, checkJobsOf } from "../../desired/cluster/cluster.ts";
+import { type Cluster, hasChecks } from "../../desired/cluster/cluster.ts";
 import { hasNeighbors } from "../../desired/cluster/neighbors.ts";
 import { aboutCluster, completeHint, inComment } from "../complete-hint.ts";
 import { judgeCluster } from "../status.ts";
@@ -60,8 +60,7 @@ function composeVerdict(parts: readonly string[], cluster: Cluster): string {
   if (verdict.kind === "unknown") return `⚪ **Status unknown:** ${verdict.reason.text}`;
 
   const reason = verdict.kind === "fine" ? "" : ` ${verdict.reason.text}`;
-  const hasChecks = cluster.checks.length > 0 || checkJobsOf(cluster).length > 0;
-  if (!hasChecks) return `✅ **No action required.**${reason}`;
+  if (!hasChecks(cluster)) return `✅ **No action required.**${reason}`;
 
   const hint = "The dashboard doesn't monitor your health checks. To see their state, comment `health`.";
   const advice = hintText(completeHint(hint, aboutCluster(cluster), inComment));
