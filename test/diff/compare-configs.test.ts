@@ -246,7 +246,7 @@ describe("compareConfigs()", () => {
     expect(compareConfigs(withToken("new"), config("machine: { token: abc }"))).toHaveLength(1);
   });
 
-  it("gives both trees one key order, so that text shows no moves", () => {
+  it("gives both trees one key order", () => {
     const [document] = compareConfigs(config("machine: { b: 1, a: 2 }"), config("machine: { z: 9, a: 2, b: 0 }"));
     const keys = (side: "desired" | "live") => {
       const machine = document?.[side]?.entries.get("machine");

@@ -44,6 +44,11 @@ export function asOld(text: string): string {
   return text.replace(/<(secret|certificate)>/g, "<old $1>");
 }
 
+/** Checks whether a redacted text has a placeholder, such as `<secret>`, `<old secret>` or `<hidden live value>`. */
+export function hasRedaction(text: string): boolean {
+  return /<(secret|certificate|old|hidden)[ >]/.test(text);
+}
+
 /** The synthetic references created by `talos/tree/placeholder.ts` and `desired/sops/sops-file.ts`. */
 const unknownValue = /ref\+unknown:\/\/([\w./-]+)\+/g;
 const encryptedValue = /ref\+sops:\/\/([\w./%-]+)\?version=([\da-f]{8})#\/([\w./%-]+)\+/g;

@@ -1,63 +1,64 @@
 import { diffArrays } from "diff";
-import { formatPath } from "../../talos/tree/config-node.ts";
-import type { OutlineLine } from "./outline-yaml.ts";
 
-export interface LinePart {
-  readonly kind: "equal" | "removed" | "added";
-  readonly lines: readonly OutlineLine[];
+export interface SignedLine {
+  readonly sign: " " | "-" | "+";
+  readonly text: string;
 }
 
-/** `diffArrays` is quadratic in the edit length. Larger edits use the linear fallback. */
+/** `diffArrays` is quadratic in the number of edits, so a text with more edits is compared in parts. */
 const maxEditLength = 600;
 
-/** Finds the edits that turn the live lines into the desired ones. */
-export function compareLines(live: readonly OutlineLine[], desired: readonly OutlineLine[]): readonly LinePart[] {
-  if (live.length === 0 || desired.length === 0) return [part("removed", live), part("added", desired)].flat();
-  const edit = diffArrays([...live], [...desired], { maxEditLength, comparator: (a, b) => a.text === b.text });
-  if (edit === undefined) return compareByPath(live, desired);
-  return edit.flatMap(({ added, removed, value }) => {
-    if (removed) return part("removed", value);
-    return part(added ? "added" : "equal", value);
+/** Finds the edits that turn the live lines of a multi-line text into the desired ones. */
+export function compareLines(live: readonly string[], desired: readonly string[]): readonly SignedLine[] {
+  const parts = diffArrays([...live], [...desired], { maxEditLength });
+  if (parts === undefined) return compareInParts(live, desired);
+
+  return parts.flatMap(({ added, removed, value }) => {
+    if (removed) return withSign("-", value);
+    return withSign(added ? "+" : " ", value);
   });
 }
 
-function part(kind: LinePart["kind"], lines: readonly OutlineLine[]): readonly LinePart[] {
-  return lines.length === 0 ? [] : [{ kind, lines }];
+/** Gives all lines the same sign. */
+export function withSign(sign: SignedLine["sign"], lines: readonly string[]): readonly SignedLine[] {
+  return lines.map((text) => ({ sign, text }));
 }
 
-/** Compares the lines in linear time. Lines match if they have the same path, text and order on both sides. */
-function compareByPath(live: readonly OutlineLine[], desired: readonly OutlineLine[]): readonly LinePart[] {
-  const inLive = new Set(live.map(identify));
-  const inDesired = new Set(desired.map(identify));
-  // If both lines exist on the other side, they were reordered. The live line is then removed, and added again later.
-  const isRemovalNext = (liveLine: OutlineLine, desiredLine: OutlineLine | undefined) =>
-    desiredLine === undefined || !inDesired.has(identify(liveLine)) || inLive.has(identify(desiredLine));
+/** Splits both texts at a line that they have in common, and compares the lines before it and after it. */
+function compareInParts(live: readonly string[], desired: readonly string[]): readonly SignedLine[] {
+  const anchor = findAnchor(live, desired);
+  if (anchor === undefined) return [...withSign("-", live), ...withSign("+", desired)];
 
-  const parts: { kind: LinePart["kind"]; lines: OutlineLine[] }[] = [];
-  const add = (kind: LinePart["kind"], line: OutlineLine) => {
-    const last = parts.at(-1);
-    if (last?.kind === kind) last.lines.push(line);
-    else parts.push({ kind, lines: [line] });
-  };
-
-  let [liveAt, desiredAt] = [0, 0];
-  for (let step = 0; step < live.length + desired.length; step += 1) {
-    const [liveLine, desiredLine] = [live[liveAt], desired[desiredAt]];
-    if (liveLine !== undefined && desiredLine !== undefined && identify(liveLine) === identify(desiredLine)) {
-      add("equal", desiredLine);
-      liveAt += 1;
-      desiredAt += 1;
-    } else if (liveLine !== undefined && isRemovalNext(liveLine, desiredLine)) {
-      add("removed", liveLine);
-      liveAt += 1;
-    } else if (desiredLine !== undefined) {
-      add("added", desiredLine);
-      desiredAt += 1;
-    }
-  }
-  return parts;
+  return [
+    ...compareLines(live.slice(0, anchor.live), desired.slice(0, anchor.desired)),
+    { sign: " ", text: anchor.text },
+    ...compareLines(live.slice(anchor.live + 1), desired.slice(anchor.desired + 1)),
+  ];
 }
 
-function identify(line: OutlineLine): string {
-  return `${formatPath(line.path)}\n${line.text}`;
+/**
+ * Finds a line near the middle of both texts that most likely stays in place.
+ *
+ * Like Git's histogram diff, it prefers the rarest lines, because a frequent line such as `metadata:` says little about
+ * its position.
+ */
+function findAnchor(live: readonly string[], desired: readonly string[]) {
+  const [inLive, inDesired] = [positionsOf(live), positionsOf(desired)];
+  const common = [...inLive].flatMap(([text, positions]) => {
+    const others = inDesired.get(text);
+    if (others === undefined) return [];
+    return { text, count: positions.length + others.length, live: middleOf(positions), desired: middleOf(others) };
+  });
+
+  const lowestCount = common.reduce((lowest, { count }) => Math.min(lowest, count), Number.POSITIVE_INFINITY);
+  const rarest = common.filter(({ count }) => count === lowestCount);
+  return rarest[Math.floor(rarest.length / 2)];
+}
+
+function positionsOf(lines: readonly string[]): ReadonlyMap<string, readonly number[]> {
+  return Map.groupBy(lines.keys(), (index) => lines[index] ?? "");
+}
+
+function middleOf(positions: readonly number[]): number {
+  return positions[Math.floor(positions.length / 2)] ?? 0;
 }

@@ -17,7 +17,7 @@ import {
   type ReportContext,
 } from "../text/markdown.ts";
 import { composeNodeTable } from "../text/node-tables.ts";
-import { commentLimits, type PackLimits, type Piece, paginate, summaryLimits } from "../text/pack-pieces.ts";
+import { commentLimits, type Piece, paginate, type SizeLimits, summaryLimits } from "../text/pack-pieces.ts";
 import { commandTitle, commentApprovalText, openStates, planMarker, reviewText } from "./command-status.ts";
 import { composeUpgrades } from "./compose-upgrades.ts";
 import { describeBatches } from "./describe-batches.ts";
@@ -34,7 +34,7 @@ import { composeStagePlan } from "./render-stages.ts";
 
 /** Renders the plan for the approver. A long plan is split into several comments. */
 export function renderOperationPlan(operation: OperationPlanView, context: ReportContext): readonly string[] {
-  return render(operation, context, commentLimits);
+  return render(operation, context, { ...commentLimits, fullText: link("the job summary", context.runUrl) });
 }
 
 /** Renders the plan for the job summary, which has more room than a comment. */
@@ -42,7 +42,7 @@ export function renderOperationPlanSummary(operation: OperationPlanView, context
   return render(operation, context, summaryLimits).join("\n");
 }
 
-function render(operation: OperationPlanView, context: ReportContext, limits: PackLimits): readonly string[] {
+function render(operation: OperationPlanView, context: ReportContext, limits: SizeLimits): readonly string[] {
   const { command, plan, next, requester } = operation;
   const revision = linkRevision(plan.revision, context);
   const scope = describeScope(operation);
@@ -68,7 +68,6 @@ function render(operation: OperationPlanView, context: ReportContext, limits: Pa
     title: commandTitle({ command, cluster: plan.cluster }),
     state: next.kind === "notice" ? next.state : states[next.kind],
     footer: footerLine([...ids, ...listRoutineWrites(operation, codeSpan)], context),
-    fullText: link("the job summary", context.runUrl),
   });
 }
 

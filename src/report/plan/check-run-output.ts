@@ -1,6 +1,6 @@
 import type { SafeLocation, SafePlan, SafeText } from "../../diff/redaction/redacted.ts";
 import { plural, visibleText } from "../../shared/plain-text.ts";
-import type { ReportContext } from "../text/markdown.ts";
+import { link, type ReportContext } from "../text/markdown.ts";
 import { commentLimits, omissionNotice, type Piece, packPieces } from "../text/pack-pieces.ts";
 import { collectNotes } from "./collect-notes.ts";
 import { composeDiffs } from "./compose-diffs.ts";
@@ -38,12 +38,12 @@ export function checkRunOutput(plan: SafePlan, context: ReportContext): CheckRun
   const annotations = [...problemAnnotations(plan), ...noteAnnotations(plan), ...changeAnnotations(plan)];
   const surplus = annotations.length - maxAnnotations;
   const omitted = surplus > 0 ? `${plural(surplus, "more annotation")} not shown.\n\n` : "";
+  const overview = pack([...composeLead(plan, context), ...composeOverview(plan, context)], context);
   return {
     conclusion: conclude(plan),
     title: summarizePlan(plan).headline,
-    summary:
-      pack([...composeLead(plan, context), ...composeOverview(plan, context)]) + omitted + composeFooter(plan, context),
-    text: pack(composeDiffs(plan, context)),
+    summary: overview + omitted + composeFooter(plan, context),
+    text: pack(composeDiffs(plan, context), context),
     annotations: annotations.slice(0, maxAnnotations),
   };
 }
@@ -59,9 +59,9 @@ function conclude(plan: SafePlan): CheckRunOutput["conclusion"] {
   return unreachable + withheld > 0 || hasUnread || isUnproven ? "neutral" : "success";
 }
 
-function pack(pieces: readonly Piece[]): string {
+function pack(pieces: readonly Piece[], { runUrl }: ReportContext): string {
   const { parts, omitted } = packPieces(pieces, { ...commentLimits, maxParts: 1 });
-  return parts.join("") + omissionNotice(omitted, "the job summary");
+  return parts.join("") + omissionNotice(omitted, link("the job summary", runUrl));
 }
 
 function problemAnnotations(plan: SafePlan): readonly Annotation[] {

@@ -1,14 +1,9 @@
 import type { SafeFileDiff, SafePlan } from "../../diff/redaction/redacted.ts";
 import { cutText, plural, shortId, visibleText } from "../../shared/plain-text.ts";
 import { formatDocumentId } from "../../talos/tree/machine-config.ts";
-import {
-  type ChangeGroup,
-  type DocumentHunks,
-  groupChanges,
-  type Hunk,
-  type HunkLine,
-  hunksOf,
-} from "../changes/group-changes.ts";
+import type { SignedLine } from "../changes/compare-lines.ts";
+import type { Hunk } from "../changes/describe-hunk.ts";
+import { type ChangeGroup, type DocumentHunks, groupChanges, hunksOf } from "../changes/group-changes.ts";
 import { codeSpan, htmlText } from "../text/escape-markdown.ts";
 import { codeFence, type ReportContext } from "../text/markdown.ts";
 import { isLarge, namePieces } from "../text/node-tables.ts";
@@ -42,7 +37,7 @@ export function composeDiffs(plan: SafePlan, context: ReportContext): readonly P
 
   const fileDiffs = (plan.files ?? []).flatMap((file) => {
     const documents = file.documents.map(hunksOf);
-    const details = fileDetails(file, file.kind !== "removed" && tryExpand(documents));
+    const details = fileDetails(file, tryExpand(documents));
     const options = { plan, context, details, name: `the diff of ${file.path}` };
     return documents.flatMap((document) => composeDocument(document, options));
   });
@@ -57,10 +52,21 @@ function isOnlyVersions({ nodes, documents }: ChangeGroup, plan: SafePlan): bool
   const names = new Set(nodes);
   const members = plan.nodes.filter(({ name }) => names.has(name));
   const isNamed = ({ id, hunks }: DocumentHunks) =>
+    hunks.every(keepsRepositories) &&
     hunks
       .flatMap(({ changes }) => changes)
       .every((change) => members.some((node) => isExplained(id.kind, change, node)));
   return documents.every(isNamed);
+}
+
+/** Matches an image's version, and the schematic id before it. */
+const imageRelease = /(\/[\da-f]{64})?:v?\d+\.\d+\.\d+(-(alpha|beta|rc)\.\d+)?/;
+
+/** Checks that only the releases of a hunk's images change. No highlight states a new registry, suffix or digest. */
+function keepsRepositories({ lines }: Hunk): boolean {
+  const withoutReleases = (side: SignedLine["sign"]) =>
+    lines.flatMap(({ sign, text }) => (sign === side ? text.replace(imageRelease, "") : [])).join("\n");
+  return withoutReleases("-") === withoutReleases("+");
 }
 
 interface DocumentOptions {
@@ -136,8 +142,8 @@ function hunkChunks(hunk: Hunk, kind: DocumentHunks["kind"]): readonly string[] 
 }
 
 /** Shortens the ids that are on both sides. They would push the real change past the right edge. */
-function withShortIds(lines: readonly HunkLine[]): readonly HunkLine[] {
-  const isOn = (side: HunkLine["sign"], id: string) =>
+function withShortIds(lines: readonly SignedLine[]): readonly SignedLine[] {
+  const isOn = (side: SignedLine["sign"], id: string) =>
     lines.some(({ sign, text }) => sign === side && text.includes(id));
   return lines.map(({ sign, text }) => {
     const shorten = (id: string) => (sign === " " || (isOn("-", id) && isOn("+", id)) ? shortId(id) : id);
@@ -146,7 +152,7 @@ function withShortIds(lines: readonly HunkLine[]): readonly HunkLine[] {
 }
 
 /** Continues a long line after `↪`. Cutting it off could hide a change. */
-function wrapLine({ sign, text }: HunkLine): readonly string[] {
+function wrapLine({ sign, text }: SignedLine): readonly string[] {
   const rows = visibleText(text).match(/.{1,1000}/gsu) ?? [""];
   return rows.map((row, index) => (index === 0 ? `${sign}${row}` : `${sign}↪${row}`));
 }

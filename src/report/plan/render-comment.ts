@@ -6,7 +6,7 @@ import { composeFindings } from "../render-findings.ts";
 import { composeObjects } from "../render-objects.ts";
 import { codeSpan } from "../text/escape-markdown.ts";
 import { footerLine, link, linkRevision, paragraph, type ReportContext } from "../text/markdown.ts";
-import { commentLimits, isCutOff, type PageLayout, paginate, summaryLimits } from "../text/pack-pieces.ts";
+import { commentLimits, isCutOff, paginate, type SizeLimits, summaryLimits } from "../text/pack-pieces.ts";
 import { composeDiffs } from "./compose-diffs.ts";
 import { composeForecast, composeLosses, describeApproval, type SyncForecast } from "./compose-forecast.ts";
 import { collapse, composeLead, composeOverview } from "./compose-plan.ts";
@@ -44,15 +44,10 @@ export function renderComment(plan: SafePlan, context: CommentContext): readonly
 
 /** Renders the plan for the job summary, which has more room than a comment. */
 export function renderSummary(plan: SafePlan, context: CommentContext): string {
-  const fullText = "the output of `talos-chatops diff`";
-  return renderPages(plan, context, { ...summaryLimits, fullText }).join("");
+  return renderPages(plan, context, summaryLimits).join("");
 }
 
-function renderPages(
-  plan: SafePlan,
-  context: CommentContext,
-  layout: Omit<PageLayout, "title" | "footer">,
-): readonly string[] {
+function renderPages(plan: SafePlan, context: CommentContext, layout: SizeLimits): readonly string[] {
   const { forecast, isBehind } = context;
   const { own, pending } = splitPlan(plan);
   const compose = (part: SafePlan) => [

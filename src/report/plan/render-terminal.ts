@@ -10,13 +10,8 @@ import { formatLocation } from "../../shared/errors.ts";
 import { logText, plural, shortList } from "../../shared/plain-text.ts";
 import { atLeast } from "../../talos/images/talos-version.ts";
 import { formatDocumentId } from "../../talos/tree/machine-config.ts";
-import {
-  type ChangeGroup,
-  type DocumentHunks,
-  groupChanges,
-  type HunkLine,
-  hunksOf,
-} from "../changes/group-changes.ts";
+import type { SignedLine } from "../changes/compare-lines.ts";
+import { type ChangeGroup, type DocumentHunks, groupChanges, hunksOf } from "../changes/group-changes.ts";
 import { type AlertLine, isAlert, terminalAlerts } from "../render-alerts.ts";
 import { isLarge, listNames, terminalNodeTable } from "../text/node-tables.ts";
 import {
@@ -199,7 +194,7 @@ function hunkLines({ hunks, kind }: DocumentHunks, options: TerminalOptions): re
   });
 }
 
-function hunkLine({ sign, text }: HunkLine, options: TerminalOptions): string {
+function hunkLine({ sign, text }: SignedLine, options: TerminalOptions): string {
   const line = logText(`${sign}${text}`);
   if (sign === " ") return line;
   return paint(line, sign === "+" ? "green" : "red", options);

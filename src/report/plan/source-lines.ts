@@ -1,5 +1,5 @@
 import type { SafeChange, SafeLocation, SafePlan, SafeText } from "../../diff/redaction/redacted.ts";
-import { firstFew } from "../../shared/plain-text.ts";
+import { firstFew, plural } from "../../shared/plain-text.ts";
 import { codeSpan } from "../text/escape-markdown.ts";
 import { groupConsecutive } from "../text/group-consecutive.ts";
 import { isCommit, link, type ReportContext } from "../text/markdown.ts";
@@ -40,15 +40,17 @@ export function describeSources(changes: readonly SafeChange[]): string {
   return formatSources(sourceLines(changes)) || (basis ? basisTexts[basis] : "");
 }
 
-/** Formats source lines as `talos/machineconfig.yaml.j2:16,22-24`. An ellipsis replaces further lines and files. */
+/** Formats source lines as `talos/nodes/m01.yaml.j2:16,22-24 and 2 other files`. An ellipsis replaces further lines. */
 function formatSources(sources: readonly SourceLines[]): string {
   const [first] = sources;
   if (first === undefined) return "";
 
   const ranges = sources.filter((source) => source.file === first.file).map(formatLines);
   const lines = ranges.slice(0, maxRanges).join(",");
-  const more = ranges.length > maxRanges || sources.length > ranges.length ? " …" : "";
-  return `${first.file}${lines === "" ? "" : `:${lines}`}${more}`;
+  const moreLines = ranges.length > maxRanges ? " …" : "";
+  const otherFiles = new Set(sources.map(({ file }) => file)).size - 1;
+  const moreFiles = otherFiles > 0 ? ` and ${plural(otherFiles, "other file")}` : "";
+  return `${first.file}${lines === "" ? "" : `:${lines}`}${moreLines}${moreFiles}`;
 }
 
 /** Writes `file:line`, linked to that line at the plan's commit. */

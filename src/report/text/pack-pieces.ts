@@ -29,16 +29,24 @@ export interface PackLimits {
 /** GitHub allows 65,536 characters and 262,144 bytes. The rest is reserved for the marker, title and footer. */
 export const commentLimits: PackLimits = { maxUnits: 60_000, maxBytes: 240_000, maxParts: 4 };
 
-/** A job summary holds 1 MiB per step, and the step may already have written some of it. */
-export const summaryLimits: PackLimits = { maxUnits: 900_000, maxBytes: 900_000, maxParts: 1 };
+export interface SizeLimits extends PackLimits {
+  /** Where to find omitted pieces. */
+  readonly fullText: string;
+}
 
-export interface PageLayout extends PackLimits {
+/** A job summary holds 1 MiB per step, and the step may already have written some of it. */
+export const summaryLimits: SizeLimits = {
+  maxUnits: 900_000,
+  maxBytes: 900_000,
+  maxParts: 1,
+  fullText: "the output of `talos-chatops diff`",
+};
+
+export interface PageLayout extends SizeLimits {
   readonly title: string;
   /** Follows the title on the first page only, because later pages aren't updated. */
   readonly state?: string;
   readonly footer: string;
-  /** Where to find omitted pieces. */
-  readonly fullText: string;
 }
 
 /** Packs the pieces into numbered pages, each with the title and the footer. */

@@ -1,11 +1,11 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import type { NodeDiff } from "../../src/diff/node-diff.ts";
-import { createRedactor } from "../../src/diff/redaction/create-redactor.ts";
-import { type ChangeGroup, groupChanges } from "../../src/report/changes/group-changes.ts";
-import { changedNode, plan } from "../support/plans.ts";
-import { sampleRuns } from "../support/sample-in-fast-run.ts";
-import { safePlan } from "./cases.ts";
+import type { NodeDiff } from "../../../src/diff/node-diff.ts";
+import { createRedactor } from "../../../src/diff/redaction/create-redactor.ts";
+import { type ChangeGroup, groupChanges } from "../../../src/report/changes/group-changes.ts";
+import { changedNode, plan } from "../../support/plans.ts";
+import { sampleRuns } from "../../support/sample-in-fast-run.ts";
+import { safePlan } from "../cases.ts";
 
 const settings = ["a", "b", "c", "d", "e", "f", "g", "h"];
 

@@ -1,0 +1,103 @@
+/** Lines up the entries of two maps, or the items of two lists, in the order in which a diff shows them. */
+import type { SafeChange } from "../../diff/redaction/redacted.ts";
+import type { ConfigNode, ListNode, MapNode } from "../../talos/tree/config-node.ts";
+import { nameItem } from "./name-item.ts";
+import { type ItemPairs, pairItems } from "./pair-items.ts";
+
+/** One step of a path. */
+export interface Step {
+  /** A map key or a list index. A removed item has its live index, and any other item its desired index. */
+  readonly key: string | number;
+  /** The name of a list item, if it is the same on both sides. */
+  readonly name?: string;
+}
+
+/** A value on both sides of a diff. An added value has no `live` side, and a removed value has no `desired` side. */
+export interface ValuePair {
+  readonly path: readonly Step[];
+  readonly live?: ConfigNode;
+  readonly desired?: ConfigNode;
+  /** The changes at or below `path`. */
+  readonly changes: readonly SafeChange[];
+}
+
+/** Lines up the children of two maps or two lists. Returns undefined for any other pair of values. */
+export function alignChildren(parent: ValuePair): readonly ValuePair[] | undefined {
+  const { live, desired } = parent;
+  if (live?.kind === "map" && desired?.kind === "map") return alignEntries(live, desired, parent);
+  if (live?.kind === "list" && desired?.kind === "list") return alignItems(live, desired, parent);
+  return undefined;
+}
+
+/** Keeps the desired order, and puts the removed entries after the last entry that stays. */
+function alignEntries(live: MapNode, desired: MapNode, { path, changes }: ValuePair): readonly ValuePair[] {
+  const keys = [...desired.entries.keys()];
+  const removedKeys = [...live.entries.keys()].filter((key) => !desired.entries.has(key));
+
+  // A list item's new first key usually replaces the old one, as `deviceSelector` replaces `interface`.
+  const hasNewFirstKey = typeof path.at(-1)?.key === "number" && !live.entries.has(keys[0] ?? "");
+  const removedAt = hasNewFirstKey ? 0 : keys.findLastIndex((key) => live.entries.has(key)) + 1;
+
+  const changesByKey = Map.groupBy(changes, (change): string | number | undefined => change.path[path.length]);
+  return [...keys.slice(0, removedAt), ...removedKeys, ...keys.slice(removedAt)].map((key) => ({
+    path: [...path, { key }],
+    live: live.entries.get(key),
+    desired: desired.entries.get(key),
+    changes: changesByKey.get(key) ?? [],
+  }));
+}
+
+/** Pairs the items. An item only gets its changes if the comparison has paired it in the same way. */
+function alignItems(live: ListNode, desired: ListNode, { path, changes }: ValuePair): readonly ValuePair[] {
+  const isAbout = (kind: SafeChange["kind"]) => (change: SafeChange) =>
+    change.kind === kind && change.path.length === path.length + 1;
+  const byIndex = (some: readonly SafeChange[]) => Map.groupBy(some, (change) => Number(change.path[path.length]));
+  const removals = byIndex(changes.filter(isAbout("removed")));
+  const additions = byIndex(changes.filter(isAbout("added")));
+  const edits = byIndex(changes.filter((change) => !isAbout("removed")(change) && !isAbout("added")(change)));
+
+  const compared = pairInOrder(
+    [...desired.items.keys()].filter((index) => !additions.has(index)),
+    [...live.items.keys()].filter((index) => !removals.has(index)),
+  );
+  const changesOf = ({ key, liveIndex, index }: Slot) => {
+    if (index === undefined) return removals.get(key);
+    if (liveIndex === undefined) return additions.get(key);
+    return compared.get(index) === liveIndex ? edits.get(key) : undefined;
+  };
+
+  return listSlots(pairItems(live.items, desired.items, compared), live, desired).map((slot) => {
+    const [old, item] = [live.items[slot.liveIndex ?? -1], desired.items[slot.index ?? -1]];
+    const name = old && item && nameItem(old) === nameItem(item) ? nameItem(item) : undefined;
+    return { path: [...path, { key: slot.key, name }], live: old, desired: item, changes: changesOf(slot) ?? [] };
+  });
+}
+
+function pairInOrder(desired: readonly number[], live: readonly number[]): ItemPairs {
+  return new Map(desired.slice(0, live.length).map((index, position) => [index, live[position] ?? 0]));
+}
+
+/** An item's indexes in the live and the desired list. */
+interface Slot {
+  readonly key: number;
+  readonly liveIndex?: number;
+  readonly index?: number;
+}
+
+/** Lists the items of both lists in order. Between two pairs, the removed items come before the added ones. */
+function listSlots(pairs: ItemPairs, live: ListNode, desired: ListNode): readonly Slot[] {
+  const slots: Slot[] = [];
+  let [liveIndex, index] = [0, 0];
+  const addUnpaired = (desiredEnd: number, liveEnd: number) => {
+    for (; liveIndex < liveEnd; liveIndex += 1) slots.push({ key: liveIndex, liveIndex });
+    for (; index < desiredEnd; index += 1) slots.push({ key: index, index });
+  };
+
+  for (const [nextIndex, nextLiveIndex] of pairs) {
+    addUnpaired(nextIndex, nextLiveIndex);
+    slots.push({ key: index, liveIndex, index });
+    [liveIndex, index] = [liveIndex + 1, index + 1];
+  }
+  addUnpaired(desired.items.length, live.items.length);
+  return slots;
+}

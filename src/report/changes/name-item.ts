@@ -1,0 +1,42 @@
+import { type ConfigNode, scalarAt } from "../../talos/tree/config-node.ts";
+
+/** The fields that identify an item in the lists of a machine config or talconfig.yaml. The first match wins. */
+const namingFields = [
+  "name",
+  "metadata.name",
+  "hostname",
+  "interface",
+  "deviceSelector.hardwareAddr",
+  "deviceSelector.permanentAddr",
+  "deviceSelector.busPath",
+  "deviceSelector.pciID",
+  "deviceSelector.driver",
+  "vlanId",
+  "path",
+  "destination",
+  "mountPath",
+  "mountpoint",
+  "device",
+  "network",
+  "subnet",
+  "address",
+  "ip",
+  "slot",
+];
+
+/** Matches a plain name, path or address. It rejects the placeholders of secrets, and any markup. */
+const plainName = /^[\w./:-]{1,200}$/;
+
+/**
+ * Names an item of a redacted list, such as `eth0`, `/var/lib/longhorn` or `vlanId 20`.
+ *
+ * @returns undefined if the item has no identifying field, or its value isn't a plain name
+ */
+export function nameItem(item: ConfigNode): string | undefined {
+  const field = namingFields.find((one) => scalarAt(item, one) !== undefined);
+  const value = field && scalarAt(item, field)?.text;
+  if (!field || !value || !plainName.test(value) || value.includes("://")) return undefined;
+
+  const needsLabel = /^\d+$/.test(value) || field.startsWith("deviceSelector.");
+  return needsLabel ? `${field.split(".").at(-1)} ${value}` : value;
+}

@@ -1,0 +1,161 @@
+import { describe, expect, it } from "vitest";
+import { createRedactor } from "../../../src/diff/redaction/create-redactor.ts";
+import type { SafePlan } from "../../../src/diff/redaction/redacted.ts";
+import { checkRunOutput } from "../../../src/report/plan/check-run-output.ts";
+import { renderComment } from "../../../src/report/plan/render-comment.ts";
+import { changedNode, plan } from "../../support/plans.ts";
+import { planFiles, planNodes, readMarkdown, type Sides } from "./read-diffs.ts";
+
+const sectionsOf = (safePlan: SafePlan) => readMarkdown(renderComment(safePlan, {}).join(""));
+const hunksOf = (sides: Sides) => sectionsOf(planNodes(() => sides)).flatMap(({ hunks }) => hunks);
+const signedLines = (sides: Sides) => hunksOf(sides).flatMap(({ lines }) => lines.filter((line) => line[0] !== " "));
+const breadcrumbs = (sides: Sides) => hunksOf(sides).map(({ header }) => header.split("@@")[1]?.trim());
+
+const links = (...interfaces: object[]) => ({ machine: { network: { interfaces } } });
+const vlans = (...items: object[]) => links({ interface: "eth0", vlans: items });
+const file = (content: string) => ({ machine: { files: [{ path: "/var/a.conf", content }] } });
+
+describe("a list", () => {
+  it("shows a removed item and an edit of the next one, instead of a renumbering", () => {
+    const live = vlans({ vlanId: 20, dhcp: true, mtu: 9000 }, { vlanId: 30, dhcp: false, mtu: 1500 });
+    const desired = vlans({ vlanId: 30, dhcp: true, mtu: 9000 });
+    expect(hunksOf({ live, desired }).map(({ lines }) => lines)).toEqual([
+      [
+        "-- vlanId: 20",
+        "-  dhcp: true",
+        "-  mtu: 9000",
+        " - vlanId: 30",
+        "-  dhcp: false",
+        "+  dhcp: true",
+        "-  mtu: 1500",
+        "+  mtu: 9000",
+      ],
+    ]);
+  });
+
+  it("pairs items without a name by their content", () => {
+    const routes = (...items: object[]) => links({ interface: "eth0", routes: items });
+    const live = routes({ gateway: "192.0.2.1", metric: 1 }, { gateway: "192.0.2.2", metric: 2 });
+    const desired = routes({ gateway: "192.0.2.2", metric: 3 });
+    expect(signedLines({ live, desired })).toEqual([
+      "-- gateway: 192.0.2.1",
+      "-  metric: 1",
+      "-  metric: 2",
+      "+  metric: 3",
+    ]);
+  });
+
+  it("marks only the name of a renamed item", () => {
+    const [live, desired] = [vlans({ vlanId: 20, mtu: 1500 }), vlans({ vlanId: 21, mtu: 1500 })];
+    expect(signedLines({ live, desired })).toEqual(["-- vlanId: 20", "+- vlanId: 21"]);
+  });
+
+  it("keeps a replaced item in one section, although only its address differs by node", () => {
+    const vlan = (vlanId: number, name: string) => vlans({ vlanId, addresses: [`10.${vlanId}.0.${name.at(-1)}/24`] });
+    const sections = sectionsOf(planNodes((name) => ({ live: vlan(20, name), desired: vlan(40, name) })));
+    expect(sections.map(({ title }) => title)).toEqual([1, 2, 3].map((n) => `cp${n} · 2 changes · +2 −2`));
+  });
+
+  it("doesn't take two secrets for equal when it pairs the items by name", () => {
+    const users = (...items: (readonly [string, string])[]) => ({
+      apiVersion: "v1alpha1",
+      kind: "FutureConfig",
+      users: items.map(([name, password]) => ({ name, password })),
+    });
+    const live = users(["alice", "first-Passw0rd-1"], ["bob", "second-Passw0rd-2"]);
+    const desired = users(["carol", "first-Passw0rd-1"], ["alice", "third-Passw0rd-3"]);
+    const lines = hunksOf({ live, desired }).flatMap((hunk) => hunk.lines);
+    expect(lines.join("\n")).toContain("+- name: alice\n+  password: <secret>");
+  });
+});
+
+describe("a multi-line text", () => {
+  it("isn't shared by nodes that have the same edit in different places", () => {
+    const edited = (name: string) => (name === "cp1" ? "[a]\non\n[b]\noff\n" : "[a]\noff\n[b]\non\n");
+    const safePlan = planNodes((name) => ({ live: file("[a]\noff\n[b]\noff\n"), desired: file(edited(name)) }));
+    expect(sectionsOf(safePlan).map(({ nodes }) => nodes)).toEqual([["cp2", "cp3"], ["cp1"]]);
+  });
+
+  it("marks no unchanged line among thousands of edits", () => {
+    const chart = (tag: string) =>
+      Array.from({ length: 1000 }, (_, index) => `---\nname: app-${index}\nimage: app:${tag}\n`).join("");
+    const lines = signedLines({ live: file(chart("1")), desired: file(chart("2")) });
+    expect(lines).toEqual(Array.from({ length: 1000 }, () => ["-image: app:1", "+image: app:2"]).flat());
+  });
+});
+
+describe("a breadcrumb", () => {
+  const mounts = (destination: string, option: string) => ({
+    machine: { kubelet: { extraMounts: [{ destination, options: ["bind", option] }] } },
+  });
+
+  it("names each list item on its path", () => {
+    expect(
+      breadcrumbs({ live: mounts("/var/lib/longhorn", "ro"), desired: mounts("/var/lib/longhorn", "rw") }),
+    ).toEqual(["machine.kubelet.extraMounts[0].options (/var/lib/longhorn)"]);
+    expect(breadcrumbs({ live: vlans({ vlanId: 20, mtu: 1500 }), desired: vlans({ vlanId: 20, mtu: 9000 }) })).toEqual([
+      "machine.network.interfaces[0].vlans[0] (eth0, vlanId 20)",
+    ]);
+  });
+
+  it.each(["[link](/)", "https://example.test", "a @@ b", "a\nb", "`a`"])("omits the name %j", (name) => {
+    const sides = { live: mounts(name, "ro"), desired: mounts(name, "rw") };
+    expect(breadcrumbs(sides)).toEqual(["machine.kubelet.extraMounts[0].options"]);
+  });
+
+  it("omits a name that is a secret", () => {
+    const live = JSON.stringify(mounts("/var/private", "ro"));
+    const desired = JSON.stringify(mounts("ak://talos/MOUNT", "rw"));
+    const node = changedNode("cp1", { live, desired, secrets: { "ak://talos/MOUNT": "/var/private" } });
+    const [section] = sectionsOf(createRedactor().plan(plan([node])));
+    expect(section?.hunks[0]?.header).toMatch(/^@@ machine\.kubelet\.extraMounts\[0\]\.options @@/);
+  });
+
+  it("omits a name that isn't true for all nodes of the section", () => {
+    const link = (name: string, mtu: number) => links({ interface: name === "cp1" ? "eno1" : "eth0", mtu });
+    const [section] = sectionsOf(planNodes((name) => ({ live: link(name, 1500), desired: link(name, 9000) })));
+    expect(section?.hunks[0]?.header).toMatch(/^@@ machine\.network\.interfaces\[0\] @@/);
+  });
+});
+
+describe("a section", () => {
+  it("cites the file of each node", () => {
+    const safePlan = planNodes(() => ({ live: vlans({ mtu: 1500 }), desired: vlans({ mtu: 9000 }) }));
+    const comment = renderComment(safePlan, {}).join("");
+    expect(comment).toContain("@@ nodes/cp1.yaml:6 and 2 other files\n");
+    expect(comment).toContain("Source: `nodes/cp1.yaml:6`, `nodes/cp2.yaml:6`, `nodes/cp3.yaml:6`");
+  });
+
+  it("shows equal edits of two documents whose secret names look the same", () => {
+    const documents = (timeout: string) =>
+      ["0123456789abcdefghijABCDEFGHIJ012345", "zyxwvutsrqponmlkjihgZYXWVUTSRQ987654"]
+        .map((token) => `apiVersion: v1alpha1\nkind: FutureConfig\nname: ghp_${token}\ntimeout: ${timeout}\n`)
+        .join("---\n");
+    const sections = sectionsOf(planNodes(() => ({ live: documents("1m"), desired: documents("2m") })));
+    expect(sections.map(({ title }) => title)).toEqual(["All 3 nodes · 2 changes · +2 −2"]);
+  });
+
+  it.each([
+    { image: "ghcr.io/siderolabs/kubelet:v1.35.5", isOpen: false },
+    { image: "example.test/siderolabs/kubelet:v1.35.5", isOpen: true },
+    { image: "ghcr.io/siderolabs/kubelet:v1.35.5-fat", isOpen: true },
+  ])("is only collapsed if the highlight states the whole change to $image", ({ image, isOpen }) => {
+    const kubelet = (image: string) => ({ machine: { kubelet: { image } } });
+    const notes = [{ code: "kubernetes_change", severity: "info", message: "Kubernetes 1.35.4 → 1.35.5" }] as const;
+    const sides = { live: kubelet("ghcr.io/siderolabs/kubelet:v1.35.4"), desired: kubelet(image) };
+    expect(sectionsOf(planNodes(() => sides, { notes }))).toMatchObject([{ isOpen }]);
+  });
+
+  it("is open for a removed file", async () => {
+    const safePlan = await planFiles(() => ({ live: vlans({ vlanId: 20 }), desired: "" }));
+    expect(sectionsOf(safePlan)).toMatchObject([{ isOpen: true }, { isOpen: true }, { isOpen: true }]);
+  });
+
+  it("links to the full diff if the check run cuts it off", () => {
+    const safePlan = planNodes(() => ({ live: file("a\n"), desired: file("one more line\n".repeat(6000)) }));
+    const runUrl = "https://github.com/example/home-ops/actions/runs/1";
+    expect(checkRunOutput(safePlan, { runUrl }).text).toContain(
+      `Too long to show here. See [the job summary](${runUrl})`,
+    );
+  });
+});
