@@ -65,15 +65,20 @@ export function removedDocument(id: DocumentId, live: MapNode): DocumentDiff {
   return { id, kind: "removed", live, changes: [{ kind: "removed", path: [], live }] };
 }
 
-/** Orders the keys of nested maps as in `model`, so that redaction numbers secret keys in the same way on both sides. */
+/** Orders the keys as in `model`, so that redaction numbers secret keys in the same way on both sides. */
 function orderLike(map: MapNode, model: MapNode): MapNode {
   const entries = new Map<string, ConfigNode>();
   for (const key of new Set([...model.entries.keys(), ...map.entries.keys()])) {
-    const [value, other] = [map.entries.get(key), model.entries.get(key)];
-    if (value?.kind === "map" && other?.kind === "map") entries.set(key, orderLike(value, other));
-    else if (value !== undefined) entries.set(key, value);
+    const value = map.entries.get(key);
+    if (value !== undefined) entries.set(key, orderNode(value, model.entries.get(key)));
   }
   return { ...map, entries };
+}
+
+function orderNode(node: ConfigNode, model: ConfigNode | undefined): ConfigNode {
+  if (node.kind === "map" && model?.kind === "map") return orderLike(node, model);
+  if (node.kind !== "list" || model?.kind !== "list") return node;
+  return { ...node, items: node.items.map((item, index) => orderNode(item, model.items[index])) };
 }
 
 /**

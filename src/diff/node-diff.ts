@@ -16,7 +16,7 @@ export interface Change {
   readonly isPending?: boolean;
 }
 
-/** The changes of one document. Both trees are normalized and, outside lists, have the same key order. */
+/** The changes of one document. Both trees are normalized and have the same key order. */
 export interface DocumentDiff {
   readonly id: DocumentId;
   readonly kind: "added" | "removed" | "changed";

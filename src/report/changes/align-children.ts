@@ -1,4 +1,5 @@
 /** Lines up the entries of two maps, or the items of two lists, in the order in which a diff shows them. */
+import { hasRedaction } from "../../diff/redaction/placeholders.ts";
 import type { SafeChange } from "../../diff/redaction/redacted.ts";
 import type { ConfigNode, ListNode, MapNode } from "../../talos/tree/config-node.ts";
 import { nameItem } from "./name-item.ts";
@@ -39,11 +40,14 @@ function alignEntries(live: MapNode, desired: MapNode, { path, changes }: ValueP
   const removedAt = hasNewFirstKey ? 0 : keys.findLastIndex((key) => live.entries.has(key)) + 1;
 
   const changesByKey = Map.groupBy(changes, (change): string | number | undefined => change.path[path.length]);
-  return [...keys.slice(0, removedAt), ...removedKeys, ...keys.slice(removedAt)].map((key) => ({
+  const allKeys = [...keys.slice(0, removedAt), ...removedKeys, ...keys.slice(removedAt)];
+  // The keys `<secret>` and `<secret> (2)` are both `<secret>` in a change's path, so only their values can be compared.
+  const isAmbiguous = (key: string) => hasRedaction(key) && allKeys.some((other) => other.startsWith(`${key} (`));
+  return allKeys.map((key) => ({
     path: [...path, { key }],
     live: live.entries.get(key),
     desired: desired.entries.get(key),
-    changes: changesByKey.get(key) ?? [],
+    changes: isAmbiguous(key) ? [] : (changesByKey.get(key) ?? []),
   }));
 }
 

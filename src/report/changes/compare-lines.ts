@@ -5,18 +5,9 @@ export interface SignedLine {
   readonly text: string;
 }
 
-/** `diffArrays` is quadratic in the number of edits, so a text with more edits is compared in parts. */
-const maxEditLength = 600;
-
 /** Finds the edits that turn the live lines of a multi-line text into the desired ones. */
 export function compareLines(live: readonly string[], desired: readonly string[]): readonly SignedLine[] {
-  const parts = diffArrays([...live], [...desired], { maxEditLength });
-  if (parts === undefined) return compareInParts(live, desired);
-
-  return parts.flatMap(({ added, removed, value }) => {
-    if (removed) return withSign("-", value);
-    return withSign(added ? "+" : " ", value);
-  });
+  return findFewestEdits(live, desired) ?? compareInParts(live, desired);
 }
 
 /** Gives all lines the same sign. */
@@ -24,41 +15,60 @@ export function withSign(sign: SignedLine["sign"], lines: readonly string[]): re
   return lines.map((text) => ({ sign, text }));
 }
 
-/** Splits both texts at a line that they have in common, and compares the lines before it and after it. */
-function compareInParts(live: readonly string[], desired: readonly string[]): readonly SignedLine[] {
-  const anchor = findAnchor(live, desired);
-  if (anchor === undefined) return [...withSign("-", live), ...withSign("+", desired)];
+/** The time of `diffArrays` grows with the square of the edits, and at most with the product of the two lengths. */
+const maxEdits = 600;
 
-  return [
-    ...compareLines(live.slice(0, anchor.live), desired.slice(0, anchor.desired)),
-    { sign: " ", text: anchor.text },
-    ...compareLines(live.slice(anchor.live + 1), desired.slice(anchor.desired + 1)),
-  ];
-}
-
-/**
- * Finds a line near the middle of both texts that most likely stays in place.
- *
- * Like Git's histogram diff, it prefers the rarest lines, because a frequent line such as `metadata:` says little about
- * its position.
- */
-function findAnchor(live: readonly string[], desired: readonly string[]) {
-  const [inLive, inDesired] = [positionsOf(live), positionsOf(desired)];
-  const common = [...inLive].flatMap(([text, positions]) => {
-    const others = inDesired.get(text);
-    if (others === undefined) return [];
-    return { text, count: positions.length + others.length, live: middleOf(positions), desired: middleOf(others) };
+/** Returns undefined if that would take too long. */
+function findFewestEdits(live: readonly string[], desired: readonly string[]): readonly SignedLine[] | undefined {
+  const isSmall = live.length * desired.length <= maxEdits ** 2;
+  const maxEditLength = isSmall ? live.length + desired.length : maxEdits;
+  return diffArrays([...live], [...desired], { maxEditLength })?.flatMap(({ added, removed, value }) => {
+    if (removed) return withSign("-", value);
+    return withSign(added ? "+" : " ", value);
   });
-
-  const lowestCount = common.reduce((lowest, { count }) => Math.min(lowest, count), Number.POSITIVE_INFINITY);
-  const rarest = common.filter(({ count }) => count === lowestCount);
-  return rarest[Math.floor(rarest.length / 2)];
 }
 
-function positionsOf(lines: readonly string[]): ReadonlyMap<string, readonly number[]> {
-  return Map.groupBy(lines.keys(), (index) => lines[index] ?? "");
+/** The positions of an unchanged line. */
+interface Anchor {
+  readonly live: number;
+  readonly desired: number;
 }
 
-function middleOf(positions: readonly number[]): number {
-  return positions[Math.floor(positions.length / 2)] ?? 0;
+/** Compares only the lines between anchors, like the patience diff of `git diff --patience`. */
+function compareInParts(live: readonly string[], desired: readonly string[]): readonly SignedLine[] {
+  const ends = [...keepInOrder(findAnchors(live, desired)), { live: live.length, desired: desired.length }];
+  return ends.flatMap((end, index) => {
+    const previous = ends[index - 1] ?? { live: -1, desired: -1 };
+    const [old, next] = [live.slice(previous.live + 1, end.live), desired.slice(previous.desired + 1, end.desired)];
+    const part = findFewestEdits(old, next) ?? [...withSign("-", old), ...withSign("+", next)];
+    return [...part, ...withSign(" ", live.slice(end.live, end.live + 1))];
+  });
+}
+
+/** Pairs the lines that occur equally often in both texts, in the order of the live text. */
+function findAnchors(live: readonly string[], desired: readonly string[]): readonly Anchor[] {
+  const positionsOf = (lines: readonly string[]) => Map.groupBy(lines.keys(), (index) => lines[index]);
+  const inDesired = positionsOf(desired);
+  const anchors = [...positionsOf(live)].flatMap(([text, positions]) => {
+    const others = inDesired.get(text);
+    if (others?.length !== positions.length) return [];
+    return positions.map((position, occurrence) => ({ live: position, desired: others[occurrence] ?? 0 }));
+  });
+  return anchors.sort((a, b) => a.live - b.live);
+}
+
+/** Drops the anchors of moved lines, by finding the longest increasing subsequence of the desired positions. */
+function keepInOrder(anchors: readonly Anchor[]): readonly Anchor[] {
+  // `tails[n]` is the anchor with the lowest position that ends a subsequence of length n + 1.
+  const tails: Anchor[] = [];
+  const predecessors = new Map<Anchor, Anchor | undefined>();
+  for (const anchor of anchors) {
+    const length = tails.findLastIndex(({ desired }) => desired < anchor.desired) + 1;
+    predecessors.set(anchor, tails[length - 1]);
+    tails[length] = anchor;
+  }
+
+  const longest: Anchor[] = [];
+  for (let anchor = tails.at(-1); anchor !== undefined; anchor = predecessors.get(anchor)) longest.push(anchor);
+  return longest.reverse();
 }

@@ -10,7 +10,7 @@ import { encodeYaml } from "../../talos/tree/encode-yaml.ts";
 import { groupConsecutive } from "../text/group-consecutive.ts";
 import { alignChildren, type Step, type ValuePair } from "./align-children.ts";
 import { compareLines, type SignedLine, withSign } from "./compare-lines.ts";
-import { nameItem } from "./name-item.ts";
+import { identifyItem } from "./name-item.ts";
 
 /** The changes that are shown together, and that nodes share either completely or not at all. */
 export interface Edit {
@@ -20,8 +20,8 @@ export interface Edit {
 export interface DiffLine extends SignedLine {
   /** The path of the value that the line belongs to. Lines with a common parent have the same `Step` objects. */
   readonly path: readonly Step[];
-  /** The position within the value, which tells equal lines of a multi-line text apart. */
-  readonly offset: number;
+  /** Tells equal lines of a multi-line text apart. See `toLines`. */
+  readonly position: number;
   /** Undefined for an unchanged line. All lines of an edit have the same object. */
   readonly edit?: Edit;
 }
@@ -75,11 +75,13 @@ const isListItem = ({ path }: ValuePair) => typeof path.at(-1)?.key === "number"
  * Checks whether the edits within a map or a list can be shown separately, each for the nodes that share it.
  *
  * That takes a change for each edit, and an edit for each change, which fails if `pairItems` found other pairs than
- * the comparison, or if a key is a secret. An item with a new name may really be another item, so it stays whole too.
+ * the comparison, or if a key is a secret. An item with a new name or first line may really be another item, so it stays
+ * whole too.
  */
 function isDivisible(parent: ValuePair, lines: readonly DiffLine[]): boolean {
   const { live, desired, changes } = parent;
-  if (isListItem(parent) && live && desired && nameItem(live) !== nameItem(desired)) return false;
+  const mayBeReplaced = () => lines[0]?.sign !== " " || identifyItem(live)?.value !== identifyItem(desired)?.value;
+  if (isListItem(parent) && mayBeReplaced()) return false;
 
   const counts = [...new Set(lines.flatMap(({ edit }) => edit ?? []))].map((edit) => edit.changes.length);
   return !counts.includes(0) && counts.reduce((sum, count) => sum + count, 0) === changes.length;
@@ -104,8 +106,19 @@ function replaceValue(value: ValuePair): readonly DiffLine[] {
   return asOneEdit(toLines(lines, { ...value, path }), value);
 }
 
+/**
+ * Adds the place of each line. The position of a live line is its number among equal lines, so that it doesn't depend
+ * on the length of a node's text. An insertion has no such line, and uses its line number.
+ */
 function toLines(lines: readonly SignedLine[], { path }: ValuePair): readonly DiffLine[] {
-  return lines.map((line, offset) => ({ ...line, path, offset }));
+  const occurrences = new Map<string, number>();
+  return lines.map(({ sign, text }, index) => {
+    if (sign === "+") return { sign, text, path, position: lines[index - 1]?.sign === " " ? index : 0 };
+
+    const position = (occurrences.get(text) ?? 0) + 1;
+    occurrences.set(text, position);
+    return { sign, text, path, position };
+  });
 }
 
 /** Encodes one side of some sibling values, with their keys or dashes and without indentation. */

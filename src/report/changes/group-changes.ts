@@ -88,9 +88,9 @@ function listEdits(node: SafeText, document: SafeDocumentDiff): readonly NodeEdi
 function withKeys(edits: readonly NodeEdit[]): readonly (NodeEdit & { readonly key: string })[] {
   const occurrences = new Map<string, number>();
   return edits.map((edit) => {
-    const { document, blocks, changes } = edit;
+    const { document, blocks } = edit;
     const lines = blocks.map((block) => block.lines.map(identifyLine));
-    const content = JSON.stringify([documentKey(document.id), document.kind, changes, lines]);
+    const content = JSON.stringify([documentKey(document.id), document.kind, lines]);
 
     const occurrence = (occurrences.get(content) ?? 0) + 1;
     occurrences.set(content, occurrence);
@@ -98,8 +98,8 @@ function withKeys(edits: readonly NodeEdit[]): readonly (NodeEdit & { readonly k
   });
 }
 
-function identifyLine({ path, offset, sign, text }: DiffLine): unknown {
-  return [path.map(({ key }) => key), offset, sign, text];
+function identifyLine({ path, position, sign, text }: DiffLine): unknown {
+  return [path.map(({ key }) => key), position, sign, text];
 }
 
 function shareEdit(edits: readonly NodeEdit[]): readonly SharedEdit[] {

@@ -24,6 +24,15 @@ const namingFields = [
   "slot",
 ];
 
+/** Finds the field that identifies an item of a redacted list. Its value may be any text, including a placeholder. */
+export function identifyItem(item: ConfigNode | undefined): { field: string; value: string } | undefined {
+  for (const field of namingFields) {
+    const value = scalarAt(item, field)?.text;
+    if (value !== undefined) return { field, value };
+  }
+  return undefined;
+}
+
 /** Matches a plain name, path or address. It rejects the placeholders of secrets, and any markup. */
 const plainName = /^[\w./:-]{1,200}$/;
 
@@ -33,9 +42,8 @@ const plainName = /^[\w./:-]{1,200}$/;
  * @returns undefined if the item has no identifying field, or its value isn't a plain name
  */
 export function nameItem(item: ConfigNode): string | undefined {
-  const field = namingFields.find((one) => scalarAt(item, one) !== undefined);
-  const value = field && scalarAt(item, field)?.text;
-  if (!field || !value || !plainName.test(value) || value.includes("://")) return undefined;
+  const { field = "", value = "" } = identifyItem(item) ?? {};
+  if (!plainName.test(value) || value.includes("://")) return undefined;
 
   const needsLabel = /^\d+$/.test(value) || field.startsWith("deviceSelector.");
   return needsLabel ? `${field.split(".").at(-1)} ${value}` : value;

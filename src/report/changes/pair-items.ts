@@ -13,7 +13,7 @@ import { nameItem } from "./name-item.ts";
 export type ItemPairs = ReadonlyMap<number, number>;
 
 /** Longer lists keep the pairs of the comparison, because every live item is scored against every desired item. */
-const maxCandidates = 200 * 200;
+const maxCandidates = 500 * 500;
 
 /**
  * Pairs the items of two redacted lists. An item without a partner is removed or added.
@@ -49,7 +49,8 @@ function describeItems(items: readonly ConfigNode[], otherList: readonly ConfigN
 /** Names each item. A name that is repeated, as for two routes to the same network, identifies neither item. */
 function uniqueNames(items: readonly ConfigNode[]): readonly (string | undefined)[] {
   const names = items.map(nameItem);
-  return names.map((name) => (names.indexOf(name) === names.lastIndexOf(name) ? name : undefined));
+  const byName = Map.groupBy(names, (name) => name);
+  return names.map((name) => (byName.get(name)?.length === 1 ? name : undefined));
 }
 
 function linesOf(item: ConfigNode): ReadonlySet<string> {
@@ -60,21 +61,22 @@ function linesOf(item: ConfigNode): ReadonlySet<string> {
   return new Set(lines);
 }
 
-/** Each criterion outweighs the ones after it. */
-const weights = { sameItem: 1e9, similarity: 1e4, compared: 1 };
+/** Each criterion outweighs the ones after it. If two items have swapped places, the smaller one is shown as moved. */
+const weights = { lineOfSameItem: 1e7, similarity: 1e4, compared: 1 };
 
 /** Scores how likely the desired item is an edit of the live item. Items with a score of 0 are never paired. */
 function scorePair(live: Item, desired: Item, wasCompared: boolean): number {
   if (live.keptName !== desired.keptName) return 0;
 
-  const common = [...live.lines].filter((line) => desired.lines.has(line));
+  const [fewer, more] = live.lines.size < desired.lines.size ? [live, desired] : [desired, live];
+  const common = [...fewer.lines].filter((line) => more.lines.has(line));
   // Two placeholders that look the same only stand for the same value if the comparison has checked that.
   if (!wasCompared && common.some(hasRedaction)) return 0;
 
   const similarity = (2 * common.length) / Math.max(1, live.lines.size + desired.lines.size);
   const isSameItem = live.keptName !== undefined || similarity === 1;
   return (
-    (isSameItem ? weights.sameItem : 0) +
+    (isSameItem ? common.length * weights.lineOfSameItem : 0) +
     Math.round(similarity * weights.similarity) +
     (wasCompared ? weights.compared : 0)
   );

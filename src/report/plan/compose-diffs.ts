@@ -60,12 +60,12 @@ function isOnlyVersions({ nodes, documents }: ChangeGroup, plan: SafePlan): bool
 }
 
 /** Matches an image's version, and the schematic id before it. */
-const imageRelease = /(\/[\da-f]{64})?:v?\d+\.\d+\.\d+(-(alpha|beta|rc)\.\d+)?/;
+const schematicAndVersion = /(\/[\da-f]{64})?:v?\d+\.\d+\.\d+(-(alpha|beta|rc)\.\d+)?/;
 
 /** Checks that only the releases of a hunk's images change. No highlight states a new registry, suffix or digest. */
 function keepsRepositories({ lines }: Hunk): boolean {
   const withoutReleases = (side: SignedLine["sign"]) =>
-    lines.flatMap(({ sign, text }) => (sign === side ? text.replace(imageRelease, "") : [])).join("\n");
+    lines.flatMap(({ sign, text }) => (sign === side ? text.replace(schematicAndVersion, "") : [])).join("\n");
   return withoutReleases("-") === withoutReleases("+");
 }
 

@@ -4,13 +4,15 @@ import type { SafePlan } from "../../../src/diff/redaction/redacted.ts";
 import { checkRunOutput } from "../../../src/report/plan/check-run-output.ts";
 import { renderComment } from "../../../src/report/plan/render-comment.ts";
 import { changedNode, plan } from "../../support/plans.ts";
-import { planFiles, planNodes, readMarkdown, type Sides } from "./read-diffs.ts";
+import { bare } from "./random-edits.ts";
+import { nodeNames, planFiles, planNodes, readMarkdown, type Sides } from "./read-diffs.ts";
 
 const sectionsOf = (safePlan: SafePlan) => readMarkdown(renderComment(safePlan, {}).join(""));
 const hunksOf = (sides: Sides) => sectionsOf(planNodes(() => sides)).flatMap(({ hunks }) => hunks);
 const signedLines = (sides: Sides) => hunksOf(sides).flatMap(({ lines }) => lines.filter((line) => line[0] !== " "));
 const breadcrumbs = (sides: Sides) => hunksOf(sides).map(({ header }) => header.split("@@")[1]?.trim());
 
+const tokens = ["ghp_0123456789abcdefghijABCDEFGHIJ012345", "ghp_zyxwvutsrqponmlkjihgZYXWVUTSRQ987654"] as const;
 const links = (...interfaces: object[]) => ({ machine: { network: { interfaces } } });
 const vlans = (...items: object[]) => links({ interface: "eth0", vlans: items });
 const file = (content: string) => ({ machine: { files: [{ path: "/var/a.conf", content }] } });
@@ -56,6 +58,23 @@ describe("a list", () => {
     expect(sections.map(({ title }) => title)).toEqual([1, 2, 3].map((n) => `cp${n} · 2 changes · +2 −2`));
   });
 
+  it.each([
+    { live: { deviceSelector: { hardwareAddr: "aa:*" } }, desired: { deviceSelector: { hardwareAddr: "bb:*" } } },
+    { live: { dummy: true }, desired: { ignore: true } },
+  ])("keeps a replaced item without a plain name in one section (%#)", ({ live, desired }) => {
+    const withAddress = (name: string) => links({ ...desired, addresses: [`192.0.2.${name.at(-1)}/24`] });
+    const sections = sectionsOf(planNodes((name) => ({ live: links(live), desired: withAddress(name) })));
+    expect(sections.map(({ nodes }) => nodes)).toEqual([["cp1"], ["cp2"], ["cp3"]]);
+  });
+
+  it("moves the smaller of two swapped items, so that an edit of the larger one stands out", () => {
+    const large = (last: string) => ({ path: "/var/large", content: `a\nb\nc\n${last}\n` });
+    const files = (...items: object[]) => ({ machine: { files: items } });
+    const small = { path: "/var/small" };
+    const lines = signedLines({ live: files(large("old"), small), desired: files(small, large("new")) });
+    expect(lines.map(bare)).toEqual(["+path: /var/small", "-old", "+new", "-path: /var/small"]);
+  });
+
   it("doesn't take two secrets for equal when it pairs the items by name", () => {
     const users = (...items: (readonly [string, string])[]) => ({
       apiVersion: "v1alpha1",
@@ -74,6 +93,20 @@ describe("a multi-line text", () => {
     const edited = (name: string) => (name === "cp1" ? "[a]\non\n[b]\noff\n" : "[a]\noff\n[b]\non\n");
     const safePlan = planNodes((name) => ({ live: file("[a]\noff\n[b]\noff\n"), desired: file(edited(name)) }));
     expect(sectionsOf(safePlan).map(({ nodes }) => nodes)).toEqual([["cp2", "cp3"], ["cp1"]]);
+  });
+
+  it("is shared by nodes that have the same edit, although their texts differ in length", () => {
+    const text = (name: string, value: string) => file(`${name === "cp1" ? "primary\n" : ""}first\n${value}\n`);
+    const safePlan = planNodes((name) => ({ live: text(name, "off"), desired: text(name, "on") }));
+    expect(sectionsOf(safePlan).map(({ nodes }) => nodes)).toEqual([nodeNames]);
+  });
+
+  it("marks only a moved line and a long insertion", () => {
+    const lines = Array.from({ length: 1000 }, (_, index) => [`line ${index}`, "---"]).flat();
+    const inserted = Array.from({ length: 700 }, (_, index) => (index % 2 === 0 ? "new" : "---"));
+    const desired = [...lines.slice(0, 1000), ...lines.slice(1001), ...inserted, "line 500"];
+    const signed = signedLines({ live: file(`${lines.join("\n")}\n`), desired: file(`${desired.join("\n")}\n`) });
+    expect([signed.filter((line) => line.startsWith("-")), signed.length]).toEqual([["-line 500"], 702]);
   });
 
   it("marks no unchanged line among thousands of edits", () => {
@@ -128,11 +161,19 @@ describe("a section", () => {
 
   it("shows equal edits of two documents whose secret names look the same", () => {
     const documents = (timeout: string) =>
-      ["0123456789abcdefghijABCDEFGHIJ012345", "zyxwvutsrqponmlkjihgZYXWVUTSRQ987654"]
-        .map((token) => `apiVersion: v1alpha1\nkind: FutureConfig\nname: ghp_${token}\ntimeout: ${timeout}\n`)
+      tokens
+        .map((token) => `apiVersion: v1alpha1\nkind: FutureConfig\nname: ${token}\ntimeout: ${timeout}\n`)
         .join("---\n");
     const sections = sectionsOf(planNodes(() => ({ live: documents("1m"), desired: documents("2m") })));
     expect(sections.map(({ title }) => title)).toEqual(["All 3 nodes · 2 changes · +2 −2"]);
+  });
+
+  it("marks only the changed one of two entries whose secret keys look the same", () => {
+    const labels = (value: string) => ({ machine: { nodeLabels: { [tokens[0]]: "same", [tokens[1]]: value } } });
+    expect(signedLines({ live: labels("old"), desired: labels("new") })).toEqual([
+      "-<secret> (2): old",
+      "+<secret> (2): new",
+    ]);
   });
 
   it.each([
