@@ -511,3 +511,33 @@ describe("the plan", () => {
     ]);
   });
 });
+
+describe("a failure that the plan didn't list", () => {
+  it("isn't accepted by the start of a node that it doesn't hold", async () => {
+    const scene = await clusterWith([longhornCheck]);
+    const longhorn = new Longhorn(scene.world);
+    const approval = approvalOf(await scene.prepare(`reboot m2 m3 ${flag}`));
+
+    Object.assign(longhorn, { status: { state: "detached", robustness: "unknown" }, replicaNodes: ["m3"] });
+    const paused = await scene.operate(`reboot m2 m3 ${flag}`, { approval });
+    expect([writesIn(scene.world, /^(cordon|reboot) /), outcomeOf(paused)]).toEqual([
+      ["cordon m2", "reboot m2"],
+      "waiting",
+    ]);
+  });
+
+  it("isn't accepted together with a check that only differs in its `name`", async () => {
+    const scene = await clusterWith([
+      { ...appCheck, name: "db" },
+      { ...appCheck, name: "web" },
+    ]);
+    const missing = new Set(["db"]);
+    scene.world.resources = ({ name = "" }) =>
+      missing.has(name) ? [] : [{ metadata: { name }, status: { ready: 3 } }];
+    const approval = approvalOf(await scene.prepare(`reboot m2 ${flag}`));
+
+    missing.add("web");
+    const paused = await scene.operate(`reboot m2 ${flag}`, { approval });
+    expect([scene.world.reboots, outcomeOf(paused)]).toEqual([[], "waiting"]);
+  });
+});

@@ -8,7 +8,7 @@ import { blocksNode, hashFailures, isWorse } from "../../src/operations/rules/fa
 import { beforeChanges } from "../../src/report/notice/read-aftermath.ts";
 import { UserError } from "../../src/shared/errors.ts";
 import { inspect } from "../support/world/inspect.ts";
-import { changedIn, nodesNamed, outcomeOf, sysctl, upgrade } from "../support/world/lacking.ts";
+import { changedIn, nodesNamed, outcomeOf, sysctl, upgrade, writesIn } from "../support/world/lacking.ts";
 import { Longhorn, volumeName } from "../support/world/longhorn.ts";
 import { noticeOf } from "../support/world/notice-of.ts";
 import { operateScene } from "../support/world/operate-scene.ts";
@@ -489,5 +489,26 @@ describe("a plan with a Longhorn volume that has one replica", () => {
     { name: "the drain is skipped", command: "upgrade all --no-drain", count: 0 },
   ])("has $count warnings if $name", async ({ command = "upgrade all", changes = {}, count }) => {
     expect(await findingsOf(command, changes)).toHaveLength(count);
+  });
+});
+
+describe("the node with a detached volume's last healthy replica", () => {
+  it("isn't drained if Kubernetes knows it by another name than the settings", async () => {
+    const { world, operate, longhorn } = await clusterWithLonghorn();
+    world.at("m3").hostname = "talos-abc-123";
+    const { resources } = world;
+    world.resources = (query) => JSON.parse(JSON.stringify(resources(query)).replaceAll("m3", "talos-abc-123"));
+    Object.assign(longhorn, { status: detached, replicaNodes: ["m3"] });
+
+    const paused = await operate("reboot m3");
+    expect([writesIn(world, /^(cordon|reboot) /), outcomeOf(paused)]).toEqual([[], "waiting"]);
+  });
+
+  it("doesn't reboot with --without-lock while the Kubernetes API is available", async () => {
+    const { world, operate, longhorn } = await clusterWithLonghorn();
+    Object.assign(longhorn, { status: detached, replicaNodes: ["m3"] });
+
+    const paused = await operate("reboot m2 m3 --without-lock");
+    expect([world.reboots, outcomeOf(paused)]).toEqual([["m2"], "waiting"]);
   });
 });
