@@ -27,6 +27,8 @@ export class BatchLaws {
   readonly #downSince = new Map<string, number>();
   /** The nodes whose guarded pod is evicted, until they are uncordoned. */
   readonly #evicted = new Set<string>();
+  /** The nodes whose drain has started, until they are uncordoned. */
+  readonly #draining = new Set<string>();
   readonly #executing = new Set<Process>();
 
   constructor(world: World, pool: Pool) {
@@ -83,6 +85,7 @@ export class BatchLaws {
     if (name !== undefined) {
       const one = this.#world.at(name);
       if (name === this.#pool.absent?.name) this.#break(`absent: ${what}`);
+      this.#trackDrain(what, name, runnerNode);
       if (what.startsWith("cordon") && name !== runnerNode) this.#checkCordons(one);
       if (what.startsWith("uncordon")) this.#evicted.delete(name);
       if (what.startsWith("evict")) this.#checkBudget(one);
@@ -94,6 +97,14 @@ export class BatchLaws {
       if (!isDown(one)) this.#downSince.delete(one.node.name);
       else if (!this.#downSince.has(one.node.name)) this.#downSince.set(one.node.name, this.#world.time.now());
     }
+  }
+
+  /** A handover cordons the runner's own node and leaves its pods running. Any other cordon starts a drain. */
+  #trackDrain(what: string, name: string, runnerNode: string | undefined): void {
+    const isDrainCordon = what.startsWith("cordon") && name !== runnerNode;
+    const isDisruption = isOurs(this.#world.at(name)) && /^(evict|delete|reboot|rollback|upgrade) /.test(what);
+    if (isDrainCordon || isDisruption) this.#draining.add(name);
+    if (what.startsWith("uncordon")) this.#draining.delete(name);
   }
 
   /** A node that is down already is being repaired, and costs nothing more. */
@@ -146,7 +157,7 @@ export class BatchLaws {
   /** A plan may report the checks at any time. */
   #checkNoneDrained(): void {
     const isExecuting = [...this.#executing].some((process) => !process.dead && process === this.#world.lease?.process);
-    const drained = this.#drained();
+    const drained = this.#drained().filter(({ node }) => this.#draining.has(node.name));
     if (isExecuting && drained.length > 0) this.#break(`checks while drained: ${namesOf(drained)}`);
   }
 

@@ -7,9 +7,15 @@ const seeds = seedsUpTo(5);
 
 const pastFailures = [33, 121, 5083, 7116, 80073, 586328466];
 
-it.each([...seeds, ...pastFailures])("the fault schedule with seed %i breaks no law of batches", async (seed) => {
-  expect((await runBatchSchedule(seed)).failure).toBeUndefined();
-});
+/** The checks run while a handover's cordon keeps runners off a node, which isn't drained yet. */
+const cordonedByHandover = 837364490;
+
+it.each([...seeds, ...pastFailures, cordonedByHandover])(
+  "the fault schedule with seed %i breaks no law of batches",
+  async (seed) => {
+    expect((await runBatchSchedule(seed)).failure).toBeUndefined();
+  },
+);
 
 /** The revert of `upgrade-k8s` starts with one kubelet, while a check fails. A staged change isn't a revert. */
 const pastBadChanges = [38, 67000030];

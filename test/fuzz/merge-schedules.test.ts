@@ -18,8 +18,10 @@ const lostCheck = 273;
 const plainRevert = 5001;
 // Killed before a config that the journal has noted. That is no change by hand.
 const neverSent = 5014;
+// A Kubernetes upgrade is aborted when only kube-proxy is left, which suspends automatic sync.
+const abortedBeforeProxy = 996375599;
 
-it.each([...seeds, closingWindow, lostCheck, plainRevert, neverSent])(
+it.each([...seeds, closingWindow, lostCheck, plainRevert, neverSent, abortedBeforeProxy])(
   "the merge schedule with seed %i breaks no invariant",
   async (seed) => {
     expect((await runMergeSchedule(seed)).failure).toBeUndefined();

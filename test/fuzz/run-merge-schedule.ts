@@ -295,7 +295,9 @@ function findBehind(desired: string, scene: MergeScene) {
     const keepsImages = one.node.role === "worker" && !hasConfigs(scene.cluster);
     const wanted = valuesOf(keepsImages ? desired.replace(/^cluster:.*/ms, "") : desired);
     const live = valuesOn(one, scene).slice(0, keepsImages ? wanted.length : undefined);
-    return live.join() !== wanted.join() || !desired.includes(`:${one.runs.version}\n`);
+    // A Kubernetes upgrade only updates kube-proxy's pods after every node has its new config.
+    const hasProxy = desired.includes(`image: ${scene.world.proxy.imageOn(one)}\n`);
+    return live.join() !== wanted.join() || !desired.includes(`:${one.runs.version}\n`) || !hasProxy;
   });
 }
 
