@@ -1,6 +1,6 @@
 /** `npm run test:github`, unchanged, against the simulated GitHub. */
 import { once } from "node:events";
-import { existsSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { createInterface } from "node:readline";
 import { expect, test } from "vitest";
 import { readShippedAction } from "../../playground/start-playground.ts";
@@ -11,6 +11,7 @@ import { runnerVersion } from "../../simulators/runner/runner-pool.ts";
 import { startWorkflows } from "../../simulators/runner/start-workflows.ts";
 import { startArtifactService } from "../../simulators/services/start-artifact-service.ts";
 import { startHttpService } from "../../simulators/services/start-http-service.ts";
+import { renovateSources } from "../../src/cli/init/versions-file.ts";
 import { labWorkflow, startNodes } from "../real-github/lab.ts";
 import { steps } from "../real-github/steps.ts";
 import { atEnd } from "../support/at-end.ts";
@@ -18,6 +19,7 @@ import { bundles } from "../support/bundles.ts";
 import { adminPermissions, textsOf } from "../support/clone-for-setup.ts";
 import { calm, startTestGitHub } from "../support/github.ts";
 import { findSetupPage, registerInBrowser } from "../support/register-in-browser.ts";
+import { renovateTo } from "../support/renovate-to.ts";
 import { temporaryFolder } from "../support/temporary-folder.ts";
 
 async function start({ scopes = ["repo", "workflow", "delete_repo"] } = {}) {
@@ -89,6 +91,16 @@ async function startActions({ world, server }: Awaited<ReturnType<typeof start>>
   return lab.cluster;
 }
 
+/** Checks that Renovate can make the update that CONTRIBUTING.md tells the reader to wait for. */
+function expectRenovateUpdate(files: Readonly<Record<string, string>>): void {
+  const instructions = readFileSync(new URL("../../CONTRIBUTING.md", import.meta.url), "utf8");
+  const source = Object.entries(renovateSources).find(([product]) =>
+    instructions.includes(`Wait for a pull request that updates ${product},`),
+  );
+  const updated = Object.entries(renovateTo(files, source?.[1].name ?? "", "1.99.0"));
+  expect(updated.filter(([path, text]) => text !== files[path])).not.toEqual([]);
+}
+
 test("goes through the main path on a personal account, and deletes its repository", {
   timeout: 1_200_000,
 }, async () => {
@@ -108,7 +120,7 @@ test("goes through the main path on a personal account, and deletes its reposito
   expect(output.match(/(?<=^passed +)\S.*(?= \(\d+ s\)$)/gm), output).toEqual(steps.map(({ name }) => name));
   expect(output).toMatch(/Left for you: delete the App.*\nDeleted alice\/trial\.$/);
   expect(output).toContain("The first 15 of 22 steps run unattended");
-  expect(repository && textsOf(repository)["renovate.json"]).toContain("siderolabs/talos");
+  expectRenovateUpdate(repository ? textsOf(repository) : {});
   expect(exitCode).toBe(0);
   expect(scene.names()).toEqual(scene.before);
 
