@@ -29,10 +29,7 @@ export function renderDrift(
 ): string {
   const others = nodes.filter((name) => !abandoned.some((trial) => trial.nodes.includes(name)));
   const titles = abandoned.map((trial) => describeTrial(trial.nodes, trial.pullRequest, "abandoned"));
-  if (others.length > 0)
-    titles.push(
-      `${escapeMarkdown(shortList(others, 4))} ${others.length === 1 ? "differs" : "differ"} from the default branch`,
-    );
+  if (others.length > 0) titles.push(describeDiffering(others));
 
   const next = stuckPush
     ? `The sync of ${stuckPush} still requires action. See its comment for the next steps.`
@@ -43,9 +40,17 @@ export function renderDrift(
   return [`${mention(people)} **${titles.join(". ")}.**`.trim(), next, details].join("\n\n");
 }
 
-/** Writes `talos-m02 runs #3, which isn't merged`, as Markdown. */
+/**
+ * Writes `talos-m02 differs from the default branch because of #3, which isn't merged`, as Markdown.
+ *
+ * It doesn't say that the node runs the change, which may only be staged or partly applied.
+ */
 export function describeTrial(nodes: readonly string[], pullRequest: number, status: "trial" | "abandoned"): string {
-  return `${escapeMarkdown(shortList(nodes, 4))} ${nodes.length === 1 ? "runs" : "run"} #${pullRequest}, which ${statuses[status].phrase}`;
+  return `${describeDiffering(nodes)} because of #${pullRequest}, which ${statuses[status].phrase}`;
+}
+
+function describeDiffering(nodes: readonly string[]): string {
+  return `${escapeMarkdown(shortList(nodes, 4))} ${nodes.length === 1 ? "differs" : "differ"} from the default branch`;
 }
 
 /** Builds the notice about unreachable nodes. If `nodes` is empty, the notice resolves the earlier one. */

@@ -300,7 +300,7 @@ describe.each(["plan", "sync"] as const)("with onMerge: %s, a node that runs a p
   it("needs nobody until the pull request is closed", async () => {
     const scene = await tried();
     expect([await readDashboard(scene), await readDashboard(scene, "abandoned")]).toMatchObject([
-      { needsYou: false, reason: { text: "w1 runs #99, which isn't merged." } },
+      { needsYou: false, reason: { text: "w1 differs from the default branch because of #99, which isn't merged." } },
       { needsYou: true, reason: { status: "abandoned" } },
     ]);
   });
