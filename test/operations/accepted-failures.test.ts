@@ -489,7 +489,7 @@ describe("the plan", () => {
 
     const offer = "at the risk of losing data, run";
     expect((await scene.prepare("upgrade all")).findings[0]?.hint).toContain(offer);
-    expect((await scene.prepare(`upgrade all ${flag}`)).findings[0]?.hint).toMatch(/Longhorn .* can lose data/);
+    expect((await scene.prepare(`upgrade all ${flag}`)).findings[0]?.message).toMatch(/Longhorn .* can lose data/);
     expect((await noticeOf(scene, await scene.operate("upgrade all")))?.hint).toContain(offer);
   });
 

@@ -28,11 +28,11 @@ const areas: Readonly<Record<string, SafetyArea>> = {
   checks: {
     sources: [
       "src/health/{gates/check-failure,gates/run-checks,storage-outage}.ts",
-      "src/operations/{engine/gates/gate-checks,engine/gates/gate-flags,rules/accepted-failures,rules/failing-checks}.ts",
+      "src/operations/{engine/gates/gate-checks,engine/gates/gate-flags,rules/accepted-failures,rules/await-storage,rules/failing-checks}.ts",
     ],
     tests: [
       "test/health/run-checks.test.ts",
-      "test/operations/{accepted-failures,checks-and-changes,gate-flags,longhorn,rook-ceph,rules/decide,rules/start-next}.test.ts",
+      "test/operations/{accepted-failures,checks-and-changes,gate-flags,longhorn,repair-with-storage,rook-ceph,rules/decide,rules/start-next}.test.ts",
     ],
   },
   rules: {

@@ -136,7 +136,7 @@ export const nodeCodes = {
       {
         severity: "warning",
         when: "the operation is a [repair](../internals/operations.md#repair-a-bad-change)",
-        fix: "Check which nodes reboot without a drain.",
+        fix: "Check which nodes reboot without a drain, or without waiting for your storage.",
       },
     ],
   },

@@ -9,7 +9,7 @@ import type { GateFinding } from "../gate.ts";
 import type { HiddenFault, ListObjects, Operator, Staleness, StatusSource, StorageProblem } from "./operator.ts";
 
 const singleReplicaAdvice =
-  "If a volume is meant to have only one replica, set Longhorn's `node-drain-policy` to `allow-if-replica-is-stopped`. If its app runs on another node than the replica, use `block-for-eviction-if-contains-last-replica` instead.";
+  "If a volume is meant to have only one replica, set Longhorn's `node-drain-policy` to `allow-if-replica-is-stopped`. If its app runs on another node than the replica, use `block-for-eviction-if-contains-last-replica` instead. Don't relax the policy for a volume that has lost its other replicas, because that can lose data.";
 
 const degradedAdvice =
   "Longhorn rebuilds degraded volumes automatically. If a volume stays degraded, check that Longhorn has a usable disk on a separate node for each replica. Repair or add a disk, or lower `spec.numberOfReplicas` with `kubectl -n longhorn-system edit volumes.longhorn.io <name>`. Salvage or delete a faulted volume.";

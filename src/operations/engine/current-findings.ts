@@ -128,7 +128,9 @@ async function refreshChecks(findings: readonly GateFinding[], { cluster, ports,
   if (failures === undefined) return findings;
 
   return findings.flatMap((finding) => {
-    if (!isAboutCheck(finding) || failures.some((one) => one.finding.message === finding.message)) return finding;
+    // The message of an accepted failure may start with its risk.
+    const isSame = failures.some((one) => finding.message.endsWith(one.finding.message));
+    if (!isAboutCheck(finding) || isSame) return finding;
     const now = failures.find(({ check }) => finding.message.includes(checkTitle(check)))?.finding;
     return now ? { ...finding, code: now.code, message: now.message, evidence: [] } : [];
   });

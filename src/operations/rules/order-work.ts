@@ -8,10 +8,12 @@ import { isRepair } from "../../health/repair.ts";
 import { sharesZone, surveyWorkers, type WorkerSurvey } from "../../health/survey-workers.ts";
 import { isFinished, openChangeOf } from "../state/operation-record.ts";
 import { isDisruptive, type PlannedTask } from "../state/planned-task.ts";
+import { awaitsStorage } from "./await-storage.ts";
 import { kindOfChange } from "./kind-of-change.ts";
 import {
   type ClusterAndActions,
   hasTask,
+  idleNodes,
   isFixOf,
   isRevertOf,
   type RolloutNode,
@@ -100,7 +102,7 @@ export function groupUnfinished(scope: RolloutScope<ClusterAndActions>): readonl
  */
 export function priorityOf(node: QueuedNode, scope: RolloutScope<ClusterAndActions>): Priority {
   const { name, entry, task, observed, isDrained, takesRunnerDown } = node;
-  if (isRepair(scope.state.cluster, name, scope.plan.intent)) return "repair";
+  if (isRepair(scope.state.cluster, name, scope.plan.intent) && !awaitsDrainedNode(node, scope)) return "repair";
   // Another run has to change the runner's node, so that node keeps its place in the plan.
   if (takesRunnerDown) return "planned";
   if (isDrained) return "drained";
@@ -110,6 +112,11 @@ export function priorityOf(node: QueuedNode, scope: RolloutScope<ClusterAndActio
   if (openChangeOf(entry) === undefined) return "planned";
   // Finish an open change first. If the change broke the node, the gates of all other nodes would wait for it.
   return task.unchanged ? "unverified" : "interrupted";
+}
+
+/** Checks whether a repair waits for the storage checks, which can't run until a node that was left drained is back. */
+function awaitsDrainedNode(node: QueuedNode, scope: RolloutScope<ClusterAndActions>): boolean {
+  return awaitsStorage(node, scope) && idleNodes(scope).some(({ name, isDrained }) => isDrained && name !== node.name);
 }
 
 /** Checks whether an evicted app is stuck on the node. If its pod's node is unknown, assumes the original node. */

@@ -1,6 +1,6 @@
 /** The input and the output of `decide`, as plain data. */
 
-import type { OperationSettings } from "../../desired/cluster/cluster.ts";
+import type { HealthCheck, OperationSettings } from "../../desired/cluster/cluster.ts";
 import type { AppStatus } from "../../health/apps/read-app-statuses.ts";
 import type { GateFinding } from "../../health/gate.ts";
 import type { CheckFailure } from "../../health/gates/check-failure.ts";
@@ -24,6 +24,8 @@ export interface Rollout {
   readonly owned: ReadonlySet<string>;
   /** The workers that may be powered off on purpose. */
   readonly mayBeOff?: readonly string[];
+  /** One of the user's checks reads the health of replicated storage. */
+  readonly checksStorage?: boolean;
   /** No work follows, so a false check at the end only causes a warning, unless it has `onFailure: revert`. */
   readonly endsDespiteChecks?: boolean;
 }
@@ -100,6 +102,8 @@ export interface Wait extends Problem {
   readonly obstacle: ObstacleName;
   /** Identifies the wait across changing messages. Defaults to the obstacle. */
   readonly subject?: string;
+  /** Set if the wait is for one of the user's checks. */
+  readonly check?: HealthCheck;
   /** The observed details. Unlike the message, they may change without restarting the timeout. */
   readonly evidence?: string;
   /** The log to report if the wait ends in a pause. */

@@ -1,12 +1,13 @@
 /** Turns a wait that times out into a pause. A paused operation never leaves a node cordoned. */
 
-import type { OperationSettings } from "../../desired/cluster/cluster.ts";
+import type { HealthCheck, OperationSettings } from "../../desired/cluster/cluster.ts";
 import { revertHint } from "../../health/repair.ts";
 import type { ErrorCode } from "../../shared/errors.ts";
 import { isUnfinishedAfterCordon, mayBeCordoned } from "../state/node-attempt.ts";
 import type { Reason } from "../state/operation.ts";
 import { waitingCode } from "../state/operation-record.ts";
-import { findSuspects } from "./failing-checks.ts";
+import { removeCheckHint, withFailingChecks } from "./describe-checks.ts";
+import { acceptsFailures, findSuspects } from "./failing-checks.ts";
 import { limitOf, obstacles } from "./obstacles.ts";
 import type { Decision, Wait } from "./rollout.ts";
 import { isReachable, type RolloutNode, type RolloutScope } from "./rollout-scope.ts";
@@ -24,10 +25,15 @@ export function waitOrPause(waits: readonly Wait[], scope: RolloutScope, now: nu
   if (obstacles[overdue.obstacle].meaning === "harm") return blameLatest(overdue, scope);
 
   const seconds = secondsOf(overdue, scope.plan.settings);
-  const limit = hasLasted(overdue.message, seconds, scope, now)
-    ? `Timed out after ${formatLimit(seconds)}`
-    : `The status kept changing, and the wait timed out after ${formatLimit(maxTimeoutFactor * seconds)}`;
-  const decision = pause(timeoutReason({ ...overdue, message: `${describeWait(overdue)}. ${limit}` }), scope);
+  const keptChanging = !hasLasted(overdue.message, seconds, scope, now);
+  const limit = keptChanging
+    ? `The status kept changing, and the wait timed out after ${formatLimit(maxTimeoutFactor * seconds)}`
+    : `Timed out after ${formatLimit(seconds)}`;
+
+  const hasFlagFailed = keptChanging && overdue.check !== undefined && acceptsFailures(scope.plan.intent.consents);
+  const hint = hasFlagFailed ? removeCheckHint : overdue.hint;
+  const reason = timeoutReason({ message: `${describeWait(overdue)}. ${limit}`, hint, log: overdue.log });
+  const decision = pause(reason, scope, overdue.check);
   return decision.kind === "pause" ? { ...decision, wait: overdue } : decision;
 }
 
@@ -72,10 +78,16 @@ function formatLimit(seconds: number): string {
   return seconds < 120 ? `${seconds} seconds` : `${Math.round(seconds / 60)} minutes`;
 }
 
-/** Uncordons the drained nodes, and then pauses. Fails instead if a node can't be uncordoned. */
-export function pause(reason: Reason, scope: RolloutScope): Decision {
+/**
+ * Uncordons the drained nodes, and then pauses. Fails instead if a node can't be uncordoned.
+ *
+ * @param awaited the check whose timeout is the cause
+ */
+export function pause(cause: Reason, scope: RolloutScope, awaited?: HealthCheck): Decision {
   if (scope.state.running.size > 0) return waitForActions;
 
+  // Any other pause, such as for a maintenance window, ends without a user's decision.
+  const reason = cause.code === waitingCode ? withFailingChecks(cause, scope.state, awaited) : cause;
   const nodes = [...scope.nodes.values()];
   if (scope.state.cluster.kubernetes.kind !== "read") {
     const possiblyCordoned = nodes.filter((node) => mayHaveCordon(node, scope));

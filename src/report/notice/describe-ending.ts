@@ -7,7 +7,7 @@ import { durationText, plural, shorten, shortList } from "../../shared/plain-tex
 import { completeHint, type Reader } from "../complete-hint.ts";
 import { describeAvailability, stateUnknown } from "../describe-availability.ts";
 import { type Ending, problemsOf, statusOf, unsettledNodesOf } from "../operation/ending-status.ts";
-import { canResume, hintSuggests, resumesByRerun } from "../operation/resume-command.ts";
+import { aboutOperation, canResume, hintSuggests } from "../operation/resume-command.ts";
 import { isIdle } from "../operation/summarize-progress.ts";
 import { shortenHint } from "../shorten-hint.ts";
 import { isActionRequired, type Status, statuses } from "../status.ts";
@@ -48,7 +48,7 @@ export function describeEnding(ending: Ending, origin: NoticeOrigin, aftermath: 
     isActionRequired({ event }) ? undefined : describeChange(aftermath),
   ]);
   const state = joinSentences([describeCluster(ending, event, aftermath), listNodesByState(ending)]);
-  const subject = { ...ending, resumesByRerun: hasProgress(ending) && resumesByRerun(ending) };
+  const subject = hasProgress(ending) ? aboutOperation(ending) : ending;
   const hints = [adviseResuming(ending), problems[0]?.hint].map((hint = "") =>
     shortenHint(completeHint(hint, subject, reader)),
   );

@@ -34,7 +34,7 @@ import {
 import { nodeStates, orderRows } from "./operation-rows.ts";
 import { totalMs } from "./progress-events.ts";
 import { stageCells, terminalStagePlan } from "./render-stages.ts";
-import { canResume, completeProgress, hintSuggests, resumesByRerun } from "./resume-command.ts";
+import { aboutOperation, canResume, completeProgress, hintSuggests } from "./resume-command.ts";
 import { type ShownState, shownState, stateBadges } from "./shown-state.ts";
 import { byUrgency } from "./summarize-progress.ts";
 import { withoutRepeats } from "./without-repeats.ts";
@@ -127,7 +127,7 @@ function needsAction(warning: { readonly code: string }): boolean {
 function resumeText(progress: Safe<OperationProgress>, shownReason: Safe<Reason> | undefined, reader: Reader): string {
   if (!canResume(progress)) return "";
 
-  const command = completeHint(resumesByRerun(progress) ? "`<command>`" : "`continue`", progress, reader);
+  const command = completeHint("`continue`", aboutOperation(progress), reader);
   return hintSuggests(shownReason, command) ? "" : logLine(`To resume, run ${command}.`);
 }
 

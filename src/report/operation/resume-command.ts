@@ -3,7 +3,7 @@ import type { Safe } from "../../diff/redaction/redact-data.ts";
 import { isFinal, type OperationProgress } from "../../operations/state/operation.ts";
 import { waitingCode } from "../../operations/state/operation-record.ts";
 import type { ErrorCode, Problem } from "../../shared/errors.ts";
-import { completeHints, type Reader } from "../complete-hint.ts";
+import { completeHints, type HintSubject, type Reader } from "../complete-hint.ts";
 
 /** Checks whether the command has to be run again, because `continue` needs a Kubernetes API that may be missing. */
 export function resumesByRerun({ command, nodes, findings }: Safe<OperationProgress>): boolean {
@@ -17,7 +17,14 @@ export function resumesByRerun({ command, nodes, findings }: Safe<OperationProgr
 
 /** Completes the commands in an operation's hints. If `continue` can't resume, the original command is suggested. */
 export function completeProgress(progress: Safe<OperationProgress>, reader: Reader): Safe<OperationProgress> {
-  return completeHints(progress, { ...progress, resumesByRerun: resumesByRerun(progress) }, reader);
+  return completeHints(progress, aboutOperation(progress), reader);
+}
+
+/** Returns the subject of hints about an operation that has started. */
+export function aboutOperation(progress: Safe<OperationProgress>): HintSubject {
+  const remaining = progress.nodes.filter(({ state }) => state !== "done").map(({ name }) => name);
+  const remainingNodes = remaining.length < progress.nodes.length ? remaining : undefined;
+  return { ...progress, resumesByRerun: resumesByRerun(progress), remainingNodes };
 }
 
 /** Returns the command that resumes the operation, in canonical form. Undefined if resuming can't finish it. */

@@ -19,7 +19,7 @@ import { type RolloutJournal, toScope } from "../../../src/operations/rules/roll
 import { startNext } from "../../../src/operations/rules/start-next.ts";
 import type { NodeEvent } from "../../../src/operations/state/node-lifecycle.ts";
 import type { Reason } from "../../../src/operations/state/operation.ts";
-import { resumeSeconds } from "../../../src/operations/state/operation-record.ts";
+import { type NodeRecord, resumeSeconds } from "../../../src/operations/state/operation-record.ts";
 import type { TaskStatus } from "../../../src/operations/state/planned-task.ts";
 import { before, begin, complete, entryAfter, write } from "../../support/entry-after.ts";
 import { emptyJournal, withCheckBaseline } from "../../support/journals.ts";
@@ -50,6 +50,7 @@ interface Case {
   readonly verified?: number;
   readonly runnerNode?: string;
   readonly repairs?: readonly string[];
+  readonly checksStorage?: boolean;
   readonly withoutLock?: boolean;
   readonly allow?: readonly ["failing-checks"];
   readonly journal?: Partial<RolloutJournal>;
@@ -78,7 +79,8 @@ function scopeFor(one: Case) {
   const nodes = names.map((name) => nodeIntent(name, work));
   const sync = { ...intent("sync", nodes, { withoutLock, allow }), repairs };
   const tasks = nodes.map((node) => ({ intent: node, summary: "", unchanged: unchanged.includes(node.node.name) }));
-  const plan = { tasks, runnerNode, intent: sync, settings: toOperations({ maxUnavailable }), owned: new Set(names) };
+  const settings = toOperations({ maxUnavailable });
+  const plan = { tasks, runnerNode, intent: sync, settings, owned: new Set(names), checksStorage: one.checksStorage };
 
   const entries = names.map((name) => entryAfter(name, name === "c-w1" ? events : []));
   const verifiedCountByKind = Object.fromEntries(tasks.map((task) => [kindOfChange(task), verified]));
@@ -168,6 +170,23 @@ function lastReplicaOn(node: string): FailedCheck {
   return { ...failedCheck, ...toFailure(failedCheck.check, [cause]) };
 }
 
+const failedStorage: FailedCheck = {
+  ...failedCheck,
+  check: { apiVersion: "ceph.rook.io/v1", kind: "CephCluster", expr: "status.ceph.ok" },
+};
+
+/** c-w1 is unhealthy but still runs pods, and the journal has this entry for c-w2. */
+function repairAfter(previous: NodeRecord): Case {
+  return {
+    repairs: ["c-w1"],
+    checksStorage: true,
+    cluster: { facts: { "c-w1": { ready: false } } },
+    journal: { nodes: names.map((name) => (name === "c-w2" ? previous : entryAfter(name, []))) },
+    state: { failedChecks: [failedStorage] },
+  };
+}
+const secondRepair = repairAfter(entryAfter("c-w2", [begin, write("reboot"), complete]));
+
 const tables: Readonly<Record<string, readonly Row<string>[]>> = {
   "if the checks didn't run": [
     { name: "holds a reboot", ...checksDidNotRun, expected: "wait no_answer" },
@@ -176,6 +195,33 @@ const tables: Readonly<Record<string, readonly Row<string>[]>> = {
   "with a volume's last replica": [
     { name: "holds its node", state: { failedChecks: [lastReplicaOn("c-w1")] }, expected: "wait check_false" },
     { name: "starts another node", state: { failedChecks: [lastReplicaOn("c-w2")] }, expected: "change c-w1" },
+  ],
+  "for a repair after another node's change": [
+    { name: "waits for the storage after a reboot", ...secondRepair, expected: "wait check_false" },
+    {
+      name: "waits for the storage after an earlier round",
+      ...repairAfter({ ...entryAfter("c-w2", []), changedEarlier: true }),
+      expected: "wait check_false",
+    },
+    {
+      name: "starts after a config without a reboot",
+      ...repairAfter(entryAfter("c-w2", [begin, write("apply"), complete])),
+      expected: "change c-w1",
+    },
+    { name: "waits if the checks didn't run", ...secondRepair, ...checksDidNotRun, expected: "wait no_answer" },
+    {
+      name: "starts without a storage check, even if the checks didn't run",
+      ...secondRepair,
+      ...checksDidNotRun,
+      checksStorage: false,
+      expected: "change c-w1",
+    },
+    {
+      name: "starts an automatic revert",
+      ...secondRepair,
+      work: { isAutomaticRevert: true },
+      expected: "change c-w1",
+    },
   ],
   "for a node that was left drained": [
     { name: "uncordons it for the checks", ...checksDidNotRun, cluster: drained, expected: "uncordon c-w1" },

@@ -55,7 +55,7 @@ export async function withCommonGates(
   const snapshotProblem = plan.takesSnapshot ? await ports.access.storedSnapshots.whyNotSaved() : undefined;
   // Don't redact the branch name, because redacting it could confirm a guess at a secret.
   prepared.redactor.addVisible(noteOtherBase(spec.otherBase).map(({ message }) => message));
-  const plannerFindings = gateUnhealthyNodes(plan, prepared.findings);
+  const plannerFindings = gateUnhealthyNodes(plan, prepared.findings, spec);
 
   const settings = {
     verification: describeVerification(plan, spec),

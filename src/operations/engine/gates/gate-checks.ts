@@ -12,13 +12,20 @@ import type { Abortable } from "../../../health/probes.ts";
 import { isRepair } from "../../../health/repair.ts";
 import { requireConsent } from "../../../health/require-consent.ts";
 import { hashAccepted, splitAccepted } from "../../rules/accepted-failures.ts";
-import { acceptsFailures, blocksNode, isWorse, offerToAccept } from "../../rules/failing-checks.ts";
+import { offerToAccept } from "../../rules/describe-checks.ts";
+import { acceptsFailures, blocksNode, isWorse } from "../../rules/failing-checks.ts";
 import { guardsRevert, isRemedy } from "../../rules/revert-first.ts";
 import { isCordonedSinceReboot, isRevertOf } from "../../rules/rollout-scope.ts";
 import { bindParts } from "../planning/bind-plan.ts";
 import { acceptedPrefix } from "../planning/compare-digests.ts";
-import { type ExecutablePlan, hasDisruptiveWork, listDisruptiveWork } from "../planning/executable-plan.ts";
+import {
+  changingTasks,
+  type ExecutablePlan,
+  hasDisruptiveWork,
+  listDisruptiveWork,
+} from "../planning/executable-plan.ts";
 import type { OperationSpec, PreparePorts } from "../planning/operation-spec.ts";
+import { forecastRepairs } from "./forecast-repairs.ts";
 
 interface CheckResults {
   readonly failures: readonly CheckFailure[];
@@ -81,12 +88,20 @@ export function gateChecks(
   spec: OperationSpec,
 ): readonly GateFinding[] {
   const { accepted, blocking } = splitAccepted(failures, plan.acceptedFailures ?? []);
+  const ofAccepted = accepted.map((failure) => describeAccepted(failure, plan));
+  if (plan.intent.consents.withoutLock && plan.prepared.observation.kubernetes.kind !== "read") {
+    const ignored = [...blocking.map(({ finding }) => finding), ...skippedChecks(skipped)];
+    return [...ofAccepted, ...ignored.map((finding) => ({ ...asWarning(finding), hint: withoutLockHint }))];
+  }
+
   return [
-    ...accepted.map((failure) => describeAccepted(failure, plan)),
+    ...ofAccepted,
     ...blocking.map((failure) => describeBlocking(failure, listExempt(failure.check, plan, spec), plan)),
-    ...skippedChecks(skipped).map((finding) => describeSkipped(finding, listExempt(undefined, plan, spec))),
+    ...skippedChecks(skipped).map((finding) => describeSkipped(finding, listExempt(undefined, plan, spec), plan)),
   ];
 }
+
+const withoutLockHint = "With `--without-lock`, no node waits for the checks while the Kubernetes API is down.";
 
 /** Lists all causes instead of only the first few, because the approver accepts each of them. */
 function describeAccepted({ check, finding, causes = [] }: CheckFailure, { intent }: ExecutablePlan): GateFinding {
@@ -98,33 +113,44 @@ function describeAccepted({ check, finding, causes = [] }: CheckFailure, { inten
   const storage = findCheckedStorage(check);
   if (storage === undefined) return accepted;
 
-  const hint = `Accepted with \`--allow failing-checks\`. Going ahead before ${storage.name} has recovered can lose data. No node waits for these problems, even if an earlier node's reboot prolongs them. Any other failure still pauses the operation.`;
-  return { ...accepted, hint };
+  const message = `Going ahead before ${storage.name} has recovered can lose data. ${finding.message}`;
+  const hint =
+    "Accepted with `--allow failing-checks`. No node waits for these problems, even if an earlier node's reboot prolongs them. Any other failure still pauses the operation.";
+  return { ...accepted, message, hint };
 }
 
 function describeBlocking(failure: CheckFailure, exempt: readonly string[], plan: ExecutablePlan): GateFinding {
   const { check, finding } = failure;
-  const isAwaited = isWorse(failure, plan.carryover?.checkBaseline) || hasDisruptiveWork(plan, exempt);
-  const hint = [finding.hint, describeEffect(failure, exempt, isAwaited), offerToAccept(check)].filter(Boolean);
-  return { ...asWarning(finding), isAwaited, hint: hint.join(" ") };
+  const blocksAnyChange = isWorse(failure, plan.carryover?.checkBaseline) && !isAllExempt(plan, exempt);
+  const isAwaited = blocksAnyChange || hasDisruptiveWork(plan, exempt);
+  const hint = [finding.hint, describeEffect(failure, exempt, isAwaited), isAwaited && offerToAccept(check)];
+  return { ...asWarning(finding), isAwaited, hint: hint.filter(Boolean).join(" ") };
 }
 
-function describeSkipped(finding: GateFinding, exempt: readonly string[]): GateFinding {
-  return { ...asWarning(finding), isAwaited: true, hint: describeEffect({}, exempt, true) };
+function describeSkipped(finding: GateFinding, exempt: readonly string[], plan: ExecutablePlan): GateFinding {
+  return { ...asWarning(finding), isAwaited: true, hint: describeEffect({}, exempt, !isAllExempt(plan, exempt)) };
+}
+
+/** Checks whether all of the plan's changes are on exempt nodes. False for a plan that only verifies nodes. */
+function isAllExempt(plan: ExecutablePlan, exempt: readonly string[]): boolean {
+  const tasks = changingTasks(plan);
+  return tasks.length > 0 && tasks.every(({ intent }) => exempt.includes(intent.node.name));
 }
 
 /**
  * Lists the nodes whose change may be the fix, and so starts although the check fails: a repair, a replacement for an
  * unverified change, a revert, or the change of a node that is still cordoned after a reboot. A revert that reboots is
- * only exempt from checks with `onFailure: revert`.
+ * only exempt from checks with `onFailure: revert`, and some repairs aren't exempt from the storage checks.
  */
 function listExempt(check: HealthCheck | undefined, plan: ExecutablePlan, spec: OperationSpec): readonly string[] {
   const { intent, prepared, rounds, nodesToRevert = [], replacedNodes = [] } = plan;
   const journal = { rounds, nodesToRevert, replacedNodes };
   const cordoned = listCordonedSinceReboot(plan, spec);
+  const awaitingStorage = check && findCheckedStorage(check) ? forecastRepairs(plan, spec).waiting : [];
+  const mayRemediate = (work: NodeIntent) =>
+    isRepair(prepared.observation, work.node.name, intent) || isRemedy(work, journal);
   const isExempt = (work: NodeIntent) =>
-    isRepair(prepared.observation, work.node.name, intent) ||
-    isRemedy(work, journal) ||
+    (mayRemediate(work) && !awaitingStorage.includes(work.node.name)) ||
     cordoned.includes(work.node.name) ||
     (isRevertOf(work.node.name, journal) && !guardsRevert(check));
   return intent.nodes.filter(isExempt).map(({ node }) => node.name);
@@ -150,8 +176,10 @@ function describeEffect(
     const exception = exempt.length === 0 ? "" : ` The change to ${exempt.join(", ")} starts anyway.`;
     return `The operation waits for the check only before it takes a node down or upgrades Kubernetes, and pauses if the wait times out.${exception}`;
   }
-  if (exempt.length > 0)
-    return `Changing ${exempt.join(", ")} may fix the check, so that change starts anyway. The other nodes wait until the check passes.`;
+  if (exempt.length > 0) {
+    const others = isAwaited ? " The other nodes wait until the check passes." : "";
+    return `Changing ${exempt.join(", ")} may fix the check, so that change starts anyway.${others}`;
+  }
 
   const nodes = causes?.every(({ node }) => node !== undefined) ? "the listed nodes" : "each node";
   if (isAwaited) return `The operation waits for the check before ${nodes}, and pauses if the wait times out.`;

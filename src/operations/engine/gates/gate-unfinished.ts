@@ -1,13 +1,16 @@
 /** The Lease keeps one journal. Decides whether a new operation may replace the journal of an unfinished one. */
 
+import type { Command } from "../../../chatops/command.ts";
 import { formatCommand } from "../../../chatops/format-command.ts";
+import { narrowCommand } from "../../../chatops/narrow-command.ts";
+import { parseCommand } from "../../../chatops/parse-command.ts";
 import { pendingInstall } from "../../../diff/install-record.ts";
 import type { GateFinding } from "../../../health/gate.ts";
 import type { OperationIntent } from "../../../health/intent.ts";
 import type { ClusterObservation } from "../../../health/observation.ts";
 import { hasOurCordon } from "../../rules/rollout-scope.ts";
 import { hasSentConfig } from "../../state/node-attempt.ts";
-import type { NodeRecord, OperationRecord } from "../../state/operation-record.ts";
+import { isFinished, type NodeRecord, type OperationRecord } from "../../state/operation-record.ts";
 import type { ExecutablePlan } from "../planning/executable-plan.ts";
 
 interface Leftover {
@@ -26,13 +29,32 @@ export function gateUnfinished(
 
   const finding = gateLeftovers(found, prepared.observation, intent);
   // If the plan reverts or repeats the failed operation, don't suggest finishing that operation.
-  const isRepeat =
-    found.status.kind !== "discarded" && withoutPin(formatCommand(prepared.command)) === withoutPin(found.command);
+  const repeats = [found.command, commandToFinish(found)].map(withoutPin);
+  const commands = [prepared.command, withoutAcceptance(prepared.command)].map((one) => withoutPin(formatCommand(one)));
+  const isRepeat = found.status.kind !== "discarded" && commands.some((command) => repeats.includes(command));
   const needsNoHint = isRepeat || Boolean(nodesToRevert?.length);
   return [needsNoHint && finding.severity !== "error" ? { ...finding, hint: undefined } : finding];
 }
 
 const withoutPin = (command: string) => command.replace(/ @\S+$/, "");
+
+/** Formats the command that does the rest of an operation's work. */
+function commandToFinish({ command, nodes }: OperationRecord): string {
+  const parsed = parseCommand(command);
+  if (parsed.kind !== "command") return command;
+
+  const remaining = nodes.filter((entry) => !isFinished(entry)).map(({ name }) => name);
+  const narrowed = remaining.length < nodes.length ? narrowCommand(parsed.command, remaining) : parsed.command;
+  return formatCommand(withoutAcceptance(narrowed));
+}
+
+/** Removes `--allow failing-checks`, which would accept whatever fails by the time that the command runs. */
+function withoutAcceptance(command: Command): Command {
+  if (!("allow" in command)) return command;
+
+  const allow = command.allow?.filter((name) => name !== "failing-checks");
+  return { ...command, allow: allow?.length ? allow : undefined };
+}
 
 /**
  * Refuses an operation that would abandon a cordoned or handed over node before `abort`, and otherwise warns.
@@ -40,11 +62,8 @@ const withoutPin = (command: string) => command.replace(/ @\S+$/, "");
  *
  * Doesn't always refuse, because the new operation is often the repair: a rollback, or a fixed config.
  */
-function gateLeftovers(
-  { id, command, requester, nodes, status }: OperationRecord,
-  observation: ClusterObservation,
-  intent: OperationIntent,
-): GateFinding {
+function gateLeftovers(found: OperationRecord, observation: ClusterObservation, intent: OperationIntent): GateFinding {
+  const { id, command, requester, nodes, status } = found;
   const title = `${id} (${command}, requested by ${requester})`;
   const finding = { code: "operation_unfinished", evidence: [] } as const;
   const isRepair = (intent.repairs ?? []).length > 0;
@@ -72,7 +91,7 @@ function gateLeftovers(
     ...finding,
     severity: "warning",
     message: describe(`This operation takes over from the unfinished operation ${title}`, leftovers),
-    hint: `The unfinished operation won't be resumed. If it had other nodes or changes, run \`${command}\` afterwards.`,
+    hint: `The unfinished operation won't be resumed. If it had other nodes or changes, run \`${commandToFinish(found)}\` afterwards.`,
   };
 }
 

@@ -2,15 +2,22 @@ import { etcdMembers } from "../../../health/etcd-members.ts";
 import { asWarning, type GateFinding } from "../../../health/gate.ts";
 import { rollsOutConfig } from "../../../health/intent.ts";
 import type { ClusterObservation } from "../../../health/observation.ts";
+import { findCheckedStorage } from "../../../health/operators/table.ts";
 import { canDrain, gateLastMembers, gateSpread, tolerateForRepair, tolerateForRevert } from "../../../health/repair.ts";
 import type { ExecutablePlan } from "../planning/executable-plan.ts";
+import type { OperationSpec } from "../planning/operation-spec.ts";
+import { forecastRepairs } from "./forecast-repairs.ts";
 
 /**
  * Adjusts a plan's findings for unhealthy nodes.
  *
  * Repairs and reverts may start despite unhealthy nodes. Any other work must still pass all gates when its turn comes.
  */
-export function gateUnhealthyNodes(plan: ExecutablePlan, findings: readonly GateFinding[]): readonly GateFinding[] {
+export function gateUnhealthyNodes(
+  plan: ExecutablePlan,
+  findings: readonly GateFinding[],
+  spec: OperationSpec,
+): readonly GateFinding[] {
   const { intent, prepared } = plan;
   const { observation } = prepared;
   const { repairs = [] } = intent;
@@ -20,20 +27,19 @@ export function gateUnhealthyNodes(plan: ExecutablePlan, findings: readonly Gate
 
   const withQuorum = protectQuorum(plan, findings);
   if (repairs.length === 0) return [...withQuorum, ...gateSpread(observation, intent)];
-  return gateRepair(plan, repairs, withQuorum);
+  return [describeRepair(plan, repairs), ...warnOfStorage(plan, spec), ...gateRepair(plan, repairs, withQuorum)];
 }
 
-/** Announces the repair, and turns the errors that it tolerates or will clear into warnings. */
+/** Turns the errors that the repair tolerates or will clear into warnings. */
 function gateRepair(plan: ExecutablePlan, repairs: readonly string[], findings: readonly GateFinding[]) {
   const { observation } = plan.prepared;
   const planned = plan.intent.nodes.map(({ node }) => node.name);
   // A healthy worker goes down only after the repairs, and its own gate counts the workers again then.
   const isClearedByRepairs = (finding: GateFinding) =>
     finding.code === "workers_unavailable" || isQuorumAfterRepair(finding, observation, repairs);
-  const tolerated = tolerateForRepair(findings, observation, planned).map((finding) =>
+  return tolerateForRepair(findings, observation, planned).map((finding) =>
     isClearedByRepairs(finding) ? asWarning(finding) : finding,
   );
-  return [describeRepair(plan, repairs), ...tolerated];
 }
 
 /** Adds the gates for etcd members that change without a reboot. They replace the warnings about the same members. */
@@ -76,4 +82,17 @@ function describeRepair({ intent, prepared }: ExecutablePlan, repairs: readonly 
     evidence: [],
     hint: waitsForAll ? "Healthy nodes change only after all nodes are healthy again." : undefined,
   };
+}
+
+/** Says which repairs reboot without waiting for the storage checks, even if those checks pass at the moment. */
+function warnOfStorage(plan: ExecutablePlan, spec: OperationSpec): readonly GateFinding[] {
+  const storage = [...new Set(spec.cluster.checks.flatMap((check) => findCheckedStorage(check)?.name ?? []))];
+  const { immediate, waiting } = forecastRepairs(plan, spec);
+  if (storage.length === 0 || immediate.length === 0) return [];
+
+  const message = `The repair reboots ${immediate.join(", ")} without waiting for ${storage.join(" or ")}`;
+  const risk = "This can lose data if a node that reboots has the only current copy of a volume.";
+  const others = `The repair waits for the storage before it reboots ${waiting.join(", ")}, unless that node can no longer be drained.`;
+  const hint = waiting.length === 0 ? risk : `${risk} ${others}`;
+  return [{ code: "node_damaged", severity: "warning", message, evidence: [], hint }];
 }

@@ -5,7 +5,7 @@ import { type KubernetesJob, parseJob } from "../../../desired/config/parse-job.
 import type { GateFinding } from "../../../health/gate.ts";
 import { requireConsent } from "../../../health/require-consent.ts";
 import { formatLocation, UserError } from "../../../shared/errors.ts";
-import { offerToAccept } from "../../rules/failing-checks.ts";
+import { offerToAccept } from "../../rules/describe-checks.ts";
 import { offerToSkipHooks } from "../../steps/run-hooks.ts";
 import { bindParts } from "./bind-plan.ts";
 import { jobsPart, owedJobsPart } from "./compare-digests.ts";

@@ -1,0 +1,35 @@
+import { canDrain } from "../../../health/repair.ts";
+import { hasTakenDownAnother } from "../../rules/await-storage.ts";
+import type { ExecutablePlan } from "../planning/executable-plan.ts";
+import type { OperationSpec } from "../planning/operation-spec.ts";
+
+/** The repairs that reboot a node, by whether they wait for the storage checks. */
+export interface RebootingRepairs {
+  readonly immediate: readonly string[];
+  readonly waiting: readonly string[];
+}
+
+/** Forecasts `awaitsStorage` for the first reboot of each repair. */
+export function forecastRepairs(plan: ExecutablePlan, { previous }: OperationSpec): RebootingRepairs {
+  const { rollouts = [], prepared, intent } = plan;
+  const { repairs = [] } = intent;
+  const entries = previous?.nodes ?? plan.unverifiedNodes ?? [];
+  const work = rollouts.flatMap(({ tasks, isKubernetes }, round) =>
+    tasks
+      .filter(({ unchanged }) => !unchanged)
+      .map(({ intent: { node, disrupts } }) => ({ name: node.name, round, reboots: disrupts && !isKubernetes })),
+  );
+
+  const { immediate = [], waiting = [] } = Object.groupBy(repairs, (name) => {
+    const position = work.findIndex((one) => one.name === name && one.reboots);
+    const reboot = work[position];
+    if (reboot === undefined) return "without-reboot";
+
+    const othersBefore = work.slice(0, position).filter((one) => one.name !== name);
+    const followsAnother =
+      hasTakenDownAnother(name, entries, repairs) ||
+      othersBefore.some(({ reboots, round }) => reboots || round < reboot.round);
+    return followsAnother && canDrain(prepared.observation, name) ? "waiting" : "immediate";
+  });
+  return { immediate, waiting };
+}

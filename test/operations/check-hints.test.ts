@@ -1,0 +1,153 @@
+/** Without a reviewer, nobody reads the plan of a pasted command, so a hint about checks has to be enough on its own. */
+
+import { describe, expect, it } from "vitest";
+import { proposeStorageChecks } from "../../src/cli/init/propose-storage-checks.ts";
+import { UserError } from "../../src/shared/errors.ts";
+import { copyCommand } from "../support/shown-commands.ts";
+import { changedIn, nodesNamed, outcomeOf, sysctl, upgrade } from "../support/world/lacking.ts";
+import { Longhorn } from "../support/world/longhorn.ts";
+import { noticeOf } from "../support/world/notice-of.ts";
+import { operateScene, type SceneOptions } from "../support/world/operate-scene.ts";
+
+const minute = 60_000;
+const flag = "--allow failing-checks";
+const [longhornCheck] = proposeStorageChecks(new Map([["release.yaml", "chart: longhorn"]]), []).checks;
+const backupCheck = { apiVersion: "example.com/v1", kind: "Backup", expr: "status.done" };
+
+/** A cluster with Longhorn, whose backup gets stuck with the first reboot. */
+async function clusterWithBackup(change: SceneOptions = upgrade) {
+  const settings = `    checks: ${JSON.stringify([backupCheck, longhornCheck])}\n`;
+  const current = { ...change, nodes: nodesNamed("m1", "m2", "m3"), settings };
+  const scene = await operateScene(current);
+  const { world } = scene;
+  const longhorn = new Longhorn(world);
+  const { resources } = world;
+  const backup = () => ({ metadata: { name: "photos" }, status: { done: world.reboots.length === 0 } });
+  world.resources = (query) => (query.kind === "Backup" ? [backup()] : resources(query));
+  return { ...scene, longhorn, current };
+}
+
+describe("a pause for a stuck backup", () => {
+  it("and its notification name the recovering storage first, and the risk", async () => {
+    const scene = await clusterWithBackup();
+    scene.longhorn.rebuildMs = 30 * minute;
+    const paused = await scene.operate("upgrade all");
+    const notice = await noticeOf(scene, paused);
+
+    const checks = /^Failing checks: the check "Longhorn's volumes are healthy", the Backup check\. /;
+    for (const text of [paused?.progress.reason?.message, notice?.text]) expect(text).toMatch(checks);
+    expect(notice?.hint).toContain("Longhorn hasn't recovered, and accepting its failure can lose data.");
+    expect(notice?.hint).toContain("wait until `/talos health` shows that Longhorn has recovered, and only then run");
+  });
+
+  it("names a last replica that only holds a later node", async () => {
+    const { world, operate, longhorn } = await clusterWithBackup();
+    const detached = { status: { state: "detached", robustness: "unknown" }, replicaNodes: ["m1"] };
+    const process = world.process("run");
+    process.afterWrite = (what) => what.startsWith("reboot") && Object.assign(longhorn, detached);
+    expect((await operate("upgrade all", { process }))?.progress.reason?.hint).toMatch(/^Longhorn hasn't recovered/);
+  });
+
+  it("doesn't claim to know the state of storage that can't be read", async () => {
+    const { world, operate } = await clusterWithBackup();
+    const { resources } = world;
+    world.resources = (query) => {
+      if (query.kind !== "Volume" || world.reboots.length === 0) return resources(query);
+      throw new UserError("Kubernetes returned an error", { code: "kubernetes_failed" });
+    };
+    expect((await operate("upgrade all"))?.progress.reason?.hint).toMatch(/^Longhorn may not have recovered/);
+  });
+
+  it("doesn't mention storage that has recovered", async () => {
+    const { operate } = await clusterWithBackup();
+    expect(JSON.stringify((await operate("upgrade all"))?.progress.reason)).not.toContain("Longhorn");
+  });
+
+  it("offers to reboot only the remaining nodes", async () => {
+    const scene = await clusterWithBackup();
+    const notice = await noticeOf(scene, await scene.operate("reboot all"));
+    const offered = copyCommand(notice?.hint ?? "", "reboot");
+    const { findings } = await scene.prepare(offered);
+
+    expect(findings.find(({ code }) => code === "operation_unfinished")).toMatchObject({ hint: undefined });
+    expect(outcomeOf(await scene.operate(offered))).toBe("succeeded");
+    expect(scene.world.reboots.toSorted()).toEqual(["m1", "m2", "m3"]);
+  });
+});
+
+it("another operation suggests finishing a paused one without its flag and its finished nodes", async () => {
+  const { operate, prepare } = await clusterWithBackup();
+  await operate(`reboot all ${flag}`);
+  const { findings } = await prepare("upgrade m2");
+  expect(findings.find(({ code }) => code === "operation_unfinished")?.hint).toContain("run `reboot m3 m1` afterwards");
+});
+
+describe("a check whose failures keep changing", () => {
+  /** Each minute, another number of new volumes is faulted. */
+  async function clusterWithLoop() {
+    const scene = await clusterWithBackup();
+    const { world } = scene;
+    const { resources } = world;
+    const listVolumes = (tick: number) =>
+      Array.from({ length: 5 }, (_, index) => ({
+        metadata: { name: `pvc-${tick}-${index}` },
+        status: { state: "detached", robustness: index <= tick % 4 ? "faulted" : "unknown" },
+      }));
+    world.resources = (query) =>
+      query.kind === "Volume" ? listVolumes(Math.floor(world.time.now() / minute)) : resources(query);
+
+    const { digest } = await scene.prepare(`upgrade all ${flag}`);
+    await world.time.elapse(minute);
+    return { ...scene, approval: { digest: digest.value, parts: digest.parts } };
+  }
+
+  it("leads to the advice to remove the check, instead of the flag that didn't help", async () => {
+    const scene = await clusterWithLoop();
+    const notice = await noticeOf(scene, await scene.operate(`upgrade all ${flag}`, { approval: scene.approval }));
+    expect(notice?.hint).toMatch(/can lose data.* remove the check from the settings.* one node at a time/);
+    expect(notice?.hint).not.toContain(flag);
+
+    Object.assign(scene.request("sync").cluster, { checks: [] });
+    for (const name of ["m1", "m2", "m3"]) expect(outcomeOf(await scene.operate(`upgrade ${name}`))).toBe("succeeded");
+    expect(changedIn(scene.world)).toHaveLength(3);
+  });
+
+  it("first gets the offer of the flag", async () => {
+    const { operate } = await clusterWithLoop();
+    expect((await operate("upgrade all"))?.progress.reason?.hint).toContain(flag);
+  });
+});
+
+describe("a plan with a failing check", () => {
+  it.each([
+    { change: upgrade, isOffered: true },
+    { change: sysctl, isOffered: false },
+  ])("only offers the flag if a node waits: $isOffered", async ({ change, isOffered }) => {
+    const { prepare, longhorn } = await clusterWithBackup(change);
+    longhorn.numberOfReplicas = 4;
+    const { hint } = (await prepare("sync")).findings.find(({ code }) => code === "check_false") ?? {};
+    expect(hint?.includes(flag)).toBe(isOffered);
+  });
+
+  it("doesn't offer the flag for the revert of the change that broke the check", async () => {
+    const { world, prepare, operate, longhorn, current } = await clusterWithBackup(sysctl);
+    const process = world.process("run");
+    process.afterWrite = (what) => what.startsWith("apply") && Object.assign(longhorn, { numberOfReplicas: 4 });
+    expect(outcomeOf(await operate("sync", { process }))).toBe("waiting");
+
+    current.desired = sysctl.config;
+    const { hint } = (await prepare("sync")).findings.find(({ code }) => code === "check_false") ?? {};
+    expect(hint).toMatch(/so that change starts anyway\.$/);
+  });
+
+  it("promises no wait with --without-lock during an outage", async () => {
+    const { world, prepare } = await clusterWithBackup();
+    for (const { broken } of world.nodes) broken.follow([{ part: "kube-apiserver" }]);
+    await world.time.elapse(minute);
+    const ofChecks = (await prepare("reboot m2 m3 --without-lock")).findings.filter(
+      ({ code }) => code === "check_error",
+    );
+    const noWait = { hint: expect.stringMatching(/^With `--without-lock`, no node waits/) };
+    expect(ofChecks).toMatchObject([noWait]);
+  });
+});
