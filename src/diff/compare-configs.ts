@@ -78,7 +78,15 @@ function orderLike(map: MapNode, model: MapNode): MapNode {
 function orderNode(node: ConfigNode, model: ConfigNode | undefined): ConfigNode {
   if (node.kind === "map" && model?.kind === "map") return orderLike(node, model);
   if (node.kind !== "list" || model?.kind !== "list") return node;
-  return { ...node, items: node.items.map((item, index) => orderNode(item, model.items[index])) };
+  // An item with other keys is probably another item, which would put these keys in an arbitrary order.
+  const modelAt = (index: number) =>
+    haveSameKeys(node.items[index], model.items[index]) ? model.items[index] : undefined;
+  return { ...node, items: node.items.map((item, index) => orderNode(item, modelAt(index))) };
+}
+
+function haveSameKeys(a: ConfigNode | undefined, b: ConfigNode | undefined): boolean {
+  if (a?.kind !== "map" || b?.kind !== "map") return true;
+  return a.entries.size === b.entries.size && [...a.entries.keys()].every((key) => b.entries.has(key));
 }
 
 /**

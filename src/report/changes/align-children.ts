@@ -32,23 +32,50 @@ export function alignChildren(parent: ValuePair): readonly ValuePair[] | undefin
 
 /** Keeps the desired order, and puts the removed entries after the last entry that stays. */
 function alignEntries(live: MapNode, desired: MapNode, { path, changes }: ValuePair): readonly ValuePair[] {
-  const keys = [...desired.entries.keys()];
-  const removedKeys = [...live.entries.keys()].filter((key) => !desired.entries.has(key));
+  const liveKeys = pairKeys(live, desired);
+  const keptKeys = new Set(liveKeys.values());
+  const entries = [...desired.entries.keys()].map((key) => ({ key, liveKey: liveKeys.get(key), isRemoved: false }));
+  const removed = [...live.entries.keys()].flatMap((key) =>
+    keptKeys.has(key) ? [] : { key, liveKey: key, isRemoved: true },
+  );
 
   // A list item's new first key usually replaces the old one, as `deviceSelector` replaces `interface`.
-  const hasNewFirstKey = typeof path.at(-1)?.key === "number" && !live.entries.has(keys[0] ?? "");
-  const removedAt = hasNewFirstKey ? 0 : keys.findLastIndex((key) => live.entries.has(key)) + 1;
+  const hasNewFirstKey = typeof path.at(-1)?.key === "number" && entries[0]?.liveKey === undefined;
+  const removedAt = hasNewFirstKey ? 0 : entries.findLastIndex(({ liveKey }) => liveKey !== undefined) + 1;
+  const all = [...entries.slice(0, removedAt), ...removed, ...entries.slice(removedAt)];
 
+  // A change's path doesn't tell secret keys apart, or the entries that were paired with another key.
+  const hasSecretKeys = all.filter(({ key }) => hasRedaction(key)).length > 1;
   const changesByKey = Map.groupBy(changes, (change): string | number | undefined => change.path[path.length]);
-  const allKeys = [...keys.slice(0, removedAt), ...removedKeys, ...keys.slice(removedAt)];
-  // The keys `<secret>` and `<secret> (2)` are both `<secret>` in a change's path, so only their values can be compared.
-  const isAmbiguous = (key: string) => hasRedaction(key) && allKeys.some((other) => other.startsWith(`${key} (`));
-  return allKeys.map((key) => ({
-    path: [...path, { key }],
-    live: live.entries.get(key),
-    desired: desired.entries.get(key),
-    changes: isAmbiguous(key) ? [] : (changesByKey.get(key) ?? []),
-  }));
+  return all.map(({ key, liveKey, isRemoved }) => {
+    const pair = { live: entryOf(live, liveKey), desired: isRemoved ? undefined : entryOf(desired, key) };
+    const wasCompared = pair.live === live.entries.get(key) && pair.desired === desired.entries.get(key);
+    const hasOwnChanges = wasCompared && !(hasSecretKeys && hasRedaction(key));
+    return { ...pair, path: [...path, { key }], changes: hasOwnChanges ? (changesByKey.get(key) ?? []) : [] };
+  });
+}
+
+const entryOf = (map: MapNode, key: string | undefined) => (key === undefined ? undefined : map.entries.get(key));
+
+/**
+ * Maps each desired key to the live key that it is compared with, which is usually the same key.
+ *
+ * Repeated keys are numbered, such as `add /machine/files/- (2)` in a JSON patch. Their numbers shift when one of them
+ * is inserted or removed, so they are paired like the items of a list.
+ */
+function pairKeys(live: MapNode, desired: MapNode): ReadonlyMap<string, string> {
+  const byName = ({ entries }: MapNode) => Map.groupBy(entries, ([key]) => key.replace(/ \(\d+\)$/, ""));
+  const liveByName = byName(live);
+  const pairs = [...byName(desired)].flatMap(([name, entries]) => {
+    const old = liveByName.get(name) ?? [];
+    const inOrder = pairInOrder([...entries.keys()], [...old.keys()]);
+    // Otherwise, equal numbers are the same branch of a template, and a value that moves between branches has changed.
+    const mayHaveShifted = entries.length !== old.length || name.endsWith("/-");
+    const valuesOf = (some: typeof entries) => some.map(([, value]) => value);
+    const indexes = mayHaveShifted ? pairItems(valuesOf(old), valuesOf(entries), inOrder) : inOrder;
+    return [...indexes].map(([index, liveIndex]) => [entries[index]?.[0] ?? "", old[liveIndex]?.[0] ?? ""] as const);
+  });
+  return new Map(pairs);
 }
 
 /** Pairs the items. An item only gets its changes if the comparison has paired it in the same way. */

@@ -95,7 +95,7 @@ export function nameNodes(
 /** The image fields that hold a version. Outside the v1alpha1 document, a field starts with its document's kind. */
 const talosImageField = /^(machine\.install|Unattended\w+\.installer)\.image$/;
 const kubernetesImageField =
-  /^(machine\.kubelet|cluster\.(apiServer|controllerManager|scheduler|proxy)|Kube\w+)\.image$/;
+  /^(machine\.kubelet|cluster\.(apiServer|controllerManager|scheduler|proxy)|Kube(let|APIServer|ControllerManager|Scheduler|Proxy)Config)\.image$/;
 
 /** Checks whether a change only sets an image whose new version or schematic a highlight names. */
 export function isExplained(kind: string | undefined, change: SafeChange, node: SafeNodeDiff): boolean {

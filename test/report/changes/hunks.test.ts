@@ -47,6 +47,12 @@ describe("a list", () => {
     ]);
   });
 
+  it("shows a removed item in its own order", () => {
+    const next = { deviceSelector: { driver: "igc" }, mtu: 9000 };
+    const lines = signedLines({ live: links({ interface: "eth0", mtu: 1500 }, next), desired: links(next) });
+    expect(lines).toEqual(["-- interface: eth0", "-  mtu: 1500"]);
+  });
+
   it("marks only the name of a renamed item", () => {
     const [live, desired] = [vlans({ vlanId: 20, mtu: 1500 }), vlans({ vlanId: 21, mtu: 1500 })];
     expect(signedLines({ live, desired })).toEqual(["-- vlanId: 20", "+- vlanId: 21"]);
@@ -85,6 +91,38 @@ describe("a list", () => {
     const desired = users(["carol", "first-Passw0rd-1"], ["alice", "third-Passw0rd-3"]);
     const lines = hunksOf({ live, desired }).flatMap((hunk) => hunk.lines);
     expect(lines.join("\n")).toContain("+- name: alice\n+  password: <secret>");
+  });
+});
+
+describe("repeated keys", () => {
+  const signedInFile = async (sides: Sides) =>
+    sectionsOf(await planFiles(() => sides))[0]?.hunks.flatMap(({ lines }) => lines.filter((line) => line[0] !== " "));
+  const appends = (...values: string[]) => values.map((value) => ({ op: "add", path: "/machine/certSANs/-", value }));
+
+  it.each([
+    { desired: ["b", "c"], expected: ["-add /machine/certSANs/-: a"] },
+    { desired: ["new", "a", "b", "c"], expected: ["+add /machine/certSANs/-: new"] },
+    { desired: ["b", "c", "d"], expected: ["-add /machine/certSANs/-: a", "+add /machine/certSANs/- (3): d"] },
+  ])("of a JSON patch don't get a sign when they shift to $desired", async ({ desired, expected }) => {
+    expect(await signedInFile({ live: appends("a", "b", "c"), desired: appends(...desired) })).toEqual(expected);
+  });
+
+  it("get a sign if a value moves to another branch of a template", async () => {
+    const branches = (first: string, second: string) =>
+      `machine:\n  install:\n{% if fast %}\n    disk: ${first}\n{% else %}\n    disk: ${second}\n{% endif %}\n`;
+    const lines = await signedInFile({ live: branches("a", "b"), desired: branches("b", "c") });
+    expect(lines).toEqual(["-disk: a", "+disk: b", "-disk (2): b", "+disk (2): c"]);
+  });
+
+  it.each([
+    { live: tokens, desired: [tokens[1]], expected: ["-<old secret>: v0"] },
+    { live: [tokens[1]], desired: tokens, expected: ["+<secret>: v0"] },
+  ])("that are secrets only get a sign if they are added or removed (%#)", ({ live, desired, expected }) => {
+    const labels = (keys: readonly string[]) => ({
+      machine: { nodeLabels: Object.fromEntries(keys.map((key) => [key, `v${key === tokens[0] ? 0 : 1}`])) },
+    });
+    const lines = signedLines({ live: labels(live), desired: labels(desired) });
+    expect(lines).toEqual(expected);
   });
 });
 
@@ -152,6 +190,8 @@ describe("a breadcrumb", () => {
 });
 
 describe("a section", () => {
+  const notes = [{ code: "kubernetes_change", severity: "info", message: "Kubernetes 1.35.4 → 1.35.5" }] as const;
+
   it("cites the file of each node", () => {
     const safePlan = planNodes(() => ({ live: vlans({ mtu: 1500 }), desired: vlans({ mtu: 9000 }) }));
     const comment = renderComment(safePlan, {}).join("");
@@ -182,9 +222,14 @@ describe("a section", () => {
     { image: "ghcr.io/siderolabs/kubelet:v1.35.5-fat", isOpen: true },
   ])("is only collapsed if the highlight states the whole change to $image", ({ image, isOpen }) => {
     const kubelet = (image: string) => ({ machine: { kubelet: { image } } });
-    const notes = [{ code: "kubernetes_change", severity: "info", message: "Kubernetes 1.35.4 → 1.35.5" }] as const;
     const sides = { live: kubelet("ghcr.io/siderolabs/kubelet:v1.35.4"), desired: kubelet(image) };
     expect(sectionsOf(planNodes(() => sides, { notes }))).toMatchObject([{ isOpen }]);
+  });
+
+  it("is open if CoreDNS changes together with Kubernetes", () => {
+    const coreDns = (tag: string) => ({ apiVersion: "v1alpha1", kind: "KubeCoreDNSConfig", image: `coredns:${tag}` });
+    const sides = { live: coreDns("v1.12.4"), desired: coreDns("v1.8.0") };
+    expect(sectionsOf(planNodes(() => sides, { notes }))).toMatchObject([{ isOpen: true }]);
   });
 
   it("is open for a removed file", async () => {
