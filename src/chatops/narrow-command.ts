@@ -1,11 +1,38 @@
+/** Narrows the command of an unfinished operation, for hints that suggest running it again. */
 import type { Command } from "./command.ts";
+import { formatCommand } from "./format-command.ts";
+import { parseCommand } from "./parse-command.ts";
 
 /**
- * Returns the command that finishes the remaining nodes of an operation.
+ * Leaves the finished nodes out of a `reboot` command. Any other command skips them anyway when it is repeated.
  *
- * Only `reboot` has to name them. When any other command is repeated, it skips the nodes that it has finished.
+ * @param nodes all nodes of the operation
  */
-export function narrowCommand(command: Command, remainingNodes: readonly string[]): Command {
-  if (command.name !== "reboot" || remainingNodes.length === 0) return command;
-  return { ...command, nodes: remainingNodes, planId: undefined };
+export function withoutFinishedNodes<Node extends { readonly name: string }>(
+  line: string,
+  nodes: readonly Node[],
+  isFinished: (node: Node) => boolean,
+): string {
+  const remaining = nodes.filter((node) => !isFinished(node)).map(({ name }) => name);
+  if (remaining.length === 0 || remaining.length === nodes.length) return line;
+  return rewrite(line, (command) =>
+    command.name === "reboot" ? { ...command, nodes: remaining, planId: undefined } : undefined,
+  );
+}
+
+/** Removes `--allow failing-checks`, which would accept whatever fails by the time that the command runs. */
+export function withoutAcceptance(line: string): string {
+  return rewrite(line, (command) => {
+    if (!("allow" in command) || !command.allow?.includes("failing-checks")) return undefined;
+
+    const allow = command.allow.filter((name) => name !== "failing-checks");
+    return { ...command, allow: allow.length === 0 ? undefined : allow, planId: undefined };
+  });
+}
+
+/** Keeps the line if it can't be parsed, or if `change` returns undefined. */
+function rewrite(line: string, change: (command: Command) => Command | undefined): string {
+  const parsed = parseCommand(line);
+  const changed = parsed.kind === "command" ? change(parsed.command) : undefined;
+  return changed ? formatCommand(changed) : line;
 }

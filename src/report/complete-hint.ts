@@ -5,7 +5,6 @@ import type { Command } from "../chatops/command.ts";
 import type { CommandSpec } from "../chatops/command-spec.ts";
 import { findCommandOfLine, installsMachines, riskOf, selectorsOf } from "../chatops/command-table.ts";
 import { formatCommand } from "../chatops/format-command.ts";
-import { narrowCommand } from "../chatops/narrow-command.ts";
 import { parseCommand } from "../chatops/parse-command.ts";
 import { splitWords } from "../chatops/split-words.ts";
 import type { Cluster } from "../desired/cluster/cluster.ts";
@@ -37,8 +36,6 @@ export interface HintSubject {
   readonly hasNeighbors?: boolean;
   /** There is no journal for `continue` to read, so hints suggest repeating the command instead. */
   readonly resumesByRerun?: boolean;
-  /** The nodes that the command hasn't finished, if it has finished others. */
-  readonly remainingNodes?: readonly string[];
 }
 
 /** Returns the subject of hints about a whole cluster. */
@@ -116,9 +113,7 @@ function repeatCommand(code: string, subject: HintSubject, reader: Reader): stri
   const current = subject.command === undefined ? undefined : readLine(subject.command);
   // A dry run accepts no risk, so a hint with a consent suggests the real command.
   const dryRun = add.startsWith("--allow ") ? "--dry-run" : "";
-  const changed =
-    current &&
-    changeFlags(narrowCommand(current, subject.remainingNodes ?? []), { add, remove: `${remove} ${dryRun}` });
+  const changed = current && changeFlags(current, { add, remove: `${remove} ${dryRun}` });
   const line = changed && completeCommand(formatCommand(changed), subject, withOwnOptions(reader));
   if (line !== undefined) return `\`${line}\``;
 

@@ -1,6 +1,6 @@
 import { singleLine, visibleText } from "../shared/plain-text.ts";
 
-const maxHintLength = 500;
+const maxHintLength = 700;
 
 /** Cuts a hint to the length of a notice. It keeps whole sentences, because half a command is worse than none. */
 export function shortenHint(hint: string): string | undefined {

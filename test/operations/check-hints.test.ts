@@ -75,6 +75,13 @@ describe("a pause for a stuck backup", () => {
   });
 });
 
+it("the notification of a pause for storage keeps the offer of a long command", async () => {
+  const scene = await clusterWithBackup();
+  scene.longhorn.numberOfReplicas = 4;
+  const command = "upgrade m1 m2 m3 --mode powercycle --drain-exclude app=a-long-name";
+  expect((await noticeOf(scene, await scene.operate(command)))?.hint).toContain(flag);
+});
+
 it("another operation suggests finishing a paused one without its flag and its finished nodes", async () => {
   const { operate, prepare } = await clusterWithBackup();
   await operate(`reboot all ${flag}`);

@@ -105,6 +105,13 @@ describe("a repair that reboots", () => {
     expect([outcomeOf(result), replicas]).toEqual(["succeeded", [3, 3, 3]]);
   });
 
+  it("doesn't start one more node with each repeated command, if a volume was degraded from the start", async () => {
+    const { world, operate, longhorn } = await damagedCluster();
+    longhorn.numberOfReplicas = 4;
+    const outcomes = [await operate("sync"), await operate("sync"), await operate("sync")].map(outcomeOf);
+    expect([outcomes, world.reboots]).toEqual([["waiting", "waiting", "waiting"], ["m1"]]);
+  });
+
   it.each(["continue", "sync"])(
     "keeps all replicas if it is killed at any write, followed by `%s`",
     async (command) => {

@@ -7,9 +7,7 @@
  */
 
 import { canDrain, isAutomaticRevertOf } from "../../health/repair.ts";
-import { hasRecordedCordon } from "../state/node-attempt.ts";
-import { type NodeRecord, unverifiedBaseline } from "../state/operation-record.ts";
-import type { ClusterAndActions, RolloutNode, RolloutScope } from "./rollout-scope.ts";
+import type { ClusterAndActions, RolloutJournal, RolloutNode, RolloutScope } from "./rollout-scope.ts";
 
 /** Checks whether a planned repair has to wait for the storage checks before it reboots its node. */
 export function awaitsStorage({ name, task }: RolloutNode, scope: RolloutScope<ClusterAndActions>): boolean {
@@ -19,21 +17,23 @@ export function awaitsStorage({ name, task }: RolloutNode, scope: RolloutScope<C
   const reboots = task?.intent.disrupts && !task.unchanged;
   if (!plan.checksStorage || !isPlannedRepair || !reboots) return false;
 
-  return canDrain(state.cluster, name) && hasTakenDownAnother(name, journal.nodes, repairs);
+  return canDrain(state.cluster, name) && hasTakenDownAnother(name, journal, repairs);
 }
 
 /**
- * Checks whether the operation may have taken down a node other than this one.
+ * Checks whether the operation may have taken down a node other than this one. The journal doesn't say how an earlier
+ * round of a sync changed a node, so any such change counts.
  *
- * The journal doesn't say how an earlier round of a sync changed a node, so any such change counts. So does a reboot by
- * an operation that this one has taken over, unless that node needs a repair too. Repeating a paused command therefore
- * doesn't skip the wait, and the first repair after a faulty release still starts at once.
+ * The last reboot of an operation that this one has taken over counts too, so that repeating a paused command doesn't
+ * skip the wait. But if that node needs a repair now, its change may have broken the storage, and must not hold the fix.
  */
-export function hasTakenDownAnother(name: string, entries: readonly NodeRecord[], repairs: readonly string[]): boolean {
-  return entries.some((entry) => {
-    const hasInheritedReboot = unverifiedBaseline(entry)?.probeTargets?.hasRebooted && !repairs.includes(entry.name);
-    // Once an inherited node is verified, only its uncordon shows that it was out of service.
-    const wasOutOfService = entry.attempt?.disruption !== undefined || hasRecordedCordon(entry);
-    return entry.name !== name && (wasOutOfService || entry.changedEarlier || hasInheritedReboot);
-  });
+export function hasTakenDownAnother(
+  name: string,
+  { nodes, carryover: { lastDisruptedNode } }: Pick<RolloutJournal, "nodes" | "carryover">,
+  repairs: readonly string[],
+): boolean {
+  if (lastDisruptedNode !== undefined && !repairs.includes(lastDisruptedNode)) return true;
+  return nodes.some(
+    (entry) => entry.name !== name && (entry.attempt?.disruption !== undefined || entry.changedEarlier),
+  );
 }

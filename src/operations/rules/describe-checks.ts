@@ -23,14 +23,14 @@ export function offerToAccept(check?: HealthCheck, results: CheckResults = { fai
 
   const storage = nameStorage(results.failedChecks ?? []);
   if (storage !== "")
-    return `To accept the other failures, wait until \`health\` shows that ${storage} has recovered, and only then run \`<command> --allow failing-checks\`.`;
+    return `To accept the other failures, wait until \`health\` shows that ${storage} has recovered, and only then run \`<command> --allow failing-checks\`. If it doesn't recover, \`health\` shows the cause.`;
 
   return "To accept all current failures and skip the check Jobs, which can lose data if any of them protects storage, run `<command> --allow failing-checks`.";
 }
 
 /** Replaces the offer if the flag hasn't helped, because it only accepts failures that stay the same. */
 export const removeCheckHint =
-  "Repeating the command won't help while the failures keep changing. To repair the cluster, remove the check from the settings, and restore it afterward. Nothing waits for the check in the meantime, so run the command for one node at a time.";
+  "If the failures are clearing, wait and run `continue`. If they keep returning, repeating the command won't help, so remove the check from the settings for this repair, and restore it afterward. Nothing waits for the check in the meantime, so change one node at a time, and check your storage before each node.";
 
 /**
  * Adds all failing checks to the reason for a pause, and starts its hint with the risk if storage is among them.

@@ -213,6 +213,8 @@ export const carryoverSchema = storedObject({
   evictedApps: z.array(evictedAppSchema),
   /** The nodes that accepted pods before their change. */
   formerPodHosts: texts,
+  /** The node that the operations before this one took down last. Its replicas may still be rebuilding. */
+  lastDisruptedNode: z.optional(z.string()),
   /** The reverts that didn't show whether the change was at fault. `at` is in Unix milliseconds. */
   inconclusiveAttempts: z.array(storedObject({ node: z.string(), at: z.number() })),
   /** The Jobs with `when: after` still have to run. The journal is kept until they pass. */

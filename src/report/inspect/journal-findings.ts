@@ -1,9 +1,10 @@
+import { withoutAcceptance, withoutFinishedNodes } from "../../chatops/narrow-command.ts";
 import { describeMissingApps } from "../../health/apps/describe-missing-apps.ts";
 import { type AppSource, listMissing, readAppStatuses } from "../../health/apps/read-app-statuses.ts";
 import type { GateFinding } from "../../health/gate.ts";
 import type { LockState } from "../../operations/ports/cluster-lock.ts";
 import { hasActivated } from "../../operations/state/node-attempt.ts";
-import { emptyCarryover, type NodeRecord, openChangeOf } from "../../operations/state/operation-record.ts";
+import { emptyCarryover, isFinished, type NodeRecord, openChangeOf } from "../../operations/state/operation-record.ts";
 import { pauseReasonOf } from "../../operations/state/operation-status.ts";
 import { missingAppsHint } from "../../operations/state/revert-hint.ts";
 import { journalOf } from "../sync-state.ts";
@@ -41,7 +42,7 @@ function hasOnlyOwnChange({ phase, deferredBaseline }: NodeRecord): boolean {
 export async function findMissingApps(lock: LockState | undefined, source: AppSource): Promise<readonly GateFinding[]> {
   if (lock === undefined) return [];
 
-  const { carryover = emptyCarryover, command = "", status } = journalOf(lock) ?? {};
+  const { carryover = emptyCarryover, command = "", nodes = [], status } = journalOf(lock) ?? {};
   const isRunning = lock.kind === "operation" && !lock.expired;
   const due = carryover.evictedApps.filter(({ isOverdue }) => isOverdue || !isRunning);
   const missing = listMissing(await readAppStatuses(due, source));
@@ -49,7 +50,9 @@ export async function findMissingApps(lock: LockState | undefined, source: AppSo
 
   const finding = describeMissingApps(missing);
   if (status?.kind === "discarded") return [{ ...finding, severity: "warning" }];
-  return [{ ...finding, hint: `${finding.hint} ${missingAppsHint.replace("<command>", () => command)}` }];
+
+  const repeated = withoutAcceptance(withoutFinishedNodes(command, nodes, isFinished));
+  return [{ ...finding, hint: `${finding.hint} ${missingAppsHint.replace("<command>", () => repeated)}` }];
 }
 
 /** Reports `when: after` Jobs that haven't run. Until then, effects of `before` Jobs remain, such as Ceph's `noout`. */

@@ -1,4 +1,5 @@
 import { findCommandOfLine } from "../../chatops/command-table.ts";
+import { withoutFinishedNodes } from "../../chatops/narrow-command.ts";
 import type { Safe } from "../../diff/redaction/redact-data.ts";
 import { isFinal, type OperationProgress } from "../../operations/state/operation.ts";
 import { waitingCode } from "../../operations/state/operation-record.ts";
@@ -22,15 +23,14 @@ export function completeProgress(progress: Safe<OperationProgress>, reader: Read
 
 /** Returns the subject of hints about an operation that has started. */
 export function aboutOperation(progress: Safe<OperationProgress>): HintSubject {
-  const remaining = progress.nodes.filter(({ state }) => state !== "done").map(({ name }) => name);
-  const remainingNodes = remaining.length < progress.nodes.length ? remaining : undefined;
-  return { ...progress, resumesByRerun: resumesByRerun(progress), remainingNodes };
+  const command = withoutFinishedNodes(progress.command, progress.nodes, ({ state }) => state === "done");
+  return { ...progress, command, resumesByRerun: resumesByRerun(progress) };
 }
 
 /** Returns the command that resumes the operation, in canonical form. Undefined if resuming can't finish it. */
 export function resumeCommand(progress: Safe<OperationProgress>): string | undefined {
   if (!canResume(progress)) return undefined;
-  return resumesByRerun(progress) ? progress.command : "continue";
+  return resumesByRerun(progress) ? aboutOperation(progress).command : "continue";
 }
 
 /**

@@ -187,6 +187,10 @@ function repairAfter(previous: NodeRecord): Case {
 }
 const secondRepair = repairAfter(entryAfter("c-w2", [begin, write("reboot"), complete]));
 
+function repairAfterTakeover(lastDisruptedNode: string): Case {
+  return { ...secondRepair, journal: { carryover: { ...withCheckBaseline([]), lastDisruptedNode } } };
+}
+
 const tables: Readonly<Record<string, readonly Row<string>[]>> = {
   "if the checks didn't run": [
     { name: "holds a reboot", ...checksDidNotRun, expected: "wait no_answer" },
@@ -208,6 +212,8 @@ const tables: Readonly<Record<string, readonly Row<string>[]>> = {
       ...repairAfter(entryAfter("c-w2", [begin, write("apply"), complete])),
       expected: "change c-w1",
     },
+    { name: "waits after a taken-over reboot", ...repairAfterTakeover("c-w2"), expected: "wait check_false" },
+    { name: "starts if its own node rebooted last", ...repairAfterTakeover("c-w1"), expected: "change c-w1" },
     { name: "waits if the checks didn't run", ...secondRepair, ...checksDidNotRun, expected: "wait no_answer" },
     {
       name: "starts without a storage check, even if the checks didn't run",

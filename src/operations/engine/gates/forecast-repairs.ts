@@ -1,5 +1,6 @@
 import { canDrain } from "../../../health/repair.ts";
 import { hasTakenDownAnother } from "../../rules/await-storage.ts";
+import { emptyCarryover } from "../../state/operation-record.ts";
 import type { ExecutablePlan } from "../planning/executable-plan.ts";
 import type { OperationSpec } from "../planning/operation-spec.ts";
 
@@ -13,7 +14,7 @@ export interface RebootingRepairs {
 export function forecastRepairs(plan: ExecutablePlan, { previous }: OperationSpec): RebootingRepairs {
   const { rollouts = [], prepared, intent } = plan;
   const { repairs = [] } = intent;
-  const entries = previous?.nodes ?? plan.unverifiedNodes ?? [];
+  const journal = previous ?? { nodes: [], carryover: plan.carryover ?? emptyCarryover };
   const work = rollouts.flatMap(({ tasks, isKubernetes }, round) =>
     tasks
       .filter(({ unchanged }) => !unchanged)
@@ -27,7 +28,7 @@ export function forecastRepairs(plan: ExecutablePlan, { previous }: OperationSpe
 
     const othersBefore = work.slice(0, position).filter((one) => one.name !== name);
     const followsAnother =
-      hasTakenDownAnother(name, entries, repairs) ||
+      hasTakenDownAnother(name, journal, repairs) ||
       othersBefore.some(({ reboots, round }) => reboots || round < reboot.round);
     return followsAnother && canDrain(prepared.observation, name) ? "waiting" : "immediate";
   });

@@ -1,9 +1,7 @@
 /** The Lease keeps one journal. Decides whether a new operation may replace the journal of an unfinished one. */
 
-import type { Command } from "../../../chatops/command.ts";
 import { formatCommand } from "../../../chatops/format-command.ts";
-import { narrowCommand } from "../../../chatops/narrow-command.ts";
-import { parseCommand } from "../../../chatops/parse-command.ts";
+import { withoutAcceptance, withoutFinishedNodes } from "../../../chatops/narrow-command.ts";
 import { pendingInstall } from "../../../diff/install-record.ts";
 import type { GateFinding } from "../../../health/gate.ts";
 import type { OperationIntent } from "../../../health/intent.ts";
@@ -29,32 +27,17 @@ export function gateUnfinished(
 
   const finding = gateLeftovers(found, prepared.observation, intent);
   // If the plan reverts or repeats the failed operation, don't suggest finishing that operation.
-  const repeats = [found.command, commandToFinish(found)].map(withoutPin);
-  const commands = [prepared.command, withoutAcceptance(prepared.command)].map((one) => withoutPin(formatCommand(one)));
-  const isRepeat = found.status.kind !== "discarded" && commands.some((command) => repeats.includes(command));
+  const repeats = [withoutAcceptance(found.command), commandToFinish(found)].map(withoutPin);
+  const command = withoutPin(withoutAcceptance(formatCommand(prepared.command)));
+  const isRepeat = found.status.kind !== "discarded" && repeats.includes(command);
   const needsNoHint = isRepeat || Boolean(nodesToRevert?.length);
   return [needsNoHint && finding.severity !== "error" ? { ...finding, hint: undefined } : finding];
 }
 
 const withoutPin = (command: string) => command.replace(/ @\S+$/, "");
 
-/** Formats the command that does the rest of an operation's work. */
-function commandToFinish({ command, nodes }: OperationRecord): string {
-  const parsed = parseCommand(command);
-  if (parsed.kind !== "command") return command;
-
-  const remaining = nodes.filter((entry) => !isFinished(entry)).map(({ name }) => name);
-  const narrowed = remaining.length < nodes.length ? narrowCommand(parsed.command, remaining) : parsed.command;
-  return formatCommand(withoutAcceptance(narrowed));
-}
-
-/** Removes `--allow failing-checks`, which would accept whatever fails by the time that the command runs. */
-function withoutAcceptance(command: Command): Command {
-  if (!("allow" in command)) return command;
-
-  const allow = command.allow?.filter((name) => name !== "failing-checks");
-  return { ...command, allow: allow?.length ? allow : undefined };
-}
+const commandToFinish = ({ command, nodes }: OperationRecord) =>
+  withoutAcceptance(withoutFinishedNodes(command, nodes, isFinished));
 
 /**
  * Refuses an operation that would abandon a cordoned or handed over node before `abort`, and otherwise warns.

@@ -69,12 +69,23 @@ export function inheritFrom(found: OperationRecord, plan: ExecutablePlan, contex
       checkBaseline: inheritCheckBaseline(found, context),
       evictedApps: inheritApps(found, nodesToRevert.length > 0, context),
       formerPodHosts,
+      lastDisruptedNode: findLastDisrupted(found),
       inconclusiveAttempts,
       // `withJobs` drops these Jobs with a warning if the new operation is unable to run them.
       afterJobsDue: found.carryover.afterJobsDue,
       runningHook: found.carryover.runningHook,
     },
   };
+}
+
+/** Names the node that the old operation took down last, or else the one that it has inherited. */
+function findLastDisrupted({ nodes, carryover }: OperationRecord): string | undefined {
+  const disruptions = nodes.flatMap(({ name, attempt }) =>
+    attempt?.disruption ? { name, ...attempt.disruption } : [],
+  );
+  // The journal forgets the steps of a sync's earlier rounds.
+  const earlier = nodes.findLast(({ changedEarlier }) => changedEarlier);
+  return disruptions.toSorted((a, b) => a.at - b.at).at(-1)?.name ?? earlier?.name ?? carryover.lastDisruptedNode;
 }
 
 /**
