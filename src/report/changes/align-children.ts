@@ -57,22 +57,21 @@ function alignEntries(live: MapNode, desired: MapNode, { path, changes }: ValueP
 
 const entryOf = (map: MapNode, key: string | undefined) => (key === undefined ? undefined : map.entries.get(key));
 
+/** Captures the operation in the numbered keys of a JSON patch's appends, such as `add /machine/files/- (2)`. */
+const append = /^(add \/.*\/-)(?: \(\d+\))?$/;
+
 /**
- * Maps each desired key to the live key that it is compared with, which is usually the same key.
- *
- * Repeated keys are numbered, such as `add /machine/files/- (2)` in a JSON patch. Their numbers shift when one of them
- * is inserted or removed, so they are paired like the items of a list.
+ * Maps each desired key to the live key that it is compared with, which is the same key except for appends.
+ * Their numbers shift when one of them is inserted or removed, so they are paired like the items of a list.
  */
 function pairKeys(live: MapNode, desired: MapNode): ReadonlyMap<string, string> {
-  const byName = ({ entries }: MapNode) => Map.groupBy(entries, ([key]) => key.replace(/ \(\d+\)$/, ""));
+  const byName = ({ entries }: MapNode) => Map.groupBy(entries, ([key]) => append.exec(key)?.[1] ?? key);
   const liveByName = byName(live);
   const pairs = [...byName(desired)].flatMap(([name, entries]) => {
     const old = liveByName.get(name) ?? [];
     const inOrder = pairInOrder([...entries.keys()], [...old.keys()]);
-    // Otherwise, equal numbers are the same branch of a template, and a value that moves between branches has changed.
-    const mayHaveShifted = entries.length !== old.length || name.endsWith("/-");
     const valuesOf = (some: typeof entries) => some.map(([, value]) => value);
-    const indexes = mayHaveShifted ? pairItems(valuesOf(old), valuesOf(entries), inOrder) : inOrder;
+    const indexes = append.test(name) ? pairItems(valuesOf(old), valuesOf(entries), inOrder) : inOrder;
     return [...indexes].map(([index, liveIndex]) => [entries[index]?.[0] ?? "", old[liveIndex]?.[0] ?? ""] as const);
   });
   return new Map(pairs);

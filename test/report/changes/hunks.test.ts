@@ -114,15 +114,23 @@ describe("repeated keys", () => {
     expect(lines).toEqual(["-disk: a", "+disk: b", "-disk (2): b", "+disk (2): c"]);
   });
 
-  it.each([
-    { live: tokens, desired: [tokens[1]], expected: ["-<old secret>: v0"] },
-    { live: [tokens[1]], desired: tokens, expected: ["+<secret>: v0"] },
-  ])("that are secrets only get a sign if they are added or removed (%#)", ({ live, desired, expected }) => {
-    const labels = (keys: readonly string[]) => ({
-      machine: { nodeLabels: Object.fromEntries(keys.map((key) => [key, `v${key === tokens[0] ? 0 : 1}`])) },
+  it("get a sign if a template's new branch has the old value of another branch", async () => {
+    const template = (rest: string) => `machine:\n  install:\n{% if prod %}\n    wipe: ${rest}\n{% endif %}\n`;
+    const lines = await signedInFile({
+      live: template("true"),
+      desired: template("false\n{% else %}\n    wipe: true"),
     });
-    const lines = signedLines({ live: labels(live), desired: labels(desired) });
-    expect(lines).toEqual(expected);
+    expect(lines?.slice(0, 3)).toEqual(["-wipe: true", "+wipe: false", "+wipe (2): true"]);
+  });
+
+  it("that are secrets don't get a sign if another one is removed", () => {
+    const kept = { [tokens[1]]: "kept" };
+    const [live, desired] = [{ [tokens[0]]: "removed", ...kept }, kept];
+    const lines = signedLines({
+      live: { machine: { nodeLabels: live } },
+      desired: { machine: { nodeLabels: desired } },
+    });
+    expect(lines).toEqual(["-<old secret>: removed"]);
   });
 });
 
