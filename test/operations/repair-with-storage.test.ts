@@ -4,7 +4,7 @@ import { describe, expect, it } from "vitest";
 import { proposeStorageChecks } from "../../src/cli/init/propose-storage-checks.ts";
 import { UserError } from "../../src/shared/errors.ts";
 import { copyCommand } from "../support/shown-commands.ts";
-import { nodesNamed, outcomeOf } from "../support/world/lacking.ts";
+import { nodesNamed, outcomeOf, upgrade } from "../support/world/lacking.ts";
 import { Longhorn } from "../support/world/longhorn.ts";
 import { noticeOf } from "../support/world/notice-of.ts";
 import { operateScene, type Scene } from "../support/world/operate-scene.ts";
@@ -141,6 +141,38 @@ describe("a repair that reboots", () => {
 
     const offered = copyCommand((await noticeOf(scene, paused))?.hint ?? "", "sync --allow");
     expect([outcomeOf(await scene.operate(offered)), world.reboots.length]).toEqual(["succeeded", 3]);
+  });
+});
+
+describe("the first repair after another operation", () => {
+  it.each([
+    { hours: 1, reboots: ["m1"] },
+    { hours: 24, reboots: ["m1", "m2"] },
+  ])("only waits for a discarded operation's recent reboot: $hours h", async ({ hours, reboots }) => {
+    const { world, operate, longhorn } = await damagedCluster();
+    longhorn.numberOfReplicas = 4;
+    await operate("sync");
+    world.record &&= { ...world.record, status: { kind: "discarded", by: "alice", hadFailed: false } };
+    await world.time.elapse(hours * 60 * minute);
+    expect([outcomeOf(await operate("sync")), world.reboots]).toEqual(["waiting", reboots]);
+  });
+
+  it("starts at once if it reverts a release that broke an earlier node and the storage", async () => {
+    const settings = `    checks: ${JSON.stringify(storageChecks)}\n    operations: { autoRevert: false }\n`;
+    const repository = { ...upgrade, nodes: nodesNamed("m1", "m2", "m3"), settings };
+    const { world, operate } = await operateScene(repository);
+    const longhorn = new Longhorn(world);
+    const process = world.process("run");
+    process.afterWrite = (what) => {
+      if (what !== "uncordon m3") return;
+      world.at("m2").broken.follow([{ part: "kube-scheduler" }]);
+      longhorn.status = { state: "detached", robustness: "faulted" };
+    };
+    expect(outcomeOf(await operate("sync", { process }))).toBe("node_failed");
+
+    repository.desired = upgrade.config;
+    await operate("sync");
+    expect(world.reboots.slice(0, 3)).toEqual(["m2", "m3", "m2"]);
   });
 });
 

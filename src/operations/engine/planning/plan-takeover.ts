@@ -32,6 +32,8 @@ interface TakeoverContext {
   readonly failedValues: ChangedValues | undefined;
   /** The new operation is an automatic sync. */
   readonly isUnattended: boolean | undefined;
+  /** Unix milliseconds, if the time is known. */
+  readonly now?: number;
 }
 
 /** Adds the inheritance to a plan, so that the gates can describe it. A resumed operation has it in its own journal. */
@@ -39,7 +41,7 @@ export function withTakeover(
   plan: ExecutablePlan,
   { previous: resumed, cluster }: OperationSpec,
   { found, failedValues }: PlanInputs,
-  { isUnattended }: PreparePorts,
+  { isUnattended, clock }: PreparePorts,
 ): ExecutablePlan {
   if (resumed !== undefined) {
     const { nodesToRevert, replacedNodes, carryover } = resumed;
@@ -47,7 +49,7 @@ export function withTakeover(
   }
   if (found === undefined) return plan;
 
-  const inheritance = inheritFrom(found, plan, { cluster, failedValues, isUnattended });
+  const inheritance = inheritFrom(found, plan, { cluster, failedValues, isUnattended, now: clock?.now() });
   // A revert skips some waits, so the approval must cover which nodes count as reverted.
   const reverted = inheritance.nodesToRevert.toSorted().join();
   const prepared = reverted === "" ? plan.prepared : bindParts(plan.prepared, [[revertsPart, reverted]]);
@@ -69,7 +71,7 @@ export function inheritFrom(found: OperationRecord, plan: ExecutablePlan, contex
       checkBaseline: inheritCheckBaseline(found, context),
       evictedApps: inheritApps(found, nodesToRevert.length > 0, context),
       formerPodHosts,
-      lastDisruptedNode: findLastDisrupted(found),
+      lastDisruptedNode: findLastDisrupted(found, nodesToRevert.length > 0, context),
       inconclusiveAttempts,
       // `withJobs` drops these Jobs with a warning if the new operation is unable to run them.
       afterJobsDue: found.carryover.afterJobsDue,
@@ -78,14 +80,28 @@ export function inheritFrom(found: OperationRecord, plan: ExecutablePlan, contex
   };
 }
 
-/** Names the node that the old operation took down last, or else the one that it has inherited. */
-function findLastDisrupted({ nodes, carryover }: OperationRecord): string | undefined {
+/** The time after which the reboots of a discarded operation no longer explain a failing storage check. */
+const recoveryMs = 12 * 3_600_000;
+
+/**
+ * Names the node that the old operation took down last, or else the one that it has inherited. See `awaitsStorage`.
+ *
+ * A new revert inherits no node, because the change that it reverts may be what broke the storage.
+ */
+function findLastDisrupted(found: OperationRecord, isRevert: boolean, { now }: TakeoverContext): string | undefined {
+  const { nodes, carryover, startedAt, status } = found;
+  if (isRevert && found.nodesToRevert.length === 0) return undefined;
+
   const disruptions = nodes.flatMap(({ name, attempt }) =>
     attempt?.disruption ? { name, ...attempt.disruption } : [],
   );
+  const last = disruptions.toSorted((a, b) => a.at - b.at).at(-1);
+  const isLongAgo = now !== undefined && now - (last?.at ?? startedAt) > recoveryMs;
+  if (status.kind === "discarded" && isLongAgo) return undefined;
+
   // The journal forgets the steps of a sync's earlier rounds.
   const earlier = nodes.findLast(({ changedEarlier }) => changedEarlier);
-  return disruptions.toSorted((a, b) => a.at - b.at).at(-1)?.name ?? earlier?.name ?? carryover.lastDisruptedNode;
+  return last?.name ?? earlier?.name ?? carryover.lastDisruptedNode;
 }
 
 /**
