@@ -19,3 +19,8 @@ export function findBudgetOperator(pod: KubernetesPod): BudgetRules | undefined 
 export function findCheckedStorage(check: HealthCheck): StorageRules | undefined {
   return storageSystems.find(({ isCoveredBy }) => isCoveredBy(check));
 }
+
+/** Names the storage whose health these checks read, such as `Longhorn`. Empty if there is none. */
+export function nameCheckedStorage(checks: readonly HealthCheck[]): string {
+  return [...new Set(checks.flatMap((check) => findCheckedStorage(check)?.name ?? []))].join(" or ");
+}

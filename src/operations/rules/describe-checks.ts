@@ -7,7 +7,7 @@
 
 import type { HealthCheck } from "../../desired/cluster/cluster.ts";
 import { checkTitle } from "../../health/gates/check-failure.ts";
-import { findCheckedStorage } from "../../health/operators/table.ts";
+import { findCheckedStorage, nameCheckedStorage } from "../../health/operators/table.ts";
 import type { Reason } from "../state/operation.ts";
 import type { FailedCheck, ObservedState } from "./rollout.ts";
 
@@ -67,7 +67,4 @@ function warnOfStorage(failed: readonly FailedCheck[]): string | undefined {
   return `${storage} ${isOnlyUnreadable ? "may not have" : "hasn't"} recovered, and accepting its failure can lose data.`;
 }
 
-/** Names the storage systems whose checks have failed, such as `Longhorn`. Empty if there are none. */
-function nameStorage(failed: readonly FailedCheck[]): string {
-  return [...new Set(failed.flatMap(({ check }) => findCheckedStorage(check)?.name ?? []))].join(" or ");
-}
+const nameStorage = (failed: readonly FailedCheck[]) => nameCheckedStorage(failed.map(({ check }) => check));

@@ -2,7 +2,7 @@ import { etcdMembers } from "../../../health/etcd-members.ts";
 import { asWarning, type GateFinding } from "../../../health/gate.ts";
 import { rollsOutConfig } from "../../../health/intent.ts";
 import type { ClusterObservation } from "../../../health/observation.ts";
-import { findCheckedStorage } from "../../../health/operators/table.ts";
+import { nameCheckedStorage } from "../../../health/operators/table.ts";
 import { canDrain, gateLastMembers, gateSpread, tolerateForRepair, tolerateForRevert } from "../../../health/repair.ts";
 import type { ExecutablePlan } from "../planning/executable-plan.ts";
 import type { OperationSpec } from "../planning/operation-spec.ts";
@@ -86,11 +86,11 @@ function describeRepair({ intent, prepared }: ExecutablePlan, repairs: readonly 
 
 /** Says which repairs reboot without waiting for the storage checks, even if those checks pass at the moment. */
 function warnOfStorage(plan: ExecutablePlan, spec: OperationSpec): readonly GateFinding[] {
-  const storage = [...new Set(spec.cluster.checks.flatMap((check) => findCheckedStorage(check)?.name ?? []))];
+  const storage = nameCheckedStorage(spec.cluster.checks);
   const { immediate, waiting } = forecastRepairs(plan, spec);
-  if (storage.length === 0 || immediate.length === 0) return [];
+  if (storage === "" || immediate.length === 0) return [];
 
-  const message = `The repair reboots ${immediate.join(", ")} without waiting for ${storage.join(" or ")}`;
+  const message = `The repair reboots ${immediate.join(", ")} without waiting for ${storage}`;
   const risk = "This can lose data if a node that reboots has the only current copy of a volume.";
   const others = `The repair waits for the storage before it reboots ${waiting.join(", ")}, unless that node can no longer be drained.`;
   const hint = waiting.length === 0 ? risk : `${risk} ${others}`;
