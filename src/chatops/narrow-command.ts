@@ -3,6 +3,15 @@ import type { Command } from "./command.ts";
 import { formatCommand } from "./format-command.ts";
 import { parseCommand } from "./parse-command.ts";
 
+/** Returns the command that does the rest of an operation's work, without accepting its failing checks again. */
+export function commandToFinish<Node extends { readonly name: string }>(
+  line: string,
+  nodes: readonly Node[],
+  isFinished: (node: Node) => boolean,
+): string {
+  return withoutAcceptance(withoutFinishedNodes(line, nodes, isFinished));
+}
+
 /**
  * Leaves the finished nodes out of a `reboot` command. Any other command skips them anyway when it is repeated.
  *

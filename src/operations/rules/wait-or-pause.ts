@@ -7,7 +7,7 @@ import { isUnfinishedAfterCordon, mayBeCordoned } from "../state/node-attempt.ts
 import type { Reason } from "../state/operation.ts";
 import { waitingCode } from "../state/operation-record.ts";
 import { removeCheckHint, withFailingChecks } from "./describe-checks.ts";
-import { acceptsFailures, findSuspects } from "./failing-checks.ts";
+import { acceptsFailures, findSuspects, isForCheck } from "./failing-checks.ts";
 import { limitOf, obstacles } from "./obstacles.ts";
 import type { Decision, Wait } from "./rollout.ts";
 import { isReachable, type RolloutNode, type RolloutScope } from "./rollout-scope.ts";
@@ -30,7 +30,7 @@ export function waitOrPause(waits: readonly Wait[], scope: RolloutScope, now: nu
     ? `The status kept changing, and the wait timed out after ${formatLimit(maxTimeoutFactor * seconds)}`
     : `Timed out after ${formatLimit(seconds)}`;
 
-  const hasFlagFailed = keptChanging && overdue.check !== undefined && acceptsFailures(scope.plan.intent.consents);
+  const hasFlagFailed = keptChanging && isForCheck(overdue) && acceptsFailures(scope.plan.intent.consents);
   const hint = hasFlagFailed ? removeCheckHint : overdue.hint;
   const reason = timeoutReason({ message: `${describeWait(overdue)}. ${limit}`, hint, log: overdue.log });
   const decision = pause(reason, scope, overdue.check);

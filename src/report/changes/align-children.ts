@@ -65,16 +65,26 @@ const append = /^(add \/.*\/-)(?: \(\d+\))?$/;
  * Their numbers shift when one of them is inserted or removed, so they are paired like the items of a list.
  */
 function pairKeys(live: MapNode, desired: MapNode): ReadonlyMap<string, string> {
-  const byName = ({ entries }: MapNode) => Map.groupBy(entries, ([key]) => append.exec(key)?.[1] ?? key);
-  const liveByName = byName(live);
-  const pairs = [...byName(desired)].flatMap(([name, entries]) => {
-    const old = liveByName.get(name) ?? [];
-    const inOrder = pairInOrder([...entries.keys()], [...old.keys()]);
-    const valuesOf = (some: typeof entries) => some.map(([, value]) => value);
-    const indexes = append.test(name) ? pairItems(valuesOf(old), valuesOf(entries), inOrder) : inOrder;
-    return [...indexes].map(([index, liveIndex]) => [entries[index]?.[0] ?? "", old[liveIndex]?.[0] ?? ""] as const);
-  });
-  return new Map(pairs);
+  const keptKeys = [...desired.entries.keys()].filter((key) => live.entries.has(key) && !append.test(key));
+  const liveAppends = groupAppends(live);
+  const appends = [...groupAppends(desired)].flatMap(([name, entries]) =>
+    pairAppends(liveAppends.get(name) ?? [], entries),
+  );
+  return new Map([...keptKeys.map((key) => [key, key] as const), ...appends]);
+}
+
+type Entries = readonly (readonly [key: string, value: ConfigNode])[];
+
+function groupAppends({ entries }: MapNode): ReadonlyMap<string, Entries> {
+  const appends = [...entries].filter(([key]) => append.test(key));
+  return Map.groupBy(appends, ([key]) => key.replace(append, "$1"));
+}
+
+/** Pairs the appends to one list, and returns each desired key with its live key. */
+function pairAppends(live: Entries, desired: Entries) {
+  const valuesOf = (entries: Entries) => entries.map(([, value]) => value);
+  const indexes = pairItems(valuesOf(live), valuesOf(desired), pairInOrder([...desired.keys()], [...live.keys()]));
+  return [...indexes].map(([index, liveIndex]) => [desired[index]?.[0] ?? "", live[liveIndex]?.[0] ?? ""] as const);
 }
 
 /** Pairs the items. An item only gets its changes if the comparison has paired it in the same way. */
@@ -98,7 +108,8 @@ function alignItems(live: ListNode, desired: ListNode, { path, changes }: ValueP
 
   return listSlots(pairItems(live.items, desired.items, compared), live, desired).map((slot) => {
     const [old, item] = [live.items[slot.liveIndex ?? -1], desired.items[slot.index ?? -1]];
-    const name = old && item && nameItem(old) === nameItem(item) ? nameItem(item) : undefined;
+    const [oldName, newName] = [old && nameItem(old), item && nameItem(item)];
+    const name = oldName === newName ? newName : undefined;
     return { path: [...path, { key: slot.key, name }], live: old, desired: item, changes: changesOf(slot) ?? [] };
   });
 }

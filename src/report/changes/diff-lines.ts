@@ -4,7 +4,7 @@
  * A line gets its sign from the value that it belongs to. Only the lines of a multi-line text are compared as text.
  */
 import { canonicalText } from "../../diff/compare-trees.ts";
-import type { SafeChange, SafeDocumentDiff } from "../../diff/redaction/redacted.ts";
+import type { SafeChange, SafeDocumentDiff, SafeDocumentId } from "../../diff/redaction/redacted.ts";
 import { type ConfigNode, isEmpty } from "../../talos/tree/config-node.ts";
 import { encodeYaml } from "../../talos/tree/encode-yaml.ts";
 import { groupConsecutive } from "../text/group-consecutive.ts";
@@ -26,15 +26,17 @@ export interface DiffLine extends SignedLine {
   readonly edit?: Edit;
 }
 
-/** The root document has no kind, and is divided into sections at this depth, such as `machine.sysctls`. */
-export const sectionDepth = 2;
+/** Returns the depth of a document's sections, such as `machine.sysctls`. Only the root document has sections. */
+export function sectionDepthOf({ kind }: SafeDocumentId): number {
+  return kind === undefined ? 2 : 0;
+}
 
 /** Lists the changed and unchanged lines of a document. The unchanged sections of the root document are omitted. */
 export function diffLines({ id, live, desired, changes, elsewhere = [] }: SafeDocumentDiff): readonly DiffLine[] {
   const root = { path: [], live, desired, changes: [...changes, ...elsewhere] };
   const children = alignChildren(root);
   if (children === undefined) return replaceValue(root);
-  return diffChildren(root, children, id.kind === undefined ? sectionDepth : 0);
+  return diffChildren(root, children, sectionDepthOf(id));
 }
 
 /** @param skippedDepth unchanged children down to this depth are omitted */

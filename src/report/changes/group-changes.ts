@@ -38,25 +38,22 @@ export function groupChanges(plan: SafePlan): readonly ChangeGroup[] {
 
 /** Splits the diff of a single document into hunks. */
 export function hunksOf(document: SafeDocumentDiff): DocumentHunks {
-  const blocks = diffDocument(document).map((block, index) => ({ ...block, index, copies: [block] }));
+  const blocks = diffDocument(document).map((block) => ({ ...block, copies: [block] }));
   return describeDocument(document, blocks);
 }
-
-/** A block with its position in the document. */
-type Indexed<Block> = Block & { readonly index: number };
 
 /** An edit of one node. */
 interface NodeEdit {
   readonly node: SafeText;
   readonly document: SafeDocumentDiff;
-  readonly blocks: readonly Indexed<DiffBlock>[];
+  readonly blocks: readonly DiffBlock[];
   readonly changes: number;
 }
 
 /** The first node's edit, and all nodes that have the same edit. */
 interface SharedEdit extends NodeEdit {
   readonly nodes: readonly SafeText[];
-  readonly blocks: readonly Indexed<SharedBlock>[];
+  readonly blocks: readonly SharedBlock[];
 }
 
 function findGroups(plan: SafePlan): readonly ChangeGroup[] {
@@ -74,8 +71,7 @@ function findGroups(plan: SafePlan): readonly ChangeGroup[] {
 /** Lists a document's edits. If `splitPlan` has divided the changes, an edit is shown in each part that it touches. */
 function listEdits(node: SafeText, document: SafeDocumentDiff): readonly NodeEdit[] {
   const inThisPart = new Set(document.changes);
-  const allBlocks = diffDocument(document).map((block, index) => ({ ...block, index }));
-  return [...Map.groupBy(allBlocks, ({ edit }) => edit)].flatMap(([edit, blocks]) => {
+  return [...Map.groupBy(diffDocument(document), ({ edit }) => edit)].flatMap(([edit, blocks]) => {
     const changes = edit.changes.filter((change) => inThisPart.has(change)).length;
     return changes === 0 ? [] : { node, document, blocks, changes };
   });
@@ -132,8 +128,8 @@ function describeGroup(edits: readonly SharedEdit[]): ChangeGroup {
 }
 
 /** Groups blocks into hunks. Blocks of the same section share a hunk if their context lines touch. */
-function describeDocument({ id, kind }: SafeDocumentDiff, blocks: readonly Indexed<SharedBlock>[]): DocumentHunks {
-  const touches = (previous: Indexed<SharedBlock>, next: Indexed<SharedBlock>) =>
+function describeDocument({ id, kind }: SafeDocumentDiff, blocks: readonly SharedBlock[]): DocumentHunks {
+  const touches = (previous: SharedBlock, next: SharedBlock) =>
     next.index === previous.index + 1 &&
     next.section === previous.section &&
     next.gap <= previous.after.length + next.before.length;

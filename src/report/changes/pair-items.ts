@@ -23,7 +23,9 @@ const maxCandidates = 500 * 500;
 export function pairItems(live: readonly ConfigNode[], desired: readonly ConfigNode[], compared: ItemPairs): ItemPairs {
   if (live.length * desired.length > maxCandidates) return compared;
 
-  const [liveItems, desiredItems] = [describeItems(live, desired), describeItems(desired, live)];
+  const [liveNames, desiredNames] = [uniqueNames(live), uniqueNames(desired)];
+  const liveItems = describeItems(live, liveNames, new Set(desiredNames));
+  const desiredItems = describeItems(desired, desiredNames, new Set(liveNames));
   const scores = desiredItems.map((item, index) =>
     liveItems.map((old, liveIndex) => scorePair(old, item, compared.get(index) === liveIndex)),
   );
@@ -37,17 +39,19 @@ interface Item {
   readonly lines: ReadonlySet<string>;
 }
 
-function describeItems(items: readonly ConfigNode[], otherList: readonly ConfigNode[]): readonly Item[] {
-  const otherNames = new Set(uniqueNames(otherList));
-  const names = uniqueNames(items);
-  return items.map((item, index) => ({
-    keptName: otherNames.has(names[index]) ? names[index] : undefined,
-    lines: linesOf(item),
-  }));
+type Name = string | undefined;
+
+function describeItems(items: readonly ConfigNode[], names: readonly Name[], otherNames: ReadonlySet<Name>) {
+  return items.map(
+    (item, index): Item => ({
+      keptName: otherNames.has(names[index]) ? names[index] : undefined,
+      lines: linesOf(item),
+    }),
+  );
 }
 
 /** Names each item. A name that is repeated, as for two routes to the same network, identifies neither item. */
-function uniqueNames(items: readonly ConfigNode[]): readonly (string | undefined)[] {
+function uniqueNames(items: readonly ConfigNode[]): readonly Name[] {
   const names = items.map(nameItem);
   const byName = Map.groupBy(names, (name) => name);
   return names.map((name) => (byName.get(name)?.length === 1 ? name : undefined));

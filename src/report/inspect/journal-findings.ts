@@ -1,4 +1,4 @@
-import { withoutAcceptance, withoutFinishedNodes } from "../../chatops/narrow-command.ts";
+import { commandToFinish } from "../../chatops/narrow-command.ts";
 import { describeMissingApps } from "../../health/apps/describe-missing-apps.ts";
 import { type AppSource, listMissing, readAppStatuses } from "../../health/apps/read-app-statuses.ts";
 import type { GateFinding } from "../../health/gate.ts";
@@ -51,7 +51,7 @@ export async function findMissingApps(lock: LockState | undefined, source: AppSo
   const finding = describeMissingApps(missing);
   if (status?.kind === "discarded") return [{ ...finding, severity: "warning" }];
 
-  const repeated = withoutAcceptance(withoutFinishedNodes(command, nodes, isFinished));
+  const repeated = commandToFinish(command, nodes, isFinished);
   return [{ ...finding, hint: `${finding.hint} ${missingAppsHint.replace("<command>", () => repeated)}` }];
 }
 

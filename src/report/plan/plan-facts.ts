@@ -10,6 +10,7 @@ import type {
   SafePlan,
   SafeText,
 } from "../../diff/redaction/redacted.ts";
+import { componentPlaces } from "../../talos/images/kubernetes-images.ts";
 import { parseTalosVersion } from "../../talos/images/talos-version.ts";
 import { formatPath } from "../../talos/tree/config-node.ts";
 import { type DocumentId, formatDocumentId } from "../../talos/tree/machine-config.ts";
@@ -94,22 +95,23 @@ export function nameNodes(
 
 /** The image fields that hold a version. Outside the v1alpha1 document, a field starts with its document's kind. */
 const talosImageField = /^(machine\.install|Unattended\w+\.installer)\.image$/;
-const kubernetesImageField =
-  /^(machine\.kubelet|cluster\.(apiServer|controllerManager|scheduler|proxy)|Kube(let|APIServer|ControllerManager|Scheduler|Proxy)Config)\.image$/;
+const kubernetesImageFields = new Set(
+  Object.values(componentPlaces).flatMap(({ kind, section }) => [`${kind}.image`, `${section}.image`]),
+);
 
 /** Checks whether a change only sets an image whose new version or schematic a highlight names. */
 export function isExplained(kind: string | undefined, change: SafeChange, node: SafeNodeDiff): boolean {
   const field = fieldOf(kind, change);
   if (change.kind !== "changed") return false;
   if (talosImageField.test(field)) return needsUpgrade(node);
-  return kubernetesImageField.test(field) && node.notes.some(({ code }) => code === "kubernetes_change");
+  return kubernetesImageFields.has(field) && node.notes.some(({ code }) => code === "kubernetes_change");
 }
 
 /** Checks whether the node's config gets a new image for a Kubernetes component. */
 export function changesKubernetes(node: SafeNodeDiff): boolean {
   if (node.kind !== "changed") return false;
   const fields = node.documents.flatMap(({ id, changes }) => changes.map((change) => fieldOf(id.kind, change)));
-  return fields.some((field) => kubernetesImageField.test(field));
+  return fields.some((field) => kubernetesImageFields.has(field));
 }
 
 const fieldOf = (kind: string | undefined, { path }: SafeChange) => [kind ?? [], path].flat().join(".");

@@ -1,7 +1,7 @@
 /** The Lease keeps one journal. Decides whether a new operation may replace the journal of an unfinished one. */
 
 import { formatCommand } from "../../../chatops/format-command.ts";
-import { withoutAcceptance, withoutFinishedNodes } from "../../../chatops/narrow-command.ts";
+import { commandToFinish, withoutAcceptance } from "../../../chatops/narrow-command.ts";
 import { pendingInstall } from "../../../diff/install-record.ts";
 import type { GateFinding } from "../../../health/gate.ts";
 import type { OperationIntent } from "../../../health/intent.ts";
@@ -27,7 +27,9 @@ export function gateUnfinished(
 
   const finding = gateLeftovers(found, prepared.observation, intent);
   // If the plan reverts or repeats the failed operation, don't suggest finishing that operation.
-  const repeats = [withoutAcceptance(found.command), commandToFinish(found)].map(withoutPin);
+  const repeats = [withoutAcceptance(found.command), commandToFinish(found.command, found.nodes, isFinished)].map(
+    withoutPin,
+  );
   const command = withoutPin(withoutAcceptance(formatCommand(prepared.command)));
   const isRepeat = found.status.kind !== "discarded" && repeats.includes(command);
   const needsNoHint = isRepeat || Boolean(nodesToRevert?.length);
@@ -36,17 +38,17 @@ export function gateUnfinished(
 
 const withoutPin = (command: string) => command.replace(/ @\S+$/, "");
 
-const commandToFinish = ({ command, nodes }: OperationRecord) =>
-  withoutAcceptance(withoutFinishedNodes(command, nodes, isFinished));
-
 /**
  * Refuses an operation that would abandon a cordoned or handed over node before `abort`, and otherwise warns.
  * After `abort`, it warns only of what is left on nodes that the new operation doesn't include.
  *
  * Doesn't always refuse, because the new operation is often the repair: a rollback, or a fixed config.
  */
-function gateLeftovers(found: OperationRecord, observation: ClusterObservation, intent: OperationIntent): GateFinding {
-  const { id, command, requester, nodes, status } = found;
+function gateLeftovers(
+  { id, command, requester, nodes, status }: OperationRecord,
+  observation: ClusterObservation,
+  intent: OperationIntent,
+): GateFinding {
   const title = `${id} (${command}, requested by ${requester})`;
   const finding = { code: "operation_unfinished", evidence: [] } as const;
   const isRepair = (intent.repairs ?? []).length > 0;
@@ -74,7 +76,7 @@ function gateLeftovers(found: OperationRecord, observation: ClusterObservation, 
     ...finding,
     severity: "warning",
     message: describe(`This operation takes over from the unfinished operation ${title}`, leftovers),
-    hint: `The unfinished operation won't be resumed. If it had other nodes or changes, run \`${commandToFinish(found)}\` afterwards.`,
+    hint: `The unfinished operation won't be resumed. If it had other nodes or changes, run \`${commandToFinish(command, nodes, isFinished)}\` afterwards.`,
   };
 }
 
