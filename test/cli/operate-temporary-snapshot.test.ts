@@ -1,4 +1,5 @@
 import { existsSync } from "node:fs";
+import { dirname } from "node:path";
 import { expect, test } from "vitest";
 import { startCliScene } from "../support/cli-scene.ts";
 import { runCli } from "../support/run-cli.ts";
@@ -15,4 +16,11 @@ test.each([
   const { location } = JSON.parse(stdout).snapshot;
   const files = [location, `${location}.sig`];
   expect(files.map(existsSync)).toEqual([stays, stays]);
+});
+
+test("runCli() gives each process its own folder for temporary snapshots, and removes it", async () => {
+  const { reach } = await startCliScene();
+  const { stdout } = await runCli(["etcd", "snapshot", "--yes", "--json", ...reach]);
+
+  expect(existsSync(dirname(JSON.parse(stdout).snapshot.location))).toBe(false);
 });

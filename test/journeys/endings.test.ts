@@ -103,7 +103,7 @@ describe.concurrent("an operation", () => {
     await Promise.all([cause(scene), scene.upgrade("terminal")]);
     scene.expireLock();
     const { operations } = JSON.parse((await scene.cli("history", "--json")).stdout);
-    expect(operations).toMatchObject([{ state: outcome, approvedBy: [] }]);
+    expect(operations, operations[0]?.reason).toMatchObject([{ state: outcome, approvedBy: [] }]);
 
     // A process that is killed can't tell anybody, so the next nightly run does.
     const isKilled = outcome === "interrupted";

@@ -1,5 +1,7 @@
 import type { ChildProcessWithoutNullStreams } from "node:child_process";
-import { resolve } from "node:path";
+import { mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join, resolve } from "node:path";
 import { spawnNode } from "../../simulators/process/spawn-node.ts";
 import { cliBundle } from "./bundles.ts";
 
@@ -17,13 +19,16 @@ export interface CliOptions {
   readonly environment?: Readonly<Record<string, string>>;
 }
 
-/** Starts the CLI in a separate process, without this machine's credentials or settings. */
+/** Starts the CLI in a separate process, without this machine's credentials, settings or temporary files. */
 export function startCli(args: readonly string[], options: CliOptions = {}): ChildProcessWithoutNullStreams {
   const program = options.script === undefined ? cliBundle : resolve("scripts", options.script);
+  // Most test clusters have the same name, so two snapshots in the same second would have the same path.
+  const temporary = mkdtempSync(join(tmpdir(), "talos-chatops-cli-"));
   const child = spawnNode([program, ...args], {
     directory: options.directory,
-    environment: { HOME: "/nonexistent", ...options.environment },
+    environment: { HOME: "/nonexistent", TMPDIR: temporary, ...options.environment },
   });
+  child.on("close", () => rmSync(temporary, { recursive: true, force: true }));
   // it may exit before reading all input
   child.stdin.on("error", () => undefined);
   return child;
