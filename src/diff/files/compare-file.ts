@@ -15,6 +15,7 @@ import type { FileDiff } from "../file-diff.ts";
 import type { DocumentDiff } from "../node-diff.ts";
 import { noteVersionChange } from "../note-version-change.ts";
 import { findNewFileErrors } from "./find-file-errors.ts";
+import { hasMoves, maxEditLength } from "./find-moves.ts";
 import { differsOnlyInVersions, findVersionChanges, type VersionChange } from "./find-version-changes.ts";
 import { noteGrants } from "./note-grants.ts";
 import { readPlainFile, readTalosFile, type WrittenFile } from "./read-talos-file.ts";
@@ -34,8 +35,7 @@ export interface FileChange {
   readonly program?: string;
 }
 
-const missingFile: WrittenFile = { documents: [], isTemplate: false, isEncrypted: false };
-const unparsedFile: WrittenFile = { ...missingFile, documents: undefined };
+const missingFile: WrittenFile = { text: "", documents: [], isTemplate: false, isEncrypted: false };
 
 /**
  * Compares a file field by field if it can, and otherwise by counting lines.
@@ -68,6 +68,7 @@ export async function compareFile(change: FileChange): Promise<FileDiff> {
     program,
     documents: content === "fields" ? (documents ?? []) : [],
     logic,
+    hasMoves: content === "fields" && hasMoves(headFile, baseFile),
     lines: countLines(head?.text, base?.text),
     isSecret,
     notes: isPureRename(change) ? [] : notes,
@@ -112,7 +113,7 @@ export function readWritten(version: FileVersion | undefined): WrittenFile {
 
   const variables = path.endsWith(".env") ? variablesAsYaml(text) : undefined;
   if (variables !== undefined) return readTalosFile(path, variables);
-  return kind === "program" ? unparsedFile : readTalosFile(path, text);
+  return kind === "program" ? { ...missingFile, text, documents: undefined } : readTalosFile(path, text);
 }
 
 /** Converts `NAME=value` lines to YAML. Returns undefined if any other line isn't blank or a comment. */
@@ -200,9 +201,7 @@ function withoutComments(version: FileVersion | undefined): string {
   return lines.filter((line) => line !== "" && !yamlComment.test(line)).join("\n");
 }
 
-/** With more edits, all lines count as changed, because `diffArrays` is quadratic in the number of edits. */
-const maxEditLength = 2000;
-
+/** With too many edits, all lines count as changed. */
 function countLines(head = "", base = ""): FileDiff["lines"] {
   const [headLines, baseLines] = [head.match(/.*\n|.+/g) ?? [], base.match(/.*\n|.+/g) ?? []];
   const parts = diffArrays([...baseLines], [...headLines], { maxEditLength }) ?? [];

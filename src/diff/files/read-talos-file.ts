@@ -18,6 +18,7 @@ import { needsQuotes } from "../compare-trees.ts";
 import { type MaskedTemplate, maskTemplate } from "./mask-template.ts";
 
 export interface WrittenFile {
+  readonly text: string;
   /** Undefined if the file isn't made of maps and JSON patches. */
   readonly documents: readonly ConfigDocument[] | undefined;
   /** The template's statements, as one document. */
@@ -39,14 +40,14 @@ export function readTalosFile(file: string, text: string): WrittenFile {
   const parsed = template.hasMacros ? undefined : tryParse(() => parseMasked(template.yaml, file, isEncrypted));
   const roots = parsed?.map((root) => unmaskTree(root, template));
   const documents = roots?.every((root) => root.kind === "map") ? roots.map(toDocument) : undefined;
-  return { documents, logic: logicOf(template, file), isTemplate, isEncrypted };
+  return { text, documents, logic: logicOf(template, file), isTemplate, isEncrypted };
 }
 
 /** Parses a file as plain YAML, without special handling of templates, patches or ciphertext. */
 export function readPlainFile(file: string, text: string): WrittenFile {
   const roots = tryParse(() => parseYaml(text, { file }));
   const documents = roots?.every((root) => root.kind === "map") ? roots.map(toDocument) : undefined;
-  return { documents, isTemplate: false, isEncrypted: false };
+  return { text, documents, isTemplate: false, isEncrypted: false };
 }
 
 function isYaml(file: string, text: string): boolean {
@@ -110,11 +111,18 @@ function parseInlinePatch({ text, origin }: ScalarNode): ConfigNode | undefined 
   return second === undefined ? first : { kind: "list", items: documents, origin };
 }
 
+const operations = ["add", "remove", "replace", "move", "copy", "test"];
+
+/** Checks whether a key stands for an operation of a JSON patch, as `add /machine/type` does. */
+export function isOperationKey(key: string): boolean {
+  return operations.some((operation) => key.startsWith(`${operation} `));
+}
+
 function isJsonPatch({ items }: ListNode): boolean {
   const isOperation = (item: ConfigNode) =>
     item.kind === "map" &&
     [...item.entries.keys()].every((key) => ["op", "path", "value", "from"].includes(key)) &&
-    /^(add|remove|replace|move|copy|test)$/.test(scalarAt(item, "op")?.text ?? "") &&
+    operations.includes(scalarAt(item, "op")?.text ?? "") &&
     scalarAt(item, "path") !== undefined;
   return items.length > 0 && items.every(isOperation);
 }

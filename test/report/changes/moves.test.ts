@@ -1,0 +1,100 @@
+/** A move in a template or a JSON patch changes no field, so the title of the file's diff has to mention it. */
+import { describe, expect, it } from "vitest";
+import { renderComment } from "../../../src/report/plan/render-comment.ts";
+import { planFiles, readMarkdown, type Sides } from "./read-diffs.ts";
+
+async function titleOf(sides: Sides): Promise<string | undefined> {
+  return readMarkdown(renderComment(await planFiles(() => sides), {}).join(""))[0]?.title;
+}
+
+const [ifGpu, ifFast, endIf] = ["{% if gpu %}", "{% if fast %}", "{% endif %}"];
+const [wipe, disk, newDisk] = ["    wipe: true", "    disk: /dev/sda", "    disk: /dev/sdb"];
+const install = (...lines: string[]) => ["machine:", "  install:", ...lines, ""].join("\n");
+const inlinePatch = (text: string) => `patches:\n  - |\n${text.replace(/^(?!\{%|$)/gm, "    ")}`;
+const links = (...lines: string[]) => ["machine:", "  network:", "    interfaces:", ...lines, ""].join("\n");
+const features = (first: boolean, second: boolean) =>
+  `machine:\n  features:\n${ifGpu}\n    kubePrism:\n      enabled: ${first}\n${endIf}\n    hostDNS:\n      enabled: ${second}\n`;
+const manyLines = Array.from({ length: 2100 }, (_, index) => `    key${index}: a`);
+
+const add = (path: string, value: string) => ({ op: "add", path: `/machine/${path}`, value });
+const removeLabels = { op: "remove", path: "/machine/nodeLabels" };
+const [addLabel, addName] = [add("nodeLabels/zone", "a"), add("certSANs/-", "a")];
+
+describe("the title of a file's diff", () => {
+  it.each([
+    {
+      name: "a line leaves a condition",
+      live: install(disk, ifGpu, wipe, endIf),
+      desired: install(newDisk, ifGpu, endIf, wipe),
+    },
+    {
+      name: "a condition ends later",
+      live: install(disk, ifGpu, endIf, wipe, "    a: 1", "    b: 2"),
+      desired: install(newDisk, ifGpu, wipe, "    a: 1", "    b: 2", endIf),
+    },
+    {
+      name: "a line leaves a condition that is edited",
+      live: install(disk, ifGpu, wipe, endIf),
+      desired: install(disk, wipe, ifFast, endIf),
+    },
+    {
+      name: "a line moves to the other branch",
+      live: install(disk, ifGpu, wipe, "{% else %}", endIf),
+      desired: install(newDisk, ifGpu, "{% else %}", wipe, endIf),
+    },
+    {
+      name: "a line of an inline patch leaves a condition",
+      live: inlinePatch(install(disk, ifGpu, wipe, endIf)),
+      desired: inlinePatch(install(newDisk, ifGpu, endIf, wipe)),
+    },
+    {
+      name: "a line of a renamed list item leaves a condition",
+      live: links("      - interface: eth0", ifGpu, "        mtu: 9000", endIf),
+      desired: links("      - interface: eth1", "        mtu: 9000", ifGpu, endIf),
+    },
+    {
+      name: "a template has too many edits to compare",
+      live: install(ifGpu, wipe, endIf),
+      desired: install(...manyLines, ifGpu, endIf, wipe),
+    },
+    {
+      name: "a JSON patch has a new order",
+      live: [removeLabels, addLabel, add("type", "init")],
+      desired: [addLabel, removeLabels, add("type", "worker")],
+    },
+  ])("mentions moved lines if $name", async (sides) => {
+    expect(await titleOf(sides)).toMatch(/ changes?, plus moved lines \(see the Git diff\)$/);
+  });
+
+  it.each([
+    { name: "a condition is edited", live: install(ifGpu, wipe, endIf), desired: install(ifFast, wipe, endIf) },
+    {
+      name: "a condition is added",
+      live: install(ifGpu, wipe, endIf, disk),
+      desired: install(ifGpu, wipe, endIf, ifFast, disk, endIf),
+    },
+    {
+      name: "lines are sorted within a condition",
+      live: install(ifGpu, wipe, "    a: 1", endIf, disk),
+      desired: install(ifGpu, "    a: 1", wipe, endIf, newDisk),
+    },
+    {
+      name: "a comment moves",
+      live: install(disk, ifGpu, "    # why", wipe, endIf),
+      desired: install(newDisk, "    # why", ifGpu, wipe, endIf),
+    },
+    { name: "two fields swap their values", live: features(true, false), desired: features(false, true) },
+    {
+      name: "a JSON patch gets another append",
+      live: [removeLabels, addName],
+      desired: [add("certSANs/-", "b"), removeLabels, addName],
+    },
+    {
+      name: "a JSON patch loses one operation and gets another",
+      live: [addLabel, removeLabels],
+      desired: [removeLabels, addName],
+    },
+  ])("only counts the changes if $name", async (sides) => {
+    expect(await titleOf(sides)).toMatch(/\d changes?$/);
+  });
+});
