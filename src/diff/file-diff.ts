@@ -24,7 +24,7 @@ export interface FileDiff {
   readonly documents: readonly DocumentDiff[];
   /** The changes of a template's statements, such as `{% if … %}`. */
   readonly logic?: DocumentDiff;
-  /** Besides the changes in `documents` and `logic`, lines have moved to a place where they have another effect. */
+  /** Lines have moved across a template statement, or a JSON patch has a new order. `documents` doesn't show that. */
   readonly hasMoves?: boolean;
   readonly lines: { readonly added: number; readonly removed: number };
   /** No value of the file may be shown, whatever its field. */

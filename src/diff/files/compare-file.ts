@@ -14,8 +14,8 @@ import { compareDocument, removedDocument } from "../compare-configs.ts";
 import type { FileDiff } from "../file-diff.ts";
 import type { DocumentDiff } from "../node-diff.ts";
 import { noteVersionChange } from "../note-version-change.ts";
+import { detectMoves, maxEditLength } from "./detect-moves.ts";
 import { findNewFileErrors } from "./find-file-errors.ts";
-import { hasMoves, maxEditLength } from "./find-moves.ts";
 import { differsOnlyInVersions, findVersionChanges, type VersionChange } from "./find-version-changes.ts";
 import { noteGrants } from "./note-grants.ts";
 import { readPlainFile, readTalosFile, type WrittenFile } from "./read-talos-file.ts";
@@ -54,7 +54,9 @@ export async function compareFile(change: FileChange): Promise<FileDiff> {
   const versions = isSecret ? [] : versionsOf(change);
 
   const isBump = versions.length > 0;
-  const content = describeContent(change, { documents, logic, headFile, isBump, isReencrypted: Boolean(alignedText) });
+  const hasMoves = documents !== undefined && detectMoves(headFile, baseFile);
+  const isReencrypted = Boolean(alignedText);
+  const content = describeContent(change, { documents, logic, headFile, hasMoves, isBump, isReencrypted });
   const errors = await findErrors(change, headFile);
   const notes = isSecret
     ? errors
@@ -68,7 +70,7 @@ export async function compareFile(change: FileChange): Promise<FileDiff> {
     program,
     documents: content === "fields" ? (documents ?? []) : [],
     logic,
-    hasMoves: content === "fields" && hasMoves(headFile, baseFile),
+    hasMoves,
     lines: countLines(head?.text, base?.text),
     isSecret,
     notes: isPureRename(change) ? [] : notes,
@@ -158,6 +160,7 @@ export function compareDocuments(
 
 interface ContentFacts extends WrittenChanges {
   readonly headFile: WrittenFile;
+  readonly hasMoves: boolean;
   /** A version of Talos or Kubernetes changes. */
   readonly isBump: boolean;
   readonly isReencrypted: boolean;
@@ -171,7 +174,7 @@ interface ContentFacts extends WrittenChanges {
  * matters too. Such a file gets `lines`, unless only comments and whitespace differ.
  */
 function describeContent({ head, base, program }: FileChange, facts: ContentFacts): FileDiff["content"] {
-  const { documents, logic, headFile, isBump, isReencrypted } = facts;
+  const { documents, logic, headFile, hasMoves, isBump, isReencrypted } = facts;
   const isUnparsed = documents === undefined;
   const isProgramInput = program !== undefined;
   const isProgramSource = (head ?? base)?.kind === "program";
@@ -181,6 +184,7 @@ function describeContent({ head, base, program }: FileChange, facts: ContentFact
   if (isOnlyBump) return "version";
   if (isUnparsed) return isProgramSource ? "unevaluated" : "lines";
   if (documents.length > 0 || logic) return "fields";
+  if (hasMoves) return "lines";
   if (isReencrypted) return "encrypted";
 
   const mayBeJsonPatch = /\bop["']?:/.test(head?.text ?? "");

@@ -3,7 +3,10 @@
 export interface MaskedTemplate {
   /** The template with each expression replaced by a numbered mark. Line numbers are preserved. */
   readonly yaml: string;
-  /** The lines that consist only of template syntax, such as `{% if … %}`. They are blank in `yaml`. */
+  /**
+   * The template syntax that is no part of a YAML value: whole lines such as `{% if … %}`, which are blank in `yaml`,
+   * and the statements in YAML comments, which the template engine runs too.
+   */
   readonly statements: readonly { readonly text: string; readonly line: number }[];
   /** The template defines macros, so the position of a text in `yaml` may not be where the text ends up. */
   readonly hasMacros: boolean;
@@ -35,6 +38,7 @@ const macro = /(\{%|#%)[-+]? *(macro |endset|call )|\{\{-? *define /;
 /** An expression's index between two private-use characters, which YAML reads as ordinary text. */
 const mark = /\uE000(\d+)\uE001/g;
 const onlyMarks = /^\s*(\uE000\d+\uE001\s*)+$/;
+const yamlComment = /(^|\s)#.*/;
 
 /**
  * Replaces template expressions with marks, so that the text can be parsed as YAML. Plain YAML is unchanged.
@@ -56,11 +60,15 @@ export function maskTemplate(template: string, { mayBePlain = false } = {}): Mas
     .replace(expression, (found) => (mayBePlain && found.includes("\n") ? found : mask(found) + lineBreaks(found)))
     .split("\n");
 
+  const statementIn = (line: string) => {
+    if (onlyMarks.test(line)) return unmask(line).trim();
+    const marks = yamlComment.exec(line)?.[0].match(mark) ?? [];
+    return marks.map(unmask).filter(hasStatement).join(" ");
+  };
+
   return {
     yaml: lines.map((line) => (onlyMarks.test(line) ? "" : line)).join("\n"),
-    statements: lines.flatMap((line, index) =>
-      onlyMarks.test(line) ? [{ text: unmask(line).trim(), line: index + 1 }] : [],
-    ),
+    statements: lines.map((line, index) => ({ text: statementIn(line), line: index + 1 })).filter(({ text }) => text),
     hasMacros: macro.test(template),
     unmask,
   };
@@ -69,6 +77,12 @@ export function maskTemplate(template: string, { mayBePlain = false } = {}): Mas
 /** Such as `{% if` or `{{- range`, which `{% endif` or `{{ end` closes. */
 const blockStart = /(\{%|#%|\{\{|%\{)[-+~]? *(if|for|range|with|block|define|macro|filter|raw)\b/g;
 const blockEnd = /(\{%|#%|\{\{|%\{)[-+~]? *end(if|for|with|block|macro|filter|raw)?\b/g;
+const otherStatement = /(\{%|#%|\{\{|%\{)[-+~]? *(else|elif|set|include|break|continue)\b/;
+
+/** Checks for a statement such as `{% set … %}` or `{{ end }}`, as opposed to an expression that writes a value. */
+export function hasStatement(text: string): boolean {
+  return [blockStart, blockEnd, otherStatement].some((pattern) => text.search(pattern) >= 0);
+}
 
 /** Masks a template, and empties the lines that are inside a condition or a loop. */
 export function unconditionalYaml(template: string): string {

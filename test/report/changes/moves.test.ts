@@ -53,6 +53,21 @@ describe("the title of a file's diff", () => {
       desired: links("      - interface: eth1", "        mtu: 9000", ifGpu, endIf),
     },
     {
+      name: "a line gets a comment, quotes and a new value as it leaves a condition",
+      live: install(ifGpu, disk, endIf),
+      desired: install(ifGpu, endIf, '    "disk": /dev/sdb # all nodes').replace("machine:", "machine: # why"),
+    },
+    {
+      name: "a line leaves a condition that is written in YAML comments",
+      live: install(disk, `# ${ifGpu}`, wipe, `# ${endIf}`),
+      desired: install(newDisk, `# ${ifGpu}`, `# ${endIf}`, wipe),
+    },
+    {
+      name: "a line leaves a condition that starts and ends in values",
+      live: install(`${disk}${ifGpu}`, wipe, `    a: 1${endIf}`),
+      desired: install(`${newDisk}${ifGpu}`, `    a: 1${endIf}`, wipe),
+    },
+    {
       name: "a template has too many edits to compare",
       live: install(ifGpu, wipe, endIf),
       desired: install(...manyLines, ifGpu, endIf, wipe),
@@ -96,5 +111,31 @@ describe("the title of a file's diff", () => {
     },
   ])("only counts the changes if $name", async (sides) => {
     expect(await titleOf(sides)).toMatch(/\d changes?$/);
+  });
+});
+
+describe("a statement in a YAML comment", () => {
+  const commentOf = async (sides: Sides) => renderComment(await planFiles(() => sides), {}).join("");
+
+  it.each([
+    { start: "# {% if @ %}", end: "# {% endif %}" },
+    { start: "    a: 1 # {% if @ %}", end: "    b: 1 # {% endif %}" },
+    { start: "# {{ if .@ }}", end: "# {{ end }}" },
+  ])("is shown if it is edited: $start", async ({ start, end }) => {
+    const withName = (name: string) => install(start.replace("@", name), wipe, end);
+    expect(await commentOf({ live: withName("gpu"), desired: withName("fast") })).toMatch(/^-.*gpu.*\n\+.*fast/m);
+  });
+
+  it("is shown without the rest of the comment, and without its secrets", async () => {
+    const desired = install(wipe, '# it was plum-Tree-42 %{pear-Tree-43} {% set password = "fig-Tree-44" %}');
+    const comment = await commentOf({ live: install(wipe), desired });
+    expect(comment).toContain("set password");
+    expect(comment).not.toContain("Tree");
+  });
+
+  it("makes a move more than a change of formatting", async () => {
+    const [start, end] = [`# ${ifGpu}`, `# ${endIf}`];
+    const comment = await commentOf({ live: install(start, wipe, end), desired: install(start, end, wipe) });
+    expect(comment).toContain("+1 −1 lines");
   });
 });

@@ -1,12 +1,12 @@
 /**
- * Finds the moves in a file that change its effect, but none of its fields.
+ * Detects the moves in a file that change its effect, but none of its fields.
  *
  * A line that moves across `{% endif %}` reaches other nodes, and a JSON patch's operations are applied in order.
  */
 
 import { diffArrays } from "diff";
 import type { ConfigNode } from "../../talos/tree/config-node.ts";
-import { maskTemplate } from "./mask-template.ts";
+import { hasStatement, maskTemplate } from "./mask-template.ts";
 import { isOperationKey, type WrittenFile } from "./read-talos-file.ts";
 
 /** A template's line or a JSON patch's operation. */
@@ -17,10 +17,8 @@ interface Part {
 }
 
 /** Checks whether a line has moved across a template statement, or a JSON patch's operation across another one. */
-export function hasMoves(head: WrittenFile, base: WrittenFile): boolean {
-  const hasStatements = head.logic !== undefined && base.logic !== undefined;
-  if (hasStatements && crossesBoundary(listLines(head), listLines(base))) return true;
-  return crossesBoundary(listOperations(head), listOperations(base));
+export function detectMoves(head: WrittenFile, base: WrittenFile): boolean {
+  return [listLines, listOperations].some((listParts) => crossesBoundary(listParts(head), listParts(base)));
 }
 
 /** Limits the edits that `diffArrays` looks for, because it is quadratic in their number. */
@@ -28,7 +26,7 @@ export const maxEditLength = 2000;
 
 /** Checks whether a part is removed on one side of a boundary and added on the other. Too many edits count as a move. */
 function crossesBoundary(head: readonly Part[], base: readonly Part[]): boolean {
-  if (head.length === 0 || base.length === 0) return false;
+  if (![head, base].every((parts) => parts.some(({ isBoundary }) => isBoundary))) return false;
 
   const runs = diffArrays([...base], [...head], { comparator: (a, b) => a.text === b.text, maxEditLength });
   if (runs === undefined) return true;
@@ -48,27 +46,37 @@ function crossesBoundary(head: readonly Part[], base: readonly Part[]): boolean 
 /** Keeps a file with very long keys from using too much memory. */
 const maxPathLength = 200;
 
+/** All statements look the same, so that one that is both edited and moved is found too. */
+const statement: Part = { text: "", isBoundary: true };
+
 /**
- * Lists a template's lines, without comments. Each has its parents in front of it, which tells `enabled: true` of two
- * features apart. Parents are found by indentation, so that this also works inside an inline patch.
+ * Lists a template's statements, and the path of each other line. A path has no value, because a line can be edited
+ * while it moves. Parents are found by indentation, so that this also works inside an inline patch.
  */
-function listLines({ text: template }: WrittenFile): readonly Part[] {
-  const { yaml, statements, unmask } = maskTemplate(template);
+function listLines({ text, isTemplate }: WrittenFile): readonly Part[] {
+  if (!isTemplate) return [];
+
+  const { yaml, statements, unmask } = maskTemplate(text);
   const statementLines = new Set(statements.map(({ line }) => line));
   const parents: { readonly indent: number; readonly path: string }[] = [];
 
   return yaml.split("\n").flatMap((line, index) => {
-    // All statements look the same, so that one that is both edited and moved is found too.
-    if (statementLines.has(index + 1)) return { text: "", isBoundary: true };
-    if (/^\s*(#|$)/.test(line)) return [];
+    const boundaries = statementLines.has(index + 1) || hasStatement(unmask(line)) ? [statement] : [];
+    const key = unmask(keyOf(line));
+    if (key === "") return boundaries;
 
     const indent = line.search(/\S/);
     parents.splice(parents.findLastIndex((parent) => parent.indent < indent) + 1);
-    const [path = "", text] = [parents.at(-1)?.path, unmask(line).trim()];
-    // An item's first line is just one of its fields, and may be edited while another one moves.
-    parents.push({ indent, path: `${path}${text.startsWith("- ") ? "-" : text} `.slice(-maxPathLength) });
-    return { text: path + text, isBoundary: false };
+    const parentPath = parents.at(-1)?.path ?? "";
+    // An item's first key isn't the parent of its other keys.
+    parents.push({ indent, path: `${parentPath}${key.startsWith("- ") ? "-" : key} `.slice(-maxPathLength) });
+    return [{ text: parentPath + key, isBoundary: false }, ...boundaries];
   });
+}
+
+/** Removes a line's comment, quotes and value. A line without a key, such as `- a`, keeps its value. */
+function keyOf(line: string): string {
+  return line.replace(/(^|\s)#.*|:(\s.*)?$|["']/gs, "").trim();
 }
 
 /** Lists the operations of a file's JSON patches, without the numbers of repeated ones, which shift. */
