@@ -21,16 +21,15 @@ interface Damage {
   readonly machine?: string;
 }
 
+const faulted = { state: "detached", robustness: "faulted" };
 const schedulers = { m1: "kube-scheduler", m2: "kube-scheduler", m3: "kube-scheduler" };
 
 /** Three nodes with Longhorn. The repository has the config that repairs them. */
 async function damagedCluster({ parts = schedulers, checks = storageChecks, machine = needsReboot }: Damage = {}) {
   const settings = `    checks: ${JSON.stringify(checks)}\n`;
-  const scene = await operateScene({
-    config: versionedConfig({ machine }),
-    nodes: nodesNamed("m1", "m2", "m3"),
-    settings,
-  });
+  const config = versionedConfig({ machine });
+  const repository = { config, desired: config, nodes: nodesNamed("m1", "m2", "m3"), settings };
+  const scene = await operateScene(repository);
   const { world } = scene;
   for (const [name, part] of Object.entries(parts)) {
     const config = versionedConfig({ machine: `  nodeLabels: { a: breaks-${part} }\n` });
@@ -38,13 +37,11 @@ async function damagedCluster({ parts = schedulers, checks = storageChecks, mach
     await world.time.elapse(minute);
   }
   world.violations.length = 0;
-  return { ...scene, longhorn: new Longhorn(world) };
+  return { ...scene, repository, longhorn: new Longhorn(world) };
 }
 
-type DamagedCluster = Awaited<ReturnType<typeof damagedCluster>>;
-
 /** Returns a process that records the number of healthy replicas whenever it reboots a node. */
-function countReplicas({ world, longhorn }: DamagedCluster) {
+function countReplicas({ world, longhorn }: Scene & { readonly longhorn: Longhorn }) {
   const replicas: number[] = [];
   const process = world.process("run");
   process.afterWrite = (what) => what.startsWith("reboot") && replicas.push(longhorn.healthyNodes.length);
@@ -133,7 +130,6 @@ describe("a repair that reboots", () => {
   it("finishes all nodes by following the hints, if the fault has also broken the storage", async () => {
     const scene = await damagedCluster();
     const { world, longhorn } = scene;
-    const faulted = { state: "detached", robustness: "faulted" };
     Object.defineProperty(longhorn, "status", { get: () => (world.reboots.length < 3 ? faulted : {}) });
 
     const paused = await scene.operate("sync");
@@ -157,22 +153,89 @@ describe("the first repair after another operation", () => {
     expect([outcomeOf(await operate("sync")), world.reboots]).toEqual(["waiting", reboots]);
   });
 
-  it("starts at once if it reverts a release that broke an earlier node and the storage", async () => {
+  it("is refused if the wait in its approved plan has expired", async () => {
+    const { world, operate, prepare, longhorn } = await damagedCluster();
+    longhorn.numberOfReplicas = 4;
+    await operate("sync");
+    world.record &&= { ...world.record, status: { kind: "discarded", by: "alice", hadFailed: false } };
+    const { value: digest, parts } = (await prepare("sync")).digest;
+
+    await world.time.elapse(24 * 60 * minute);
+    const result = await operate("sync", { approval: { digest, parts } });
+    expect([outcomeOf(result), world.reboots]).toEqual(["plan_changed", ["m1"]]);
+  });
+
+  it("waits for the rebuild of another node whose repair didn't help", async () => {
+    const scene = await damagedCluster();
+    const { repository, longhorn } = scene;
+    longhorn.rebuildMs = 50 * minute;
+    repository.desired = versionedConfig({ machine: `${needsReboot}  nodeLabels: { a: breaks-kube-scheduler }\n` });
+    await scene.operate("sync m3");
+
+    repository.desired = versionedConfig({ machine: needsReboot, talos: "v1.13.9" });
+    const { process, replicas } = countReplicas(scene);
+    expect([outcomeOf(await scene.operate("sync", { process })), replicas]).toEqual(["succeeded", [3, 3, 3]]);
+  });
+
+  it("still waits if the command also reverts a value on the node that was repaired", async () => {
+    const { world, operate, repository, longhorn } = await damagedCluster();
+    longhorn.rebuildMs = 200 * minute;
+    repository.desired = versionedConfig({ machine: `${needsReboot}  sysctls: { vm.max_map_count: "2" }\n` });
+    await operate("sync");
+
+    repository.desired = repository.config;
+    expect([outcomeOf(await operate("apply all")), world.reboots]).toEqual(["waiting", ["m1"]]);
+  });
+});
+
+describe("the Git revert of a release that broke an earlier node", () => {
+  /** Upgrades m2 and m3. Then m2 breaks, before m3 is verified. */
+  async function failUpgrade(storageStatus = {}) {
     const settings = `    checks: ${JSON.stringify(storageChecks)}\n    operations: { autoRevert: false }\n`;
     const repository = { ...upgrade, nodes: nodesNamed("m1", "m2", "m3"), settings };
-    const { world, operate } = await operateScene(repository);
+    const scene = await operateScene(repository);
+    const { world } = scene;
     const longhorn = new Longhorn(world);
     const process = world.process("run");
     process.afterWrite = (what) => {
       if (what !== "uncordon m3") return;
       world.at("m2").broken.follow([{ part: "kube-scheduler" }]);
-      longhorn.status = { state: "detached", robustness: "faulted" };
+      longhorn.status = storageStatus;
     };
-    expect(outcomeOf(await operate("sync", { process }))).toBe("node_failed");
+    expect(outcomeOf(await scene.operate("sync", { process }))).toBe("node_failed");
 
     repository.desired = upgrade.config;
+    return { ...scene, longhorn };
+  }
+
+  it("starts at once, although the release has also broken the storage", async () => {
+    const { world, operate } = await failUpgrade(faulted);
     await operate("sync");
-    expect(world.reboots.slice(0, 3)).toEqual(["m2", "m3", "m2"]);
+    expect(world.reboots).toEqual(["m2", "m3", "m2"]);
+  });
+
+  it("starts at once if the failed sync had already finished an earlier revert", async () => {
+    const { world, operate } = await failUpgrade(faulted);
+    world.record &&= { ...world.record, nodesToRevert: ["m1"] };
+    await operate("sync");
+    expect(world.reboots).toEqual(["m2", "m3", "m2"]);
+  });
+
+  it("can be finished by following the hint", async () => {
+    const scene = await failUpgrade(faulted);
+    const paused = await scene.operate("sync");
+    const offered = copyCommand((await noticeOf(scene, paused))?.hint ?? "", "sync --allow");
+    expect([outcomeOf(await scene.operate(offered)), scene.world.reboots.length]).toEqual(["succeeded", 4]);
+  });
+
+  it("waits for the rebuild before it reboots the unverified node, and says so", async () => {
+    const scene = await failUpgrade();
+    await scene.world.time.elapse(60 * minute);
+    scene.longhorn.rebuildMs = 40 * minute;
+    expect((await storageWarningOf(scene))?.hint).toContain("waits for the storage before it reboots m3");
+
+    const { process, replicas } = countReplicas(scene);
+    expect([outcomeOf(await scene.operate("sync", { process })), replicas]).toEqual(["succeeded", [3, 3]]);
   });
 });
 

@@ -7,17 +7,25 @@
  */
 
 import { canDrain, isAutomaticRevertOf } from "../../health/repair.ts";
-import type { ClusterAndActions, RolloutJournal, RolloutNode, RolloutScope } from "./rollout-scope.ts";
+import {
+  type ClusterAndActions,
+  isFixOf,
+  type RolloutJournal,
+  type RolloutNode,
+  type RolloutScope,
+} from "./rollout-scope.ts";
 
-/** Checks whether a planned repair has to wait for the storage checks before it reboots its node. */
+/**
+ * Checks whether a planned repair has to wait for the storage checks before it reboots its node. The Git revert of an
+ * unverified change counts as a repair, because it skips the checks for the same reason.
+ */
 export function awaitsStorage({ name, task }: RolloutNode, scope: RolloutScope<ClusterAndActions>): boolean {
   const { plan, journal, state } = scope;
-  const { repairs = [] } = plan.intent;
-  const isPlannedRepair = repairs.includes(name) && !isAutomaticRevertOf(name, plan.intent);
+  const isRepair = plan.intent.repairs?.includes(name) || isFixOf(name, journal);
   const reboots = task?.intent.disrupts && !task.unchanged;
-  if (!plan.checksStorage || !isPlannedRepair || !reboots) return false;
+  if (!plan.checksStorage || !isRepair || !reboots || isAutomaticRevertOf(name, plan.intent)) return false;
 
-  return canDrain(state.cluster, name) && hasTakenDownAnother(name, journal, repairs);
+  return canDrain(state.cluster, name) && hasTakenDownAnother(name, journal);
 }
 
 /**
@@ -25,14 +33,13 @@ export function awaitsStorage({ name, task }: RolloutNode, scope: RolloutScope<C
  * round of a sync changed a node, so any such change counts.
  *
  * The last reboot of an operation that this one has taken over counts too, so that repeating a paused command doesn't
- * skip the wait. But if that node needs a repair now, its change may have broken the storage, and must not hold the fix.
+ * skip the wait.
  */
 export function hasTakenDownAnother(
   name: string,
   { nodes, carryover: { lastDisruptedNode } }: Pick<RolloutJournal, "nodes" | "carryover">,
-  repairs: readonly string[],
 ): boolean {
-  if (lastDisruptedNode !== undefined && !repairs.includes(lastDisruptedNode)) return true;
+  if (lastDisruptedNode !== undefined && lastDisruptedNode !== name) return true;
   return nodes.some(
     (entry) => entry.name !== name && (entry.attempt?.disruption !== undefined || entry.changedEarlier),
   );

@@ -12,14 +12,16 @@ export interface RebootingRepairs {
 
 /** Forecasts `awaitsStorage` for the first reboot of each repair. */
 export function forecastRepairs(plan: ExecutablePlan, { previous }: OperationSpec): RebootingRepairs {
-  const { rollouts = [], prepared, intent } = plan;
-  const { repairs = [] } = intent;
+  const { rollouts = [], prepared, intent, replacedNodes = [] } = plan;
   const journal = previous ?? { nodes: [], carryover: plan.carryover ?? emptyCarryover };
   const work = rollouts.flatMap(({ tasks, isKubernetes }, round) =>
     tasks
       .filter(({ unchanged }) => !unchanged)
       .map(({ intent: { node, disrupts } }) => ({ name: node.name, round, reboots: disrupts && !isKubernetes })),
   );
+
+  const rebootingFixes = replacedNodes.filter((name) => work.find((one) => one.name === name)?.reboots);
+  const repairs = new Set([...(intent.repairs ?? []), ...rebootingFixes]);
 
   const { immediate = [], waiting = [] } = Object.groupBy(repairs, (name) => {
     const position = work.findIndex((one) => one.name === name && one.reboots);
@@ -28,8 +30,7 @@ export function forecastRepairs(plan: ExecutablePlan, { previous }: OperationSpe
 
     const othersBefore = work.slice(0, position).filter((one) => one.name !== name);
     const followsAnother =
-      hasTakenDownAnother(name, journal, repairs) ||
-      othersBefore.some(({ reboots, round }) => reboots || round < reboot.round);
+      hasTakenDownAnother(name, journal) || othersBefore.some(({ reboots, round }) => reboots || round < reboot.round);
     return followsAnother && canDrain(prepared.observation, name) ? "waiting" : "immediate";
   });
   return { immediate, waiting };

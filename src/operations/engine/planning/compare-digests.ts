@@ -21,6 +21,9 @@ export const owedJobsPart = "owed-jobs";
 /** The digest part that is added if the plan reverts a failed change, which affects the node order and the waits. */
 export const revertsPart = "reverts";
 
+/** The digest part that a repair gets for an earlier operation's last reboot, which can make it wait for storage. */
+export const lastRebootPart = "last-reboot";
+
 /** The prefix of the digest parts that each name one failure that `--allow failing-checks` accepts. */
 export const acceptedPrefix = "accepted/";
 
@@ -53,7 +56,8 @@ export function changedSince({ digestParts, nodes }: OperationRecord, now: PlanD
     const node = part.slice(slash + 1);
 
     // A resumed operation reads its repairs, accepted failures, reverts and pending Jobs from the journal.
-    if (kind === "repair" || kind === "accepted" || part === revertsPart || part === owedJobsPart) return false;
+    if (kind === "repair" || kind === "accepted") return false;
+    if ([revertsPart, lastRebootPart, owedJobsPart].includes(part)) return false;
     // Kubernetes objects change during the operation, which only writes the objects that were approved.
     if (kind === "manifest") return false;
     // A skipped worker stays skipped, even if it is reachable again.
@@ -100,6 +104,7 @@ const partTitles = new Map([
   [jobsPart, "the Kubernetes Jobs"],
   [owedJobsPart, "the pending Jobs of an earlier operation"],
   [revertsPart, "the failed change to roll back"],
+  [lastRebootPart, "the wait after an earlier operation's reboot"],
   ["journal", "the progress of the operation"],
   ["kubernetes", "the Kubernetes components"],
   ["stage", "the content"],

@@ -14,11 +14,12 @@ import {
   type Carryover,
   emptyCarryover,
   hasUnverifiedChange,
+  isRevertRound,
   type OperationRecord,
 } from "../../state/operation-record.ts";
 import { stateOf } from "../../state/operation-status.ts";
 import { bindParts } from "./bind-plan.ts";
-import { revertsPart } from "./compare-digests.ts";
+import { lastRebootPart, revertsPart } from "./compare-digests.ts";
 import type { ExecutablePlan, Inheritance, PlanInputs } from "./executable-plan.ts";
 import { hasSameDesiredConfig, inheritNodes } from "./inherit-nodes.ts";
 import type { OperationSpec, PreparePorts } from "./operation-spec.ts";
@@ -50,10 +51,17 @@ export function withTakeover(
   if (found === undefined) return plan;
 
   const inheritance = inheritFrom(found, plan, { cluster, failedValues, isUnattended, now: clock?.now() });
-  // A revert skips some waits, so the approval must cover which nodes count as reverted.
-  const reverted = inheritance.nodesToRevert.toSorted().join();
-  const prepared = reverted === "" ? plan.prepared : bindParts(plan.prepared, [[revertsPart, reverted]]);
-  return { ...plan, ...inheritance, prepared };
+  const parts = listWaitParts(plan, inheritance);
+  return { ...plan, ...inheritance, prepared: parts.length === 0 ? plan.prepared : bindParts(plan.prepared, parts) };
+}
+
+/** Lists the digest parts for what decides the waits: a revert skips some, and an earlier reboot adds one to a repair. */
+function listWaitParts({ intent }: ExecutablePlan, { nodesToRevert, carryover }: Inheritance) {
+  const parts = {
+    [revertsPart]: nodesToRevert.toSorted().join(),
+    [lastRebootPart]: intent.repairs?.length ? (carryover.lastDisruptedNode ?? "") : "",
+  };
+  return Object.entries(parts).filter(([, text]) => text !== "");
 }
 
 /** Returns everything that a new operation inherits from the unfinished operation that it has found. It is pure. */
@@ -71,7 +79,7 @@ export function inheritFrom(found: OperationRecord, plan: ExecutablePlan, contex
       checkBaseline: inheritCheckBaseline(found, context),
       evictedApps: inheritApps(found, nodesToRevert.length > 0, context),
       formerPodHosts,
-      lastDisruptedNode: findLastDisrupted(found, nodesToRevert.length > 0, context),
+      lastDisruptedNode: isNewRevert(plan, nodesToRevert, found) ? undefined : findLastDisrupted(found, context),
       inconclusiveAttempts,
       // `withJobs` drops these Jobs with a warning if the new operation is unable to run them.
       afterJobsDue: found.carryover.afterJobsDue,
@@ -80,18 +88,20 @@ export function inheritFrom(found: OperationRecord, plan: ExecutablePlan, contex
   };
 }
 
+/**
+ * Checks whether the plan begins a revert, and repairs nothing else.
+ * Its first node doesn't wait for the storage, because the change that it reverts may be what broke the storage.
+ */
+function isNewRevert({ intent }: ExecutablePlan, reverts: readonly string[], found: OperationRecord): boolean {
+  return reverts.length > 0 && !isRevertRound(found) && (intent.repairs ?? []).every((name) => reverts.includes(name));
+}
+
 /** The time after which the reboots of a discarded operation no longer explain a failing storage check. */
 const recoveryMs = 12 * 3_600_000;
 
-/**
- * Names the node that the old operation took down last, or else the one that it has inherited. See `awaitsStorage`.
- *
- * A new revert inherits no node, because the change that it reverts may be what broke the storage.
- */
-function findLastDisrupted(found: OperationRecord, isRevert: boolean, { now }: TakeoverContext): string | undefined {
+/** Names the node that the old operation took down last, or else the one that it has inherited. See `awaitsStorage`. */
+function findLastDisrupted(found: OperationRecord, { now }: TakeoverContext): string | undefined {
   const { nodes, carryover, startedAt, status } = found;
-  if (isRevert && found.nodesToRevert.length === 0) return undefined;
-
   const disruptions = nodes.flatMap(({ name, attempt }) =>
     attempt?.disruption ? { name, ...attempt.disruption } : [],
   );
