@@ -24,8 +24,8 @@ export interface FileDiff {
   readonly documents: readonly DocumentDiff[];
   /** The changes of a template's statements, such as `{% if … %}`. */
   readonly logic?: DocumentDiff;
-  /** Lines have moved across a template statement, or a JSON patch has a new order. `documents` doesn't show that. */
-  readonly hasMoves?: boolean;
+  /** The file also has edits that change no field, such as a line that has moved across `{% endif %}`. */
+  readonly hasHiddenEdits?: boolean;
   readonly lines: { readonly added: number; readonly removed: number };
   /** No value of the file may be shown, whatever its field. */
   readonly isSecret: boolean;

@@ -14,7 +14,7 @@ import { compareDocument, removedDocument } from "../compare-configs.ts";
 import type { FileDiff } from "../file-diff.ts";
 import type { DocumentDiff } from "../node-diff.ts";
 import { noteVersionChange } from "../note-version-change.ts";
-import { detectMoves, maxEditLength } from "./detect-moves.ts";
+import { detectHiddenEdits, maxEditLength } from "./detect-hidden-edits.ts";
 import { findNewFileErrors } from "./find-file-errors.ts";
 import { differsOnlyInVersions, findVersionChanges, type VersionChange } from "./find-version-changes.ts";
 import { noteGrants } from "./note-grants.ts";
@@ -54,9 +54,9 @@ export async function compareFile(change: FileChange): Promise<FileDiff> {
   const versions = isSecret ? [] : versionsOf(change);
 
   const isBump = versions.length > 0;
-  const hasMoves = documents !== undefined && detectMoves(headFile, baseFile);
+  const hasHiddenEdits = Boolean(head && base && documents) && detectHiddenEdits(headFile, baseFile);
   const isReencrypted = Boolean(alignedText);
-  const content = describeContent(change, { documents, logic, headFile, hasMoves, isBump, isReencrypted });
+  const content = describeContent(change, { documents, logic, headFile, hasHiddenEdits, isBump, isReencrypted });
   const errors = await findErrors(change, headFile);
   const notes = isSecret
     ? errors
@@ -70,7 +70,7 @@ export async function compareFile(change: FileChange): Promise<FileDiff> {
     program,
     documents: content === "fields" ? (documents ?? []) : [],
     logic,
-    hasMoves,
+    hasHiddenEdits,
     lines: countLines(head?.text, base?.text),
     isSecret,
     notes: isPureRename(change) ? [] : notes,
@@ -160,7 +160,7 @@ export function compareDocuments(
 
 interface ContentFacts extends WrittenChanges {
   readonly headFile: WrittenFile;
-  readonly hasMoves: boolean;
+  readonly hasHiddenEdits: boolean;
   /** A version of Talos or Kubernetes changes. */
   readonly isBump: boolean;
   readonly isReencrypted: boolean;
@@ -174,7 +174,7 @@ interface ContentFacts extends WrittenChanges {
  * matters too. Such a file gets `lines`, unless only comments and whitespace differ.
  */
 function describeContent({ head, base, program }: FileChange, facts: ContentFacts): FileDiff["content"] {
-  const { documents, logic, headFile, hasMoves, isBump, isReencrypted } = facts;
+  const { documents, logic, headFile, hasHiddenEdits, isBump, isReencrypted } = facts;
   const isUnparsed = documents === undefined;
   const isProgramInput = program !== undefined;
   const isProgramSource = (head ?? base)?.kind === "program";
@@ -184,7 +184,7 @@ function describeContent({ head, base, program }: FileChange, facts: ContentFact
   if (isOnlyBump) return "version";
   if (isUnparsed) return isProgramSource ? "unevaluated" : "lines";
   if (documents.length > 0 || logic) return "fields";
-  if (hasMoves) return "lines";
+  if (hasHiddenEdits) return "lines";
   if (isReencrypted) return "encrypted";
 
   const mayBeJsonPatch = /\bop["']?:/.test(head?.text ?? "");

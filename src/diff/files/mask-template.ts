@@ -3,10 +3,7 @@
 export interface MaskedTemplate {
   /** The template with each expression replaced by a numbered mark. Line numbers are preserved. */
   readonly yaml: string;
-  /**
-   * The template syntax that is no part of a YAML value: whole lines such as `{% if … %}`, which are blank in `yaml`,
-   * and the statements in YAML comments, which the template engine runs too.
-   */
+  /** The lines that consist only of template syntax, such as `{% if … %}`. They are blank in `yaml`. */
   readonly statements: readonly { readonly text: string; readonly line: number }[];
   /** The template defines macros, so the position of a text in `yaml` may not be where the text ends up. */
   readonly hasMacros: boolean;
@@ -27,6 +24,8 @@ const expression = new RegExp(
     String.raw`#%[^\n#]{0,500}%#|#\{[^\n#]{0,500}\}#`,
     // Terraform and envsubst: `${…}`, `%{…}` and `$$`
     String.raw`[$%]\{[^\n{}]{0,500}\}|\$\$`,
+    // The start of a mark, so that a file can't forge marks that expand to a huge text
+    String.raw`\uE000`,
   ].join("|"),
   "g",
 );
@@ -38,7 +37,6 @@ const macro = /(\{%|#%)[-+]? *(macro |endset|call )|\{\{-? *define /;
 /** An expression's index between two private-use characters, which YAML reads as ordinary text. */
 const mark = /\uE000(\d+)\uE001/g;
 const onlyMarks = /^\s*(\uE000\d+\uE001\s*)+$/;
-const yamlComment = /(^|\s)#.*/;
 
 /**
  * Replaces template expressions with marks, so that the text can be parsed as YAML. Plain YAML is unchanged.
@@ -49,6 +47,7 @@ export function maskTemplate(template: string, { mayBePlain = false } = {}): Mas
   const expressions: string[] = [];
   const unmask = (text: string) => text.replace(mark, (whole, index) => expressions[Number(index)] ?? whole);
   const lineBreaks = (text: string) => text.replace(/[^\n]/g, "");
+  const isKept = (found: string) => mayBePlain && found.includes("\n") && !found.includes("\uE000");
   const mask = (found: string) => {
     const onOneLine = found.replace(/(?<!\s)\s*\n\s*/g, " ");
     expressions.push(onOneLine);
@@ -57,18 +56,14 @@ export function maskTemplate(template: string, { mayBePlain = false } = {}): Mas
 
   const lines = template
     .replace(comment, (found) => (mayBePlain ? found : lineBreaks(found)))
-    .replace(expression, (found) => (mayBePlain && found.includes("\n") ? found : mask(found) + lineBreaks(found)))
+    .replace(expression, (found) => (isKept(found) ? found : mask(found) + lineBreaks(found)))
     .split("\n");
-
-  const statementIn = (line: string) => {
-    if (onlyMarks.test(line)) return unmask(line).trim();
-    const marks = yamlComment.exec(line)?.[0].match(mark) ?? [];
-    return marks.map(unmask).filter(hasStatement).join(" ");
-  };
 
   return {
     yaml: lines.map((line) => (onlyMarks.test(line) ? "" : line)).join("\n"),
-    statements: lines.map((line, index) => ({ text: statementIn(line), line: index + 1 })).filter(({ text }) => text),
+    statements: lines.flatMap((line, index) =>
+      onlyMarks.test(line) ? [{ text: unmask(line).trim(), line: index + 1 }] : [],
+    ),
     hasMacros: macro.test(template),
     unmask,
   };
@@ -77,20 +72,22 @@ export function maskTemplate(template: string, { mayBePlain = false } = {}): Mas
 /** Such as `{% if` or `{{- range`, which `{% endif` or `{{ end` closes. */
 const blockStart = /(\{%|#%|\{\{|%\{)[-+~]? *(if|for|range|with|block|define|macro|filter|raw)\b/g;
 const blockEnd = /(\{%|#%|\{\{|%\{)[-+~]? *end(if|for|with|block|macro|filter|raw)?\b/g;
-const otherStatement = /(\{%|#%|\{\{|%\{)[-+~]? *(else|elif|set|include|break|continue)\b/;
+const blockBranch = /(\{%|#%|\{\{|%\{)[-+~]? *(else|elif)\b/;
 
-/** Checks for a statement such as `{% set … %}` or `{{ end }}`, as opposed to an expression that writes a value. */
-export function hasStatement(text: string): boolean {
-  return [blockStart, blockEnd, otherStatement].some((pattern) => text.search(pattern) >= 0);
+function depthChangeOf(text: string): number {
+  return (text.match(blockStart)?.length ?? 0) - (text.match(blockEnd)?.length ?? 0);
+}
+
+/** Checks whether a line starts, continues or ends a block that includes other lines. */
+export function affectsOtherLines(line: string): boolean {
+  const [beforeFirstBlock = ""] = line.split(blockStart);
+  return depthChangeOf(line) !== 0 || depthChangeOf(beforeFirstBlock) < 0 || blockBranch.test(beforeFirstBlock);
 }
 
 /** Masks a template, and empties the lines that are inside a condition or a loop. */
 export function unconditionalYaml(template: string): string {
   const { yaml, statements } = maskTemplate(template);
-  const count = (text: string, pattern: RegExp) => text.match(pattern)?.length ?? 0;
-  const depthChangeByLine = new Map(
-    statements.map(({ text, line }) => [line, count(text, blockStart) - count(text, blockEnd)]),
-  );
+  const depthChangeByLine = new Map(statements.map(({ text, line }) => [line, depthChangeOf(text)]));
 
   let depth = 0;
   const lines = yaml.split("\n").map((line, index) => {

@@ -58,11 +58,11 @@ export function redactPlan(plan: Plan, secrets: KnownSecrets): SafePlan {
 
 function redactFile(file: FileDiff, secrets: KnownSecrets): SafeFileDiff {
   const { text } = secrets;
-  const { kind, content, program, hasMoves, lines } = file;
+  const { kind, content, program, hasHiddenEdits, lines } = file;
   const notes = file.notes.map((note) => redactNote(note, secrets));
   const facts = { path: text(file.path), oldPath: redactData(file.oldPath, text), kind, program, lines, notes };
   try {
-    return { ...facts, content, hasMoves, documents: redactFileDocuments(file, secrets) };
+    return { ...facts, content, hasHiddenEdits, documents: redactFileDocuments(file, secrets) };
   } catch {
     // Discard the error, which may quote a secret.
     return { ...facts, content: "lines", documents: [] };

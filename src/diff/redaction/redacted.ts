@@ -84,7 +84,7 @@ export type SafeNodeDiff =
   /** Redaction failed, so only the number of changes is shown. */
   | (SafeNodeBase & { readonly kind: "withheld"; readonly changes: number });
 
-export interface SafeFileDiff extends Pick<FileDiff, "kind" | "content" | "program" | "hasMoves" | "lines"> {
+export interface SafeFileDiff extends Pick<FileDiff, "kind" | "content" | "program" | "hasHiddenEdits" | "lines"> {
   readonly path: SafeText;
   readonly oldPath?: SafeText;
   readonly documents: readonly SafeDocumentDiff[];

@@ -14,12 +14,12 @@ export function describeFile(file: SafeFileDiff, write: (path: string) => string
   return [file.kind === "changed" ? "" : action, describeContent(file)].filter((part) => part !== "").join(", ");
 }
 
-function describeContent({ kind, content, program, documents, hasMoves, lines }: SafeFileDiff): string {
+function describeContent({ kind, content, program, documents, hasHiddenEdits, lines }: SafeFileDiff): string {
   const isWhole = kind === "added" || kind === "removed";
   switch (content) {
     case "fields": {
-      const moves = hasMoves ? ", plus moved lines (see the Git diff)" : "";
-      return isWhole ? "" : plural(documents.flatMap(({ changes }) => changes).length, "change") + moves;
+      const hidden = hasHiddenEdits ? ", plus changes in order or logic (see the Git diff)" : "";
+      return isWhole ? "" : plural(documents.flatMap(({ changes }) => changes).length, "change") + hidden;
     }
     case "version":
       return "only the version changes";

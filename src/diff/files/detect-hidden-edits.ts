@@ -1,12 +1,13 @@
 /**
- * Detects the moves in a file that change its effect, but none of its fields.
+ * Detects the edits that change a file's effect, but none of its fields.
  *
- * A line that moves across `{% endif %}` reaches other nodes, and a JSON patch's operations are applied in order.
+ * A line that moves across `{% endif %}` reaches other nodes, a JSON patch's operations are applied in order, and a
+ * template engine also runs the statements in YAML comments. Comments are never shown, because they may hold secrets.
  */
 
 import { diffArrays } from "diff";
 import type { ConfigNode } from "../../talos/tree/config-node.ts";
-import { hasStatement, maskTemplate } from "./mask-template.ts";
+import { affectsOtherLines, maskTemplate } from "./mask-template.ts";
 import { isOperationKey, type WrittenFile } from "./read-talos-file.ts";
 
 /** A template's line or a JSON patch's operation. */
@@ -16,9 +17,22 @@ interface Part {
   readonly isBoundary: boolean;
 }
 
-/** Checks whether a line has moved across a template statement, or a JSON patch's operation across another one. */
-export function detectMoves(head: WrittenFile, base: WrittenFile): boolean {
+/** Checks whether a file has an edit that matters, and that a comparison of its fields doesn't find. */
+export function detectHiddenEdits(head: WrittenFile, base: WrittenFile): boolean {
+  if (statementsInComments(head) !== statementsInComments(base)) return true;
   return [listLines, listOperations].some((listParts) => crossesBoundary(listParts(head), listParts(base)));
+}
+
+const yamlComment = /(^|\s)#.*/s;
+/** Such as `{% set … %}` or `{{ end }}`, as opposed to an expression that only writes a value into the comment. */
+const anyStatement = /\{%|#%|%\{|\{\{-?\s*(\$|(if|else|end|range|with)\b)/;
+
+function statementsInComments({ text, isTemplate }: WrittenFile): string {
+  if (!isTemplate) return "";
+
+  const { yaml, unmask } = maskTemplate(text);
+  const comments = yaml.split("\n").map((line) => unmask(yamlComment.exec(line)?.[0] ?? "").trim());
+  return comments.filter((comment) => anyStatement.test(comment)).join("\n");
 }
 
 /** Limits the edits that `diffArrays` looks for, because it is quadratic in their number. */
@@ -61,7 +75,7 @@ function listLines({ text, isTemplate }: WrittenFile): readonly Part[] {
   const parents: { readonly indent: number; readonly path: string }[] = [];
 
   return yaml.split("\n").flatMap((line, index) => {
-    const boundaries = statementLines.has(index + 1) || hasStatement(unmask(line)) ? [statement] : [];
+    const boundaries = statementLines.has(index + 1) || affectsOtherLines(unmask(line)) ? [statement] : [];
     const key = unmask(keyOf(line));
     if (key === "") return boundaries;
 
@@ -74,9 +88,10 @@ function listLines({ text, isTemplate }: WrittenFile): readonly Part[] {
   });
 }
 
-/** Removes a line's comment, quotes and value. A line without a key, such as `- a`, keeps its value. */
+/** Removes a line's comment, quotes and value. The first line of a list item keeps its value, which names the item. */
 function keyOf(line: string): string {
-  return line.replace(/(^|\s)#.*|:(\s.*)?$|["']/gs, "").trim();
+  const content = line.replace(yamlComment, "").replace(/["']/g, "").trim();
+  return content.startsWith("- ") ? content : content.replace(/:(\s.*)?$/s, "");
 }
 
 /** Lists the operations of a file's JSON patches, without the numbers of repeated ones, which shift. */

@@ -1,4 +1,4 @@
-/** A move in a template or a JSON patch changes no field, so the title of the file's diff has to mention it. */
+/** Some edits of a template or a JSON patch change no field, so the title of the file's diff has to mention them. */
 import { describe, expect, it } from "vitest";
 import { renderComment } from "../../../src/report/plan/render-comment.ts";
 import { planFiles, readMarkdown, type Sides } from "./read-diffs.ts";
@@ -12,6 +12,7 @@ const [wipe, disk, newDisk] = ["    wipe: true", "    disk: /dev/sda", "    disk
 const install = (...lines: string[]) => ["machine:", "  install:", ...lines, ""].join("\n");
 const inlinePatch = (text: string) => `patches:\n  - |\n${text.replace(/^(?!\{%|$)/gm, "    ")}`;
 const links = (...lines: string[]) => ["machine:", "  network:", "    interfaces:", ...lines, ""].join("\n");
+const link = (name: string) => [`      - interface: ${name}`, "        dhcp: true"];
 const features = (first: boolean, second: boolean) =>
   `machine:\n  features:\n${ifGpu}\n    kubePrism:\n      enabled: ${first}\n${endIf}\n    hostDNS:\n      enabled: ${second}\n`;
 const manyLines = Array.from({ length: 2100 }, (_, index) => `    key${index}: a`);
@@ -68,6 +69,11 @@ describe("the title of a file's diff", () => {
       desired: install(`${newDisk}${ifGpu}`, `    a: 1${endIf}`, wipe),
     },
     {
+      name: "a list item takes the place of another one in a condition",
+      live: links(ifGpu, ...link("eth0"), endIf, ...link("eth1")),
+      desired: links(ifGpu, ...link("eth1"), endIf),
+    },
+    {
       name: "a template has too many edits to compare",
       live: install(ifGpu, wipe, endIf),
       desired: install(...manyLines, ifGpu, endIf, wipe),
@@ -77,8 +83,8 @@ describe("the title of a file's diff", () => {
       live: [removeLabels, addLabel, add("type", "init")],
       desired: [addLabel, removeLabels, add("type", "worker")],
     },
-  ])("mentions moved lines if $name", async (sides) => {
-    expect(await titleOf(sides)).toMatch(/ changes?, plus moved lines \(see the Git diff\)$/);
+  ])("refers to the Git diff if $name", async (sides) => {
+    expect(await titleOf(sides)).toMatch(/ changes?, plus changes in order or logic \(see the Git diff\)$/);
   });
 
   it.each([
@@ -97,6 +103,11 @@ describe("the title of a file's diff", () => {
       name: "a comment moves",
       live: install(disk, ifGpu, "    # why", wipe, endIf),
       desired: install(newDisk, "    # why", ifGpu, wipe, endIf),
+    },
+    {
+      name: "a line moves across a value that has a whole condition",
+      live: install(disk, `    a: x${ifGpu}1{% else %}2${endIf}`),
+      desired: install(`    a: x${ifGpu}1{% else %}2${endIf}`, newDisk),
     },
     { name: "two fields swap their values", live: features(true, false), desired: features(false, true) },
     {
@@ -120,16 +131,17 @@ describe("a statement in a YAML comment", () => {
   it.each([
     { start: "# {% if @ %}", end: "# {% endif %}" },
     { start: "    a: 1 # {% if @ %}", end: "    b: 1 # {% endif %}" },
+    { start: "# {% import '@' as values %}", end: "" },
     { start: "# {{ if .@ }}", end: "# {{ end }}" },
-  ])("is shown if it is edited: $start", async ({ start, end }) => {
+  ])("is more than a comment if it is edited: $start", async ({ start, end }) => {
     const withName = (name: string) => install(start.replace("@", name), wipe, end);
-    expect(await commentOf({ live: withName("gpu"), desired: withName("fast") })).toMatch(/^-.*gpu.*\n\+.*fast/m);
+    expect(await commentOf({ live: withName("gpu"), desired: withName("fast") })).toContain("+1 −1 lines");
   });
 
-  it("is shown without the rest of the comment, and without its secrets", async () => {
-    const desired = install(wipe, '# it was plum-Tree-42 %{pear-Tree-43} {% set password = "fig-Tree-44" %}');
-    const comment = await commentOf({ live: install(wipe), desired });
-    expect(comment).toContain("set password");
+  it("is mentioned, but never shown", async () => {
+    const desired = install(newDisk, '# {% set wifi = "fig-Tree-44" %}');
+    const comment = await commentOf({ live: install(disk), desired });
+    expect(comment).toContain("1 change, plus changes in order or logic");
     expect(comment).not.toContain("Tree");
   });
 
@@ -138,4 +150,14 @@ describe("a statement in a YAML comment", () => {
     const comment = await commentOf({ live: install(start, wipe, end), desired: install(start, end, wipe) });
     expect(comment).toContain("+1 −1 lines");
   });
+});
+
+it.each([
+  { place: "a value", before: "", after: "" },
+  { place: "an expression with several lines", before: "{{ b\n      ", after: " }}" },
+])("a file can't multiply its text with a forged mark in $place", async ({ before, after }) => {
+  const desired = install("    a: x{{ original }}", `    b: x${before}\uE0000\uE001${after}`);
+  const comment = renderComment(await planFiles(() => ({ live: install(disk), desired })), {}).join("");
+  expect(comment).toMatch(/^\+b: /m);
+  expect(comment).not.toMatch(/^\+b: .*original/m);
 });
