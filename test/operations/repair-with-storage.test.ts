@@ -239,6 +239,37 @@ describe("the Git revert of a release that broke an earlier node", () => {
   });
 });
 
+describe("the Git revert of a release that broke the storage", () => {
+  const checks = `    checks: ${JSON.stringify(storageChecks)}\n`;
+
+  it("says that the unverified node starts anyway, although it isn't first in the plan", async () => {
+    const repository = { ...upgrade, nodes: nodesNamed("m1", "m2", "m3"), settings: checks };
+    const { world, operate, prepare } = await operateScene(repository);
+    const longhorn = new Longhorn(world);
+    Object.defineProperty(longhorn, "status", { get: () => (world.reboots.includes("m3") ? faulted : {}) });
+    await operate("sync");
+
+    repository.desired = upgrade.config;
+    const { hint } = (await prepare("sync")).findings.find(({ code }) => code === "check_false") ?? {};
+    await operate("sync");
+    expect([hint, world.reboots]).toEqual([expect.stringContaining("Changing m3 may fix"), ["m2", "m3", "m3"]]);
+  });
+
+  it("finishes a batch that is still cordoned, without putting a broken worker back in service", async () => {
+    const settings = `${checks}    operations: { autoRevert: false, maxUnavailable: 2 }\n`;
+    const repository = { ...upgrade, nodes: nodesNamed("m1", "m2", "m3", "w1", "w2", "w3"), settings };
+    const { world, operate } = await operateScene(repository);
+    const isBroken = (name: string) => ["w2", "w3"].includes(name) && world.at(name).runs.version === "v1.13.9";
+    world.work.addNetworkAgent();
+    world.work.lacks = ({ node }) => isBroken(node.name);
+    Object.defineProperty(new Longhorn(world), "status", { get: () => (["w2", "w3"].some(isBroken) ? faulted : {}) });
+    expect(outcomeOf(await operate("sync"))).toBe("node_timeout");
+
+    repository.desired = upgrade.config;
+    expect(outcomeOf(await operate("sync"))).toBe("succeeded");
+  });
+});
+
 it("a repair without a reboot doesn't wait for the storage", async () => {
   const scene = await damagedCluster({ machine: "" });
   scene.longhorn.numberOfReplicas = 4;

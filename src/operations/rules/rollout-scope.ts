@@ -5,7 +5,7 @@ import { findKubernetesNode } from "../../health/kubernetes-objects.ts";
 import { isSettled } from "../../health/node-state.ts";
 import type { ClusterObservation, ObservedNode } from "../../health/observation.ts";
 import type { NodeRecord, OperationRecord } from "../state/operation-record.ts";
-import { baselineOf, isRevertRound } from "../state/operation-record.ts";
+import { isRevertRound, unverifiedBaseline } from "../state/operation-record.ts";
 import type { PlannedTask } from "../state/planned-task.ts";
 import type { ObservedState, Rollout } from "./rollout.ts";
 
@@ -122,7 +122,7 @@ export function isCordonedSinceReboot(
   observed: ObservedNode,
   cluster: ClusterObservation,
 ): boolean {
-  const wasTakenDown = entry?.attempt?.disruption !== undefined || baselineOf(entry)?.probeTargets?.hasRebooted;
+  const wasTakenDown = entry?.attempt?.disruption !== undefined || unverifiedBaseline(entry)?.probeTargets?.hasRebooted;
   if (!wasTakenDown || !hasOurCordon(observed, cluster)) return false;
 
   const { reading } = observed;

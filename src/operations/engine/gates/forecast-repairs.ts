@@ -12,14 +12,9 @@ export interface RebootingRepairs {
 
 /** Forecasts `awaitsStorage` for the first reboot of each repair. */
 export function forecastRepairs(plan: ExecutablePlan, { previous }: OperationSpec): RebootingRepairs {
-  const { rollouts = [], prepared, intent, replacedNodes = [] } = plan;
+  const { prepared, intent, replacedNodes = [] } = plan;
   const journal = previous ?? { nodes: [], carryover: plan.carryover ?? emptyCarryover };
-  const work = rollouts.flatMap(({ tasks, isKubernetes }, round) =>
-    tasks
-      .filter(({ unchanged }) => !unchanged)
-      .map(({ intent: { node, disrupts } }) => ({ name: node.name, round, reboots: disrupts && !isKubernetes })),
-  );
-
+  const work = listWork(plan);
   const rebootingFixes = replacedNodes.filter((name) => work.find((one) => one.name === name)?.reboots);
   const repairs = new Set([...(intent.repairs ?? []), ...rebootingFixes]);
 
@@ -34,4 +29,18 @@ export function forecastRepairs(plan: ExecutablePlan, { previous }: OperationSpe
     return followsAnother && canDrain(prepared.observation, name) ? "waiting" : "immediate";
   });
   return { immediate, waiting };
+}
+
+/** Lists the changes in the order of `priorityOf`: each round starts with the repairs, followed by the fixes. */
+function listWork({ rollouts = [], intent: { repairs = [] }, replacedNodes = [] }: ExecutablePlan) {
+  const rankOf = (name: string) => {
+    if (repairs.includes(name)) return 0;
+    return replacedNodes.includes(name) ? 1 : 2;
+  };
+  return rollouts.flatMap(({ tasks, isKubernetes }, round) =>
+    tasks
+      .filter(({ unchanged }) => !unchanged)
+      .map(({ intent: { node, disrupts } }) => ({ name: node.name, round, reboots: disrupts && !isKubernetes }))
+      .toSorted((a, b) => rankOf(a.name) - rankOf(b.name)),
+  );
 }
