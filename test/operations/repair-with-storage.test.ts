@@ -228,6 +228,21 @@ describe("the Git revert of a release that broke an earlier node", () => {
     expect([outcomeOf(await scene.operate(offered)), scene.world.reboots.length]).toEqual(["succeeded", 4]);
   });
 
+  it("doesn't mistake a power cut during its own drain for the unverified node's reboot", async () => {
+    const scene = await failUpgrade();
+    const { world, longhorn } = scene;
+    await world.time.elapse(60 * minute);
+    const process = world.process("killed");
+    process.afterWrite = (what) => what === "cordon m3" && Object.assign(process, { dead: true });
+    await scene.operate("sync", { process });
+
+    await world.time.elapse(minute);
+    world.at("m3").bootTime = Math.floor(world.time.now() / 1000);
+    await world.time.elapse(10 * minute);
+    longhorn.replicaNodes = ["m3"];
+    expect([outcomeOf(await scene.continue()), world.reboots]).toEqual(["waiting", ["m2", "m3", "m2"]]);
+  });
+
   it("waits for the rebuild before it reboots the unverified node, and says so", async () => {
     const scene = await failUpgrade();
     await scene.world.time.elapse(60 * minute);
@@ -255,18 +270,30 @@ describe("the Git revert of a release that broke the storage", () => {
     expect([hint, world.reboots]).toEqual([expect.stringContaining("Changing m3 may fix"), ["m2", "m3", "m3"]]);
   });
 
-  it("finishes a batch that is still cordoned, without putting a broken worker back in service", async () => {
+  /** Upgrades w2 and w3 in one batch. Those that the release breaks stay cordoned. */
+  async function failBatch(broken: readonly string[]) {
     const settings = `${checks}    operations: { autoRevert: false, maxUnavailable: 2 }\n`;
     const repository = { ...upgrade, nodes: nodesNamed("m1", "m2", "m3", "w1", "w2", "w3"), settings };
-    const { world, operate } = await operateScene(repository);
-    const isBroken = (name: string) => ["w2", "w3"].includes(name) && world.at(name).runs.version === "v1.13.9";
+    const scene = await operateScene(repository);
+    const { world } = scene;
+    const isBroken = (name: string) => broken.includes(name) && world.at(name).runs.version === "v1.13.9";
     world.work.addNetworkAgent();
     world.work.lacks = ({ node }) => isBroken(node.name);
-    Object.defineProperty(new Longhorn(world), "status", { get: () => (["w2", "w3"].some(isBroken) ? faulted : {}) });
-    expect(outcomeOf(await operate("sync"))).toBe("node_timeout");
+    Object.defineProperty(new Longhorn(world), "status", { get: () => (broken.some(isBroken) ? faulted : {}) });
+    expect(outcomeOf(await scene.operate("sync"))).toBe("node_timeout");
 
     repository.desired = upgrade.config;
+    return scene;
+  }
+
+  it("finishes a batch that is still cordoned, without putting a broken worker back in service", async () => {
+    const { operate } = await failBatch(["w2", "w3"]);
     expect(outcomeOf(await operate("sync"))).toBe("succeeded");
+  });
+
+  it("says that only the cordoned worker of a batch starts anyway", async () => {
+    const { findings } = await (await failBatch(["w3"])).prepare("sync");
+    expect(findings.find(({ code }) => code.startsWith("check_"))?.hint).toContain("Changing w3 may fix");
   });
 });
 

@@ -5,7 +5,7 @@ import { findKubernetesNode } from "../../health/kubernetes-objects.ts";
 import { isSettled } from "../../health/node-state.ts";
 import type { ClusterObservation, ObservedNode } from "../../health/observation.ts";
 import type { NodeRecord, OperationRecord } from "../state/operation-record.ts";
-import { isRevertRound, unverifiedBaseline } from "../state/operation-record.ts";
+import { baselineOf, isRevertRound, unverifiedBaseline } from "../state/operation-record.ts";
 import type { PlannedTask } from "../state/planned-task.ts";
 import type { ObservedState, Rollout } from "./rollout.ts";
 
@@ -122,7 +122,9 @@ export function isCordonedSinceReboot(
   observed: ObservedNode,
   cluster: ClusterObservation,
 ): boolean {
-  const wasTakenDown = entry?.attempt?.disruption !== undefined || unverifiedBaseline(entry)?.probeTargets?.hasRebooted;
+  // Once a revert has begun on the node, the cordon may be the revert's own, so the deferred baseline no longer counts.
+  const before = entry?.attempt ? baselineOf(entry) : unverifiedBaseline(entry);
+  const wasTakenDown = entry?.attempt?.disruption !== undefined || before?.probeTargets?.hasRebooted;
   if (!wasTakenDown || !hasOurCordon(observed, cluster)) return false;
 
   const { reading } = observed;

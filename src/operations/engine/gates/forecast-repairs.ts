@@ -1,8 +1,10 @@
 import { canDrain } from "../../../health/repair.ts";
 import { hasTakenDownAnother } from "../../rules/await-storage.ts";
+import { groupUnfinished } from "../../rules/order-work.ts";
 import { emptyCarryover } from "../../state/operation-record.ts";
 import type { ExecutablePlan } from "../planning/executable-plan.ts";
 import type { OperationSpec } from "../planning/operation-spec.ts";
+import { plannedScope } from "../planning/plan-batches.ts";
 
 /** The repairs that reboot a node, by whether they wait for the storage checks. */
 export interface RebootingRepairs {
@@ -11,10 +13,10 @@ export interface RebootingRepairs {
 }
 
 /** Forecasts `awaitsStorage` for the first reboot of each repair. */
-export function forecastRepairs(plan: ExecutablePlan, { previous }: OperationSpec): RebootingRepairs {
+export function forecastRepairs(plan: ExecutablePlan, spec: OperationSpec): RebootingRepairs {
   const { prepared, intent, replacedNodes = [] } = plan;
-  const journal = previous ?? { nodes: [], carryover: plan.carryover ?? emptyCarryover };
-  const work = listWork(plan);
+  const journal = spec.previous ?? { nodes: [], carryover: plan.carryover ?? emptyCarryover };
+  const work = listWork(plan, spec);
   const rebootingFixes = replacedNodes.filter((name) => work.find((one) => one.name === name)?.reboots);
   const repairs = new Set([...(intent.repairs ?? []), ...rebootingFixes]);
 
@@ -31,16 +33,11 @@ export function forecastRepairs(plan: ExecutablePlan, { previous }: OperationSpe
   return { immediate, waiting };
 }
 
-/** Lists the changes in the order of `priorityOf`: each round starts with the repairs, followed by the fixes. */
-function listWork({ rollouts = [], intent: { repairs = [] }, replacedNodes = [] }: ExecutablePlan) {
-  const rankOf = (name: string) => {
-    if (repairs.includes(name)) return 0;
-    return replacedNodes.includes(name) ? 1 : 2;
-  };
-  return rollouts.flatMap(({ tasks, isKubernetes }, round) =>
-    tasks
-      .filter(({ unchanged }) => !unchanged)
-      .map(({ intent: { node, disrupts } }) => ({ name: node.name, round, reboots: disrupts && !isKubernetes }))
-      .toSorted((a, b) => rankOf(a.name) - rankOf(b.name)),
+/** Lists the changes of all rounds in the order in which they run. */
+function listWork(plan: ExecutablePlan, spec: OperationSpec) {
+  return (plan.rollouts ?? []).flatMap((rollout, round) =>
+    groupUnfinished(plannedScope(rollout, plan, spec))
+      .flat()
+      .map(({ name, task }) => ({ name, round, reboots: task.intent.disrupts && !rollout.isKubernetes })),
   );
 }

@@ -5,8 +5,9 @@
  * the prediction, and decides again from each observation.
  */
 
-import type { Node, OperationSettings, WorkerLimit } from "../../../desired/cluster/cluster.ts";
+import type { Node, WorkerLimit } from "../../../desired/cluster/cluster.ts";
 import { gateTopologyKey } from "../../../health/gates/gate-topology-key.ts";
+import { findCheckedStorage } from "../../../health/operators/table.ts";
 import { countMaxUnavailable, type WorkerSurvey } from "../../../health/survey-workers.ts";
 import { canRunConcurrently } from "../../rules/can-run-concurrently.ts";
 import {
@@ -21,7 +22,7 @@ import {
 import { ownedBy, toScope } from "../../rules/rollout-scope.ts";
 import type { TaskKind } from "../../state/estimate-time.ts";
 import { newEntry } from "../../state/node-lifecycle.ts";
-import { emptyCarryover, type OperationRecord, workOf } from "../../state/operation-record.ts";
+import { emptyCarryover, workOf } from "../../state/operation-record.ts";
 import type { PlannedBatch } from "../../state/planned-batches.ts";
 import type { PlannedTask } from "../../state/planned-task.ts";
 import { type ExecutablePlan, type PlannedRollout, replaceFindings } from "./executable-plan.ts";
@@ -56,12 +57,8 @@ export function withBatches(plan: ExecutablePlan, spec: OperationSpec): Executab
 }
 
 /** Predicts the batches and canaries, assuming that all nodes succeed in equal time and that no pod moves. */
-function predictBatches(
-  rollouts: readonly PlannedRollout[],
-  plan: ExecutablePlan,
-  { cluster, previous }: OperationSpec,
-) {
-  const verifiedCountByKind = { ...previous?.verifiedCountByKind };
+function predictBatches(rollouts: readonly PlannedRollout[], plan: ExecutablePlan, spec: OperationSpec) {
+  const verifiedCountByKind = { ...spec.previous?.verifiedCountByKind };
   const finishedWorkers = new Set<string>();
   const list: PlannedBatch[] = [];
   const canaries = new Set<Node>();
@@ -78,8 +75,7 @@ function predictBatches(
 
   for (const rollout of rollouts) {
     const round = (list.at(-1)?.round ?? 0) + 1;
-    // The journal's node entries only describe the first remaining round.
-    const scope = scopeOf(rollout, plan, cluster.operations, rollout === rollouts[0] ? previous : undefined);
+    const scope = plannedScope(rollout, plan, spec);
     const { survey, ...limits } = capacityOf(scope);
     for (let pending of groupUnfinished(scope)) {
       while (pending.length > 0) {
@@ -96,20 +92,18 @@ function predictBatches(
 }
 
 /** Builds the rules' input for a rollout that is about to start, with a synthetic journal. */
-function scopeOf(
-  rollout: PlannedRollout,
-  plan: ExecutablePlan,
-  settings: OperationSettings,
-  record: OperationRecord | undefined,
-) {
+export function plannedScope(rollout: PlannedRollout, plan: ExecutablePlan, { cluster, previous }: OperationSpec) {
+  // The journal's node entries only describe the first remaining round.
+  const record = rollout === plan.rollouts?.[0] ? previous : undefined;
   const { intent, runnerNode, prepared, nodesToRevert = [], replacedNodes = [], carryover = emptyCarryover } = plan;
   const remainingRounds = plan.rounds?.slice(plan.rollouts?.indexOf(rollout));
   const tasks = rollout.tasks.filter(({ unchanged }) => !unchanged);
   const planned = tasks.map((task) => task.intent.node);
   const nodes = record?.nodes ?? planned.map(({ name }) => newEntry(name, workOf(remainingRounds)));
   const state = { cluster: prepared.observation, running: new Set<string>() };
+  const checksStorage = cluster.checks.some(findCheckedStorage);
   return toScope(
-    { tasks, runnerNode, intent, settings, owned: ownedBy(intent) },
+    { tasks, runnerNode, intent, settings: cluster.operations, owned: ownedBy(intent), checksStorage },
     { nodes, rounds: remainingRounds, nodesToRevert, replacedNodes, carryover, verifiedCountByKind: {} },
     state,
   );
