@@ -45653,11 +45653,11 @@ function redactPlan(plan2, secrets2) {
 }
 function redactFile(file, secrets2) {
   const { text: text2 } = secrets2;
-  const { kind, content, program, lines } = file;
+  const { kind, content, program, hasHiddenEdits, lines } = file;
   const notes = file.notes.map((note) => redactNote(note, secrets2));
   const facts = { path: text2(file.path), oldPath: redactData(file.oldPath, text2), kind, program, lines, notes };
   try {
-    return { ...facts, content, documents: redactFileDocuments(file, secrets2) };
+    return { ...facts, content, hasHiddenEdits, documents: redactFileDocuments(file, secrets2) };
   } catch {
     return { ...facts, content: "lines", documents: [] };
   }
