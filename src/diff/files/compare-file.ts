@@ -35,7 +35,8 @@ export interface FileChange {
   readonly program?: string;
 }
 
-const missingFile: WrittenFile = { text: "", documents: [], isTemplate: false, isEncrypted: false };
+const missingFile: WrittenFile = { documents: [], isEncrypted: false };
+const unparsedFile: WrittenFile = { ...missingFile, documents: undefined };
 
 /**
  * Compares a file field by field if it can, and otherwise by counting lines.
@@ -96,8 +97,8 @@ function compareWritten(head: WrittenFile, base: WrittenFile): WrittenChanges {
   return { documents: compareDocuments(head.documents, base.documents), logic };
 }
 
-async function findErrors({ head, base }: FileChange, { isTemplate, isEncrypted }: WrittenFile) {
-  const isPlainPatch = head !== undefined && (head.kind ?? base?.kind) === "config" && !isTemplate && !isEncrypted;
+async function findErrors({ head, base }: FileChange, { template, isEncrypted }: WrittenFile) {
+  const isPlainPatch = head !== undefined && (head.kind ?? base?.kind) === "config" && !template && !isEncrypted;
   return isPlainPatch ? findNewFileErrors(head.path, head.text, base?.text) : [];
 }
 
@@ -115,7 +116,7 @@ export function readWritten(version: FileVersion | undefined): WrittenFile {
 
   const variables = path.endsWith(".env") ? variablesAsYaml(text) : undefined;
   if (variables !== undefined) return readTalosFile(path, variables);
-  return kind === "program" ? { ...missingFile, text, documents: undefined } : readTalosFile(path, text);
+  return kind === "program" ? unparsedFile : readTalosFile(path, text);
 }
 
 /** Converts `NAME=value` lines to YAML. Returns undefined if any other line isn't blank or a comment. */

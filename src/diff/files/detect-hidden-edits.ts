@@ -6,8 +6,8 @@
  */
 
 import { diffArrays } from "diff";
-import type { ConfigNode } from "../../talos/tree/config-node.ts";
-import { affectsOtherLines, maskTemplate } from "./mask-template.ts";
+import { type ConfigNode, childrenOf, withoutRepeatNumber } from "../../talos/tree/config-node.ts";
+import { affectsOtherLines } from "./mask-template.ts";
 import { isOperationKey, type WrittenFile } from "./read-talos-file.ts";
 
 /** A template's line or a JSON patch's operation. */
@@ -27,10 +27,10 @@ const yamlComment = /(^|\s)#.*/s;
 /** Such as `{% set … %}` or `{{ end }}`, as opposed to an expression that only writes a value into the comment. */
 const anyStatement = /\{%|#%|%\{|\{\{-?\s*(\$|(if|else|end|range|with)\b)/;
 
-function statementsInComments({ text, isTemplate }: WrittenFile): string {
-  if (!isTemplate) return "";
+function statementsInComments({ template }: WrittenFile): string {
+  if (template === undefined) return "";
 
-  const { yaml, unmask } = maskTemplate(text);
+  const { yaml, unmask } = template;
   const comments = yaml.split("\n").map((line) => unmask(yamlComment.exec(line)?.[0] ?? "").trim());
   return comments.filter((comment) => anyStatement.test(comment)).join("\n");
 }
@@ -67,10 +67,10 @@ const statement: Part = { text: "", isBoundary: true };
  * Lists a template's statements, and the path of each other line. A path has no value, because a line can be edited
  * while it moves. Parents are found by indentation, so that this also works inside an inline patch.
  */
-function listLines({ text, isTemplate }: WrittenFile): readonly Part[] {
-  if (!isTemplate) return [];
+function listLines({ template }: WrittenFile): readonly Part[] {
+  if (template === undefined) return [];
 
-  const { yaml, statements, unmask } = maskTemplate(text);
+  const { yaml, statements, unmask } = template;
   const statementLines = new Set(statements.map(({ line }) => line));
   const parents: { readonly indent: number; readonly path: string }[] = [];
 
@@ -97,11 +97,9 @@ function keyOf(line: string): string {
 /** Lists the operations of a file's JSON patches, without the numbers of repeated ones, which shift. */
 function listOperations({ documents = [] }: WrittenFile): readonly Part[] {
   const keys = documents.flatMap(({ root }) => listKeys(root)).filter(isOperationKey);
-  return keys.map((key) => ({ text: key.replace(/ \(\d+\)$/, ""), isBoundary: true }));
+  return keys.map((key) => ({ text: withoutRepeatNumber(key), isBoundary: true }));
 }
 
 function listKeys(node: ConfigNode): readonly string[] {
-  if (node.kind === "scalar") return [];
-  if (node.kind === "list") return node.items.flatMap(listKeys);
-  return [...node.entries].flatMap(([key, value]) => [key, ...listKeys(value)]);
+  return [...childrenOf(node)].flatMap(([key, child]) => [String(key), ...listKeys(child)]);
 }

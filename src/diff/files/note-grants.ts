@@ -15,7 +15,7 @@ export function noteGrants(head: WrittenFile, base: WrittenFile): readonly Note[
   // Skip a new, complete config: without a base, the cluster's own keys and hosts can't be recognized.
   if (live.documents.length === 0 && desired.documents.some(({ root }) => nodeAt(root, "machine.ca"))) return [];
 
-  const scalars = head.isTemplate ? desired.documents.flatMap(({ root }) => scalarsOf(root)) : [];
+  const scalars = head.template ? desired.documents.flatMap(({ root }) => scalarsOf(root)) : [];
   const templatedScalars = scalars.filter(({ text }) => templatedValue.test(text));
   const templatedLines = new Set(templatedScalars.flatMap(({ origin }) => origin?.line ?? []));
   const notes = findGrants({ live, desired, hostname: "" }).map(explainGrant);

@@ -18,13 +18,12 @@ import { needsQuotes } from "../compare-trees.ts";
 import { type MaskedTemplate, maskTemplate } from "./mask-template.ts";
 
 export interface WrittenFile {
-  readonly text: string;
   /** Undefined if the file isn't made of maps and JSON patches. */
   readonly documents: readonly ConfigDocument[] | undefined;
   /** The template's statements, as one document. */
   readonly logic?: ConfigDocument;
-  /** Some program rewrites the text before it is read as YAML. */
-  readonly isTemplate: boolean;
+  /** Set if some program rewrites the text before it is read as YAML. */
+  readonly template?: MaskedTemplate;
   readonly isEncrypted: boolean;
 }
 
@@ -40,14 +39,14 @@ export function readTalosFile(file: string, text: string): WrittenFile {
   const parsed = template.hasMacros ? undefined : tryParse(() => parseMasked(template.yaml, file, isEncrypted));
   const roots = parsed?.map((root) => unmaskTree(root, template));
   const documents = roots?.every((root) => root.kind === "map") ? roots.map(toDocument) : undefined;
-  return { text, documents, logic: logicOf(template, file), isTemplate, isEncrypted };
+  return { documents, logic: logicOf(template, file), template: isTemplate ? masked : undefined, isEncrypted };
 }
 
 /** Parses a file as plain YAML, without special handling of templates, patches or ciphertext. */
 export function readPlainFile(file: string, text: string): WrittenFile {
   const roots = tryParse(() => parseYaml(text, { file }));
   const documents = roots?.every((root) => root.kind === "map") ? roots.map(toDocument) : undefined;
-  return { text, documents, isTemplate: false, isEncrypted: false };
+  return { documents, isEncrypted: false };
 }
 
 function isYaml(file: string, text: string): boolean {

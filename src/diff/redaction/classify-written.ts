@@ -5,7 +5,7 @@
  * `machine.token` is just as secret below `patches` in talconfig.yaml, or as `add /machine/token` in a JSON patch. So
  * the walk through a file starts at `unknownPlace`, and enters the field table where it recognises a config.
  */
-import { type MapNode, scalarAt } from "../../talos/tree/config-node.ts";
+import { type MapNode, scalarAt, withoutRepeatNumber } from "../../talos/tree/config-node.ts";
 import { documentPlace, isForSecrets, type Place, placeBelow } from "./classify-path.ts";
 
 export const unknownPlace: Place = { class: undefined, key: "", path: "", field: undefined };
@@ -60,7 +60,7 @@ const patchOperation = /^[a-z]+ (\/.*)/s;
 export function placeInFile(place: Place, step: string | number): Place {
   if (typeof step === "number") return placeBelow(place, step);
 
-  const key = step.replace(/ \(\d+\)$/, "");
+  const key = withoutRepeatNumber(step);
   const pointer = aliases.get(key) ?? patchOperation.exec(key)?.[1];
   if (pointer === undefined || !mayStartConfig(place)) return placeOfKey(place, key);
 

@@ -20,6 +20,11 @@ export function findCheckedStorage(check: HealthCheck): StorageRules | undefined
   return storageSystems.find(({ isCoveredBy }) => isCoveredBy(check));
 }
 
+/** Checks whether any of these checks reads the health of replicated storage. */
+export function hasStorageCheck(checks: readonly HealthCheck[]): boolean {
+  return checks.some(findCheckedStorage);
+}
+
 /** Names the storage whose health these checks read, such as `Longhorn`. Empty if there is none. */
 export function nameCheckedStorage(checks: readonly HealthCheck[]): string {
   return [...new Set(checks.flatMap((check) => findCheckedStorage(check)?.name ?? []))].join(" or ");

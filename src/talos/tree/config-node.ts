@@ -57,6 +57,11 @@ export function formatPath(path: ConfigPath): string {
   }, "");
 }
 
+/** Removes the number from a key that a template repeats in one map, such as `disk (2)`. */
+export function withoutRepeatNumber(key: string): string {
+  return key.replace(/ \(\d+\)$/, "");
+}
+
 /** Checks whether a node is YAML's null. */
 export function isNull(node: ConfigNode): boolean {
   return node.kind === "scalar" && node.value === null;

@@ -3,7 +3,7 @@
 import { describeAbsence } from "../../../health/absent-workers.ts";
 import type { GateFinding } from "../../../health/gate.ts";
 import { gateExpiry, gateRole } from "../../../health/gates/gate-access.ts";
-import { findCheckedStorage } from "../../../health/operators/table.ts";
+import { hasStorageCheck } from "../../../health/operators/table.ts";
 import { canRunnerMove } from "../../../health/pod-hosts.ts";
 import { findStorageOutage } from "../../../health/storage-outage.ts";
 import { noteConfigOwner } from "../../../plan/note-config-owner.ts";
@@ -44,7 +44,7 @@ export async function withCommonGates(
 ): Promise<ExecutablePlan> {
   const { revision, observation, found } = inputs;
   const kubernetesSource = { kubernetes: ports.access.kubernetes, signal: revision.context.signal };
-  const checksStorage = spec.cluster.checks.some(findCheckedStorage);
+  const checksStorage = hasStorageCheck(spec.cluster.checks);
   const [failingChecks, storageFindings, storageOutage] = await Promise.all([
     findFailingChecks(draft, spec, ports, revision.context),
     gateStorage(draft, spec.cluster, kubernetesSource),

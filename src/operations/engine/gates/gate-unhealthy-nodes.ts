@@ -87,8 +87,10 @@ function describeRepair({ intent, prepared }: ExecutablePlan, repairs: readonly 
 /** Says which repairs reboot without waiting for the storage checks, even if those checks pass at the moment. */
 function warnOfStorage(plan: ExecutablePlan, spec: OperationSpec): readonly GateFinding[] {
   const storage = nameCheckedStorage(spec.cluster.checks);
+  if (storage === "") return [];
+
   const { immediate, waiting } = forecastRepairs(plan, spec);
-  if (storage === "" || immediate.length === 0) return [];
+  if (immediate.length === 0) return [];
 
   const message = `The repair reboots ${immediate.join(", ")} without waiting for ${storage}`;
   const risk = "This can lose data if a node that reboots has the only current copy of a volume.";

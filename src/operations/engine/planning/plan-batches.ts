@@ -7,7 +7,7 @@
 
 import type { Node, WorkerLimit } from "../../../desired/cluster/cluster.ts";
 import { gateTopologyKey } from "../../../health/gates/gate-topology-key.ts";
-import { findCheckedStorage } from "../../../health/operators/table.ts";
+import { hasStorageCheck } from "../../../health/operators/table.ts";
 import { countMaxUnavailable, type WorkerSurvey } from "../../../health/survey-workers.ts";
 import { canRunConcurrently } from "../../rules/can-run-concurrently.ts";
 import {
@@ -101,7 +101,7 @@ export function plannedScope(rollout: PlannedRollout, plan: ExecutablePlan, { cl
   const planned = tasks.map((task) => task.intent.node);
   const nodes = record?.nodes ?? planned.map(({ name }) => newEntry(name, workOf(remainingRounds)));
   const state = { cluster: prepared.observation, running: new Set<string>() };
-  const checksStorage = cluster.checks.some(findCheckedStorage);
+  const checksStorage = hasStorageCheck(cluster.checks);
   return toScope(
     { tasks, runnerNode, intent, settings: cluster.operations, owned: ownedBy(intent), checksStorage },
     { nodes, rounds: remainingRounds, nodesToRevert, replacedNodes, carryover, verifiedCountByKind: {} },

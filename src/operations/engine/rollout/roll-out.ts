@@ -3,7 +3,7 @@
 import { checkJobsOf, guardsAll } from "../../../desired/cluster/cluster.ts";
 import { findOptionalWorkers } from "../../../desired/cluster/optional-workers.ts";
 import { listMissing } from "../../../health/apps/read-app-statuses.ts";
-import { findCheckedStorage } from "../../../health/operators/table.ts";
+import { hasStorageCheck } from "../../../health/operators/table.ts";
 import { type Execution, type ExecutionResult, pauseOrFail, recordFault } from "../../execution/execution.ts";
 import type { NodeTask } from "../../execution/node-task.ts";
 import { hasDownNode } from "../../execution/poll-cluster.ts";
@@ -161,7 +161,7 @@ function isEnding(decision: Decision): decision is RolloutEnd {
 
 function toRollout(tasks: readonly NodeTask[], { intent, cluster, nodes, runnerNode, owned }: Execution): Rollout {
   const { mayBeOff } = findOptionalWorkers(cluster, nodes);
-  const checksStorage = cluster.checks.some(findCheckedStorage);
+  const checksStorage = hasStorageCheck(cluster.checks);
   return { tasks, runnerNode, intent, settings: cluster.operations, owned, mayBeOff, checksStorage };
 }
 
