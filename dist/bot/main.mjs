@@ -42177,6 +42177,9 @@ function formatPath(path5) {
     return text2 === "" ? key : `${text2}.${key}`;
   }, "");
 }
+function withoutRepeatNumber(key) {
+  return key.replace(/ \(\d+\)$/, "");
+}
 function isNull(node3) {
   return node3.kind === "scalar" && node3.value === null;
 }
@@ -45407,7 +45410,7 @@ var aliases = /* @__PURE__ */ new Map([
 var patchOperation = /^[a-z]+ (\/.*)/s;
 function placeInFile(place, step) {
   if (typeof step === "number") return placeBelow(place, step);
-  const key = step.replace(/ \(\d+\)$/, "");
+  const key = withoutRepeatNumber(step);
   const pointer2 = aliases.get(key) ?? patchOperation.exec(key)?.[1];
   if (pointer2 === void 0 || !mayStartConfig(place)) return placeOfKey(place, key);
   const steps = pointer2.split("/").slice(1);
