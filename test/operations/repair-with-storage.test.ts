@@ -9,6 +9,7 @@ import { Longhorn } from "../support/world/longhorn.ts";
 import { noticeOf } from "../support/world/notice-of.ts";
 import { operateScene, type Scene } from "../support/world/operate-scene.ts";
 import { needsReboot, versionedConfig } from "../support/world/sync-configs.ts";
+import type { World } from "../support/world/world.ts";
 
 const minute = 60_000;
 const { checks: storageChecks } = proposeStorageChecks(new Map([["release.yaml", "chart: longhorn"]]), []);
@@ -78,6 +79,14 @@ describe("a repair that reboots", () => {
     expect([outcomeOf(await operate("sync")), world.reboots.length]).toEqual(["succeeded", 3]);
   });
 
+  it("waits for the storage if the cluster also has another check", async () => {
+    const backup = { apiVersion: "v1", kind: "Backup", expr: "status.done", allowEmpty: true };
+    const scene = await damagedCluster({ checks: [backup, ...storageChecks] });
+    scene.longhorn.rebuildMs = 20 * minute;
+    const { process, replicas } = countReplicas(scene);
+    expect([outcomeOf(await scene.operate("sync", { process })), replicas]).toEqual(["succeeded", [3, 3, 3]]);
+  });
+
   it.each(["Volume", "Node"])("reboots no second node while a %s can't be listed", async (kind) => {
     const { world, operate } = await damagedCluster();
     const { resources } = world;
@@ -137,6 +146,103 @@ describe("a repair that reboots", () => {
 
     const offered = copyCommand((await noticeOf(scene, paused))?.hint ?? "", "sync --allow");
     expect([outcomeOf(await scene.operate(offered)), world.reboots.length]).toEqual(["succeeded", 3]);
+  });
+});
+
+/** Ways in which m2 can't be drained. Each returns the function that ends the failure. */
+const failures = {
+  kubelet: (world: World) => breakPart(world, "kubelet"),
+  Node: (world: World) => breakPart(world, "node"),
+};
+
+function breakPart(world: World, part: "kubelet" | "node") {
+  const m2 = world.at("m2");
+  world.defects = (one) => (one === m2 && !world.reboots.includes("m2") ? [{ part }] : []);
+  world.follow(m2);
+  return () => {
+    world.defects = () => [];
+    world.follow(m2);
+  };
+}
+
+/** m1 and m2 need a repair, and the rebuild after each takes ten minutes. */
+async function twoRepairs() {
+  const scene = await damagedCluster({ parts: { m1: "kube-scheduler", m2: "kube-scheduler" } });
+  scene.longhorn.rebuildMs = 10 * minute;
+  return scene;
+}
+
+/** Like `countReplicas`, and calls `onRebuild` when the rebuild of m1 starts. */
+function watchRebuild(scene: Awaited<ReturnType<typeof twoRepairs>>, onRebuild: () => void) {
+  const { process, replicas } = countReplicas(scene);
+  const count = process.afterWrite;
+  process.afterWrite = (what) => (what === "uncordon m1" ? onRebuild() : count?.(what));
+  return { process, replicas };
+}
+
+const wasDrained = ({ log }: World, name: string) =>
+  log.some((line) => line.startsWith("evict") && line.includes(name));
+
+describe.each(Object.entries(failures))("a waiting repair whose %s fails", (_, fail) => {
+  it.each([
+    { moment: "just before the wait", from: 0, to: 3 },
+    { moment: "during the wait", from: 4, to: 7 },
+    { moment: "just as the wait ends", from: 9, to: 13 },
+  ])("keeps its wait and its drain, $moment", async ({ from, to }) => {
+    const scene = await twoRepairs();
+    const { world } = scene;
+    const failBriefly = () => world.time.after((to - from) * minute, fail(world));
+    const { process, replicas } = watchRebuild(scene, () => world.time.after(from * minute, failBriefly));
+
+    const outcome = outcomeOf(await scene.operate("sync", { process }));
+    expect([outcome, replicas, wasDrained(world, "m2")]).toEqual(["succeeded", [3, 3], true]);
+  });
+
+  it("keeps its approval and its wait, between the plan and the start", async () => {
+    const scene = await twoRepairs();
+    const { value: digest, parts } = (await scene.prepare("sync")).digest;
+    scene.world.time.after(8 * minute, fail(scene.world));
+
+    const { process, replicas } = countReplicas(scene);
+    const outcome = outcomeOf(await scene.operate("sync", { process, approval: { digest, parts } }));
+    expect([outcome, replicas]).toEqual(["succeeded", [3, 3]]);
+  });
+
+  it("keeps its wait, just as a paused operation is resumed", async () => {
+    const scene = await twoRepairs();
+    const { world, longhorn } = scene;
+    longhorn.rebuildMs = 90 * minute;
+    const { process, replicas } = countReplicas(scene);
+    await scene.operate("sync", { process });
+
+    longhorn.rebuildMs = minute;
+    world.time.after(5 * minute, fail(world));
+    expect([outcomeOf(await scene.continue({ process })), replicas]).toEqual(["succeeded", [3, 3]]);
+  });
+
+  it("keeps a wait that has begun, even if the plan expected none", async () => {
+    const scene = await twoRepairs();
+    const { world } = scene;
+    const recover = fail(world);
+    const { process, replicas } = watchRebuild(scene, () => {
+      recover();
+      world.time.after(4 * minute, () => world.time.after(3 * minute, fail(world)));
+    });
+    expect([outcomeOf(await scene.operate("sync", { process })), replicas]).toEqual(["succeeded", [3, 3]]);
+  });
+
+  it("pauses if the failure lasts, and its hint leads to the repair", async () => {
+    const scene = await twoRepairs();
+    const { world } = scene;
+    const paused = await scene.operate(
+      "sync",
+      watchRebuild(scene, () => fail(world)),
+    );
+    expect([outcomeOf(paused), world.reboots]).toEqual(["waiting", ["m1"]]);
+
+    const hint = (await noticeOf(scene, paused))?.hint ?? "";
+    expect(hint).toContain("at the risk of losing data");
+    expect([outcomeOf(await scene.operate(copyCommand(hint, "sync"))), world.reboots.length]).toEqual(["succeeded", 2]);
   });
 });
 
@@ -219,6 +325,28 @@ describe("the Git revert of a release that broke an earlier node", () => {
     world.record &&= { ...world.record, nodesToRevert: ["m1"] };
     await operate("sync");
     expect(world.reboots).toEqual(["m2", "m3", "m2"]);
+  });
+
+  it("doesn't start the second node if the paused command is repeated", async () => {
+    const { world, operate } = await failUpgrade(faulted);
+    const outcomes = [await operate("sync"), await operate("sync")].map(outcomeOf);
+    expect([outcomes, world.reboots]).toEqual([
+      ["waiting", "waiting"],
+      ["m2", "m3", "m2"],
+    ]);
+  });
+
+  it("keeps the unverified node waiting while its kubelet restarts", async () => {
+    const scene = await failUpgrade();
+    const { world, longhorn } = scene;
+    await world.time.elapse(60 * minute);
+    longhorn.rebuildMs = 10 * minute;
+    const setKubelet = (kubeletReady: boolean) => Object.assign(world.at("m3"), { kubeletReady });
+    world.time.after(6 * minute, () => setKubelet(false));
+    world.time.after(9 * minute, () => setKubelet(true));
+
+    const { process, replicas } = countReplicas(scene);
+    expect([outcomeOf(await scene.operate("sync", { process })), replicas]).toEqual(["succeeded", [3, 3]]);
   });
 
   it("can be finished by following the hint", async () => {

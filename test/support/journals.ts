@@ -5,6 +5,7 @@ import { emptyCarryover, type OperationRecord } from "../../src/operations/state
 export const emptyJournal = {
   version: 1,
   workedMs: 0,
+  digestParts: {},
   verifiedCountByKind: {},
   changedValues: { hashes: [], since: 0 },
   nodesToRevert: [],

@@ -14,6 +14,7 @@ import type { ExecutablePlan, LockReading } from "./planning/executable-plan.ts"
 import type { OperationDefinition } from "./planning/operation-definition.ts";
 import type { OperatePorts, OperationSpec, PreparePorts } from "./planning/operation-spec.ts";
 import { withBatches } from "./planning/plan-batches.ts";
+import { withUndrainable } from "./planning/plan-repair.ts";
 import { withTakeover } from "./planning/plan-takeover.ts";
 import { withTime } from "./planning/plan-time.ts";
 import { requireLookups } from "./planning/require-lookups.ts";
@@ -42,6 +43,7 @@ export async function prepare(
   let plan = await definition.plan(spec, inputs, ports, { signal: options.signal });
   // The order matters: the batches depend on the inherited reverts, and the time estimate depends on the batches.
   plan = withTakeover(plan, spec, inputs, ports);
+  plan = withUndrainable(plan, spec);
   plan = withBatches(plan, spec);
   const isTimed = definition.isTimed?.(spec.command);
   plan = withTime(plan, spec, { timeLimitSeconds: ports.timeLimitSeconds, isTimed });

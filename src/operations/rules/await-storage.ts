@@ -4,9 +4,14 @@
  * A repair skips the checks, because it may be what fixes them. But an unhealthy node can still have working replicas.
  * For example, a Talos bug makes m01 and m02 report that they aren't ready. The repair of m01 starts at once, and m02
  * then waits until the replicas of m01 are rebuilt.
+ *
+ * A node that can't be drained doesn't wait, but only if its plan has said so. A single observation can't tell a dead
+ * kubelet from one that restarts, and the node may have a volume's last replica.
  */
 
+import type { ClusterObservation } from "../../health/observation.ts";
 import { canDrain, isAutomaticRevertOf } from "../../health/repair.ts";
+import type { Wait } from "./rollout.ts";
 import {
   type ClusterAndActions,
   isFixOf,
@@ -14,6 +19,9 @@ import {
   type RolloutNode,
   type RolloutScope,
 } from "./rollout-scope.ts";
+
+/** The prefix of the digest parts that each name a repair whose node couldn't be drained when it was planned. */
+export const undrainablePrefix = "undrainable/";
 
 /**
  * Checks whether a planned repair has to wait for the storage checks before it reboots its node. The Git revert of an
@@ -25,7 +33,32 @@ export function awaitsStorage({ name, task }: RolloutNode, scope: RolloutScope<C
   const reboots = task?.intent.disrupts && !task.unchanged;
   if (!plan.checksStorage || !isRepair || !reboots || isAutomaticRevertOf(name, plan.intent)) return false;
 
-  return canDrain(state.cluster, name) && hasTakenDownAnother(name, journal);
+  return !staysUndrainable(name, journal, state.cluster) && hasTakenDownAnother(name, journal);
+}
+
+/** Checks that the node couldn't be drained when its repair was planned, and still can't. */
+export function staysUndrainable(
+  name: string,
+  { digestParts }: Pick<RolloutJournal, "digestParts">,
+  cluster: ClusterObservation,
+): boolean {
+  return `${undrainablePrefix}${name}` in digestParts && !canDrain(cluster, name);
+}
+
+/**
+ * Returns a wait if a node that `awaitsStorage` can't be drained at the moment.
+ * The storage's disruption budgets only protect a node's replicas during a drain.
+ */
+export function waitsForDrain(node: RolloutNode, scope: RolloutScope): readonly Wait[] {
+  const { name } = node;
+  const { plan, state } = scope;
+  if (!awaitsStorage(node, scope) || plan.intent.consents.drain?.skip || canDrain(state.cluster, name)) return [];
+
+  const hasApi = state.cluster.kubernetes.kind === "read";
+  const cause = hasApi ? "its kubelet isn't ready" : "the Kubernetes API is unreachable";
+  const message = `Cannot drain ${name} for its repair, because ${cause}`;
+  const hint = `If that doesn't change, run \`<command>\` for a new plan, which reboots ${name} without a drain and without waiting for the storage, at the risk of losing data.`;
+  return [{ obstacle: "no_answer", message, hint }];
 }
 
 /**

@@ -11,7 +11,14 @@ import type { ObservedState, Rollout } from "./rollout.ts";
 
 export type RolloutJournal = Pick<
   OperationRecord,
-  "nodes" | "rounds" | "verifiedCountByKind" | "carryover" | "nodesToRevert" | "replacedNodes" | "firstUnplannedBootAt"
+  | "nodes"
+  | "rounds"
+  | "digestParts"
+  | "verifiedCountByKind"
+  | "carryover"
+  | "nodesToRevert"
+  | "replacedNodes"
+  | "firstUnplannedBootAt"
 >;
 
 /** One node of the journal. A `RolloutNode<PlannedTask>` is known to have a task. */

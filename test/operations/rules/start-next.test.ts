@@ -214,6 +214,27 @@ const tables: Readonly<Record<string, readonly Row<string>[]>> = {
     },
     { name: "waits after a taken-over reboot", ...repairAfterTakeover("c-w2"), expected: "wait check_false" },
     { name: "starts if its own node rebooted last", ...repairAfterTakeover("c-w1"), expected: "change c-w1" },
+    {
+      name: "waits for a kubelet that has failed since the plan, although the storage is healthy",
+      ...secondRepair,
+      ...repair,
+      state: {},
+      expected: "wait no_answer",
+    },
+    {
+      name: "waits for a Kubernetes API that has gone down since the plan",
+      ...secondRepair,
+      ...repairInOutage,
+      state: {},
+      expected: "wait no_answer",
+    },
+    {
+      name: "starts a node that couldn't be drained in the plan either",
+      ...secondRepair,
+      ...repair,
+      journal: { ...secondRepair.journal, digestParts: { "undrainable/c-w1": "" } },
+      expected: "change c-w1",
+    },
     { name: "waits if the checks didn't run", ...secondRepair, ...checksDidNotRun, expected: "wait no_answer" },
     {
       name: "starts without a storage check, even if the checks didn't run",

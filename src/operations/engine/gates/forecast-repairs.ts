@@ -1,5 +1,4 @@
-import { canDrain } from "../../../health/repair.ts";
-import { hasTakenDownAnother } from "../../rules/await-storage.ts";
+import { hasTakenDownAnother, staysUndrainable } from "../../rules/await-storage.ts";
 import { groupUnfinished } from "../../rules/order-work.ts";
 import { emptyCarryover } from "../../state/operation-record.ts";
 import type { ExecutablePlan } from "../planning/executable-plan.ts";
@@ -14,8 +13,8 @@ export interface RebootingRepairs {
 
 /** Forecasts `awaitsStorage` for the first reboot of each repair. */
 export function forecastRepairs(plan: ExecutablePlan, spec: OperationSpec): RebootingRepairs {
-  const { prepared, intent, replacedNodes = [] } = plan;
-  const journal = spec.previous ?? { nodes: [], carryover: plan.carryover ?? emptyCarryover };
+  const { prepared, intent, replacedNodes = [], carryover = emptyCarryover } = plan;
+  const journal = spec.previous ?? { nodes: [], carryover, digestParts: prepared.digest.parts };
   const work = listWork(plan, spec);
   const rebootingFixes = replacedNodes.filter((name) => work.find((one) => one.name === name)?.reboots);
   const repairs = new Set([...(intent.repairs ?? []), ...rebootingFixes]);
@@ -28,7 +27,7 @@ export function forecastRepairs(plan: ExecutablePlan, spec: OperationSpec): Rebo
     const othersBefore = work.slice(0, position).filter((one) => one.name !== name);
     const followsAnother =
       hasTakenDownAnother(name, journal) || othersBefore.some(({ reboots, round }) => reboots || round < reboot.round);
-    return followsAnother && canDrain(prepared.observation, name) ? "waiting" : "immediate";
+    return followsAnother && !staysUndrainable(name, journal, prepared.observation) ? "waiting" : "immediate";
   });
   return { immediate, waiting };
 }

@@ -2,7 +2,7 @@ import { etcdMembers } from "../../../health/etcd-members.ts";
 import { asWarning, type GateFinding } from "../../../health/gate.ts";
 import { rollsOutConfig } from "../../../health/intent.ts";
 import type { ClusterObservation } from "../../../health/observation.ts";
-import { nameCheckedStorage } from "../../../health/operators/table.ts";
+import { hasStorageCheck, nameCheckedStorage } from "../../../health/operators/table.ts";
 import { canDrain, gateLastMembers, gateSpread, tolerateForRepair, tolerateForRevert } from "../../../health/repair.ts";
 import type { ExecutablePlan } from "../planning/executable-plan.ts";
 import type { OperationSpec } from "../planning/operation-spec.ts";
@@ -27,7 +27,7 @@ export function gateUnhealthyNodes(
 
   const withQuorum = protectQuorum(plan, findings);
   if (repairs.length === 0) return [...withQuorum, ...gateSpread(observation, intent)];
-  return [describeRepair(plan, repairs), ...warnOfStorage(plan, spec), ...gateRepair(plan, repairs, withQuorum)];
+  return [describeRepair(plan, repairs, spec), ...warnOfStorage(plan, spec), ...gateRepair(plan, repairs, withQuorum)];
 }
 
 /** Turns the errors that the repair tolerates or will clear into warnings. */
@@ -68,9 +68,12 @@ function isQuorumAfterRepair({ code, node }: GateFinding, { nodes }: ClusterObse
   return !failed.includes(node) && failed.every((name) => name !== undefined && repairs.includes(name));
 }
 
-function describeRepair({ intent, prepared }: ExecutablePlan, repairs: readonly string[]): GateFinding {
+function describeRepair(plan: ExecutablePlan, repairs: readonly string[], spec: OperationSpec): GateFinding {
+  const { intent, prepared } = plan;
+  const waiting = hasStorageCheck(spec.cluster.checks) ? forecastRepairs(plan, spec).waiting : [];
+  const skipsDrain = (name: string) => !waiting.includes(name) && !canDrain(prepared.observation, name);
   const rebooting = intent.nodes.filter(({ node, disrupts }) => disrupts && repairs.includes(node.name));
-  const undrained = rebooting.map(({ node }) => node.name).filter((name) => !canDrain(prepared.observation, name));
+  const undrained = rebooting.map(({ node }) => node.name).filter(skipsDrain);
   const drainNote =
     undrained.length === 0 ? "" : `. A drain can't run now, so ${undrained.join(", ")} may reboot without one`;
   const waitsForAll = !intent.consents.allow?.includes("unhealthy-nodes");
@@ -94,7 +97,7 @@ function warnOfStorage(plan: ExecutablePlan, spec: OperationSpec): readonly Gate
 
   const message = `The repair reboots ${immediate.join(", ")} without waiting for ${storage}`;
   const risk = "This can lose data if a node that reboots has the only current copy of a volume.";
-  const others = `The repair waits for the storage before it reboots ${waiting.join(", ")}, unless that node can no longer be drained.`;
+  const others = `The repair waits for the storage before it reboots ${waiting.join(", ")}, and pauses if it can no longer drain such a node.`;
   const hint = waiting.length === 0 ? risk : `${risk} ${others}`;
   return [{ code: "node_damaged", severity: "warning", message, evidence: [], hint }];
 }

@@ -102,9 +102,10 @@ export function plannedScope(rollout: PlannedRollout, plan: ExecutablePlan, { cl
   const nodes = record?.nodes ?? planned.map(({ name }) => newEntry(name, workOf(remainingRounds)));
   const state = { cluster: prepared.observation, running: new Set<string>() };
   const checksStorage = hasStorageCheck(cluster.checks);
+  const digestParts = previous?.digestParts ?? prepared.digest.parts;
   return toScope(
     { tasks, runnerNode, intent, settings: cluster.operations, owned: ownedBy(intent), checksStorage },
-    { nodes, rounds: remainingRounds, nodesToRevert, replacedNodes, carryover, verifiedCountByKind: {} },
+    { nodes, rounds: remainingRounds, digestParts, nodesToRevert, replacedNodes, carryover, verifiedCountByKind: {} },
     state,
   );
 }
