@@ -72,7 +72,7 @@ function compareMaps(desired: MapNode, live: MapNode, path: ConfigPath): readonl
     const other = live.entries.get(key);
     const below = [...path, key];
     if (other === undefined) changes.push(addition(value, below));
-    else changes.push(...compareTrees(value, other, below));
+    else for (const change of compareTrees(value, other, below)) changes.push(change);
   }
 
   for (const [key, value] of live.entries) {

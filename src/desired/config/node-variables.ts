@@ -33,8 +33,10 @@ export async function nodeVariables(sources: Sources, scope: VariableScope, revi
     dataByFile.set(file, parseDataFile(await read(file, revision), file, { asText: true }));
 
   const definitionsFromFiles: [string, InlineValue][] = [];
-  for (const file of sources.definitionFiles ?? [])
-    definitionsFromFiles.push(...Object.entries(parseDefinitions(await read(file, revision), file)));
+  for (const file of sources.definitionFiles ?? []) {
+    const definitions = parseDefinitions(await read(file, revision), file);
+    for (const definition of Object.entries(definitions)) definitionsFromFiles.push(definition);
+  }
 
   const fromSettings = renderSettings(sources, { ...scope, files: Object.fromEntries(dataByFile) }, revision);
   const environmentFromFiles = await Promise.all((sources.envFiles ?? []).map((file) => readEnvFile(file, revision)));

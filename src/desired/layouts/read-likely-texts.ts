@@ -35,6 +35,6 @@ function findReferencedPaths(file: string, text: string): readonly string[] {
     .filter((line) => !/\b(helm|helmfile|kubectl|kustomize)\b/.test(line))
     .flatMap((line) => line.split(/[^\w./$-]+/));
   return words
-    .map((word) => word.replace(/^(\$\w*|\.*\/)+/, ""))
+    .map((word) => word.replace(/^(\$\w*|\.*\/){1,100}/, ""))
     .filter((path) => path.includes("/") && !path.includes(".sops."));
 }

@@ -154,7 +154,8 @@ function createClusterKeyTest({ live, desired, keys }: ConfigPair): (use: Secret
 function secretPath(reference: string): string {
   const [, scheme = "", path = ""] = /^(?:ref\+)?(.*?):\/\/(.*)/s.exec(nameReference(reference)) ?? [];
   const steps = scheme === "sops" ? sopsKeySteps(path) : splitSteps(path);
-  return `${scheme}/${posix.join(...steps.map((step) => step.replace(/\.json$/, "")))}/`;
+  const names = steps.map((step) => step.replace(/\.json$/, "")).filter(Boolean);
+  return `${scheme}/${posix.normalize(names.join("/"))}/`;
 }
 
 /** Returns the keys after the `#`, without list indexes. */

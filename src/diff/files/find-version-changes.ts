@@ -94,7 +94,7 @@ const comment = /^\s*(#|\/\/)/;
 const sopsMetadata = /^ +(lastmodified: "|mac: ENC\[)/;
 const prose = /^\s*(description|desc|summary|error_message|echo)\b/;
 /** The lines after `[tools]`, up to the next TOML table. mise pins the versions of workstation tools there. */
-const miseTools = /(?<=^\[tools\]\n)(?:(?!\[).*\n?)+?(?=^\[|(?!.|\n))/m;
+const miseTools = /(?<=^\[tools\]\n)[\s\S]*?(?=^\[|(?!.|\n))/m;
 const maxLineLength = 500;
 
 /** Lists the versions of Talos and Kubernetes in a text. */

@@ -36,7 +36,11 @@ const macro = /(\{%|#%)[-+]? *(macro |endset|call )|\{\{-? *define /;
 
 /** An expression's index between two private-use characters, which YAML reads as ordinary text. */
 const mark = /\uE000(\d+)\uE001/g;
-const onlyMarks = /^\s*(\uE000\d+\uE001\s*)+$/;
+
+/** Checks whether a line has marks and nothing else. A pattern that repeats `mark` would overflow on a long line. */
+function hasOnlyMarks(line: string): boolean {
+  return line.includes("\uE000") && line.replace(mark, "").trim() === "";
+}
 
 /**
  * Replaces template expressions with marks, so that the text can be parsed as YAML. Plain YAML is unchanged.
@@ -60,9 +64,9 @@ export function maskTemplate(template: string, { mayBePlain = false } = {}): Mas
     .split("\n");
 
   return {
-    yaml: lines.map((line) => (onlyMarks.test(line) ? "" : line)).join("\n"),
+    yaml: lines.map((line) => (hasOnlyMarks(line) ? "" : line)).join("\n"),
     statements: lines.flatMap((line, index) =>
-      onlyMarks.test(line) ? [{ text: unmask(line).trim(), line: index + 1 }] : [],
+      hasOnlyMarks(line) ? [{ text: unmask(line).trim(), line: index + 1 }] : [],
     ),
     hasMacros: macro.test(template),
     unmask,

@@ -1,8 +1,9 @@
 /** Matches a PEM block with any content, which hides the most. A truncated block extends to the end of the text. */
 export const pem = /-----BEGIN ([A-Z0-9 ]+)-----[\s\S]*?(?:-----END [A-Z0-9 ]+-----|$)/g;
-/** Whitespace, or `\n` as it is written in a quoted string. */
-const gap = String.raw`(?:\s|\\n)+`;
-const pemLine = `${gap}[A-Za-z0-9+/=]{16,}`;
+/** Whitespace, or `\n` as it is written in a quoted string. Repeating a group for each space would overflow the stack. */
+const gap = String.raw`(?=\s|\\n)\s*(?:\\n\s*)*`;
+/** At least 16 characters. They are spelled out, because `{16,}` needs stack space for each of them in every line. */
+const pemLine = `${gap}${"[A-Za-z0-9+/=]".repeat(16)}+`;
 /** An optional short line, an optional PGP checksum, and the closing line. */
 const pemEnd = `${gap}(?:[A-Za-z0-9+/=]{1,15}${gap})?(?:=[A-Za-z0-9+/]{4}${gap})?-----END [A-Z0-9 ]+-----`;
 /** Like `pem`, but the match ends at the first text that isn't base64, so that it can't hide code from a reviewer. */

@@ -37,5 +37,5 @@ export function secretParts(value: string): readonly string[] {
 }
 
 function isReadable(text: string): boolean {
-  return /^[\P{C}\s]+$/u.test(text);
+  return text !== "" && !/[^\P{C}\s]/u.test(text);
 }

@@ -162,8 +162,8 @@ function exceedsNodes(root: ConfigNode, limit: number): boolean {
   for (let node = pending.pop(); node !== undefined; node = pending.pop()) {
     remaining -= 1;
     if (remaining < 0) return true;
-    if (node.kind === "list") pending.push(...node.items);
-    if (node.kind === "map") pending.push(...node.entries.values());
+    if (node.kind === "list") for (const item of node.items) pending.push(item);
+    if (node.kind === "map") for (const value of node.entries.values()) pending.push(value);
   }
   return false;
 }

@@ -110,7 +110,7 @@ function parseReference(written: string, schemes: readonly string[]): SecretRefe
  * vals uses URLs, so `%20` is a space.
  */
 function withoutVals(written: string, schemes: readonly string[]): string {
-  const isOnePassword = !schemes.includes("ref+op") && /^ref\+op:\/\/(?:[\w/.-]|%20)+$/.test(written);
+  const isOnePassword = !schemes.includes("ref+op") && /^ref\+op:\/\/[\w/.-]+$/.test(written.replaceAll("%20", "_"));
   if (isOnePassword) return written.slice("ref+".length).replaceAll("%20", " ");
   return written.startsWith("ref+env://") ? written.slice("ref+".length) : written;
 }

@@ -78,14 +78,17 @@ function option(node: ConfigNode | undefined): Tree | undefined {
   if (node?.kind === "map") return node.entries.size === 0 ? "{}" : optionsTree(node);
   if (node?.kind === "list") return node.items.length === 0 ? "[]" : node.items.map(optionItem);
   if (node === undefined) return undefined;
-  if (!literalBlock.test(node.text)) return optionScalar(node);
+  if (!isLiteralBlock(node.text)) return optionScalar(node);
 
   const header = node.text.endsWith("\n") ? "|" : "|-";
   return `${header}\n${node.text.trimEnd()}`;
 }
 
-/** Matches multiline printable ASCII without empty lines or spaces around a line, like a Raspberry Pi's `configTxt`. */
-const literalBlock = /^(?=.*\n)([!-~]([ -~]*[!-~])?(\n|$))+$/;
+/** Checks for multiline printable ASCII without empty lines or spaces around a line, like a Raspberry Pi's `configTxt`. */
+function isLiteralBlock(text: string): boolean {
+  const lines = text.replace(/\n$/, "").split("\n");
+  return text.includes("\n") && lines.every((line) => /^[!-~]([ -~]*[!-~])?$/.test(line));
+}
 
 function optionItem(node: ConfigNode): Tree {
   if (node.kind === "scalar") return optionScalar(node);

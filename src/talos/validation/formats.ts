@@ -62,7 +62,10 @@ export const formats: Readonly<Record<TextFormat, Format>> = {
     name: "a subnet like 10.0.0.0/8 or !10.0.0.3/32",
     test: (text) => isIpOrCidr(text.replace(/^!/, "")),
   },
-  mac: { name: "hex pairs like 2e:3c:4d:5e:6f:70", test: (text) => /^([\da-f]{2})*$/i.test(text.replaceAll(":", "")) },
+  mac: {
+    name: "hex pairs like 2e:3c:4d:5e:6f:70",
+    test: (text) => text.replaceAll(":", "").replace(/[\da-f]{2}/gi, "") === "",
+  },
   "routing-table": {
     name: "main, local, default, unspec or a number from 1 to 252",
     test: (text) => /^(main|local|default|unspec)$/i.test(text) || (/^[1-9]\d*$/.test(text) && Number(text) <= 252),

@@ -73,7 +73,10 @@ const machineRules = each(
 const clusterRules = each(
   "cluster",
   each("controlPlane.endpoint externalCloudProvider.manifests.*", endpointUrl),
-  each("network.dnsDomain", matching(/^(\w[\w-]{0,62}(\.\w[\w-]{0,62})*[._]?)?$/, "a DNS name like cluster.local")),
+  each(
+    "network.dnsDomain",
+    matching(/^(\w[\w-]{0,62}(\.\w[\w-]{0,62}){0,255}[._]?)?$/, "a DNS name like cluster.local"),
+  ),
   each("externalCloudProvider", needs("manifests", "enabled")),
   each("etcd", atMostOne("subnet", "advertisedSubnets")),
   unique("inlineManifests.*.name"),

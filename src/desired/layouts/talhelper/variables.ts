@@ -47,7 +47,7 @@ export function replaceMarks(text: string, replace: (name: string) => string | u
 
 const maxInsertedCharacters = 8_000_000;
 /** Matches `$$`, `$NAME` or `${…}`, even without the closing brace. Captures the name or the text in braces. */
-const variableUse = /\$\$|\$(?!_\b)([\p{L}\d_]+)|\$\{([^}\n]*)\}?/gu;
+const variableUse = /\$\$|\$(?!_\b)([\p{L}\d_]{1,10000})|\$\{([^}\n]*)\}?/gu;
 /** Splits `NAME:-default` into name and default. The operator can also be `-`, `=` or `:=`, or be absent. */
 const nameWithDefault = /^([A-Za-z_]\w*)(?::?[-=]([^${]*))?$/;
 
