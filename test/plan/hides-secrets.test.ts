@@ -217,7 +217,7 @@ describe("planChanges() with the content of a file", () => {
     const live = file(heading, "nconnect=1");
     const published = await publish({ defaultBranch: live, live, desired: file(heading, "nconnect=16") });
     expect(changedLines(published)).toEqual(["-nconnect=1", "+nconnect=16"]);
-    expect(published).toContain("machine.files[0] (/var/a)");
+    expect(published).toContain("machine.files[0].content (/var/a)");
   });
 
   it("redacts a line that only the node has", async () => {

@@ -1,9 +1,9 @@
 /** Turns neighboring blocks into a hunk: its lines with their context, and a breadcrumb that says where they are. */
 import type { SafeChange } from "../../diff/redaction/redacted.ts";
 import { formatPath } from "../../talos/tree/config-node.ts";
-import type { Step } from "./align-children.ts";
 import type { SignedLine } from "./compare-lines.ts";
-import type { DiffBlock } from "./diff-document.ts";
+import { type DiffBlock, parentOf } from "./diff-document.ts";
+import { ellipsis } from "./fold-text.ts";
 
 export interface Hunk {
   /** The enclosing keys and the names of their items: `machine.network.interfaces[1] (eth1)`. Empty at the top level. */
@@ -19,39 +19,33 @@ export interface SharedBlock extends DiffBlock {
   readonly copies: readonly DiffBlock[];
 }
 
-/** Describes blocks whose context lines touch as one hunk. */
-export function describeHunk(blocks: readonly SharedBlock[]): Hunk {
-  const lines = blocks.flatMap(({ lines, before, after, gap }, position) => {
-    // Don't repeat context that the previous block already showed.
-    const contextLength = position === 0 ? before.length : Math.max(0, gap - (blocks[position - 1]?.after.length ?? 0));
-    return [...before.slice(before.length - contextLength), ...lines, ...after];
-  });
+/** The blocks of a hunk, which are all within the parent of the first one. */
+export type HunkBlocks = readonly [SharedBlock, ...SharedBlock[]];
+
+/** Describes neighboring blocks as one hunk. Their context must not overlap. */
+export function describeHunk(blocks: HunkBlocks): Hunk {
+  const lines = blocks.flatMap(({ before, lines, after }) => [...before, ...lines, ...after]);
+  const isText = blocks[0].lines[0].kind === "text";
   const edits = new Set(blocks.flatMap(({ copies }) => copies.map(({ edit }) => edit)));
   return {
     breadcrumb: breadcrumbOf(blocks),
-    lines: dedent(trimContext(lines)),
+    lines: dedent(isText ? lines : trimContext(lines)),
     changes: [...edits].flatMap(({ changes }) => changes),
   };
 }
 
 /** Formats the path that encloses the changed lines, and names each list item that has one name on all nodes. */
-function breadcrumbOf(blocks: readonly SharedBlock[]): string {
-  const path = enclosingPath(blocks.flatMap(({ lines }) => lines.map((line) => line.path)));
+function breadcrumbOf(blocks: HunkBlocks): string {
+  const [line] = blocks[0].lines;
+  // The lines of a single item are its entries, so the item itself encloses them.
+  const path = blocks.length === 1 && line.kind === "item" ? line.path : parentOf(blocks[0]);
   const copies = blocks.flatMap((block) => block.copies);
   const names = path.flatMap(({ name }, depth) =>
-    name !== undefined && copies.every(({ lines }) => lines[0]?.path[depth]?.name === name) ? name : [],
+    name !== undefined && copies.every(({ lines }) => lines[0].path[depth]?.name === name) ? name : [],
   );
 
   const breadcrumb = formatPath(path.map(({ key }) => key));
   return names.length === 0 ? breadcrumb : `${breadcrumb} (${names.join(", ")})`;
-}
-
-/** Returns the path of the deepest map or list that contains all the values. */
-function enclosingPath(paths: readonly (readonly Step[])[]): readonly Step[] {
-  const parents = paths.map((path) => path.slice(0, -1));
-  const [first = []] = parents;
-  const firstMismatch = first.findIndex((step, depth) => parents.some((parent) => parent[depth] !== step));
-  return firstMismatch < 0 ? first : first.slice(0, firstMismatch);
 }
 
 /** Drops context that is indented less than the change: it belongs to other keys or repeats the breadcrumb. */
@@ -69,15 +63,15 @@ function trimContext(lines: readonly SignedLine[]): readonly SignedLine[] {
   return lines.slice(from, trailingLength < 0 ? undefined : lastChange + 1 + trailingLength);
 }
 
-/** Returns the column after a line's indentation and list dashes. */
+/** Returns the column after a line's indentation and list dashes. The limit keeps the expression from overflowing. */
 function columnOf(line: SignedLine): number {
-  return /^ *(?:- )*/.exec(line.text)?.[0].length ?? 0;
+  return /^ *(?:- ){0,100}/.exec(line.text)?.[0].length ?? 0;
 }
 
 function dedent(lines: readonly SignedLine[]): readonly SignedLine[] {
-  const indents = lines.filter((line) => line.text.trim() !== "").map((line) => line.text.search(/\S/));
-  const indent = smallest(indents);
-  return lines.map((line) => ({ sign: line.sign, text: line.text.slice(indent) }));
+  const isIndented = ({ text }: SignedLine) => text !== ellipsis && text.trim() !== "";
+  const indent = smallest(lines.filter(isIndented).map(({ text }) => text.search(/\S/)));
+  return lines.map(({ sign, text }) => ({ sign, text: text === ellipsis ? text : text.slice(indent) }));
 }
 
 function smallest(numbers: readonly number[]): number {

@@ -20,6 +20,8 @@ export interface Edit {
 export interface DiffLine extends SignedLine {
   /** The path of the value that the line belongs to. Lines with a common parent have the same `Step` objects. */
   readonly path: readonly Step[];
+  /** `item` in an added or removed list item that is a map, and `text` in a multi-line text that is edited. */
+  readonly kind: "value" | "item" | "text";
   /** Tells equal lines of a multi-line text apart. See `toLines`. */
   readonly position: number;
   /** Undefined for an unchanged line. All lines of an edit have the same object. */
@@ -97,15 +99,21 @@ function asOneEdit(lines: readonly DiffLine[], { changes }: ValuePair): readonly
 /** Shows an added, removed or replaced value. The unchanged lines of a multi-line text become context. */
 function replaceValue(value: ValuePair): readonly DiffLine[] {
   const [live, desired] = [encode([value], "live"), encode([value], "desired")];
-  const isText = value.live?.kind === "scalar" && value.desired?.kind === "scalar";
+  const areScalars = value.live?.kind === "scalar" && value.desired?.kind === "scalar";
   // A value that only looks the same after redaction has still changed.
-  const isComparable = isText && live.join("\n") !== desired.join("\n");
+  const isComparable = areScalars && live.join("\n") !== desired.join("\n");
   const lines = isComparable ? compareLines(live, desired) : [...withSign("-", live), ...withSign("+", desired)];
 
-  // The lines of a whole item are its entries, so the item itself encloses them.
-  const isWholeItem = isListItem(value) && (value.desired ?? value.live)?.kind === "map";
-  const path = isWholeItem ? [...value.path, { key: "" }] : value.path;
-  return asOneEdit(toLines(lines, { ...value, path }), value);
+  const kind = kindOf(value, lines);
+  // The key of a text isn't one of its lines, unless the key's line changes too.
+  const isKey = (line: DiffLine, index: number) => index === 0 && line.sign === " ";
+  const placed = toLines(lines, value).map((line, index) => (isKey(line, index) ? line : { ...line, kind }));
+  return asOneEdit(placed, value);
+}
+
+function kindOf(value: ValuePair, lines: readonly SignedLine[]): DiffLine["kind"] {
+  if (lines.some(({ sign }) => sign === " ")) return "text";
+  return isListItem(value) && (value.desired ?? value.live)?.kind === "map" ? "item" : "value";
 }
 
 /**
@@ -113,13 +121,14 @@ function replaceValue(value: ValuePair): readonly DiffLine[] {
  * on the length of a node's text. An insertion has no such line, and uses its line number.
  */
 function toLines(lines: readonly SignedLine[], { path }: ValuePair): readonly DiffLine[] {
+  const kind = "value";
   const occurrences = new Map<string, number>();
   return lines.map(({ sign, text }, index) => {
-    if (sign === "+") return { sign, text, path, position: lines[index - 1]?.sign === " " ? index : 0 };
+    if (sign === "+") return { sign, text, path, kind, position: lines[index - 1]?.sign === " " ? index : 0 };
 
     const position = (occurrences.get(text) ?? 0) + 1;
     occurrences.set(text, position);
-    return { sign, text, path, position };
+    return { sign, text, path, kind, position };
   });
 }
 

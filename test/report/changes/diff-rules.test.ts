@@ -7,6 +7,7 @@ import { renderComment, renderSummary } from "../../../src/report/plan/render-co
 import { renderTerminal } from "../../../src/report/plan/render-terminal.ts";
 import { sampleRuns } from "../../support/sample-in-fast-run.ts";
 import { operationPlan } from "../operation/operation-cases.ts";
+import { findMisplacedLines } from "./find-misplaced-lines.ts";
 import { applyChange, bare, type Outcome, randomChange } from "./random-edits.ts";
 import { nodeNames, planFiles, planNodes, readMarkdown, readTerminal, type ShownSection } from "./read-diffs.ts";
 
@@ -68,6 +69,19 @@ describe.each([
           const sections = read(safePlan);
           expectTitles(sections);
           for (const name of nodeNames) expectLines(sections, name, outcomeOf(name));
+        }
+      }),
+      { numRuns: sampleRuns(300) },
+    );
+  });
+
+  it("says where each changed line is, in its breadcrumb or in the lines above it", async () => {
+    await fc.assert(
+      fc.asyncProperty(randomChange, async (change) => {
+        const sections = readMarkdown(renderComment(await plan((name) => applyChange(change, name)), {}).join(""));
+        for (const name of nodeNames) {
+          const hunks = sections.filter(({ nodes }) => nodes.includes(name)).flatMap((section) => section.hunks);
+          expect(hunks.flatMap((hunk) => findMisplacedLines(hunk, applyChange(change, name)))).toEqual([]);
         }
       }),
       { numRuns: sampleRuns(300) },

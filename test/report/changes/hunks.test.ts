@@ -1,4 +1,5 @@
 import { describe, expect, it } from "vitest";
+import { stringify } from "yaml";
 import { createRedactor } from "../../../src/diff/redaction/create-redactor.ts";
 import type { SafePlan } from "../../../src/diff/redaction/redacted.ts";
 import { checkRunOutput } from "../../../src/report/plan/check-run-output.ts";
@@ -12,6 +13,12 @@ const hunksOf = (sides: Sides) => sectionsOf(planNodes(() => sides)).flatMap(({ 
 const signedLines = (sides: Sides) => hunksOf(sides).flatMap(({ lines }) => lines.filter((line) => line[0] !== " "));
 const breadcrumbs = (sides: Sides) => hunksOf(sides).map(({ header }) => header.split("@@")[1]?.trim());
 
+/** Lists each hunk as its breadcrumb, followed by its lines. */
+function shown(given: Sides | SafePlan) {
+  const hunks = "live" in given ? hunksOf(given) : sectionsOf(given).flatMap((section) => section.hunks);
+  return hunks.map(({ header, lines }) => [header.split("@@")[1]?.trim() ?? "", ...lines]);
+}
+
 const tokens = ["ghp_0123456789abcdefghijABCDEFGHIJ012345", "ghp_zyxwvutsrqponmlkjihgZYXWVUTSRQ987654"] as const;
 const links = (...interfaces: object[]) => ({ machine: { network: { interfaces } } });
 const vlans = (...items: object[]) => links({ interface: "eth0", vlans: items });
@@ -22,16 +29,8 @@ describe("a list", () => {
     const live = vlans({ vlanId: 20, dhcp: true, mtu: 9000 }, { vlanId: 30, dhcp: false, mtu: 1500 });
     const desired = vlans({ vlanId: 30, dhcp: true, mtu: 9000 });
     expect(hunksOf({ live, desired }).map(({ lines }) => lines)).toEqual([
-      [
-        "-- vlanId: 20",
-        "-  dhcp: true",
-        "-  mtu: 9000",
-        " - vlanId: 30",
-        "-  dhcp: false",
-        "+  dhcp: true",
-        "-  mtu: 1500",
-        "+  mtu: 9000",
-      ],
+      ["-- vlanId: 20", "-  dhcp: true", "-  mtu: 9000"],
+      [" - vlanId: 30", "-  dhcp: false", "+  dhcp: true", "-  mtu: 1500", "+  mtu: 9000"],
     ]);
   });
 
@@ -147,6 +146,51 @@ describe("a multi-line text", () => {
     expect(sectionsOf(safePlan).map(({ nodes }) => nodes)).toEqual([nodeNames]);
   });
 
+  it("isn't shared by a node that adds a line and a node that removes it", () => {
+    const [short, long] = [file("a\n"), file("b\na\n")];
+    const sidesOf = (name: string) =>
+      name === "cp1" ? { live: short, desired: long } : { live: long, desired: short };
+    expect(sectionsOf(planNodes(sidesOf)).map(({ nodes }) => nodes)).toEqual([["cp2", "cp3"], ["cp1"]]);
+  });
+
+  it("shows every old line if it is too different to compare", () => {
+    const lines = (word: string) => Array.from({ length: 700 }, (_, index) => `${word} ${index}`);
+    const text = (word: string) => file(`${lines(word).join("\n")}\n`);
+    expect(signedLines({ live: text("old"), desired: text("new") })).toEqual([...lines("-old"), ...lines("+new")]);
+  });
+
+  it("has three lines of context, whatever their indentation, and the section of each change", () => {
+    const text = (value: string) => file(`[a]\n0\n[b]\n1\n2\n  3\n4\n    ${value}\n5\n  6\n7\n8\n`);
+    expect(shown({ live: text("off"), desired: text("on") })).toEqual([
+      [
+        "machine.files[0].content (/var/a.conf)",
+        " [b]",
+        " …",
+        " 2",
+        "   3",
+        " 4",
+        "-    off",
+        "+    on",
+        " 5",
+        "   6",
+        " 7",
+      ],
+    ]);
+  });
+
+  it("shows only the context that all nodes have", () => {
+    const text = (name: string, value: string) => file(`[a]\nhost = ${name}\n${value}\n`);
+    expect(shown(planNodes((name) => ({ live: text(name, "off"), desired: text(name, "on") })))).toEqual([
+      ["machine.files[0].content (/var/a.conf)", " [a]", " …", "-off", "+on"],
+    ]);
+  });
+
+  it("doesn't show a secret in its context", () => {
+    const text = (value: string) => file(`name: ${tokens[0]}\na: 1\nb: 1\n${tokens[1]}\nc:\n  d: ${value}\n`);
+    const lines = shown({ live: text("off"), desired: text("on") }).flat();
+    expect(lines.filter((line) => /secret|ghp_/.test(line))).toEqual([" name: <secret>", " <secret>"]);
+  });
+
   it("marks only a moved line and a long insertion", () => {
     const lines = Array.from({ length: 1000 }, (_, index) => [`line ${index}`, "---"]).flat();
     const inserted = Array.from({ length: 700 }, (_, index) => (index % 2 === 0 ? "new" : "---"));
@@ -160,6 +204,102 @@ describe("a multi-line text", () => {
       Array.from({ length: 1000 }, (_, index) => `---\nname: app-${index}\nimage: app:${tag}\n`).join("");
     const lines = signedLines({ live: file(chart("1")), desired: file(chart("2")) });
     expect(lines).toEqual(Array.from({ length: 1000 }, () => ["-image: app:1", "+image: app:2"]).flat());
+  });
+});
+
+describe("an inline manifest", () => {
+  const args = ["--a", "--b", "--c", "--d"];
+  const manifest = (...containers: object[]) => {
+    const pod = { kind: "Pod", metadata: { name: "web" }, spec: { hostNetwork: true, containers } };
+    return {
+      cluster: {
+        inlineManifests: [
+          { name: "pods", contents: stringify(pod, { indentSeq: false, aliasDuplicateObjects: false }) },
+        ],
+      },
+    };
+  };
+
+  it.each(["app", "sidecar"])("names the manifest and the container %s, which are far from the change", (changed) => {
+    const container = (name: string, privileged: boolean) => ({ name, args, securityContext: { privileged } });
+    const live = manifest(container("app", false), container("sidecar", false));
+    const desired = manifest(...["app", "sidecar"].map((name) => container(name, name === changed)));
+    const [breadcrumb, ...lines] = shown({ live, desired }).flat();
+
+    expect(breadcrumb).toBe("cluster.inlineManifests[0].contents (pods)");
+    expect(lines.slice(0, lines.indexOf("+      privileged: true")).filter((line) => line !== " …")).toEqual([
+      " kind: Pod",
+      " metadata:",
+      "   name: web",
+      " spec:",
+      "   containers:",
+      `   - name: ${changed}`,
+      "     - --c",
+      "     - --d",
+      "     securityContext:",
+      "-      privileged: false",
+    ]);
+  });
+
+  it("names a container whose name comes after the change", () => {
+    const withImage = (image: string) => manifest({ image, args, name: "app" }, { image: "b", args, name: "sidecar" });
+    const lines = shown({ live: withImage("a:1"), desired: withImage("a:2") }).flat();
+    expect(lines.slice(-2)).toEqual([" …", "     name: app"]);
+  });
+});
+
+describe("neighboring changes", () => {
+  it("say whose endpoints moved if another mirror is added", () => {
+    const registries = (mirrors: object) => ({ machine: { registries: { mirrors } } });
+    const live = registries({ docker: { endpoints: ["a", "b"] } });
+    const desired = registries({ docker: { endpoints: ["b", "a"] }, quay: { endpoints: ["c"] } });
+    expect(shown({ live, desired }).map(([breadcrumb]) => breadcrumb)).toEqual([
+      "machine.registries.mirrors.docker.endpoints",
+      "machine.registries.mirrors",
+    ]);
+  });
+
+  it("say which VLAN's MTU changed if its interface gets a VIP", () => {
+    const link = (mtu: number) => ({ interface: "eth0", vlans: [{ vlanId: 20, mtu }] });
+    const desired = links({ ...link(9000), vip: { ip: "192.0.2.9" } });
+    expect(breadcrumbs({ live: links(link(1500)), desired })).toEqual([
+      "machine.network.interfaces[0].vlans[0] (eth0, vlanId 20)",
+      "machine.network.interfaces[0] (eth0)",
+    ]);
+  });
+
+  it("say which of two lists an item belongs to, and don't repeat their context", () => {
+    const network = (...added: string[]) => ({
+      machine: { network: { nameservers: ["a", ...added], searchDomains: ["b", ...added] } },
+    });
+    expect(shown({ live: network(), desired: network("new") })).toEqual([
+      ["machine.network.nameservers", " - a", "+- new"],
+      ["machine.network.searchDomains", " - b", "+- new"],
+    ]);
+  });
+
+  it("name an edited file that also swaps places", () => {
+    const large = (last: string) => ({ path: "/var/large", content: `a\nb\nc\nd\n${last}\n` });
+    const small = { path: "/var/small" };
+    const files = (...items: object[]) => ({ machine: { files: items } });
+    expect(breadcrumbs({ live: files(large("old"), small), desired: files(small, large("new")) })).toContain(
+      "machine.files[1].content (/var/large)",
+    );
+  });
+
+  it("share a hunk if it shows the keys between them", () => {
+    const link = (mtu: number, ip: string) => links({ interface: "eth0", mtu, vip: { ip } });
+    expect(shown({ live: link(1500, "a"), desired: link(9000, "b") })).toEqual([
+      [
+        "machine.network.interfaces[0] (eth0)",
+        " - interface: eth0",
+        "-  mtu: 1500",
+        "+  mtu: 9000",
+        "   vip:",
+        "-      ip: a",
+        "+      ip: b",
+      ],
+    ]);
   });
 });
 

@@ -8,7 +8,7 @@ import { nodeNames } from "./read-diffs.ts";
 function configOf(name: string) {
   const address = (network: string) => [`${network}.${name.at(-1)}/24`];
   const vlan = (vlanId: number) => ({ vlanId, addresses: address(`10.${vlanId}.0`), mtu: 1500 });
-  const host = (id: string) => `[host.${id}]\n  skip_verify = false\n  retries = 3\n  pull = true\n`;
+  const host = (id: string) => `[host.${id}]\n  skip_verify = false\n  retries = 3\n  pull = true\n  push = true\n`;
   const file = (path: string, content: string) => ({ op: "create", path, content });
   const interfaces: Record<string, unknown>[] = [
     { interface: "eth0", addresses: address("192.0.2"), mtu: 1500, vlans: [20, 30, 40].map(vlan) },
