@@ -10,7 +10,8 @@ import type { PlanResult } from "../../plan/plan-changes.ts";
 import { aboutCluster, completeHints, inComment } from "../../report/complete-hint.ts";
 import { differs } from "../../report/plan/plan-facts.ts";
 import type { ReviewContext } from "../../report/plan/render-comment.ts";
-import { ignoreUserError, UserError } from "../../shared/errors.ts";
+import { ignoreUserError, type Problem, UserError } from "../../shared/errors.ts";
+import { movedFileHint } from "../../shared/init-hints.ts";
 import { findMissingChanges } from "../command/refuse-outdated.ts";
 import { driftCheckName, planCheckName, planCommentKey } from "../job/diff-names.ts";
 import type { Job } from "../job/open-job.ts";
@@ -97,7 +98,8 @@ async function showDiffs(task: DiffTask, job: Job): Promise<void> {
     if (oldFailure) await publisher.post((github, abortable) => removeStickyComment(github, oldFailure, abortable));
   } catch (error) {
     repository.signal.throwIfAborted();
-    diffs = [await publishDiff(async () => presentFailure(error, publisher), optionsFor(), repository, publisher)];
+    const failure = async () => presentFailure(await explainFailure(error, target, job), publisher);
+    diffs = [await publishDiff(failure, optionsFor(), repository, publisher)];
   }
 
   await writeSummary(summaryOf(diffs));
@@ -219,6 +221,7 @@ async function openDiffs(selection: Selection, job: Job) {
   const notes = selection.isDetected
     ? noteDetectedSettings(selection, repository, publisher.log)
     : noteChangedSettings(changedPaths, repository, publisher.log);
+  const changesSettings = changedPaths.includes(repository.settingsPath);
 
   return async (cluster: Cluster, purpose: Purpose, onStarted: () => void): Promise<ClusterDiff> => {
     try {
@@ -228,6 +231,11 @@ async function openDiffs(selection: Selection, job: Job) {
       const forcePushNotes = noteForcePush(selection.target, result, publisher.log);
       const planWithNotes = {
         ...result.safe,
+        nodes: result.safe.nodes.map((node) =>
+          changesSettings && node.kind === "invalid" && suggestsMove(node)
+            ? { ...node, hint: publisher.redactor.text(localDiffHint(repository)) }
+            : node,
+        ),
         notes: [...baseNotes, ...forcePushNotes, ...result.safe.notes, ...notes],
       };
       const safe = completeHints(planWithNotes, aboutCluster(cluster), inComment);
@@ -244,7 +252,7 @@ async function openDiffs(selection: Selection, job: Job) {
       return addReceipt(renderedDiff, selection.target, jobs, review.forecast?.writeIds);
     } catch (error) {
       repository.signal.throwIfAborted();
-      return presentFailure(error, publisher, cluster.name);
+      return presentFailure(await explainFailure(error, selection.target, job), publisher, cluster.name);
     }
   };
 }
@@ -306,7 +314,11 @@ function noteDetectedSettings({ baseClusters }: Selection, { settingsPath }: Job
 }
 
 /** Lists the files that an open pull request changes, if its diff uses the default branch's settings. */
-async function listChanges({ target, isDetected }: Selection, { github, signal }: JobRepository, log: RunLog) {
+async function listChanges(
+  { target, isDetected }: Pick<Selection, "target" | "isDetected">,
+  { github, signal }: JobRepository,
+  log: RunLog,
+) {
   const { pullRequest, isMerged } = target;
   if (pullRequest === undefined || isMerged || isDetected) return [];
 
@@ -323,8 +335,35 @@ async function listChanges({ target, isDetected }: Selection, { github, signal }
 function noteChangedSettings(changedPaths: readonly string[], { settingsPath }: JobRepository, log: RunLog) {
   if (!changedPaths.includes(settingsPath)) return [];
 
-  const message = `This pull request changes ${settingsPath}. Until it is merged, plans use the default branch's settings.`;
+  const message = describeChangedSettings(settingsPath);
   return [{ code: "settings_changed", severity: "info", message: log.redactor.text(message) } as const];
+}
+
+function describeChangedSettings(settingsPath: string): string {
+  return `This pull request changes ${settingsPath}. Until it is merged, plans use the default branch's settings.`;
+}
+
+const suggestsMove = ({ hint }: Problem) => hint?.includes(movedFileHint) === true;
+
+function localDiffHint({ settingsPath }: JobRepository): string {
+  return `${describeChangedSettings(settingsPath)} To use the new settings, run \`talos-chatops diff\` in a checkout of this branch.`;
+}
+
+/**
+ * Replaces the hint about a missing file if the pull request changes the settings. Returns any other error as it is.
+ *
+ * For example, a migration deletes talconfig.yaml and updates the settings, so running `init` would change nothing.
+ */
+async function explainFailure(error: unknown, target: Target, { publisher, repository }: Job): Promise<unknown> {
+  if (!(error instanceof UserError) || !suggestsMove(error)) return error;
+
+  const { filesAt, settingsPath, signal } = repository;
+  // If the default branch has no settings, the plan has already used those of the pull request.
+  const oldSettings = await filesAt(target.settingsSha).read(settingsPath, { signal }).catch(ignoreUserError);
+  const changedPaths = await listChanges({ target, isDetected: oldSettings === undefined }, repository, publisher.log);
+  if (!changedPaths.includes(settingsPath)) return error;
+
+  return new UserError(error.message, { code: error.code, location: error.location, hint: localDiffHint(repository) });
 }
 
 function summaryOf(diffs: readonly ClusterDiff[]): string {
