@@ -144,7 +144,7 @@ export function gateSpread(cluster: ClusterObservation, { consents, absent }: Op
     code: "node_damaged" as const,
     message: `Healthy nodes ${verb} be updated while ${unhealthy.join(", ")} ${unhealthy.length === 1 ? "is" : "are"} unhealthy`,
     evidence: findHealthErrors(observation).flatMap(({ evidence }) => evidence),
-    hint: revertHint,
+    hint: `${revertHint} If the config is the cause, applying it would break the healthy nodes too.`,
   };
   return [requireConsent("unhealthy-nodes", finding, consents)];
 }

@@ -20,23 +20,37 @@ export function requireConsent(
   return { ...finding, consent, severity: "error", hint: hint === undefined ? offer : `${hint} ${offer}` };
 }
 
-const offerOf = (consent: ConsentName) => `To accept the risk, run \`<command> --allow ${consent}\`.`;
+/** Offers the command that accepts a finding. Without a consent, the report adds only the plan's ID to the command. */
+export function offerOf(consent?: ConsentName): string {
+  return `To accept the risk, run \`<command> ${consent ? `--allow ${consent}` : "without --dry-run"}\`.`;
+}
+
+/** Checks whether a finding is a risk to data that a user accepts by reading the plan, instead of with a flag. */
+export const isDataRisk = ({ code }: { readonly code: string }) => code === "repair_risks_data";
+
+/** Checks whether the offered command gets past this finding. */
+export const canBeAccepted = (finding: GateFinding) => finding.consent !== undefined || isDataRisk(finding);
+
+/** Lists the consents that a plan is refused without. A warning may offer a consent too, but doesn't need it. */
+export function listNeededConsents(findings: readonly GateFinding[]): readonly ConsentName[] {
+  return [...new Set(errorsOf(findings).flatMap(({ consent }) => consent ?? []))];
+}
 
 /**
- * Removes the `--allow` suggestions if the plan has an error that no consent can override. Errors stay errors.
+ * Removes the offers to accept a risk if the plan has an error that no consent can override. Errors stay errors.
  *
  * For example, a config without its keys is invalid, and also changes the CA. `--allow keys` wouldn't help, and would
  * teach the user to accept a risk that is only a side effect of the real problem.
  */
 export function withoutUselessOffers(findings: readonly GateFinding[]): readonly GateFinding[] {
-  if (errorsOf(findings).every(({ consent }) => consent)) return findings;
+  return errorsOf(findings).every(canBeAccepted) ? findings : findings.map(withoutOffer);
+}
 
-  return findings.map((finding) => {
-    const { severity, consent, hint = "" } = finding;
-    if (consent === undefined) return finding;
+/** Removes the offer to accept a finding. An error that an automatic sync waits for is a warning with such an offer. */
+export function withoutOffer(finding: GateFinding): GateFinding {
+  if (!canBeAccepted(finding)) return finding;
 
-    // An error that an automatic sync waits for has become a warning, but still has its offer.
-    const withoutOffer = { ...finding, hint: hint.replace(offerOf(consent), "").trim() || undefined };
-    return severity === "error" ? { ...withoutOffer, consent: undefined } : withoutOffer;
-  });
+  const { severity, consent, hint = "" } = finding;
+  const advice = hint.replace(offerOf(consent), "").trim() || undefined;
+  return { ...finding, hint: advice, consent: severity === "error" ? undefined : consent };
 }

@@ -9,6 +9,8 @@ import { parseCommand } from "../chatops/parse-command.ts";
 import { splitWords } from "../chatops/split-words.ts";
 import type { Cluster } from "../desired/cluster/cluster.ts";
 import { hasNeighbors } from "../desired/cluster/neighbors.ts";
+import type { GateFinding } from "../health/gate.ts";
+import { listNeededConsents } from "../health/require-consent.ts";
 import { memoize } from "../shared/memoize.ts";
 import { codeBlock } from "./text/markdown.ts";
 import { shellQuote } from "./text/shell-quote.ts";
@@ -172,9 +174,9 @@ export function shellLine(words: readonly string[]): string {
   return ["talos-chatops", ...quoted].join(" ");
 }
 
-/** Adds the `--allow` names that the findings need to a command, so that one more run is enough. */
-export function withConsents(line: string, findings: readonly { readonly consent?: string }[]): string {
-  const names = findings.flatMap(({ consent }) => consent ?? []);
+/** Adds the `--allow` names that the errors need to a command, so that one more run is enough. */
+export function withConsents(line: string, findings: readonly GateFinding[]): string {
+  const names = listNeededConsents(findings);
   const command = readLine(line);
   const changed = command && names.length > 0 ? changeFlags(command, { add: `--allow ${names.join()}` }) : undefined;
   return changed ? formatCommand(changed) : line;

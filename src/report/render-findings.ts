@@ -4,6 +4,7 @@ import type { Safe } from "../diff/redaction/redact-data.ts";
 import { isAbsence } from "../health/absent-workers.ts";
 import { errorsFirst, type GateFinding } from "../health/gate.ts";
 import { isUpgraderConflict } from "../health/gates/gate-upgraders.ts";
+import { type ConsentName, consentReasons } from "../shared/consents.ts";
 import { logText, shortLines } from "../shared/plain-text.ts";
 import { isAlert } from "./render-alerts.ts";
 import { bold, codeSpan, escapeMarkdown, hintText, htmlText } from "./text/escape-markdown.ts";
@@ -33,15 +34,26 @@ export function splitLead(findings: Findings): Readonly<Record<"lead" | "rest" |
   };
 }
 
-/** Renders an alert or a paragraph per finding. If many findings share a code, all but the first are collapsed. */
-export function composeFindings(findings: Findings): readonly Piece[] {
+/** Writes a sentence for each `--allow` flag of an offered command, with the risk that it accepts. */
+export function describeRisks(consents: readonly ConsentName[] = []): readonly string[] {
+  return consents.map(
+    (name) => `⚠️ ${codeSpan(`--allow ${name}`)} accepts this risk: ${hintText(consentReasons[name])}`,
+  );
+}
+
+/**
+ * Renders an alert or a paragraph per finding. If many findings share a code, all but the first are collapsed.
+ *
+ * @param isMany says when findings that differ only in their node are merged
+ */
+export function composeFindings(findings: Findings, isMany = isLarge): readonly Piece[] {
   const foldable = listShown(findings).filter((finding) => !isAcceptedCheck(finding));
   const byCode = Map.groupBy(foldable, ({ code, severity }) => `${severity} ${code}`);
   const largeGroups = [...byCode.values()].filter(isLarge);
   const folded = new Set(largeGroups.flatMap((group) => group.slice(1)));
 
   const expanded = listShown(findings).filter((finding) => !folded.has(finding));
-  return groupAlike(expanded).flatMap(({ finding, others }) => {
+  return groupAlike(expanded, isMany).flatMap(({ finding, others }) => {
     const group = largeGroups.find(([first]) => first === finding) ?? [];
     return [composeFinding(finding, others), ...foldAcceptedLines(finding), ...foldFindings(finding, group.slice(1))];
   });
@@ -82,7 +94,7 @@ const namesPerItem = 200;
  *
  * `others` lists the affected nodes other than the finding's own node.
  */
-function groupAlike(findings: Findings) {
+function groupAlike(findings: Findings, isMany = isLarge) {
   // The index gives a finding its own group. Splitting at the node's name makes "m01 is off" equal to "m02 is off".
   const groups = Map.groupBy(findings, ({ node, code, severity, message, evidence, hint = "" }, index) => {
     if (node === undefined) return index;
@@ -92,7 +104,7 @@ function groupAlike(findings: Findings) {
   const otherNodesByFinding = new Map<Safe<GateFinding>, readonly string[]>();
   for (const group of groups.values()) {
     const [first, ...rest] = group;
-    if (first && (isLarge(group) || isAbsence(first))) {
+    if (first && (isMany(group) || isAbsence(first))) {
       const otherNodes = rest.flatMap(({ node }) => node ?? []);
       otherNodesByFinding.set(first, otherNodes);
     } else for (const finding of group) otherNodesByFinding.set(finding, []);

@@ -1,9 +1,9 @@
 /** An unhealthy node may still have working replicas, so only the first repair skips the storage checks. */
 
 import { describe, expect, it } from "vitest";
-import { proposeStorageChecks } from "../../src/cli/init/propose-storage-checks.ts";
 import { UserError } from "../../src/shared/errors.ts";
 import { copyCommand } from "../support/shown-commands.ts";
+import { clusterToRepair, type Damage, schedulers, storageChecks } from "../support/world/cluster-to-repair.ts";
 import { nodesNamed, outcomeOf, upgrade } from "../support/world/lacking.ts";
 import { Longhorn } from "../support/world/longhorn.ts";
 import { noticeOf } from "../support/world/notice-of.ts";
@@ -12,33 +12,16 @@ import { needsReboot, versionedConfig } from "../support/world/sync-configs.ts";
 import type { World } from "../support/world/world.ts";
 
 const minute = 60_000;
-const { checks: storageChecks } = proposeStorageChecks(new Map([["release.yaml", "chart: longhorn"]]), []);
-
-interface Damage {
-  /** The broken part of each unhealthy node. A node with a broken scheduler still runs pods. */
-  readonly parts?: Readonly<Record<string, string>>;
-  readonly checks?: readonly unknown[];
-  /** The rest of the repair's config. By default, it needs a reboot. */
-  readonly machine?: string;
-}
-
 const faulted = { state: "detached", robustness: "faulted" };
-const schedulers = { m1: "kube-scheduler", m2: "kube-scheduler", m3: "kube-scheduler" };
 
-/** Three nodes with Longhorn. The repository has the config that repairs them. */
-async function damagedCluster({ parts = schedulers, checks = storageChecks, machine = needsReboot }: Damage = {}) {
-  const settings = `    checks: ${JSON.stringify(checks)}\n`;
-  const config = versionedConfig({ machine });
-  const repository = { config, desired: config, nodes: nodesNamed("m1", "m2", "m3"), settings };
-  const scene = await operateScene(repository);
-  const { world } = scene;
-  for (const [name, part] of Object.entries(parts)) {
-    const config = versionedConfig({ machine: `  nodeLabels: { a: breaks-${part} }\n` });
-    world.follow(Object.assign(world.at(name), { config: Buffer.from(config) }));
-    await world.time.elapse(minute);
-  }
-  world.violations.length = 0;
-  return { ...scene, repository, longhorn: new Longhorn(world) };
+/** A damaged cluster whose owner reads and approves the plan of each command. */
+async function damagedCluster(damage?: Damage) {
+  const scene = await clusterToRepair(damage);
+  const operate: Scene["operate"] = async (line, options) => {
+    const { value: digest, parts } = (await scene.prepare(line)).digest;
+    return scene.operate(line, { approval: { digest, parts }, ...options });
+  };
+  return { ...scene, operate };
 }
 
 /** Returns a process that records the number of healthy replicas whenever it reboots a node. */

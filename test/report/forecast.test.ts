@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { describePlan } from "../../src/action/plan-phase/forecast-sync.ts";
+import { describePlan } from "../../src/action/plan-phase/describe-plan.ts";
 import { compareConfigs } from "../../src/diff/compare-configs.ts";
 import { markPending } from "../../src/diff/mark-pending.ts";
 import { createRedactor } from "../../src/diff/redaction/create-redactor.ts";
@@ -69,7 +69,7 @@ it("renderComment() names another upgrader first, and promises no sync", () => {
 it("renderComment() shows the sync's warnings about storage, with their hints", async () => {
   const { world, prepare } = await operateScene(upgrade);
   Object.assign(new Longhorn(world), { numberOfReplicas: 1, replicaNodes: ["m1"] });
-  const comment = commentOf(describePlan(await prepare("sync"), undefined));
+  const comment = commentOf(describePlan(await prepare("sync"), { command: "sync" }));
 
   expect(comment).toMatch(/no health check covers it.*`\{ description: Longhorn/s);
   expect(comment).toMatch(/only replica of 1 volume.*`node-drain-policy`.*media\/photos/s);

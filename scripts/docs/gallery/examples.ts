@@ -1,6 +1,6 @@
 /** Each function sets up one situation, and returns the messages that the product writes in it. */
 
-import { describePlan } from "../../../src/action/plan-phase/forecast-sync.ts";
+import { describePlan } from "../../../src/action/plan-phase/describe-plan.ts";
 import { createRedactor } from "../../../src/diff/redaction/create-redactor.ts";
 import type { Notice } from "../../../src/operations/ports/notifier.ts";
 import { composeNodes } from "../../../src/report/dashboard/compose-nodes.ts";
@@ -32,7 +32,7 @@ const configChange = changing(hugepages(1024), hugepages(2048));
 export async function diff(): Promise<Example> {
   const plan = await (await startCluster(configChange)).prepare("sync", { revision });
   const { redactor } = plan;
-  const forecast = { ...describePlan(plan, undefined), command: redactor.text("sync"), onMerge: "plan" } as const;
+  const forecast = { ...describePlan(plan, { command: "sync" }), onMerge: "plan" } as const;
   return { comment: renderComment({ ...plan.safe, command: redactor.text("diff all") }, { forecast }).join("") };
 }
 

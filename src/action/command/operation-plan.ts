@@ -24,13 +24,14 @@ export async function specOf(
   cluster: Cluster,
   context: CommandContext,
 ): Promise<OperationSpec> {
-  const { sha, settingsSha, otherBase } = await context.target();
+  const { sha, settingsSha, otherBase, mergedCommit } = await context.target();
   const { filesAt } = context.repository;
   return {
     cluster,
     files: filesAt(sha),
     defaultBranch: sha === settingsSha ? undefined : filesAt(settingsSha),
     listEarlier: () => listEarlier(cluster, settingsSha, context.repository),
+    mergedCommit,
     otherBase,
     command,
     // Hints repeat this text, and a plan ID becomes invalid as soon as a node changes.

@@ -62,6 +62,8 @@ export interface Target {
   readonly otherBase?: string;
   /** The command is on a merged pull request or an issue, and therefore uses the default branch. */
   readonly isMerged?: boolean;
+  /** The last commit of the merged pull request. */
+  readonly mergedCommit?: string;
   /** The push removed commits from the default branch. `readBase` never returns a removed commit. */
   readonly isForcePush?: boolean;
   /** False for forks, which never reach secrets or nodes. */

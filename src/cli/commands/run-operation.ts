@@ -48,7 +48,7 @@ async function planAndExecute(call: CommandCall, parsed: ParsedCliCommand, sessi
     command,
     commandText,
     requester,
-    // Only a reviewed plan may overwrite a manual change, and with --yes nobody reads the plan.
+    // Only a reviewed plan may overwrite a manual change or risk data, and with --yes nobody reads the plan.
     isReviewed: !call.options.flag("yes"),
   };
   if (hasUncommittedChanges && definitionOf(command).traits.deploysRepository) {

@@ -11,9 +11,10 @@ import { withManualChanges } from "./gates/gate-manual-changes.ts";
 import { withRevertHints } from "./gates/gate-takeover.ts";
 import { withAbsenceHints } from "./planning/absence-hints.ts";
 import type { ExecutablePlan, LockReading } from "./planning/executable-plan.ts";
+import { listUndelayed } from "./planning/list-undelayed.ts";
 import type { OperationDefinition } from "./planning/operation-definition.ts";
 import type { OperatePorts, OperationSpec, PreparePorts } from "./planning/operation-spec.ts";
-import { withBatches } from "./planning/plan-batches.ts";
+import { withBatches, withRevertOrder } from "./planning/plan-batches.ts";
 import { withUndrainable } from "./planning/plan-repair.ts";
 import { withTakeover } from "./planning/plan-takeover.ts";
 import { withTime } from "./planning/plan-time.ts";
@@ -44,6 +45,7 @@ export async function prepare(
   // The order matters: the batches depend on the inherited reverts, and the time estimate depends on the batches.
   plan = withTakeover(plan, spec, inputs, ports);
   plan = withUndrainable(plan, spec);
+  plan = withRevertOrder(plan, spec);
   plan = withBatches(plan, spec);
   const isTimed = definition.isTimed?.(spec.command);
   plan = withTime(plan, spec, { timeLimitSeconds: ports.timeLimitSeconds, isTimed });
@@ -59,7 +61,12 @@ export async function prepare(
   const findings = canWait ? errorsFirst(tolerateTransientErrors(hinted, { ...ports, hasStarted })) : hinted;
   const prepared = {
     ...gated.prepared,
-    findings: withRevertHints(findings, plan, spec.previous ?? inputs.found),
+    findings: withRevertHints(
+      findings.map(({ heldNodes: _, ...finding }) => finding),
+      plan,
+      spec.previous ?? inputs.found,
+    ),
+    undelayedNodes: listUndelayed(gated, findings, spec),
     hasNeighbors: hasNeighbors(spec.cluster) || undefined,
   };
   return { ...gated, prepared: { ...prepared, findings: redactFindings(prepared) } };

@@ -26,6 +26,17 @@ export type MergeNotice =
       readonly nodes: readonly { readonly name: string; readonly state: NodeState }[];
     };
 
+/** The plan of the automatic sync that a notice is about. */
+export interface NoticePlan extends OperationPlan {
+  /** The plan of the command that the notice offers, if it can differ. */
+  readonly ofCommand?: OperationPlan;
+}
+
+/** Checks whether a notice with a plan asks for a `sync` command. */
+export function offersCommand(notice: MergeNotice): boolean {
+  return notice.kind === "blocked" ? notice.needsConsent === true : ["asked", "suspended"].includes(notice.kind);
+}
+
 /** Explains why the conflicts prevent an automatic sync. The last sentence has no period. */
 export function describeConflicts(conflicts: readonly Conflict[], plan: OperationPlan): string {
   const byCause = [...Map.groupBy(conflicts, ({ cause }) => cause)];

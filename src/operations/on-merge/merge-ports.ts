@@ -4,11 +4,11 @@ import type { Command } from "../../chatops/command.ts";
 import type { Identity } from "../../chatops/permission.ts";
 import type { Cluster } from "../../desired/cluster/cluster.ts";
 import type { RepositoryFiles } from "../../desired/cluster/repository-files.ts";
-import type { OperatePorts, OperationPlan, PreparePorts } from "../engine/planning/operation-spec.ts";
+import type { OperatePorts, PreparePorts } from "../engine/planning/operation-spec.ts";
 import type { ClusterLock } from "../ports/cluster-lock.ts";
 import type { MergedPull, MergeState, Push } from "../state/merge-schema.ts";
 import type { OperationRecord } from "../state/operation-record.ts";
-import type { MergeNotice } from "./merge-notice.ts";
+import type { MergeNotice, NoticePlan } from "./merge-notice.ts";
 
 /** Whom to notify about a sync, and where. Without a pull request, notices go to the cluster's dashboard. */
 export interface Recipient extends Partial<Pick<Push, "id" | "sha">> {
@@ -84,7 +84,7 @@ export interface MergeHistory {
   filesAt(sha: string): RepositoryFiles;
   mayRun(person: Identity, command: Command): Promise<boolean>;
   /** Posts a notice. Posting the same notice again has no effect. */
-  notify(recipient: Recipient, notice: MergeNotice, plan?: OperationPlan): Promise<void>;
+  notify(recipient: Recipient, notice: MergeNotice, plan?: NoticePlan): Promise<void>;
 }
 
 /** Returns the commit that shows a push's outcome. A pull request shows only the checks of its own commits. */

@@ -15,8 +15,9 @@ import type { OperationProgress, Reason } from "../state/operation.ts";
 import { timeLimitCode, waitingCode } from "../state/operation-record.ts";
 import { type ApprovedSync, decideSync, type SyncDecision } from "./decide-sync.ts";
 import { findPush, formatPush, isApprovalFor, readPushes, recipientOf } from "./find-push.ts";
-import type { MergeNotice } from "./merge-notice.ts";
+import { type MergeNotice, offersCommand } from "./merge-notice.ts";
 import type { Branch, OnMergeContext, StoredBranch } from "./merge-ports.ts";
+import { planCommand } from "./plan-sync.ts";
 import { recordCurrentPush, reportOnPush } from "./report-on-push.ts";
 import { bindToDesiredState } from "./signatures.ts";
 
@@ -34,7 +35,9 @@ export async function followMerges(context: OnMergeContext): Promise<SyncDecisio
 
   const { openPush } = await readPushes(context);
   if (decision.kind === "notify") {
-    const { to, notice, plan } = decision;
+    const { to, notice, plan: automatic } = decision;
+    const ofCommand = automatic && offersCommand(notice) ? await planCommand(automatic, context) : undefined;
+    const plan = automatic && { ...automatic, ofCommand };
     if (openPush && openPush.id === to.id) await reportOnPush(openPush, notice, context, plan);
     else await history.notify(to, notice, plan);
   } else if (openPush && !decision.sync.resumes) await recordCurrentPush(openPush, context);

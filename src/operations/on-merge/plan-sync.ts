@@ -1,25 +1,46 @@
 import { clusterAt } from "../../desired/layouts/discover-nodes.ts";
 import { errorsFirst, type GateFinding } from "../../health/gate.ts";
 import { isUpgraderConflict } from "../../health/gates/gate-upgraders.ts";
-import { isAboutFiles } from "../../shared/errors.ts";
+import { ignoreUserError, isAboutFiles } from "../../shared/errors.ts";
 import type { OperationPlan } from "../engine/planning/operation-spec.ts";
 import { requireLookups } from "../engine/planning/require-lookups.ts";
 import { prepareOperation } from "../operate.ts";
 import { recordedCommand } from "../recorded-command.ts";
+import { obstacleOf } from "../rules/obstacles.ts";
 import type { OnMergeContext } from "./merge-ports.ts";
 
 /** Plans a sync at the context's commit. Manual changes are only warnings, because callers require confirmation. */
-export async function planSync(
+export async function planSync(context: OnMergeContext, commandText = "sync"): Promise<OperationPlan> {
+  const plan = await planAt(context, commandText, { isUnattended: true });
+  return { ...plan, findings: errorsFirst(plan.findings.map(asUnattended)) };
+}
+
+/** Checks whether a command could be planned differently: it repairs or refuses where an automatic sync waits. */
+export function differsFromCommand({ findings }: OperationPlan): boolean {
+  return findings.some(obstacleOf);
+}
+
+/**
+ * Plans the `sync` command that a notice offers instead of an automatic sync.
+ *
+ * @returns undefined if its plan is the same, or can't be made. The command then still stops for any risk to data.
+ */
+export async function planCommand(automatic: OperationPlan, context: OnMergeContext) {
+  if (!differsFromCommand(automatic)) return undefined;
+  return planAt(context, "sync", { isUnattended: false }).catch(ignoreUserError);
+}
+
+async function planAt(
   { cluster, history, ports, sha, signal }: OnMergeContext,
-  commandText = "sync",
+  commandText: string,
+  { isUnattended }: { readonly isUnattended: boolean },
 ): Promise<OperationPlan> {
   const files = history.filesAt(sha);
   const command = recordedCommand({ command: commandText });
   const spec = { cluster: await clusterAt(cluster, files, { signal }), files, command, commandText, requester: "" };
-  const plan = await requireLookups({ ...ports, isUnattended: true }, (watched) =>
+  return requireLookups({ ...ports, isUnattended }, (watched) =>
     prepareOperation({ ...spec, isReviewed: true }, watched, { signal }),
   );
-  return { ...plan, findings: errorsFirst(plan.findings.map(asUnattended)) };
 }
 
 /** Turns a conflict with another upgrade tool into an error, because no user is there to read the warning. */

@@ -1,7 +1,6 @@
-import type { OperationPlan } from "../engine/planning/operation-spec.ts";
 import type { MergeState, Push } from "../state/merge-schema.ts";
 import { formatPush, isOpen, lastRefusal, readPushes, seemsOpen } from "./find-push.ts";
-import type { MergeNotice } from "./merge-notice.ts";
+import type { MergeNotice, NoticePlan } from "./merge-notice.ts";
 import type { Branch, MergeOutcome, StoredBranch } from "./merge-ports.ts";
 
 /** The notices that conclude a push, and what its check run then shows. Other notices leave the push open. */
@@ -26,7 +25,7 @@ export async function reportOnPush(
   push: Push,
   notice: MergeNotice,
   branch: StoredBranch,
-  plan?: OperationPlan,
+  plan?: NoticePlan,
 ): Promise<void> {
   const { history, lock } = branch;
   const storedPush = await recordCurrentPush(push, branch);

@@ -190,7 +190,15 @@ function noteClosedWindow(work: SyncWork, { command, cluster }: SyncSpec, { cloc
   if (!work.isDisruptive || command.now || clock === undefined) return [];
 
   const closed = gateWindow(cluster, clock.now());
-  return closed ? [{ ...closed, severity: "info", evidence: [], isAwaited: true }] : [];
+  if (closed === undefined) return [];
+
+  // A repair's first reboot needs no window. Its later rounds do, because the node is healthy by then.
+  const { repairs = [] } = work.intent;
+  const needsWindow = work.forecasts.filter((one) => kindOf(one).some((kind) => kind !== "config"));
+  const names = needsWindow.map(({ drift }) => nameOf(drift));
+  const heldNodes = names.filter((name) => !repairs.includes(name));
+  const onlyRepairs = heldNodes.length === 0 && new Set(names).size === names.length;
+  return onlyRepairs ? [] : [{ ...closed, severity: "info", evidence: [], isAwaited: true, heldNodes }];
 }
 
 /**

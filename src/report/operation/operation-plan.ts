@@ -4,6 +4,7 @@ import type { Node } from "../../desired/cluster/cluster.ts";
 import type { Safe } from "../../diff/redaction/redact-data.ts";
 import type { SafePlan, SafeText } from "../../diff/redaction/redacted.ts";
 import type { GateFinding } from "../../health/gate.ts";
+import { isDataRisk } from "../../health/require-consent.ts";
 import type { OperationPlan, PreparedNode } from "../../operations/engine/planning/operation-spec.ts";
 import type { TimeEstimate } from "../../operations/state/estimate-time.ts";
 import type { ObjectChange } from "../../operations/state/object-change.ts";
@@ -12,7 +13,15 @@ import type { PlannedBatches } from "../../operations/state/planned-batches.ts";
 import type { PlannedJob } from "../../operations/state/planned-job.ts";
 import type { PlannedStage } from "../../operations/state/planned-stage.ts";
 import { plural, shortList } from "../../shared/plain-text.ts";
-import { completeHint, completeHints, inComment, type Reader, withConsents, withPlanId } from "../complete-hint.ts";
+import {
+  completeHint,
+  completeHints,
+  type HintSubject,
+  inComment,
+  type Reader,
+  withConsents,
+  withPlanId,
+} from "../complete-hint.ts";
 import { collectNotes } from "../plan/collect-notes.ts";
 import { type AlertLine, isAlert } from "../render-alerts.ts";
 import { describeConsequences } from "./describe-consequences.ts";
@@ -34,6 +43,8 @@ export interface OperationPlanView {
   /** The expected number of workflow jobs, if the operation needs more than one. */
   readonly runCount?: number;
   readonly findings: readonly Safe<GateFinding>[];
+  /** The plan's ID, if the command only starts with it. */
+  readonly confirmationId?: string;
   /** For `continue`: the operation, and how far it got. */
   readonly resumes?: SafeText;
   /** For `continue`: whose approval still counts, or why it needs a new one. */
@@ -85,7 +96,25 @@ export interface CommandDetails {
 }
 
 /** Checks whether a finding's hint asks the user to confirm exactly this plan. */
-const needsPlanId = ({ code }: { readonly code: string }) => code === "plan_outdated" || code === "changed_by_hand";
+function needsPlanId({ code }: { readonly code: string }): boolean {
+  return code === "plan_outdated" || code === "changed_by_hand" || isDataRisk({ code });
+}
+
+/** Redacts a plan's findings, and completes their hints. The hints that accept a finding all offer the same command. */
+export function completeFindings(
+  plan: Pick<OperationPlan, "findings" | "id" | "redactor">,
+  subject: HintSubject & { readonly command: string },
+  reader: Reader,
+): readonly Safe<GateFinding>[] {
+  const { findings, redactor } = plan;
+  // Hints in a terminal rarely need a plan ID, because the CLI shows the plan again, unless `--yes` is set.
+  const includesPlanId = reader.kind === "comment" || findings.some(needsPlanId);
+  const command = withPlanId(withConsents(subject.command, findings), includesPlanId ? plan : undefined);
+  return redactor.data(findings).map((finding) => {
+    const canBeAccepted = finding.consent || needsPlanId(finding);
+    return completeHints(finding, canBeAccepted ? { ...subject, command } : subject, reader);
+  });
+}
 
 /** Redacts an operation's plan into the view that comments, the terminal and JSON show. */
 export function buildPlanView(
@@ -97,14 +126,6 @@ export function buildPlanView(
     return { name, role, summary, disruptive, unchanged };
   });
   const subject = { command: redactor.text(commandText), cluster: safe.cluster, hasNeighbors };
-  // Hints in a terminal rarely need a plan ID, because the CLI shows the plan again, unless `--yes` is set.
-  const includesPlanId = reader.kind === "comment" || findings.some(needsPlanId);
-  // One command accepts all findings at once, so every finding that can be accepted suggests the same command.
-  const acceptingCommand = withPlanId(withConsents(subject.command, findings), includesPlanId ? plan : undefined);
-  const completeFinding = (finding: Safe<GateFinding>) => {
-    const canBeAccepted = finding.consent || needsPlanId(finding);
-    return completeHints(finding, canBeAccepted ? { ...subject, command: acceptingCommand } : subject, reader);
-  };
   const consequenceLines =
     consequences ?? stages?.flatMap((stage) => stage.consequences) ?? describeConsequences(command, observation);
 
@@ -124,7 +145,8 @@ export function buildPlanView(
     resumes: plan.resumes && redactor.text(describeResumed(plan.resumes)),
     approvalNote: redactor.data(approvalNote && completeHint(approvalNote, subject, reader)),
     safeguard: redactor.data(describeSafeguard(plan, planned)),
-    findings: redactor.data(findings).map(completeFinding),
+    findings: completeFindings(plan, subject, reader),
+    confirmationId: findings.some(isDataRisk) ? plan.id : undefined,
     consequences: consequenceLines.map((line) => redactor.text(line)),
     plan: completeHints(safe, subject, reader),
     next,

@@ -5,10 +5,12 @@ import type { Availability } from "../../health/assess-availability.ts";
 import { errorsOf, type GateFinding } from "../../health/gate.ts";
 import type { MergeNotice } from "../../operations/on-merge/merge-notice.ts";
 import type { Notice } from "../../operations/ports/notifier.ts";
+import type { ConsentName } from "../../shared/consents.ts";
 import type { Problem } from "../../shared/errors.ts";
 import { shorten } from "../../shared/plain-text.ts";
 import { completeHint, inComment } from "../complete-hint.ts";
 import { describeAvailability, notObserved } from "../describe-availability.ts";
+import { describeRisks } from "../render-findings.ts";
 import { shortenHint } from "../shorten-hint.ts";
 import { type Status, statuses, isActionRequired as statusRequiresAction } from "../status.ts";
 import { codeSpan, escapeMarkdown, hintText } from "../text/escape-markdown.ts";
@@ -25,6 +27,10 @@ export interface MergeNoticeContext extends ReportContext {
   readonly pushed?: string;
   /** The command that syncs this cluster. */
   readonly command: string;
+  /** The `--allow` names in `command`. */
+  readonly consents?: readonly ConsentName[];
+  /** The command accepts a risk to data, which only its plan describes. */
+  readonly risksData?: boolean;
   /** Set if this run waits for the environment's reviewers. */
   readonly environment?: string;
   readonly redactor: Pick<Redactor, "text">;
@@ -111,7 +117,7 @@ const abortedEarlier = "Automatic sync is suspended because an earlier operation
 function findCause(
   notice: MergeNotice,
   findings: readonly GateFinding[],
-  { command, environment }: MergeNoticeContext,
+  { command, environment, risksData }: MergeNoticeContext,
 ): Problem & { readonly node?: string } {
   const request = `Read the plan, then comment \`${command}\`.`;
   if (notice.kind === "waiting") return { message: notice.reason, hint: "The next scheduled run will check again." };
@@ -123,7 +129,8 @@ function findCause(
   const problems = notice.kind === "not-active" ? notice.changes : errorsOf(findings);
   const first = problems[0] ?? { message: "See the plan for the reason" };
   const needsConsent = notice.kind === "blocked" && notice.needsConsent;
-  return needsConsent ? { ...first, hint: `Revert the change, or accept the risk with \`${command}\`.` } : first;
+  if (!needsConsent) return first;
+  return { ...first, hint: risksData ? request : `Revert the change, or accept the risk with \`${command}\`.` };
 }
 
 /** Writes the state and the text of a merge's notice, as Markdown. */
@@ -140,7 +147,7 @@ function paragraphsOf(notice: MergeNotice, context: MergeNoticeContext): readonl
   const advise = (hint: string) => hintText(completeHint(redactor.text(hint), context, inComment));
   const reason = "reason" in notice && notice.reason ? `${advise(notice.reason)}.` : "";
   const cancel = advise("To cancel, comment `abort`.");
-  const command = codeBlock(`/talos ${context.command}`);
+  const command = [codeBlock(`/talos ${context.command}`), ...describeRisks(context.consents)].join("\n\n");
   switch (notice.kind) {
     case "succeeded":
     case "unchanged":

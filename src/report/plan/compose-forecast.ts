@@ -5,15 +5,20 @@ import type { Safe } from "../../diff/redaction/redact-data.ts";
 import type { GateFinding } from "../../health/gate.ts";
 import type { TimeEstimate } from "../../operations/state/estimate-time.ts";
 import type { ObjectChange } from "../../operations/state/object-change.ts";
+import type { ConsentName } from "../../shared/consents.ts";
 import { plural, shortList } from "../../shared/plain-text.ts";
 import { estimateText } from "../describe-time.ts";
-import { codeSpan, escapeMarkdown, htmlText } from "../text/escape-markdown.ts";
+import { composeFindings, describeRisks } from "../render-findings.ts";
+import { codeSpan, escapeMarkdown, hintText, htmlText } from "../text/escape-markdown.ts";
 import { bulletList, link, paragraph, type ReportContext } from "../text/markdown.ts";
 import type { Piece } from "../text/pack-pieces.ts";
 
 /** A prediction of the sync of the whole plan, including changes that are already pending on the default branch. */
 export interface SyncForecast extends Pick<Cluster, "after" | "soakSeconds"> {
+  /** The command to offer. */
   readonly command: string;
+  /** The `--allow` names in `command`. */
+  readonly consents?: readonly ConsentName[];
   /** What a merge does with this plan. */
   readonly onMerge: Cluster["onMerge"];
   /** Who has to merge or review, such as `a reviewer of talos-main`. Missing if any person with permission will do. */
@@ -24,6 +29,8 @@ export interface SyncForecast extends Pick<Cluster, "after" | "soakSeconds"> {
   readonly work?: {
     /** The nodes that change, in order. */
     readonly nodes: readonly string[];
+    /** If the sync has to wait: the nodes that change before that. */
+    readonly undelayedNodes?: readonly string[];
     readonly reboots: number;
     readonly estimate?: TimeEstimate;
     /** The expected number of workflow jobs, if the sync needs more than one. */
@@ -36,11 +43,13 @@ export interface SyncForecast extends Pick<Cluster, "after" | "soakSeconds"> {
   readonly conflicts?: readonly GateFinding[];
   /** Findings about the data that drains would delete, and the pods that they would skip. */
   readonly losses?: readonly GateFinding[];
-  /** Warnings about replicated storage that no check covers, or that would block a drain. */
-  readonly storage?: readonly GateFinding[];
+  /** All other warnings of the sync. */
+  readonly warnings?: readonly GateFinding[];
+  /** Set if the merge starts an automatic sync that waits for something, so that the command's plan can differ. */
+  readonly ofCommand?: { readonly isRefused: boolean; readonly warnings: readonly GateFinding[] };
   /** Why the sync would be refused now. */
   readonly blockers: readonly string[];
-  /** What the sync would wait for. */
+  /** What the sync would wait for, apart from its `warnings`. */
   readonly delays: readonly string[];
   /** Why the gates couldn't be checked. */
   readonly unknown?: string;
@@ -64,11 +73,11 @@ const behindText =
 export function composeForecast(forecast: Safe<SyncForecast>, state: BranchState): Piece {
   if (state.isBehind) return paragraph(behindText, "the forecast");
 
-  const { work, blockers, delays, unknown, asksBecause } = forecast;
+  const { work, blockers, unknown, asksBecause } = forecast;
   const obstacles = [
     ...reasonsText("⚠️", asksBecause ? [asksBecause] : []),
     ...reasonsText("⛔ **Blocked when this plan was made:**", blockers),
-    ...reasonsText("⏳ **The sync would have to wait:**", delays),
+    ...delayText(forecast),
     ...reasonsText("⚠️ The built-in checks couldn't run:", unknown ? [unknown] : []),
   ];
   const sentences = [
@@ -78,7 +87,32 @@ export function composeForecast(forecast: Safe<SyncForecast>, state: BranchState
     ...orderText(forecast),
     ...nextText(forecast),
   ];
-  return paragraph(sentences.join(" "), "the forecast");
+  const risks = commandDiffers(forecast) ? [] : describeRisks(forecast.consents);
+  return paragraph([sentences.join(" "), ...risks].join("\n\n"), "the forecast");
+}
+
+/** Renders the sync's warnings. If a command does something else than the merge, its offer and its warnings follow. */
+export function composeWarnings(forecast: Safe<SyncForecast>, { isBehind }: BranchState): readonly Piece[] {
+  const { warnings = [], ofCommand, consents } = forecast;
+  const compose = (findings: typeof warnings) => composeFindings(findings, (nodes) => nodes.length > 2);
+  if (ofCommand === undefined || !commandDiffers(forecast) || isBehind) return compose(warnings);
+
+  const offer = [commandText(forecast, ofCommand), ...describeRisks(consents)].join("\n\n");
+  return [...compose(warnings), paragraph(offer, "the command"), ...compose(ofCommand.warnings)];
+}
+
+function commandDiffers({ ofCommand, blockers, consents = [] }: SyncForecast): boolean {
+  if (ofCommand === undefined) return false;
+
+  const isOnlyCommandRefused = ofCommand.isRefused && blockers.length === 0;
+  return isOnlyCommandRefused || ofCommand.warnings.length > 0 || consents.length > 0;
+}
+
+function commandText({ command }: SyncForecast, { isRefused, warnings }: NonNullable<SyncForecast["ofCommand"]>) {
+  const lead = isRefused
+    ? `**A command would be refused now.** For details, comment ${codeSpan(`/talos ${command} --dry-run`)}.`
+    : `**A command doesn't wait for the same things as a merge.** To sync before merging, comment ${codeSpan(`/talos ${command}`)}.`;
+  return warnings.length === 0 ? lead : `${lead} The following warnings only apply to the command.`;
 }
 
 const hasConflict = ({ conflicts = [] }: SyncForecast) => conflicts.length > 0;
@@ -123,9 +157,9 @@ export function describeApproval(
 
 /** Writes one line for each finding. The pods are collapsed, because most nodes have some with an emptyDir. */
 export function composeLosses(losses: readonly Safe<GateFinding>[] = []): readonly Piece[] {
-  return losses.map(({ message, evidence }) => {
-    const pods = bulletList(evidence.map(escapeMarkdown));
-    return paragraph(`<details><summary>⚠️ ${htmlText(message)}</summary>\n\n${pods}\n</details>`, "the drains");
+  return losses.map(({ message, evidence, hint = "" }) => {
+    const details = [hintText(hint), bulletList(evidence.map(escapeMarkdown))].filter(Boolean).join("\n\n");
+    return paragraph(`<details><summary>⚠️ ${htmlText(message)}</summary>\n\n${details}\n</details>`, "the drains");
   });
 }
 
@@ -141,6 +175,20 @@ function workText(work: SyncForecast["work"], state: BranchState): readonly stri
   ].filter(Boolean);
   const order = `${nodes.length === 1 ? "only " : ""}${shortList(nodes.map(codeSpan), 6, ", then ")}`;
   return [`The sync will update ${order}${facts.length === 0 ? "" : ` (${facts.join(", ")})`}.`];
+}
+
+/** Says whether the sync has to wait, and which nodes change before that. */
+function delayText({ work, delays, warnings = [] }: SyncForecast): readonly string[] {
+  const reasons = warnings.some(({ isAwaited }) => isAwaited) ? [...delays, "See the warnings below"] : delays;
+  const { nodes = [], undelayedNodes = [] } = work ?? {};
+  if (undelayedNodes.length === 0) return reasonsText("⏳ **The sync would have to wait:**", reasons);
+
+  const list = (names: readonly string[]) => shortList(names.map(codeSpan), 6);
+  const waiting = list(nodes.filter((name) => !undelayedNodes.includes(name))) || "its later steps";
+  return reasonsText(
+    `⏳ **The sync changes ${list(undelayedNodes)} first, but ${waiting} would have to wait:**`,
+    reasons,
+  );
 }
 
 function orderText({ after, soakSeconds }: Safe<SyncForecast>): readonly string[] {
@@ -160,6 +208,6 @@ function reasonsText(label: string, reasons: readonly string[]): readonly string
 function nextText(forecast: SyncForecast): readonly string[] {
   const { command, onMerge, blockers, unknown } = forecast;
   if (blockers.length > 0 || unknown) return [`For details, comment ${codeSpan(`/talos ${command} --dry-run`)}.`];
-  if (onMerge === "plan" || hasConflict(forecast)) return [];
+  if (onMerge === "plan" || hasConflict(forecast) || commandDiffers(forecast)) return [];
   return [`To sync before merging, comment ${codeSpan(`/talos ${command}`)}.`];
 }

@@ -8,7 +8,13 @@ import { codeSpan } from "../text/escape-markdown.ts";
 import { footerLine, link, linkRevision, paragraph, type ReportContext } from "../text/markdown.ts";
 import { commentLimits, isCutOff, paginate, type SizeLimits, summaryLimits } from "../text/pack-pieces.ts";
 import { composeDiffs } from "./compose-diffs.ts";
-import { composeForecast, composeLosses, describeApproval, type SyncForecast } from "./compose-forecast.ts";
+import {
+  composeForecast,
+  composeLosses,
+  composeWarnings,
+  describeApproval,
+  type SyncForecast,
+} from "./compose-forecast.ts";
 import { collapse, composeLead, composeOverview } from "./compose-plan.ts";
 import { perFileNotice } from "./describe-file.ts";
 import { listRebooting } from "./plan-facts.ts";
@@ -60,8 +66,7 @@ function renderPages(plan: SafePlan, context: CommentContext, layout: SizeLimits
   const pieces = [
     ...composeFindings(forecast?.conflicts ?? []),
     ...composeLead(plan, context),
-    ...(forecast ? [composeForecast(forecast, state)] : []),
-    ...composeFindings(forecast?.storage ?? []),
+    ...(forecast ? [composeForecast(forecast, state), ...composeWarnings(forecast, state)] : []),
     ...composeLosses(forecast?.losses),
     ...composeObjects(forecast?.objects),
     ...(pending ? [paragraph("### Changes in this pull request", "a heading")] : []),

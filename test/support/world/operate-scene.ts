@@ -88,7 +88,8 @@ export async function operateScene(options: SceneOptions = {}): Promise<Scene> {
   const filesAt = (revision = "0".repeat(40)) => memoryFiles(texts(), revision);
   const request = (line: string, revision?: string): OperationSpec => {
     const command = operationOf(line);
-    return { cluster, files: filesAt(revision), command, commandText: formatCommand(command), requester: "octocat" };
+    const commandText = formatCommand({ ...command, planId: undefined });
+    return { cluster, files: filesAt(revision), command, commandText, requester: "octocat" };
   };
   const run = async <T>(process: Process, promise: Promise<T>): Promise<T | undefined> => {
     try {

@@ -3,6 +3,7 @@
 import { describeAbsence } from "../../../health/absent-workers.ts";
 import type { GateFinding } from "../../../health/gate.ts";
 import { gateExpiry, gateRole } from "../../../health/gates/gate-access.ts";
+import { rollsOutConfig } from "../../../health/intent.ts";
 import { hasStorageCheck } from "../../../health/operators/table.ts";
 import { canRunnerMove } from "../../../health/pod-hosts.ts";
 import { findStorageOutage } from "../../../health/storage-outage.ts";
@@ -13,6 +14,7 @@ import type { Product } from "../../../shared/errors.ts";
 import { hasUnverifiedChange } from "../../state/operation-record.ts";
 import { takesEffect } from "../../state/planned-task.ts";
 import { chooseTestPod } from "../../steps/run-test-pod.ts";
+import { isOwnCordon } from "../current-findings.ts";
 import { changingTasks, type ExecutablePlan, type PlanInputs, replaceFindings } from "../planning/executable-plan.ts";
 import type { OperationSpec, PreparePorts } from "../planning/operation-spec.ts";
 import { withJobs } from "../planning/plan-jobs.ts";
@@ -55,7 +57,7 @@ export async function withCommonGates(
   const snapshotProblem = plan.takesSnapshot ? await ports.access.storedSnapshots.whyNotSaved() : undefined;
   // Don't redact the branch name, because redacting it could confirm a guess at a secret.
   prepared.redactor.addVisible(noteOtherBase(spec.otherBase).map(({ message }) => message));
-  const plannerFindings = gateUnhealthyNodes(plan, prepared.findings, spec);
+  const plannerFindings = gateUnhealthyNodes(plan, prepared.findings, spec, inputs);
 
   const settings = {
     verification: describeVerification(plan, spec),
@@ -68,7 +70,7 @@ export async function withCommonGates(
     ...noteOtherBase(spec.otherBase).map((note) => ({ ...note, evidence: [] })),
     ...gateUnidentified(revision.nodes),
     ...gateRole(observation.access, prepared.command.name, intent.traits),
-    ...plannerFindings,
+    ...plannerFindings.map((finding) => withoutResumeHint(finding, plan)),
     ...(await gateKnownFaults(plan, plannerFindings, inputs, ports)),
     ...inputs.absences.map(describeAbsence),
     ...gateLock(plan, inputs.lock),
@@ -91,6 +93,11 @@ export async function withCommonGates(
     ...storageFindings,
     ...gateChecks(failingChecks, plan, spec),
   ]);
+}
+
+/** Removes the advice to resume the operation that has cordoned a node, if this plan applies Git's config instead. */
+function withoutResumeHint(finding: GateFinding, { intent, prepared }: ExecutablePlan): GateFinding {
+  return rollsOutConfig(intent) && isOwnCordon(finding, prepared) ? { ...finding, hint: undefined } : finding;
 }
 
 /**

@@ -124,11 +124,17 @@ function describeBlocking(failure: CheckFailure, exempt: readonly string[], plan
   const blocksAnyChange = isWorse(failure, plan.carryover?.checkBaseline) && !isAllExempt(plan, exempt);
   const isAwaited = blocksAnyChange || hasDisruptiveWork(plan, exempt);
   const hint = [finding.hint, describeEffect(failure, exempt, isAwaited), isAwaited && offerToAccept(check)];
-  return { ...asWarning(finding), isAwaited, hint: hint.filter(Boolean).join(" ") };
+  const heldNodes = namesWithout(blocksAnyChange ? plan.intent.nodes : listDisruptiveWork(plan), exempt);
+  return { ...asWarning(finding), isAwaited, heldNodes, hint: hint.filter(Boolean).join(" ") };
 }
 
 function describeSkipped(finding: GateFinding, exempt: readonly string[], plan: ExecutablePlan): GateFinding {
-  return { ...asWarning(finding), isAwaited: true, hint: describeEffect({}, exempt, !isAllExempt(plan, exempt)) };
+  const hint = describeEffect({}, exempt, !isAllExempt(plan, exempt));
+  return { ...asWarning(finding), isAwaited: true, heldNodes: namesWithout(plan.intent.nodes, exempt), hint };
+}
+
+function namesWithout(work: readonly NodeIntent[], exempt: readonly string[]): readonly string[] {
+  return work.map(({ node }) => node.name).filter((name) => !exempt.includes(name));
 }
 
 /** Checks whether all of the plan's changes are on exempt nodes. False for a plan that only verifies nodes. */

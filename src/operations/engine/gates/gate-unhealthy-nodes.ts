@@ -4,7 +4,8 @@ import { rollsOutConfig } from "../../../health/intent.ts";
 import type { ClusterObservation } from "../../../health/observation.ts";
 import { hasStorageCheck, nameCheckedStorage } from "../../../health/operators/table.ts";
 import { canDrain, gateLastMembers, gateSpread, tolerateForRepair, tolerateForRevert } from "../../../health/repair.ts";
-import type { ExecutablePlan } from "../planning/executable-plan.ts";
+import { offerOf } from "../../../health/require-consent.ts";
+import type { ExecutablePlan, PlanInputs } from "../planning/executable-plan.ts";
 import type { OperationSpec } from "../planning/operation-spec.ts";
 import { forecastRepairs } from "./forecast-repairs.ts";
 
@@ -17,6 +18,7 @@ export function gateUnhealthyNodes(
   plan: ExecutablePlan,
   findings: readonly GateFinding[],
   spec: OperationSpec,
+  { unexplained }: PlanInputs,
 ): readonly GateFinding[] {
   const { intent, prepared } = plan;
   const { observation } = prepared;
@@ -27,7 +29,11 @@ export function gateUnhealthyNodes(
 
   const withQuorum = protectQuorum(plan, findings);
   if (repairs.length === 0) return [...withQuorum, ...gateSpread(observation, intent)];
-  return [describeRepair(plan, repairs, spec), ...warnOfStorage(plan, spec), ...gateRepair(plan, repairs, withQuorum)];
+  return [
+    describeRepair(plan, repairs, spec),
+    ...gateStorageWait(plan, spec, unexplained),
+    ...gateRepair(plan, repairs, withQuorum),
+  ];
 }
 
 /** Turns the errors that the repair tolerates or will clear into warnings. */
@@ -87,8 +93,13 @@ function describeRepair(plan: ExecutablePlan, repairs: readonly string[], spec: 
   };
 }
 
-/** Says which repairs reboot without waiting for the storage checks, even if those checks pass at the moment. */
-function warnOfStorage(plan: ExecutablePlan, spec: OperationSpec): readonly GateFinding[] {
+/**
+ * Says which repairs reboot without waiting for the storage checks, even if those checks pass at the moment.
+ *
+ * Many reports offer a plain `sync`, and a node can fail after such a report was written. The command therefore only
+ * starts if a user has seen this finding, unless an automatic sync would make the same repairs.
+ */
+function gateStorageWait(plan: ExecutablePlan, spec: OperationSpec, unexplained: readonly string[]): GateFinding[] {
   const storage = nameCheckedStorage(spec.cluster.checks);
   if (storage === "") return [];
 
@@ -99,5 +110,10 @@ function warnOfStorage(plan: ExecutablePlan, spec: OperationSpec): readonly Gate
   const risk = "This can lose data if a node that reboots has the only current copy of a volume.";
   const others = `The repair waits for the storage before it reboots ${waiting.join(", ")}, and pauses if it can no longer drain such a node.`;
   const hint = waiting.length === 0 ? risk : `${risk} ${others}`;
-  return [{ code: "node_damaged", severity: "warning", message, evidence: [], hint }];
+  const warning = { code: "node_damaged", severity: "warning", message, evidence: [], hint } as const;
+  if (!immediate.some((name) => unexplained.includes(name))) return [warning];
+
+  const dataRisk = { ...warning, code: "repair_risks_data" } as const;
+  if (spec.command.dryRun) return [{ ...dataRisk, hint: `${hint} ${offerOf()}` }];
+  return [spec.isReviewed ? dataRisk : { ...dataRisk, severity: "error", hint: `${hint} ${offerOf()}` }];
 }

@@ -75,6 +75,8 @@ export interface PlanInputs {
   readonly absences: readonly Absence[];
   /** The unhealthy nodes. Undefined if the command repairs none. */
   readonly repairable: readonly string[] | undefined;
+  /** The repairable nodes that an automatic sync wouldn't repair, because no earlier change explains their state. */
+  readonly unexplained: readonly string[];
   /** The journal of the unfinished operation that a new one takes over. */
   readonly found?: OperationRecord;
   /** The values that a failed operation changed, if the new operation may revert them. */

@@ -46,13 +46,15 @@ export interface OperationSpec<Command extends OperationCommand = OperationComma
   readonly defaultBranch?: RepositoryFiles;
   /** Earlier revisions of `defaultBranch`, newest first. They show whether a pull request is a Git revert. */
   readonly listEarlier?: () => AsyncIterable<RepositoryFiles>;
+  /** The last commit of the pull request on which the command was given, if that pull request is merged. */
+  readonly mergedCommit?: string;
   /** The base branch of the pull request, if it isn't the default branch. */
   readonly otherBase?: string;
   readonly command: Command;
   /** `formatCommand(command)`; part of the digest. */
   readonly commandText: string;
   readonly requester: string;
-  /** A user approves this exact plan, or has passed its ID. Only such a plan may overwrite a manual change. */
+  /** A user approves this exact plan, or has passed its ID. Only then may it overwrite a manual change or risk data. */
   readonly isReviewed?: boolean;
   /** The digest parts of the approved plan, when it is planned again for execution. */
   readonly approvedParts?: ApprovedPlan["parts"];
@@ -121,6 +123,8 @@ export interface OperationPlan {
   readonly storageOutage?: Availability;
   /** In execution order, including nodes with nothing to do. */
   readonly nodes: readonly PreparedNode[];
+  /** If the operation has to wait for a finding: the nodes that change before that wait. */
+  readonly undelayedNodes?: readonly string[];
   /** For `sync`: one entry for each node in each round. */
   readonly taskKinds?: readonly TaskKind[];
   /** Set if several workers change, and the settings have `maxUnavailable` or `topologyKey`. */

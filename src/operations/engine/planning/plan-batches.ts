@@ -34,6 +34,16 @@ export function batchParts(limit: WorkerLimit): readonly (readonly [name: string
   return [["batches", JSON.stringify([limit.maxUnavailable ?? 1, limit.topologyKey])]];
 }
 
+/** Lists the nodes of a revert in the order in which it runs, which starts with the node that failed. */
+export function withRevertOrder(plan: ExecutablePlan, spec: OperationSpec): ExecutablePlan {
+  const { prepared, rollouts, nodesToRevert = [], replacedNodes = [] } = plan;
+  if (rollouts === undefined || nodesToRevert.length + replacedNodes.length === 0) return plan;
+
+  const nodes = inOrderOf(predictBatches(rollouts, plan, spec).list, prepared.nodes);
+  const firstOfRole = ({ role }: Node) => nodes.find(({ node }) => node.role === role)?.node ?? [];
+  return { ...plan, prepared: { ...prepared, nodes, canaries: prepared.canaries?.flatMap(firstOfRole) } };
+}
+
 /** Adds the batches to a plan that changes several workers, if the settings have `maxUnavailable` or `topologyKey`. */
 export function withBatches(plan: ExecutablePlan, spec: OperationSpec): ExecutablePlan {
   const { prepared, rollouts } = plan;

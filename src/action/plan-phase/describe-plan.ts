@@ -1,0 +1,103 @@
+/** Summarizes the plan of a sync for a pull request's comment: its work, its warnings, and the command to offer. */
+
+import { errorsOf, type GateFinding } from "../../health/gate.ts";
+import { isUpgraderConflict } from "../../health/gates/gate-upgraders.ts";
+import { canBeAccepted, isDataRisk, listNeededConsents, withoutOffer } from "../../health/require-consent.ts";
+import type { OperationPlan } from "../../operations/engine/planning/operation-spec.ts";
+import type { LockState } from "../../operations/ports/cluster-lock.ts";
+import { writeIds } from "../../operations/state/object-change.ts";
+import { inComment, withConsents, withPlanId } from "../../report/complete-hint.ts";
+import { completeFindings } from "../../report/operation/operation-plan.ts";
+import { isBlocking, isPlanLine } from "../../report/render-findings.ts";
+
+interface ForecastContext {
+  /** The sync command without flags, in canonical form. */
+  readonly command: string;
+  readonly lock?: LockState;
+  /** The codes of the findings that another part of the comment reports, such as the notes of the diff. */
+  readonly shownCodes?: readonly string[];
+}
+
+/** Describes a plan that a merge and a command would both run. */
+export function describePlan(plan: OperationPlan, context: ForecastContext) {
+  const { nodes, taskKinds = [], estimate, runCount, objects, findings, undelayedNodes, redactor } = plan;
+  const { lock } = context;
+  const runningOperation = lock?.kind === "operation" && !lock.expired ? lock.holder.name : undefined;
+  const delays = findings.filter((finding) => isDelay(finding) && isPlanLine(finding)).map(({ message }) => message);
+  if (runningOperation) delays.push(`${runningOperation} is running an operation`);
+
+  for (const id of writeIds(objects)) redactor.allow(id);
+  return redactor.data({
+    command: commandFor(plan, context.command),
+    consents: listNeededConsents(findings),
+    work: {
+      nodes: nodes.filter(({ unchanged }) => !unchanged).map(({ node }) => node.name),
+      undelayedNodes: runningOperation ? undefined : undelayedNodes,
+      reboots: taskKinds.filter((kind) => kind === "reboot" || kind === "upgrade").length,
+      estimate,
+      runCount,
+    },
+    objects,
+    conflicts: findings.filter(isUpgraderConflict),
+    losses: findings.filter(isLoss),
+    warnings: listWarnings(plan, context),
+    writeIds: writeIds(objects),
+    blockers: findings.filter(isBlocking).map(({ message }) => message),
+    delays,
+  });
+}
+
+/**
+ * Describes the plan of an automatic sync, and how the offered command differs from it.
+ *
+ * For example, m02 isn't ready. An automatic sync waits for it, but a command reboots it at once as a repair.
+ */
+export function describeAutomaticPlan(plan: OperationPlan, commandPlan: OperationPlan, context: ForecastContext) {
+  const { command, consents, warnings } = describePlan(commandPlan, context);
+  // A command may get past the waits of an automatic sync without a flag. Only its own plan knows.
+  const findings = plan.findings.map((finding) => (isDelay(finding) ? withoutOffer(finding) : finding));
+  const forecast = describePlan({ ...plan, findings }, context);
+
+  const isRefused = !errorsOf(commandPlan.findings).every(canBeAccepted);
+  const isShown = (warning: GateFinding) => forecast.warnings.some((shown) => saysTheSame(shown, warning));
+  return {
+    ...forecast,
+    command,
+    consents,
+    ofCommand: { isRefused, warnings: warnings.filter((one) => !isShown(one)) },
+  };
+}
+
+function saysTheSame(shown: GateFinding, { message, hint = "" }: GateFinding): boolean {
+  return shown.message === message && (shown.hint ?? "").includes(hint);
+}
+
+/** Returns the sync command with the flags that it needs. The plan's ID limits what it accepts to this plan. */
+function commandFor(plan: OperationPlan, command: string): string {
+  const withFlags = withConsents(command, plan.findings);
+  const acceptsRisk = withFlags !== command || plan.findings.some(isDataRisk);
+  return acceptsRisk ? withPlanId(withFlags, plan) : command;
+}
+
+/** Lists every warning that has no other place in the comment. */
+function listWarnings(plan: OperationPlan, { command, shownCodes = [] }: ForecastContext): readonly GateFinding[] {
+  const isShownElsewhere = (finding: GateFinding) =>
+    isUpgraderConflict(finding) || isLoss(finding) || shownCodes.includes(finding.code);
+
+  const subject = { command, cluster: plan.safe.cluster, hasNeighbors: plan.hasNeighbors };
+  return completeFindings(plan, subject, inComment)
+    .filter((finding) => finding.severity === "warning" && !isShownElsewhere(finding))
+    .map((finding) => {
+      // Other evidence stays out of the comment, because it has values that were read from the cluster.
+      if (isAboutStorage(finding)) return { ...finding, isAwaited: undefined };
+      return { ...finding, evidence: [] };
+    });
+}
+
+const isDelay = (finding: GateFinding) => finding.isAwaited === true && !isBlocking(finding);
+
+/** Checks whether a finding lists the pods that a drain deletes or skips. */
+const isLoss = (finding: GateFinding) => finding.code.startsWith("drain_") && !isDelay(finding);
+
+/** Checks whether a finding is about replicated storage that no check covers, or that would block a drain. */
+const isAboutStorage = ({ code }: GateFinding) => code.startsWith("storage_");

@@ -1,0 +1,155 @@
+/** What a pull request's plan says about a damaged cluster. */
+
+import { describe, expect, it } from "vitest";
+import { forecastSync } from "../../src/action/plan-phase/forecast-sync.ts";
+import { errorsOf } from "../../src/health/gate.ts";
+import { planChanges } from "../../src/plan/plan-changes.ts";
+import { inComment } from "../../src/report/complete-hint.ts";
+import { completeFindings } from "../../src/report/operation/operation-plan.ts";
+import { renderComment } from "../../src/report/plan/render-comment.ts";
+import { isBlocking } from "../../src/report/render-findings.ts";
+import { escapeMarkdown, hintText } from "../../src/report/text/escape-markdown.ts";
+import { inMemory, memoryPorts, startRequestScene } from "../support/request-scene.ts";
+import { copyCommand } from "../support/shown-commands.ts";
+import { clusterToUpdate } from "../support/world/cluster-to-repair.ts";
+import { sysctl, upgrade } from "../support/world/lacking.ts";
+
+type Scene = Awaited<ReturnType<typeof clusterToUpdate>>;
+
+interface State {
+  readonly parts?: Readonly<Record<string, string>>;
+  readonly settings?: string;
+  readonly prepare?: (scene: Scene) => unknown;
+}
+
+const degradeStorage = ({ longhorn }: Scene) => Object.assign(longhorn, { numberOfReplicas: 4 });
+const changeSysctl = ({ repository }: Scene) => Object.assign(repository, { desired: sysctl.desired });
+const closedWindow = '    windows: [{ days: [sun], from: "03:00", to: "03:01", timezone: UTC }]\n';
+
+/** The release breaks the first node, and the pull request reverts it. */
+async function revertRelease(scene: Scene, command = "sync") {
+  scene.world.defects = ({ runs }) => (runs.version === "v1.13.9" ? [{ part: "kube-scheduler" }] : []);
+  await scene.operate(command);
+  scene.repository.desired = upgrade.config;
+}
+
+const withoutRollback = "    operations: { autoRevert: false }\n";
+const states = {
+  "an unhealthy node": { parts: { m2: "kube-scheduler" } },
+  "a dead kubelet": { parts: { m3: "kubelet" } },
+  "an etcd member down": { parts: { m3: "etcd" } },
+  "an etcd member down, and a sysctl": { parts: { m3: "etcd" }, prepare: changeSysctl },
+  "a cordoned node": { prepare: ({ world }) => Object.assign(world.at("m3"), { cordon: "other" }) },
+  "degraded storage": { prepare: degradeStorage },
+  "degraded storage, and a sysctl": { prepare: (scene) => [degradeStorage(scene), changeSysctl(scene)] },
+  "degraded storage, and an unhealthy node": { parts: { m2: "kube-scheduler" }, prepare: degradeStorage },
+  "a revert": { settings: withoutRollback, prepare: revertRelease },
+  "a revert in a closed window": {
+    settings: withoutRollback + closedWindow,
+    prepare: (scene) => revertRelease(scene, "sync --now"),
+  },
+} satisfies Record<string, State>;
+
+/** Returns the cluster, and the comment on the pull request with its repository's change. */
+async function openPull({ parts = {}, settings = "", prepare }: State, onMerge: string) {
+  const scene = await clusterToUpdate(parts, `${settings}    onMerge: ${onMerge}\n`);
+  await prepare?.(scene);
+
+  const { world } = scene;
+  const { cluster, files } = scene.request("sync");
+  const github = await startRequestScene();
+  const job = github.run();
+  const { signal } = job.repository;
+  const request = { cluster, files, selectors: ["all"], command: "diff all" };
+  const result = await planChanges(request, { openAccess: async () => memoryPorts(world).access }, { signal });
+  // The short configs of this world aren't valid for Talos, which would end the forecast early.
+  const nodes = result.safe.nodes.map((node) => ({ ...node, notes: node.notes.filter((note) => !isBlocking(note)) }));
+  const diff = { ...result, safe: { ...result.safe, nodes } };
+
+  const target = { sha: github.sha, settingsSha: github.sha, trusted: true, readBase: async () => undefined };
+  const selection = { ...request, target, clusters: [cluster] };
+  const repository = { ...job.repository, filesAt: () => files };
+  const forecast = await forecastSync(diff, selection, { ...job, ...inMemory(job.connector, world), repository });
+  return { ...scene, comment: renderComment(diff.safe, { forecast }).join("") };
+}
+
+const withoutIds = (text: string) => text.replaceAll(/@plan-\w+/g, "@plan");
+
+describe.each(["plan", "ask", "sync"])("with `onMerge: %s`", (onMerge) => {
+  it.each(Object.entries(states))("every warning of the dry run reaches the comment: %s", async (_, state) => {
+    const { comment, prepare } = await openPull(state, onMerge);
+    const findings = completeFindings(await prepare("sync --dry-run"), { command: "sync" }, inComment);
+    const warnings = findings.filter(({ severity }) => severity === "warning");
+    expect(warnings).not.toEqual([]);
+
+    for (const { code, message, hint = "", node } of warnings) {
+      const isMerged = new RegExp(`\`${code}\`\n>\n> Also affects .*\`${node}\``).test(comment);
+      if (!isMerged) expect(comment).toContain(escapeMarkdown(message));
+      // The comment offers the confirming command once, above the warnings.
+      const advice = code === "repair_risks_data" ? hint.replace(/ To accept.*/, "") : hint;
+      expect(withoutIds(comment)).toContain(withoutIds(hintText(advice)));
+    }
+  });
+
+  it("a routine update has no warning", async () => {
+    const { comment } = await openPull({}, onMerge);
+    expect(comment).not.toMatch(/WARNING|⏳|@plan/);
+  });
+
+  it("the offered repair names its risk, and has the plan's ID", async () => {
+    const { comment } = await openPull(states["an unhealthy node"], onMerge);
+    expect(comment).toMatch(/comment `\/talos sync @plan-\w+`.*can lose data/s);
+    expect(comment).not.toContain("--allow");
+  });
+
+  it("a flag that only a warning offers isn't part of the command", async () => {
+    const { comment, prepare } = await openPull(states["an etcd member down, and a sysctl"], onMerge);
+    const offered = copyCommand(comment, "sync");
+    expect([offered, errorsOf((await prepare(offered)).findings)]).toEqual(["/talos sync", []]);
+    expect(comment.includes("Merging starts a sync")).toBe(onMerge === "sync");
+  });
+
+  it("a flag that the command needs comes with its risk", async () => {
+    const downgrade = upgrade.config?.replaceAll("v1.13.8", "v1.13.7");
+    const { comment } = await openPull({ prepare: (scene) => (scene.repository.desired = downgrade) }, onMerge);
+    expect(comment).toMatch(/Merging won't change.*sync --allow downgrade @plan.*accepts this risk: Talos/s);
+  });
+});
+
+describe("the comment says what an automatic sync waits for", () => {
+  const forecastOf = async (state: State) => (await openPull(state, "sync")).comment.split("\n\n")[1];
+
+  it.each(["an unhealthy node", "degraded storage"] as const)("all nodes wait for %s", async (name) => {
+    expect(await forecastOf(states[name])).toContain("The sync would have to wait");
+  });
+
+  it.each(["a revert in a closed window", "degraded storage, and a sysctl"] as const)(
+    "no node waits: %s",
+    async (name) => {
+      expect(await forecastOf(states[name])).not.toContain("wait");
+    },
+  );
+
+  it("only the first node of a revert starts despite the storage", async () => {
+    const prepare = async ({ world, longhorn, operate, repository }: Scene) => {
+      const faulted = { state: "detached", robustness: "faulted" };
+      Object.defineProperty(longhorn, "status", { get: () => (world.reboots.includes("m3") ? faulted : {}) });
+      await operate("sync");
+      repository.desired = upgrade.config;
+    };
+    const { comment, operate, world } = await openPull({ prepare }, "sync");
+    await operate("sync");
+
+    expect(comment).toMatch(/update `m3`, then `m2`.*changes `m3` first, but `m2` would have to wait/);
+    expect(world.reboots.slice(2)).toEqual(["m3"]);
+  });
+});
+
+it("a warning about many nodes is shown once, without evidence", async () => {
+  const { comment } = await openPull(
+    { parts: { m1: "kube-scheduler", m2: "kube-scheduler", m3: "kube-scheduler" } },
+    "plan",
+  );
+  expect(comment.match(/node_not_ready/g)).toHaveLength(1);
+  expect(comment).not.toContain("kube-scheduler");
+});
