@@ -15,7 +15,15 @@ export interface SyncState {
   /** A user aborted a sync, and syncing hasn't been resumed since. */
   readonly isAborted?: boolean;
   readonly applied?: LastApplied;
+  /** Only read for the dashboard, and only if an operation is stuck. */
+  readonly defaultBranch?: DefaultBranchState;
 }
+
+/** Whether the default branch has changed the cluster's files since an operation began. `reason` isn't redacted. */
+export type DefaultBranchState =
+  | { readonly kind: "changed" }
+  | { readonly kind: "unchanged" }
+  | { readonly kind: "unknown"; readonly reason: string };
 
 export interface PendingPush {
   /** `#12`, or `the push of 3f9a1c2`. */

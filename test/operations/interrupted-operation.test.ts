@@ -167,6 +167,12 @@ describe("operate() while another operation is unfinished", () => {
     expect(text).toContain("w1 was left cordoned. w1 was left with a staged upgrade");
   });
 
+  it("lets a sync uncordon a node that already matches the repository, as after a revert", async () => {
+    const scene = await killedAfter("cordon w1", upgrade, { config, desired: config });
+    expect((await scene.operate("sync"))?.progress.state).toBe("succeeded");
+    expect(scene.world.at("w1").cordon).toBeUndefined();
+  });
+
   it("takes an etcd snapshot and leaves the journal in place", async () => {
     const scene = await killedAfter("install w1", upgrade);
     const { record } = scene.world;

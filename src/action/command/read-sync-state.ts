@@ -17,6 +17,7 @@ import { isBranchApproval } from "../../desired/cluster/is-branch-approval.ts";
 import { openRenderContext } from "../../desired/config/open-render-context.ts";
 import { identifyNodes } from "../../desired/layouts/identify-nodes.ts";
 import { openInspectAccess } from "../../open-cluster.ts";
+import { appliesDesiredState } from "../../operations/applies-desired-state.ts";
 import { formatPush, isApprovalFor, isOpen, readPushes } from "../../operations/on-merge/find-push.ts";
 import { checkedSha, type Pushes, type StoredBranch } from "../../operations/on-merge/merge-ports.ts";
 import type { LockState } from "../../operations/ports/cluster-lock.ts";
@@ -26,7 +27,6 @@ import { expiryOf, isAborted } from "../../operations/state/approval.ts";
 import type { Push } from "../../operations/state/merge-schema.ts";
 import type { OperationRecord } from "../../operations/state/operation-record.ts";
 import { isStopped } from "../../operations/state/operation-status.ts";
-import { definitionOf } from "../../operations/table.ts";
 import type { PendingPush, SyncState } from "../../report/sync-state.ts";
 import { journalOf } from "../../report/sync-state.ts";
 import { ignoreUserError } from "../../shared/errors.ts";
@@ -82,11 +82,6 @@ function isAbortInEffect({ cluster, sha }: StoredBranch, lock: LockState, { stor
 function endedUnsynced(push: Push, stored: Pushes["stored"]): boolean {
   // An open push has the timestamp of an earlier push here, which may be from the same second.
   return stored?.handled?.refusedAt === push.at && !isOpen(push, stored);
-}
-
-/** Checks whether the command applies configs or versions from Git, as `sync` does and `reboot` doesn't. */
-function appliesDesiredState(journal: OperationRecord): boolean {
-  return definitionOf(recordedCommand(journal)).traits.setsParts !== undefined;
 }
 
 /** Returns the latest push and its state, if its sync is waiting, is blocked, requires approval or has failed. */

@@ -48,7 +48,7 @@ export async function findMissingChanges(commits: Commits, cluster: Cluster, rep
   const base = await readMergeBase(github, { base: settingsSha, head: sha }, { signal });
   if (base === settingsSha) return [];
 
-  const listDifferences = await compareWithDefaultBranch(cluster, settingsSha, repository);
+  const { listDifferences } = await compareWithDefaultBranch(cluster, settingsSha, repository);
   const [changedOnDefaultBranch, differentInPull] = await Promise.all([listDifferences(base), listDifferences(sha)]);
   return changedOnDefaultBranch.filter((path) => differentInPull.includes(path));
 }
@@ -57,24 +57,30 @@ export async function findMissingChanges(commits: Commits, cluster: Cluster, rep
 export async function findChangedFiles({ sha, settingsSha }: Commits, cluster: Cluster, repository: JobRepository) {
   if (sha === settingsSha) return [];
 
-  const listDifferences = await compareWithDefaultBranch(cluster, settingsSha, repository);
+  const { listDifferences } = await compareWithDefaultBranch(cluster, settingsSha, repository);
   return listDifferences(sha);
 }
 
-/** Returns a function that lists the cluster's files that a commit doesn't share with the default branch. */
-async function compareWithDefaultBranch(cluster: Cluster, settingsSha: string, repository: JobRepository) {
+/**
+ * Returns the files and folders that a cluster's configs come from, and a function that lists the cluster's files that
+ * a commit doesn't share with the default branch.
+ */
+export async function compareWithDefaultBranch(cluster: Cluster, settingsSha: string, repository: JobRepository) {
   const { github, settingsPath, signal } = repository;
   const { watched, read } = await findSources(cluster, settingsSha, repository);
-  const idsAt = (commit: string) => listFileIds(github, commit, [...watched, ...read], { signal });
+  const isWatched = (file: string) => watched.some((path) => file === path || file.startsWith(`${path}/`));
+  const paths = [...watched, ...read.filter((file) => !isWatched(file))];
+  const idsAt = (commit: string) => listFileIds(github, commit, paths, { signal });
   const defaultBranchIds = await idsAt(settingsSha);
 
   // Unless a template reads them, ignore Markdown files and the settings, which always come from the default branch.
   const isConfig = (path: string) => read.includes(path) || (path !== settingsPath && !path.endsWith(".md"));
-  return async (commit: string) => {
+  const listDifferences = async (commit: string) => {
     const ids = await idsAt(commit);
-    const paths = [...new Set([...ids.keys(), ...defaultBranchIds.keys()])];
-    return paths.filter(isConfig).filter((path) => ids.get(path) !== defaultBranchIds.get(path));
+    const files = [...new Set([...ids.keys(), ...defaultBranchIds.keys()])];
+    return files.filter(isConfig).filter((path) => ids.get(path) !== defaultBranchIds.get(path));
   };
+  return { paths, listDifferences };
 }
 
 /**

@@ -8,8 +8,10 @@ import type { Sections } from "../../report/dashboard/render-dashboard.ts";
 import { inspectCluster } from "../../report/inspect/inspect-cluster.ts";
 import { readHistory } from "../../report/inspect/read-history.ts";
 import type { Status } from "../../report/status.ts";
+import { pendingOperation } from "../../report/sync-state.ts";
 import { UserError } from "../../shared/errors.ts";
 import { isDueForRenewal } from "../../shared/renewal.ts";
+import { checkDefaultBranch } from "../command/check-default-branch.ts";
 import { readSyncState } from "../command/read-sync-state.ts";
 import type { Job } from "../job/open-job.ts";
 import { sectionContext } from "./note-news.ts";
@@ -28,7 +30,12 @@ export async function readSections(cluster: Cluster, sha: string, job: Job): Pro
       inspectCluster({ ...request, selectors: ["all"], runsChecks: false }, ports, repository),
       readSyncState(cluster, sha, job),
     ]);
-    return composeNodes(report, sync, { ...context, redactor });
+    const operation = pendingOperation(sync, context);
+    const stuck = operation?.state === "stuck" ? operation.record : undefined;
+    const defaultBranch = stuck && (await checkDefaultBranch(stuck, { cluster, sha }, repository));
+    if (defaultBranch?.kind === "unknown")
+      publisher.log.info(`Cannot check the default branch: ${defaultBranch.reason}`);
+    return composeNodes(report, { ...sync, defaultBranch }, { ...context, redactor });
   };
   const readOperations = async () => composeOperations(await readHistory(request, ports, repository), context);
   const readAccess = async () => {

@@ -8,7 +8,7 @@ import { recordedCommand } from "../../operations/recorded-command.ts";
 import type { OperationState } from "../../operations/state/operation.ts";
 import { type JournalApproval, noNextRunCode } from "../../operations/state/operation-record.ts";
 import type { FinalState } from "../../operations/state/operation-status.ts";
-import { completeHints, inComment } from "../../report/complete-hint.ts";
+import { aboutCluster, completeHints, inComment } from "../../report/complete-hint.ts";
 import type { PauseOutlook } from "../../report/operation/describe-outlook.ts";
 import { describeSnapshot } from "../../report/operation/describe-snapshot.ts";
 import { requiresAction } from "../../report/operation/ending-status.ts";
@@ -17,6 +17,7 @@ import { buildPlanView } from "../../report/operation/operation-plan.ts";
 import { completeProgress } from "../../report/operation/resume-command.ts";
 import { shownState, stateText } from "../../report/operation/shown-state.ts";
 import { renderRefusal } from "../../report/render-error.ts";
+import { composeFindings } from "../../report/render-findings.ts";
 import { link } from "../../report/text/markdown.ts";
 import type { UserError } from "../../shared/errors.ts";
 import { shorten } from "../../shared/plain-text.ts";
@@ -24,6 +25,7 @@ import { commandPlace, replyPlace } from "../command/command-context.ts";
 import { publishPlan } from "../command/operation-plan.ts";
 import { composeStatusReply, writeStatus } from "../command/show-status.ts";
 import { operationCheckOf } from "../command/sync-check.ts";
+import { warnOfOutdatedResume } from "../command/warn-of-outdated-resume.ts";
 import { writeOutputs, writeSummary } from "../job/outputs.ts";
 import type { CommentPlace, Publisher } from "../job/publisher.ts";
 import type { SafeProgress } from "./saved-state.ts";
@@ -116,8 +118,19 @@ export async function reportLockCommand(
   const result = commentUrl ? link("the operation's comment", commentUrl) : link("the run", publisher.links.runUrl);
   const text = isUnlock ? "The lock is released." : `See ${result}.`;
   const title = stateText(shownState({ state, reason: progress?.reason }));
-  const status = composeStatusReply(verified, title, text, publisher);
+  const warnings = progress ? await repeatWarnings(progress, verified, publisher) : [];
+  const status = composeStatusReply(verified, title, [text, ...warnings].join("\n\n"), publisher);
   await writeStatus(commandPlace(verified.context, verified.operation.number), status, publisher);
+}
+
+/** Renders the warning about a newer default branch again, because the outcome of `continue` collapses its plan. */
+async function repeatWarnings(progress: SafeProgress, { cluster, context }: VerifiedOperation, publisher: Publisher) {
+  // A cancelled job can't read from GitHub anymore.
+  if (progress.state === "refused" || context.repository.signal.aborted) return [];
+
+  const findings = await warnOfOutdatedResume(progress, cluster, context, { hasEnded: true });
+  const completed = completeHints(publisher.redactor.data(findings), aboutCluster(cluster), inComment);
+  return composeFindings(completed).map(({ text }) => text.trim());
 }
 
 /** Explains why a command didn't run, in the job summary and in the command's comment. */

@@ -5,7 +5,9 @@ import { hasNeighbors } from "../../desired/cluster/neighbors.ts";
 import { type Review, reviewLastOperation } from "../../report/announce/review-last-operation.ts";
 import { inComment } from "../../report/complete-hint.ts";
 import { describeEnding } from "../../report/notice/describe-ending.ts";
+import type { DefaultBranchState } from "../../report/sync-state.ts";
 import { UserError } from "../../shared/errors.ts";
+import { checkDefaultBranch } from "../command/check-default-branch.ts";
 import type { Job } from "../job/open-job.ts";
 import { tell } from "../job/tell.ts";
 
@@ -32,10 +34,18 @@ export async function followUp(cluster: Cluster, matchesGit: boolean, job: Job):
   }
 }
 
+const hints: Readonly<Record<DefaultBranchState["kind"], string>> = {
+  unchanged: "Run `status` to see the nodes, and `continue` to resume.",
+  changed:
+    "The default branch has changed the cluster's files since the operation began. Run `status` to see the nodes, and `sync` to apply the default branch.",
+  unknown:
+    "The default branch couldn't be checked for newer changes. Run `status` to see the nodes. Then run `sync` if the cluster's files have changed since the operation began, and `continue` otherwise.",
+};
+
 async function updateNotice(
   review: Review,
   { cluster, matchesGit }: { cluster: Cluster; matchesGit: boolean },
-  { publisher }: Job,
+  { publisher, repository }: Job,
 ) {
   const { redactor, links } = publisher;
   const message = { audience: { people: [] }, clusters: [cluster] };
@@ -49,7 +59,8 @@ async function updateNotice(
   if (review.kind !== "unfinished") return;
 
   const { id, command, state, reason } = review.operation;
-  const hint = "Run `status` to see the nodes, and `continue` to resume.";
+  const defaultBranch = await checkDefaultBranch(review.operation, { cluster, sha: repository.run.sha }, repository);
+  const hint = hints[defaultBranch.kind];
   const safe = redactor.data({ command, cluster: cluster.name, reason: { code: "unfinished", message: reason, hint } });
   const notice = describeEnding(
     { ...safe, state, hasNeighbors: hasNeighbors(cluster) },

@@ -1,8 +1,12 @@
 /** `continue`: shows the plan for the rest of an operation, asks for confirmation and resumes it. */
 
-import { openGitRevision } from "../../adapters/workspace/git.ts";
+import { openGitRevision, withoutIgnored } from "../../adapters/workspace/git.ts";
 import { nameToConfirm, riskOf } from "../../chatops/command-table.ts";
+import { findChangedFiles } from "../../desired/cluster/find-changed-files.ts";
 import type { RepositoryFiles } from "../../desired/cluster/repository-files.ts";
+import { watchedPaths } from "../../desired/layouts/watched-paths.ts";
+import type { GateFinding } from "../../health/gate.ts";
+import { appliesDesiredState } from "../../operations/applies-desired-state.ts";
 import { noJournal } from "../../operations/continue-operation.ts";
 import { watchLock } from "../../operations/engine/watch-lock.ts";
 import { continueOperation } from "../../operations/operate.ts";
@@ -16,7 +20,7 @@ import { UserError } from "../../shared/errors.ts";
 import type { CommandCall, ExitCode } from "../terminal/command.ts";
 import { confirm } from "../terminal/confirm.ts";
 import { confirmBranch } from "../terminal/confirm-branch.ts";
-import type { Repository } from "../terminal/open-repository.ts";
+import { type Repository, settingsPath } from "../terminal/open-repository.ts";
 import { readCommand } from "../terminal/read-command.ts";
 import { describeOperation, executeWithProgress } from "../terminal/show-operation.ts";
 import { type ClusterSession, requesterOf, withCluster } from "../terminal/with-cluster.ts";
@@ -39,7 +43,8 @@ export async function runContinue(call: CommandCall): Promise<ExitCode> {
     };
 
     const prepared = await prepareResume(record, spec, ports, call);
-    const plan = describeOperation(prepared, spec.requester, output.reader);
+    const findings = [...(await warnOfOtherCheckout(call, session, record)), ...prepared.findings];
+    const plan = describeOperation({ ...prepared, findings }, spec.requester, output.reader);
     if (!output.json) output.write(renderTerminalOperation(plan, output.terminal));
     if (plan.next.kind === "refused") {
       if (output.json) output.writeJson(plannedJson(plan));
@@ -60,6 +65,28 @@ async function confirmWorkingTree(call: CommandCall, session: ClusterSession, re
   const { traits } = definitionOf(recordedCommand(record));
   const usesWorkingTree = record.revision === repository.files.revision;
   if (traits.runsHelmfile && usesWorkingTree) await confirmBranch(call, repository, cluster, traits);
+}
+
+/** Warns if the cluster's files in the checkout differ from those at the operation's commit, as after a revert. */
+async function warnOfOtherCheckout(
+  call: CommandCall,
+  { cluster, repository }: ClusterSession,
+  record: OperationRecord,
+): Promise<readonly GateFinding[]> {
+  if (record.revision === repository.files.revision || !appliesDesiredState(record)) return [];
+
+  const settings = settingsPath(call, repository.root);
+  const watched = await watchedPaths(cluster, repository.files, settings);
+  const isWatched = (file: string) => watched.some((path) => path === "." || `${file}/`.startsWith(`${path}/`));
+  const includes = (file: string) => isWatched(file) && file !== settings && !file.endsWith(".md");
+  const original = await filesAt(repository, record.revision);
+  const checkout = await withoutIgnored(repository.root, repository.files);
+  const evidence = await findChangedFiles(original, checkout, { includes, signal: call.signal });
+  if (evidence.length === 0) return [];
+
+  const message = "The cluster's files in your checkout differ from those that the operation began with";
+  const hint = `The operation resumes at its original commit ${record.revision.slice(0, 7)}, so it can install changes that were reverted. To apply your checkout, run \`sync\` instead.`;
+  return [{ code: "resume_outdated", severity: "warning", message, evidence, hint }];
 }
 
 /** Asks for confirmation before resuming. For a destructive operation, the user must type a name. */

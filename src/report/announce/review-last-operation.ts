@@ -17,7 +17,7 @@ export type Review =
   /** `isNews` means that nobody was notified: the CLI was killed or the next run never resumed the operation. */
   | { readonly kind: "unfinished"; readonly operation: Unfinished; readonly isNews: boolean };
 
-interface Unfinished extends Pick<OperationRecord, "id" | "command"> {
+interface Unfinished extends Pick<OperationRecord, "id" | "command" | "revision" | "startedAt"> {
   readonly state: OperationState;
   readonly reason: string;
 }
@@ -52,9 +52,9 @@ export async function reviewLastOperation({ lock, audit, clock }: ReviewPorts, a
     return { kind: last === undefined || last.state === "succeeded" ? "nothing-to-say" : "over" };
   }
 
-  const { id, command } = record;
+  const { id, command, revision, startedAt } = record;
   const unfinished = (state: OperationState, reason: string, { isNews = false } = {}): Review => {
-    return { kind: "unfinished", operation: { id, command, state, reason }, isNews };
+    return { kind: "unfinished", operation: { id, command, revision, startedAt, state, reason }, isNews };
   };
   const wasApprovedOnGitHub = record.approval !== undefined;
   if (isAbandoned(record, clock.now()))

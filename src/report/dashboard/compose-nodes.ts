@@ -36,7 +36,7 @@ export function composeNodes(report: Report, sync: SyncState, context: NodesCont
   // A stuck operation already explains its own push.
   const push = operation?.state !== "stuck" || sync.push?.isAfterOperation ? sync.push : undefined;
   const lines = [
-    operation && describeOperation(operation, push, context),
+    operation && describeOperation(operation, { ...sync, push }, context),
     !isRunning && describeHealth(report, context),
     !isRunning && push && describePush(push, context),
     !isRunning && sync.isAborted && describeAbort(context),
@@ -74,29 +74,35 @@ function describeVersions({ version, desiredVersion, kubernetesVersion }: Safe<N
   return `${plain(version)}${next}, ${plain(kubernetesVersion)}`;
 }
 
-function describeOperation(
-  { record, state, text }: PendingOperation,
-  push: PendingPush | undefined,
-  context: NodesContext,
-): string {
+function describeOperation({ record, state, text }: PendingOperation, sync: SyncState, context: NodesContext): string {
   const { redactor } = context;
-  const line = `${codeSpan(redactor.text(record.command))}: ${escapeMarkdown(redactor.text(text))}.`;
+  // Don't promise another attempt: a scheduled run doesn't resume an operation whose desired state has changed.
+  const summary = sync.defaultBranch?.kind === "changed" && record.status.kind === "paused" ? "paused" : text;
+  const line = `${codeSpan(redactor.text(record.command))}: ${escapeMarkdown(redactor.text(summary))}.`;
   if (state !== "stuck") return statusLine(state, line);
 
-  const advice = `${adviseOnStuck(record, push)} To discard the operation, comment \`abort\`.`;
+  const advice = `${adviseOnStuck(record, sync)} To discard the operation, comment \`abort\`.`;
   return statusLine(state, `${line} ${advise(advice, context)}`);
 }
 
-function adviseOnStuck({ status, nodes }: OperationRecord, push: PendingPush | undefined): string {
+const outdatedAdvice =
+  "The default branch has changed the cluster's files since this operation began, so resuming it could install changes that were reverted. To apply the default branch instead, comment `sync`. If the operation didn't cause the problem, resolve the problem first.";
+const uncheckedAdvice =
+  "The default branch couldn't be checked for newer changes. When the problem is resolved, comment `sync` if the cluster's files have changed since this operation began, and `continue` otherwise.";
+
+function adviseOnStuck({ status, nodes }: OperationRecord, { push, defaultBranch }: SyncState): string {
   // `continue` would resume the older commit.
+  if (defaultBranch?.kind === "changed") return outdatedAdvice;
+  // A push that only changes the settings can require a sync too.
   if (push?.state === "asks") return `When the problem is resolved, comment \`sync\` to apply ${push.name}.`;
-  if (status.kind === "interrupted") return "To resume, comment `continue`.";
 
   // `continue` would only repeat the rollback, and then fail again.
   const hasFailedRollback = status.kind === "failed" && nodes.some(({ phase }) => phase.kind === "reverting");
-  return hasFailedRollback
-    ? "Follow the next steps in its report."
-    : "When the problem is resolved, comment `continue`.";
+  if (hasFailedRollback) return "Follow the next steps in its report.";
+
+  if (defaultBranch?.kind === "unknown") return uncheckedAdvice;
+  if (status.kind === "interrupted") return "To resume, comment `continue`.";
+  return "When the problem is resolved, comment `continue`.";
 }
 
 function describeAbort(context: NodesContext): string {
