@@ -241,6 +241,15 @@ describe("an inline manifest", () => {
     ]);
   });
 
+  it("names the container and the namespace in JSON", () => {
+    const json = (privileged: boolean) => {
+      const pod = { metadata: { namespace: "prod", args }, spec: { containers: [{ name: "app", args, privileged }] } };
+      return { cluster: { inlineManifests: [{ name: "pods", contents: JSON.stringify(pod, undefined, 2) }] } };
+    };
+    const lines = shown({ live: json(false), desired: json(true) }).flat();
+    expect(lines.join()).toMatch(/"namespace": "prod".*"name": "app"/);
+  });
+
   it("names a container whose name comes after the change", () => {
     const withImage = (image: string) => manifest({ image, args, name: "app" }, { image: "b", args, name: "sidecar" });
     const lines = shown({ live: withImage("a:1"), desired: withImage("a:2") }).flat();
