@@ -26,8 +26,8 @@ export interface GateFinding extends Problem {
   readonly consent?: ConsentName;
   /** Unless it is refused, the operation waits or pauses for this finding. A pull request's forecast lists these. */
   readonly isAwaited?: boolean;
-  /** The nodes whose change waits for this finding. By default, all do, except repairs and reverts that pass their gates. */
-  readonly heldNodes?: readonly string[];
+  /** The work that waits for this finding. By default, all does, except repairs and reverts that pass their gates. */
+  readonly holds?: { readonly nodes: readonly string[]; readonly work: "any" | "disruptive" };
 }
 
 /** Returns the findings that block an operation. */

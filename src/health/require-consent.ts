@@ -46,7 +46,7 @@ export function withoutUselessOffers(findings: readonly GateFinding[]): readonly
   return errorsOf(findings).every(canBeAccepted) ? findings : findings.map(withoutOffer);
 }
 
-/** Removes the offer to accept a finding. An error that an automatic sync waits for is a warning with such an offer. */
+/** Removes the offer to accept a finding. An error that a repair tolerates is a warning with such an offer. */
 export function withoutOffer(finding: GateFinding): GateFinding {
   if (!canBeAccepted(finding)) return finding;
 

@@ -95,10 +95,15 @@ const namesPerItem = 200;
  * `others` lists the affected nodes other than the finding's own node.
  */
 function groupAlike(findings: Findings, isMany = isLarge) {
+  // A hint that lists all affected nodes is the same for each of them as it is.
+  const byHint = Map.groupBy(findings, ({ code, hint = "" }) => `${code} ${hint}`);
   // The index gives a finding its own group. Splitting at the node's name makes "m01 is off" equal to "m02 is off".
   const groups = Map.groupBy(findings, ({ node, code, severity, message, evidence, hint = "" }, index) => {
     if (node === undefined) return index;
-    return JSON.stringify([code, severity, [message, hint, ...evidence].map((text) => text.split(node))]);
+
+    const isSharedHint = byHint.get(`${code} ${hint}`)?.some((other) => other.node !== node);
+    const texts = [message, ...evidence].map((text) => text.split(node));
+    return JSON.stringify([code, severity, texts, isSharedHint ? [hint] : hint.split(node)]);
   });
 
   const otherNodesByFinding = new Map<Safe<GateFinding>, readonly string[]>();

@@ -13,6 +13,7 @@ import { inMemory, memoryPorts, startRequestScene } from "../support/request-sce
 import { copyCommand } from "../support/shown-commands.ts";
 import { clusterToUpdate } from "../support/world/cluster-to-repair.ts";
 import { sysctl, upgrade } from "../support/world/lacking.ts";
+import { needsNoReboot, versionedConfig } from "../support/world/sync-configs.ts";
 
 type Scene = Awaited<ReturnType<typeof clusterToUpdate>>;
 
@@ -39,6 +40,8 @@ const states = {
   "a dead kubelet": { parts: { m3: "kubelet" } },
   "an etcd member down": { parts: { m3: "etcd" } },
   "an etcd member down, and a sysctl": { parts: { m3: "etcd" }, prepare: changeSysctl },
+  "two unhealthy nodes": { parts: { m2: "kubelet", m3: "kubelet" } },
+  "an unreachable node": { prepare: (scene) => [degradeStorage(scene), scene.world.unreachable.add("m3")] },
   "a cordoned node": { prepare: ({ world }) => Object.assign(world.at("m3"), { cordon: "other" }) },
   "degraded storage": { prepare: degradeStorage },
   "degraded storage, and a sysctl": { prepare: (scene) => [degradeStorage(scene), changeSysctl(scene)] },
@@ -78,11 +81,15 @@ const withoutIds = (text: string) => text.replaceAll(/@plan-\w+/g, "@plan");
 describe.each(["plan", "ask", "sync"])("with `onMerge: %s`", (onMerge) => {
   it.each(Object.entries(states))("every warning of the dry run reaches the comment: %s", async (_, state) => {
     const { comment, prepare } = await openPull(state, onMerge);
+    expect(comment).not.toContain("<command>");
     const findings = completeFindings(await prepare("sync --dry-run"), { command: "sync" }, inComment);
     const warnings = findings.filter(({ severity }) => severity === "warning");
     expect(warnings).not.toEqual([]);
 
     for (const { code, message, hint = "", node } of warnings) {
+      // The diff has its own note about a downgrade.
+      if (code === "version_path" && comment.includes(message.replace(`${node}: `, ""))) continue;
+
       const isMerged = new RegExp(`\`${code}\`\n>\n> Also affects .*\`${node}\``).test(comment);
       if (!isMerged) expect(comment).toContain(escapeMarkdown(message));
       // The comment offers the confirming command once, above the warnings.
@@ -129,6 +136,23 @@ describe("the comment says what an automatic sync waits for", () => {
       expect(await forecastOf(states[name])).not.toContain("wait");
     },
   );
+
+  it("the nodes before a blocked drain don't wait", async () => {
+    const prepare = ({ world }: Scene) =>
+      ["m2", "m3"].map((name) => Object.assign(world.at(name), { cordon: "other" }));
+    expect(await forecastOf({ prepare })).toContain("changes `m2`, `m3` first, but `m1` would have to wait");
+  });
+
+  it("a config change goes ahead of a Kubernetes upgrade that waits", async () => {
+    const desired = versionedConfig({ machine: needsNoReboot, kubernetes: "v1.34.4" });
+    const prepare = (scene: Scene) => [degradeStorage(scene), Object.assign(scene.repository, { desired })];
+    expect(await forecastOf({ prepare })).toContain("first, but its later steps would have to wait");
+  });
+
+  it("the sync that an environment's reviewers approve waits for an unhealthy node", async () => {
+    const { comment } = await openPull({ ...states["an unhealthy node"], settings: "    environment: prod\n" }, "ask");
+    expect(comment).toMatch(/requests approval.*would have to wait.*only apply to the command.*This is a repair/s);
+  });
 
   it("only the first node of a revert starts despite the storage", async () => {
     const prepare = async ({ world, longhorn, operate, repository }: Scene) => {

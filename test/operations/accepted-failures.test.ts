@@ -143,7 +143,7 @@ describe("a node that a killed job has left drained", () => {
     const { world, prepare, operate, breakApp } = await killAfterReboot();
     breakApp();
     const { findings } = await prepare("upgrade m2");
-    expect(findings.find(({ code }) => code === "check_false")?.hint).toContain("so that change starts anyway");
+    expect(findings.find(({ code }) => code === "check_false")?.hint).toContain("so that change doesn't wait for it");
 
     expect(outcomeOf(await operate("upgrade m2", { process: withSlowSnapshot(world) }))).toBe("succeeded");
     expect(writesIn(world, /^(reboot|uncordon) /)).toEqual(["reboot m2", "reboot m2", "uncordon m2"]);
@@ -155,7 +155,7 @@ describe("a node that a killed job has left drained", () => {
     await world.time.elapse(10 * minute);
     breakApp();
     const { findings } = (await scene.continue())?.prepared ?? {};
-    expect(findings?.find(({ code }) => code === "check_false")?.hint).toContain("so that change starts anyway");
+    expect(findings?.find(({ code }) => code === "check_false")?.hint).toContain("so that change doesn't wait for it");
   });
 
   it.each(["shutdown m2", "reset m2", "upgrade m2"])(

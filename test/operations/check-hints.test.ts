@@ -144,7 +144,7 @@ describe("a plan with a failing check", () => {
 
     current.desired = sysctl.config;
     const { hint } = (await prepare("sync")).findings.find(({ code }) => code === "check_false") ?? {};
-    expect(hint).toMatch(/so that change starts anyway\.$/);
+    expect(hint).toMatch(/so that change doesn't wait for it\.$/);
   });
 
   it("promises no wait with --without-lock during an outage", async () => {

@@ -3,7 +3,13 @@
 import { describe, expect, it } from "vitest";
 import { UserError } from "../../src/shared/errors.ts";
 import { copyCommand } from "../support/shown-commands.ts";
-import { clusterToRepair, type Damage, schedulers, storageChecks } from "../support/world/cluster-to-repair.ts";
+import {
+  clusterToRepair,
+  clusterToUpdate,
+  type Damage,
+  schedulers,
+  storageChecks,
+} from "../support/world/cluster-to-repair.ts";
 import { nodesNamed, outcomeOf, upgrade } from "../support/world/lacking.ts";
 import { Longhorn } from "../support/world/longhorn.ts";
 import { noticeOf } from "../support/world/notice-of.ts";
@@ -203,15 +209,16 @@ describe.each(Object.entries(failures))("a waiting repair whose %s fails", (_, f
     expect([outcomeOf(await scene.continue({ process })), replicas]).toEqual(["succeeded", [3, 3]]);
   });
 
-  it("keeps a wait that has begun, even if the plan expected none", async () => {
+  it.each([4, 9])("keeps the wait of a node that has recovered since the plan: minute %i", async (from) => {
     const scene = await twoRepairs();
     const { world } = scene;
     const recover = fail(world);
     const { process, replicas } = watchRebuild(scene, () => {
       recover();
-      world.time.after(4 * minute, () => world.time.after(3 * minute, fail(world)));
+      world.time.after(from * minute, () => world.time.after(4 * minute, fail(world)));
     });
-    expect([outcomeOf(await scene.operate("sync", { process })), replicas]).toEqual(["succeeded", [3, 3]]);
+    const outcome = outcomeOf(await scene.operate("sync", { process }));
+    expect([outcome, replicas, wasDrained(world, "m2")]).toEqual(["succeeded", [3, 3], true]);
   });
 
   it("pauses if the failure lasts, and its hint leads to the repair", async () => {
@@ -227,6 +234,16 @@ describe.each(Object.entries(failures))("a waiting repair whose %s fails", (_, f
     expect(hint).toContain("at the risk of losing data");
     expect([outcomeOf(await scene.operate(copyCommand(hint, "sync"))), world.reboots.length]).toEqual(["succeeded", 2]);
   });
+});
+
+it("a repair keeps its planned wait if the node before it looks healthy for a while", async () => {
+  const { world, longhorn, prepare, operate } = await clusterToUpdate({ m1: "kube-scheduler", m2: "kube-scheduler" });
+  longhorn.replicaNodes = ["m2"];
+  world.pullMs = minute;
+  const { value: digest, parts } = (await prepare("sync")).digest;
+  world.time.after(30_000, () => world.at("m1").broken.follow([]));
+
+  expect([outcomeOf(await operate("sync", { approval: { digest, parts } })), world.reboots]).toEqual(["waiting", []]);
 });
 
 describe("the first repair after another operation", () => {
@@ -415,6 +432,19 @@ it("a repair without a reboot doesn't wait for the storage", async () => {
 });
 
 describe("the plan of a repair", () => {
+  it("says that a second node doesn't wait if it is still cordoned after its reboot", async () => {
+    const scene = await clusterToUpdate({}, "    operations: { autoRevert: false }\n");
+    const { world, repository } = scene;
+    world.defects = ({ runs }) =>
+      runs.version === "v1.13.9" && world.reboots.length > 1 ? [{ part: "kube-scheduler" }] : [];
+    await scene.operate("sync");
+    for (const one of world.nodes) world.follow(one);
+    await world.time.elapse(minute);
+
+    repository.desired = upgrade.config;
+    expect((await storageWarningOf(scene))?.message).toBe("The repair reboots m2, m3 without waiting for Longhorn");
+  });
+
   it.each([
     { parts: schedulers, names: "m1" },
     { parts: { m2: "kube-scheduler", m3: "kubelet" }, names: "m2, m3" },
@@ -433,6 +463,6 @@ describe("the plan of a repair", () => {
     const { prepare, longhorn } = await damagedCluster();
     longhorn.numberOfReplicas = 4;
     const { hint } = (await prepare("sync")).findings.find(({ code }) => code === "check_false") ?? {};
-    expect(hint).toContain("Changing m1 may fix the check, so that change starts anyway. The other nodes wait");
+    expect(hint).toContain("Changing m1 may fix the check, so that change doesn't wait for it. The other nodes wait");
   });
 });

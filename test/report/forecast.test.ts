@@ -91,3 +91,19 @@ it.each<{ name: string; forecast: Partial<SyncForecast>; isBehind?: boolean; lin
 ])("renderComment() says $name", ({ forecast, isBehind, line }) => {
   expect(commentOf(forecast, { isBehind })).toContain(line);
 });
+
+it("renderComment() merges the warnings of many nodes, even if their hint lists them all", () => {
+  const hint = "Run `/talos sync --exclude w1,w2,w3`.";
+  const warnings = ["w1", "w2", "w3"].map(
+    (node) =>
+      ({
+        code: "node_not_ready",
+        severity: "warning",
+        message: `${node} is not ready`,
+        evidence: [],
+        hint,
+        node,
+      }) as const,
+  );
+  expect(commentOf({ warnings }).match(/node_not_ready/g)).toHaveLength(1);
+});

@@ -2,7 +2,7 @@
 
 import { errorsOf, type GateFinding } from "../../health/gate.ts";
 import { isUpgraderConflict } from "../../health/gates/gate-upgraders.ts";
-import { canBeAccepted, isDataRisk, listNeededConsents, withoutOffer } from "../../health/require-consent.ts";
+import { canBeAccepted, isDataRisk, listNeededConsents } from "../../health/require-consent.ts";
 import type { OperationPlan } from "../../operations/engine/planning/operation-spec.ts";
 import type { LockState } from "../../operations/ports/cluster-lock.ts";
 import { writeIds } from "../../operations/state/object-change.ts";
@@ -20,15 +20,22 @@ interface ForecastContext {
 
 /** Describes a plan that a merge and a command would both run. */
 export function describePlan(plan: OperationPlan, context: ForecastContext) {
-  const { nodes, taskKinds = [], estimate, runCount, objects, findings, undelayedNodes, redactor } = plan;
-  const { lock } = context;
+  const { nodes, taskKinds = [], estimate, runCount, objects, undelayedNodes, redactor } = plan;
+  const { command, lock, shownCodes = [] } = context;
+  const findings = completeFindings(
+    plan,
+    { command, cluster: plan.safe.cluster, hasNeighbors: plan.hasNeighbors },
+    inComment,
+  );
   const runningOperation = lock?.kind === "operation" && !lock.expired ? lock.holder.name : undefined;
-  const delays = findings.filter((finding) => isDelay(finding) && isPlanLine(finding)).map(({ message }) => message);
+  const delays = findings
+    .filter((finding) => isDelay(finding) && isPlanLine(finding))
+    .map(({ message }): string => message);
   if (runningOperation) delays.push(`${runningOperation} is running an operation`);
 
   for (const id of writeIds(objects)) redactor.allow(id);
   return redactor.data({
-    command: commandFor(plan, context.command),
+    command: commandFor(plan, command),
     consents: listNeededConsents(findings),
     work: {
       nodes: nodes.filter(({ unchanged }) => !unchanged).map(({ node }) => node.name),
@@ -40,7 +47,7 @@ export function describePlan(plan: OperationPlan, context: ForecastContext) {
     objects,
     conflicts: findings.filter(isUpgraderConflict),
     losses: findings.filter(isLoss),
-    warnings: listWarnings(plan, context),
+    warnings: listWarnings(findings, shownCodes),
     writeIds: writeIds(objects),
     blockers: findings.filter(isBlocking).map(({ message }) => message),
     delays,
@@ -54,9 +61,7 @@ export function describePlan(plan: OperationPlan, context: ForecastContext) {
  */
 export function describeAutomaticPlan(plan: OperationPlan, commandPlan: OperationPlan, context: ForecastContext) {
   const { command, consents, warnings } = describePlan(commandPlan, context);
-  // A command may get past the waits of an automatic sync without a flag. Only its own plan knows.
-  const findings = plan.findings.map((finding) => (isDelay(finding) ? withoutOffer(finding) : finding));
-  const forecast = describePlan({ ...plan, findings }, context);
+  const forecast = describePlan(plan, context);
 
   const isRefused = !errorsOf(commandPlan.findings).every(canBeAccepted);
   const isShown = (warning: GateFinding) => forecast.warnings.some((shown) => saysTheSame(shown, warning));
@@ -80,12 +85,11 @@ function commandFor(plan: OperationPlan, command: string): string {
 }
 
 /** Lists every warning that has no other place in the comment. */
-function listWarnings(plan: OperationPlan, { command, shownCodes = [] }: ForecastContext): readonly GateFinding[] {
+function listWarnings(findings: readonly GateFinding[], shownCodes: readonly string[]): readonly GateFinding[] {
   const isShownElsewhere = (finding: GateFinding) =>
     isUpgraderConflict(finding) || isLoss(finding) || shownCodes.includes(finding.code);
 
-  const subject = { command, cluster: plan.safe.cluster, hasNeighbors: plan.hasNeighbors };
-  return completeFindings(plan, subject, inComment)
+  return findings
     .filter((finding) => finding.severity === "warning" && !isShownElsewhere(finding))
     .map((finding) => {
       // Other evidence stays out of the comment, because it has values that were read from the cluster.
@@ -97,7 +101,7 @@ function listWarnings(plan: OperationPlan, { command, shownCodes = [] }: Forecas
 const isDelay = (finding: GateFinding) => finding.isAwaited === true && !isBlocking(finding);
 
 /** Checks whether a finding lists the pods that a drain deletes or skips. */
-const isLoss = (finding: GateFinding) => finding.code.startsWith("drain_") && !isDelay(finding);
+const isLoss = ({ code }: GateFinding) => ["drain_deletes_pods", "drain_loses_data", "drain_skipped"].includes(code);
 
 /** Checks whether a finding is about replicated storage that no check covers, or that would block a drain. */
 const isAboutStorage = ({ code }: GateFinding) => code.startsWith("storage_");

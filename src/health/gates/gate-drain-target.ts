@@ -37,7 +37,8 @@ export function gateDrainTarget(
   const fix = "Fix one of the other nodes first, or remove its cordon or new taint.";
   const skip = "To stop the pods with their node, run `<command> --no-drain`.";
   const hint = hasAnyGuardedData(observation) ? fix : `${fix} ${skip}`;
-  return [{ code: "drain_without_target", severity: "error", message, evidence, hint, node: name }];
+  const holds = { nodes: [name], work: "disruptive" } as const;
+  return [{ code: "drain_without_target", severity: "error", message, evidence, hint, node: name, holds }];
 }
 
 /** Checks whether a budget guards data on any node, because `--no-drain` would apply to all nodes of the command. */

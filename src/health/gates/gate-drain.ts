@@ -31,7 +31,7 @@ export function gateDrain(
   const evicted = byTalos ? evictable : evictedByUs;
 
   const findings = gateBudgets(observation, observed, policy).map(
-    (finding): GateFinding => ({ ...finding, isAwaited: true, heldNodes: [node] }),
+    (finding): GateFinding => ({ ...finding, isAwaited: true, holds: { nodes: [node], work: "disruptive" } }),
   );
   if (deletable.length > 0) findings.push(describeDeletion(node, deletable));
   if (skip || skippedPods.length > 0) findings.push(describeSkippedPods(node, skippedPods, { skip, byTalos }));

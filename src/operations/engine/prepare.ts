@@ -6,16 +6,16 @@ import type { Abortable } from "../../health/probes.ts";
 import { UserError } from "../../shared/errors.ts";
 import { retryOutage } from "../execution/poll.ts";
 import { tolerateTransientErrors } from "../rules/obstacles.ts";
+import { bindStorageWaits } from "./gates/bind-storage-waits.ts";
 import { withCommonGates } from "./gates/common-gates.ts";
 import { withManualChanges } from "./gates/gate-manual-changes.ts";
 import { withRevertHints } from "./gates/gate-takeover.ts";
+import { listUndelayed } from "./gates/list-undelayed.ts";
 import { withAbsenceHints } from "./planning/absence-hints.ts";
 import type { ExecutablePlan, LockReading } from "./planning/executable-plan.ts";
-import { listUndelayed } from "./planning/list-undelayed.ts";
 import type { OperationDefinition } from "./planning/operation-definition.ts";
 import type { OperatePorts, OperationSpec, PreparePorts } from "./planning/operation-spec.ts";
 import { withBatches, withRevertOrder } from "./planning/plan-batches.ts";
-import { withUndrainable } from "./planning/plan-repair.ts";
 import { withTakeover } from "./planning/plan-takeover.ts";
 import { withTime } from "./planning/plan-time.ts";
 import { requireLookups } from "./planning/require-lookups.ts";
@@ -44,7 +44,7 @@ export async function prepare(
   let plan = await definition.plan(spec, inputs, ports, { signal: options.signal });
   // The order matters: the batches depend on the inherited reverts, and the time estimate depends on the batches.
   plan = withTakeover(plan, spec, inputs, ports);
-  plan = withUndrainable(plan, spec);
+  plan = bindStorageWaits(plan, spec);
   plan = withRevertOrder(plan, spec);
   plan = withBatches(plan, spec);
   const isTimed = definition.isTimed?.(spec.command);
@@ -62,7 +62,7 @@ export async function prepare(
   const prepared = {
     ...gated.prepared,
     findings: withRevertHints(
-      findings.map(({ heldNodes: _, ...finding }) => finding),
+      findings.map(({ holds: _, ...finding }) => finding),
       plan,
       spec.previous ?? inputs.found,
     ),

@@ -8,6 +8,7 @@
 import type { OperationSettings } from "../../desired/cluster/cluster.ts";
 import { asWait, type GateCode, type GateFinding } from "../../health/gate.ts";
 import type { Consents } from "../../health/intent.ts";
+import { withoutOffer } from "../../health/require-consent.ts";
 import type { ConsentName } from "../../shared/consents.ts";
 import type { ErrorCode } from "../../shared/errors.ts";
 
@@ -212,5 +213,7 @@ export function tolerateTransientErrors(
     const name = obstacleOf(finding);
     return finding.severity === "error" && name !== undefined && (hasStarted || !refuses(obstacles[name]));
   };
-  return findings.map((finding) => (isWaitedFor(finding) ? asWait(finding) : finding));
+  // An automatic sync can't accept a risk, and only the plan of a command knows which flags that command needs.
+  const toWait = (finding: GateFinding) => asWait(isUnattended ? withoutOffer(finding) : finding);
+  return findings.map((finding) => (isWaitedFor(finding) ? toWait(finding) : finding));
 }

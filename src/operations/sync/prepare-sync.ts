@@ -196,9 +196,10 @@ function noteClosedWindow(work: SyncWork, { command, cluster }: SyncSpec, { cloc
   const { repairs = [] } = work.intent;
   const needsWindow = work.forecasts.filter((one) => kindOf(one).some((kind) => kind !== "config"));
   const names = needsWindow.map(({ drift }) => nameOf(drift));
-  const heldNodes = names.filter((name) => !repairs.includes(name));
-  const onlyRepairs = heldNodes.length === 0 && new Set(names).size === names.length;
-  return onlyRepairs ? [] : [{ ...closed, severity: "info", evidence: [], isAwaited: true, heldNodes }];
+  const nodes = names.filter((name) => !repairs.includes(name));
+  const onlyRepairs = nodes.length === 0 && new Set(names).size === names.length;
+  if (onlyRepairs) return [];
+  return [{ ...closed, severity: "info", evidence: [], isAwaited: true, holds: { nodes, work: "disruptive" } }];
 }
 
 /**

@@ -29,7 +29,7 @@ export interface MergeNoticeContext extends ReportContext {
   readonly command: string;
   /** The `--allow` names in `command`. */
   readonly consents?: readonly ConsentName[];
-  /** The command accepts a risk to data, which only its plan describes. */
+  /** The command confirms a repair that can lose data. */
   readonly risksData?: boolean;
   /** Set if this run waits for the environment's reviewers. */
   readonly environment?: string;
@@ -119,7 +119,10 @@ function findCause(
   findings: readonly GateFinding[],
   { command, environment, risksData }: MergeNoticeContext,
 ): Problem & { readonly node?: string } {
-  const request = `Read the plan, then comment \`${command}\`.`;
+  // The command confirms the plan, so the risk and the command share a sentence.
+  const request = risksData
+    ? `Read the plan, then comment \`${command}\`, which reboots a node without waiting for the storage and can lose data.`
+    : `Read the plan, then comment \`${command}\`.`;
   if (notice.kind === "waiting") return { message: notice.reason, hint: "The next scheduled run will check again." };
   if (notice.kind === "suspended") return { message: abortedEarlier, hint: request };
   if (notice.kind === "asked" || notice.kind === "outdated") {

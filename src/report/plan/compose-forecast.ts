@@ -110,7 +110,7 @@ function commandDiffers({ ofCommand, blockers, consents = [] }: SyncForecast): b
 
 function commandText({ command }: SyncForecast, { isRefused, warnings }: NonNullable<SyncForecast["ofCommand"]>) {
   const lead = isRefused
-    ? `**A command would be refused now.** For details, comment ${codeSpan(`/talos ${command} --dry-run`)}.`
+    ? `**A command would be refused now.** ${detailsText(command)}`
     : `**A command doesn't wait for the same things as a merge.** To sync before merging, comment ${codeSpan(`/talos ${command}`)}.`;
   return warnings.length === 0 ? lead : `${lead} The following warnings only apply to the command.`;
 }
@@ -178,8 +178,9 @@ function workText(work: SyncForecast["work"], state: BranchState): readonly stri
 }
 
 /** Says whether the sync has to wait, and which nodes change before that. */
-function delayText({ work, delays, warnings = [] }: SyncForecast): readonly string[] {
-  const reasons = warnings.some(({ isAwaited }) => isAwaited) ? [...delays, "See the warnings below"] : delays;
+function delayText({ work, blockers, delays, warnings = [] }: SyncForecast): readonly string[] {
+  const awaitsWarning = blockers.length === 0 && warnings.some(({ isAwaited }) => isAwaited);
+  const reasons = awaitsWarning ? [...delays, "See the warnings below"] : delays;
   const { nodes = [], undelayedNodes = [] } = work ?? {};
   if (undelayedNodes.length === 0) return reasonsText("⏳ **The sync would have to wait:**", reasons);
 
@@ -207,7 +208,12 @@ function reasonsText(label: string, reasons: readonly string[]): readonly string
 /** Suggests the next command, unless `subjectText` already did. */
 function nextText(forecast: SyncForecast): readonly string[] {
   const { command, onMerge, blockers, unknown } = forecast;
-  if (blockers.length > 0 || unknown) return [`For details, comment ${codeSpan(`/talos ${command} --dry-run`)}.`];
+  if (blockers.length > 0 || unknown) return [detailsText(command)];
   if (onMerge === "plan" || hasConflict(forecast) || commandDiffers(forecast)) return [];
   return [`To sync before merging, comment ${codeSpan(`/talos ${command}`)}.`];
+}
+
+/** Suggests a dry run. It accepts nothing, so it needs no plan ID, which could be out of date by then. */
+function detailsText(command: string): string {
+  return `For details, comment ${codeSpan(`/talos ${command.replace(/ @plan-\w+/, "")} --dry-run`)}.`;
 }

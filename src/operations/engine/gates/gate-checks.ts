@@ -15,7 +15,7 @@ import { hashAccepted, splitAccepted } from "../../rules/accepted-failures.ts";
 import { offerToAccept } from "../../rules/describe-checks.ts";
 import { acceptsFailures, blocksNode, isWorse } from "../../rules/failing-checks.ts";
 import { guardsRevert, isRemedy } from "../../rules/revert-first.ts";
-import { isCordonedSinceReboot, isRevertOf } from "../../rules/rollout-scope.ts";
+import { isRevertOf } from "../../rules/rollout-scope.ts";
 import { bindParts } from "../planning/bind-plan.ts";
 import { acceptedPrefix } from "../planning/compare-digests.ts";
 import {
@@ -25,7 +25,7 @@ import {
   listDisruptiveWork,
 } from "../planning/executable-plan.ts";
 import type { OperationSpec, PreparePorts } from "../planning/operation-spec.ts";
-import { forecastRepairs } from "./forecast-repairs.ts";
+import { forecastRepairs, listCordonedSinceReboot } from "./forecast-repairs.ts";
 
 interface CheckResults {
   readonly failures: readonly CheckFailure[];
@@ -124,17 +124,17 @@ function describeBlocking(failure: CheckFailure, exempt: readonly string[], plan
   const blocksAnyChange = isWorse(failure, plan.carryover?.checkBaseline) && !isAllExempt(plan, exempt);
   const isAwaited = blocksAnyChange || hasDisruptiveWork(plan, exempt);
   const hint = [finding.hint, describeEffect(failure, exempt, isAwaited), isAwaited && offerToAccept(check)];
-  const heldNodes = namesWithout(blocksAnyChange ? plan.intent.nodes : listDisruptiveWork(plan), exempt);
-  return { ...asWarning(finding), isAwaited, heldNodes, hint: hint.filter(Boolean).join(" ") };
+  const holds = { nodes: listOthers(plan, exempt), work: blocksAnyChange ? "any" : "disruptive" } as const;
+  return { ...asWarning(finding), isAwaited, holds, hint: hint.filter(Boolean).join(" ") };
 }
 
 function describeSkipped(finding: GateFinding, exempt: readonly string[], plan: ExecutablePlan): GateFinding {
   const hint = describeEffect({}, exempt, !isAllExempt(plan, exempt));
-  return { ...asWarning(finding), isAwaited: true, heldNodes: namesWithout(plan.intent.nodes, exempt), hint };
+  return { ...asWarning(finding), isAwaited: true, holds: { nodes: listOthers(plan, exempt), work: "any" }, hint };
 }
 
-function namesWithout(work: readonly NodeIntent[], exempt: readonly string[]): readonly string[] {
-  return work.map(({ node }) => node.name).filter((name) => !exempt.includes(name));
+function listOthers({ intent }: ExecutablePlan, exempt: readonly string[]): readonly string[] {
+  return intent.nodes.map(({ node }) => node.name).filter((name) => !exempt.includes(name));
 }
 
 /** Checks whether all of the plan's changes are on exempt nodes. False for a plan that only verifies nodes. */
@@ -162,29 +162,18 @@ function listExempt(check: HealthCheck | undefined, plan: ExecutablePlan, spec: 
   return intent.nodes.filter(isExempt).map(({ node }) => node.name);
 }
 
-/** Lists the nodes that don't wait for checks that can't run. With `--allow failing-checks`, the checks do run. */
-function listCordonedSinceReboot(plan: ExecutablePlan, { previous }: OperationSpec): readonly string[] {
-  if (acceptsFailures(plan.intent.consents)) return [];
-
-  const { observation } = plan.prepared;
-  const entries = new Map((previous?.nodes ?? plan.unverifiedNodes)?.map((entry) => [entry.name, entry]));
-  return observation.nodes
-    .filter((observed) => isCordonedSinceReboot(entries.get(observed.node.name), observed, observation))
-    .map(({ node }) => node.name);
-}
-
 function describeEffect(
   { check, causes }: Partial<CheckFailure>,
   exempt: readonly string[],
   isAwaited: boolean,
 ): string {
   if (check !== undefined && !guardsAll(check)) {
-    const exception = exempt.length === 0 ? "" : ` The change to ${exempt.join(", ")} starts anyway.`;
+    const exception = exempt.length === 0 ? "" : ` The change to ${exempt.join(", ")} doesn't wait for it.`;
     return `The operation waits for the check only before it takes a node down or upgrades Kubernetes, and pauses if the wait times out.${exception}`;
   }
   if (exempt.length > 0) {
     const others = isAwaited ? " The other nodes wait until the check passes." : "";
-    return `Changing ${exempt.join(", ")} may fix the check, so that change starts anyway.${others}`;
+    return `Changing ${exempt.join(", ")} may fix the check, so that change doesn't wait for it.${others}`;
   }
 
   const nodes = causes?.every(({ node }) => node !== undefined) ? "the listed nodes" : "each node";

@@ -56,7 +56,7 @@ export function changedSince({ digestParts, nodes }: OperationRecord, now: PlanD
     const node = part.slice(slash + 1);
 
     // A resumed operation reads its repairs, accepted failures, reverts and pending Jobs from the journal.
-    if (["repair", "undrainable", "accepted"].includes(kind)) return false;
+    if (["repair", "undrainable", "storage-wait", "accepted"].includes(kind)) return false;
     if ([revertsPart, lastRebootPart, owedJobsPart].includes(part)) return false;
     // Kubernetes objects change during the operation, which only writes the objects that were approved.
     if (kind === "manifest") return false;
@@ -121,6 +121,7 @@ const partTitles = new Map([
   ["place", "the role or the address"],
   ["repair", "the health"],
   ["undrainable", "the kubelet"],
+  ["storage-wait", "the wait before the repair"],
   ["accepted", "the failing checks"],
   ["reboot", "the reboot mode"],
 ]);

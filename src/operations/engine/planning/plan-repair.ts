@@ -3,14 +3,11 @@
 import type { NodeDiff } from "../../../diff/node-diff.ts";
 import { isApiDown } from "../../../health/api-outage.ts";
 import { type NodeIntent, type OperationIntent, rollsOutConfig } from "../../../health/intent.ts";
-import { hasStorageCheck } from "../../../health/operators/table.ts";
-import { canDrain, findUnhealthyNodes } from "../../../health/repair.ts";
+import { findUnhealthyNodes } from "../../../health/repair.ts";
 import { atLeast } from "../../../talos/images/talos-version.ts";
-import { undrainablePrefix } from "../../rules/await-storage.ts";
 import { hasSentComponent } from "../../state/node-attempt.ts";
 import { openChangeOf } from "../../state/operation-record.ts";
 import { stateOf } from "../../state/operation-status.ts";
-import { bindParts } from "./bind-plan.ts";
 import { changedNodes } from "./compare-digests.ts";
 import type { ExecutablePlan, PlanInputs } from "./executable-plan.ts";
 import type { OperationSpec } from "./operation-spec.ts";
@@ -102,27 +99,6 @@ export function withRepairs(
   repairable: readonly string[] | undefined,
 ): OperationIntent {
   return { ...intent, repairs: repairable?.filter((name) => changing.some(({ node }) => node.name === name)) };
-}
-
-/**
- * Binds the plan to the repairs whose nodes can't be drained, and which therefore don't wait for the storage.
- *
- * Only a plan for approval takes them from the observation, and a resumed operation has them in its journal. A kubelet
- * that fails later can neither add a node nor void the approval.
- */
-export function withUndrainable(plan: ExecutablePlan, spec: OperationSpec): ExecutablePlan {
-  const { cluster, previous, approvedParts } = spec;
-  if (previous !== undefined || !hasStorageCheck(cluster.checks)) return plan;
-
-  const { intent, prepared, replacedNodes = [] } = plan;
-  const repairs = new Set([...(intent.repairs ?? []), ...replacedNodes]);
-  const partOf = (name: string) => `${undrainablePrefix}${name}`;
-  const isUndrainable = (name: string) =>
-    approvedParts ? partOf(name) in approvedParts : !canDrain(prepared.observation, name);
-
-  const rebooting = intent.nodes.flatMap(({ node, disrupts }) => (disrupts && repairs.has(node.name) ? node.name : []));
-  const parts = rebooting.filter(isUndrainable).map((name) => [partOf(name), name] as const);
-  return parts.length === 0 ? plan : { ...plan, prepared: bindParts(prepared, parts) };
 }
 
 /** Lists the unhealthy nodes that the plan neither repairs nor waits for, because of `--allow unhealthy-nodes`. */

@@ -1,8 +1,10 @@
 import type { Node } from "../../../desired/cluster/cluster.ts";
 import type { GateFinding } from "../../../health/gate.ts";
 import { evaluateGates } from "../../rules/evaluate-gates.ts";
-import type { ExecutablePlan } from "./executable-plan.ts";
-import type { OperationSpec } from "./operation-spec.ts";
+import { isDisruptive, type PlannedTask } from "../../state/planned-task.ts";
+import type { ExecutablePlan } from "../planning/executable-plan.ts";
+import type { OperationSpec } from "../planning/operation-spec.ts";
+import { listWork } from "./forecast-repairs.ts";
 
 /**
  * Lists the nodes that change before the operation has to wait for one of the findings.
@@ -14,11 +16,14 @@ export function listUndelayed(plan: ExecutablePlan, findings: readonly GateFindi
   const delays = findings.filter(({ isAwaited }) => isAwaited);
   if (delays.length === 0) return undefined;
 
-  const isHeld = (node: Node) =>
-    delays.some(({ heldNodes }) => heldNodes?.includes(node.name) ?? !startsAsRemedy(node, plan, spec));
-  const changing = plan.prepared.nodes.flatMap(({ node, unchanged }) => (unchanged ? [] : node));
-  const firstHeld = changing.findIndex(isHeld);
-  return changing.slice(0, firstHeld === -1 ? undefined : firstHeld).map(({ name }) => name);
+  const isHeld = (task: PlannedTask, { holds }: GateFinding) => {
+    const { node } = task.intent;
+    if (holds === undefined) return !startsAsRemedy(node, plan, spec);
+    return holds.nodes.includes(node.name) && (holds.work === "any" || isDisruptive(task));
+  };
+  const work = listWork(plan, spec);
+  const firstHeld = work.findIndex(({ task }) => delays.some((delay) => isHeld(task, delay)));
+  return [...new Set(work.slice(0, firstHeld === -1 ? undefined : firstHeld).map(({ name }) => name))];
 }
 
 /** Checks whether the node's change is a repair or a revert that passes its own gates. */
