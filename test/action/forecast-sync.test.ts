@@ -9,8 +9,10 @@ import { completeFindings } from "../../src/report/operation/operation-plan.ts";
 import { renderComment } from "../../src/report/plan/render-comment.ts";
 import { isBlocking } from "../../src/report/render-findings.ts";
 import { escapeMarkdown, hintText } from "../../src/report/text/escape-markdown.ts";
+import { memoryFiles } from "../support/memory-files.ts";
 import { inMemory, memoryPorts, startRequestScene } from "../support/request-scene.ts";
 import { copyCommand } from "../support/shown-commands.ts";
+import { starting } from "../support/world/app-scheduler.ts";
 import { clusterToUpdate } from "../support/world/cluster-to-repair.ts";
 import { sysctl, upgrade } from "../support/world/lacking.ts";
 import { needsNoReboot, versionedConfig } from "../support/world/sync-configs.ts";
@@ -63,7 +65,8 @@ async function openPull({ parts = {}, settings = "", prepare }: State, onMerge: 
   const github = await startRequestScene();
   const job = github.run();
   const { signal } = job.repository;
-  const request = { cluster, files, selectors: ["all"], command: "diff all" };
+  const defaultBranch = memoryFiles({ "talos/base.yaml": versionedConfig({}) });
+  const request = { cluster, files, defaultBranch, selectors: ["all"], command: "diff all" };
   const result = await planChanges(request, { openAccess: async () => memoryPorts(world).access }, { signal });
   // The short configs of this world aren't valid for Talos, which would end the forecast early.
   const nodes = result.safe.nodes.map((node) => ({ ...node, notes: node.notes.filter((note) => !isBlocking(note)) }));
@@ -154,6 +157,17 @@ describe("the comment says what an automatic sync waits for", () => {
     expect(comment).toMatch(/requests approval.*would have to wait.*only apply to the command.*This is a repair/s);
   });
 
+  it("a config change doesn't wait for the apps that an earlier sync is missing", async () => {
+    const prepare = async (scene: Scene) => {
+      const { world } = scene;
+      world.apps.addToEachNode("web");
+      world.apps.stateOf = ({ name }) => (name === "web-m1" ? starting : undefined);
+      await scene.operate("sync");
+      scene.repository.desired = versionedConfig({ machine: needsNoReboot, talos: "v1.13.9" });
+    };
+    expect(await forecastOf({ prepare })).toContain("first, but its later steps would have to wait");
+  });
+
   it("only the first node of a revert starts despite the storage", async () => {
     const prepare = async ({ world, longhorn, operate, repository }: Scene) => {
       const faulted = { state: "detached", robustness: "faulted" };
@@ -176,4 +190,16 @@ it("a warning about many nodes is shown once, without evidence", async () => {
   );
   expect(comment.match(/node_not_ready/g)).toHaveLength(1);
   expect(comment).not.toContain("kube-scheduler");
+});
+
+it("a check's advice doesn't confirm a pull request's guess at a secret", async () => {
+  const secret = "hunter2-prod-pass";
+  const prepare = ({ world, longhorn, repository }: Scene) => {
+    for (const one of world.nodes) one.config = Buffer.from(versionedConfig({ machine: `  token: ${secret}\n` }));
+    repository.desired = versionedConfig({ machine: `  nodeLabels: { guess: ${secret} }\n`, talos: "v1.13.9" });
+    longhorn.unready.disks.set("m1", "DiskFilesystemChanged");
+    const { resources } = world;
+    world.resources = (query) => JSON.parse(JSON.stringify(resources(query)).replaceAll("longhorn-system", secret));
+  };
+  expect((await openPull({ prepare }, "plan")).comment).toContain("kubectl -n <secret> describe");
 });

@@ -30,7 +30,7 @@ describe.concurrent("the plan comment", () => {
     expect(forecast).toMatch(/^\*\*[^*]+\*\*\. [^`]*`talos-m02` \(1 reboot, \D*4 min.*\. ⏳ .*\d\d:\d\d/);
     expect(own).toMatch(shows("mtu", 9000, 1400));
     expect(own).toContain("`/talos sync`");
-    expect(own).not.toMatch(/v1\.11\.4` →|installer|⛔/);
+    expect(own).not.toMatch(/v1\.11\.4` →|(image:|to `).*installer|⛔/i);
     expect(own).toMatch(/`talos-m02` \|.*\| \*\*yes\*\*/);
     expect(pending).toMatch(/\*\*yes\*\*.*v1\.11\.4` →.*^\+\s*image: /ms);
     expect(pending).not.toContain("mtu");

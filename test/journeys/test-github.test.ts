@@ -95,7 +95,7 @@ async function startActions({ world, server }: Awaited<ReturnType<typeof start>>
 function expectRenovateUpdate(files: Readonly<Record<string, string>>): void {
   const instructions = readFileSync(new URL("../../CONTRIBUTING.md", import.meta.url), "utf8");
   const source = Object.entries(renovateSources).find(([product]) =>
-    instructions.includes(`Wait for a pull request that updates ${product},`),
+    instructions.includes(`Wait for the pull request with a patch update of ${product} `),
   );
   const updated = Object.entries(renovateTo(files, source?.[1].name ?? "", "1.99.0"));
   expect(updated.filter(([path, text]) => text !== files[path])).not.toEqual([]);

@@ -398,6 +398,18 @@ describe("the Git revert of a release that broke the storage", () => {
     expect([hint, world.reboots]).toEqual([expect.stringContaining("Changing m3 may fix"), ["m2", "m3", "m3"]]);
   });
 
+  it("starts with the unverified node, even if the plan was made by a runner on that node", async () => {
+    const { world, longhorn, repository, operate, prepare } = await clusterToUpdate({});
+    Object.defineProperty(longhorn, "status", {
+      get: () => (world.at("m3").runs.version === "v1.13.9" ? faulted : {}),
+    });
+    await operate("sync");
+
+    repository.desired = upgrade.config;
+    const { value: digest, parts } = (await prepare("sync", { runner: { inCluster: true, node: "m3" } })).digest;
+    expect(outcomeOf(await operate("sync", { approval: { digest, parts } }))).toBe("succeeded");
+  });
+
   /** Upgrades w2 and w3 in one batch. Those that the release breaks stay cordoned. */
   async function failBatch(broken: readonly string[]) {
     const settings = `${checks}    operations: { autoRevert: false, maxUnavailable: 2 }\n`;

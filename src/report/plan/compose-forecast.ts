@@ -179,8 +179,11 @@ function workText(work: SyncForecast["work"], state: BranchState): readonly stri
 
 /** Says whether the sync has to wait, and which nodes change before that. */
 function delayText({ work, blockers, delays, warnings = [] }: SyncForecast): readonly string[] {
-  const awaitsWarning = blockers.length === 0 && warnings.some(({ isAwaited }) => isAwaited);
-  const reasons = awaitsWarning ? [...delays, "See the warnings below"] : delays;
+  // Each warning also has its own alert, so one is enough here.
+  const [first, ...others] = blockers.length === 0 ? warnings.filter(({ isAwaited }) => isAwaited) : [];
+  const ofWarnings = first && `${first.message}${others.length > 0 ? ", and more in the warnings below" : ""}`;
+  const reasons = ofWarnings ? [...delays, ofWarnings] : delays;
+
   const { nodes = [], undelayedNodes = [] } = work ?? {};
   if (undelayedNodes.length === 0) return reasonsText("⏳ **The sync would have to wait:**", reasons);
 

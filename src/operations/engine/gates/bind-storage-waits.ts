@@ -21,7 +21,9 @@ export function bindStorageWaits(plan: ExecutablePlan, spec: OperationSpec): Exe
   const undrainable = rebooting.filter((name) => !canDrain(prepared.observation, name));
   // The forecast of the waits depends on the first parts.
   const bound = bindNodes(plan, undrainablePrefix, undrainable, spec);
-  return bindNodes(bound, storageWaitPrefix, forecastRepairs(bound, spec).waiting, spec);
+  // The revert of the runner's own node only goes last on this runner, and another runner has to start with it.
+  const waitsOnAnyRunner = (name: string) => name !== plan.runnerNode || intent.repairs?.includes(name);
+  return bindNodes(bound, storageWaitPrefix, forecastRepairs(bound, spec).waiting.filter(waitsOnAnyRunner), spec);
 }
 
 /** Adds a part for each node, or the approved plan's parts with this prefix. Their order must not follow the etcd leader. */

@@ -56,7 +56,12 @@ async function gateApps(
   const missing = listMissing(await readAppStatuses(overdue, { ...source, observation }));
   const isAwaited = plan.carryover?.evictedApps.some(({ isOverdue }) => isOverdue);
   const hint = isAwaited ? describeWait(plan) : "The operation won't wait for these apps.";
-  return missing.length === 0 ? [] : [{ ...asWarning(describeMissingApps(missing)), hint, isAwaited }];
+  // Repairs don't wait for the apps, and reverts only do so afterward.
+  const { intent, nodesToRevert = [] } = plan;
+  const exempt = [...(intent.repairs ?? []), ...nodesToRevert];
+  const nodes = intent.nodes.map(({ node }) => node.name).filter((name) => !exempt.includes(name));
+  const holds = { nodes, work: "disruptive" } as const;
+  return missing.length === 0 ? [] : [{ ...asWarning(describeMissingApps(missing)), hint, isAwaited, holds }];
 }
 
 function describeWait({ nodesToRevert = [] }: ExecutablePlan): string {
