@@ -94,7 +94,7 @@ export function commandsPage(): string {
     "This protects you from a push that you haven't seen: `/talos upgrade all @3f9a1c2`.",
     "`help`, `whoami`, `approve`, `reject`, `etcd snapshots` and the lock commands don't accept a commit. Approvals identify a plan by its ID.",
     "",
-    "Commands suggested below a plan end with `@plan-<id>`, and run only if the plan hasn't changed. Otherwise, the reply shows the new plan.",
+    "Commands suggested below a plan end with `@plan-<id>`, and run only if the plan hasn't changed. Otherwise, the reply shows the new plan. A command from a pull request's plan also works after the merge, if the plan is still the same.",
     "They remain valid after commits that don't affect the plan.",
     "",
     "## Shared flags",

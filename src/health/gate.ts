@@ -26,7 +26,10 @@ export interface GateFinding extends Problem {
   readonly consent?: ConsentName;
   /** Unless it is refused, the operation waits or pauses for this finding. A pull request's forecast lists these. */
   readonly isAwaited?: boolean;
-  /** The work that waits for this finding. By default, all does, except repairs and reverts that pass their gates. */
+  /**
+   * The work that waits for this finding. Without it, all work waits, except repairs and reverts that pass their gates.
+   * Only `listUndelayed` reads it, and `prepare` then removes it.
+   */
   readonly holds?: { readonly nodes: readonly string[]; readonly work: "any" | "disruptive" };
 }
 

@@ -5,7 +5,7 @@ import { listFileIds } from "../../adapters/github/repository-files.ts";
 import type { Cluster } from "../../desired/cluster/cluster.ts";
 import { recordReads } from "../../desired/cluster/repository-files.ts";
 import { clusterAt } from "../../desired/layouts/discover-nodes.ts";
-import { watchedPaths } from "../../desired/layouts/watched-paths.ts";
+import { isWatched, watchedPaths } from "../../desired/layouts/watched-paths.ts";
 import { planChanges } from "../../plan/plan-changes.ts";
 import { isAboutFiles, UserError } from "../../shared/errors.ts";
 import { shortList } from "../../shared/plain-text.ts";
@@ -68,8 +68,7 @@ export async function findChangedFiles({ sha, settingsSha }: Commits, cluster: C
 export async function compareWithDefaultBranch(cluster: Cluster, settingsSha: string, repository: JobRepository) {
   const { github, settingsPath, signal } = repository;
   const { watched, read } = await findSources(cluster, settingsSha, repository);
-  const isWatched = (file: string) => watched.some((path) => file === path || file.startsWith(`${path}/`));
-  const paths = [...watched, ...read.filter((file) => !isWatched(file))];
+  const paths = [...watched, ...read.filter((file) => !isWatched(file, watched))];
   const idsAt = (commit: string) => listFileIds(github, commit, paths, { signal });
   const defaultBranchIds = await idsAt(settingsSha);
 

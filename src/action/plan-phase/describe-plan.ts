@@ -92,8 +92,9 @@ function listWarnings(findings: readonly GateFinding[], shownCodes: readonly str
   return findings
     .filter((finding) => finding.severity === "warning" && !isShownElsewhere(finding))
     .map((finding) => {
-      // Other evidence stays out of the comment, because it has values that were read from the cluster.
+      // Such a warning says itself that a drain will be blocked, and waiting wouldn't change that.
       if (isAboutStorage(finding)) return { ...finding, isAwaited: undefined };
+      // The evidence of other warnings stays out of the comment, because it has values that were read from the cluster.
       return { ...finding, evidence: [] };
     });
 }

@@ -4,7 +4,7 @@ import { openGitRevision, withoutIgnored } from "../../adapters/workspace/git.ts
 import { nameToConfirm, riskOf } from "../../chatops/command-table.ts";
 import { findChangedFiles } from "../../desired/cluster/find-changed-files.ts";
 import type { RepositoryFiles } from "../../desired/cluster/repository-files.ts";
-import { watchedPaths } from "../../desired/layouts/watched-paths.ts";
+import { isWatched, watchedPaths } from "../../desired/layouts/watched-paths.ts";
 import type { GateFinding } from "../../health/gate.ts";
 import { appliesDesiredState } from "../../operations/applies-desired-state.ts";
 import { noJournal } from "../../operations/continue-operation.ts";
@@ -77,8 +77,7 @@ async function warnOfOtherCheckout(
 
   const settings = settingsPath(call, repository.root);
   const watched = await watchedPaths(cluster, repository.files, settings);
-  const isWatched = (file: string) => watched.some((path) => path === "." || `${file}/`.startsWith(`${path}/`));
-  const includes = (file: string) => isWatched(file) && file !== settings && !file.endsWith(".md");
+  const includes = (file: string) => isWatched(file, watched) && file !== settings && !file.endsWith(".md");
   const original = await filesAt(repository, record.revision);
   const checkout = await withoutIgnored(repository.root, repository.files);
   const evidence = await findChangedFiles(original, checkout, { includes, signal: call.signal });

@@ -2,7 +2,7 @@ import type { BranchRules } from "../../adapters/github/branch-rules.ts";
 import type { Cluster, Settings } from "../../desired/cluster/cluster.ts";
 import { isBranchApproval } from "../../desired/cluster/is-branch-approval.ts";
 import type { RepositoryFiles } from "../../desired/cluster/repository-files.ts";
-import { watchedPaths } from "../../desired/layouts/watched-paths.ts";
+import { isWatched, watchedPaths } from "../../desired/layouts/watched-paths.ts";
 import type { Abortable } from "../../health/probes.ts";
 import { ownersOf, parseOwnerRules, readCodeOwners } from "./code-owners.ts";
 import { findRenovateConfig } from "./find-renovate-config.ts";
@@ -41,7 +41,6 @@ async function needsReview(cluster: Cluster, rules: Rules, { files, path: settin
 
   const ownerRules = parseOwnerRules((await readCodeOwners(files, options)).text, []);
   const watched = (await watchedPaths(cluster, files, settingsPath)).filter((path) => path !== settingsPath);
-  const isWatched = (file: string) => watched.some((path) => path === "." || `${file}/`.startsWith(`${path}/`));
-  const clusterFiles = (await files.list("", options)).filter(isWatched);
+  const clusterFiles = (await files.list("", options)).filter((file) => isWatched(file, watched));
   return clusterFiles.some((file) => ownersOf(file, ownerRules).flat().length > 0);
 }

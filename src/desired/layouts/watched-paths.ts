@@ -42,3 +42,8 @@ export async function watchedPaths(
 
 /** Returns the folder before a path's first placeholder or wildcard: `talos/{role}/a.yaml` gives `talos`. */
 const folderOf = (pattern: string) => posix.dirname(pattern.replace(/[{*].*/, "any"));
+
+/** Checks whether a file is one of the watched paths, or is inside one. */
+export function isWatched(file: string, watched: readonly string[]): boolean {
+  return watched.some((path) => path === "." || `${file}/`.startsWith(`${path}/`));
+}

@@ -267,6 +267,6 @@ export const nodeCodes = {
     areas: [],
     severity: "warning",
     when: "`continue` resumes an older commit: the default branch has changed the cluster's files since the operation began, or this can't be checked. The CLI compares with your checkout instead",
-    fix: "To apply the current files, run `abort`, and then `sync`.",
+    fix: "To apply the current files, run `sync` instead. If the operation has already resumed, run `abort` first.",
   },
 } satisfies Record<string, GateRow>;

@@ -20,7 +20,7 @@ export interface SharedBlock extends DiffBlock {
 }
 
 /** The blocks of a hunk, which are all within the parent of the first one. */
-export type HunkBlocks = readonly [SharedBlock, ...SharedBlock[]];
+type HunkBlocks = readonly [SharedBlock, ...SharedBlock[]];
 
 /** Describes neighboring blocks as one hunk. Their context must not overlap. */
 export function describeHunk(blocks: HunkBlocks): Hunk {

@@ -91,7 +91,7 @@ export function composeForecast(forecast: Safe<SyncForecast>, state: BranchState
   return paragraph([sentences.join(" "), ...risks].join("\n\n"), "the forecast");
 }
 
-/** Renders the sync's warnings. If a command does something else than the merge, its offer and its warnings follow. */
+/** Renders the sync's warnings. If a command would act differently from a merge, its offer and its warnings follow. */
 export function composeWarnings(forecast: Safe<SyncForecast>, { isBehind }: BranchState): readonly Piece[] {
   const { warnings = [], ofCommand, consents } = forecast;
   const compose = (findings: typeof warnings) => composeFindings(findings, (nodes) => nodes.length > 2);
@@ -181,7 +181,7 @@ function workText(work: SyncForecast["work"], state: BranchState): readonly stri
 function delayText({ work, blockers, delays, warnings = [] }: SyncForecast): readonly string[] {
   // Each warning also has its own alert, so one is enough here.
   const [first, ...others] = blockers.length === 0 ? warnings.filter(({ isAwaited }) => isAwaited) : [];
-  const ofWarnings = first && `${first.message}${others.length > 0 ? ", and more in the warnings below" : ""}`;
+  const ofWarnings = first && `${first.message}${others.length > 0 ? ". The warnings below list more reasons" : ""}`;
   const reasons = ofWarnings ? [...delays, ofWarnings] : delays;
 
   const { nodes = [], undelayedNodes = [] } = work ?? {};

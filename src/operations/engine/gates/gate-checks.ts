@@ -123,7 +123,8 @@ function describeBlocking(failure: CheckFailure, exempt: readonly string[], plan
   const { check, finding } = failure;
   const blocksAnyChange = isWorse(failure, plan.carryover?.checkBaseline) && !isAllExempt(plan, exempt);
   const isAwaited = blocksAnyChange || hasDisruptiveWork(plan, exempt);
-  // The advice can quote names from the cluster. The rest of the hint has node names, which a pull request can choose.
+  // Only the advice is redacted as live text, because it can quote names from the cluster. The rest has node names,
+  // which a pull request can choose, so redacting them would confirm a guess at a secret.
   const advice = finding.hint && plan.prepared.redactor.liveText(finding.hint);
   const hint = [advice, describeEffect(failure, exempt, isAwaited), isAwaited && offerToAccept(check)];
   const holds = { nodes: listOthers(plan, exempt), work: blocksAnyChange ? "any" : "disruptive" } as const;

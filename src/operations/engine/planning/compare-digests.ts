@@ -55,7 +55,7 @@ export function changedSince({ digestParts, nodes }: OperationRecord, now: PlanD
     const kind = isClusterWide ? "" : part.slice(0, slash);
     const node = part.slice(slash + 1);
 
-    // A resumed operation reads its repairs, accepted failures, reverts and pending Jobs from the journal.
+    // A resumed operation reads its repairs and their waits, accepted failures, reverts and pending Jobs from the journal.
     if (["repair", "undrainable", "storage-wait", "accepted"].includes(kind)) return false;
     if ([revertsPart, lastRebootPart, owedJobsPart].includes(part)) return false;
     // Kubernetes objects change during the operation, which only writes the objects that were approved.
