@@ -44577,8 +44577,8 @@ function isOrdinaryPart(part) {
 
 // src/diff/redaction/pem.ts
 var pem = /-----BEGIN ([A-Z0-9 ]+)-----[\s\S]*?(?:-----END [A-Z0-9 ]+-----|$)/g;
-var gap = String.raw`(?:\s|\\n)+`;
-var pemLine = `${gap}[A-Za-z0-9+/=]{16,}`;
+var gap = String.raw`(?=\s|\\n)\s*(?:\\n\s*)*`;
+var pemLine = `${gap}${"[A-Za-z0-9+/=]".repeat(16)}+`;
 var pemEnd = `${gap}(?:[A-Za-z0-9+/=]{1,15}${gap})?(?:=[A-Za-z0-9+/]{4}${gap})?-----END [A-Z0-9 ]+-----`;
 var strictPem = new RegExp(`-----BEGIN ([A-Z0-9 ]+)-----(?:${pemLine})*(?:${pemEnd})?`, "g");
 var minPemLineLength = 56;
@@ -44880,7 +44880,7 @@ function secretParts(value) {
   return [...longParts, ...credentials];
 }
 function isReadable(text2) {
-  return /^[\P{C}\s]+$/u.test(text2);
+  return text2 !== "" && !/[^\P{C}\s]/u.test(text2);
 }
 
 // src/diff/redaction/known-secrets.ts
@@ -45083,7 +45083,7 @@ function parseReference(written, schemes) {
   return { scheme: scheme2, path: text2.slice(scheme2.length + 3), text: text2 };
 }
 function withoutVals(written, schemes) {
-  const isOnePassword = !schemes.includes("ref+op") && /^ref\+op:\/\/(?:[\w/.-]|%20)+$/.test(written);
+  const isOnePassword = !schemes.includes("ref+op") && /^ref\+op:\/\/[\w/.-]+$/.test(written.replaceAll("%20", "_"));
   if (isOnePassword) return written.slice("ref+".length).replaceAll("%20", " ");
   return written.startsWith("ref+env://") ? written.slice("ref+".length) : written;
 }
@@ -45930,6 +45930,11 @@ function textOf(flag) {
 
 // src/report/complete-hint.ts
 init_command_table();
+
+// src/health/require-consent.ts
+init_consents();
+
+// src/report/complete-hint.ts
 init_memoize();
 
 // src/shared/publisher.ts
