@@ -12,6 +12,7 @@ import { clusterToRepair, clusterToUpdate, schedulers } from "../support/world/c
 import { outcomeOf, upgrade } from "../support/world/lacking.ts";
 import { noticeOf } from "../support/world/notice-of.ts";
 import { portsOf, type Scene } from "../support/world/operate-scene.ts";
+import { needsReboot, versionedConfig } from "../support/world/sync-configs.ts";
 
 const errorsIn = ({ findings }: OperationPlan) => errorsOf(findings).map(({ code }) => code);
 const oneScheduler = { m2: "kube-scheduler" };
@@ -58,6 +59,16 @@ describe("an unreviewed repair that doesn't wait for the storage", () => {
     const offered = copyCommand(renderOperationPlan(viewOf(refused), {}).join(""), command);
     expect([errorsIn(refused), offered]).toEqual([["repair_risks_data"], `/talos ${command} @plan-${refused.id}`]);
     expect(errorsIn(await prepare(offered))).toEqual([]);
+  });
+
+  it("is refused on a node that a paused operation has only tried to drain", async () => {
+    const { world, repository, prepare, operate } = await clusterToUpdate({});
+    repository.desired = versionedConfig({ machine: needsReboot });
+    world.evictionDenial = "the node has a last replica";
+    expect(outcomeOf(await operate("sync"))).toBe("waiting");
+
+    world.at("m2").kubeletReady = false;
+    expect(errorsIn(await prepare("sync"))).toEqual(["repair_risks_data"]);
   });
 
   it("isn't confirmed by the ID of a plan from before the node failed", async () => {
@@ -119,6 +130,16 @@ describe("a command needs no confirmation", () => {
     const scene = await clusterToUpdate({}, "    operations: { autoRevert: false }\n");
     scene.world.defects = ({ runs }) => (runs.version === "v1.13.9" ? [{ part: "kube-scheduler" }] : []);
     await scene.operate("sync");
+
+    scene.repository.desired = upgrade.config;
+    expect(await followHints(scene, inComment)).toEqual(["succeeded"]);
+  });
+
+  it("for that revert, after a repeated command has taken the failed node over", async () => {
+    const scene = await clusterToUpdate({}, "    operations: { autoRevert: false }\n");
+    scene.world.defects = ({ runs }) => (runs.version === "v1.13.9" ? [{ part: "kube-scheduler" }] : []);
+    await scene.operate("sync");
+    expect(outcomeOf(await scene.operate("sync m2"))).toBe("node_timeout");
 
     scene.repository.desired = upgrade.config;
     expect(await followHints(scene, inComment)).toEqual(["succeeded"]);

@@ -246,6 +246,29 @@ it("a repair keeps its planned wait if the node before it looks healthy for a wh
   expect([outcomeOf(await operate("sync", { approval: { digest, parts } })), world.reboots]).toEqual(["waiting", []]);
 });
 
+it("the revert of a verified node keeps its drain if its Node is missing as the wait ends", async () => {
+  const { world, longhorn, repository, operate } = await clusterToUpdate({}, "    operations: { autoRevert: false }\n");
+  world.defects = ({ node, runs }) =>
+    node.name === "m3" && runs.version === "v1.13.9" ? [{ part: "kube-scheduler" }] : [];
+  await operate("sync");
+  repository.desired = upgrade.config;
+  await world.time.elapse(60 * minute);
+
+  longhorn.rebuildMs = 10 * minute;
+  const register = (registered: boolean) => Object.assign(world.at("m2"), { registered });
+  const process = world.process("revert");
+  process.afterWrite = (what) => {
+    if (what !== "uncordon m3") return;
+    world.time.after(9 * minute, () => register(false));
+    world.time.after(12 * minute, () => register(true));
+  };
+  world.log.length = 0;
+  expect([outcomeOf(await operate("sync", { process })), world.log]).toEqual([
+    "succeeded",
+    expect.arrayContaining(["cordon m2"]),
+  ]);
+});
+
 describe("the first repair after another operation", () => {
   it.each([
     { hours: 1, reboots: ["m1"] },

@@ -9,12 +9,14 @@
  * them: it can't tell a dead kubelet from one that restarts, and the node may have a volume's last replica.
  */
 
+import { findKubernetesNode } from "../../health/kubernetes-objects.ts";
 import type { ClusterObservation } from "../../health/observation.ts";
 import { canDrain, isAutomaticRevertOf } from "../../health/repair.ts";
 import type { Wait } from "./rollout.ts";
 import {
   type ClusterAndActions,
   isFixOf,
+  isRevertOf,
   type RolloutJournal,
   type RolloutNode,
   type RolloutScope,
@@ -56,18 +58,29 @@ export function withoutRecovered(parts: RolloutJournal["digestParts"], cluster: 
 }
 
 /**
- * Returns a wait if a node that `awaitsStorage` can't be drained at the moment.
+ * Returns a wait if a node that has to wait for the storage would reboot without a drain at the moment.
  * The storage's disruption budgets only protect a node's replicas during a drain.
  */
 export function waitsForDrain(node: RolloutNode, scope: RolloutScope): readonly Wait[] {
   const { name } = node;
   const { plan, state } = scope;
-  if (!awaitsStorage(node, scope) || plan.intent.consents.drain?.skip || canDrain(state.cluster, name)) return [];
+  if (plan.intent.consents.drain?.skip || !wouldLoseDrain(node, scope)) return [];
 
   const cause = state.cluster.kubernetes.kind === "read" ? `the kubelet of ${name}` : "the Kubernetes API";
-  const message = `Cannot drain ${name} for its repair, because ${cause} is unavailable`;
+  const message = `Cannot drain ${name}, because ${cause} is unavailable`;
   const hint = `If ${cause} stays down, run \`<command>\` for a new plan, which reboots ${name} without a drain and without waiting for the storage, at the risk of losing data.`;
   return [{ obstacle: "no_answer", message, hint }];
+}
+
+function wouldLoseDrain(node: RolloutNode, scope: RolloutScope): boolean {
+  const { plan, state, journal } = scope;
+  if (awaitsStorage(node, scope)) return !canDrain(state.cluster, node.name);
+
+  // A revert tolerates an unhealthy node and still drains it, but that requires its Node.
+  const { kubernetes } = state.cluster;
+  const lacksNode = kubernetes.kind === "read" && findKubernetesNode(node.observed, kubernetes) === undefined;
+  const reboots = node.task?.intent.disrupts && !node.task.unchanged;
+  return Boolean(plan.checksStorage && isRevertOf(node.name, journal) && reboots && lacksNode);
 }
 
 /**

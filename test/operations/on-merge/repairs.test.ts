@@ -70,6 +70,18 @@ it("a push corrects a change that has failed", async () => {
   expect([bad.outcome, fix.outcome]).toEqual(["failed", "succeeded"]);
 });
 
+it("a push doesn't repair a node that the paused sync has only tried to drain", async () => {
+  const scene = await solo();
+  scene.world.evictionDenial = "the node has a last replica";
+  scene.push({ talos: "v1.13.9", sysctl: 2 });
+  await scene.run();
+
+  scene.push({ sysctl: 3 });
+  freezeKubelet(scene, "w1", 180);
+  await scene.run();
+  expect(scene.world.reboots).toEqual([]);
+});
+
 it("an update isn't a repair while Kubernetes is down", async () => {
   const scene = await solo({ settings: sundays, nodes: [{ name: "m1", role: "controlplane" }] });
   scene.world.defects = () => [{ part: "kube-apiserver" }];

@@ -5,10 +5,9 @@ import { isApiDown } from "../../../health/api-outage.ts";
 import { type NodeIntent, type OperationIntent, rollsOutConfig } from "../../../health/intent.ts";
 import { findUnhealthyNodes } from "../../../health/repair.ts";
 import { atLeast } from "../../../talos/images/talos-version.ts";
-import { hasSentComponent } from "../../state/node-attempt.ts";
-import { openChangeOf } from "../../state/operation-record.ts";
+import { hasBeenChanged, hasInheritedChange, hasSentComponent } from "../../state/node-attempt.ts";
+import { type NodeRecord, type OperationRecord, openChangeOf } from "../../state/operation-record.ts";
 import { stateOf } from "../../state/operation-status.ts";
-import { changedNodes } from "./compare-digests.ts";
 import type { ExecutablePlan, PlanInputs } from "./executable-plan.ts";
 import type { OperationSpec } from "./operation-spec.ts";
 import type { AbsenceInputs } from "./plan-absent.ts";
@@ -66,10 +65,16 @@ function followsFailure(name: string, { unfinished, observation, bound }: Repair
   const wasUpdate = entry?.attempt?.hasInstalled || hasSentComponent(entry);
   if (isPlainUpdate(diff) && !wasUpdate) return false;
 
-  const isUnverified = openChangeOf(entry)?.before !== undefined;
-  const hasFailedLater =
-    unfinished !== undefined && stateOf(unfinished) === "failed" && changedNodes(unfinished.nodes).has(name);
-  return isUnverified || hasFailedLater || needsNoWindow(diff);
+  return needsNoWindow(diff) || (unfinished !== undefined && entry !== undefined && mayHaveBroken(entry, unfinished));
+}
+
+/**
+ * Checks whether the operation has changed the node, and has then failed or left the change unverified.
+ * A drain alone doesn't count: it may have been blocked because the node has a volume's last replica.
+ */
+function mayHaveBroken(entry: NodeRecord, operation: OperationRecord): boolean {
+  if (!hasBeenChanged(entry)) return hasInheritedChange(entry);
+  return openChangeOf(entry)?.before !== undefined || stateOf(operation) === "failed";
 }
 
 /** Checks whether a diff only changes the config, without a reboot or an upgrade. */
