@@ -178,6 +178,13 @@ describe("a multi-line text", () => {
     ]);
   });
 
+  it("shows the beginning of a block that starts like another one", () => {
+    const server = (host: string, tls: string) => `server {\n  host ${host};\n  a;\n  b;\n  c;\n  tls ${tls};\n}\n`;
+    const text = (tls: string) => file(server("public", "on") + server("admin", tls));
+    const lines = shown({ live: text("on"), desired: text("off") }).flat();
+    expect(lines.filter((line) => line.includes("host"))).toEqual(["   host admin;"]);
+  });
+
   it("shows only the context that all nodes have", () => {
     const text = (name: string, value: string) => file(`[a]\nhost = ${name}\n${value}\n`);
     expect(shown(planNodes((name) => ({ live: text(name, "off"), desired: text(name, "on") })))).toEqual([
@@ -248,6 +255,21 @@ describe("an inline manifest", () => {
     };
     const lines = shown({ live: json(false), desired: json(true) }).flat();
     expect(lines.join()).toMatch(/"namespace": "prod".*"name": "app"/);
+  });
+
+  it.each(["configmaps", "secrets"])("shows that the rule for %s gains a verb, although it has no name", (changed) => {
+    const role = (...added: string[]) => {
+      const rules = ["pods", "configmaps", "secrets", "nodes"].map((resource) => ({
+        apiGroups: [""],
+        resources: [resource],
+        verbs: ["get", "list", "watch", ...(resource === changed ? added : [])],
+      }));
+      return { cluster: { inlineManifests: [{ name: "role", contents: stringify({ rules }, { indentSeq: false }) }] } };
+    };
+    const lines = shown({ live: role(), desired: role("delete") }).flat();
+    expect(lines.slice(0, lines.indexOf("+  - delete")).filter((line) => /- \w+s$/.test(line))).toEqual([
+      `   - ${changed}`,
+    ]);
   });
 
   it("names a container whose name comes after the change", () => {
