@@ -1,20 +1,24 @@
 /** What a pull request's plan says about a damaged cluster. */
 
 import { describe, expect, it } from "vitest";
+import { describePlan } from "../../src/action/plan-phase/describe-plan.ts";
 import { forecastSync } from "../../src/action/plan-phase/forecast-sync.ts";
 import { errorsOf } from "../../src/health/gate.ts";
+import type { ImageRegistry } from "../../src/health/probes.ts";
 import { planChanges } from "../../src/plan/plan-changes.ts";
 import { inComment } from "../../src/report/complete-hint.ts";
 import { completeFindings } from "../../src/report/operation/operation-plan.ts";
 import { renderComment } from "../../src/report/plan/render-comment.ts";
 import { isBlocking } from "../../src/report/render-findings.ts";
 import { escapeMarkdown, hintText } from "../../src/report/text/escape-markdown.ts";
+import { UserError } from "../../src/shared/errors.ts";
 import { memoryFiles } from "../support/memory-files.ts";
 import { inMemory, memoryPorts, startRequestScene } from "../support/request-scene.ts";
 import { copyCommand } from "../support/shown-commands.ts";
 import { starting } from "../support/world/app-scheduler.ts";
 import { clusterToUpdate } from "../support/world/cluster-to-repair.ts";
 import { sysctl, upgrade } from "../support/world/lacking.ts";
+import { mergeScene, oneNode } from "../support/world/merge-scene.ts";
 import { needsNoReboot, versionedConfig } from "../support/world/sync-configs.ts";
 
 type Scene = Awaited<ReturnType<typeof clusterToUpdate>>;
@@ -23,6 +27,7 @@ interface State {
   readonly parts?: Readonly<Record<string, string>>;
   readonly settings?: string;
   readonly prepare?: (scene: Scene) => unknown;
+  readonly registry?: Partial<ImageRegistry>;
 }
 
 const degradeStorage = ({ longhorn }: Scene) => Object.assign(longhorn, { numberOfReplicas: 4 });
@@ -48,6 +53,9 @@ const states = {
   "degraded storage": { prepare: degradeStorage },
   "degraded storage, and a sysctl": { prepare: (scene) => [degradeStorage(scene), changeSysctl(scene)] },
   "degraded storage, and an unhealthy node": { parts: { m2: "kube-scheduler" }, prepare: degradeStorage },
+  "a paused sync": {
+    prepare: async (scene) => [degradeStorage(scene), await scene.operate("sync")],
+  },
   "a revert": { settings: withoutRollback, prepare: revertRelease },
   "a revert in a closed window": {
     settings: withoutRollback + closedWindow,
@@ -56,7 +64,7 @@ const states = {
 } satisfies Record<string, State>;
 
 /** Returns the cluster, and the comment on the pull request with its repository's change. */
-async function openPull({ parts = {}, settings = "", prepare }: State, onMerge: string) {
+async function openPull({ parts = {}, settings = "", prepare, registry }: State, onMerge: string) {
   const scene = await clusterToUpdate(parts, `${settings}    onMerge: ${onMerge}\n`);
   await prepare?.(scene);
 
@@ -75,7 +83,9 @@ async function openPull({ parts = {}, settings = "", prepare }: State, onMerge: 
   const target = { sha: github.sha, settingsSha: github.sha, trusted: true, readBase: async () => undefined };
   const selection = { ...request, target, clusters: [cluster] };
   const repository = { ...job.repository, filesAt: () => files };
-  const forecast = await forecastSync(diff, selection, { ...job, ...inMemory(job.connector, world), repository });
+  const { connector, access } = inMemory(job.connector, world);
+  Object.assign(access.registry, registry);
+  const forecast = await forecastSync(diff, selection, { ...job, connector, repository });
   return { ...scene, comment: renderComment(diff.safe, { forecast }).join("") };
 }
 
@@ -152,6 +162,29 @@ describe("the comment says what an automatic sync waits for", () => {
     expect(await forecastOf({ prepare })).toContain("first, but its later steps would have to wait");
   });
 
+  it("no node changes before a Kubernetes upgrade that waits", async () => {
+    const desired = versionedConfig({ kubernetes: "v1.34.4" });
+    const prepare = ({ repository }: Scene) => Object.assign(repository, { desired });
+    expect(await forecastOf({ prepare, settings: closedWindow })).toContain("The sync would have to wait");
+  });
+
+  it("the healthy nodes wait for a repair without a reboot", async () => {
+    const forecast = await forecastOf(states["an etcd member down, and a sysctl"]);
+    expect(forecast).toContain("changes `m3` first, but `m2`, `m1` would have to wait");
+  });
+
+  it("a blocked sync doesn't claim to wait", async () => {
+    const settings = "    approvals: { change: none }\n";
+    const { comment } = await openPull({ ...states["an unreachable node"], settings }, "sync");
+    expect(comment).toMatch(/Merging starts.*Blocked.*etcd_quorum/s);
+    expect(comment).not.toContain("waits until this is resolved");
+  });
+
+  it("a registry's outage blocks the sync", async () => {
+    const hasImage = () => Promise.reject(new UserError("503", { code: "factory_failed", isOutage: true }));
+    expect(await forecastOf({ registry: { hasImage } })).toMatch(/Blocked.*registry is unavailable/);
+  });
+
   it("the sync that an environment's reviewers approve waits for an unhealthy node", async () => {
     const { comment } = await openPull({ ...states["an unhealthy node"], settings: "    environment: prod\n" }, "ask");
     expect(comment).toMatch(/requests approval.*would have to wait.*only apply to the command.*This is a repair/s);
@@ -181,6 +214,19 @@ describe("the comment says what an automatic sync waits for", () => {
     expect(comment).toMatch(/update `m3`, then `m2`.*changes `m3` first, but `m2` would have to wait/);
     expect(world.reboots.slice(2)).toEqual(["m3"]);
   });
+});
+
+it("a drain's loss is listed before the warnings that only apply to the command", async () => {
+  const prepare = ({ world }: Scene) => world.at("m3").pods.map((pod) => Object.assign(pod, { owner: undefined }));
+  const { comment } = await openPull({ ...states["an unhealthy node"], prepare }, "sync");
+  expect(comment).toMatch(/The drain of m3.*The next 2 warnings only apply to the command/s);
+});
+
+it("the command that overwrites a manual change has the plan's ID", async () => {
+  const scene = await mergeScene(oneNode);
+  scene.drift("m1");
+  const plan = await scene.plan("sync");
+  expect(describePlan(plan, { command: "sync" }).command).toBe(`sync @plan-${plan.id}`);
 });
 
 it("a warning about many nodes is shown once, without evidence", async () => {

@@ -82,5 +82,5 @@ export function inMemory(connector: Connector, world = new World({})) {
   const ports = memoryPorts(world);
   const withCluster: Connector["withCluster"] = (_cluster, _files, work) =>
     withSecretScope((scope) => work(ports, scope));
-  return { connector: { ...connector, withCluster }, lock: ports.write.lock };
+  return { connector: { ...connector, withCluster }, lock: ports.write.lock, access: ports.access };
 }

@@ -2,12 +2,12 @@
 
 import { errorsOf, type GateFinding } from "../../health/gate.ts";
 import { isUpgraderConflict } from "../../health/gates/gate-upgraders.ts";
-import { canBeAccepted, isDataRisk, listNeededConsents } from "../../health/require-consent.ts";
+import { canBeAccepted, listNeededConsents } from "../../health/require-consent.ts";
 import type { OperationPlan } from "../../operations/engine/planning/operation-spec.ts";
 import type { LockState } from "../../operations/ports/cluster-lock.ts";
 import { writeIds } from "../../operations/state/object-change.ts";
 import { inComment, withConsents, withPlanId } from "../../report/complete-hint.ts";
-import { completeFindings } from "../../report/operation/operation-plan.ts";
+import { completeFindings, needsPlanId } from "../../report/operation/operation-plan.ts";
 import { isBlocking, isPlanLine } from "../../report/render-findings.ts";
 
 interface ForecastContext {
@@ -16,12 +16,14 @@ interface ForecastContext {
   readonly lock?: LockState;
   /** The codes of the findings that another part of the comment reports, such as the notes of the diff. */
   readonly shownCodes?: readonly string[];
+  /** A lookup of the plan has failed with an outage, which only a preview tolerates. See `requireLookups`. */
+  readonly hasOutage?: boolean;
 }
 
 /** Describes a plan that a merge and a command would both run. */
 export function describePlan(plan: OperationPlan, context: ForecastContext) {
   const { nodes, taskKinds = [], estimate, runCount, objects, undelayedNodes, redactor } = plan;
-  const { command, lock, shownCodes = [] } = context;
+  const { command, lock, shownCodes = [], hasOutage } = context;
   const findings = completeFindings(
     plan,
     { command, cluster: plan.safe.cluster, hasNeighbors: plan.hasNeighbors },
@@ -32,6 +34,8 @@ export function describePlan(plan: OperationPlan, context: ForecastContext) {
     .filter((finding) => isDelay(finding) && isPlanLine(finding))
     .map(({ message }): string => message);
   if (runningOperation) delays.push(`${runningOperation} is running an operation`);
+  const blockers = findings.filter(isBlocking).map(({ message }): string => message);
+  if (hasOutage) blockers.push("The Image Factory or a registry is unavailable");
 
   for (const id of writeIds(objects)) redactor.allow(id);
   return redactor.data({
@@ -49,7 +53,7 @@ export function describePlan(plan: OperationPlan, context: ForecastContext) {
     losses: findings.filter(isLoss),
     warnings: listWarnings(findings, shownCodes),
     writeIds: writeIds(objects),
-    blockers: findings.filter(isBlocking).map(({ message }) => message),
+    blockers,
     delays,
   });
 }
@@ -80,7 +84,7 @@ function saysTheSame(shown: GateFinding, { message, hint = "" }: GateFinding): b
 /** Returns the sync command with the flags that it needs. The plan's ID limits what it accepts to this plan. */
 function commandFor(plan: OperationPlan, command: string): string {
   const withFlags = withConsents(command, plan.findings);
-  const acceptsRisk = withFlags !== command || plan.findings.some(isDataRisk);
+  const acceptsRisk = withFlags !== command || plan.findings.some(needsPlanId);
   return acceptsRisk ? withPlanId(withFlags, plan) : command;
 }
 

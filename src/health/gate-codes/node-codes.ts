@@ -141,7 +141,7 @@ export const nodeCodes = {
     fix: "Revert the change that broke it. If it has another cause, add `--allow unhealthy-nodes`.",
     otherCases: [
       {
-        severity: "warning",
+        severity: "warning or info",
         when: "the operation is a [repair](../internals/operations.md#repair-a-bad-change)",
         fix: "Check which nodes reboot without a drain, or without waiting for your storage.",
       },

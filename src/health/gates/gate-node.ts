@@ -138,7 +138,7 @@ function gateEtcdMember({ nodes }: ClusterObservation, { node }: ObservedNode): 
   if (problem === undefined) return [];
 
   const message = `etcd on ${node.name} is unhealthy`;
-  const hint = "Fix etcd first. This command won't repair it.";
+  const hint = "Fix etcd first.";
   const evidence = [`${node.name}: ${problem}`];
   return [{ code: "services_unhealthy", severity: "error", message, evidence, hint, node: node.name }];
 }

@@ -6,9 +6,9 @@
  */
 
 import type { OperationSettings } from "../../desired/cluster/cluster.ts";
-import { asWait, type GateCode, type GateFinding } from "../../health/gate.ts";
+import { asWait, errorsOf, type GateCode, type GateFinding } from "../../health/gate.ts";
 import type { Consents } from "../../health/intent.ts";
-import { withoutOffer } from "../../health/require-consent.ts";
+import { canBeAccepted, withoutOffer } from "../../health/require-consent.ts";
 import type { ConsentName } from "../../shared/consents.ts";
 import type { ErrorCode } from "../../shared/errors.ts";
 
@@ -213,7 +213,14 @@ export function tolerateTransientErrors(
     const name = obstacleOf(finding);
     return finding.severity === "error" && name !== undefined && (hasStarted || !refuses(obstacles[name]));
   };
-  // An automatic sync can't accept a risk, and only the plan of a command knows which flags that command needs.
-  const toWait = (finding: GateFinding) => asWait(isUnattended ? withoutOffer(finding) : finding);
-  return findings.map((finding) => (isWaitedFor(finding) ? toWait(finding) : finding));
+  const isBlocked = !hasStarted && errorsOf(findings).some((error) => !isWaitedFor(error) && !canBeAccepted(error));
+
+  return findings.map((finding) => {
+    if (!isWaitedFor(finding)) return finding;
+
+    // An automatic sync can't accept a risk, and only the plan of a command knows which flags that command needs.
+    const advice = isUnattended ? withoutOffer(finding) : finding;
+    // The hint doesn't announce the wait if another error keeps the operation from starting.
+    return isBlocked ? { ...asWait(advice), hint: advice.hint } : asWait(advice);
+  });
 }

@@ -289,7 +289,8 @@ function toRollouts(rounds: readonly Round[], forecasts: readonly Forecast[]): r
       const intent = { node, disrupts: false, drains: false, leavesEtcd: false };
       const restarts = node.role === "controlplane" ? components : ["kubelet" as const];
       const patched = restarts.filter((component) => hasMinorOf(imageIn(current, component), round.version));
-      return { intent, summary: round.version, unchanged: false, revertible: true, restarts, patched };
+      const summary = round.version;
+      return { intent, summary, unchanged: false, revertible: true, restartsKubernetes: true, restarts, patched };
     });
     return { tasks, isKubernetes: true };
   });

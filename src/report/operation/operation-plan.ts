@@ -96,7 +96,7 @@ export interface CommandDetails {
 }
 
 /** Checks whether a finding's hint asks the user to confirm exactly this plan. */
-function needsPlanId({ code }: { readonly code: string }): boolean {
+export function needsPlanId({ code }: { readonly code: string }): boolean {
   return code === "plan_outdated" || code === "changed_by_hand" || isDataRisk({ code });
 }
 

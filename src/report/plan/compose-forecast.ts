@@ -93,12 +93,14 @@ export function composeForecast(forecast: Safe<SyncForecast>, state: BranchState
 
 /** Renders the sync's warnings. If a command would act differently from a merge, its offer and its warnings follow. */
 export function composeWarnings(forecast: Safe<SyncForecast>, { isBehind }: BranchState): readonly Piece[] {
-  const { warnings = [], ofCommand, consents } = forecast;
+  const { warnings = [], losses, ofCommand, consents } = forecast;
   const compose = (findings: typeof warnings) => composeFindings(findings, (nodes) => nodes.length > 2);
-  if (ofCommand === undefined || !commandDiffers(forecast) || isBehind) return compose(warnings);
+  const ofSync = [...compose(warnings), ...composeLosses(losses)];
+  if (ofCommand === undefined || !commandDiffers(forecast) || isBehind) return ofSync;
 
-  const offer = [commandText(forecast, ofCommand), ...describeRisks(consents)].join("\n\n");
-  return [...compose(warnings), paragraph(offer, "the command"), ...compose(ofCommand.warnings)];
+  const commandWarnings = compose(ofCommand.warnings);
+  const offer = [commandText(forecast, commandWarnings.length), ...describeRisks(consents)].join("\n\n");
+  return [...ofSync, paragraph(offer, "the command"), ...commandWarnings];
 }
 
 function commandDiffers({ ofCommand, blockers, consents = [] }: SyncForecast): boolean {
@@ -108,11 +110,14 @@ function commandDiffers({ ofCommand, blockers, consents = [] }: SyncForecast): b
   return isOnlyCommandRefused || ofCommand.warnings.length > 0 || consents.length > 0;
 }
 
-function commandText({ command }: SyncForecast, { isRefused, warnings }: NonNullable<SyncForecast["ofCommand"]>) {
-  const lead = isRefused
+function commandText({ command, ofCommand }: SyncForecast, warningCount: number): string {
+  const lead = ofCommand?.isRefused
     ? `**A command would be refused now.** ${detailsText(command)}`
     : `**A command doesn't wait for the same things as a merge.** To sync before merging, comment ${codeSpan(`/talos ${command}`)}.`;
-  return warnings.length === 0 ? lead : `${lead} The following warnings only apply to the command.`;
+  if (warningCount === 0) return lead;
+
+  const subject = warningCount === 1 ? "warning only applies" : `${warningCount} warnings only apply`;
+  return `${lead} The next ${subject} to the command.`;
 }
 
 const hasConflict = ({ conflicts = [] }: SyncForecast) => conflicts.length > 0;
@@ -156,7 +161,7 @@ export function describeApproval(
 }
 
 /** Writes one line for each finding. The pods are collapsed, because most nodes have some with an emptyDir. */
-export function composeLosses(losses: readonly Safe<GateFinding>[] = []): readonly Piece[] {
+function composeLosses(losses: readonly Safe<GateFinding>[] = []): readonly Piece[] {
   return losses.map(({ message, evidence, hint = "" }) => {
     const details = [hintText(hint), bulletList(evidence.map(escapeMarkdown))].filter(Boolean).join("\n\n");
     return paragraph(`<details><summary>⚠️ ${htmlText(message)}</summary>\n\n${details}\n</details>`, "the drains");

@@ -8,13 +8,7 @@ import { codeSpan } from "../text/escape-markdown.ts";
 import { footerLine, link, linkRevision, paragraph, type ReportContext } from "../text/markdown.ts";
 import { commentLimits, isCutOff, paginate, type SizeLimits, summaryLimits } from "../text/pack-pieces.ts";
 import { composeDiffs } from "./compose-diffs.ts";
-import {
-  composeForecast,
-  composeLosses,
-  composeWarnings,
-  describeApproval,
-  type SyncForecast,
-} from "./compose-forecast.ts";
+import { composeForecast, composeWarnings, describeApproval, type SyncForecast } from "./compose-forecast.ts";
 import { collapse, composeLead, composeOverview } from "./compose-plan.ts";
 import { perFileNotice } from "./describe-file.ts";
 import { listRebooting } from "./plan-facts.ts";
@@ -67,7 +61,6 @@ function renderPages(plan: SafePlan, context: CommentContext, layout: SizeLimits
     ...composeFindings(forecast?.conflicts ?? []),
     ...composeLead(plan, context),
     ...(forecast ? [composeForecast(forecast, state), ...composeWarnings(forecast, state)] : []),
-    ...composeLosses(forecast?.losses),
     ...composeObjects(forecast?.objects),
     ...(pending ? [paragraph("### Changes in this pull request", "a heading")] : []),
     ...compose(own),

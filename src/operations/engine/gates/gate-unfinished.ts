@@ -30,7 +30,7 @@ export function gateUnfinished(
   const repeats = [withoutAcceptance(found.command), commandToFinish(found.command, found.nodes, isFinished)].map(
     withoutPin,
   );
-  const command = withoutPin(withoutAcceptance(formatCommand(prepared.command)));
+  const command = withoutPin(withoutAcceptance(formatCommand({ ...prepared.command, dryRun: false })));
   const isRepeat = found.status.kind !== "discarded" && repeats.includes(command);
   const needsNoHint = isRepeat || Boolean(nodesToRevert?.length);
   return [needsNoHint && finding.severity !== "error" ? { ...finding, hint: undefined } : finding];

@@ -31,6 +31,7 @@ export function gateUnhealthyNodes(
   if (repairs.length === 0) return [...withQuorum, ...gateSpread(observation, intent)];
   return [
     describeRepair(plan, repairs, spec),
+    ...noteHealthyNodes(plan, repairs),
     ...gateStorageWait(plan, spec, unexplained),
     ...gateRepair(plan, repairs, withQuorum),
   ];
@@ -82,15 +83,26 @@ function describeRepair(plan: ExecutablePlan, repairs: readonly string[], spec: 
   const undrained = rebooting.map(({ node }) => node.name).filter(skipsDrain);
   const drainNote =
     undrained.length === 0 ? "" : `. A drain can't run now, so ${undrained.join(", ")} may reboot without one`;
-  const waitsForAll = !intent.consents.allow?.includes("unhealthy-nodes");
 
   return {
     code: "node_damaged",
     severity: "warning",
     message: `This is a repair: it starts with ${repairs.join(", ")}, even outside a maintenance window${drainNote}`,
     evidence: [],
-    hint: waitsForAll ? "Healthy nodes change only after all nodes are healthy again." : undefined,
   };
+}
+
+/** Says that the healthy nodes wait for the result of the repairs. A revert doesn't, as it can't spread the failure. */
+function noteHealthyNodes({ intent, prepared, nodesToRevert = [] }: ExecutablePlan, repairs: readonly string[]) {
+  const exempt = [...repairs, ...nodesToRevert];
+  const nodes = prepared.nodes.flatMap(({ node, unchanged }) =>
+    unchanged || exempt.includes(node.name) ? [] : node.name,
+  );
+  if (nodes.length === 0 || intent.consents.allow?.includes("unhealthy-nodes")) return [];
+
+  const message = "Healthy nodes change only after all nodes are healthy again";
+  const holds = { nodes, work: "any" } as const;
+  return [{ code: "node_damaged", severity: "info", message, evidence: [], isAwaited: true, holds } as const];
 }
 
 /**

@@ -74,7 +74,7 @@ function addRefreshWaits(
   const secondsByWork = new Map<string, number>();
   for (const { tasks, isKubernetes } of rollouts) {
     for (const task of tasks.filter(({ unchanged }) => !unchanged)) {
-      const awaited = listAwaitedRefreshes({ ...task, restartsKubernetes: isKubernetes }, cluster);
+      const awaited = listAwaitedRefreshes(task, cluster);
       const seconds = awaited.reduce((sum, { rules }) => sum + rules.typicalSeconds, 0);
       secondsByWork.set(`${task.intent.node.name} ${workOf(task, isKubernetes)}`, seconds);
     }

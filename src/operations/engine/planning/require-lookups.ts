@@ -14,6 +14,13 @@ export async function requireLookups<Plan>(
   ports: PreparePorts,
   plan: (ports: PreparePorts) => Promise<Plan>,
 ): Promise<Plan> {
+  const { result, outage } = await watchLookups(ports, plan);
+  if (outage !== undefined) throw outage;
+  return result;
+}
+
+/** Runs a planning function, and also returns the first outage of the Image Factory or a registry that it met. */
+export async function watchLookups<Plan>(ports: PreparePorts, plan: (ports: PreparePorts) => Promise<Plan>) {
   let outage: unknown;
   const noteOutage = (error: unknown) => {
     if (isOutage(error)) outage ??= error;
@@ -23,6 +30,5 @@ export async function requireLookups<Plan>(
   const factory = ports.factory && catchMethods(ports.factory, noteOutage);
   const access = { ...ports.access, registry: catchMethods(ports.access.registry, noteOutage) };
   const result = await plan({ ...ports, factory, access });
-  if (outage !== undefined) throw outage;
-  return result;
+  return { result, outage };
 }
