@@ -61,14 +61,16 @@ describe("an unreviewed repair that doesn't wait for the storage", () => {
     expect(errorsIn(await prepare(offered))).toEqual([]);
   });
 
-  it("is refused on a node that a paused operation has only tried to drain", async () => {
-    const { world, repository, prepare, operate } = await clusterToUpdate({});
+  it.each([0, 1])("is refused on a node whose drain was blocked, after %i more paused commands", async (repeats) => {
+    const { world, longhorn, repository, prepare, operate } = await clusterToUpdate({});
     repository.desired = versionedConfig({ machine: needsReboot });
     world.evictionDenial = "the node has a last replica";
-    expect(outcomeOf(await operate("sync"))).toBe("waiting");
+    await operate("sync");
+    longhorn.numberOfReplicas = 4;
+    for (let count = 0; count < repeats; count++) await operate("sync");
 
     world.at("m2").kubeletReady = false;
-    expect(errorsIn(await prepare("sync"))).toEqual(["repair_risks_data"]);
+    expect([world.record?.status.kind, errorsIn(await prepare("sync"))]).toEqual(["paused", ["repair_risks_data"]]);
   });
 
   it("isn't confirmed by the ID of a plan from before the node failed", async () => {
@@ -126,22 +128,36 @@ describe("a command needs no confirmation", () => {
     expect(await followHints(await open(), inComment)).toEqual(["succeeded"]);
   });
 
-  it("for the revert of a failed release", async () => {
+  async function failRelease() {
     const scene = await clusterToUpdate({}, "    operations: { autoRevert: false }\n");
     scene.world.defects = ({ runs }) => (runs.version === "v1.13.9" ? [{ part: "kube-scheduler" }] : []);
     await scene.operate("sync");
+    return scene;
+  }
+
+  it("for the revert of a failed release", async () => {
+    const scene = await failRelease();
+    scene.repository.desired = upgrade.config;
+    expect(await followHints(scene, inComment)).toEqual(["succeeded"]);
+  });
+
+  it("for that revert, after another command has taken the failed node over", async () => {
+    const scene = await failRelease();
+    expect(outcomeOf(await scene.operate("sync m2"))).toBe("node_timeout");
 
     scene.repository.desired = upgrade.config;
     expect(await followHints(scene, inComment)).toEqual(["succeeded"]);
   });
 
-  it("for that revert, after a repeated command has taken the failed node over", async () => {
-    const scene = await clusterToUpdate({}, "    operations: { autoRevert: false }\n");
-    scene.world.defects = ({ runs }) => (runs.version === "v1.13.9" ? [{ part: "kube-scheduler" }] : []);
-    await scene.operate("sync");
-    expect(outcomeOf(await scene.operate("sync m2"))).toBe("node_timeout");
-
+  it("for that revert, after its first attempt was killed", async () => {
+    const scene = await failRelease();
+    const { world } = scene;
     scene.repository.desired = upgrade.config;
+    const process = world.process("killed");
+    process.afterWrite = (what) => Object.assign(process, { dead: what.startsWith("pull") });
+    await scene.operate("sync", { process });
+    await world.time.elapse(20 * 60_000);
+
     expect(await followHints(scene, inComment)).toEqual(["succeeded"]);
   });
 });

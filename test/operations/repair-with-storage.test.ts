@@ -246,27 +246,40 @@ it("a repair keeps its planned wait if the node before it looks healthy for a wh
   expect([outcomeOf(await operate("sync", { approval: { digest, parts } })), world.reboots]).toEqual(["waiting", []]);
 });
 
-it("the revert of a verified node keeps its drain if its Node is missing as the wait ends", async () => {
-  const { world, longhorn, repository, operate } = await clusterToUpdate({}, "    operations: { autoRevert: false }\n");
-  world.defects = ({ node, runs }) =>
-    node.name === "m3" && runs.version === "v1.13.9" ? [{ part: "kube-scheduler" }] : [];
-  await operate("sync");
-  repository.desired = upgrade.config;
-  await world.time.elapse(60 * minute);
+describe("the revert of a verified node whose Node is missing", () => {
+  /** The release is verified on m2, and fails on m3. */
+  async function failSecondNode() {
+    const scene = await clusterToUpdate({}, "    operations: { autoRevert: false }\n");
+    const { world, repository } = scene;
+    world.defects = ({ node, runs }) =>
+      node.name === "m3" && runs.version === "v1.13.9" ? [{ part: "kube-scheduler" }] : [];
+    await scene.operate("sync");
+    repository.desired = upgrade.config;
+    await world.time.elapse(60 * minute);
 
-  longhorn.rebuildMs = 10 * minute;
-  const register = (registered: boolean) => Object.assign(world.at("m2"), { registered });
-  const process = world.process("revert");
-  process.afterWrite = (what) => {
-    if (what !== "uncordon m3") return;
-    world.time.after(9 * minute, () => register(false));
-    world.time.after(12 * minute, () => register(true));
-  };
-  world.log.length = 0;
-  expect([outcomeOf(await operate("sync", { process })), world.log]).toEqual([
-    "succeeded",
-    expect.arrayContaining(["cordon m2"]),
-  ]);
+    world.log.length = 0;
+    const register = (registered: boolean) => Object.assign(world.at("m2"), { registered });
+    return { ...scene, register, process: world.process("revert") };
+  }
+
+  it("keeps its drain if that happens just as the wait ends", async () => {
+    const { world, longhorn, operate, register, process } = await failSecondNode();
+    longhorn.rebuildMs = 10 * minute;
+    process.afterWrite = (what) => {
+      if (what !== "uncordon m3") return;
+      world.time.after(9 * minute, () => register(false));
+      world.time.after(12 * minute, () => register(true));
+    };
+    const outcome = outcomeOf(await operate("sync", { process }));
+    expect([outcome, world.log.includes("cordon m2")]).toEqual(["succeeded", true]);
+  });
+
+  it("doesn't block `upgrade`, which can't plan it as a repair", async () => {
+    const { operate, register, process } = await failSecondNode();
+    Object.assign(register(false), { pods: [] });
+    process.afterWrite = (what) => what === "reboot m2" && register(true);
+    expect(outcomeOf(await operate("upgrade all", { process }))).toBe("succeeded");
+  });
 });
 
 describe("the first repair after another operation", () => {

@@ -80,7 +80,9 @@ function wouldLoseDrain(node: RolloutNode, scope: RolloutScope): boolean {
   const { kubernetes } = state.cluster;
   const lacksNode = kubernetes.kind === "read" && findKubernetesNode(node.observed, kubernetes) === undefined;
   const reboots = node.task?.intent.disrupts && !node.task.unchanged;
-  return Boolean(plan.checksStorage && isRevertOf(node.name, journal) && reboots && lacksNode);
+  // If the Node stays missing, only a command that makes repairs gets past this wait with a new plan.
+  const isGuarded = plan.checksStorage && plan.intent.traits.appliesConfig;
+  return Boolean(isGuarded && isRevertOf(node.name, journal) && reboots && lacksNode);
 }
 
 /**

@@ -107,12 +107,10 @@ export function hasBeenChanged({ attempt, changedEarlier, sentConfigs }: NodeRec
 
 /** Checks whether the node is in the middle of a change. A node that has only pulled an image isn't. */
 export function isUnsettled(entry: NodeRecord): boolean {
-  if (openChangeOf(entry) === undefined) return false;
-  return hasInheritedChange(entry) || entry.attempt?.hasChanged === true || mayBeCordoned(entry);
-}
-
-/** Checks for a change that was taken over from an earlier operation. It has that baseline, but no `changeKind`. */
-export function hasInheritedChange(entry: NodeRecord): boolean {
   const openChange = openChangeOf(entry);
-  return openChange?.before !== undefined && openChange.changeKind === undefined;
+  if (openChange === undefined) return false;
+
+  // A change that was taken over from an earlier operation has that operation's baseline, but no `changeKind`.
+  const isInherited = openChange.before !== undefined && openChange.changeKind === undefined;
+  return isInherited || entry.attempt?.hasChanged === true || mayBeCordoned(entry);
 }

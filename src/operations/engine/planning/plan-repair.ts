@@ -5,8 +5,13 @@ import { isApiDown } from "../../../health/api-outage.ts";
 import { type NodeIntent, type OperationIntent, rollsOutConfig } from "../../../health/intent.ts";
 import { findUnhealthyNodes } from "../../../health/repair.ts";
 import { atLeast } from "../../../talos/images/talos-version.ts";
-import { hasBeenChanged, hasInheritedChange, hasSentComponent } from "../../state/node-attempt.ts";
-import { type NodeRecord, type OperationRecord, openChangeOf } from "../../state/operation-record.ts";
+import { hasBeenChanged, hasSentComponent } from "../../state/node-attempt.ts";
+import {
+  type NodeRecord,
+  type OperationRecord,
+  openChangeOf,
+  unverifiedBaseline,
+} from "../../state/operation-record.ts";
 import { stateOf } from "../../state/operation-status.ts";
 import type { ExecutablePlan, PlanInputs } from "./executable-plan.ts";
 import type { OperationSpec } from "./operation-spec.ts";
@@ -65,22 +70,27 @@ function followsFailure(name: string, { unfinished, observation, bound }: Repair
   const wasUpdate = entry?.attempt?.hasInstalled || hasSentComponent(entry);
   if (isPlainUpdate(diff) && !wasUpdate) return false;
 
-  return needsNoWindow(diff) || (unfinished !== undefined && entry !== undefined && mayHaveBroken(entry, unfinished));
+  if (needsNoWindow(diff)) return true;
+  if (unfinished === undefined || entry === undefined) return false;
+
+  const isUnverified = openChangeOf(entry)?.before !== undefined;
+  if (hasBeenChanged(entry)) return isUnverified || stateOf(unfinished) === "failed";
+  // The node's work may have stopped at a drain, which is blocked while the node has a volume's last replica.
+  return isUnverified && (needsNoReboot(diff) || wasChangedBefore(entry, unfinished));
 }
 
-/**
- * Checks whether the operation has changed the node, and has then failed or left the change unverified.
- * A drain alone doesn't count: it may have been blocked because the node has a volume's last replica.
- */
-function mayHaveBroken(entry: NodeRecord, operation: OperationRecord): boolean {
-  if (!hasBeenChanged(entry)) return hasInheritedChange(entry);
-  return openChangeOf(entry)?.before !== undefined || stateOf(operation) === "failed";
+/** Checks whether the operation has taken over a node that an earlier one rebooted, or was going to revert the node. */
+function wasChangedBefore(entry: NodeRecord, { nodesToRevert }: OperationRecord): boolean {
+  return unverifiedBaseline(entry)?.probeTargets?.hasRebooted === true || nodesToRevert.includes(entry.name);
 }
 
 /** Checks whether a diff only changes the config, without a reboot or an upgrade. */
 function needsNoWindow(diff: NodeDiff | undefined): boolean {
-  if (diff?.kind !== "changed") return false;
-  return diff.reboot.kind === "none" && (diff.image?.upgrade ?? "none") === "none" && !diff.kubernetes?.length;
+  return diff?.kind === "changed" && needsNoReboot(diff) && !diff.kubernetes?.length;
+}
+
+function needsNoReboot(diff: NodeDiff | undefined): boolean {
+  return diff?.kind === "changed" && diff.reboot.kind === "none" && (diff.image?.upgrade ?? "none") === "none";
 }
 
 /** Checks that a diff changes nothing but images, and that Talos or Kubernetes gets newer and neither gets older. */
