@@ -73,6 +73,20 @@ describe("an unreviewed repair that doesn't wait for the storage", () => {
     expect([world.record?.status.kind, errorsIn(await prepare("sync"))]).toEqual(["paused", ["repair_risks_data"]]);
   });
 
+  it("is refused on a verified node whose revert has stopped at its drain", async () => {
+    const { world, repository, prepare, operate } = await clusterToUpdate({});
+    const pods = structuredClone(world.at("m2").pods);
+    const process = world.process("upgrade");
+    process.afterWrite = (what) => what === "uncordon m2" && Object.assign(world, { evictionDenial: "last replica" });
+    await operate("sync", { process });
+    world.at("m2").pods = pods;
+    repository.desired = upgrade.config;
+    expect(outcomeOf(await operate("sync"))).toBe("waiting");
+
+    world.at("m2").kubeletReady = false;
+    expect(errorsIn(await prepare("sync"))).toEqual(["repair_risks_data"]);
+  });
+
   it("isn't confirmed by the ID of a plan from before the node failed", async () => {
     const { world, prepare } = await clusterToUpdate({});
     const { id } = await prepare("sync");
@@ -149,9 +163,10 @@ describe("a command needs no confirmation", () => {
     expect(await followHints(scene, inComment)).toEqual(["succeeded"]);
   });
 
-  it("for that revert, after its first attempt was killed", async () => {
+  it.each([true, false])("for that revert, after its first attempt was killed (cordoned: %s)", async (isCordoned) => {
     const scene = await failRelease();
     const { world } = scene;
+    if (!isCordoned) world.at("m2").cordon = undefined;
     scene.repository.desired = upgrade.config;
     const process = world.process("killed");
     process.afterWrite = (what) => Object.assign(process, { dead: what.startsWith("pull") });

@@ -70,6 +70,18 @@ it("a push corrects a change that has failed", async () => {
   expect([bad.outcome, fix.outcome]).toEqual(["failed", "succeeded"]);
 });
 
+it("a push that needs a reboot corrects a failed change that another command has taken over", async () => {
+  const scene = await solo({ settings: "    operations: { autoRevert: false }\n" });
+  scene.world.defects = ({ config }) => (/count: \D?2/.test(String(config)) ? [{ part: "kubelet" }] : []);
+  scene.push({ sysctl: 2 });
+  await scene.run();
+  await scene.command("sync w1");
+
+  const fix = scene.push({ sysctl: 3, talos: "v1.13.9" });
+  await scene.run();
+  expect(fix.outcome).toBe("succeeded");
+});
+
 it("a push doesn't repair a node that the paused sync has only tried to drain", async () => {
   const scene = await solo();
   scene.world.evictionDenial = "the node has a last replica";

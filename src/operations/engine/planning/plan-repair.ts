@@ -1,5 +1,6 @@
 /** Plans *repairs*: applying the repository's config to unhealthy nodes first, in case the config fixes them. */
 
+import { sha256 } from "../../../diff/digest-plan.ts";
 import type { NodeDiff } from "../../../diff/node-diff.ts";
 import { isApiDown } from "../../../health/api-outage.ts";
 import { type NodeIntent, type OperationIntent, rollsOutConfig } from "../../../health/intent.ts";
@@ -7,6 +8,7 @@ import { findUnhealthyNodes } from "../../../health/repair.ts";
 import { atLeast } from "../../../talos/images/talos-version.ts";
 import { hasBeenChanged, hasSentComponent } from "../../state/node-attempt.ts";
 import {
+  isSameHash,
   type NodeRecord,
   type OperationRecord,
   openChangeOf,
@@ -75,22 +77,28 @@ function followsFailure(name: string, { unfinished, observation, bound }: Repair
 
   const isUnverified = openChangeOf(entry)?.before !== undefined;
   if (hasBeenChanged(entry)) return isUnverified || stateOf(unfinished) === "failed";
-  // The node's work may have stopped at a drain, which is blocked while the node has a volume's last replica.
-  return isUnverified && (needsNoReboot(diff) || wasChangedBefore(entry, unfinished));
+  return isUnverified && wasChangedBefore(entry, unfinished, bound);
 }
 
-/** Checks whether the operation has taken over a node that an earlier one rebooted, or was going to revert the node. */
-function wasChangedBefore(entry: NodeRecord, { nodesToRevert }: OperationRecord): boolean {
-  return unverifiedBaseline(entry)?.probeTargets?.hasRebooted === true || nodesToRevert.includes(entry.name);
+/**
+ * Checks for an earlier operation's unverified change on a node that this operation hasn't changed.
+ *
+ * A baseline alone doesn't show that. It is recorded before the drain, which may then be blocked because the node has
+ * a volume's last replica.
+ */
+function wasChangedBefore(entry: NodeRecord, { nodesToRevert }: OperationRecord, { configs }: RepairInputs["bound"]) {
+  const { config, probeTargets, symptoms = [] } = unverifiedBaseline(entry) ?? {};
+  const live = configs.get(entry.name)?.live;
+  const hasOtherConfig = config !== undefined && live !== undefined && !isSameHash(sha256(live.config), config);
+  // The start of a revert replaces the failed change's baseline.
+  const wasBrokenBeforeRevert = nodesToRevert.includes(entry.name) && symptoms.length > 0;
+  return hasOtherConfig || probeTargets?.hasRebooted === true || wasBrokenBeforeRevert;
 }
 
 /** Checks whether a diff only changes the config, without a reboot or an upgrade. */
 function needsNoWindow(diff: NodeDiff | undefined): boolean {
-  return diff?.kind === "changed" && needsNoReboot(diff) && !diff.kubernetes?.length;
-}
-
-function needsNoReboot(diff: NodeDiff | undefined): boolean {
-  return diff?.kind === "changed" && diff.reboot.kind === "none" && (diff.image?.upgrade ?? "none") === "none";
+  if (diff?.kind !== "changed") return false;
+  return diff.reboot.kind === "none" && (diff.image?.upgrade ?? "none") === "none" && !diff.kubernetes?.length;
 }
 
 /** Checks that a diff changes nothing but images, and that Talos or Kubernetes gets newer and neither gets older. */
