@@ -70,12 +70,24 @@ it("a push corrects a change that has failed", async () => {
   expect([bad.outcome, fix.outcome]).toEqual(["failed", "succeeded"]);
 });
 
-it("a push that needs a reboot corrects a failed change that another command has taken over", async () => {
+it.each([
+  { takeover: "a command has failed too", run: (scene: MergeScene) => scene.command("sync w1") },
+  {
+    takeover: "the first fix was killed",
+    run: async (scene: MergeScene) => {
+      const process = scene.process();
+      process.afterWrite = (what) => Object.assign(process, { dead: what === "pull w1" });
+      scene.push({ sysctl: 4, talos: "v1.13.9" });
+      await scene.run(process);
+      await scene.world.time.elapse(20 * 60_000);
+    },
+  },
+])("a push that needs a reboot corrects a failed change after $takeover", async ({ run }) => {
   const scene = await solo({ settings: "    operations: { autoRevert: false }\n" });
   scene.world.defects = ({ config }) => (/count: \D?2/.test(String(config)) ? [{ part: "kubelet" }] : []);
   scene.push({ sysctl: 2 });
   await scene.run();
-  await scene.command("sync w1");
+  await run(scene);
 
   const fix = scene.push({ sysctl: 3, talos: "v1.13.9" });
   await scene.run();

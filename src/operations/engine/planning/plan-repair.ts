@@ -7,13 +7,7 @@ import { type NodeIntent, type OperationIntent, rollsOutConfig } from "../../../
 import { findUnhealthyNodes } from "../../../health/repair.ts";
 import { atLeast } from "../../../talos/images/talos-version.ts";
 import { hasBeenChanged, hasSentComponent } from "../../state/node-attempt.ts";
-import {
-  isSameHash,
-  type NodeRecord,
-  type OperationRecord,
-  openChangeOf,
-  unverifiedBaseline,
-} from "../../state/operation-record.ts";
+import { isSameHash, type NodeRecord, openChangeOf, unverifiedBaseline } from "../../state/operation-record.ts";
 import { stateOf } from "../../state/operation-status.ts";
 import type { ExecutablePlan, PlanInputs } from "./executable-plan.ts";
 import type { OperationSpec } from "./operation-spec.ts";
@@ -77,7 +71,7 @@ function followsFailure(name: string, { unfinished, observation, bound }: Repair
 
   const isUnverified = openChangeOf(entry)?.before !== undefined;
   if (hasBeenChanged(entry)) return isUnverified || stateOf(unfinished) === "failed";
-  return isUnverified && wasChangedBefore(entry, unfinished, bound);
+  return isUnverified && wasChangedBefore(entry, bound);
 }
 
 /**
@@ -86,13 +80,14 @@ function followsFailure(name: string, { unfinished, observation, bound }: Repair
  * A baseline alone doesn't show that. It is recorded before the drain, which may then be blocked because the node has
  * a volume's last replica.
  */
-function wasChangedBefore(entry: NodeRecord, { nodesToRevert }: OperationRecord, { configs }: RepairInputs["bound"]) {
+function wasChangedBefore(entry: NodeRecord, { configs }: RepairInputs["bound"]): boolean {
   const { config, probeTargets, symptoms = [] } = unverifiedBaseline(entry) ?? {};
+  if (probeTargets?.hasRebooted) return true;
+  // `readBaseline` leaves out the config of a node that an unverified change has broken.
+  if (config === undefined) return symptoms.length > 0;
+
   const live = configs.get(entry.name)?.live;
-  const hasOtherConfig = config !== undefined && live !== undefined && !isSameHash(sha256(live.config), config);
-  // The start of a revert replaces the failed change's baseline.
-  const wasBrokenBeforeRevert = nodesToRevert.includes(entry.name) && symptoms.length > 0;
-  return hasOtherConfig || probeTargets?.hasRebooted === true || wasBrokenBeforeRevert;
+  return live !== undefined && !isSameHash(sha256(live.config), config);
 }
 
 /** Checks whether a diff only changes the config, without a reboot or an upgrade. */
