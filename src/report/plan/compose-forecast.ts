@@ -110,9 +110,11 @@ function commandDiffers({ ofCommand, blockers, consents = [] }: SyncForecast): b
   return isOnlyCommandRefused || ofCommand.warnings.length > 0 || consents.length > 0;
 }
 
-function commandText({ command, ofCommand }: SyncForecast, warningCount: number): string {
+function commandText({ command, ofCommand, blockers }: SyncForecast, warningCount: number): string {
+  // If the sync is blocked too, the summary has already suggested the dry run.
+  const details = blockers.length === 0 ? ` ${detailsText(command)}` : "";
   const lead = ofCommand?.isRefused
-    ? `**A command would be refused now.** ${detailsText(command)}`
+    ? `**A command would be refused now.**${details}`
     : `**A command doesn't wait for the same things as a merge.** To sync before merging, comment ${codeSpan(`/talos ${command}`)}.`;
   if (warningCount === 0) return lead;
 
@@ -221,7 +223,6 @@ function nextText(forecast: SyncForecast): readonly string[] {
   return [`To sync before merging, comment ${codeSpan(`/talos ${command}`)}.`];
 }
 
-/** Suggests a dry run. It accepts nothing, so it needs no plan ID, which could be out of date by then. */
 function detailsText(command: string): string {
-  return `For details, comment ${codeSpan(`/talos ${command.replace(/ @plan-\w+/, "")} --dry-run`)}.`;
+  return `For details, comment ${codeSpan(`/talos ${command} --dry-run`)}.`;
 }
