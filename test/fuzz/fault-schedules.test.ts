@@ -23,6 +23,9 @@ it.each([...seeds, ...regressions])("the fault schedule with seed %i breaks no i
   expect((await runSchedule(seed)).failure).toBeUndefined();
 });
 
-it.each(seedsUpTo(12))("the fault schedule with seed %i breaks no invariant without configs", async (seed) => {
+// A resumed run is cancelled while an API server is still starting.
+const versionSeeds = [...seedsUpTo(12), 951437803];
+
+it.each(versionSeeds)("the fault schedule with seed %i breaks no invariant without configs", async (seed) => {
   expect((await runVersionsSchedule(seed)).failure).toBeUndefined();
 });

@@ -28,7 +28,7 @@ const hasLeftEtcd = ({ node }: WorldNode, { members }: World) =>
 /** Says whether the simulated node still has the problem that a code reports. */
 const stillHolds: Readonly<Record<string, (node: WorldNode, world: World) => boolean>> = {
   node_unreachable: isDown,
-  node_not_ready: isDown,
+  node_not_ready: (one) => isDown(one) || [...one.components.values()].some(({ ready }) => !ready),
   services_unhealthy: (one, world) => isDown(one) || hasLeftEtcd(one, world),
   cordoned_by_other: ({ cordon }) => cordon !== undefined,
 };
