@@ -1,4 +1,4 @@
-/** Imports existing safeguards (the reboot mode and tuppr's health checks), and adds checks for storage. */
+/** Imports existing safeguards: the reboot mode and tuppr's health checks. */
 
 import { parseExpression } from "../../desired/cluster/check-expression.ts";
 import type { HealthCheck } from "../../desired/cluster/cluster.ts";
@@ -13,7 +13,6 @@ import { timeoutSeconds } from "../../health/gates/run-checks.ts";
 import { parseWithMergeKeys } from "../../talos/tree/parse-documents.ts";
 import { tupprObject } from "./find-upgraders.ts";
 import { mergeChecks } from "./merge-checks.ts";
-import { proposeStorageChecks } from "./propose-storage-checks.ts";
 
 /** A TalosUpgrade or KubernetesUpgrade. `spec` is undefined if the file isn't plain YAML. */
 interface Upgrade {
@@ -28,18 +27,17 @@ export function withSafeguards(proposal: Proposal, texts: Texts): Proposal {
   const powercycleFile = findPowercycle(texts, upgrades);
   const readable = upgrades.filter(({ spec }) => spec !== undefined);
   const merged = mergeChecks(readable.map((upgrade) => ({ ...upgrade, checks: toChecks(upgrade) })));
-  const storage = proposeStorageChecks(texts, merged.checks);
 
   const remarks = [...proposal.remarks];
   if (powercycleFile) remarks.push(`The reboot mode was imported from ${powercycleFile}.`);
-  remarks.push(...merged.remarks, ...storage.remarks);
+  remarks.push(...merged.remarks);
   for (const upgrade of upgrades) remarks.push(...describeNotImported(upgrade).map((loss) => `Not imported: ${loss}`));
 
   return {
     ...proposal,
     remarks,
     operations: powercycleFile ? { rebootMode: "powercycle" } : undefined,
-    checks: [...merged.checks, ...storage.checks],
+    checks: merged.checks,
   };
 }
 

@@ -37,39 +37,23 @@ describe("proposeSettings() keeps the owner's safeguards", () => {
   });
 
   test.for([
-    ["kind: CephCluster\n", 1],
-    ["spec:\n  values:\n    cephClusterSpec: {}\n", 1],
-    ["spec:\n  url: oci://ghcr.io/rook/rook-ceph-cluster\n", 1],
-    ["# kind: CephCluster\n", 0],
-    ["dependsOn:\n  - name: rook-ceph-cluster\n", 0],
-  ] as const)("waits for Ceph only if a file installs it: %j", async ([text, count]) => {
-    const { cluster } = await propose({ "apps/storage.yaml": text });
-    expect(cluster?.checks.filter(({ kind }) => kind === "CephCluster")).toHaveLength(count);
+    "kind: CephCluster\n",
+    "spec:\n  url: oci://ghcr.io/rook/rook-ceph-cluster\n",
+    "spec:\n  chart:\n    spec:\n      chart: longhorn\n",
+    "kind: StorageClass\nprovisioner: driver.longhorn.io\n",
+  ])("proposes no check for storage that is protected without settings: %j", async (manifest) => {
+    const { cluster, text } = await propose({ "apps/storage.yaml": manifest });
+    expect(cluster?.checks).toEqual([]);
+    expect(text).not.toContain("apps/storage.yaml");
   });
 
-  test.for([
-    ["spec:\n  chart:\n    spec:\n      chart: longhorn\n", 1],
-    ["releases:\n  - chart: longhorn/longhorn # storage\n", 1],
-    ["spec:\n  url: oci://registry.example.com/charts/longhorn\n", 1],
-    ["helmCharts:\n  - name: longhorn\n    repo: https://charts.longhorn.io\n", 1],
-    ["resources:\n  - https://raw.githubusercontent.com/longhorn/longhorn/v1.12.1/deploy/longhorn.yaml\n", 1],
-    ["kind: StorageClass\nprovisioner: driver.longhorn.io\n", 1],
-    ["kind: HelmRepository\nspec:\n  url: https://charts.longhorn.io\n", 0],
-    ["items:\n  - name: Storage\n    url: https://home.example.com/longhorn\n", 0],
-    ["# chart: longhorn\n", 0],
-    ["persistence:\n  storageClass: longhorn\n", 0],
-  ] as const)("waits for Longhorn only if a file installs it: %j", async ([text, count]) => {
-    const { cluster } = await propose({ "apps/storage.yaml": text });
-    expect(cluster?.checks.filter(({ kind }) => kind === "Volume")).toHaveLength(count);
-  });
-
-  test("adds no second check for Longhorn", async () => {
+  test("copies tuppr's check for Longhorn", async () => {
     const own = { apiVersion: "longhorn.io/v1beta2", kind: "Volume", expr: "status.robustness != 'degraded'" };
     const texts = { "apps/storage.yaml": "chart: longhorn\n", "apps/os.yaml": tuppr({ healthChecks: [own] }) };
     expect((await propose(texts)).cluster?.checks).toMatchObject([own]);
   });
 
-  test("adds no second check for Ceph, because the owner's check may accept a warning", async () => {
+  test("copies tuppr's check for Ceph", async () => {
     const own = { apiVersion: "ceph.rook.io/v1", kind: "CephCluster", expr: "status.ceph.health != 'HEALTH_ERR'" };
     const texts = { "apps/storage.yaml": "kind: CephCluster\n", "apps/os.yaml": tuppr({ healthChecks: [own] }) };
     expect((await propose(texts)).cluster?.checks).toMatchObject([own]);
