@@ -12,6 +12,7 @@ import { isBehindEndpoint } from "./lifecycle/virtual-ips.ts";
 import type { SimulatedNode } from "./simulated-node.ts";
 import type { Etcd } from "./state/etcd.ts";
 import type { ClusterView, Machine } from "./state/machine.ts";
+import { trackWorkloadFolders } from "./state/track-workload-folders.ts";
 
 export interface AttachOptions extends Pick<KubernetesOptions, "port" | "timing"> {
   /** The machines' clock. */
@@ -63,6 +64,7 @@ export async function attachKubernetes(
       kubernetes.apply(newClusterMark);
     },
   };
+  view.workloadFolders = trackWorkloadFolders(kubernetes.api.store, view.machines);
   view.drain = (machine, done) => drainSelf(kubernetes.api, machine, { canWrite: () => kubernetes.canWrite, done });
   view.applyNode = (machine) => {
     const answers = machine.role === "controlplane" ? machine.servesApi : kubernetes.canWrite;

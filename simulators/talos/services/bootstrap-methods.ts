@@ -8,7 +8,7 @@ import { isAtLeast } from "../version-profile.ts";
 import { recordWrite } from "./record-write.ts";
 import { requireControlPlane } from "./require-control-plane.ts";
 
-type BootstrapMethods = Pick<ServiceImpl<typeof MachineService>, "bootstrap" | "etcdRecover" | "list">;
+type BootstrapMethods = Pick<ServiceImpl<typeof MachineService>, "bootstrap" | "etcdRecover">;
 
 export function createBootstrapMethods(machine: Machine): BootstrapMethods {
   return {
@@ -18,12 +18,6 @@ export function createBootstrapMethods(machine: Machine): BootstrapMethods {
       const failure = recoverEtcd ? restoreFailure(machine, recoverSkipHashCheck) : undefined;
       bootstrapEtcd(machine, { failure, snapshot: recoverEtcd ? machine.disk.etcdUpload : undefined });
       return { messages: [{}] };
-    },
-    list: async function* ({ root }) {
-      if (root !== "/var/lib/etcd" || !machine.services.some(({ id }) => id === "etcd"))
-        throw new ConnectError(`lstat ${root}: no such file or directory`, Code.Unknown);
-      yield { name: root, relativeName: "." };
-      if (machine.disk.etcdData) yield { name: `${root}/member`, relativeName: "member" };
     },
     etcdRecover: async (pieces) => {
       recordWrite(machine, "EtcdRecover");

@@ -29,6 +29,7 @@ import { requireAdmin } from "./call-context.ts";
 import { createEtcdMethods } from "./etcd-methods.ts";
 import { createEtcdWriteMethods } from "./etcd-write-methods.ts";
 import { createKubeconfigArchive } from "./kubeconfig.ts";
+import { createListMethod } from "./list-method.ts";
 import { createPowerMethods } from "./power-methods.ts";
 import { recordWrite } from "./record-write.ts";
 import { requireControlPlane } from "./require-control-plane.ts";
@@ -48,6 +49,7 @@ export function createMachineService(
     ...createBootstrapMethods(machine),
     ...createEtcdMethods(machine),
     ...createEtcdWriteMethods(machine),
+    ...createListMethod(machine),
     ...createPowerMethods(machine),
     ...createUpgradeMethods(machine),
     version: () => ({ messages: [describeVersion(machine, controls.rbac())] }),

@@ -71,6 +71,8 @@ export interface ClusterView {
   drain?: (machine: Machine, done: (failure?: string) => void) => void;
   /** Set by the Kubernetes simulator. Writes the labels, annotations and taints of the machine's Node. */
   applyNode?: (machine: Machine) => NodeFailure | undefined;
+  /** Set by the Kubernetes simulator. Lists the folders that pods have created on the machine. */
+  workloadFolders?: (machine: Machine) => readonly string[];
 }
 
 /** What Talos asks of a real etcd and of real kubelets. */
