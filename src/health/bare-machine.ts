@@ -15,6 +15,13 @@ export interface MachineProbe {
   hasEtcdData(node: Node, abortable: Abortable): Promise<boolean>;
   /** Lists the volumes of a configured node. @throws UserError if the node is unreachable */
   volumes(node: Node, abortable: Abortable): Promise<readonly NodeVolume[]>;
+  /**
+   * Lists the directories of a configured node down to five levels below /var, such as `/var/lib/rook/mon-a/data`.
+   *
+   * The paths are absolute and have no trailing slash. Symbolic links aren't followed.
+   * @throws UserError if the node is unreachable, or if a folder may be missing from the list
+   */
+  folders(node: Node, abortable: Abortable): Promise<readonly string[]>;
 }
 
 export interface NodeVolume {

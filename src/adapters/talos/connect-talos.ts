@@ -137,6 +137,7 @@ export async function connectTalos(options: TalosOptions): Promise<TalosConnecti
     machines: {
       hasEtcdData: async (...args) => (await control()).hasEtcdData(...args),
       volumes: async (node, abortable) => (await nodes()).volumes(node, abortable),
+      folders: async (node, abortable) => (await nodes()).folders(node, abortable),
       inspect: async (node, abortable) =>
         (await maintenance()).inspectMachine(node, maintenanceOptions(node, abortable)),
     },

@@ -18,6 +18,7 @@ import {
   readVolumes,
 } from "./reading/read-components.ts";
 import { readControllers } from "./reading/read-controllers.ts";
+import { readFolders } from "./reading/read-folders.ts";
 import { readLiveNode } from "./reading/read-live-node.ts";
 import type { Endpoint } from "./talosconfig/parse-endpoint.ts";
 
@@ -25,7 +26,11 @@ export interface OpenNodesOptions extends ChannelOptions, Omit<Caller, "channels
   readonly endpoints: readonly Endpoint[];
 }
 
-export interface OpenNodes extends LiveNodes, ComponentProbe, Omit<NodeProbe, "access">, Pick<MachineProbe, "volumes"> {
+export interface OpenNodes
+  extends LiveNodes,
+    ComponentProbe,
+    Omit<NodeProbe, "access">,
+    Pick<MachineProbe, "volumes" | "folders"> {
   readonly control: () => Promise<OpenControl>;
   close(): void;
 }
@@ -59,6 +64,7 @@ export function openNodes({ endpoints, ahead, limits, secureContext, roles, head
     acceptsConnection: (node, labels, { signal }) => acceptsConnection(node, labels, { endpoints, withNew }, signal),
     ...createOutboundProbe(call, limits),
     volumes: (node, { signal }) => readVolumes(node, { call, nodeMs: limits.nodeMs, signal }),
+    folders: (node, { signal }) => readFolders(node, { call, nodeMs: limits.listMs, signal }),
     control: async () => {
       const { openControl } = await import("./open-control.ts");
       return openControl(call, roles, limits);

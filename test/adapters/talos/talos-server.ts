@@ -1,13 +1,13 @@
 /** A minimal Talos API server, for tests that need a real connection. */
 import { createSecureServer, type ServerHttp2Session } from "node:http2";
 import { type AddressInfo, connect, createServer, type Server, type Socket } from "node:net";
-import { create, toBinary } from "@bufbuild/protobuf";
+import { create, type MessageInitShape, toBinary } from "@bufbuild/protobuf";
 import { Code, ConnectError, type ConnectRouter, type HandlerContext } from "@connectrpc/connect";
 import { connectNodeAdapter } from "@connectrpc/connect-node";
 import { type Authority, type CertificatePair, createAuthority } from "../../../simulators/certificates/authority.ts";
 import { formatTalosconfig } from "../../../simulators/talos/talosconfig.ts";
 import { State } from "../../../src/adapters/talos/proto/cosi/resource/state_pb.ts";
-import { MachineService } from "../../../src/adapters/talos/proto/machine/machine_pb.ts";
+import { type FileInfoSchema, MachineService } from "../../../src/adapters/talos/proto/machine/machine_pb.ts";
 import { MachineConfigSpecSchema } from "../../../src/adapters/talos/proto/resource/config/config_pb.ts";
 
 export const config = "version: v1alpha1 # kept\nmachine:\n  type: controlplane\n";
@@ -15,11 +15,15 @@ export const config = "version: v1alpha1 # kept\nmachine:\n  type: controlplane\
 /** `namespace/type/id` → YAML of the spec, or the bytes of a machine config. */
 export type Resources = Readonly<Record<string, string | Uint8Array>>;
 
+type FileEntry = MessageInitShape<typeof FileInfoSchema>;
+
 export interface ServerOptions {
   readonly authority: Authority;
   readonly certificate?: CertificatePair;
   readonly host?: string;
   readonly resources?: Resources;
+  /** Produces the response to every request to list files. */
+  readonly files?: () => AsyncIterable<FileEntry> | Iterable<FileEntry>;
   /** Runs before every call; throws to fail it. */
   readonly before?: (context: HandlerContext) => void | Promise<void>;
 }
@@ -55,7 +59,7 @@ export async function startTalosServer(options: ServerOptions): Promise<TalosSer
       requestCert: true,
       rejectUnauthorized: true,
     },
-    connectNodeAdapter({ routes: (router) => serve(router, resources, before) }),
+    connectNodeAdapter({ routes: (router) => serve(router, { resources, files: options.files }, before) }),
   );
   const sessions = new Set<ServerHttp2Session>();
   const pinged = Promise.withResolvers<void>();
@@ -76,7 +80,11 @@ export async function startTalosServer(options: ServerOptions): Promise<TalosSer
   return { endpoint, calls, cut, pinged: pinged.promise, pings, ...closer };
 }
 
-function serve(router: ConnectRouter, resources: Resources, before: (context: HandlerContext) => Promise<void>): void {
+function serve(
+  router: ConnectRouter,
+  { resources = {}, files }: Pick<ServerOptions, "resources" | "files">,
+  before: (context: HandlerContext) => Promise<void>,
+): void {
   router.service(MachineService, {
     async version(_, context) {
       await before(context);
@@ -85,6 +93,10 @@ function serve(router: ConnectRouter, resources: Resources, before: (context: Ha
     async hostname(_, context) {
       await before(context);
       return { messages: [{ hostname: "talos-m01" }] };
+    },
+    async *list(_, context) {
+      await before(context);
+      yield* files?.() ?? [];
     },
     async systemStat(_, context) {
       await before(context);

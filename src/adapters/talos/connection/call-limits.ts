@@ -12,6 +12,8 @@ export interface CallLimits {
   readonly outboundMs: number;
   /** The timeout for reading one node, including failover to other endpoints. */
   readonly nodeMs: number;
+  /** The timeout for listing a node's folders, including failover. The node has to visit every file on the way. */
+  readonly listMs: number;
   /** The longest delay between deciding to take a node down and sending the request. Later, the lock may be lost. */
   readonly readyMs: number;
   /**
@@ -33,6 +35,7 @@ export const defaultLimits: CallLimits = {
   callMs: 10_000,
   outboundMs: 8_000,
   nodeMs: 30_000,
+  listMs: 120_000,
   readyMs: 15_000,
   startMs: 75_000,
   workMs: 3_600_000,
