@@ -67,6 +67,16 @@ const guards = [
     { path: inside("operations/(state|ports|rules|execution|steps|engine/rollout)") },
     { path: inside("chatops", "plan") },
   ),
+  forbid(
+    "only disruptNode takes a node down, because it asks the storage",
+    { pathNot: "^src/operations/(steps/(disrupt-node|wipe-without-quorum)|engine/create-execution)\\.ts$" },
+    { path: "^src/operations/execution/seal-power\\.ts$", dependencyTypesNot: ["type-only"] },
+  ),
+  forbid(
+    "only restore and reset-cluster wipe a node without asking the storage",
+    { pathNot: inside("operations/(restore|reset-cluster)") },
+    { path: "^src/operations/steps/wipe-without-quorum\\.ts$" },
+  ),
   forbid("init and migrate work on files alone", { path: inside("cli/(init|migrate)") }, { path: inside("adapters") }),
   forbid(
     "a report can't start an operation",

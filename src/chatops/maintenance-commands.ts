@@ -365,7 +365,7 @@ export const maintenanceCommands: Pick<CommandTable, OperationCommand["name"]> =
         description: "a name listed by etcd snapshots, latest, or a file path (CLI only)",
       },
     ],
-    flags: [confirmCluster, dryRun],
+    flags: [confirmCluster, dryRun, allow],
     summary: "restore etcd from a snapshot after quorum loss",
     description:
       "Verifies the snapshot, sets up machines in maintenance mode, and wipes the partition with old etcd data on the others. If it is interrupted, run it again.",

@@ -1,9 +1,10 @@
 /** Narrows the command of an unfinished operation, for hints that suggest running it again. */
+import { acceptsList } from "../shared/consents.ts";
 import type { Command } from "./command.ts";
 import { formatCommand } from "./format-command.ts";
 import { parseCommand } from "./parse-command.ts";
 
-/** Returns the command that does the rest of an operation's work, without accepting its failing checks again. */
+/** Returns the command that does the rest of an operation's work, without accepting its problems again. */
 export function commandToFinish<Node extends { readonly name: string }>(
   line: string,
   nodes: readonly Node[],
@@ -29,12 +30,12 @@ export function withoutFinishedNodes<Node extends { readonly name: string }>(
   );
 }
 
-/** Removes `--allow failing-checks`, which would accept whatever fails by the time that the command runs. */
+/** Removes the consents that would accept whatever is wrong by the time that the command runs. */
 export function withoutAcceptance(line: string): string {
   return rewrite(line, (command) => {
-    if (!("allow" in command) || !command.allow?.includes("failing-checks")) return undefined;
+    if (!("allow" in command) || !command.allow?.some(acceptsList)) return undefined;
 
-    const allow = command.allow.filter((name) => name !== "failing-checks");
+    const allow = command.allow.filter((name) => !acceptsList(name));
     return { ...command, allow: allow.length === 0 ? undefined : allow, planId: undefined };
   });
 }

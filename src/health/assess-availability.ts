@@ -14,7 +14,7 @@ export type Availability =
   | { readonly kind: "harmed"; readonly node: string }
   /** The nodes work, but apps haven't come back from a drain. */
   | { readonly kind: "lacks-apps"; readonly apps: readonly string[] }
-  /** The nodes work, but a storage system can't serve all of its data. See `StorageRules.describeOutage`. */
+  /** The nodes work, but a storage system can't serve all of its data. See `StorageState.outage`. */
   | { readonly kind: "lacks-storage"; readonly outage: string }
   /** The cluster is available. With `isAtQuorum`, an etcd member is down, and losing another would stop etcd. */
   | { readonly kind: "serves"; readonly working: number; readonly total: number; readonly isAtQuorum: boolean };

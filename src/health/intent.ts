@@ -99,7 +99,12 @@ export interface NodeIntent {
   /** The node doesn't come back automatically. */
   readonly staysAway?: boolean;
   /** What a `reset` wipes. Undefined for other commands. */
-  readonly wipes?: { readonly partitions: readonly string[]; readonly graceful: boolean };
+  readonly wipes?: {
+    readonly partitions: readonly string[];
+    readonly graceful: boolean;
+    /** The folders that are known to survive, such as `/var/mnt/longhorn`. */
+    readonly keptFolders?: readonly string[];
+  };
   readonly target?: NodeTarget;
 }
 

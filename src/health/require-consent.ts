@@ -20,16 +20,12 @@ export function requireConsent(
   return { ...finding, consent, severity: "error", hint: hint === undefined ? offer : `${hint} ${offer}` };
 }
 
-/** Offers the command that accepts a finding. Without a consent, the report adds only the plan's ID to the command. */
-export function offerOf(consent?: ConsentName): string {
-  return `To accept the risk, run \`<command> ${consent ? `--allow ${consent}` : "without --dry-run"}\`.`;
+function offerOf(consent: ConsentName): string {
+  return `To accept the risk, run \`<command> --allow ${consent}\`.`;
 }
 
-/** Checks whether a finding is a risk to data that a user accepts by reading the plan, instead of with a flag. */
-export const isDataRisk = ({ code }: { readonly code: string }) => code === "repair_risks_data";
-
 /** Checks whether the offered command gets past this finding. */
-export const canBeAccepted = (finding: GateFinding) => finding.consent !== undefined || isDataRisk(finding);
+export const canBeAccepted = (finding: GateFinding) => finding.consent !== undefined;
 
 /** Lists the consents that a plan is refused without. A warning may offer a consent too, but doesn't need it. */
 export function listNeededConsents(findings: readonly GateFinding[]): readonly ConsentName[] {
@@ -48,9 +44,9 @@ export function withoutUselessOffers(findings: readonly GateFinding[]): readonly
 
 /** Removes the offer to accept a finding. An error that a repair tolerates is a warning with such an offer. */
 export function withoutOffer(finding: GateFinding): GateFinding {
-  if (!canBeAccepted(finding)) return finding;
-
   const { severity, consent, hint = "" } = finding;
+  if (consent === undefined) return finding;
+
   const advice = hint.replace(offerOf(consent), "").trim() || undefined;
   return { ...finding, hint: advice, consent: severity === "error" ? undefined : consent };
 }

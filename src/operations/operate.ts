@@ -6,7 +6,7 @@
 
 import type { Command } from "../chatops/command.ts";
 import { planIdOf, sha256 } from "../diff/digest-plan.ts";
-import { isDataRisk, withoutUselessOffers } from "../health/require-consent.ts";
+import { withoutUselessOffers } from "../health/require-consent.ts";
 import { acquireLock, awaitLock } from "./engine/acquire-lock.ts";
 import { executePlan, refuse } from "./engine/execute-plan.ts";
 import { mayIgnoreManualLock } from "./engine/gates/gate-lock.ts";
@@ -49,7 +49,7 @@ export async function prepareOperation(
   const access = { ...ports.access, registry: beforeApproval(ports.access.registry, spec) };
   const unapprovedPorts = { ...ports, access };
   const command: Command = spec.command;
-  // A plan ID shows that the user has read this plan, including its risks to data and to manual changes.
+  // A plan ID shows that the user has read this plan, including the manual changes that it overwrites.
   const isReviewed = spec.isReviewed || command.planId !== undefined;
   const { prepared } = await prepare(definitionOf(spec.command), { ...spec, isReviewed }, unapprovedPorts, { signal });
   const plan = await withWorkaround(prepared, spec, unapprovedPorts, { signal });
@@ -68,7 +68,10 @@ function withPlanId(plan: OperationPlan, spec: OperationSpec): OperationPlan {
     plan.objects?.map(objectTitle).sort(),
     ...(plan.manualChanges ?? []).map(({ id }) => id),
     ...Object.keys(plan.digest.parts).filter((part) => part.startsWith(acceptedPrefix)),
-    ...plan.findings.filter(isDataRisk).map(({ message }) => message),
+    // These are the same with and without the consent, so the ID also fits the command that the plan offers.
+    ...plan.findings.flatMap(({ consent, message, evidence }) =>
+      consent === "last-copy" ? [message, ...evidence] : [],
+    ),
   ];
   const pullRequestCommit = spec.defaultBranch && spec.files.revision;
   const id = planIdOf(plan.configs, extraIdParts, pullRequestCommit);

@@ -4,7 +4,7 @@ import type { Safe } from "../diff/redaction/redact-data.ts";
 import { isAbsence } from "../health/absent-workers.ts";
 import { errorsFirst, type GateFinding } from "../health/gate.ts";
 import { isUpgraderConflict } from "../health/gates/gate-upgraders.ts";
-import { type ConsentName, consentReasons } from "../shared/consents.ts";
+import { acceptsList, type ConsentName, consentReasons } from "../shared/consents.ts";
 import { logText, shortLines } from "../shared/plain-text.ts";
 import { isAlert } from "./render-alerts.ts";
 import { bold, codeSpan, escapeMarkdown, hintText, htmlText } from "./text/escape-markdown.ts";
@@ -47,7 +47,7 @@ export function describeRisks(consents: readonly ConsentName[] = []): readonly s
  * @param isMany says when findings that differ only in their node are merged
  */
 export function composeFindings(findings: Findings, isMany = isLarge): readonly Piece[] {
-  const foldable = listShown(findings).filter((finding) => !isAcceptedCheck(finding));
+  const foldable = listShown(findings).filter((finding) => !listsAccepted(finding));
   const byCode = Map.groupBy(foldable, ({ code, severity }) => `${severity} ${code}`);
   const largeGroups = [...byCode.values()].filter(isLarge);
   const folded = new Set(largeGroups.flatMap((group) => group.slice(1)));
@@ -59,14 +59,14 @@ export function composeFindings(findings: Findings, isMany = isLarge): readonly 
   });
 }
 
-/** The evidence of an accepted check is never shortened, because the approver accepts each line. */
-const isAcceptedCheck = ({ consent }: Safe<GateFinding>) => consent === "failing-checks";
+/** The evidence of an accepted check or hold is never shortened, because the approver accepts each line. */
+const listsAccepted = ({ consent }: Safe<GateFinding>) => acceptsList(consent);
 
-/** The most evidence lines in the alert of an accepted check. An alert is never split, so it must fit in a comment. */
+/** The most evidence lines in the alert of such a finding. An alert is never split, so it must fit in a comment. */
 const maxAcceptedLines = 12;
 
 function foldAcceptedLines(finding: Safe<GateFinding>): readonly Piece[] {
-  const lines = isAcceptedCheck(finding) ? finding.evidence.slice(maxAcceptedLines) : [];
+  const lines = listsAccepted(finding) ? finding.evidence.slice(maxAcceptedLines) : [];
   return foldedList(`${lines.length} more accepted failures`, lines.map(escapeMarkdown), "the accepted failures");
 }
 
@@ -124,7 +124,7 @@ function groupAlike(findings: Findings, isMany = isLarge) {
 function composeFinding(finding: Safe<GateFinding>, others: readonly string[]): Piece {
   const { code, message, evidence, hint = "" } = finding;
   const type = isBlocking(finding) ? "CAUTION" : "WARNING";
-  const lines = isAcceptedCheck(finding) ? evidence.slice(0, maxAcceptedLines) : shortLines(evidence, 12);
+  const lines = listsAccepted(finding) ? evidence.slice(0, maxAcceptedLines) : shortLines(evidence, 12);
   const list = bulletList(lines.map(escapeMarkdown));
   const sameFor = others.length === 0 ? "" : `Also affects ${listNames(others, codeSpan)}`;
   if (isPlanLine(finding)) {
@@ -147,7 +147,7 @@ export function terminalFindings(
     const { code, message, evidence, hint } = finding;
     const label = isBlocking(finding) ? paint(errorLabel, "red", options) : paint("warning:", "yellow", options);
     const title = wrapText(`${label} ${logLine(message)} ${paint(`(${code})`, "dim", options)}`, options.width);
-    const list = shortLines(evidence, isAcceptedCheck(finding) ? Infinity : maxEvidence).map((line) =>
+    const list = shortLines(evidence, listsAccepted(finding) ? Infinity : maxEvidence).map((line) =>
       wrapText(`  - ${logLine(line)}`, options.width, "    "),
     );
     if (others.length > 0) list.push(wrapText(`  Also affects ${listNames(others, logText)}`, options.width, "    "));

@@ -23,7 +23,9 @@ export const consentReasons = {
   "no-effect":
     "Talos may reject or ignore part of the config, and no probe or test pod runs. Every node may lose functionality, or fail at its next boot.",
   "failing-checks":
-    "The operation doesn't wait for the check failures that its plan lists, and skips the check Jobs. This can lose data if one of them protects storage. Any other failure pauses the operation, without a rollback.",
+    "The operation doesn't wait for the check failures that its plan lists, and skips the check Jobs. This can lose data if one of them protects storage other than Longhorn or Ceph. Any other failure pauses the operation, without a rollback.",
+  "last-copy":
+    "A node goes down or is wiped although it may have the last healthy copy of the volumes that the plan lists. Those volumes become unavailable, and their data can be lost.",
   "no-hooks":
     "Your Jobs before and after the operation don't run. The cluster isn't prepared for the operation, and isn't cleaned up afterwards.",
   "lose-fallback":
@@ -38,4 +40,9 @@ export type ConsentName = keyof typeof consentReasons;
 /** Checks whether `--allow` takes this name. */
 export function isConsentName(text: string): text is ConsentName {
   return Object.hasOwn(consentReasons, text);
+}
+
+/** Checks whether a consent only accepts the problems that its plan lists, which depend on when the plan is made. */
+export function acceptsList(name: ConsentName | undefined): boolean {
+  return name === "failing-checks" || name === "last-copy";
 }

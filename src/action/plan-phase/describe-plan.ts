@@ -97,7 +97,8 @@ function listWarnings(findings: readonly GateFinding[], shownCodes: readonly str
     .filter((finding) => finding.severity === "warning" && !isShownElsewhere(finding))
     .map((finding) => {
       // Such a warning says itself that a drain will be blocked, and waiting wouldn't change that.
-      if (isAboutStorage(finding)) return { ...finding, isAwaited: undefined };
+      if (finding.code === "storage_blocks_drain") return { ...finding, isAwaited: undefined };
+      if (finding.code.startsWith("storage_")) return finding;
       // The evidence of other warnings stays out of the comment, because it has values that were read from the cluster.
       return { ...finding, evidence: [] };
     });
@@ -107,6 +108,3 @@ const isDelay = (finding: GateFinding) => finding.isAwaited === true && !isBlock
 
 /** Checks whether a finding lists the pods that a drain deletes or skips. */
 const isLoss = ({ code }: GateFinding) => ["drain_deletes_pods", "drain_loses_data", "drain_skipped"].includes(code);
-
-/** Checks whether a finding is about replicated storage that no check covers, or that would block a drain. */
-const isAboutStorage = ({ code }: GateFinding) => code.startsWith("storage_");

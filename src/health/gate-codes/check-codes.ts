@@ -5,13 +5,13 @@ export const checkCodes = {
   check_false: {
     areas: ["checks"],
     severity: "error in `health`; an operation [waits](../guides/checks.md)",
-    when: "the expression is false for an object, or the checked storage has an unusable disk or a volume that is down to its last healthy replica",
+    when: "the expression is false for an object, or a change has [made replicated storage worse](../guides/storage.md#changes-without-a-reboot)",
     fix: "Repair the object. The message shows its values.",
   },
   check_error: {
     areas: ["checks"],
     severity: "error in `health`; an operation [waits](../guides/checks.md)",
-    when: "the expression can't be evaluated, or the storage's status is outdated",
+    when: "the expression can't be evaluated, or a change is waiting for a current status of the storage",
     fix: "Use `has(…)` for a field that may be missing. For an outdated status, check the storage's operator.",
   },
   check_matches_nothing: {
@@ -31,26 +31,6 @@ export const checkCodes = {
     severity: "warning at the end of an operation",
     when: "a check starts failing [after the last node](../guides/checks.md#after-the-last-node)",
     fix: "Repair the object. If a commit is the cause, revert it and run `sync`.",
-  },
-  storage_unchecked: {
-    areas: [],
-    severity: "warning",
-    when: "the plan reboots a node, and no check covers the cluster's [replicated storage](../guides/checks.md#replicated-storage)",
-    fix: "Add the check that the warning shows.",
-  },
-  storage_blocks_drain: {
-    isAdvice: true,
-    areas: [],
-    severity: "warning",
-    when: "a node that the plan drains has the [only replica of a volume](../troubleshooting.md#the-drain-is-stuck)",
-    fix: "Add a replica, or change the storage's drain policy.",
-  },
-  storage_unreadable: {
-    isAdvice: true,
-    areas: [],
-    severity: "warning",
-    when: "the plan takes a node down, and Kubernetes doesn't list the objects of a storage system",
-    fix: "Make sure that your storage is healthy, and that a check covers it.",
   },
   job_due: {
     areas: ["checks"],

@@ -10,6 +10,7 @@ import { imageCodes } from "./image-codes.ts";
 import { kubernetesCodes } from "./kubernetes-codes.ts";
 import { machineCodes } from "./machine-codes.ts";
 import { nodeCodes } from "./node-codes.ts";
+import { storageCodes } from "./storage-codes.ts";
 import { toolCodes } from "./tool-codes.ts";
 
 /** The rows, by the name of their table in docs/reference/gates.md. */
@@ -19,6 +20,7 @@ export const gateSubjects = {
   machine: machineCodes,
   config: configCodes,
   kubernetes: kubernetesCodes,
+  storage: storageCodes,
   image: imageCodes,
   tool: toolCodes,
   credential: credentialCodes,

@@ -27,13 +27,6 @@ export const nodeCodes = {
     when: "the plan replaces a value that talos-chatops [didn't apply to the node](../guides/sync.md#manual-changes)",
     fix: "Commit the node's value, or run the command that the plan offers.",
   },
-  repair_risks_data: {
-    isAdvice: true,
-    areas: [],
-    severity: "error; warning in a dry run, if a user approves this plan, or if the command ends with its `@plan-…`",
-    when: "a repair that an automatic sync wouldn't make [reboots a node without waiting for the storage](../guides/checks.md#repairs)",
-    fix: "Fix the node first, or run the command that the plan offers.",
-  },
   node_keeps_bad_change: {
     areas: ["nodes"],
     severity: "error in `health`; warning in a `sync` that leaves the node unchanged",

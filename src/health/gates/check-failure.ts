@@ -3,7 +3,7 @@
 import type { HealthCheck } from "../../desired/cluster/cluster.ts";
 import { shortLines } from "../../shared/plain-text.ts";
 import type { GateFinding } from "../gate.ts";
-import type { Staleness } from "../operators/operator.ts";
+import type { Staleness } from "../operators/storage-state.ts";
 
 export interface CheckFailure {
   readonly check: HealthCheck;
@@ -21,12 +21,12 @@ export interface CheckFailure {
 }
 
 export interface Cause {
-  /** `false` is an object that fails the expression. `fault` is a problem that the storage's objects don't show. */
-  readonly kind: "error" | "no-match" | "false" | "fault";
+  /** `false` is an object that fails the expression, or a fault of the storage. */
+  readonly kind: "error" | "no-match" | "false";
   readonly text: string;
   readonly hint: string | undefined;
   /**
-   * The object with the values that the expression read, and each of its storage problems.
+   * The object with the values that the expression read, or the fault of the storage.
    * A new key makes the check worse. Used for comparison only, and never displayed.
    */
   readonly keys: readonly string[];
@@ -34,14 +34,12 @@ export interface Cause {
   readonly ids: readonly string[];
   /** The parts that may change from one moment to the next, such as the numbers in an object's values. */
   readonly state?: string;
-  /** Set if the cause only blocks the work on this Kubernetes Node. */
-  readonly node?: string;
   readonly staleness?: Staleness;
   readonly recoversSlowly?: boolean;
 }
 
 /** A terminal shows eight lines of evidence, including the one that counts the rest. */
-const maxEvidence = 7;
+export const maxEvidence = 7;
 
 /** Combines a check's causes into one failure. Undefined if there are none. */
 export function toFailure(check: HealthCheck, causes: readonly Cause[], objectCount = 0): CheckFailure | undefined {
@@ -95,11 +93,6 @@ export function filterCauses<Failure extends CheckFailure>(
     const narrowed = toFailure(check, kept, objectCount);
     return narrowed === undefined ? [] : { ...failure, ...narrowed };
   });
-}
-
-/** Checks whether the only problem is that the status is outdated. */
-export function isOnlyStale({ causes }: CheckFailure): boolean {
-  return causes?.every(({ staleness }) => staleness !== undefined) === true;
 }
 
 /** Names a check without its article: `check "No backup is running"`, `DaemonSet check`. */

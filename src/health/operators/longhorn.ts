@@ -1,82 +1,67 @@
 /**
  * Longhorn only rebuilds a node's replicas after the uncordon, and its budgets only protect a volume's last healthy
- * replica. Paths refer to longhorn-manager v1.12.1. For a volume's status, see controller/volume_controller.go.
+ * replica. Paths refer to longhorn-manager v1.12.1, whose types are in k8s/pkg/apis/longhorn/v1beta2.
  */
 import * as z from "zod/mini";
-import { plural, shortLines } from "../../shared/plain-text.ts";
-import { textField } from "../../shared/untrusted-json.ts";
-import type { GateFinding } from "../gate.ts";
-import type { HiddenFault, ListObjects, Operator, Staleness, StatusSource, StorageProblem } from "./operator.ts";
+import { UserError } from "../../shared/errors.ts";
+import { plural, shortList } from "../../shared/plain-text.ts";
+import type { KubernetesPod } from "../observation.ts";
+import type { Operator, StorageSource } from "./operator.ts";
+import type { Copy, Staleness, StorageFault, StorageState, Volume } from "./storage-state.ts";
 
 const singleReplicaAdvice =
-  "If a volume is meant to have only one replica, set Longhorn's `node-drain-policy` to `allow-if-replica-is-stopped`. If its app runs on another node than the replica, use `block-for-eviction-if-contains-last-replica` instead. Don't relax the policy for a volume that has lost its other replicas, because that can lose data.";
+  "If a volume is meant to have only one replica, set Longhorn's `node-drain-policy` to `allow-if-replica-is-stopped`. If its app runs on another node than the replica, use `block-for-eviction-if-contains-last-replica` instead.";
 
 const degradedAdvice =
-  "Longhorn rebuilds degraded volumes automatically. If a volume stays degraded, check that Longhorn has a usable disk on a separate node for each replica. Repair or add a disk, or lower `spec.numberOfReplicas` with `kubectl -n longhorn-system edit volumes.longhorn.io <name>`. Salvage or delete a faulted volume.";
+  "Longhorn rebuilds a volume automatically if it has a usable disk on a separate node for each replica. Repair or add a disk, or lower `spec.numberOfReplicas` with `kubectl -n longhorn-system edit volumes.longhorn.io <name>`. Salvage or delete a faulted volume.";
+
+const detachedAdvice =
+  "Longhorn doesn't rebuild a detached volume by default. Enable its `offline-replica-rebuilding` setting, start the volume's app, or delete the volume if you no longer need it.";
+
+const onlyCopyAdvice = "Add a replica on another node first, or back the volume up.";
+
+const isInstanceManager = ({ owner }: KubernetesPod) => owner === "InstanceManager";
 
 export const longhorn: Operator = {
   // Longhorn removes the budget of a cordoned node once its volumes are detached, unless it has a last replica.
   // See `canDeleteInstanceManagerPDB` in controller/instance_manager_controller.go.
   budget: {
-    guards: ({ owner }) => owner === "InstanceManager",
+    guards: isInstanceManager,
     willLift: (_pod, _budget, { nodes }) => nodes.length > 1,
     waitsForVolumes: true,
     advice: `Check in Longhorn that no volume is attached to the node, or has its last healthy replica there. ${singleReplicaAdvice}`,
   },
   storage: {
     name: "Longhorn",
-    installPattern: new RegExp(
-      [
-        // The chart in Flux, Argo CD or helmfile. A HelmRepository alone doesn't count, because it installs nothing.
-        /^[ -]*(chart: *["']?(\S*\/)?|url: *["']?oci:\S*\/)longhorn["']? *(#.*)?$/,
-        // The chart in a kustomization, or as the dependency of another chart.
-        /^[ -]*(repo|repository): *["']?https:\/\/charts\.longhorn\.io/,
-        /\/longhorn\/longhorn\/\S+\/longhorn\.yaml/,
-        /^provisioner: *["']?driver\.longhorn\.io/,
-      ]
-        .map(({ source }) => source)
-        .join("|"),
-      "m",
-    ),
-    // A detached volume isn't rebuilt, and its robustness is `unknown`. So is that of a volume that is still attaching,
-    // which has to wait because it may turn out to be degraded. A volume without any healthy replica is detached too.
-    check: {
-      description: "Longhorn's volumes are healthy",
-      apiVersion: "longhorn.io/v1beta2",
-      kind: "Volume",
-      expr: 'status.robustness == "healthy" || (status.state == "detached" && status.robustness != "faulted")',
-      timeout: "1h",
-      allowEmpty: true,
-    },
+    read: readLonghorn,
+    servesCopies: isInstanceManager,
+    podName: /^instance-manager-/,
+    // A replica's folder is named after its volume and a random ID. See `GetReplicaDataPath` in types/types.go.
+    copyFolder: /\/replicas\/[^/]+-[0-9a-f]{8}$/,
+    recoverySeconds: 3600,
     isCoveredBy: ({ apiVersion, kind, expr }) =>
       apiVersion.startsWith("longhorn.io/") && kind === "Volume" && expr.includes("robustness"),
-    recoversSlowly: (volume) => parseVolume(volume)?.status.robustness !== "faulted",
-    usesNodes: (volume) => parseVolume(volume) !== undefined,
-    aliasOf: (volume) => claimOf(parseVolume(volume)),
-    listProblems: listSchedulingFailures,
-    describeOutage,
-    advice: degradedAdvice,
-    findHiddenFaults,
-    findStaleness,
-    gateDrains: gateSingleReplicas,
   },
 };
 
+// Longhorn writes an empty string for a field that has no value, and null for an empty list or map.
 const text = z.optional(z.string());
+const flag = z.optional(z.boolean());
 const conditionsSchema = z.nullish(z.array(z.object({ type: text, status: text, reason: text })));
+const metadata = z.object({ namespace: z.string(), name: z.string(), deletionTimestamp: text });
 
-/** See k8s/pkg/apis/longhorn/v1beta2/volume.go. Longhorn writes an empty string for a field that has no value. */
 const volumeSchema = z.object({
-  metadata: z.object({ namespace: z.string(), name: z.string() }),
+  metadata,
   spec: z.object({
     numberOfReplicas: z.number(),
     dataLocality: text,
+    offlineRebuilding: text,
     dataLayout: z.optional(z.object({ type: text })),
   }),
   status: z._default(
     z.object({
-      state: text,
-      robustness: text,
+      state: z.optional(z.enum(["", "creating", "attached", "detached", "attaching", "detaching", "deleting"])),
+      robustness: z.optional(z.enum(["", "healthy", "degraded", "faulted", "unknown"])),
       ownerID: text,
       currentNodeID: text,
       kubernetesStatus: z.optional(z.object({ namespace: text, pvcName: text })),
@@ -86,35 +71,124 @@ const volumeSchema = z.object({
   ),
 });
 
-type Volume = z.infer<typeof volumeSchema>;
+const replicaSchema = z.object({
+  metadata,
+  spec: z.object({
+    volumeName: z.string(),
+    engineName: text,
+    nodeID: text,
+    diskID: text,
+    diskPath: text,
+    active: flag,
+    healthyAt: text,
+    failedAt: text,
+    lastHealthyAt: text,
+    lastFailedAt: text,
+  }),
+});
 
-function parseVolume(object: unknown): Volume | undefined {
-  return volumeSchema.safeParse(object).data;
+const engineSchema = z.object({
+  metadata,
+  status: z.optional(z.object({ currentState: text, replicaModeMap: z.nullish(z.record(z.string(), z.string())) })),
+});
+
+/** Both maps have the disks' names as their keys. */
+const nodeSchema = z.object({
+  metadata,
+  spec: z.object({
+    allowScheduling: flag,
+    disks: z.nullish(z.record(z.string(), z.object({ allowScheduling: flag, path: text }))),
+  }),
+  status: z._default(
+    z.object({
+      conditions: conditionsSchema,
+      diskStatus: z.nullish(z.record(z.string(), z.object({ diskUUID: text, conditions: conditionsSchema }))),
+    }),
+    {},
+  ),
+});
+
+const settingSchema = z.object({ metadata, value: text });
+const shardGroupSchema = z.object({ metadata, spec: z.object({ volumeName: z.string(), dataChunks: z.number() }) });
+const shardSchema = z.object({
+  spec: z.object({ shardGroupName: z.string(), nodeID: text, diskUUID: text, diskPath: text }),
+  status: z.optional(z.object({ state: text })),
+});
+
+type LonghornVolume = z.infer<typeof volumeSchema>;
+type Replica = z.infer<typeof replicaSchema>;
+type LonghornNode = z.infer<typeof nodeSchema>;
+type Longhorn = NonNullable<Awaited<ReturnType<typeof readObjects>>>;
+
+async function readLonghorn(source: StorageSource): Promise<StorageState | undefined> {
+  const objects = await readObjects(source);
+  if (objects === undefined) return undefined;
+
+  // The Kubernetes Nodes only matter for a rebuild.
+  const isWhole = objects.volumes.every((volume) => countMissing(volume, layoutOf(volume, objects)) === 0);
+  const inService = isWhole ? [] : (await source.readNodes()).filter((node) => node.ready && !node.unschedulable);
+  const names = new Set(inService.map(({ name }) => name));
+  const usableDisks = objects.disks.filter(({ node, isUsed, problem }) => {
+    return isUsed && names.has(node) && (problem === undefined || isStarting(node, objects));
+  });
+  const hosts = new Set(usableDisks.map(({ node }) => node));
+
+  const described = objects.volumes.map((volume) => describeVolume(volume, hosts, objects));
+  const faulted = objects.volumes.filter(({ status }) => status.robustness === "faulted");
+  return {
+    volumes: described.map(({ volume }) => volume),
+    faults: [...listUnreadyDisks(objects), ...described.flatMap(({ faults }) => faults)],
+    outage: faulted.length === 0 ? undefined : `Longhorn has ${plural(faulted.length, "faulted volume")}`,
+  };
 }
 
-function parseVolumes(objects: readonly unknown[]): readonly Volume[] {
-  return objects.flatMap((one) => parseVolume(one) ?? []);
+async function readObjects({ list, podsIn, now }: StorageSource) {
+  const query = (kind: string) => ({ apiVersion: "longhorn.io/v1beta2", kind });
+  const volumes = await list(query("Volume"), volumeSchema);
+  const namespace = volumes[0]?.metadata.namespace;
+  if (namespace === undefined) return undefined;
+
+  const hasShards = volumes.some(isSharded);
+  const [replicas, engines, nodes, settings, pods, shardGroups, shards] = await Promise.all([
+    list(query("Replica"), replicaSchema),
+    list(query("Engine"), engineSchema),
+    list(query("Node"), nodeSchema),
+    list(query("Setting"), settingSchema),
+    podsIn(namespace),
+    hasShards ? list(query("ShardGroup"), shardGroupSchema) : [],
+    hasShards ? list(query("Shard"), shardSchema) : [],
+  ]);
+
+  const disks = nodes.flatMap(listDisks);
+  const managers = pods.filter(({ labels, ready }) => labels["app"] === "longhorn-manager" && ready);
+  const running = engines.filter(({ status }) => status?.currentState === "running");
+  return {
+    now,
+    namespace,
+    volumes,
+    disks,
+    readyDiskIds: new Set(disks.flatMap(({ id, problem }) => (id && problem === undefined ? id : []))),
+    replicasByVolume: Map.groupBy(replicas, ({ spec }) => spec.volumeName),
+    modesByEngine: new Map(running.map(({ metadata, status }) => [metadata.name, status?.replicaModeMap])),
+    shardGroupsByVolume: new Map(shardGroups.map((group) => [group.spec.volumeName, group])),
+    shardsByGroup: Map.groupBy(shards, ({ spec }) => spec.shardGroupName),
+    settings: new Map(settings.map(({ metadata, value }) => [metadata.name, value])),
+    /** When the manager on each node became ready, in Unix milliseconds. */
+    managersReadyAt: new Map(managers.map(({ node, readyChangedAt = 0 }) => [node, readyChangedAt])),
+    hasOneNode: nodes.length === 1,
+  };
 }
 
-function titleOf(volume: Volume): string {
-  const claim = claimOf(volume);
-  return claim ? `${volume.metadata.name} (${claim})` : volume.metadata.name;
-}
+function listDisks({ metadata: { name: node }, spec, status }: LonghornNode) {
+  // See `setReadyConditionForKubeNode` in controller/node_controller.go.
+  const nodeProblem = whyFalse("Ready", status.conditions);
+  const isNodeDown = nodeProblem === "KubernetesNodeNotReady" || nodeProblem === "KubernetesNodeGone";
 
-function claimOf(volume: Volume | undefined): string | undefined {
-  const { namespace, pvcName } = volume?.status.kubernetesStatus ?? {};
-  return pvcName ? `claim ${namespace}/${pvcName}` : undefined;
-}
-
-function describeOutage(objects: readonly unknown[]): string | undefined {
-  const faulted = parseVolumes(objects).filter(({ status }) => status.robustness === "faulted");
-  return faulted.length === 0 ? undefined : `Longhorn has ${plural(faulted.length, "faulted volume")}`;
-}
-
-/** Lists the reason why Longhorn can't place a missing replica, such as `ReplicaSchedulingFailure`. */
-function listSchedulingFailures(object: unknown): readonly StorageProblem[] {
-  const code = whyFalse("Scheduled", parseVolume(object)?.status.conditions);
-  return code === undefined ? [] : [{ code, count: 1 }];
+  return Object.entries(spec.disks ?? {}).map(([name, { allowScheduling, path = name }]) => {
+    const { diskUUID: id, conditions } = status.diskStatus?.[name] ?? {};
+    const problem = nodeProblem ?? whyFalse("Ready", conditions);
+    return { id, node, path, problem, isNodeDown, isUsed: Boolean(spec.allowScheduling && allowScheduling) };
+  });
 }
 
 /** Returns the reason of a condition that is false, and otherwise undefined. The result never has free text. */
@@ -124,94 +198,175 @@ function whyFalse(type: string, conditions: z.infer<typeof conditionsSchema>): s
   return /^\w{1,60}$/.test(reason) ? reason : `Not${type}`;
 }
 
-/** See k8s/pkg/apis/longhorn/v1beta2/node.go. Both maps have the disks' names as their keys. */
-const nodeSchema = z.object({
-  metadata: z.object({ namespace: z.string(), name: z.string() }),
-  spec: z.object({
-    allowScheduling: z.optional(z.boolean()),
-    disks: z.record(z.string(), z.object({ allowScheduling: z.optional(z.boolean()), path: text })),
-  }),
-  status: z.object({
-    conditions: conditionsSchema,
-    diskStatus: z.record(z.string(), z.object({ diskUUID: text, conditions: conditionsSchema })),
-  }),
-});
+/** How long after its start a manager may need to check its node's disks. */
+const diskCheckSeconds = 120;
 
-type LonghornNode = z.infer<typeof nodeSchema>;
-
-/** The reason of a disk's `Ready` condition until Longhorn has started on its node. It says nothing about the disk. */
-const nodeNotReady = "NodeNotReady";
-
-async function findHiddenFaults(objects: readonly unknown[], list: ListObjects): Promise<readonly HiddenFault[]> {
-  const nodes = (await list("Node")).flatMap((one) => nodeSchema.safeParse(one).data ?? []);
-  return [...nodes.flatMap(listUnreadyDisks), ...(await findLastReplicas(parseVolumes(objects), nodes, list))];
+/** Checks whether the state of a node's disks may only mean that Longhorn hasn't finished starting there. */
+function isStarting(node: string, { managersReadyAt, now }: Longhorn): boolean {
+  const readyAt = managersReadyAt.get(node);
+  return readyAt === undefined || (now !== undefined && now - readyAt < diskCheckSeconds * 1000);
 }
 
 /**
- * Lists the disks of a node that Longhorn should use, but can't.
+ * Lists the disks that Longhorn should use, but can't. Each one holds the nodes that still have all their disks.
  *
  * For example, m02 loses its disk in an upgrade, and after ten minutes, Longhorn rebuilds its replicas on other nodes.
  * All volumes are healthy again, but m03 would lose its disk in the same way.
  */
-function listUnreadyDisks({ metadata, spec, status }: LonghornNode): readonly HiddenFault[] {
-  // Other gates decide whether a node may be down. See `setReadyConditionForKubeNode` in controller/node_controller.go.
-  const nodeReason = whyFalse("Ready", status.conditions);
-  const isDown = nodeReason === "KubernetesNodeNotReady" || nodeReason === "KubernetesNodeGone";
-  if (isDown || !spec.allowScheduling) return [];
+function listUnreadyDisks(objects: Longhorn): readonly StorageFault[] {
+  const used = objects.disks.filter(({ isUsed }) => isUsed);
+  const unready = used.filter(({ problem }) => problem !== undefined);
+  const intactNodes = new Set(used.map(({ node }) => node));
+  for (const { node } of unready) intactNodes.delete(node);
+  const holds = [...intactNodes];
 
-  return Object.entries(spec.disks).flatMap(([name, { allowScheduling, path = name }]) => {
-    const reason = whyFalse("Ready", status.diskStatus[name]?.conditions);
-    if (!allowScheduling || reason === undefined) return [];
-
-    const key = `the disk ${path} on ${metadata.name}`;
-    const text = `${key} isn't ready (${nodeReason ?? reason})`;
-    const hint = `To see why, run \`kubectl -n ${metadata.namespace} describe nodes.longhorn.io ${metadata.name}\`. If you no longer use the disk, disable its scheduling in Longhorn.`;
-    return [{ key, text, hint, recoversSlowly: reason === nodeNotReady }];
-  });
+  // Other gates decide whether a node may be down.
+  return unready
+    .filter(({ isNodeDown }) => !isNodeDown)
+    .map(({ node, path, problem }) => {
+      const id = `the disk ${path} on ${node}`;
+      const hint = `To see why, run \`kubectl -n ${objects.namespace} describe nodes.longhorn.io ${node}\`. If you no longer use the disk, disable its scheduling in Longhorn.`;
+      return { id, text: `${id} isn't ready (${problem})`, hint, isRecovering: isStarting(node, objects), holds };
+    });
 }
 
-const detachedAdvice =
-  "Longhorn doesn't rebuild a detached volume by default. Enable its `offline-replica-rebuilding` setting, start the volume's app, or delete the volume if you no longer need it. If no other node has a usable disk, lower the volume's `spec.numberOfReplicas` instead.";
+/** An erasure-coded volume has shards instead of replicas. See webhook/resources/volume/validator.go. */
+function isSharded({ spec }: LonghornVolume): boolean {
+  return spec.dataLayout?.type === "sharded";
+}
+
+interface Layout extends Pick<Volume, "copies" | "neededCopies"> {
+  readonly wanted: number;
+}
+
+/** @throws UserError if a volume is in use, but Longhorn doesn't say where its data is */
+function layoutOf(volume: LonghornVolume, objects: Longhorn): Layout {
+  const { metadata, spec, status } = volume;
+  const replicas = objects.replicasByVolume.get(metadata.name) ?? [];
+  const group = objects.shardGroupsByVolume.get(metadata.name);
+  const shards = (group && objects.shardsByGroup.get(group.metadata.name)) ?? [];
+  if (status.state === "attached" && replicas.length + shards.length === 0) {
+    throw new UserError(`The volume ${metadata.name} is attached, but has no replicas`, { code: "kubernetes_failed" });
+  }
+
+  if (group === undefined) {
+    const copies = replicas.flatMap((replica) => toCopy(replica, objects) ?? []);
+    return { copies, neededCopies: 1, wanted: spec.numberOfReplicas };
+  }
+
+  const copies = shards.map(({ spec: { nodeID = "", diskUUID = "", diskPath }, status }): Copy => {
+    const stateIfNormal = objects.readyDiskIds.has(diskUUID) ? "healthy" : "unconfirmed";
+    return { node: nodeID, state: status?.state === "normal" ? stateIfNormal : "failed", folder: diskPath };
+  });
+  return { copies, neededCopies: group.spec.dataChunks, wanted: shards.length };
+}
+
+/** Returns undefined for a replica that has never had data. See `isSafeAsLastReplica` in volume_controller.go. */
+function toCopy({ metadata, spec }: Replica, { modesByEngine, readyDiskIds }: Longhorn): Copy | undefined {
+  const { nodeID: node, diskID = "", diskPath: folder, healthyAt, failedAt, lastHealthyAt = "", lastFailedAt } = spec;
+  if (!node || !(healthyAt || lastHealthyAt || failedAt)) return undefined;
+
+  // The engine notices a failure before the Replica shows it. RW means that the replica is in use and current.
+  const modes = modesByEngine.get(spec.engineName ?? "");
+  const mode = modes ? modes[metadata.name] : "RW";
+  if (!healthyAt || failedAt || mode === "ERR" || mode === "WO") return { node, state: "failed", folder };
+
+  const wasSalvaged = Boolean(lastFailedAt) && lastHealthyAt <= (lastFailedAt ?? "");
+  const isLeaving = spec.active === false || metadata.deletionTimestamp !== undefined;
+  // Longhorn doesn't mark a stopped replica as failed when its disk breaks, or its node goes down.
+  const isConfirmed = mode === "RW" && !wasSalvaged && !isLeaving && readyDiskIds.has(diskID);
+  return { node, state: isConfirmed ? "healthy" : "unconfirmed", folder };
+}
+
+function listHealthy({ copies }: Pick<Layout, "copies">): readonly string[] {
+  return copies.filter(({ state }) => state === "healthy").map(({ node }) => node);
+}
+
+/** Counts the copies that a volume lacks. A volume that has never had data lacks none. */
+function countMissing({ status }: LonghornVolume, layout: Layout): number {
+  const missing = layout.copies.length === 0 ? 0 : layout.wanted - listHealthy(layout).length;
+  return Math.max(missing, status.robustness === "degraded" ? 1 : 0);
+}
+
+/** @param hosts the nodes on which Longhorn can rebuild a replica */
+function describeVolume(object: LonghornVolume, hosts: ReadonlySet<string>, objects: Longhorn) {
+  const layout = withoutContradiction(object, layoutOf(object, objects));
+  const { copies, neededCopies, wanted } = layout;
+  const isSingle = wanted <= neededCopies || (objects.hasOneNode && listHealthy(layout).length >= wanted);
+  const isDetached = object.status.state === "detached";
+  const missing = countMissing(object, layout);
+  const rebuildAdvice = isDetached && object.status.robustness !== "faulted" ? detachedAdvice : degradedAdvice;
+
+  const volume: Volume = {
+    id: object.metadata.name,
+    summary: summarize(object, layout),
+    copies,
+    neededCopies,
+    isSingle,
+    recoversOn: missing === 0 ? [] : findRebuildTargets(object, layout, hosts, objects),
+    staleness: isDetached ? [] : findStaleness(object, objects),
+    advice: isSingle ? onlyCopyAdvice : rebuildAdvice,
+    drainAdvice: isSingle && blocksDrain(object, copies, objects) ? singleReplicaAdvice : undefined,
+  };
+  return { volume, faults: listVolumeFaults(object, volume, missing) };
+}
+
+/** Trusts no replica of a volume that is degraded although they all look healthy, because one of them isn't. */
+function withoutContradiction({ status }: LonghornVolume, layout: Layout): Layout {
+  if (status.robustness !== "degraded" || listHealthy(layout).length < layout.wanted) return layout;
+  return { ...layout, copies: layout.copies.map((copy) => ({ ...copy, state: "unconfirmed" })) };
+}
+
+function summarize({ metadata, status }: LonghornVolume, layout: Layout): string {
+  const { namespace, pvcName } = status.kubernetesStatus ?? {};
+  const title = pvcName ? `${metadata.name} (claim ${namespace}/${pvcName})` : metadata.name;
+  if (status.robustness === "faulted") return `${title} is faulted`;
+
+  const [first, second] = layout.copies;
+  if (layout.wanted === 1 && first && !second) return `${title} has its only replica on ${first.node}`;
+
+  const healthy = listHealthy(layout);
+  const state = status.state && status.state !== "attached" ? ` is ${status.state}, and` : "";
+  const places = healthy.length === 0 ? "" : `, on ${shortList(healthy, 5)}`;
+  const unscheduled = whyFalse("Scheduled", status.conditions);
+  const reason = unscheduled === undefined ? "" : ` (${unscheduled})`;
+  return `${title}${state} has ${healthy.length} of ${layout.wanted} healthy replicas${places}${reason}`;
+}
 
 /**
- * Finds the volumes that are down to their last healthy replica. Each one only blocks the node that has the replica.
+ * Lists the nodes on which Longhorn rebuilds a volume's missing replicas, now or after its own delays.
  *
- * For example, a Job writes to a volume while m02 reboots, and ends before the replica on m02 is rebuilt. If the Job
- * starts again while m03 is down with the other replica, Longhorn salvages the outdated one, and the writes are lost.
- * A degraded volume fails the check anyway, but a user may have accepted that while it had more replicas.
+ * Longhorn only rebuilds an attached volume, and prefers to reuse a failed replica. See `replenishReplicas`.
  */
-async function findLastReplicas(
-  volumes: readonly Volume[],
-  nodes: readonly LonghornNode[],
-  list: ListObjects,
-): Promise<readonly HiddenFault[]> {
-  const mayLackReplicas = ({ status }: Volume) => status.state === "detached" || status.robustness === "degraded";
-  const candidates = volumes.filter((volume) => volume.spec.numberOfReplicas > 1 && mayLackReplicas(volume));
-  if (candidates.length === 0) return [];
+function findRebuildTargets(volume: LonghornVolume, layout: Layout, hosts: ReadonlySet<string>, objects: Longhorn) {
+  const { spec, status } = volume;
+  // The setting is `true`, or a JSON object with a value for each data engine.
+  const isOfflineDefault = objects.settings.get("offline-replica-rebuilding")?.includes("true");
+  const rebuildsOffline =
+    spec.offlineRebuilding === "enabled" || (spec.offlineRebuilding !== "disabled" && isOfflineDefault);
+  const canAttach = status.state !== "detached" || rebuildsOffline;
 
-  // Longhorn doesn't mark a stopped replica as failed when its disk breaks or is removed.
-  const intactDisks = nodes.flatMap(listIntactDiskIds);
-  const healthy = (await listReplicas(list)).filter(
-    ({ healthyAt, failedAt, diskID }) => healthyAt && !failedAt && intactDisks.includes(diskID),
-  );
-  return candidates.flatMap((volume) => {
-    const [last, ...others] = healthy.filter(({ volumeName }) => volumeName === volume.metadata.name);
-    if (last === undefined || others.length > 0) return [];
+  const healthy = listHealthy(layout);
+  const replicas = objects.replicasByVolume.get(volume.metadata.name) ?? [];
+  const placed = [...layout.copies.map(({ node }) => node), ...replicas.map(({ spec }) => spec.nodeID ?? "")];
+  // An unconfirmed copy needs no rebuild, and is healthy again once Longhorn has started on its node.
+  const returning = layout.copies.filter(({ state }) => state === "unconfirmed").map(({ node }) => node);
 
-    const isDetached = volume.status.state === "detached";
-    const text = `${titleOf(volume)} is ${isDetached ? "detached" : "degraded"}, and has its last healthy replica on ${last.nodeID}`;
-    const hint = isDetached ? detachedAdvice : degradedAdvice;
-    return [{ text, hint, node: last.nodeID, recoversSlowly: true }];
-  });
+  const canAddReplica = whyFalse("Scheduled", status.conditions) === undefined;
+  const rebuilt = canAddReplica ? [...hosts] : placed;
+  const candidates = canAttach && status.robustness !== "faulted" ? rebuilt : returning;
+  return candidates.filter((node) => hosts.has(node) && !healthy.includes(node));
 }
 
-function listIntactDiskIds({ status }: LonghornNode) {
-  return Object.values(status.diskStatus)
-    .filter(({ conditions }) => [undefined, nodeNotReady].includes(whyFalse("Ready", conditions)))
-    .map(({ diskUUID }) => diskUUID);
+/** A detached volume is left as it is, so its missing replicas are no fault. */
+function listVolumeFaults({ status }: LonghornVolume, volume: Volume, missing: number): readonly StorageFault[] {
+  const { id, summary: text, advice: hint } = volume;
+  if (status.robustness === "faulted") return [{ id: `${id} faulted`, text, hint, isRecovering: false }];
+  if (status.state === "detached" || missing === 0) return [];
+  return [{ id, count: missing, text, hint, isRecovering: volume.recoversOn.length > 0 }];
 }
 
-/** A manager is ready as soon as its webhook runs. In our trial, it corrected a volume's status eight seconds later. */
+/** A manager is ready as soon as its webhook runs, which is several seconds before it corrects a volume's status. */
 const managerStartSeconds = 60;
 
 /**
@@ -220,98 +375,33 @@ const managerStartSeconds = 60;
  * Only the manager on the owner's node updates a volume, and no other manager takes over from a pod that exists but
  * isn't ready. See `isControllerResponsibleFor` in controller/controller_manager.go.
  */
-async function findStaleness(object: unknown, { now, podsIn }: StatusSource): Promise<Staleness | undefined> {
-  const volume = parseVolume(object);
-  if (!volume?.status.ownerID || volume.status.state === "detached") return undefined;
+function findStaleness({ status: { ownerID } }: LonghornVolume, objects: Longhorn): readonly Staleness[] {
+  if (!ownerID) return [];
 
-  const { namespace } = volume.metadata;
-  const { ownerID } = volume.status;
-  const managers = (await podsIn(namespace)).filter(({ labels }) => labels["app"] === "longhorn-manager");
-  const manager = managers.find(({ node, ready }) => node === ownerID && ready);
-  if (manager === undefined) {
-    return {
-      source: ownerID,
-      reason: `the status may be outdated, because longhorn-manager isn't ready on ${ownerID}`,
-      hint: `To see why, run \`kubectl -n ${namespace} describe pod -l app=longhorn-manager\`.`,
-      isOverdue: true,
-    };
+  const { now, namespace, managersReadyAt } = objects;
+  const readyAt = managersReadyAt.get(ownerID);
+  if (readyAt === undefined) {
+    const text = `the status may be outdated, because longhorn-manager isn't ready on ${ownerID}`;
+    const hint = `To see why, run \`kubectl -n ${namespace} describe pod -l app=longhorn-manager\`.`;
+    return [{ id: text, text, hint, isOverdue: true }];
   }
+  if (now === undefined || now - readyAt >= managerStartSeconds * 1000) return [];
 
-  const { readyChangedAt: readyAt = 0 } = manager;
-  if (now === undefined || now - readyAt >= managerStartSeconds * 1000) return undefined;
-
-  return {
-    source: ownerID,
-    reason: `the status may be outdated, because longhorn-manager has only just started on ${ownerID}, at ${new Date(readyAt).toISOString()}`,
-    hint: "Wait for a minute. If this persists, check that the pod doesn't keep restarting, and that the runner's clock is correct.",
-    isOverdue: false,
-  };
-}
-
-/** See k8s/pkg/apis/longhorn/v1beta2/replica.go. */
-const replicaSchema = z.object({
-  spec: z.object({ volumeName: z.string(), nodeID: text, diskID: text, healthyAt: text, failedAt: text }),
-});
-
-type Replica = z.infer<typeof replicaSchema>["spec"];
-
-async function listReplicas(list: ListObjects): Promise<readonly Replica[]> {
-  return (await list("Replica")).flatMap((one) => replicaSchema.safeParse(one).data?.spec ?? []);
+  const text = `the status may be outdated, because longhorn-manager has only just started on ${ownerID}, at ${new Date(readyAt).toISOString()}`;
+  const hint =
+    "Wait for a minute. If this persists, check that the pod doesn't keep restarting, and that the runner's clock is correct.";
+  return [{ id: text, text, hint, isOverdue: false }];
 }
 
 const defaultDrainPolicy = "block-if-contains-last-replica";
-const maxVolumes = 7;
-
-/** Warns of the volumes whose only replica keeps Longhorn from allowing the drain of one of these nodes. */
-async function gateSingleReplicas(
-  objects: readonly unknown[],
-  nodeNames: readonly string[],
-  list: ListObjects,
-): Promise<readonly GateFinding[]> {
-  const volumes = parseVolumes(objects).filter(hasSingleCopy);
-  if (volumes.length === 0) return [];
-
-  const [[setting], replicas] = await Promise.all([list("Setting", "node-drain-policy"), listReplicas(list)]);
-  const policy = textField(setting, "value") || defaultDrainPolicy;
-
-  const evidence = volumes.flatMap((volume) => {
-    const replica = replicas.find(({ volumeName }) => volumeName === volume.metadata.name);
-    const isOnOtherNode = replica !== undefined && !nodeNames.includes(replica.nodeID ?? "");
-    return isOnOtherNode || !blocksDrain(volume, replica, policy) ? [] : [describeSingleReplica(volume, replica)];
-  });
-  if (evidence.length === 0) return [];
-
-  return [
-    {
-      code: "storage_blocks_drain",
-      severity: "warning",
-      message: `Longhorn will block a drain to protect the only replica of ${plural(evidence.length, "volume")}`,
-      evidence: shortLines(evidence, maxVolumes),
-      hint: singleReplicaAdvice,
-      isAwaited: true,
-    },
-  ];
-}
-
-/** An erasure-coded volume has shards instead of replicas. See webhook/resources/volume/validator.go. */
-function hasSingleCopy({ spec }: Volume): boolean {
-  return spec.numberOfReplicas === 1 && spec.dataLayout?.type !== "sharded";
-}
 
 /** Checks whether a volume's only replica blocks the drain of its node. See `canDeleteInstanceManagerPDB`. */
-function blocksDrain({ spec, status }: Volume, replica: Replica | undefined, policy: string): boolean {
-  const hasNoData = replica !== undefined && !replica.healthyAt;
-  if (hasNoData) return false;
-
+function blocksDrain({ spec, status }: LonghornVolume, [copy]: readonly Copy[], { settings }: Longhorn): boolean {
+  const policy = settings.get("node-drain-policy") || defaultDrainPolicy;
   // A strict-local replica can't be moved.
   if (policy.startsWith("block-for-eviction")) return spec.dataLocality === "strict-local";
   if (policy !== "allow-if-replica-is-stopped") return policy === defaultDrainPolicy;
 
   // The drain only stops the replica if it evicts the volume's app.
-  return replica !== undefined && Boolean(status.currentNodeID) && status.currentNodeID !== replica.nodeID;
-}
-
-function describeSingleReplica(volume: Volume, replica: Replica | undefined): string {
-  const name = titleOf(volume);
-  return replica ? `${name} has its only replica on ${replica.nodeID}` : `${name} has only one replica`;
+  return Boolean(status.currentNodeID) && status.currentNodeID !== copy?.node;
 }

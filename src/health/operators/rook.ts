@@ -1,17 +1,25 @@
 /**
- * Rook runs Ceph, and copies Ceph's health into the CephCluster.
- * See Rook v1.20.6, pkg/operator/ceph/cluster/cephstatus.go.
+ * Rook runs Ceph, and copies Ceph's health into the CephCluster. Paths refer to Rook v1.20.6, pkg/operator/ceph.
+ *
+ * Kubernetes doesn't show which OSDs hold a placement group, so each node with OSDs counts as one copy of all data, and
+ * only one such node may be down. That never allows more than `ceph osd ok-to-stop`, which refuses if a group would
+ * fall below its pool's `min_size`. See `_check_offlines_pgs` in Ceph's src/mgr/DaemonServer.cc.
  */
 import * as z from "zod/mini";
 import { durationSeconds } from "../../desired/cluster/operation-settings.ts";
-import { plural } from "../../shared/plain-text.ts";
-import { field, fieldsOf, textField } from "../../shared/untrusted-json.ts";
+import { shortList } from "../../shared/plain-text.ts";
 import type { KubernetesPod } from "../observation.ts";
-import type { Operator, Refresh, Staleness, StatusSource, StorageProblem } from "./operator.ts";
+import type { Operator, StorageSource } from "./operator.ts";
+import type { Copy, Staleness, StorageFault, StorageState, Volume } from "./storage-state.ts";
 
 const defaultIntervalSeconds = 60;
 /** How late a refresh may be. Rook's interval only starts after it has queried Ceph, and its operator may restart. */
 const toleranceSeconds = 120;
+
+const osdApp = "rook-ceph-osd";
+const monitorApp = "rook-ceph-mon";
+const isOsd = ({ labels }: KubernetesPod) => labels["app"] === osdApp;
+const isDaemon = (pod: KubernetesPod) => isOsd(pod) || pod.labels["app"] === monitorApp;
 
 export const rook: Operator = {
   // After an OSD was down, Rook blocks the other failure domains until Ceph has recovered.
@@ -23,102 +31,380 @@ export const rook: Operator = {
   },
   storage: {
     name: "Ceph",
-    // The CephCluster itself, or the Helm chart that creates it.
-    installPattern: /^kind: *["']?CephCluster\b|^ *cephClusterSpec:|^ *(chart|url): *\S*\brook-ceph-cluster["']? *$/m,
-    check: {
-      description: "Ceph is healthy",
-      apiVersion: "ceph.rook.io/v1",
-      kind: "CephCluster",
-      expr: 'has(status.ceph) && status.ceph.health == "HEALTH_OK"',
-      timeout: "30m",
-    },
+    read: readRook,
+    servesCopies: isDaemon,
+    podName: /^rook-ceph-(osd-\d|mon-)/,
+    // The OSDs have their own disks, but are useless without the monitors' data in `dataDirHostPath`.
+    copyFolder: /\/mon-[a-z]+\/data$/,
+    recoverySeconds: 1800,
     isCoveredBy: ({ kind, expr }) => kind === "CephCluster" && expr.includes("ceph"),
-    usesNodes: (cephCluster) => ["spec", "external", "enable"].reduce(field, cephCluster) !== true,
-    listProblems: listHealthCodes,
-    describeOutage: (cephClusters) => (cephClusters.some(hasError) ? "Ceph reports HEALTH_ERR" : undefined),
-    advice:
-      "To see the cause, run `ceph health detail` in Rook's toolbox. If the warnings are harmless, mute each of them there with `ceph health mute <code> --sticky`, but never mute a missing OSD or degraded data.",
-    findStaleness,
-    refresh: {
-      awaited: "for Rook to refresh Ceph's status",
-      typicalSeconds: defaultIntervalSeconds / 2,
-      defaultMaxAgeSeconds: defaultIntervalSeconds + toleranceSeconds,
-      lastOf: lastRefresh,
-    },
+    refresh: { awaited: "for Rook to refresh Ceph's status", typicalSeconds: defaultIntervalSeconds / 2 },
   },
 };
 
-function isOsd({ labels }: KubernetesPod): boolean {
-  return labels["app"] === "rook-ceph-osd";
+const text = z.optional(z.string());
+const count = z.optional(z.number());
+const metadata = z.object({ namespace: z.string(), name: z.string() });
+const time = z.string().check(z.refine((value) => !Number.isNaN(Date.parse(value))));
+
+const clusterSchema = z.object({
+  metadata,
+  spec: z.optional(
+    z.object({
+      external: z.optional(z.object({ enable: z.optional(z.boolean()) })),
+      healthCheck: z.optional(
+        z.object({ daemonHealth: z.optional(z.object({ status: z.optional(z.object({ interval: text })) })) }),
+      ),
+    }),
+  ),
+  status: z.optional(
+    z.object({
+      ceph: z.optional(
+        z.object({
+          health: z.optional(z.enum(["HEALTH_OK", "HEALTH_WARN", "HEALTH_ERR"])),
+          lastChecked: z.optional(time),
+          details: z.nullish(z.record(z.string(), z.object({ message: text }))),
+        }),
+      ),
+    }),
+  ),
+});
+
+const poolSchema = z.object({
+  failureDomain: text,
+  replicated: z.optional(z.object({ size: count, replicasPerFailureDomain: count })),
+  erasureCoded: z.optional(z.object({ dataChunks: count, codingChunks: count })),
+  parameters: z.nullish(z.object({ min_size: text })),
+});
+
+/** A CephBlockPool is a pool itself. A CephFilesystem and a CephObjectStore have several. */
+const poolOwnerSchema = z.object({
+  kind: text,
+  metadata,
+  spec: z.extend(poolSchema, {
+    metadataPool: z.optional(poolSchema),
+    dataPool: z.optional(poolSchema),
+    dataPools: z.nullish(z.array(poolSchema)),
+  }),
+});
+
+const deploymentSchema = z.object({
+  metadata: z.object({ name: z.string() }),
+  spec: z.object({
+    replicas: count,
+    template: z.object({
+      metadata: z.object({ labels: z.record(z.string(), z.string()) }),
+      spec: z.object({ nodeSelector: z.optional(z.record(z.string(), z.string())) }),
+    }),
+  }),
+  status: z.optional(
+    z.object({ conditions: z.optional(z.array(z.object({ type: text, status: text, lastTransitionTime: text }))) }),
+  ),
+});
+
+type CephCluster = z.infer<typeof clusterSchema>;
+type Pool = z.infer<typeof poolSchema>;
+type Deployment = z.infer<typeof deploymentSchema>;
+
+const query = (kind: string, namespace?: string) => ({ apiVersion: "ceph.rook.io/v1", kind, namespace });
+
+async function readRook(source: StorageSource): Promise<StorageState | undefined> {
+  const all = await source.list(query("CephCluster"), clusterSchema);
+  const clusters = all.filter(({ spec }) => !spec?.external?.enable);
+  if (clusters.length === 0) return undefined;
+
+  const states = await Promise.all(clusters.map((cluster) => readCluster(cluster, source)));
+  const hasError = clusters.some(({ status }) => status?.ceph?.health === "HEALTH_ERR");
+  return {
+    volumes: states.flatMap(({ volumes }) => volumes),
+    faults: states.flatMap(({ faults }) => faults),
+    refreshes: states.flatMap(({ refreshes = [] }) => refreshes),
+    outage: hasError ? "Ceph reports HEALTH_ERR" : undefined,
+  };
 }
 
-function hasError(cephCluster: unknown): boolean {
-  return ["status", "ceph", "health"].reduce(field, cephCluster) === "HEALTH_ERR";
+async function readCluster(cluster: CephCluster, source: StorageSource): Promise<StorageState> {
+  const { namespace, name } = cluster.metadata;
+  const poolKinds = ["CephBlockPool", "CephFilesystem", "CephObjectStore"];
+  const [daemons, ...poolOwners] = await Promise.all([
+    readDaemons(namespace, source),
+    ...poolKinds.map((kind) => source.list(query(kind, namespace), poolOwnerSchema)),
+  ]);
+
+  const title = `${namespace}/${name}`;
+  const codes = listHealthCodes(cluster);
+  const { refresh, staleness } = judgeStatus(cluster, daemons, source.now);
+  const checkedAt = Date.parse(cluster.status?.ceph?.lastChecked ?? "");
+  const status = { title, codes, staleness, checkedAt };
+
+  const osds = daemons.filter(({ app }) => app === osdApp);
+  const monitors = daemons.filter(({ app }) => app === monitorApp);
+  const data = describeOsds(osds, status);
+  const pools = poolOwners.flat().flatMap(({ kind = "pool", metadata, spec }) => {
+    const own = [spec, spec.metadataPool, spec.dataPool, ...(spec.dataPools ?? [])];
+    return own.flatMap((pool) => (pool && describeWeakPool(`${kind} ${metadata.name}`, pool, data, osds)) ?? []);
+  });
+  return {
+    volumes: [data, describeMonitors(monitors, status), ...pools],
+    faults: cluster.status?.ceph?.health === "HEALTH_OK" ? [] : listFaults(status),
+    refreshes: refresh && [refresh],
+  };
+}
+
+/** An OSD or a monitor. */
+interface Daemon {
+  readonly app: string | undefined;
+  /** The daemon's own name if it belongs to no node, as a pod on a PersistentVolume that isn't scheduled. */
+  readonly node: string;
+  /** `drained` means that the daemon has been evicted from a cordoned node. */
+  readonly state: Copy["state"] | "drained";
+  readonly hasPod: boolean;
+  /** Kubernetes can start the daemon again. */
+  readonly mayReturn: boolean;
+  /** When the daemon last became ready or unready, in Unix milliseconds. */
+  readonly changedAt: number | undefined;
+}
+
+/** Reads the pods, and the Deployments for the daemons that have no pod on a node. */
+async function readDaemons(namespace: string, source: StorageSource): Promise<readonly Daemon[]> {
+  const [allPods, deployments] = await Promise.all([
+    source.podsIn(namespace),
+    source.list({ apiVersion: "apps/v1", kind: "Deployment", namespace }, deploymentSchema),
+  ]);
+  const pods = allPods.filter((pod) => isDaemon(pod) && pod.node && !["Succeeded", "Failed"].includes(pod.phase));
+  // A Deployment's pod is named after it, with the hash of its ReplicaSet and a random suffix.
+  const hasPod = ({ metadata }: Deployment) => pods.some(({ name }) => name.startsWith(`${metadata.name}-`));
+  const missing = deployments.filter((one) => [osdApp, monitorApp].includes(appOf(one) ?? "") && !hasPod(one));
+
+  const areAllUp = missing.length === 0 && pods.every(({ ready, deleting }) => ready && !deleting);
+  const nodes = areAllUp ? [] : await source.readNodes();
+  const nodesByName = new Map(nodes.map((node) => [node.name, node]));
+  const namesByLabel = new Map(nodes.map(({ name, labels }) => [labels?.[hostnameLabel], name]));
+
+  const fromPod = ({ labels, node = "", ready, deleting, phase, trouble, readyChangedAt }: KubernetesPod): Daemon => {
+    const { ready: isNodeReady = false, unschedulable } = nodesByName.get(node) ?? {};
+    // Containers outlive their kubelet, so a pod that only stopped being ready may still serve.
+    const mayServe = phase === "Running" && trouble === undefined;
+    const stateIfDown = mayServe ? "unconfirmed" : "failed";
+    const isDrained = deleting && unschedulable && isNodeReady;
+    const state = ready && !deleting ? "healthy" : stateIfDown;
+    const daemon = { app: labels["app"], node, hasPod: true, mayReturn: isNodeReady, changedAt: readyChangedAt };
+    return { ...daemon, state: isDrained ? "drained" : state };
+  };
+  const fromDeployment = (deployment: Deployment): Daemon => {
+    const { metadata, spec, status } = deployment;
+    const label = spec.template.spec.nodeSelector?.[hostnameLabel];
+    const node = label === undefined ? metadata.name : (namesByLabel.get(label) ?? label);
+    const { ready, unschedulable = false } = nodesByName.get(node) ?? {};
+    const isWanted = spec.replicas !== 0;
+    // Rook force-deletes the pods of a node that isn't Ready, which doesn't stop their containers.
+    const stateIfMissing = isWanted && ready === false ? "unconfirmed" : "failed";
+    const since = status?.conditions?.find(({ type, status }) => type === "Available" && status === "False");
+    return {
+      app: appOf(deployment),
+      node,
+      state: isWanted && unschedulable ? "drained" : stateIfMissing,
+      hasPod: false,
+      mayReturn: isWanted && (label === undefined || (ready === true && !unschedulable)),
+      changedAt: Date.parse(since?.lastTransitionTime ?? "") || undefined,
+    };
+  };
+  return [...pods.map(fromPod), ...missing.map(fromDeployment)];
+}
+
+const hostnameLabel = "kubernetes.io/hostname";
+const appOf = ({ spec }: Deployment) => spec.template.metadata.labels["app"];
+
+interface Status {
+  readonly title: string;
+  /** Ceph's health codes, each with the number of daemons that it is about, or 1 if it isn't counted. */
+  readonly codes: ReadonlyMap<string, number>;
+  readonly staleness: readonly Staleness[];
+  /** The time of the status in Unix milliseconds, or NaN. */
+  readonly checkedAt: number;
 }
 
 /** Matches the count in the message of a code such as `OSD_DOWN` ("2 osds down") or `MON_DOWN` ("1/3 mons down"). */
-const daemonsDown = /^(\d{1,2})\b.* down\b/;
+const daemonsDown = /^(\d{1,3})\b.* down\b/;
 
 /**
  * Lists Ceph's health codes. Muted codes are included, because Rook doesn't mark them.
- *
- * A slow operation and a dead OSD are both `HEALTH_WARN`, so only the codes tell a new problem from an old one.
  * See https://docs.ceph.com/en/latest/rados/operations/health-checks/.
  */
-function listHealthCodes(cephCluster: unknown): readonly StorageProblem[] {
-  const details = fieldsOf(["status", "ceph", "details"].reduce(field, cephCluster));
-  const codes = Object.keys(details).filter((code) => /^[A-Z0-9_]{1,60}$/.test(code));
-
-  return codes.map((code) => {
-    const message = code.endsWith("_DOWN") ? textField(details[code], "message") : undefined;
-    return { code, count: Number(daemonsDown.exec(message ?? "")?.[1]) || 1 };
-  });
+function listHealthCodes({ status }: CephCluster): Status["codes"] {
+  const details = Object.entries(status?.ceph?.details ?? {}).filter(([code]) => /^[A-Z0-9_]{1,60}$/.test(code));
+  return new Map(
+    details.map(([code, { message = "" }]) => [
+      code,
+      (code.endsWith("_DOWN") && Number(daemonsDown.exec(message)?.[1])) || 1,
+    ]),
+  );
 }
-
-const daemonApps = ["rook-ceph-mon", "rook-ceph-osd"];
 
 const staleHint =
   "Rook normally refreshes the status every minute. If it doesn't, check that the rook-ceph-operator pod is running, that the CephCluster's status check is enabled, and that the runner's clock is correct.";
 
 /**
- * Explains why a CephCluster's status is outdated. Returns undefined if it is current, or if there is none yet.
+ * Finds the reasons why a CephCluster's status is outdated, and its last refresh unless the next one is overdue.
  *
  * Rook copies Ceph's health at an interval, and the copy stays while its operator is down. A node can reboot between
  * two refreshes, so the status must also be newer than the last readiness change of each monitor and OSD.
+ * See cluster/cephstatus.go.
  */
-async function findStaleness(cephCluster: unknown, { now, podsIn }: StatusSource): Promise<Staleness | undefined> {
-  const refresh = lastRefresh(cephCluster, now);
-  if (refresh === undefined) return undefined;
+function judgeStatus({ metadata, spec, status }: CephCluster, daemons: readonly Daemon[], now: number | undefined) {
+  const title = `${metadata.namespace}/${metadata.name}`;
+  const overdue = (reason: string) => ({
+    refresh: undefined,
+    staleness: [{ id: `${title} is overdue`, text: `${title}: ${reason}`, hint: staleHint, isOverdue: true }],
+  });
 
-  const stale = { source: refresh.namespace, hint: staleHint };
+  const { lastChecked, health, details } = status?.ceph ?? {};
+  if (lastChecked === undefined || health === undefined) return overdue("Rook hasn't reported a status yet");
+  if (details?.["error"] !== undefined) return overdue("Rook can't query Ceph");
+
+  const interval = durationSeconds(spec?.healthCheck?.daemonHealth?.status?.interval ?? "") ?? defaultIntervalSeconds;
+  const maxAgeSeconds = interval + toleranceSeconds;
+  const checkedAt = Date.parse(lastChecked);
   const problem = "Rook hasn't refreshed the status since";
-  if (refresh.isOverdue) return { ...stale, reason: `${problem} ${refresh.lastChecked}`, isOverdue: true };
+  if (now !== undefined && now - checkedAt > maxAgeSeconds * 1000) {
+    return overdue(`${problem} ${new Date(checkedAt).toISOString()}`);
+  }
 
-  const checkedAt = Date.parse(refresh.lastChecked);
-  const [first, ...others] = (await podsIn(refresh.namespace)).filter(
-    ({ labels, readyChangedAt = 0 }) => daemonApps.includes(labels["app"] ?? "") && readyChangedAt > checkedAt,
-  );
-  if (first === undefined) return undefined;
+  const staleness = daemons.flatMap(({ app, node, state, changedAt = 0 }): readonly Staleness[] => {
+    if (changedAt <= checkedAt) return [];
 
-  const event = `a ${first.labels["app"]} pod became ${first.ready ? "ready" : "unready"}`;
-  const changedAt = new Date(first.readyChangedAt ?? 0).toISOString();
-  // Count the others, so that accepting one pod's change doesn't hide the next.
-  const more = others.length === 0 ? "" : `, and ${plural(others.length, "other pod")} changed`;
-  return { ...stale, reason: `${problem} ${event} at ${changedAt}${more}`, isOverdue: false };
+    const event = `a ${app} pod on ${node} became ${state === "healthy" ? "ready" : "unready"}`;
+    const text = `${title}: ${problem} ${event} at ${new Date(changedAt).toISOString()}`;
+    return [{ id: text, text, hint: staleHint, isOverdue: false, node }];
+  });
+  return { refresh: { id: `${title} ${lastChecked}`, maxAgeSeconds }, staleness };
 }
 
-const refreshedSchema = z.object({
-  metadata: z.object({ namespace: z.string() }),
-  status: z.object({ ceph: z.object({ lastChecked: z.string() }) }),
-});
+/** The codes for placement groups that are inactive, or lack a current copy. */
+const degradedCodes = ["OSD_DOWN", "PG_AVAILABILITY", "PG_DEGRADED", "PG_DAMAGED", "OBJECT_UNFOUND"];
 
-function lastRefresh(cephCluster: unknown, now: number | undefined): Refresh | undefined {
-  const { data: refreshed } = refreshedSchema.safeParse(cephCluster);
-  if (refreshed === undefined) return undefined;
+/** How long Ceph may need to notice a stopped OSD. Its default heartbeat grace is 20 seconds. */
+const noticeMs = 120_000;
 
-  const { lastChecked } = refreshed.status.ceph;
-  const interval = ["spec", "healthCheck", "daemonHealth", "status", "interval"].reduce(field, cephCluster);
-  const maxAgeSeconds = (durationSeconds(String(interval)) ?? defaultIntervalSeconds) + toleranceSeconds;
-  const isOverdue = now !== undefined && now - Date.parse(lastChecked) > maxAgeSeconds * 1000;
-  return { namespace: refreshed.metadata.namespace, lastChecked, maxAgeSeconds, isOverdue };
+const advice =
+  "To see the cause, run `ceph health detail` in Rook's toolbox. If you have removed an OSD from Ceph, delete its Deployment too.";
+
+/**
+ * Describes the data on the OSDs.
+ *
+ * Ceph doesn't say which OSDs lack data, so no node counts as healthy while Ceph is degraded. The exception is a
+ * problem that a stopped node explains, such as the one that we are draining.
+ */
+function describeOsds(all: readonly Daemon[], status: Status): Volume {
+  const { title, codes, checkedAt } = status;
+  const reported = degradedCodes.filter((code) => codes.has(code));
+  // If Ceph is clean without an OSD, that OSD has been marked out, and its data is elsewhere.
+  const isClean = reported.length === 0 && status.staleness.length === 0;
+  const isOut = ({ state, hasPod, changedAt = checkedAt }: Daemon) =>
+    isClean && (state === "failed" || !hasPod) && changedAt + noticeMs < checkedAt;
+  const osds = all.filter((osd) => !isOut(osd));
+  const copies = toCopies(osds);
+
+  const hasStoppedNode = copies.some(({ state }) => state === "failed") && !codes.has("PG_AVAILABILITY");
+  const isExplained =
+    (hasStoppedNode || osds.some(isDrained)) && (codes.get("OSD_DOWN") ?? 0) <= osds.filter(isDown).length;
+  return {
+    ...describeDaemons(`${title} OSDs`, osds, reported.length > 0 && !isExplained, status),
+    summary: `${title}: ${describeDown("OSDs", osds, reported)}`,
+    neededCopies: Math.max(1, copies.length - 1),
+    isSingle: copies.length === 1,
+  };
+}
+
+/** Describes the monitors, which stop all I/O without a majority. Fewer than three can never spare one. */
+function describeMonitors(monitors: readonly Daemon[], status: Status): Volume {
+  const { title, codes } = status;
+  const isUnexplained = (codes.get("MON_DOWN") ?? 0) > monitors.filter(isDown).length;
+  const volume = describeDaemons(`${title} monitors`, monitors, isUnexplained, status);
+  return {
+    ...volume,
+    summary: `${title}: ${describeDown("monitors", monitors, codes.has("MON_DOWN") ? ["MON_DOWN"] : [])}`,
+    // Several monitors can share a node, and each of them has a vote.
+    copies: monitors.map((monitor) => distrustIf(isUnexplained, { node: monitor.node, state: stateOf([monitor]) })),
+    neededCopies: Math.floor(monitors.length / 2) + 1,
+    isSingle: monitors.length < 3 || volume.copies.length === 1,
+  };
+}
+
+const isDown = ({ state }: Daemon) => state !== "healthy";
+const isDrained = ({ state }: Daemon) => state === "drained";
+
+/** @param isUnexplained Ceph reports a problem that may be on any node */
+function describeDaemons(id: string, daemons: readonly Daemon[], isUnexplained: boolean, { staleness }: Status) {
+  const copies = toCopies(daemons).map((copy) => distrustIf(isUnexplained, copy));
+  const recovering = isUnexplained ? daemons : daemons.filter((daemon) => isDown(daemon) && daemon.mayReturn);
+  return { id, copies, recoversOn: recovering.map(({ node }) => node), staleness, advice };
+}
+
+function toCopies(daemons: readonly Daemon[]): readonly Copy[] {
+  return [...Map.groupBy(daemons, ({ node }) => node)].map(([node, own]) => ({ node, state: stateOf(own) }));
+}
+
+function stateOf(daemons: readonly Daemon[]): Copy["state"] {
+  if (!daemons.some(isDown)) return "healthy";
+  return daemons.every(({ state }) => state === "failed" || state === "drained") ? "failed" : "unconfirmed";
+}
+
+function distrustIf(isUnexplained: boolean, copy: Copy): Copy {
+  return isUnexplained && copy.state === "healthy" ? { ...copy, state: "unconfirmed" } : copy;
+}
+
+function describeDown(noun: string, daemons: readonly Daemon[], codes: readonly string[]): string {
+  const nodes = [...new Set(daemons.filter(isDown).map(({ node }) => node))];
+  const running = `${daemons.filter((daemon) => !isDown(daemon)).length} of ${daemons.length} ${noun} are running`;
+  const places = nodes.length === 0 ? "" : `, but not on ${shortList(nodes, 5)}`;
+  return `${running}${places}${codes.length === 0 ? "" : ` (${codes.join(", ")})`}`;
+}
+
+/**
+ * Describes a pool that stops even if just one node of a healthy cluster goes down. Undefined for any other pool.
+ *
+ * For example, three copies need two for I/O. With the failure domain `osd`, a node with two OSDs can have two of them.
+ * Ceph's default `min_size` is half of the size, rounded up, or `k + min(1, m - 1)` with erasure coding.
+ */
+function describeWeakPool(title: string, pool: Pool, data: Volume, osds: readonly Daemon[]): Volume | undefined {
+  const { size: replicas = 0, replicasPerFailureDomain = 1 } = pool.replicated ?? {};
+  const { dataChunks = 0, codingChunks = 0 } = pool.erasureCoded ?? {};
+  const size = replicas || dataChunks + codingChunks;
+  if (size === 0 || data.isSingle) return undefined;
+
+  const defaultMinSize = replicas > 0 ? Math.ceil(size / 2) : dataChunks + Math.min(1, codingChunks - 1);
+  const minSize = Number(pool.parameters?.min_size) || defaultMinSize;
+  const mostOsds = Math.max(0, ...[...Map.groupBy(osds, ({ node }) => node).values()].map(({ length }) => length));
+  const isPerOsd = pool.failureDomain === "osd";
+  const perNode = isPerOsd ? mostOsds : 1;
+  const placed = isPerOsd ? size : Math.min(size, data.copies.length * replicasPerFailureDomain);
+  if (placed - perNode >= minSize) return undefined;
+
+  const layout = `needs ${minSize} of its ${placed} copies, and one node can have ${Math.min(perNode, size)} of them`;
+  return {
+    ...data,
+    id: `${data.id} ${title}`,
+    summary: `${title} ${size === 1 ? "has only one copy" : layout}`,
+    neededCopies: data.copies.length,
+    isSingle: size === 1,
+    recoversOn: [],
+    advice: "Give the pool the failure domain `host`, and more copies on separate nodes than its `min_size`.",
+  };
+}
+
+/** Flags such as `noout` are set on purpose during maintenance, by Rook or by a hook. */
+const flagCodes = ["OSDMAP_FLAGS", "OSD_FLAGS"];
+
+/** A slow operation and a dead OSD are both `HEALTH_WARN`, so only the codes tell a new problem from an old one. */
+function listFaults({ title, codes }: Status): readonly StorageFault[] {
+  const hint =
+    "To see the cause, run `ceph health detail` in Rook's toolbox. If the warnings are harmless, mute each of them there with `ceph health mute <code> --sticky`, but never mute a missing OSD or degraded data.";
+  const isOnlyDegraded = (code: string) => code === "PG_DEGRADED" && !codes.has("OSD_DOWN");
+  return [...codes]
+    .filter(([code]) => !flagCodes.includes(code))
+    .map(([code, count]) => {
+      const id = `${title} reports ${code}`;
+      return { id, count, text: id, hint, isRecovering: isOnlyDegraded(code) };
+    });
 }

@@ -3,6 +3,8 @@ import { observeCluster } from "../../health/observe-cluster.ts";
 import type { Execution, NextWork } from "../execution/execution.ts";
 import { openJournal } from "../execution/journal.ts";
 import { Observer } from "../execution/observer.ts";
+import { sealPower } from "../execution/seal-power.ts";
+import { createStorageReader } from "../execution/storage-reader.ts";
 import type { HeldLock } from "../ports/cluster-lock.ts";
 import { ownedBy } from "../rules/rollout-scope.ts";
 import type { Reason } from "../state/operation.ts";
@@ -37,6 +39,7 @@ export function createExecution(context: OperationContext, held: HeldLock | unde
   const probes = { ...access, kubernetes: redacting(access.kubernetes) };
   const redactLog = createLogRedactor(access, plan.prepared);
   const nodeControl = redacting(withRedactedWarnings(write.nodes, plan.prepared));
+  const timing = { clock, signal: context.options.signal };
   const readPauseReason = createPauseReader(context);
   const execution: Execution = {
     id,
@@ -51,14 +54,16 @@ export function createExecution(context: OperationContext, held: HeldLock | unde
       redactJobText: createJobRedactor(plan.nodes, access, plan.prepared),
       machines: access.machines,
       liveNodes: access.liveNodes,
-      nodeControl: withNodeOutput(nodeControl, redactLog, context.options),
+      ...sealPower(withNodeOutput(nodeControl, redactLog, context.options)),
       kubernetesControl: redacting(withRedactedDenials(write.kubernetes, plan.prepared)),
       openHelmfile: write.openHelmfile,
       snapshots: write.snapshots,
     },
     progress,
     journal,
-    observer: new Observer(plan.nodes, probes, { clock, signal: context.options.signal }),
+    observer: new Observer(plan.nodes, probes, timing),
+    storage: createStorageReader(plan.prepared.storage ?? [], probes, timing),
+    leaving: new Map(),
     underWay: new Set(),
     failing: new Set(),
     previousStates: new Map(),

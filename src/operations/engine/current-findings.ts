@@ -10,6 +10,7 @@ import { findKubernetesNode } from "../../health/kubernetes-objects.ts";
 import { nodeConditions } from "../../health/node-conditions.ts";
 import type { ClusterObservation } from "../../health/observation.ts";
 import { findUnhealthyNodes } from "../../health/repair.ts";
+import { listStorageFailures } from "../../health/storage/storage-health.ts";
 import type { Execution, ExecutionResult } from "../execution/execution.ts";
 import { obstacleOf } from "../rules/obstacles.ts";
 import type { OperationRecord } from "../state/operation-record.ts";
@@ -121,15 +122,14 @@ function withoutResolved(findings: readonly GateFinding[], plan: OperationPlan, 
 }
 
 /** Runs the checks again, and drops the findings of those that pass now. A changed result loses its old evidence. */
-async function refreshChecks(findings: readonly GateFinding[], { cluster, ports, clock, signal }: Execution) {
+async function refreshChecks(findings: readonly GateFinding[], { cluster, ports, storage, signal }: Execution) {
   if (!findings.some(isAboutCheck)) return findings;
-  const options = { now: clock.now(), signal };
-  const failures = await findFailures(cluster.checks, ports.probes.kubernetes, options).catch(() => undefined);
-  if (failures === undefined) return findings;
+  const own = await findFailures(cluster.checks, ports.probes.kubernetes, { signal }).catch(() => undefined);
+  if (own === undefined) return findings;
 
+  const failures = [...own, ...listStorageFailures(storage.latest())];
   return findings.flatMap((finding) => {
-    // The message of an accepted failure may start with its risk.
-    const isSame = failures.some((one) => finding.message.endsWith(one.finding.message));
+    const isSame = failures.some((one) => one.finding.message === finding.message);
     if (!isAboutCheck(finding) || isSame) return finding;
     const now = failures.find(({ check }) => finding.message.includes(checkTitle(check)))?.finding;
     return now ? { ...finding, code: now.code, message: now.message, evidence: [] } : [];

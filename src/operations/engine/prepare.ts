@@ -6,9 +6,9 @@ import type { Abortable } from "../../health/probes.ts";
 import { UserError } from "../../shared/errors.ts";
 import { retryOutage } from "../execution/poll.ts";
 import { tolerateTransientErrors } from "../rules/obstacles.ts";
-import { bindStorageWaits } from "./gates/bind-storage-waits.ts";
 import { withCommonGates } from "./gates/common-gates.ts";
 import { withManualChanges } from "./gates/gate-manual-changes.ts";
+import { withStorage } from "./gates/gate-storage.ts";
 import { withRevertHints } from "./gates/gate-takeover.ts";
 import { listUndelayed } from "./gates/list-undelayed.ts";
 import { withAbsenceHints } from "./planning/absence-hints.ts";
@@ -42,9 +42,9 @@ export async function prepare(
   const ports = { ...rawPorts, access: { ...rawPorts.access, kubernetes } };
 
   let plan = await definition.plan(spec, inputs, ports, { signal: options.signal });
-  // The order matters: the batches depend on the inherited reverts, and the time estimate depends on the batches.
+  // The order matters: the batches depend on the reverts and the storage, and the time estimate on the batches.
   plan = withTakeover(plan, spec, inputs, ports);
-  plan = bindStorageWaits(plan, spec);
+  plan = await withStorage(plan, spec, ports, { signal: options.signal });
   plan = withRevertOrder(plan, spec);
   plan = withBatches(plan, spec);
   const isTimed = definition.isTimed?.(spec.command);

@@ -52,9 +52,7 @@ export async function readPlanInputs(
   if (traits.lock !== "none") requireKnownFormats(lock, present, observation);
 
   const place = findRunnerNode(runner, observation);
-  const repairInputs = { traits, observation, bound, unfinished } as const;
-  const repairable = findRepairable(spec, { ...repairInputs, isUnattended: ports.isUnattended });
-  const explained = findRepairable(spec, { ...repairInputs, isUnattended: true });
+  const repairable = findRepairable(spec, { traits, observation, bound, unfinished, isUnattended: ports.isUnattended });
   const ordered = orderNodes(present, observation, place, repairable);
   const presentBound = bindAbsent(limitDiffs(definition, bound), absences);
 
@@ -70,7 +68,6 @@ export async function readPlanInputs(
     ordered,
     absences,
     repairable,
-    unexplained: repairable?.filter((name) => !explained?.includes(name)) ?? [],
     bound: presentBound,
     observation,
     place,

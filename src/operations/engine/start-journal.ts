@@ -43,6 +43,7 @@ export function newJournal(header: JournalHeader, plan: ExecutablePlan): Operati
     replacedNodes,
     carryover: { ...carryover, afterJobsDue },
     acceptedFailures: plan.acceptedFailures,
+    acceptedHolds: plan.acceptedHolds,
     overriddenManualChanges: [...new Set(manualChanges.map(({ id }) => id))],
     interruptedSteps: [],
   };

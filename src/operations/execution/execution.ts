@@ -6,6 +6,7 @@ import type { Cluster, Node } from "../../desired/cluster/cluster.ts";
 import type { KubernetesJob } from "../../desired/config/parse-job.ts";
 import type { OperationIntent } from "../../health/intent.ts";
 import type { PodName } from "../../health/probes.ts";
+import type { Departure } from "../../health/storage/ask-storage.ts";
 import { isOutage, UserError } from "../../shared/errors.ts";
 import type { KeptSnapshot } from "../ports/snapshot-store.ts";
 import { isOnlyTimeout } from "../rules/classify-failure.ts";
@@ -19,6 +20,7 @@ import type { ExecutionPorts, NodeTask } from "./node-task.ts";
 import type { Observer } from "./observer.ts";
 import type { Timing } from "./poll.ts";
 import type { ProgressLog } from "./record-progress.ts";
+import type { StorageReader } from "./storage-reader.ts";
 
 export interface Execution extends Timing {
   /** Id of the operation. */
@@ -34,6 +36,9 @@ export interface Execution extends Timing {
   readonly progress: ProgressLog;
   readonly journal: Journal;
   readonly observer: Observer;
+  readonly storage: StorageReader;
+  /** The nodes that are about to go down or aren't back in service yet, by name. */
+  readonly leaving: Map<string, Departure>;
   /** The nodes that are changing now. */
   readonly underWay: Set<string>;
   /** The nodes whose action has failed, and may still be cleaning up. No other node may start meanwhile. */

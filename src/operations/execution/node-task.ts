@@ -11,7 +11,7 @@ import type { Abortable, ComponentProbe } from "../../health/probes.ts";
 import { UserError } from "../../shared/errors.ts";
 import type { Helmfile } from "../ports/helmfile.ts";
 import type { KubernetesControl } from "../ports/kubernetes-control.ts";
-import type { NodeControl } from "../ports/node-control.ts";
+import type { NodeControl, PowerControl } from "../ports/node-control.ts";
 import type { SnapshotStore } from "../ports/snapshot-store.ts";
 import type { Write } from "../state/node-lifecycle.ts";
 import type { StepName, WriteStep } from "../state/operation.ts";
@@ -19,6 +19,8 @@ import type { Baseline, NodeRecord } from "../state/operation-record.ts";
 import type { PlannedTask, TaskStatus } from "../state/planned-task.ts";
 import type { Timing } from "./poll.ts";
 import type { Detail } from "./record-progress.ts";
+import type { SealedPower } from "./seal-power.ts";
+import type { StorageGuard } from "./storage-guard.ts";
 
 export type JobText =
   | { readonly kind: "redacted"; readonly lines: readonly string[] }
@@ -34,7 +36,8 @@ export interface ExecutionPorts {
   readonly redactJobText: (lines: readonly string[], abortable: Abortable) => Promise<JobText>;
   readonly machines: MachineProbe;
   readonly liveNodes: LiveNodes;
-  readonly nodeControl: NodeControl;
+  readonly nodeControl: Omit<NodeControl, keyof PowerControl>;
+  readonly power: SealedPower;
   readonly kubernetesControl: KubernetesControl;
   readonly openHelmfile: () => Promise<Helmfile>;
   readonly snapshots: SnapshotStore;
@@ -125,6 +128,7 @@ export interface NodeContext extends NodeView, WaitContext {
    * become stale, this throws, and the rollout restarts the task later.
    */
   endPreparation(): Promise<void>;
+  readonly storage: StorageGuard;
   cordonAndDrain(): Promise<void>;
   /**
    * Waits until the node's gates pass on a new observation.

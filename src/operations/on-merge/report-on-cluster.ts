@@ -7,12 +7,12 @@
  * The cluster stores the start of its soak, so losing that record only causes a delay.
  */
 
-import { checkJobsOf, guardsAll } from "../../desired/cluster/cluster.ts";
+import { checkJobsOf, guardsAll, type HealthCheck } from "../../desired/cluster/cluster.ts";
 import { isAbsence } from "../../health/absent-workers.ts";
 import { errorsOf } from "../../health/gate.ts";
-import { isOnlyStale } from "../../health/gates/check-failure.ts";
 import { gateCluster } from "../../health/gates/gate-cluster.ts";
-import { findFailures } from "../../health/gates/run-checks.ts";
+import { runChecks } from "../../health/gates/run-checks.ts";
+import { findStorageOutage, surveyStorage } from "../../health/storage/storage-health.ts";
 import type { OperationPlan } from "../engine/planning/operation-spec.ts";
 import type { LockState } from "../ports/cluster-lock.ts";
 import type { Push, Soak } from "../state/merge-schema.ts";
@@ -118,23 +118,26 @@ function listIgnoredWorkers({ findings }: OperationPlan, offDuringSync: readonly
   return findings.filter(isAbsence).flatMap(({ code, node = "" }) => (isIgnored(code, node) ? node : []));
 }
 
-async function checkHealth({ observation }: OperationPlan, ignored: readonly string[], context: OnMergeContext) {
-  const options = { now: context.ports.clock.now(), signal: context.signal };
-  const failures = await findFailures(
-    context.cluster.checks.filter(guardsAll),
-    context.ports.access.kubernetes,
-    options,
-  );
-  const checks = failures
-    .filter((failure) => !isOnlyStale(failure) && !failure.recoversSlowly)
-    .map(({ finding }) => finding);
+async function checkHealth(
+  plan: OperationPlan,
+  ignored: readonly string[],
+  { cluster, ports, signal }: OnMergeContext,
+) {
+  const { observation, storage = [] } = plan;
+  const held = surveyStorage(storage, observation);
+  // Neither a rebuild nor an outdated status shows that anything is broken, so the soak continues.
+  const recovering = held.filter(({ holds }) => holds.every(({ mayClear }) => mayClear));
+  const isExplained = (check: HealthCheck) => recovering.some(({ system }) => system.isCoveredBy(check));
+  const checks = cluster.checks.filter((check) => guardsAll(check) && !isExplained(check));
+
+  const failures = await runChecks(checks, ports.access.kubernetes, { signal });
   const health = gateCluster(observation).filter(({ node = "" }) => !ignored.includes(node));
   // Messages can quote a node, so only the codes are safe to publish.
-  const codes = new Set(errorsOf([...health, ...checks]).map(({ code }) => code));
+  const codes = new Set<string>(errorsOf([...health, ...failures]).map(({ code }) => code));
+  if (held.length > recovering.length) codes.add("storage_needs_node");
+  if (findStorageOutage(storage)?.kind === "lacks-storage") codes.add("storage_degraded");
   if (codes.size > 0) return broken(`is unhealthy (${[...codes].join(", ")})`);
-  // Neither a rebuild nor an outdated status that passes shows that anything is broken, so the soak continues.
-  if (failures.some(({ recoversSlowly }) => recoversSlowly)) return busy("has storage that hasn't recovered yet");
-  if (failures.length > 0) return busy("has a check whose status is outdated");
+  if (held.length > 0) return busy("has storage that hasn't recovered yet");
 
   // Healthy control plane nodes don't prove that the commit is safe for workers.
   const workers = observation.nodes.filter(({ node }) => node.role === "worker");

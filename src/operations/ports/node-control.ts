@@ -1,4 +1,4 @@
-/** The only port that can write to a node. Search for `nodeControl.` to find every call. */
+/** The only port that can write to a node. Search for `nodeControl.` and `power.` to find every call. */
 
 import type { Node, RebootMode } from "../../desired/cluster/cluster.ts";
 import type { InstallRecord } from "../../diff/install-record.ts";
@@ -110,3 +110,6 @@ export interface NodeControl {
    */
   snapshot(node: Node, abortable: Abortable): AsyncIterable<Uint8Array>;
 }
+
+/** The calls that take a node down. Only `disruptNode` hands them to a task, after it has asked the storage. */
+export type PowerControl = Pick<NodeControl, "reboot" | "reset" | "rollback" | "shutdown" | "upgradeAtOnce">;

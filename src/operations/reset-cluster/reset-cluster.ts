@@ -6,9 +6,10 @@ import { ignoreUserError } from "../../shared/errors.ts";
 import type { Execution } from "../execution/execution.ts";
 import type { StepContext, WaitContext } from "../execution/node-task.ts";
 import { retry } from "../execution/poll.ts";
-import { openNodeContext, stopIfAsked, type Wipe, wipe } from "../steps/recovery-steps.ts";
+import { openNodeContext, stopIfAsked } from "../steps/recovery-steps.ts";
 import { snapshotOnce } from "../steps/take-snapshot.ts";
 import { verifyWiped } from "../steps/verify-wiped.ts";
+import { type Wipe, wipeWithoutQuorum } from "../steps/wipe-without-quorum.ts";
 
 /** Wipes the workers, then the control plane nodes. Runs the snapshot step first if an etcd member is reachable. */
 export async function resetCluster(
@@ -50,7 +51,7 @@ const retrySeconds = 120;
  */
 function startWipe(context: StepContext, { partitions }: Wipe): Promise<void> {
   const attempt = async () => {
-    if (!(await hasWipeStarted(context))) await wipe(context, partitions);
+    if (!(await hasWipeStarted(context))) await wipeWithoutQuorum(context, partitions);
   };
   return retry(attempt, context, retrySeconds);
 }

@@ -15,7 +15,7 @@ export const resetOperation: OperationDefinition<OperationCommandOf<"reset">> = 
     const command = { ...spec.command, partitions: wipe?.partitions ?? spec.command.partitions };
 
     return planNodes({ ...spec, command }, inputs, ports, abortable, {
-      planNode: (node, { facts }) => resetNode(node, command, facts),
+      planNode: (node, { facts }) => resetNode(node, command, facts, wipe?.keptFolders),
       findings: [...(wipe?.findings ?? []), ...gateReinstall(spec.cluster)],
       ignoresRebootMode: command.reboot,
     });

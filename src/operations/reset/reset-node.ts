@@ -13,15 +13,24 @@ import { etcdMembers } from "../../health/etcd-members.ts";
 import type { NodeFacts } from "../../health/observation.ts";
 import { UserError } from "../../shared/errors.ts";
 import { factsOf, type NodeContext, type NodeTask, type NodeView, rebootedSince } from "../execution/node-task.ts";
-import type { ResetRequest } from "../ports/node-control.ts";
+import type { PowerControl, ResetRequest } from "../ports/node-control.ts";
 import type { TaskStatus } from "../state/planned-task.ts";
-import { disruptNode, uncordonCurrentNode } from "../steps/disrupt-node.ts";
+import { disruptNode, takeDown, uncordonCurrentNode } from "../steps/disrupt-node.ts";
 import { memberOf, removeMember } from "../steps/remove-member.ts";
 import { verifyWiped } from "../steps/verify-wiped.ts";
 import { waitUntilBack, waitUntilGone } from "../steps/wait-for-node.ts";
 
-/** Plans the work that drains and wipes one node. It comes back only if it reboots and keeps its STATE partition. */
-export function resetNode(node: Node, requested: ResetRequest, facts: NodeFacts | undefined): NodeTask {
+/**
+ * Plans the work that drains and wipes one node. It comes back only if it reboots and keeps its STATE partition.
+ *
+ * @param keptFolders the folders that are known to survive the wipe
+ */
+export function resetNode(
+  node: Node,
+  requested: ResetRequest,
+  facts: NodeFacts | undefined,
+  keptFolders?: readonly string[],
+): NodeTask {
   const request = facts ? { ...requested, graceful: isGraceful(node, requested, facts) } : requested;
   const comesBack = request.reboot && !request.partitions.includes("STATE");
   return {
@@ -31,7 +40,7 @@ export function resetNode(node: Node, requested: ResetRequest, facts: NodeFacts 
       drains: true,
       leavesEtcd: node.role === "controlplane",
       staysAway: !comesBack,
-      wipes: request,
+      wipes: { ...request, keptFolders },
     },
     unchanged: false,
     summary: summarize(node, request, comesBack),
@@ -96,7 +105,7 @@ async function cleanUpAfterEarlierReset(context: NodeContext): Promise<void> {
 }
 
 async function reset(context: NodeContext, request: ResetRequest, comesBack: boolean): Promise<void> {
-  const { node, reading, observation, ports, signal } = context;
+  const { node, reading, observation, signal } = context;
   const isControlPlane = node.role === "controlplane";
 
   const facts = factsOf(node, reading);
@@ -105,14 +114,16 @@ async function reset(context: NodeContext, request: ResetRequest, comesBack: boo
   // etcd may have failed since the plan.
   const graceful = isGraceful(node, request, facts);
 
+  const sendReset = (power: PowerControl) =>
+    context.write("reset", () => power.reset(node, { ...request, graceful }, { signal }));
+
   await disruptNode(context, {
-    act: async () => {
+    act: async (power) => {
+      if (!isControlPlane || graceful || !comesBack) return sendReset(power);
+
       // Remove the old member first, so that the node can rejoin with an empty database.
-      if (isControlPlane && !graceful && comesBack) {
-        await removeMember(context, member);
-        await context.gate();
-      }
-      await context.write("reset", () => ports.nodeControl.reset(node, { ...request, graceful }, { signal }));
+      await removeMember(context, member);
+      await takeDown(context, sendReset);
     },
     wait: async () => {
       if (comesBack)

@@ -6,6 +6,5 @@ import { planRestore } from "./plan-restore.ts";
 /** Restores etcd from a snapshot. */
 export const restoreOperation: OperationDefinition<OperationCommandOf<"restore">> = {
   traits: { lock: "late", deploysRepository: true, keepsOldSnapshots: true, snapshotSuffix: "-before-restore" },
-  plan: (spec, inputs, ports) =>
-    prepareRecovery(spec, inputs, ports, (source) => planRestore(spec.command.snapshot, source)),
+  plan: (spec, inputs, ports) => prepareRecovery(spec, inputs, ports, (source) => planRestore(spec.command, source)),
 };

@@ -1,5 +1,6 @@
 /** Plans `restore`: which machines get a config, and which *survivors* (nodes with old etcd data) are wiped. */
 
+import type { OperationCommandOf } from "../../chatops/command.ts";
 import type { Node } from "../../desired/cluster/cluster.ts";
 import { etcdSources } from "../../health/etcd-members.ts";
 import type { GateFinding } from "../../health/gate.ts";
@@ -12,10 +13,15 @@ import { plannedTask, type RecoveryPlan, type RecoverySource } from "../engine/r
 import type { HashedSnapshot, SnapshotSource, StoredSnapshot } from "../ports/snapshot-store.ts";
 import type { OperationRecord } from "../state/operation-record.ts";
 import { findEtcdStart, firstControlPlane } from "../steps/bootstrap-etcd.ts";
+import { gateWipedCopies } from "./gate-wiped-copies.ts";
 import { gateRestore, restoreEtcd, waitForNodes } from "./restore-etcd.ts";
 
 /** Plans the restore of the named snapshot. While etcd has a quorum, the plan contains only an error. */
-export async function planRestore(name: string, source: RecoverySource): Promise<RecoveryPlan> {
+export async function planRestore(
+  command: OperationCommandOf<"restore">,
+  source: RecoverySource,
+): Promise<RecoveryPlan> {
+  const { snapshot: name } = command;
   const { access, observation, revision, redactor, previous } = source;
   // This must precede `gateRestore`, which would refuse because the restored etcd has a quorum.
   if (previous?.nodes.some(({ attempt }) => attempt?.etcd === "restored")) return planResumedRestore(previous, source);
@@ -32,6 +38,7 @@ export async function planRestore(name: string, source: RecoverySource): Promise
     planInstalls(observation.nodes, source),
     findSurvivors(source),
   ]);
+  const wipedCopies = await gateWipedCopies(survivors, access.machines, { ...revision.context, consents: command });
   const controlPlanes = observation.nodes.map(({ node }) => node).filter(({ role }) => role === "controlplane");
   const restoreNode = firstControlPlane(controlPlanes);
   const affectedNodes = new Set([restoreNode, ...controlPlanes, ...installs.map(({ node }) => node)]);
@@ -51,6 +58,7 @@ export async function planRestore(name: string, source: RecoverySource): Promise
       ...gateUnsigned(snapshot),
       ...(name === "latest" ? gateLatest(snapshot, source.now) : []),
       ...survivorFindings,
+      ...wipedCopies,
       ...findings,
     ],
     consequences: [
@@ -60,6 +68,7 @@ export async function planRestore(name: string, source: RecoverySource): Promise
     pending: {
       ...pending,
       ...Object.fromEntries(survivors.map(({ node, partitions }) => [`wipe/${node.name}`, partitions.join()])),
+      ...Object.fromEntries(wipedCopies.map(toDigestPart)),
       snapshot: `${snapshot.name} ${snapshot.fileHash}`,
     },
     risksEtcd: true,
@@ -68,6 +77,11 @@ export async function planRestore(name: string, source: RecoverySource): Promise
       return restoreEtcd({ observation, installs, survivors, fetchSnapshot }, execution);
     },
   };
+}
+
+/** Binds the approval to the copies that a wipe erases. An error's text may change without changing the risk. */
+function toDigestPart({ code, node, evidence }: GateFinding, index: number): readonly [name: string, text: string] {
+  return [`last-copy/${node}/${index}`, code === "storage_unreadable" ? code : evidence.join()];
 }
 
 async function fetchPlanned({ name, fileHash }: HashedSnapshot, snapshots: SnapshotSource, abortable: Abortable) {

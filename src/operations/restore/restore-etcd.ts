@@ -17,17 +17,10 @@ import { retry, retryOutage, waitWhile } from "../execution/poll.ts";
 import type { Detail } from "../execution/record-progress.ts";
 import type { VerifiedSnapshot } from "../ports/snapshot-store.ts";
 import { bootstrapEtcd, findEtcdStart, firstControlPlane } from "../steps/bootstrap-etcd.ts";
-import {
-  openNodeContext,
-  passGate,
-  setupSeconds,
-  stopIfAsked,
-  type Wipe,
-  waitUntilJoined,
-  wipe,
-} from "../steps/recovery-steps.ts";
+import { openNodeContext, passGate, setupSeconds, stopIfAsked, waitUntilJoined } from "../steps/recovery-steps.ts";
 import { type Install, sendFirstConfig } from "../steps/send-first-config.ts";
 import { snapshotOnce } from "../steps/take-snapshot.ts";
+import { type Wipe, wipeWithoutQuorum } from "../steps/wipe-without-quorum.ts";
 
 export interface RestorePlan {
   readonly observation: ClusterObservation;
@@ -114,7 +107,7 @@ async function wipeSurvivors({ survivors, observation }: RestorePlan, execution:
     const facts = factsIn(freshObservation, node.name);
     // Don't wipe a node that has rebooted since the plan, because its data may come from another restore.
     const needsWipe = facts && facts.stage !== "resetting" && isSameBootAsPlanned(context, facts.bootTime);
-    if (needsWipe) await context.write("reset", () => wipe(context, partitions));
+    if (needsWipe) await context.write("reset", () => wipeWithoutQuorum(context, partitions));
     await waitUntilBootedWithoutEtcdData(context, "reboot");
   }
 }

@@ -9,6 +9,7 @@ export function canRunConcurrently(node: QueuedNode, others: readonly QueuedNode
 
   const together = [...others, node];
   if (capacity.isOneByOne || together.some(({ goesAlone }) => goesAlone) || !hasRoom(together, capacity)) return false;
+  if (capacity.canSpare?.(together) === false) return false;
   if (skipsCanaryAndBudgets(node)) return true;
   return (
     isVerifiedEnough(changeOf(node), others, capacity) &&

@@ -7,8 +7,9 @@
 import { isDeepStrictEqual } from "node:util";
 import { isFinished, openChangeOf } from "../state/operation-record.ts";
 import { settleApps, waitsForApps } from "./await-apps.ts";
+import { findHolds } from "./await-storage.ts";
 import { blameRestart, findDegraded, findRestarted, firstBroken, waitsForUnreachable } from "./changed-nodes.ts";
-import { findWorseChecks, hashFailures, waitsForChecks } from "./failing-checks.ts";
+import { findWorseChecks, hashFailures, isLeftToStorageRule, waitsForChecks } from "./failing-checks.ts";
 import { finishDespiteChecks } from "./finish-despite-checks.ts";
 import { findNext, priorityOf } from "./order-work.ts";
 import { awaitBrokenChecks, reconcileFailures } from "./reconcile-failures.ts";
@@ -45,7 +46,7 @@ export function decide(plan: Rollout, journal: RolloutJournal, state: ObservedSt
   const [head] = queue.next;
   const startNextOrFinish = () => (head === undefined ? finish(scope, now) : startNext(queue, scope, now));
 
-  const urgent = reconcileFailures(scope, now) ?? settle(scope) ?? reopenDeferred(scope);
+  const urgent = reconcileFailures(scope, now) ?? settle(head, scope) ?? reopenDeferred(scope);
   if (urgent !== undefined) return urgent;
   // A repair doesn't wait for other nodes, because it may fix what is wrong with them.
   if (head !== undefined && priorityOf(head, scope) === "repair") return cancel(head, scope) ?? startNextOrFinish();
@@ -61,13 +62,17 @@ export function decide(plan: Rollout, journal: RolloutJournal, state: ObservedSt
 }
 
 /** Marks the verified nodes as done and updates the check baseline, if no check has become worse. */
-function settle(scope: RolloutScope): Decision | undefined {
-  const { failedChecks, acceptedChecks = [] } = scope.state;
-  if (failedChecks === undefined || findWorseChecks(scope).length > 0) return undefined;
+function settle(head: RolloutNode | undefined, scope: RolloutScope): Decision | undefined {
+  const { failedChecks, acceptedChecks = [], storageFailures = [] } = scope.state;
+  if (failedChecks === undefined) return undefined;
+
+  const canSpareNext = head && isLeftToStorageRule(head, scope) && findHolds([head], scope).length === 0;
+  const worse = findWorseChecks(scope).filter((failed) => !(canSpareNext && storageFailures.includes(failed)));
+  if (worse.length > 0) return undefined;
 
   const stable = idleNodes(scope).filter(({ entry }) => entry.phase.kind === "stable");
   const nodes = stable.map(({ name }) => name);
-  const knownFailures = hashFailures([...failedChecks, ...acceptedChecks]);
+  const knownFailures = hashFailures([...failedChecks, ...acceptedChecks, ...storageFailures]);
   const changesJournal =
     nodes.length > 0 ||
     !isDeepStrictEqual({ kind: "recorded", failures: knownFailures }, scope.journal.carryover.checkBaseline);

@@ -123,6 +123,10 @@ const table = {
     limit: "rebootTimeout",
     codes: ["etcd_lag", "etcd_learner", "etcd_members_differ"],
   },
+  storage_held: {
+    seen: "Replicated storage can't spare the next node, or its state is unknown",
+    meaning: "not-yet",
+  },
   other_upgrader: {
     seen: "tuppr or system-upgrade-controller is running an upgrade on a node",
     meaning: "not-yet",

@@ -7,13 +7,13 @@ import { findKubernetesNode } from "../../health/kubernetes-objects.ts";
 import { isRepair } from "../../health/repair.ts";
 import { sharesZone, surveyWorkers, type WorkerSurvey } from "../../health/survey-workers.ts";
 import { isFinished, openChangeOf } from "../state/operation-record.ts";
-import { isDisruptive, type PlannedTask } from "../state/planned-task.ts";
-import { awaitsStorage } from "./await-storage.ts";
+import { isDisruptive, type PlannedTask, takesNodeDown } from "../state/planned-task.ts";
+import { findHolds } from "./await-storage.ts";
+import { evaluateGates } from "./evaluate-gates.ts";
 import { kindOfChange } from "./kind-of-change.ts";
 import {
   type ClusterAndActions,
   hasTask,
-  idleNodes,
   isFixOf,
   isRevertOf,
   type RolloutNode,
@@ -56,6 +56,8 @@ export interface Capacity {
   readonly verified: Readonly<Record<string, number>>;
   /** The pods that each node's drain would evict, by disruption budget. Undefined if the cluster has no budgets. */
   readonly evictions: Evictions | undefined;
+  /** Checks whether the storage allows the work on all of these nodes at the same time. Default: it does. */
+  readonly canSpare?: (nodes: readonly QueuedNode[]) => boolean;
 }
 
 /** With disruption budgets, consider this many times `maxUnavailable` nodes, because budgets may rule some out. */
@@ -86,12 +88,50 @@ export function findNext(scope: RolloutScope<ClusterAndActions>): Queue {
 
 /**
  * Groups the nodes whose work isn't finished by priority, the most urgent first.
- * A group keeps the order of the plan.
+ * A group keeps the order of the plan, unless the storage holds the node that would be next.
  */
 export function groupUnfinished(scope: RolloutScope<ClusterAndActions>): readonly QueuedNode[][] {
   const unfinished = [...scope.nodes.values()].filter(hasTask).filter(({ entry }) => !isFinished(entry));
   const groups = Map.groupBy(unfinished, (node) => priorityOf(node, scope));
-  return priorities.map((priority) => groups.get(priority)).filter((group) => group !== undefined);
+  const ordered = priorities.map((priority) => groups.get(priority)).filter((group) => group !== undefined);
+
+  const first = findOvertaking(ordered.flat(), scope);
+  if (first.size === 0) return ordered;
+
+  const others = ordered.map((group) => group.filter((node) => !first.has(node)));
+  return [[...first], ...others.filter((group) => group.length > 0)];
+}
+
+const remedies: readonly Priority[] = ["repair", "fix", "rescue", "revert"];
+
+/**
+ * Finds the nodes that go first because the storage holds the next node.
+ *
+ * For example, a release has broken m02 and m03, and m03 has lost its disk. m02 then has the last copies, and only the
+ * repair of m03 can bring others back. Regular work keeps the order of the roles, and the runner's node stays last.
+ */
+function findOvertaking(queue: readonly QueuedNode[], scope: RolloutScope<ClusterAndActions>): ReadonlySet<QueuedNode> {
+  const { plan, journal, state } = scope;
+  const isHeld = (node: QueuedNode) => takesNodeDown(node.task) && findHolds([node], scope).length > 0;
+  const [head, ...later] = queue.filter(({ name }) => !state.running.has(name));
+  if (head === undefined || head.entry.attempt?.disruption !== undefined || !isHeld(head)) return new Set();
+
+  const priority = priorityOf(head, scope);
+  const candidates = later.filter((node) => !node.task.unchanged && !node.takesRunnerDown && !isHeld(node));
+  if (!remedies.includes(priority)) {
+    const isPeer = (node: QueuedNode) =>
+      priorityOf(node, scope) === priority && node.task.intent.node.role === head.task.intent.node.role;
+    return new Set(candidates.filter(isPeer));
+  }
+
+  // The held node may be the one that etcd needs repaired first.
+  const passesGates = ({ name, task, entry }: QueuedNode) => {
+    const { formerPodHosts } = journal.carryover;
+    const inputs = { ...plan, cluster: state.cluster, underWay: [], formerPodHosts, entries: [entry] };
+    return evaluateGates(task.intent.node, { ...inputs, isGitRevert: isRevertOf(name, journal) }).kind === "go";
+  };
+  const remedy = candidates.find((node) => remedies.includes(priorityOf(node, scope)) && passesGates(node));
+  return new Set(remedy && [remedy]);
 }
 
 /**
@@ -102,7 +142,7 @@ export function groupUnfinished(scope: RolloutScope<ClusterAndActions>): readonl
  */
 export function priorityOf(node: QueuedNode, scope: RolloutScope<ClusterAndActions>): Priority {
   const { name, entry, task, observed, isDrained, takesRunnerDown } = node;
-  if (isRepair(scope.state.cluster, name, scope.plan.intent) && !awaitsDrainedNode(node, scope)) return "repair";
+  if (isRepair(scope.state.cluster, name, scope.plan.intent)) return "repair";
   // Another run has to change the runner's node, so that node keeps its place in the plan.
   if (takesRunnerDown) return "planned";
   if (isDrained) return "drained";
@@ -112,11 +152,6 @@ export function priorityOf(node: QueuedNode, scope: RolloutScope<ClusterAndActio
   if (openChangeOf(entry) === undefined) return "planned";
   // Finish an open change first. If the change broke the node, the gates of all other nodes would wait for it.
   return task.unchanged ? "unverified" : "interrupted";
-}
-
-/** Checks whether a repair waits for the storage checks, which can't run until a node that was left drained is back. */
-function awaitsDrainedNode(node: QueuedNode, scope: RolloutScope<ClusterAndActions>): boolean {
-  return awaitsStorage(node, scope) && idleNodes(scope).some(({ name, isDrained }) => isDrained && name !== node.name);
 }
 
 /** Checks whether an evicted app is stuck on the node. If its pod's node is unknown, assumes the original node. */
@@ -136,7 +171,9 @@ export function needsWindow(node: QueuedNode, scope: RolloutScope<ClusterAndActi
 }
 
 /** Reads the limits from the observation. */
-export function capacityOf({ plan, journal, state: { cluster } }: RolloutScope<ClusterAndActions>): Capacity {
+export function capacityOf(scope: RolloutScope<ClusterAndActions>): Capacity {
+  const { plan, journal } = scope;
+  const { cluster } = scope.state;
   const { kubernetes } = cluster;
   const verified = journal.verifiedCountByKind;
   if (kubernetes.kind !== "read" || isOneByOne(plan.settings)) {
@@ -146,7 +183,9 @@ export function capacityOf({ plan, journal, state: { cluster } }: RolloutScope<C
   const survey = surveyWorkers(cluster, { ...plan.intent, workerLimit: plan.settings });
   const hasBudgets = kubernetes.facts.budgets.length > 0;
   const evictions = hasBudgets ? countEvictions(cluster, plan.intent.consents.drain) : undefined;
-  return { isOneByOne: false, survey, verified, evictions };
+  const goesDown = ({ task }: QueuedNode) => takesNodeDown(task);
+  const canSpare = (nodes: readonly QueuedNode[]) => findHolds(nodes.filter(goesDown), scope).length === 0;
+  return { isOneByOne: false, survey, verified, evictions, canSpare };
 }
 
 /**

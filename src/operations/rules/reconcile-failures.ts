@@ -7,11 +7,14 @@
  * - `watch` verifies a changed node again. If the node fails, it is reverted in the next decision.
  */
 
+import { runsSystem } from "../../diff/install-record.ts";
 import { revertHint } from "../../health/repair.ts";
+import { parseBootedSystem } from "../state/booted-system.ts";
 import { isFinal, type Reason } from "../state/operation.ts";
-import { isUndoing, openChangeOf } from "../state/operation-record.ts";
+import { baselineOf, isUndoing, openChangeOf } from "../state/operation-record.ts";
 import { describeAffectedNodes, nextToUndo, summarizeAffectedNodes } from "./affected-nodes.ts";
 import { waitsForApps } from "./await-apps.ts";
+import { findHolds, waitsForStorage } from "./await-storage.ts";
 import { canRevert, revertRebootsRunner } from "./can-revert.ts";
 import { describeLateFailure, findBroken, firstBroken } from "./changed-nodes.ts";
 import { isTolerated } from "./classify-failure.ts";
@@ -19,13 +22,23 @@ import { findBrokenChecks, findSuspects, toWait } from "./failing-checks.ts";
 import { isReverting } from "./revert-first.ts";
 import type { Action, Decision, Failure, Wait } from "./rollout.ts";
 import { idleNodes, isReachable, type RolloutNode, type RolloutScope } from "./rollout-scope.ts";
-import { describeWait, findOverdue, pause, timeoutReason, waitForActions, waitOrPause } from "./wait-or-pause.ts";
+import {
+  describeWait,
+  findOverdue,
+  pause,
+  timeoutReason,
+  waitForActions,
+  waitOrPause,
+  waitUncordoned,
+} from "./wait-or-pause.ts";
 
 /** Returns the next decision after a failed action or an interrupted revert, and otherwise undefined. */
 export function reconcileFailures(scope: RolloutScope, now: number): Decision | undefined {
   const { failures, running, isFailing } = scope.state;
   const reverts = idleNodes(scope).filter((node) => needsRevert(node, scope));
-  if (reverts.length > 0) return startReverts(reverts, scope);
+  const unhindered = reverts.filter(({ name }) => !scope.state.heldBack?.has(name));
+  if (unhindered.length > 0) return startReverts(unhindered, scope);
+  if (reverts.length > 0) return resumeHeldReverts(reverts, scope, now);
 
   const hasRunningRevert = [...running].some((name) => scope.nodes.get(name)?.entry.phase.kind === "reverting");
   if (failures.size === 0 && !isFailing && !hasRunningRevert) return undefined;
@@ -130,6 +143,32 @@ function startReverts(nodes: readonly RolloutNode[], scope: RolloutScope): Decis
   const message = `Cannot finish the rollback of ${runnerNode.name}: the runner is on that node`;
   const hint = "Run `continue` from another node, or from outside the cluster.";
   return { kind: "blame", nodes: [runnerNode.name], failure: { code: "canary_not_reverted", message, hint } };
+}
+
+/** Resumes one of the reverts that the storage has stopped before their reboot, once it can spare that node. */
+function resumeHeldReverts(nodes: readonly RolloutNode[], scope: RolloutScope, now: number): Decision {
+  if (scope.state.running.size > 0) return waitForActions;
+
+  const spared = nodes.find((node) => findHolds([node], scope).length === 0);
+  if (spared !== undefined) return startReverts([spared], scope);
+
+  const waits = nodes.flatMap((node) => {
+    const { phase } = node.entry;
+    const cause = phase.kind === "reverting" ? `${phase.failure}. ` : "";
+    return waitsForStorage(node, scope, commandToRevert(node)).map((wait) => {
+      return { ...wait, message: `${cause}The rollback has to wait. ${wait.message}` };
+    });
+  });
+  const { stop } = scope.state;
+  if (stop !== undefined && waits[0]) return pause(timeoutReason(waits[0]), scope);
+  return waitUncordoned(waits, scope, now);
+}
+
+/** Names the command that finishes a node's revert, whose previous config is already staged. */
+function commandToRevert({ name, entry, observed: { reading } }: RolloutNode): string {
+  const runsOldSystem =
+    reading.kind === "read" && runsSystem(reading.facts, parseBootedSystem(baselineOf(entry)?.system));
+  return `${runsOldSystem ? "reboot" : "rollback"} ${name}`;
 }
 
 /**

@@ -8,17 +8,10 @@
 import type { NodeIntent } from "../../health/intent.ts";
 import { isFinished } from "../state/operation-record.ts";
 import { waitsForApps } from "./await-apps.ts";
-import { findBlockingChecks, toWait, waitsForChecks } from "./failing-checks.ts";
+import { toWait, waitsForChecks } from "./failing-checks.ts";
 import type { Decision, FailedCheck, Wait } from "./rollout.ts";
-import {
-  type ClusterAndActions,
-  idleNodes,
-  isFixOf,
-  isRevertOf,
-  type RolloutNode,
-  type RolloutScope,
-} from "./rollout-scope.ts";
-import { findOverdue } from "./wait-or-pause.ts";
+import { type ClusterAndActions, idleNodes, isFixOf, isRevertOf, type RolloutScope } from "./rollout-scope.ts";
+import { waitBriefly } from "./wait-or-pause.ts";
 
 /** Checks whether any node still has to be reverted. A sync always has a regular round after its revert rounds. */
 export function isReverting({ journal: { rounds, nodesToRevert }, nodes }: RolloutScope<ClusterAndActions>): boolean {
@@ -46,13 +39,13 @@ const guardHint =
 /**
  * Lists what a revert waits for before it takes a healthy node down.
  *
- * A check may protect data. For example, m03 was just reverted, and the storage is still recovering from that reboot.
+ * A check may protect data. For example, m03 was just reverted, and a database is still recovering from that reboot.
  * Only checks with `onFailure: revert` are ignored, because they are known to fail as a result of a faulty change.
  */
-export function waitsBeforeRevert(node: RolloutNode, scope: RolloutScope, now: number): readonly Wait[] {
-  if (scope.state.failedChecks === undefined) return waitsForChecks(scope, node);
+export function waitsBeforeRevert(scope: RolloutScope, now: number): readonly Wait[] {
+  if (scope.state.failedChecks === undefined) return waitsForChecks(scope);
 
-  const guards = findBlockingChecks(node, scope).filter(({ check }) => guardsRevert(check));
+  const guards = scope.state.failedChecks.filter(({ check }) => guardsRevert(check));
   if (guards.length === 0) return waitsForMovedApps(scope, now);
   return guards.map((failed) => ({ ...toWait(failed, scope), hint: guardHint }));
 }
@@ -63,9 +56,7 @@ export function waitsBeforeRevert(node: RolloutNode, scope: RolloutScope, now: n
  */
 function waitsForMovedApps(scope: RolloutScope, now: number): readonly Wait[] {
   const mayRecover = scope.state.apps?.filter(({ app, pod }) => !app.isOverdue && !awaitsRevert(pod?.node, scope));
-  const waits = waitsForApps(mayRecover);
-  // The timeout is applied here. The infinite timeout keeps the caller from pausing.
-  return findOverdue(waits, scope, now) ? [] : waits.map((wait) => ({ ...wait, seconds: Number.POSITIVE_INFINITY }));
+  return waitBriefly(waitsForApps(mayRecover), scope, now);
 }
 
 function awaitsRevert(kubernetesName: string | undefined, { nodes, journal }: RolloutScope): boolean {

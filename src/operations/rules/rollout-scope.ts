@@ -13,7 +13,7 @@ export type RolloutJournal = Pick<
   OperationRecord,
   | "nodes"
   | "rounds"
-  | "digestParts"
+  | "acceptedHolds"
   | "verifiedCountByKind"
   | "carryover"
   | "nodesToRevert"
@@ -47,7 +47,7 @@ export interface RolloutScope<State = ObservedState> {
 }
 
 /** The part of the observed state that is enough to tell which nodes are next. */
-export type ClusterAndActions = Pick<ObservedState, "cluster" | "running">;
+export type ClusterAndActions = Pick<ObservedState, "cluster" | "running" | "storage">;
 
 /** Builds the scope. Skips the journal's nodes that are no longer in the settings. */
 export function toScope<State extends ClusterAndActions>(

@@ -7,6 +7,7 @@ import type { CheckFailure } from "../../health/gates/check-failure.ts";
 import type { OperationIntent } from "../../health/intent.ts";
 import type { Symptom } from "../../health/node-symptoms.ts";
 import type { ClusterObservation } from "../../health/observation.ts";
+import type { Storage } from "../../health/storage/read-storage.ts";
 import type { Problem } from "../../shared/errors.ts";
 import type { Reason } from "../state/operation.ts";
 import type { PlannedTask, TaskStatus } from "../state/planned-task.ts";
@@ -24,8 +25,8 @@ export interface Rollout {
   readonly owned: ReadonlySet<string>;
   /** The workers that may be powered off on purpose. */
   readonly mayBeOff?: readonly string[];
-  /** One of the user's checks reads the health of replicated storage. */
-  readonly checksStorage?: boolean;
+  /** How long to wait for each storage system to recover, by its name. Default: the system's own limit. */
+  readonly recoverySeconds?: Readonly<Record<string, number>>;
   /** No work follows, so a false check at the end only causes a warning, unless it has `onFailure: revert`. */
   readonly endsDespiteChecks?: boolean;
 }
@@ -37,6 +38,12 @@ export interface ObservedState {
   readonly statuses: ReadonlyMap<string, TaskStatus | Reason>;
   /** The failures that aren't accepted. Undefined if the checks weren't run: see `canRunChecks`. */
   readonly failedChecks: readonly FailedCheck[] | undefined;
+  /** Default: the cluster has no replicated storage. */
+  readonly storage?: Storage;
+  /** The storage's faults that aren't accepted. They only block work if they are worse than the baseline. */
+  readonly storageFailures?: readonly FailedCheck[];
+  /** The nodes whose action has stopped, because the storage could no longer spare them. */
+  readonly heldBack?: ReadonlySet<string>;
   /** The failures that `--allow failing-checks` accepts. Undefined if the checks weren't run. */
   readonly acceptedChecks?: readonly FailedCheck[];
   /** The evicted apps that should be back by now. */

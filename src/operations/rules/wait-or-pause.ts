@@ -10,7 +10,7 @@ import { removeCheckHint, withFailingChecks } from "./describe-checks.ts";
 import { acceptsFailures, findSuspects, isForCheck } from "./failing-checks.ts";
 import { limitOf, obstacles } from "./obstacles.ts";
 import type { Decision, Wait } from "./rollout.ts";
-import { isReachable, type RolloutNode, type RolloutScope } from "./rollout-scope.ts";
+import { idleNodes, isReachable, type RolloutNode, type RolloutScope } from "./rollout-scope.ts";
 
 /** The decision to wait, without a timeout, until a running action ends. */
 export const waitForActions: Decision = { kind: "wait", waits: [] };
@@ -26,15 +26,35 @@ export function waitOrPause(waits: readonly Wait[], scope: RolloutScope, now: nu
 
   const seconds = secondsOf(overdue, scope.plan.settings);
   const keptChanging = !hasLasted(overdue.message, seconds, scope, now);
-  const limit = keptChanging
-    ? `The status kept changing, and the wait timed out after ${formatLimit(maxTimeoutFactor * seconds)}`
-    : `Timed out after ${formatLimit(seconds)}`;
+  const limit = describeTimeout(overdue, seconds, keptChanging);
 
   const hasFlagFailed = keptChanging && isForCheck(overdue) && acceptsFailures(scope.plan.intent.consents);
   const hint = hasFlagFailed ? removeCheckHint : overdue.hint;
   const reason = timeoutReason({ message: `${describeWait(overdue)}. ${limit}`, hint, log: overdue.log });
   const decision = pause(reason, scope, overdue.check);
   return decision.kind === "pause" ? { ...decision, wait: overdue } : decision;
+}
+
+function describeTimeout({ obstacle }: Wait, seconds: number, keptChanging: boolean): string {
+  if (obstacle === "storage_held" && seconds === 0) return "The storage can't recover without your help";
+  if (!keptChanging) return `Timed out after ${formatLimit(seconds)}`;
+  return `The status kept changing, and the wait timed out after ${formatLimit(maxTimeoutFactor * seconds)}`;
+}
+
+/** Returns the waits until one of them times out, and none afterward. The timeout ends the wait without a pause. */
+export function waitBriefly(waits: readonly Wait[], scope: RolloutScope, now: number): readonly Wait[] {
+  return findOverdue(waits, scope, now) ? [] : waits.map((wait) => ({ ...wait, seconds: Number.POSITIVE_INFINITY }));
+}
+
+/** Like `waitOrPause`, but first removes our cordons, because the storage doesn't recover on a cordoned node. */
+export function waitUncordoned(waits: readonly Wait[], scope: RolloutScope, now: number): Decision {
+  return uncordonAll(scope) ?? waitOrPause(waits, scope, now);
+}
+
+function uncordonAll(scope: RolloutScope): Decision | undefined {
+  const cordoned = idleNodes(scope).filter((node) => node.hasCordon && isReachable(node));
+  const actions = cordoned.map(({ name }) => ({ kind: "uncordon" as const, node: name }));
+  return actions.length === 0 ? undefined : { kind: "start", actions };
 }
 
 /** Blames the changes that were made since the checks last passed. */
@@ -95,8 +115,7 @@ export function pause(cause: Reason, scope: RolloutScope, awaited?: HealthCheck)
   }
 
   const cordoned = nodes.filter(({ hasCordon }) => hasCordon);
-  const actions = cordoned.filter(isReachable).map(({ name }) => ({ kind: "uncordon" as const, node: name }));
-  return actions.length > 0 ? { kind: "start", actions } : pauseOrStop(reason, cordoned, "unreachable");
+  return uncordonAll(scope) ?? pauseOrStop(reason, cordoned, "unreachable");
 }
 
 /** Checks whether a node may still be cordoned, from the journal and the failures, when Kubernetes is unreachable. */

@@ -30,10 +30,7 @@ function shutdownNode(node: Node, { force }: { readonly force: boolean }): NodeT
       // Throws if the node couldn't be read.
       factsOf(node, context.reading);
       await disruptNode(context, {
-        act: () =>
-          context.write("shutdown", () =>
-            context.ports.nodeControl.shutdown(node, { force }, { signal: context.signal }),
-          ),
+        act: (power) => context.write("shutdown", () => power.shutdown(node, { force }, { signal: context.signal })),
         wait: () => waitUntilGone(context),
       });
     },

@@ -213,8 +213,6 @@ export const carryoverSchema = storedObject({
   evictedApps: z.array(evictedAppSchema),
   /** The nodes that accepted pods before their change. */
   formerPodHosts: texts,
-  /** The node that the operations before this one took down last. Its replicas may still be rebuilding. */
-  lastDisruptedNode: z.optional(z.string()),
   /** The reverts that didn't show whether the change was at fault. `at` is in Unix milliseconds. */
   inconclusiveAttempts: z.array(storedObject({ node: z.string(), at: z.number() })),
   /** The Jobs with `when: after` still have to run. The journal is kept until they pass. */
@@ -222,6 +220,12 @@ export const carryoverSchema = storedObject({
   /** The hook Job whose pod may still be running. */
   runningHook: z.optional(storedObject({ namespace: z.string(), name: z.string() })),
 });
+
+/** Migrates the digest of an earlier release, which also recorded the repairs that waited for the storage checks. */
+function withoutRetiredParts(parts: Record<string, string>): Record<string, string> {
+  const retired = /^(undrainable\/|storage-wait\/|last-reboot$)/;
+  return Object.fromEntries(Object.entries(parts).filter(([name]) => !retired.test(name)));
+}
 
 export const journalSchema = storedObject({
   version: z.literal(formatVersions.journal),
@@ -239,7 +243,7 @@ export const journalSchema = storedObject({
   /** The digest of the plan that was approved last, at the start or for `continue`. */
   digest: z.string(),
   /** The parts of the first plan's digest, see `digestPlan` and `shortHash`. */
-  digestParts: z.record(z.string(), z.string()),
+  digestParts: z.pipe(z.record(z.string(), z.string()), z.transform(withoutRetiredParts)),
   /** etcd's Raft index at the start. A lower index later means that the journal was restored from a snapshot. */
   raftIndexAtStart: z.optional(z.number()),
   /** In execution order. */
@@ -262,6 +266,8 @@ export const journalSchema = storedObject({
   firstUnplannedBootAt: z.optional(z.number()),
   /** Hashes of the check failures that `--allow failing-checks` accepts. See accepted-failures.ts. */
   acceptedFailures: z.optional(texts),
+  /** The IDs of the storage's holds that `--allow last-copy` accepts. See accepted-holds.ts. */
+  acceptedHolds: z.optional(texts),
   /** The IDs of the manual changes that the approver agreed to overwrite. */
   overriddenManualChanges: texts,
   /** Hashes of the steps at which earlier runs died. See lost-runs.ts. */

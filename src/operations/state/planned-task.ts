@@ -48,3 +48,8 @@ export function takesEffect({ intent, revertible }: PlannedTask): boolean {
 export function isDisruptive({ intent, unchanged, restartsKubernetes = false }: PlannedTask): boolean {
   return !unchanged && (intent.disrupts || restartsKubernetes);
 }
+
+/** Checks whether the work reboots, shuts down or wipes the node. */
+export function takesNodeDown(task: PlannedTask | undefined): boolean {
+  return task !== undefined && isDisruptive(task) && !task.restartsKubernetes;
+}

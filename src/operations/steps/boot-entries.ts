@@ -5,6 +5,7 @@
  * after a failed boot.
  * See Talos v1.13.9, internal/app/machined/revert.go.
  */
+
 import type { RebootMode } from "../../desired/cluster/cluster.ts";
 import { hashImage, type InstallRecord, pendingInstall } from "../../diff/install-record.ts";
 import type { NodeTarget } from "../../health/intent.ts";
@@ -12,6 +13,7 @@ import type { NodeFacts } from "../../health/observation.ts";
 import { UserError } from "../../shared/errors.ts";
 import { factsOf, type StepContext } from "../execution/node-task.ts";
 import { apiSeconds, retry, withTimeout } from "../execution/poll.ts";
+import type { PowerControl } from "../ports/node-control.ts";
 
 export interface UpgradeTarget extends NodeTarget, Pick<InstallRecord, "isFromCommand"> {
   readonly version: string;
@@ -97,11 +99,11 @@ export async function awaitInstaller(context: StepContext, before: NodeFacts, pe
  * first becomes ready, even if that happens after the install.
  * See Talos v1.13.9, internal/app/machined/pkg/controllers/runtime/drop_upgrade_fallback.go.
  */
-export async function rebootIntoDefault(context: StepContext, mode: RebootMode): Promise<void> {
-  const { node, ports, signal } = context;
+export async function rebootIntoDefault(context: StepContext, power: PowerControl, mode: RebootMode): Promise<void> {
+  const { node, signal } = context;
   await context.write("reboot", async () => {
     await setFallback(context, { enabled: true });
-    await ports.nodeControl.reboot(node, mode, { signal });
+    await power.reboot(node, mode, { signal });
   });
 }
 
@@ -111,12 +113,16 @@ export async function rebootIntoDefault(context: StepContext, mode: RebootMode):
  * Talos' `Rollback` call sets no fallback, so a broken entry would cause a boot loop.
  * See Talos v1.13.9, internal/app/machined/internal/server/v1alpha1/v1alpha1_server.go.
  */
-export async function switchEntry(context: StepContext, { fallbackPending: hadFallback }: NodeFacts): Promise<void> {
-  const { node, ports, signal } = context;
+export async function switchEntry(
+  context: StepContext,
+  power: PowerControl,
+  { fallbackPending: hadFallback }: NodeFacts,
+): Promise<void> {
+  const { node, signal } = context;
   await context.write("rollback", async () => {
     await setFallback(context, { enabled: true });
     try {
-      await ports.nodeControl.rollback(node, { signal });
+      await power.rollback(node, { signal });
     } catch (error) {
       // Remove our fallback only after a definite refusal. After any other error, the node may be rebooting.
       const isRefused = error instanceof UserError && error.code === "operation_refused";

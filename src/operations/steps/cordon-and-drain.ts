@@ -5,6 +5,7 @@ import type { Execution } from "../execution/execution.ts";
 import type { NodeContext, WaitContext } from "../execution/node-task.ts";
 import { retryKubernetes } from "../execution/poll.ts";
 import type { Detail } from "../execution/record-progress.ts";
+import { NodeHeld } from "../execution/storage-guard.ts";
 import { drainNode } from "./drain-node.ts";
 import { readVolumes, waitForVolumes } from "./wait-for-volumes.ts";
 
@@ -12,7 +13,7 @@ import { readVolumes, waitForVolumes } from "./wait-for-volumes.ts";
  * Cordons the node, evicts its pods, and waits for their volumes.
  *
  * @param awaitCordons waits until all nodes of the batch are cordoned, so that evicted pods aren't scheduled onto them
- * @throws UserError `drain_blocked`, `kubernetes_failed`, `kubernetes_unreachable`
+ * @throws UserError `drain_blocked`, `kubernetes_failed`, `kubernetes_unreachable`, or NodeHeld
  */
 export async function cordonAndDrain(context: NodeContext, execution: Execution, awaitCordons?: () => Promise<void>) {
   const { kubernetesName, ports, signal } = context;
@@ -28,9 +29,15 @@ export async function cordonAndDrain(context: NodeContext, execution: Execution,
 
   if (!context.task.intent.drains) return;
   if (execution.intent.consents.drain?.skip) return context.skip("drain", "turned off");
-  await context.write("drain", (detail) =>
-    drain(kubernetesName, context, execution, detail).catch((error) => rethrowForOnlyNode(error, context)),
+  const held = await context.write("drain", (detail) =>
+    drain(kubernetesName, context, execution, detail).catch((error) => {
+      // The drain is repeated later, so its step hasn't failed.
+      if (!(error instanceof NodeHeld)) return rethrowForOnlyNode(error, context);
+      detail("postponed until the storage can spare the node");
+      return error;
+    }),
   );
+  if (held) throw held;
 }
 
 /** Replaces the hint for a blocked drain of the only node, whose pods come back and block the next drain too. */
@@ -42,7 +49,7 @@ function rethrowForOnlyNode(error: unknown, { observation: { kubernetes } }: Wai
   throw new UserError(error.message, { code: error.code, hint, cause: error });
 }
 
-async function drain(nodeName: string, context: WaitContext, { intent, runnerPod }: Execution, onDetail: Detail) {
+async function drain(nodeName: string, context: NodeContext, { intent, runnerPod }: Execution, onDetail: Detail) {
   const { ports, limits, observation, clock, holdLock, signal } = context;
   const budgets = observation.kubernetes.kind === "read" ? observation.kubernetes.facts.budgets : [];
   const rules = { ...intent.consents.drain, runnerPod, budgets, seconds: limits.drainSeconds };
@@ -50,7 +57,14 @@ async function drain(nodeName: string, context: WaitContext, { intent, runnerPod
   const before = await readVolumes(nodeName, context);
   const drained = await drainNode(
     nodeName,
-    { ...rules, control: ports.kubernetesControl, clock, holdLock, onDetail },
+    {
+      ...rules,
+      control: ports.kubernetesControl,
+      clock,
+      holdLock,
+      onDetail,
+      requireSpare: context.storage.requireSpare,
+    },
     { signal },
   );
   const volumes = await waitForVolumes(nodeName, before, context, onDetail);

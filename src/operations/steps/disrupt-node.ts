@@ -4,7 +4,10 @@ import { describePending, pendingInstall } from "../../diff/install-record.ts";
 import { UserError } from "../../shared/errors.ts";
 import { type NodeContext, unplanned, type WaitContext } from "../execution/node-task.ts";
 import { retryKubernetes, waitWhile } from "../execution/poll.ts";
+import { unsealPower } from "../execution/seal-power.ts";
+import { NodeHeld } from "../execution/storage-guard.ts";
 import { findUnhealthy } from "../execution/unhealthy-node.ts";
+import type { PowerControl } from "../ports/node-control.ts";
 import { moveLeader } from "./move-leader.ts";
 import { whyOutOfService } from "./wait-for-node.ts";
 
@@ -14,8 +17,8 @@ const recoverySeconds = 60;
 export interface Disruption {
   /** Runs after the drain, while the node is still up. */
   readonly afterDrain?: () => Promise<void>;
-  /** Takes the node down. */
-  readonly act: () => Promise<void>;
+  /** Takes the node down. No other code of a task gets these calls. */
+  readonly act: (power: PowerControl) => Promise<void>;
   /** Waits until the node has reached the task's target state. An upgrade may reboot the node again here. */
   readonly wait: () => Promise<unknown>;
 }
@@ -24,7 +27,7 @@ export interface Disruption {
  * Cordons and drains a node, takes it down, waits for it, and uncordons it.
  *
  * An etcd snapshot comes first if one is due. After a failure, only a healthy node is uncordoned.
- * @throws UserError that includes the node's state
+ * @throws UserError that includes the node's state, or NodeHeld
  */
 export async function disruptNode(context: NodeContext, { afterDrain, act, wait }: Disruption): Promise<void> {
   // The approval and the gates only cover planned disruptions.
@@ -33,21 +36,28 @@ export async function disruptNode(context: NodeContext, { afterDrain, act, wait 
   await context.endPreparation();
 
   try {
-    await context.cordonAndDrain();
-    await afterDrain?.();
-    await takeDown(context, act);
-    await wait();
-    await uncordonCurrentNode(context);
+    await context.storage.whileLeaving(async () => {
+      await context.storage.requireSpare();
+      await context.cordonAndDrain();
+      await afterDrain?.();
+      await takeDown(context, act);
+      await wait();
+      await uncordonCurrentNode(context);
+    });
   } catch (error) {
-    throw await afterFailure(context, error);
+    throw error instanceof NodeHeld ? error : await afterFailure(context, error);
   }
 }
 
-/** Rechecks the gates, moves etcd leadership away, and runs `act`. Another node may have failed during the drain. */
+/**
+ * Rechecks the gates, moves etcd leadership away, asks the storage, and runs `act`. Another node or a copy of a volume
+ * may have failed during the drain.
+ */
 export async function takeDown(context: NodeContext, act: Disruption["act"]): Promise<void> {
   await context.gate();
   await moveLeader(context);
-  await act();
+  await context.storage.requireSpare();
+  await act(unsealPower(context.ports.power));
 }
 
 /** Uncordons the node if talos-chatops cordoned it. */

@@ -1,5 +1,5 @@
 /**
- * Drains a cordoned node by evicting its pods. Blocked pods are deleted only if the approved policy selects them.
+ * Drains a cordoned node by evicting its pods. Blocked pods are deleted only if the approved plan allows that.
  *
  * Each round of `evictAll` lists the node's pods, updates the map `leaving`, and sends the evictions that are due. When
  * the map is empty, a *scan* refills it from the list. The drain is done when a scan finds nothing to evict.
@@ -9,6 +9,7 @@ import pMap from "p-map";
 import { adviseOnBlocked } from "../../health/advise-on-blocked.ts";
 import { type DrainExceptions, whyRemaining } from "../../health/drained-pods.ts";
 import type { DisruptionBudget, KubernetesPod } from "../../health/observation.ts";
+import { findServedStorage } from "../../health/operators/table.ts";
 import type { Abortable, PodName } from "../../health/probes.ts";
 import { UserError } from "../../shared/errors.ts";
 import {
@@ -19,15 +20,25 @@ import {
   type RemainingPod,
 } from "../execution/drain-pods.ts";
 import type { Detail } from "../execution/record-progress.ts";
+import type { StorageGuard } from "../execution/storage-guard.ts";
 import type { Clock } from "../ports/clock.ts";
 import type { Eviction, KubernetesControl } from "../ports/kubernetes-control.ts";
-import { deadlineOf, decideAfterTimeout, isStuck, nextToLeave, updateLeavingPod } from "./drain-rules.ts";
+import {
+  deadlineOf,
+  decideAfterTimeout,
+  isOnlyHeldByBudget,
+  isStuck,
+  nextToLeave,
+  updateLeavingPod,
+} from "./drain-rules.ts";
 
 export interface DrainPorts extends DrainExceptions {
   readonly control: Pick<KubernetesControl, "podsOn" | "evict" | "deletePod">;
   readonly clock: Clock;
   /** Called right before each eviction and deletion. @throws UserError `lock_held` */
   readonly holdLock: () => Promise<void>;
+  /** Called before a pod that serves copies of volumes is evicted or deleted. */
+  readonly requireSpare: StorageGuard["requireSpare"];
   /** How long the drain may go without progress. */
   readonly seconds: number;
   /** Label selectors. A pod that matches any of them is deleted if it is still blocked after the timeout. */
@@ -51,7 +62,7 @@ const repeatEvictionMs = 10_000;
  * Evicts the pods of a cordoned node, and waits until they are gone.
  *
  * Blocked evictions and API outages are retried until the timeout, which restarts whenever a pod leaves.
- * @throws UserError `drain_blocked`, `kubernetes_failed`, `kubernetes_unreachable`
+ * @throws UserError `drain_blocked`, `kubernetes_failed`, `kubernetes_unreachable`, or NodeHeld
  */
 export async function drainNode(nodeName: string, ports: DrainPorts, { signal }: Abortable): Promise<Drained> {
   const ended = new AbortController();
@@ -95,7 +106,9 @@ async function evictAll(drain: Drain): Promise<Drained> {
     const next = nextToLeave(entriesOf(drain), budgets);
     const due = next.filter(({ pod, nextAt }) => !pod.deleting && nextAt <= clock.now());
     if (due.length > 0) idleRounds = 0;
-    await pMap(due, (entry) => evict(entry, drain), { concurrency });
+    const [storagePods, others] = splitByStorage(due);
+    await pMap(others, (entry) => evict(entry, drain), { concurrency });
+    if (storagePods.length > 0) await evictStoragePods(storagePods, drain);
 
     report(describeDrain(entriesOf(drain)), drain);
     // Time out only on a list from after the deadline, because the pods may have left since an earlier list.
@@ -164,23 +177,36 @@ async function evict(entry: LeavingPod, drain: Drain): Promise<void> {
   if (response.kind !== "blocked" && entry.state !== "evicted") drain.progressAt = clock.now();
 }
 
+function splitByStorage(entries: readonly LeavingPod[]) {
+  const servesCopies = ({ pod }: LeavingPod) => findServedStorage(pod) !== undefined;
+  return [entries.filter(servesCopies), entries.filter((entry) => !servesCopies(entry))] as const;
+}
+
+/** Asks the storage, and evicts its pods. If the user has accepted the loss, a pod that is blocked is deleted instead. */
+async function evictStoragePods(entries: readonly LeavingPod[], drain: Drain): Promise<void> {
+  const overruled = await drain.requireSpare();
+  const mayDelete = (entry: LeavingPod) =>
+    overruled.some(({ servesCopies }) => servesCopies(entry.pod)) && isOnlyHeldByBudget(entry, entriesOf(drain));
+  await pMap(entries, (entry) => (mayDelete(entry) ? deletePod(entry, drain) : evict(entry, drain)), { concurrency });
+}
+
+async function deletePod(entry: LeavingPod, drain: Drain): Promise<void> {
+  const { leaving, control, clock, signal } = drain;
+  await retry(() => drain.holdLock().then(() => control.deletePod(entry.pod, { signal })), drain);
+  leaving.set(entry.pod.uid, { ...entry, state: "evicted", wasDeleted: true, nextAt: clock.now() + repeatEvictionMs });
+  drain.progressAt = clock.now();
+}
+
 /** Deletes the blocked pods, and restarts the timeout. @throws UserError `drain_blocked` if that isn't allowed */
 async function deleteBlockedOrFail(pods: readonly KubernetesPod[], drain: Drain): Promise<void> {
-  const { leaving, budgets = [], control, clock, signal } = drain;
-  const next = nextToLeave(entriesOf(drain), budgets);
+  const next = nextToLeave(entriesOf(drain), drain.budgets ?? []);
   const decision = decideAfterTimeout(next, drain.delete ?? []);
   if (decision.kind === "give-up") throw timeoutError(decision.blocked, pods, drain);
 
-  drain.progressAt = clock.now();
-  for (const entry of decision.pods) {
-    await retry(() => drain.holdLock().then(() => control.deletePod(entry.pod, { signal })), drain);
-    leaving.set(entry.pod.uid, {
-      ...entry,
-      state: "evicted",
-      wasDeleted: true,
-      nextAt: clock.now() + repeatEvictionMs,
-    });
-  }
+  const [storagePods, others] = splitByStorage(decision.pods);
+  for (const entry of others) await deletePod(entry, drain);
+  if (storagePods.length > 0) await drain.requireSpare();
+  for (const entry of storagePods) await deletePod(entry, drain);
 }
 
 /** Repeats a call while Kubernetes is unreachable, until the drain's deadline. */

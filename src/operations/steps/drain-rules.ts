@@ -62,6 +62,12 @@ export function deadlineOf(leaving: readonly LeavingPod[], progressAt: number, t
   return Math.max(progressAt, ...leaving.flatMap(({ graceEndsAt }) => graceEndsAt ?? [])) + timeoutSeconds * 1000;
 }
 
+/** Checks that a budget has refused a pod's eviction, and isn't just waiting for the other pods to release their volumes. */
+export function isOnlyHeldByBudget(entry: LeavingPod, leaving: readonly LeavingPod[]): boolean {
+  const waitsForVolumes = ({ pod }: LeavingPod) => findBudgetOperator(pod)?.waitsForVolumes === true;
+  return isBlocked(entry) && !entry.wasDeleted && (!waitsForVolumes(entry) || leaving.every(waitsForVolumes));
+}
+
 export type AfterTimeout =
   | { readonly kind: "delete"; readonly pods: readonly LeavingPod[] }
   /** `blocked` has the blocked pods that can't be deleted. It is empty if the evicted pods just don't terminate. */

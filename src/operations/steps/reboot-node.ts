@@ -26,11 +26,11 @@ export async function drainAndReboot(
   mode: RebootMode,
   afterDrain?: () => Promise<void>,
 ): Promise<void> {
-  const { node, ports, signal } = context;
+  const { node, signal } = context;
   const { bootTime: bootTimeBefore } = factsOf(node, context.reading);
   await disruptNode(context, {
     afterDrain,
-    act: () => context.write("reboot", () => ports.nodeControl.reboot(node, mode, { signal })),
+    act: (power) => context.write("reboot", () => power.reboot(node, mode, { signal })),
     wait: () =>
       context.step("wait", async (detail) => {
         await waitUntilBack(context, { bootTimeBefore, detail });

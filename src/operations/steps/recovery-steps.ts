@@ -7,7 +7,7 @@ import { observeCluster } from "../../health/observe-cluster.ts";
 import { UserError } from "../../shared/errors.ts";
 import { createStepContext } from "../execution/create-step-context.ts";
 import { checkStop, type Execution, type ExecutionResult, fail } from "../execution/execution.ts";
-import type { StepContext, WaitContext } from "../execution/node-task.ts";
+import type { WaitContext } from "../execution/node-task.ts";
 import { retry } from "../execution/poll.ts";
 import { waitUntilStable } from "./verify-node.ts";
 import { waitUntilBack } from "./wait-for-node.ts";
@@ -66,19 +66,4 @@ export function waitUntilJoined(context: WaitContext): Promise<void> {
     await waitUntilStable(context, detail);
     detail(`Ready with ${facts.version}`);
   });
-}
-
-export interface Wipe {
-  readonly node: Node;
-  readonly partitions: readonly string[];
-}
-
-/**
- * Tells the node to wipe the partitions and reboot, without waiting for the result.
- *
- * The node isn't drained and doesn't leave etcd, because both need a quorum.
- * See Talos v1.13.9, internal/app/machined/pkg/runtime/v1alpha1/v1alpha1_sequencer.go.
- */
-export function wipe({ node, ports, signal }: StepContext, partitions: readonly string[]): Promise<void> {
-  return ports.nodeControl.reset(node, { partitions, graceful: false, reboot: true }, { signal });
 }

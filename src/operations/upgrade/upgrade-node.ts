@@ -139,7 +139,7 @@ async function bootIntoTarget(
       else await installOnce(context, running, target, pinnedImage);
       await beforeReboot?.(context);
     },
-    act: () => rebootIntoDefault(context, mode),
+    act: (power) => rebootIntoDefault(context, power, mode),
     wait: () => waitForReboot(context, running, target),
   });
 }
@@ -173,14 +173,15 @@ async function rebootFirst(
       else await awaitInstaller(context, before, pending);
       await beforeReboot?.(context);
     },
-    act: () => (isPendingTheDefault ? switchEntry(context, before) : rebootIntoDefault(context, mode)),
+    act: (power) =>
+      isPendingTheDefault ? switchEntry(context, power, before) : rebootIntoDefault(context, power, mode),
     wait: async () => {
       const afterReboot = await rollBackIfUnwanted(context, await waitForReboot(context, before), before, target);
       if (runsTarget(afterReboot, target)) return;
 
       await context.gate();
       await installOnce(context, afterReboot, target, pinnedImage);
-      await takeDown(context, () => rebootIntoDefault(context, mode));
+      await takeDown(context, (power) => rebootIntoDefault(context, power, mode));
       await waitForReboot(context, afterReboot, target);
     },
   });
@@ -190,7 +191,7 @@ async function rebootFirst(
 async function rollBackIfUnwanted(context: NodeContext, booted: NodeFacts, before: NodeFacts, target: UpgradeTarget) {
   if (runsTarget(booted, target) || runsSystem(booted, before)) return booted;
 
-  await takeDown(context, () => switchEntry(context, booted));
+  await takeDown(context, (power) => switchEntry(context, power, booted));
   return waitForReboot(context, booted, { version: before.version, schematicId: before.schematicId });
 }
 
@@ -220,7 +221,7 @@ async function upgradeAtOnce(
   target: UpgradeTarget,
   { stage, mode, beforeReboot }: UpgradeOptions,
 ): Promise<void> {
-  const { node, ports, limits, signal } = context;
+  const { node, limits, signal } = context;
   // An unstaged upgrade makes Talos drain the node, which fails without the Kubernetes API. Staging skips the drain.
   // See Talos v1.11.5, internal/app/machined/pkg/runtime/v1alpha1/v1alpha1_sequencer.go and
   // pkg/kubernetes/kubernetes.go.
@@ -229,10 +230,10 @@ async function upgradeAtOnce(
   await context.pullAhead(target.image);
   await disruptNode(context, {
     afterDrain: async () => beforeReboot?.(context),
-    act: () =>
+    act: (power) =>
       context.write("upgrade", async () => {
         await recordStart(context, running, target, "at-once");
-        await ports.nodeControl.upgradeAtOnce(node, target.image, { stage: isStaging, mode, signal });
+        await power.upgradeAtOnce(node, target.image, { stage: isStaging, mode, signal });
       }),
     wait: () => waitForReboot(context, running, target, limits.installSeconds + limits.rebootSeconds),
   });

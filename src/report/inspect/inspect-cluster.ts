@@ -26,6 +26,8 @@ import type { ClusterObservation } from "../../health/observation.ts";
 import { observeCluster, publicTokens } from "../../health/observe-cluster.ts";
 import type { EffectProbe, KubernetesProbe, NodeProbe, OutboundProbe } from "../../health/probes.ts";
 import { withRedactedReasons } from "../../health/redact-reasons.ts";
+import { readStorage } from "../../health/storage/read-storage.ts";
+import { gateStorageHealth } from "../../health/storage/storage-health.ts";
 import type { ClusterLock, LockState } from "../../operations/ports/cluster-lock.ts";
 import { describeBadChanges, listAffectedNodes } from "../../operations/state/bad-changes.ts";
 import { UserError } from "../../shared/errors.ts";
@@ -39,7 +41,7 @@ export interface InspectRequest {
   readonly files: RepositoryFiles;
   /** The nodes to report. The whole cluster is read in any case. */
   readonly selectors: readonly string[];
-  /** Also runs the checks from the settings, and the optional probes. */
+  /** Also reads the storage, and runs the checks from the settings and the optional probes. */
   readonly runsChecks: boolean;
 }
 
@@ -84,13 +86,14 @@ export async function inspectCluster(
     const checks = runsChecks ? cluster.checks : [];
     const observing = observeCluster(nodes, access, { signal });
     // The checks and the lock need the Kubernetes API, so their results are undefined while etcd is down.
-    const [observed, checkFindings = skippedChecks(checks), targets, lockReading] = await Promise.all([
+    const [observed, checkFindings = skippedChecks(checks), targets, lockReading, storage] = await Promise.all([
       observing,
-      unlessEtcdIsDown(observing, (abortable) => runChecks(checks, access.kubernetes, { ...abortable, now }), {
+      unlessEtcdIsDown(observing, (abortable) => runChecks(checks, access.kubernetes, abortable), {
         signal,
       }),
       readTargets(cluster, identified, context, redactor),
       unlessEtcdIsDown(observing, (abortable) => readLock(access.lock, abortable.signal), { signal }),
+      runsChecks ? observing.then((observation) => readStorage(observation, access, { now, signal })) : [],
     ]);
     for (const token of publicTokens(observed, [...targets.values()])) redactor.allow(token);
     const observation = await withRedactedReasons(observed, { ...access, redactor }, { signal });
@@ -116,6 +119,7 @@ export async function inspectCluster(
       ...(await findMissingApps(knownLock, { kubernetes: access.kubernetes, observation, signal })),
       ...findDueJobs(knownLock),
       ...failedProbes,
+      ...gateStorageHealth(storage, observation),
       ...checkFindings,
       ...skippedJobFindings,
       ...gateCluster(observation, absent, toDrainPolicy(cluster.operations)),

@@ -6,7 +6,8 @@ import { appTitle } from "../../health/apps/evicted-apps.ts";
 import { type Availability, type AvailabilityContext, assessAvailability } from "../../health/assess-availability.ts";
 import type { ClusterObservation } from "../../health/observation.ts";
 import { factsIn, observeCluster } from "../../health/observe-cluster.ts";
-import { findStorageOutage } from "../../health/storage-outage.ts";
+import { readStorage } from "../../health/storage/read-storage.ts";
+import { findStorageOutage } from "../../health/storage/storage-health.ts";
 import type { OperatePorts, OperationPlan, OperationResult } from "../../operations/engine/planning/operation-spec.ts";
 import type { NodeProgress } from "../../operations/state/operation.ts";
 import { UserError } from "../../shared/errors.ts";
@@ -49,11 +50,14 @@ export async function readAftermath(result: OperationResult, options: AftermathC
   const { redactor } = result.prepared;
   const overdueApps = record?.carryover.evictedApps.filter(({ isOverdue }) => isOverdue);
   const missingApps = overdueApps?.map((app) => redactor.text(redactor.liveText(appTitle(app))));
-  const source = { kubernetes: context.access.kubernetes, signal: context.signal };
-  const storageOutage = observation && (await findStorageOutage(observation, cluster, source));
-  const service: Availability = observation
-    ? availabilityOf(observation, cluster, { ...listSuspectNodes(result.progress.nodes), missingApps, storageOutage })
-    : { kind: "unknown" };
+  const storageOptions = { earlier: result.prepared.storage, now: undefined, signal: context.signal };
+  const storage =
+    observation && (await readStorage(observation, context.access, storageOptions).catch(ignoreUnreachable));
+  const storageOutage = storage && findStorageOutage(storage);
+  const service: Availability =
+    observation && storage
+      ? availabilityOf(observation, cluster, { ...listSuspectNodes(result.progress.nodes), missingApps, storageOutage })
+      : { kind: "unknown" };
 
   const waitsForWindow = record !== undefined && result.progress.reason?.code === "outside_window";
   const waitsFor = waitsForWindow
@@ -70,7 +74,7 @@ export function beforeChanges(plan: OperationPlan, cluster: Cluster): Required<P
   return {
     service: availabilityOf(plan.observation, cluster, {
       unverified: listUnreachable(plan),
-      storageOutage: plan.storageOutage,
+      storageOutage: findStorageOutage(plan.storage ?? []),
     }),
     changes: listChanges(plan),
   };

@@ -4,7 +4,6 @@ import type { Node } from "../../desired/cluster/cluster.ts";
 import type { Safe } from "../../diff/redaction/redact-data.ts";
 import type { SafePlan, SafeText } from "../../diff/redaction/redacted.ts";
 import type { GateFinding } from "../../health/gate.ts";
-import { isDataRisk } from "../../health/require-consent.ts";
 import type { OperationPlan, PreparedNode } from "../../operations/engine/planning/operation-spec.ts";
 import type { TimeEstimate } from "../../operations/state/estimate-time.ts";
 import type { ObjectChange } from "../../operations/state/object-change.ts";
@@ -43,8 +42,6 @@ export interface OperationPlanView {
   /** The expected number of workflow jobs, if the operation needs more than one. */
   readonly runCount?: number;
   readonly findings: readonly Safe<GateFinding>[];
-  /** The plan's ID, if the command only starts with it. */
-  readonly confirmationId?: string;
   /** For `continue`: the operation, and how far it got. */
   readonly resumes?: SafeText;
   /** For `continue`: whose approval still counts, or why it needs a new one. */
@@ -97,7 +94,7 @@ export interface CommandDetails {
 
 /** Checks whether a finding's hint asks the user to confirm exactly this plan. */
 export function needsPlanId({ code }: { readonly code: string }): boolean {
-  return code === "plan_outdated" || code === "changed_by_hand" || isDataRisk({ code });
+  return code === "plan_outdated" || code === "changed_by_hand";
 }
 
 /** Redacts a plan's findings, and completes their hints. The hints that accept a finding all offer the same command. */
@@ -121,7 +118,7 @@ export function buildPlanView(
   plan: UnredactedPlan,
   { commandText, requester, risk, next, approvalNote, reader = inComment }: CommandDetails,
 ): OperationPlanView {
-  const { redactor, safe, nodes, stages, objects, findings, consequences, command, observation, hasNeighbors } = plan;
+  const { redactor, safe, nodes, stages, objects, consequences, command, observation, hasNeighbors } = plan;
   const planned = nodes.map(({ node: { name, role }, summary, disruptive, unchanged }) => {
     return { name, role, summary, disruptive, unchanged };
   });
@@ -146,7 +143,6 @@ export function buildPlanView(
     approvalNote: redactor.data(approvalNote && completeHint(approvalNote, subject, reader)),
     safeguard: redactor.data(describeSafeguard(plan, planned)),
     findings: completeFindings(plan, subject, reader),
-    confirmationId: findings.some(isDataRisk) ? plan.id : undefined,
     consequences: consequenceLines.map((line) => redactor.text(line)),
     plan: completeHints(safe, subject, reader),
     next,

@@ -29,8 +29,6 @@ export interface MergeNoticeContext extends ReportContext {
   readonly command: string;
   /** The `--allow` names in `command`. */
   readonly consents?: readonly ConsentName[];
-  /** The command confirms a repair that can lose data. */
-  readonly risksData?: boolean;
   /** Set if this run waits for the environment's reviewers. */
   readonly environment?: string;
   readonly redactor: Pick<Redactor, "text">;
@@ -117,12 +115,9 @@ const abortedEarlier = "Automatic sync is suspended because an earlier operation
 function findCause(
   notice: MergeNotice,
   findings: readonly GateFinding[],
-  { command, environment, risksData }: MergeNoticeContext,
+  { command, environment }: MergeNoticeContext,
 ): Problem & { readonly node?: string } {
-  // The command confirms the plan, so the risk and the command share a sentence.
-  const request = risksData
-    ? `Read the plan, then comment \`${command}\`, which reboots a node without waiting for the storage and can lose data.`
-    : `Read the plan, then comment \`${command}\`.`;
+  const request = `Read the plan, then comment \`${command}\`.`;
   if (notice.kind === "waiting") return { message: notice.reason, hint: "The next scheduled run will check again." };
   if (notice.kind === "suspended") return { message: abortedEarlier, hint: request };
   if (notice.kind === "asked" || notice.kind === "outdated") {
@@ -133,7 +128,7 @@ function findCause(
   const first = problems[0] ?? { message: "See the plan for the reason" };
   const needsConsent = notice.kind === "blocked" && notice.needsConsent;
   if (!needsConsent) return first;
-  return { ...first, hint: risksData ? request : `Revert the change, or accept the risk with \`${command}\`.` };
+  return { ...first, hint: `Revert the change, or accept the risk with \`${command}\`.` };
 }
 
 /** Writes the state and the text of a merge's notice, as Markdown. */

@@ -1,6 +1,6 @@
 /** The comment that asks for approval of an operation. */
 
-import { commandBlock, withPlanId } from "../complete-hint.ts";
+import { commandBlock } from "../complete-hint.ts";
 import { describeTime } from "../describe-time.ts";
 import { composeDiffs } from "../plan/compose-diffs.ts";
 import { composeAlerts } from "../render-alerts.ts";
@@ -82,11 +82,10 @@ const states = {
 } as const;
 
 function nextText(
-  { command, next, approvalNote, plan, hasNeighbors, confirmationId }: OperationPlanView,
+  { command, next, approvalNote, plan, hasNeighbors }: OperationPlanView,
   context: ReportContext,
 ): string {
-  const toCopy = (line: string) =>
-    commandBlock([withPlanId(line, { id: confirmationId })], { cluster: plan.cluster, hasNeighbors });
+  const toCopy = (line: string) => commandBlock([line], { cluster: plan.cluster, hasNeighbors });
   const note = approvalNote === undefined ? [] : [hintText(approvalNote)];
   switch (next.kind) {
     case "approval": {

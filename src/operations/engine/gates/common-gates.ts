@@ -4,9 +4,7 @@ import { describeAbsence } from "../../../health/absent-workers.ts";
 import type { GateFinding } from "../../../health/gate.ts";
 import { gateExpiry, gateRole } from "../../../health/gates/gate-access.ts";
 import { rollsOutConfig } from "../../../health/intent.ts";
-import { hasStorageCheck } from "../../../health/operators/table.ts";
 import { canRunnerMove } from "../../../health/pod-hosts.ts";
-import { findStorageOutage } from "../../../health/storage-outage.ts";
 import { noteConfigOwner } from "../../../plan/note-config-owner.ts";
 import { noteOtherBase } from "../../../plan/note-other-base.ts";
 import type { Revision } from "../../../plan/open-revision.ts";
@@ -46,25 +44,20 @@ export async function withCommonGates(
 ): Promise<ExecutablePlan> {
   const { revision, observation, found } = inputs;
   const kubernetesSource = { kubernetes: ports.access.kubernetes, signal: revision.context.signal };
-  const checksStorage = hasStorageCheck(spec.cluster.checks);
-  const [failingChecks, storageFindings, storageOutage] = await Promise.all([
-    findFailingChecks(draft, spec, ports, revision.context),
-    gateStorage(draft, spec.cluster, kubernetesSource),
-    checksStorage ? findStorageOutage(observation, spec.cluster, kubernetesSource) : undefined,
-  ]);
+  const failingChecks = await findFailingChecks(draft, spec, ports, revision.context);
   const plan = withAcceptedFailures(withJobs(draft, spec), failingChecks, spec);
   const { intent, prepared } = plan;
   const snapshotProblem = plan.takesSnapshot ? await ports.access.storedSnapshots.whyNotSaved() : undefined;
   // Don't redact the branch name, because redacting it could confirm a guess at a secret.
   prepared.redactor.addVisible(noteOtherBase(spec.otherBase).map(({ message }) => message));
-  const plannerFindings = gateUnhealthyNodes(plan, prepared.findings, spec, inputs);
+  const plannerFindings = gateUnhealthyNodes(plan, prepared.findings);
 
   const settings = {
     verification: describeVerification(plan, spec),
     silences: listSilences(plan, spec),
     testPod: describeTestPod(plan, spec, found ?? spec.previous),
   };
-  const withSettings = { ...plan, prepared: { ...prepared, ...settings, storageOutage } };
+  const withSettings = { ...plan, prepared: { ...prepared, ...settings } };
   return replaceFindings(withSettings, [
     ...gateOtherTools(plan),
     ...noteOtherBase(spec.otherBase).map((note) => ({ ...note, evidence: [] })),
@@ -90,7 +83,7 @@ export async function withCommonGates(
     ...gateNewerTalos(plan),
     ...(await gateConfigOwner(plan, revision)),
     ...gateExpiry(observation.access),
-    ...storageFindings,
+    ...gateStorage(plan, spec),
     ...gateChecks(failingChecks, plan, spec),
   ]);
 }

@@ -3,29 +3,25 @@
 import { guardsAll, type HealthCheck } from "../../../desired/cluster/cluster.ts";
 import { unlessEtcdIsDown } from "../../../health/etcd-outage.ts";
 import { asWarning, type GateFinding } from "../../../health/gate.ts";
-import { type Cause, type CheckFailure, filterCauses, listEvidence } from "../../../health/gates/check-failure.ts";
+import { type CheckFailure, listEvidence } from "../../../health/gates/check-failure.ts";
 import { findFailures, skippedChecks } from "../../../health/gates/run-checks.ts";
 import type { NodeIntent } from "../../../health/intent.ts";
-import { findKubernetesNode } from "../../../health/kubernetes-objects.ts";
-import { findCheckedStorage } from "../../../health/operators/table.ts";
 import type { Abortable } from "../../../health/probes.ts";
 import { isRepair } from "../../../health/repair.ts";
 import { requireConsent } from "../../../health/require-consent.ts";
+import { withoutOverruled } from "../../../health/storage/accepted-holds.ts";
+import { listStorageFailures } from "../../../health/storage/storage-health.ts";
 import { hashAccepted, splitAccepted } from "../../rules/accepted-failures.ts";
 import { offerToAccept } from "../../rules/describe-checks.ts";
-import { acceptsFailures, blocksNode, isWorse } from "../../rules/failing-checks.ts";
+import { acceptsFailures, isWorse } from "../../rules/failing-checks.ts";
 import { guardsRevert, isRemedy } from "../../rules/revert-first.ts";
-import { isRevertOf } from "../../rules/rollout-scope.ts";
-import { bindParts } from "../planning/bind-plan.ts";
+import { isCordonedSinceReboot, isRevertOf } from "../../rules/rollout-scope.ts";
+import { unverifiedBaseline } from "../../state/operation-record.ts";
+import { takesNodeDown } from "../../state/planned-task.ts";
+import { bindAccepted } from "../planning/bind-plan.ts";
 import { acceptedPrefix } from "../planning/compare-digests.ts";
-import {
-  changingTasks,
-  type ExecutablePlan,
-  hasDisruptiveWork,
-  listDisruptiveWork,
-} from "../planning/executable-plan.ts";
+import { changingTasks, type ExecutablePlan, hasDisruptiveWork } from "../planning/executable-plan.ts";
 import type { OperationSpec, PreparePorts } from "../planning/operation-spec.ts";
-import { forecastRepairs, listCordonedSinceReboot } from "./forecast-repairs.ts";
 
 interface CheckResults {
   readonly failures: readonly CheckFailure[];
@@ -37,48 +33,43 @@ interface CheckResults {
 export async function findFailingChecks(
   plan: ExecutablePlan,
   { cluster }: OperationSpec,
-  { access, clock }: PreparePorts,
+  { access }: PreparePorts,
   abortable: Abortable,
 ): Promise<CheckResults> {
   const { prepared, rollouts = [], unverifiedNodes = [] } = plan;
   const hasWork = prepared.nodes.some(({ unchanged }) => !unchanged) || unverifiedNodes.length > 0;
   if (rollouts.length === 0 || !hasWork) return { failures: [] };
 
-  const checks = hasDisruptiveWork(plan) ? cluster.checks : cluster.checks.filter(guardsAll);
-  const run = (limited: Abortable) => findFailures(checks, access.kubernetes, { ...limited, now: clock?.now() });
+  const applying = hasDisruptiveWork(plan) ? cluster.checks : cluster.checks.filter(guardsAll);
+  const checks = withoutOverruled(applying, plan.acceptedHolds);
+  const run = (limited: Abortable) => findFailures(checks, access.kubernetes, limited);
   const failures = await unlessEtcdIsDown(Promise.resolve(prepared.observation), run, abortable);
-  if (failures === undefined) return { failures: [], skipped: checks };
-
-  const disrupted = listDisruptedNames(plan);
-  const isRelevant = (cause: Cause) => cause.node === undefined || disrupted.some((name) => blocksNode(cause, name));
-  return { failures: filterCauses(failures, isRelevant) };
+  return failures === undefined ? { failures: [], skipped: checks } : { failures: [...failures, ...listWorse(plan)] };
 }
 
-/** Lists the Kubernetes names of the nodes with disruptive work. A name is undefined if it is unknown. */
-function listDisruptedNames(plan: ExecutablePlan): readonly (string | undefined)[] {
-  const { nodes, kubernetes } = plan.prepared.observation;
-  const names = new Set(listDisruptiveWork(plan).map(({ node }) => node.name));
-  return nodes.filter(({ node }) => names.has(node.name)).map((node) => findKubernetesNode(node, kubernetes)?.name);
+/** Lists the storage that an unfinished operation has left worse than it was, if that holds up any of the plan's work. */
+function listWorse(plan: ExecutablePlan): readonly CheckFailure[] {
+  const { storage = [], observation } = plan.prepared;
+  const baseline = plan.carryover?.checkBaseline;
+  if (baseline?.kind !== "recorded" || observation.kubernetes.kind !== "read") return [];
+
+  const tasks = changingTasks(plan);
+  const stayedUp = plan.unverifiedNodes?.some((entry) => !unverifiedBaseline(entry)?.probeTargets?.hasRebooted);
+  if (tasks.length > 0 && tasks.every(takesNodeDown) && !stayedUp) return [];
+  return listStorageFailures(storage).filter((failure) => isWorse(failure, baseline));
 }
 
-/**
- * Sets the failures that `--allow failing-checks` accepts, and binds the approval to them.
- *
- * Only a plan for approval accepts the current failures. A failure that appears later doesn't change the digest, and
- * the operation waits for it as usual.
- */
+/** Sets the failures that `--allow failing-checks` accepts, and binds the approval to them. */
 export function withAcceptedFailures(
   plan: ExecutablePlan,
   { failures }: CheckResults,
-  { previous, approvedParts }: OperationSpec,
+  spec: OperationSpec,
 ): ExecutablePlan {
   if (!acceptsFailures(plan.intent.consents)) return plan;
-  if (previous !== undefined) return { ...plan, acceptedFailures: previous.acceptedFailures };
+  if (spec.previous !== undefined) return { ...plan, acceptedFailures: spec.previous.acceptedFailures };
 
-  const approved = Object.keys(approvedParts ?? {}).filter((part) => part.startsWith(acceptedPrefix));
-  const hashes = approvedParts ? approved.map((part) => part.slice(acceptedPrefix.length)) : hashAccepted(failures);
-  const parts = hashes.map((hash) => [`${acceptedPrefix}${hash}`, hash] as const);
-  return { ...plan, acceptedFailures: hashes, prepared: bindParts(plan.prepared, parts) };
+  const { ids, bound } = bindAccepted(plan.prepared, acceptedPrefix, hashAccepted(failures), spec);
+  return { ...plan, acceptedFailures: ids, prepared: bound };
 }
 
 /** Turns the failing checks into warnings that say what the operation does about them. */
@@ -105,28 +96,17 @@ const withoutLockHint = "With `--without-lock`, no node waits for the checks whi
 
 /** Lists all causes instead of only the first few, because the approver accepts each of them. */
 function describeAccepted({ check, finding, causes = [] }: CheckFailure, { intent }: ExecutablePlan): GateFinding {
-  const accepted = requireConsent(
-    "failing-checks",
-    { ...finding, evidence: listEvidence(check, causes) },
-    intent.consents,
-  );
-  const storage = findCheckedStorage(check);
-  if (storage === undefined) return accepted;
-
-  const message = `Going ahead before ${storage.name} has recovered can lose data. ${finding.message}`;
-  const hint =
-    "Accepted with `--allow failing-checks`. No node waits for these problems, even if an earlier node's reboot prolongs them. Any other failure still pauses the operation.";
-  return { ...accepted, message, hint };
+  return requireConsent("failing-checks", { ...finding, evidence: listEvidence(check, causes) }, intent.consents);
 }
 
 function describeBlocking(failure: CheckFailure, exempt: readonly string[], plan: ExecutablePlan): GateFinding {
-  const { check, finding } = failure;
+  const { finding } = failure;
   const blocksAnyChange = isWorse(failure, plan.carryover?.checkBaseline) && !isAllExempt(plan, exempt);
   const isAwaited = blocksAnyChange || hasDisruptiveWork(plan, exempt);
   // Only the advice is redacted as live text, because it can quote names from the cluster. The rest has node names,
   // which a pull request can choose, so redacting them would confirm a guess at a secret.
   const advice = finding.hint && plan.prepared.redactor.liveText(finding.hint);
-  const hint = [advice, describeEffect(failure, exempt, isAwaited), isAwaited && offerToAccept(check)];
+  const hint = [advice, describeEffect(failure, exempt, isAwaited), isAwaited && offerToAccept];
   const holds = { nodes: listOthers(plan, exempt), work: blocksAnyChange ? "any" : "disruptive" } as const;
   return { ...asWarning(finding), isAwaited, holds, hint: hint.filter(Boolean).join(" ") };
 }
@@ -149,27 +129,33 @@ function isAllExempt(plan: ExecutablePlan, exempt: readonly string[]): boolean {
 /**
  * Lists the nodes whose change may be the fix, and so starts although the check fails: a repair, a replacement for an
  * unverified change, a revert, or the change of a node that is still cordoned after a reboot. A revert that reboots is
- * only exempt from checks with `onFailure: revert`, and some repairs aren't exempt from the storage checks.
+ * only exempt from checks with `onFailure: revert`.
  */
 function listExempt(check: HealthCheck | undefined, plan: ExecutablePlan, spec: OperationSpec): readonly string[] {
   const { intent, prepared, rounds, nodesToRevert = [], replacedNodes = [] } = plan;
   const journal = { rounds, nodesToRevert, replacedNodes };
   const cordoned = listCordonedSinceReboot(plan, spec);
-  const awaitingStorage = check && findCheckedStorage(check) ? forecastRepairs(plan, spec).waiting : [];
   const mayRemediate = (work: NodeIntent) =>
     isRepair(prepared.observation, work.node.name, intent) || isRemedy(work, journal);
   const isExempt = (work: NodeIntent) =>
-    (mayRemediate(work) && !awaitingStorage.includes(work.node.name)) ||
+    mayRemediate(work) ||
     cordoned.includes(work.node.name) ||
     (isRevertOf(work.node.name, journal) && !guardsRevert(check));
   return intent.nodes.filter(isExempt).map(({ node }) => node.name);
 }
 
-function describeEffect(
-  { check, causes }: Partial<CheckFailure>,
-  exempt: readonly string[],
-  isAwaited: boolean,
-): string {
+/** Lists the nodes that don't wait for checks that can't run. With `--allow failing-checks`, the checks do run. */
+function listCordonedSinceReboot(plan: ExecutablePlan, { previous }: OperationSpec): readonly string[] {
+  if (acceptsFailures(plan.intent.consents)) return [];
+
+  const { observation } = plan.prepared;
+  const entries = new Map((previous?.nodes ?? plan.unverifiedNodes)?.map((entry) => [entry.name, entry]));
+  return observation.nodes
+    .filter((observed) => isCordonedSinceReboot(entries.get(observed.node.name), observed, observation))
+    .map(({ node }) => node.name);
+}
+
+function describeEffect({ check }: Partial<CheckFailure>, exempt: readonly string[], isAwaited: boolean): string {
   if (check !== undefined && !guardsAll(check)) {
     const exception = exempt.length === 0 ? "" : ` The change to ${exempt.join(", ")} doesn't wait for it.`;
     return `The operation waits for the check only before it takes a node down or upgrades Kubernetes, and pauses if the wait times out.${exception}`;
@@ -179,7 +165,6 @@ function describeEffect(
     return `Changing ${exempt.join(", ")} may fix the check, so that change doesn't wait for it.${others}`;
   }
 
-  const nodes = causes?.every(({ node }) => node !== undefined) ? "the listed nodes" : "each node";
-  if (isAwaited) return `The operation waits for the check before ${nodes}, and pauses if the wait times out.`;
+  if (isAwaited) return "The operation waits for the check before each node, and pauses if the wait times out.";
   return "These changes don't require a reboot, so the operation waits for the check only if it gets worse.";
 }

@@ -101,7 +101,7 @@ const safeguards: readonly Safeguard[] = [
       "while it is down: no lock, no drain, no health checks, no wait for apps, and no Jobs",
       "no wait if the state of tuppr or system-upgrade-controller can't be read",
     ],
-    risk: "If the operation takes a node down in that state, your storage may not have recovered, which can lose data.",
+    risk: "If the operation takes a node down in that state, a database or storage that only your checks protect can lose data.",
   },
   {
     flagsOf: (command) =>

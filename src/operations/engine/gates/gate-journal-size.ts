@@ -14,7 +14,7 @@ import { type NodeEvent, newEntry, transition } from "../../state/node-lifecycle
 import { keptConfigs, type NodeRecord, shortHash, shortParts } from "../../state/operation-record.ts";
 import type { ExecutablePlan } from "../planning/executable-plan.ts";
 
-type JournalPlan = Pick<ExecutablePlan, "prepared" | "rounds" | "acceptedFailures"> & {
+type JournalPlan = Pick<ExecutablePlan, "prepared" | "rounds" | "acceptedFailures" | "acceptedHolds"> & {
   readonly intent: Pick<OperationIntent, "nodes">;
 };
 
@@ -43,7 +43,7 @@ export function gateJournalSize(plan: JournalPlan): readonly GateFinding[] {
 }
 
 /** Builds a synthetic journal that is as large as the real journal can become. */
-function worstCaseJournal({ prepared, intent, rounds = [], acceptedFailures }: JournalPlan) {
+function worstCaseJournal({ prepared, intent, rounds = [], acceptedFailures, acceptedHolds }: JournalPlan) {
   const readings = new Map(prepared.observation.nodes.map(({ node, reading }) => [node.name, reading]));
   const nodes = intent.nodes.map((planned, index): NodeRecord => {
     const reading = readings.get(planned.node.name);
@@ -58,6 +58,7 @@ function worstCaseJournal({ prepared, intent, rounds = [], acceptedFailures }: J
   return {
     evictedApps,
     acceptedFailures,
+    acceptedHolds,
     command: prepared.safe.command,
     digestParts: shortParts(prepared.digest.parts),
     rounds,

@@ -2,24 +2,15 @@ import { etcdMembers } from "../../../health/etcd-members.ts";
 import { asWarning, type GateFinding } from "../../../health/gate.ts";
 import { rollsOutConfig } from "../../../health/intent.ts";
 import type { ClusterObservation } from "../../../health/observation.ts";
-import { hasStorageCheck, nameCheckedStorage } from "../../../health/operators/table.ts";
 import { canDrain, gateLastMembers, gateSpread, tolerateForRepair, tolerateForRevert } from "../../../health/repair.ts";
-import { offerOf } from "../../../health/require-consent.ts";
-import type { ExecutablePlan, PlanInputs } from "../planning/executable-plan.ts";
-import type { OperationSpec } from "../planning/operation-spec.ts";
-import { forecastRepairs } from "./forecast-repairs.ts";
+import type { ExecutablePlan } from "../planning/executable-plan.ts";
 
 /**
  * Adjusts a plan's findings for unhealthy nodes.
  *
  * Repairs and reverts may start despite unhealthy nodes. Any other work must still pass all gates when its turn comes.
  */
-export function gateUnhealthyNodes(
-  plan: ExecutablePlan,
-  findings: readonly GateFinding[],
-  spec: OperationSpec,
-  { unexplained }: PlanInputs,
-): readonly GateFinding[] {
+export function gateUnhealthyNodes(plan: ExecutablePlan, findings: readonly GateFinding[]): readonly GateFinding[] {
   const { intent, prepared } = plan;
   const { observation } = prepared;
   const { repairs = [] } = intent;
@@ -29,12 +20,7 @@ export function gateUnhealthyNodes(
 
   const withQuorum = protectQuorum(plan, findings);
   if (repairs.length === 0) return [...withQuorum, ...gateSpread(observation, intent)];
-  return [
-    describeRepair(plan, repairs, spec),
-    ...noteHealthyNodes(plan, repairs),
-    ...gateStorageWait(plan, spec, unexplained),
-    ...gateRepair(plan, repairs, withQuorum),
-  ];
+  return [describeRepair(plan, repairs), ...noteHealthyNodes(plan, repairs), ...gateRepair(plan, repairs, withQuorum)];
 }
 
 /** Turns the errors that the repair tolerates or will clear into warnings. */
@@ -75,10 +61,8 @@ function isQuorumAfterRepair({ code, node }: GateFinding, { nodes }: ClusterObse
   return !failed.includes(node) && failed.every((name) => name !== undefined && repairs.includes(name));
 }
 
-function describeRepair(plan: ExecutablePlan, repairs: readonly string[], spec: OperationSpec): GateFinding {
-  const { intent, prepared } = plan;
-  const waiting = hasStorageCheck(spec.cluster.checks) ? forecastRepairs(plan, spec).waiting : [];
-  const skipsDrain = (name: string) => !waiting.includes(name) && !canDrain(prepared.observation, name);
+function describeRepair({ intent, prepared }: ExecutablePlan, repairs: readonly string[]): GateFinding {
+  const skipsDrain = (name: string) => !canDrain(prepared.observation, name);
   const rebooting = intent.nodes.filter(({ node, disrupts }) => disrupts && repairs.includes(node.name));
   const undrained = rebooting.map(({ node }) => node.name).filter(skipsDrain);
   const drainNote =
@@ -103,29 +87,4 @@ function noteHealthyNodes({ intent, prepared, nodesToRevert = [] }: ExecutablePl
   const message = "Healthy nodes change only after all nodes are healthy again";
   const holds = { nodes, work: "any" } as const;
   return [{ code: "node_damaged", severity: "info", message, evidence: [], isAwaited: true, holds } as const];
-}
-
-/**
- * Says which repairs reboot without waiting for the storage checks, even if those checks pass at the moment.
- *
- * Many reports offer a plain `sync`, and a node can fail after such a report was written. The command therefore only
- * starts if a user has seen this finding, unless an automatic sync would make the same repairs.
- */
-function gateStorageWait(plan: ExecutablePlan, spec: OperationSpec, unexplained: readonly string[]): GateFinding[] {
-  const storage = nameCheckedStorage(spec.cluster.checks);
-  if (storage === "") return [];
-
-  const { immediate, waiting } = forecastRepairs(plan, spec);
-  if (immediate.length === 0) return [];
-
-  const message = `The repair reboots ${immediate.join(", ")} without waiting for ${storage}`;
-  const risk = "This can lose data if a node that reboots has the only current copy of a volume.";
-  const others = `The repair waits for the storage before it reboots ${waiting.join(", ")}, and pauses if it can no longer drain such a node.`;
-  const hint = waiting.length === 0 ? risk : `${risk} ${others}`;
-  const warning = { code: "node_damaged", severity: "warning", message, evidence: [], hint } as const;
-  if (!immediate.some((name) => unexplained.includes(name))) return [warning];
-
-  const dataRisk = { ...warning, code: "repair_risks_data" } as const;
-  if (spec.command.dryRun) return [{ ...dataRisk, hint: `${hint} ${offerOf()}` }];
-  return [spec.isReviewed ? dataRisk : { ...dataRisk, severity: "error", hint: `${hint} ${offerOf()}` }];
 }

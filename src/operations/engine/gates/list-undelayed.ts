@@ -4,7 +4,7 @@ import { evaluateGates } from "../../rules/evaluate-gates.ts";
 import { isDisruptive, type PlannedTask } from "../../state/planned-task.ts";
 import type { ExecutablePlan } from "../planning/executable-plan.ts";
 import type { OperationSpec } from "../planning/operation-spec.ts";
-import { listWork } from "./forecast-repairs.ts";
+import { listOrderedWork } from "../planning/plan-batches.ts";
 
 /**
  * Lists the nodes that change before the operation has to wait for one of the findings.
@@ -21,7 +21,7 @@ export function listUndelayed(plan: ExecutablePlan, findings: readonly GateFindi
     if (holds === undefined) return !startsAsRemedy(node, plan, spec);
     return holds.nodes.includes(node.name) && (holds.work === "any" || isDisruptive(task));
   };
-  const work = listWork(plan, spec);
+  const work = listOrderedWork(plan, spec);
   const firstHeld = work.findIndex(({ task }) => delays.some((delay) => isHeld(task, delay)));
   return [...new Set(work.slice(0, firstHeld === -1 ? undefined : firstHeld).map(({ name }) => name))];
 }

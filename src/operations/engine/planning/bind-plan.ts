@@ -52,6 +52,24 @@ export function bindParts<Bound extends Pick<BoundPlan, "safe" | "digest" | "red
   return { ...bound, digest, safe: { ...bound.safe, digest: digest.value } };
 }
 
+/**
+ * Binds the approval to the IDs that a consent accepts, and returns them.
+ *
+ * Only a plan for approval accepts the `current` IDs. A problem that appears later doesn't change the digest, and the
+ * operation waits for it as usual.
+ */
+export function bindAccepted<Bound extends Pick<BoundPlan, "safe" | "digest" | "redactor">>(
+  bound: Bound,
+  prefix: string,
+  current: readonly string[],
+  { approvedParts }: Pick<OperationSpec, "approvedParts">,
+) {
+  const approved = approvedParts && Object.keys(approvedParts).filter((part) => part.startsWith(prefix));
+  const ids = (approved?.map((part) => part.slice(prefix.length)) ?? current).toSorted();
+  const parts = ids.map((id) => [`${prefix}${id}`, id] as const);
+  return { ids, bound: bindParts(bound, parts) };
+}
+
 /** Binds an approval without a diff: to the commit, the command, and each node's name, role and address. */
 export function bindWithoutDiff(
   { cluster, files, commandText: command }: OperationSpec,

@@ -21,11 +21,11 @@ export const owedJobsPart = "owed-jobs";
 /** The digest part that is added if the plan reverts a failed change, which affects the node order and the waits. */
 export const revertsPart = "reverts";
 
-/** The digest part that a repair gets for an earlier operation's last reboot, which can make it wait for storage. */
-export const lastRebootPart = "last-reboot";
-
 /** The prefix of the digest parts that each name one failure that `--allow failing-checks` accepts. */
 export const acceptedPrefix = "accepted/";
+
+/** The prefix of the digest parts that each name one hold of the storage that `--allow last-copy` accepts. */
+export const holdPrefix = "last-copy/";
 
 /**
  * Updates the Jobs' digest part in the journal of a failed or aborted operation, so that a corrected Job can run.
@@ -55,9 +55,9 @@ export function changedSince({ digestParts, nodes }: OperationRecord, now: PlanD
     const kind = isClusterWide ? "" : part.slice(0, slash);
     const node = part.slice(slash + 1);
 
-    // A resumed operation reads its repairs and their waits, accepted failures, reverts and pending Jobs from the journal.
-    if (["repair", "undrainable", "storage-wait", "accepted"].includes(kind)) return false;
-    if ([revertsPart, lastRebootPart, owedJobsPart].includes(part)) return false;
+    // A resumed operation reads its repairs, accepted failures and holds, reverts and pending Jobs from the journal.
+    if (["repair", "accepted", "last-copy"].includes(kind)) return false;
+    if ([revertsPart, owedJobsPart].includes(part)) return false;
     // Kubernetes objects change during the operation, which only writes the objects that were approved.
     if (kind === "manifest") return false;
     // A skipped worker stays skipped, even if it is reachable again.
@@ -104,7 +104,6 @@ const partTitles = new Map([
   [jobsPart, "the Kubernetes Jobs"],
   [owedJobsPart, "the pending Jobs of an earlier operation"],
   [revertsPart, "the failed change to roll back"],
-  [lastRebootPart, "the wait after an earlier operation's reboot"],
   ["journal", "the progress of the operation"],
   ["kubernetes", "the Kubernetes components"],
   ["stage", "the content"],
@@ -120,8 +119,7 @@ const partTitles = new Map([
   ["version", "the Kubernetes version"],
   ["place", "the role or the address"],
   ["repair", "the health"],
-  ["undrainable", "the kubelet"],
-  ["storage-wait", "the wait before the repair"],
+  ["last-copy", "the copies at risk"],
   ["accepted", "the failing checks"],
   ["reboot", "the reboot mode"],
 ]);
@@ -136,6 +134,6 @@ export function describeParts(parts: readonly string[]): string {
 
   const names = parts
     .filter((part) => !isSideEffect(part))
-    .map((part) => part.replace(/^pending\//, "").replace(/^(manifest|accepted)\/.*/, "$1"));
+    .map((part) => part.replace(/^pending\//, "").replace(/^(manifest|accepted|last-copy)\/.*/, "$1"));
   return [...new Set(names)].map((name) => describe(name.split("/"))).join(", ");
 }

@@ -42,6 +42,8 @@ export interface ExecutablePlan extends Partial<Inheritance> {
   readonly afterJobsDue?: boolean;
   /** The failures that `--allow failing-checks` accepts. See accepted-failures.ts. */
   readonly acceptedFailures?: readonly string[];
+  /** The holds that `--allow last-copy` accepts. See accepted-holds.ts. */
+  readonly acceptedHolds?: readonly string[];
   readonly takesSnapshot: boolean;
   /** The expected batches, for estimating the remaining time. */
   readonly expected?: readonly ExpectedBatch[];
@@ -75,8 +77,6 @@ export interface PlanInputs {
   readonly absences: readonly Absence[];
   /** The unhealthy nodes. Undefined if the command repairs none. */
   readonly repairable: readonly string[] | undefined;
-  /** The repairable nodes that an automatic sync wouldn't repair, because no earlier change explains their state. */
-  readonly unexplained: readonly string[];
   /** The journal of the unfinished operation that a new one takes over. */
   readonly found?: OperationRecord;
   /** The values that a failed operation changed, if the new operation may revert them. */

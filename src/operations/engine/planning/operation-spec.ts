@@ -10,11 +10,11 @@ import type { PlanDigest } from "../../../diff/plan.ts";
 import type { Redactor } from "../../../diff/redaction/create-redactor.ts";
 import type { Safe } from "../../../diff/redaction/redact-data.ts";
 import type { SafePlan } from "../../../diff/redaction/redacted.ts";
-import type { Availability } from "../../../health/assess-availability.ts";
 import type { MachineProbe } from "../../../health/bare-machine.ts";
 import type { GateFinding } from "../../../health/gate.ts";
 import type { ClusterObservation } from "../../../health/observation.ts";
 import type { ComponentProbe, ImageRegistry, KubernetesProbe, NodeProbe, ObjectProbe } from "../../../health/probes.ts";
+import type { Storage } from "../../../health/storage/read-storage.ts";
 import type { PlanPorts, PlanResult } from "../../../plan/plan-request.ts";
 import type { Detail } from "../../execution/record-progress.ts";
 import type { Clock } from "../../ports/clock.ts";
@@ -54,7 +54,7 @@ export interface OperationSpec<Command extends OperationCommand = OperationComma
   /** `formatCommand(command)`; part of the digest. */
   readonly commandText: string;
   readonly requester: string;
-  /** A user approves this exact plan, or has passed its ID. Only then may it overwrite a manual change or risk data. */
+  /** A user approves this exact plan, or has passed its ID. Only then may it overwrite a manual change. */
   readonly isReviewed?: boolean;
   /** The digest parts of the approved plan, when it is planned again for execution. */
   readonly approvedParts?: ApprovedPlan["parts"];
@@ -119,8 +119,8 @@ export interface OperationPlan {
   /** The configs behind the diffs. They contain secrets. */
   readonly configs: readonly NodeConfigs[];
   readonly observation: ClusterObservation;
-  /** The result of `findStorageOutage`, for a notice. Undefined if no check covers a storage system. */
-  readonly storageOutage?: Availability;
+  /** Undefined for an operation without a rollout, such as `restore`. */
+  readonly storage?: Storage;
   /** In execution order, including nodes with nothing to do. */
   readonly nodes: readonly PreparedNode[];
   /** If the operation has to wait for a finding: the nodes that change before that wait. */
@@ -233,7 +233,7 @@ export interface OperateOptions {
 /** The operation is refused with `plan_changed` if the new plan has a different digest. */
 export interface ApprovedPlan {
   readonly digest: string;
-  /** The digest's parts. They name the accepted check failures, and show what has changed. */
+  /** The digest's parts. They name the accepted failures and holds, and show what has changed. */
   readonly parts?: Readonly<Record<string, string>>;
 }
 

@@ -7,7 +7,6 @@
 
 import type { Node, WorkerLimit } from "../../../desired/cluster/cluster.ts";
 import { gateTopologyKey } from "../../../health/gates/gate-topology-key.ts";
-import { hasStorageCheck } from "../../../health/operators/table.ts";
 import { countMaxUnavailable, type WorkerSurvey } from "../../../health/survey-workers.ts";
 import { canRunConcurrently } from "../../rules/can-run-concurrently.ts";
 import {
@@ -101,8 +100,13 @@ function predictBatches(rollouts: readonly PlannedRollout[], plan: ExecutablePla
   return { list, canaries };
 }
 
+/** Lists the changes of all rounds in the order in which they run. */
+export function listOrderedWork(plan: ExecutablePlan, spec: OperationSpec): readonly QueuedNode[] {
+  return (plan.rollouts ?? []).flatMap((rollout) => groupUnfinished(plannedScope(rollout, plan, spec)).flat());
+}
+
 /** Builds the rules' input for a rollout that is about to start, with a synthetic journal. */
-export function plannedScope(rollout: PlannedRollout, plan: ExecutablePlan, { cluster, previous }: OperationSpec) {
+function plannedScope(rollout: PlannedRollout, plan: ExecutablePlan, { cluster, previous }: OperationSpec) {
   // The journal's node entries only describe the first remaining round.
   const record = rollout === plan.rollouts?.[0] ? previous : undefined;
   const { intent, runnerNode, prepared, nodesToRevert = [], replacedNodes = [], carryover = emptyCarryover } = plan;
@@ -110,12 +114,11 @@ export function plannedScope(rollout: PlannedRollout, plan: ExecutablePlan, { cl
   const tasks = rollout.tasks.filter(({ unchanged }) => !unchanged);
   const planned = tasks.map((task) => task.intent.node);
   const nodes = record?.nodes ?? planned.map(({ name }) => newEntry(name, workOf(remainingRounds)));
-  const state = { cluster: prepared.observation, running: new Set<string>() };
-  const checksStorage = hasStorageCheck(cluster.checks);
-  const digestParts = previous?.digestParts ?? prepared.digest.parts;
+  const state = { cluster: prepared.observation, storage: prepared.storage, running: new Set<string>() };
+  const { acceptedHolds } = plan;
   return toScope(
-    { tasks, runnerNode, intent, settings: cluster.operations, owned: ownedBy(intent), checksStorage },
-    { nodes, rounds: remainingRounds, digestParts, nodesToRevert, replacedNodes, carryover, verifiedCountByKind: {} },
+    { tasks, runnerNode, intent, settings: cluster.operations, owned: ownedBy(intent) },
+    { nodes, rounds: remainingRounds, acceptedHolds, nodesToRevert, replacedNodes, carryover, verifiedCountByKind: {} },
     state,
   );
 }

@@ -78,7 +78,7 @@ function parseJobs(settings: readonly JobSetting[]) {
 
       const { message, location, hint = "" } = error;
       const evidence = location === undefined ? [] : [formatLocation(location)];
-      const skip = setting.when === "check" ? offerToAccept() : offerToSkipHooks;
+      const skip = setting.when === "check" ? offerToAccept : offerToSkipHooks;
       errors.push({ code: "job_invalid", severity: "error", message, evidence, hint: `${hint} ${skip}`.trim() });
     }
   }

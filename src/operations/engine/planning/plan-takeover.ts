@@ -14,12 +14,11 @@ import {
   type Carryover,
   emptyCarryover,
   hasUnverifiedChange,
-  isRevertRound,
   type OperationRecord,
 } from "../../state/operation-record.ts";
 import { stateOf } from "../../state/operation-status.ts";
 import { bindParts } from "./bind-plan.ts";
-import { lastRebootPart, revertsPart } from "./compare-digests.ts";
+import { revertsPart } from "./compare-digests.ts";
 import type { ExecutablePlan, Inheritance, PlanInputs } from "./executable-plan.ts";
 import { hasSameDesiredConfig, inheritNodes } from "./inherit-nodes.ts";
 import type { OperationSpec, PreparePorts } from "./operation-spec.ts";
@@ -33,8 +32,6 @@ interface TakeoverContext {
   readonly failedValues: ChangedValues | undefined;
   /** The new operation is an automatic sync. */
   readonly isUnattended: boolean | undefined;
-  /** Unix milliseconds, if the time is known. */
-  readonly now?: number;
 }
 
 /** Adds the inheritance to a plan, so that the gates can describe it. A resumed operation has it in its own journal. */
@@ -42,7 +39,7 @@ export function withTakeover(
   plan: ExecutablePlan,
   { previous: resumed, cluster }: OperationSpec,
   { found, failedValues }: PlanInputs,
-  { isUnattended, clock }: PreparePorts,
+  { isUnattended }: PreparePorts,
 ): ExecutablePlan {
   if (resumed !== undefined) {
     const { nodesToRevert, replacedNodes, carryover } = resumed;
@@ -50,18 +47,11 @@ export function withTakeover(
   }
   if (found === undefined) return plan;
 
-  const inheritance = inheritFrom(found, plan, { cluster, failedValues, isUnattended, now: clock?.now() });
-  const parts = listWaitParts(plan, inheritance);
-  return { ...plan, ...inheritance, prepared: parts.length === 0 ? plan.prepared : bindParts(plan.prepared, parts) };
-}
-
-/** Lists the digest parts for what decides the waits: a revert skips some, and an earlier reboot adds one to a repair. */
-function listWaitParts({ intent }: ExecutablePlan, { nodesToRevert, carryover }: Inheritance) {
-  const parts = {
-    [revertsPart]: nodesToRevert.toSorted().join(),
-    [lastRebootPart]: intent.repairs?.length ? (carryover.lastDisruptedNode ?? "") : "",
-  };
-  return Object.entries(parts).filter(([, text]) => text !== "");
+  const inheritance = inheritFrom(found, plan, { cluster, failedValues, isUnattended });
+  // The reverts affect the order of the nodes and their waits.
+  const reverts = inheritance.nodesToRevert.toSorted().join();
+  const prepared = reverts === "" ? plan.prepared : bindParts(plan.prepared, [[revertsPart, reverts]]);
+  return { ...plan, ...inheritance, prepared };
 }
 
 /** Returns everything that a new operation inherits from the unfinished operation that it has found. It is pure. */
@@ -79,39 +69,12 @@ export function inheritFrom(found: OperationRecord, plan: ExecutablePlan, contex
       checkBaseline: inheritCheckBaseline(found, context),
       evictedApps: inheritApps(found, nodesToRevert.length > 0, context),
       formerPodHosts,
-      lastDisruptedNode: isNewRevert(plan, nodesToRevert, found) ? undefined : findLastDisrupted(found, context),
       inconclusiveAttempts,
       // `withJobs` drops these Jobs with a warning if the new operation is unable to run them.
       afterJobsDue: found.carryover.afterJobsDue,
       runningHook: found.carryover.runningHook,
     },
   };
-}
-
-/**
- * Checks whether the plan begins a revert, and repairs nothing else.
- * Its first node doesn't wait for the storage, because the change that it reverts may be what broke the storage.
- */
-function isNewRevert({ intent }: ExecutablePlan, reverts: readonly string[], found: OperationRecord): boolean {
-  return reverts.length > 0 && !isRevertRound(found) && (intent.repairs ?? []).every((name) => reverts.includes(name));
-}
-
-/** The time after which the reboots of a discarded operation no longer explain a failing storage check. */
-const recoveryMs = 12 * 3_600_000;
-
-/** Names the node that the old operation took down last, or else the one that it has inherited. See `awaitsStorage`. */
-function findLastDisrupted(found: OperationRecord, { now }: TakeoverContext): string | undefined {
-  const { nodes, carryover, startedAt, status } = found;
-  const disruptions = nodes.flatMap(({ name, attempt }) =>
-    attempt?.disruption ? { name, ...attempt.disruption } : [],
-  );
-  const last = disruptions.toSorted((a, b) => a.at - b.at).at(-1);
-  const isLongAgo = now !== undefined && now - (last?.at ?? startedAt) > recoveryMs;
-  if (status.kind === "discarded" && isLongAgo) return undefined;
-
-  // The journal forgets the steps of a sync's earlier rounds.
-  const earlier = nodes.findLast(({ changedEarlier }) => changedEarlier);
-  return last?.name ?? earlier?.name ?? carryover.lastDisruptedNode;
 }
 
 /**

@@ -19,7 +19,7 @@ interface TimeOptions extends Pick<PreparePorts, "timeLimitSeconds"> {
 export function withTime(plan: ExecutablePlan, spec: OperationSpec, options: TimeOptions): ExecutablePlan {
   const { prepared } = plan;
   const batches = markElections(prepared.batches?.list ?? listWork(plan, spec), plan, spec);
-  const expected = addRefreshWaits(batches, plan, spec);
+  const expected = addRefreshWaits(batches, plan);
   if (expected.length === 0) return plan;
 
   const runCount = countRuns(expected, spec, options);
@@ -68,14 +68,13 @@ function markElections(
 /** Adds the wait for a new storage status to each batch whose work needs one. */
 function addRefreshWaits(
   batches: readonly ExpectedBatch[],
-  { rollouts = [] }: ExecutablePlan,
-  { cluster }: OperationSpec,
+  { rollouts = [], prepared: { storage = [] } }: ExecutablePlan,
 ): readonly ExpectedBatch[] {
   const secondsByWork = new Map<string, number>();
   for (const { tasks, isKubernetes } of rollouts) {
     for (const task of tasks.filter(({ unchanged }) => !unchanged)) {
-      const awaited = listAwaitedRefreshes(task, cluster);
-      const seconds = awaited.reduce((sum, { rules }) => sum + rules.typicalSeconds, 0);
+      const awaited = listAwaitedRefreshes(task, storage);
+      const seconds = awaited.reduce((sum, { refresh }) => sum + (refresh?.typicalSeconds ?? 0), 0);
       secondsByWork.set(`${task.intent.node.name} ${workOf(task, isKubernetes)}`, seconds);
     }
   }

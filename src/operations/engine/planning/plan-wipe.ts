@@ -5,9 +5,12 @@ import type { MachineProbe, NodeVolume } from "../../../health/bare-machine.ts";
 import type { GateFinding } from "../../../health/gate.ts";
 import type { Abortable } from "../../../health/probes.ts";
 import { UserError } from "../../../shared/errors.ts";
-import type { Wipe } from "../../steps/recovery-steps.ts";
 
-export interface PlannedWipe extends Wipe {
+export interface PlannedWipe {
+  readonly node: Node;
+  readonly partitions: readonly string[];
+  /** The folders that are known to survive the wipe. */
+  readonly keptFolders: readonly string[];
   readonly findings: readonly GateFinding[];
 }
 
@@ -35,11 +38,26 @@ export async function planWipe(
 
     const partitions = wanted === "etcd" ? [etcd] : withImpliedPartitions(wanted, volumes);
     const missing = partitions.filter((label) => !present.includes(label));
-    return { node, partitions, findings: missing.map((label) => unknownPartition(node, label, present)) };
+    const findings = missing.map((label) => unknownPartition(node, label, present));
+    return { node, partitions, keptFolders: listKeptFolders(volumes, partitions), findings };
   } catch (error) {
     if (!(error instanceof UserError)) throw error;
-    return { node, partitions: wanted === "etcd" ? [] : wanted, findings: [unreadable(node, error)] };
+    return { node, partitions: wanted === "etcd" ? [] : wanted, keptFolders: [], findings: [unreadable(node, error)] };
   }
+}
+
+/**
+ * Lists the mount points of the user volumes and existing volumes that aren't wiped. None counts if STATE is wiped,
+ * because a volume's encryption key can depend on that partition.
+ * See Talos v1.13.9, pkg/machinery/constants/constants.go (`UserVolumeMountPoint`).
+ */
+function listKeptFolders(volumes: readonly NodeVolume[], wiped: readonly string[]): readonly string[] {
+  if (wiped.includes("STATE")) return [];
+
+  return volumes
+    .filter(({ label, hasDevice, isDirectory }) => /^[ue]-/.test(label) && hasDevice && !isDirectory)
+    .filter(({ label }) => !wiped.includes(label))
+    .map(({ label }) => `/var/mnt/${label.slice(2)}`);
 }
 
 function hasPartition(volumes: readonly NodeVolume[], label: string): boolean {

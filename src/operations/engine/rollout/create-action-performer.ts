@@ -1,7 +1,10 @@
 import { UserError } from "../../../shared/errors.ts";
 import type { Execution } from "../../execution/execution.ts";
 import type { NodeTask, NodeView } from "../../execution/node-task.ts";
+import { NodeHeld } from "../../execution/storage-guard.ts";
 import type { Action, Failure } from "../../rules/rollout.ts";
+import { describeWait } from "../../rules/wait-or-pause.ts";
+import { waitingCode } from "../../state/operation-record.ts";
 import { rebootNode } from "../../steps/reboot-node.ts";
 import { isLostConnection, reconnect } from "../resume.ts";
 import { changeNode, type JournalUpdate } from "./change-node.ts";
@@ -18,12 +21,20 @@ export type ActionOutcome =
 interface RolloutTasks {
   readonly tasks: ReadonlyMap<string, NodeTask>;
   readonly failures: ReadonlyMap<string, Failure>;
+  /** How often the storage has stopped each node's action. */
+  readonly timesHeld: Map<string, number>;
   task(name: string): NodeTask;
 }
 
 const stop = (error: unknown): ActionOutcome => ({ kind: "stop", error });
 
-/** Returns a function that performs an action, and never rejects. After a reconnect, `decide` resumes the action. */
+/** Without a limit, a drain that itself keeps the storage from sparing its node would be repeated forever. */
+const maxTimesHeld = 4;
+
+/**
+ * Returns a function that performs an action, and never rejects.
+ * `decide` resumes the action after a reconnect, or after the storage has held the node.
+ */
 export function createActionPerformer(rollout: RolloutTasks, execution: Execution) {
   const sentBack = new Set<string>();
   // Each action may reconnect only once, because the action may be cutting the connection.
@@ -70,9 +81,19 @@ export function createActionPerformer(rollout: RolloutTasks, execution: Executio
     }
   };
 
+  const holdOrPause = ({ wait }: NodeHeld, { node }: Action): ActionOutcome => {
+    const times = (rollout.timesHeld.get(node) ?? 0) + 1;
+    rollout.timesHeld.set(node, times);
+    if (times <= maxTimesHeld) return { kind: "continue" };
+
+    const message = `${describeWait(wait)}. This has stopped the work on ${node} ${times} times`;
+    return stop(new UserError(message, { code: waitingCode, hint: wait.hint }));
+  };
+
   return async (action: Action, view: NodeView, awaitCordons: () => Promise<void>): Promise<ActionOutcome> => {
     const outcome = await perform(action, view, awaitCordons).catch(stop);
     if (outcome.kind === "continue") return outcome;
+    if (outcome.error instanceof NodeHeld) return holdOrPause(outcome.error, action);
 
     execution.failing.add(action.node);
     return reconnectOrStop(outcome.error, action, view).catch(stop);

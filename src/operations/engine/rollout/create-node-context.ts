@@ -13,6 +13,7 @@ import {
   type Verification,
 } from "../../execution/node-task.ts";
 import { showAnyWait } from "../../execution/show-any-wait.ts";
+import { createStorageGuard } from "../../execution/storage-guard.ts";
 import { hasOurCordon } from "../../rules/rollout-scope.ts";
 import { bootedSystem } from "../../state/booted-system.ts";
 import type { Write } from "../../state/node-lifecycle.ts";
@@ -85,6 +86,7 @@ export function createNodeContext(
       requireFreshDecision?.();
       if (task.intent.disrupts) await noteReadyApps(context, execution);
     },
+    storage: createStorageGuard(task, view, execution),
     cordonAndDrain: async () => {
       await cordonAndDrain(context, execution, awaitCordons);
       await completeProbeBaseline(view, execution);

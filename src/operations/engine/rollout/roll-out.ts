@@ -3,7 +3,9 @@
 import { checkJobsOf, guardsAll } from "../../../desired/cluster/cluster.ts";
 import { findOptionalWorkers } from "../../../desired/cluster/optional-workers.ts";
 import { listMissing } from "../../../health/apps/read-app-statuses.ts";
-import { hasStorageCheck } from "../../../health/operators/table.ts";
+import { timeoutSeconds } from "../../../health/gates/run-checks.ts";
+import type { StorageSystem } from "../../../health/operators/operator.ts";
+import { storageSystems } from "../../../health/operators/table.ts";
 import { type Execution, type ExecutionResult, pauseOrFail, recordFault } from "../../execution/execution.ts";
 import type { NodeTask } from "../../execution/node-task.ts";
 import { hasDownNode } from "../../execution/poll-cluster.ts";
@@ -147,11 +149,13 @@ async function keepWaiting(firstWaits: readonly Wait[], state: ObservedState, lo
 
 /**
  * Checks whether a wait requires a full observation on each poll.
- * Cheaper calls show when a check passes or an app or node recovers, but not when an etcd member has caught up.
+ * Cheaper calls show when a check, an app, a node or the storage recovers, but not when an etcd member has caught up.
  */
 function needsFullReading(waits: readonly Wait[], { running, cluster }: ObservedState, execution: Execution): boolean {
   if (waits.length === 0 || running.size > 0) return true;
-  const hasOnlyCheapWaits = waits.every((wait) => isForCheck(wait) || wait.obstacle === "apps_missing");
+  const hasOnlyCheapWaits = waits.every(
+    (wait) => isForCheck(wait) || ["apps_missing", "storage_held"].includes(wait.obstacle),
+  );
   return !hasOnlyCheapWaits && !hasDownNode(cluster, execution);
 }
 
@@ -159,10 +163,19 @@ function isEnding(decision: Decision): decision is RolloutEnd {
   return ["finish", "hand-over", "pause", "cancel", "stop"].includes(decision.kind);
 }
 
-function toRollout(tasks: readonly NodeTask[], { intent, cluster, nodes, runnerNode, owned }: Execution): Rollout {
+function toRollout(tasks: readonly NodeTask[], execution: Execution): Rollout {
+  const { intent, cluster, nodes, runnerNode, owned } = execution;
   const { mayBeOff } = findOptionalWorkers(cluster, nodes);
-  const checksStorage = hasStorageCheck(cluster.checks);
-  return { tasks, runnerNode, intent, settings: cluster.operations, owned, mayBeOff, checksStorage };
+  const recoverySeconds = Object.fromEntries(
+    storageSystems.map((one) => [one.name, recoverySecondsOf(one, execution)]),
+  );
+  return { tasks, runnerNode, intent, settings: cluster.operations, owned, mayBeOff, recoverySeconds };
+}
+
+/** Returns how long to wait for a storage system. A check of that storage in the settings sets the limit instead. */
+function recoverySecondsOf(system: StorageSystem, { cluster, maxWaitSeconds }: Execution): number {
+  const timeouts = cluster.checks.filter(system.isCoveredBy).map(timeoutSeconds);
+  return Math.min(timeouts.length > 0 ? Math.max(...timeouts) : system.recoverySeconds, maxWaitSeconds);
 }
 
 /**

@@ -23,6 +23,7 @@ export class RunningActions {
   readonly failures = new Map<string, Failure>();
   /** The actions that haven't been collected, by node. These promises never reject. */
   readonly running = new Map<string, Promise<void>>();
+  readonly timesHeld = new Map<string, number>();
   /** The first internal error. */
   bug: unknown;
   readonly tasks: ReadonlyMap<string, NodeTask>;

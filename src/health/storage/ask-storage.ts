@@ -1,0 +1,140 @@
+/** The storage rule: no node goes down with a volume's last healthy copy. See decision 19. */
+
+import { once } from "../../shared/memoize.ts";
+import type { StorageSystem } from "../operators/operator.ts";
+import type { Copy, StorageState, Volume } from "../operators/storage-state.ts";
+import type { Storage, SystemReading } from "./read-storage.ts";
+
+/** A node that is about to go down. */
+export interface Departure {
+  /** The name from `storageNameOf`. */
+  readonly node: string;
+  /** Set if the node is wiped. Only the copies in these folders survive. */
+  readonly keptFolders?: readonly string[];
+}
+
+export interface StorageAnswer {
+  /** `no` wins over `unknown`. */
+  readonly verdict: "yes" | "no" | "unknown";
+  /** Empty exactly if the verdict is yes. */
+  readonly holds: readonly Hold[];
+}
+
+/** One reason why a node has to stay up. */
+export interface Hold {
+  readonly system: StorageSystem;
+  readonly node: string;
+  /**
+   * - `last-copy`: too few healthy copies would be left.
+   * - `recovering`: enough would be left, but the volume is still being rebuilt on another node.
+   * - `fault`: the node could suffer the same fault as another node.
+   * - `outdated`, `unreadable`: the answer is unknown.
+   */
+  readonly kind: "last-copy" | "recovering" | "fault" | "outdated" | "unreadable";
+  /** Identifies the volume, the fault or the cause of the doubt. */
+  readonly subject: string;
+  readonly evidence: string;
+  readonly advice: string | undefined;
+  /** Waiting may end the hold. */
+  readonly mayClear: boolean;
+}
+
+/**
+ * Answers whether these nodes may be down at the same time. It is pure, and only looks at the live storage.
+ *
+ * For example, a volume has a healthy copy on m02, and its other copy is being rebuilt on m03. The answer is no for
+ * m02, and yes for m03, which has nothing to lose. Once both are healthy, it is yes for each, but no for both together.
+ */
+export function askStorage(storage: Storage, departures: readonly Departure[]): StorageAnswer {
+  const holds = storage.flatMap((reading) => listHolds(reading, departures));
+  if (holds.length === 0) return { verdict: "yes", holds };
+  return { verdict: holds.every(isUnknown) ? "unknown" : "no", holds };
+}
+
+/** Checks whether a hold only means that the storage's state is unknown. */
+export const isUnknown = ({ kind }: Hold): boolean => kind === "outdated" || kind === "unreadable";
+
+function listHolds(reading: SystemReading, departures: readonly Departure[]): readonly Hold[] {
+  const { system } = reading;
+  if (reading.kind === "unreadable") {
+    const { message: evidence, hint: advice } = reading.problem;
+    const hold = { system, kind: "unreadable", subject: "", evidence, advice, mayClear: true } as const;
+    return departures.flatMap(({ node }) => (reading.nodesWithout.includes(node) ? [] : { ...hold, node }));
+  }
+
+  const leaving = new Set(departures.map(({ node }) => node));
+  const index = indexOf(reading.state);
+  return departures.flatMap((departure) => {
+    const { node } = departure;
+    const forVolumes = (index.volumes.get(node) ?? []).flatMap((volume) => judgeVolume(volume, departure, leaving));
+    const forFaults = index.holdingFaults
+      .filter(({ holds }) => holds?.includes(node))
+      .map(({ id, text, hint, isRecovering }): Reason => {
+        return { kind: "fault", subject: id, evidence: text, advice: hint, mayClear: isRecovering };
+      });
+
+    // Many volumes can have an outdated status for the same reason.
+    const unique = new Map([...forVolumes, ...forFaults].map((reason) => [`${reason.kind} ${reason.subject}`, reason]));
+    return [...unique.values()].map((reason) => ({ ...reason, system, node }));
+  });
+}
+
+type Reason = Omit<Hold, "system" | "node">;
+
+function judgeVolume(
+  volume: Volume,
+  { node, keptFolders }: Departure,
+  leaving: ReadonlySet<string>,
+): readonly Reason[] {
+  const { id: subject, summary: evidence, advice, copies } = volume;
+  const own = copies.filter((copy) => copy.node === node);
+  const isWiped = keptFolders !== undefined && own.some((copy) => !isIn(keptFolders, copy));
+  const isServing = own.some(({ state }) => state !== "failed");
+  if (!isWiped && (!isServing || volume.isSingle)) return [];
+
+  const doubts = volume.staleness
+    .filter((staleness) => staleness.node === undefined || !leaving.has(staleness.node))
+    .map(({ id, text, hint }): Reason => {
+      return { kind: "outdated", subject: id, evidence: text, advice: hint, mayClear: true };
+    });
+
+  const remaining = copies.filter((copy) => copy.state === "healthy" && !leaving.has(copy.node));
+  const mayClear = volume.recoversOn.some((other) => !leaving.has(other));
+  if (remaining.length < volume.neededCopies) {
+    // An outdated status may hide that the volume has recovered.
+    return [{ kind: "last-copy", subject, evidence, advice, mayClear: mayClear || doubts.length > 0 }, ...doubts];
+  }
+  return isServing && mayClear ? [{ kind: "recovering", subject, evidence, advice, mayClear }, ...doubts] : doubts;
+}
+
+/** Checks whether a copy is known to be inside one of the folders. */
+export function isIn(folders: readonly string[], { folder }: Pick<Copy, "folder">): boolean {
+  return folder !== undefined && folders.some((parent) => `${folder}/`.startsWith(`${parent}/`));
+}
+
+/** Lists the volumes that are meant to have no copy beside the one on this node. */
+export function listSingleCopies(storage: Storage, node: string): readonly (Volume & { system: StorageSystem })[] {
+  return storage.flatMap((reading) => {
+    const volumes = reading.kind === "read" ? (indexOf(reading.state).volumes.get(node) ?? []) : [];
+    return volumes.filter(({ isSingle }) => isSingle).map((volume) => ({ ...volume, system: reading.system }));
+  });
+}
+
+interface Index {
+  /** The volumes that have a copy on each node. */
+  readonly volumes: ReadonlyMap<string, readonly Volume[]>;
+  readonly holdingFaults: StorageState["faults"];
+}
+
+/** Caches an index for each reading, because a plan asks about every node. */
+const indexes = new WeakMap<StorageState, Index>();
+
+function indexOf(state: StorageState): Index {
+  return once(indexes, state, () => {
+    const volumes = new Map<string, Volume[]>();
+    for (const volume of state.volumes) {
+      for (const node of new Set(volume.copies.map((copy) => copy.node))) once(volumes, node, () => []).push(volume);
+    }
+    return { volumes, holdingFaults: state.faults.filter(({ holds }) => holds !== undefined) };
+  });
+}

@@ -1,0 +1,140 @@
+/** Reads the cluster's replicated storage. A read that fails is part of the result. */
+
+import pMap from "p-map";
+import type * as z from "zod/mini";
+import { ignoreUserError, type Problem, UserError } from "../../shared/errors.ts";
+import { once } from "../../shared/memoize.ts";
+import { field, textField } from "../../shared/untrusted-json.ts";
+import type { MachineProbe } from "../bare-machine.ts";
+import { findKubernetesNode } from "../kubernetes-objects.ts";
+import type { ClusterObservation, KubernetesNode, ObservedNode } from "../observation.ts";
+import type { ObjectQuery, StorageSource, StorageSystem } from "../operators/operator.ts";
+import type { StorageState } from "../operators/storage-state.ts";
+import { storageSystems } from "../operators/table.ts";
+import type { Abortable, KubernetesProbe } from "../probes.ts";
+
+/** The storage systems that the cluster has, or may have. Empty for a cluster without replicated storage. */
+export type Storage = readonly SystemReading[];
+
+export type SystemReading = { readonly system: StorageSystem } & (
+  | { readonly kind: "read"; readonly state: StorageState }
+  /** `nodesWithout` are known not to run the storage. */
+  | { readonly kind: "unreadable"; readonly problem: Problem; readonly nodesWithout: readonly string[] }
+);
+
+export interface StoragePorts {
+  readonly kubernetes: Pick<KubernetesProbe, "observe" | "podsIn" | "resources">;
+  readonly machines?: Pick<MachineProbe, "folders">;
+}
+
+interface ReadOptions extends Abortable {
+  /** Unix milliseconds. */
+  readonly now: number | undefined;
+  /** The names of the nodes that may go down. Without Kubernetes, the result only covers these. Default: none. */
+  readonly nodes?: readonly string[];
+  /** An earlier reading of the same operation. A system that it has ruled out stays ruled out if it can't be read. */
+  readonly earlier?: Storage;
+}
+
+/** Reads each storage system. Rejects only if the signal aborts. */
+export async function readStorage(
+  observation: ClusterObservation,
+  ports: StoragePorts,
+  options: ReadOptions,
+): Promise<Storage> {
+  const { kubernetes } = observation;
+  const { earlier } = options;
+  const mayExist = (system: StorageSystem) => earlier?.some((reading) => reading.system === system) !== false;
+  if (kubernetes.kind === "problem") {
+    return searchNodes(storageSystems.filter(mayExist), kubernetes.problem, observation, ports, options);
+  }
+
+  const source = openSource(ports, options);
+  const readOne = async (system: StorageSystem): Promise<Storage> => {
+    try {
+      const state = await system.read(source);
+      return state === undefined ? [] : [{ system, kind: "read", state }];
+    } catch (error) {
+      options.signal.throwIfAborted();
+      if (!(error instanceof UserError)) throw error;
+
+      const problem = { message: error.message, hint: error.hint };
+      const hasAnswered = error instanceof InvalidObjectError;
+      return hasAnswered || mayExist(system) ? [{ system, kind: "unreadable", problem, nodesWithout: [] }] : [];
+    }
+  };
+  return (await Promise.all(storageSystems.map(readOne))).flat();
+}
+
+/** Returns the name under which the storage knows a node, even if its Node is missing or Kubernetes is down. */
+export function storageNameOf(observed: ObservedNode, { kubernetes }: ClusterObservation): string {
+  const facts = observed.reading.kind === "read" ? observed.reading.facts : undefined;
+  const registered = facts?.kubernetesName ?? findKubernetesNode(observed, kubernetes)?.name;
+  return registered ?? facts?.hostname ?? observed.node.name;
+}
+
+class InvalidObjectError extends UserError {}
+
+function openSource({ kubernetes }: StoragePorts, { now, signal }: ReadOptions): StorageSource {
+  const cache = new Map<"nodes", Promise<readonly KubernetesNode[]>>();
+  const readNodes = async () => {
+    const reading = await kubernetes.observe({ signal, podsOn: [] });
+    if (reading.kind === "read") return reading.facts.nodes;
+    throw new UserError(reading.problem.message, { code: "kubernetes_failed", hint: reading.problem.hint });
+  };
+
+  return {
+    now,
+    list: async (query, schema) => {
+      const objects = await kubernetes.resources(query, { signal });
+      return objects.map((object) => parseObject(object, schema, query));
+    },
+    podsIn: async (namespace) => {
+      const pods = await kubernetes.podsIn([namespace], { signal });
+      return pods.filter((pod) => pod.namespace === namespace);
+    },
+    readNodes: () => once(cache, "nodes", readNodes),
+  };
+}
+
+/** The error names the field, but never quotes its value. */
+function parseObject<Value>(object: unknown, schema: z.ZodMiniType<Value>, { kind }: ObjectQuery): Value {
+  const result = schema.safeParse(object);
+  if (result.success) return result.data;
+
+  const name = textField(field(object, "metadata"), "name") ?? "without a name";
+  const path = result.error.issues[0]?.path.join(".");
+  throw new InvalidObjectError(`The ${kind} ${name} has a missing or unexpected value in ${path}`, {
+    code: "kubernetes_failed",
+    hint: "Repair or delete the object. If it is valid, check whether a newer talos-chatops supports this version.",
+  });
+}
+
+/** Matches a pod's log folder, `<namespace>_<name>_<uid>`. See Kubernetes v1.34.1, pkg/kubelet/kuberuntime/helpers.go. */
+const podLogFolder = /^\/var\/log\/pods\/[^_/]+_([^_/]+)_[^_/]+$/;
+
+/** Finds the systems that have left their pods or data on the nodes. A node that can't be searched may have any. */
+async function searchNodes(
+  systems: readonly StorageSystem[],
+  problem: Problem,
+  observation: ClusterObservation,
+  { machines }: StoragePorts,
+  { nodes = [], signal }: ReadOptions,
+): Promise<Storage> {
+  if (systems.length === 0) return [];
+
+  const names = new Set(nodes);
+  const reachable = observation.nodes.filter(({ node, reading }) => names.has(node.name) && reading.kind === "read");
+  const search = async (observed: ObservedNode) => ({
+    name: storageNameOf(observed, observation),
+    folders: await machines?.folders(observed.node, { signal }).catch(ignoreUserError),
+  });
+  const searched = await pMap(reachable, search, { concurrency: 8, signal });
+
+  return systems.flatMap((system): Storage => {
+    const isTrace = (folder: string) =>
+      system.copyFolder.test(folder) || system.podName.test(podLogFolder.exec(folder)?.[1] ?? "");
+    const nodesWithout = searched.filter(({ folders }) => folders?.some(isTrace) === false).map(({ name }) => name);
+    return [{ system, kind: "unreadable", problem, nodesWithout }];
+  });
+}
