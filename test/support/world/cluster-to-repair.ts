@@ -1,13 +1,12 @@
 /** Three nodes with Longhorn, of which some are unhealthy. The repository has the config that repairs them. */
 
 import { defectsIn } from "../../../simulators/defects.ts";
-import { proposeStorageChecks } from "../../../src/cli/init/propose-storage-checks.ts";
 import { nodesNamed, upgrade } from "./lacking.ts";
-import { Longhorn } from "./longhorn.ts";
+import { Longhorn, longhornCheck } from "./longhorn.ts";
 import { operateScene } from "./operate-scene.ts";
 import { needsReboot, versionedConfig } from "./sync-configs.ts";
 
-export const { checks: storageChecks } = proposeStorageChecks(new Map([["release.yaml", "chart: longhorn"]]), []);
+export const storageChecks = [longhornCheck];
 export const schedulers = { m1: "kube-scheduler", m2: "kube-scheduler", m3: "kube-scheduler" };
 
 export interface Damage {

@@ -1,6 +1,7 @@
 /** The ports to a world. Every write is checked against the safety rules. */
 
 import { createHash } from "node:crypto";
+import { dirname } from "node:path/posix";
 import { crashLog, settingsOf } from "../../../simulators/defects.ts";
 import type { ChangeKind } from "../../../simulators/invariants/gate-watch.ts";
 import { etcdPartitionOf, partitionsOf } from "../../../simulators/talos/state/partitions.ts";
@@ -16,6 +17,7 @@ import type {
   StaticPodFacts,
 } from "../../../src/health/observation.ts";
 import type {
+  Abortable,
   ComponentProbe,
   ControllerFailure,
   KubernetesProbe,
@@ -55,7 +57,7 @@ import {
 
 export interface WorldPorts {
   readonly nodes: NodeProbe & ComponentProbe;
-  readonly machines: MachineProbe;
+  readonly machines: MachineProbe & { folders(node: Node, abortable: Abortable): Promise<readonly string[]> };
   readonly kubernetes: KubernetesProbe & ObjectProbe;
   readonly liveNodes: LiveNodes;
   readonly control: NodeControl;
@@ -151,6 +153,7 @@ export function openPorts(world: World, process: Process): WorldPorts {
           partitionsOf(configured(world, node).config).map((label) => ({ label, isDirectory: false, hasDevice: true })),
         ),
       hasEtcdData: (node) => read(() => configured(world, node).etcdData !== undefined),
+      folders: (node) => read(() => foldersOn(world, configured(world, node))),
     },
     kubernetes: {
       observe: (scope) =>
@@ -179,8 +182,12 @@ export function openPorts(world: World, process: Process): WorldPorts {
           if (world.hasApi) return world.work.leaseOf(component);
           throw failure("kubernetes_unreachable", "no API server answers");
         }),
-      // The world has no labels from a config, so there is no Node to compare them with.
-      resources: (query) => read(() => (query.kind === "Node" && query.name ? [] : world.resources(query))),
+      resources: (query) =>
+        read(() => {
+          if (!world.hasApi) throw failure("kubernetes_unreachable", "no API server answers");
+          // The world has no labels from a config, so there is no Node to compare them with.
+          return query.apiVersion === "v1" && query.kind === "Node" && query.name ? [] : world.resources(query);
+        }),
       ...objectProbe(world, read),
     },
     liveNodes: { read: (node) => read(() => readLive(world, node, process)) },
@@ -215,6 +222,14 @@ export function openPorts(world: World, process: Process): WorldPorts {
 
 type Read = <T>(answer: () => T) => Promise<T>;
 type Write = <T>(what: string, change: () => T) => Promise<T>;
+
+/** Lists the directories below /var that pods and replicated storage leave on a node, with their parents. */
+function foldersOn(world: World, one: WorldNode): readonly string[] {
+  const logs = one.pods.map(({ namespace, name, uid }) => `/var/log/pods/${namespace}_${name}_${uid}`);
+  const deepest = [...logs, ...world.storage.flatMap((system) => system.foldersOn(one))];
+  const withParents = (path: string): string[] => (path === "/var" ? [] : [...withParents(dirname(path)), path]);
+  return [...new Set(deepest.filter((path) => path.startsWith("/var/")).flatMap(withParents))];
+}
 
 function observe(world: World, node: Node): NodeReading {
   const one = world.at(node.name);
@@ -327,6 +342,7 @@ function observeKubernetes(
   const nameOf = ({ hostname, node }: WorldNode) => hostname ?? node.name;
   if (!world.hasApi) return { kind: "problem", problem: { kind: "unreachable", message: "no API server answers" } };
   world.apps.schedule();
+  world.followStorage();
   return {
     kind: "read",
     facts: {
@@ -477,6 +493,7 @@ function nodeControl(world: World, process: Process, { changing, underLock }: Wr
         world.requireGate(process, `reset ${node.name}`, node.name, "changed");
         if (graceful && one.broken.has("etcd")) throw failure("node_failed", "failed to get local etcd member ID");
         if (graceful && one.memberId !== undefined) removeMember(world, one.memberId);
+        world.wipe(one, partitions);
         if (partitions.includes(etcdPartitionOf(one.config))) one.etcdData = undefined;
         if (!reboot) return world.takeDown(one, "off");
         if (partitions.includes("STATE")) return world.takeDown(one, "maintenance");
@@ -648,6 +665,7 @@ function kubernetesControl(
 }
 
 function evict(world: World, uid: string): Eviction {
+  world.followStorage();
   const host = world.nodes.find(({ pods }) => pods.some((pod) => pod.uid === uid));
   const pod = host?.pods.find((one) => one.uid === uid);
   if (host === undefined || pod === undefined) return { kind: "gone" };
@@ -665,6 +683,9 @@ function evict(world: World, uid: string): Eviction {
 
 function terminate(world: World, uid: string): void {
   const host = world.nodes.find(({ pods }) => pods.some((pod) => pod.uid === uid));
+  const stopped = host?.pods.find((pod) => pod.uid === uid);
+  if (host !== undefined && stopped !== undefined) world.stopPod(stopped, host);
+
   const ms = host?.terminationMs;
   if (host !== undefined && ms !== undefined) {
     const grace = { seconds: ms / 1000, endsAt: world.time.now() + ms };

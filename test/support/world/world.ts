@@ -5,6 +5,7 @@ import type { InvariantRule } from "../../../simulators/invariants/cluster-invar
 import { type ChangeKind, GateWatch } from "../../../simulators/invariants/gate-watch.ts";
 import { namesPod, type ShownPlan } from "../../../simulators/invariants/listed-writes.ts";
 import { inlineManifests } from "../../../simulators/kubernetes/inline-manifests.ts";
+import { partitionsOf } from "../../../simulators/talos/state/partitions.ts";
 import type { Node } from "../../../src/desired/cluster/cluster.ts";
 import type { InstallRecord } from "../../../src/diff/install-record.ts";
 import type {
@@ -28,6 +29,7 @@ import type { Role } from "../../../src/talos/role.ts";
 import { AppScheduler } from "./app-scheduler.ts";
 import { NodeWork } from "./node-work.ts";
 import { ProxyPods } from "./proxy-pods.ts";
+import { type Disruption, type Loss, matchesQuery, type ResourceQuery, type StorageSystem } from "./storage-system.ts";
 import { TestPods } from "./test-pods.ts";
 import { VirtualTime } from "./virtual-time.ts";
 
@@ -178,6 +180,7 @@ const componentMs = 12_000;
 const podStatusMs = 15_000;
 const lateMs = 300_000;
 const leaseMs = 15_000;
+const storageTickMs = 5_000;
 export const threeAndOne = [
   { name: "m1", role: "controlplane" },
   { name: "m2", role: "controlplane" },
@@ -255,7 +258,13 @@ export class World {
   /** What a new Job will do, by the name in its manifest. */
   runsJob: (name: string) => JobScript = () => ({});
   /** The objects that the checks of the settings find. */
-  resources: (query: { readonly kind: string; readonly name?: string }) => readonly unknown[] = () => [];
+  resources: (query: ResourceQuery) => readonly unknown[] = () => [];
+  /** The stand-ins for replicated storage. See `addStorage`. */
+  readonly storage: StorageSystem[] = [];
+  /** The last copies that operations have stopped or wiped. They aren't violations, because a user can accept them. */
+  readonly losses: Loss[] = [];
+  /** Called with each loss, just before the disruption takes effect. */
+  onLoss: (loss: Loss) => void = () => undefined;
   /** What breaks on a node, such as with one Talos version. The defects of its config are added: see `defectsIn`. */
   defects: (one: WorldNode) => readonly Defect[] = () => [];
   /** The YAML of schematics, by id. Default: one without extensions. */
@@ -274,6 +283,8 @@ export class World {
   onSave: (record: OperationRecord) => void = () => undefined;
 
   readonly #byName: ReadonlyMap<string, WorldNode>;
+  /** The uids of the pods that were evicted or deleted. */
+  readonly #stopping = new Set<string>();
 
   constructor(options: WorldOptions = {}) {
     this.time = options.time ?? new VirtualTime();
@@ -402,6 +413,62 @@ export class World {
     this.#expireLease();
   }
 
+  /** Installs a storage system, which then answers the queries for its own objects. */
+  addStorage(system: StorageSystem): void {
+    if (this.storage.length === 0) this.#followStorageRegularly();
+    this.storage.push(system);
+
+    const others = this.resources;
+    this.resources = (query) => {
+      this.followStorage();
+      const lists = this.storage.map((one) => one.list(query)).filter((objects) => objects !== undefined);
+      return lists.length === 0 ? others(query) : lists.flat().filter((object) => matchesQuery(object, query));
+    };
+  }
+
+  /** Lets the storage catch up with what has happened to nodes and pods. */
+  followStorage(): void {
+    for (const system of this.storage) system.follow();
+  }
+
+  #followStorageRegularly(): void {
+    this.time.after(storageTickMs, () => {
+      this.apps.schedule();
+      this.followStorage();
+      this.#followStorageRegularly();
+    });
+  }
+
+  /** Records the last copies that an operation is about to stop or wipe. */
+  #recordLosses(one: WorldNode, disruption: Disruption): void {
+    this.followStorage();
+    for (const system of this.storage) {
+      for (const volume of system.endangeredBy(one, disruption)) {
+        const loss = { system: system.name, volume, node: one.node.name, how: disruption.how };
+        this.losses.push(loss);
+        this.onLoss(loss);
+      }
+    }
+  }
+
+  /** An operation evicts or deletes a pod. A storage daemon stops serving at once. */
+  stopPod(pod: KubernetesPod, host: WorldNode): void {
+    if (this.isStopping(pod)) return;
+    this.#recordLosses(host, { how: "evicted", pod });
+    this.#stopping.add(pod.uid);
+    this.followStorage();
+  }
+
+  isStopping({ uid }: KubernetesPod): boolean {
+    return this.#stopping.has(uid);
+  }
+
+  /** An operation wipes partitions of a node. */
+  wipe(one: WorldNode, partitions: readonly string[]): void {
+    this.#recordLosses(one, { how: "wiped", partitions });
+    for (const system of this.storage) system.wipe(one, partitions);
+  }
+
   violate(rule: WorldRule, message: string): void {
     this.violations.push({ rule, message });
   }
@@ -494,6 +561,7 @@ export class World {
   /** Swaps the hardware for a new machine in maintenance mode. */
   swapMachine(one: WorldNode, partitions: readonly string[] = []): void {
     Object.assign(one, { partitions, install: undefined, etcdData: undefined, pods: [], bootTime: one.bootTime + 1 });
+    for (const system of this.storage) system.wipe(one, partitionsOf(one.config));
     this.goDown(one, "maintenance");
   }
 
@@ -515,6 +583,7 @@ export class World {
     const couldDrain = this.hasApi && one.kubeletReady && !one.broken.has("kubelet") && !one.broken.has("node");
     this.watch.takeDown(this.workerNamed(one.node.name));
     if (phase === "down" && couldDrain) this.#checkLimit(one);
+    if (one.phase === "running") this.#recordLosses(one, { how: "down" });
     this.goDown(one, phase);
     // A restore wipes the survivors of a lost quorum.
     if (hasQuorum || one.etcdData) this.#check(one, couldDrain);
