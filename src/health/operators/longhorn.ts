@@ -354,7 +354,8 @@ function findRebuildTargets(volume: LonghornVolume, layout: Layout, hosts: Reado
 
   const canAddReplica = whyFalse("Scheduled", status.conditions) === undefined;
   const rebuilt = canAddReplica ? [...hosts] : placed;
-  const candidates = canAttach && status.robustness !== "faulted" ? rebuilt : returning;
+  const lacksReplica = healthy.length + returning.length < layout.wanted;
+  const candidates = lacksReplica && canAttach && status.robustness !== "faulted" ? rebuilt : returning;
   return candidates.filter((node) => hosts.has(node) && !healthy.includes(node));
 }
 

@@ -94,6 +94,7 @@ export function planNode(
     intent: { node, disrupts: isControlPlane && !unchanged, drains: false, leavesEtcd: false, restartsApiServer },
     unchanged,
     revertible: true,
+    restartsKubernetes: true,
     summary: summarize(changed, notRunning, to.version),
     changes: changed.map(({ image }) => image),
     restarts: changed.map(({ component }) => component),

@@ -4,6 +4,7 @@ import { findKubernetesNode } from "../../../health/kubernetes-objects.ts";
 import { canDrain, isRepair, isSoleMemberDown } from "../../../health/repair.ts";
 import { awaitGates } from "../../execution/await-gates.ts";
 import { createStepContext } from "../../execution/create-step-context.ts";
+import { createStorageGuard } from "../../execution/create-storage-guard.ts";
 import type { Execution } from "../../execution/execution.ts";
 import {
   type NodeContext,
@@ -13,7 +14,6 @@ import {
   type Verification,
 } from "../../execution/node-task.ts";
 import { showAnyWait } from "../../execution/show-any-wait.ts";
-import { createStorageGuard } from "../../execution/storage-guard.ts";
 import { hasOurCordon } from "../../rules/rollout-scope.ts";
 import { bootedSystem } from "../../state/booted-system.ts";
 import type { Write } from "../../state/node-lifecycle.ts";

@@ -11,6 +11,7 @@ export class Waiting {
   since: ReadonlyMap<string, number> = new Map();
   readonly #execution: Execution;
   #progressStep: OpenStep | undefined;
+  #shown: Wait["obstacle"] | undefined;
 
   constructor(execution: Execution) {
     this.#execution = execution;
@@ -20,8 +21,9 @@ export class Waiting {
   async during(actions: readonly Action[], anyActionEnds: Promise<void> | undefined): Promise<void> {
     const isProgress = actions.some(({ kind }) => kind !== "uncordon");
     if (isProgress) this.since = new Map();
-    // An uncordon or a revert means that the rollout has stopped waiting without success.
-    this.end({ hasFailed: actions.some(({ kind }) => kind === "uncordon" || kind === "revert") });
+    // An uncordon or a revert means that the wait has been given up, unless the revert was waiting for the storage.
+    const givesUp = ({ kind }: Action) => kind === "uncordon" || (kind === "revert" && this.#shown !== "storage_held");
+    this.end({ hasFailed: actions.some(givesUp) });
     await anyActionEnds;
   }
 
@@ -68,6 +70,7 @@ export class Waiting {
   #show(wait: Wait, { isTimed }: { readonly isTimed: boolean }): void {
     const { clock, cluster } = this.#execution;
     const deadline = isTimed ? deadlineOf(wait, this.since, cluster.operations, clock.now()) : undefined;
+    this.#shown = wait.obstacle;
     this.#progressStep ??= this.#execution.progress.open(undefined, "wait");
     this.#progressStep.detail(describeWait(wait), deadline);
   }

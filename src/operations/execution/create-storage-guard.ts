@@ -1,0 +1,32 @@
+import { splitHolds } from "../../health/storage/accepted-holds.ts";
+import { askStorage } from "../../health/storage/ask-storage.ts";
+import { describeHolds } from "../../health/storage/describe-holds.ts";
+import { departureOf, toWait } from "../rules/await-storage.ts";
+import type { Execution } from "./execution.ts";
+import type { NodeTask, NodeView } from "./node-task.ts";
+import { NodeHeld, type StorageGuard } from "./storage-guard.ts";
+
+/** Creates the guard for one node's task. Its questions include the other nodes of the batch. */
+export function createStorageGuard({ intent }: NodeTask, view: NodeView, execution: Execution): StorageGuard {
+  const { leaving, storage, observer, journal } = execution;
+  const { name } = view.node;
+  const own = departureOf(view, view.observation, intent.wipes);
+
+  return {
+    async whileLeaving(work) {
+      leaving.set(name, own);
+      await work().finally(() => leaving.delete(name));
+    },
+
+    async requireSpare() {
+      const reading = await storage.read(observer.latest() ?? view.observation, [name]);
+      const { holds } = askStorage(reading, [...new Map(leaving).set(name, own).values()]);
+      const ownHolds = holds.filter(({ node }) => node === own.node);
+      const { accepted, blocking } = splitHolds(ownHolds, journal.current().acceptedHolds);
+
+      const [summary] = describeHolds(new Map([[name, blocking]]));
+      if (summary !== undefined) throw new NodeHeld(toWait(summary));
+      return accepted.map(({ system }) => system);
+    },
+  };
+}
