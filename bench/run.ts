@@ -11,6 +11,7 @@ import { benchRecovery } from "./recovery.ts";
 import { benchScale } from "./scale.ts";
 import { benchSnapshot } from "./snapshot.ts";
 import { benchStartup } from "./startup.ts";
+import { benchStorage } from "./storage.ts";
 import { benchUpgrade } from "./upgrade.ts";
 import { benchWatch } from "./watch.ts";
 
@@ -25,6 +26,7 @@ const benches = new Map(
     upgrade: () => benchUpgrade("upgrade"),
     sync: () => benchUpgrade("sync"),
     recovery: benchRecovery,
+    storage: benchStorage,
     scale: benchScale,
     overlap: benchOverlap,
     watch: benchWatch,

@@ -105,9 +105,7 @@ describe.each(["plan", "ask", "sync"])("with `onMerge: %s`", (onMerge) => {
 
       const isMerged = new RegExp(`\`${code}\`\n>\n> Also affects .*\`${node}\``).test(comment);
       if (!isMerged) expect(comment).toContain(escapeMarkdown(message));
-      // The comment offers the confirming command once, above the warnings.
-      const advice = code === "repair_risks_data" ? hint.replace(/ To accept.*/, "") : hint;
-      expect(withoutIds(comment)).toContain(withoutIds(hintText(advice)));
+      expect(withoutIds(comment)).toContain(withoutIds(hintText(hint)));
     }
   });
 

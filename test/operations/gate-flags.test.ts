@@ -34,6 +34,7 @@ describe("the plan of a sync with a reboot", () => {
     "unhealthy-nodes": ["only becomes unhealthy"],
     "no-effect": ["doesn't verify that the change works"],
     "failing-checks": ["no check causes a rollback"],
+    "last-copy": [],
     "no-hooks": [],
     "lose-fallback": [],
     "manifest-delete": [],

@@ -16,19 +16,21 @@ const areas: Readonly<Record<string, SafetyArea>> = {
   },
   storage: {
     sources: [
-      "src/health/operators/*.ts",
-      "src/operations/{engine/gates/gate-storage,rules/awaited-refreshes,steps/wait-for-storage-status}.ts",
+      "src/health/{operators,storage}/*.ts",
+      "src/operations/{engine/gates/gate-storage,restore/gate-wiped-copies,steps/wait-for-storage-status}.ts",
+      "src/operations/{execution/create-storage-guard,rules/await-drain,rules/await-storage,rules/awaited-refreshes}.ts",
     ],
     tests: [
-      "test/operations/{longhorn,rook-ceph,unchecked-storage}.test.ts",
+      "test/operations/{longhorn,repair-with-storage,rook-ceph}.test.ts",
+      "test/{health,operations}/storage/*.test.ts",
       "test/health/{advise-on-blocked,gates/gate-budgets}.test.ts",
       "test/operations/steps/drain{,-node,-rules}.test.ts",
     ],
   },
   checks: {
     sources: [
-      "src/health/{gates/check-failure,gates/run-checks,storage-outage}.ts",
-      "src/operations/{engine/gates/gate-checks,engine/gates/gate-flags,rules/accepted-failures,rules/await-storage,rules/failing-checks}.ts",
+      "src/health/gates/{check-failure,run-checks}.ts",
+      "src/operations/{engine/gates/gate-checks,engine/gates/gate-flags,rules/accepted-failures,rules/failing-checks}.ts",
     ],
     tests: [
       "test/health/run-checks.test.ts",

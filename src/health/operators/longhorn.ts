@@ -124,8 +124,9 @@ async function readLonghorn(source: StorageSource): Promise<StorageState | undef
   const objects = await readObjects(source);
   if (objects === undefined) return undefined;
 
+  const layouts = objects.volumes.map((volume) => ({ volume, layout: layoutOf(volume, objects) }));
   // The Kubernetes Nodes only matter for a rebuild.
-  const isWhole = objects.volumes.every((volume) => countMissing(volume, layoutOf(volume, objects)) === 0);
+  const isWhole = layouts.every(({ volume, layout }) => countMissing(volume, layout) === 0);
   const inService = isWhole ? [] : (await source.readNodes()).filter((node) => node.ready && !node.unschedulable);
   const names = new Set(inService.map(({ name }) => name));
   const usableDisks = objects.disks.filter(({ node, isUsed, problem }) => {
@@ -133,7 +134,7 @@ async function readLonghorn(source: StorageSource): Promise<StorageState | undef
   });
   const hosts = new Set(usableDisks.map(({ node }) => node));
 
-  const described = objects.volumes.map((volume) => describeVolume(volume, hosts, objects));
+  const described = layouts.map(({ volume, layout }) => describeVolume(volume, layout, hosts, objects));
   const faulted = objects.volumes.filter(({ status }) => status.robustness === "faulted");
   return {
     volumes: described.map(({ volume }) => volume),
@@ -289,8 +290,8 @@ function countMissing({ status }: LonghornVolume, layout: Layout): number {
 }
 
 /** @param hosts the nodes on which Longhorn can rebuild a replica */
-function describeVolume(object: LonghornVolume, hosts: ReadonlySet<string>, objects: Longhorn) {
-  const layout = withoutContradiction(object, layoutOf(object, objects));
+function describeVolume(object: LonghornVolume, reported: Layout, hosts: ReadonlySet<string>, objects: Longhorn) {
+  const layout = withoutContradiction(object, reported);
   const { copies, neededCopies, wanted } = layout;
   const isSingle = wanted <= neededCopies || (objects.hasOneNode && listHealthy(layout).length >= wanted);
   const isDetached = object.status.state === "detached";
@@ -328,9 +329,11 @@ function summarize({ metadata, status }: LonghornVolume, layout: Layout): string
   const healthy = listHealthy(layout);
   const state = status.state && status.state !== "attached" ? ` is ${status.state}, and` : "";
   const places = healthy.length === 0 ? "" : `, on ${shortList(healthy, 5)}`;
+  const unconfirmed = layout.copies.filter((copy) => copy.state === "unconfirmed").map(({ node }) => node);
+  const doubt = unconfirmed.length === 0 ? "" : `, and Longhorn can't confirm the data on ${shortList(unconfirmed, 5)}`;
   const unscheduled = whyFalse("Scheduled", status.conditions);
   const reason = unscheduled === undefined ? "" : ` (${unscheduled})`;
-  return `${title}${state} has ${healthy.length} of ${layout.wanted} healthy replicas${places}${reason}`;
+  return `${title}${state} has ${healthy.length} of ${layout.wanted} healthy replicas${places}${doubt}${reason}`;
 }
 
 /**

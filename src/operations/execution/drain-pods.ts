@@ -67,9 +67,9 @@ export interface Drained {
   readonly remaining: readonly RemainingPod[];
 }
 
-/** Summarizes a finished drain: `3 pods evicted; deleted after the timeout: media/db`. */
+/** Summarizes a finished drain: `3 pods evicted; deleted while blocked: media/db`. */
 export function describeDrained({ evicted, deleted, remaining }: Drained): string {
   const stuck = remaining.filter(({ why }) => why === "stuck");
   const count = `${plural(evicted.length, "pod")} evicted`;
-  return [count, ...listPods("deleted after the timeout", deleted), ...listPods("stuck terminating", stuck)].join("; ");
+  return [count, ...listPods("deleted while blocked", deleted), ...listPods("stuck terminating", stuck)].join("; ");
 }

@@ -57,7 +57,7 @@ export function toWait({ system, message, evidence, hint, holds }: HoldSummary, 
   return {
     obstacle: "storage_held",
     subject: `${system.name} ${holds[0]?.kind}`,
-    message: evidence.length > 1 ? `${message}, in ${evidence.length} cases` : message,
+    message: evidence.length > 1 ? `${message} (${evidence.length} reasons)` : message,
     evidence: evidence[0],
     hint: [hint, offerLastCopy(command)].filter(Boolean).join(" "),
   };

@@ -234,6 +234,8 @@ describe("KubernetesControl.evict()", () => {
   });
 });
 
+const guards = { holdLock, requireSpare: async () => [] };
+
 describe("drainNode()", () => {
   test("fails over when a control plane node goes down", async () => {
     const { control, podOf, clock, machine, kubernetes } = await scene([deployment("web", 6)]);
@@ -244,7 +246,7 @@ describe("drainNode()", () => {
       stop();
       machine("talos-m01").become({ power: "off", kubeletRunning: false });
     });
-    const { evicted } = await drainNode(node, { control, clock, holdLock, seconds: 300 }, abortable);
+    const { evicted } = await drainNode(node, { control, clock, ...guards, seconds: 300 }, abortable);
     expect(evicted.length).toBeGreaterThan(0);
   });
 
@@ -254,7 +256,7 @@ describe("drainNode()", () => {
     await control.cordon(node, mark, abortable);
     const message = "etcdserver: request timed out";
     const repair = kubernetes.addFault({ kind: "error", code: 500, message, resources: ["pods/eviction"] });
-    const { evicted } = await drainNode(node, { control, clock, holdLock, seconds: 300, onDetail: repair }, abortable);
+    const { evicted } = await drainNode(node, { control, clock, ...guards, seconds: 300, onDetail: repair }, abortable);
     expect(evicted).toContainEqual({ namespace, name });
   });
 
@@ -263,7 +265,7 @@ describe("drainNode()", () => {
     const pod = await podOf("web");
     kubernetes.holdPod("default", pod.name);
     await control.cordon(pod.node, mark, abortable);
-    await expect(drainNode(pod.node, { control, clock, holdLock, seconds: 60 }, abortable)).rejects.toMatchObject({
+    await expect(drainNode(pod.node, { control, clock, ...guards, seconds: 60 }, abortable)).rejects.toMatchObject({
       code: "drain_blocked",
     });
     expect(kubernetes.log.writes.filter(({ verb }) => verb.startsWith("delete"))).toEqual([]);
@@ -279,7 +281,7 @@ describe("drainNode() with CloudNativePG v1.30.0", () => {
     const reading = await probe.observe(abortable);
     const budgets = reading.kind === "read" ? reading.facts.budgets : [];
     await control.cordon(node, mark, abortable);
-    return { kubernetes, drain: () => drainNode(node, { control, clock, holdLock, budgets, seconds: 120 }, abortable) };
+    return { kubernetes, drain: () => drainNode(node, { control, clock, ...guards, budgets, seconds: 120 }, abortable) };
   }
 
   test.each([

@@ -1,6 +1,5 @@
 import { describe, expect, it, vi } from "vitest";
 import type { Cluster } from "../../../src/desired/cluster/cluster.ts";
-import { longhorn } from "../../../src/health/operators/longhorn.ts";
 import { findHold } from "../../../src/operations/on-merge/find-hold.ts";
 import type { FleetReport } from "../../../src/operations/on-merge/merge-ports.ts";
 import type { LockState } from "../../../src/operations/ports/cluster-lock.ts";
@@ -389,10 +388,8 @@ describe("a soak", () => {
 
   it("waits for a degraded Longhorn volume in staging, without starting again", async () => {
     const fleet = await soaking();
-    const { cluster, world } = fleet.at("staging");
-    const storage = new Longhorn(world);
+    const storage = new Longhorn(fleet.at("staging").world);
     storage.status = { robustness: "degraded" };
-    Object.assign(cluster, { checks: [longhorn.storage?.check] });
     await fleet.run(120);
     expectHeld(fleet, "storage");
 

@@ -39,7 +39,7 @@ const symptomRows = {
   controller_backing_off: ["backing-off", "pause"],
 } as const satisfies Partial<Record<ObstacleName, readonly [Symptom["kind"], string]>>;
 
-/** A gate reports one of these codes. */
+/** A gate reports one of these codes. The storage has its own limits, which start-next.test.ts covers. */
 const codeRows = {
   check_false: ["check_false check_matches_nothing", "starts, pause at once"],
   apps_missing: ["apps_missing", "starts, pause after 15 min"],
@@ -56,7 +56,7 @@ const codeRows = {
     "etcd_unreadable kubernetes_unreachable kubernetes_unreadable node_unreachable unreachable upgrader_unreadable",
     "refused, pause after 15 min",
   ],
-} as const satisfies Record<Exclude<ObstacleName, keyof typeof symptomRows>, readonly [string, string]>;
+} as const satisfies Record<Exclude<ObstacleName, keyof typeof symptomRows | "storage_held">, readonly [string, string]>;
 
 const names = ["c-w1", "c-m1"];
 const settings = toOperations(undefined);

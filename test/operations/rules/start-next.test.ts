@@ -3,8 +3,8 @@
 import { describe, expect, it } from "vitest";
 import { toOperations } from "../../../src/desired/cluster/operation-settings.ts";
 import type { AppStatus } from "../../../src/health/apps/read-app-statuses.ts";
-import { toFailure } from "../../../src/health/gates/check-failure.ts";
 import type { NodeIntent } from "../../../src/health/intent.ts";
+import { storageSystems } from "../../../src/health/operators/table.ts";
 import { canRunChecks, outdatesChecks } from "../../../src/operations/rules/failing-checks.ts";
 import { kindOfChange } from "../../../src/operations/rules/kind-of-change.ts";
 import { findNext } from "../../../src/operations/rules/order-work.ts";
@@ -19,7 +19,7 @@ import { type RolloutJournal, toScope } from "../../../src/operations/rules/roll
 import { startNext } from "../../../src/operations/rules/start-next.ts";
 import type { NodeEvent } from "../../../src/operations/state/node-lifecycle.ts";
 import type { Reason } from "../../../src/operations/state/operation.ts";
-import { type NodeRecord, resumeSeconds } from "../../../src/operations/state/operation-record.ts";
+import { resumeSeconds } from "../../../src/operations/state/operation-record.ts";
 import type { TaskStatus } from "../../../src/operations/state/planned-task.ts";
 import { before, begin, complete, entryAfter, write } from "../../support/entry-after.ts";
 import { emptyJournal, withCheckBaseline } from "../../support/journals.ts";
@@ -50,7 +50,6 @@ interface Case {
   readonly verified?: number;
   readonly runnerNode?: string;
   readonly repairs?: readonly string[];
-  readonly checksStorage?: boolean;
   readonly withoutLock?: boolean;
   readonly allow?: readonly ["failing-checks"];
   readonly journal?: Partial<RolloutJournal>;
@@ -80,7 +79,7 @@ function scopeFor(one: Case) {
   const sync = { ...intent("sync", nodes, { withoutLock, allow }), repairs };
   const tasks = nodes.map((node) => ({ intent: node, summary: "", unchanged: unchanged.includes(node.node.name) }));
   const settings = toOperations({ maxUnavailable });
-  const plan = { tasks, runnerNode, intent: sync, settings, owned: new Set(names), checksStorage: one.checksStorage };
+  const plan = { tasks, runnerNode, intent: sync, settings, owned: new Set(names) };
 
   const entries = names.map((name) => entryAfter(name, name === "c-w1" ? events : []));
   const verifiedCountByKind = Object.fromEntries(tasks.map((task) => [kindOfChange(task), verified]));
@@ -165,90 +164,43 @@ function bootedAt(bootTime: number): Case {
   return { ...checksDidNotRun, events: afterReboot.events, cluster: { ...drained, facts: { "c-w1": { bootTime } } } };
 }
 
-function lastReplicaOn(node: string): FailedCheck {
-  const cause = { kind: "fault", text: "the last replica", hint: undefined, keys: [], ids: [node], node } as const;
-  return { ...failedCheck, ...toFailure(failedCheck.check, [cause]) };
+/** A volume has its only healthy copy on this node. Another copy may be being rebuilt on c-w3. */
+function lastCopyOn(node: string, recoversOn = ["c-w3"]): Case {
+  const copies = [{ node, state: "healthy" } as const];
+  const volume = { id: "v", summary: "", advice: "", neededCopies: 1, isSingle: false, staleness: [] };
+  const state = { volumes: [{ ...volume, copies, recoversOn }], faults: [] };
+  return { state: { storage: storageSystems.slice(0, 1).map((system) => ({ system, kind: "read", state })) } };
 }
 
-const failedStorage: FailedCheck = {
-  ...failedCheck,
-  check: { apiVersion: "ceph.rook.io/v1", kind: "CephCluster", expr: "status.ceph.ok" },
-};
-
-/** c-w1 is unhealthy but still runs pods, and the journal has this entry for c-w2. */
-function repairAfter(previous: NodeRecord): Case {
-  return {
-    repairs: ["c-w1"],
-    checksStorage: true,
-    cluster: { facts: { "c-w1": { ready: false } } },
-    journal: { nodes: names.map((name) => (name === "c-w2" ? previous : entryAfter(name, []))) },
-    state: { failedChecks: [failedStorage] },
-  };
-}
-const secondRepair = repairAfter(entryAfter("c-w2", [begin, write("reboot"), complete]));
-
-function repairAfterTakeover(lastDisruptedNode: string): Case {
-  return { ...secondRepair, journal: { carryover: { ...withCheckBaseline([]), lastDisruptedNode } } };
-}
+const held = lastCopyOn("c-w1");
+const graceIsOver = { state: { waitingSince: new Map([["drain", 0]]) }, now: hourMs };
 
 const tables: Readonly<Record<string, readonly Row<string>[]>> = {
   "if the checks didn't run": [
     { name: "holds a reboot", ...checksDidNotRun, expected: "wait no_answer" },
     { name: "holds a config", ...checksDidNotRun, ...withoutReboot, expected: "wait no_answer" },
   ],
-  "with a volume's last replica": [
-    { name: "holds its node", state: { failedChecks: [lastReplicaOn("c-w1")] }, expected: "wait check_false" },
-    { name: "starts another node", state: { failedChecks: [lastReplicaOn("c-w2")] }, expected: "change c-w1" },
+  "with a volume's last copy": [
+    { name: "holds its node", ...held, expected: "wait storage_held" },
+    { name: "starts another node", ...lastCopyOn("c-w2"), expected: "change c-w1" },
+    { name: "pauses at once if nothing recovers", ...lastCopyOn("c-w1", []), expected: "pause waiting" },
+    { name: "uncordons its node", ...held, cluster: drained, expected: "uncordon c-w1" },
+    { name: "starts a config", ...held, ...withoutReboot, expected: "change c-w1" },
+    { name: "holds a fix", ...held, ...fix, expected: "wait storage_held" },
+    { name: "holds a revert", ...held, ...gitRevert, expected: "wait storage_held" },
+    { name: "holds an automatic revert", ...held, work: { isAutomaticRevert: true }, expected: "wait storage_held" },
+    {
+      name: "holds a repair",
+      ...held,
+      repairs: ["c-w1"],
+      cluster: { facts: { "c-w1": { ready: false } } },
+      expected: "wait storage_held",
+    },
   ],
-  "for a repair after another node's change": [
-    { name: "waits for the storage after a reboot", ...secondRepair, expected: "wait check_false" },
-    {
-      name: "waits for the storage after an earlier round",
-      ...repairAfter({ ...entryAfter("c-w2", []), changedEarlier: true }),
-      expected: "wait check_false",
-    },
-    {
-      name: "starts after a config without a reboot",
-      ...repairAfter(entryAfter("c-w2", [begin, write("apply"), complete])),
-      expected: "change c-w1",
-    },
-    { name: "waits after a taken-over reboot", ...repairAfterTakeover("c-w2"), expected: "wait check_false" },
-    { name: "starts if its own node rebooted last", ...repairAfterTakeover("c-w1"), expected: "change c-w1" },
-    {
-      name: "waits for a kubelet that has failed since the plan, although the storage is healthy",
-      ...secondRepair,
-      ...repair,
-      state: {},
-      expected: "wait no_answer",
-    },
-    {
-      name: "waits for a Kubernetes API that has gone down since the plan",
-      ...secondRepair,
-      ...repairInOutage,
-      state: {},
-      expected: "wait no_answer",
-    },
-    {
-      name: "starts a node that couldn't be drained in the plan either",
-      ...secondRepair,
-      ...repair,
-      journal: { ...secondRepair.journal, digestParts: { "undrainable/c-w1": "" } },
-      expected: "change c-w1",
-    },
-    { name: "waits if the checks didn't run", ...secondRepair, ...checksDidNotRun, expected: "wait no_answer" },
-    {
-      name: "starts without a storage check, even if the checks didn't run",
-      ...secondRepair,
-      ...checksDidNotRun,
-      checksStorage: false,
-      expected: "change c-w1",
-    },
-    {
-      name: "starts an automatic revert",
-      ...secondRepair,
-      work: { isAutomaticRevert: true },
-      expected: "change c-w1",
-    },
+  "for a repair that can't drain": [
+    { name: "waits for a kubelet that may be restarting", ...repair, expected: "wait no_answer" },
+    { name: "waits for a Kubernetes API that may be restarting", ...repairInOutage, expected: "wait no_answer" },
+    { name: "starts once the kubelet has stayed down", ...repair, ...graceIsOver, expected: "change c-w1" },
   ],
   "for a node that was left drained": [
     { name: "uncordons it for the checks", ...checksDidNotRun, cluster: drained, expected: "uncordon c-w1" },
@@ -449,7 +401,13 @@ const tables: Readonly<Record<string, readonly Row<string>[]>> = {
       state: { ...jobsAreDue, failedChecks: [failedCheck] },
       expected: "change c-w1",
     },
-    { name: "skips them for a repair", ...repair, state: jobsAreDue, expected: "change c-w1" },
+    {
+      name: "skips them for a repair",
+      ...repair,
+      ...graceIsOver,
+      state: { ...jobsAreDue, ...graceIsOver.state },
+      expected: "change c-w1",
+    },
   ],
   "with maxUnavailable: 2": [
     { name: "starts two workers", ...inBatch, expected: "change c-w1, change c-w2" },

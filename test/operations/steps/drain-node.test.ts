@@ -25,6 +25,7 @@ function scene(pods: readonly KubernetesPod[], options: FakePodOptions = {}) {
         control: fake.control,
         clock,
         holdLock: async () => undefined,
+        requireSpare: async () => [],
         seconds: 300,
         onDetail: (text) => details.push(text),
         ...ports,

@@ -185,6 +185,8 @@ export function openPorts(world: World, process: Process): WorldPorts {
       resources: (query) =>
         read(() => {
           if (!world.hasApi) throw failure("kubernetes_unreachable", "no API server answers");
+          // A cluster only has the kinds of a storage system if it is installed.
+          if (world.storage.length === 0 && /^(longhorn\.io|ceph\.rook\.io)\//.test(query.apiVersion)) return [];
           // The world has no labels from a config, so there is no Node to compare them with.
           return query.apiVersion === "v1" && query.kind === "Node" && query.name ? [] : world.resources(query);
         }),

@@ -252,6 +252,8 @@ function describeDeletions(openServer: OpenServer): void {
 }
 
 /** Lets the kubelets work while the drain waits. Only `isCounting` makes its deadline come nearer. */
+const requireSpare = async () => [];
+
 function drain(scene: TestNamespace & { readonly node: string }, isCounting: boolean, onWait = async () => {}) {
   let now = 0;
   const sleep = async (ms: number) => {
@@ -261,7 +263,7 @@ function drain(scene: TestNamespace & { readonly node: string }, isCounting: boo
     now += ms;
   };
   const seconds = isCounting ? 10 : Number.POSITIVE_INFINITY;
-  const ports = { control: scene.control, clock: { now: () => now, sleep }, holdLock, seconds };
+  const ports = { control: scene.control, clock: { now: () => now, sleep }, holdLock, requireSpare, seconds };
   return scene.control.cordon(scene.node, mark, abortable).then(() => drainNode(scene.node, ports, abortable));
 }
 
