@@ -30,6 +30,5 @@ export const notRun: readonly (readonly [lines: RegExp, reason: string])[] = [
   [/ rescued\b/, "they need talosctl and the files of a real etcd"],
   [/^npm (run|sbom|exec -- node script\.ts)$/, "they describe npm, and name no real script"],
   [/,u-local /, "the simulated nodes have no user volumes"],
-  [/ @plan-\w+$/, "the ID only fits one plan; test/operations/confirm-repair.test.ts follows such commands"],
   [/^\/talos (upgrde all|approve)$/, "a deliberate typo, and a command's name in a sentence"],
 ];
