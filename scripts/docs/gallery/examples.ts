@@ -18,6 +18,7 @@ import { renderProgress } from "../../../src/report/operation/render-progress.ts
 import { renderComment } from "../../../src/report/plan/render-comment.ts";
 import { renderReadiness } from "../../../src/report/render-readiness.ts";
 import { inspect } from "../../../test/support/world/inspect.ts";
+import { Rook } from "../../../test/support/world/rook.ts";
 import { changing, revision, runCommand, startCluster } from "./example-cluster.ts";
 
 export interface Example {
@@ -65,12 +66,10 @@ export async function scheduled(): Promise<Example> {
 }
 
 export async function paused(): Promise<Example> {
-  const check = `{ apiVersion: ceph.rook.io/v1, kind: CephCluster, expr: "status.ceph.health == 'HEALTH_OK'" }`;
-  const scene = await startCluster({ settings: `    checks: [${check}]\n` });
-  const details = { MON_DISK_LOW: { message: "mon b is low on available space", severity: "HEALTH_WARN" } };
-  const ceph = { metadata: { name: "rook-ceph" }, status: { ceph: { health: "HEALTH_WARN", details } } };
-  scene.world.resources = ({ kind }) => (kind === "CephCluster" ? [ceph] : []);
-  return runCommand(scene, "sync");
+  const scene = await startCluster();
+  new Rook(scene.world).crashed.add("talos-m03");
+  await scene.world.time.elapse(120_000);
+  return runCommand(scene, "upgrade talos-m02");
 }
 
 export async function failed(): Promise<Example> {

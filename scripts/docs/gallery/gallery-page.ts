@@ -22,7 +22,11 @@ const sections: readonly Section[] = [
     "If you have a maintenance window, a sync that reboots nodes waits for the window to open.",
     examples.scheduled,
   ],
-  ["Paused", "If a health check keeps failing, the operation pauses before it changes the next node.", examples.paused],
+  [
+    "Paused",
+    "If your storage or a health check doesn't recover, the operation pauses before it changes the next node.",
+    examples.paused,
+  ],
   [
     "Failed",
     "If a node doesn't come back, the operation stops and leaves the remaining nodes unchanged.",
