@@ -17,7 +17,11 @@ const names = ["m1", "m2", "m3"];
 /** `recordedSeconds` is the same upgrade at commit 1dfb6275, with the storage's check in the settings. */
 const systems = [
   { name: "Longhorn", install: (world: World) => new Longhorn(world), recordedSeconds: 696 },
-  { name: "Ceph", install: (world: World) => new Rook(world, 60, "rook-ceph", { monNodes: names }), recordedSeconds: 361 },
+  {
+    name: "Ceph",
+    install: (world: World) => new Rook(world, 60, "rook-ceph", { monNodes: names }),
+    recordedSeconds: 361,
+  },
 ];
 
 const budgetMs = 200;

@@ -10,7 +10,8 @@ export const storageCodes = {
   },
   storage_unreadable: {
     areas: ["Kubernetes"],
-    severity: "error in `health` and while Kubernetes is down; otherwise an operation [waits](../guides/storage.md)",
+    severity:
+      "error in `health`, in `restore` and while Kubernetes is down; otherwise an operation [waits](../guides/storage.md)",
     when: "the storage can't be read, or its status is outdated",
     fix: "Repair Kubernetes or the storage's operator. To accept the risk, use `--allow last-copy`.",
   },

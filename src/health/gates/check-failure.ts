@@ -95,9 +95,13 @@ export function filterCauses<Failure extends CheckFailure>(
   });
 }
 
+/** Checks whether a check is one of ours, and not from the settings. Only those select no Kubernetes objects. */
+export const isBuiltIn = ({ apiVersion }: HealthCheck): boolean => apiVersion === "";
+
 /** Names a check without its article: `check "No backup is running"`, `DaemonSet check`. */
-export function checkTitle({ description, kind, name, namespace }: HealthCheck): string {
-  if (description !== undefined) return `check ${JSON.stringify(description)}`;
+export function checkTitle(check: HealthCheck): string {
+  const { description, kind, name, namespace } = check;
+  if (description !== undefined) return `${isBuiltIn(check) ? "built-in " : ""}check ${JSON.stringify(description)}`;
   const place = [namespace, name].filter((part) => part !== undefined).join("/");
   return place === "" ? `${kind} check` : `check of ${kind} ${place}`;
 }

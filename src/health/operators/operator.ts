@@ -43,7 +43,7 @@ export interface StorageSystem {
   readonly isCoveredBy: (check: HealthCheck) => boolean;
   /** Set if the operator only updates the status at an interval. */
   readonly refresh?: {
-    /** Completes "waiting" in a progress message. */
+    /** The progress message of the wait. */
     readonly awaited: string;
     /** The average wait for the next refresh with the operator's default settings. */
     readonly typicalSeconds: number;

@@ -38,7 +38,7 @@ export const rook: Operator = {
     copyFolder: /\/mon-[a-z]+\/data$/,
     recoverySeconds: 1800,
     isCoveredBy: ({ kind, expr }) => kind === "CephCluster" && expr.includes("ceph"),
-    refresh: { awaited: "for Rook to refresh Ceph's status", typicalSeconds: defaultIntervalSeconds / 2 },
+    refresh: { awaited: "waiting for Rook to refresh Ceph's status", typicalSeconds: defaultIntervalSeconds / 2 },
   },
 };
 
@@ -358,7 +358,7 @@ function describeDown(noun: string, daemons: readonly Daemon[], codes: readonly 
   const nodes = [...new Set(daemons.filter(isDown).map(({ node }) => node))];
   const running = `${daemons.filter((daemon) => !isDown(daemon)).length} of ${daemons.length} ${noun} are running`;
   const places = nodes.length === 0 ? "" : `, but not on ${shortList(nodes, 5)}`;
-  return `${running}${places}${codes.length === 0 ? "" : ` (${codes.join(", ")})`}`;
+  return `${running}${places}${codes.length === 0 ? "" : `, and Ceph reports ${codes.join(", ")}`}`;
 }
 
 /**

@@ -15,10 +15,10 @@ export interface HoldSummary extends Pick<GateFinding, "code" | "message" | "evi
 /** The kinds of hold, the most serious first. */
 const messages: Readonly<Record<Hold["kind"], (system: string, nodes: string) => string>> = {
   "last-copy": (system, nodes) => `${system} can't spare ${nodes}, because too few healthy copies would be left`,
-  fault: (system, nodes) => `${system} can't spare ${nodes}, because it has lost a disk on another node`,
-  recovering: (system, nodes) => `${system} can't spare ${nodes}, because it is still rebuilding copies`,
-  outdated: (system, nodes) => `Cannot tell whether ${system} can spare ${nodes}, because its status is outdated`,
-  unreadable: (system, nodes) => `Cannot tell whether ${system} can spare ${nodes}, because it can't be read`,
+  fault: (system, nodes) => `${system} can't spare ${nodes}, because another node has lost a disk`,
+  recovering: (system, nodes) => `${system} can't spare ${nodes}, because copies are still being rebuilt`,
+  outdated: (system, nodes) => `Cannot tell whether ${system} can spare ${nodes}, because the status is outdated`,
+  unreadable: (system, nodes) => `Cannot tell whether ${system} can spare ${nodes}, because the storage can't be read`,
 };
 
 /**

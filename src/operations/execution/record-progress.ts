@@ -8,7 +8,7 @@ import type { NodeProgress, OperationProgress, Reason, StepName, StepProgress } 
 import { isLateWarning } from "../state/operation.ts";
 import { trackTimeLeft } from "./track-time-left.ts";
 
-/** Sets the progress text of the current step. A wait also gives its `deadline`, in Unix milliseconds. */
+/** Sets the progress text of the current step. A wait also gives its `deadline` in Unix milliseconds, or Infinity. */
 export type Detail = (text: string, deadline?: number) => void;
 
 /** Adds steps and messages to the display. It is write-only, so that no decision can depend on the display. */
@@ -74,6 +74,7 @@ export function recordProgress(
 
   const open = (node: string | undefined, name: StepName): OpenStep => {
     let currentStep: StepProgress = { name, state: "running", startedAt: clock.now() };
+    let isWaiting = false;
     changeSteps(node, (steps) => [...steps, currentStep]);
     const replaceStep = (next: StepProgress) => {
       const before = currentStep;
@@ -82,13 +83,15 @@ export function recordProgress(
     };
 
     return {
-      detail: (detail, deadline) => {
+      detail: (detail, endsAt) => {
+        isWaiting = endsAt !== undefined;
+        const deadline = Number.isFinite(endsAt) ? endsAt : undefined;
         const isNew = detail !== currentStep.detail || deadline !== currentStep.deadline;
         if (isNew && currentStep.state === "running") replaceStep({ ...currentStep, detail, deadline });
       },
       end: (state = "done") => {
         const { deadline, ...step } = currentStep;
-        const isWaitOver = state === "done" && deadline !== undefined;
+        const isWaitOver = state === "done" && isWaiting;
         replaceStep({ ...step, state, endedAt: clock.now(), detail: isWaitOver ? undefined : step.detail });
       },
     };

@@ -1,6 +1,7 @@
 /** Turns a wait that times out into a pause. A paused operation never leaves a node cordoned. */
 
 import type { HealthCheck, OperationSettings } from "../../desired/cluster/cluster.ts";
+import { isBuiltIn } from "../../health/gates/check-failure.ts";
 import { revertHint } from "../../health/repair.ts";
 import type { ErrorCode } from "../../shared/errors.ts";
 import { isUnfinishedAfterCordon, mayBeCordoned } from "../state/node-attempt.ts";
@@ -29,7 +30,8 @@ export function waitOrPause(waits: readonly Wait[], scope: RolloutScope, now: nu
   const limit = describeTimeout(overdue, seconds, keptChanging);
 
   const hasFlagFailed = keptChanging && isForCheck(overdue) && acceptsFailures(scope.plan.intent.consents);
-  const hint = hasFlagFailed ? removeCheckHint : overdue.hint;
+  const isRemovable = overdue.check === undefined || !isBuiltIn(overdue.check);
+  const hint = hasFlagFailed && isRemovable ? removeCheckHint : overdue.hint;
   const reason = timeoutReason({ message: `${describeWait(overdue)}. ${limit}`, hint, log: overdue.log });
   const decision = pause(reason, scope, overdue.check);
   return decision.kind === "pause" ? { ...decision, wait: overdue } : decision;

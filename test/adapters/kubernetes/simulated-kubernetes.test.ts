@@ -281,7 +281,10 @@ describe("drainNode() with CloudNativePG v1.30.0", () => {
     const reading = await probe.observe(abortable);
     const budgets = reading.kind === "read" ? reading.facts.budgets : [];
     await control.cordon(node, mark, abortable);
-    return { kubernetes, drain: () => drainNode(node, { control, clock, ...guards, budgets, seconds: 120 }, abortable) };
+    return {
+      kubernetes,
+      drain: () => drainNode(node, { control, clock, ...guards, budgets, seconds: 120 }, abortable),
+    };
   }
 
   test.each([

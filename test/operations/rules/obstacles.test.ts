@@ -56,7 +56,10 @@ const codeRows = {
     "etcd_unreadable kubernetes_unreachable kubernetes_unreadable node_unreachable unreachable upgrader_unreadable",
     "refused, pause after 15 min",
   ],
-} as const satisfies Record<Exclude<ObstacleName, keyof typeof symptomRows | "storage_held">, readonly [string, string]>;
+} as const satisfies Record<
+  Exclude<ObstacleName, keyof typeof symptomRows | "storage_held">,
+  readonly [string, string]
+>;
 
 const names = ["c-w1", "c-m1"];
 const settings = toOperations(undefined);

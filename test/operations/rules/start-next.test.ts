@@ -172,7 +172,8 @@ function lastCopyOn(node: string, recoversOn = ["c-w3"]): Case {
   return { state: { storage: storageSystems.slice(0, 1).map((system) => ({ system, kind: "read", state })) } };
 }
 
-const held = lastCopyOn("c-w1");
+const alone = { unchanged: names.slice(1) };
+const held = { ...alone, ...lastCopyOn("c-w1") };
 const graceIsOver = { state: { waitingSince: new Map([["drain", 0]]) }, now: hourMs };
 
 const tables: Readonly<Record<string, readonly Row<string>[]>> = {
@@ -183,7 +184,8 @@ const tables: Readonly<Record<string, readonly Row<string>[]>> = {
   "with a volume's last copy": [
     { name: "holds its node", ...held, expected: "wait storage_held" },
     { name: "starts another node", ...lastCopyOn("c-w2"), expected: "change c-w1" },
-    { name: "pauses at once if nothing recovers", ...lastCopyOn("c-w1", []), expected: "pause waiting" },
+    { name: "lets another worker go first", ...lastCopyOn("c-w1"), expected: "change c-w2" },
+    { name: "pauses at once if nothing recovers", ...alone, ...lastCopyOn("c-w1", []), expected: "pause waiting" },
     { name: "uncordons its node", ...held, cluster: drained, expected: "uncordon c-w1" },
     { name: "starts a config", ...held, ...withoutReboot, expected: "change c-w1" },
     { name: "holds a fix", ...held, ...fix, expected: "wait storage_held" },

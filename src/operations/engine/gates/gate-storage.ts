@@ -88,7 +88,7 @@ function describeWait(summary: HoldSummary, { prepared }: ExecutablePlan): GateF
   const { code, message, evidence, hint, holds, nodes } = summary;
   const effect = holds.every(({ mayClear }) => mayClear)
     ? "The operation waits for the storage before it takes such a node down, and pauses if the wait times out."
-    : "The operation pauses before it takes such a node down, unless the storage has recovered by then.";
+    : "The operation pauses before it takes such a node down, unless that has changed by then.";
   // Only the advice is redacted as live text. The rest has node names, which a pull request can choose.
   const advice = hint && prepared.redactor.liveText(hint);
   return {
@@ -121,7 +121,7 @@ function gateSingleCopies(planned: readonly PlannedDeparture[], plan: Executable
     const volumes = plural(evidence.length, "volume");
     const { system, advice: hint } = group[0] ?? {};
     if (hint === undefined) {
-      const message = `${system?.name} has only one copy of ${volumes}, which is unavailable while its node is down`;
+      const message = `${volumes} of ${system?.name} will be unavailable while the node with the only copy is down`;
       return { code: "storage_single_copy", severity: "info", message, evidence };
     }
 
