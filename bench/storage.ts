@@ -59,7 +59,8 @@ async function benchAnswer(volumes: number, limitMs: number): Promise<boolean> {
 
   const { signal } = new AbortController();
   const { access } = memoryPorts(world);
-  const observation = await observeCluster(nodesNamed(...names), access, { signal });
+  const nodes = world.nodes.map(({ node }) => node);
+  const observation = await observeCluster(nodes, access, { signal });
   const ports = recordAnswers(world, access.kubernetes);
   const node = observation.kubernetes.kind === "read" ? observation.kubernetes.facts.nodes[0]?.name : undefined;
   assert(node !== undefined);

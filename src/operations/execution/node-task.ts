@@ -11,7 +11,7 @@ import type { Abortable, ComponentProbe } from "../../health/probes.ts";
 import { UserError } from "../../shared/errors.ts";
 import type { Helmfile } from "../ports/helmfile.ts";
 import type { KubernetesControl } from "../ports/kubernetes-control.ts";
-import type { NodeControl, PowerControl } from "../ports/node-control.ts";
+import type { StepControl } from "../ports/node-control.ts";
 import type { SnapshotStore } from "../ports/snapshot-store.ts";
 import type { Write } from "../state/node-lifecycle.ts";
 import type { StepName, WriteStep } from "../state/operation.ts";
@@ -36,7 +36,7 @@ export interface ExecutionPorts {
   readonly redactJobText: (lines: readonly string[], abortable: Abortable) => Promise<JobText>;
   readonly machines: MachineProbe;
   readonly liveNodes: LiveNodes;
-  readonly nodeControl: Omit<NodeControl, keyof PowerControl>;
+  readonly nodeControl: StepControl;
   readonly power: SealedPower;
   readonly kubernetesControl: KubernetesControl;
   readonly openHelmfile: () => Promise<Helmfile>;

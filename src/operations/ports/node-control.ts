@@ -113,3 +113,10 @@ export interface NodeControl {
 
 /** The calls that take a node down. Only `disruptNode` hands them to a task, after it has asked the storage. */
 export type PowerControl = Pick<NodeControl, "reboot" | "reset" | "rollback" | "shutdown" | "upgradeAtOnce">;
+
+/** The calls that any step may use. A config in `auto` mode can reboot its node, so that mode is only for dry runs. */
+export interface StepControl extends Omit<NodeControl, keyof PowerControl> {
+  readonly apply: (node: Node, request: ApplyRequest & WithoutReboot, abortable: Abortable) => Promise<ApplyAnswer>;
+}
+
+type WithoutReboot = { readonly mode: Exclude<ApplyRequest["mode"], "auto"> } | { readonly dryRun: true };
