@@ -114,10 +114,14 @@ describe.each(["plan", "ask", "sync"])("with `onMerge: %s`", (onMerge) => {
     expect(comment).not.toMatch(/WARNING|⏳|@plan/);
   });
 
-  it("the offered repair names its risk, and has the plan's ID", async () => {
+  it("the offered repair needs no consent, and offers one only for the nodes that the storage holds", async () => {
     const { comment } = await openPull(states["an unhealthy node"], onMerge);
-    expect(comment).toMatch(/comment `\/talos sync @plan-\w+`.*can lose data/s);
-    expect(comment).not.toContain("--allow");
+    expect([copyCommand(comment, "sync"), comment.includes("--allow")]).toEqual(["/talos sync", false]);
+
+    const prepare = ({ longhorn }: Scene) => Object.assign(longhorn, { replicaNodes: ["m2"] });
+    const held = await openPull({ ...states["an unhealthy node"], prepare }, onMerge);
+    expect(held.comment).toMatch(/can't spare m2.*risk of losing data, run `[^`]+--allow last-copy/s);
+    expect(copyCommand(held.comment, "sync")).toBe("/talos sync");
   });
 
   it("a flag that only a warning offers isn't part of the command", async () => {
@@ -185,7 +189,7 @@ describe("the comment says what an automatic sync waits for", () => {
 
   it("the sync that an environment's reviewers approve waits for an unhealthy node", async () => {
     const { comment } = await openPull({ ...states["an unhealthy node"], settings: "    environment: prod\n" }, "ask");
-    expect(comment).toMatch(/requests approval.*would have to wait.*only apply to the command.*This is a repair/s);
+    expect(comment).toMatch(/requests approval.*would have to wait.*only applies to the command.*This is a repair/s);
   });
 
   it("a config change doesn't wait for the apps that an earlier sync is missing", async () => {
@@ -217,7 +221,7 @@ describe("the comment says what an automatic sync waits for", () => {
 it("a drain's loss is listed before the warnings that only apply to the command", async () => {
   const prepare = ({ world }: Scene) => world.at("m3").pods.map((pod) => Object.assign(pod, { owner: undefined }));
   const { comment } = await openPull({ ...states["an unhealthy node"], prepare }, "sync");
-  expect(comment).toMatch(/The drain of m3.*The next 2 warnings only apply to the command/s);
+  expect(comment).toMatch(/The drain of m3.*The next warning only applies to the command/s);
 });
 
 it("the command that overwrites a manual change has the plan's ID", async () => {

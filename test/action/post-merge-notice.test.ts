@@ -2,11 +2,9 @@
 
 import { expect, it } from "vitest";
 import { postMergeNotice } from "../../src/action/command/post-merge-notice.ts";
-import { createRedactor } from "../../src/diff/redaction/create-redactor.ts";
 import { errorsOf } from "../../src/health/gate.ts";
 import type { MergeHistory } from "../../src/operations/on-merge/merge-ports.ts";
 import { followMerges } from "../../src/operations/on-merge/on-merge.ts";
-import { buildMergeNotification } from "../../src/report/operation/render-merge-notice.ts";
 import { startRequestScene } from "../support/request-scene.ts";
 import { copyCommand } from "../support/shown-commands.ts";
 import { storageChecks } from "../support/world/cluster-to-repair.ts";
@@ -42,7 +40,7 @@ async function mergeDespiteDamage(talos: string) {
 
 it("shows the repair that the command makes, and offers a command that starts it", async () => {
   const { scene, notice } = await mergeDespiteDamage("v1.13.9");
-  expect(notice).toMatch(/repair_risks_data.*can lose data/s);
+  expect(notice).toMatch(/This is a repair: it starts with m2/);
   expect(notice).not.toMatch(/--allow|waits until this is resolved/);
 
   const command = copyCommand(notice, "sync").replace("/talos ", "");
@@ -52,11 +50,4 @@ it("shows the repair that the command makes, and offers a command that starts it
 it("names the risk of each flag in its command", async () => {
   const { notice } = await mergeDespiteDamage("v1.13.7");
   expect(notice).toMatch(/--allow downgrade @plan-\w+\n```\n\n.*`--allow downgrade` accepts this risk: Talos/);
-});
-
-it("names the risk to data in a notification that has the confirming command", () => {
-  const context = { cluster: "main", mention: undefined, pullRequest: 1, redactor: createRedactor() };
-  const offer = { ...context, command: "sync @plan-0123456789ab", risksData: true };
-  const { hint } = buildMergeNotification({ kind: "asked", reason: "The settings say so" }, offer) ?? {};
-  expect(hint).toMatch(/@plan-0123456789ab[^.]*can lose data/);
 });

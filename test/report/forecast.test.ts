@@ -71,7 +71,6 @@ it("renderComment() shows the sync's warnings about storage, with their hints", 
   Object.assign(new Longhorn(world), { numberOfReplicas: 1, replicaNodes: ["m1"] });
   const comment = commentOf(describePlan(await prepare("sync"), { command: "sync" }));
 
-  expect(comment).toMatch(/no health check covers it.*`\{ description: Longhorn/s);
   expect(comment).toMatch(/only replica of 1 volume.*`node-drain-policy`.*media\/photos/s);
   expect(comment).not.toContain("would have to wait");
 });
