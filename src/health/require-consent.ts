@@ -50,3 +50,8 @@ export function withoutOffer(finding: GateFinding): GateFinding {
   const advice = hint.replace(offerOf(consent), "").trim() || undefined;
   return { ...finding, hint: advice, consent: severity === "error" ? undefined : consent };
 }
+
+/** Offers `--allow last-copy`. The risk and the command share a sentence, because a notification may cut a hint. */
+export function offerLastCopy(command = "<command>"): string {
+  return `To proceed anyway, at the risk of losing data, run \`${command} --allow last-copy\`.`;
+}

@@ -2,11 +2,12 @@
  * Longhorn only rebuilds a node's replicas after the uncordon, and its budgets only protect a volume's last healthy
  * replica. Paths refer to longhorn-manager v1.12.1, whose types are in k8s/pkg/apis/longhorn/v1beta2.
  */
+
 import * as z from "zod/mini";
-import { UserError } from "../../shared/errors.ts";
 import { plural, shortList } from "../../shared/plain-text.ts";
 import type { KubernetesPod } from "../observation.ts";
-import type { Operator, StorageSource } from "./operator.ts";
+import { offerLastCopy } from "../require-consent.ts";
+import { invalidObjectHint, type Operator, type StorageSource } from "./operator.ts";
 import type { Copy, Staleness, StorageFault, StorageState, Volume } from "./storage-state.ts";
 
 const singleReplicaAdvice =
@@ -29,7 +30,7 @@ export const longhorn: Operator = {
     guards: isInstanceManager,
     willLift: (_pod, _budget, { nodes }) => nodes.length > 1,
     waitsForVolumes: true,
-    advice: `Check in Longhorn that no volume is attached to the node, or has its last healthy replica there. ${singleReplicaAdvice}`,
+    advice: `Check in Longhorn that no volume is attached to the node, or has its last healthy replica there. ${singleReplicaAdvice} ${offerLastCopy()}`,
   },
   storage: {
     name: "Longhorn",
@@ -60,8 +61,8 @@ const volumeSchema = z.object({
   }),
   status: z._default(
     z.object({
-      state: z.optional(z.enum(["", "creating", "attached", "detached", "attaching", "detaching", "deleting"])),
-      robustness: z.optional(z.enum(["", "healthy", "degraded", "faulted", "unknown"])),
+      state: text,
+      robustness: text,
       ownerID: text,
       currentNodeID: text,
       kubernetesStatus: z.optional(z.object({ namespace: text, pvcName: text })),
@@ -124,7 +125,9 @@ async function readLonghorn(source: StorageSource): Promise<StorageState | undef
   const objects = await readObjects(source);
   if (objects === undefined) return undefined;
 
-  const layouts = objects.volumes.map((volume) => ({ volume, layout: layoutOf(volume, objects) }));
+  const odd = objects.volumes.flatMap((volume) => findOddity(volume, objects) ?? []);
+  const understood = objects.volumes.filter((volume) => findOddity(volume, objects) === undefined);
+  const layouts = understood.map((volume) => ({ volume, layout: layoutOf(volume, objects) }));
   // The Kubernetes Nodes only matter for a rebuild.
   const isWhole = layouts.every(({ volume, layout }) => countMissing(volume, layout) === 0);
   const inService = isWhole ? [] : (await source.readNodes()).filter((node) => node.ready && !node.unschedulable);
@@ -138,14 +141,14 @@ async function readLonghorn(source: StorageSource): Promise<StorageState | undef
   const faulted = objects.volumes.filter(({ status }) => status.robustness === "faulted");
   return {
     volumes: described.map(({ volume }) => volume),
-    faults: [...listUnreadyDisks(objects), ...described.flatMap(({ faults }) => faults)],
+    faults: [...odd, ...listUnreadyDisks(objects), ...described.flatMap(({ faults }) => faults)],
     outage: faulted.length === 0 ? undefined : `Longhorn has ${plural(faulted.length, "faulted volume")}`,
   };
 }
 
 async function readObjects({ list, podsIn, now }: StorageSource) {
   const query = (kind: string) => ({ apiVersion: "longhorn.io/v1beta2", kind });
-  const volumes = await list(query("Volume"), volumeSchema);
+  const volumes = (await list(query("Volume"), volumeSchema)).filter(({ metadata }) => !metadata.deletionTimestamp);
   const namespace = volumes[0]?.metadata.namespace;
   if (namespace === undefined) return undefined;
 
@@ -176,7 +179,7 @@ async function readObjects({ list, podsIn, now }: StorageSource) {
     settings: new Map(settings.map(({ metadata, value }) => [metadata.name, value])),
     /** When the manager on each node became ready, in Unix milliseconds. */
     managersReadyAt: new Map(managers.map(({ node, readyChangedAt = 0 }) => [node, readyChangedAt])),
-    hasOneNode: nodes.length === 1,
+    nodeNames: nodes.map(({ metadata }) => metadata.name),
   };
 }
 
@@ -240,21 +243,30 @@ interface Layout extends Pick<Volume, "copies" | "neededCopies"> {
   readonly wanted: number;
 }
 
-/** @throws UserError if a volume is in use, but Longhorn doesn't say where its data is */
-function layoutOf(volume: LonghornVolume, objects: Longhorn): Layout {
-  const { metadata, spec, status } = volume;
-  const replicas = objects.replicasByVolume.get(metadata.name) ?? [];
-  const group = objects.shardGroupsByVolume.get(metadata.name);
-  const shards = (group && objects.shardsByGroup.get(group.metadata.name)) ?? [];
-  if (status.state === "attached" && replicas.length + shards.length === 0) {
-    throw new UserError(`The volume ${metadata.name} is attached, but has no replicas`, { code: "kubernetes_failed" });
-  }
+const knownValues = {
+  state: ["", "creating", "attached", "detached", "attaching", "detaching", "deleting"],
+  robustness: ["", "healthy", "degraded", "faulted", "unknown"],
+};
 
+/** Describes a volume that we can't understand, without quoting its values. It may have a last copy on any node. */
+function findOddity({ metadata: { name }, status }: LonghornVolume, objects: Longhorn): StorageFault | undefined {
+  const field = (["state", "robustness"] as const).find((key) => !knownValues[key].includes(status[key] ?? ""));
+  const hasData = objects.replicasByVolume.has(name) || objects.shardGroupsByVolume.has(name);
+  if (field === undefined && (hasData || status.state !== "attached")) return undefined;
+
+  const text = `The Volume ${name} ${field ? `has an unexpected value in status.${field}` : "is attached, but has no replicas"}`;
+  return { id: text, text, hint: invalidObjectHint, isRecovering: true, isUnreadable: true, holds: objects.nodeNames };
+}
+
+function layoutOf({ metadata, spec }: LonghornVolume, objects: Longhorn): Layout {
+  const group = objects.shardGroupsByVolume.get(metadata.name);
   if (group === undefined) {
+    const replicas = objects.replicasByVolume.get(metadata.name) ?? [];
     const copies = replicas.flatMap((replica) => toCopy(replica, objects) ?? []);
     return { copies, neededCopies: 1, wanted: spec.numberOfReplicas };
   }
 
+  const shards = objects.shardsByGroup.get(group.metadata.name) ?? [];
   const copies = shards.map(({ spec: { nodeID = "", diskUUID = "", diskPath }, status }): Copy => {
     const stateIfNormal = objects.readyDiskIds.has(diskUUID) ? "healthy" : "unconfirmed";
     return { node: nodeID, state: status?.state === "normal" ? stateIfNormal : "failed", folder: diskPath };
@@ -293,7 +305,7 @@ function countMissing({ status }: LonghornVolume, layout: Layout): number {
 function describeVolume(object: LonghornVolume, reported: Layout, hosts: ReadonlySet<string>, objects: Longhorn) {
   const layout = withoutContradiction(object, reported);
   const { copies, neededCopies, wanted } = layout;
-  const isSingle = wanted <= neededCopies || (objects.hasOneNode && listHealthy(layout).length >= wanted);
+  const isSingle = wanted <= neededCopies || (objects.nodeNames.length === 1 && listHealthy(layout).length >= wanted);
   const isDetached = object.status.state === "detached";
   const missing = countMissing(object, layout);
   const rebuildAdvice = isDetached && object.status.robustness !== "faulted" ? detachedAdvice : degradedAdvice;

@@ -67,3 +67,6 @@ export interface ObjectQuery {
   /** A label selector. */
   readonly labels?: string;
 }
+
+export const invalidObjectHint =
+  "Repair or delete the object. If it is valid, check whether a newer talos-chatops supports this version.";

@@ -51,6 +51,7 @@ const clusterSchema = z.object({
   metadata,
   spec: z.optional(
     z.object({
+      mon: z.optional(z.object({ count })),
       external: z.optional(z.object({ enable: z.optional(z.boolean()) })),
       healthCheck: z.optional(
         z.object({ daemonHealth: z.optional(z.object({ status: z.optional(z.object({ interval: text })) })) }),
@@ -145,7 +146,7 @@ async function readCluster(cluster: CephCluster, source: StorageSource): Promise
     return own.flatMap((pool) => (pool && describeWeakPool(`${kind} ${metadata.name}`, pool, data, osds)) ?? []);
   });
   return {
-    volumes: [data, describeMonitors(monitors, status), ...pools],
+    volumes: [data, describeMonitors(monitors, cluster.spec?.mon?.count ?? 0, status), ...pools],
     faults: cluster.status?.ceph?.health === "HEALTH_OK" ? [] : listFaults(status),
     refreshes: refresh && [refresh],
   };
@@ -159,6 +160,8 @@ interface Daemon {
   /** `drained` means that the daemon has been evicted from a cordoned node. */
   readonly state: Copy["state"] | "drained";
   readonly hasPod: boolean;
+  /** The OSD can move between nodes, so Ceph counts it as a host of its own. See cluster/osd/osd.go. */
+  readonly isPortable?: boolean;
   /** Kubernetes can start the daemon again. */
   readonly mayReturn: boolean;
   /** When the daemon last became ready or unready, in Unix milliseconds. */
@@ -180,6 +183,9 @@ async function readDaemons(namespace: string, source: StorageSource): Promise<re
   const nodes = areAllUp ? [] : await source.readNodes();
   const nodesByName = new Map(nodes.map((node) => [node.name, node]));
   const namesByLabel = new Map(nodes.map(({ name, labels }) => [labels?.[hostnameLabel], name]));
+  // A portable daemon that waits for a node comes from the one that we are draining.
+  const cordoned = nodes.filter(({ cordon, unschedulable }) => cordon && unschedulable);
+  const drainedNode = cordoned.length === 1 ? cordoned[0]?.name : undefined;
 
   const fromPod = ({ labels, node = "", ready, deleting, phase, trouble, readyChangedAt }: KubernetesPod): Daemon => {
     const { ready: isNodeReady = false, unschedulable } = nodesByName.get(node) ?? {};
@@ -189,12 +195,12 @@ async function readDaemons(namespace: string, source: StorageSource): Promise<re
     const isDrained = deleting && unschedulable && isNodeReady;
     const state = ready && !deleting ? "healthy" : stateIfDown;
     const daemon = { app: labels["app"], node, hasPod: true, mayReturn: isNodeReady, changedAt: readyChangedAt };
-    return { ...daemon, state: isDrained ? "drained" : state };
+    return { ...daemon, state: isDrained ? "drained" : state, isPortable: labels["portable"] === "true" };
   };
   const fromDeployment = (deployment: Deployment): Daemon => {
     const { metadata, spec, status } = deployment;
     const label = spec.template.spec.nodeSelector?.[hostnameLabel];
-    const node = label === undefined ? metadata.name : (namesByLabel.get(label) ?? label);
+    const node = label === undefined ? (drainedNode ?? metadata.name) : (namesByLabel.get(label) ?? label);
     const { ready, unschedulable = false } = nodesByName.get(node) ?? {};
     const isWanted = spec.replicas !== 0;
     // Rook force-deletes the pods of a node that isn't Ready, which doesn't stop their containers.
@@ -308,16 +314,18 @@ function describeOsds(all: readonly Daemon[], status: Status): Volume {
   const hasStoppedNode = copies.some(({ state }) => state === "failed") && !codes.has("PG_AVAILABILITY");
   const isExplained =
     (hasStoppedNode || osds.some(isDrained)) && (codes.get("OSD_DOWN") ?? 0) <= osds.filter(isDown).length;
+  const isUnexplained = reported.length > 0 && !isExplained;
   return {
-    ...describeDaemons(`${title} OSDs`, osds, reported.length > 0 && !isExplained, status),
+    ...describeDaemons(`${title} OSDs`, osds, isUnexplained, status),
     summary: `${title}: ${describeDown("OSDs", osds, reported)}`,
     neededCopies: Math.max(1, copies.length - 1),
-    isSingle: copies.length === 1,
+    // The last of several nodes is no single copy, even if the other OSDs are gone without a trace.
+    isSingle: copies.length === 1 && !isUnexplained,
   };
 }
 
 /** Describes the monitors, which stop all I/O without a majority. Fewer than three can never spare one. */
-function describeMonitors(monitors: readonly Daemon[], status: Status): Volume {
+function describeMonitors(monitors: readonly Daemon[], wanted: number, status: Status): Volume {
   const { title, codes } = status;
   const isUnexplained = (codes.get("MON_DOWN") ?? 0) > monitors.filter(isDown).length;
   const volume = describeDaemons(`${title} monitors`, monitors, isUnexplained, status);
@@ -327,7 +335,7 @@ function describeMonitors(monitors: readonly Daemon[], status: Status): Volume {
     // Several monitors can share a node, and each of them has a vote.
     copies: monitors.map((monitor) => distrustIf(isUnexplained, { node: monitor.node, state: stateOf([monitor]) })),
     neededCopies: Math.floor(monitors.length / 2) + 1,
-    isSingle: monitors.length < 3 || volume.copies.length === 1,
+    isSingle: !isUnexplained && monitors.length >= wanted && (monitors.length < 3 || volume.copies.length === 1),
   };
 }
 
@@ -376,7 +384,9 @@ function describeWeakPool(title: string, pool: Pool, data: Volume, osds: readonl
   const defaultMinSize = replicas > 0 ? Math.ceil(size / 2) : dataChunks + Math.min(1, codingChunks - 1);
   const minSize = Number(pool.parameters?.min_size) || defaultMinSize;
   const mostOsds = Math.max(0, ...[...Map.groupBy(osds, ({ node }) => node).values()].map(({ length }) => length));
-  const isPerOsd = pool.failureDomain === "osd";
+  const { failureDomain = "" } = pool;
+  const isPerHost = failureDomain === "" || failureDomain === "host";
+  const isPerOsd = failureDomain === "osd" || (isPerHost && osds.some(({ isPortable }) => isPortable));
   const perNode = isPerOsd ? mostOsds : 1;
   const placed = isPerOsd ? size : Math.min(size, data.copies.length * replicasPerFailureDomain);
   if (placed - perNode >= minSize) return undefined;
@@ -389,7 +399,8 @@ function describeWeakPool(title: string, pool: Pool, data: Volume, osds: readonl
     neededCopies: data.copies.length,
     isSingle: size === 1,
     recoversOn: [],
-    advice: "Give the pool the failure domain `host`, and more copies on separate nodes than its `min_size`.",
+    advice:
+      "Give the pool a failure domain that spans whole nodes, such as `host`, and more copies than its `min_size`.",
   };
 }
 

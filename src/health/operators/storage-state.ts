@@ -64,6 +64,8 @@ export interface StorageFault {
   readonly isRecovering: boolean;
   /** The nodes that must stay up while the fault lasts, whatever copies they have. */
   readonly holds?: readonly string[];
+  /** The fault is an object that we can't understand, so its effect is unknown. */
+  readonly isUnreadable?: boolean;
 }
 
 export interface Refresh {

@@ -33,6 +33,8 @@ export interface Hold {
   readonly kind: "last-copy" | "recovering" | "fault" | "outdated" | "unreadable";
   /** Identifies the volume, the fault or the cause of the doubt. */
   readonly subject: string;
+  /** How many healthy copies too few would be left. It is 0 unless the kind is `last-copy`. */
+  readonly shortfall: number;
   readonly evidence: string;
   readonly advice: string | undefined;
   /** Waiting may end the hold. */
@@ -58,8 +60,10 @@ function listHolds(reading: SystemReading, departures: readonly Departure[]): re
   const { system } = reading;
   if (reading.kind === "unreadable") {
     const { message: evidence, hint: advice } = reading.problem;
-    const hold = { system, kind: "unreadable", subject: "", evidence, advice, mayClear: true } as const;
-    return departures.flatMap(({ node }) => (reading.nodesWithout.includes(node) ? [] : { ...hold, node }));
+    const hold = { system, kind: "unreadable", subject: "", shortfall: 0, evidence, advice, mayClear: true } as const;
+    const isSpared = ({ node, keptFolders }: Departure) =>
+      reading.nodesWithout.includes(node) || (reading.hasOnlySingles && keptFolders === undefined);
+    return departures.flatMap((departure) => (isSpared(departure) ? [] : { ...hold, node: departure.node }));
   }
 
   const leaving = new Set(departures.map(({ node }) => node));
@@ -69,17 +73,18 @@ function listHolds(reading: SystemReading, departures: readonly Departure[]): re
     const forVolumes = (index.volumes.get(node) ?? []).flatMap((volume) => judgeVolume(volume, departure, leaving));
     const forFaults = index.holdingFaults
       .filter(({ holds }) => holds?.includes(node))
-      .map(({ id, text, hint, isRecovering }): Reason => {
-        return { kind: "fault", subject: id, evidence: text, advice: hint, mayClear: isRecovering };
+      .map(({ id, text, hint, isRecovering, isUnreadable }): Reason => {
+        const kind = isUnreadable ? "unreadable" : "fault";
+        return { kind, subject: id, evidence: text, advice: hint, mayClear: isRecovering };
       });
 
     // Many volumes can have an outdated status for the same reason.
     const unique = new Map([...forVolumes, ...forFaults].map((reason) => [`${reason.kind} ${reason.subject}`, reason]));
-    return [...unique.values()].map((reason) => ({ ...reason, system, node }));
+    return [...unique.values()].map((reason) => ({ shortfall: 0, ...reason, system, node }));
   });
 }
 
-type Reason = Omit<Hold, "system" | "node">;
+type Reason = Omit<Hold, "system" | "node" | "shortfall"> & { readonly shortfall?: number };
 
 function judgeVolume(
   volume: Volume,
@@ -100,9 +105,11 @@ function judgeVolume(
 
   const remaining = copies.filter((copy) => copy.state === "healthy" && !leaving.has(copy.node));
   const mayClear = volume.recoversOn.some((other) => !leaving.has(other));
-  if (remaining.length < volume.neededCopies) {
+  const shortfall = volume.neededCopies - remaining.length;
+  if (shortfall > 0) {
     // An outdated status may hide that the volume has recovered.
-    return [{ kind: "last-copy", subject, evidence, advice, mayClear: mayClear || doubts.length > 0 }, ...doubts];
+    const hold = { subject, shortfall, evidence, advice, mayClear: mayClear || doubts.length > 0 };
+    return [{ kind: "last-copy", ...hold }, ...doubts];
   }
   return isServing && mayClear ? [{ kind: "recovering", subject, evidence, advice, mayClear }, ...doubts] : doubts;
 }
@@ -112,11 +119,17 @@ export function isIn(folders: readonly string[], { folder }: Pick<Copy, "folder"
   return folder !== undefined && folders.some((parent) => `${folder}/`.startsWith(`${parent}/`));
 }
 
+/** A volume's only copy. It holds no node, but `--allow last-copy` can accept it to get past the storage's budget. */
+export type SingleCopy = Hold & Pick<Volume, "drainAdvice">;
+
 /** Lists the volumes that are meant to have no copy beside the one on this node. */
-export function listSingleCopies(storage: Storage, node: string): readonly (Volume & { system: StorageSystem })[] {
+export function listSingleCopies(storage: Storage, node: string): readonly SingleCopy[] {
   return storage.flatMap((reading) => {
     const volumes = reading.kind === "read" ? (indexOf(reading.state).volumes.get(node) ?? []) : [];
-    return volumes.filter(({ isSingle }) => isSingle).map((volume) => ({ ...volume, system: reading.system }));
+    const hold = { system: reading.system, node, kind: "last-copy", shortfall: 1, mayClear: false } as const;
+    return volumes.flatMap(({ id: subject, summary: evidence, advice, drainAdvice, isSingle }) =>
+      isSingle ? { ...hold, subject, evidence, advice, drainAdvice } : [],
+    );
   });
 }
 

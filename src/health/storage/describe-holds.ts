@@ -45,8 +45,3 @@ export function describeHolds(holdsByNode: ReadonlyMap<string, readonly Hold[]>)
     return { code, message: messages[kind](system.name, shortList(nodes, 8)), evidence, hint, system, holds, nodes };
   });
 }
-
-/** Offers `--allow last-copy`. The risk and the command share a sentence, because a notification may cut a hint. */
-export function offerLastCopy(command = "<command>"): string {
-  return `To proceed anyway, at the risk of losing data, run \`${command} --allow last-copy\`.`;
-}

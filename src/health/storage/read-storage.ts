@@ -8,7 +8,7 @@ import { field, textField } from "../../shared/untrusted-json.ts";
 import type { MachineProbe } from "../bare-machine.ts";
 import { findKubernetesNode } from "../kubernetes-objects.ts";
 import type { ClusterObservation, KubernetesNode, ObservedNode } from "../observation.ts";
-import type { ObjectQuery, StorageSource, StorageSystem } from "../operators/operator.ts";
+import { invalidObjectHint, type ObjectQuery, type StorageSource, type StorageSystem } from "../operators/operator.ts";
 import type { StorageState } from "../operators/storage-state.ts";
 import { storageSystems } from "../operators/table.ts";
 import type { Abortable, KubernetesProbe } from "../probes.ts";
@@ -18,9 +18,15 @@ export type Storage = readonly SystemReading[];
 
 export type SystemReading = { readonly system: StorageSystem } & (
   | { readonly kind: "read"; readonly state: StorageState }
-  /** `nodesWithout` are known not to run the storage. */
-  | { readonly kind: "unreadable"; readonly problem: Problem; readonly nodesWithout: readonly string[] }
+  | ({ readonly kind: "unreadable"; readonly problem: Problem } & KnownWithoutReading)
 );
+
+interface KnownWithoutReading {
+  /** The nodes that don't run the storage. */
+  readonly nodesWithout: readonly string[];
+  /** In the operation's last reading, each volume was meant to have one copy. No failure can change that. */
+  readonly hasOnlySingles: boolean;
+}
 
 export interface StoragePorts {
   readonly kubernetes: Pick<KubernetesProbe, "observe" | "podsIn" | "resources">;
@@ -60,10 +66,19 @@ export async function readStorage(
 
       const problem = { message: error.message, hint: error.hint };
       const hasAnswered = error instanceof InvalidObjectError;
-      return hasAnswered || mayExist(system) ? [{ system, kind: "unreadable", problem, nodesWithout: [] }] : [];
+      return hasAnswered || mayExist(system) ? [unreadable(system, problem, [], options)] : [];
     }
   };
   return (await Promise.all(storageSystems.map(readOne))).flat();
+}
+
+function unreadable(system: StorageSystem, problem: Problem, nodesWithout: readonly string[], options: ReadOptions) {
+  const last = options.earlier?.find((reading) => reading.system === system);
+  const hasOnlySingles =
+    last?.kind === "read"
+      ? last.state.volumes.every(({ isSingle }) => isSingle) && last.state.faults.every(({ holds }) => !holds?.length)
+      : last?.hasOnlySingles === true;
+  return { system, kind: "unreadable", problem, nodesWithout, hasOnlySingles } as const;
 }
 
 /** Returns the name under which the storage knows a node, even if its Node is missing or Kubernetes is down. */
@@ -106,7 +121,7 @@ function parseObject<Value>(object: unknown, schema: z.ZodMiniType<Value>, { kin
   const path = result.error.issues[0]?.path.join(".");
   throw new InvalidObjectError(`The ${kind} ${name} has a missing or unexpected value in ${path}`, {
     code: "kubernetes_failed",
-    hint: "Repair or delete the object. If it is valid, check whether a newer talos-chatops supports this version.",
+    hint: invalidObjectHint,
   });
 }
 
@@ -119,10 +134,11 @@ async function searchNodes(
   problem: Problem,
   observation: ClusterObservation,
   { machines }: StoragePorts,
-  { nodes = [], signal }: ReadOptions,
+  options: ReadOptions,
 ): Promise<Storage> {
   if (systems.length === 0) return [];
 
+  const { nodes = [], signal } = options;
   const names = new Set(nodes);
   const reachable = observation.nodes.filter(({ node, reading }) => names.has(node.name) && reading.kind === "read");
   const search = async (observed: ObservedNode) => ({
@@ -131,10 +147,10 @@ async function searchNodes(
   });
   const searched = await pMap(reachable, search, { concurrency: 8, signal });
 
-  return systems.flatMap((system): Storage => {
+  return systems.map((system) => {
     const isTrace = (folder: string) =>
       system.copyFolder.test(folder) || system.podName.test(podLogFolder.exec(folder)?.[1] ?? "");
     const nodesWithout = searched.filter(({ folders }) => folders?.some(isTrace) === false).map(({ name }) => name);
-    return [{ system, kind: "unreadable", problem, nodesWithout }];
+    return unreadable(system, problem, nodesWithout, options);
   });
 }

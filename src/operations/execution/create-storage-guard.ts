@@ -1,5 +1,5 @@
 import { splitHolds } from "../../health/storage/accepted-holds.ts";
-import { askStorage } from "../../health/storage/ask-storage.ts";
+import { askStorage, listSingleCopies } from "../../health/storage/ask-storage.ts";
 import { describeHolds } from "../../health/storage/describe-holds.ts";
 import { departureOf, toWait } from "../rules/await-storage.ts";
 import type { Execution } from "./execution.ts";
@@ -22,10 +22,13 @@ export function createStorageGuard({ intent }: NodeTask, view: NodeView, executi
       const reading = await storage.read(observer.latest() ?? view.observation, [name]);
       const { holds } = askStorage(reading, [...new Map(leaving).set(name, own).values()]);
       const ownHolds = holds.filter(({ node }) => node === own.node);
-      const { accepted, blocking } = splitHolds(ownHolds, journal.current().acceptedHolds);
+      const { acceptedHolds } = journal.current();
+      const { blocking } = splitHolds(ownHolds, acceptedHolds);
 
       const [summary] = describeHolds(new Map([[name, blocking]]));
       if (summary !== undefined) throw new NodeHeld(toWait(summary));
+
+      const { accepted } = splitHolds([...ownHolds, ...listSingleCopies(reading, own.node)], acceptedHolds);
       return accepted.map(({ system }) => system);
     },
   };

@@ -2,9 +2,10 @@
 
 import type { NodeIntent } from "../../health/intent.ts";
 import type { ClusterObservation, ObservedNode } from "../../health/observation.ts";
+import { offerLastCopy } from "../../health/require-consent.ts";
 import { splitHolds } from "../../health/storage/accepted-holds.ts";
 import { askStorage, type Departure, type Hold } from "../../health/storage/ask-storage.ts";
-import { describeHolds, type HoldSummary, offerLastCopy } from "../../health/storage/describe-holds.ts";
+import { describeHolds, type HoldSummary } from "../../health/storage/describe-holds.ts";
 import { storageNameOf } from "../../health/storage/read-storage.ts";
 import type { Wait } from "./rollout.ts";
 import type { ClusterAndActions, RolloutNode, RolloutScope } from "./rollout-scope.ts";
@@ -18,13 +19,14 @@ export function departureOf(
   return { node: storageNameOf(observed, cluster), keptFolders: wipes && (wipes.keptFolders ?? []) };
 }
 
-/** Lists the holds that aren't accepted, if these nodes are down at the same time. */
+/** Lists the holds if these nodes are down at the same time. An accepted hold only passes for a node on its own. */
 export function findHolds(nodes: readonly RolloutNode[], scope: RolloutScope<ClusterAndActions>): readonly Hold[] {
   const { storage = [], cluster } = scope.state;
   if (storage.length === 0) return [];
 
   const departures = nodes.map(({ observed, task }) => departureOf(observed, cluster, task?.intent.wipes));
-  return splitHolds(askStorage(storage, departures).holds, scope.journal.acceptedHolds).blocking;
+  const acceptedIds = nodes.length === 1 ? scope.journal.acceptedHolds : [];
+  return splitHolds(askStorage(storage, departures).holds, acceptedIds).blocking;
 }
 
 /** How long to wait for storage that can't be read. That covers the restart of an API server or an operator. */
@@ -54,10 +56,12 @@ export function waitsForStorage(node: RolloutNode, scope: RolloutScope, command?
 
 /** Describes a summary in one wait. The count in its message makes each recovered volume restart the timeout. */
 export function toWait({ system, message, evidence, hint, holds }: HoldSummary, command?: string): Wait {
+  const kind = holds[0]?.kind;
+  const hasCount = evidence.length > 1 && (kind === "last-copy" || kind === "recovering");
   return {
     obstacle: "storage_held",
-    subject: `${system.name} ${holds[0]?.kind}`,
-    message: evidence.length > 1 ? `${message} (${evidence.length} reasons)` : message,
+    subject: `${system.name} ${kind}`,
+    message: hasCount ? `${message} for ${evidence.length} volumes` : message,
     evidence: evidence[0],
     hint: [hint, offerLastCopy(command)].filter(Boolean).join(" "),
   };

@@ -7,11 +7,11 @@
  * - `watch` verifies a changed node again. If the node fails, it is reverted in the next decision.
  */
 
-import { runsSystem } from "../../diff/install-record.ts";
+import { factsIn } from "../../health/observe-cluster.ts";
 import { revertHint } from "../../health/repair.ts";
-import { parseBootedSystem } from "../state/booted-system.ts";
 import { isFinal, type Reason } from "../state/operation.ts";
-import { baselineOf, isUndoing, openChangeOf } from "../state/operation-record.ts";
+import { isUndoing, openChangeOf } from "../state/operation-record.ts";
+import { commandToRevert } from "../state/revert-hint.ts";
 import { describeAffectedNodes, nextToUndo, summarizeAffectedNodes } from "./affected-nodes.ts";
 import { waitsForApps } from "./await-apps.ts";
 import { findHolds, waitsForStorage } from "./await-storage.ts";
@@ -152,23 +152,18 @@ function resumeHeldReverts(nodes: readonly RolloutNode[], scope: RolloutScope, n
   const spared = nodes.find((node) => findHolds([node], scope).length === 0);
   if (spared !== undefined) return startReverts([spared], scope);
 
+  const { stop, cluster } = scope.state;
+  const flag = cluster.kubernetes.kind === "read" ? "" : " --without-lock";
   const waits = nodes.flatMap((node) => {
     const { phase } = node.entry;
     const cause = phase.kind === "reverting" ? `${phase.failure}. ` : "";
-    return waitsForStorage(node, scope, commandToRevert(node)).map((wait) => {
+    const command = `${commandToRevert(node.entry, factsIn(cluster, node.name))}${flag}`;
+    return waitsForStorage(node, scope, command).map((wait) => {
       return { ...wait, message: `${cause}The rollback has to wait. ${wait.message}` };
     });
   });
-  const { stop } = scope.state;
   if (stop !== undefined && waits[0]) return pause(timeoutReason(waits[0]), scope);
   return waitUncordoned(waits, scope, now);
-}
-
-/** Names the command that finishes a node's revert, whose previous config is already staged. */
-function commandToRevert({ name, entry, observed: { reading } }: RolloutNode): string {
-  const runsOldSystem =
-    reading.kind === "read" && runsSystem(reading.facts, parseBootedSystem(baselineOf(entry)?.system));
-  return `${runsOldSystem ? "reboot" : "rollback"} ${name}`;
 }
 
 /**

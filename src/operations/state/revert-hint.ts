@@ -1,9 +1,13 @@
 /** Builds hints on how to revert. Whenever an operation stops, an unverified change may be the cause. */
 
+import { runsSystem } from "../../diff/install-record.ts";
+import type { NodeFacts } from "../../health/observation.ts";
 import { revertHint } from "../../health/repair.ts";
 import { shortList } from "../../shared/plain-text.ts";
+import { parseBootedSystem } from "./booted-system.ts";
 import { hasActivated } from "./node-attempt.ts";
 import {
+  baselineOf,
   isRevertRound,
   type NodeRecord,
   type OperationRecord,
@@ -46,4 +50,10 @@ export function gitRevertHint(names: readonly string[], { revision }: Pick<Opera
   const advice = `To roll back the change on ${shortList(names, 10)}, revert it in Git and run \`sync\`.`;
   if (revision === "working-tree") return advice;
   return `${advice} If the operation's commit introduced the change, use \`git revert ${revision.slice(0, 7)}\`.`;
+}
+
+/** Names the command that finishes a node's rollback, whose previous config is already staged. */
+export function commandToRevert(entry: NodeRecord, facts: NodeFacts | undefined): string {
+  const runsOldSystem = facts !== undefined && runsSystem(facts, parseBootedSystem(baselineOf(entry)?.system));
+  return `${runsOldSystem ? "reboot" : "rollback"} ${entry.name}`;
 }

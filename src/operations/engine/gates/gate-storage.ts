@@ -3,10 +3,10 @@
 import type { GateFinding } from "../../../health/gate.ts";
 import type { NodeIntent } from "../../../health/intent.ts";
 import type { Abortable } from "../../../health/probes.ts";
-import { requireConsent } from "../../../health/require-consent.ts";
+import { offerLastCopy, requireConsent } from "../../../health/require-consent.ts";
 import { holdIdOf, splitHolds } from "../../../health/storage/accepted-holds.ts";
-import { askStorage, type Departure, type Hold, listSingleCopies } from "../../../health/storage/ask-storage.ts";
-import { describeHolds, type HoldSummary, offerLastCopy } from "../../../health/storage/describe-holds.ts";
+import { askStorage, type Hold, listSingleCopies, type SingleCopy } from "../../../health/storage/ask-storage.ts";
+import { describeHolds, type HoldSummary } from "../../../health/storage/describe-holds.ts";
 import { readStorage } from "../../../health/storage/read-storage.ts";
 import { plural } from "../../../shared/plain-text.ts";
 import { departureOf } from "../../rules/await-storage.ts";
@@ -33,24 +33,35 @@ export async function withStorage(
   if (!plan.intent.consents.allow?.includes("last-copy")) return plan;
   if (spec.previous !== undefined) return { ...plan, acceptedHolds: spec.previous.acceptedHolds };
 
-  const holds = listDepartures(work, plan).flatMap(({ departure }) => askStorage(storage, [departure]).holds);
+  const holds = askAboutEach(work, plan).flatMap(({ holds, blockingDrain }) => [...holds, ...blockingDrain]);
   const { ids, bound } = bindAccepted(plan.prepared, holdPrefix, holds.map(holdIdOf), spec);
   return { ...plan, acceptedHolds: ids, prepared: bound };
 }
 
-interface PlannedDeparture {
-  readonly intent: NodeIntent;
-  readonly departure: Departure;
+interface NodeAnswer {
+  readonly name: string;
+  readonly holds: readonly Hold[];
+  /** The single copies that are unavailable while the node is down. */
+  readonly unavailable: readonly SingleCopy[];
+  /** The single copies for which the storage's budget blocks the node's drain. */
+  readonly blockingDrain: readonly SingleCopy[];
 }
 
-/** Lists each node once. Another gate reports a node that is unreachable, which can't be taken down. */
-function listDepartures(work: readonly NodeIntent[], { prepared }: ExecutablePlan): readonly PlannedDeparture[] {
-  const { observation } = prepared;
+/** Asks about each node once. Another gate reports a node that is unreachable, which can't be taken down. */
+function askAboutEach(work: readonly NodeIntent[], plan: ExecutablePlan): readonly NodeAnswer[] {
+  const { observation, storage = [] } = plan.prepared;
   const byName = new Map(work.map((intent) => [intent.node.name, intent]));
   return observation.nodes.flatMap((observed) => {
-    const intent = byName.get(observed.node.name);
+    const { name } = observed.node;
+    const intent = byName.get(name);
     if (intent === undefined || observed.reading.kind !== "read") return [];
-    return { intent, departure: departureOf(observed, observation, intent.wipes) };
+
+    const departure = departureOf(observed, observation, intent.wipes);
+    const { holds } = askStorage(storage, [departure]);
+    const held = new Set(holds.map(({ subject }) => subject));
+    const singles = listSingleCopies(storage, departure.node).filter(({ subject }) => !held.has(subject));
+    const blocks = ({ drainAdvice }: SingleCopy) => drainAdvice && intent.drains && !plan.intent.consents.drain?.skip;
+    return { name, holds, unavailable: singles.filter((one) => !blocks(one)), blockingDrain: singles.filter(blocks) };
   });
 }
 
@@ -60,16 +71,13 @@ export function gateStorage(plan: ExecutablePlan, spec: OperationSpec): readonly
   if (storage.length === 0) return [];
 
   const work = listOrderedWork(plan, spec);
-  const planned = listDepartures(
+  const answers = askAboutEach(
     work.flatMap(({ task }) => (takesNodeDown(task) ? task.intent : [])),
     plan,
   );
-  const [accepted, blocking] = [new Map<string, readonly Hold[]>(), new Map<string, readonly Hold[]>()];
-  for (const { intent, departure } of planned) {
-    const split = splitHolds(askStorage(storage, [departure]).holds, plan.acceptedHolds);
-    accepted.set(intent.node.name, split.accepted);
-    blocking.set(intent.node.name, split.blocking);
-  }
+  const split = (holds: readonly Hold[]) => splitHolds(holds, plan.acceptedHolds);
+  const accepted = new Map(answers.map((one) => [one.name, split([...one.holds, ...one.blockingDrain]).accepted]));
+  const blocking = new Map(answers.map(({ name, holds }) => [name, split(holds).blocking]));
 
   // Without Kubernetes, an operation can't pause. It only starts if its first change may bring Kubernetes back.
   const [first] = work;
@@ -80,7 +88,10 @@ export function gateStorage(plan: ExecutablePlan, spec: OperationSpec): readonly
   return [
     ...describeHolds(accepted).map(toConsent),
     ...describeHolds(blocking).map((summary) => (isStuck ? toConsent(summary) : describeWait(summary, plan))),
-    ...gateSingleCopies(planned, plan),
+    ...describeSingles(answers.flatMap(({ unavailable }) => unavailable)).map(noteUnavailable),
+    ...describeSingles(answers.flatMap((one) => (accepted.get(one.name)?.length ? [] : one.blockingDrain))).map(
+      warnOfDrain,
+    ),
   ];
 }
 
@@ -102,30 +113,23 @@ function describeWait(summary: HoldSummary, { prepared }: ExecutablePlan): GateF
   };
 }
 
-/** Lists the volumes that are meant to have one copy, and warns if their storage's budget will block a drain. */
-function gateSingleCopies(planned: readonly PlannedDeparture[], plan: ExecutablePlan): readonly GateFinding[] {
-  const { storage = [] } = plan.prepared;
-  const overruled = new Set(plan.acceptedHolds);
-  const copies = planned.flatMap(({ intent, departure }) => {
-    const { holds } = askStorage(storage, [departure]);
-    const held = new Set(holds.map(({ subject }) => subject));
-    const usesBudgets =
-      intent.drains && !plan.intent.consents.drain?.skip && !holds.some((hold) => overruled.has(holdIdOf(hold)));
-    return listSingleCopies(storage, departure.node)
-      .filter(({ id }) => !held.has(id))
-      .map(({ system, summary, drainAdvice }) => ({ system, summary, advice: usesBudgets ? drainAdvice : undefined }));
+/** Summarizes the single copies of each system. */
+function describeSingles(copies: readonly SingleCopy[]) {
+  return [...Map.groupBy(copies, ({ system }) => system.name)].map(([system, own]) => {
+    const evidence = [...new Set(own.map((copy) => copy.evidence))];
+    return { system, evidence, volumes: plural(evidence.length, "volume"), advice: own[0]?.drainAdvice };
   });
+}
 
-  return [...Map.groupBy(copies, ({ system, advice }) => `${system.name} ${advice}`).values()].map((group) => {
-    const evidence = [...new Set(group.map(({ summary }) => summary))];
-    const volumes = plural(evidence.length, "volume");
-    const { system, advice: hint } = group[0] ?? {};
-    if (hint === undefined) {
-      const message = `${volumes} of ${system?.name} will be unavailable while the node with the only copy is down`;
-      return { code: "storage_single_copy", severity: "info", message, evidence };
-    }
+type Singles = ReturnType<typeof describeSingles>[number];
 
-    const message = `${system?.name} will block a drain to protect the only replica of ${volumes}`;
-    return { code: "storage_blocks_drain", severity: "warning", message, evidence, hint, isAwaited: true };
-  });
+function noteUnavailable({ system, volumes, evidence }: Singles): GateFinding {
+  const message = `${volumes} of ${system} will be unavailable while the node with the only copy is down`;
+  return { code: "storage_single_copy", severity: "info", message, evidence };
+}
+
+function warnOfDrain({ system, volumes, evidence, advice }: Singles): GateFinding {
+  const message = `${system} will block a drain to protect the only replica of ${volumes}`;
+  const hint = `${advice} ${offerLastCopy()}`;
+  return { code: "storage_blocks_drain", severity: "warning", message, evidence, hint, isAwaited: true };
 }

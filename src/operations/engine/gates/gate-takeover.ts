@@ -1,4 +1,4 @@
-/** Reports how an operation handles the problems that an unfinished operation left behind. Never blocks the plan. */
+/** Reports how an operation handles the problems that an unfinished operation left behind. */
 
 import { sha256 } from "../../../diff/digest-plan.ts";
 import { describeMissingApps } from "../../../health/apps/describe-missing-apps.ts";
@@ -6,12 +6,14 @@ import { listMissing, readAppStatuses } from "../../../health/apps/read-app-stat
 import { asWarning, errorsOf, type GateFinding } from "../../../health/gate.ts";
 import { factsIn } from "../../../health/observe-cluster.ts";
 import type { Abortable, KubernetesProbe } from "../../../health/probes.ts";
+import { offerLastCopy } from "../../../health/require-consent.ts";
 import { shortList } from "../../../shared/plain-text.ts";
 import { obstacleOf } from "../../rules/obstacles.ts";
-import { type OperationRecord, unverifiedBaseline } from "../../state/operation-record.ts";
+import { isWaiting, type OperationRecord, unverifiedBaseline } from "../../state/operation-record.ts";
 import { pendingReboot, pendingRebootFinding } from "../../state/pending-reboot.ts";
-import { missingAppsHint, withRevertHint } from "../../state/revert-hint.ts";
+import { commandToRevert, missingAppsHint, withRevertHint } from "../../state/revert-hint.ts";
 import type { ExecutablePlan } from "../planning/executable-plan.ts";
+import { hasSameDesiredConfig } from "../planning/inherit-nodes.ts";
 
 /** Reports the revert of the failed change, the nodes whose revert needs a reboot, and the missing apps. */
 export async function gateTakeover(
@@ -20,7 +22,25 @@ export async function gateTakeover(
   source: Abortable & { readonly kubernetes: KubernetesProbe },
 ): Promise<readonly GateFinding[]> {
   if (found === undefined || plan.rollouts === undefined) return [];
-  return [...noteReverts(plan), ...gatePendingReboots(plan, found), ...(await gateApps(plan, found, source))];
+  return [
+    ...gateHeldReverts(plan, found),
+    ...noteReverts(plan),
+    ...gatePendingReboots(plan, found),
+    ...(await gateApps(plan, found, source)),
+  ];
+}
+
+/** Refuses to repeat a failed change while its rollback is paused, because that would discard the previous config. */
+function gateHeldReverts({ prepared }: ExecutablePlan, found: OperationRecord): readonly GateFinding[] {
+  const held = isWaiting(found) ? found.nodes.filter(({ phase }) => phase.kind === "reverting") : [];
+  return held
+    .filter(({ name }) => hasSameDesiredConfig(name, found, prepared))
+    .map((entry) => {
+      const message = `The rollback of ${entry.name} is paused, and this command would repeat the change that failed`;
+      const command = commandToRevert(entry, factsIn(prepared.observation, entry.name));
+      const hint = `To finish the rollback once the storage can spare the node, run \`continue\`. ${offerLastCopy(command)}`;
+      return { code: "operation_unfinished", severity: "error", message, evidence: [], hint, node: entry.name };
+    });
 }
 
 function noteReverts({ nodesToRevert = [] }: ExecutablePlan): readonly GateFinding[] {
