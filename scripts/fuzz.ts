@@ -7,6 +7,7 @@ import { runMergeSchedule, runSoloSchedule, runVersionsMergeSchedule } from "../
 import { runRecoverySchedule } from "../test/fuzz/run-recovery-schedule.ts";
 import { runBatchSchedule, runSchedule, runVersionsSchedule } from "../test/fuzz/run-schedule.ts";
 import { runUntidySchedule } from "../test/fuzz/run-untidy-schedule.ts";
+import { runStorageSchedule } from "../test/fuzz/storage/run-storage-schedule.ts";
 
 const faults = { runs: [runSchedule, runRecoverySchedule], seeds: 1000 };
 const chosen = new Map([
@@ -15,13 +16,14 @@ const chosen = new Map([
   ["--batches", { runs: [runBatchSchedule, runBadBatchChange], seeds: 1000 }],
   ["--bad-changes", { runs: [runBadChange], seeds: 3000 }],
   ["--untidy", { runs: [runUntidySchedule], seeds: 3000 }],
+  ["--storage", { runs: [runStorageSchedule], seeds: 1000 }],
   ["--versions", { runs: [runVersionsSchedule, runVersionsMergeSchedule], seeds: 1000 }],
 ]).get(process.argv[2] ?? "");
 const { runs, seeds } = chosen ?? faults;
 const [count = seeds, first = randomInt(1e9)] = process.argv.slice(chosen ? 3 : 2).map(Number);
 if (!Number.isInteger(count) || count < 1 || !Number.isInteger(first)) {
   console.error(
-    "Usage: npm run fuzz -- [--merges | --fleets | --batches | --bad-changes | --untidy | --versions] [number of seeds] [first seed]",
+    "Usage: npm run fuzz -- [--merges | --fleets | --batches | --bad-changes | --untidy | --storage | --versions] [number of seeds] [first seed]",
   );
   process.exit(2);
 }

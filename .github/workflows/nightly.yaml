@@ -45,6 +45,7 @@ jobs:
       - run: npm run fuzz -- --merges 30 1
       - run: npm run fuzz -- --batches 20 1
       - run: npm run fuzz -- --untidy 50 1
+      - run: npm run fuzz -- --storage 100 1
       - run: npm run fuzz -- --bad-changes 100 1
       - run: npm run fuzz -- --fleets 6 1
 

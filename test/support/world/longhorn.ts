@@ -102,10 +102,13 @@ export class Longhorn implements StorageSystem, LonghornVolume {
   readonly #newDiskIds = new Map<string, string>();
   /** The nodes whose instance manager runs. */
   readonly #serving = new Set<string>();
+  /** The nodes whose manager isn't ready. */
   readonly #notReady = new Set<string>();
   /** The cordoned nodes whose instance manager has lost its budget. */
   readonly #unguarded = new Set<string>();
   #serial = 0;
+  /** While no manager runs: the objects as they were last updated, by kind. */
+  #frozen: ReadonlyMap<string, readonly StorageObject[]> | undefined;
 
   constructor(world: World) {
     this.#world = world;
@@ -164,6 +167,21 @@ export class Longhorn implements StorageSystem, LonghornVolume {
     this.unready.disks.delete(node);
   }
 
+  get isOperatorUp(): boolean {
+    return this.#frozen === undefined;
+  }
+
+  /** Stops the managers on all nodes. Volumes keep serving, but no object changes, and no rebuild starts or ends. */
+  stopManagers(): void {
+    this.follow();
+    const kinds = ["Volume", "Engine", "Node", "Replica"];
+    this.#frozen ??= new Map(kinds.map((kind) => [kind, this.list({ ...longhornCheck, kind }) ?? []]));
+  }
+
+  startManagers(): void {
+    this.#frozen = undefined;
+  }
+
   setManager(node: string, changes: Partial<KubernetesPod>): void {
     const one = this.#world.at(node);
     one.pods = one.pods.map((old) => (isManager(old) ? { ...old, ...changes } : old));
@@ -172,7 +190,7 @@ export class Longhorn implements StorageSystem, LonghornVolume {
   follow(): void {
     for (const one of this.#world.nodes) this.#followNode(one);
     for (const volume of this.volumes) this.#followVolume(volume);
-    if (this.hasBudgets) this.#followBudgets();
+    if (this.hasBudgets && this.isOperatorUp) this.#followBudgets();
   }
 
   endangeredBy({ node: { name } }: WorldNode, disruption: Disruption): readonly string[] {
@@ -206,6 +224,7 @@ export class Longhorn implements StorageSystem, LonghornVolume {
   list({ apiVersion, kind }: ResourceQuery): readonly StorageObject[] | undefined {
     if (apiVersion !== longhornCheck.apiVersion) return undefined;
 
+    if (this.#frozen?.has(kind)) return this.#frozen.get(kind);
     if (kind === "Volume") return this.volumes.map((volume) => this.#volumeObject(volume));
     if (kind === "Engine") return this.volumes.map((volume) => this.#engineObject(volume));
     if (kind === "Node") return this.#world.nodes.map((one) => this.#nodeObject(one));
@@ -234,7 +253,7 @@ export class Longhorn implements StorageSystem, LonghornVolume {
     if (one.phase !== "running" || (this.hasInstanceManagers && !hasPod)) this.#serving.delete(name);
     else if (startsContainers(one)) this.#serving.add(name);
 
-    const ready = isNodeReady(one);
+    const ready = isNodeReady(one) && this.isOperatorUp;
     if (ready !== this.#notReady.has(name)) return;
     if (ready) this.#notReady.delete(name);
     else this.#notReady.add(name);
@@ -254,7 +273,7 @@ export class Longhorn implements StorageSystem, LonghornVolume {
     const stopped = this.#replicasOf(volume, "healthy", "rebuilding").filter((replica) => !canRun(replica));
     stopped.sort((one, other) => Number(this.#isOnDisk(one)) - Number(this.#isOnDisk(other)));
     for (const replica of stopped) this.#fail(volume, replica);
-    if (this.#replicasOf(volume, "healthy").length > 0) this.#rebuild(volume);
+    if (this.#replicasOf(volume, "healthy").length > 0 && this.isOperatorUp) this.#rebuild(volume);
   }
 
   #rebuild(volume: LonghornVolume): void {
