@@ -125,8 +125,8 @@ export function createStorageSchedule(seed: number) {
         autoRevert: some(true, true, true, false),
         maxUnavailable: some(2, 3),
         faults: fc.array(faultOn(hosts, has), { minLength: 1, maxLength: 4 }),
-        /** The faults of the storage itself never end, so only the consent can finish the task. */
-        neverRecovers: some(true, false, false, false, false),
+        /** The faults of the storage itself don't end, so the owner needs the consent. */
+        hasLastingFaults: some(true, false, false, false, false),
         runs: fc.array(run, { minLength: 1, maxLength: 4 }),
       });
     }),

@@ -127,31 +127,33 @@ async function repairAndFinish(trial: Trial): Promise<void> {
 
   let line = world.record ? "continue" : trial.goal;
   let progress: OperationProgress | undefined;
-  for (let count = 0; count < 5 + trial.names.length; count++) {
+  const reasons: (string | undefined)[] = [];
+  const isStuck = () => reasons.length > 15 || reasons.filter((reason) => reason === reasons.at(-1)).length > 3;
+  while (!isStuck()) {
     progress = await run(trial, line);
     if (isDone(trial, progress)) {
       assert.deepEqual(cordonedNodes(trial), [], "forgotten: a cordon is left");
       return;
     }
 
+    reasons.push(progress?.reason?.message);
     const isPaused = progress?.state === "paused";
     if (task.breaks && !isPaused) revertCommit(trial);
     line = nextCommand(trial, progress);
+    // The consent doesn't cover everything that broken storage causes, such as an app that doesn't return.
+    if (!line.includes("last-copy")) troubles.endLastingFaults();
     await world.time.elapse(300_000);
   }
   assert.fail(`stuck: ${progress?.reason?.message}. ${progress?.reason?.hint}`);
 }
 
 /** Follows the hint. The owner only gives the consent if the storage can't recover, or can't be read without a repair. */
-function nextCommand(
-  { scene: { world }, goal, neverRecovers }: Trial,
-  progress: OperationProgress | undefined,
-): string {
+function nextCommand({ scene: { world }, goal, troubles }: Trial, progress: OperationProgress | undefined): string {
   const hint = progress ? completeHint(progress.reason?.hint ?? "", progress, inComment) : "";
   const offered = [...hint.matchAll(/`\/talos ([^`]+)`/g)].map(([, line = ""]) => line);
 
   const withoutKubelet = world.nodes.filter(({ broken }) => broken.has("kubelet") || broken.has("node"));
-  const mayConsent = neverRecovers || !world.hasApi || withoutKubelet.length > 1;
+  const mayConsent = troubles.cannotRecover || !world.hasApi || withoutKubelet.length > 1;
   const withConsent = mayConsent ? offered.find((line) => line.includes("last-copy")) : undefined;
   return withConsent ?? (progress?.state === "paused" && offered.includes("continue") ? "continue" : goal);
 }

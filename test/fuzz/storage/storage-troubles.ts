@@ -16,17 +16,17 @@ export class StorageTroubles {
   readonly #longhorn: Longhorn | undefined;
   readonly #rook: Rook | undefined;
   readonly #faults: readonly StorageFault[];
-  readonly #neverRecovers: boolean;
+  readonly #hasLastingFaults: boolean;
   readonly #writes = new Map<string, number>();
   readonly #started: (StorageFault & { readonly at: number })[] = [];
-  /** Each ends one fault that still lasts. */
-  readonly #endings = new Set<() => void>();
+  /** The functions that end the current faults, and whether each fault lasts until `endLastingFaults`. */
+  readonly #endings = new Map<() => void, boolean>();
   #isOver = false;
 
-  constructor(world: World, { longhorn, ceph, faults, neverRecovers }: StorageSchedule) {
+  constructor(world: World, { longhorn, ceph, faults, hasLastingFaults }: StorageSchedule) {
     this.#world = world;
     this.#faults = faults;
-    this.#neverRecovers = neverRecovers;
+    this.#hasLastingFaults = hasLastingFaults;
     if (longhorn) {
       const { volumes, ...settings } = longhorn;
       const always = { volumes: [], hasInstanceManagers: true, hasBudgets: true };
@@ -58,14 +58,22 @@ export class StorageTroubles {
   /** Ends the faults that can end, and changes what the hints ask an owner to change in the storage. */
   repair({ wipes }: { readonly wipes: boolean }): void {
     this.#isOver = true;
-    for (const end of this.#endings) end();
+    for (const [end, lasts] of this.#endings) if (!lasts) end();
 
     const longhorn = this.#longhorn;
     if (longhorn === undefined) return;
     const replicated = longhorn.volumes.filter(({ numberOfReplicas }) => numberOfReplicas > 1);
-    longhorn.rebuildsOffline = true;
+    Object.assign(longhorn, { rebuildsOffline: true, replenishMs: 600_000 });
     if (replicated.length < longhorn.volumes.length) longhorn.drainPolicy = "always-allow";
     if (wipes) longhorn.volumes = replicated;
+  }
+
+  get cannotRecover(): boolean {
+    return [...this.#endings.values()].includes(true);
+  }
+
+  endLastingFaults(): void {
+    for (const end of this.#endings.keys()) end();
   }
 
   /** Checks whether nobody can tell the state of a system, which the product has to notice. */
@@ -95,15 +103,15 @@ export class StorageTroubles {
     world.log.push(`# ${timeOf(world)} fault: ${fault.kind} on ${fault.node}`);
     this.#started.push({ ...fault, at: world.time.now() });
     world.followStorage();
-    if (this.#neverRecovers && !["api", "kubelet", "power"].includes(fault.kind)) return;
 
     const end = () => {
       if (!this.#endings.delete(end)) return;
       world.log.push(`# ${timeOf(world)} end of fault: ${fault.kind} on ${fault.node}`);
       undo();
     };
-    this.#endings.add(end);
-    world.time.after(fault.seconds * 1000, end);
+    const lasts = this.#hasLastingFaults && !["api", "kubelet", "power"].includes(fault.kind);
+    this.#endings.set(end, lasts);
+    if (!lasts) world.time.after(fault.seconds * 1000, end);
   }
 
   /** @returns a function that ends the fault, or undefined if the fault can't happen now */

@@ -269,9 +269,7 @@ export class Longhorn implements StorageSystem, LonghornVolume {
       return;
     }
 
-    // A replica without data fails first, so that it is never the one to salvage.
     const stopped = this.#replicasOf(volume, "healthy", "rebuilding").filter((replica) => !canRun(replica));
-    stopped.sort((one, other) => Number(this.#isOnDisk(one)) - Number(this.#isOnDisk(other)));
     for (const replica of stopped) this.#fail(volume, replica);
     if (this.#replicasOf(volume, "healthy").length > 0 && this.isOperatorUp) this.#rebuild(volume);
   }
@@ -302,7 +300,8 @@ export class Longhorn implements StorageSystem, LonghornVolume {
   }
 
   #fail(volume: LonghornVolume, replica: Replica): void {
-    const isLast = replica.state === "healthy" && this.#replicasOf(volume, "healthy").length === 1;
+    const copies = this.#replicasOf(volume, "healthy", "salvageable").filter((one) => this.#isOnDisk(one));
+    const isLast = replica.state === "healthy" && copies.every((one) => one === replica);
     this.#enter(replica, isLast ? "salvageable" : "failed");
     if (isLast) for (const other of this.#replicasOf(volume, "rebuilding")) this.#enter(other, "failed");
   }
