@@ -108,7 +108,7 @@ const run = fc.record({
 
 export function createStorageSchedule(seed: number) {
   const schedule = fc.tuple(some(0, 0, 1, 5), some("Longhorn", "Longhorn", "Longhorn", "Ceph", "Ceph", "both"));
-  return sample(
+  const sampled = sample(
     schedule.chain(([workerCount, systems]) => {
       const workers = Array.from({ length: workerCount }, (_, index) => `w${index + 1}`);
       const names = [...controlPlanes, ...workers];
@@ -132,4 +132,9 @@ export function createStorageSchedule(seed: number) {
     }),
     seed,
   );
+
+  // An automatic rollback is only at risk from a fault that starts between the node's two reboots.
+  const [first, ...others] = sampled.faults;
+  if (!sampled.task.breaks || first === undefined) return sampled;
+  return { ...sampled, faults: [{ ...first, after: "reboot", nth: 1, seconds: 3000 }, ...others] };
 }
