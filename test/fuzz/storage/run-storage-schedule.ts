@@ -154,7 +154,8 @@ function nextCommand({ scene: { world }, goal, troubles }: Trial, progress: Oper
 
   const withoutKubelet = world.nodes.filter(({ broken }) => broken.has("kubelet") || broken.has("node"));
   const mayConsent = troubles.cannotRecover || !world.hasApi || withoutKubelet.length > 1;
-  const withConsent = mayConsent ? offered.find((line) => line.includes("last-copy")) : undefined;
+  const isHeld = progress?.reason?.message.includes(" spare ");
+  const withConsent = mayConsent && isHeld ? offered.find((line) => line.includes("last-copy")) : undefined;
   return withConsent ?? (progress?.state === "paused" && offered.includes("continue") ? "continue" : goal);
 }
 
@@ -167,9 +168,8 @@ async function run(trial: Trial, line: string, faults: ProcessFaults = {}): Prom
   const options = injectFaults(world, `process-${world.log.length}`, withinCluster(trial, faults), (what) =>
     troubles.afterWrite(what),
   );
-  // The journal and the writes that stop a copy take no time, so a product that asks just before them knows every fault.
-  options.process.slowWrite = (what) =>
-    /^(cordon|install|pull|apply|meta|forfeit|remove-member)/.test(what) ? 3000 : 0;
+  // Only these writes take time. No fault can start between the last question and the write that stops a copy.
+  options.process.slowWrite = (what) => (/^(cordon|install|pull|apply|forfeit|remove-member)/.test(what) ? 3000 : 0);
 
   let current: OperationProgress | undefined;
   const forbidden: string[] = [];
