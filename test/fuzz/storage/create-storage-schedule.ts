@@ -133,8 +133,17 @@ export function createStorageSchedule(seed: number) {
     seed,
   );
 
-  // An automatic rollback is only at risk from a fault that starts between the node's two reboots.
+  // An automatic rollback is only at risk if a fault starts between the node's two reboots, and the node's own copy
+  // survives the first. The replica of an unused volume does.
+  const { task, names, longhorn } = sampled;
   const [first, ...others] = sampled.faults;
-  if (!sampled.task.breaks || first === undefined) return sampled;
-  return { ...sampled, faults: [{ ...first, after: "reboot", nth: 1, seconds: 3000 }, ...others] };
+  if (!task.breaks || first === undefined) return sampled;
+
+  const canary = names.includes("w1") && task.breaks !== "kube-scheduler" ? "w1" : "m2";
+  const unused = { replicaNodes: [...new Set([canary, first.node])], isUsed: false, pinnedTo: undefined };
+  return {
+    ...sampled,
+    longhorn: longhorn && { ...longhorn, volumes: [...longhorn.volumes, unused] },
+    faults: [{ ...first, after: "reboot", nth: 1, seconds: 3000 }, ...others],
+  };
 }
