@@ -7,7 +7,9 @@ import { runStorageSchedule } from "./storage/run-storage-schedule.ts";
  * before the node goes down, the one before an eviction, and the one about a whole batch.
  */
 const needEachQuestion = [58, 76, 165, 141];
-const seeds = [...seedsUpTo(40), ...needEachQuestion];
+/** Longhorn's managers are down while a detached volume loses a replica, and a reboot leaves OSDs without a kubelet. */
+const regressions = [159, 731_000_181, 731_000_494, 845_000_072];
+const seeds = [...seedsUpTo(40), ...needEachQuestion, ...regressions];
 
 it.each(seeds)("the storage schedule with seed %i loses no last copy, and finishes", async (seed) => {
   expect((await runStorageSchedule(seed)).failure).toBeUndefined();

@@ -48,7 +48,7 @@ export const kubernetesCodes = {
   drain_deletes_pods: {
     areas: [],
     severity: "info",
-    when: "pods match `--drain-delete` or `operations.drainDelete`",
+    when: "pods match `--drain-delete` or `operations.drainDelete`, or serve copies that `--allow last-copy` accepts",
     fix: "Check that these pods may be down until they start again.",
   },
   drain_loses_data: {

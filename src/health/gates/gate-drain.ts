@@ -50,10 +50,14 @@ function isDrainedByTalos({ reading }: ObservedNode, { target, staysAway, wipes 
   return isOldUpgrade || isShutdown;
 }
 
-function describeDeletion(node: string, pods: readonly KubernetesPod[]): GateFinding {
+/** @param when completes "deleted" */
+export function describeDeletion(
+  node: string,
+  pods: readonly KubernetesPod[],
+  when = "if still blocked after the drain timeout",
+): GateFinding {
   const message = `The drain of ${node} may delete pods regardless of their disruption budgets`;
-  const evidence = listPods("deleted if still blocked after the drain timeout", pods);
-  return { code: "drain_deletes_pods", severity: "info", message, evidence, node };
+  return { code: "drain_deletes_pods", severity: "info", message, evidence: listPods(`deleted ${when}`, pods), node };
 }
 
 function describeSkippedPods(

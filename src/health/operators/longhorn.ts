@@ -317,7 +317,7 @@ function describeVolume(object: LonghornVolume, reported: Layout, hosts: Readonl
     neededCopies,
     isSingle,
     recoversOn: missing === 0 ? [] : findRebuildTargets(object, layout, hosts, objects),
-    staleness: isDetached ? [] : findStaleness(object, objects),
+    staleness: isDetached ? findFrozenCopies(layout, objects) : findStaleness(object, objects),
     advice: isSingle ? onlyCopyAdvice : rebuildAdvice,
     drainAdvice: isSingle && blocksDrain(object, copies, objects) ? singleReplicaAdvice : undefined,
   };
@@ -394,19 +394,27 @@ const managerStartSeconds = 60;
 function findStaleness({ status: { ownerID } }: LonghornVolume, objects: Longhorn): readonly Staleness[] {
   if (!ownerID) return [];
 
-  const { now, namespace, managersReadyAt } = objects;
+  const { now, managersReadyAt } = objects;
   const readyAt = managersReadyAt.get(ownerID);
-  if (readyAt === undefined) {
-    const text = `the status may be outdated, because longhorn-manager isn't ready on ${ownerID}`;
-    const hint = `To see why, run \`kubectl -n ${namespace} describe pod -l app=longhorn-manager\`.`;
-    return [{ id: text, text, hint, isOverdue: true }];
-  }
+  if (readyAt === undefined) return [describeMissingManager(ownerID, objects)];
   if (now === undefined || now - readyAt >= managerStartSeconds * 1000) return [];
 
   const text = `the status may be outdated, because longhorn-manager has only just started on ${ownerID}, at ${new Date(readyAt).toISOString()}`;
   const hint =
     "Wait for a minute. If this persists, check that the pod doesn't keep restarting, and that the runner's clock is correct.";
   return [{ id: text, text, hint, isOverdue: false }];
+}
+
+/** No engine watches the replicas of a detached volume, and only a node's own manager notices that its disk is gone. */
+function findFrozenCopies(layout: Layout, objects: Longhorn): readonly Staleness[] {
+  const frozen = listHealthy(layout).filter((node) => !objects.managersReadyAt.has(node));
+  return frozen.map((node) => ({ ...describeMissingManager(node, objects), node }));
+}
+
+function describeMissingManager(node: string, { namespace }: Longhorn): Staleness {
+  const text = `the status may be outdated, because longhorn-manager isn't ready on ${node}`;
+  const hint = `To see why, run \`kubectl -n ${namespace} describe pod -l app=longhorn-manager\`.`;
+  return { id: text, text, hint, isOverdue: true };
 }
 
 const defaultDrainPolicy = "block-if-contains-last-replica";

@@ -187,10 +187,19 @@ async function readDaemons(namespace: string, source: StorageSource): Promise<re
   const cordoned = nodes.filter(({ cordon, unschedulable }) => cordon && unschedulable);
   const drainedNode = cordoned.length === 1 ? cordoned[0]?.name : undefined;
 
+  /** Checks whether a reboot has certainly stopped a daemon that hasn't been ready since this time. */
+  const isStoppedByReboot = (node: string, unreadyAt = Number.POSITIVE_INFINITY) => {
+    const boot = source.bootOf(node);
+    const reportedBoot = nodesByName.get(node)?.bootId;
+    const hasNoKubelet = boot?.bootId !== undefined && reportedBoot !== undefined && boot.bootId !== reportedBoot;
+    return hasNoKubelet || (boot !== undefined && unreadyAt < boot.bootTime * 1000);
+  };
+
   const fromPod = ({ labels, node = "", ready, deleting, phase, trouble, readyChangedAt }: KubernetesPod): Daemon => {
     const { ready: isNodeReady = false, unschedulable } = nodesByName.get(node) ?? {};
     // Containers outlive their kubelet, so a pod that only stopped being ready may still serve.
-    const mayServe = phase === "Running" && trouble === undefined;
+    const mayServe =
+      phase === "Running" && trouble === undefined && (ready || !isStoppedByReboot(node, readyChangedAt));
     const stateIfDown = mayServe ? "unconfirmed" : "failed";
     const isDrained = deleting && unschedulable && isNodeReady;
     const state = ready && !deleting ? "healthy" : stateIfDown;
@@ -203,16 +212,18 @@ async function readDaemons(namespace: string, source: StorageSource): Promise<re
     const node = label === undefined ? (drainedNode ?? metadata.name) : (namesByLabel.get(label) ?? label);
     const { ready, unschedulable = false } = nodesByName.get(node) ?? {};
     const isWanted = spec.replicas !== 0;
-    // Rook force-deletes the pods of a node that isn't Ready, which doesn't stop their containers.
-    const stateIfMissing = isWanted && ready === false ? "unconfirmed" : "failed";
     const since = status?.conditions?.find(({ type, status }) => type === "Available" && status === "False");
+    const changedAt = Date.parse(since?.lastTransitionTime ?? "") || undefined;
+    // Rook force-deletes the pods of a node that isn't Ready, which doesn't stop their containers.
+    const mayServe = isWanted && ready === false && !isStoppedByReboot(node, changedAt);
+    const stateIfMissing = mayServe ? "unconfirmed" : "failed";
     return {
       app: appOf(deployment),
       node,
       state: isWanted && unschedulable ? "drained" : stateIfMissing,
       hasPod: false,
       mayReturn: isWanted && (label === undefined || (ready === true && !unschedulable)),
-      changedAt: Date.parse(since?.lastTransitionTime ?? "") || undefined,
+      changedAt,
     };
   };
   return [...pods.map(fromPod), ...missing.map(fromDeployment)];

@@ -55,7 +55,7 @@ export async function readStorage(
     return searchNodes(storageSystems.filter(mayExist), kubernetes.problem, observation, ports, options);
   }
 
-  const source = openSource(ports, options);
+  const source = openSource(observation, ports, options);
   const readOne = async (system: StorageSystem): Promise<Storage> => {
     try {
       const state = await system.read(source);
@@ -90,7 +90,11 @@ export function storageNameOf(observed: ObservedNode, { kubernetes }: ClusterObs
 
 class InvalidObjectError extends UserError {}
 
-function openSource({ kubernetes }: StoragePorts, { now, signal }: ReadOptions): StorageSource {
+function openSource(
+  observation: ClusterObservation,
+  { kubernetes }: StoragePorts,
+  { now, signal }: ReadOptions,
+): StorageSource {
   const cache = new Map<"nodes", Promise<readonly KubernetesNode[]>>();
   const readNodes = async () => {
     const reading = await kubernetes.observe({ signal, podsOn: [] });
@@ -109,6 +113,10 @@ function openSource({ kubernetes }: StoragePorts, { now, signal }: ReadOptions):
       return pods.filter((pod) => pod.namespace === namespace);
     },
     readNodes: () => once(cache, "nodes", readNodes),
+    bootOf: (name) => {
+      const reading = observation.nodes.find((observed) => storageNameOf(observed, observation) === name)?.reading;
+      return reading?.kind === "read" ? reading.facts : undefined;
+    },
   };
 }
 

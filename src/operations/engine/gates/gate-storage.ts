@@ -1,7 +1,9 @@
 /** Applies the storage rule to a plan: lists the holds of the nodes that go down, and binds the consent to them. */
 
 import type { GateFinding } from "../../../health/gate.ts";
+import { describeDeletion } from "../../../health/gates/gate-drain.ts";
 import type { NodeIntent } from "../../../health/intent.ts";
+import type { ClusterObservation } from "../../../health/observation.ts";
 import type { Abortable } from "../../../health/probes.ts";
 import { offerLastCopy, requireConsent } from "../../../health/require-consent.ts";
 import { holdIdOf, splitHolds } from "../../../health/storage/accepted-holds.ts";
@@ -40,6 +42,7 @@ export async function withStorage(
 
 interface NodeAnswer {
   readonly name: string;
+  readonly drains: boolean;
   readonly holds: readonly Hold[];
   /** The single copies that are unavailable while the node is down. */
   readonly unavailable: readonly SingleCopy[];
@@ -60,8 +63,15 @@ function askAboutEach(work: readonly NodeIntent[], plan: ExecutablePlan): readon
     const { holds } = askStorage(storage, [departure]);
     const held = new Set(holds.map(({ subject }) => subject));
     const singles = listSingleCopies(storage, departure.node).filter(({ subject }) => !held.has(subject));
-    const blocks = ({ drainAdvice }: SingleCopy) => drainAdvice && intent.drains && !plan.intent.consents.drain?.skip;
-    return { name, holds, unavailable: singles.filter((one) => !blocks(one)), blockingDrain: singles.filter(blocks) };
+    const drains = intent.drains && !plan.intent.consents.drain?.skip;
+    const blocks = ({ drainAdvice }: SingleCopy) => drains && drainAdvice !== undefined;
+    return {
+      name,
+      drains,
+      holds,
+      unavailable: singles.filter((one) => !blocks(one)),
+      blockingDrain: singles.filter(blocks),
+    };
   });
 }
 
@@ -88,6 +98,7 @@ export function gateStorage(plan: ExecutablePlan, spec: OperationSpec): readonly
   return [
     ...describeHolds(accepted).map(toConsent),
     ...describeHolds(blocking).map((summary) => (isStuck ? toConsent(summary) : describeWait(summary, plan))),
+    ...answers.flatMap(({ name, drains }) => (drains ? listDeletedPods(name, accepted.get(name), observation) : [])),
     ...describeSingles(answers.flatMap(({ unavailable }) => unavailable)).map(noteUnavailable),
     ...describeSingles(answers.flatMap((one) => (accepted.get(one.name)?.length ? [] : one.blockingDrain))).map(
       warnOfDrain,
@@ -111,6 +122,16 @@ function describeWait(summary: HoldSummary, { prepared }: ExecutablePlan): GateF
     isAwaited: true,
     holds: { nodes, work: "disruptive" },
   };
+}
+
+/** Lists the storage's pods that a node's drain deletes if their budget protects an accepted copy. */
+function listDeletedPods(name: string, accepted: readonly Hold[] = [], { kubernetes }: ClusterObservation) {
+  const holds = [...new Map(accepted.map((hold) => [hold.system, hold])).values()];
+  const pods = kubernetes.kind === "read" ? kubernetes.facts.pods : [];
+  const deleted = holds.flatMap(({ system, node }) =>
+    pods.filter((pod) => pod.node === node && system.servesCopies(pod)),
+  );
+  return deleted.length === 0 ? [] : describeDeletion(name, deleted, "if their budget blocks the eviction");
 }
 
 /** Summarizes the single copies of each system. */
