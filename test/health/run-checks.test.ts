@@ -4,7 +4,7 @@ import { runChecks, skippedChecks } from "../../src/health/gates/run-checks.ts";
 import { UserError } from "../../src/shared/errors.ts";
 
 const { signal } = new AbortController();
-const options = { signal, now: 0 };
+const options = { signal };
 const ceph: HealthCheck = {
   ...{ apiVersion: "ceph.rook.io/v1", kind: "CephCluster", namespace: "rook-ceph" },
   expr: "status.ceph.health in ['HEALTH_OK']",
@@ -16,7 +16,7 @@ const object = (name: string, status: unknown, labels = {}) => ({
 const healthy = object("ceph", { ceph: { health: "HEALTH_OK" } });
 const ill = object("ceph", { ceph: { health: "HEALTH_ERR" } });
 
-const probe = (...objects: readonly unknown[]) => ({ resources: async () => objects, podsIn: async () => [] });
+const probe = (...objects: readonly unknown[]) => ({ resources: async () => objects });
 const run = (check: HealthCheck, ...objects: readonly unknown[]) => runChecks([check], probe(...objects), options);
 
 describe("runChecks()", () => {
@@ -31,7 +31,7 @@ describe("runChecks()", () => {
         code: "check_false",
         severity: "error",
         message: "The check of CephCluster rook-ceph is failing for 1 of 2 objects",
-        hint: expect.stringContaining("`ceph health detail`"),
+        hint: undefined,
         evidence: [ceph.expr, "rook-ceph/ceph: status.ceph.health is HEALTH_ERR"],
       },
     ]);
@@ -54,7 +54,7 @@ describe("runChecks()", () => {
   ])("asks for the objects in the namespace '$namespace'", async ({ namespace, asked }) => {
     const resources = vi.fn(async () => [healthy]);
 
-    await runChecks([{ ...ceph, namespace }], { ...probe(), resources }, options);
+    await runChecks([{ ...ceph, namespace }], { resources }, options);
 
     expect(resources).toHaveBeenCalledExactlyOnceWith(expect.objectContaining({ namespace: asked }), { signal });
   });
@@ -91,14 +91,14 @@ describe("runChecks()", () => {
     const resources = async () => {
       throw new UserError("Cannot list CephCluster: not allowed", { code: "kubernetes_failed", hint: "Add a role." });
     };
-    expect(await runChecks([ceph], { ...probe(), resources }, options)).toMatchObject([
+    expect(await runChecks([ceph], { resources }, options)).toMatchObject([
       { code: "check_error", evidence: [ceph.expr, "Cannot list CephCluster: not allowed"], hint: "Add a role." },
     ]);
   });
 
   test("doesn't put the text of an unexpected error into a finding", async () => {
     const bug = new TypeError("may quote a Secret");
-    await expect(runChecks([ceph], { ...probe(), resources: () => Promise.reject(bug) }, options)).rejects.toBe(bug);
+    await expect(runChecks([ceph], { resources: () => Promise.reject(bug) }, options)).rejects.toBe(bug);
   });
 });
 

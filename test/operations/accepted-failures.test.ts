@@ -1,21 +1,17 @@
 /** `--allow failing-checks` accepts the failures that the approved plan lists. Any other failure still holds a node. */
 
 import { describe, expect, it } from "vitest";
-import { proposeStorageChecks } from "../../src/cli/init/propose-storage-checks.ts";
 import type { OperationPlan } from "../../src/operations/operate.ts";
 import { UserError } from "../../src/shared/errors.ts";
 import { changedIn, hasChange, nodesNamed, outcomeOf, sysctl, upgrade, writesIn } from "../support/world/lacking.ts";
-import { Longhorn } from "../support/world/longhorn.ts";
+import { Longhorn, longhornCheck } from "../support/world/longhorn.ts";
 import { noticeOf } from "../support/world/notice-of.ts";
 import { operateScene, type Scene, type SceneOptions } from "../support/world/operate-scene.ts";
-import { Rook } from "../support/world/rook.ts";
+import { afterWrite, killedAfter, minute } from "./storage/cluster-with-storage.ts";
 
-const minute = 60_000;
 const flag = "--allow failing-checks";
 const nodes = nodesNamed("m1", "m2", "m3");
 const appCheck = { apiVersion: "example.com/v1", kind: "App", expr: "status.ready == 3" };
-const [longhornCheck] = proposeStorageChecks(new Map([["release.yaml", "chart: longhorn"]]), []).checks;
-const [cephCheck] = proposeStorageChecks(new Map([["cluster.yaml", "kind: CephCluster"]]), []).checks;
 
 function clusterWith(checks: readonly unknown[], change: SceneOptions = upgrade) {
   return operateScene({ ...change, nodes, settings: `    checks: ${JSON.stringify(checks)}\n` });
@@ -42,21 +38,6 @@ async function approve({ prepare, operate }: Scene, command: string) {
   return operate(command, { approval: approvalOf(await prepare(command)) });
 }
 
-/** Returns a process that records a value whenever it cordons a node. */
-function recordAtCordon<Value>({ world }: Scene, read: () => Value) {
-  const values: Value[] = [];
-  const process = world.process("run");
-  process.afterWrite = (what) => what.startsWith("cordon") && values.push(read());
-  return { process, values };
-}
-
-/** Returns a process that dies right after its first write with this prefix. */
-function killedAfter(world: Scene["world"], prefix: string) {
-  const process = world.process(`until-${prefix}`);
-  process.afterWrite = (what) => what.startsWith(prefix) && Object.assign(process, { dead: true });
-  return process;
-}
-
 /** Returns a process whose etcd snapshot takes so long that the checks run again before the first cordon. */
 function withSlowSnapshot(world: Scene["world"]) {
   const process = world.process("slow-run");
@@ -72,19 +53,11 @@ describe("an accepted failure of another check", () => {
     return { ...scene, longhorn };
   }
 
-  it("doesn't stop the wait for Longhorn", async () => {
-    const scene = await clusterWithStuckApp();
-    const { process, values } = recordAtCordon(scene, () => scene.longhorn.healthyNodes.length);
-    expect(outcomeOf(await scene.operate(`upgrade all ${flag}`, { process }))).toBe("succeeded");
-    expect(values).toEqual([3, 3, 3]);
-  });
-
   it.each(["a pause", "a killed job"])("is still all that is accepted after %s", async (ending) => {
     const scene = await clusterWithStuckApp();
     const { world, longhorn } = scene;
     longhorn.brokenDisks.add("m2");
-    const process = ending === "a killed job" ? killedAfter(world, "uncordon") : world.process("run");
-    await scene.operate(`upgrade all ${flag}`, { process });
+    await scene.operate(`upgrade all ${flag}`, ending === "a killed job" ? killedAfter(world, "uncordon") : {});
     await world.time.elapse(10 * minute);
 
     const resumed = await scene.continue();
@@ -98,12 +71,12 @@ describe("an accepted failure of another check", () => {
 });
 
 describe("a node that a killed job has left drained", () => {
-  /** Kills a command right before its write with this number takes effect. */
-  async function killAt(command: string, at: number) {
-    const scene = await clusterWith([longhornCheck]);
-    const longhorn = new Longhorn(scene.world);
-    await scene.operate(command, { process: scene.world.process("run", { at, after: false }) });
-    return { ...scene, longhorn };
+  /** The check fails between the calls of `breakApp` and `repairApp`. */
+  async function clusterWithApp() {
+    const scene = await clusterWith([appCheck]);
+    let db = 3;
+    addApps(scene, () => ({ db }));
+    return { ...scene, breakApp: () => (db = 0), repairApp: () => (db = 3) };
   }
 
   it.each([
@@ -113,30 +86,29 @@ describe("a node that a killed job has left drained", () => {
   ])("only reboots once the checks pass again: $command, $resumption", async ({ command, resumption }) => {
     let drainedCount = 0;
     for (let at = 1; ; at++) {
-      const { world, longhorn, ...scene } = await killAt(command, at);
+      const { world, breakApp, repairApp, ...scene } = await clusterWithApp();
+      await scene.operate(command, { process: world.process("run", { at, after: false }) });
       if (world.log.includes("reboot m2")) break;
       if (world.at("m2").cordon === undefined) continue;
 
       drainedCount++;
       await world.time.elapse(10 * minute);
-      longhorn.replicaNodes = ["m2"];
+      breakApp();
       const paused = await (resumption === "continue" ? scene.continue() : scene.operate(resumption));
       expect([outcomeOf(paused), world.log.includes("reboot m2")]).toEqual(["waiting", false]);
 
-      longhorn.replicaNodes = ["m1", "m2", "m3"];
+      repairApp();
       expect(outcomeOf(await scene.continue())).toBe("succeeded");
     }
     expect(drainedCount).toBeGreaterThan(2);
   });
 
-  /** Kills `reboot m2` right after its reboot. The check then fails as soon as `breakApp` is called. */
+  /** Kills `reboot m2` right after its reboot. */
   async function killAfterReboot() {
-    const scene = await clusterWith([appCheck]);
-    let db = 3;
-    addApps(scene, () => ({ db }));
-    await scene.operate("reboot m2", { process: killedAfter(scene.world, "reboot m2") });
+    const scene = await clusterWithApp();
+    await scene.operate("reboot m2", killedAfter(scene.world, "reboot m2"));
     await scene.world.time.elapse(10 * minute);
-    return { ...scene, breakApp: () => (db = 0) };
+    return scene;
   }
 
   it("stays cordoned for its next reboot if it has already rebooted, and the plan says so", async () => {
@@ -151,7 +123,7 @@ describe("a node that a killed job has left drained", () => {
 
   it("isn't said to wait by `continue` either", async () => {
     const { world, breakApp, ...scene } = await killAfterReboot();
-    await scene.operate("upgrade m2", { process: killedAfter(world, "pull") });
+    await scene.operate("upgrade m2", killedAfter(world, "pull"));
     await world.time.elapse(10 * minute);
     breakApp();
     const { findings } = (await scene.continue())?.prepared ?? {};
@@ -161,32 +133,28 @@ describe("a node that a killed job has left drained", () => {
   it.each(["shutdown m2", "reset m2", "upgrade m2"])(
     "waits for the checks if it was in service after its reboot: %s",
     async (command) => {
-      const scene = await clusterWith([longhornCheck]);
-      const { world } = scene;
-      const longhorn = new Longhorn(world);
-      await scene.operate("reboot m2", { process: killedAfter(world, "uncordon m2") });
+      const { world, breakApp, ...scene } = await clusterWithApp();
+      await scene.operate("reboot m2", killedAfter(world, "uncordon m2"));
       await world.time.elapse(60 * minute);
-      await scene.operate(command, { process: killedAfter(world, "cordon m2") });
+      await scene.operate(command, killedAfter(world, "cordon m2"));
       await world.time.elapse(10 * minute);
 
-      longhorn.replicaNodes = ["m2"];
+      breakApp();
       expect(outcomeOf(await scene.continue())).toBe("waiting");
       expect(writesIn(world, /^(reboot|reset|shutdown) /)).toEqual(["reboot m2"]);
     },
   );
 
   it("waits for the checks if a power cut has interrupted its drain", async () => {
-    const scene = await clusterWith([longhornCheck]);
-    const { world } = scene;
-    const longhorn = new Longhorn(world);
-    await scene.operate("reboot m2", { process: killedAfter(world, "uncordon m2") });
+    const { world, breakApp, ...scene } = await clusterWithApp();
+    await scene.operate("reboot m2", killedAfter(world, "uncordon m2"));
     await world.time.elapse(60 * minute);
-    await scene.operate("upgrade m2", { process: killedAfter(world, "cordon m2") });
+    await scene.operate("upgrade m2", killedAfter(world, "cordon m2"));
     await world.time.elapse(minute);
     world.at("m2").bootTime = Math.floor(world.time.now() / 1000);
     await world.time.elapse(10 * minute);
 
-    longhorn.replicaNodes = ["m2"];
+    breakApp();
     expect([outcomeOf(await scene.continue()), changedIn(world)]).toEqual(["waiting", []]);
   });
 
@@ -297,50 +265,6 @@ describe("a change between the plan and its approval", () => {
     expect(await codesOf()).toContain("plan_outdated");
   });
 
-  it("accepts a status that stays outdated, although its time changes", async () => {
-    const scene = await clusterWith([cephCheck]);
-    new Rook(scene.world).clockAheadMs = -5 * minute;
-    await scene.world.time.elapse(2 * minute);
-    const approval = approvalOf(await scene.prepare(`upgrade all ${flag}`));
-
-    await scene.world.time.elapse(2 * minute);
-    expect(outcomeOf(await scene.operate(`upgrade all ${flag}`, { approval }))).toBe("succeeded");
-  });
-
-  function setOsdReady({ world }: Scene, name: string, ready: boolean, readyChangedAt = world.time.now()): void {
-    const node = world.at(name);
-    node.pods = node.pods.map((pod) => (pod.namespace === "rook-ceph" ? { ...pod, ready, readyChangedAt } : pod));
-  }
-
-  it("accepts a status that never catches up with a node whose clock is ahead", async () => {
-    const scene = await clusterWith([cephCheck]);
-    new Rook(scene.world);
-    setOsdReady(scene, "m1", true, scene.world.time.now() + 480 * minute);
-    const approval = approvalOf(await scene.prepare(`upgrade m2 ${flag}`));
-
-    await scene.world.time.elapse(2 * minute);
-    expect(outcomeOf(await scene.operate(`upgrade m2 ${flag}`, { approval }))).toBe("succeeded");
-  });
-
-  it.each([0, 480])(
-    "doesn't take a failing OSD for the one that started, with its clock %i min ahead",
-    async (ahead) => {
-      const scene = await clusterWith([cephCheck]);
-      const { world } = scene;
-      const rook = new Rook(world);
-      await world.time.elapse(10 * minute + 5_000);
-      setOsdReady(scene, "m1", true, world.time.now() + ahead * minute);
-      const plan = await scene.prepare(`upgrade m2 ${flag}`);
-      expect(plan.findings).toMatchObject([{ code: "check_error", consent: "failing-checks" }]);
-
-      await world.time.elapse(120 * minute);
-      setOsdReady(scene, "m3", false);
-      rook.healthWithAllOsds = () => "HEALTH_WARN";
-      const paused = await scene.operate(`upgrade m2 ${flag}`, { approval: approvalOf(plan) });
-      expect([outcomeOf(paused), changedIn(world)]).toEqual(["waiting", []]);
-    },
-  );
-
   it("waits for the rebuilds of a volume that was only degraded during the plan", async () => {
     const scene = await clusterWith([longhornCheck]);
     const longhorn = new Longhorn(scene.world);
@@ -348,7 +272,8 @@ describe("a change between the plan and its approval", () => {
     const approval = approvalOf(await scene.prepare(`upgrade all ${flag}`));
 
     longhorn.status = {};
-    const { process, values } = recordAtCordon(scene, () => longhorn.healthyNodes.length);
+    const values: number[] = [];
+    const { process } = afterWrite(scene.world, "cordon", () => values.push(longhorn.healthyNodes.length));
     expect(outcomeOf(await scene.operate(`upgrade all ${flag}`, { approval, process }))).toBe("succeeded");
     expect(values).toEqual([3, 3, 3]);
   });
@@ -362,82 +287,6 @@ describe("a change between the plan and its approval", () => {
     longhorn.status = { robustness: "faulted" };
     const paused = await scene.operate(`upgrade all ${flag}`, { approval });
     expect([outcomeOf(paused), changedIn(scene.world)]).toEqual(["waiting", []]);
-  });
-});
-
-describe("accepted storage", () => {
-  it("keeps the last healthy replica of a volume that is always degraded", async () => {
-    const scene = await clusterWith([longhornCheck]);
-    const longhorn = new Longhorn(scene.world);
-    Object.assign(longhorn, { replicaNodes: ["m2", "m3"], rebuildMs: 20 * minute });
-    const process = scene.world.process("run");
-    const copiesLeft: number[] = [];
-    process.afterWrite = (what) =>
-      what.startsWith("cordon") && copiesLeft.push(longhorn.healthyNodes.filter((name) => !what.includes(name)).length);
-
-    expect(outcomeOf(await scene.operate(`upgrade all ${flag}`, { process }))).toBe("succeeded");
-    expect([copiesLeft.length, Math.min(...copiesLeft)]).toEqual([3, 1]);
-  });
-
-  it("holds a node that only gets a volume's last replica after the plan", async () => {
-    const scene = await clusterWith([longhornCheck]);
-    const longhorn = new Longhorn(scene.world);
-    Object.assign(longhorn, { status: { state: "detached", robustness: "unknown" }, replicaNodes: ["m3"] });
-    const approval = approvalOf(await scene.prepare(`upgrade all ${flag}`));
-
-    longhorn.replicaNodes = ["m2"];
-    const paused = await scene.operate(`upgrade all ${flag}`, { approval });
-    expect([outcomeOf(paused), changedIn(scene.world)]).toEqual(["waiting", []]);
-  });
-
-  it("waits for a manager that starts again, although its earlier start was accepted", async () => {
-    const scene = await clusterWith([longhornCheck]);
-    const { time } = scene.world;
-    const longhorn = new Longhorn(scene.world);
-    longhorn.status = { robustness: "healthy" };
-    let readyAt = time.now();
-    const process = scene.world.process("run");
-    const agesAtCordon: number[] = [];
-    longhorn.setManager("m1", { readyChangedAt: readyAt });
-    process.afterWrite = (what) => {
-      if (what.startsWith("cordon")) agesAtCordon.push(time.now() - readyAt);
-      if (!what.startsWith("uncordon")) return;
-      readyAt = time.now() + 5 * minute;
-      longhorn.setManager("m1", { readyChangedAt: readyAt });
-    };
-
-    expect(outcomeOf(await scene.operate(`upgrade m2 m3 ${flag}`, { process }))).toBe("succeeded");
-    expect(agesAtCordon.map((age) => age >= minute)).toEqual([false, true]);
-  });
-
-  it("waits for Ceph's other codes", async () => {
-    const scene = await clusterWith([cephCheck]);
-    const rook = new Rook(scene.world);
-    const isDegraded = () => rook.health === "HEALTH_WARN";
-    rook.recoveryMs = 5 * minute;
-    rook.messages = () => ({ MON_DISK_LOW: "mon a is low on space", ...(isDegraded() && { PG_DEGRADED: "3 pgs" }) });
-    const { resources } = scene.world;
-    scene.world.resources = (query) => JSON.parse(JSON.stringify(resources(query)).replaceAll("_OK", "_WARN"));
-    await scene.world.time.elapse(10 * minute);
-
-    const { process, values } = recordAtCordon(scene, isDegraded);
-    expect(outcomeOf(await scene.operate(`upgrade all ${flag}`, { process }))).toBe("succeeded");
-    expect(values).toEqual([false, false, false]);
-  });
-
-  it.each([
-    { name: "an outdated status", bend: (longhorn: Longhorn) => longhorn.setManager("m1", { ready: false }) },
-    { name: "an unreadable list of disks", kind: "Node" },
-  ])("still waits for the volumes despite $name", async ({ bend, kind }) => {
-    const scene = await clusterWith([longhornCheck]);
-    const longhorn = new Longhorn(scene.world);
-    bend?.(longhorn);
-    const { resources } = scene.world;
-    scene.world.resources = (query) => (query.kind === kind ? failToRead() : resources(query));
-
-    const { process, values } = recordAtCordon(scene, () => longhorn.healthyNodes.length);
-    expect(outcomeOf(await scene.operate(`upgrade m2 m3 ${flag}`, { process }))).toBe("succeeded");
-    expect(values).toEqual([3, 3]);
   });
 });
 
@@ -483,13 +332,12 @@ describe("the plan", () => {
     ]);
   });
 
-  it("names the risk to data wherever it offers or accepts a storage check, and so does the notice", async () => {
-    const scene = await clusterWith([longhornCheck]);
-    new Longhorn(scene.world).replicaNodes = ["m1", "m2"];
+  it("names the risk to data where it offers the flag, and so does the notice", async () => {
+    const scene = await clusterWith([appCheck]);
+    addApps(scene, () => ({ db: 0 }));
 
-    const offer = "at the risk of losing data, run";
+    const offer = "which can lose data if a check protects your data, run";
     expect((await scene.prepare("upgrade all")).findings[0]?.hint).toContain(offer);
-    expect((await scene.prepare(`upgrade all ${flag}`)).findings[0]?.message).toMatch(/Longhorn .* can lose data/);
     expect((await noticeOf(scene, await scene.operate("upgrade all")))?.hint).toContain(offer);
   });
 
@@ -513,19 +361,6 @@ describe("the plan", () => {
 });
 
 describe("a failure that the plan didn't list", () => {
-  it("isn't accepted by the start of a node that it doesn't hold", async () => {
-    const scene = await clusterWith([longhornCheck]);
-    const longhorn = new Longhorn(scene.world);
-    const approval = approvalOf(await scene.prepare(`reboot m2 m3 ${flag}`));
-
-    Object.assign(longhorn, { status: { state: "detached", robustness: "unknown" }, replicaNodes: ["m3"] });
-    const paused = await scene.operate(`reboot m2 m3 ${flag}`, { approval });
-    expect([writesIn(scene.world, /^(cordon|reboot) /), outcomeOf(paused)]).toEqual([
-      ["cordon m2", "reboot m2"],
-      "waiting",
-    ]);
-  });
-
   it("isn't accepted together with a check that only differs in its `name`", async () => {
     const scene = await clusterWith([
       { ...appCheck, name: "db" },

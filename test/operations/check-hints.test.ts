@@ -1,17 +1,14 @@
 /** Without a reviewer, nobody reads the plan of a pasted command, so a hint about checks has to be enough on its own. */
 
 import { describe, expect, it } from "vitest";
-import { proposeStorageChecks } from "../../src/cli/init/propose-storage-checks.ts";
-import { UserError } from "../../src/shared/errors.ts";
 import { copyCommand } from "../support/shown-commands.ts";
 import { changedIn, nodesNamed, outcomeOf, sysctl, upgrade } from "../support/world/lacking.ts";
-import { Longhorn } from "../support/world/longhorn.ts";
+import { Longhorn, longhornCheck } from "../support/world/longhorn.ts";
 import { noticeOf } from "../support/world/notice-of.ts";
 import { operateScene, type SceneOptions } from "../support/world/operate-scene.ts";
 
 const minute = 60_000;
 const flag = "--allow failing-checks";
-const [longhornCheck] = proposeStorageChecks(new Map([["release.yaml", "chart: longhorn"]]), []).checks;
 const backupCheck = { apiVersion: "example.com/v1", kind: "Backup", expr: "status.done" };
 
 /** A cluster with Longhorn, whose backup gets stuck with the first reboot. */
@@ -28,34 +25,14 @@ async function clusterWithBackup(change: SceneOptions = upgrade) {
 }
 
 describe("a pause for a stuck backup", () => {
-  it("and its notification name the recovering storage first, and the risk", async () => {
+  it("offers a flag that still waits for the storage", async () => {
     const scene = await clusterWithBackup();
-    scene.longhorn.rebuildMs = 30 * minute;
-    const paused = await scene.operate("upgrade all");
-    const notice = await noticeOf(scene, paused);
+    Object.assign(scene.longhorn, { numberOfReplicas: 2, replicaNodes: ["m2", "m3"], rebuildMs: 40 * minute });
+    const notice = await noticeOf(scene, await scene.operate("upgrade m2 m3"));
+    expect(notice?.text).toContain("Backup check");
 
-    const checks = /^Failing checks: the check "Longhorn's volumes are healthy", the Backup check\. /;
-    for (const text of [paused?.progress.reason?.message, notice?.text]) expect(text).toMatch(checks);
-    expect(notice?.hint).toContain("Longhorn hasn't recovered, and accepting its failure can lose data.");
-    expect(notice?.hint).toContain("wait until `/talos health` shows that Longhorn has recovered, and only then run");
-  });
-
-  it("names a last replica that only holds a later node", async () => {
-    const { world, operate, longhorn } = await clusterWithBackup();
-    const detached = { status: { state: "detached", robustness: "unknown" }, replicaNodes: ["m1"] };
-    const process = world.process("run");
-    process.afterWrite = (what) => what.startsWith("reboot") && Object.assign(longhorn, detached);
-    expect((await operate("upgrade all", { process }))?.progress.reason?.hint).toMatch(/^Longhorn hasn't recovered/);
-  });
-
-  it("doesn't claim to know the state of storage that can't be read", async () => {
-    const { world, operate } = await clusterWithBackup();
-    const { resources } = world;
-    world.resources = (query) => {
-      if (query.kind !== "Volume" || world.reboots.length === 0) return resources(query);
-      throw new UserError("Kubernetes returned an error", { code: "kubernetes_failed" });
-    };
-    expect((await operate("upgrade all"))?.progress.reason?.hint).toMatch(/^Longhorn may not have recovered/);
+    const accepted = await scene.operate(copyCommand(notice?.hint ?? "", flag));
+    expect([outcomeOf(accepted), scene.world.losses]).toEqual(["succeeded", []]);
   });
 
   it("doesn't mention storage that has recovered", async () => {
@@ -75,7 +52,7 @@ describe("a pause for a stuck backup", () => {
   });
 });
 
-it("the notification of a pause for storage keeps the offer of a long command", async () => {
+it("the notification of a pause for a check keeps the offer of a long command", async () => {
   const scene = await clusterWithBackup();
   scene.longhorn.numberOfReplicas = 4;
   const command = "upgrade m1 m2 m3 --mode powercycle --drain-exclude app=a-long-name";
@@ -90,18 +67,18 @@ it("another operation suggests finishing a paused one without its flag and its f
 });
 
 describe("a check whose failures keep changing", () => {
-  /** Each minute, another number of new volumes is faulted. */
+  /** Each minute, another number of new backups is stuck. */
   async function clusterWithLoop() {
     const scene = await clusterWithBackup();
     const { world } = scene;
     const { resources } = world;
-    const listVolumes = (tick: number) =>
+    const listBackups = (tick: number) =>
       Array.from({ length: 5 }, (_, index) => ({
-        metadata: { name: `pvc-${tick}-${index}` },
-        status: { state: "detached", robustness: index <= tick % 4 ? "faulted" : "unknown" },
+        metadata: { name: `backup-${tick}-${index}` },
+        status: { done: index > tick % 4 },
       }));
     world.resources = (query) =>
-      query.kind === "Volume" ? listVolumes(Math.floor(world.time.now() / minute)) : resources(query);
+      query.kind === "Backup" ? listBackups(Math.floor(world.time.now() / minute)) : resources(query);
 
     const { digest } = await scene.prepare(`upgrade all ${flag}`);
     await world.time.elapse(minute);
@@ -111,7 +88,7 @@ describe("a check whose failures keep changing", () => {
   it("leads to the advice to remove the check, instead of the flag that didn't help", async () => {
     const scene = await clusterWithLoop();
     const notice = await noticeOf(scene, await scene.operate(`upgrade all ${flag}`, { approval: scene.approval }));
-    expect(notice?.hint).toMatch(/can lose data.* remove the check from the settings.* one node at a time/);
+    expect(notice?.hint).toMatch(/remove the check from the settings.* one node at a time/);
     expect(notice?.hint).not.toContain(flag);
 
     Object.assign(scene.request("sync").cluster, { checks: [] });
@@ -155,6 +132,6 @@ describe("a plan with a failing check", () => {
       ({ code }) => code === "check_error",
     );
     const noWait = { hint: expect.stringMatching(/^With `--without-lock`, no node waits/) };
-    expect(ofChecks).toMatchObject([noWait]);
+    expect(ofChecks).toMatchObject([noWait, noWait]);
   });
 });

@@ -1,0 +1,204 @@
+/** `--allow last-copy` gets past the holds that its plan lists, and past no others. */
+
+import { describe, expect, it } from "vitest";
+import { errorsOf } from "../../../src/health/gate.ts";
+import { type OperationPlan, prepareOperation } from "../../../src/operations/operate.ts";
+import { changedIn, outcomeOf, writesIn } from "../../support/world/lacking.ts";
+import { Longhorn, longhornCheck } from "../../support/world/longhorn.ts";
+import { mergeScene } from "../../support/world/merge-scene.ts";
+import { portsOf } from "../../support/world/operate-scene.ts";
+import { cephCheck } from "../../support/world/rook.ts";
+import { threeAndOne, type World } from "../../support/world/world.ts";
+import {
+  approvalOf,
+  clusterWithLonghorn,
+  clusterWithRook,
+  consent,
+  failToList,
+  killedAfter,
+  type LonghornScene,
+  leaveLastCopy,
+  minute,
+  offerIn,
+  type RookScene,
+  storageFindings,
+} from "./cluster-with-storage.ts";
+
+async function clusterWithLastCopy() {
+  const scene = await clusterWithLonghorn();
+  leaveLastCopy(scene.longhorn, "m2");
+  return scene;
+}
+
+const addLastCopy = ({ longhorn }: LonghornScene, claim = "mail") =>
+  longhorn.addVolume({ claim, numberOfReplicas: 2, replicaNodes: ["m2"] });
+
+const errorsIn = ({ findings }: OperationPlan) => errorsOf(findings).map(({ code }) => code);
+
+function setReadyAt(world: World, name: string, readyChangedAt: number): void {
+  world.at(name).pods = world.at(name).pods.map((pod) => ({ ...pod, readyChangedAt }));
+}
+
+describe("the plan with the consent", () => {
+  it("lists every volume that it accepts", async () => {
+    const scene = await clusterWithLastCopy();
+    for (let index = 0; index < 20; index++) addLastCopy(scene, `app-${index}`);
+    expect(storageFindings(await scene.prepare(`reboot m2 ${consent}`))).toMatchObject([
+      { code: "storage_needs_node", severity: "warning", consent: "last-copy", evidence: { length: 21 } },
+    ]);
+  });
+
+  it("is confirmed by its ID, until another volume is at risk", async () => {
+    const scene = await clusterWithLastCopy();
+    const line = `sync ${consent} @plan-${(await scene.prepare(`sync ${consent} --dry-run`)).id}`;
+    expect(errorsIn(await scene.prepare(line))).toEqual([]);
+
+    addLastCopy(scene);
+    expect(errorsIn(await scene.prepare(line))).toEqual(["plan_outdated"]);
+  });
+
+  it("is confirmed after the merge by the ID from its pull request", async () => {
+    const { world, request } = await clusterWithLastCopy();
+    const ports = portsOf(world, world.process("job"), {});
+    const prepare = (pin: string, revision: string, more: object) =>
+      prepareOperation({ ...request(`sync ${consent} ${pin}`, revision), ...more }, ports, new AbortController());
+    const [head, merge] = ["a".repeat(40), "b".repeat(40)];
+    const { id } = await prepare("", head, { defaultBranch: request("sync").files });
+
+    expect(errorsIn(await prepare(`@plan-${id}`, merge, { mergedCommit: head }))).toEqual([]);
+    expect(errorsIn(await prepare(`@plan-${id}`, merge, { mergedCommit: merge }))).toEqual(["plan_outdated"]);
+  });
+});
+
+describe("the consent doesn't accept", () => {
+  it.each([
+    { name: "another volume", change: addLastCopy },
+    { name: "the same volume on another node", change: ({ longhorn }: LonghornScene) => leaveLastCopy(longhorn, "m3") },
+    { name: "an unknown state", change: ({ world }: LonghornScene) => failToList(world, "Replica") },
+  ])("$name that appears between the plan and its approval", async ({ change }) => {
+    const scene = await clusterWithLastCopy();
+    const approval = approvalOf(await scene.prepare(`reboot m2 m3 ${consent}`));
+    change(scene);
+    const outcome = outcomeOf(await scene.operate(`reboot m2 m3 ${consent}`, approval));
+    expect([outcome, scene.world.losses]).toEqual(["waiting", []]);
+  });
+
+  it("a last copy, if the plan only listed a rebuild", async () => {
+    const { world, longhorn, prepare, operate } = await clusterWithLonghorn();
+    Object.assign(longhorn, { numberOfReplicas: 3, replicaNodes: ["m1", "m2", "m3"] });
+    longhorn.failReplica("m3");
+    const approval = approvalOf(await prepare(`reboot m2 ${consent}`));
+    longhorn.failReplica("m1");
+    expect([outcomeOf(await operate(`reboot m2 ${consent}`, approval)), world.losses]).toEqual(["succeeded", []]);
+  });
+
+  it("a last copy, if the plan only listed an unknown state", async () => {
+    const { world, prepare, operate } = await clusterWithLastCopy();
+    failToList(world, "Replica", () => world.log.length === 0);
+    const approval = approvalOf(await prepare(`reboot m2 ${consent}`));
+    expect([outcomeOf(await operate(`reboot m2 ${consent}`, approval)), world.reboots]).toEqual(["waiting", []]);
+  });
+
+  it("an OSD that fails, if the plan only listed an outdated status", async () => {
+    const { world, rook, prepare, operate } = await clusterWithRook();
+    setReadyAt(world, "m1", world.time.now() + 480 * minute);
+    const approval = approvalOf(await prepare(`reboot m2 ${consent}`));
+    rook.crashed.add("m3");
+    expect([outcomeOf(await operate(`reboot m2 ${consent}`, approval)), world.reboots]).toEqual(["waiting", []]);
+  });
+
+  it("the rebuilds of other volumes that the operation causes", async () => {
+    const { world, longhorn, operate } = await clusterWithLastCopy();
+    longhorn.addVolume({ claim: "mail", replicaNodes: ["m2", "m3"] });
+    longhorn.rebuildMs = 20 * minute;
+    expect(outcomeOf(await operate(`upgrade all ${consent}`))).toBe("succeeded");
+    expect(new Set(world.losses.map(({ volume }) => volume))).toEqual(new Set([longhorn.volumeName]));
+  });
+
+  it("the deletion of an app that its own budget protects", async () => {
+    const { world, operate } = await clusterWithLastCopy();
+    world.at("m2").fault = "drain-stuck";
+    await operate(`reboot m2 ${consent}`);
+    expect([world.reboots, writesIn(world, /^delete /)]).toEqual([[], []]);
+  });
+});
+
+describe("an unfinished operation with the consent", () => {
+  it.each([
+    { claims: [], outcome: "succeeded" },
+    { claims: ["mail"], outcome: "waiting" },
+  ])("ends as $outcome after `continue`, if the new risks are $claims", async ({ claims, outcome }) => {
+    const scene = await clusterWithLastCopy();
+    await scene.operate(`upgrade m2 ${consent}`, killedAfter(scene.world, "pull"));
+    await scene.world.time.elapse(10 * minute);
+    for (const claim of claims) addLastCopy(scene, claim);
+    expect(outcomeOf(await scene.continue())).toBe(outcome);
+  });
+
+  it("doesn't pass it on to a new command, or to the hint about finishing it", async () => {
+    const scene = await clusterWithLastCopy();
+    const { world } = scene;
+    const approval = approvalOf(await scene.prepare(`reboot m2 m3 ${consent}`));
+    addLastCopy(scene);
+    await scene.operate(`reboot m2 m3 ${consent}`, approval);
+    scene.longhorn.volumes.pop();
+
+    const { hint } =
+      (await scene.prepare("upgrade m2")).findings.find(({ code }) => code === "operation_unfinished") ?? {};
+    expect(hint).toContain("run `reboot m2` afterwards");
+    expect([outcomeOf(await scene.operate("reboot m2")), world.losses]).toEqual(["waiting", []]);
+  });
+});
+
+describe.each([false, true])("the offer of a pause finishes an upgrade (with a check: %s)", (hasCheck) => {
+  it.each<[string, (scene: LonghornScene) => unknown]>([
+    ["a last replica", ({ longhorn }) => leaveLastCopy(longhorn, "m2")],
+    ["a detached last replica", ({ longhorn }) => Object.assign(longhorn, { isUsed: false, replicaNodes: ["m2"] })],
+    ["a disk that isn't ready", ({ longhorn }) => longhorn.unready.disks.set("m1", "NoDiskInfo")],
+    ["a replica that is never rebuilt", ({ longhorn }) => longhorn.brokenDisks.add("m2")],
+    ["replicas that can't be listed", ({ world }) => failToList(world, "Replica")],
+    ["volumes that can't be listed", ({ world }) => failToList(world, "Volume")],
+  ])("despite Longhorn's budgets and %s", async (_, damage) => {
+    const scene = await clusterWithLonghorn({ checks: hasCheck ? [longhornCheck] : [] });
+    scene.longhorn.hasBudgets = true;
+    damage(scene);
+    const offered = await offerIn(scene, await scene.operate("upgrade all"));
+    expect(scene.world.losses).toEqual([]);
+    expect([outcomeOf(await scene.operate(offered)), changedIn(scene.world).length]).toEqual(["succeeded", 3]);
+  });
+
+  it.each<[string, (scene: RookScene) => unknown]>([
+    ["a crashed OSD", ({ rook }) => rook.crashed.add("m3")],
+    ["a crashed monitor", ({ rook }) => rook.crashed.add("mon-d")],
+    ["a node whose clock is ahead", ({ world }) => setReadyAt(world, "m1", world.time.now() + 480 * minute)],
+    ["an operator that is down", ({ rook }) => Object.assign(rook, { isOperatorUp: false })],
+    ["an operator whose clock is behind", ({ rook }) => Object.assign(rook, { clockAheadMs: -5 * minute })],
+  ])("despite Rook's budgets and %s", async (_, damage) => {
+    const layout = { nodes: threeAndOne, osdNodes: ["m1", "m2", "m3"], monNodes: ["m1", "m2", "m3", "w1"] };
+    const scene = await clusterWithRook({ ...layout, checks: hasCheck ? [cephCheck] : [] });
+    scene.rook.hasBudgets = true;
+    scene.rook.follow();
+    damage(scene);
+    await scene.world.time.elapse(5 * minute);
+    const offered = await offerIn(scene, await scene.operate("upgrade m1 m2 m3"));
+    expect(scene.world.losses).toEqual([]);
+    expect([outcomeOf(await scene.operate(offered)), changedIn(scene.world).length]).toEqual(["succeeded", 3]);
+  });
+});
+
+it("an automatic sync never gives the consent, and finishes once the storage has recovered", async () => {
+  const scene = await mergeScene();
+  const { world } = scene;
+  const longhorn = new Longhorn(world);
+  leaveLastCopy(longhorn, "m2");
+  const pull = scene.merge(await scene.open({ talos: "v1.13.9" }));
+  await scene.run();
+  await world.time.elapse(60 * minute);
+  await scene.run();
+  expect([world.reboots.includes("m2"), world.record?.acceptedHolds, world.losses]).toEqual([false, undefined, []]);
+
+  longhorn.replicaNodes = ["m2", "m3"];
+  await world.time.elapse(60 * minute);
+  await scene.run();
+  expect([pull.outcome, world.losses]).toEqual(["succeeded", []]);
+});

@@ -1,0 +1,102 @@
+/** A copy can fail at any moment, so a node's task asks again before each step that would stop the other copy. */
+
+import { describe, expect, it } from "vitest";
+import { outcomeOf, writesIn } from "../../support/world/lacking.ts";
+import { longhornCheck } from "../../support/world/longhorn.ts";
+import {
+  afterFirst,
+  afterWrite,
+  clusterWithLonghorn,
+  clusterWithRook,
+  cordonedIn,
+  leaveLastCopy,
+  minute,
+  offerIn,
+} from "./cluster-with-storage.ts";
+
+const steps = /^(cordon|uncordon|evict instance-manager|reboot)/;
+const drained = ["cordon m2", "evict instance-manager-m2", "reboot m2", "uncordon m2"];
+
+describe("a node whose other replica fails", () => {
+  it.each([
+    { moment: "before the cordon", write: "keep", first: [] },
+    { moment: "before the storage's pod is evicted", write: "cordon m2", first: ["cordon m2", "uncordon m2"] },
+  ])("waits uncordoned, and starts again: $moment", async ({ write, first }) => {
+    const { world, longhorn, operate } = await clusterWithLonghorn();
+    const fail = afterFirst(world, write, () => longhorn.failReplica("m3"));
+
+    const result = await operate("upgrade m2", fail);
+    expect([outcomeOf(result), result?.progress.findings, world.losses]).toEqual(["succeeded", [], []]);
+    expect(writesIn(world, steps)).toEqual([...first, ...drained]);
+  });
+
+  it.each([
+    { line: "upgrade m2", checks: [] },
+    { line: "upgrade m2", checks: [longhornCheck] },
+    { line: "shutdown m2", checks: [] },
+    { line: "reset m2", checks: [] },
+    { line: "rollback m2", checks: [] },
+  ])("stays up after its drain in $line, and the offer gets through: %#", async ({ line, checks }) => {
+    const scene = await clusterWithLonghorn({ checks });
+    const { world, longhorn } = scene;
+    longhorn.hasInstanceManagers = false;
+    world.at("m2").pods = world.at("m2").pods.filter(({ owner }) => owner !== "InstanceManager");
+    const fail = afterWrite(world, "evict", () => leaveLastCopy(longhorn, "m2"));
+
+    const paused = await scene.operate(line, fail);
+    expect([outcomeOf(paused), cordonedIn(world), world.losses]).toEqual(["waiting", [], []]);
+    expect(outcomeOf(await scene.operate(await offerIn(scene, paused)))).toBe("succeeded");
+  });
+
+  it("gets its pinned app back, because Longhorn doesn't rebuild a detached volume", async () => {
+    const { world, longhorn, operate } = await clusterWithLonghorn();
+    const volume = longhorn.addVolume({ claim: "database", replicaNodes: ["m2", "m3"], pinnedTo: "m2" });
+    longhorn.hasBudgets = true;
+    const fail = afterFirst(world, "evict database", () => longhorn.failReplica("m3", volume));
+    expect([outcomeOf(await operate("reboot m2", fail)), world.losses]).toEqual(["succeeded", []]);
+  });
+
+  it("pauses if that happens in every drain, and its offer gets through", async () => {
+    const scene = await clusterWithLonghorn();
+    const { world, longhorn } = scene;
+    const fail = () => afterWrite(world, "cordon m2", () => longhorn.failReplica("m3"));
+
+    const paused = await scene.operate("reboot m2", fail());
+    expect([outcomeOf(paused), cordonedIn(world), world.losses]).toEqual(["waiting", [], []]);
+    expect(paused?.progress.reason?.message).toContain("5 times");
+    expect(outcomeOf(await scene.operate(await offerIn(scene, paused), fail()))).toBe("succeeded");
+  });
+
+  it("doesn't have its storage pod deleted by the drain's timeout", async () => {
+    const { world, longhorn, operate } = await clusterWithLonghorn();
+    world.evictionDenial = "denied";
+    const fail = afterWrite(world, "delete app", () => leaveLastCopy(longhorn, "m2"));
+    const app = world.at("m2").pods.filter(({ ownerName }) => ownerName === "app");
+    for (const { labels } of app) Object.assign(labels, { "longhorn.io/component": "app" });
+
+    const result = await operate("reboot m2 --drain-delete longhorn.io/component", fail);
+    expect([outcomeOf(result), world.losses]).toEqual(["waiting", []]);
+  });
+});
+
+describe("a node with Ceph's daemons", () => {
+  it.each(["osd-2", "mon-c"])("keeps them if %s crashes after the cordon", async (daemon) => {
+    const { world, rook, operate } = await clusterWithRook({ monNodes: ["m1", "m2", "m3"] });
+    const crash = afterFirst(world, "cordon m2", () => rook.crashed.add(daemon));
+    world.time.after(10 * minute, () => rook.crashed.clear());
+
+    expect([outcomeOf(await operate("reboot m2", crash)), world.losses]).toEqual(["succeeded", []]);
+    expect(writesIn(world, steps)).toEqual(["cordon m2", "uncordon m2", "cordon m2", "reboot m2", "uncordon m2"]);
+  });
+
+  it.each([false, true])("isn't held by its own drain of two OSDs and a monitor (budgets: %s)", async (hasBudgets) => {
+    const { world, rook, operate } = await clusterWithRook({ osdsPerNode: 2, monNodes: ["m1", "m2", "m3"] });
+    rook.hasBudgets = hasBudgets;
+    // Rook reports the stopped daemons while the drain is still running.
+    for (const one of world.nodes) one.terminationMs = 90_000;
+
+    const result = await operate("upgrade all");
+    expect([outcomeOf(result), result?.progress.findings, world.losses]).toEqual(["succeeded", [], []]);
+    expect(writesIn(world, /^cordon/)).toHaveLength(3);
+  });
+});
