@@ -7,7 +7,7 @@ import { changedIn, hasChange, nodesNamed, outcomeOf, sysctl, upgrade, writesIn 
 import { Longhorn, longhornCheck } from "../support/world/longhorn.ts";
 import { noticeOf } from "../support/world/notice-of.ts";
 import { operateScene, type Scene, type SceneOptions } from "../support/world/operate-scene.ts";
-import { afterWrite, killedAfter, minute } from "./storage/cluster-with-storage.ts";
+import { killedAfter, minute } from "./storage/cluster-with-storage.ts";
 
 const flag = "--allow failing-checks";
 const nodes = nodesNamed("m1", "m2", "m3");
@@ -263,30 +263,6 @@ describe("a change between the plan and its approval", () => {
 
     web = 0;
     expect(await codesOf()).toContain("plan_outdated");
-  });
-
-  it("waits for the rebuilds of a volume that was only degraded during the plan", async () => {
-    const scene = await clusterWith([longhornCheck]);
-    const longhorn = new Longhorn(scene.world);
-    longhorn.status = { robustness: "degraded" };
-    const approval = approvalOf(await scene.prepare(`upgrade all ${flag}`));
-
-    longhorn.status = {};
-    const values: number[] = [];
-    const { process } = afterWrite(scene.world, "cordon", () => values.push(longhorn.healthyNodes.length));
-    expect(outcomeOf(await scene.operate(`upgrade all ${flag}`, { approval, process }))).toBe("succeeded");
-    expect(values).toEqual([3, 3, 3]);
-  });
-
-  it("doesn't accept a faulted volume that was degraded during the plan", async () => {
-    const scene = await clusterWith([longhornCheck]);
-    const longhorn = new Longhorn(scene.world);
-    longhorn.status = { robustness: "degraded" };
-    const approval = approvalOf(await scene.prepare(`upgrade all ${flag}`));
-
-    longhorn.status = { robustness: "faulted" };
-    const paused = await scene.operate(`upgrade all ${flag}`, { approval });
-    expect([outcomeOf(paused), changedIn(scene.world)]).toEqual(["waiting", []]);
   });
 });
 

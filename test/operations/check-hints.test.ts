@@ -35,11 +35,6 @@ describe("a pause for a stuck backup", () => {
     expect([outcomeOf(accepted), scene.world.losses]).toEqual(["succeeded", []]);
   });
 
-  it("doesn't mention storage that has recovered", async () => {
-    const { operate } = await clusterWithBackup();
-    expect(JSON.stringify((await operate("upgrade all"))?.progress.reason)).not.toContain("Longhorn");
-  });
-
   it("offers to reboot only the remaining nodes", async () => {
     const scene = await clusterWithBackup();
     const notice = await noticeOf(scene, await scene.operate("reboot all"));

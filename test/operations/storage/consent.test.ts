@@ -132,7 +132,9 @@ describe("an unfinished operation with the consent", () => {
     await scene.operate(`upgrade m2 ${consent}`, killedAfter(scene.world, "pull"));
     await scene.world.time.elapse(10 * minute);
     for (const claim of claims) addLastCopy(scene, claim);
-    expect(outcomeOf(await scene.continue())).toBe(outcome);
+    const result = await scene.continue();
+    const accepted = result?.prepared.findings.flatMap(({ consent, evidence }) => (consent ? evidence : []));
+    expect([outcomeOf(result), accepted]).toEqual([outcome, [expect.stringContaining("media/photos")]]);
   });
 
   it("doesn't pass it on to a new command, or to the hint about finishing it", async () => {

@@ -21,12 +21,14 @@ describe("a node whose other replica fails", () => {
   it.each([
     { moment: "before the cordon", write: "keep", first: [] },
     { moment: "before the storage's pod is evicted", write: "cordon m2", first: ["cordon m2", "uncordon m2"] },
-  ])("waits uncordoned, and starts again: $moment", async ({ write, first }) => {
+    { moment: "in a repair", write: "cordon m2", first: ["cordon m2", "uncordon m2"], isBroken: true },
+  ])("waits uncordoned, and starts again: $moment", async ({ write, first, isBroken }) => {
     const { world, longhorn, operate } = await clusterWithLonghorn();
+    world.at("m2").broken.follow(isBroken ? [{ part: "kube-scheduler" }] : []);
+    await world.time.elapse(minute);
     const fail = afterFirst(world, write, () => longhorn.failReplica("m3"));
 
-    const result = await operate("upgrade m2", fail);
-    expect([outcomeOf(result), result?.progress.findings, world.losses]).toEqual(["succeeded", [], []]);
+    expect([outcomeOf(await operate("sync m2", fail)), world.losses]).toEqual(["succeeded", []]);
     expect(writesIn(world, steps)).toEqual([...first, ...drained]);
   });
 
@@ -52,7 +54,10 @@ describe("a node whose other replica fails", () => {
     const { world, longhorn, operate } = await clusterWithLonghorn();
     const volume = longhorn.addVolume({ claim: "database", replicaNodes: ["m2", "m3"], pinnedTo: "m2" });
     longhorn.hasBudgets = true;
-    const fail = afterFirst(world, "evict database", () => longhorn.failReplica("m3", volume));
+    const fail = afterFirst(world, "evict database", () => {
+      longhorn.failReplica("m3", Object.assign(volume, { isUsed: false }));
+      world.time.after(90_000, () => Object.assign(volume, { isUsed: true }));
+    });
     expect([outcomeOf(await operate("reboot m2", fail)), world.losses]).toEqual(["succeeded", []]);
   });
 
@@ -66,17 +71,6 @@ describe("a node whose other replica fails", () => {
     expect(paused?.progress.reason?.message).toContain("5 times");
     expect(outcomeOf(await scene.operate(await offerIn(scene, paused), fail()))).toBe("succeeded");
   });
-
-  it("doesn't have its storage pod deleted by the drain's timeout", async () => {
-    const { world, longhorn, operate } = await clusterWithLonghorn();
-    world.evictionDenial = "denied";
-    const fail = afterWrite(world, "delete app", () => leaveLastCopy(longhorn, "m2"));
-    const app = world.at("m2").pods.filter(({ ownerName }) => ownerName === "app");
-    for (const { labels } of app) Object.assign(labels, { "longhorn.io/component": "app" });
-
-    const result = await operate("reboot m2 --drain-delete longhorn.io/component", fail);
-    expect([outcomeOf(result), world.losses]).toEqual(["waiting", []]);
-  });
 });
 
 describe("a node with Ceph's daemons", () => {
@@ -87,6 +81,14 @@ describe("a node with Ceph's daemons", () => {
 
     expect([outcomeOf(await operate("reboot m2", crash)), world.losses]).toEqual(["succeeded", []]);
     expect(writesIn(world, steps)).toEqual(["cordon m2", "uncordon m2", "cordon m2", "reboot m2", "uncordon m2"]);
+  });
+
+  it("doesn't have them deleted after the drain's timeout, if another OSD has just crashed", async () => {
+    const { world, rook, operate } = await clusterWithRook();
+    world.evictionDenial = "denied";
+    Object.assign(world.at("m2").pods[0]?.labels ?? {}, { app: "web" });
+    const crash = afterFirst(world, "delete app", () => rook.crashed.add("m3"));
+    expect([outcomeOf(await operate("reboot m2 --drain-delete app", crash)), world.losses]).toEqual(["waiting", []]);
   });
 
   it.each([false, true])("isn't held by its own drain of two OSDs and a monitor (budgets: %s)", async (hasBudgets) => {

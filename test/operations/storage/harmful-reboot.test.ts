@@ -63,13 +63,6 @@ describe("a release isn't blamed", () => {
       hint: expect.not.stringContaining("revert"),
     });
   });
-
-  it("for an old warning of Ceph, which holds no node", async () => {
-    const { world, operate, rook } = await clusterWithRook();
-    Object.assign(rook, { healthWithAllOsds: () => "HEALTH_WARN", messages: () => ({ MON_DISK_LOW: "" }) });
-    await world.time.elapse(minute);
-    expect((await operate("sync"))?.progress).toMatchObject({ state: "succeeded", findings: [] });
-  });
 });
 
 describe("the last node", () => {

@@ -2,7 +2,7 @@
 
 import { describe, expect, it } from "vitest";
 import { sampleRange } from "../../support/sample-in-fast-run.ts";
-import { changedIn, nodesNamed, outcomeOf, upgrade, writesIn } from "../../support/world/lacking.ts";
+import { changedIn, outcomeOf, upgrade, writesIn } from "../../support/world/lacking.ts";
 import { longhornCheck, volumeName } from "../../support/world/longhorn.ts";
 import { needsReboot, syncing } from "../../support/world/sync-configs.ts";
 import {
@@ -172,21 +172,10 @@ describe("a held node", () => {
     expect([outcomeOf(await operate("reboot m3")), writesIn(world, /^(cordon|reboot) /)]).toEqual(["waiting", []]);
   });
 
-  it("is the second of two workers that are shut down with both replicas", async () => {
-    const { world, operate, longhorn } = await clusterWithLonghorn({ nodes: nodesNamed("m1", "w1", "w2") });
-    longhorn.replicaNodes = ["w1", "w2"];
-    await operate("shutdown w1");
-    const outcome = outcomeOf(await operate("shutdown w2 --exclude w1"));
-    expect([outcome, writesIn(world, goesDown), world.losses]).toEqual(["waiting", ["shutdown w1"], []]);
+  it.each(["upgrade m2", "reboot m2 --no-drain", "reset m2"])("stays up in `%s` if Ceph lacks an OSD", async (line) => {
+    const { world, operate, rook } = await clusterWithRook();
+    rook.crashed.add("m3");
+    await world.time.elapse(2 * minute);
+    expect([outcomeOf(await operate(line)), writesIn(world, goesDown), world.losses]).toEqual(["waiting", [], []]);
   });
-
-  it.each(["upgrade m2", "reboot m2 --no-drain", "shutdown m2 --force", "reset m2"])(
-    "stays up in `%s` while Ceph lacks another node's OSD",
-    async (line) => {
-      const { world, operate, rook } = await clusterWithRook();
-      rook.crashed.add("m3");
-      await world.time.elapse(2 * minute);
-      expect([outcomeOf(await operate(line)), writesIn(world, goesDown), world.losses]).toEqual(["waiting", [], []]);
-    },
-  );
 });

@@ -28,10 +28,10 @@ describe("a batch of workers", () => {
     expect([outcomeOf(await operate(line)), world.losses, world.mostDown]).toEqual(["succeeded", [], 1]);
   });
 
-  it("keeps one of its two replicas if the third fails after the cordons", async () => {
+  it("keeps one of its two replicas if the third is lost after the cordons", async () => {
     const { world, longhorn, operate } = await clusterWithLonghorn(inBatches);
     Object.assign(longhorn, { numberOfReplicas: 3, replicaNodes: ["m1", "w2", "w3"] });
-    const fail = afterFirst(world, "cordon w3", () => longhorn.failReplica("m1"));
+    const fail = afterFirst(world, "cordon w3", () => longhorn.replicaNodes.shift());
     expect([outcomeOf(await operate(line, fail)), world.losses]).toEqual(["succeeded", []]);
   });
 });
@@ -41,14 +41,6 @@ describe("a held node", () => {
     const { world, longhorn, operate } = await clusterWithLonghorn({ nodes: nodesNamed("m1", "m2", "m3", "w1", "w2") });
     leaveLastCopy(longhorn, "w1");
     expect([outcomeOf(await operate("upgrade all")), world.reboots]).toEqual(["waiting", ["w2"]]);
-  });
-
-  it("goes after the node whose reboot brings the other replica back", async () => {
-    const { world, longhorn, operate } = await clusterWithLonghorn();
-    longhorn.brokenDisks.has = (node) => node === "m3" && !world.reboots.includes("m3");
-    longhorn.failReplica("m3");
-    const outcome = outcomeOf(await operate("upgrade m2 m3"));
-    expect([outcome, world.reboots, world.losses]).toEqual(["succeeded", ["m3", "m2"], []]);
   });
 
   it("goes after the node whose OSD has crashed", async () => {

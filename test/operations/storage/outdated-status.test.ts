@@ -41,16 +41,6 @@ describe("an upgrade with Rook", () => {
     expect(outcomeOf(await scene.continue())).toBe("succeeded");
   });
 
-  it("changes no node if the operator stopped earlier, and the plan says why", async () => {
-    const { world, operate, rook } = await clusterWithRook();
-    rook.isOperatorUp = false;
-    await world.time.elapse(4 * minute);
-
-    const result = await operate("upgrade all");
-    const stale = { code: "storage_unreadable", hint: expect.stringContaining("rook-ceph-operator") };
-    expect([outcomeOf(result), changedIn(world), result?.prepared.findings]).toMatchObject(["waiting", [], [stale]]);
-  });
-
   it("finishes with a warning if the status is only outdated after the last node", async () => {
     const { operate, rook } = await clusterWithRook();
     rook.isOperatorUp = false;

@@ -70,16 +70,13 @@ describe("a repair that reboots", () => {
     expect([await followHints(scene), scene.world.reboots.length, scene.world.losses]).toEqual([["succeeded"], 3, []]);
   });
 
-  it.each(["kube-scheduler", "kubelet", "node"] as const)(
-    "keeps the last copy on a node with a broken %s, however often it is repeated",
-    async (part) => {
-      const scene = await damaged(part, ["m2"], { checks: [longhornCheck] });
-      leaveLastCopy(scene.longhorn, "m2");
-      const outcomes = [await scene.operate("sync m2"), await scene.operate("sync m2"), await scene.continue()];
-      expect([outcomes.map(outcomeOf), scene.world.reboots]).toEqual([["waiting", "waiting", "waiting"], []]);
-      expect(await followHints(scene)).toEqual(["waiting", "succeeded"]);
-    },
-  );
+  it.each<Part>(["kube-scheduler", "kubelet", "node"])("keeps a last copy if it is repeated: %s", async (part) => {
+    const scene = await damaged(part, ["m2"], { checks: [longhornCheck] });
+    leaveLastCopy(scene.longhorn, "m2");
+    const outcomes = [await scene.operate("sync m2"), await scene.operate("sync m2"), await scene.continue()];
+    expect([outcomes.map(outcomeOf), scene.world.reboots]).toEqual([["waiting", "waiting", "waiting"], []]);
+    expect(await followHints(scene)).toEqual(["waiting", "succeeded"]);
+  });
 
   it.each(["kube-scheduler", "kubelet"] as const)("starts with the node without a healthy copy: %s", async (part) => {
     const { world, longhorn, operate } = await damaged(part, ["m2", "m3"]);

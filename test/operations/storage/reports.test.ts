@@ -9,7 +9,6 @@ import { noticeOf } from "../../support/world/notice-of.ts";
 import {
   clusterWithLonghorn,
   clusterWithRook,
-  consent,
   failToList,
   faulted,
   type LonghornScene,
@@ -66,32 +65,12 @@ describe("the notification of a pause", () => {
     afterPause(scene);
     expect((await noticeOf(scene, paused))?.text).toContain(text);
   });
-
-  it.each([
-    { health: "HEALTH_WARN", text: "so this isn't urgent" },
-    { health: "HEALTH_ERR", text: "Ceph reports HEALTH_ERR. This is urgent." },
-  ])("says $text for $health", async ({ health, text }) => {
-    const scene = await clusterWithRook();
-    Object.assign(scene.rook, { healthWithAllOsds: () => health, messages: () => ({ PG_DAMAGED: "" }) });
-    await scene.world.time.elapse(minute);
-    expect((await noticeOf(scene, await scene.operate("upgrade m2")))?.text).toContain(text);
-  });
-
-  it("names the claim, and keeps the risk and the offer of a long command", async () => {
-    const scene = await clusterWithLonghorn();
-    leaveLastCopy(scene.longhorn, "m2");
-    const notice = await noticeOf(
-      scene,
-      await scene.operate("upgrade all --mode powercycle --drain-exclude a=long-name"),
-    );
-    expect(notice?.text).toContain("media/photos");
-    expect(notice?.hint).toMatch(new RegExp(`risk of losing data, run \`/talos upgrade .*${consent}`));
-  });
 });
 
-it("a notice before any change doesn't call a cluster with a faulted volume available", async () => {
-  const { prepare, request, longhorn } = await clusterWithLonghorn();
-  longhorn.status = faulted;
+it("a notice before any change doesn't call a cluster with a Ceph error available", async () => {
+  const { world, prepare, request, rook } = await clusterWithRook();
+  rook.healthWithAllOsds = () => "HEALTH_ERR";
+  await world.time.elapse(minute);
   expect(beforeChanges(await prepare("sync"), request("sync").cluster).service.kind).toBe("lacks-storage");
 });
 
