@@ -131,7 +131,7 @@ describe("a resumed run", () => {
       await world.time.elapse(10 * minute);
       longhorn.failReplica("m3");
 
-      const result = await (line === "continue" && world.record ? scene.continue() : scene.operate(line));
+      const result = await (line === "continue" && world.record ? scene.continue() : scene.operate("upgrade m2"));
       expect([outcomeOf(result), world.losses], `write ${at}`).toEqual(["succeeded", []]);
     }
   });

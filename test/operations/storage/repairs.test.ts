@@ -30,6 +30,7 @@ import {
 
 type Part = "kube-apiserver" | "kube-scheduler" | "kubelet" | "node";
 const all = ["m1", "m2", "m3"];
+const withReboot = syncing({}, { machine: needsReboot });
 
 /** Breaks a part of these nodes until they have the repository's release, or its config with a sysctl or a reboot. */
 async function damage<Started extends Scene>(scene: Started, part: Part, names: readonly string[]) {
@@ -63,7 +64,7 @@ describe("a repair that reboots", () => {
   it.each([
     { name: "a release", options: {} },
     { name: "a release, with a check", options: { checks: [longhornCheck] } },
-    { name: "a config", options: syncing({}, { machine: needsReboot }) },
+    { name: "a config", options: withReboot },
   ])("needs no confirmation, and waits for each rebuild: $name", async ({ options }) => {
     const scene = await damaged("kube-scheduler", all, options);
     scene.longhorn.rebuildMs = 20 * minute;
@@ -100,7 +101,7 @@ describe("a repair that reboots", () => {
 
   it.each(["continue", "sync"])("keeps a copy if it is killed at any write, followed by `%s`", async (line) => {
     for (const at of sampleRange(3, 60)) {
-      const { world, longhorn, ...scene } = await damaged("kube-scheduler", ["m2", "m3"]);
+      const { world, longhorn, ...scene } = await damaged("kube-scheduler", ["m2", "m3"], withReboot);
       longhorn.rebuildMs = 10 * minute;
       await scene.operate("sync", { process: world.process("killed", { at }) });
       await world.time.elapse(5 * minute);
