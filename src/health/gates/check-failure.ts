@@ -36,6 +36,8 @@ export interface Cause {
   readonly state?: string;
   readonly staleness?: Staleness;
   readonly recoversSlowly?: boolean;
+  /** The storage can't serve some data. */
+  readonly isOutage?: boolean;
 }
 
 /** A terminal shows eight lines of evidence, including the one that counts the rest. */

@@ -14,12 +14,13 @@ const singleReplicaAdvice =
   "If a volume is meant to have only one replica, set Longhorn's `node-drain-policy` to `allow-if-replica-is-stopped`. If its app runs on another node than the replica, use `block-for-eviction-if-contains-last-replica` instead.";
 
 const degradedAdvice =
-  "Longhorn rebuilds a volume automatically if it has a usable disk on a separate node for each replica. Repair or add a disk, or lower `spec.numberOfReplicas` with `kubectl -n longhorn-system edit volumes.longhorn.io <name>`. Salvage or delete a faulted volume.";
+  "Longhorn rebuilds a volume automatically if it has a usable disk on a separate node for each replica. Repair or add a disk, or lower `spec.numberOfReplicas` with `kubectl -n longhorn-system edit volumes.longhorn.io <name>`.";
 
 const detachedAdvice =
   "Longhorn doesn't rebuild a detached volume by default. Enable its `offline-replica-rebuilding` setting, start the volume's app, or delete the volume if you no longer need it.";
 
-const onlyCopyAdvice = "Add a replica on another node first, or back the volume up.";
+const unconfirmedAdvice =
+  "Longhorn only confirms a replica while its node, its longhorn-manager and its disk are ready.";
 
 const isInstanceManager = ({ owner }: KubernetesPod) => owner === "InstanceManager";
 
@@ -308,7 +309,7 @@ function describeVolume(object: LonghornVolume, reported: Layout, hosts: Readonl
   const isSingle = wanted <= neededCopies || (objects.nodeNames.length === 1 && listHealthy(layout).length >= wanted);
   const isDetached = object.status.state === "detached";
   const missing = countMissing(object, layout);
-  const rebuildAdvice = isDetached && object.status.robustness !== "faulted" ? detachedAdvice : degradedAdvice;
+  const recoversOn = missing === 0 ? [] : findRebuildTargets(object, layout, hosts, objects);
 
   const volume: Volume = {
     id: object.metadata.name,
@@ -316,12 +317,21 @@ function describeVolume(object: LonghornVolume, reported: Layout, hosts: Readonl
     copies,
     neededCopies,
     isSingle,
-    recoversOn: missing === 0 ? [] : findRebuildTargets(object, layout, hosts, objects),
+    recoversOn,
     staleness: isDetached ? findFrozenCopies(layout, objects) : findStaleness(object, objects),
-    advice: isSingle ? onlyCopyAdvice : rebuildAdvice,
+    advice: chooseAdvice(object, { copies, isSingle, recoversOn }),
     drainAdvice: isSingle && blocksDrain(object, copies, objects) ? singleReplicaAdvice : undefined,
   };
   return { volume, faults: listVolumeFaults(object, volume, missing) };
+}
+
+function chooseAdvice({ status }: LonghornVolume, volume: Pick<Volume, "copies" | "isSingle" | "recoversOn">): string {
+  if (status.robustness === "faulted") return "Salvage the volume in Longhorn, restore it from a backup, or delete it.";
+  if (volume.isSingle) return "Add a replica on another node first, or back the volume up.";
+  if (volume.recoversOn.length > 0)
+    return `Longhorn is expected to recover a replica on ${shortList([...new Set(volume.recoversOn)], 5)}.`;
+  if (volume.copies.some(({ state }) => state === "unconfirmed")) return unconfirmedAdvice;
+  return status.state === "detached" ? detachedAdvice : degradedAdvice;
 }
 
 /** Trusts no replica of a volume that is degraded although they all look healthy, because one of them isn't. */
@@ -377,7 +387,8 @@ function findRebuildTargets(volume: LonghornVolume, layout: Layout, hosts: Reado
 /** A detached volume is left as it is, so its missing replicas are no fault. */
 function listVolumeFaults({ status }: LonghornVolume, volume: Volume, missing: number): readonly StorageFault[] {
   const { id, summary: text, advice: hint } = volume;
-  if (status.robustness === "faulted") return [{ id: `${id} faulted`, text, hint, isRecovering: false }];
+  if (status.robustness === "faulted")
+    return [{ id: `${id} faulted`, text, hint, isRecovering: false, isOutage: true }];
   if (status.state === "detached" || missing === 0) return [];
   return [{ id, count: missing, text, hint, isRecovering: volume.recoversOn.length > 0 }];
 }

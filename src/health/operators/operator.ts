@@ -1,7 +1,7 @@
 /** What we know about a Kubernetes operator whose pods hold data. `table.ts` lists the operators. */
 import type * as z from "zod/mini";
 import type { HealthCheck } from "../../desired/cluster/cluster.ts";
-import type { DisruptionBudget, KubernetesFacts, KubernetesNode, KubernetesPod, NodeFacts } from "../observation.ts";
+import type { DisruptionBudget, KubernetesFacts, KubernetesNode, KubernetesPod } from "../observation.ts";
 import type { StorageState } from "./storage-state.ts";
 
 export interface Operator {
@@ -58,8 +58,8 @@ export interface StorageSource {
   list<Value>(query: ObjectQuery, schema: z.ZodMiniType<Value>): Promise<readonly Value[]>;
   podsIn(namespace: string): Promise<readonly KubernetesPod[]>;
   readNodes(): Promise<readonly KubernetesNode[]>;
-  /** Returns a node's current boot according to Talos. Undefined if the node wasn't reached. Never throws. */
-  bootOf(node: string): Pick<NodeFacts, "bootId" | "bootTime"> | undefined;
+  /** Returns when a node booted, in Unix milliseconds. Undefined if the node wasn't reached. Never throws. */
+  bootedAt(node: string): number | undefined;
 }
 
 export interface ObjectQuery {

@@ -135,7 +135,8 @@ async function readCluster(cluster: CephCluster, source: StorageSource): Promise
   const title = `${namespace}/${name}`;
   const codes = listHealthCodes(cluster);
   const { refresh, staleness } = judgeStatus(cluster, daemons, source.now);
-  const checkedAt = Date.parse(cluster.status?.ceph?.lastChecked ?? "");
+  const { health, lastChecked = "" } = cluster.status?.ceph ?? {};
+  const checkedAt = Date.parse(lastChecked);
   const status = { title, codes, staleness, checkedAt };
 
   const osds = daemons.filter(({ app }) => app === osdApp);
@@ -147,7 +148,7 @@ async function readCluster(cluster: CephCluster, source: StorageSource): Promise
   });
   return {
     volumes: [data, describeMonitors(monitors, cluster.spec?.mon?.count ?? 0, status), ...pools],
-    faults: cluster.status?.ceph?.health === "HEALTH_OK" ? [] : listFaults(status),
+    faults: health === "HEALTH_OK" ? [] : listFaults(status, health === "HEALTH_ERR"),
     refreshes: refresh && [refresh],
   };
 }
@@ -187,13 +188,9 @@ async function readDaemons(namespace: string, source: StorageSource): Promise<re
   const cordoned = nodes.filter(({ cordon, unschedulable }) => cordon && unschedulable);
   const drainedNode = cordoned.length === 1 ? cordoned[0]?.name : undefined;
 
-  /** Checks whether a reboot has certainly stopped a daemon that hasn't been ready since this time. */
-  const isStoppedByReboot = (node: string, unreadyAt = Number.POSITIVE_INFINITY) => {
-    const boot = source.bootOf(node);
-    const reportedBoot = nodesByName.get(node)?.bootId;
-    const hasNoKubelet = boot?.bootId !== undefined && reportedBoot !== undefined && boot.bootId !== reportedBoot;
-    return hasNoKubelet || (boot !== undefined && unreadyAt < boot.bootTime * 1000);
-  };
+  // No container outlives a reboot. Kubernetes may only notice that a pod is gone after its node has booted again.
+  const isStoppedByReboot = (node: string, unreadyAt = Number.POSITIVE_INFINITY) =>
+    unreadyAt < (source.bootedAt(node) ?? 0) + nodeGraceMs;
 
   const fromPod = ({ labels, node = "", ready, deleting, phase, trouble, readyChangedAt }: KubernetesPod): Daemon => {
     const { ready: isNodeReady = false, unschedulable } = nodesByName.get(node) ?? {};
@@ -229,6 +226,8 @@ async function readDaemons(namespace: string, source: StorageSource): Promise<re
   return [...pods.map(fromPod), ...missing.map(fromDeployment)];
 }
 
+/** Kubernetes waits at least this long for a silent kubelet, by the default of `--node-monitor-grace-period`. */
+const nodeGraceMs = 40_000;
 const hostnameLabel = "kubernetes.io/hostname";
 const appOf = ({ spec }: Deployment) => spec.template.metadata.labels["app"];
 
@@ -418,15 +417,17 @@ function describeWeakPool(title: string, pool: Pool, data: Volume, osds: readonl
 /** Flags such as `noout` are set on purpose during maintenance, by Rook or by a hook. */
 const flagCodes = ["OSDMAP_FLAGS", "OSD_FLAGS"];
 
+const errorCode = "HEALTH_ERR";
+
 /** A slow operation and a dead OSD are both `HEALTH_WARN`, so only the codes tell a new problem from an old one. */
-function listFaults({ title, codes }: Status): readonly StorageFault[] {
+function listFaults({ title, codes }: Status, hasError: boolean): readonly StorageFault[] {
   const hint =
     "To see the cause, run `ceph health detail` in Rook's toolbox. If the warnings are harmless, mute each of them there with `ceph health mute <code> --sticky`, but never mute a missing OSD or degraded data.";
   const isOnlyDegraded = (code: string) => code === "PG_DEGRADED" && !codes.has("OSD_DOWN");
-  return [...codes]
+  return [...(hasError ? [[errorCode, 1] as const] : []), ...codes]
     .filter(([code]) => !flagCodes.includes(code))
     .map(([code, count]) => {
       const id = `${title} reports ${code}`;
-      return { id, count, text: id, hint, isRecovering: isOnlyDegraded(code) };
+      return { id, count, text: id, hint, isRecovering: isOnlyDegraded(code), isOutage: code === errorCode };
     });
 }

@@ -62,6 +62,8 @@ export interface StorageFault {
   readonly hint: string | undefined;
   /** Any reboot can cause this fault, and the storage is expected to recover from it. */
   readonly isRecovering: boolean;
+  /** Some data is unavailable. */
+  readonly isOutage?: boolean;
   /** The nodes that must stay up while the fault lasts, whatever copies they have. */
   readonly holds?: readonly string[];
   /** The fault is an object that we can't understand, so its effect is unknown. */

@@ -7,6 +7,7 @@
 
 import type { HealthCheck } from "../../desired/cluster/cluster.ts";
 import { sha256 } from "../../diff/digest-plan.ts";
+import type { StorageSystem } from "../operators/operator.ts";
 import { findCheckedStorage } from "../operators/table.ts";
 import type { Hold } from "./ask-storage.ts";
 
@@ -31,8 +32,12 @@ export function splitHolds(holds: readonly Hold[], acceptedIds: readonly string[
   return { accepted, blocking };
 }
 
-/** Drops the user's checks of each storage with an accepted hold. They would fail for the very problem that is accepted. */
-export function withoutOverruled(checks: readonly HealthCheck[], acceptedIds: readonly string[] = []) {
-  const systems = new Set(acceptedIds.map((id) => id.split(":")[0]));
-  return checks.filter((check) => !systems.has(findCheckedStorage(check)?.name));
+/** Checks whether the storage has an accepted hold. Its checks would then fail for the very problem that is accepted. */
+export function isOverruled(system: StorageSystem | undefined, acceptedIds: readonly string[] = []): boolean {
+  return system !== undefined && acceptedIds.some((id) => id.startsWith(`${system.name}:`));
+}
+
+/** Drops the user's checks of each overruled storage. */
+export function withoutOverruled(checks: readonly HealthCheck[], acceptedIds: readonly string[] | undefined) {
+  return checks.filter((check) => !isOverruled(findCheckedStorage(check), acceptedIds));
 }

@@ -15,7 +15,7 @@ export interface HoldSummary extends Pick<GateFinding, "code" | "message" | "evi
 /** The kinds of hold, the most serious first. */
 const messages: Readonly<Record<Hold["kind"], (system: string, nodes: string) => string>> = {
   "last-copy": (system, nodes) => `${system} can't spare ${nodes}, because too few healthy copies would be left`,
-  fault: (system, nodes) => `${system} can't spare ${nodes}, because another node has lost a disk`,
+  fault: (system, nodes) => `${system} can't spare ${nodes}, because a disk on another node isn't ready`,
   recovering: (system, nodes) => `${system} can't spare ${nodes}, because copies are still being rebuilt`,
   outdated: (system, nodes) => `Cannot tell whether ${system} can spare ${nodes}, because the status is outdated`,
   unreadable: (system, nodes) => `Cannot tell whether ${system} can spare ${nodes}, because the storage can't be read`,

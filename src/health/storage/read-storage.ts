@@ -113,9 +113,9 @@ function openSource(
       return pods.filter((pod) => pod.namespace === namespace);
     },
     readNodes: () => once(cache, "nodes", readNodes),
-    bootOf: (name) => {
+    bootedAt: (name) => {
       const reading = observation.nodes.find((observed) => storageNameOf(observed, observation) === name)?.reading;
-      return reading?.kind === "read" ? reading.facts : undefined;
+      return reading?.kind === "read" ? reading.facts.bootTime * 1000 : undefined;
     },
   };
 }

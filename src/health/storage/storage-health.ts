@@ -8,6 +8,7 @@ import { type Cause, type CheckFailure, maxEvidence, toFailure } from "../gates/
 import type { ClusterObservation } from "../observation.ts";
 import type { StorageSystem } from "../operators/operator.ts";
 import type { Staleness, StorageFault } from "../operators/storage-state.ts";
+import { isOverruled } from "./accepted-holds.ts";
 import { askStorage } from "./ask-storage.ts";
 import { describeHolds, type HoldSummary } from "./describe-holds.ts";
 import { type Storage, type SystemReading, storageNameOf } from "./read-storage.ts";
@@ -59,8 +60,13 @@ export function findStorageOutage(storage: Storage): Availability | undefined {
  * Describes each system's faults as the failure of a built-in check, so that they share the baseline of the user's
  * checks. Such a failure only counts if it is worse than that baseline.
  */
-export function listStorageFailures(storage: Storage): readonly (CheckFailure & { readonly system: StorageSystem })[] {
+export function listStorageFailures(
+  storage: Storage,
+  acceptedIds?: readonly string[],
+): readonly (CheckFailure & { readonly system: StorageSystem })[] {
   return storage.flatMap((reading) => {
+    if (isOverruled(reading.system, acceptedIds)) return [];
+
     const failure = toFailure(builtInCheckOf(reading.system), listCauses(reading));
     return failure === undefined ? [] : { ...failure, system: reading.system };
   });
@@ -88,7 +94,7 @@ function staleCause(staleness: Staleness): Cause {
 }
 
 /** A fault of two copies has the keys 0 and 1, so that a third copy adds a key, and a recovery doesn't. */
-function faultCause({ id, count = 1, text, hint, isRecovering }: StorageFault): Cause {
+function faultCause({ id, count = 1, text, hint, isRecovering, isOutage }: StorageFault): Cause {
   const keys = Array.from({ length: Math.min(count, 10) }, (_, index) => `${id} ${index}`);
-  return { kind: "false", text, hint, keys, ids: keys, recoversSlowly: isRecovering };
+  return { kind: "false", text, hint, keys, ids: keys, recoversSlowly: isRecovering, isOutage };
 }

@@ -67,8 +67,7 @@ function settle(head: RolloutNode | undefined, scope: RolloutScope): Decision | 
   if (failedChecks === undefined) return undefined;
 
   const canSpareNext = head && isLeftToStorageRule(head, scope) && findHolds([head], scope).length === 0;
-  const worse = findWorseChecks(scope).filter((failed) => !(canSpareNext && storageFailures.includes(failed)));
-  if (worse.length > 0) return undefined;
+  if (findWorseChecks(scope, { outagesOnly: canSpareNext }).length > 0) return undefined;
 
   const stable = idleNodes(scope).filter(({ entry }) => entry.phase.kind === "stable");
   const nodes = stable.map(({ name }) => name);

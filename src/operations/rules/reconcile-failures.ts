@@ -153,11 +153,12 @@ function resumeHeldReverts(nodes: readonly RolloutNode[], scope: RolloutScope, n
   if (spared !== undefined) return startReverts([spared], scope);
 
   const { stop, cluster } = scope.state;
-  const flag = cluster.kubernetes.kind === "read" ? "" : " --without-lock";
+  const lockFlag = cluster.kubernetes.kind === "read" ? "" : " --without-lock";
+  const flags = `${lockFlag}${scope.plan.intent.consents.acceptDowntime ? " --accept-downtime" : ""}`;
   const waits = nodes.flatMap((node) => {
     const { phase } = node.entry;
     const cause = phase.kind === "reverting" ? `${phase.failure}. ` : "";
-    const command = `${commandToRevert(node.entry, factsIn(cluster, node.name))}${flag}`;
+    const command = `${commandToRevert(node.entry, factsIn(cluster, node.name))}${flags}`;
     return waitsForStorage(node, scope, command).map((wait) => {
       return { ...wait, message: `${cause}The rollback has to wait. ${wait.message}` };
     });

@@ -66,6 +66,8 @@ describe("readStorage() with Longhorn", () => {
     ["an owner without a manager", "m2 outdated, m3 outdated", stopOwner],
     ["an owner with only another pod", "m2 outdated, m3 outdated", relabelOwner],
     ["a detached volume's owner without a manager", "", detach, stopOwner],
+    ["a detached replica without a manager", "m3 outdated", detach, (one) => one.setManager("m2", { ready: false })],
+    ["a degraded volume that is being deleted", "", fail, edit("Volume", "metadata.deletionTimestamp", later)],
     ["another node without a manager", "", (longhorn) => longhorn.setManager("m2", { ready: false })],
   ])("answers for %s: '%s'", async (_, holds, ...steps) => {
     expect(await holdsIn(start(...steps))).toBe(holds);

@@ -31,6 +31,8 @@ const clean = status("details", {});
 const slowDown = edit("CephCluster", "spec.healthCheck.daemonHealth.status.interval", "10m");
 const stopOperator: Step = (rook) => Object.assign(rook, { isOperatorUp: false });
 const drain: Step = (_, world) => Object.assign(world.at("m3"), { cordon: "other", pods: [] });
+const makePortable: Step = (_, { nodes }) =>
+  nodes.flatMap(({ pods }) => pods).map(({ labels }) => Object.assign(labels, { portable: "true" }));
 const fourOsds = { osdNodes: [...three, "w1"] };
 const each = (kind: string, nodes = three) => nodes.map((node) => `${node} ${kind}`).join(", ");
 const firstTwo = each("last-copy", ["m1", "m2"]);
@@ -50,6 +52,11 @@ describe("readStorage() with Rook", () => {
     ["a monitor that is down although its pod is ready", each("last-copy"), {}, hang("mon-c"), wait(2)],
     ["two of three monitors on one node", "m1 last-copy", { monNodes: ["m1", "m1", "m2"] }],
     ["a single OSD and monitor", "", { osdNodes: ["m1"], monNodes: ["m1"] }],
+    ["a single OSD that has lost its peer", "m1 last-copy", { osdNodes: ["m1"] }, status("details.PG_DEGRADED", {})],
+    ["two monitors, as intended", "", { monNodes: ["m1", "m2"] }],
+    ["two monitors of three", firstTwo, { monNodes: ["m1", "m2"] }, edit("CephCluster", "spec.mon.count", 3)],
+    ["one portable OSD on each node", "", {}, makePortable],
+    ["two portable OSDs on each node", each("last-copy"), { osdsPerNode: 2 }, makePortable],
     ["an overdue status", each("outdated"), {}, stopOperator, wait(4)],
     ["an older status with a longer interval", "", {}, stopOperator, wait(9), slowDown],
     ["no status", each("outdated"), {}, edit("CephCluster", "status", {})],

@@ -54,6 +54,19 @@ describe.each([
     expect([scene.world.record, cordonedIn(scene.world)]).toEqual([undefined, []]);
   });
 
+  it("isn't thrown away by repeating the command", async () => {
+    const scene = await breakFirstNode(200);
+    const refused = await scene.operate(`sync ${consent}`);
+    expect([outcomeOf(refused), refused?.progress.reason?.hint]).toEqual([
+      "gate_refused",
+      expect.stringContaining(`${command} m2 ${consent}`),
+    ]);
+
+    scene.longhorn.rebuildMs = minute;
+    await scene.continue();
+    expect(isChanged(scene.m2)).toBe(false);
+  });
+
   it("stops waiting for `abort`, and leaves the node up and uncordoned", async () => {
     const { world, m2, result } = await breakFirstNode(50, (world) => {
       void portsOf(world, world.process("abort"), {}).write.lock.requestAbort("alice", new AbortController());
@@ -63,15 +76,23 @@ describe.each([
     expect(result?.progress.reason?.message).toContain("m2 became unhealthy");
   });
 
-  it("offers a command that gets through, if the change has broken the only API server", async () => {
+  async function breakOnlyApiServer(numberOfReplicas: number) {
     const settings = "    acceptDowntime: true\n";
     const scene = await clusterWithLonghorn({ ...change, nodes: nodesNamed("m1"), settings });
-    const { world, longhorn } = scene;
-    Object.assign(longhorn, { numberOfReplicas: 1, replicaNodes: ["m1"] });
-    world.defects = (one) => (isChanged(one) ? [{ part: "kube-apiserver" }] : []);
+    Object.assign(scene.longhorn, { numberOfReplicas, replicaNodes: ["m1"] });
+    scene.world.defects = (one) => (isChanged(one) ? [{ part: "kube-apiserver" }] : []);
+    return { scene, result: await scene.operate("sync") };
+  }
 
-    const accepted = await scene.operate(await offerIn(scene, await scene.operate("sync")));
-    expect([outcomeOf(accepted), world.nodes.some(isChanged)]).toEqual(["succeeded", false]);
+  it("offers a command that gets through, if the change has broken the only API server", async () => {
+    const { scene, result } = await breakOnlyApiServer(3);
+    const accepted = await scene.operate(await offerIn(scene, result));
+    expect([outcomeOf(accepted), scene.world.nodes.some(isChanged)]).toEqual(["succeeded", false]);
+  });
+
+  it("needs no API server if every volume is meant to have one replica", async () => {
+    const { scene, result } = await breakOnlyApiServer(1);
+    expect([outcomeOf(result), scene.world.nodes.some(isChanged)]).toEqual(["canary_failed", false]);
   });
 });
 

@@ -3,7 +3,7 @@
 import { describe, expect, it } from "vitest";
 import { errorsOf } from "../../../src/health/gate.ts";
 import { type OperationPlan, prepareOperation } from "../../../src/operations/operate.ts";
-import { changedIn, outcomeOf, writesIn } from "../../support/world/lacking.ts";
+import { changedIn, nodesNamed, outcomeOf, writesIn } from "../../support/world/lacking.ts";
 import { Longhorn, longhornCheck } from "../../support/world/longhorn.ts";
 import { mergeScene } from "../../support/world/merge-scene.ts";
 import { portsOf } from "../../support/world/operate-scene.ts";
@@ -115,12 +115,48 @@ describe("the consent doesn't accept", () => {
     expect(new Set(world.losses.map(({ volume }) => volume))).toEqual(new Set([longhorn.volumeName]));
   });
 
+  it("a recovery that the operation causes after the listed OSD has returned", async () => {
+    const { world, rook, operate } = await clusterWithRook();
+    rook.recoveryMs = 10 * minute;
+    rook.crashed.add("m1");
+    await world.time.elapse(20 * minute);
+    world.time.after(20_000, () => rook.crashed.clear());
+    expect(outcomeOf(await operate(`reboot m2 m3 ${consent}`))).toBe("succeeded");
+    expect(new Set(world.losses.map(({ node }) => node)).size).toBe(1);
+  });
+
+  it("two listed nodes at the same time", async () => {
+    const osdNodes = ["w1", "w2", "w3", "w4", "w5", "w6"];
+    const settings = "    operations: { maxUnavailable: 4 }\n";
+    const { world, rook, operate } = await clusterWithRook({
+      nodes: nodesNamed("m1", ...osdNodes),
+      osdNodes,
+      settings,
+    });
+    rook.crashed.add("w6");
+    await world.time.elapse(10 * minute);
+    expect([outcomeOf(await operate(`reboot w1 w2 w3 w4 w5 ${consent}`)), world.mostDown]).toEqual(["succeeded", 1]);
+  });
+
+  it("the last copy of another volume, if the plan only listed a volume that we can't understand", async () => {
+    const { world, longhorn, operate } = await clusterWithLonghorn();
+    longhorn.addVolume({ claim: "odd", replicaNodes: ["m1", "m2", "m3"], status: { state: "hibernating" } });
+    expect([outcomeOf(await operate(`reboot m2 m3 ${consent}`)), world.losses]).toEqual(["succeeded", []]);
+  });
+
   it("the deletion of an app that its own budget protects", async () => {
     const { world, operate } = await clusterWithLastCopy();
     world.at("m2").fault = "drain-stuck";
     await operate(`reboot m2 ${consent}`);
     expect([world.reboots, writesIn(world, /^delete /)]).toEqual([[], []]);
   });
+});
+
+it("the consent gets past the budget of a volume that is meant to have one replica", async () => {
+  const { world, longhorn, prepare, operate } = await clusterWithLonghorn();
+  Object.assign(longhorn, { numberOfReplicas: 1, replicaNodes: ["m2"], hasBudgets: true });
+  expect(storageFindings(await prepare("reboot m2"))[0]?.hint).toContain(consent);
+  expect([outcomeOf(await operate(`reboot m2 ${consent}`)), world.reboots]).toEqual(["succeeded", ["m2"]]);
 });
 
 describe("an unfinished operation with the consent", () => {

@@ -13,7 +13,7 @@ import { withoutOverruled } from "../../../health/storage/accepted-holds.ts";
 import { listStorageFailures } from "../../../health/storage/storage-health.ts";
 import { hashAccepted, splitAccepted } from "../../rules/accepted-failures.ts";
 import { offerToAccept } from "../../rules/describe-checks.ts";
-import { acceptsFailures, isWorse } from "../../rules/failing-checks.ts";
+import { acceptsFailures, findWorseStorage, isWorse } from "../../rules/failing-checks.ts";
 import { guardsRevert, isRemedy } from "../../rules/revert-first.ts";
 import { isCordonedSinceReboot, isRevertOf } from "../../rules/rollout-scope.ts";
 import { unverifiedBaseline } from "../../state/operation-record.ts";
@@ -55,8 +55,8 @@ function listWorse(plan: ExecutablePlan): readonly CheckFailure[] {
 
   const tasks = changingTasks(plan);
   const stayedUp = plan.unverifiedNodes?.some((entry) => !unverifiedBaseline(entry)?.probeTargets?.hasRebooted);
-  if (tasks.length > 0 && tasks.every(takesNodeDown) && !stayedUp) return [];
-  return listStorageFailures(storage).filter((failure) => isWorse(failure, baseline));
+  const outagesOnly = tasks.length > 0 && tasks.every(takesNodeDown) && !stayedUp;
+  return findWorseStorage(listStorageFailures(storage, plan.acceptedHolds), baseline, { outagesOnly });
 }
 
 /** Sets the failures that `--allow failing-checks` accepts, and binds the approval to them. */

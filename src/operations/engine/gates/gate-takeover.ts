@@ -48,7 +48,7 @@ function noteReverts({ nodesToRevert = [] }: ExecutablePlan): readonly GateFindi
 
   const message = `The failed change will be rolled back on ${shortList(nodesToRevert, 8)} first, one node at a time`;
   const hint =
-    "Degraded nodes and unavailable apps don't block the rollback, but it still protects etcd quorum. A failing check has its own warning, which says whether the rollback waits for it.";
+    "Degraded nodes and unavailable apps don't block the rollback, but it still protects etcd quorum and each volume's last copy. A failing check has its own warning, which says whether the rollback waits for it.";
   return [{ code: "revert_first", severity: "info", message, evidence: [], hint }];
 }
 
