@@ -153,7 +153,10 @@ function nextCommand({ scene: { world }, goal, troubles }: Trial, progress: Oper
   const offered = [...hint.matchAll(/`\/talos ([^`]+)`/g)].map(([, line = ""]) => line);
 
   const withoutKubelet = world.nodes.filter(({ broken }) => broken.has("kubelet") || broken.has("node"));
-  const mayConsent = troubles.cannotRecover || !world.hasApi || withoutKubelet.length > 1;
+  // OSDs outlive their kubelet, so only a reboot proves that this node's OSDs are the ones that Ceph misses.
+  const hasCeph = world.storage.some(({ name }) => name === "Ceph");
+  const hidesOsds = hasCeph && withoutKubelet.some(({ node }) => !world.reboots.includes(node.name));
+  const mayConsent = troubles.cannotRecover || !world.hasApi || withoutKubelet.length > 1 || hidesOsds;
   const isHeld = progress?.reason?.message.includes(" spare ");
   const withConsent = mayConsent && isHeld ? offered.find((line) => line.includes("last-copy")) : undefined;
   return withConsent ?? (progress?.state === "paused" && offered.includes("continue") ? "continue" : goal);

@@ -76,16 +76,16 @@ describe.each([
     expect(result?.progress.reason?.message).toContain("m2 became unhealthy");
   });
 
-  async function breakOnlyApiServer(numberOfReplicas: number) {
+  async function breakOnlyApiServer(numberOfReplicas: number, line = "sync") {
     const settings = "    acceptDowntime: true\n";
     const scene = await clusterWithLonghorn({ ...change, nodes: nodesNamed("m1"), settings });
     Object.assign(scene.longhorn, { numberOfReplicas, replicaNodes: ["m1"] });
     scene.world.defects = (one) => (isChanged(one) ? [{ part: "kube-apiserver" }] : []);
-    return { scene, result: await scene.operate("sync") };
+    return { scene, result: await scene.operate(line) };
   }
 
   it("offers a command that gets through, if the change has broken the only API server", async () => {
-    const { scene, result } = await breakOnlyApiServer(3);
+    const { scene, result } = await breakOnlyApiServer(3, `sync ${consent}`);
     const accepted = await scene.operate(await offerIn(scene, result));
     expect([outcomeOf(accepted), scene.world.nodes.some(isChanged)]).toEqual(["succeeded", false]);
   });
