@@ -25,7 +25,7 @@ export const consentReasons = {
   "failing-checks":
     "The operation doesn't wait for the check failures that its plan lists, and skips the check Jobs. This can lose data if one of them protects storage other than Longhorn or Ceph. Any other failure pauses the operation, without a rollback.",
   "last-copy":
-    "A node goes down or is wiped although it may have the last healthy copy of the volumes that the plan lists. Those volumes become unavailable, and their data can be lost. The checks of that storage are skipped.",
+    "A node goes down or is wiped although it may have the last healthy copy of the volumes that the plan lists. Those volumes become unavailable, and their data can be lost. Your own checks of that storage are skipped.",
   "no-hooks":
     "Your Jobs before and after the operation don't run. The cluster isn't prepared for the operation, and isn't cleaned up afterwards.",
   "lose-fallback":

@@ -16,8 +16,8 @@ type Context = "setting" | "text" | "public";
 const minSearchLength = 6;
 const maxCachedTexts = 1000;
 const maxCachedLength = 1000;
-/** Matches the name of a dynamically provisioned volume, which has the UID of its claim and only looks random. */
-const provisionedVolume = /^pvc-[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/;
+/** Matches the name of a dynamically provisioned volume, or of a Longhorn replica's folder. Both only look random. */
+const provisionedVolume = /^pvc-[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}(-[0-9a-f]{8})?$/;
 
 export interface Scrubber {
   /** Puts a placeholder in place of each secret that it finds, and of the ranges in `more`. */

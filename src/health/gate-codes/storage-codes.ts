@@ -5,7 +5,7 @@ export const storageCodes = {
   storage_needs_node: {
     areas: ["Kubernetes"],
     severity: "error in `health` and `restore`; an operation [waits](../guides/storage.md)",
-    when: "a node has a volume's last healthy copy, one of its volumes is being rebuilt, or another node has lost a disk",
+    when: "a node has a volume's last healthy copy, one of its volumes is being rebuilt, or a disk on another node isn't ready",
     fix: "Wait for the rebuild, or repair the storage. To accept the loss, use `--allow last-copy`.",
   },
   storage_unreadable: {

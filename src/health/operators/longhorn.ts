@@ -56,6 +56,7 @@ const volumeSchema = z.object({
   metadata,
   spec: z.object({
     numberOfReplicas: z.number(),
+    dataEngine: text,
     dataLocality: text,
     offlineRebuilding: text,
     dataLayout: z.optional(z.object({ type: text })),
@@ -366,7 +367,8 @@ function summarize({ metadata, status }: LonghornVolume, layout: Layout): string
 function findRebuildTargets(volume: LonghornVolume, layout: Layout, hosts: ReadonlySet<string>, objects: Longhorn) {
   const { spec, status } = volume;
   // The setting is `true`, or a JSON object with a value for each data engine.
-  const isOfflineDefault = objects.settings.get("offline-replica-rebuilding")?.includes("true");
+  const isEnabled = spec.dataEngine === "v2" ? /^true$|"v2":\s*"true"/ : /^true$|"v1":\s*"true"/;
+  const isOfflineDefault = isEnabled.test(objects.settings.get("offline-replica-rebuilding") ?? "");
   const rebuildsOffline =
     spec.offlineRebuilding === "enabled" || (spec.offlineRebuilding !== "disabled" && isOfflineDefault);
   const canAttach = status.state !== "detached" || rebuildsOffline;
@@ -388,9 +390,9 @@ function findRebuildTargets(volume: LonghornVolume, layout: Layout, hosts: Reado
 function listVolumeFaults({ status }: LonghornVolume, volume: Volume, missing: number): readonly StorageFault[] {
   const { id, summary: text, advice: hint } = volume;
   if (status.robustness === "faulted")
-    return [{ id: `${id} faulted`, text, hint, isRecovering: false, isOutage: true }];
+    return [{ id: `${id} faulted`, volume: id, text, hint, isRecovering: false, isOutage: true }];
   if (status.state === "detached" || missing === 0) return [];
-  return [{ id, count: missing, text, hint, isRecovering: volume.recoversOn.length > 0 }];
+  return [{ id, volume: id, count: missing, text, hint, isRecovering: volume.recoversOn.length > 0 }];
 }
 
 /** A manager is ready as soon as its webhook runs, which is several seconds before it corrects a volume's status. */

@@ -29,8 +29,12 @@ export interface BudgetRules {
 export interface StorageSystem {
   /** The storage's name in messages. */
   readonly name: string;
-  /** Reads the live state. Undefined if the cluster has no data in this storage. @throws UserError if a read fails */
-  readonly read: (source: StorageSource) => Promise<StorageState | undefined>;
+  /**
+   * Reads the live state. Undefined if the cluster has no data in this storage.
+   * @param earlier the operation's previous reading
+   * @throws UserError if a read fails
+   */
+  readonly read: (source: StorageSource, earlier: StorageState | undefined) => Promise<StorageState | undefined>;
   /** Checks whether evicting the pod stops the copies on its node. */
   readonly servesCopies: (pod: KubernetesPod) => boolean;
   /** Matches the name of such a pod, for when only a node's folders can be read. */

@@ -109,26 +109,29 @@ type Deployment = z.infer<typeof deploymentSchema>;
 
 const query = (kind: string, namespace?: string) => ({ apiVersion: "ceph.rook.io/v1", kind, namespace });
 
-async function readRook(source: StorageSource): Promise<StorageState | undefined> {
+async function readRook(source: StorageSource, earlier: StorageState | undefined): Promise<StorageState | undefined> {
   const all = await source.list(query("CephCluster"), clusterSchema);
   const clusters = all.filter(({ spec }) => !spec?.external?.enable);
   if (clusters.length === 0) return undefined;
 
-  const states = await Promise.all(clusters.map((cluster) => readCluster(cluster, source)));
+  const states = await Promise.all(clusters.map((cluster) => readCluster(cluster, source, earlier?.places)));
   const hasError = clusters.some(({ status }) => status?.ceph?.health === "HEALTH_ERR");
   return {
     volumes: states.flatMap(({ volumes }) => volumes),
     faults: states.flatMap(({ faults }) => faults),
     refreshes: states.flatMap(({ refreshes = [] }) => refreshes),
+    places: new Map(states.flatMap(({ places = [] }) => [...places])),
     outage: hasError ? "Ceph reports HEALTH_ERR" : undefined,
   };
 }
 
-async function readCluster(cluster: CephCluster, source: StorageSource): Promise<StorageState> {
+type Places = StorageState["places"];
+
+async function readCluster(cluster: CephCluster, source: StorageSource, places: Places): Promise<StorageState> {
   const { namespace, name } = cluster.metadata;
   const poolKinds = ["CephBlockPool", "CephFilesystem", "CephObjectStore"];
   const [daemons, ...poolOwners] = await Promise.all([
-    readDaemons(namespace, source),
+    readDaemons(namespace, source, places),
     ...poolKinds.map((kind) => source.list(query(kind, namespace), poolOwnerSchema)),
   ]);
 
@@ -150,13 +153,16 @@ async function readCluster(cluster: CephCluster, source: StorageSource): Promise
     volumes: [data, describeMonitors(monitors, cluster.spec?.mon?.count ?? 0, status), ...pools],
     faults: health === "HEALTH_OK" ? [] : listFaults(status, health === "HEALTH_ERR"),
     refreshes: refresh && [refresh],
+    places: new Map(daemons.map(({ id, node }) => [id, node])),
   };
 }
 
 /** An OSD or a monitor. */
 interface Daemon {
+  /** The namespace and the name of its Deployment. */
+  readonly id: string;
   readonly app: string | undefined;
-  /** The daemon's own name if it belongs to no node, as a pod on a PersistentVolume that isn't scheduled. */
+  /** For a portable daemon that isn't scheduled, the node on which we last saw it, or else its own name. */
   readonly node: string;
   /** `drained` means that the daemon has been evicted from a cordoned node. */
   readonly state: Copy["state"] | "drained";
@@ -170,29 +176,28 @@ interface Daemon {
 }
 
 /** Reads the pods, and the Deployments for the daemons that have no pod on a node. */
-async function readDaemons(namespace: string, source: StorageSource): Promise<readonly Daemon[]> {
+async function readDaemons(namespace: string, source: StorageSource, places: Places): Promise<readonly Daemon[]> {
   const [allPods, deployments] = await Promise.all([
     source.podsIn(namespace),
     source.list({ apiVersion: "apps/v1", kind: "Deployment", namespace }, deploymentSchema),
   ]);
   const pods = allPods.filter((pod) => isDaemon(pod) && pod.node && !["Succeeded", "Failed"].includes(pod.phase));
   // A Deployment's pod is named after it, with the hash of its ReplicaSet and a random suffix.
-  const hasPod = ({ metadata }: Deployment) => pods.some(({ name }) => name.startsWith(`${metadata.name}-`));
+  const owns = ({ metadata }: Deployment, { name }: KubernetesPod) => name.startsWith(`${metadata.name}-`);
+  const hasPod = (deployment: Deployment) => pods.some((pod) => owns(deployment, pod));
   const missing = deployments.filter((one) => [osdApp, monitorApp].includes(appOf(one) ?? "") && !hasPod(one));
 
   const areAllUp = missing.length === 0 && pods.every(({ ready, deleting }) => ready && !deleting);
   const nodes = areAllUp ? [] : await source.readNodes();
   const nodesByName = new Map(nodes.map((node) => [node.name, node]));
   const namesByLabel = new Map(nodes.map(({ name, labels }) => [labels?.[hostnameLabel], name]));
-  // A portable daemon that waits for a node comes from the one that we are draining.
-  const cordoned = nodes.filter(({ cordon, unschedulable }) => cordon && unschedulable);
-  const drainedNode = cordoned.length === 1 ? cordoned[0]?.name : undefined;
-
   // No container outlives a reboot. Kubernetes may only notice that a pod is gone after its node has booted again.
   const isStoppedByReboot = (node: string, unreadyAt = Number.POSITIVE_INFINITY) =>
     unreadyAt < (source.bootedAt(node) ?? 0) + nodeGraceMs;
 
-  const fromPod = ({ labels, node = "", ready, deleting, phase, trouble, readyChangedAt }: KubernetesPod): Daemon => {
+  const fromPod = (pod: KubernetesPod): Daemon => {
+    const { labels, node = "", ready, deleting, phase, trouble, readyChangedAt } = pod;
+    const id = `${namespace}/${deployments.find((deployment) => owns(deployment, pod))?.metadata.name}`;
     const { ready: isNodeReady = false, unschedulable } = nodesByName.get(node) ?? {};
     // Containers outlive their kubelet, so a pod that only stopped being ready may still serve.
     const mayServe =
@@ -200,13 +205,14 @@ async function readDaemons(namespace: string, source: StorageSource): Promise<re
     const stateIfDown = mayServe ? "unconfirmed" : "failed";
     const isDrained = deleting && unschedulable && isNodeReady;
     const state = ready && !deleting ? "healthy" : stateIfDown;
-    const daemon = { app: labels["app"], node, hasPod: true, mayReturn: isNodeReady, changedAt: readyChangedAt };
+    const daemon = { id, app: labels["app"], node, hasPod: true, mayReturn: isNodeReady, changedAt: readyChangedAt };
     return { ...daemon, state: isDrained ? "drained" : state, isPortable: labels["portable"] === "true" };
   };
   const fromDeployment = (deployment: Deployment): Daemon => {
     const { metadata, spec, status } = deployment;
+    const id = `${namespace}/${metadata.name}`;
     const label = spec.template.spec.nodeSelector?.[hostnameLabel];
-    const node = label === undefined ? (drainedNode ?? metadata.name) : (namesByLabel.get(label) ?? label);
+    const node = label === undefined ? (places?.get(id) ?? metadata.name) : (namesByLabel.get(label) ?? label);
     const { ready, unschedulable = false } = nodesByName.get(node) ?? {};
     const isWanted = spec.replicas !== 0;
     const since = status?.conditions?.find(({ type, status }) => type === "Available" && status === "False");
@@ -215,6 +221,7 @@ async function readDaemons(namespace: string, source: StorageSource): Promise<re
     const mayServe = isWanted && ready === false && !isStoppedByReboot(node, changedAt);
     const stateIfMissing = mayServe ? "unconfirmed" : "failed";
     return {
+      id,
       app: appOf(deployment),
       node,
       state: isWanted && unschedulable ? "drained" : stateIfMissing,
@@ -329,6 +336,7 @@ function describeOsds(all: readonly Daemon[], status: Status): Volume {
     ...describeDaemons(`${title} OSDs`, osds, isUnexplained, status),
     summary: `${title}: ${describeDown("OSDs", osds, reported)}`,
     neededCopies: Math.max(1, copies.length - 1),
+    lostCopies: Math.max(codes.get("OSD_DOWN") ?? 0, osds.filter(isDown).length) - osds.filter(isDrained).length,
     // The last of several nodes is no single copy, even if the other OSDs are gone without a trace.
     isSingle: copies.length === 1 && !isUnexplained,
   };
@@ -428,6 +436,14 @@ function listFaults({ title, codes }: Status, hasError: boolean): readonly Stora
     .filter(([code]) => !flagCodes.includes(code))
     .map(([code, count]) => {
       const id = `${title} reports ${code}`;
-      return { id, count, text: id, hint, isRecovering: isOnlyDegraded(code), isOutage: code === errorCode };
+      return {
+        id,
+        volume: `${title} OSDs`,
+        count,
+        text: id,
+        hint,
+        isRecovering: isOnlyDegraded(code),
+        isOutage: code === errorCode,
+      };
     });
 }

@@ -7,6 +7,8 @@ export interface StorageState {
   readonly outage?: string;
   /** The latest updates of a status that the operator only refreshes at an interval. Overdue ones are left out. */
   readonly refreshes?: readonly Refresh[];
+  /** The node on which each daemon was last seen, for the next reading. */
+  readonly places?: ReadonlyMap<string, string>;
 }
 
 /** Any data that has copies on nodes, such as a Longhorn volume, a Ceph pool or the state of Ceph's monitors. */
@@ -18,6 +20,8 @@ export interface Volume {
   readonly copies: readonly Copy[];
   /** How many healthy copies have to stay up. */
   readonly neededCopies: number;
+  /** How many daemons are down, if one copy stands for several. Those that a drain has stopped don't count. */
+  readonly lostCopies?: number;
   /** The volume is meant to be unavailable while one of its nodes is down. */
   readonly isSingle: boolean;
   /** The nodes on which a missing copy is being rebuilt, or is about to be. */
@@ -62,6 +66,8 @@ export interface StorageFault {
   readonly hint: string | undefined;
   /** Any reboot can cause this fault, and the storage is expected to recover from it. */
   readonly isRecovering: boolean;
+  /** The ID of the volume that has the problem. */
+  readonly volume?: string;
   /** Some data is unavailable. */
   readonly isOutage?: boolean;
   /** The nodes that must stay up while the fault lasts, whatever copies they have. */

@@ -8,36 +8,51 @@
 import type { HealthCheck } from "../../desired/cluster/cluster.ts";
 import { sha256 } from "../../diff/digest-plan.ts";
 import type { StorageSystem } from "../operators/operator.ts";
+import type { StorageFault } from "../operators/storage-state.ts";
 import { findCheckedStorage } from "../operators/table.ts";
 import type { Hold } from "./ask-storage.ts";
 
-/** Returns the ID under which the digest and the journal store an accepted hold, such as `Longhorn:3f4ef6df014a:1`. */
+/**
+ * Returns the ID under which the digest and the journal store an accepted hold.
+ * `Longhorn:3f4ef6df014a:9b1c07e2:1:0` has the system, hashes of the subject and the node, and the hold's severity.
+ */
 export function holdIdOf(hold: Hold): string {
-  return `${keyOf(hold)}:${hold.shortfall}`;
+  return `${keyOf(hold)}:${hold.shortfall}:${hold.lostCopies}`;
 }
 
-const keyOf = ({ system, subject, node }: Hold) =>
-  `${system.name}:${sha256(JSON.stringify([subject, node])).slice(0, 12)}`;
+const prefixOf = ({ name }: StorageSystem, subject: string) => `${name}:${sha256(subject).slice(0, 12)}`;
+const keyOf = ({ system, subject, node }: Hold) => `${prefixOf(system, subject)}:${sha256(node).slice(0, 8)}`;
 
 /** Splits holds by whether they are accepted. Accepting a volume's last copy also accepts its rebuild. */
 export function splitHolds(holds: readonly Hold[], acceptedIds: readonly string[] = []) {
   if (acceptedIds.length === 0) return { accepted: [], blocking: holds };
 
-  const parts = acceptedIds.map((id) => id.split(":"));
-  const shortfalls = new Map(parts.map(([system, hash, shortfall]) => [`${system}:${hash}`, Number(shortfall)]));
-  const isAccepted = (hold: Hold) => hold.shortfall <= (shortfalls.get(keyOf(hold)) ?? -1);
+  const fields = acceptedIds.map((id) => id.split(":"));
+  const severities = new Map(fields.map((one) => [one.slice(0, 3).join(":"), one.slice(3).map(Number)]));
+  const isAccepted = (hold: Hold) => {
+    const [shortfall = -1, lostCopies = -1] = severities.get(keyOf(hold)) ?? [];
+    return hold.shortfall <= shortfall && hold.lostCopies <= lostCopies;
+  };
   const { accepted = [], blocking = [] } = Object.groupBy(holds, (hold) =>
     isAccepted(hold) ? "accepted" : "blocking",
   );
   return { accepted, blocking };
 }
 
-/** Checks whether the storage has an accepted hold. Its checks would then fail for the very problem that is accepted. */
-export function isOverruled(system: StorageSystem | undefined, acceptedIds: readonly string[] = []): boolean {
-  return system !== undefined && acceptedIds.some((id) => id.startsWith(`${system.name}:`));
+/** Drops the faults of the accepted volumes, because the user has accepted that those become unavailable. */
+export function withoutAccepted(
+  faults: readonly StorageFault[],
+  system: StorageSystem,
+  acceptedIds: readonly string[],
+) {
+  if (acceptedIds.length === 0) return faults;
+
+  const prefixes = new Set(acceptedIds.map((id) => id.split(":", 2).join(":")));
+  return faults.filter(({ volume }) => volume === undefined || !prefixes.has(prefixOf(system, volume)));
 }
 
-/** Drops the user's checks of each overruled storage. */
-export function withoutOverruled(checks: readonly HealthCheck[], acceptedIds: readonly string[] | undefined) {
-  return checks.filter((check) => !isOverruled(findCheckedStorage(check), acceptedIds));
+/** Drops the user's checks of each storage with an accepted hold. They would fail for the very problem that is accepted. */
+export function withoutOverruled(checks: readonly HealthCheck[], acceptedIds: readonly string[] = []) {
+  const systems = new Set(acceptedIds.map((id) => id.split(":")[0]));
+  return checks.filter((check) => !systems.has(findCheckedStorage(check)?.name));
 }

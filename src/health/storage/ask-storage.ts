@@ -35,10 +35,14 @@ export interface Hold {
   readonly subject: string;
   /** How many healthy copies too few would be left. It is 0 unless the kind is `last-copy`. */
   readonly shortfall: number;
+  /** See `Volume.lostCopies`. It is 0 unless the kind is `last-copy`. */
+  readonly lostCopies: number;
   readonly evidence: string;
   readonly advice: string | undefined;
   /** Waiting may end the hold. */
   readonly mayClear: boolean;
+  /** The nodes whose copy of the volume has to recover first. */
+  readonly recoversOn?: readonly string[];
 }
 
 /**
@@ -60,7 +64,7 @@ function listHolds(reading: SystemReading, departures: readonly Departure[]): re
   const { system } = reading;
   if (reading.kind === "unreadable") {
     const { message: evidence, hint: advice } = reading.problem;
-    const hold = { system, kind: "unreadable", subject: "", shortfall: 0, evidence, advice, mayClear: true } as const;
+    const hold = { system, kind: "unreadable", subject: "", ...noLoss, evidence, advice, mayClear: true } as const;
     const isSpared = ({ node, keptFolders }: Departure) =>
       reading.nodesWithout.includes(node) || (reading.hasOnlySingles && keptFolders === undefined);
     return departures.flatMap((departure) => (isSpared(departure) ? [] : { ...hold, node: departure.node }));
@@ -80,18 +84,20 @@ function listHolds(reading: SystemReading, departures: readonly Departure[]): re
 
     // Many volumes can have an outdated status for the same reason.
     const unique = new Map([...forVolumes, ...forFaults].map((reason) => [`${reason.kind} ${reason.subject}`, reason]));
-    return [...unique.values()].map((reason) => ({ shortfall: 0, ...reason, system, node }));
+    return [...unique.values()].map((reason) => ({ ...noLoss, ...reason, system, node }));
   });
 }
 
-type Reason = Omit<Hold, "system" | "node" | "shortfall"> & { readonly shortfall?: number };
+const noLoss = { shortfall: 0, lostCopies: 0 };
+
+type Reason = Omit<Hold, "system" | "node" | keyof typeof noLoss> & Partial<typeof noLoss>;
 
 function judgeVolume(
   volume: Volume,
   { node, keptFolders }: Departure,
   leaving: ReadonlySet<string>,
 ): readonly Reason[] {
-  const { id: subject, summary: evidence, advice, copies } = volume;
+  const { id: subject, summary: evidence, advice, copies, recoversOn, lostCopies = 0 } = volume;
   const own = copies.filter((copy) => copy.node === node);
   const isWiped = keptFolders !== undefined && own.some((copy) => !isIn(keptFolders, copy));
   const isServing = own.some(({ state }) => state !== "failed");
@@ -104,14 +110,24 @@ function judgeVolume(
     });
 
   const remaining = copies.filter((copy) => copy.state === "healthy" && !leaving.has(copy.node));
-  const mayClear = volume.recoversOn.some((other) => !leaving.has(other));
+  const mayClear = recoversOn.some((other) => !leaving.has(other));
   const shortfall = volume.neededCopies - remaining.length;
   if (shortfall > 0) {
     // An outdated status may hide that the volume has recovered.
-    const hold = { subject, shortfall, evidence, advice, mayClear: mayClear || doubts.length > 0 };
+    const hold = {
+      subject,
+      shortfall,
+      lostCopies,
+      evidence,
+      advice,
+      recoversOn,
+      mayClear: mayClear || doubts.length > 0,
+    };
     return [{ kind: "last-copy", ...hold }, ...doubts];
   }
-  return isServing && mayClear ? [{ kind: "recovering", subject, evidence, advice, mayClear }, ...doubts] : doubts;
+  return isServing && mayClear
+    ? [{ kind: "recovering", subject, evidence, advice, recoversOn, mayClear }, ...doubts]
+    : doubts;
 }
 
 /** Checks whether a copy is known to be inside one of the folders. */
@@ -126,7 +142,7 @@ export type SingleCopy = Hold & Pick<Volume, "drainAdvice">;
 export function listSingleCopies(storage: Storage, node: string): readonly SingleCopy[] {
   return storage.flatMap((reading) => {
     const volumes = reading.kind === "read" ? (indexOf(reading.state).volumes.get(node) ?? []) : [];
-    const hold = { system: reading.system, node, kind: "last-copy", shortfall: 1, mayClear: false } as const;
+    const hold = { system: reading.system, node, kind: "last-copy", ...noLoss, shortfall: 1, mayClear: false } as const;
     return volumes.flatMap(({ id: subject, summary: evidence, advice, drainAdvice, isSingle }) =>
       isSingle ? { ...hold, subject, evidence, advice, drainAdvice } : [],
     );

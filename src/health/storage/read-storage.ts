@@ -24,7 +24,7 @@ export type SystemReading = { readonly system: StorageSystem } & (
 interface KnownWithoutReading {
   /** The nodes that don't run the storage. */
   readonly nodesWithout: readonly string[];
-  /** In the operation's last reading, each volume was meant to have one copy. No failure can change that. */
+  /** Before Kubernetes went down, each volume was meant to have one copy. Without Kubernetes, that can't change. */
   readonly hasOnlySingles: boolean;
 }
 
@@ -58,7 +58,8 @@ export async function readStorage(
   const source = openSource(observation, ports, options);
   const readOne = async (system: StorageSystem): Promise<Storage> => {
     try {
-      const state = await system.read(source);
+      const last = earlier?.find((reading) => reading.system === system);
+      const state = await system.read(source, last?.kind === "read" ? last.state : undefined);
       return state === undefined ? [] : [{ system, kind: "read", state }];
     } catch (error) {
       options.signal.throwIfAborted();
@@ -66,19 +67,11 @@ export async function readStorage(
 
       const problem = { message: error.message, hint: error.hint };
       const hasAnswered = error instanceof InvalidObjectError;
-      return hasAnswered || mayExist(system) ? [unreadable(system, problem, [], options)] : [];
+      const reading = { system, kind: "unreadable", problem, nodesWithout: [], hasOnlySingles: false } as const;
+      return hasAnswered || mayExist(system) ? [reading] : [];
     }
   };
   return (await Promise.all(storageSystems.map(readOne))).flat();
-}
-
-function unreadable(system: StorageSystem, problem: Problem, nodesWithout: readonly string[], options: ReadOptions) {
-  const last = options.earlier?.find((reading) => reading.system === system);
-  const hasOnlySingles =
-    last?.kind === "read"
-      ? last.state.volumes.every(({ isSingle }) => isSingle) && last.state.faults.every(({ holds }) => !holds?.length)
-      : last?.hasOnlySingles === true;
-  return { system, kind: "unreadable", problem, nodesWithout, hasOnlySingles } as const;
 }
 
 /** Returns the name under which the storage knows a node, even if its Node is missing or Kubernetes is down. */
@@ -142,11 +135,10 @@ async function searchNodes(
   problem: Problem,
   observation: ClusterObservation,
   { machines }: StoragePorts,
-  options: ReadOptions,
+  { nodes = [], earlier, signal }: ReadOptions,
 ): Promise<Storage> {
   if (systems.length === 0) return [];
 
-  const { nodes = [], signal } = options;
   const names = new Set(nodes);
   const reachable = observation.nodes.filter(({ node, reading }) => names.has(node.name) && reading.kind === "read");
   const search = async (observed: ObservedNode) => ({
@@ -159,6 +151,14 @@ async function searchNodes(
     const isTrace = (folder: string) =>
       system.copyFolder.test(folder) || system.podName.test(podLogFolder.exec(folder)?.[1] ?? "");
     const nodesWithout = searched.filter(({ folders }) => folders?.some(isTrace) === false).map(({ name }) => name);
-    return unreadable(system, problem, nodesWithout, options);
+    const last = earlier?.find((reading) => reading.system === system);
+    return { system, kind: "unreadable", problem, nodesWithout, hasOnlySingles: hadOnlySingles(last) };
   });
+}
+
+function hadOnlySingles(reading: SystemReading | undefined): boolean {
+  if (reading?.kind !== "read") return reading?.hasOnlySingles === true;
+
+  const { volumes, faults } = reading.state;
+  return volumes.every(({ isSingle }) => isSingle) && faults.every(({ holds }) => !holds?.length);
 }

@@ -8,7 +8,7 @@ import { type Cause, type CheckFailure, maxEvidence, toFailure } from "../gates/
 import type { ClusterObservation } from "../observation.ts";
 import type { StorageSystem } from "../operators/operator.ts";
 import type { Staleness, StorageFault } from "../operators/storage-state.ts";
-import { isOverruled } from "./accepted-holds.ts";
+import { withoutAccepted } from "./accepted-holds.ts";
 import { askStorage } from "./ask-storage.ts";
 import { describeHolds, type HoldSummary } from "./describe-holds.ts";
 import { type Storage, type SystemReading, storageNameOf } from "./read-storage.ts";
@@ -62,12 +62,10 @@ export function findStorageOutage(storage: Storage): Availability | undefined {
  */
 export function listStorageFailures(
   storage: Storage,
-  acceptedIds?: readonly string[],
+  acceptedIds: readonly string[] = [],
 ): readonly (CheckFailure & { readonly system: StorageSystem })[] {
   return storage.flatMap((reading) => {
-    if (isOverruled(reading.system, acceptedIds)) return [];
-
-    const failure = toFailure(builtInCheckOf(reading.system), listCauses(reading));
+    const failure = toFailure(builtInCheckOf(reading.system), listCauses(reading, acceptedIds));
     return failure === undefined ? [] : { ...failure, system: reading.system };
   });
 }
@@ -76,14 +74,15 @@ function builtInCheckOf({ name }: StorageSystem): HealthCheck {
   return { description: `${name} stays healthy`, apiVersion: "", kind: name, expr: "built-in check" };
 }
 
-function listCauses(reading: SystemReading): readonly Cause[] {
+function listCauses(reading: SystemReading, acceptedIds: readonly string[]): readonly Cause[] {
   if (reading.kind === "unreadable") {
     // Like a status that is overdue, this must not block a change that may repair the storage's operator.
     const { message: text, hint = "" } = reading.problem;
     return [staleCause({ id: "unreadable", text, hint, isOverdue: true })];
   }
 
-  const { volumes, faults } = reading.state;
+  const { volumes } = reading.state;
+  const faults = withoutAccepted(reading.state.faults, reading.system, acceptedIds);
   const stale = new Map(volumes.flatMap(({ staleness }) => staleness).map((one) => [one.id, one]));
   return [...[...stale.values()].map(staleCause), ...faults.map(faultCause)];
 }

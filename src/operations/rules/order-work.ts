@@ -5,6 +5,7 @@ import { isLeader } from "../../health/etcd-members.ts";
 import { countEvictions, type Evictions } from "../../health/gates/gate-budgets.ts";
 import { findKubernetesNode } from "../../health/kubernetes-objects.ts";
 import { isRepair } from "../../health/repair.ts";
+import { storageNameOf } from "../../health/storage/read-storage.ts";
 import { sharesZone, surveyWorkers, type WorkerSurvey } from "../../health/survey-workers.ts";
 import { isFinished, openChangeOf } from "../state/operation-record.ts";
 import { isDisruptive, type PlannedTask, takesNodeDown } from "../state/planned-task.ts";
@@ -119,8 +120,14 @@ function findOvertaking(queue: readonly QueuedNode[], scope: RolloutScope<Cluste
   const priority = priorityOf(head, scope);
   const candidates = later.filter((node) => !node.task.unchanged && !node.takesRunnerDown && !isHeld(node));
   if (!remedies.includes(priority)) {
+    // During a recovery, only the recovering node may pass. Another drain could move the volume and restart its rebuild.
+    const holds = findHolds([head], scope);
+    const waitsInVain = holds.some(({ mayClear }) => !mayClear);
+    const recovering = new Set(holds.flatMap(({ recoversOn = [] }) => recoversOn));
     const isPeer = (node: QueuedNode) =>
-      priorityOf(node, scope) === priority && node.task.intent.node.role === head.task.intent.node.role;
+      priorityOf(node, scope) === priority &&
+      node.task.intent.node.role === head.task.intent.node.role &&
+      (waitsInVain || recovering.has(storageNameOf(node.observed, state.cluster)));
     return new Set(candidates.filter(isPeer));
   }
 

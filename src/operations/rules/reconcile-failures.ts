@@ -7,7 +7,6 @@
  * - `watch` verifies a changed node again. If the node fails, it is reverted in the next decision.
  */
 
-import { factsIn } from "../../health/observe-cluster.ts";
 import { revertHint } from "../../health/repair.ts";
 import { isFinal, type Reason } from "../state/operation.ts";
 import { isUndoing, openChangeOf } from "../state/operation-record.ts";
@@ -153,12 +152,10 @@ function resumeHeldReverts(nodes: readonly RolloutNode[], scope: RolloutScope, n
   if (spared !== undefined) return startReverts([spared], scope);
 
   const { stop, cluster } = scope.state;
-  const lockFlag = cluster.kubernetes.kind === "read" ? "" : " --without-lock";
-  const flags = `${lockFlag}${scope.plan.intent.consents.acceptDowntime ? " --accept-downtime" : ""}`;
   const waits = nodes.flatMap((node) => {
     const { phase } = node.entry;
     const cause = phase.kind === "reverting" ? `${phase.failure}. ` : "";
-    const command = `${commandToRevert(node.entry, factsIn(cluster, node.name))}${flags}`;
+    const command = commandToRevert(node.entry, cluster, scope.plan.intent.consents);
     return waitsForStorage(node, scope, command).map((wait) => {
       return { ...wait, message: `${cause}The rollback has to wait. ${wait.message}` };
     });

@@ -1,7 +1,9 @@
 /** Builds hints on how to revert. Whenever an operation stops, an unverified change may be the cause. */
 
 import { runsSystem } from "../../diff/install-record.ts";
-import type { NodeFacts } from "../../health/observation.ts";
+import type { Consents } from "../../health/intent.ts";
+import type { ClusterObservation } from "../../health/observation.ts";
+import { factsIn } from "../../health/observe-cluster.ts";
 import { revertHint } from "../../health/repair.ts";
 import { shortList } from "../../shared/plain-text.ts";
 import { parseBootedSystem } from "./booted-system.ts";
@@ -53,7 +55,10 @@ export function gitRevertHint(names: readonly string[], { revision }: Pick<Opera
 }
 
 /** Names the command that finishes a node's rollback, whose previous config is already staged. */
-export function commandToRevert(entry: NodeRecord, facts: NodeFacts | undefined): string {
+export function commandToRevert(entry: NodeRecord, cluster: ClusterObservation, consents: Consents): string {
+  const facts = factsIn(cluster, entry.name);
   const runsOldSystem = facts !== undefined && runsSystem(facts, parseBootedSystem(baselineOf(entry)?.system));
-  return `${runsOldSystem ? "reboot" : "rollback"} ${entry.name}`;
+  const lockFlag = cluster.kubernetes.kind === "read" ? "" : " --without-lock";
+  const downtimeFlag = consents.acceptDowntime ? " --accept-downtime" : "";
+  return `${runsOldSystem ? "reboot" : "rollback"} ${entry.name}${lockFlag}${downtimeFlag}`;
 }

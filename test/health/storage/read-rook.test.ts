@@ -91,6 +91,20 @@ describe("readStorage() with Rook", () => {
     expect(departures.map((departure) => askStorage(storage, [departure]).verdict)).toEqual(["yes", "no"]);
   });
 
+  it.each([
+    ["m3", "yes"],
+    ["m2", "no"],
+  ])("remembers that a portable OSD without a pod ran on %s, so draining m3 is a %s", async (host, verdict) => {
+    const world = await start({ osdsPerNode: 2, monNodes: [] });
+    for (const index of [0, 1, 2, 3, 4, 5]) editObject(world, "Deployment", index, "spec.template.spec", {});
+    const earlier = await readWorld(world);
+
+    world.at("m3").cordon = "other";
+    const osd = world.at(host).pods.find(({ labels }) => labels["app"] === "rook-ceph-osd");
+    world.at(host).pods = world.at(host).pods.filter((pod) => pod !== osd);
+    expect(askStorage(await readWorld(world, earlier), [{ node: "m3" }]).verdict).toBe(verdict);
+  });
+
   it("ignores an external cluster", async () => {
     expect(await readWorld(await start({}, edit("CephCluster", "spec.external.enable", true)))).toEqual([]);
   });

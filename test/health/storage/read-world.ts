@@ -6,11 +6,11 @@ import { readStorage, type Storage } from "../../../src/health/storage/read-stor
 import { openPorts } from "../../support/world/open-ports.ts";
 import type { World } from "../../support/world/world.ts";
 
-export async function readWorld(world: World): Promise<Storage> {
+export async function readWorld(world: World, earlier?: Storage): Promise<Storage> {
   const ports = openPorts(world, world.process("reader"));
   const { signal } = new AbortController();
   const nodes = world.nodes.map(({ node }) => node);
-  return readStorage(await observeCluster(nodes, ports, { signal }), ports, { now: world.time.now(), signal });
+  return readStorage(await observeCluster(nodes, ports, { signal }), ports, { now: world.time.now(), earlier, signal });
 }
 
 /** Asks about each node on its own, and lists the kinds of its holds: `m1 last-copy, m3 recovering`. */

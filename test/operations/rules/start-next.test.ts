@@ -184,7 +184,9 @@ const tables: Readonly<Record<string, readonly Row<string>[]>> = {
   "with a volume's last copy": [
     { name: "holds its node", ...held, expected: "wait storage_held" },
     { name: "starts another node", ...lastCopyOn("c-w2"), expected: "change c-w1" },
-    { name: "lets another worker go first", ...lastCopyOn("c-w1"), expected: "change c-w2" },
+    { name: "keeps the order during a rebuild", ...lastCopyOn("c-w1", ["c-m1"]), expected: "wait storage_held" },
+    { name: "lets the rebuilding worker go first", ...lastCopyOn("c-w1"), expected: "change c-w3" },
+    { name: "lets another worker go first if nothing recovers", ...lastCopyOn("c-w1", []), expected: "change c-w2" },
     { name: "pauses at once if nothing recovers", ...alone, ...lastCopyOn("c-w1", []), expected: "pause waiting" },
     { name: "uncordons its node", ...held, cluster: drained, expected: "uncordon c-w1" },
     { name: "starts a config", ...held, ...withoutReboot, expected: "change c-w1" },

@@ -78,7 +78,8 @@ describe.each([
 
   async function breakOnlyApiServer(numberOfReplicas: number, line = "sync") {
     const settings = "    acceptDowntime: true\n";
-    const scene = await clusterWithLonghorn({ ...change, nodes: nodesNamed("m1"), settings });
+    const violations = ["write-without-lock"] as const;
+    const scene = await clusterWithLonghorn({ ...change, nodes: nodesNamed("m1"), settings, violations });
     Object.assign(scene.longhorn, { numberOfReplicas, replicaNodes: ["m1"] });
     scene.world.defects = (one) => (isChanged(one) ? [{ part: "kube-apiserver" }] : []);
     return { scene, result: await scene.operate(line) };

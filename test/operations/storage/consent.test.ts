@@ -10,11 +10,13 @@ import { portsOf } from "../../support/world/operate-scene.ts";
 import { cephCheck } from "../../support/world/rook.ts";
 import { threeAndOne, type World } from "../../support/world/world.ts";
 import {
+  afterFirst,
   approvalOf,
   clusterWithLonghorn,
   clusterWithRook,
   consent,
   failToList,
+  faulted,
   killedAfter,
   type LonghornScene,
   leaveLastCopy,
@@ -125,6 +127,26 @@ describe("the consent doesn't accept", () => {
     expect(new Set(world.losses.map(({ node }) => node)).size).toBe(1);
   });
 
+  it("more failed OSDs than the plan listed", async () => {
+    const { world, rook, prepare, operate } = await clusterWithRook({ osdsPerNode: 2 });
+    rook.crashed.add("osd-0");
+    await world.time.elapse(10 * minute);
+    const approval = approvalOf(await prepare(`reboot m2 ${consent}`));
+    rook.crashed.add("m3");
+    await world.time.elapse(5 * minute);
+    expect([outcomeOf(await operate(`reboot m2 ${consent}`, approval)), world.reboots]).toEqual(["waiting", []]);
+  });
+
+  it("an outage of another volume", async () => {
+    const { world, longhorn, operate } = await clusterWithLastCopy();
+    const mail = longhorn.addVolume({ claim: "mail", replicaNodes: ["m1", "m2", "m3"] });
+    const result = await operate(
+      `sync ${consent}`,
+      afterFirst(world, "reboot", () => Object.assign(mail, { status: faulted })),
+    );
+    expect([outcomeOf(result), world.reboots.length]).toEqual(["waiting", 1]);
+  });
+
   it("two listed nodes at the same time", async () => {
     const osdNodes = ["w1", "w2", "w3", "w4", "w5", "w6"];
     const settings = "    operations: { maxUnavailable: 4 }\n";
@@ -222,6 +244,13 @@ describe.each([false, true])("the offer of a pause finishes an upgrade (with a c
     expect(scene.world.losses).toEqual([]);
     expect([outcomeOf(await scene.operate(offered)), changedIn(scene.world).length]).toEqual(["succeeded", 3]);
   });
+});
+
+it("single replicas don't excuse a failed read while Kubernetes is up", async () => {
+  const { world, longhorn, operate } = await clusterWithLonghorn();
+  Object.assign(longhorn, { numberOfReplicas: 1, replicaNodes: ["m1"] });
+  failToList(world, "Volume", () => world.reboots.length > 0);
+  expect([outcomeOf(await operate("sync")), world.reboots.length]).toEqual(["waiting", 1]);
 });
 
 it("an automatic sync never gives the consent, and finishes once the storage has recovered", async () => {

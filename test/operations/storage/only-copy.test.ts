@@ -106,6 +106,14 @@ describe("a restore that wipes EPHEMERAL on m2", () => {
     expect([outcome, world.losses.filter(({ how }) => how === "wiped")]).toEqual(["succeeded", []]);
   });
 
+  it("shows the folders to save, although their names look random", async () => {
+    const { world, prepare } = await start();
+    const longhorn = Object.assign(new Longhorn(world), { diskPath: onEphemeral, replicaNodes: ["m2"] });
+    longhorn.addVolume({ claim: "01e0f24d-51ea-40e3-b3af-6de28aa8d2b7", replicaNodes: ["m2"] });
+    const folder = expect.stringMatching(/replicas\/pvc-[0-9a-f-]{45}$/);
+    expect(storageFindings(await prepare(restore))[0]?.evidence).toEqual([folder, folder]);
+  });
+
   it("doesn't accept a replica that its approved plan didn't list", async () => {
     const { world, prepare, operate } = await start();
     const longhorn = Object.assign(new Longhorn(world), { diskPath: onEphemeral, replicaNodes: ["m2"] });

@@ -31,13 +31,13 @@ export async function gateTakeover(
 }
 
 /** Refuses to repeat a failed change while its rollback is paused, because that would discard the previous config. */
-function gateHeldReverts({ prepared }: ExecutablePlan, found: OperationRecord): readonly GateFinding[] {
+function gateHeldReverts({ prepared, intent }: ExecutablePlan, found: OperationRecord): readonly GateFinding[] {
   const held = isWaiting(found) ? found.nodes.filter(({ phase }) => phase.kind === "reverting") : [];
   return held
     .filter(({ name }) => hasSameDesiredConfig(name, found, prepared))
     .map((entry) => {
       const message = `The rollback of ${entry.name} is paused, and this command would repeat the change that failed`;
-      const command = commandToRevert(entry, factsIn(prepared.observation, entry.name));
+      const command = commandToRevert(entry, prepared.observation, intent.consents);
       const hint = `To finish the rollback once the storage can spare the node, run \`continue\`. ${offerLastCopy(command)}`;
       return { code: "operation_unfinished", severity: "error", message, evidence: [], hint, node: entry.name };
     });
