@@ -3620,7 +3620,7 @@ var init_maintenance_commands = __esm({
             description: "a name listed by etcd snapshots, latest, or a file path (CLI only)"
           }
         ],
-        flags: [confirmCluster, dryRun],
+        flags: [confirmCluster, dryRun, allow],
         summary: "restore etcd from a snapshot after quorum loss",
         description: "Verifies the snapshot, sets up machines in maintenance mode, and wipes the partition with old etcd data on the others. If it is interrupted, run it again.",
         examples: [
@@ -3996,7 +3996,8 @@ var init_consents = __esm({
       "kubernetes-version": "The Kubernetes version changes without the ordered rollout and checks of `upgrade-k8s`.",
       "unhealthy-nodes": "A config is applied to healthy nodes while another node is unhealthy. If the config is the cause, they fail too.",
       "no-effect": "Talos may reject or ignore part of the config, and no probe or test pod runs. Every node may lose functionality, or fail at its next boot.",
-      "failing-checks": "The operation doesn't wait for the check failures that its plan lists, and skips the check Jobs. This can lose data if one of them protects storage. Any other failure pauses the operation, without a rollback.",
+      "failing-checks": "The operation doesn't wait for the check failures that its plan lists, and skips the check Jobs. This can lose data if one of them protects storage other than Longhorn or Ceph. Any other failure pauses the operation, without a rollback.",
+      "last-copy": "A node goes down or is wiped although it may have the last healthy copy of the volumes that the plan lists. Those volumes become unavailable, and their data can be lost. Your own checks of that storage are skipped.",
       "no-hooks": "Your Jobs before and after the operation don't run. The cluster isn't prepared for the operation, and isn't cleaned up afterwards.",
       "lose-fallback": "The install overwrites the node's last working Talos version. If the new version fails, you need console access to recover.",
       "manifest-delete": "Kubernetes objects that are no longer in any bootstrap manifest are deleted, along with everything they contain.",
@@ -44887,7 +44888,7 @@ function isReadable(text2) {
 var minSearchLength = 6;
 var maxCachedTexts = 1e3;
 var maxCachedLength = 1e3;
-var provisionedVolume = /^pvc-[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/;
+var provisionedVolume = /^pvc-[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}(-[0-9a-f]{8})?$/;
 var KnownSecrets = class {
   sourceIndex;
   /** The `valueKey` of each live value in the place of a reference. */
