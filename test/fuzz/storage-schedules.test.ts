@@ -8,7 +8,7 @@ import { runStorageSchedule } from "./storage/run-storage-schedule.ts";
  */
 const needEachQuestion = [58, 76, 165, 141];
 /** Longhorn's managers are down while a detached volume loses a replica, and a reboot leaves OSDs without a kubelet. */
-const regressions = [159, 731_000_181, 731_000_494, 845_000_072];
+const regressions = [159, 731_000_181, 731_000_494, 845_000_072, 912_000_173, 77_000_112];
 const seeds = [...seedsUpTo(40), ...needEachQuestion, ...regressions];
 
 it.each(seeds)("the storage schedule with seed %i loses no last copy, and finishes", async (seed) => {

@@ -306,9 +306,12 @@ function countMissing({ status }: LonghornVolume, layout: Layout): number {
 /** @param hosts the nodes on which Longhorn can rebuild a replica */
 function describeVolume(object: LonghornVolume, reported: Layout, hosts: ReadonlySet<string>, objects: Longhorn) {
   const layout = withoutContradiction(object, reported);
-  const { copies, neededCopies, wanted } = layout;
+  const { neededCopies, wanted } = layout;
   const isSingle = wanted <= neededCopies || (objects.nodeNames.length === 1 && listHealthy(layout).length >= wanted);
   const isDetached = object.status.state === "detached";
+  const staleness = isDetached ? findFrozenCopies(layout, objects) : findStaleness(object, objects);
+  const isFrozen = staleness.some(({ isOverdue }) => isOverdue);
+  const copies = isFrozen ? [...layout.copies, ...listRebuilding(object, objects)] : layout.copies;
   const missing = countMissing(object, layout);
   const recoversOn = missing === 0 ? [] : findRebuildTargets(object, layout, hosts, objects);
 
@@ -319,11 +322,18 @@ function describeVolume(object: LonghornVolume, reported: Layout, hosts: Readonl
     neededCopies,
     isSingle,
     recoversOn,
-    staleness: isDetached ? findFrozenCopies(layout, objects) : findStaleness(object, objects),
+    staleness,
     advice: chooseAdvice(object, { copies, isSingle, recoversOn }),
     drainAdvice: isSingle && blocksDrain(object, copies, objects) ? singleReplicaAdvice : undefined,
   };
   return { volume, faults: listVolumeFaults(object, volume, missing) };
+}
+
+/** The engine finishes a rebuild without the managers, so such a replica may be current although no object says so. */
+function listRebuilding({ metadata }: LonghornVolume, { replicasByVolume }: Longhorn): readonly Copy[] {
+  return (replicasByVolume.get(metadata.name) ?? []).flatMap(({ spec: { nodeID, healthyAt, failedAt, diskPath } }) =>
+    nodeID && !healthyAt && !failedAt ? { node: nodeID, state: "unconfirmed", folder: diskPath } : [],
+  );
 }
 
 function chooseAdvice({ status }: LonghornVolume, volume: Pick<Volume, "copies" | "isSingle" | "recoversOn">): string {

@@ -41,8 +41,8 @@ export interface Hold {
   readonly advice: string | undefined;
   /** Waiting may end the hold. */
   readonly mayClear: boolean;
-  /** The nodes whose copy of the volume has to recover first. */
-  readonly recoversOn?: readonly string[];
+  /** The nodes whose copy of the volume isn't healthy. */
+  readonly unhealthyOn?: readonly string[];
 }
 
 /**
@@ -111,23 +111,13 @@ function judgeVolume(
 
   const remaining = copies.filter((copy) => copy.state === "healthy" && !leaving.has(copy.node));
   const mayClear = recoversOn.some((other) => !leaving.has(other));
+  const unhealthyOn = copies.flatMap((copy) => (copy.state === "healthy" ? [] : copy.node));
+  const hold = { subject, evidence, advice, unhealthyOn };
   const shortfall = volume.neededCopies - remaining.length;
-  if (shortfall > 0) {
-    // An outdated status may hide that the volume has recovered.
-    const hold = {
-      subject,
-      shortfall,
-      lostCopies,
-      evidence,
-      advice,
-      recoversOn,
-      mayClear: mayClear || doubts.length > 0,
-    };
-    return [{ kind: "last-copy", ...hold }, ...doubts];
-  }
-  return isServing && mayClear
-    ? [{ kind: "recovering", subject, evidence, advice, recoversOn, mayClear }, ...doubts]
-    : doubts;
+  if (shortfall <= 0) return isServing && mayClear ? [{ ...hold, kind: "recovering", mayClear }, ...doubts] : doubts;
+
+  // An outdated status may hide that the volume has recovered.
+  return [{ ...hold, kind: "last-copy", shortfall, lostCopies, mayClear: mayClear || doubts.length > 0 }, ...doubts];
 }
 
 /** Checks whether a copy is known to be inside one of the folders. */

@@ -123,7 +123,7 @@ function findOvertaking(queue: readonly QueuedNode[], scope: RolloutScope<Cluste
     // During a recovery, only the recovering node may pass. Another drain could move the volume and restart its rebuild.
     const holds = findHolds([head], scope);
     const waitsInVain = holds.some(({ mayClear }) => !mayClear);
-    const recovering = new Set(holds.flatMap(({ recoversOn = [] }) => recoversOn));
+    const recovering = new Set(holds.flatMap(({ unhealthyOn = [] }) => unhealthyOn));
     const isPeer = (node: QueuedNode) =>
       priorityOf(node, scope) === priority &&
       node.task.intent.node.role === head.task.intent.node.role &&

@@ -64,6 +64,7 @@ describe("readStorage() with Longhorn", () => {
     ["the disk of a node that is off", "", (longhorn) => longhorn.unready.nodes.set("m1", "KubernetesNodeNotReady")],
     ["the disk of a deleted node", "", (longhorn) => longhorn.unready.nodes.set("m1", "KubernetesNodeGone")],
     ["an owner without a manager", "m2 outdated, m3 outdated", stopOwner],
+    ["a rebuild that may have ended", "m2 recovering, m2 outdated, m3 last-copy, m3 outdated", fail, stopOwner],
     ["an owner with only another pod", "m2 outdated, m3 outdated", relabelOwner],
     ["a detached volume's owner without a manager", "", detach, stopOwner],
     ["a detached replica without a manager", "m3 outdated", detach, (one) => one.setManager("m2", { ready: false })],

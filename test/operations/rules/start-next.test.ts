@@ -164,9 +164,10 @@ function bootedAt(bootTime: number): Case {
   return { ...checksDidNotRun, events: afterReboot.events, cluster: { ...drained, facts: { "c-w1": { bootTime } } } };
 }
 
-/** A volume has its only healthy copy on this node. Another copy may be being rebuilt on c-w3. */
+/** A volume has its only healthy copy on this node. The first of the nodes for its rebuild has a failed copy. */
 function lastCopyOn(node: string, recoversOn = ["c-w3"]): Case {
-  const copies = [{ node, state: "healthy" } as const];
+  const failed = recoversOn.slice(0, 1).map((other) => ({ node: other, state: "failed" }) as const);
+  const copies = [{ node, state: "healthy" } as const, ...failed];
   const volume = { id: "v", summary: "", advice: "", neededCopies: 1, isSingle: false, staleness: [] };
   const state = { volumes: [{ ...volume, copies, recoversOn }], faults: [] };
   return { state: { storage: storageSystems.slice(0, 1).map((system) => ({ system, kind: "read", state })) } };
@@ -184,7 +185,11 @@ const tables: Readonly<Record<string, readonly Row<string>[]>> = {
   "with a volume's last copy": [
     { name: "holds its node", ...held, expected: "wait storage_held" },
     { name: "starts another node", ...lastCopyOn("c-w2"), expected: "change c-w1" },
-    { name: "keeps the order during a rebuild", ...lastCopyOn("c-w1", ["c-m1"]), expected: "wait storage_held" },
+    {
+      name: "keeps the order during a rebuild",
+      ...lastCopyOn("c-w1", ["c-m1", "c-w2"]),
+      expected: "wait storage_held",
+    },
     { name: "lets the rebuilding worker go first", ...lastCopyOn("c-w1"), expected: "change c-w3" },
     { name: "lets another worker go first if nothing recovers", ...lastCopyOn("c-w1", []), expected: "change c-w2" },
     { name: "pauses at once if nothing recovers", ...alone, ...lastCopyOn("c-w1", []), expected: "pause waiting" },

@@ -262,7 +262,8 @@ export class Longhorn implements StorageSystem, LonghornVolume {
 
   #followVolume(volume: LonghornVolume): void {
     const canRun = (replica: Replica) => this.#serving.has(replica.node) && this.#isOnDisk(replica);
-    for (const replica of this.#replicasOf(volume, "salvageable").filter(canRun)) this.#enter(replica, "healthy");
+    const salvageable = this.isOperatorUp ? this.#replicasOf(volume, "salvageable") : [];
+    for (const replica of salvageable.filter(canRun)) this.#enter(replica, "healthy");
 
     if (this.#hostOf(volume) === undefined) {
       for (const replica of this.#replicasOf(volume, "rebuilding")) this.#fail(volume, replica);

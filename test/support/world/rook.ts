@@ -43,6 +43,8 @@ interface Daemon {
   readonly host: WorldNode;
   /** Undefined while it is down. */
   upSince: number | undefined;
+  /** Since when it has had no ready pod. */
+  unreadySince?: number | undefined;
 }
 
 export class Rook implements StorageSystem {
@@ -177,12 +179,16 @@ export class Rook implements StorageSystem {
     const hasProcess = placed !== undefined && !this.#world.isStopping(placed) && host.phase === "running";
     if (!hasProcess || hasCrashed || isIn(this.hung, daemon)) daemon.upSince = undefined;
     else if (startsContainers(host)) daemon.upSince ??= now;
+
+    const ready = placed !== undefined && isNodeReady(host) && !hasCrashed;
+    daemon.unreadySince = ready ? undefined : (daemon.unreadySince ?? now);
     if (placed === undefined) return;
 
-    const ready = isNodeReady(host) && !hasCrashed;
     const isNew = (placed.startedAt ?? 0) > (placed.readyChangedAt ?? 0);
     if (placed.ready === ready && !isNew) return;
-    const status = { ready, readyChangedAt: now, trouble: hasCrashed ? ("crashes" as const) : undefined };
+    // A pod stays pending until its node can start containers.
+    const phase = isNew && !startsContainers(host) ? "Pending" : "Running";
+    const status = { ready, phase, readyChangedAt: now, trouble: hasCrashed ? ("crashes" as const) : undefined };
     host.pods = host.pods.map((one) => (one === placed ? { ...one, ...status } : one));
   }
 
@@ -260,9 +266,12 @@ export class Rook implements StorageSystem {
   #deploymentObject(daemon: Daemon) {
     const labels = this.#labelsOf(daemon);
     const nodeSelector = { "kubernetes.io/hostname": kubernetesName(daemon.host) };
+    const since = daemon.unreadySince;
+    const lastTransitionTime = timestamp(since ?? 0);
     return {
       metadata: { name: deploymentNameOf(daemon), namespace: this.#namespace, labels },
       spec: { replicas: 1, template: { metadata: { labels }, spec: { nodeSelector } } },
+      status: { conditions: [{ type: "Available", status: since ? "False" : "True", lastTransitionTime }] },
     };
   }
 }
