@@ -31,9 +31,9 @@ describe("adviseOnBlocked()", () => {
     { name: "a member of a StatefulSet", facts: { owner: "StatefulSet" } },
     { name: "a pod with a host path", facts: { hasHostPath: true } },
     { name: "a pod with a volume", facts: { claims: ["media/db"] } },
-  ])("offers no way past the budget of $name", ({ facts }) => {
+  ])("offers no way past the budget of $name, except for the storage rule's consent", ({ facts }) => {
     const pods = [queue, { ...db, ...facts }];
-    expect(adviseOnBlocked(pods, { pods, budgets: [replicated] })).not.toMatch(/--|drainDelete/);
+    expect(adviseOnBlocked(pods, { pods, budgets: [replicated] })).not.toMatch(/--(?!allow last-copy)|drainDelete/);
   });
 
   test.each([

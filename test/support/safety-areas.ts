@@ -21,7 +21,6 @@ const areas: Readonly<Record<string, SafetyArea>> = {
       "src/operations/{execution/create-storage-guard,rules/await-drain,rules/await-storage,rules/awaited-refreshes}.ts",
     ],
     tests: [
-      "test/operations/{longhorn,repair-with-storage,rook-ceph}.test.ts",
       "test/{health,operations}/storage/*.test.ts",
       "test/health/{advise-on-blocked,gates/gate-budgets}.test.ts",
       "test/operations/steps/drain{,-node,-rules}.test.ts",
@@ -34,7 +33,7 @@ const areas: Readonly<Record<string, SafetyArea>> = {
     ],
     tests: [
       "test/health/run-checks.test.ts",
-      "test/operations/{accepted-failures,checks-and-changes,gate-flags,longhorn,repair-with-storage,rook-ceph,rules/decide,rules/start-next}.test.ts",
+      "test/operations/{accepted-failures,checks-and-changes,gate-flags,rules/decide,rules/start-next,storage/*}.test.ts",
     ],
   },
   rules: {
