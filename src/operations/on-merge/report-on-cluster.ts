@@ -137,7 +137,8 @@ async function checkHealth(
   if (held.length > recovering.length) codes.add("storage_needs_node");
   if (findStorageOutage(storage)?.kind === "lacks-storage") codes.add("storage_degraded");
   if (codes.size > 0) return broken(`is unhealthy (${[...codes].join(", ")})`);
-  if (held.length > 0) return busy("has storage that hasn't recovered yet");
+  if (held.some(({ code }) => code === "storage_needs_node")) return busy("has storage that hasn't recovered yet");
+  if (held.length > 0) return busy("has storage whose status is outdated or unreadable");
 
   // Healthy control plane nodes don't prove that the commit is safe for workers.
   const workers = observation.nodes.filter(({ node }) => node.role === "worker");
