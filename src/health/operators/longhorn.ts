@@ -149,20 +149,20 @@ async function readLonghorn(source: StorageSource): Promise<StorageState | undef
 }
 
 async function readObjects({ list, podsIn, now }: StorageSource) {
-  const query = (kind: string) => ({ apiVersion: "longhorn.io/v1beta2", kind });
-  const volumes = (await list(query("Volume"), volumeSchema)).filter(({ metadata }) => !metadata.deletionTimestamp);
+  const allOf = (kind: string) => ({ apiVersion: "longhorn.io/v1beta2", kind });
+  const volumes = (await list(allOf("Volume"), volumeSchema)).filter(({ metadata }) => !metadata.deletionTimestamp);
   const namespace = volumes[0]?.metadata.namespace;
   if (namespace === undefined) return undefined;
 
   const hasShards = volumes.some(isSharded);
   const [replicas, engines, nodes, settings, pods, shardGroups, shards] = await Promise.all([
-    list(query("Replica"), replicaSchema),
-    list(query("Engine"), engineSchema),
-    list(query("Node"), nodeSchema),
-    list(query("Setting"), settingSchema),
+    list(allOf("Replica"), replicaSchema),
+    list(allOf("Engine"), engineSchema),
+    list(allOf("Node"), nodeSchema),
+    list(allOf("Setting"), settingSchema),
     podsIn(namespace),
-    hasShards ? list(query("ShardGroup"), shardGroupSchema) : [],
-    hasShards ? list(query("Shard"), shardSchema) : [],
+    hasShards ? list(allOf("ShardGroup"), shardGroupSchema) : [],
+    hasShards ? list(allOf("Shard"), shardSchema) : [],
   ]);
 
   const disks = nodes.flatMap(listDisks);

@@ -107,10 +107,10 @@ type CephCluster = z.infer<typeof clusterSchema>;
 type Pool = z.infer<typeof poolSchema>;
 type Deployment = z.infer<typeof deploymentSchema>;
 
-const query = (kind: string, namespace?: string) => ({ apiVersion: "ceph.rook.io/v1", kind, namespace });
+const allOf = (kind: string, namespace?: string) => ({ apiVersion: "ceph.rook.io/v1", kind, namespace });
 
 async function readRook(source: StorageSource, earlier: StorageState | undefined): Promise<StorageState | undefined> {
-  const all = await source.list(query("CephCluster"), clusterSchema);
+  const all = await source.list(allOf("CephCluster"), clusterSchema);
   const clusters = all.filter(({ spec }) => !spec?.external?.enable);
   if (clusters.length === 0) return undefined;
 
@@ -132,7 +132,7 @@ async function readCluster(cluster: CephCluster, source: StorageSource, places: 
   const poolKinds = ["CephBlockPool", "CephFilesystem", "CephObjectStore"];
   const [daemons, ...poolOwners] = await Promise.all([
     readDaemons(namespace, source, places),
-    ...poolKinds.map((kind) => source.list(query(kind, namespace), poolOwnerSchema)),
+    ...poolKinds.map((kind) => source.list(allOf(kind, namespace), poolOwnerSchema)),
   ]);
 
   const title = `${namespace}/${name}`;
