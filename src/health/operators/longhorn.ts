@@ -127,8 +127,9 @@ async function readLonghorn(source: StorageSource): Promise<StorageState | undef
   const objects = await readObjects(source);
   if (objects === undefined) return undefined;
 
-  const odd = objects.volumes.flatMap((volume) => findOddity(volume, objects) ?? []);
-  const understood = objects.volumes.filter((volume) => findOddity(volume, objects) === undefined);
+  const oddities = objects.volumes.map((volume) => findOddity(volume, objects));
+  const odd = oddities.filter((oddity) => oddity !== undefined);
+  const understood = objects.volumes.filter((_, index) => oddities[index] === undefined);
   const layouts = understood.map((volume) => ({ volume, layout: layoutOf(volume, objects) }));
   // The Kubernetes Nodes only matter for a rebuild.
   const isWhole = layouts.every(({ volume, layout }) => countMissing(volume, layout) === 0);

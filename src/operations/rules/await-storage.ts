@@ -7,6 +7,7 @@ import { splitHolds } from "../../health/storage/accepted-holds.ts";
 import { askStorage, type Departure, type Hold } from "../../health/storage/ask-storage.ts";
 import { describeHolds, type HoldSummary } from "../../health/storage/describe-holds.ts";
 import { storageNameOf } from "../../health/storage/read-storage.ts";
+import { takesNodeDown } from "../state/planned-task.ts";
 import type { Wait } from "./rollout.ts";
 import type { ClusterAndActions, RolloutNode, RolloutScope } from "./rollout-scope.ts";
 
@@ -27,6 +28,11 @@ export function findHolds(nodes: readonly RolloutNode[], scope: RolloutScope<Clu
   const departures = nodes.map(({ observed, task }) => departureOf(observed, cluster, task?.intent.wipes));
   const acceptedIds = nodes.length === 1 ? scope.journal.acceptedHolds : [];
   return splitHolds(askStorage(storage, departures).holds, acceptedIds).blocking;
+}
+
+/** Checks whether a node's task takes it down, and the storage can't spare it. */
+export function isHeld(node: RolloutNode, scope: RolloutScope<ClusterAndActions>): boolean {
+  return takesNodeDown(node.task) && findHolds([node], scope).length > 0;
 }
 
 /** How long to wait for storage that can't be read. That covers the restart of an API server or an operator. */

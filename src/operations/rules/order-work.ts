@@ -9,7 +9,7 @@ import { storageNameOf } from "../../health/storage/read-storage.ts";
 import { sharesZone, surveyWorkers, type WorkerSurvey } from "../../health/survey-workers.ts";
 import { isFinished, openChangeOf } from "../state/operation-record.ts";
 import { isDisruptive, type PlannedTask, takesNodeDown } from "../state/planned-task.ts";
-import { findHolds } from "./await-storage.ts";
+import { findHolds, isHeld } from "./await-storage.ts";
 import { evaluateGates } from "./evaluate-gates.ts";
 import { kindOfChange } from "./kind-of-change.ts";
 import {
@@ -113,12 +113,11 @@ const remedies: readonly Priority[] = ["repair", "fix", "rescue", "revert"];
  */
 function findOvertaking(queue: readonly QueuedNode[], scope: RolloutScope<ClusterAndActions>): ReadonlySet<QueuedNode> {
   const { plan, journal, state } = scope;
-  const isHeld = (node: QueuedNode) => takesNodeDown(node.task) && findHolds([node], scope).length > 0;
   const [head, ...later] = queue.filter(({ name }) => !state.running.has(name));
-  if (head === undefined || head.entry.attempt?.disruption !== undefined || !isHeld(head)) return new Set();
+  if (head === undefined || head.entry.attempt?.disruption !== undefined || !isHeld(head, scope)) return new Set();
 
   const priority = priorityOf(head, scope);
-  const candidates = later.filter((node) => !node.task.unchanged && !node.takesRunnerDown && !isHeld(node));
+  const candidates = later.filter((node) => !node.task.unchanged && !node.takesRunnerDown && !isHeld(node, scope));
   if (!remedies.includes(priority)) {
     // During a recovery, only the recovering node may pass. Another drain could move the volume and restart its rebuild.
     const holds = findHolds([head], scope);
