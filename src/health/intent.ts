@@ -28,8 +28,8 @@ export interface OperationIntent {
   readonly underWay?: readonly string[];
   /** The nodes that had no taint before this operation changed them. */
   readonly formerPodHosts?: readonly string[];
-  /** The node whose etcd member this operation may have removed already. */
-  readonly removedMember?: string;
+  /** The nodes whose etcd member this operation, or one that it took over from, may have removed already. */
+  readonly removedMembers?: readonly string[];
   /** Target of `upgrade-k8s`, `v1.34.1`. */
   readonly kubernetesVersion?: string;
 }

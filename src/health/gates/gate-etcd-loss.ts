@@ -21,8 +21,8 @@ export function gateEtcdLoss(
   const healthFindings = gateEtcdHealth(nodes);
   const members = etcdMembers(nodes);
   const { name } = planned.node;
-  // If the operation has already removed the node's member, only the remaining members have to be healthy.
-  const wasRemoved = intent.removedMember === name && !members.some(({ node }) => node?.name === name);
+  // If we have already removed the node's member, only the remaining members have to be healthy.
+  const wasRemoved = intent.removedMembers?.includes(name) && !members.some(({ node }) => node?.name === name);
   if (wasRemoved) return gateEtcdHealth(nodes.filter(({ node }) => node.name !== name));
 
   // In both of these cases, the health findings already contain an error, and there is no vote to lose.

@@ -15,6 +15,7 @@ import type { Abortable } from "../../health/probes.ts";
 import { findUnhealthyNodes } from "../../health/repair.ts";
 import { UserError } from "../../shared/errors.ts";
 import type { NodeTask } from "../execution/node-task.ts";
+import { listRemovedMembers } from "../state/node-attempt.ts";
 import { type ImagePull, pullFirst } from "../steps/pull-first.ts";
 import { gateRunnerNode, gateTalosLimits, type TalosLimits, unplannable } from "./gates/gate-plan.ts";
 import { needsSnapshot } from "./gates/gate-snapshots.ts";
@@ -60,10 +61,12 @@ export async function planNodes(
   const { traits, bound, observation, place } = inputs;
   const tasks = await Promise.all(inputs.ordered.map((node) => planOrBlock(node, planner, spec, inputs)));
   const changing = tasks.filter((task) => !task.unchanged).map((task) => task.intent);
+  const unfinished = spec.previous ?? inputs.found;
   const intent = withRepairs(
     {
       ...intentOf(command, inputs, tasks, toDrainPolicy(cluster.operations, command)),
       workerLimit: cluster.operations,
+      removedMembers: unfinished && listRemovedMembers(unfinished),
     },
     changing,
     inputs.repairable,

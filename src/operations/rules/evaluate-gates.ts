@@ -14,6 +14,7 @@ import {
   tolerateForRepair,
   tolerateForRevert,
 } from "../../health/repair.ts";
+import { hasLeftEtcd } from "../state/node-attempt.ts";
 import type { Reason } from "../state/operation.ts";
 import type { NodeRecord } from "../state/operation-record.ts";
 import { obstacleOf } from "./obstacles.ts";
@@ -42,9 +43,9 @@ export function evaluateGates(
   node: Node,
   { cluster, intent, settings, underWay, formerPodHosts, entries, isGitRevert }: GateInputs,
 ): GateResult {
-  const removedMember = entries.some((entry) => entry?.attempt?.etcd === "left") ? node.name : undefined;
+  const removedMembers = entries.some(hasLeftEtcd) ? [node.name] : intent.removedMembers;
   const workerLimit = { maxUnavailable: settings.maxUnavailable, topologyKey: settings.topologyKey };
-  const current = { ...intent, workerLimit, underWay, removedMember, formerPodHosts };
+  const current = { ...intent, workerLimit, underWay, removedMembers, formerPodHosts };
   if (isRepair(cluster, node.name, intent)) return toGateResult(errorsOf(runRepairGates(cluster, node, current)));
   if (isGitRevert) return toGateResult(errorsOf(runGitRevertGates(cluster, node, current)));
   return toGateResult(errorsOf(runNormalGates(cluster, node, current)));

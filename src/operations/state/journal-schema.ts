@@ -213,6 +213,8 @@ export const carryoverSchema = storedObject({
   evictedApps: z.array(evictedAppSchema),
   /** The nodes that accepted pods before their change. */
   formerPodHosts: texts,
+  /** The nodes whose etcd member an earlier operation may have removed. */
+  removedMembers: z.optional(texts),
   /** The reverts that didn't show whether the change was at fault. `at` is in Unix milliseconds. */
   inconclusiveAttempts: z.array(storedObject({ node: z.string(), at: z.number() })),
   /** The Jobs with `when: after` still have to run. The journal is kept until they pass. */

@@ -2,7 +2,7 @@
 
 import { components } from "../../talos/images/kubernetes-images.ts";
 import type { WorkName, WriteStep } from "./operation.ts";
-import { type Attempt, isFinished, type NodeRecord, openChangeOf } from "./operation-record.ts";
+import { type Attempt, isFinished, type NodeRecord, type OperationRecord, openChangeOf } from "./operation-record.ts";
 
 interface StepEffect extends Partial<Pick<Attempt, "hasChanged" | "hasInstalled" | "cordon" | "config" | "etcd">> {
   readonly disruptsBy?: NonNullable<Attempt["disruption"]>["by"];
@@ -83,6 +83,16 @@ export function isComponent(work: WorkName | undefined): boolean {
 /** Checks whether the current work has had the node cordoned at any time. */
 export function hasRecordedCordon(entry: Attempted): boolean {
   return entry?.attempt !== undefined && entry.attempt.cordon !== "none";
+}
+
+/** Checks whether the operation may have removed the node's etcd member. */
+export function hasLeftEtcd(entry: NodeRecord | undefined): boolean {
+  return entry?.attempt?.etcd === "left";
+}
+
+/** Names the nodes whose etcd member an operation, or one that it took over from, may have removed. */
+export function listRemovedMembers({ nodes, carryover }: OperationRecord): readonly string[] {
+  return [...new Set([...(carryover.removedMembers ?? []), ...nodes.filter(hasLeftEtcd).map(({ name }) => name)])];
 }
 
 /** Checks whether the operation has written to the node, in the current work or an earlier one. */

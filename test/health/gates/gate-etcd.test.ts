@@ -59,7 +59,7 @@ describe("gateRedundancy()", () => {
 });
 
 describe("gateNode() for etcd", () => {
-  const reset = { ...intent("reset", [nodeIntent("talos-m03", { leavesEtcd: true })]), removedMember: "talos-m03" };
+  const reset = { ...intent("reset", [nodeIntent("talos-m03", { leavesEtcd: true })]), removedMembers: ["talos-m03"] };
   const aboutEtcd = (findings: ReturnType<typeof gateNode>) => codesOf(findings).filter((code) => /etcd_/.test(code));
 
   test("refuses to take a worker down while etcd has no quorum", () => {

@@ -9,7 +9,7 @@
 import type { Cluster } from "../../../desired/cluster/cluster.ts";
 import type { ChangedValues } from "../../../diff/changed-values.ts";
 import type { NodeIntent } from "../../../health/intent.ts";
-import { hasRecordedCordon } from "../../state/node-attempt.ts";
+import { hasRecordedCordon, listRemovedMembers } from "../../state/node-attempt.ts";
 import {
   type Carryover,
   emptyCarryover,
@@ -69,6 +69,7 @@ export function inheritFrom(found: OperationRecord, plan: ExecutablePlan, contex
       checkBaseline: inheritCheckBaseline(found, context),
       evictedApps: inheritApps(found, nodesToRevert.length > 0, context),
       formerPodHosts,
+      removedMembers: listRemovedMembers(found),
       inconclusiveAttempts,
       // `withJobs` drops these Jobs with a warning if the new operation is unable to run them.
       afterJobsDue: found.carryover.afterJobsDue,
