@@ -9,13 +9,13 @@ import pMap from "p-map";
 import { adviseOnBlocked } from "../../health/advise-on-blocked.ts";
 import { type DrainExceptions, whyRemaining } from "../../health/drained-pods.ts";
 import type { DisruptionBudget, KubernetesPod } from "../../health/observation.ts";
-import { findServedStorage } from "../../health/operators/table.ts";
 import type { Abortable, PodName } from "../../health/probes.ts";
 import { UserError } from "../../shared/errors.ts";
 import {
   type Drained,
   describeDrain,
   describeLeaving,
+  isBlocked,
   type LeavingPod,
   type RemainingPod,
 } from "../execution/drain-pods.ts";
@@ -26,9 +26,10 @@ import type { Eviction, KubernetesControl } from "../ports/kubernetes-control.ts
 import {
   deadlineOf,
   decideAfterTimeout,
-  isOnlyHeldByBudget,
   isStuck,
   nextToLeave,
+  overruleTimeOf,
+  servesCopies,
   updateLeavingPod,
 } from "./drain-rules.ts";
 
@@ -104,11 +105,12 @@ async function evictAll(drain: Drain): Promise<Drained> {
     }
 
     const next = nextToLeave(entriesOf(drain), budgets);
-    const due = next.filter(({ pod, nextAt }) => !pod.deleting && nextAt <= clock.now());
+    // The storage is asked one last time, so that a short timeout doesn't end the drain before a consent applies.
+    const isLastTry = listedAt >= deadline(drain) && next.some(servesCopies);
+    const due = next.filter(({ pod, nextAt }) => !pod.deleting && (nextAt <= clock.now() || isLastTry));
     if (due.length > 0) idleRounds = 0;
-    const [storagePods, others] = splitByStorage(due);
-    await pMap(others, (entry) => evict(entry, drain), { concurrency });
-    if (storagePods.length > 0) await evictStoragePods(storagePods, drain);
+    if (due.some(servesCopies)) await evictStoragePods(due, drain);
+    else await pMap(due, (entry) => evict(entry, drain), { concurrency });
 
     report(describeDrain(entriesOf(drain)), drain);
     // Time out only on a list from after the deadline, because the pods may have left since an earlier list.
@@ -177,16 +179,12 @@ async function evict(entry: LeavingPod, drain: Drain): Promise<void> {
   if (response.kind !== "blocked" && entry.state !== "evicted") drain.progressAt = clock.now();
 }
 
-function splitByStorage(entries: readonly LeavingPod[]) {
-  const servesCopies = ({ pod }: LeavingPod) => findServedStorage(pod) !== undefined;
-  return [entries.filter(servesCopies), entries.filter((entry) => !servesCopies(entry))] as const;
-}
-
-/** Asks the storage, and evicts its pods. If the user has accepted the loss, a pod that is blocked is deleted instead. */
+/** Asks the storage, and evicts its pods. If the user has accepted the loss, a pod that stays blocked is deleted. */
 async function evictStoragePods(entries: readonly LeavingPod[], drain: Drain): Promise<void> {
   const overruled = await drain.requireSpare();
+  const isTime = drain.clock.now() >= overruleTimeOf(drain.progressAt, drain.seconds);
   const mayDelete = (entry: LeavingPod) =>
-    overruled.some(({ servesCopies }) => servesCopies(entry.pod)) && isOnlyHeldByBudget(entry, entriesOf(drain));
+    isTime && isBlocked(entry) && !entry.wasDeleted && overruled.some((system) => system.servesCopies(entry.pod));
   await pMap(entries, (entry) => (mayDelete(entry) ? deletePod(entry, drain) : evict(entry, drain)), { concurrency });
 }
 
@@ -203,10 +201,7 @@ async function deleteBlockedOrFail(pods: readonly KubernetesPod[], drain: Drain)
   const decision = decideAfterTimeout(next, drain.delete ?? []);
   if (decision.kind === "give-up") throw timeoutError(decision.blocked, pods, drain);
 
-  const [storagePods, others] = splitByStorage(decision.pods);
-  for (const entry of others) await deletePod(entry, drain);
-  if (storagePods.length > 0) await drain.requireSpare();
-  for (const entry of storagePods) await deletePod(entry, drain);
+  for (const entry of decision.pods) await deletePod(entry, drain);
 }
 
 /** Repeats a call while Kubernetes is unreachable, until the drain's deadline. */

@@ -2,7 +2,7 @@
 
 import { covers, matchesAny } from "../../health/drained-pods.ts";
 import type { DisruptionBudget, KubernetesPod } from "../../health/observation.ts";
-import { findBudgetOperator, operators } from "../../health/operators/table.ts";
+import { findBudgetOperator, findServedStorage, operators } from "../../health/operators/table.ts";
 import { isBlocked, type LeavingPod } from "../execution/drain-pods.ts";
 
 /**
@@ -16,13 +16,18 @@ const independentOwners = new Set([
   ...operators.flatMap(({ budget }) => budget.independentOwner ?? []),
 ]);
 
+export const servesCopies = ({ pod }: LeavingPod): boolean => findServedStorage(pod) !== undefined;
+
 /**
  * Chooses the pods to evict now.
+ *
+ * The storage's pods go last and on their own, so that volumes keep all their copies however long the others take.
  *
  * Pods whose budgets allow no eviction go first, so that a drain that can't finish disturbs no other pod.
  * The pods that their operator waits for go with them, such as a database replica on the same node as its primary.
  */
-export function nextToLeave(leaving: readonly LeavingPod[], budgets: readonly DisruptionBudget[]) {
+export function nextToLeave(all: readonly LeavingPod[], budgets: readonly DisruptionBudget[]): readonly LeavingPod[] {
+  const leaving = all.every(servesCopies) ? all : all.filter((entry) => !servesCopies(entry));
   const isBlockedByBudget = (pod: KubernetesPod) => {
     const [budget, secondBudget] = budgets.filter((candidate) => covers(candidate, pod));
     // Kubernetes refuses to evict a pod that has more than one budget.
@@ -62,10 +67,13 @@ export function deadlineOf(leaving: readonly LeavingPod[], progressAt: number, t
   return Math.max(progressAt, ...leaving.flatMap(({ graceEndsAt }) => graceEndsAt ?? [])) + timeoutSeconds * 1000;
 }
 
-/** Checks that a budget has refused a pod's eviction, and isn't just waiting for the other pods to release their volumes. */
-export function isOnlyHeldByBudget(entry: LeavingPod, leaving: readonly LeavingPod[]): boolean {
-  const waitsForVolumes = ({ pod }: LeavingPod) => findBudgetOperator(pod)?.waitsForVolumes === true;
-  return isBlocked(entry) && !entry.wasDeleted && (!waitsForVolumes(entry) || leaving.every(waitsForVolumes));
+/**
+ * Returns when a drain may delete a blocked pod of the storage, if the user has accepted the loss.
+ *
+ * The pod's budget also protects the volumes of the pods that have just left, so those get time to be unmounted.
+ */
+export function overruleTimeOf(progressAt: number, timeoutSeconds: number): number {
+  return progressAt + Math.min(cleanUpSeconds, timeoutSeconds) * 1000;
 }
 
 export type AfterTimeout =
@@ -76,13 +84,11 @@ export type AfterTimeout =
 /**
  * Decides whether a drain that has timed out deletes its blocked pods or fails.
  *
- * Pods are deleted only if all blocked pods may be deleted, because the drain couldn't finish otherwise. A pod whose
- * budget waits for other pods' volumes is only considered after those pods are gone.
+ * Pods are deleted only if all blocked pods may be deleted, because the drain couldn't finish otherwise.
  * @param selectors label selectors for the pods that may be deleted
  */
 export function decideAfterTimeout(leaving: readonly LeavingPod[], selectors: readonly string[]): AfterTimeout {
-  const notWaitingForVolumes = leaving.filter(({ pod }) => !findBudgetOperator(pod)?.waitsForVolumes);
-  const blocked = (notWaitingForVolumes.length > 0 ? notWaitingForVolumes : leaving).filter(isBlocked);
+  const blocked = leaving.filter(isBlocked);
 
   // A pod that is still blocked after its deletion isn't deleted again.
   const undeletable = blocked.filter(({ pod, wasDeleted }) => wasDeleted || !matchesAny(selectors, pod));

@@ -23,7 +23,7 @@ describe("decideAfterTimeout()", () => {
     ["deletes no terminating pod", [terminating], ["app"], "give-up", []],
     ["deletes no pod twice", [{ ...db, wasDeleted: true }], ["app"], "give-up", [{ ...db, wasDeleted: true }]],
   ])("%s", (_, leaving, selectors, kind, pods) => {
-    expect(Object.values(decideAfterTimeout(leaving, selectors))).toEqual([kind, pods]);
+    expect(Object.values(decideAfterTimeout(nextToLeave(leaving, []), selectors))).toEqual([kind, pods]);
   });
 });
 

@@ -181,6 +181,18 @@ it("the consent gets past the budget of a volume that is meant to have one repli
   expect([outcomeOf(await operate(`reboot m2 ${consent}`)), world.reboots]).toEqual(["succeeded", ["m2"]]);
 });
 
+it.each(["10m", "20s"])("the consent lets the other volumes detach, with a drain timeout of %s", async (timeout) => {
+  const { world, longhorn, operate } = await clusterWithLonghorn({
+    settings: `    operations: { drainTimeout: ${timeout} }\n`,
+  });
+  Object.assign(longhorn, { numberOfReplicas: 1, replicaNodes: ["m2"], hasBudgets: true });
+  longhorn.addVolume({ claim: "database", replicaNodes: ["m1", "m3"], pinnedTo: "m2" });
+  await world.time.elapse(minute);
+
+  expect([outcomeOf(await operate(`reboot m2 ${consent}`)), [...longhorn.crashedVolumes]]).toEqual(["succeeded", []]);
+  expect(writesIn(world, /^delete /)).toEqual(["delete instance-manager-m2"]);
+});
+
 describe("an unfinished operation with the consent", () => {
   it.each([
     { claims: [], outcome: "succeeded" },

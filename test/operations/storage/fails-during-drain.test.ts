@@ -1,8 +1,11 @@
 /** A copy can fail at any moment, so a node's task asks again before each step that would stop the other copy. */
 
 import { describe, expect, it } from "vitest";
+import type { OperationRecord } from "../../../src/operations/state/operation-record.ts";
+import { transitionStatus } from "../../../src/operations/state/operation-status.ts";
 import { outcomeOf, writesIn } from "../../support/world/lacking.ts";
 import { longhornCheck } from "../../support/world/longhorn.ts";
+import type { Scene } from "../../support/world/operate-scene.ts";
 import {
   afterFirst,
   afterWrite,
@@ -16,6 +19,7 @@ import {
 
 const steps = /^(cordon|uncordon|evict instance-manager|reboot)/;
 const drained = ["cordon m2", "evict instance-manager-m2", "reboot m2", "uncordon m2"];
+const discard = (record: OperationRecord) => transitionStatus(record, { kind: "discard", by: "alice" });
 
 describe("a node whose other replica fails", () => {
   it.each([
@@ -50,6 +54,23 @@ describe("a node whose other replica fails", () => {
     expect(outcomeOf(await scene.operate(await offerIn(scene, paused)))).toBe("succeeded");
   });
 
+  const reset = "reset m2 --partitions EPHEMERAL --no-graceful --confirm m2";
+  it.each<[string, (scene: Scene) => unknown]>([
+    ["directly", () => undefined],
+    ["after an abort", ({ world }) => Object.assign(world, { record: world.record && discard(world.record) })],
+    ["after the reset has paused again", ({ operate }) => operate(reset)],
+  ])("isn't wiped after it has left etcd, and the offer gets through %s", async (_, meanwhile) => {
+    const scene = await clusterWithLonghorn();
+    const { world, longhorn } = scene;
+    const fail = afterWrite(world, "remove-member", () => leaveLastCopy(longhorn, "m2"));
+
+    const paused = await scene.operate(reset, fail);
+    const offer = await offerIn(scene, paused);
+    await meanwhile(scene);
+    expect([outcomeOf(paused), writesIn(world, /^reset/), world.losses]).toEqual(["waiting", [], []]);
+    expect(outcomeOf(await scene.operate(offer))).toBe("succeeded");
+  });
+
   it("gets its pinned app back, because Longhorn doesn't rebuild a detached volume", async () => {
     const { world, longhorn, operate } = await clusterWithLonghorn();
     const volume = longhorn.addVolume({ claim: "database", replicaNodes: ["m2", "m3"], pinnedTo: "m2" });
@@ -81,6 +102,15 @@ describe("a node with Ceph's daemons", () => {
 
     expect([outcomeOf(await operate("reboot m2", crash)), world.losses]).toEqual(["succeeded", []]);
     expect(writesIn(world, steps)).toEqual(["cordon m2", "uncordon m2", "cordon m2", "reboot m2", "uncordon m2"]);
+  });
+
+  it("keeps them until its apps have stopped, so that another OSD can crash meanwhile", async () => {
+    const { world, rook, operate } = await clusterWithRook({ monNodes: ["m1", "m2", "m3"] });
+    world.at("m2").terminationMs = minute;
+    const crash = afterFirst(world, "evict", () => world.time.after(minute / 2, () => rook.crashed.add("m3")));
+
+    expect([outcomeOf(await operate("reboot m2", crash)), world.losses]).toEqual(["waiting", []]);
+    expect(writesIn(world, /^(evict rook|reboot)/)).toEqual([]);
   });
 
   it("doesn't have them deleted after the drain's timeout, if another OSD has just crashed", async () => {

@@ -94,8 +94,12 @@ export class Longhorn implements StorageSystem, LonghornVolume {
   readonly unready = { disks: new Map<string, string>(), nodes: new Map<string, string>() };
   /** Whether Longhorn may schedule replicas on the disks, and on the nodes. */
   allowScheduling = { disks: true, nodes: true };
+  /** The pinned volumes whose instance manager stopped before they were detached. */
+  readonly crashedVolumes = new Set<string>();
 
   readonly #world: World;
+  /** Where and when the app of each pinned volume last ran. */
+  readonly #lastUses = new Map<LonghornVolume, { readonly host: WorldNode; readonly at: number }>();
   /** By volume and node. */
   readonly #replicas = new Map<string, Replica>();
   /** The ids of the disks that were wiped or replaced, by node. */
@@ -261,6 +265,11 @@ export class Longhorn implements StorageSystem, LonghornVolume {
   }
 
   #followVolume(volume: LonghornVolume): void {
+    const host = this.#world.nodes.find(({ pods }) => pods.some((one) => usesClaim(one, volume)));
+    if (host !== undefined && volume.isUsed) this.#lastUses.set(volume, { host, at: this.#world.time.now() });
+    const detaching = host === undefined ? this.#detachingFrom(volume) : undefined;
+    if (detaching && !this.#serving.has(detaching.node.name)) this.crashedVolumes.add(volume.volumeName);
+
     const canRun = (replica: Replica) => this.#serving.has(replica.node) && this.#isOnDisk(replica);
     const salvageable = this.isOperatorUp ? this.#replicasOf(volume, "salvageable") : [];
     for (const replica of salvageable.filter(canRun)) this.#enter(replica, "healthy");
@@ -325,8 +334,17 @@ export class Longhorn implements StorageSystem, LonghornVolume {
     const appHost = volume.pinnedTo === undefined ? anyHost : serving.find(runsApp);
     if (volume.isUsed && appHost !== undefined) return appHost;
 
+    const detaching = serving.find((one) => one === this.#detachingFrom(volume));
+    if (detaching !== undefined) return detaching;
+
     const healthy = this.#replicasOf(volume, "healthy").filter((replica) => this.#isOnDisk(replica));
     return this.rebuildsOffline && healthy.length < volume.numberOfReplicas ? anyHost : undefined;
+  }
+
+  /** A volume stays attached for a few seconds after its app's pod is gone. */
+  #detachingFrom(volume: LonghornVolume): WorldNode | undefined {
+    const last = this.#lastUses.get(volume);
+    return last !== undefined && this.#world.time.now() < last.at + 5000 ? last.host : undefined;
   }
 
   /** See `canDeleteInstanceManagerPDB`. A budget that was lifted only returns after the uncordon. */
