@@ -199,9 +199,9 @@ async function readDaemons(namespace: string, source: StorageSource, places: Pla
     const { labels, node = "", ready, deleting, phase, trouble, readyChangedAt } = pod;
     const id = `${namespace}/${deployments.find((deployment) => owns(deployment, pod))?.metadata.name}`;
     const { ready: isNodeReady = false, unschedulable } = nodesByName.get(node) ?? {};
-    // Containers outlive their kubelet, so a pod that only stopped being ready may still serve.
-    const mayServe =
-      phase === "Running" && trouble === undefined && (ready || !isStoppedByReboot(node, readyChangedAt));
+    // A daemon serves before its pod is ready. It also outlives its kubelet, which only makes the pod look unready.
+    const mayRun = ready || isNodeReady || !isStoppedByReboot(node, readyChangedAt);
+    const mayServe = phase === "Running" && trouble === undefined && mayRun;
     const stateIfDown = mayServe ? "unconfirmed" : "failed";
     const isDrained = deleting && unschedulable && isNodeReady;
     const state = ready && !deleting ? "healthy" : stateIfDown;

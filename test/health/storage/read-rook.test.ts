@@ -71,6 +71,12 @@ describe("readStorage() with Rook", () => {
     expect(await holdsIn(world)).toBe(each("outdated", ["m1", "m2"]));
   });
 
+  it("holds a rebooted node whose OSD may serve before its pod is ready", async () => {
+    const world = await start({ monNodes: [] }, crash("m3"), wait(2), (rook) => rook.starting.add("m2"));
+    world.at("m2").bootTime = Math.floor(world.time.now() / 1000) - 30;
+    expect(askStorage(await readWorld(world), [{ node: "m2" }]).verdict).toBe("no");
+  });
+
   const erasureCoded = (dataChunks: number, codingChunks: number) => ({ erasureCoded: { dataChunks, codingChunks } });
   it.each([
     { pool: { replicated: { size: 2 } }, isWeak: false },

@@ -63,6 +63,8 @@ export class Rook implements StorageSystem {
   readonly crashed = new Set<string>();
   /** Like `crashed`, but their pods stay ready, so only the CephCluster's next status shows that they are down. */
   readonly hung = new Set<string>();
+  /** The daemons that serve, but haven't passed their startup probe. Real OSDs do that for several seconds. */
+  readonly starting = new Set<string>();
   healthWithAllOsds = () => "HEALTH_OK";
   /** Returns further health codes, each with its message. */
   messages = (): Readonly<Record<string, string>> => ({});
@@ -180,7 +182,7 @@ export class Rook implements StorageSystem {
     if (!hasProcess || hasCrashed || isIn(this.hung, daemon)) daemon.upSince = undefined;
     else if (startsContainers(host)) daemon.upSince ??= now;
 
-    const ready = placed !== undefined && isNodeReady(host) && !hasCrashed;
+    const ready = placed !== undefined && isNodeReady(host) && !hasCrashed && !isIn(this.starting, daemon);
     daemon.unreadySince = ready ? undefined : (daemon.unreadySince ?? now);
     if (placed === undefined) return;
 
