@@ -318,7 +318,7 @@ function describeVolume(object: LonghornVolume, reported: Layout, hosts: Readonl
 
   const volume: Volume = {
     id: object.metadata.name,
-    summary: summarize(object, layout),
+    summary: summarize(object, reported),
     copies,
     neededCopies,
     isSingle,
@@ -346,16 +346,23 @@ function chooseAdvice({ status }: LonghornVolume, volume: Pick<Volume, "copies" 
   return status.state === "detached" ? detachedAdvice : degradedAdvice;
 }
 
-/** Trusts no replica of a volume that is degraded although they all look healthy, because one of them isn't. */
-function withoutContradiction({ status }: LonghornVolume, layout: Layout): Layout {
-  if (status.robustness !== "degraded" || listHealthy(layout).length < layout.wanted) return layout;
+/** A volume's status lags behind its replicas, so this is briefly true at the end of a rebuild. */
+function isContradicted({ status }: LonghornVolume, layout: Layout): boolean {
+  return status.robustness === "degraded" && listHealthy(layout).length >= layout.wanted;
+}
+
+/** Trusts no replica of a volume that is degraded although they all look healthy, because one of them may not be. */
+function withoutContradiction(volume: LonghornVolume, layout: Layout): Layout {
+  if (!isContradicted(volume, layout)) return layout;
   return { ...layout, copies: layout.copies.map((copy) => ({ ...copy, state: "unconfirmed" })) };
 }
 
-function summarize({ metadata, status }: LonghornVolume, layout: Layout): string {
+function summarize(volume: LonghornVolume, layout: Layout): string {
+  const { metadata, status } = volume;
   const { namespace, pvcName } = status.kubernetesStatus ?? {};
   const title = pvcName ? `${metadata.name} (claim ${namespace}/${pvcName})` : metadata.name;
   if (status.robustness === "faulted") return `${title} is faulted`;
+  if (isContradicted(volume, layout)) return `${title} is degraded, although its replicas look healthy`;
 
   const [first, second] = layout.copies;
   if (layout.wanted === 1 && first && !second) return `${title} has its only replica on ${first.node}`;

@@ -104,6 +104,11 @@ describe("readStorage() with Longhorn", () => {
     expect(await holdsIn(world)).toBe(holds);
   });
 
+  it("doesn't report the loss of all replicas while a volume's status lags behind them", async () => {
+    const { holds } = askStorage(await readWorld(start(degrade)), [{ node: "m2" }]);
+    expect(holds[0]?.evidence).toMatch(/is degraded, although its replicas look healthy$/);
+  });
+
   it.each<[string, Arrange]>([
     ["unexpected value in status.robustness", set({ status: { robustness: "secret" } })],
     ["unexpected value in spec.nodeID", edit("Replica", "spec.nodeID", ["secret"])],
