@@ -41,6 +41,7 @@ import { recordApplied } from "./record-applied.ts";
 import { recordBadChanges } from "./record-bad-changes.ts";
 import { createProgressRedactor } from "./redact-cluster-text.ts";
 import { withReconnect } from "./resume.ts";
+import { uncordonAfterPause } from "./uncordon-after-pause.ts";
 
 /** Ends the operation before anything changes. */
 export function refuse(context: OperationContext, reason: Reason): OperationResult {
@@ -134,6 +135,7 @@ async function executeAndClose(context: LockedContext, execution: Execution): Pr
 async function executeAndRecord(context: LockedContext, execution: Execution): Promise<ExecutionResult> {
   const applied = await recordApplied(context, execution, async () => {
     const nodesResult = await storeJournalAndChangeNodes(context, execution);
+    if (nodesResult.state === "paused") await uncordonAfterPause(execution);
     const jobsResult = await runAfterJobs(nodesResult, execution);
     return applyStopRequest(jobsResult, execution);
   });
