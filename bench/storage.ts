@@ -1,5 +1,6 @@
 /** What the storage rule costs: the time of a healthy upgrade, and the CPU time of one answer. */
 import assert from "node:assert/strict";
+import { setTimeout } from "node:timers/promises";
 import { observeCluster } from "../src/health/observe-cluster.ts";
 import { askStorage } from "../src/health/storage/ask-storage.ts";
 import { readStorage, type StoragePorts } from "../src/health/storage/read-storage.ts";
@@ -51,7 +52,7 @@ async function timeUpgrade(install: (world: World) => unknown): Promise<number> 
   return (world.time.now() - startedAt) / 1000;
 }
 
-/** Measures from the decoded objects to the verdict. The first answer of a process is the slowest. */
+/** Measures from the decoded objects to the verdict. The slowest of nine answers counts, usually the first. */
 async function benchAnswer(volumes: number, limitMs: number): Promise<boolean> {
   const { world } = await startScene();
   const longhorn = new Longhorn(world);
@@ -65,6 +66,8 @@ async function benchAnswer(volumes: number, limitMs: number): Promise<boolean> {
   const node = observation.kubernetes.kind === "read" ? observation.kubernetes.facts.nodes[0]?.name : undefined;
   assert(node !== undefined);
 
+  // The garbage of the setup is collected in the background.
+  await setTimeout(1000);
   const samples: number[] = [];
   for (let run = 0; run < 9; run++) {
     const before = process.cpuUsage();
@@ -76,8 +79,8 @@ async function benchAnswer(volumes: number, limitMs: number): Promise<boolean> {
   }
 
   const budget = { times: 1, of: limitMs };
-  const detail = `first: ${samples[0]?.toFixed(0)} ms`;
-  return report({ name: `${volumes} volumes`, value: summarise(samples).p50, unit: "ms", budget, detail });
+  const detail = `median: ${summarise(samples).p50.toFixed(0)} ms`;
+  return report({ name: `${volumes} volumes`, value: Math.max(...samples), unit: "ms", budget, detail });
 }
 
 /** Builds the stand-in's objects in advance, so that they don't count. */
@@ -86,6 +89,7 @@ function recordAnswers(world: World, kubernetes: StoragePorts["kubernetes"]): St
   const listOf = (apiVersion: string, kind: string) =>
     once(lists, kind, () => structuredClone(world.resources({ apiVersion, kind })));
 
-  for (const kind of ["Volume", "Replica", "Engine"]) listOf("longhorn.io/v1beta2", kind);
+  for (const kind of ["Volume", "Replica", "Engine", "Node", "Setting"]) listOf("longhorn.io/v1beta2", kind);
+  listOf("ceph.rook.io/v1", "CephCluster");
   return { kubernetes: { ...kubernetes, resources: async ({ apiVersion, kind }) => listOf(apiVersion, kind) } };
 }

@@ -1,7 +1,7 @@
 /** Reads the cluster's replicated storage. A read that fails is part of the result. */
 
 import pMap from "p-map";
-import type * as z from "zod/mini";
+import * as z from "zod/mini";
 import { ignoreUserError, type Problem, UserError } from "../../shared/errors.ts";
 import { once } from "../../shared/memoize.ts";
 import { field, textField } from "../../shared/untrusted-json.ts";
@@ -99,7 +99,7 @@ function openSource(
     now,
     list: async (query, schema) => {
       const objects = await kubernetes.resources(query, { signal });
-      return objects.map((object) => parseObject(object, schema, query));
+      return objects.map((object) => parseObject(object, compile(schema), query));
     },
     podsIn: async (namespace) => {
       const pods = await kubernetes.podsIn([namespace], { signal });
@@ -111,6 +111,13 @@ function openSource(
       return reading?.kind === "read" ? reading.facts.bootTime * 1000 : undefined;
     },
   };
+}
+
+const compiledSchemas = new WeakMap<z.ZodMiniType, z.ZodMiniType>();
+
+/** A compiled schema is several times faster, which matters for thousands of volumes. */
+function compile<Schema extends z.ZodMiniType>(schema: Schema): Schema {
+  return once(compiledSchemas, schema, () => z.compile(schema)) as Schema; // The map can't express the key's type.
 }
 
 /** The error names the field, but never quotes its value. */
