@@ -142,8 +142,9 @@ async function readCluster(cluster: CephCluster, source: StorageSource, places: 
   const checkedAt = Date.parse(lastChecked);
   const status = { title, codes, staleness, checkedAt };
 
-  const osds = daemons.filter(({ app }) => app === osdApp);
-  const monitors = daemons.filter(({ app }) => app === monitorApp);
+  const allOfApp = (name: string) => daemons.filter(({ app }) => app === name);
+  const osds = confirmFailures(allOfApp(osdApp), "OSD_DOWN", status);
+  const monitors = confirmFailures(allOfApp(monitorApp), "MON_DOWN", status);
   const data = describeOsds(osds, status);
   const pools = poolOwners.flat().flatMap(({ kind = "pool", metadata, spec }) => {
     const own = [spec, spec.metadataPool, spec.dataPool, ...(spec.dataPools ?? [])];
@@ -308,6 +309,15 @@ const degradedCodes = ["OSD_DOWN", "PG_AVAILABILITY", "PG_DEGRADED", "PG_DAMAGED
 
 /** How long Ceph may need to notice a stopped OSD. Its default heartbeat grace is 20 seconds. */
 const noticeMs = 120_000;
+
+/** Counts a daemon whose pod hasn't become ready for minutes as failed, once Ceph has missed all unready daemons. */
+function confirmFailures(daemons: readonly Daemon[], code: string, { codes, checkedAt }: Status): readonly Daemon[] {
+  if ((codes.get(code) ?? 0) < daemons.filter(isDown).length) return daemons;
+
+  const isStuck = ({ state, hasPod, mayReturn, changedAt = checkedAt }: Daemon) =>
+    state === "unconfirmed" && hasPod && mayReturn && changedAt + noticeMs < checkedAt;
+  return daemons.map((daemon) => (isStuck(daemon) ? { ...daemon, state: "failed" } : daemon));
+}
 
 const advice =
   "To see the cause, run `ceph health detail` in Rook's toolbox. If you have removed an OSD from Ceph, delete its Deployment too.";

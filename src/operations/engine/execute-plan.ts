@@ -135,7 +135,7 @@ async function executeAndClose(context: LockedContext, execution: Execution): Pr
 async function executeAndRecord(context: LockedContext, execution: Execution): Promise<ExecutionResult> {
   const applied = await recordApplied(context, execution, async () => {
     const nodesResult = await storeJournalAndChangeNodes(context, execution);
-    if (nodesResult.state === "paused") await uncordonAfterPause(execution);
+    if (nodesResult.state === "paused") await uncordonAfterPause(context.plan.prepared.observation, execution);
     const jobsResult = await runAfterJobs(nodesResult, execution);
     return applyStopRequest(jobsResult, execution);
   });

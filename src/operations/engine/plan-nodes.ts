@@ -61,7 +61,8 @@ export async function planNodes(
   const { traits, bound, observation, place } = inputs;
   const tasks = await Promise.all(inputs.ordered.map((node) => planOrBlock(node, planner, spec, inputs)));
   const changing = tasks.filter((task) => !task.unchanged).map((task) => task.intent);
-  const unfinished = spec.previous ?? inputs.found;
+  // Without its member, a node only comes back if it is wiped.
+  const unfinished = traits.removesNode ? (spec.previous ?? inputs.found) : undefined;
   const intent = withRepairs(
     {
       ...intentOf(command, inputs, tasks, toDrainPolicy(cluster.operations, command)),

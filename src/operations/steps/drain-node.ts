@@ -86,7 +86,7 @@ interface Drain extends DrainPorts, Abortable {
   readonly stuck: Set<string>;
   readonly evicted: PodName[];
   readonly deleted: PodName[];
-  /** When a pod was last evicted, deleted or seen gone, in Unix milliseconds. */
+  /** When a pod was last evicted or deleted, or no longer had to leave, in Unix milliseconds. */
   progressAt: number;
   scans: number;
   detail: string;
@@ -134,8 +134,13 @@ function updateLeaving(pods: readonly KubernetesPod[], drain: Drain): void {
 
     // A terminating pod holds its volumes until it is gone, even after it has finished.
     const isLeaving = pod.deleting ? !stuck.has(uid) : whyRemaining(pod, drain) === undefined;
-    if (isLeaving) leaving.set(uid, entry);
-    else leaving.delete(uid);
+    if (isLeaving) {
+      leaving.set(uid, entry);
+      continue;
+    }
+
+    leaving.delete(uid);
+    drain.progressAt = clock.now();
   }
 }
 

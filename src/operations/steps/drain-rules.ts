@@ -23,8 +23,8 @@ export const servesCopies = ({ pod }: LeavingPod): boolean => findServedStorage(
  *
  * The storage's pods go last and on their own, so that volumes keep all their copies however long the others take.
  *
- * Pods whose budgets allow no eviction go first, so that a drain that can't finish disturbs no other pod.
- * The pods that their operator waits for go with them, such as a database replica on the same node as its primary.
+ * Of the others, pods whose budgets allow no eviction go first, so that they can stop the drain before it disturbs
+ * the rest. The pods that their operator waits for go with them, such as a database replica next to its primary.
  */
 export function nextToLeave(all: readonly LeavingPod[], budgets: readonly DisruptionBudget[]): readonly LeavingPod[] {
   const leaving = all.every(servesCopies) ? all : all.filter((entry) => !servesCopies(entry));

@@ -26,6 +26,7 @@ function wait(minutes: number): Step {
 
 const crash = (daemon: string) => (rook: Rook) => rook.crashed.add(daemon);
 const hang = (daemon: string) => (rook: Rook) => rook.hung.add(daemon);
+const keepStarting = (daemon: string) => (rook: Rook) => rook.starting.add(daemon);
 const status = (path: string, value: unknown) => edit("CephCluster", `status.ceph.${path}`, value);
 const clean = status("details", {});
 const slowDown = edit("CephCluster", "spec.healthCheck.daemonHealth.status.interval", "10m");
@@ -44,6 +45,9 @@ describe("readStorage() with Rook", () => {
     ["a crashed OSD", firstTwo, {}, crash("m3"), wait(2)],
     ["one crashed OSD of two", each("last-copy"), { osdsPerNode: 2, monNodes: [] }, crash("osd-5"), wait(2)],
     ["an OSD that is down although its pod is ready", each("last-copy"), {}, hang("m3"), wait(2)],
+    ["an OSD that hangs at its start", firstTwo, {}, keepStarting("m3"), hang("m3"), wait(4)],
+    ["a monitor that hangs at its start", firstTwo, {}, keepStarting("mon-c"), hang("mon-c"), wait(4)],
+    ["an OSD that serves, but isn't ready", "m1 last-copy, m3 last-copy", {}, keepStarting("m3"), crash("m2"), wait(4)],
     ["degraded data", each("last-copy"), {}, status("details.PG_DEGRADED", {})],
     ["a drained node with two OSDs", firstTwo, { osdsPerNode: 2 }, drain, wait(2)],
     ["an OSD that has been marked out", "", fourOsds, crash("w1"), wait(12), clean],
@@ -72,7 +76,7 @@ describe("readStorage() with Rook", () => {
   });
 
   it("holds a rebooted node whose OSD may serve before its pod is ready", async () => {
-    const world = await start({ monNodes: [] }, crash("m3"), wait(2), (rook) => rook.starting.add("m2"));
+    const world = await start({ monNodes: [] }, crash("m3"), wait(2), keepStarting("m2"));
     world.at("m2").bootTime = Math.floor(world.time.now() / 1000) - 30;
     expect(askStorage(await readWorld(world), [{ node: "m2" }]).verdict).toBe("no");
   });

@@ -8,7 +8,7 @@ import { Longhorn, longhornCheck } from "../../support/world/longhorn.ts";
 import { mergeScene } from "../../support/world/merge-scene.ts";
 import { portsOf } from "../../support/world/operate-scene.ts";
 import { cephCheck } from "../../support/world/rook.ts";
-import { threeAndOne, type World } from "../../support/world/world.ts";
+import { pod, threeAndOne, type World } from "../../support/world/world.ts";
 import {
   afterFirst,
   approvalOf,
@@ -191,6 +191,20 @@ it.each(["10m", "20s"])("the consent lets the other volumes detach, with a drain
 
   expect([outcomeOf(await operate(`reboot m2 ${consent}`)), [...longhorn.crashedVolumes]]).toEqual(["succeeded", []]);
   expect(writesIn(world, /^delete /)).toEqual(["delete instance-manager-m2"]);
+});
+
+it("the consent gets past the budget after the drain has given up on a stuck pod", async () => {
+  const { world, longhorn, operate } = await clusterWithLonghorn({
+    settings: "    operations: { drainTimeout: 20s }\n",
+    violations: ["went-undrained"],
+  });
+  Object.assign(longhorn, { numberOfReplicas: 1, replicaNodes: ["m2"], hasBudgets: true });
+  const addStuckPod = afterFirst(world, "cordon m2", () => {
+    const grace = { seconds: 30, endsAt: world.time.now() + 30_000 };
+    world.at("m2").pods = [...world.at("m2").pods, { ...pod("m2", "stuck"), deleting: true, grace }];
+  });
+  await operate(`reboot m2 ${consent}`, addStuckPod);
+  expect(writesIn(world, /^(delete |reboot)/)).toEqual(["delete instance-manager-m2", "reboot m2"]);
 });
 
 describe("an unfinished operation with the consent", () => {

@@ -71,6 +71,15 @@ describe("a node whose other replica fails", () => {
     expect(outcomeOf(await scene.operate(offer))).toBe("succeeded");
   });
 
+  it("can't be rebooted after it has left etcd, because it wouldn't come back", async () => {
+    const { world, longhorn, operate } = await clusterWithLonghorn();
+    await operate(
+      reset,
+      afterWrite(world, "remove-member", () => leaveLastCopy(longhorn, "m2")),
+    );
+    expect([(await operate("reboot m2 --allow last-copy"))?.progress.state, world.reboots]).toEqual(["refused", []]);
+  });
+
   it("gets its pinned app back, because Longhorn doesn't rebuild a detached volume", async () => {
     const { world, longhorn, operate } = await clusterWithLonghorn();
     const volume = longhorn.addVolume({ claim: "database", replicaNodes: ["m2", "m3"], pinnedTo: "m2" });
