@@ -142,9 +142,8 @@ async function readCluster(cluster: CephCluster, source: StorageSource, places: 
   const checkedAt = Date.parse(lastChecked);
   const status = { title, codes, staleness, checkedAt };
 
-  const allOfApp = (name: string) => daemons.filter(({ app }) => app === name);
-  const osds = confirmFailures(allOfApp(osdApp), "OSD_DOWN", status);
-  const monitors = confirmFailures(allOfApp(monitorApp), "MON_DOWN", status);
+  const osds = daemons.filter(({ app }) => app === osdApp);
+  const monitors = daemons.filter(({ app }) => app === monitorApp);
   const data = describeOsds(osds, status);
   const pools = poolOwners.flat().flatMap(({ kind = "pool", metadata, spec }) => {
     const own = [spec, spec.metadataPool, spec.dataPool, ...(spec.dataPools ?? [])];
@@ -310,15 +309,6 @@ const degradedCodes = ["OSD_DOWN", "PG_AVAILABILITY", "PG_DEGRADED", "PG_DAMAGED
 /** How long Ceph may need to notice a stopped OSD. Its default heartbeat grace is 20 seconds. */
 const noticeMs = 120_000;
 
-/** Counts a daemon whose pod hasn't become ready for minutes as failed, once Ceph has missed all unready daemons. */
-function confirmFailures(daemons: readonly Daemon[], code: string, { codes, checkedAt }: Status): readonly Daemon[] {
-  if ((codes.get(code) ?? 0) < daemons.filter(isDown).length) return daemons;
-
-  const isStuck = ({ state, hasPod, mayReturn, changedAt = checkedAt }: Daemon) =>
-    state === "unconfirmed" && hasPod && mayReturn && changedAt + noticeMs < checkedAt;
-  return daemons.map((daemon) => (isStuck(daemon) ? { ...daemon, state: "failed" } : daemon));
-}
-
 const advice =
   "To see the cause, run `ceph health detail` in Rook's toolbox. If you have removed an OSD from Ceph, delete its Deployment too.";
 
@@ -355,7 +345,8 @@ function describeOsds(all: readonly Daemon[], status: Status): Volume {
 /** Describes the monitors, which stop all I/O without a majority. Fewer than three can never spare one. */
 function describeMonitors(monitors: readonly Daemon[], wanted: number, status: Status): Volume {
   const { title, codes } = status;
-  const isUnexplained = (codes.get("MON_DOWN") ?? 0) > monitors.filter(isDown).length;
+  // A monitor that may still vote can't explain the count, which may be about one whose pod is ready.
+  const isUnexplained = (codes.get("MON_DOWN") ?? 0) > monitors.filter(isStopped).length;
   const volume = describeDaemons(`${title} monitors`, monitors, isUnexplained, status);
   return {
     ...volume,
@@ -369,6 +360,7 @@ function describeMonitors(monitors: readonly Daemon[], wanted: number, status: S
 
 const isDown = ({ state }: Daemon) => state !== "healthy";
 const isDrained = ({ state }: Daemon) => state === "drained";
+const isStopped = (daemon: Daemon) => daemon.state === "failed" || isDrained(daemon);
 
 /** @param isUnexplained Ceph reports a problem that may be on any node */
 function describeDaemons(id: string, daemons: readonly Daemon[], isUnexplained: boolean, { staleness }: Status) {
@@ -383,7 +375,7 @@ function toCopies(daemons: readonly Daemon[]): readonly Copy[] {
 
 function stateOf(daemons: readonly Daemon[]): Copy["state"] {
   if (!daemons.some(isDown)) return "healthy";
-  return daemons.every(({ state }) => state === "failed" || state === "drained") ? "failed" : "unconfirmed";
+  return daemons.every(isStopped) ? "failed" : "unconfirmed";
 }
 
 function distrustIf(isUnexplained: boolean, copy: Copy): Copy {

@@ -135,7 +135,6 @@ async function executeAndClose(context: LockedContext, execution: Execution): Pr
 async function executeAndRecord(context: LockedContext, execution: Execution): Promise<ExecutionResult> {
   const applied = await recordApplied(context, execution, async () => {
     const nodesResult = await storeJournalAndChangeNodes(context, execution);
-    if (nodesResult.state === "paused") await uncordonAfterPause(context.plan.prepared.observation, execution);
     const jobsResult = await runAfterJobs(nodesResult, execution);
     return applyStopRequest(jobsResult, execution);
   });
@@ -180,7 +179,9 @@ async function storeJournalAndChangeNodes(
     isJournalStored = true;
     if (ports.isUnattended && previous && isLostAgain(previous)) throw interruptedTwiceError(previous);
     if (ports.isUnattended) await awaitRecovery(execution);
-    return await plan.changeNodes(execution);
+    const result = await plan.changeNodes(execution);
+    if (result.state === "paused") await uncordonAfterPause(plan.prepared.observation, execution);
+    return result;
   } catch (error) {
     // If the lock was lost before the journal was stored, nothing has changed, so the result is a refusal.
     const hasNotStarted = !isJournalStored && error instanceof UserError && error.code === "lock_held";

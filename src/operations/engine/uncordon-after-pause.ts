@@ -14,17 +14,14 @@ export async function uncordonAfterPause(planned: ClusterObservation, execution:
   const { observer, journal, ports, progress, signal } = execution;
   if (listDrained(observer.latest() ?? planned, execution).length === 0) return;
 
-  const uncordonAll = async () => {
-    const observation = await observer.all();
-    for (const observed of listDrained(observation, execution)) {
-      const name = findKubernetesNode(observed, observation.kubernetes)?.name ?? observed.node.name;
-      const uncordon = () => journal.hold({ signal }).then(() => ports.kubernetesControl.uncordon(name, { signal }));
-      await progress.step(observed.node.name, "uncordon", uncordon);
-    }
-    // The result lists the cordons in the latest observation.
-    await observer.all();
-  };
-  await uncordonAll().catch(ignoreUserError);
+  const observation = await observer.all();
+  for (const observed of listDrained(observation, execution)) {
+    const name = findKubernetesNode(observed, observation.kubernetes)?.name ?? observed.node.name;
+    const uncordon = () => journal.hold({ signal }).then(() => ports.kubernetesControl.uncordon(name, { signal }));
+    await progress.step(observed.node.name, "uncordon", uncordon).catch(ignoreUserError);
+  }
+  // The result lists the cordons in the latest observation.
+  await observer.all();
 }
 
 function listDrained(observation: ClusterObservation, { owned, journal }: Execution) {
