@@ -1,4 +1,5 @@
 import { resolveDesired } from "../../desired/layouts/desire-nodes.ts";
+import { redactConfig } from "../../diff/redaction/redact-config.ts";
 import { openStores } from "../../open-cluster.ts";
 import { encodeMachineConfig } from "../../talos/tree/machine-config.ts";
 import type { CommandCall, ExitCode } from "../terminal/command.ts";
@@ -7,7 +8,6 @@ import { writeResult } from "../terminal/files.ts";
 import { clusterOptions } from "../terminal/open-repository.ts";
 import { renderOneNode, requireBuilt } from "../terminal/render-one-node.ts";
 import { showNotes } from "../terminal/show-error.ts";
-import { redactConfig } from "./redact.ts";
 
 /** Writes a node's desired config. Secrets are redacted unless `--show-secrets` is given. */
 export async function run(call: CommandCall): Promise<ExitCode> {

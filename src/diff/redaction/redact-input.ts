@@ -1,0 +1,109 @@
+/** Redacts text that a user wants to share. A machine config is either redacted by field, or not printed at all. */
+import { stripVTControlCharacters } from "node:util";
+import { UserError } from "../../shared/errors.ts";
+import { findField } from "../../talos/fields/find-field.ts";
+import { type ConfigNode, nodeAt, scalarAt } from "../../talos/tree/config-node.ts";
+import { encodeYaml } from "../../talos/tree/encode-yaml.ts";
+import { type ConfigDocument, type MachineConfig, parseMachineConfig } from "../../talos/tree/machine-config.ts";
+import { parseYaml } from "../../talos/tree/parse-yaml.ts";
+import { createRedactor } from "./create-redactor.ts";
+import { findConfigTrace } from "./find-config-trace.ts";
+import { namesSecret } from "./looks-secret.ts";
+import { placeholder } from "./placeholders.ts";
+import { redactConfig } from "./redact-config.ts";
+
+export interface RedactedInput {
+  /** `config` is YAML, which is redacted by field. Other `text` is redacted by pattern. */
+  readonly kind: "config" | "text";
+  readonly text: string;
+}
+
+/**
+ * Redacts a machine config, the output of `talosctl get machineconfig`, other YAML, or a log.
+ *
+ * @throws UserError `config_invalid` if the input holds a config in any other form, and `input_invalid` if it isn't text
+ */
+export function redactInput(input: string, file: string): RedactedInput {
+  if (input.includes("\0")) {
+    const message = `Cannot redact ${file}: it is binary, or UTF-16 without a byte order mark`;
+    throw new UserError(message, { code: "input_invalid", hint: "Save it as UTF-8 text." });
+  }
+
+  const text = stripVTControlCharacters(input).replace(/\r\n?/g, "\n");
+  const configs = findLiveConfigs(text, file) ?? [text];
+  const results = [...new Set(configs)].map((config) => redactText(config, file));
+  return {
+    kind: results.some(({ kind }) => kind === "text") ? "text" : "config",
+    text: results.map((result) => result.text).join("---\n"),
+  };
+}
+
+/**
+ * Returns the configs in the YAML or JSON that `talosctl get machineconfig` prints, or undefined for other text.
+ *
+ * There is a resource for each node and ID, with the config under `spec`: https://github.com/siderolabs/talos/issues/8980
+ */
+function findLiveConfigs(text: string, file: string): readonly string[] | undefined {
+  // With `-o json`, the resources follow each other without a separator.
+  const documents = attempt(() => parseYaml(text.replace(/^(?=\{)/gm, "---\n"), { file }));
+  if (!Array.isArray(documents) || documents.length === 0) return undefined;
+
+  const configs = documents.map(specOf);
+  return configs.every((config) => config !== undefined) ? configs : undefined;
+}
+
+function specOf(resource: ConfigNode): string | undefined {
+  const spec = nodeAt(resource, "spec");
+  if (!spec || scalarAt(resource, "metadata.type")?.text !== "MachineConfigs.config.talos.dev") return undefined;
+  return spec.kind === "scalar" ? spec.text : encodeYaml(spec, { secret: String });
+}
+
+function redactText(text: string, file: string): RedactedInput {
+  const parsed = attempt(() => parseMachineConfig(text, { file }));
+  const yaml = parsed instanceof UserError || parsed.documents.length === 0 ? undefined : parsed;
+  if (!yaml?.documents.every(isTalosDocument)) refuseHiddenConfig(text, file, parsed);
+
+  if (yaml !== undefined) return { kind: "config", text: redactConfig(yaml) };
+  return { kind: "text", text: createRedactor().liveText(text).split("\n").map(withoutNamedValues).join("\n") };
+}
+
+function attempt<Result>(parse: () => Result): Result | UserError {
+  try {
+    return parse();
+  } catch (error) {
+    if (error instanceof UserError) return error;
+    throw error;
+  }
+}
+
+/** Checks that Talos' fields apply to a document. In a kind that we don't know yet, all text is hidden. */
+function isTalosDocument({ id, root }: ConfigDocument): boolean {
+  if (id.kind !== undefined) return id.apiVersion === "v1alpha1";
+  return [...root.entries.keys()].every((key) => findField(undefined, [key]) !== undefined);
+}
+
+function refuseHiddenConfig(text: string, file: string, parsed: MachineConfig | UserError): void {
+  const line = findConfigTrace(text);
+  if (line === undefined) return;
+
+  const problem = parsed instanceof UserError ? ` ${parsed.message}.` : "";
+  throw new UserError(`Cannot redact ${file}: line ${line} seems to be part of a machine config inside other text`, {
+    code: "config_invalid",
+    location: { file, line },
+    hint: `Pass only the config itself or the output of \`talosctl get machineconfig -o yaml\`, or remove the config.${problem}`,
+  });
+}
+
+/** `"name": "value"` or `name = 'value'`. Captures the name and the value with its quotes. */
+const quotedValue = /(?<![\w.-])([\w.-]+)["']? *[:=] *("(?:[^"\\]|\\.)*"|'[^']*')/g;
+/** A key before an unquoted value. It doesn't end a phrase, unlike the `token:` in "cannot refresh token: timeout". */
+const plainKey = /(?<![\w.-]|[a-z] )([\w.-]+): +(?=[^\s"'])/g;
+
+/** Hides the value in a line such as `password: correct horse`, which may have been copied from a config. */
+function withoutNamedValues(line: string): string {
+  const key = [...line.matchAll(plainKey)].find(([, name = ""]) => namesSecret(name));
+  const start = key === undefined ? line : line.slice(0, key.index + key[0].length) + placeholder();
+  return start.replace(quotedValue, (whole, name: string, value: string) =>
+    namesSecret(name) ? `${whole.slice(0, -value.length)}"${placeholder()}"` : whole,
+  );
+}
