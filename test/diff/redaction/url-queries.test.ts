@@ -8,13 +8,20 @@ describe("a URL in text from the cluster", () => {
   it.each([
     ["https://cdn.test/blob?se=1&sig=ab%2Bcd%3D failed", "https://cdn.test/blob?<omitted> failed"],
     ["https://cdn.test?sig=abc#def", "https://cdn.test?<omitted>"],
+    ["https://cdn.test/a#plum", "https://cdn.test/a#<omitted>"],
+    ["https://cdn.test#plum?a=b", "https://cdn.test#<omitted>"],
+    ["https://cdn.test/a;sid=plum/b?c", "https://cdn.test/a;<omitted>"],
+    [
+      "https://cdn.test/to/https%3A%2F%2Fa.test%2Fb%3fsig%3Dplum",
+      "https://cdn.test/to/https%3A%2F%2Fa.test%2Fb%3f<omitted>",
+    ],
     ['Get "https://cdn.test/a?sig=abc": EOF', 'Get "https://cdn.test/a?<omitted>": EOF'],
     ["Get 'https://cdn.test/a?b='c'&sig=abc': EOF", "Get 'https://cdn.test/a?<omitted>': EOF"],
     [String.raw`\"https://cdn.test/a?se=1\u0026sig=abc\": EOF`, String.raw`\"https://cdn.test/a?<omitted>\": EOF`],
     [String.raw`\\\"https:\/\/cdn.test\/a?b=1\\u0026sig=c\\\"`, String.raw`\\\"https:\/\/cdn.test\/a?<omitted>\\\"`],
     ["(https://cdn.test/a?token=plumtree&sig=abc).", "(https://cdn.test/a?<omitted>)."],
     ["GET /v2/blob?sig=abc: 403\nGET /v2/blob?def", "GET /v2/blob?<omitted>: 403\nGET /v2/blob?<omitted>"],
-  ])("loses its query in %s", (text, shown) => {
+  ])("loses all that follows its path in %s", (text, shown) => {
     const redactor = createRedactor();
     expect([redactor.liveText(text), redactor.log(text, configs)]).toEqual([shown, shown]);
   });
@@ -32,11 +39,11 @@ describe("a URL in text from the cluster", () => {
   });
 
   it("isn't confused with a question or an expression", () => {
-    const text = "is /dev/sda mounted? (is it /dev/sdb?) status.?ready";
+    const text = "is /dev/sda mounted? (is it /dev/sdb?) status.?ready; see /dev/sdc; exit #1";
     expect(createRedactor().liveText(text)).toBe(text);
   });
 
-  it.each(["?", "/", ":"])("is searched in linear time among many %s", (piece) => {
+  it.each(["?", "/", ":", "#", ";", "%3F", "%", '/;"'])("is searched in linear time among many %s", (piece) => {
     const flood = piece.repeat(100_000);
     expect(createRedactor().liveText(`${flood} /?${flood} /a?sig=abc`)).toMatch(/ \/a\?<omitted>$/);
   });
