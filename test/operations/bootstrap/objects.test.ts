@@ -113,40 +113,47 @@ describe("bootstrap flux", () => {
 
   const broken = { reason: "BuildFailed", message: "kustomize build failed: accumulating resources" };
   test.each([
-    { status: "False", cause: broken, result: `but Kustomization cluster-apps isn't ready: ${broken.message}` },
-    { status: "False", cause: broken, isPublished: true, result: /cluster-apps isn't ready: BuildFailed$/ },
-    { status: "False", cause: { reason: "AccessDenied", message: "can't access" }, result: "can't access" },
-    { status: "Unknown", cause: { reason: "Progressing", message: "Reconciliation in progress" }, result: "progress" },
-    { status: "False", cause: { reason: "DependencyNotReady", message: "not found" }, result: "not found" },
+    { status: "False", cause: broken, result: "but Kustomization cluster-apps isn't ready: BuildFailed" },
+    { status: "False", cause: { reason: "AccessDenied", message: "can't access" }, result: "AccessDenied" },
+    { status: "Unknown", cause: { reason: "Progressing", message: "in progress" }, result: "Progressing" },
+    { status: "False", cause: { reason: "DependencyNotReady", message: "not found" }, result: "DependencyNotReady" },
     { status: "False", cause: { reason: "HealthCheckFailed" }, result: "Flux has applied the repository" },
-  ])(
-    "with Flux v2.8.8, reports $cause.reason below a ready root as $result",
-    async ({ status, cause, isPublished, result }) => {
-      const { kubernetes, run } = await startApps(helmfile, { isPublished });
-      kubernetes.apply(crd("kustomize.toolkit.fluxcd.io", "Kustomization", "kustomizations"));
-      kubernetes.apply(kustomization("root", "True"));
-      kubernetes.apply(kustomization("cluster-apps", status, cause));
-
-      expect(await run("flux")).toMatchObject({
-        state: "succeeded",
-        steps: [{ detail: expect.stringMatching(result) }],
-      });
-    },
-  );
-
-  test.each<{ name: string; labels: JsonObject; spec: JsonObject; shown: string }>([
-    { name: "a root that decrypts", labels: {}, spec: { decryption: { provider: "sops" } }, shown: broken.reason },
-    { name: "a child", labels: { "kustomize.toolkit.fluxcd.io/name": "root" }, spec: {}, shown: broken.reason },
-    { name: "a plain root", labels: {}, spec: {}, shown: broken.message },
-  ])("in a public repository, reports $name as $shown", async ({ labels, spec, shown }) => {
-    const { kubernetes, run } = await startApps(helmfile, { isPublished: true, timeoutAt: "isn't ready" });
+  ])("with Flux v2.8.8, reports $cause.reason below a ready root as $result", async ({ status, cause, result }) => {
+    const { kubernetes, run } = await startApps(helmfile);
     kubernetes.apply(crd("kustomize.toolkit.fluxcd.io", "Kustomization", "kustomizations"));
     kubernetes.apply(kustomization("root", "True"));
-    kubernetes.apply({ ...kustomization("apps", "False", broken), metadata: { name: "apps", labels }, spec });
+    kubernetes.apply(kustomization("cluster-apps", status, cause));
 
-    const result = JSON.stringify(await run("flux"));
-    expect(result).toContain(`Kustomization apps isn't ready: ${shown}`);
-    expect(result.includes(broken.message)).toBe(shown === broken.message);
+    expect(await run("flux")).toMatchObject({
+      state: "succeeded",
+      steps: [{ detail: expect.stringMatching(result) }],
+    });
+  });
+
+  const reasonOnly = `${broken.reason} (see \`kubectl -n default describe kustomization apps\`)`;
+  describe.each([true, false])("in a report (public: %s)", (isPublished) => {
+    test.each<{ name: string; labels: JsonObject; spec: JsonObject; shown: string }>([
+      { name: "a root that decrypts", labels: {}, spec: { decryption: { provider: "sops" } }, shown: reasonOnly },
+      { name: "a root that substitutes", labels: {}, spec: { postBuild: { substituteFrom: [] } }, shown: reasonOnly },
+      { name: "a child", labels: { "kustomize.toolkit.fluxcd.io/name": "root" }, spec: {}, shown: reasonOnly },
+      {
+        name: "an object of flux-operator",
+        labels: { "fluxcd.controlplane.io/name": "flux" },
+        spec: {},
+        shown: reasonOnly,
+      },
+      { name: "a plain root", labels: {}, spec: {}, shown: broken.message },
+    ])("describes $name as $shown", async ({ labels, spec, shown }) => {
+      const { kubernetes, run } = await startApps(helmfile, { isPublished, timeoutAt: "isn't ready" });
+      kubernetes.apply(crd("kustomize.toolkit.fluxcd.io", "Kustomization", "kustomizations"));
+      kubernetes.apply(kustomization("root", "True"));
+      const metadata = { name: "apps", namespace: "default", labels };
+      kubernetes.apply({ ...kustomization("apps", "False", broken), metadata, spec });
+
+      const result = JSON.stringify(await run("flux"));
+      expect(result).toContain(`Kustomization apps isn't ready: ${shown}`);
+      expect(result.includes(broken.message)).toBe(shown === broken.message);
+    });
   });
 });
 

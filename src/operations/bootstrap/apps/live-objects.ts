@@ -53,6 +53,10 @@ const fluxOwnerLabels = [
   "fluxcd.controlplane.io/name",
 ];
 
+/** Checks whether one of Flux's controllers has applied the object. */
+export const isManagedByFlux = ({ metadata }: LiveObject): boolean =>
+  fluxOwnerLabels.some((label) => label in metadata.labels);
+
 /**
  * Checks whether an object is missing, or differs and isn't managed by Flux.
  *
@@ -62,8 +66,7 @@ export async function needsApply(object: ManifestObject, reader: ObjectReader): 
   const live = await readLiveObject(object, reader);
   if (live === undefined) return true;
 
-  const isManaged = fluxOwnerLabels.some((label) => label in live.metadata.labels);
-  return !isManaged && !contains(live, asStored(object));
+  return !isManagedByFlux(live) && !contains(live, asStored(object));
 }
 
 /** Returns the object as the server stores it. The server moves the `stringData` of a Secret into `data`. */

@@ -2,7 +2,7 @@
 import { waitWhile } from "../../execution/poll.ts";
 import type { Stage, StageSource } from "../stage.ts";
 import { findAppsLayout } from "./find-layout.ts";
-import { conditionOf, type LiveObject, listLive, type ObjectReader } from "./live-objects.ts";
+import { conditionOf, isManagedByFlux, type LiveObject, listLive, type ObjectReader } from "./live-objects.ts";
 import { timeoutOf } from "./plan-helmfiles.ts";
 import { readReleases } from "./read-releases.ts";
 
@@ -95,19 +95,25 @@ function listSource({ spec, metadata }: LiveObject, reader: ObjectReader) {
 
 /**
  * Quotes Flux's message about an object that isn't ready, redacted like the log of a Job.
- * A public report only gets the reason if the object or its parent may have substituted or decrypted a secret.
+ *
+ * If the object or its owner may have substituted or decrypted a secret, only the reason is shown. Such a secret is in
+ * no machine config, so it can't be redacted.
  */
 async function whyNotReady(object: LiveObject, reader: ObjectReader): Promise<string> {
   const { reason, message } = conditionOf(object, "Ready") ?? {};
   const { postBuild, decryption } = Object(object["spec"]);
-  const mayQuoteSecret = postBuild || decryption || parentLabel in object.metadata.labels;
+  const mayQuoteSecret = postBuild || decryption || isManagedByFlux(object);
   const title = `${object["kind"]} ${object.metadata.name} isn't ready`;
 
+  if (message === undefined) return `${title}: ${reason ?? "it has no status yet"}`;
   // Only a running stage can redact the message. `whyDone` doesn't show the result.
-  const mayQuote = "ports" in reader && !(reader.isPublished && mayQuoteSecret);
-  if (!mayQuote || message === undefined) return `${title}: ${reason ?? "it has no status yet"}`;
+  if (mayQuoteSecret || !("ports" in reader)) return `${title}: ${reason} (see \`${describeCommand(object)}\`)`;
 
   const text = await reader.ports.redactJobText(message.split("\n"), reader);
   if (text.kind === "redacted") return `${title}: ${text.lines.join("\n")}`;
   return `${title} (Flux's message isn't shown, because ${text.node} is unreachable and its secrets are unknown)`;
+}
+
+function describeCommand({ kind, metadata: { name, namespace } }: LiveObject): string {
+  return `kubectl -n ${namespace} describe ${String(kind).toLowerCase()} ${name}`;
 }
