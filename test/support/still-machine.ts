@@ -5,6 +5,7 @@ type MachineState = Pick<MachineView, "stage" | "power" | "kubeletRunning" | "bo
 /** A machine without Talos. The test sets its state. */
 export class StillMachine implements MachineView {
   readonly name: string;
+  readonly hostname: string;
   readonly nodeName: string;
   readonly role: "controlplane" | "worker";
   readonly address: string;
@@ -22,6 +23,7 @@ export class StillMachine implements MachineView {
 
   constructor(name: string, role: "controlplane" | "worker", address: string) {
     this.name = name;
+    this.hostname = name;
     this.nodeName = name;
     this.role = role;
     this.address = address;

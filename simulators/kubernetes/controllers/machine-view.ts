@@ -12,6 +12,7 @@ export interface PodManifest {
 /** What Kubernetes sees of a machine. */
 export interface MachineView {
   readonly name: string;
+  readonly hostname: string;
   /** Name of its Kubernetes Node. */
   readonly nodeName: string;
   readonly role: "controlplane" | "worker";

@@ -139,7 +139,7 @@ export class StaticPods {
       if (name === "kube-apiserver" || !pod.ready) continue;
       pod.lease ??= new LeaseHolder({
         clock: api.clock,
-        hostname: machine.name,
+        hostname: machine.hostname,
         failsAsLeader: failsAsLeader(pod.config, name),
         hasApi,
         onChange,

@@ -41,13 +41,16 @@ export const clusterDescribers = {
     const memberID = member.id.toString(16).padStart(16, "0");
     return [describeResource("EtcdMembers.etcd.talos.dev", "local", { memberID })];
   }),
-  "EtcdSpecs.etcd.talos.dev": configured(({ role, name, address }) =>
+  "EtcdSpecs.etcd.talos.dev": configured(({ role, hostname: name, address }) =>
     role === "controlplane"
       ? [describeResource("EtcdSpecs.etcd.talos.dev", "etcd", { name, advertisedAddresses: [address] })]
       : [],
   ),
-  "HostnameStatuses.net.talos.dev": ({ name }: Machine) => [
-    describeResource("HostnameStatuses.net.talos.dev", "hostname", { hostname: name, domainname: "" }),
+  "HostnameStatuses.net.talos.dev": ({ hostname, fullName }: Machine) => [
+    describeResource("HostnameStatuses.net.talos.dev", "hostname", {
+      hostname,
+      domainname: fullName.slice(hostname.length + 1),
+    }),
   ],
   "NodeAddresses.net.talos.dev": configured(describeAddresses),
   "AddressSpecs.net.talos.dev": configured(({ virtualAddresses }) => virtualAddresses.map(describeVirtualAddress)),
@@ -64,9 +67,9 @@ export const clusterDescribers = {
       syncDisabled: readTimeSettings(machine).isDisabled,
     }),
   ],
-  "Nodenames.kubernetes.talos.dev": configured(({ name }) => [
+  "Nodenames.kubernetes.talos.dev": configured(({ nodeName }) => [
     describeResource("Nodenames.kubernetes.talos.dev", "nodename", {
-      nodename: name,
+      nodename: nodeName,
       hostnameVersion: "1",
       skipNodeRegistration: false,
     }),
@@ -119,12 +122,12 @@ function describeMember(member: Machine): ResourceDescription {
 }
 
 function describeNodeStatus(machine: Machine): ResourceDescription {
-  return describeResource("NodeStatuses.kubernetes.talos.dev", machine.name, {
-    nodename: machine.name,
+  return describeResource("NodeStatuses.kubernetes.talos.dev", machine.nodeName, {
+    nodename: machine.nodeName,
     nodeReady: machine.nodeReady,
     unschedulable: machine.unschedulable,
     labels: {
-      "kubernetes.io/hostname": machine.name,
+      "kubernetes.io/hostname": machine.nodeName,
       "kubernetes.io/os": "linux",
       ...(machine.role === "controlplane" ? { "node-role.kubernetes.io/control-plane": "" } : {}),
     },

@@ -14,8 +14,8 @@ export function createEtcdMethods(machine: Machine): EtcdMethods {
     etcdMemberList: async ({ queryLocal }, call) => {
       const etcd = await (queryLocal ? votingEtcd : anyEtcd)(machine, "member list", call);
       await requireLeader(machine, etcd, call);
-      const legacyMembers = etcd.members.map(({ name }) => name);
-      return { messages: [{ legacyMembers, members: etcd.members.map(describeMember) }] };
+      const members = etcd.members.map((member) => describeMember(member, machine.cluster.machines));
+      return { messages: [{ legacyMembers: members.map(({ hostname }) => hostname), members }] };
     },
     etcdStatus: async (_, call) => {
       const etcd = await localEtcd(machine, "etcd status", call);
@@ -31,11 +31,11 @@ export function createEtcdMethods(machine: Machine): EtcdMethods {
 }
 
 /** A member that has never started has no name and no client URL. */
-function describeMember({ id, name, address, learner }: EtcdMember) {
+function describeMember({ id, name, address, learner }: EtcdMember, machines: readonly Machine[]) {
   const host = address.includes(":") ? `[${address}]` : address;
   return {
     id,
-    hostname: name,
+    hostname: machines.find((machine) => machine.name === name)?.hostname ?? name,
     peerUrls: [`https://${host}:2380`],
     clientUrls: name === "" ? [] : [`https://${host}:2379`],
     isLearner: learner,

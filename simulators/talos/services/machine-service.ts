@@ -53,7 +53,7 @@ export function createMachineService(
     ...createPowerMethods(machine),
     ...createUpgradeMethods(machine),
     version: () => ({ messages: [describeVersion(machine, controls.rbac())] }),
-    hostname: () => ({ messages: [{ hostname: machine.name }] }),
+    hostname: () => ({ messages: [{ hostname: machine.hostname }] }),
     systemStat: () => ({ messages: [{ bootTime: BigInt(Math.floor(machine.bootTime.getTime() / 1000)) }] }),
     serviceList: () => ({ messages: [{ services: machine.services.map(describeAvailability) }] }),
     applyConfiguration: (request, context) => applyRequest(machine, request, context),

@@ -3,7 +3,7 @@
 import { randomUUID } from "node:crypto";
 import type { Authority } from "../../certificates/authority.ts";
 import type { Clock } from "../../clock.ts";
-import { isMissing, objectsIn, valueAt } from "../../config-view.ts";
+import { isMissing, objectsIn, valueAt, viewConfig } from "../../config-view.ts";
 import { BrokenParts, type Defect, defectsIn } from "../../defects.ts";
 import type { NodeFailure } from "../../kubernetes/controllers/apply-node.ts";
 import type { PodManifest } from "../../kubernetes/controllers/machine-view.ts";
@@ -259,9 +259,20 @@ export class Machine {
     return this.#surroundings.cluster();
   }
 
-  /** Name of its Kubernetes Node. */
+  /** The hostname and domain in its config. Without one, `name` stands for the hostname from DHCP. */
+  get fullName(): string {
+    return asText(viewConfig(this.#active).section("HostnameConfig", "machine.network")["hostname"]) || this.name;
+  }
+
+  /** The kernel's hostname, which has no domain. */
+  get hostname(): string {
+    return this.fullName.replace(/\..*/, "");
+  }
+
+  /** Name of its Kubernetes Node. See Talos v1.13.9, internal/app/machined/pkg/controllers/k8s/nodename.go. */
   get nodeName(): string {
-    return this.name.toLowerCase();
+    const { registerWithFQDN } = viewConfig(this.#active).section("KubeNodeConfig", "machine.kubelet");
+    return (registerWithFQDN === true ? this.fullName : this.hostname).toLowerCase();
   }
 
   /** Byte for byte as it was submitted. */
