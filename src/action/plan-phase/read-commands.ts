@@ -94,7 +94,8 @@ export async function inspect(
   const { sha, settingsSha: defaultBranchSha, trusted } = await context.target();
   // A fork must not be able to change the addresses of nodes.
   const files = filesAt(trusted ? sha : defaultBranchSha);
-  const request = { cluster, files, selectors: nodesOf(command), runsChecks: command.name === "health" };
+  const defaultBranch = filesAt(defaultBranchSha);
+  const request = { cluster, files, defaultBranch, selectors: nodesOf(command), runsChecks: command.name === "health" };
   const openAccess = async (nodes: readonly Node[]) => openInspectAccess(cluster, nodes, connector.optionsFor(cluster));
   // Never send a pull request's schematic to the Image Factory from here.
   const factory = files.revision === defaultBranchSha ? await openFactory(cluster) : undefined;

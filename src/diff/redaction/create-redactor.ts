@@ -35,6 +35,8 @@ export interface Redactor {
   /** Learns an unapproved config, after the live ones. Values that its author controls aren't redacted from messages. */
   learnProposed(config: MachineConfig): void;
   learnValue(value: string): void;
+  /** Learns private hostnames, addresses and object names. A short name or a plain word is only hidden in live text. */
+  learnNames(names: readonly string[]): void;
   /** Marks a random-looking token, such as a digest or a pod name, as public. Learned secrets stay redacted. */
   allow(token: string): void;
   /** Redacts learned secrets that aren't visible, in any encoding, and anything that looks like a secret. */
@@ -90,6 +92,7 @@ export function createRedactor({ hidesLiveOnlyText = false, onVisible }: Redacto
     learn: (config) => learnConfig(config, secrets),
     learnProposed: (config) => learnProposed(config, secrets),
     learnValue: (value) => secrets.addSecret(value, "secret"),
+    learnNames: (names) => secrets.addNames(names),
     allow: (token) => secrets.addPublic(token),
     text,
     liveText: (live) => withoutUrlQueries(secrets.forLive.replace(live, "text")),

@@ -4,6 +4,7 @@ import { type ConfigSource, ConfigSourceIndex } from "./config-sources.ts";
 import { findShapes } from "./find-shapes.ts";
 import { isOrdinary } from "./looks-secret.ts";
 import { squeeze, ValueIndex, type ValueMatch } from "./match-values.ts";
+import { namePattern } from "./name-pattern.ts";
 import { type PlaceholderKind, replaceRanges } from "./placeholders.ts";
 import type { SafeText } from "./redacted.ts";
 import { secretForms, secretParts } from "./secret-forms.ts";
@@ -36,6 +37,7 @@ export interface Scrubber {
  * |--------------------|-------------------------------------------|------------------------------------------|
  * | `addSecret`        | secret. Use this method by default        | hidden everywhere, or by key if short    |
  * | `addEvenIfCommon`  | secret, and has no key to be hidden under | hidden everywhere, or ignored if short   |
+ * | `addNames`         | a hostname, an address or an object name  | like `addSecret`, and in all live text   |
  * | `addSuspect`       | possibly secret                           | hidden unless it looks ordinary          |
  * | `addProposed`      | a secret that a pull request chose        | only reported by `hasProposed`           |
  */
@@ -61,6 +63,8 @@ export class KnownSecrets implements Scrubber {
   private readonly kindByValue = new Map<string, PlaceholderKind>();
   /** `key=value` for each secret that is too short or too common to redact everywhere. */
   private readonly shortSecrets = new Set<string>();
+  private readonly names = new Set<string>();
+  private namePattern: RegExp | undefined;
   private readonly publicTokens = new Set<string>();
   private readonly seenByScope = new Map<string, Set<string>>();
 
@@ -100,6 +104,17 @@ export class KnownSecrets implements Scrubber {
       return;
     }
     this.addEvenIfCommon(value, kind);
+  }
+
+  /** Redacts names. Our own messages may have a plain word by chance, so such a name is only hidden in live text. */
+  addNames(names: readonly string[]): void {
+    for (const name of names.filter((text) => text !== "")) {
+      this.names.add(name);
+      const isWord = /^[a-z]{0,11}$/i.test(name);
+      // Kubernetes writes a hostname in lower case.
+      for (const form of [name, name.toLowerCase()]) this.addSecret(form, "secret", { isWord });
+    }
+    if (this.names.size > 0) this.namePattern = namePattern(this.names);
   }
 
   /** Redacts a value of six or more characters everywhere, even if it is a plain word or number. */
@@ -152,8 +167,10 @@ export class KnownSecrets implements Scrubber {
 
   /** Redacts text that comes from a node. Secrets stay hidden even if a pull request has guessed them. */
   readonly forLive: Scrubber = {
-    replace: (text, context, more = []) =>
-      this.replaceShapesAndRanges(text, context, [...this.find(text, this.sources.trustedTexts), ...more]),
+    replace: (text, context, more = []) => {
+      const known = [...this.find(text, this.sources.trustedTexts), ...this.findNames(text)];
+      return this.replaceShapesAndRanges(text, context, [...known, ...more]);
+    },
   };
 
   /** Redacts text from Git or from us. Use `forLive` for text from a node. */
@@ -165,6 +182,11 @@ export class KnownSecrets implements Scrubber {
   find(text: string, visible: ReadonlySet<string> = this.sources.visibleTexts): readonly SecretRange[] {
     const matches = this.index.find(text, (form) => !this.formsIn(visible).has(form));
     return matches.map((match) => ({ ...match, kind: this.kindByValue.get(match.value) }));
+  }
+
+  private findNames(text: string): readonly SecretRange[] {
+    const matches = this.namePattern ? [...text.matchAll(this.namePattern)] : [];
+    return matches.map(({ 0: value, index }) => ({ start: index, end: index + value.length, value }));
   }
 
   private replaceShapesAndRanges(text: string, context: Context, ranges: readonly SecretRange[]): string {

@@ -2,9 +2,10 @@ import type { OperationCommand } from "../../chatops/command.ts";
 import { selectNodes } from "../../chatops/select-nodes.ts";
 import type { Node } from "../../desired/cluster/cluster.ts";
 import { hasConfigs } from "../../desired/cluster/require-configs.ts";
-import { factsIn, observeCluster, publicTokens } from "../../health/observe-cluster.ts";
+import type { LiveNodes } from "../../diff/live-nodes.ts";
+import { factsIn, observeCluster } from "../../health/observe-cluster.ts";
 import type { Abortable } from "../../health/probes.ts";
-import { withRedactedReasons } from "../../health/redact-reasons.ts";
+import { redactObservation } from "../../health/redact-observation.ts";
 import { openRevision } from "../../plan/open-revision.ts";
 import { withoutProposedUploads } from "../../plan/without-proposed-uploads.ts";
 import { isNewerFormat, requireKnownFormat } from "../../shared/stored-format.ts";
@@ -39,8 +40,9 @@ export async function readPlanInputs(
     definition.usesDiff?.(command) ? planFromRepository(spec, selectors, ports, signal) : bindWithoutDiff(spec, chosen),
     observeCluster(nodes, access, { signal }),
   ]);
-  for (const token of publicTokens(observed)) bound.redactor.allow(token);
-  const observation = await withRedactedReasons(observed, { ...access, redactor: bound.redactor }, { signal });
+  const { defaultBranch = spec.files } = spec;
+  const redaction = { cluster, defaultBranch, liveNodes: withKnownConfigs(access, bound), redactor: bound.redactor };
+  const observation = await redactObservation(observed, redaction, { signal });
 
   const lock = knownLock ?? (await readLock(observation, access, { signal }));
   const found = "record" in lock ? lock.record : undefined;
@@ -73,6 +75,16 @@ export async function readPlanInputs(
     place,
     lock,
     absenceInputs,
+  };
+}
+
+/** Reads the live nodes, except those that the diff has just read. */
+function withKnownConfigs({ liveNodes }: PreparePorts["access"], { configs }: BoundPlan): LiveNodes {
+  return {
+    async read(node, abortable) {
+      const live = configs.get(node.name)?.live;
+      return live ? { kind: "read", live } : liveNodes.read(node, abortable);
+    },
   };
 }
 

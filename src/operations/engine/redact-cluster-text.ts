@@ -10,11 +10,10 @@
 import { parseLiveConfig } from "../../diff/compare-node.ts";
 import type { NodeConfigs } from "../../diff/digest-plan.ts";
 import type { Redactor } from "../../diff/redaction/create-redactor.ts";
-import { redactData, type Safe, type SafeText } from "../../diff/redaction/redact-data.ts";
+import type { Safe } from "../../diff/redaction/redact-data.ts";
 import { rewriteError } from "../../diff/redaction/secret-scope.ts";
+import { createNameRedactor } from "../../health/create-name-redactor.ts";
 import type { GateFinding } from "../../health/gate.ts";
-import { upgradersIn } from "../../health/gates/gate-upgraders.ts";
-import type { ClusterObservation } from "../../health/observation.ts";
 import { catchMethods } from "../../shared/catch-methods.ts";
 import { UserError } from "../../shared/errors.ts";
 import { once } from "../../shared/memoize.ts";
@@ -63,30 +62,18 @@ function joinConfigs(configs: readonly NodeConfigs[]) {
   return { live: { documents: live }, desired: { documents: desired } };
 }
 
-/** Code prefixes of the findings whose text comes from the cluster. Only the node name can be from a pull request. */
-const liveNameCodes = [
-  "apps_",
-  "budget_",
-  "drain_",
-  "etcd_foreign_member",
-  "node_degraded",
-  "node_identity",
-  "node_not_ready",
-  "pod_network_",
-  "upgrader_",
-];
-
 /** Redacts the names and values from the cluster in a plan's findings. */
 export function redactFindings({ findings, observation, redactor }: OperationPlan): readonly GateFinding[] {
   const redactorKeeping = createNameRedactor(observation, redactor);
 
   return findings.map((finding) => {
-    const quotesObjects = /^(check|storage)_/.test(finding.code);
-    if (quotesObjects) return { ...finding, evidence: finding.evidence.map(redactor.liveText) };
-    if (!liveNameCodes.some((prefix) => finding.code.startsWith(prefix))) return finding;
-
-    const redact = redactorKeeping(finding.node ? [finding.node] : []);
-    return { ...redact(finding), code: finding.code };
+    const { code, node, evidence } = finding;
+    const quotesObjects = /^(check|storage)_/.test(code);
+    const redactNames = redactorKeeping(node ? [node] : []);
+    return {
+      ...redactNames({ ...finding, evidence: quotesObjects ? evidence.map(redactor.liveText) : evidence }),
+      code,
+    };
   });
 }
 
@@ -121,42 +108,4 @@ export function createProgressRedactor({ observation, redactor }: OperationPlan)
 function memoizeByIdentity<Key extends object, Result>(compute: (key: Key) => Result): (key: Key) => Result {
   const results = new WeakMap<Key, Result>();
   return (key) => once(results, key, () => compute(key));
-}
-
-/**
- * Creates a redactor for names from the cluster, such as pod names, that contain a secret.
- * Call the result with the names to keep visible, and then with the data to redact.
- */
-function createNameRedactor(observation: ClusterObservation, redactor: Redactor) {
-  const secretNames = [...new Set(liveNames(observation))].filter((name) => redactor.liveText(name) !== name);
-
-  return (kept: readonly string[]) => {
-    if (secretNames.length === 0) return <Data>(data: Data) => data;
-
-    // The first alternative that matches wins, so a name must come before the shorter names that it starts with.
-    const longestFirst = [...secretNames, ...kept].toSorted((a, b) => b.length - a.length);
-    const pattern = new RegExp(longestFirst.map((name) => name.replace(/\W/g, "\\$&")).join("|"), "g");
-    const redactName = (name: string) => (kept.includes(name) ? name : redactor.liveText(name));
-    return <Data>(data: Data) => redactData(data, (text) => text.replace(pattern, redactName) as SafeText) as Data;
-  };
-}
-
-function liveNames(observation: ClusterObservation): readonly string[] {
-  const { nodes, kubernetes } = observation;
-  const machines = nodes.flatMap(({ reading }) => (reading.kind === "read" ? [reading.facts] : []));
-  const members = machines.flatMap(({ etcd }) => etcd?.members ?? []);
-  const { pods = [], budgets = [] } = kubernetes.kind === "read" ? kubernetes.facts : {};
-
-  return [
-    ...[...machines, ...members].map(({ hostname }) => hostname),
-    ...machines.flatMap(({ kubernetesName }) => kubernetesName ?? []),
-    ...[...pods, ...budgets].flatMap(({ namespace, name }) => [namespace, name]),
-    ...pods.flatMap(({ ownerName }) => ownerName ?? []),
-    ...pods.flatMap(({ claims = [] }) => claims),
-    ...upgradersIn(observation).flatMap(({ namespace = [], name, upgradingNodes }) =>
-      [namespace, name, upgradingNodes].flat(),
-    ),
-    // A hint selects a blocked pod by its labels.
-    ...pods.flatMap(({ labels }) => Object.entries(labels).flat()),
-  ];
 }

@@ -13,6 +13,7 @@ import type { Redactor } from "../../diff/redaction/create-redactor.ts";
 import type { Safe } from "../../diff/redaction/redact-data.ts";
 import { type Absence, isOff } from "../../health/absent-workers.ts";
 import type { ClusterReport, LockReport } from "../../health/cluster-report.ts";
+import { createNameRedactor } from "../../health/create-name-redactor.ts";
 import { describeCluster } from "../../health/describe-cluster.ts";
 import { toDrainPolicy } from "../../health/drained-pods.ts";
 import { describeMismatches } from "../../health/effects/describe-mismatches.ts";
@@ -25,7 +26,7 @@ import { describeFailedProbes } from "../../health/node-probes/describe-failed-p
 import type { ClusterObservation } from "../../health/observation.ts";
 import { observeCluster, publicTokens } from "../../health/observe-cluster.ts";
 import type { EffectProbe, KubernetesProbe, NodeProbe, OutboundProbe } from "../../health/probes.ts";
-import { withRedactedReasons } from "../../health/redact-reasons.ts";
+import { redactObservation } from "../../health/redact-observation.ts";
 import { readStorage } from "../../health/storage/read-storage.ts";
 import { gateStorageHealth } from "../../health/storage/storage-health.ts";
 import type { ClusterLock, LockState } from "../../operations/ports/cluster-lock.ts";
@@ -39,6 +40,8 @@ import { findDueJobs, findMissingApps, findUnverified } from "./journal-findings
 export interface InspectRequest {
   readonly cluster: Cluster;
   readonly files: RepositoryFiles;
+  /** The default branch, if `files` is another revision. */
+  readonly defaultBranch?: RepositoryFiles;
   /** The nodes to report. The whole cluster is read in any case. */
   readonly selectors: readonly string[];
   /** Also reads the storage, and runs the checks from the settings and the optional probes. */
@@ -57,7 +60,7 @@ export interface InspectPorts {
   /** Called as soon as the addresses of the nodes are known. */
   readonly openAccess: (nodes: readonly Node[]) => Promise<InspectAccess>;
   readonly factory?: ImageFactory;
-  /** Redacts the report. `inspectCluster` adds the repository's plaintext secrets to this redactor. */
+  /** Redacts the report. `inspectCluster` teaches it the cluster's private names. */
   readonly redactor: Redactor;
   /** Unix milliseconds. */
   readonly now: number;
@@ -72,7 +75,7 @@ const concurrency = 8;
  * @throws UserError for invalid settings, selectors or credentials
  */
 export async function inspectCluster(
-  { cluster, files, selectors, runsChecks }: InspectRequest,
+  { cluster, files, defaultBranch = files, selectors, runsChecks }: InspectRequest,
   { openAccess, factory, redactor, now }: InspectPorts,
   { signal }: { readonly signal: AbortSignal },
 ): Promise<Safe<ClusterReport>> {
@@ -96,7 +99,7 @@ export async function inspectCluster(
       runsChecks ? observing.then((observation) => readStorage(observation, access, { now, signal })) : [],
     ]);
     for (const token of publicTokens(observed, [...targets.values()])) redactor.allow(token);
-    const observation = await withRedactedReasons(observed, { ...access, redactor }, { signal });
+    const observation = await redactObservation(observed, { ...access, cluster, defaultBranch, redactor }, { signal });
 
     const selectedNodes = observation.nodes.filter(({ node }) => chosen.has(node.name));
     const kubernetes = observation.kubernetes.kind === "read" ? access.kubernetes : undefined;
@@ -129,10 +132,21 @@ export async function inspectCluster(
     );
     const checkCount = checks.length + skippedJobFindings.length;
     const options = { cluster: cluster.name, chosen, targets, findings, checks: checkCount, invalid };
-    return redactor.data(describeCluster(observation, { ...options, mismatches, lock: lockReport }));
+    const report = describeCluster(observation, { ...options, mismatches, lock: lockReport });
+    return redactReport(report, observation, redactor);
   } finally {
     access.close();
   }
+}
+
+/** Redacts a report. Evidence and names are text from the cluster, which gets the stricter redaction first. */
+function redactReport(report: ClusterReport, observation: ClusterObservation, redactor: Redactor): Safe<ClusterReport> {
+  const redactNames = createNameRedactor(observation, redactor)(observation.nodes.map(({ node }) => node.name));
+  const findings = report.findings.map((finding) => ({
+    ...finding,
+    evidence: finding.evidence.map(redactor.liveText),
+  }));
+  return redactor.data(redactNames({ ...report, findings }));
 }
 
 /**

@@ -3,6 +3,7 @@ import { findCommandOfLine } from "../../chatops/command-table.ts";
 import type { Node } from "../../desired/cluster/cluster.ts";
 import type { Safe } from "../../diff/redaction/redact-data.ts";
 import type { SafePlan, SafeText } from "../../diff/redaction/redacted.ts";
+import { createNameRedactor } from "../../health/create-name-redactor.ts";
 import type { GateFinding } from "../../health/gate.ts";
 import type { OperationPlan, PreparedNode } from "../../operations/engine/planning/operation-spec.ts";
 import type { TimeEstimate } from "../../operations/state/estimate-time.ts";
@@ -125,6 +126,7 @@ export function buildPlanView(
   const subject = { command: redactor.text(commandText), cluster: safe.cluster, hasNeighbors };
   const consequenceLines =
     consequences ?? stages?.flatMap((stage) => stage.consequences) ?? describeConsequences(command, observation);
+  const redactNames = createNameRedactor(observation, redactor)(planned.map(({ name }) => name));
 
   return {
     command: subject.command,
@@ -143,7 +145,7 @@ export function buildPlanView(
     approvalNote: redactor.data(approvalNote && completeHint(approvalNote, subject, reader)),
     safeguard: redactor.data(describeSafeguard(plan, planned)),
     findings: completeFindings(plan, subject, reader),
-    consequences: consequenceLines.map((line) => redactor.text(line)),
+    consequences: redactor.data(redactNames(consequenceLines)),
     plan: completeHints(safe, subject, reader),
     next,
   };

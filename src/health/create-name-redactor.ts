@@ -1,0 +1,42 @@
+import type { Redactor } from "../diff/redaction/create-redactor.ts";
+import { namePattern } from "../diff/redaction/name-pattern.ts";
+import { redactData, type SafeText } from "../diff/redaction/redact-data.ts";
+import { upgradersIn } from "./gates/gate-upgraders.ts";
+import type { ClusterObservation } from "./observation.ts";
+
+/**
+ * Creates a redactor for names from the cluster, such as pod names, that contain a secret.
+ * Call the result with the names to keep visible, and then with the data to redact.
+ */
+export function createNameRedactor(observation: ClusterObservation, redactor: Redactor) {
+  const secretNames = [...new Set(liveNames(observation))].filter((name) => redactor.liveText(name) !== name);
+
+  return (kept: readonly string[]) => {
+    if (secretNames.length === 0) return <Data>(data: Data) => data;
+
+    const pattern = namePattern([...secretNames, ...kept]);
+    const redactName = (name: string) => (kept.includes(name) ? name : redactor.liveText(name));
+    return <Data>(data: Data) => redactData(data, (text) => text.replace(pattern, redactName) as SafeText) as Data;
+  };
+}
+
+function liveNames(observation: ClusterObservation): readonly string[] {
+  const { nodes, kubernetes } = observation;
+  const machines = nodes.flatMap(({ reading }) => (reading.kind === "read" ? [reading.facts] : []));
+  const members = machines.flatMap(({ etcd }) => etcd?.members ?? []);
+  const { pods = [], budgets = [], nodes: kubernetesNodes = [] } = kubernetes.kind === "read" ? kubernetes.facts : {};
+
+  return [
+    ...[...machines, ...members].map(({ hostname }) => hostname),
+    ...machines.flatMap(({ kubernetesName }) => kubernetesName ?? []),
+    ...kubernetesNodes.map(({ name }) => name),
+    ...[...pods, ...budgets].flatMap(({ namespace, name }) => [namespace, name]),
+    ...pods.flatMap(({ ownerName }) => ownerName ?? []),
+    ...pods.flatMap(({ claims = [] }) => claims),
+    ...upgradersIn(observation).flatMap(({ namespace = [], name, upgradingNodes }) =>
+      [namespace, name, upgradingNodes].flat(),
+    ),
+    // A hint selects a blocked pod by its labels.
+    ...pods.flatMap(({ labels }) => Object.entries(labels).flat()),
+  ];
+}

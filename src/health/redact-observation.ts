@@ -1,0 +1,93 @@
+/** Prepares an observation for a report. Commands such as `status` and `reboot` haven't read a secret store. */
+
+import pMap from "p-map";
+import type { Cluster, Node } from "../desired/cluster/cluster.ts";
+import type { RepositoryFiles } from "../desired/cluster/repository-files.ts";
+import { hasConfigs } from "../desired/cluster/require-configs.ts";
+import { openRenderContext } from "../desired/config/open-render-context.ts";
+import { configsOf, desireNodes, nodeConcurrency } from "../desired/layouts/desire-nodes.ts";
+import { clusterAt } from "../desired/layouts/discover-nodes.ts";
+import { identifyNodes } from "../desired/layouts/identify-nodes.ts";
+import { parseLiveConfig } from "../diff/compare-node.ts";
+import type { LiveNodes } from "../diff/live-nodes.ts";
+import { createRedactor, type Redactor } from "../diff/redaction/create-redactor.ts";
+import { ignoreUserError } from "../shared/errors.ts";
+import type { MachineConfig } from "../talos/tree/machine-config.ts";
+import { findPrivateNames, type NamesInGit } from "./find-private-names.ts";
+import type { ClusterObservation, ObservedNode } from "./observation.ts";
+import { publicTokens } from "./observe-cluster.ts";
+import type { Abortable } from "./probes.ts";
+
+interface RedactionSource {
+  readonly cluster: Cluster;
+  /** Decides which names are public. A pull request can't, because it may contain guesses at a secret. */
+  readonly defaultBranch: RepositoryFiles;
+  readonly liveNodes: LiveNodes;
+  readonly redactor: Redactor;
+}
+
+/**
+ * Teaches the redactor the cluster's private names, and returns the observation with redacted reasons for each node's
+ * unmet conditions. If a node's config can't be read, its reasons are withheld.
+ */
+export async function redactObservation(
+  observation: ClusterObservation,
+  source: RedactionSource,
+  abortable: Abortable,
+): Promise<ClusterObservation> {
+  const { cluster, liveNodes, redactor } = source;
+  const tokens = publicTokens(observation);
+  for (const token of tokens) redactor.allow(token);
+
+  // A repository without configs has no secret references either.
+  const mayHaveReferences = hasConfigs(cluster);
+  const readConfig = ({ node, reading }: ObservedNode) =>
+    reading.kind === "read" && (mayHaveReferences || reading.facts.unmetConditions.length > 0)
+      ? readLiveConfig(node, liveNodes, abortable).catch(ignoreUserError)
+      : undefined;
+  const [live, inGit] = await Promise.all([
+    pMap(observation.nodes, readConfig, { concurrency: nodeConcurrency }),
+    mayHaveReferences ? readGit(source, abortable).catch(ignoreUserError) : undefined,
+  ]);
+
+  if (mayHaveReferences) {
+    redactor.addVisible(observation.nodes.flatMap(({ node }) => [node.name, node.address]));
+    redactor.learnNames(findPrivateNames(observation, live, inGit ?? { nodes: [], configs: [] }));
+  }
+
+  const nodes = observation.nodes.map((node, index) => withRedactedReasons(node, live[index], { redactor, tokens }));
+  return { ...observation, nodes };
+}
+
+async function readLiveConfig(node: Node, liveNodes: LiveNodes, abortable: Abortable) {
+  const reading = await liveNodes.read(node, abortable);
+  return reading.kind === "read" ? parseLiveConfig(node, reading.live).config : undefined;
+}
+
+async function readGit({ cluster, defaultBranch }: RedactionSource, abortable: Abortable): Promise<NamesInGit> {
+  const clusterInGit = await clusterAt(cluster, defaultBranch, abortable);
+  const context = await openRenderContext(defaultBranch, abortable);
+  const nodes = await identifyNodes(clusterInGit, context);
+  return { nodes, configs: configsOf(await desireNodes(clusterInGit, nodes, context)) };
+}
+
+function withRedactedReasons(
+  observed: ObservedNode,
+  config: MachineConfig | undefined,
+  { redactor, tokens }: { readonly redactor: Redactor; readonly tokens: readonly string[] },
+): ObservedNode {
+  const { node, reading } = observed;
+  if (reading.kind !== "read" || reading.facts.unmetConditions.length === 0) return observed;
+
+  // If the shared redactor learned all of the node's secrets, a pull request could guess a secret, and see from the
+  // redacted output that the guess is right.
+  const nodeRedactor = createRedactor();
+  if (config) nodeRedactor.learn(config);
+  for (const token of tokens) nodeRedactor.allow(token);
+
+  const unmetConditions = reading.facts.unmetConditions.map(({ name, reason }) => ({
+    name,
+    reason: config ? nodeRedactor.liveText(redactor.liveText(reason)) : "details withheld",
+  }));
+  return { node, reading: { ...reading, facts: { ...reading.facts, unmetConditions } } };
+}

@@ -1,0 +1,109 @@
+/** Commands that use no secret store, on a cluster whose names came from one. */
+import { cp, readFile, writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { describe, expect, it, onTestFinished } from "vitest";
+import { startExampleCluster } from "../../playground/example-cluster.ts";
+import { callCli } from "../support/call-cli.ts";
+import { editFile, exampleRepository } from "../support/example-repository.ts";
+import { saveTalosconfig } from "../support/save-talosconfig.ts";
+import { temporaryFolder } from "../support/temporary-folder.ts";
+import { watchCluster } from "../support/watch-cluster.ts";
+
+const secrets = {
+  HOST_1: "zeus.plum.example",
+  HOST_2: "Hidden-Host-2",
+  DOMAIN: "quince.example",
+  NAMESPACE: "medlar",
+  APP: "damson-7",
+  VIP: "192.168.42.177",
+};
+const anySecret = /zeus|plum|hidden-host|quince|medlar|damson|42\.177/i;
+const base = "kubernetes/talos/machineconfig.yaml.j2";
+const manifest = `
+  inlineManifests:
+    - name: apps
+      contents: |
+        apiVersion: v1
+        kind: ConfigMap
+        metadata:
+          name: app-ak://talos/APP
+          namespace: ak://talos/NAMESPACE`;
+
+async function startCluster() {
+  const { root } = await exampleRepository("talos-v1.13");
+  const folder = await temporaryFolder();
+  await cp("examples/secrets", folder, { recursive: true });
+  const values = JSON.parse(await readFile(join(folder, "talos.json"), "utf8"));
+  await writeFile(join(folder, "talos.json"), JSON.stringify({ ...values, ...secrets }));
+
+  const edit = (path: string, from: string, to: string) => editFile(join(root, path), (text) => text.replace(from, to));
+  const setHostname = (node: string, to: string) =>
+    edit(`kubernetes/talos/nodes/${node}.yaml.j2`, `hostname: ${node}`, `hostname: ${to}`);
+  await setHostname("k8s-1", "ak://talos/HOST_1");
+  await setHostname("k8s-2", "ak://talos/HOST_2");
+  await setHostname("k8s-3", "k8s-3.ak://talos/DOMAIN");
+  await edit(base, "  kubelet:\n", "  kubelet:\n    registerWithFQDN: true\n");
+  await edit(base, "  clusterName: main", `  clusterName: main${manifest}`);
+  const vip = "---\napiVersion: v1alpha1\nkind: Layer2VIPConfig\nname: ak://talos/VIP\nlink: bond0\n---";
+  await edit("kubernetes/talos/nodes/k8s-1.yaml.j2", "\n---", `\n${vip}`);
+  await edit(base, "https://192.168.42.120:6443", "https://ak://talos/VIP:6443");
+  const check = "{ apiVersion: v1, kind: Pod, expr: \"object.metadata.namespace == 'kube-system'\" }";
+  await edit(".github/talos-chatops.yaml", "  main:\n", `  main:\n    checks: [${check}]\n`);
+
+  const { signal } = new AbortController();
+  const { simulated: cluster } = await startExampleCluster({ root, secrets: folder, speed: 100, signal });
+  onTestFinished(watchCluster(cluster));
+  const addPod = (namespace: string, name: string) => {
+    cluster.kubernetes?.apply({ apiVersion: "v1", kind: "Namespace", metadata: { name: namespace } });
+    const spec = { nodeName: "zeus.plum.example", containers: [{ name: "app", image: "example.org/app:1" }] };
+    cluster.kubernetes?.apply({ apiVersion: "v1", kind: "Pod", metadata: { namespace, name }, spec });
+  };
+  addPod("medlar", "app-damson-7-0");
+  addPod("media", "jellyfin-0");
+
+  const reach = await saveTalosconfig(root, cluster.talosconfig);
+  const run = async (...commands: string[]) => {
+    const runs = await Promise.all(commands.map((command) => callCli([...command.split(" "), ...reach])));
+    return runs.map(({ stdout, stderr }) => stdout + stderr).join("\n");
+  };
+  return { cluster, edit, run };
+}
+
+const reports = ["status", "health", "health --json", "etcd status", "reboot k8s-1 --dry-run", "reset k8s-1 --dry-run"];
+
+describe("names from a secret store", () => {
+  it("are hidden, and other names stay readable", async () => {
+    const { cluster, run } = await startCluster();
+    cluster.kubernetes?.setNeverReady("k8s-3.quince.example");
+    await expect.poll(() => cluster.node("k8s-3").machine.nodeReady).toBe(false);
+
+    const text = await run(...reports);
+    expect(text).not.toMatch(anySecret);
+    expect(text).toContain("media/jellyfin-0");
+    expect(text).toContain("<secret>/<secret>-0");
+    expect(text).toMatch(/k8s-3 is not ready/);
+  });
+
+  it("are hidden for a machine that is down", async () => {
+    const { cluster, edit, run } = await startCluster();
+    cluster.node("k8s-2").cutPower();
+    // The settings no longer lead to the machine, so that etcd and Kubernetes are the only source of its name.
+    await edit("kubernetes/talos/nodes/k8s-2.yaml.j2", "192.168.42.12/24", "192.168.42.19/24");
+
+    const text = await run(...reports);
+    expect(text).not.toMatch(anySecret);
+    expect(text).toMatch(/<secret> +[0-9a-f]{16}|<secret> \([0-9a-f]+\)/);
+  });
+
+  it.each([
+    { name: "their references have left Git", from: manifest, to: "" },
+    { name: "the configs can't be rendered", from: "  clusterName: main", to: "  clusterName: [main" },
+  ])("are hidden if $name", async ({ from, to }) => {
+    const { edit, run } = await startCluster();
+    await edit(base, from, to);
+
+    const text = await run(...reports);
+    expect(text).not.toMatch(anySecret);
+    expect(text).toContain("media/jellyfin-0");
+  });
+});
