@@ -14,6 +14,7 @@ services:
       ACTIONS_RUNNER_PRINT_LOG_TO_STDOUT: "0"
     volumes:
       - ./start-runner.sh:/start-runner.sh:ro
+      - ./refuse-fork-jobs.sh:/refuse-fork-jobs.sh:ro
       # Keeps the downloaded runner. Only root can write here. The volume has no name, so no two runners share it.
       - /releases
     # Only root sees the key in runner.env. The script drops the key, and runs the job as the user `runner`.

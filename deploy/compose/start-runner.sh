@@ -116,6 +116,10 @@ watch_runner() {
   echo "Restarting, because the runner hangs or has had no job for a day" >&2
 }
 
+# The runner ignores a hook that it can't read, and the files of a clone may only be readable by their owner.
+export ACTIONS_RUNNER_HOOK_JOB_STARTED=$releases/refuse-fork-jobs.sh
+install -m 644 "$(dirname "$0")/refuse-fork-jobs.sh" "$ACTIONS_RUNNER_HOOK_JOB_STARTED"
+
 app_token=$(sign_in)
 installation=$(call "$app_token" GET "/repos/$REPOSITORY/installation" id)
 token=$(call "$app_token" POST "/app/installations/$installation/access_tokens" token)

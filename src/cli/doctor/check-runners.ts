@@ -78,7 +78,7 @@ function isOld({ version = "" }: RegisteredRunner): boolean {
  */
 export function checkForkApproval(policy: Lookup<string>): Finding {
   const hint = 'Choose "Require approval for all external contributors" in Settings, Actions, General.';
-  const risk = "A pull request from a fork can run its own workflow on your self-hosted runners";
+  const risk = "A pull request from a fork can send jobs to your self-hosted runners";
 
   if (policy.kind !== "found")
     return unknown(
@@ -87,8 +87,5 @@ export function checkForkApproval(policy: Lookup<string>): Finding {
       hint,
     );
   if (policy.value !== "all_external_contributors") return error("forks_unapproved", `${risk}, without approval`, hint);
-  return ok(
-    "forks_need_approval",
-    "Workflows from forks require approval. Review them first, because they can use your runners",
-  );
+  return ok("forks_need_approval", "Workflows from forks require approval");
 }

@@ -69,7 +69,9 @@ async function planForks(call: CommandCall, { remote }: SetupState): Steps {
 
   const step = {
     title: 'Enable "Require approval for all external contributors"',
-    details: ["Review workflows from forks before you approve them, because they can use your runner."],
+    details: [
+      "A runner also needs the hook that refuses jobs from forks, which --compose includes (docs/guides/runners.md).",
+    ],
     manual: "Open Settings, Actions, General.",
   };
   if (remote === undefined || policy?.kind !== "found") return [step];

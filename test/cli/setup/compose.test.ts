@@ -75,7 +75,8 @@ describe("compose.yaml", () => {
     const service = services[name];
     expect(service).toMatchObject({ read_only: true, cap_drop: ["ALL"], security_opt: ["no-new-privileges:true"] });
     expect(service.env_file).toMatch(new RegExp(`/${name}\\.env$`));
-    expect(service.volumes).toEqual({ runner: ["./start-runner.sh:/start-runner.sh:ro", "/releases"] }[name]);
+    const scripts = ["start-runner.sh", "refuse-fork-jobs.sh"].map((script) => `./${script}:/${script}:ro`);
+    expect(service.volumes).toEqual({ runner: [...scripts, "/releases"] }[name]);
     expect(["ports", "privileged", "network_mode", "pid"].filter((key) => key in service)).toEqual([]);
     expect(service).toMatchObject({ mem_limit: expect.any(String), pids_limit: expect.any(Number) });
   });
@@ -129,6 +130,14 @@ describe("start-runner.sh", () => {
     expect(secrets.filter((secret) => stdout.includes(secret))).toEqual([]);
   });
 
+  test("gives the runner a copy of the hook that refuses forks, which a job can read but not change", async () => {
+    const { stdout } = await (await prepareRunner()).run();
+    const hook = /^ACTIONS_RUNNER_HOOK_JOB_STARTED=(.*)/m.exec(stdout)?.[1] ?? "";
+
+    expect(await readFile(hook, "utf8")).toBe(await readFile("deploy/compose/refuse-fork-jobs.sh", "utf8"));
+    expect((await stat(hook)).mode & 0o777).toBe(0o644);
+  });
+
   test("downloads each release once, and keeps only the newest, where no job can write", async () => {
     const { restart, repository, image, releases } = await prepareRunner();
     await restart();
@@ -138,7 +147,7 @@ describe("start-runner.sh", () => {
 
     await rm(release.archive);
     expect(await restart()).toBe("new");
-    expect(await readdir(releases)).toEqual(["current"]);
+    expect(await readdir(releases)).toEqual(["current", "refuse-fork-jobs.sh"]);
 
     const paths = await readdir(releases, { recursive: true });
     const files = await Promise.all(paths.map((path) => stat(join(releases, path))));
