@@ -116,7 +116,7 @@ watch_runner() {
   echo "Restarting, because the runner hangs or has had no job for a day" >&2
 }
 
-# The runner ignores a hook that it can't read, and the files of a clone may only be readable by their owner.
+# The runner continues after a hook that it can't read, and the files of a clone may only be readable by their owner.
 export ACTIONS_RUNNER_HOOK_JOB_STARTED=$releases/refuse-fork-jobs.sh
 install -m 644 "$(dirname "$0")/refuse-fork-jobs.sh" "$ACTIONS_RUNNER_HOOK_JOB_STARTED"
 
@@ -134,6 +134,8 @@ programs=$releases/current
 as_runner=(setpriv --reuid=runner --regid=runner --clear-groups env -u APP_ID -u PRIVATE_KEY -u GITHUB_API_URL "HOME=$PWD")
 # shellcheck disable=SC2016
 "${as_runner[@]}" bash -ec 'cp -R "$0"/bin "$0"/*.sh "$0"/*.template .; ln -s "$0"/externals .' "$programs"
+# The hook enables the runner's plugins once it has accepted the job.
+"${as_runner[@]}" find bin -name Runner.PluginHost -exec chmod a-x {} +
 
 # Not a just-in-time config, because that turns off the runner's own update, which steps in if ours has failed.
 ACTIONS_RUNNER_INPUT_TOKEN=$registration timeout 600 "${as_runner[@]}" ./config.sh --unattended --ephemeral --replace \

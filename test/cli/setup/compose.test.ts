@@ -131,11 +131,15 @@ describe("start-runner.sh", () => {
   });
 
   test("gives the runner a copy of the hook that refuses forks, which a job can read but not change", async () => {
-    const { stdout } = await (await prepareRunner()).run();
+    const { run, cwd, image, repository } = await prepareRunner({ "bin/Runner.PluginHost": "" });
+    await chmod(join(image, "bin/Runner.PluginHost"), 0o755);
+    repository.runnerRelease = await packRelease(image, "1");
+    const { stdout } = await run();
     const hook = /^ACTIONS_RUNNER_HOOK_JOB_STARTED=(.*)/m.exec(stdout)?.[1] ?? "";
 
     expect(await readFile(hook, "utf8")).toBe(await readFile("deploy/compose/refuse-fork-jobs.sh", "utf8"));
     expect((await stat(hook)).mode & 0o777).toBe(0o644);
+    expect((await stat(join(cwd, "bin/Runner.PluginHost"))).mode & 0o111).toBe(0);
   });
 
   test("downloads each release once, and keeps only the newest, where no job can write", async () => {
