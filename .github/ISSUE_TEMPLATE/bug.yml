@@ -29,7 +29,7 @@ body:
     id: output
     attributes:
       label: Output and settings
-      description: Pass logs and configs through `talos-chatops redact`. Never paste a talosconfig.
+      description: Pass each log and config through `talos-chatops redact` separately. Never paste a talosconfig.
       render: text
   - type: checkboxes
     id: secrets

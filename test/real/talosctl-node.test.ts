@@ -1,4 +1,5 @@
 /** The simulated nodes must look like Talos to its own client too, and not only to ours. */
+
 import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, test } from "vitest";
@@ -7,6 +8,7 @@ import { minimalConfig } from "../../simulators/talos/state/minimal-config.ts";
 import { readAuthority } from "../../src/adapters/talos/talosconfig/read-authority.ts";
 import { signCertificate } from "../../src/adapters/talos/talosconfig/sign-certificate.ts";
 import { chooseClusterProxy } from "../../src/shared/proxy/choose-proxy.ts";
+import { runCli } from "../support/run-cli.ts";
 import { startFreeCluster } from "../support/start-cluster.ts";
 import { startProxy } from "../support/start-proxy.ts";
 import { temporaryFolder } from "../support/temporary-folder.ts";
@@ -55,6 +57,20 @@ test("talosctl reads versions, resources and services through a control plane no
   const members = parseAllDocuments(await talosctl("get members -o yaml", "m1"));
   expect(members.map((member) => member.getIn(["spec", "hostname"]))).toEqual([...controlPlanes, "w1"]);
   expect(await talosctl("service", "m1")).toMatch(/etcd +Running +OK/);
+});
+
+test.each(["yaml", "json"])("redact reads the machine configs that talosctl prints as %s", async (format) => {
+  const { talosctl } = await start();
+  const redact = (stdin: string) => runCli(["redact"], { stdin });
+
+  const bare = await Promise.all([redact(minimalConfig("controlplane")), redact(minimalConfig("worker"))]);
+  const stdout = bare.map((result) => result.stdout).join("---\n");
+  expect(stdout).toContain("<secret>");
+  expect(await redact(await talosctl(`get machineconfig -o ${format}`, "m1", "w1"))).toEqual({
+    code: 0,
+    stdout,
+    stderr: "",
+  });
 });
 
 test("talosctl reads etcd, and verifies its snapshot", async () => {
