@@ -87,11 +87,13 @@ export async function findActiveRun(github: GitHub, path: string, options: GitHu
 /** Lists the open issues that start with our marker and were opened by a bot or by `login`. */
 export async function listMarkedIssues(github: GitHub, login: string, options: GitHubCallOptions) {
   const { rest, repo, paginate } = await openApi(github, options);
-  const call = paginate(rest.issues.listForRepo, { ...repo, state: "open", per_page: 100 });
-  return (await awaitApi(call, "list the issues", "issues: read"))
-    .filter(({ body, pull_request }) => !pull_request && body?.startsWith("<!-- talos-chatops "))
-    .filter(({ user }) => user?.type === "Bot" || user?.login === login)
-    .map(({ number, title }) => ({ number, title }));
+  const call = paginate(rest.issues.listForRepo, { ...repo, state: "open", per_page: 100 }, ({ data }) =>
+    data
+      .filter(({ body, pull_request }) => !pull_request && body?.startsWith("<!-- talos-chatops "))
+      .filter(({ user }) => user?.type === "Bot" || user?.login === login)
+      .map(({ number, title }) => ({ number, title })),
+  );
+  return awaitApi(call, "list the issues", "issues: read");
 }
 
 /** Closes an issue as not planned, because nobody has fixed what it reports. */

@@ -1,11 +1,11 @@
 /**
- * Reads long lists of comments cheaply. Anyone can post thousands of comments of 262 KB each, so only one page is in
- * memory at a time, and an unchanged page isn't downloaded or counted against the rate limit again.
+ * Reads long lists of comments cheaply. Anyone can post thousands of comments, so only one page is in memory at a
+ * time, and an unchanged page isn't downloaded or counted against the rate limit again. `readBody` limits a page's size.
  */
 
 import type { RestEndpointMethodTypes } from "@octokit/rest";
 import { type GitHub, type GitHubCallOptions, openApi } from "./connect-github.ts";
-import { failureStatus } from "./github-error.ts";
+import { failureStatus, isRefused } from "./github-error.ts";
 
 export type ApiComment = RestEndpointMethodTypes["issues"]["getComment"]["response"]["data"];
 
@@ -19,8 +19,13 @@ export interface ThreadQuery {
 /** What a reader keeps of one list. */
 export interface PageCache<Item> {
   select(comments: readonly ApiComment[]): readonly Item[];
-  readonly pages: CommentPage<Item>[];
+  pages: CommentPage<Item>[];
+  /** The size of these pages, if it isn't the connection's. */
+  pageSize?: number;
 }
+
+/** The page size after a failed read. A full page of huge comments may take longer than GitHub or the client allows. */
+const smallPageSize = 10;
 
 export interface CommentPage<Item> {
   readonly items: readonly Item[];
@@ -47,24 +52,34 @@ export async function listThreadComments<Item extends { readonly id: number }>(
   const read: ReadPage<ApiComment> = (page) =>
     onceFound(() => rest.issues.listComments({ ...repo, issue_number: number, since, ...page }));
 
-  const items: Item[] = [];
-  for await (const page of readCommentPages(github, read, cache)) items.push(...page.items);
-  return items.toSorted((a, b) => a.id - b.id);
+  const list = async () => {
+    const items: Item[] = [];
+    for await (const page of readCommentPages(github, read, cache)) items.push(...page.items);
+    return items.toSorted((a, b) => a.id - b.id);
+  };
+
+  const { pageSize } = cache;
+  return list().catch((error: unknown) => (cache.pageSize === pageSize ? Promise.reject(error) : list()));
 }
 
-/** Yields the pages of a list, from the cache if GitHub reports that they are unchanged. */
+/**
+ * Yields the pages of a list, from the cache if GitHub reports that they are unchanged.
+ * If a page doesn't arrive, it throws, and the cache's next read has small pages.
+ */
 export async function* readCommentPages<Item>(
   { commentsPerPage = 100 }: GitHub,
   read: ReadPage<ApiComment>,
-  { select, pages }: PageCache<Item>,
+  cache: PageCache<Item>,
 ): AsyncIterable<CommentPage<Item> & { readonly index: number; readonly isCached: boolean }> {
+  const { select, pages, pageSize = commentsPerPage } = cache;
   for (let index = 0; ; index++) {
     const cached = pages[index];
     const headers: PageQuery["headers"] = cached?.etag ? { "if-none-match": cached.etag } : {};
-    const page = await read({ page: index + 1, per_page: commentsPerPage, headers }).then(
-      ({ data, headers: { etag } }) => ({ items: select(data), etag, isFull: data.length >= commentsPerPage }),
+    const page = await read({ page: index + 1, per_page: pageSize, headers }).then(
+      ({ data, headers: { etag } }) => ({ items: select(data), etag, isFull: data.length >= pageSize }),
       (error: unknown) => {
         if (cached !== undefined && failureStatus(error) === 304) return cached;
+        if (!isRefused(error) && pageSize > smallPageSize) Object.assign(cache, { pages: [], pageSize: smallPageSize });
         throw error;
       },
     );

@@ -9,6 +9,7 @@ import { describeGraphqlErrors, describeRequestError, requestTimeoutMs } from ".
 import type { GitHubConnection } from "./github-connection.ts";
 import { failureStatus, isUnavailable } from "./github-error.ts";
 import { limitWrites } from "./limit-writes.ts";
+import { readBody } from "./read-body.ts";
 import { requireApiResponse } from "./require-api-response.ts";
 
 const Client = Octokit.plugin(retry, throttling);
@@ -121,7 +122,10 @@ const abortError = () => new DOMException("The request was aborted", "AbortError
 
 function ignore(): void {}
 
-/** Adds a timeout and checks the body. The caller's abort becomes an AbortError, which Octokit doesn't retry. */
+/**
+ * Adds a timeout, checks the body, and shortens the texts in lists.
+ * The caller's abort becomes an AbortError, which Octokit doesn't retry.
+ */
 export function fetchWithin(timeoutMs: number): typeof fetch {
   return async (input, init) => {
     const deadline = AbortSignal.timeout(timeoutMs);
@@ -129,8 +133,9 @@ export function fetchWithin(timeoutMs: number): typeof fetch {
     try {
       const response = await fetch(input, { ...init, signal });
       // Read the whole body here. Octokit would treat an interrupted body as empty, and so report an empty list.
-      requireApiResponse(response, new Uint8Array(await response.clone().arrayBuffer()));
-      return response;
+      const body = await readBody(response);
+      requireApiResponse(response, body);
+      return Object.defineProperty(new Response(response.body && body, response), "url", { value: response.url });
     } catch (error) {
       if (init?.signal?.aborted) throw abortError();
       throw error;

@@ -35,7 +35,7 @@ interface FeedItem {
 }
 
 /**
- * The size of the bot's pages. An item can have 1.5 MB of JSON, and the bot has only 512 MB of memory. Also, each
+ * The size of the bot's pages. The bot reads several lists at once, and has only 512 MB of memory. Also, each
  * edit of a progress comment makes GitHub send the first page again.
  */
 export const botPageSize = 10;

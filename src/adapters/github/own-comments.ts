@@ -1,7 +1,7 @@
 import { once } from "../../shared/memoize.ts";
 import { untilAborted } from "../../shared/network.ts";
 import { fieldsOf } from "../../shared/untrusted-json.ts";
-import { type ApiComment, type CommentPage, listThreadComments, type ThreadQuery } from "./comment-pages.ts";
+import { type ApiComment, listThreadComments, type PageCache, type ThreadQuery } from "./comment-pages.ts";
 import type { GitHub, GitHubCallOptions } from "./connect-github.ts";
 import { awaitApi, isUnavailable } from "./github-error.ts";
 
@@ -32,7 +32,7 @@ export async function listOwnComments(github: GitHub, { key, ...thread }: Commen
 type PostedComment = Omit<OwnComment, "part">;
 
 /** The pages that each connection has read, by thread. A job lists the same thread many times. */
-const pageCache = new WeakMap<GitHub, Map<string, CommentPage<PostedComment>[]>>();
+const pageCache = new WeakMap<GitHub, Map<string, PageCache<PostedComment>>>();
 
 /** Lists all our comments on an issue or pull request, oldest first. */
 export async function listComments(github: GitHub, thread: ThreadQuery, options: GitHubCallOptions) {
@@ -40,9 +40,9 @@ export async function listComments(github: GitHub, thread: ThreadQuery, options:
   const select = (comments: readonly ApiComment[]): readonly PostedComment[] =>
     comments.flatMap(({ id, body = "", html_url: url, user }) => (isAuthor(identity, user) ? [{ id, body, url }] : []));
 
-  const threads = once(pageCache, github, () => new Map<string, CommentPage<PostedComment>[]>());
-  const pages = once(threads, `${thread.number} ${thread.since} ${identity.login}`, () => []);
-  const call = listThreadComments(github, thread, { select, pages }, options);
+  const threads = once(pageCache, github, () => new Map<string, PageCache<PostedComment>>());
+  const cache = once(threads, `${thread.number} ${thread.since} ${identity.login}`, () => ({ select, pages: [] }));
+  const call = listThreadComments(github, thread, cache, options);
   return awaitApi(call, "read the comments", "pull-requests: write");
 }
 

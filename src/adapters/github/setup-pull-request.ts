@@ -45,10 +45,12 @@ export async function findOpenProposal(
   options: GitHubCallOptions,
 ): Promise<OpenProposal | undefined> {
   const { rest, repo, paginate } = await openApi(github, options);
-  const call = paginate(rest.pulls.list, { ...repo, state: "open", per_page: 100 });
+  const call = paginate(rest.pulls.list, { ...repo, state: "open", per_page: 100 }, ({ data }) =>
+    data.filter(({ user }) => user?.login === login),
+  );
   const pull = (await awaitApi(call, "list the pull requests", "pull-requests: read"))
     .filter(({ head, base }) => head.repo?.id === base.repo.id && base.ref === into)
-    .find(({ head, user }) => head.ref.startsWith(branchPrefix(command)) && user?.login === login);
+    .find(({ head }) => head.ref.startsWith(branchPrefix(command)));
   return pull && { number: pull.number, branch: pull.head.ref, url: pull.html_url };
 }
 

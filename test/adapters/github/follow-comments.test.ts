@@ -139,6 +139,17 @@ describe("followComments()", () => {
     expect(received).toContain(abort);
   });
 
+  it("reaches an abort behind comments that GitHub can't send in a full page", async () => {
+    const { server, flood, post, read, received } = await startFollowing();
+    flood(30, (index) => 1 + index);
+    post(60, abort);
+    server.faults.add({ path: /per_page=100/, times: Infinity, fault: { kind: "status", status: 502 } });
+    await expect(read()).rejects.toMatchObject({ code: "github_failed" });
+
+    expect(await read()).toBe(true);
+    expect(received).toContain(abort);
+  });
+
   it("catches up with a flood when half of the rate limit is used up", async () => {
     const { world, flood, post, read, received } = await startFollowing();
     flood(150, () => 1);
