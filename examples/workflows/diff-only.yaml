@@ -16,8 +16,9 @@ env:
 
 permissions: {}
 
+# A push to a pull request's branch cancels the outdated diff. Other events can come from anyone, and cancel nothing.
 concurrency:
-  group: talos-config-diff-${{ github.event.pull_request.number || github.run_id }}
+  group: talos-config-diff-${{ github.event.action == 'synchronize' && github.event.pull_request.head.repo.id == github.event.repository.id && github.event.pull_request.number || github.run_id }}
   cancel-in-progress: true
 
 jobs:

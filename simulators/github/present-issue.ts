@@ -109,7 +109,9 @@ export function issueWebUrl(place: RepositoryContext, issue: Issue): string {
 }
 
 /** The value of `author_association`. */
-export function associationOf(repository: Repository, user: User): "OWNER" | "COLLABORATOR" | "NONE" {
+export function associationOf(repository: Repository, user: User): "OWNER" | "MEMBER" | "COLLABORATOR" | "NONE" {
+  const shown = repository.shownAssociations?.get(user.id);
+  if (shown !== undefined) return shown;
   if (user.id === repository.owner.id) return "OWNER";
   return (repository.roles.get(user.id) ?? "none") === "none" ? "NONE" : "COLLABORATOR";
 }

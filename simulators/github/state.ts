@@ -25,6 +25,8 @@ export interface Repository {
   readonly branches: Map<string, string>;
   /** The id of a user or team → role. */
   readonly roles: Map<number, Role>;
+  /** The `author_association` of organization members, by user ID. A private member has `NONE`, whatever their role. */
+  shownAssociations?: ReadonlyMap<number, "MEMBER" | "NONE">;
   /** Issues and pull requests by number. */
   readonly issues: Map<number, Issue>;
   readonly labels: Map<string, Label>;

@@ -69,9 +69,15 @@ test.each([
   expect(await admit(author, seenAs)).toMatchObject({ isAdmitted, restCalls });
 });
 
-test("when calls are scarce, only a stranger's pull request fails without a diff", async () => {
-  const scarce = () => openRepository({ usedCalls: 500 });
+test.each([500, 1000])("after %i calls, a stranger's jobs succeed without any work", async (usedCalls) => {
+  const { diff, admit } = await openRepository({ usedCalls });
 
-  expect(await (await scarce()).diff("mallory")).toMatchObject({ exitCode: 1, restCalls: 0 });
-  expect(await (await scarce()).diff("carol")).toMatchObject({ exitCode: 0 });
+  expect(await diff("mallory")).toEqual({ isAdmitted: false, exitCode: 0, restCalls: 0 });
+  expect(await admit("mallory")).toEqual({ isAdmitted: false, exitCode: 0, restCalls: 0 });
+});
+
+test("when calls are scarce, a collaborator's pull request still gets its diff", async () => {
+  const { exitCode, restCalls } = await (await openRepository({ usedCalls: 500 })).diff("carol");
+
+  expect([exitCode, restCalls > 0]).toEqual([0, true]);
 });

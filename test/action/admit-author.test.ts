@@ -27,7 +27,7 @@ describe("admitAuthor() in a public repository", () => {
     const author = world.addUser(login);
     const tasks = {
       command: { kind: "command", event: { author, lines: ["status"] } },
-      branch: { kind: "branch", branch: "change", actor: author },
+      branch: { kind: "branch", branch: "change" },
       ignored: { kind: "ignored", reason: "no command" },
     } satisfies Record<string, Task>;
     const payload = {

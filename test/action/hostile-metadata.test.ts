@@ -88,7 +88,9 @@ it.each(["main", "talos-chatops/setup-1a2b3c4", "renovate/talos", "__proto__", "
 );
 
 it.each([
-  { login: "carol", isAdmitted: true },
+  { login: "alice", isAdmitted: true },
+  // A permission rule lists her for commands, but she has no role.
+  { login: "carol", isAdmitted: false },
   { login: "carol".padEnd(39, "-x"), isAdmitted: false },
   { login: "constructor", isAdmitted: false },
   { login: "toString", isAdmitted: false },

@@ -28,6 +28,12 @@ export async function readRole(github: GitHub, person: Identity, options: GitHub
   return roles.find((role) => role === data.role_name) ?? roles.find((role) => role === data.permission) ?? "none";
 }
 
+/** Checks whether a person's role is higher than `read`, which everyone has in a public repository. */
+export async function hasRole(github: GitHub, person: Identity, options: GitHubCallOptions): Promise<boolean> {
+  const role = await readRole(github, person, options);
+  return role !== "none" && role !== "read";
+}
+
 /** Returns the ID of the user with this login, or undefined if there is none. */
 export async function findUserId(
   github: GitHub,

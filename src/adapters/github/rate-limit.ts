@@ -25,9 +25,9 @@ export async function hasCallsToSpare(
 }
 
 /** Builds the error for an unknown user's request while there are no calls to spare. */
-export function callsReserved(hint?: string): UserError {
+export function callsReserved(): UserError {
   const reason = "half of the hourly API rate limit is used up, and the rest is reserved for known collaborators";
-  return new UserError(`Not run: ${reason}`, { code: "github_failed", hint });
+  return new UserError(`Not run: ${reason}`, { code: "github_failed" });
 }
 
 /** How many single files and folders a connection reads between two checks of the rate limit. */
