@@ -1,13 +1,13 @@
 /** Answers GraphQL queries about one repository. They can combine the fields below in any order. */
 import { nodeId } from "../present.ts";
 import { type Call, findRepository, isGranted } from "../route.ts";
-import type { Repository } from "../state.ts";
+import type { Comment, Repository, User } from "../state.ts";
 
 interface Field {
   /** Matches the field with its selection. The first group is its name in the answer. */
   readonly pattern: RegExp;
   readonly needs?: string;
-  resolve(repository: Repository, groups: readonly string[]): unknown;
+  resolve(repository: Repository, groups: readonly string[], viewer: User): unknown;
 }
 
 const fields: readonly Field[] = [
@@ -36,9 +36,10 @@ const fields: readonly Field[] = [
     resolve: ({ branches, defaultBranch }) => ({ target: { oid: branches.get(defaultBranch) } }),
   },
   {
-    pattern: /(pullRequest)\(number: (\d+)\) \{ comments\(first: 100\) \{ totalCount nodes \{ body \} \} \}/g,
+    pattern:
+      /(pullRequest)\(number: (\d+)\) \{ comments\(first: 100\) \{ totalCount nodes \{ viewerDidAuthor \} \} \}/g,
     needs: "pull_requests=read",
-    resolve: ({ issues }, [number]) => presentComments(issues.get(Number(number))?.comments ?? []),
+    resolve: ({ issues }, [number], viewer) => presentComments(issues.get(Number(number))?.comments ?? [], viewer),
   },
 ];
 
@@ -62,7 +63,7 @@ export function readRepository(call: Call, query: string): object | undefined {
   for (const { pattern, needs, resolve } of fields) {
     const isAllowed = needs === undefined || isGranted(call.token, needs);
     for (const [, name = "", ...groups] of selection.matchAll(pattern)) {
-      data[name] = isAllowed ? resolve(repository, groups) : null;
+      data[name] = isAllowed ? resolve(repository, groups, call.token.actor) : null;
       if (!isAllowed) errors.push(forbidden(name));
     }
   }
@@ -73,8 +74,9 @@ function forbidden(field: string): object {
   return { type: "FORBIDDEN", path: ["repository", field], message: "Resource not accessible by integration" };
 }
 
-function presentComments(all: readonly { readonly body: string }[]) {
-  return { comments: { totalCount: all.length, nodes: all.slice(0, 100).map(({ body }) => ({ body })) } };
+function presentComments(all: readonly Comment[], viewer: User) {
+  const nodes = all.slice(0, 100).map(({ user }) => ({ viewerDidAuthor: user.id === viewer.id }));
+  return { comments: { totalCount: all.length, nodes } };
 }
 
 /** Resolves `<commit>:<path>`, where `HEAD` is the default branch. */

@@ -28,6 +28,7 @@ import type { ClusterDiff } from "./present-diff.ts";
 import { presentDiff, presentFailure } from "./present-diff.ts";
 import type { DiffPlaces, Publication } from "./publish-diff.ts";
 import { publishDiff } from "./publish-diff.ts";
+import { listLiveDiffs, requireLivePlan } from "./require-live-plan.ts";
 import { type Screening, screenChanges } from "./screen-changes.ts";
 import { writeDiffOutputs } from "./write-diff-outputs.ts";
 
@@ -127,16 +128,17 @@ async function screenTask(task: DiffTask, job: Job): Promise<Screening> {
 
   const { github, signal } = job.repository;
   const { branch = "", sha: headSha, onDefaultBranch } = task;
-  const pulls = onDefaultBranch ? [] : await listBranchPulls(github, branch, { signal }).catch(ignoreUserError);
-  const pull = pulls?.[0];
-  if (pull !== undefined) {
-    job.publisher.log.info(`Nothing to do: this branch's diff is posted on #${pull.number}`);
-    return { kind: "answered" };
-  }
-
   const baseSha = onDefaultBranch ? task.before : (await readDefaultBranch(github, { signal })).sha;
   if (baseSha === undefined) {
     job.publisher.log.info("Nothing to do: the first push has no earlier commit to compare with");
+    return { kind: "answered" };
+  }
+
+  // Where a live plan is due, the push leaves its own check, because the pull request's run may leave none.
+  const pulls = onDefaultBranch ? [] : await listBranchPulls(github, branch, { signal }).catch(ignoreUserError);
+  const pull = pulls?.[0];
+  if (pull !== undefined && (await listLiveDiffs(baseSha, job.repository)).length === 0) {
+    job.publisher.log.info(`Nothing to do: this branch's diff is posted on #${pull.number}`);
     return { kind: "answered" };
   }
 
@@ -242,7 +244,8 @@ async function openDiffs(selection: Selection, job: Job) {
 
       const isPlanComment = purpose === "plan-comment";
       const review = isPlanComment ? await prepareReview(result, request, job) : {};
-      const renderedDiff = presentDiff({ ...result, safe, review }, inputs, publisher);
+      const presented = presentDiff({ ...result, safe, review }, inputs, publisher);
+      const renderedDiff = await requireLivePlan(presented, selection, job);
       const mergeApprovesPlan = cluster.onMerge === "sync" && !isBranchApproval(cluster);
       if (!mergeApprovesPlan || !isPlanComment) return renderedDiff;
 

@@ -9,6 +9,7 @@ import { saveOpenDiff } from "../job/open-diff.ts";
 import type { CommentPlace, Publisher } from "../job/publisher.ts";
 import type { JobRepository } from "../job/repository.ts";
 import type { ClusterDiff } from "./present-diff.ts";
+import { livePlanId, settleWaitingChecks } from "./require-live-plan.ts";
 
 /** Where to show a diff. */
 export interface DiffPlaces {
@@ -46,16 +47,16 @@ export async function publishDiff(
   const { places, earlierCheck } = publication;
   // If this step is killed, the post step finishes whatever was saved last. `{}` leaves it nothing to finish.
   saveOpenDiff(places);
-  let checkRun: Promise<CheckRun | undefined> | undefined;
+  let checkRun: Promise<CheckRun | "not-needed" | undefined> | undefined;
   const startCheckOnce = () => {
     if (checkRun !== undefined) return;
 
     const { runUrl } = publisher.links;
     const check = places.check && { ...places.check, detailsUrl: runUrl, externalId: runUrl };
     checkRun = publisher.post(async () => {
-      if (check && (await hasCheckToKeep(github, check, earlierCheck, signal))) return undefined;
+      if (!check || (await hasCheckToKeep(github, check, earlierCheck, signal))) return "not-needed";
 
-      const run = check && (await beginCheckRun(github, check, { signal }));
+      const run = await beginCheckRun(github, check, { signal });
       saveOpenDiff({ ...places, started: run });
       return run;
     });
@@ -65,7 +66,7 @@ export async function publishDiff(
 
   const finishCheck = async (result: CheckResult) => {
     const check = await checkRun;
-    if (check) await publisher.post(() => finishCheckRun(github, check, result, { signal }));
+    if (typeof check === "object") await publisher.post(() => finishCheckRun(github, check, result, { signal }));
     saveOpenDiff({});
   };
 
@@ -74,8 +75,17 @@ export async function publishDiff(
     // `compute` may have ended without calling `onStarted`.
     startCheckOnce();
     if (await needsComment(diff, publication, publisher)) await publisher.comment(places.comment, diff.comment);
-    await finishCheck(diff.check);
-    return diff;
+    const isLive = diff.kind === "planned" && diff.result.safe.mode === "live";
+    await finishCheck(isLive ? { ...diff.check, externalId: livePlanId } : diff.check);
+
+    const { check } = places;
+    const isWaiting = diff.check.conclusion === "action_required";
+    if (!check || !(isLive || isWaiting)) return diff;
+
+    const hasLivePlan = await publisher.post(() => settleWaitingChecks(github, check, { signal }));
+    // A run with a read-only token ignores failed posts, and only its job can then keep the commit from passing.
+    const isUnguarded = isWaiting && !hasLivePlan && (await checkRun) === undefined;
+    return isUnguarded ? { ...diff, failure: `${diff.check.title}, and then re-run this job` } : diff;
   } catch (error) {
     await finishCheck(failedCheck).catch(() => undefined);
     throw error;

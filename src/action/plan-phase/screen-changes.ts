@@ -1,14 +1,13 @@
 /**
  * Answers a push or pull request that changes nothing for Talos, such as most of Renovate's, with five API calls.
  *
- * They are the comparison, one overview, the tree, one batch of files and the check runs. In a public repository, an
- * App's pull request has already cost one more, in `admitsPullRequest`.
+ * They are the comparison, one overview, the tree, one batch of files and the check runs. In a public repository,
+ * `admitsPullRequest` may already have spent one more on the author.
  */
 import { recordCheckRuns } from "../../adapters/github/check-run.ts";
-import { compareCommits } from "../../adapters/github/commits.ts";
-import { listOwnComments, markedKey } from "../../adapters/github/own-comments.ts";
+import { compareCommits, readDefaultBranch } from "../../adapters/github/commits.ts";
+import { listComments, markedKey } from "../../adapters/github/own-comments.ts";
 import { type Overview, readOverview } from "../../adapters/github/read-overview.ts";
-import { publishStickyComment } from "../../adapters/github/sticky-comment.ts";
 import { defaultSettingsPath } from "../../desired/cluster/cluster.ts";
 import type { RepositoryFiles, Revisions } from "../../desired/cluster/repository-files.ts";
 import { isPlanCommentKey, planCheckName, planCommentKey } from "../job/diff-names.ts";
@@ -16,6 +15,7 @@ import type { Job } from "../job/open-job.ts";
 import { writeSummary } from "../job/outputs.ts";
 import type { PullRequestCommits } from "../job/repository.ts";
 import { type Changes, findUnaffected, isBelow, type Unaffected } from "./find-unaffected.ts";
+import { listLiveDiffs } from "./require-live-plan.ts";
 import { writeDiffOutputs } from "./write-diff-outputs.ts";
 
 /** The commits of a pull request or a push. A push has no `number`. */
@@ -31,11 +31,8 @@ export async function screenChanges(commits: ChangedCommits, job: Job): Promise<
   const { github, settingsPath, limit, signal } = job.repository;
   if (!showsAllChanges(commits, job)) return { kind: "needs-diff" };
 
-  const { mergeBase, changed } = await compareCommits(
-    github,
-    { base: commits.baseSha, head: commits.headSha },
-    { signal },
-  );
+  const base = await chooseBase(commits, job);
+  const { mergeBase, changed } = await compareCommits(github, { base, head: commits.headSha }, { signal });
   if (changed === undefined) return { kind: "needs-diff" };
 
   const files = [...changed.before.map(inCommit(mergeBase)), ...changed.after.map(inCommit(commits.headSha))];
@@ -67,6 +64,14 @@ export async function screenChanges(commits: ChangedCommits, job: Job): Promise<
 function showsAllChanges({ fork, otherBase }: ChangedCommits, { connector, inputs }: Job): boolean {
   const includesBaseBranch = otherBase !== undefined && !fork && connector.hasTalosconfig;
   return !includesBaseBranch && inputs.mode !== "drift" && inputs.root === undefined;
+}
+
+/** Returns the commit to compare with. A live plan is due for a stacked pull request even if only its base needs one. */
+async function chooseBase({ baseSha, fork, otherBase }: ChangedCommits, { repository }: Job): Promise<string> {
+  if (otherBase === undefined || fork) return baseSha;
+
+  const { sha } = await readDefaultBranch(repository.github, repository);
+  return (await listLiveDiffs(sha, repository)).length > 0 ? sha : baseSha;
 }
 
 const inCommit = (sha: string) => (path: string) => `${sha}:${path}`;
@@ -118,14 +123,11 @@ async function answerUnrelated(
     : `${subject} file that looks like a Talos file. talos-chatops doesn't build this repository's configs, so it can't rule out that another file affects them.`;
   publisher.log.info(summary);
 
-  const planKeys = findPlanKeys(overview, clusters);
-  for (const key of inputs.comment ? planKeys : []) {
-    const comment = { number: commits.number, key, parts: [`## ${title}\n\n${summary}\n`] };
-    await publisher.post(async (github, abortable) => {
-      // Anyone can write our marker into a comment.
-      const isOurs = (await listOwnComments(github, comment, abortable)).length > 0;
-      if (isOurs) await publishStickyComment(github, comment, abortable);
-    });
+  if (inputs.comment && overview.mayHaveOwnComment) {
+    const { number } = commits;
+    const comments = await publisher.post((github, abortable) => listComments(github, { number }, abortable));
+    for (const key of findPlanKeys(comments ?? [], overview, clusters))
+      await publisher.comment({ number, key }, [`## ${title}\n\n${summary}\n`]);
   }
 
   // A branch rule can require a cluster's check, so each gets the name that a diff would give it.
@@ -146,8 +148,8 @@ async function answerUnrelated(
 }
 
 /** Lists the keys of existing plan comments. With settings, skips other clusters, which other jobs may handle. */
-function findPlanKeys({ comments, settings }: Overview, clusters: readonly string[]): readonly string[] {
-  const keys = new Set(comments.flatMap((body) => markedKey(body) ?? []));
+function findPlanKeys(comments: readonly { body: string }[], { settings }: Overview, clusters: readonly string[]) {
+  const keys = new Set(comments.flatMap(({ body }) => markedKey(body) ?? []));
   if (settings === undefined) return [...keys].filter(isPlanCommentKey);
 
   const ownKeys = [planCommentKey(), ...clusters.map(planCommentKey)];

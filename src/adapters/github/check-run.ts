@@ -11,12 +11,14 @@ export interface CheckAnnotation {
 }
 
 export interface CheckResult {
-  readonly conclusion: "success" | "failure" | "neutral" | "cancelled";
+  readonly conclusion: "success" | "failure" | "neutral" | "cancelled" | "action_required";
   readonly title: string;
   /** Markdown, at most 65,535 characters. */
   readonly summary: string;
   readonly text?: string;
   readonly annotations: readonly CheckAnnotation[];
+  /** An ID for finding the check run later. GitHub doesn't display the ID. */
+  readonly externalId?: string;
 }
 
 export interface CheckRun {
@@ -55,16 +57,30 @@ export async function finishCheckRun(
   options: GitHubCallOptions,
 ) {
   const { rest, repo, onceFound } = await openApi(github, options);
-  const { conclusion, title, summary, text } = result;
+  const { conclusion, externalId, title, summary, text } = result;
 
   const remaining = result.annotations.map(toApi);
   do {
     const annotations = remaining.splice(0, annotationsPerRequest);
     const output = { title, summary, text, annotations };
-    const completion = remaining.length === 0 && { conclusion, status: "completed" as const };
+    const completion = remaining.length === 0 && { conclusion, status: "completed" as const, external_id: externalId };
     const call = onceFound(() => rest.checks.update({ ...repo, check_run_id: id, ...completion, output }));
     await awaitApi(call, "finish the check run", "checks: write");
   } while (remaining.length > 0);
+}
+
+/** Gives the check run `id` the conclusion, texts and link of a finished check run. */
+export async function copyCheckResult(
+  github: GitHub,
+  { conclusion, details_url: url, output }: Awaited<ReturnType<typeof readCheckRuns>>[number],
+  id: number,
+  options: GitHubCallOptions,
+): Promise<void> {
+  const { rest, repo, onceFound } = await openApi(github, options);
+  const texts = { title: output.title ?? "", summary: output.summary ?? "", text: output.text ?? "" };
+  const result = { conclusion: conclusion ?? undefined, details_url: url ?? undefined, output: texts };
+  const call = onceFound(() => rest.checks.update({ ...repo, check_run_id: id, ...result }));
+  await awaitApi(call, "update the check run", "checks: write");
 }
 
 interface CheckPlace {
@@ -72,10 +88,7 @@ interface CheckPlace {
   readonly sha: string;
 }
 
-interface EndedCheck extends CheckPlace, Pick<CheckResult, "conclusion" | "title" | "summary" | "text"> {
-  /** An ID for finding the check run later. GitHub doesn't display the ID. */
-  readonly externalId?: string;
-}
+interface EndedCheck extends CheckPlace, Omit<CheckResult, "annotations"> {}
 
 /** Creates a check run that has already ended. */
 export async function recordCheckRun(

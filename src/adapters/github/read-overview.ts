@@ -17,8 +17,8 @@ export interface Overview {
   readonly defaultSha: string;
   /** The text of the settings file on the default branch, if the file exists. */
   readonly settings: string | undefined;
-  /** The texts of all comments on the pull request, whoever wrote them. */
-  readonly comments: readonly string[];
+  /** False if none of the pull request's comments is ours. */
+  readonly mayHaveOwnComment: boolean;
   /** The requested files' texts. A file is left out if GitHub didn't return its exact content. */
   readonly texts: ReadonlyMap<string, string>;
 }
@@ -28,10 +28,15 @@ interface Answer {
   readonly id: string;
   readonly defaultBranchRef: { readonly target: { readonly oid: string } };
   readonly settings: QueriedBlob;
-  readonly pullRequest?: { readonly comments: { readonly totalCount: number; readonly nodes: { body: string }[] } };
+  readonly pullRequest?: {
+    readonly comments: {
+      readonly totalCount: number;
+      readonly nodes: readonly { readonly viewerDidAuthor: boolean }[];
+    };
+  };
 }
 
-/** Reads the default branch, the comments and some files. Returns undefined if the query fails or is incomplete. */
+/** Reads the default branch, some files and who has commented. Returns undefined if the query fails. */
 export async function readOverview(
   github: GitHub,
   { number, settingsPath, files }: OverviewRequest,
@@ -39,10 +44,11 @@ export async function readOverview(
 ): Promise<Overview | undefined> {
   const blob = (name: string, file: string) =>
     `${name}: object(expression: ${JSON.stringify(file)}) { ... on Blob { oid text } }`;
+  const comments = "comments(first: 100) { totalCount nodes { viewerDidAuthor } }";
   const fields = [
     "id",
     "defaultBranchRef { target { oid } }",
-    ...(number ? [`pullRequest(number: ${number}) { comments(first: 100) { totalCount nodes { body } } }`] : []),
+    ...(number ? [`pullRequest(number: ${number}) { ${comments} }`] : []),
     blob("settings", `HEAD:${settingsPath}`),
     ...files.map((file, index) => blob(`f${index}`, file)),
   ];
@@ -50,11 +56,9 @@ export async function readOverview(
   const answer = await queryRepository<Answer>(github, fields, options);
   if (answer === undefined) return undefined;
 
-  const { totalCount, nodes } = answer.pullRequest?.comments ?? { totalCount: 0, nodes: [] };
   const settings = exactText(answer.settings);
-  const lacksComments = nodes.length < totalCount;
   const hasUnreadableSettings = answer.settings !== null && settings === undefined;
-  if (lacksComments || hasUnreadableSettings) return undefined;
+  if (hasUnreadableSettings) return undefined;
 
   const texts = new Map<string, string>();
   for (const [index, file] of files.entries()) {
@@ -62,6 +66,8 @@ export async function readOverview(
     if (text !== undefined) texts.set(file, text);
   }
 
-  const comments = nodes.map(({ body }) => body);
-  return { repositoryId: answer.id, defaultSha: answer.defaultBranchRef.target.oid, settings, comments, texts };
+  const { totalCount, nodes } = answer.pullRequest?.comments ?? { totalCount: 0, nodes: [] };
+  const mayHaveOwnComment = nodes.length < totalCount || nodes.some(({ viewerDidAuthor }) => viewerDidAuthor);
+  const defaultSha = answer.defaultBranchRef.target.oid;
+  return { repositoryId: answer.id, defaultSha, settings, mayHaveOwnComment, texts };
 }

@@ -26,6 +26,8 @@ export interface Workflow {
   readonly uses: readonly string[];
   /** Maps each job that uses talos-chatops to its inputs `phase` and `mode`, such as "plan auto". */
   readonly tasks: ReadonlyMap<string, string>;
+  /** The input `cluster` of each job that posts a live diff's check after a pull request's run. `undefined` means all. */
+  readonly liveDiffs: readonly (string | undefined)[];
   /** The runner labels of each job that uses talos-chatops. */
   readonly labels: readonly (readonly string[])[];
   /** The last label of the first job that gets the talosconfig. */
@@ -82,6 +84,7 @@ export function readWorkflow(path: string, text: string): Workflow | undefined {
     runName: textOf(root["run-name"]),
     uses: jobs.flatMap(usesOf),
     tasks: new Map(namedJobs.flatMap(({ name, job }) => (ourJobs.includes(job) ? [[name, taskOf(job)] as const] : []))),
+    liveDiffs: triggersOf(on).includes("workflow_run") ? ourJobs.filter(postsPlanCheck).map(clusterOf) : [],
     labels: ourJobs.map(labelsOf).filter(({ length }) => length > 0),
     nodeRunner: nodeJobs.map((job) => labelsOf(job).at(-1)).find(Boolean),
     environments: [...new Set(ourJobs.flatMap(environmentOf))],
@@ -145,6 +148,14 @@ function inputsOf(job: Fields): Fields {
 function taskOf(job: Fields): string {
   const { phase = "plan", mode = "auto" } = inputsOf(job);
   return `${phase} ${mode}`;
+}
+
+function postsPlanCheck(job: Fields): boolean {
+  return /^plan (auto|plan|sync)$/.test(taskOf(job)) && String(inputsOf(job)["check"]) !== "false";
+}
+
+function clusterOf(job: Fields): string | undefined {
+  return readNames(inputsOf(job)["cluster"])[0] || undefined;
 }
 
 export const defaultRunner = "talos";
