@@ -1,5 +1,5 @@
+import { createNameFinder } from "../diff/redaction/create-name-finder.ts";
 import type { Redactor } from "../diff/redaction/create-redactor.ts";
-import { namePattern } from "../diff/redaction/name-pattern.ts";
 import { redactData, type SafeText } from "../diff/redaction/redact-data.ts";
 import { upgradersIn } from "./gates/gate-upgraders.ts";
 import type { ClusterObservation } from "./observation.ts";
@@ -14,9 +14,18 @@ export function createNameRedactor(observation: ClusterObservation, redactor: Re
   return (kept: readonly string[]) => {
     if (secretNames.length === 0) return <Data>(data: Data) => data;
 
-    const pattern = namePattern([...secretNames, ...kept]);
-    const redactName = (name: string) => (kept.includes(name) ? name : redactor.liveText(name));
-    return <Data>(data: Data) => redactData(data, (text) => text.replace(pattern, redactName) as SafeText) as Data;
+    const findNames = createNameFinder([...secretNames, ...kept]);
+    const redactText = (text: string) => {
+      // A single word is a key or a state, such as `node` or `ready`, even if a pod has the same name.
+      if (/^[a-z]+$/i.test(text)) return text;
+      return findNames(text)
+        .filter(({ value }) => !kept.includes(value))
+        .reduceRight(
+          (rest, { start, end, value }) => rest.slice(0, start) + redactor.liveText(value) + rest.slice(end),
+          text,
+        );
+    };
+    return <Data>(data: Data) => redactData(data, (text) => redactText(text) as SafeText) as Data;
   };
 }
 

@@ -22,7 +22,10 @@ interface ConfigNames {
   readonly others: ReadonlySet<string>;
 }
 
-const builtInNames = ["default", "kube-system", "kube-apiserver", "kube-controller-manager", "kube-scheduler"];
+const builtInNames = [
+  ...["default", "kube-system"],
+  ...["kube-apiserver", "kube-controller-manager", "kube-scheduler", "kube-proxy"],
+];
 
 /**
  * Lists the private names.

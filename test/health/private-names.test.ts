@@ -11,13 +11,14 @@ import { watchCluster } from "../support/watch-cluster.ts";
 
 const secrets = {
   HOST_1: "zeus.plum.example",
-  HOST_2: "Hidden-Host-2",
+  HOST_2: "Hera",
   DOMAIN: "quince.example",
   NAMESPACE: "medlar",
+  WORD: "worker",
   APP: "damson-7",
   VIP: "192.168.42.177",
 };
-const anySecret = /zeus|plum|hidden-host|quince|medlar|damson|42\.177/i;
+const anySecret = /zeus|plum|hera|quince|medlar|damson|42\.177/i;
 const base = "kubernetes/talos/machineconfig.yaml.j2";
 const manifest = `
   inlineManifests:
@@ -27,7 +28,9 @@ const manifest = `
         kind: ConfigMap
         metadata:
           name: app-ak://talos/APP
-          namespace: ak://talos/NAMESPACE`;
+          namespace: ak://talos/NAMESPACE
+        ---
+        { apiVersion: v1, kind: ConfigMap, metadata: { name: ak://talos/WORD } }`;
 
 async function startCluster() {
   const { root } = await exampleRepository("talos-v1.13");
@@ -56,7 +59,12 @@ async function startCluster() {
   const addPod = (namespace: string, name: string) => {
     cluster.kubernetes?.apply({ apiVersion: "v1", kind: "Namespace", metadata: { name: namespace } });
     const spec = { nodeName: "zeus.plum.example", containers: [{ name: "app", image: "example.org/app:1" }] };
-    cluster.kubernetes?.apply({ apiVersion: "v1", kind: "Pod", metadata: { namespace, name }, spec });
+    cluster.kubernetes?.apply({
+      apiVersion: "v1",
+      kind: "Pod",
+      metadata: { namespace, name, labels: { role: "worker" } },
+      spec,
+    });
   };
   addPod("medlar", "app-damson-7-0");
   addPod("media", "jellyfin-0");
@@ -82,6 +90,7 @@ describe("names from a secret store", () => {
     expect(text).toContain("media/jellyfin-0");
     expect(text).toContain("<secret>/<secret>-0");
     expect(text).toMatch(/k8s-3 is not ready/);
+    expect(text).toContain('"role": "worker"');
   });
 
   it("are hidden for a machine that is down", async () => {

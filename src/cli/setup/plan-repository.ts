@@ -70,7 +70,7 @@ async function planForks(call: CommandCall, { remote }: SetupState): Steps {
   const step = {
     title: 'Enable "Require approval for all external contributors"',
     details: [
-      "A runner also needs the hook that refuses jobs from forks, which --compose includes (docs/guides/runners.md).",
+      "The Compose runner refuses jobs from forks. For other runners, see docs/guides/runners.md.",
     ],
     manual: "Open Settings, Actions, General.",
   };

@@ -1,10 +1,10 @@
 import type { MachineConfig } from "../../talos/tree/machine-config.ts";
 import { SubtreeCache } from "../../talos/tree/subtree-cache.ts";
 import { type ConfigSource, ConfigSourceIndex } from "./config-sources.ts";
+import { createNameFinder } from "./create-name-finder.ts";
 import { findShapes } from "./find-shapes.ts";
 import { isOrdinary } from "./looks-secret.ts";
 import { squeeze, ValueIndex, type ValueMatch } from "./match-values.ts";
-import { namePattern } from "./name-pattern.ts";
 import { type PlaceholderKind, replaceRanges } from "./placeholders.ts";
 import type { SafeText } from "./redacted.ts";
 import { secretForms, secretParts } from "./secret-forms.ts";
@@ -64,7 +64,7 @@ export class KnownSecrets implements Scrubber {
   /** `key=value` for each secret that is too short or too common to redact everywhere. */
   private readonly shortSecrets = new Set<string>();
   private readonly names = new Set<string>();
-  private namePattern: RegExp | undefined;
+  private findNames = createNameFinder([]);
   private readonly publicTokens = new Set<string>();
   private readonly seenByScope = new Map<string, Set<string>>();
 
@@ -108,13 +108,13 @@ export class KnownSecrets implements Scrubber {
 
   /** Redacts names. Our own messages may have a plain word by chance, so such a name is only hidden in live text. */
   addNames(names: readonly string[]): void {
-    for (const name of names.filter((text) => text !== "")) {
+    for (const name of names) {
       this.names.add(name);
       const isWord = /^[a-z]{0,11}$/i.test(name);
       // Kubernetes writes a hostname in lower case.
       for (const form of [name, name.toLowerCase()]) this.addSecret(form, "secret", { isWord });
     }
-    if (this.names.size > 0) this.namePattern = namePattern(this.names);
+    this.findNames = createNameFinder(this.names);
   }
 
   /** Redacts a value of six or more characters everywhere, even if it is a plain word or number. */
@@ -182,11 +182,6 @@ export class KnownSecrets implements Scrubber {
   find(text: string, visible: ReadonlySet<string> = this.sources.visibleTexts): readonly SecretRange[] {
     const matches = this.index.find(text, (form) => !this.formsIn(visible).has(form));
     return matches.map((match) => ({ ...match, kind: this.kindByValue.get(match.value) }));
-  }
-
-  private findNames(text: string): readonly SecretRange[] {
-    const matches = this.namePattern ? [...text.matchAll(this.namePattern)] : [];
-    return matches.map(({ 0: value, index }) => ({ start: index, end: index + value.length, value }));
   }
 
   private replaceShapesAndRanges(text: string, context: Context, ranges: readonly SecretRange[]): string {

@@ -22,6 +22,6 @@ export function redactConfig(config: MachineConfig, inGit?: MachineConfig): stri
   if (redactor.isClean(text)) return text;
   throw new UserError("Cannot show the config: a secret could not be redacted", {
     code: "config_invalid",
-    hint: "Check whether a secret's value also appears in a public field. `render --show-secrets` prints everything.",
+    hint: "Check whether a secret's value also appears in a public field. To print a rendered config in full, use --show-secrets.",
   });
 }

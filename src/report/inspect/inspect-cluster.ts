@@ -141,12 +141,16 @@ export async function inspectCluster(
 
 /** Redacts a report. Evidence and names are text from the cluster, which gets the stricter redaction first. */
 function redactReport(report: ClusterReport, observation: ClusterObservation, redactor: Redactor): Safe<ClusterReport> {
-  const redactNames = createNameRedactor(observation, redactor)(observation.nodes.map(({ node }) => node.name));
+  const nodeNames = observation.nodes.map(({ node }) => node.name);
   const findings = report.findings.map((finding) => ({
     ...finding,
     evidence: finding.evidence.map(redactor.liveText),
   }));
-  return redactor.data(redactNames({ ...report, findings }));
+  const members = report.etcd.members.map((member) =>
+    nodeNames.includes(member.name) ? member : { ...member, name: redactor.liveText(member.name) },
+  );
+  const redactNames = createNameRedactor(observation, redactor)(nodeNames);
+  return redactor.data(redactNames({ ...report, findings, etcd: { ...report.etcd, members } }));
 }
 
 /**
