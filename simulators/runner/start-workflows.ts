@@ -1,4 +1,4 @@
-/** Starts a repository's workflows by their triggers, as GitHub does. Of a trigger's filters, it knows only `workflows`. */
+/** Starts a repository's workflows by their triggers, as GitHub does. It knows the filters `workflows` and `branches`. */
 import { parse } from "yaml";
 import { commonFields } from "../github/event-fields.ts";
 import { dispatchEvent, type EventPayload, workflowRunEvent } from "../github/event-payloads.ts";
@@ -54,6 +54,9 @@ async function handle(happened: WorldEvent, payload: EventPayload["payload"], ru
   const sha = repository.branches.get(repository.defaultBranch) ?? "";
   if ((name === "push" && payload["ref"] === ref) || (name === "issue_comment" && action === "created")) {
     await trigger({ name, payload, ref, sha }, { sender, sha }, running);
+  } else if (name === "push" && payload["deleted"] !== true) {
+    const pushed = { ref: String(payload["ref"]), sha: String(payload["after"]) };
+    await trigger({ name, payload, ...pushed }, { sender, sha: pushed.sha }, { ...running, environment: {} });
   } else if (name === "pull_request" && (action === "opened" || action === "synchronize")) {
     await checkPullRequest(payload, sender, running);
   }
@@ -83,7 +86,8 @@ async function trigger(event: EventPayload, { sender, sha, after }: Cause, runni
   const { world, repository } = running;
   const paths = Object.keys(repository.objects.files(sha)).filter((path) => {
     const filter = path.startsWith(".github/workflows/") && parse(readText(repository, sha, path)).on[event.name];
-    return filter && (after === undefined || filter.workflows.includes(after));
+    const hasBranch = filter?.branches?.includes(event.ref.replace("refs/heads/", "")) ?? true;
+    return filter && (event.name !== "push" || hasBranch) && (after === undefined || filter.workflows.includes(after));
   });
 
   const start = { event: event.name, actor: sender, ref: event.ref, sha };

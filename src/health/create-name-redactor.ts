@@ -5,28 +5,26 @@ import { upgradersIn } from "./gates/gate-upgraders.ts";
 import type { ClusterObservation } from "./observation.ts";
 
 /**
- * Creates a redactor for names from the cluster, such as pod names, that contain a secret.
- * Call the result with the names to keep visible, and then with the data to redact.
+ * Returns a function that hides the names from the cluster, such as pod names, that contain a secret.
+ * The names of the nodes in the settings stay visible.
  */
-export function createNameRedactor(observation: ClusterObservation, redactor: Redactor) {
+export function createNameRedactor(observation: ClusterObservation, redactor: Redactor): <Data>(data: Data) => Data {
   const secretNames = [...new Set(liveNames(observation))].filter((name) => redactor.liveText(name) !== name);
+  if (secretNames.length === 0) return (data) => data;
 
-  return (kept: readonly string[]) => {
-    if (secretNames.length === 0) return <Data>(data: Data) => data;
+  const nodeNames = new Set(observation.nodes.map(({ node }) => node.name));
+  const findNames = createNameFinder([...secretNames, ...nodeNames]);
+  const redactText = (text: string) => {
+    // A single word is a key, a state or a code, such as `node` or `node_not_ready`, even if a pod has the same name.
+    if (/^[a-z_]+$/i.test(text)) return text;
 
-    const findNames = createNameFinder([...secretNames, ...kept]);
-    const redactText = (text: string) => {
-      // A single word is a key or a state, such as `node` or `ready`, even if a pod has the same name.
-      if (/^[a-z]+$/i.test(text)) return text;
-      return findNames(text)
-        .filter(({ value }) => !kept.includes(value))
-        .reduceRight(
-          (rest, { start, end, value }) => rest.slice(0, start) + redactor.liveText(value) + rest.slice(end),
-          text,
-        );
-    };
-    return <Data>(data: Data) => redactData(data, (text) => redactText(text) as SafeText) as Data;
+    const names = findNames(text).filter(({ value }) => !nodeNames.has(value));
+    return names.reduceRight(
+      (rest, { start, end, value }) => rest.slice(0, start) + redactor.liveText(value) + rest.slice(end),
+      text,
+    );
   };
+  return <Data>(data: Data) => redactData(data, (text) => redactText(text) as SafeText) as Data;
 }
 
 function liveNames(observation: ClusterObservation): readonly string[] {

@@ -7,9 +7,9 @@
  */
 
 import type { IdentifiedNode } from "../desired/layouts/identify-nodes.ts";
-import { type ConfigNode, childrenOf } from "../talos/tree/config-node.ts";
 import type { MachineConfig } from "../talos/tree/machine-config.ts";
 import type { ClusterObservation } from "./observation.ts";
+import { listObjectNames, readConfigNames } from "./read-config-names.ts";
 
 /** What the default branch says. `configs` lacks the nodes that can't be rendered. */
 export interface NamesInGit {
@@ -17,13 +17,9 @@ export interface NamesInGit {
   readonly configs: readonly MachineConfig[];
 }
 
-interface ConfigNames {
-  readonly hostnames: ReadonlySet<string>;
-  readonly others: ReadonlySet<string>;
-}
-
+/** The names that Talos and Kubernetes use themselves. */
 const builtInNames = [
-  ...["default", "kube-system"],
+  ...["default", "kube-system", "node", "etcd", "kubelet"],
   ...["kube-apiserver", "kube-controller-manager", "kube-scheduler", "kube-proxy"],
 ];
 
@@ -37,10 +33,15 @@ export function findPrivateNames(
   liveConfigs: readonly (MachineConfig | undefined)[],
   { nodes, configs }: NamesInGit,
 ): readonly string[] {
-  const [live, git] = [readNames(liveConfigs), readNames(configs)];
+  const [live, git] = [readConfigNames(liveConfigs), readConfigNames(configs)];
   const settings = nodes.flatMap((node) => ("error" in node ? [node.name] : [node.name, node.address]));
   const publicHosts = [...git.hostnames, ...settings].flatMap(partsOfHostname);
-  const publicNames = new Set([...builtInNames, ...publicHosts, ...git.others].map((name) => name.toLowerCase()));
+  // Manifests can be large, so they are only parsed if one differs from Git.
+  const changedManifests = [...live.manifests].filter((text) => !git.manifests.has(text));
+  const publicObjects = changedManifests.length === 0 ? [] : [...git.manifests].flatMap(listObjectNames);
+  const publicNames = new Set(
+    [...builtInNames, ...publicHosts, ...git.others, ...publicObjects].map((name) => name.toLowerCase()),
+  );
   const isPrivate = (name: string) => !publicNames.has(name.toLowerCase());
 
   // Kubernetes and etcd also have the hostnames of machines that are down, or were removed.
@@ -52,39 +53,11 @@ export function findPrivateNames(
   const names = [
     ...hostnames.filter(isPrivate).flatMap(partsOfHostname),
     ...live.others,
+    ...changedManifests.flatMap(listObjectNames),
     ...listStaticPods(observation),
+    ...observation.nodes.flatMap(({ reading }) => (reading.kind === "read" ? reading.facts.virtualAddresses : [])),
   ];
   return [...new Set(names.filter(isPrivate))];
-}
-
-/** The fields whose values reports can show: the names of objects and links, addresses and the cluster's endpoint. */
-const nameKeys = new Set(["name", "namespace", "ip", "address", "addresses", "endpoint"]);
-/** A name in an inline manifest, which is YAML or JSON. */
-const nameInText = /\b(?:name|namespace)"?: *["']?([\w.:-]+)/g;
-
-function readNames(configs: readonly (MachineConfig | undefined)[]): ConfigNames {
-  const [hostnames, others] = [new Set<string>(), new Set<string>()];
-  // The nodes share most of their config.
-  const visited = new Set<ConfigNode>();
-
-  const visit = (node: ConfigNode, key: string): void => {
-    if (node.kind !== "scalar" && visited.has(node)) return;
-    visited.add(node);
-    for (const [step, child] of childrenOf(node)) visit(child, typeof step === "string" ? step : key);
-    if (node.kind !== "scalar" || node.value === null) return;
-
-    if (key === "hostname") hostnames.add(node.text);
-    else if (nameKeys.has(key)) others.add(hostOf(node.text));
-    else for (const [, name = ""] of node.text.matchAll(nameInText)) others.add(name);
-  };
-
-  for (const config of configs) for (const { root } of config?.documents ?? []) visit(root, "");
-  return { hostnames, others };
-}
-
-/** Returns the host of `https://k8s.lan:6443` or `192.0.2.1/24`, and any other text as it is. */
-function hostOf(text: string): string {
-  return text.startsWith("https://") ? (URL.parse(text)?.hostname ?? text) : text.replace(/\/\d+$/, "");
 }
 
 /** Talos splits `m01.plum.example` into the hostname `m01` and the domain `plum.example`. */

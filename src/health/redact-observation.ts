@@ -14,7 +14,7 @@ import { createRedactor, type Redactor } from "../diff/redaction/create-redactor
 import { ignoreUserError } from "../shared/errors.ts";
 import type { MachineConfig } from "../talos/tree/machine-config.ts";
 import { findPrivateNames, type NamesInGit } from "./find-private-names.ts";
-import type { ClusterObservation, ObservedNode } from "./observation.ts";
+import type { ClusterObservation, KubernetesReading, ObservedNode } from "./observation.ts";
 import { publicTokens } from "./observe-cluster.ts";
 import type { Abortable } from "./probes.ts";
 
@@ -56,7 +56,7 @@ export async function redactObservation(
   }
 
   const nodes = observation.nodes.map((node, index) => withRedactedReasons(node, live[index], { redactor, tokens }));
-  return { ...observation, nodes };
+  return { ...observation, nodes, kubernetes: withRedactedProblem(observation.kubernetes, redactor) };
 }
 
 async function readLiveConfig(node: Node, liveNodes: LiveNodes, abortable: Abortable) {
@@ -69,6 +69,11 @@ async function readGit({ cluster, defaultBranch }: RedactionSource, abortable: A
   const context = await openRenderContext(defaultBranch, abortable);
   const nodes = await identifyNodes(clusterInGit, context);
   return { nodes, configs: configsOf(await desireNodes(clusterInGit, nodes, context)) };
+}
+
+function withRedactedProblem(reading: KubernetesReading, { liveText }: Redactor): KubernetesReading {
+  if (reading.kind === "read") return reading;
+  return { ...reading, problem: { ...reading.problem, message: liveText(reading.problem.message) } };
 }
 
 function withRedactedReasons(

@@ -21,6 +21,11 @@ export const notRun: readonly (readonly [lines: RegExp, reason: string])[] = [
   [/^node dist\/bot\/index\.mjs$/, "it runs until you stop it; test/release/package.test.ts starts it"],
   [/^node \.\.\/\S+ setup\b/, "they wait for a terminal or a browser; test/cli/setup/ plays both"],
   [/^talos-chatops setup --compose$/, "it waits for a browser; test/journeys/tutorial.test.ts plays one"],
+  [/ && \.\/run\.sh$/, "it needs GitHub's runner"],
+  [
+    /^talosctl .* get machineconfig .*\| talos-chatops redact$/,
+    "it needs talosctl; test/real/talosctl-node.test.ts runs it",
+  ],
   [/^git clone /, "it needs the network"],
   [/^(\w+=\S+ )?(docker|helm|kubectl) |^charts=/, "they need a registry or a real cluster"],
   [/^npm (login|init|pkg set|publish|trust|deprecate)\b/, "they create the package on npm, and need an account"],

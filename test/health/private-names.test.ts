@@ -74,7 +74,7 @@ async function startCluster() {
     const runs = await Promise.all(commands.map((command) => callCli([...command.split(" "), ...reach])));
     return runs.map(({ stdout, stderr }) => stdout + stderr).join("\n");
   };
-  return { cluster, edit, run };
+  return { cluster, root, edit, run };
 }
 
 const reports = ["status", "health", "health --json", "etcd status", "reboot k8s-1 --dry-run", "reset k8s-1 --dry-run"];
@@ -102,6 +102,31 @@ describe("names from a secret store", () => {
     const text = await run(...reports);
     expect(text).not.toMatch(anySecret);
     expect(text).toMatch(/<secret> +[0-9a-f]{16}|<secret> \([0-9a-f]+\)/);
+  });
+
+  it("are hidden if the talosconfig can't read the configs", async () => {
+    const { cluster, run, root } = await startCluster();
+    await saveTalosconfig(root, cluster.createTalosconfig({ roles: ["os:reader"] }));
+
+    const text = await run("status", "etcd status");
+    expect(text).not.toMatch(anySecret);
+    expect(text).toContain("virtual IP <secret>");
+  });
+
+  it("aren't confirmed by a guess in the name of an invalid node", async () => {
+    const { root, run } = await startCluster();
+    await writeFile(join(root, "kubernetes/talos/nodes/app-damson-7-0.yaml.j2"), "machine: {}\n");
+    expect(await run("status")).toMatch(/^ +app-damson-7-0 +invalid/m);
+  });
+
+  it("are hidden in an error from Kubernetes, and so are the tokens in its URLs", async () => {
+    const { cluster, run } = await startCluster();
+    const message = 'Post "https://a.test/b?c=plum", https://a.test/b#plum https://a.test/b;plum';
+    cluster.kubernetes?.addFault({ kind: "error", code: 403, reason: "Forbidden", message });
+
+    const text = await run(...reports, "history");
+    expect(text).not.toMatch(anySecret);
+    expect(text).toContain("https://a.test/b;<omitted>");
   });
 
   it.each([

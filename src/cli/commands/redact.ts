@@ -1,4 +1,4 @@
-import { redactInput } from "../../diff/redaction/redact-input.ts";
+import { redactInput } from "../redact/redact-input.ts";
 import type { CommandCall, ExitCode } from "../terminal/command.ts";
 import { readInput } from "../terminal/files.ts";
 
@@ -6,7 +6,8 @@ import { readInput } from "../terminal/files.ts";
 export async function run({ args, output, directory, signal }: CommandCall): Promise<ExitCode> {
   const [path = "-"] = args;
   const redacted = redactInput(await readInput(path, directory, signal), path === "-" ? "stdin" : path);
-  if (redacted.kind === "text") output.say("note: the input isn't YAML, so secrets are redacted by pattern only");
+  if (redacted.kind === "text")
+    output.say("note: the input isn't a machine config in YAML, so secrets are redacted by pattern only");
 
   if (output.json) output.writeJson(redacted);
   else output.write(redacted.text);

@@ -1,7 +1,7 @@
 import { resolveDesired } from "../../desired/layouts/desire-nodes.ts";
-import { redactConfig } from "../../diff/redaction/redact-config.ts";
 import { openStores } from "../../open-cluster.ts";
 import { encodeMachineConfig } from "../../talos/tree/machine-config.ts";
+import { redactConfig } from "../redact/redact-config.ts";
 import type { CommandCall, ExitCode } from "../terminal/command.ts";
 import { confirmBranch } from "../terminal/confirm-branch.ts";
 import { writeResult } from "../terminal/files.ts";

@@ -1,5 +1,6 @@
 /** Learns secrets from configs, and removes them from text, documents and plans. */
 
+import { withoutUrlQueries } from "../../shared/without-url-queries.ts";
 import type { MapNode } from "../../talos/tree/config-node.ts";
 import type { DocumentId, MachineConfig } from "../../talos/tree/machine-config.ts";
 import type { Plan } from "../plan.ts";
@@ -13,7 +14,6 @@ import { type LoggedConfigs, withoutConfigValues } from "./redact-log.ts";
 import { redactError, redactPlan } from "./redact-plan.ts";
 import { redactTree } from "./redact-tree.ts";
 import type { SafeError, SafePlan, SafeText, SafeTree } from "./redacted.ts";
-import { withoutUrlQueries } from "./without-url-queries.ts";
 
 /**
  * Use it in this order: `addSource`, `learn`, `learnProposed`, and then the methods that redact.

@@ -3,6 +3,7 @@
 import { hasNeighbors } from "../../desired/cluster/neighbors.ts";
 import { errorsFirst } from "../../health/gate.ts";
 import type { Abortable } from "../../health/probes.ts";
+import { redactFindings } from "../../health/redact-findings.ts";
 import { UserError } from "../../shared/errors.ts";
 import { retryOutage } from "../execution/poll.ts";
 import { tolerateTransientErrors } from "../rules/obstacles.ts";
@@ -21,7 +22,7 @@ import { withTime } from "./planning/plan-time.ts";
 import { requireLookups } from "./planning/require-lookups.ts";
 import { withNewSchematics } from "./planning/submit-schematics.ts";
 import { readPlanInputs } from "./read-plan-inputs.ts";
-import { redactFindings, withRedactedErrors } from "./redact-cluster-text.ts";
+import { withRedactedErrors } from "./redact-cluster-text.ts";
 
 /**
  * Reads the repository and the cluster, asks the command's planner, and runs the gates that all plans share.

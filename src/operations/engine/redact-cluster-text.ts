@@ -62,25 +62,9 @@ function joinConfigs(configs: readonly NodeConfigs[]) {
   return { live: { documents: live }, desired: { documents: desired } };
 }
 
-/** Redacts the names and values from the cluster in a plan's findings. */
-export function redactFindings({ findings, observation, redactor }: OperationPlan): readonly GateFinding[] {
-  const redactorKeeping = createNameRedactor(observation, redactor);
-
-  return findings.map((finding) => {
-    const { code, node, evidence } = finding;
-    const quotesObjects = /^(check|storage)_/.test(code);
-    const redactNames = redactorKeeping(node ? [node] : []);
-    return {
-      ...redactNames({ ...finding, evidence: quotesObjects ? evidence.map(redactor.liveText) : evidence }),
-      code,
-    };
-  });
-}
-
 /** Returns a function that redacts an operation's progress. Its steps and reasons can name pods and budgets. */
 export function createProgressRedactor({ observation, redactor }: OperationPlan) {
-  const nodeNames = observation.nodes.map(({ node }) => node.name);
-  const redactNames = createNameRedactor(observation, redactor)(nodeNames);
+  const redactNames = createNameRedactor(observation, redactor);
   const redact = <Data>(data: Data) => redactor.data(redactNames(data));
 
   // An update only replaces one step of one node, so cache the redaction of the unchanged objects.
@@ -90,10 +74,8 @@ export function createProgressRedactor({ observation, redactor }: OperationPlan)
     steps: node.steps.map(redactStep),
   }));
   // The plan's findings have been through `redactFindings`. A *late* warning is added while the operation runs.
-  const redactLateWarning = (finding: GateFinding): GateFinding => ({
-    ...redactNames({ ...finding, evidence: finding.evidence.map(redactor.liveText) }),
-    code: finding.code,
-  });
+  const redactLateWarning = (finding: GateFinding) =>
+    redactNames({ ...finding, evidence: finding.evidence.map(redactor.liveText) });
   const redactProgressFindings = memoizeByIdentity((findings: readonly GateFinding[]) =>
     redactor.data(findings.map((finding) => (isLateWarning(finding) ? redactLateWarning(finding) : finding))),
   );

@@ -26,6 +26,7 @@ import { describeFailedProbes } from "../../health/node-probes/describe-failed-p
 import type { ClusterObservation } from "../../health/observation.ts";
 import { observeCluster, publicTokens } from "../../health/observe-cluster.ts";
 import type { EffectProbe, KubernetesProbe, NodeProbe, OutboundProbe } from "../../health/probes.ts";
+import { redactFindings } from "../../health/redact-findings.ts";
 import { redactObservation } from "../../health/redact-observation.ts";
 import { readStorage } from "../../health/storage/read-storage.ts";
 import { gateStorageHealth } from "../../health/storage/storage-health.ts";
@@ -130,6 +131,7 @@ export async function inspectCluster(
     const invalid = identified.flatMap((node) =>
       "error" in node ? [{ name: node.name, reason: node.error.message }] : [],
     );
+    redactor.addVisible(invalid.flatMap(({ name, reason }) => [name, reason]));
     const checkCount = checks.length + skippedJobFindings.length;
     const options = { cluster: cluster.name, chosen, targets, findings, checks: checkCount, invalid };
     const report = describeCluster(observation, { ...options, mismatches, lock: lockReport });
@@ -139,18 +141,22 @@ export async function inspectCluster(
   }
 }
 
-/** Redacts a report. Evidence and names are text from the cluster, which gets the stricter redaction first. */
+/** Redacts a report. Text from the cluster gets the stricter redaction first. An invalid node only has text from Git. */
 function redactReport(report: ClusterReport, observation: ClusterObservation, redactor: Redactor): Safe<ClusterReport> {
-  const nodeNames = observation.nodes.map(({ node }) => node.name);
-  const findings = report.findings.map((finding) => ({
-    ...finding,
-    evidence: finding.evidence.map(redactor.liveText),
-  }));
+  const isNode = (name: string) => observation.nodes.some(({ node }) => node.name === name);
   const members = report.etcd.members.map((member) =>
-    nodeNames.includes(member.name) ? member : { ...member, name: redactor.liveText(member.name) },
+    isNode(member.name) ? member : { ...member, name: redactor.liveText(member.name) },
   );
-  const redactNames = createNameRedactor(observation, redactor)(nodeNames);
-  return redactor.data(redactNames({ ...report, findings, etcd: { ...report.etcd, members } }));
+  const findings = redactFindings({ findings: report.findings, observation, redactor });
+
+  const redactNames = createNameRedactor(observation, redactor);
+  const nodes = report.nodes.map((node) => (node.state === "invalid" ? node : redactNames(node)));
+  return redactor.data({
+    ...report,
+    nodes,
+    findings: redactNames(findings),
+    etcd: redactNames({ ...report.etcd, members }),
+  });
 }
 
 /**

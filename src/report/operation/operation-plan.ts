@@ -126,7 +126,7 @@ export function buildPlanView(
   const subject = { command: redactor.text(commandText), cluster: safe.cluster, hasNeighbors };
   const consequenceLines =
     consequences ?? stages?.flatMap((stage) => stage.consequences) ?? describeConsequences(command, observation);
-  const redactNames = createNameRedactor(observation, redactor)(planned.map(({ name }) => name));
+  const redactNames = createNameRedactor(observation, redactor);
 
   return {
     command: subject.command,

@@ -111,6 +111,23 @@ describe("bootstrap flux", () => {
     expect((await plan("flux")).stages).toMatchObject([{ unchanged: true }]);
   });
 
+  test("shows the error of flux-operator's source while no Kustomization uses secrets", async () => {
+    const { kubernetes, run } = await startApps(helmfile, { timeoutAt: "isn't ready" });
+    kubernetes.apply(crd("kustomize.toolkit.fluxcd.io", "Kustomization", "kustomizations"));
+    kubernetes.apply(crd("source.toolkit.fluxcd.io", "GitRepository", "gitrepositories"));
+    kubernetes.apply({
+      ...kustomization("root", "False"),
+      spec: { sourceRef: { kind: "GitRepository", name: "home" } },
+    });
+    kubernetes.apply({
+      apiVersion: "source.toolkit.fluxcd.io/v1",
+      kind: "GitRepository",
+      metadata: { name: "home", labels: { "fluxcd.controlplane.io/name": "flux" } },
+      status: { conditions: [{ type: "Ready", status: "False", message: "wrong deploy key" }] },
+    });
+    expect((await run("flux")).reason?.message).toContain("wrong deploy key");
+  });
+
   const broken = { reason: "BuildFailed", message: "kustomize build failed: accumulating resources" };
   test.each([
     { status: "False", cause: broken, result: "but Kustomization cluster-apps isn't ready: BuildFailed" },

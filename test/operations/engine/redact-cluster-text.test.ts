@@ -1,11 +1,8 @@
 import { describe, expect, test } from "vitest";
 import { createRedactor } from "../../../src/diff/redaction/create-redactor.ts";
 import type { GateCode } from "../../../src/health/gate.ts";
-import {
-  createProgressRedactor,
-  redactFindings,
-  withRedactedErrors,
-} from "../../../src/operations/engine/redact-cluster-text.ts";
+import { redactFindings } from "../../../src/health/redact-findings.ts";
+import { createProgressRedactor, withRedactedErrors } from "../../../src/operations/engine/redact-cluster-text.ts";
 import { createLogRedactor } from "../../../src/operations/engine/redact-logs.ts";
 import { failedCall, UserError } from "../../../src/shared/errors.ts";
 import { calm } from "../../support/github.ts";
@@ -41,6 +38,8 @@ describe("a secret that the pull request has guessed", () => {
   test.each<[GateCode, string, ClusterChanges]>([
     ["check_false", "a value", {}],
     ["etcd_foreign_member", "a hostname", { facts: { "c-w1": { hostname: secret } } }],
+    ["etcd_members_unexpected", "a hostname", { facts: { "c-w1": { hostname: secret } } }],
+    ["lock_unavailable", "an error", {}],
     ["node_identity", "a Node", { facts: { "c-w1": { kubernetesName: secret } } }],
     ["budget_blocks_drain", "a namespace", withPod({ namespace: secret })],
     ["budget_blocks_drain", "a label", withPod({ labels: { app: secret } })],
@@ -50,6 +49,11 @@ describe("a secret that the pull request has guessed", () => {
   ])("is hidden where %s quotes it from %s", async (gate, _, cluster) => {
     const findings = redactFindings({ ...(await planWith(cluster)), findings: [findingOf(gate)] });
     expect(findings).toMatchObject([{ code: gate, evidence: ["<secret>"] }]);
+  });
+
+  test("stays readable where a finding quotes the pull request, even if a node has that name", async () => {
+    const plan = await planWith({ facts: { "c-w1": { hostname: secret } } });
+    expect(redactFindings({ ...plan, findings: [findingOf("grants_access")] })).toMatchObject([{ evidence: [secret] }]);
   });
 
   test("is hidden in a check that fails after the last node", async () => {

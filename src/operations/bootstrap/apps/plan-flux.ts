@@ -96,22 +96,29 @@ function listSource({ spec, metadata }: LiveObject, reader: ObjectReader) {
 /**
  * Quotes Flux's message about an object that isn't ready, redacted like the log of a Job.
  *
- * If the object or its owner may have substituted or decrypted a secret, only the reason is shown. Such a secret is in
- * no machine config, so it can't be redacted.
+ * If Flux may have substituted or decrypted a secret for the object, only the reason is shown. Such a secret is in no
+ * machine config, so it can't be redacted.
  */
 async function whyNotReady(object: LiveObject, reader: ObjectReader): Promise<string> {
   const { reason, message } = conditionOf(object, "Ready") ?? {};
-  const { postBuild, decryption } = Object(object["spec"]);
-  const mayQuoteSecret = postBuild || decryption || isManagedByFlux(object);
   const title = `${object["kind"]} ${object.metadata.name} isn't ready`;
 
   if (message === undefined) return `${title}: ${reason ?? "it has no status yet"}`;
+
+  // A secret can pass through a chain of owners, so every Kustomization counts for an object that Flux manages.
+  const sources = isManagedByFlux(object) ? await listLive(kustomizations, reader) : [object];
   // Only a running stage can redact the message. `whyDone` doesn't show the result.
-  if (mayQuoteSecret || !("ports" in reader)) return `${title}: ${reason} (see \`${describeCommand(object)}\`)`;
+  if (sources.some(usesSecrets) || !("ports" in reader))
+    return `${title}: ${reason ?? "no reason"} (see \`${describeCommand(object)}\`)`;
 
   const text = await reader.ports.redactJobText(message.split("\n"), reader);
   if (text.kind === "redacted") return `${title}: ${text.lines.join("\n")}`;
   return `${title} (Flux's message isn't shown, because ${text.node} is unreachable and its secrets are unknown)`;
+}
+
+function usesSecrets({ spec }: LiveObject): boolean {
+  const { postBuild, decryption } = Object(spec);
+  return Boolean(postBuild || decryption);
 }
 
 function describeCommand({ kind, metadata: { name, namespace } }: LiveObject): string {

@@ -12,8 +12,8 @@ const urlQuery = new RegExp(queryStart + queryText, "gi");
 /**
  * Removes all that follows the path of each URL in text from the cluster.
  *
- * Registries redirect downloads to signed URLs, whose
- * signatures aren't in any config: `Get "https://host/blob?sig=a%2Bb"` becomes `Get "https://host/blob?<omitted>"`.
+ * Registries redirect downloads to signed URLs, whose signatures aren't in any config.
+ * `Get "https://host/blob?sig=a%2Bb"` becomes `Get "https://host/blob?<omitted>"`.
  *
  * Redact the known secrets first, because a secret can no longer be found once a part of it is removed.
  */

@@ -5,9 +5,9 @@ import { gzipSync } from "node:zlib";
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { parseAllDocuments, stringify } from "yaml";
-import { callCli } from "../../support/call-cli.ts";
-import { sampleRuns } from "../../support/sample-in-fast-run.ts";
-import { temporaryFolder } from "../../support/temporary-folder.ts";
+import { callCli } from "../support/call-cli.ts";
+import { sampleRuns } from "../support/sample-in-fast-run.ts";
+import { temporaryFolder } from "../support/temporary-folder.ts";
 
 type Change = (text: string) => string;
 
@@ -65,6 +65,11 @@ const wrappers: Readonly<Record<string, Change>> = {
   "a twice quoted log line": (text) => json({ log: JSON.stringify({ config: JSON.stringify(documentsOf(text)[0]) }) }),
   "a Terraform plan": (text) => `  + machine_configuration = <<-EOT\n${eachLine(() => "        ")(text)}    EOT\n`,
   "the last lines in a diff": (text) => `@@ -8,2 +8,2 @@\n${text.split("\n").slice(-2).join("\n")}`,
+  "the last lines in a normal diff": (text) => `8c8\n> ${text.split("\n").slice(-2).join("\n")}`,
+  "cat -A": (text) => text.replaceAll("\n", "^M$\n"),
+  "a box": (text) => text.replace(/^.+$/gm, (line) => `│ ${line.padEnd(70)} │`),
+  "a JSON patch": (text) =>
+    stringify([{ op: "add", path: "/machine/systemDiskEncryption/state/keys/0/static", value: documentsOf(text)[0] }]),
   "one line": (text) => text.replace(/\s+/g, " "),
   "a URL": (text) => `GET ${encodeURIComponent(text)}\n`,
   base64: (text) => btoa(text).replace(/.{76}/g, "$&\n"),
@@ -174,6 +179,19 @@ describe("redact", () => {
     expect(stdout).toBe(configs.join("---\n").replaceAll("walnut", "<secret>"));
   });
 
+  it.each([
+    "- op: replace\n  path: /machine/systemDiskEncryption/state/keys/0/static/passphrase\n  value: walnut\n",
+    "machine.registries.config.a.auth.password\n  ± value change\n    - walnut\n    + lantern\n",
+    "> kind: ExtensionServiceConfig\n> environment:\n>   - A=walnut\n",
+  ])("refuses the part of a config in %j", async (text) => {
+    expect(await (await openRedact())(text)).toMatchObject({ code: 1, stdout: "" });
+  });
+
+  it.each([" ", "\\", '"', 'a="', "/", "%"])("takes linear time for many %j", async (piece) => {
+    const text = `a b\nmachine${piece.repeat(300_000)}:${piece.repeat(300_000)}z\n`;
+    expect((await (await openRedact())(text)).code).toBe(0);
+  });
+
   it("names the line where a config starts inside other text", async () => {
     const redact = await openRedact();
     const { stderr } = await redact("Hello,\n\n> machine:\n>   token: walnut\n");
@@ -183,6 +201,10 @@ describe("redact", () => {
   it.each([
     ["    password: walnut lantern\n    [", "    password: <secret>\n    [\n"],
     ['log {"password":"walnut lantern","a":"b"}', 'log {"password":"<secret>","a":"b"}\n'],
+    ['  ~ password = "walnut" -> "lantern"\n[', "  ~ password = <secret>\n[\n"],
+    ["a : b\npassword : walnut\n[", "a : b\npassword : <secret>\n[\n"],
+    ['{"files":[{"content":"walnut","path":"/a"}]}', "files:\n    - content: <secret>\n      path: /a\n"],
+    ["spec:\n  environment: [A=walnut]", "spec:\n    environment:\n        - <secret>\n"],
     ['Get "https://cdn.test/a;walnut": EOF\n[', 'Get "https://cdn.test/a;<omitted>": EOF\n[\n'],
   ])("hides what it can recognize in other text: %j", async (text, shown) => {
     const redact = await openRedact();
@@ -191,6 +213,8 @@ describe("redact", () => {
 
   it.each([
     "192.0.2.11: user: warning: [talos] failed to join the cluster: network: timeout\n".repeat(2),
+    "cannot get kube-system/cilium-secret: not found\n".repeat(2),
+    'msg="starting" version="v1alpha1"\n',
     "[talos] cannot refresh token: context deadline exceeded\n[talos] 1 error occurred in the machine:\n",
     '[talos] controller failed {"controller": "v1alpha1.ServiceController", "config": {"machine": "a"}}\n',
     "clusters:\n    main:\n        config:\n            base: talos/base.yaml\n",

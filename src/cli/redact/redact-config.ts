@@ -1,6 +1,6 @@
+import { createRedactor } from "../../diff/redaction/create-redactor.ts";
 import { UserError } from "../../shared/errors.ts";
 import { encodeMachineConfig, type MachineConfig } from "../../talos/tree/machine-config.ts";
-import { createRedactor } from "./create-redactor.ts";
 
 /**
  * Encodes a config with its secrets redacted. References stay readable.

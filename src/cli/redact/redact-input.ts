@@ -1,19 +1,19 @@
 /** Redacts text that a user wants to share. A machine config is either redacted by field, or not printed at all. */
+
 import { stripVTControlCharacters } from "node:util";
+import { createRedactor } from "../../diff/redaction/create-redactor.ts";
 import { UserError } from "../../shared/errors.ts";
 import { findField } from "../../talos/fields/find-field.ts";
 import { type ConfigNode, nodeAt, scalarAt } from "../../talos/tree/config-node.ts";
 import { encodeYaml } from "../../talos/tree/encode-yaml.ts";
 import { type ConfigDocument, type MachineConfig, parseMachineConfig } from "../../talos/tree/machine-config.ts";
 import { parseYaml } from "../../talos/tree/parse-yaml.ts";
-import { createRedactor } from "./create-redactor.ts";
 import { findConfigTrace } from "./find-config-trace.ts";
-import { namesSecret } from "./looks-secret.ts";
-import { placeholder } from "./placeholders.ts";
+import { withoutFreeText, withoutNamedValues } from "./redact-by-name.ts";
 import { redactConfig } from "./redact-config.ts";
 
 export interface RedactedInput {
-  /** `config` is YAML, which is redacted by field. Other `text` is redacted by pattern. */
+  /** A machine `config` is redacted by field. Other `text`, including other YAML, is redacted by name and pattern. */
   readonly kind: "config" | "text";
   readonly text: string;
 }
@@ -61,10 +61,11 @@ function specOf(resource: ConfigNode): string | undefined {
 function redactText(text: string, file: string): RedactedInput {
   const parsed = attempt(() => parseMachineConfig(text, { file }));
   const yaml = parsed instanceof UserError || parsed.documents.length === 0 ? undefined : parsed;
-  if (!yaml?.documents.every(isTalosDocument)) refuseHiddenConfig(text, file, parsed);
+  if (yaml?.documents.every(isTalosDocument)) return { kind: "config", text: redactConfig(yaml) };
 
-  if (yaml !== undefined) return { kind: "config", text: redactConfig(yaml) };
-  return { kind: "text", text: createRedactor().liveText(text).split("\n").map(withoutNamedValues).join("\n") };
+  refuseHiddenConfig(text, file, parsed);
+  if (yaml !== undefined) return { kind: "text", text: redactConfig(withoutFreeText(yaml)) };
+  return { kind: "text", text: withoutNamedValues(createRedactor().liveText(text)) };
 }
 
 function attempt<Result>(parse: () => Result): Result | UserError {
@@ -86,24 +87,12 @@ function refuseHiddenConfig(text: string, file: string, parsed: MachineConfig | 
   const line = findConfigTrace(text);
   if (line === undefined) return;
 
-  const problem = parsed instanceof UserError ? ` ${parsed.message}.` : "";
-  throw new UserError(`Cannot redact ${file}: line ${line} seems to be part of a machine config inside other text`, {
+  const message = `Cannot redact ${file}: line ${line} seems to be part of a machine config, a Secret or a diff, whose secrets can't be identified here`;
+  const hint =
+    "Remove that part, or pass a machine config on its own. The output of `talosctl get machineconfig` works too.";
+  throw new UserError(message, {
     code: "config_invalid",
     location: { file, line },
-    hint: `Pass only the config itself or the output of \`talosctl get machineconfig -o yaml\`, or remove the config.${problem}`,
+    hint: parsed instanceof UserError ? `${hint} The input isn't valid as a config: ${parsed.message}.` : hint,
   });
-}
-
-/** `"name": "value"` or `name = 'value'`. Captures the name and the value with its quotes. */
-const quotedValue = /(?<![\w.-])([\w.-]+)["']? *[:=] *("(?:[^"\\]|\\.)*"|'[^']*')/g;
-/** A key before an unquoted value. It doesn't end a phrase, unlike the `token:` in "cannot refresh token: timeout". */
-const plainKey = /(?<![\w.-]|[a-z] )([\w.-]+): +(?=[^\s"'])/g;
-
-/** Hides the value in a line such as `password: correct horse`, which may have been copied from a config. */
-function withoutNamedValues(line: string): string {
-  const key = [...line.matchAll(plainKey)].find(([, name = ""]) => namesSecret(name));
-  const start = key === undefined ? line : line.slice(0, key.index + key[0].length) + placeholder();
-  return start.replace(quotedValue, (whole, name: string, value: string) =>
-    namesSecret(name) ? `${whole.slice(0, -value.length)}"${placeholder()}"` : whole,
-  );
 }
