@@ -107,7 +107,7 @@ const guards = [
       path: "^src/",
       pathNot: [
         inside("diff/redaction"),
-        "^src/shared/errors\\.ts$",
+        "^src/shared/(errors|without-url-queries)\\.ts$",
         "^src/talos/(fields/find-field|references/find-references|tree/(config-node|secret|subtree-cache))\\.ts$",
         "^src/diff/compare-(configs|trees)\\.ts$",
       ],

@@ -68,6 +68,53 @@ describe.concurrent("with live diffs", () => {
     expect(conclusions()).toEqual(["success", "success"]);
   });
 
+  it("a live diff that reaches no node keeps waiting, but only if the change affects the cluster", async () => {
+    const conclude = async (change: Parameters<typeof startBranch>[0]) => {
+      const { runs, run, from, issue, cluster, conclusions } = await startBranch(change);
+      const talosconfig = cluster.talosconfig.replace(/(127\.\d+\.\d+\.\d+):\d+/g, "$1:1");
+      await runs.pull();
+      await run(workflowRunEvent(from, issue), { inputs: { talosconfig } });
+      return conclusions();
+    };
+
+    expect(await conclude({})).toEqual(["action_required", "action_required"]);
+    expect(await conclude({ change: (text) => `# A comment\n${text}` })).toEqual(["success", "neutral"]);
+  });
+
+  it("an older live plan doesn't hide that the latest one has failed", async () => {
+    const { runs, run, from, issue, conclusions } = await startBranch();
+    await runs.live();
+    await run(workflowRunEvent(from, issue), { environment: { AKEYLESS_ACCESS_KEY: "wrong-key-123456" } });
+
+    await runs.pull();
+
+    expect(conclusions()).toEqual(["success", "failure", "failure"]);
+  });
+
+  it("a commit in the merge queue passes, because it can't get a live plan", async () => {
+    const { run, from, repository, issue, conclusions } = await startBranch();
+    const branch = "gh-readonly-queue/main/pr-1-abc";
+    repository.branches.set(branch, issue.pull?.headSha ?? "");
+
+    await run(pushEvent(from, { branch, before: "" }), offline);
+
+    expect(conclusions()).toEqual(["success"]);
+  });
+
+  it("a cluster's name that looks like a secret changes nothing", async () => {
+    const name = "c7f3a9c1e5b2d4f608a1c3e5";
+    const { runs, world, repository, conclusions } = await startBranch(
+      {},
+      commands.replace("mode: sync", `cluster: ${name}`),
+    );
+    const text = String(repository.objects.files(repository.branches.get("main") ?? "")[settings]?.content);
+    world.push(repository, "main", { [settings]: text.replace("  main:\n", `  ${name}:\n`) });
+
+    await runs.pull();
+
+    expect(conclusions()).toEqual(["action_required"]);
+  });
+
   it("an app update passes without a live plan", async () => {
     const { runs, conclusions } = await startBranch(app);
     await runs.push();
@@ -122,6 +169,7 @@ describe.concurrent("an offline diff passes", () => {
   it.each([
     { name: "without live diffs", workflow: null },
     { name: "if the live diffs post no check", workflow: commands.replace("mode: sync", "check: false") },
+    { name: "if the live diffs are for one node", workflow: commands.replace("mode: sync", "nodes: talos-m01") },
     { name: "if the live diffs are for another cluster", workflow: commands.replace("mode: sync", "cluster: lab") },
   ])("$name", async ({ workflow }) => {
     const { runs, conclusions } = await startBranch({}, workflow);

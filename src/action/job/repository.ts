@@ -66,6 +66,8 @@ export interface Target {
   readonly mergedCommit?: string;
   /** The push removed commits from the default branch. `readBase` never returns a removed commit. */
   readonly isForcePush?: boolean;
+  /** The commit is on a branch of the merge queue, which has no pull request. */
+  readonly isQueued?: boolean;
   /** False for forks, which never reach secrets or nodes. */
   readonly trusted: boolean;
   /** The commit that an offline diff compares with. */

@@ -28,7 +28,7 @@ import type { ClusterDiff } from "./present-diff.ts";
 import { presentDiff, presentFailure } from "./present-diff.ts";
 import type { DiffPlaces, Publication } from "./publish-diff.ts";
 import { publishDiff } from "./publish-diff.ts";
-import { listLiveDiffs, requireLivePlan } from "./require-live-plan.ts";
+import { asLivePlan, listLiveDiffs, requireLivePlan } from "./require-live-plan.ts";
 import { type Screening, screenChanges } from "./screen-changes.ts";
 import { writeDiffOutputs } from "./write-diff-outputs.ts";
 
@@ -190,7 +190,8 @@ async function pinCommits(task: DiffTask, repository: JobRepository, defaultSha?
   const target = { sha, settingsSha, trusted: true };
   if (!isDefaultHead) {
     // Give a branch the same diff as its pull request, because either check can satisfy a branch protection rule.
-    return { ...target, readBase: () => readMergeBase(github, { base: settingsSha, head: sha }, { signal }) };
+    const readBase = () => readMergeBase(github, { base: settingsSha, head: sha }, { signal });
+    return { ...target, isQueued: task.branch?.startsWith("gh-readonly-queue/"), readBase };
   }
 
   // A force push may remove a password that was committed by mistake, so the commits that it removes aren't read.
@@ -245,7 +246,7 @@ async function openDiffs(selection: Selection, job: Job) {
       const isPlanComment = purpose === "plan-comment";
       const review = isPlanComment ? await prepareReview(result, request, job) : {};
       const presented = presentDiff({ ...result, safe, review }, inputs, publisher);
-      const renderedDiff = await requireLivePlan(presented, selection, job);
+      const renderedDiff = await requireLivePlan(presented, request, job);
       const mergeApprovesPlan = cluster.onMerge === "sync" && !isBranchApproval(cluster);
       if (!mergeApprovesPlan || !isPlanComment) return renderedDiff;
 
@@ -255,7 +256,8 @@ async function openDiffs(selection: Selection, job: Job) {
       return addReceipt(renderedDiff, selection.target, jobs, review.forecast?.writeIds);
     } catch (error) {
       repository.signal.throwIfAborted();
-      return presentFailure(await explainFailure(error, selection.target, job), publisher, cluster.name);
+      const failure = presentFailure(await explainFailure(error, selection.target, job), publisher, cluster.name);
+      return connector.hasTalosconfig && selection.target.trusted ? asLivePlan(failure) : failure;
     }
   };
 }

@@ -75,10 +75,10 @@ export async function publishDiff(
     // `compute` may have ended without calling `onStarted`.
     startCheckOnce();
     if (await needsComment(diff, publication, publisher)) await publisher.comment(places.comment, diff.comment);
-    const isLive = diff.kind === "planned" && diff.result.safe.mode === "live";
-    await finishCheck(isLive ? { ...diff.check, externalId: livePlanId } : diff.check);
+    await finishCheck(diff.check);
 
     const { check } = places;
+    const isLive = diff.check.externalId === livePlanId;
     const isWaiting = diff.check.conclusion === "action_required";
     if (!check || !(isLive || isWaiting)) return diff;
 

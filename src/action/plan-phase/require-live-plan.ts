@@ -10,18 +10,23 @@
 import { copyCheckResult, readCheckRuns } from "../../adapters/github/check-run.ts";
 import type { GitHub, GitHubCallOptions } from "../../adapters/github/connect-github.ts";
 import { readWorkflows } from "../../adapters/github/read-workflow.ts";
+import type { Cluster } from "../../desired/cluster/cluster.ts";
+import { ignoreUserError } from "../../shared/errors.ts";
+import { planCheckName } from "../job/diff-names.ts";
 import type { Job } from "../job/open-job.ts";
 import type { JobRepository, Selection } from "../job/repository.ts";
 import type { ClusterDiff } from "./present-diff.ts";
 
-/** The external ID of a finished check run that shows a live plan. */
+type DiffRequest = Selection & { readonly cluster: Cluster };
+
+/** The external ID of a finished check run that shows a live plan, or why planning with the nodes has failed. */
 export const livePlanId = "live-plan";
 
 const missingTitle = "The live plan is missing. Comment /talos diff to get it";
 const missingNotice = `> [!IMPORTANT]
-> The live plan is missing, so this check can't pass yet. It normally arrives shortly after you open or update a pull request. If it doesn't, comment \`/talos diff\` on the pull request.
+> The live plan is missing, so this check can't pass yet. It normally arrives shortly after you open or update a pull request. If it doesn't, make sure that the runner can reach the nodes, and comment \`/talos diff\` on the pull request.
 >
-> The diff below only compares Git revisions, and not the nodes.
+> The nodes weren't compared for the result below.
 
 `;
 
@@ -31,25 +36,61 @@ export async function listLiveDiffs(sha: string, { filesAt, signal }: JobReposit
 }
 
 /**
- * Makes the check of a branch's offline diff wait for the live plan, if one is due. Returns other diffs as they are.
+ * Marks a diff's check as a live plan, or makes it wait for one if one is due.
  *
- * A fork gets no live plan, and neither does a branch before the default branch has settings.
- * @throws UserError if the workflows can't be read
+ * @throws UserError if the workflows or the check runs can't be read
  */
 export async function requireLivePlan(
   diff: ClusterDiff,
-  { target, isDetected }: Selection,
+  request: DiffRequest,
   { repository }: Job,
 ): Promise<ClusterDiff> {
-  const { check } = diff;
-  if (diff.kind !== "planned" || diff.result.safe.mode === "live" || check.conclusion === "failure") return diff;
-  if (!target.trusted || isDetected || target.sha === target.settingsSha) return diff;
+  if (diff.kind !== "planned") return diff;
 
-  const clusters = await listLiveDiffs(target.settingsSha, repository);
-  if (!clusters.includes(undefined) && !clusters.includes(diff.result.safe.cluster)) return diff;
+  const { mode, nodes } = diff.result.safe;
+  // A machine in maintenance mode has answered. Its first config has to be merged before it can be installed.
+  const hasAnswer = nodes.some((node) => node.kind !== "unreachable" || node.reason === "maintenance");
+  if (mode === "live" && hasAnswer) return asLivePlan(diff);
+
+  const { check } = diff;
+  if (check.conclusion === "failure" || !mayGetLivePlan(request)) return diff;
+
+  const isDue =
+    mode === "live" ? await hasWaitingCheck(request, repository) : await isLivePlanDue(diff, request, repository);
+  if (!isDue) return diff;
 
   const summary = missingNotice + check.summary;
   return { ...diff, check: { ...check, conclusion: "action_required", title: missingTitle, summary } };
+}
+
+/** Marks a diff as the result that the waiting checks get. */
+export function asLivePlan(diff: ClusterDiff): ClusterDiff {
+  return { ...diff, check: { ...diff.check, externalId: livePlanId } };
+}
+
+/** Only a pull request from one of our branches gets a live plan, once the default branch has settings. */
+function mayGetLivePlan({ target, isDetected }: DiffRequest): boolean {
+  return target.trusted && !isDetected && !target.isQueued && target.sha !== target.settingsSha;
+}
+
+/** Checks that the cluster has live diffs, and that the offline diff doesn't rule out a change to it. */
+async function isLivePlanDue(
+  { drift, check }: ClusterDiff,
+  { cluster, target }: DiffRequest,
+  repository: JobRepository,
+) {
+  // The offline diff of a stacked pull request leaves out the changes of its base branch.
+  const isUnaffected = drift === "clean" && check.conclusion === "success" && target.otherBase === undefined;
+  if (isUnaffected) return false;
+
+  const clusters = await listLiveDiffs(target.settingsSha, repository);
+  return clusters.includes(undefined) || clusters.includes(cluster.name);
+}
+
+/** A live diff that has reached no node can't tell whether the change affects the cluster, so the offline diff decides. */
+async function hasWaitingCheck({ cluster, target }: DiffRequest, { github, signal }: JobRepository) {
+  const checks = await readCheckRuns(github, { name: planCheckName(cluster.name), sha: target.sha }, { signal });
+  return checks.some(({ conclusion }) => conclusion === "action_required");
 }
 
 /**
@@ -70,6 +111,7 @@ export async function settleWaitingChecks(
 
   // An App can only update its own check runs.
   const waiting = checks.filter(({ conclusion, app }) => conclusion === "action_required" && app?.id === live.app?.id);
-  for (const { id } of waiting) await copyCheckResult(github, live, id, options);
+  // A check that can't be updated keeps saying how to get a newer one.
+  for (const { id } of waiting) await copyCheckResult(github, live, id, options).catch(ignoreUserError);
   return true;
 }

@@ -151,7 +151,8 @@ function taskOf(job: Fields): string {
 }
 
 function postsPlanCheck(job: Fields): boolean {
-  return /^plan (auto|plan|sync)$/.test(taskOf(job)) && String(inputsOf(job)["check"]) !== "false";
+  const { check, nodes = "all" } = inputsOf(job);
+  return /^plan (auto|plan|sync)$/.test(taskOf(job)) && String(check) !== "false" && nodes === "all";
 }
 
 function clusterOf(job: Fields): string | undefined {
