@@ -9,7 +9,8 @@ import type { ClusterObservation } from "./observation.ts";
  * The names of the nodes in the settings stay visible.
  */
 export function createNameRedactor(observation: ClusterObservation, redactor: Redactor): <Data>(data: Data) => Data {
-  const secretNames = [...new Set(liveNames(observation))].filter((name) => redactor.liveText(name) !== name);
+  const names = new Set([...liveNames(observation), ...redactor.secretHostnames]);
+  const secretNames = [...names].filter((name) => redactor.liveText(name) !== name);
   if (secretNames.length === 0) return (data) => data;
 
   const nodeNames = new Set(observation.nodes.map(({ node }) => node.name));
@@ -18,8 +19,8 @@ export function createNameRedactor(observation: ClusterObservation, redactor: Re
     // A single word is a key, a state or a code, such as `node` or `node_not_ready`, even if a pod has the same name.
     if (/^[a-z_]+$/i.test(text)) return text;
 
-    const names = findNames(text).filter(({ value }) => !nodeNames.has(value));
-    return names.reduceRight(
+    const found = findNames(text).filter(({ value }) => !nodeNames.has(value));
+    return found.reduceRight(
       (rest, { start, end, value }) => rest.slice(0, start) + redactor.liveText(value) + rest.slice(end),
       text,
     );

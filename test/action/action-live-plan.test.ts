@@ -81,6 +81,17 @@ describe.concurrent("with live diffs", () => {
     expect(await conclude({ change: (text) => `# A comment\n${text}` })).toEqual(["success", "neutral"]);
   });
 
+  it("a live diff that reaches no node doesn't pass after one that has failed", async () => {
+    const { runs, run, from, issue, cluster, conclusions } = await startBranch();
+    const talosconfig = cluster.talosconfig.replace(/(127\.\d+\.\d+\.\d+):\d+/g, "$1:1");
+    await runs.pull();
+    await run(workflowRunEvent(from, issue), { environment: { AKEYLESS_ACCESS_KEY: "wrong-key-123456" } });
+
+    await run(workflowRunEvent(from, issue), { inputs: { talosconfig } });
+
+    expect(conclusions()).toEqual(["failure", "failure", "failure"]);
+  });
+
   it("an older live plan doesn't hide that the latest one has failed", async () => {
     const { runs, run, from, issue, conclusions } = await startBranch();
     await runs.live();

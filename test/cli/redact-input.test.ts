@@ -202,6 +202,7 @@ describe("redact", () => {
     ["    password: walnut lantern\n    [", "    password: <secret>\n    [\n"],
     ['log {"password":"walnut lantern","a":"b"}', 'log {"password":"<secret>","a":"b"}\n'],
     ['  ~ password = "walnut" -> "lantern"\n[', "  ~ password = <secret>\n[\n"],
+    ["12:00:00Z   password: ***\n[", "12:00:00Z   password: <secret>\n[\n"],
     ["a : b\npassword : walnut\n[", "a : b\npassword : <secret>\n[\n"],
     ['{"files":[{"content":"walnut","path":"/a"}]}', "files:\n    - content: <secret>\n      path: /a\n"],
     ["spec:\n  environment: [A=walnut]", "spec:\n    environment:\n        - <secret>\n"],

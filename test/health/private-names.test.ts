@@ -104,6 +104,21 @@ describe("names from a secret store", () => {
     expect(text).toMatch(/<secret> +[0-9a-f]{16}|<secret> \([0-9a-f]+\)/);
   });
 
+  it("are hidden if the operation itself gives a node its hostname", async () => {
+    const { cluster, root, edit, run } = await startCluster();
+    const store = join(root, "..", "secrets.json");
+    await editFile(store, (text) =>
+      text.replace('{"talos":{', `{"talos":{${JSON.stringify({ ...secrets, NEW: "plum" }).slice(1, -1)},`),
+    );
+    await edit("kubernetes/talos/nodes/gpu-1.yaml.j2", "hostname: gpu-1", "hostname: ak://talos/NEW");
+    await edit(".github/talos-chatops.yaml", "object.metadata.namespace == 'kube-system'", "true");
+
+    const text = await run("apply gpu-1 --yes --allow identity");
+    expect(cluster.node("gpu-1").machine.hostname).toBe("gpu-1");
+    expect(text + (await run("history"))).not.toMatch(anySecret);
+    expect(text).toContain("from gpu-1 to <secret>");
+  });
+
   it("are hidden if the talosconfig can't read the configs", async () => {
     const { cluster, run, root } = await startCluster();
     await saveTalosconfig(root, cluster.createTalosconfig({ roles: ["os:reader"] }));

@@ -56,7 +56,7 @@ export async function requireLivePlan(
   if (check.conclusion === "failure" || !mayGetLivePlan(request)) return diff;
 
   const isDue =
-    mode === "live" ? await hasWaitingCheck(request, repository) : await isLivePlanDue(diff, request, repository);
+    mode === "live" ? !(await hasPassedBefore(request, repository)) : await isLivePlanDue(diff, request, repository);
   if (!isDue) return diff;
 
   const summary = missingNotice + check.summary;
@@ -88,9 +88,9 @@ async function isLivePlanDue(
 }
 
 /** A live diff that has reached no node can't tell whether the change affects the cluster, so the offline diff decides. */
-async function hasWaitingCheck({ cluster, target }: DiffRequest, { github, signal }: JobRepository) {
+async function hasPassedBefore({ cluster, target }: DiffRequest, { github, signal }: JobRepository) {
   const checks = await readCheckRuns(github, { name: planCheckName(cluster.name), sha: target.sha }, { signal });
-  return checks.some(({ conclusion }) => conclusion === "action_required");
+  return checks.some(({ conclusion }) => conclusion === "success");
 }
 
 /**

@@ -12,7 +12,7 @@ const quotes = String.raw`["'\\]{0,16}`;
 /** What separates a key from its value in YAML, JSON or HCL, also inside a quoted string. */
 const separator = String.raw`${quotes}[ \t]{0,40}[:=][ \t]{0,40}`;
 /** The rest of a line whose value starts on the next line: an anchor, a comment, or only marks such as `|` and `^M$`. */
-const blockStart = String.raw`(?:&\S{1,100}[ \t]{0,40})?(?:#|(?:[|>]\d|\^M|[^\w"'\r\n]){0,300}$)`;
+const blockStart = String.raw`(?:&\S{1,100}[ \t]{0,40})?(?:#|(?:[|>]\d|\^M|[^\w"'*\r\n]){0,300}$)`;
 /** Rules out the `cluster:` in "cannot join the cluster: network: timeout". */
 const notInSentence = String.raw`(?<![a-z] )\b`;
 

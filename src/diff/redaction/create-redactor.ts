@@ -37,6 +37,8 @@ export interface Redactor {
   learnValue(value: string): void;
   /** Learns private hostnames, addresses and object names. A short name or a plain word is only hidden in live text. */
   learnNames(names: readonly string[]): void;
+  /** The hostnames among the learned secrets, which a node may only get during an operation. */
+  readonly secretHostnames: ReadonlySet<string>;
   /** Marks a random-looking token, such as a digest or a pod name, as public. Learned secrets stay redacted. */
   allow(token: string): void;
   /** Redacts learned secrets that aren't visible, in any encoding, and anything that looks like a secret. */
@@ -93,6 +95,7 @@ export function createRedactor({ hidesLiveOnlyText = false, onVisible }: Redacto
     learnProposed: (config) => learnProposed(config, secrets),
     learnValue: (value) => secrets.addSecret(value, "secret"),
     learnNames: (names) => secrets.addNames(names),
+    secretHostnames: secrets.hostnames,
     allow: (token) => secrets.addPublic(token),
     text,
     liveText: (live) => withoutUrlQueries(secrets.forLive.replace(live, "text")),

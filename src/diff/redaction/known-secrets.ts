@@ -63,6 +63,8 @@ export class KnownSecrets implements Scrubber {
   private readonly kindByValue = new Map<string, PlaceholderKind>();
   /** `key=value` for each secret that is too short or too common to redact everywhere. */
   private readonly shortSecrets = new Set<string>();
+  /** The hostnames that came from a reference, without their domains. */
+  readonly hostnames = new Set<string>();
   private readonly names = new Set<string>();
   private findNames = createNameFinder([]);
   private readonly publicTokens = new Set<string>();
@@ -115,6 +117,15 @@ export class KnownSecrets implements Scrubber {
       for (const form of [name, name.toLowerCase()]) this.addSecret(form, "secret", { isWord });
     }
     this.findNames = createNameFinder(this.names);
+  }
+
+  /** Redacts a resolved hostname like a name, unless Git has it. Talos and Kubernetes show it without its domain. */
+  addHostname(value: string): void {
+    const [hostname = ""] = value.split(".");
+    const isInGit = this.sources.visibleTexts.has(hostname) || this.sources.occursInTrustedText(hostname);
+    if (isInGit || this.hostnames.has(hostname)) return;
+    this.hostnames.add(hostname);
+    this.addNames([hostname]);
   }
 
   /** Redacts a value of six or more characters everywhere, even if it is a plain word or number. */

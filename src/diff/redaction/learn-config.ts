@@ -70,6 +70,7 @@ function learnSecret(value: string, place: Place, secrets: KnownSecrets): void {
   const isWord = place.class === undefined && /^[A-Za-z]{0,11}$/.test(value);
   secrets.addSecret(value, placeholderKind(place), { key: place.key, isWord });
   for (const credential of urlSecrets(value)) secrets.addSuspect(credential);
+  if (place.key === "hostname") secrets.addHostname(value);
 }
 
 function learnPlainValue(node: ScalarNode, place: Place, secrets: KnownSecrets): void {
