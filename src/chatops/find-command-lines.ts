@@ -3,6 +3,8 @@
  * runs. Anyone can comment, so every step here must take linear time.
  */
 
+import { unwrapAbort } from "./unwrap-abort.ts";
+
 export interface CommentCommands {
   /** The commands that come before any other text, with ASCII spaces and dashes. */
   readonly lines: readonly string[];
@@ -44,7 +46,7 @@ function splitLines(comment: string): readonly string[] {
   const isOwnComment = comment.startsWith("<!-- talos-chatops ");
   if (isOwnComment || !/\/talos/i.test(comment)) return [];
 
-  const text = plainSpaces(comment).replace(/\r\n?/g, "\n");
+  const text = unwrapAbort(plainSpaces(comment).replace(/\r\n?/g, "\n"));
   const lines = text.replace(/\n\s*\n/g, "\n\n").split("\n", maxLines);
   const commandInHtml = /^ {0,3}(<div>|<p>)?\/talos/i;
   return lines.flatMap((line) => (commandInHtml.test(line) ? splitAtHtml(line) : line)).slice(0, maxLines);

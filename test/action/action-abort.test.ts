@@ -69,6 +69,7 @@ async function startJob(ownerType = "Organization") {
 
 const wait = () => undefined;
 const later = "2099-01-01T00:00:00Z";
+const edited = { editedAt: later, updatedAt: later };
 const times = <T>(count: number, make: (index: number) => T) =>
   Array.from({ length: count }, (_, index) => make(index));
 
@@ -80,7 +81,7 @@ test.each([
   { name: "ignores another cluster", body: "/talos abort --cluster lab", asked: [] },
   { name: "ignores a cluster with a similar name", body: "/talos abort --cluster main-lab", asked: [] },
   { name: "passes on an abort after another command", body: "/talos status\n/talos abort", asked: ["acme"] },
-  { name: "passes on an edited comment", edit: { editedAt: later, updatedAt: later }, asked: ["acme"] },
+  { name: "passes on an edited comment", edit: edited, asked: ["acme"] },
   {
     name: "passes on an abort below an added reason",
     body: "No\n/talos abort",
@@ -88,7 +89,34 @@ test.each([
     asked: ["acme"],
   },
   { name: "ignores an edited quote", body: "No\n> /talos abort", edit: { updatedAt: later }, asked: [] },
-  { name: "ignores an edited abort from before the run", afterMs: -5000, edit: { updatedAt: later }, asked: [] },
+  {
+    name: "ignores an abort from before the run that is hidden later",
+    afterMs: -5000,
+    edit: { updatedAt: later },
+    asked: [],
+  },
+  { name: "passes on an older comment that is edited into an abort", afterMs: -99_000, edit: edited, asked: ["acme"] },
+  {
+    name: "ignores a stranger's older comment that is edited",
+    author: "mallory",
+    afterMs: -99_000,
+    edit: edited,
+    asked: [],
+  },
+  {
+    name: "ignores an abort further down in an older comment",
+    body: "No\n/talos abort",
+    afterMs: -99_000,
+    edit: edited,
+    asked: [],
+  },
+  {
+    name: "ignores an edit from before the run",
+    afterMs: -99_000,
+    edit: { editedAt: "2020-01-01T00:00:00Z", updatedAt: later },
+    asked: [],
+  },
+  { name: "passes on a formatted abort", body: "@talos-chatops `/talos abort`", asked: ["acme"] },
   { name: "passes on a capitalized abort with a reason", body: "/talos Abort wrong version\nSorry", asked: ["acme"] },
   { name: "passes on an abort for this cluster", body: "/talos abort --cluster main", asked: ["acme"] },
   { name: "ignores another cluster on the next line", body: "/talos abort\n--cluster lab", asked: [] },

@@ -167,6 +167,38 @@ describe("findCommandLines()", () => {
     expect(findAbortLines(`/talos ${text}`, { isEdited: false })).toEqual([]),
   );
 
+  it.each([
+    ...[
+      "`/talos abort`",
+      "``/talos abort``",
+      "`` /talos abort ``",
+      "```/talos abort```",
+      "```text\n/talos abort\n```\n",
+    ],
+    ...["**/talos abort**", "*/talos abort*", "__/talos abort__", "**`/talos abort`**", "<code>/talos abort</code>"],
+    ...["@talos-chatops /talos abort", "@talos-chatops[bot], `/talos cancel`", "**@bob @acme/ops: /Talos Abort!**"],
+    ...["`/talos abort` please", "`/talos abort`, wrong node", "@bot /talos abort this is the wrong version"],
+    ...["\r\n`/talos abort`\r\n\r\nSorry", "**/talos abort** (pods are crashing)", "@bot\u00a0/talos abort"],
+  ])("reads the formatted %j as an abort", (comment) => expect(findCommandLines(comment)).toEqual(["/talos abort"]));
+
+  it.each([
+    ...["> `/talos abort`", "> To stop it, comment `/talos abort`.", "- `/talos abort`", "    `/talos abort`"],
+    ...[
+      "`/talos abort` stops the rollout",
+      "`/talos abort` would be safer",
+      "**/talos abort** didn't work",
+      "`/talos abort`?",
+    ],
+    ...["@bob `/talos abort` is the way out", "@bob you can use /talos abort", "Should we `/talos abort`"],
+    ...["Use this:\n```\n/talos abort\n```", "```\n/talos abort\n```\nis the command", "~~/talos abort~~"],
+    ...["`/talos aborted`", "`/talos sync`", "**/talos sync**", "@bot /talos sync", "```\n/talos sync\n```"],
+  ])("finds nothing in %j", (comment) => expect(scanComment(comment)).toBeUndefined());
+
+  it.each(["`/talos abort --cluster my_lab`", "@bot **/talos abort** --cluster my_lab"])(
+    "keeps the cluster of the formatted %j",
+    (comment) => expect(findCommandLines(comment)).toEqual(["/talos abort --cluster my_lab"]),
+  );
+
   it.each(["`abort --cluster lab`", "*abort* --cluster lab", "abort `--cluster lab`"])(
     "keeps the cluster of %j",
     (text) => expect(findCommandLines(`/talos ${text}`)).toEqual(["/talos abort --cluster lab"]),

@@ -48,16 +48,16 @@ describe("followComments()", () => {
     expect(received).toEqual([abort]);
   });
 
-  it("ignores the comments that were created up to the start, even if they change later", async () => {
+  it("passes on an older comment only if it changes after the start", async () => {
     const { world, post, read, received } = await startFollowing();
-    const old = post(-60, "Before the start");
-    post(0, "At the start");
+    const old = post(-60, "Changed");
+    post(-60, "Unchanged");
     post(1, abort);
     world.hideComment(old);
 
     await read();
 
-    expect(received).toEqual([abort]);
+    expect(received.toSorted()).toEqual([abort, "Changed"]);
   });
 
   it.each([
