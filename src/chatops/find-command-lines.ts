@@ -3,7 +3,7 @@
  * runs. Anyone can comment, so every step here must take linear time.
  */
 
-import { unwrapAbort } from "./unwrap-abort.ts";
+import { readFormattedAbort, withoutFormatting } from "./read-formatted-abort.ts";
 
 export interface CommentCommands {
   /** The commands that come before any other text, with ASCII spaces and dashes. */
@@ -46,7 +46,7 @@ function splitLines(comment: string): readonly string[] {
   const isOwnComment = comment.startsWith("<!-- talos-chatops ");
   if (isOwnComment || !/\/talos/i.test(comment)) return [];
 
-  const text = unwrapAbort(plainSpaces(comment).replace(/\r\n?/g, "\n"));
+  const text = plainSpaces(comment).replace(/\r\n?/g, "\n");
   const lines = text.replace(/\n\s*\n/g, "\n\n").split("\n", maxLines);
   const commandInHtml = /^ {0,3}(<div>|<p>)?\/talos/i;
   return lines.flatMap((line) => (commandInHtml.test(line) ? splitAtHtml(line) : line)).slice(0, maxLines);
@@ -58,8 +58,16 @@ function splitAtHtml(line: string): readonly string[] {
   return text.split(/<\/?(?:br|div|p) ?\/?>/i).filter((part) => part.trim() !== "");
 }
 
+interface LeadingCommands {
+  readonly commands: readonly string[];
+  readonly rest: readonly string[];
+}
+
 /** Reads commands up to the first other text, and returns them with the remaining lines. */
-function takeCommands(lines: readonly string[]) {
+function takeCommands(lines: readonly string[]): LeadingCommands {
+  const abort = takeFormattedAbort(lines);
+  if (abort !== undefined) return abort;
+
   const commands: string[] = [];
   for (const [index, line] of lines.entries()) {
     if (line.trim() === "") continue;
@@ -71,6 +79,25 @@ function takeCommands(lines: readonly string[]) {
     commands.push(toCommand(line, lines.slice(index + 1)));
   }
   return { commands, rest: [] };
+}
+
+/** Reads a formatted abort that comes before any other text. No command runs after it, as it may be in open markup. */
+function takeFormattedAbort(lines: readonly string[]): LeadingCommands | undefined {
+  const isFence = (line = "") => /^ {0,3}(`{3,}|~{3,})\w*\s*$/.test(line);
+  const index = lines.findIndex((line) => !isFence(line) && withoutFormatting(line) !== "");
+  const [line = "", ...below] = lines.slice(index);
+
+  const isInBlock = lines.slice(0, index).some(isFence);
+  const isPlain = index === lines.findIndex((text) => text.trim() !== "") && abortStart.test(line.trim());
+  if (isPlain || (isInBlock && !isFence(below[0]))) return undefined;
+
+  const abort = toFormattedAbort(line, below);
+  return abort === undefined ? undefined : { commands: [abort], rest: isInBlock ? below.slice(1) : below };
+}
+
+function toFormattedAbort(line: string, below: readonly string[] = []): string | undefined {
+  const text = readFormattedAbort(line)?.replace(/ +/g, " ").trim();
+  return text !== undefined && abortStart.test(text) ? toCommand(text, below) : undefined;
 }
 
 /**
@@ -85,7 +112,9 @@ function toCommand(line: string, below: readonly string[] = []): string {
   // A reason can mention a cluster too, so the flag doesn't count after other words.
   const nextLine = plainDashes(below.find((text) => text.trim() !== "")?.slice(0, 300) ?? "");
   const [, cluster] =
-    /^\S+\s+[`"*]?\w+[`"*]?\s+(?:--force\s+)?(?:`(?=[^ =]+[ =][^ ]+$))?--cluster[ =]+\W?([\w.-]*\w)/.exec(command) ??
+    /^\S+\s+[`"*]?\w+[`"*]?\s+(?:--force\s+)?(?:`(?=[^ =]+[ =][^ ]+$))?--cluster[ =]+\W?([\w.-]*\w)/.exec(
+      command.replaceAll("**", ""),
+    ) ??
     /^[^\w>]*--cluster[ =]+\W?([\w.-]*\w)\W*$/.exec(withoutMarkup(nextLine)) ??
     [];
   const stop = isAbort ? "/talos abort" : command;
@@ -128,7 +157,8 @@ function findMisplaced(lines: readonly string[]): string | undefined {
 
     const [ownText = ""] = line.replace(/`[^`]+`/g, "code").split(quoteOrCodeStart, 1);
     const command = [line, ...splitAtHtml(ownText)].find((part) => commandStart.test(part));
-    if (command !== undefined) return toCommand(command);
+    const misplaced = command === undefined ? toFormattedAbort(line) : toCommand(command);
+    if (misplaced !== undefined) return misplaced;
     blockEnd = endOfOpenBlock(line);
   }
   return undefined;

@@ -104,11 +104,11 @@ test.each([
     asked: [],
   },
   {
-    name: "ignores an abort further down in an older comment",
-    body: "No\n/talos abort",
+    name: "passes on an abort that is added below the command",
+    body: "/talos sync\n\nEdit: wrong!\n`/talos abort`",
     afterMs: -99_000,
     edit: edited,
-    asked: [],
+    asked: ["acme"],
   },
   {
     name: "ignores an edit from before the run",

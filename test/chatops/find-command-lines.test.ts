@@ -179,6 +179,15 @@ describe("findCommandLines()", () => {
     ...["@talos-chatops /talos abort", "@talos-chatops[bot], `/talos cancel`", "**@bob @acme/ops: /Talos Abort!**"],
     ...["`/talos abort` please", "`/talos abort`, wrong node", "@bot /talos abort this is the wrong version"],
     ...["\r\n`/talos abort`\r\n\r\nSorry", "**/talos abort** (pods are crashing)", "@bot\u00a0/talos abort"],
+    ...["`/talos abort` pods are crashing", "@bot /talos abort looks wrong", "`/talos abort` - why is m1 down?"],
+    ...["/talos **abort**", "/talos _abort_", "**/talos** abort", "@bot /talos `abort`", "@bot please /talos abort"],
+    ...["@bot\n`/talos abort`", "~~/talos sync~~\n/talos abort", "~~/talos sync~~ /talos abort", "“/talos abort”"],
+    ...["```\n/talos abort\n```\n\nSent from my iPhone", "<p><code>/talos abort</code></p>"],
+    ...[
+      "`/talos abort<br>/talos reset w1`",
+      "<code>/talos abort\n/talos sync\n\n</code>",
+      "```/talos abort\n/talos sync\n```",
+    ],
   ])("reads the formatted %j as an abort", (comment) => expect(findCommandLines(comment)).toEqual(["/talos abort"]));
 
   it.each([
@@ -190,13 +199,23 @@ describe("findCommandLines()", () => {
       "`/talos abort`?",
     ],
     ...["@bob `/talos abort` is the way out", "@bob you can use /talos abort", "Should we `/talos abort`"],
-    ...["Use this:\n```\n/talos abort\n```", "```\n/talos abort\n```\nis the command", "~~/talos abort~~"],
+    ...["Use this:\n```\n/talos abort\n```", "```\n/talos abort\n/talos sync\n```", "~~/talos abort~~"],
     ...["`/talos aborted`", "`/talos sync`", "**/talos sync**", "@bot /talos sync", "```\n/talos sync\n```"],
+    ...["`/talos abort`: stops the rollout", "`/talos abort` really stops it", "`/talos abort`'s reply is odd"],
+    ...["@bob `/talos abort` in case it hangs", "`/talos abort`? Or wait.", "`/talos abort --help`"],
   ])("finds nothing in %j", (comment) => expect(scanComment(comment)).toBeUndefined());
 
-  it.each(["`/talos abort --cluster my_lab`", "@bot **/talos abort** --cluster my_lab"])(
-    "keeps the cluster of the formatted %j",
-    (comment) => expect(findCommandLines(comment)).toEqual(["/talos abort --cluster my_lab"]),
+  it("tells the author of a formatted abort below other text", () => {
+    expect(scanComment("> A hint\n\n`/talos abort`")).toEqual({ lines: [], misplaced: "/talos abort" });
+  });
+
+  it.each([
+    "`/talos abort --cluster my_lab`",
+    "`/talos abort`, --cluster my_lab",
+    "/talos abort --cluster **my_lab**",
+    "@bot **/talos abort** --cluster my_lab",
+  ])("keeps the cluster of the formatted %j", (comment) =>
+    expect(findCommandLines(comment)).toEqual(["/talos abort --cluster my_lab"]),
   );
 
   it.each(["`abort --cluster lab`", "*abort* --cluster lab", "abort `--cluster lab`"])(

@@ -87,10 +87,11 @@ async function isLivePlanDue(
   return clusters.includes(undefined) || clusters.includes(cluster.name);
 }
 
-/** A live diff that has reached no node can't tell whether the change affects the cluster, so the offline diff decides. */
+/** A live diff that has reached no node can't tell whether the change affects the cluster, so the previous check decides. */
 async function hasPassedBefore({ cluster, target }: DiffRequest, { github, signal }: JobRepository) {
   const checks = await readCheckRuns(github, { name: planCheckName(cluster.name), sha: target.sha }, { signal });
-  return checks.some(({ conclusion }) => conclusion === "success");
+  const latest = checks.toSorted((a, b) => b.id - a.id).find(({ status }) => status === "completed");
+  return latest?.conclusion === "success" || latest?.conclusion === "neutral";
 }
 
 /**

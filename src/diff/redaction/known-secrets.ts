@@ -121,9 +121,11 @@ export class KnownSecrets implements Scrubber {
 
   /** Redacts a resolved hostname like a name, unless Git has it. Talos and Kubernetes show it without its domain. */
   addHostname(value: string): void {
-    const [hostname = ""] = value.split(".");
-    const isInGit = this.sources.visibleTexts.has(hostname) || this.sources.occursInTrustedText(hostname);
-    if (isInGit || this.hostnames.has(hostname)) return;
+    const hostname = /^[\d.]+$/.test(value) ? value : value.replace(/\..*/s, "");
+    if (this.hostnames.has(hostname) || this.sources.visibleTexts.has(hostname)) return;
+
+    const find = createNameFinder([hostname]);
+    if ([...this.sources.trustedTexts].some((text) => text.includes(hostname) && find(text).length > 0)) return;
     this.hostnames.add(hostname);
     this.addNames([hostname]);
   }

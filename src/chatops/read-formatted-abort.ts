@@ -1,0 +1,43 @@
+/**
+ * Recognizes an abort that is formatted, as it is in our own hints. Other commands only run as plain text.
+ *
+ * A mistaken abort costs a `continue`, but a lost one can reboot every node. So any reason may follow the abort, unless
+ * it reads like a sentence about aborting.
+ */
+
+/** Limits the search, because anyone can comment. */
+const maxLength = 500;
+
+/** Struck-through text, and the marks for code, bold, italics and paragraphs. */
+const markup = /~~.*?~~|[`*“”]|(?<!\w)_+|_+(?!\w)|<\/?(?:code|b|strong|em|i|kbd|p|div)>/gi;
+const mentions = /^(?:\s*@[\w/[\]-]+[,:]?)*\s*(?:please,? +)?/i;
+/** A quote, a list item or an indented code block holds someone else's text, or an example. */
+const foreignText = /^(?:\s*(?:>|[-+*] )| {4}|\t)/;
+
+const describingVerbs = "stops|aborts|cancels|ends|finishes|works|fails|means|leaves|lets|takes|seems|waits|makes";
+const otherVerbs =
+  "is|was|does|did|has|had|will|won|would|can|cannot|could|should|may|might|must|stopped|worked|failed";
+/** What follows the command in "`/talos abort` stops the rollout", "`/talos abort` if it hangs" or a question. */
+const sentence = new RegExp(
+  [
+    String.raw`^(?:['’]s|\s*\?)`,
+    String.raw`^\s*[:—–-]?\s+(?:(?:[a-z]+ly|just|also|always|never|still) +)?(?:${describingVerbs})\b`,
+    String.raw`^\s+(?:${otherVerbs})(?:n?['’]t)?\b`,
+    String.raw`^\s+(?:if|when|in case|on a)\b`,
+  ].join("|"),
+  "i",
+);
+
+/** Returns a line without its formatting and leading mentions. */
+export function withoutFormatting(line: string): string {
+  return line.slice(0, maxLength).replace(markup, "").replace(mentions, "").trim();
+}
+
+/** Returns the abort that a line holds as plain text, with its flags and reason. */
+export function readFormattedAbort(line: string): string | undefined {
+  if (foreignText.test(line)) return undefined;
+
+  const [, command, flag = "", rest = ""] =
+    /^(\/talos +(?:abort|cancel))\b(?:[,:]? +(--cluster[ =]+\S+))?(.*)/i.exec(withoutFormatting(line)) ?? [];
+  return command === undefined || sentence.test(rest) ? undefined : `${command} ${flag} ${rest}`;
+}
