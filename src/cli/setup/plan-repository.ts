@@ -69,7 +69,7 @@ async function planForks(call: CommandCall, { remote }: SetupState): Steps {
 
   const step = {
     title: 'Enable "Require approval for all external contributors"',
-    details: ["The Compose runner refuses jobs from forks. For other runners, see docs/guides/runners.md."],
+    details: ["Jobs from forks can use your runner, unless it refuses them as the Compose runner does."],
     manual: "Open Settings, Actions, General.",
   };
   if (remote === undefined || policy?.kind !== "found") return [step];
