@@ -45,6 +45,31 @@ var require_node_fs = __commonJS({
 // src/action/screen-comment.ts
 var import_node_fs = __toESM(require_node_fs(), 1);
 
+// src/chatops/read-formatted-abort.ts
+var maxLength = 500;
+var markup = /~~.*?~~|[`*\u201c\u201d]|(?<!\w)_+|_+(?!\w)|<\/?(?:code|b|strong|em|i|kbd|p|div)>/gi;
+var mentions = /^(?:\s*@[\w/[\]-]+[,:]?)*\s*(?:please,? +)?/i;
+var foreignText = /^(?:\s*(?:>|[-+*] )| {4}|\t)/;
+var describingVerbs = "stops|aborts|cancels|ends|finishes|works|fails|means|leaves|lets|takes|seems|waits|makes";
+var otherVerbs = "is|was|does|did|has|had|will|won|would|can|cannot|could|should|may|might|must|stopped|worked|failed";
+var sentence = new RegExp(
+  [
+    String.raw`^(?:['\u2019]s|\s*\?)`,
+    String.raw`^\s*[:\u2014\u2013-]?\s+(?:(?:[a-z]+ly|just|also|always|never|still) +)?(?:${describingVerbs})\b`,
+    String.raw`^\s+(?:${otherVerbs})(?:n?['\u2019]t)?\b`,
+    String.raw`^\s+(?:if|when|in case|on a)\b`
+  ].join("|"),
+  "i"
+);
+function withoutFormatting(line) {
+  return line.slice(0, maxLength).replace(markup, "").replace(mentions, "").trim();
+}
+function readFormattedAbort(line) {
+  if (foreignText.test(line)) return void 0;
+  const [, command, flag = "", rest = ""] = /^(\/talos +(?:abort|cancel))\b(?:[,:]? +(--cluster[ =]+\S+))?(.*)/i.exec(withoutFormatting(line)) ?? [];
+  return command === void 0 || sentence.test(rest) ? void 0 : `${command} ${flag} ${rest}`;
+}
+
 // src/chatops/find-command-lines.ts
 var maxCommands = 10;
 var maxLines = 2e3;
@@ -68,6 +93,8 @@ function splitAtHtml(line) {
   return text.split(/<\/?(?:br|div|p) ?\/?>/i).filter((part) => part.trim() !== "");
 }
 function takeCommands(lines) {
+  const abort = takeFormattedAbort(lines);
+  if (abort !== void 0) return abort;
   const commands = [];
   for (const [index, line] of lines.entries()) {
     if (line.trim() === "") continue;
@@ -78,12 +105,28 @@ function takeCommands(lines) {
   }
   return { commands, rest: [] };
 }
+function takeFormattedAbort(lines) {
+  const isFence = (line2 = "") => /^ {0,3}(`{3,}|~{3,})\w*\s*$/.test(line2);
+  const index = lines.findIndex((line2) => !isFence(line2) && withoutFormatting(line2) !== "");
+  const [line = "", ...below] = lines.slice(index);
+  const isInBlock = lines.slice(0, index).some(isFence);
+  const isPlain = index === lines.findIndex((text) => text.trim() !== "") && abortStart.test(line.trim());
+  if (isPlain || isInBlock && !isFence(below[0])) return void 0;
+  const abort = toFormattedAbort(line, below);
+  return abort === void 0 ? void 0 : { commands: [abort], rest: isInBlock ? below.slice(1) : below };
+}
+function toFormattedAbort(line, below = []) {
+  const text = readFormattedAbort(line)?.replace(/ +/g, " ").trim();
+  return text !== void 0 && abortStart.test(text) ? toCommand(text, below) : void 0;
+}
 function toCommand(line, below = []) {
   const command = plainDashes(line.trim().replace(/^\/talos/i, "/talos"));
   const isAbort = abortStart.test(command);
   if (!isAbort && !/^\/talos\s+reject\b/.test(command)) return [command, ...findStrayText(below)].join("\n");
   const nextLine = plainDashes(below.find((text) => text.trim() !== "")?.slice(0, 300) ?? "");
-  const [, cluster] = /^\S+\s+[`"*]?\w+[`"*]?\s+(?:--force\s+)?(?:`(?=[^ =]+[ =][^ ]+$))?--cluster[ =]+\W?([\w.-]*\w)/.exec(command) ?? /^[^\w>]*--cluster[ =]+\W?([\w.-]*\w)\W*$/.exec(withoutMarkup(nextLine)) ?? [];
+  const [, cluster] = /^\S+\s+[`"*]?\w+[`"*]?\s+(?:--force\s+)?(?:`(?=[^ =]+[ =][^ ]+$))?--cluster[ =]+\W?([\w.-]*\w)/.exec(
+    command.replaceAll("**", "")
+  ) ?? /^[^\w>]*--cluster[ =]+\W?([\w.-]*\w)\W*$/.exec(withoutMarkup(nextLine)) ?? [];
   const stop = isAbort ? "/talos abort" : command;
   return cluster === void 0 || stop.includes("--cluster") ? stop : `${stop} --cluster ${cluster}`;
 }
@@ -111,7 +154,8 @@ function findMisplaced(lines) {
     if (originalMessageStart.test(line)) return void 0;
     const [ownText = ""] = line.replace(/`[^`]+`/g, "code").split(quoteOrCodeStart, 1);
     const command = [line, ...splitAtHtml(ownText)].find((part) => commandStart.test(part));
-    if (command !== void 0) return toCommand(command);
+    const misplaced = command === void 0 ? toFormattedAbort(line) : toCommand(command);
+    if (misplaced !== void 0) return misplaced;
     blockEnd = endOfOpenBlock(line);
   }
   return void 0;

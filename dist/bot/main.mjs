@@ -2848,9 +2848,9 @@ function logText(text2) {
 function singleLine(text2) {
   return text2.replace(/\s+/g, " ").trim();
 }
-function cutText(text2, maxLength2) {
-  if (text2.length <= maxLength2) return text2;
-  return `${text2.slice(0, maxLength2).toWellFormed()} \u2026 (${text2.length - maxLength2} more characters)`;
+function cutText(text2, maxLength3) {
+  if (text2.length <= maxLength3) return text2;
+  return `${text2.slice(0, maxLength3).toWellFormed()} \u2026 (${text2.length - maxLength3} more characters)`;
 }
 function firstFew(items, max) {
   return items.length > max + 1 ? items.slice(0, max) : items;
@@ -2863,18 +2863,18 @@ function underlineWord(line, { offset, length }) {
   const start = offset > excerptLength.total - excerptLength.before ? offset - excerptLength.before : 0;
   const excerpt = line.slice(start, start + excerptLength.total);
   const before = `${start > 0 ? "\u2026" : ""}${visibleOnOneLine(line.slice(start, offset))}`;
-  const word = visibleOnOneLine(line.slice(offset, Math.min(offset + length, start + excerptLength.total)));
+  const word2 = visibleOnOneLine(line.slice(offset, Math.min(offset + length, start + excerptLength.total)));
   const after = visibleOnOneLine(excerpt.slice(offset + length - start));
   const ellipsis = start + excerptLength.total < line.length ? "\u2026" : "";
-  const mark2 = " ".repeat([...before].length) + "^".repeat(Math.max(1, [...word].length));
-  return [`${before}${word}${after}${ellipsis}`.trimEnd(), mark2].join("\n");
+  const mark2 = " ".repeat([...before].length) + "^".repeat(Math.max(1, [...word2].length));
+  return [`${before}${word2}${after}${ellipsis}`.trimEnd(), mark2].join("\n");
 }
 function visibleOnOneLine(text2) {
   return visibleText(text2).replace(/[\n\t]/g, " ");
 }
-function shorten(text2, maxLength2) {
+function shorten(text2, maxLength3) {
   const line = singleLine(visibleText(text2));
-  return line.length <= maxLength2 ? line : `${line.slice(0, maxLength2 - 1).toWellFormed()}\u2026`;
+  return line.length <= maxLength3 ? line : `${line.slice(0, maxLength3 - 1).toWellFormed()}\u2026`;
 }
 var invisibleCharacters, excerptLength;
 var init_plain_text = __esm({
@@ -4007,8 +4007,8 @@ var init_consents = __esm({
 });
 
 // src/shared/nearest-name.ts
-function nearestName(word, candidates) {
-  const typed = word.toLowerCase();
+function nearestName(word2, candidates) {
+  const typed = word2.toLowerCase();
   const limit2 = Math.max(1, Math.floor(typed.length / 3));
   let nearest;
   let shortest = limit2 + 1;
@@ -4076,114 +4076,114 @@ var init_parsed_command = __esm({
 });
 
 // src/chatops/read-value.ts
-function readFlagValue(word, value) {
+function readFlagValue(word2, value) {
   if (value.kind === "switch") return value.sets;
-  if (value.kind !== "choice") return valueReaders[value.kind](word);
-  if (value.choices.includes(word.text)) return word.text;
-  const nearest = nearestName(word.text, value.choices);
-  throw new ParseError("value_invalid", `The value must be one of ${value.choices.join(", ")}`, word, { nearest });
+  if (value.kind !== "choice") return valueReaders[value.kind](word2);
+  if (value.choices.includes(word2.text)) return word2.text;
+  const nearest = nearestName(word2.text, value.choices);
+  throw new ParseError("value_invalid", `The value must be one of ${value.choices.join(", ")}`, word2, { nearest });
 }
-function readCluster(word) {
-  if (clusterNamePattern.test(word.text)) return word.text;
-  return throwInvalid(word, "This isn't a cluster name");
+function readCluster(word2) {
+  if (clusterNamePattern.test(word2.text)) return word2.text;
+  return throwInvalid(word2, "This isn't a cluster name");
 }
-function readSelector(word) {
-  if (nodeSelector.test(word.text)) return word.text;
-  return throwInvalid(word, "This isn't a node selector", selectorHint);
+function readSelector(word2) {
+  if (nodeSelector.test(word2.text)) return word2.text;
+  return throwInvalid(word2, "This isn't a node selector", selectorHint);
 }
-function readSelectors(word) {
-  return [...new Set(word.text.split(","))].map((text2) => readSelector({ ...word, text: text2 }));
+function readSelectors(word2) {
+  return [...new Set(word2.text.split(","))].map((text2) => readSelector({ ...word2, text: text2 }));
 }
-function readNode(word) {
-  const { text: text2 } = word;
+function readNode(word2) {
+  const { text: text2 } = word2;
   const isGroup2 = groups.has(text2.slice(text2.indexOf("/") + 1)) || /[*?,]/.test(text2);
-  if (isGroup2) throwInvalid(word, "This command takes one node", "Use one command per node, with the node's name.");
-  return nodeNamePattern.test(text2) ? text2 : throwInvalid(word, "This isn't a node name");
+  if (isGroup2) throwInvalid(word2, "This command takes one node", "Use one command per node, with the node's name.");
+  return nodeNamePattern.test(text2) ? text2 : throwInvalid(word2, "This isn't a node name");
 }
-function readLabelSelector(word) {
-  if (labelSelector.test(word.text)) return [word.text];
+function readLabelSelector(word2) {
+  if (labelSelector.test(word2.text)) return [word2.text];
   return throwInvalid(
-    word,
+    word2,
     "This isn't a label selector",
     "Write it as app=postgres, or as cnpg.io/cluster for any value."
   );
 }
-function readPlan(word) {
-  if (/^[0-9a-f]{32}$/i.test(word.text)) return word.text.toLowerCase();
+function readPlan(word2) {
+  if (/^[0-9a-f]{32}$/i.test(word2.text)) return word2.text.toLowerCase();
   return throwInvalid(
-    word,
+    word2,
     "This isn't an approval ID",
     "Copy all 32 characters of the ID from the plan's job summary."
   );
 }
-function readSnapshot(word) {
-  if (/^[\w./][\w./:+-]{0,500}$/.test(word.text)) return word.text;
+function readSnapshot(word2) {
+  if (/^[\w./][\w./:+-]{0,500}$/.test(word2.text)) return word2.text;
   return throwInvalid(
-    word,
+    word2,
     "This isn't a snapshot",
     "Use a name from `etcd snapshots`, latest, or a path without spaces."
   );
 }
-function readVersion(word) {
-  const plain = versionPattern.exec(word.text)?.[1];
-  return plain ? `v${plain}` : throwInvalid(word, "This isn't a version", "Write the full version, such as v1.13.9.");
+function readVersion(word2) {
+  const plain = versionPattern.exec(word2.text)?.[1];
+  return plain ? `v${plain}` : throwInvalid(word2, "This isn't a version", "Write the full version, such as v1.13.9.");
 }
-function readImage(word) {
-  const { text: text2 } = word;
+function readImage(word2) {
+  const { text: text2 } = word2;
   const hint = "Write it as registry/path:tag or registry/path@sha256:\u2026.";
-  if (text2.length > 512 || !imagePattern.test(text2)) throwInvalid(word, "This isn't an image reference", hint);
+  if (text2.length > 512 || !imagePattern.test(text2)) throwInvalid(word2, "This isn't an image reference", hint);
   const isPinned = /[:@]/.test(text2.slice(text2.lastIndexOf("/") + 1));
-  return isPinned ? text2 : throwInvalid(word, "The image has neither a tag nor a digest", hint);
+  return isPinned ? text2 : throwInvalid(word2, "The image has neither a tag nor a digest", hint);
 }
-function readSeconds(word) {
-  if (!/^(?:\d{1,6}[smh])+$/.test(word.text))
-    throwInvalid(word, "This isn't a duration", "Write it as 90s, 5m or 1h30m.");
-  const parts = [...word.text.matchAll(/(?<!\d)(\d+)([smh])/g)];
+function readSeconds(word2) {
+  if (!/^(?:\d{1,6}[smh])+$/.test(word2.text))
+    throwInvalid(word2, "This isn't a duration", "Write it as 90s, 5m or 1h30m.");
+  const parts = [...word2.text.matchAll(/(?<!\d)(\d+)([smh])/g)];
   const seconds = parts.reduce((sum, [, amount, unit = ""]) => sum + Number(amount) * (unitSeconds[unit] ?? 0), 0);
   if (seconds >= 1 && seconds <= 24 * 3600) return seconds;
-  return throwInvalid(word, "The duration must be between 1s and 24h");
+  return throwInvalid(word2, "The duration must be between 1s and 24h");
 }
-function readPartitions(word) {
-  const labels = word.text.split(",").filter((label) => label !== "");
-  if (labels.length === 0) throwInvalid(word, "The partition list is empty", "Write it as STATE,EPHEMERAL.");
+function readPartitions(word2) {
+  const labels = word2.text.split(",").filter((label) => label !== "");
+  if (labels.length === 0) throwInvalid(word2, "The partition list is empty", "Write it as STATE,EPHEMERAL.");
   const wrong = labels.find((label) => !systemPartitions.includes(label) && !volumeLabel.test(label));
   if (wrong === void 0) return [...new Set(labels)];
   const message = `Partitions are ${systemPartitions.join(", ")}, and volumes such as u-<name>`;
-  throw new ParseError("value_invalid", message, word, { nearest: nearestName(wrong, systemPartitions) });
+  throw new ParseError("value_invalid", message, word2, { nearest: nearestName(wrong, systemPartitions) });
 }
-function readHours(word) {
-  const isValid = /^[1-9]\d*$/.test(word.text) && Number(word.text) <= maxHours;
-  return isValid ? Number(word.text) : throwInvalid(word, `The hours must be a whole number from 1 to ${maxHours}`);
+function readHours(word2) {
+  const isValid = /^[1-9]\d*$/.test(word2.text) && Number(word2.text) <= maxHours;
+  return isValid ? Number(word2.text) : throwInvalid(word2, `The hours must be a whole number from 1 to ${maxHours}`);
 }
-function readRoles(word) {
-  const roles2 = [...new Set(word.text.split(","))];
+function readRoles(word2) {
+  const roles2 = [...new Set(word2.text.split(","))];
   const wrong = roles2.find((role2) => !talosRoles.includes(role2));
   if (wrong === void 0) return roles2;
   const nearest = nearestName(wrong, talosRoles);
-  throw new ParseError("value_invalid", "This isn't a Talos role", word, {
+  throw new ParseError("value_invalid", "This isn't a Talos role", word2, {
     nearest,
     hint: `Use ${talosRoles.join(", ")}.`
   });
 }
-function readRisks(word) {
-  const risks3 = [...new Set(word.text.split(","))].sort();
+function readRisks(word2) {
+  const risks3 = [...new Set(word2.text.split(","))].sort();
   const wrong = risks3.find((risk) => !isConsentName(risk));
   if (wrong === void 0) return risks3.filter(isConsentName);
   const validRisks = Object.keys(consentReasons);
-  throw new ParseError("value_invalid", "This isn't a risk that you can allow", word, {
+  throw new ParseError("value_invalid", "This isn't a risk that you can allow", word2, {
     nearest: nearestName(wrong, validRisks),
     hint: `Use ${validRisks.join(", ")}.`
   });
 }
-function readText(word) {
-  const { text: text2 } = word;
-  if (text2.trim() === "") throwInvalid(word, "The text is empty");
-  if (text2.length > maxTextLength) throwInvalid(word, `The text is longer than ${maxTextLength} characters`);
-  if (/[\p{Cc}\p{Cf}\p{Cs}\u2028\u2029]/u.test(text2)) throwInvalid(word, "The text contains control characters");
+function readText(word2) {
+  const { text: text2 } = word2;
+  if (text2.trim() === "") throwInvalid(word2, "The text is empty");
+  if (text2.length > maxTextLength) throwInvalid(word2, `The text is longer than ${maxTextLength} characters`);
+  if (/[\p{Cc}\p{Cf}\p{Cs}\u2028\u2029]/u.test(text2)) throwInvalid(word2, "The text contains control characters");
   return text2;
 }
-function throwInvalid(word, message, hint) {
-  throw new ParseError("value_invalid", message, word, { hint });
+function throwInvalid(word2, message, hint) {
+  throw new ParseError("value_invalid", message, word2, { hint });
 }
 var valueReaders, clusterPart, clusterNamePattern, nodeNamePattern, nodeSelector, selectorHint, groups, requirement, labelSelector, versionPattern, registry2, pathSegment, tag, digest, imagePattern, unitSeconds, systemPartitions, volumeLabel, maxHours, talosRoles, maxTextLength;
 var init_read_value = __esm({
@@ -10721,9 +10721,9 @@ var init_lexer = __esm({
         }
       }
       *parseQuotedScalar() {
-        const quote2 = this.charAt(0);
-        let end2 = this.buffer.indexOf(quote2, this.pos + 1);
-        if (quote2 === "'") {
+        const quote3 = this.charAt(0);
+        let end2 = this.buffer.indexOf(quote3, this.pos + 1);
+        if (quote3 === "'") {
           while (end2 !== -1 && this.buffer[end2 + 1] === "'")
             end2 = this.buffer.indexOf("'", end2 + 2);
         } else {
@@ -15994,13 +15994,13 @@ var init_parser2 = __esm({
           }
         }
       }
-      readSingleQuotedString(delimiter, prefix2) {
+      readSingleQuotedString(delimiter2, prefix2) {
         const { input, length, pos: start } = this;
         let ch;
         let pos = this.pos + 1;
         while (pos < length && (ch = input[pos])) {
           switch (ch) {
-            case delimiter:
+            case delimiter2:
               const rawStart = start + 1;
               const rawValue = input.slice(rawStart, pos);
               this.pos = ++pos;
@@ -16025,14 +16025,14 @@ var init_parser2 = __esm({
           input
         });
       }
-      readTripleQuotedString(delimiter, prefix2) {
+      readTripleQuotedString(delimiter2, prefix2) {
         const { input, length, pos: start } = this;
         let ch;
         let pos = this.pos + 3;
         while (pos < length && (ch = input[pos])) {
           switch (ch) {
-            case delimiter:
-              if (input[pos + 1] === delimiter && input[pos + 2] === delimiter) {
+            case delimiter2:
+              if (input[pos + 1] === delimiter2 && input[pos + 2] === delimiter2) {
                 const rawStart = start + 3;
                 const rawValue = input.slice(rawStart, pos);
                 this.pos = pos + 3;
@@ -18077,7 +18077,7 @@ var require_sonic_boom = __commonJS({
       if (!(this instanceof SonicBoom)) {
         return new SonicBoom(opts);
       }
-      let { fd, dest, minLength, maxLength: maxLength2, maxWrite, periodicFlush, sync, append: append2 = true, mkdir: mkdir2, retryEAGAIN, fsync, contentMode, mode } = opts || {};
+      let { fd, dest, minLength, maxLength: maxLength3, maxWrite, periodicFlush, sync, append: append2 = true, mkdir: mkdir2, retryEAGAIN, fsync, contentMode, mode } = opts || {};
       fd = fd || dest;
       this._len = 0;
       this.fd = -1;
@@ -18092,7 +18092,7 @@ var require_sonic_boom = __commonJS({
       this.file = null;
       this.destroyed = false;
       this.minLength = minLength || 0;
-      this.maxLength = maxLength2 || 0;
+      this.maxLength = maxLength3 || 0;
       this.maxWrite = maxWrite || MAX_WRITE;
       this._periodicFlush = periodicFlush || 0;
       this._periodicFlushTimer = void 0;
@@ -22432,7 +22432,7 @@ var require_sonic_boom2 = __commonJS({
       if (!(this instanceof SonicBoom)) {
         return new SonicBoom(opts);
       }
-      let { fd, dest, minLength, maxLength: maxLength2, maxWrite, periodicFlush, sync, append: append2 = true, mkdir: mkdir2, retryEAGAIN, maxWriteRetries, fsync, contentMode, mode } = opts || {};
+      let { fd, dest, minLength, maxLength: maxLength3, maxWrite, periodicFlush, sync, append: append2 = true, mkdir: mkdir2, retryEAGAIN, maxWriteRetries, fsync, contentMode, mode } = opts || {};
       fd = fd || dest;
       this._len = 0;
       this.fd = -1;
@@ -22451,7 +22451,7 @@ var require_sonic_boom2 = __commonJS({
       this.file = null;
       this.destroyed = false;
       this.minLength = minLength || 0;
-      this.maxLength = maxLength2 || 0;
+      this.maxLength = maxLength3 || 0;
       this.maxWrite = maxWrite || MAX_WRITE;
       this._periodicFlush = periodicFlush || 0;
       this._periodicFlushTimer = void 0;
@@ -23191,16 +23191,16 @@ var require_split_property_key = __commonJS({
     module2.exports = splitPropertyKey;
     function splitPropertyKey(key) {
       const result = [];
-      let backslash = false;
+      let backslash2 = false;
       let segment = "";
       for (let i = 0; i < key.length; i++) {
         const c = key.charAt(i);
         if (c === "\\") {
-          backslash = true;
+          backslash2 = true;
           continue;
         }
-        if (backslash) {
-          backslash = false;
+        if (backslash2) {
+          backslash2 = false;
           segment += c;
           continue;
         }
@@ -34004,6 +34004,54 @@ var init_limit_writes = __esm({
   }
 });
 
+// src/adapters/github/read-body.ts
+async function readBody({ body }) {
+  const parts = [];
+  const position = { isInString: false, length: 0, isCut: false, escapeBytes: 0 };
+  let isList;
+  for await (const chunk of body ?? []) {
+    isList ??= chunk[0] === openingBracket;
+    if (position.isCut && isInsideString(chunk)) position.escapeBytes = 0;
+    else parts.push(isList ? shorten2(chunk, position) : chunk);
+  }
+  return Buffer.concat(parts);
+}
+function isInsideString({ buffer, byteOffset, length }) {
+  const bytes = Buffer.from(buffer, byteOffset, length);
+  return length > 0 && !bytes.includes(quote2) && bytes.at(-1) !== backslash;
+}
+function shorten2(chunk, position) {
+  let { isInString, length, isCut, escapeBytes } = position;
+  let kept2 = 0;
+  for (let index = 0; index < chunk.length; index++) {
+    const byte = chunk[index] ?? 0;
+    if (escapeBytes > 0) {
+      escapeBytes = byte === letterU ? 4 : escapeBytes - 1;
+    } else if (byte === quote2) {
+      isInString = !isInString;
+      isCut = false;
+      length = 0;
+    } else if (isInString) {
+      isCut ||= length >= maxStringBytes && startsCharacter(byte);
+      if (byte === backslash) escapeBytes = 1;
+    }
+    if (isCut) continue;
+    chunk[kept2++] = byte;
+    length++;
+  }
+  Object.assign(position, { isInString, length, isCut, escapeBytes });
+  return new Uint8Array(chunk.subarray(0, kept2));
+}
+var maxStringBytes, quote2, backslash, openingBracket, letterU, startsCharacter;
+var init_read_body = __esm({
+  "src/adapters/github/read-body.ts"() {
+    "use strict";
+    maxStringBytes = 3 * 65536;
+    [quote2, backslash, openingBracket, letterU] = [34, 92, 91, 117];
+    startsCharacter = (byte) => byte >> 6 !== 2;
+  }
+});
+
 // src/adapters/github/create-client.ts
 function fetchWithin(timeoutMs) {
   return async (input, init2) => {
@@ -34011,8 +34059,9 @@ function fetchWithin(timeoutMs) {
     const signal = init2?.signal ? AbortSignal.any([init2.signal, deadline]) : deadline;
     try {
       const response = await fetch(input, { ...init2, signal });
-      requireApiResponse(response, new Uint8Array(await response.clone().arrayBuffer()));
-      return response;
+      const body = await readBody(response);
+      requireApiResponse(response, body);
+      return Object.defineProperty(new Response(response.body && body, response), "url", { value: response.url });
     } catch (error) {
       if (init2?.signal?.aborted) throw abortError();
       throw error;
@@ -34031,6 +34080,7 @@ var init_create_client = __esm({
     init_describe_request();
     init_github_error();
     init_limit_writes();
+    init_read_body();
     init_require_api_response();
     Client = Octokit2.plugin(retry, throttling);
     abortError = () => new DOMException("The request was aborted", "AbortError");
@@ -39024,7 +39074,7 @@ var package_default = {
     ".dockerignore",
     "deploy/Dockerfile",
     "deploy/compose/*.yaml",
-    "deploy/compose/start-runner.sh",
+    "deploy/compose/*.sh",
     "src/cli/setup/workflows/templates"
   ],
   dependencies: {
@@ -39034,6 +39084,7 @@ var package_default = {
     "@bufbuild/protobuf": "2.17.0",
     "@connectrpc/connect": "2.2.0",
     "@connectrpc/connect-node": "2.2.0",
+    "@exodus/bytes": "1.16.0",
     "@humanwhocodes/momoa": "3.3.15",
     "@marcbachmann/cel-js": "8.0.0",
     "@noble/ciphers": "2.4.0",
@@ -39533,9 +39584,9 @@ async function hasCallsToSpare(github, options2, reservedShare = 0.5) {
   const { core, graphql: graphql3 } = response?.data.resources ?? {};
   return [core, graphql3].every((quota) => quota === void 0 || quota.remaining > quota.limit * reservedShare);
 }
-function callsReserved(hint) {
+function callsReserved() {
   const reason = "half of the hourly API rate limit is used up, and the rest is reserved for known collaborators";
-  return new UserError(`Not run: ${reason}`, { code: "github_failed", hint });
+  return new UserError(`Not run: ${reason}`, { code: "github_failed" });
 }
 var readsPerCheck = 50;
 var singleReads = /* @__PURE__ */ new WeakMap();
@@ -39927,21 +39978,28 @@ var LruObject = class {
 
 // src/adapters/github/comment-pages.ts
 init_github_error();
+var smallPageSize = 10;
 async function listThreadComments(github, { number: number2, since: since2 }, cache, options2) {
   const { rest, repo, onceFound } = await openApi(github, options2);
   const read = (page) => onceFound(() => rest.issues.listComments({ ...repo, issue_number: number2, since: since2, ...page }));
-  const items = [];
-  for await (const page of readCommentPages(github, read, cache)) items.push(...page.items);
-  return items.toSorted((a, b) => a.id - b.id);
+  const list3 = async () => {
+    const items = [];
+    for await (const page of readCommentPages(github, read, cache)) items.push(...page.items);
+    return items.toSorted((a, b) => a.id - b.id);
+  };
+  const { pageSize } = cache;
+  return list3().catch((error) => cache.pageSize === pageSize ? Promise.reject(error) : list3());
 }
-async function* readCommentPages({ commentsPerPage = 100 }, read, { select: select2, pages: pages2 }) {
+async function* readCommentPages({ commentsPerPage = 100 }, read, cache) {
+  const { select: select2, pages: pages2, pageSize = commentsPerPage } = cache;
   for (let index = 0; ; index++) {
     const cached2 = pages2[index];
     const headers = cached2?.etag ? { "if-none-match": cached2.etag } : {};
-    const page = await read({ page: index + 1, per_page: commentsPerPage, headers }).then(
-      ({ data, headers: { etag } }) => ({ items: select2(data), etag, isFull: data.length >= commentsPerPage }),
+    const page = await read({ page: index + 1, per_page: pageSize, headers }).then(
+      ({ data, headers: { etag } }) => ({ items: select2(data), etag, isFull: data.length >= pageSize }),
       (error) => {
         if (cached2 !== void 0 && failureStatus(error) === 304) return cached2;
+        if (!isRefused(error) && pageSize > smallPageSize) Object.assign(cache, { pages: [], pageSize: smallPageSize });
         throw error;
       }
     );
@@ -39997,8 +40055,8 @@ async function listComments(github, thread, options2) {
   const identity2 = await readIdentity(github, options2);
   const select2 = (comments) => comments.flatMap(({ id: id2, body = "", html_url: url3, user: user2 }) => isAuthor(identity2, user2) ? [{ id: id2, body, url: url3 }] : []);
   const threads = once2(pageCache, github, () => /* @__PURE__ */ new Map());
-  const pages2 = once2(threads, `${thread.number} ${thread.since} ${identity2.login}`, () => []);
-  const call = listThreadComments(github, thread, { select: select2, pages: pages2 }, options2);
+  const cache = once2(threads, `${thread.number} ${thread.since} ${identity2.login}`, () => ({ select: select2, pages: [] }));
+  const call = listThreadComments(github, thread, cache, options2);
   return awaitApi(call, "read the comments", "pull-requests: write");
 }
 function markerStart2(key) {
@@ -40064,11 +40122,14 @@ function awaitComment(github, id2, options2) {
   return awaitVisible(github, read, (comment) => comment !== void 0, options2);
 }
 var editQuery = "query ($id: ID!) { node(id: $id) { ... on IssueComment { lastEditedAt } } }";
-async function isOriginalComment(github, { nodeId: id2 }, { signal }) {
+async function isOriginalComment(github, comment, options2) {
+  return await readLastEdit(github, comment, options2) === null;
+}
+async function readLastEdit(github, { nodeId: id2 }, { signal }) {
   const { graphql: graphql3 } = await github.octokit();
   const query2 = () => graphql3(editQuery, { id: id2, request: { signal } });
   const { node: node3 } = await awaitApi(awaitFound(github, query2, { signal }), "check whether the comment was edited");
-  return node3?.lastEditedAt === null;
+  return node3?.lastEditedAt;
 }
 function listRecentComments(github, { keep, ...thread }, options2) {
   const select2 = (comments) => comments.flatMap((comment) => keep(describeComment(comment)) ?? []);
@@ -40467,20 +40528,20 @@ init_nearest_name();
 init_plain_text();
 var groups2 = ["all", "controlplane", "workers"];
 function selectNodes(clusterName, nodes2, selectors) {
-  const words = selectors.flatMap((selector2) => selector2.split(",")).filter((word) => word !== "");
+  const words = selectors.flatMap((selector2) => selector2.split(",")).filter((word2) => word2 !== "");
   if (words.length === 0) {
     throw new UserError("Cannot select nodes: no node was specified", {
       code: "input_invalid",
       hint: "Use node names, all, controlplane or workers."
     });
   }
-  const chosen = new Set(words.flatMap((word) => select(clusterName, nodes2, word)));
+  const chosen = new Set(words.flatMap((word2) => select(clusterName, nodes2, word2)));
   return nodes2.filter((node3) => chosen.has(node3));
 }
-function select(clusterName, nodes2, word) {
-  const slash = word.indexOf("/");
-  if (slash !== -1 && word.slice(0, slash) !== clusterName) throw unknownNodeError(clusterName, nodes2, word);
-  const selector2 = word.slice(slash + 1);
+function select(clusterName, nodes2, word2) {
+  const slash = word2.indexOf("/");
+  if (slash !== -1 && word2.slice(0, slash) !== clusterName) throw unknownNodeError(clusterName, nodes2, word2);
+  const selector2 = word2.slice(slash + 1);
   const found = nodes2.filter(matcher(selector2));
   if (found.length > 0) return found;
   if (isGroup(selector2)) throw emptyGroupError(clusterName, nodes2, selector2);
@@ -41310,6 +41371,37 @@ async function readBranchHead(github, name2, options2) {
   return (await awaitApi(call, "find the default branch", "contents: read")).data.object.sha;
 }
 
+// src/adapters/github/people.ts
+init_github_error();
+function connectPeople(github, { teams = github } = {}) {
+  return {
+    role: (person2, options2) => readRole(github, person2, options2),
+    userId: (login, options2) => findUserId(github, login, options2),
+    // GitHub looks members up by login, which may now belong to another person.
+    isTeamMember: async (team, { id: id2, login }, options2) => await isTeamMember(teams, team, login, options2) && await findUserId(github, login, options2) === id2
+  };
+}
+async function readRole(github, person2, options2) {
+  const { rest, repo } = await openApi(github, options2);
+  const call = rest.repos.getCollaboratorPermissionLevel({ ...repo, username: person2.login });
+  const data = (await awaitApi(call.catch(ignoreStatus(404)), "look up the user's permission"))?.data;
+  if (data?.user?.id !== person2.id) return "none";
+  return roles.find((role2) => role2 === data.role_name) ?? roles.find((role2) => role2 === data.permission) ?? "none";
+}
+async function findUserId(github, username, options2) {
+  const { rest, request: request3 } = await openApi(github, options2);
+  const call = rest.users.getByUsername({ username, request: request3 }).catch(ignoreStatus(404));
+  return (await awaitApi(call, `look up the user ${username}`))?.data.id;
+}
+async function isTeamMember(github, team, username, options2) {
+  const { rest, request: request3 } = await openApi(github, options2);
+  const [org = "", slug = ""] = team.split("/");
+  const call = rest.teams.getMembershipForUserInOrg({ org, team_slug: slug, username, request: request3 });
+  const response = await awaitApi(call.catch(ignoreStatus(404)), `look up the members of ${team}`, "members: read");
+  return response?.data.state === "active";
+}
+var roles = ["read", "triage", "write", "maintain", "admin"];
+
 // src/adapters/github/pull-request.ts
 init_github_error();
 async function readPullRequest(github, number2, options2) {
@@ -41394,6 +41486,31 @@ async function readLabelRequest(github, eventId, options2) {
   return { number: issue2.number, author, createdAt, source: { kind: "label", label: label.name } };
 }
 
+// src/chatops/read-formatted-abort.ts
+var maxLength2 = 500;
+var markup = /~~.*?~~|[`*\u201c\u201d]|(?<!\w)_+|_+(?!\w)|<\/?(?:code|b|strong|em|i|kbd|p|div)>/gi;
+var mentions = /^(?:\s*@[\w/[\]-]+[,:]?)*\s*(?:please,? +)?/i;
+var foreignText = /^(?:\s*(?:>|[-+*] )| {4}|\t)/;
+var describingVerbs = "stops|aborts|cancels|ends|finishes|works|fails|means|leaves|lets|takes|seems|waits|makes";
+var otherVerbs = "is|was|does|did|has|had|will|won|would|can|cannot|could|should|may|might|must|stopped|worked|failed";
+var sentence = new RegExp(
+  [
+    String.raw`^(?:['\u2019]s|\s*\?)`,
+    String.raw`^\s*[:\u2014\u2013-]?\s+(?:(?:[a-z]+ly|just|also|always|never|still) +)?(?:${describingVerbs})\b`,
+    String.raw`^\s+(?:${otherVerbs})(?:n?['\u2019]t)?\b`,
+    String.raw`^\s+(?:if|when|in case|on a)\b`
+  ].join("|"),
+  "i"
+);
+function withoutFormatting(line) {
+  return line.slice(0, maxLength2).replace(markup, "").replace(mentions, "").trim();
+}
+function readFormattedAbort(line) {
+  if (foreignText.test(line)) return void 0;
+  const [, command2, flag = "", rest = ""] = /^(\/talos +(?:abort|cancel))\b(?:[,:]? +(--cluster[ =]+\S+))?(.*)/i.exec(withoutFormatting(line)) ?? [];
+  return command2 === void 0 || sentence.test(rest) ? void 0 : `${command2} ${flag} ${rest}`;
+}
+
 // src/chatops/find-command-lines.ts
 var maxCommands = 10;
 var maxLines = 2e3;
@@ -41421,6 +41538,8 @@ function splitAtHtml(line) {
   return text2.split(/<\/?(?:br|div|p) ?\/?>/i).filter((part) => part.trim() !== "");
 }
 function takeCommands(lines) {
+  const abort = takeFormattedAbort(lines);
+  if (abort !== void 0) return abort;
   const commands = [];
   for (const [index, line] of lines.entries()) {
     if (line.trim() === "") continue;
@@ -41431,12 +41550,28 @@ function takeCommands(lines) {
   }
   return { commands, rest: [] };
 }
+function takeFormattedAbort(lines) {
+  const isFence = (line2 = "") => /^ {0,3}(`{3,}|~{3,})\w*\s*$/.test(line2);
+  const index = lines.findIndex((line2) => !isFence(line2) && withoutFormatting(line2) !== "");
+  const [line = "", ...below] = lines.slice(index);
+  const isInBlock = lines.slice(0, index).some(isFence);
+  const isPlain = index === lines.findIndex((text2) => text2.trim() !== "") && abortStart.test(line.trim());
+  if (isPlain || isInBlock && !isFence(below[0])) return void 0;
+  const abort = toFormattedAbort(line, below);
+  return abort === void 0 ? void 0 : { commands: [abort], rest: isInBlock ? below.slice(1) : below };
+}
+function toFormattedAbort(line, below = []) {
+  const text2 = readFormattedAbort(line)?.replace(/ +/g, " ").trim();
+  return text2 !== void 0 && abortStart.test(text2) ? toCommand(text2, below) : void 0;
+}
 function toCommand(line, below = []) {
   const command2 = plainDashes(line.trim().replace(/^\/talos/i, "/talos"));
   const isAbort2 = abortStart.test(command2);
   if (!isAbort2 && !/^\/talos\s+reject\b/.test(command2)) return [command2, ...findStrayText(below)].join("\n");
   const nextLine = plainDashes(below.find((text2) => text2.trim() !== "")?.slice(0, 300) ?? "");
-  const [, cluster3] = /^\S+\s+[`"*]?\w+[`"*]?\s+(?:--force\s+)?(?:`(?=[^ =]+[ =][^ ]+$))?--cluster[ =]+\W?([\w.-]*\w)/.exec(command2) ?? /^[^\w>]*--cluster[ =]+\W?([\w.-]*\w)\W*$/.exec(withoutMarkup(nextLine)) ?? [];
+  const [, cluster3] = /^\S+\s+[`"*]?\w+[`"*]?\s+(?:--force\s+)?(?:`(?=[^ =]+[ =][^ ]+$))?--cluster[ =]+\W?([\w.-]*\w)/.exec(
+    command2.replaceAll("**", "")
+  ) ?? /^[^\w>]*--cluster[ =]+\W?([\w.-]*\w)\W*$/.exec(withoutMarkup(nextLine)) ?? [];
   const stop = isAbort2 ? "/talos abort" : command2;
   return cluster3 === void 0 || stop.includes("--cluster") ? stop : `${stop} --cluster ${cluster3}`;
 }
@@ -41464,7 +41599,8 @@ function findMisplaced(lines) {
     if (originalMessageStart.test(line)) return void 0;
     const [ownText = ""] = line.replace(/`[^`]+`/g, "code").split(quoteOrCodeStart, 1);
     const command2 = [line, ...splitAtHtml(ownText)].find((part) => commandStart.test(part));
-    if (command2 !== void 0) return toCommand(command2);
+    const misplaced = command2 === void 0 ? toFormattedAbort(line) : toCommand(command2);
+    if (misplaced !== void 0) return misplaced;
     blockEnd = endOfOpenBlock(line);
   }
   return void 0;
@@ -41570,8 +41706,8 @@ function fallbackOf({ value }) {
 // src/chatops/guess-command.ts
 init_nearest_name();
 var maxEdits = 2;
-function guessCommand(word, commands) {
-  const typed = word.toLowerCase();
+function guessCommand(word2, commands) {
+  const typed = word2.toLowerCase();
   const isPlausible = (name2) => name2.startsWith(typed) || isTypoOf(typed, name2) || spellsSubcommand(typed, name2);
   const candidates = commands.flatMap(
     (command2) => [command2.name, ...command2.aliases ?? []].filter(isPlausible).map((name2) => ({ name: name2, impact: impactOf(command2) }))
@@ -41610,14 +41746,14 @@ function partitionWords(command2, words) {
   const args = [];
   const commits = [];
   const rest = [...words];
-  for (let word = rest.shift(); word !== void 0; word = rest.shift()) {
-    if (!isFlag(word)) {
-      const isCommit2 = !word.quoted && word.text.startsWith("@");
-      if (isCommit2) commits.push(word);
-      else args.push(word);
+  for (let word2 = rest.shift(); word2 !== void 0; word2 = rest.shift()) {
+    if (!isFlag(word2)) {
+      const isCommit2 = !word2.quoted && word2.text.startsWith("@");
+      if (isCommit2) commits.push(word2);
+      else args.push(word2);
       continue;
     }
-    const flag = takeFlag(word, rest, flagsOf(command2));
+    const flag = takeFlag(word2, rest, flagsOf(command2));
     const isRepeated = flags.some(({ spec }) => spec === flag.spec);
     if (isRepeated && !isRepeatable(flag.spec)) throw new ParseError("flag_repeated", "Duplicate flag", flag.name);
     flags.push(flag);
@@ -41627,16 +41763,16 @@ function partitionWords(command2, words) {
 function isFlag({ text: text2, quoted }) {
   return !quoted && text2.startsWith("-");
 }
-function takeFlag(word, rest, specs) {
-  const { text: text2, offset, length } = word;
+function takeFlag(word2, rest, specs) {
+  const { text: text2, offset, length } = word2;
   const equalsIndex = text2.indexOf("=");
   const typed = (equalsIndex === -1 ? text2 : text2.slice(0, equalsIndex)).replace(/^-+/, "");
   const name2 = { offset, length: equalsIndex === -1 ? length : equalsIndex };
   const spec = specs.find((flag) => flag.name === typed);
   if (spec === void 0 || !text2.startsWith("--")) throw unknownFlag(typed, name2, specs);
   if (spec.value.kind === "switch") {
-    if (equalsIndex !== -1) throw new ParseError("value_invalid", `--${spec.name} takes no value`, word);
-    return { spec, name: name2, value: word };
+    if (equalsIndex !== -1) throw new ParseError("value_invalid", `--${spec.name} takes no value`, word2);
+    return { spec, name: name2, value: word2 };
   }
   const valueStart = equalsIndex + 1;
   const inline = { text: text2.slice(valueStart), offset: offset + valueStart, length: length - valueStart };
@@ -41697,9 +41833,9 @@ function splitWords(line) {
   const words = [];
   const token2 = /\S+/g;
   for (let match = token2.exec(line); match !== null; match = token2.exec(line)) {
-    const word = readWord(line, match[0], match.index);
-    words.push(word);
-    token2.lastIndex = word.offset + word.length;
+    const word2 = readWord(line, match[0], match.index);
+    words.push(word2);
+    token2.lastIndex = word2.offset + word2.length;
   }
   return words;
 }
@@ -41771,12 +41907,12 @@ function translateRecipe([name2 = "", ...rest]) {
   if (recipe === void 0) return void 0;
   const [commandName, ...recipeFlags] = recipe;
   const nodePlaceholder = first === "" || first.startsWith("-") ? ["<node>"] : [];
-  const userWords = rest.filter((word) => !(isInsecure && word === "--insecure"));
-  const hasOwnMode = userWords.some((word) => word.startsWith("--mode"));
+  const userWords = rest.filter((word2) => !(isInsecure && word2 === "--insecure"));
+  const hasOwnMode = userWords.some((word2) => word2.startsWith("--mode"));
   return command(commandName, ...nodePlaceholder, ...userWords, ...hasOwnMode ? [] : recipeFlags);
 }
 function translateStages(words) {
-  const firstFlag = words.findIndex((word) => /^[-@]/.test(word));
+  const firstFlag = words.findIndex((word2) => /^[-@]/.test(word2));
   const stages = firstFlag === -1 ? words : words.slice(0, firstFlag);
   const [hint] = stages.flatMap((stage) => appRecipes.get(stage) ?? []);
   if (hint !== void 0) return { kind: "none", hint };
@@ -41823,7 +41959,7 @@ function readCommand(all) {
 function adviseOnRecipe(words) {
   const translation = translateRecipe(words);
   if (translation?.kind !== "command") return translation?.hint;
-  const line = translation.words.map((word) => /\s/.test(word) ? JSON.stringify(word) : word).join(" ");
+  const line = translation.words.map((word2) => /\s/.test(word2) ? JSON.stringify(word2) : word2).join(" ");
   return `Run \`${line}\`.`;
 }
 function justRecipeError(first, second, hint) {
@@ -41856,15 +41992,15 @@ function readFields(spec, words, nameSpan) {
   const span = flags.find((flag) => flag.spec.field === "confirm")?.value ?? selectors[0] ?? nameSpan;
   return checkConfirmation(command2, selectors, span);
 }
-function readCommit({ name: name2, usesCommit }, [word, second]) {
-  if (word === void 0) return {};
+function readCommit({ name: name2, usesCommit }, [word2, second]) {
+  if (word2 === void 0) return {};
   if (!usesCommit)
-    throw new ParseError("argument_surplus", `${name2} doesn't accept a commit`, word, { hint: "Remove it." });
+    throw new ParseError("argument_surplus", `${name2} doesn't accept a commit`, word2, { hint: "Remove it." });
   if (second !== void 0) throw new ParseError("argument_surplus", "A command takes only one commit", second);
-  if (/^@[0-9a-f]{7,64}$/i.test(word.text)) return { commit: word.text.slice(1).toLowerCase() };
-  if (/^@plan-[0-9a-f]{12}$/.test(word.text)) return { planId: word.text.slice("@plan-".length) };
+  if (/^@[0-9a-f]{7,64}$/i.test(word2.text)) return { commit: word2.text.slice(1).toLowerCase() };
+  if (/^@plan-[0-9a-f]{12}$/.test(word2.text)) return { planId: word2.text.slice("@plan-".length) };
   const hint = "Write @ and at least 7 characters of the SHA, such as @3f9a1c2.";
-  throw new ParseError("value_invalid", "This isn't a commit SHA", word, { hint });
+  throw new ParseError("value_invalid", "This isn't a commit SHA", word2, { hint });
 }
 function requireOneCluster({ risk }, { cluster: cluster3 }, selectors) {
   if (risk === "read" && cluster3 === void 0) return;
@@ -41914,17 +42050,17 @@ function readArguments({ args: [spec], name: name2 }, all, nameSpan) {
   const selectors = spec.kind === "node" ? [{ selector: value, ...spanOf(first) }] : [];
   return { fields: { [spec.field]: value }, selectors };
 }
-function splitAtCommas(word) {
-  return [...word.text.matchAll(/[^,]+/g)].map(
-    ({ 0: text2, index }) => word.quoted ? { ...word, text: text2 } : { ...word, text: text2, offset: word.offset + index, length: text2.length }
+function splitAtCommas(word2) {
+  return [...word2.text.matchAll(/[^,]+/g)].map(
+    ({ 0: text2, index }) => word2.quoted ? { ...word2, text: text2 } : { ...word2, text: text2, offset: word2.offset + index, length: text2.length }
   );
 }
 function readSelectors2({ field: field2 }, words) {
-  const unique2 = new Map(words.map((word) => [word.text, { selector: valueReaders.nodes(word), ...spanOf(word) }]));
+  const unique2 = new Map(words.map((word2) => [word2.text, { selector: valueReaders.nodes(word2), ...spanOf(word2) }]));
   return { fields: { [field2]: [...unique2.keys()] }, selectors: [...unique2.values()] };
 }
 function readStages(words) {
-  const named = words.flatMap(splitAtCommas).map((word) => readFlagValue(word, { kind: "choice", choices: stageNames }));
+  const named = words.flatMap(splitAtCommas).map((word2) => readFlagValue(word2, { kind: "choice", choices: stageNames }));
   return stageNames.filter((stage) => named.includes(stage));
 }
 function readTopic(words, span) {
@@ -41940,8 +42076,8 @@ function missingArgumentError(name2, { kind, description }, span) {
     hint: `Specify ${what}: ${description}.`
   });
 }
-function surplusArgumentError(message, word) {
-  return new ParseError("argument_surplus", message, word, { hint: "Put text with spaces in quotes." });
+function surplusArgumentError(message, word2) {
+  return new ParseError("argument_surplus", message, word2, { hint: "Put text with spaces in quotes." });
 }
 
 // src/chatops/parse-label.ts
@@ -42040,6 +42176,15 @@ function parseRequest({ source }) {
   }
   const parsed = parseLabel(source.label);
   return parsed === void 0 ? [] : [{ text: source.label, parsed }];
+}
+
+// src/shared/without-url-queries.ts
+var delimiter = "(?:[?#;]|%3[BF]|%23)";
+var queryStart = String.raw`(${delimiter})(?<=[/>](?:(?!${delimiter})\S)*${delimiter})`;
+var queryText = String.raw`[^\s"]*[^\s"'\x60\\)\],.:;]`;
+var urlQuery = new RegExp(queryStart + queryText, "gi");
+function withoutUrlQueries(text2) {
+  return text2.replace(urlQuery, "$1<omitted>");
 }
 
 // src/diff/redaction/encoded-forms.ts
@@ -44479,6 +44624,26 @@ function valueKey(text2, { path: path5 }) {
   return JSON.stringify([path5, text2]);
 }
 
+// src/diff/redaction/create-name-finder.ts
+var word = /[a-z0-9]+/g;
+var toAsciiLowerCase = (text2) => text2.replace(/[A-Z]+/g, (letters) => letters.toLowerCase());
+function createNameFinder(names2) {
+  const longestFirst = [...names2].map(toAsciiLowerCase).toSorted((a, b) => b.length - a.length);
+  const byFirstWord = Map.groupBy(longestFirst, (name2) => name2.match(word)?.[0]);
+  if (byFirstWord.size === 0) return () => [];
+  return (text2) => {
+    const lower = toAsciiLowerCase(text2);
+    const matches2 = [];
+    for (const { 0: firstWord, index: start } of lower.matchAll(word)) {
+      if (start < (matches2.at(-1)?.end ?? 0)) continue;
+      const isAtStart = (name2) => lower.startsWith(name2, start) && !/[a-z0-9]/.test(lower.charAt(start + name2.length));
+      const end2 = start + (byFirstWord.get(firstWord)?.find(isAtStart)?.length ?? 0);
+      if (end2 > start) matches2.push({ start, end: end2, value: text2.slice(start, end2) });
+    }
+    return matches2;
+  };
+}
+
 // src/diff/redaction/looks-secret.ts
 var minRandomLength = 20;
 function looksRandom(token2) {
@@ -44911,6 +45076,10 @@ var KnownSecrets = class {
   kindByValue = /* @__PURE__ */ new Map();
   /** `key=value` for each secret that is too short or too common to redact everywhere. */
   shortSecrets = /* @__PURE__ */ new Set();
+  /** The hostnames that came from a reference, without their domains. */
+  hostnames = /* @__PURE__ */ new Set();
+  names = /* @__PURE__ */ new Set();
+  findNames = createNameFinder([]);
   publicTokens = /* @__PURE__ */ new Set();
   seenByScope = /* @__PURE__ */ new Map();
   constructor(hidesUnknown, onVisible) {
@@ -44944,6 +45113,24 @@ var KnownSecrets = class {
       return;
     }
     this.addEvenIfCommon(value, kind);
+  }
+  /** Redacts names. Our own messages may have a plain word by chance, so such a name is only hidden in live text. */
+  addNames(names2) {
+    for (const name2 of names2) {
+      this.names.add(name2);
+      const isWord = /^[a-z]{0,11}$/i.test(name2);
+      for (const form of [name2, name2.toLowerCase()]) this.addSecret(form, "secret", { isWord });
+    }
+    this.findNames = createNameFinder(this.names);
+  }
+  /** Redacts a resolved hostname like a name, unless Git has it. Talos and Kubernetes show it without its domain. */
+  addHostname(value) {
+    const hostname = /^[\d.]+$/.test(value) ? value : value.replace(/\..*/s, "");
+    if (this.hostnames.has(hostname) || this.sources.visibleTexts.has(hostname)) return;
+    const find = createNameFinder([hostname]);
+    if ([...this.sources.trustedTexts].some((text2) => text2.includes(hostname) && find(text2).length > 0)) return;
+    this.hostnames.add(hostname);
+    this.addNames([hostname]);
   }
   /** Redacts a value of six or more characters everywhere, even if it is a plain word or number. */
   addEvenIfCommon(value, kind = "secret") {
@@ -44986,7 +45173,10 @@ var KnownSecrets = class {
   }
   /** Redacts text that comes from a node. Secrets stay hidden even if a pull request has guessed them. */
   forLive = {
-    replace: (text2, context, more = []) => this.replaceShapesAndRanges(text2, context, [...this.find(text2, this.sources.trustedTexts), ...more])
+    replace: (text2, context, more = []) => {
+      const known = [...this.find(text2, this.sources.trustedTexts), ...this.findNames(text2)];
+      return this.replaceShapesAndRanges(text2, context, [...known, ...more]);
+    }
   };
   /** Redacts text from Git or from us. Use `forLive` for text from a node. */
   replace(text2, context, more = []) {
@@ -45159,11 +45349,11 @@ var technicalWords = [/^v\d+(?:alpha|beta|rc)\d*$/, /^(?:alpha|beta|sha|aarch|ri
 var alternatingCase = /(?:[a-z]{1,2}[A-Z]{1,3}){3}/;
 var minTokenLength = 6;
 var minDigestLength = 40;
-function looksGenerated(word) {
-  if (word.length < minTokenLength || word.length >= minDigestLength) return false;
-  if (technicalWords.some((pattern) => pattern.test(word))) return false;
-  const hasLettersAndDigits = /[a-z]/i.test(word) && /\d/.test(word);
-  return hasLettersAndDigits || alternatingCase.test(word);
+function looksGenerated(word2) {
+  if (word2.length < minTokenLength || word2.length >= minDigestLength) return false;
+  if (technicalWords.some((pattern) => pattern.test(word2))) return false;
+  const hasLettersAndDigits = /[a-z]/i.test(word2) && /\d/.test(word2);
+  return hasLettersAndDigits || alternatingCase.test(word2);
 }
 function decode2(part) {
   try {
@@ -45266,6 +45456,7 @@ function learnSecret(value, place, secrets2) {
   const isWord = place.class === void 0 && /^[A-Za-z]{0,11}$/.test(value);
   secrets2.addSecret(value, placeholderKind(place), { key: place.key, isWord });
   for (const credential of urlSecrets(value)) secrets2.addSuspect(credential);
+  if (place.key === "hostname") secrets2.addHostname(value);
 }
 function learnPlainValue(node3, place, secrets2) {
   const text2 = scalarText2(node3);
@@ -45321,17 +45512,17 @@ function withoutConfigValues(log, configs) {
   const text2 = log.replace(wordWithSecret, "<value>").replace(truncatedYamlValue, "<value>");
   const isPrivate = createWordTest(text2, configs);
   let position = 0;
-  return text2.replace(wordPattern, (word) => isPrivate(word.toLowerCase(), position++) ? "<value>" : word);
+  return text2.replace(wordPattern, (word2) => isPrivate(word2.toLowerCase(), position++) ? "<value>" : word2);
 }
 function createWordTest(text2, configs) {
   const { nodeNames, values, valueWords, phraseWords, phrasePairs } = indexPrivateValues(configs);
-  const logWords = wordsOf(text2).map((word) => word.toLowerCase());
+  const logWords = wordsOf(text2).map((word2) => word2.toLowerCase());
   const lowerText = text2.toLowerCase();
   const valueWordsInLog = valueWords.filter((valueWord) => lowerText.includes(valueWord));
-  return (word, position) => {
-    if (values.has(word)) return true;
-    if (valueWordsInLog.some((valueWord) => word.includes(valueWord))) return true;
-    if (!nodeNames.has(word) && isFragment(word, { valueWords, phraseWords })) return true;
+  return (word2, position) => {
+    if (values.has(word2)) return true;
+    if (valueWordsInLog.some((valueWord) => word2.includes(valueWord))) return true;
+    if (!nodeNames.has(word2) && isFragment(word2, { valueWords, phraseWords })) return true;
     const wordWithNeighbors = logWords.slice(Math.max(0, position - 1), position + 2);
     return pairsOf(wordWithNeighbors).some((pair) => phrasePairs.has(pair));
   };
@@ -45341,7 +45532,7 @@ function indexPrivateValues(configs) {
   const lowerValues = privateValues(configs).map((value) => value.toLowerCase());
   const values = new Set(lowerValues.filter((value) => value.length >= minValueLength && !nodeNames.has(value)));
   const phrases = [...values].flatMap(phrasesOf);
-  const distinctiveWordsOf = (texts3) => [...new Set(texts3.flatMap(wordsOf))].filter((word) => isDistinctive2(word) && !nodeNames.has(word));
+  const distinctiveWordsOf = (texts3) => [...new Set(texts3.flatMap(wordsOf))].filter((word2) => isDistinctive2(word2) && !nodeNames.has(word2));
   return {
     nodeNames,
     values,
@@ -45360,10 +45551,10 @@ function phrasesOf(value) {
 function pairsOf(words) {
   return words.slice(1).map((second, index) => `${words[index]} ${second}`);
 }
-function isFragment(word, index) {
-  if (isDistinctive2(word)) return index.valueWords.some((whole) => whole.includes(word));
-  if (word.length < minPlainPrefixLength) return false;
-  return index.phraseWords.some((whole) => whole.startsWith(word) && /\w/.test(whole.charAt(word.length)));
+function isFragment(word2, index) {
+  if (isDistinctive2(word2)) return index.valueWords.some((whole) => whole.includes(word2));
+  if (word2.length < minPlainPrefixLength) return false;
+  return index.phraseWords.some((whole) => whole.startsWith(word2) && /\w/.test(whole.charAt(word2.length)));
 }
 function privateValues({ live, desired }) {
   const trusted = scalarsIn(desired).filter(({ value, isProposed }) => !(value instanceof Secret) && !isProposed);
@@ -45375,8 +45566,8 @@ function scalarsIn(config4) {
   return config4?.documents.flatMap(({ root }) => scalarsOf(root)) ?? [];
 }
 var shortPlainWord = /^[A-Za-z]{0,11}$/;
-function isDistinctive2(word) {
-  return word.length >= minDistinctiveLength && !shortPlainWord.test(word);
+function isDistinctive2(word2) {
+  return word2.length >= minDistinctiveLength && !shortPlainWord.test(word2);
 }
 
 // src/diff/redaction/redact-plan.ts
@@ -45774,14 +45965,6 @@ function redactLocation({ file, line, column }, text2) {
   return { file: text2(file), line, column };
 }
 
-// src/diff/redaction/without-url-queries.ts
-var queryStart = String.raw`\?(?<=[/>][^\s?]*\?)`;
-var queryText = String.raw`[^\s"]*[^\s"'\x60\\)\],.:;]`;
-var urlQuery = new RegExp(queryStart + queryText, "g");
-function withoutUrlQueries(text2) {
-  return text2.replace(urlQuery, "?<omitted>");
-}
-
 // src/diff/redaction/create-redactor.ts
 function createRedactor({ hidesLiveOnlyText = false, onVisible } = {}) {
   const secrets2 = new KnownSecrets(hidesLiveOnlyText, onVisible);
@@ -45801,6 +45984,8 @@ function createRedactor({ hidesLiveOnlyText = false, onVisible } = {}) {
     learn: (config4) => learnConfig(config4, secrets2),
     learnProposed: (config4) => learnProposed(config4, secrets2),
     learnValue: (value) => secrets2.addSecret(value, "secret"),
+    learnNames: (names2) => secrets2.addNames(names2),
+    secretHostnames: secrets2.hostnames,
     allow: (token2) => secrets2.addPublic(token2),
     text: text2,
     liveText: (live) => withoutUrlQueries(secrets2.forLive.replace(live, "text")),
@@ -45906,9 +46091,9 @@ function changeFlags(command2, { add = "", remove = "" }) {
 function splitFlags(line) {
   const start = [];
   const flags = [];
-  for (const word of splitWords(line)) {
-    if (!word.quoted && word.text.startsWith("--")) flags.push([word]);
-    else (flags.at(-1) ?? start).push(word);
+  for (const word2 of splitWords(line)) {
+    if (!word2.quoted && word2.text.startsWith("--")) flags.push([word2]);
+    else (flags.at(-1) ?? start).push(word2);
   }
   return { start, flags };
 }
@@ -45997,8 +46182,8 @@ function escapeLast(sign2) {
 function escapeHtml(text2) {
   return text2.replaceAll("&", "&amp;").replaceAll("<", "&lt;").replaceAll(">", "&gt;").replace(/@(?=[\w-])|#(?=[0-9])/g, "$&\u2060");
 }
-function visibleLine(text2, maxLength2 = 500) {
-  return singleLine(visibleText(cutText(text2, maxLength2)));
+function visibleLine(text2, maxLength3 = 500) {
+  return singleLine(visibleText(cutText(text2, maxLength3)));
 }
 function htmlText(text2) {
   return escapeHtml(visibleLine(text2)).replaceAll('"', "&quot;");
@@ -46117,9 +46302,9 @@ function completeCommand(text2, subject, reader) {
   const prefersComment = hasCommentPrefix || reader.kind === "comment" || !spec.sources.includes("cli");
   if (prefersComment && spec.sources.includes("comment")) return `/talos ${withCluster}`;
   const options2 = reader.kind === "terminal" ? reader.options : [];
-  const isCommitPin = (word) => word.startsWith("@") && !word.startsWith("@plan-");
-  const words = splitWords(withCluster).filter((word) => word.quoted || !isCommitPin(word.text));
-  return shellLine([...words.map((word) => word.text), ...options2]);
+  const isCommitPin = (word2) => word2.startsWith("@") && !word2.startsWith("@plan-");
+  const words = splitWords(withCluster).filter((word2) => word2.quoted || !isCommitPin(word2.text));
+  return shellLine([...words.map((word2) => word2.text), ...options2]);
 }
 function repeatCommand(code, subject, reader) {
   const [add = "", remove = ""] = code.slice("<command>".length).split(" without ").map((flags) => flags.trim());
@@ -46161,7 +46346,7 @@ function clusterNamedBy(command2) {
 }
 var bareWord = /^([\w@%+:,./-][\w@%+=:,./-]*|<[a-z]+>)$/;
 function shellLine(words) {
-  const quoted = words.map((word) => bareWord.test(word) ? word : shellQuote(word));
+  const quoted = words.map((word2) => bareWord.test(word2) ? word2 : shellQuote(word2));
   return ["talos-chatops", ...quoted].join(" ");
 }
 
@@ -46766,37 +46951,6 @@ function botNotConfigured(path5) {
     hint: "Add `bot: { appId: \u2026 }` with this App's ID on the default branch."
   });
 }
-
-// src/adapters/github/people.ts
-init_github_error();
-function connectPeople(github, { teams = github } = {}) {
-  return {
-    role: (person2, options2) => readRole(github, person2, options2),
-    userId: (login, options2) => findUserId(github, login, options2),
-    // GitHub looks members up by login, which may now belong to another person.
-    isTeamMember: async (team, { id: id2, login }, options2) => await isTeamMember(teams, team, login, options2) && await findUserId(github, login, options2) === id2
-  };
-}
-async function readRole(github, person2, options2) {
-  const { rest, repo } = await openApi(github, options2);
-  const call = rest.repos.getCollaboratorPermissionLevel({ ...repo, username: person2.login });
-  const data = (await awaitApi(call.catch(ignoreStatus(404)), "look up the user's permission"))?.data;
-  if (data?.user?.id !== person2.id) return "none";
-  return roles.find((role2) => role2 === data.role_name) ?? roles.find((role2) => role2 === data.permission) ?? "none";
-}
-async function findUserId(github, username, options2) {
-  const { rest, request: request3 } = await openApi(github, options2);
-  const call = rest.users.getByUsername({ username, request: request3 }).catch(ignoreStatus(404));
-  return (await awaitApi(call, `look up the user ${username}`))?.data.id;
-}
-async function isTeamMember(github, team, username, options2) {
-  const { rest, request: request3 } = await openApi(github, options2);
-  const [org = "", slug = ""] = team.split("/");
-  const call = rest.teams.getMembershipForUserInOrg({ org, team_slug: slug, username, request: request3 });
-  const response = await awaitApi(call.catch(ignoreStatus(404)), `look up the members of ${team}`, "members: read");
-  return response?.data.state === "active";
-}
-var roles = ["read", "triage", "write", "maintain", "admin"];
 
 // src/adapters/github/thread.ts
 init_errors();
@@ -51401,8 +51555,8 @@ function createMetrics(gauges) {
     contentType: registry3.contentType
   };
 }
-function asLabel(word) {
-  return /^[\w-]{1,40}$/.test(word) ? word : "other";
+function asLabel(word2) {
+  return /^[\w-]{1,40}$/.test(word2) ? word2 : "other";
 }
 
 // src/bot/start-bot.ts
