@@ -42186,6 +42186,9 @@ var urlQuery = new RegExp(queryStart + queryText, "gi");
 function withoutUrlQueries(text2) {
   return text2.replace(urlQuery, "$1<omitted>");
 }
+function withoutQuotedQueries(message, { lead }) {
+  return lead === void 0 ? message : withoutUrlQueries(message);
+}
 
 // src/diff/redaction/encoded-forms.ts
 function encodedForms(value) {
@@ -45952,7 +45955,9 @@ function redactSubject(subject, text2) {
   return subject.kind === "version" ? { ...subject, to: redactData(subject.to, text2) } : { kind: subject.kind };
 }
 function redactError(error, text2) {
-  return error instanceof UserError ? { kind: "user", code: error.code, ...redactMessage(error, text2) } : { kind: "bug" };
+  if (!(error instanceof UserError)) return { kind: "bug" };
+  const safe = redactMessage(error, text2);
+  return { kind: "user", code: error.code, ...safe, message: withoutQuotedQueries(safe.message, error) };
 }
 function redactMessage({ message, hint, location }, text2) {
   return {

@@ -20,3 +20,8 @@ const urlQuery = new RegExp(queryStart + queryText, "gi");
 export function withoutUrlQueries(text: string): string {
   return text.replace(urlQuery, "$1<omitted>");
 }
+
+/** Removes the URL queries from the message of a failed call, which quotes a server. Other errors have our own URLs. */
+export function withoutQuotedQueries(message: string, { lead }: { readonly lead?: string | undefined }): string {
+  return lead === undefined ? message : withoutUrlQueries(message);
+}

@@ -3,6 +3,7 @@ import { helpLine } from "../../report/help-entries.ts";
 import { paint, severityColors } from "../../report/text/terminal.ts";
 import { formatLocation, type Note, UserError } from "../../shared/errors.ts";
 import { logText } from "../../shared/plain-text.ts";
+import { withoutQuotedQueries } from "../../shared/without-url-queries.ts";
 import type { Output } from "./output.ts";
 
 /**
@@ -11,17 +12,18 @@ import type { Output } from "./output.ts";
  * A bug's message can contain a secret, so only `--verbose` shows it.
  */
 export function showError(thrown: unknown, output: Output): void {
-  const error = withCompletedHint(thrown, output);
+  const error = forReader(thrown, output);
   if (output.json) output.writeJson({ error: errorObject(error) });
   const lines = errorLines(error, { color: output.color.stderr, stack: output.verbose });
   for (const line of [...lines, ...(error instanceof UserError ? helpLine(error.code) : [])]) output.say(line);
 }
 
-function withCompletedHint(error: unknown, { subject, reader }: Output): unknown {
-  if (!(error instanceof UserError) || error.hint === undefined) return error;
+function forReader(error: unknown, { subject, reader }: Output): unknown {
+  if (!(error instanceof UserError)) return error;
 
-  const { message, code, location, cause, stack } = error;
-  const hint = completeHint(error.hint, subject, reader);
+  const { code, location, cause, stack } = error;
+  const message = withoutQuotedQueries(error.message, error);
+  const hint = error.hint && completeHint(error.hint, subject, reader);
   return Object.assign(new UserError(message, { code, location, cause, hint }), { stack });
 }
 

@@ -1,5 +1,6 @@
 import type { FileProblem, NoteSubject } from "../../shared/errors.ts";
 import { type Note, type SourceLocation, UserError } from "../../shared/errors.ts";
+import { withoutQuotedQueries } from "../../shared/without-url-queries.ts";
 import { scalarAt } from "../../talos/tree/config-node.ts";
 import type { DocumentId } from "../../talos/tree/machine-config.ts";
 import { formatChangePath } from "../compare-configs.ts";
@@ -188,9 +189,10 @@ function redactSubject(subject: NoteSubject, text: RedactText): Safe<NoteSubject
 
 /** Redacts a `UserError`. Any other error loses its text, which may hold a secret. */
 export function redactError(error: unknown, text: RedactText): SafeError {
-  return error instanceof UserError
-    ? { kind: "user", code: error.code, ...redactMessage(error, text) }
-    : { kind: "bug" };
+  if (!(error instanceof UserError)) return { kind: "bug" };
+
+  const safe = redactMessage(error, text);
+  return { kind: "user", code: error.code, ...safe, message: withoutQuotedQueries(safe.message, error) as SafeText };
 }
 
 function redactMessage({ message, hint, location }: FileProblem, text: RedactText): SafeMessage {

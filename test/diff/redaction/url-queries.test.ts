@@ -1,4 +1,5 @@
 import { describe, expect, it } from "vitest";
+import { ApiRefusal, attempt } from "../../../src/adapters/kubernetes/connection/api-failure.ts";
 import { createRedactor } from "../../../src/diff/redaction/create-redactor.ts";
 import { machineConfig, redactConfigs } from "../../support/redact-configs.ts";
 
@@ -36,6 +37,18 @@ describe("a URL in text from the cluster", () => {
     const redactor = createRedactor();
     redactor.learnValue("correct horse battery");
     expect(redactor.liveText("https://cdn.test/a?b=correct horse battery")).toBe("https://cdn.test/a?<omitted>");
+  });
+
+  it("is cut in an error from Kubernetes, but only after a secret that looks like a URL is hidden", async () => {
+    const redactor = createRedactor();
+    redactor.learnValue("walnut/lantern#41x");
+    const message = "bad login walnut/lantern#41x at https://a.test/b#plum";
+    const text = JSON.stringify({ kind: "Status", reason: "Forbidden", message });
+    const refusal = new ApiRefusal({ status: 403, text } as ConstructorParameters<typeof ApiRefusal>[0]);
+
+    const error = await attempt("read the lock", () => Promise.reject(refusal)).catch(redactor.error);
+
+    expect(error).toMatchObject({ message: expect.stringContaining("login <secret> at https://a.test/b#<omitted>") });
   });
 
   it("isn't confused with a question or an expression", () => {

@@ -4,7 +4,6 @@ import type { V1Status, V1StatusCause } from "@kubernetes/client-node";
 import type { KubernetesProblem } from "../../../health/observation.ts";
 import { type ErrorCode, failedCall } from "../../../shared/errors.ts";
 import { fieldsOf, parseJson } from "../../../shared/untrusted-json.ts";
-import { withoutUrlQueries } from "../../../shared/without-url-queries.ts";
 import type { ApiResponse } from "./send-request.ts";
 
 /** Reports a failed call. Internal to this adapter. Callers get a KubernetesProblem or a UserError. */
@@ -49,7 +48,7 @@ export class ApiRefusal extends ApiFailure {
   constructor(response: ApiResponse, isSecret = false) {
     const { reason = "", message = "", details } = readStatus(response.text);
     const summary = `Kubernetes returned ${response.status} ${reason}`.trim();
-    const text = message ? `${summary}: ${withoutUrlQueries(withoutValues(message, isSecret))}` : summary;
+    const text = message ? `${summary}: ${withoutValues(message, isSecret)}` : summary;
 
     super(problemOf(response, text));
     this.status = response.status;
